@@ -10,6 +10,7 @@ import {
   type Term,
   withRecall,
 } from '../../src/editor/lessons/index.ts';
+import { type Catalog, practiceFolder, readCatalog } from '../../src/editor/practice/index.ts';
 import { decodeTextFile } from '../../src/formats/index.ts';
 import { openTextFolder } from '../../src/platform/real/index.ts';
 import { root } from '../root.ts';
@@ -36,9 +37,16 @@ export async function readLessons(
   language: Language,
   isDone: (lesson: Lesson) => boolean = () => true,
 ): Promise<readonly Lesson[]> {
-  const folders = readdirSync(lessonsFolder, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  const folders = readdirSync(lessonsFolder, { withFileTypes: true }).filter(
+    (entry) => entry.isDirectory() && entry.name !== practiceFolder,
+  );
   const read = ({ name }: { readonly name: string }) =>
     readLessonAt(name, language).catch((cause: unknown) => Promise.reject(new Error(`lesson ${name}`, { cause })));
   const course = readCourse(language);
   return withRecall(inPathOrder(course, await Promise.all(folders.map(read))), isDone, course.ways);
+}
+
+/** The apps, faults and tasks from which exercises are made. */
+export async function readPracticeCatalog(): Promise<Catalog> {
+  return readCatalog(await openTextFolder(path.join(lessonsFolder, practiceFolder), decodeTextFile));
 }

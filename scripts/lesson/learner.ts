@@ -6,7 +6,6 @@ import { fillPlaceholders } from '../../src/base/index.ts';
 import type { Client } from '../../src/kubernetes/client/index.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
 import { decodeTextFile } from '../../src/formats/index.ts';
-import { objectsOf } from '../../src/editor/lessons/cluster-view.ts';
 import { fillIn } from '../../src/editor/lessons/fill-in.ts';
 import { wordsOfFound } from '../../src/editor/lessons/found-object.ts';
 import {
@@ -17,7 +16,7 @@ import {
   type LessonScene,
   type LessonSession,
   type LessonState,
-  valueAt,
+  rightAnswersOf,
 } from '../../src/editor/lessons/index.ts';
 import type { Action, Command, StepScript } from './learner-script.ts';
 import type { Terminal } from './terminal.ts';
@@ -209,7 +208,7 @@ function writeAnswers({ sessions, scene }: Desk): void {
         scene
           .informerOf(check.resource)
           .lister.list(({ metadata }) => (metadata.namespace ?? check.namespace) === check.namespace);
-      const [object] = objectsOf({ list: () => [...list()] }, check.resource, check.namespace);
-      if (object !== undefined) session.write(check.id, String(valueAt(object, check.path)));
+      const [answer] = rightAnswersOf(check, { list: () => [...list()] });
+      if (answer !== undefined) session.write(check.id, answer);
     }
 }

@@ -10,6 +10,7 @@ import {
   podStatusText,
 } from '../../kubernetes/api/index.ts';
 import { etcdRequestMark } from '../../base/index.ts';
+import { evaluateExpression } from './cel-expression.ts';
 import { type ClusterView, eventsAbout, objectsOf, packetsOf, podsOf, sliceKind, valueAt } from './cluster-view.ts';
 import { describeField } from './field-words.ts';
 import { namesBefore, objectKey } from './found-object.ts';
@@ -163,12 +164,30 @@ export function evaluateCheck(check: LessonCheck, view: ClusterView, baseline: B
     case 'answer': {
       const written = view.written(check.id)?.trim() ?? '';
       if (written === '') return missing('Your answer is missing.');
-      const values = objectsOf(view, check.resource, check.namespace).map((object) => valueAt(object, check.path));
-      return values.some((value) => value !== undefined && String(value) === written)
+      return rightAnswersOf(check, view).includes(written)
         ? passed
         : missing('“{0}” is not the value. Look again, and copy all of it.', written);
     }
+    case 'exec':
+      if (view.answer(check.id) === undefined) return { passed: false, isPending: true };
+      return { passed: view.answer(check.id)?.includes(check.contains) === true };
+    case 'cel':
+      return evaluateCel(check, view);
   }
+}
+
+/** What the learner may write for a check. */
+export function rightAnswersOf(check: CheckOf<'answer'>, view: Pick<ClusterView, 'list'>): readonly string[] {
+  if (check.is !== undefined) return [check.is];
+  const values = objectsOf(view, check.resource, check.namespace).map((object) => valueAt(object, check.path));
+  return values.flatMap((value) => (value === undefined ? [] : String(value)));
+}
+
+function evaluateCel({ expression, resource, namespace }: CheckOf<'cel'>, view: ClusterView): CheckResult {
+  const objects = objectsOf(view, resource, namespace);
+  if (resource.name !== undefined && objects.length === 0) return notThere(resource, namespace);
+  const outcome = evaluateExpression(expression, objects);
+  return typeof outcome === 'boolean' ? { passed: outcome } : missing('This check has a mistake: {0}', outcome);
 }
 
 function evaluateObject(check: CheckOf<'object'>, view: ClusterView): CheckResult {

@@ -1,4 +1,5 @@
-export { evaluateCheck, takeBaseline } from './evaluate-step.ts';
+export { evaluateExpression, loadCel } from './cel-expression.ts';
+export { evaluateCheck, rightAnswersOf, takeBaseline } from './evaluate-step.ts';
 export { type ClusterView, valueAt } from './cluster-view.ts';
 export {
   type Course,

@@ -49,6 +49,8 @@ export type LessonCheck = {
   | { readonly kind: 'promql'; readonly query: string }
   | AccessCheck
   | AnswerCheck
+  | ExecCheck
+  | CelCheck
 );
 
 /** A check of one kind. */
@@ -140,6 +142,25 @@ export interface AnswerCheck {
   readonly kind: 'answer';
   readonly resource: LessonResource;
   readonly path: string;
+  /** The right answer, if no field has it. `path` is then empty. */
+  readonly is?: string | undefined;
+}
+
+/** A line of the shell succeeds in a ready pod with a label, and prints a text. */
+export interface ExecCheck {
+  readonly kind: 'exec';
+  readonly line: string;
+  readonly from: string;
+  /** Default: the pod's first one. */
+  readonly container: string | undefined;
+  readonly contains: string;
+}
+
+/** An expression of CEL is true. It sees what `resource` selects as `objects`, and the first of them as `object`. */
+export interface CelCheck {
+  readonly kind: 'cel';
+  readonly expression: string;
+  readonly resource: LessonResource;
 }
 
 /** What existed when a step began. With it, checks can look for what is new. */
@@ -152,6 +173,8 @@ export interface Baseline {
 
 export interface CheckResult {
   readonly passed: boolean;
+  /** The cluster has not been asked yet, so a keep is not known to be broken. */
+  readonly isPending?: true;
   /** Why the check has not passed. The session's host translates it. */
   readonly missing?: Missing;
 }

@@ -269,9 +269,9 @@ function trackExitCodes(
   });
 }
 
-/** Only a page costs the learner's app something. All else is always asked, because baselines need it. */
+/** Only a page or a command costs the learner's app something. All else is always asked, because baselines need it. */
 function checksToAsk({ step, results }: LessonState): readonly LessonCheck[] {
-  return allChecksOf(step).filter((check) => check.kind !== 'http' || isDue(check, results));
+  return allChecksOf(step).filter((check) => (check.kind !== 'http' && check.kind !== 'exec') || isDue(check, results));
 }
 
 /** The checks of the shown step that have not passed. */

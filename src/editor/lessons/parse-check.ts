@@ -150,8 +150,26 @@ const kinds: { readonly [K in Kind]: { readonly fields: readonly string[]; read(
     },
   },
   answer: {
-    fields: ['path', 'inSecondCluster'],
-    read: (check) => ({ kind: 'answer', resource: resourceIn(check, 'answer'), path: check.at('path').text() }),
+    fields: ['path', 'is', 'inSecondCluster'],
+    read: (check) => ({
+      kind: 'answer',
+      resource: resourceIn(check, 'answer'),
+      ...(check.has('is') ? { path: '', is: String(check.at('is').value) } : { path: check.at('path').text() }),
+    }),
+  },
+  exec: {
+    fields: ['from', 'container', 'contains'],
+    read: (check) => ({
+      kind: 'exec',
+      line: check.at('exec').text(),
+      from: selectorAt(check.at('from')),
+      container: check.at('container').optionalText(),
+      contains: check.at('contains').text(),
+    }),
+  },
+  cel: {
+    fields: ['of'],
+    read: (check) => ({ kind: 'cel', expression: check.at('cel').text(), resource: resourceAt(check.at('of')) }),
   },
 };
 

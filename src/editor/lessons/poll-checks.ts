@@ -19,7 +19,7 @@ export interface LessonReach {
   /** Asks the Prometheus of a namespace how many series a query finds now. Rejects if it does not answer. */
   countSeries(namespace: string, query: string): Promise<number>;
   /** Runs a command in a pod. Resolves with its output. Rejects if it fails. */
-  runInPod(namespace: string, pod: string, command: readonly string[]): Promise<string>;
+  runInPod(namespace: string, pod: string, command: readonly string[], container?: string): Promise<string>;
 }
 
 /** The answers that have been collected so far. */
@@ -45,7 +45,10 @@ interface LogSoFar {
 
 const emptyLog: LogSoFar = { lines: [], unfinished: [], lastTime: undefined, lastCount: 0 };
 
-const asked: readonly LessonCheck['kind'][] = ['logs', 'request', 'http', 'promql', 'access'];
+/** The line of an `exec` check is ended after this time. */
+const lineSecondsMax = 5;
+
+const asked: readonly LessonCheck['kind'][] = ['logs', 'request', 'http', 'promql', 'access', 'exec'];
 
 /** True if a step needs an inquiry. */
 export function needsInquiry(checks: readonly LessonCheck[]): boolean {
@@ -106,6 +109,7 @@ export function createInquiry(client: Client, reach: LessonReach): Inquiry {
       for (const check of checks) {
         if (check.kind === 'request') await readRequests(check).catch(noAnswer);
         else if (check.kind === 'http') found.set(check.id, await readPages(check, view).catch(noAnswer));
+        else if (check.kind === 'exec') found.set(check.id, await runLine(check, view, reach).catch(() => ''));
         else if (check.kind === 'promql')
           found.set(check.id, await reach.countSeries(check.namespace, check.query).then(String, noAnswer));
         else if (check.kind === 'access') found.set(check.id, await mayAccess(check).catch(noAnswer));
@@ -124,6 +128,16 @@ export function createInquiry(client: Client, reach: LessonReach): Inquiry {
     requests: (checkId) => requests.get(checkId) ?? [],
     answer: (checkId) => answers.get(checkId),
   };
+}
+
+/** Resolves with the output. Rejects if the line fails, or no pod can run it. */
+async function runLine(check: CheckOf<'exec'>, view: ClusterView, reach: LessonReach): Promise<string> {
+  const { namespace, from, line, container } = check;
+  const pod = podsOf(view, namespace, from).find((one) => isPodReady(one) && !one.metadata.deletionTimestamp);
+  if (pod === undefined) throw new Error('no pod can ask');
+  // One that never ends would hold up all other checks.
+  const command = ['timeout', String(lineSecondsMax), 'sh', '-c', line];
+  return reach.runInPod(namespace, pod.metadata.name, command, container ?? pod.spec.containers[0]?.name);
 }
 
 /** The requests that the API server remembers and that have the fields of a check, oldest first. */

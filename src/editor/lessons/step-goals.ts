@@ -55,10 +55,12 @@ export function adviceOf(
   results: ReadonlyMap<string, CheckResult>,
 ): readonly LessonCheck[] {
   return [
-    ...keeps.filter((keep) => isDue(keep, results) && results.get(keep.id)?.passed === false),
+    ...keeps.filter((keep) => isDue(keep, results) && isBroken(results.get(keep.id))),
     ...mistakes.filter(({ id }) => results.get(id)?.passed === true),
   ];
 }
+
+const isBroken = (result: CheckResult | undefined) => result?.passed === false && result.isPending !== true;
 
 /** True if all steps of a lesson are done. */
 export function isLessonDone({ steps }: Lesson, { doneSteps }: LessonProgress): boolean {

@@ -1,6 +1,7 @@
 import type { KubernetesObject } from '../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore } from '../../base/index.ts';
 import type { Informer } from '../../kubernetes/client/index.ts';
+import { loadCel } from './cel-expression.ts';
 import { eventKind, packetKind, podKind, sliceKind } from './cluster-view.ts';
 import type { LessonCheck, LessonKind } from './lesson-check.ts';
 import { allChecksOf, type Lesson } from './lesson.ts';
@@ -23,6 +24,7 @@ export class WatchedObjects implements Disposable {
       this.informers.set(key, informer);
       this.handlers.add(informer.addEventHandler({ onBatchEnd: onChange }));
     }
+    if (lesson.steps.flatMap(allChecksOf).some(({ kind }) => kind === 'cel')) await loadCel();
     await Promise.all([...this.informers.values()].map((informer) => informer.waitForSync()));
   }
 
@@ -51,6 +53,7 @@ function kindOf(check: LessonCheck): LessonKind | undefined {
     case 'absent':
     case 'condition':
     case 'answer':
+    case 'cel':
       return check.resource;
     case 'endpoints':
       return sliceKind;

@@ -7,6 +7,7 @@ import { createDockerMachine } from '../../../src/tools/docker/node/docker-machi
 import { runDocker } from '../../../src/tools/docker/run-docker.ts';
 import { runEtcdctl } from '../../../src/tools/etcdctl/run-etcdctl.ts';
 import { runHelm } from '../../../src/tools/helm/commands/run-helm.ts';
+import type { ProgramCall } from '../../../src/tools/shared/machine.ts';
 import { createNodeFiles } from '../../../src/tools/shared/node/files.ts';
 import { toInput } from '../../../src/tools/shared/node/terminal.ts';
 import { runKubectl } from '../../../src/tools/kubectl/run-kubectl.ts';
@@ -15,6 +16,8 @@ import { runKubectl } from '../../../src/tools/kubectl/run-kubectl.ts';
 export interface Shell {
   readonly cwd: string;
   readonly env: NodeJS.ProcessEnv;
+  /** Stands in for the editor of `kubectl edit`. */
+  readonly edit?: (file: string) => Promise<void>;
 }
 
 // Both are built as CommonJS, and load some modules only when they need them.
@@ -32,7 +35,7 @@ export const canRunHere = ([name, ...args]: readonly string[]): boolean =>
   (name === 'kubectl' && !args.some((word) => /^(edit|diff$|--edit)/.test(word)));
 
 /** Runs one of them in this process, which needs a tenth of the processor's time. */
-export async function runHere([name, ...args]: readonly string[], { cwd, env }: Shell) {
+export async function runHere([name, ...args]: readonly string[], { cwd, env, edit }: Shell) {
   await sleep(startMs);
   const chunks: Buffer[] = [];
   const never = () => toDisposable(() => undefined);
@@ -48,6 +51,12 @@ export async function runHere([name, ...args]: readonly string[], { cwd, env }: 
     output,
     errors: output,
     onInterrupt: never,
+    ...(edit && {
+      async run(call: ProgramCall) {
+        await edit(call.args.at(-1) ?? '');
+        return { exitCode: 0, output: '', errors: '' };
+      },
+    }),
   };
   const exitCode = await programs[name as keyof typeof programs](machine, args);
   return { exitCode, output: Buffer.concat(chunks).toString() };

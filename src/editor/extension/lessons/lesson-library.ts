@@ -20,6 +20,7 @@ import {
   withRecall,
   withTerms,
 } from '../../lessons/index.ts';
+import { practiceFolder } from '../../practice/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import { openTextFolder } from '../../../platform/real/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
@@ -89,6 +90,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
       const entries = await readdir(parent, { withFileTypes: true }).catch(() => []); // most workspaces have none
       // one after the other, because each needs a few milliseconds to parse
       for (const { name } of entries.filter((entry) => entry.isDirectory())) {
+        if (parent === builtIn && name === practiceFolder) continue;
         const folder = path.join(parent, name);
         try {
           if (taken.has(name)) throw new Error(t('Another lesson has this name. Rename the folder and its id.'));

@@ -38,9 +38,9 @@ export function createLessonReach({ transport }: Pick<ClusterSession, 'transport
       const answer = await askPrometheus(transport, service, 'query', `query=${encodeURIComponent(query)}`);
       return (JSON.parse(answer) as { readonly data: { readonly result: readonly unknown[] } }).data.result.length;
     },
-    runInPod: (namespace, pod, command) =>
+    runInPod: (namespace, pod, command, container) =>
       new Promise((resolve, reject) => {
-        const query = new URLSearchParams({ stdout: 'true' });
+        const query = new URLSearchParams({ stdout: 'true', ...(container !== undefined && { container }) });
         for (const word of command) query.append('command', word);
         const output: Uint8Array[] = [];
         let length = 0;

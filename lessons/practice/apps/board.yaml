@@ -1,0 +1,88 @@
+# A page with what the API server tells a ServiceAccount.
+number: 5
+values:
+  web: [board, monitor, overview, status]
+  account: [watcher, reporter, observer, lookout]
+  resource: [pods, services, configmaps]
+title: { en: The status board, ko: 상태판 }
+story:
+  en: "In `{{web}}`, one container asks the API server for the namespace's {{resource}}, and another serves what it has found. It should have no other rights."
+  ko: "`{{web}}`에서는 한 컨테이너가 API 서버에 이 네임스페이스의 {{resource}} 목록을 묻고, 다른 컨테이너가 그 결과를 보여 줍니다. 그 밖의 권한은 없어야 합니다."
+visit: curl -sS -m 2 http://{{web}}
+answer: All {{resource}} are listed
+lessons: [rbac]
+keeps:
+  - id: secrets
+    access: list secrets
+    user: system:serviceaccount:{{namespace}}:{{account}}
+    allowed: false
+    text: &tooMuch
+      en: "`{{account}}` may now do much more than it needs. It should only read {{resource}}."
+      ko: "`{{account}}`의 권한이 필요 이상으로 넓어졌습니다. {{resource}} 읽기만 허용해야 합니다."
+  - id: deletes
+    access: delete {{resource}}
+    user: system:serviceaccount:{{namespace}}:{{account}}
+    allowed: false
+    text: *tooMuch
+  - id: account
+    cel: object.spec.template.spec.serviceAccountName == '{{account}}'
+    of: deployments.apps/{{web}}
+    text:
+      en: "`{{web}}` has to run as its own ServiceAccount, `{{account}}`."
+      ko: "`{{web}}`은(는) 전용 서비스 어카운트 `{{account}}`(으)로 실행해야 합니다."
+objects:
+  - apiVersion: v1
+    kind: ServiceAccount
+    metadata: { name: "{{account}}", labels: { app: "rights" } }
+  - apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: { name: "reader", labels: { app: "rights" } }
+    rules: [{ apiGroups: [""], resources: ["{{resource}}"], verbs: [list] }]
+  - apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: { name: "{{account}}-reads", labels: { app: "rights" } }
+    roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: reader }
+    subjects: [{ kind: ServiceAccount, name: "{{account}}", namespace: "{{namespace}}" }]
+  - apiVersion: v1
+    kind: Service
+    metadata: { name: "{{web}}", labels: { app: "{{web}}" } }
+    spec:
+      selector: { app: "{{web}}" }
+      ports: [{ port: 80, targetPort: http, protocol: TCP }]
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: "{{web}}", labels: { app: "{{web}}" } }
+    spec:
+      replicas: 1
+      selector: { matchLabels: { app: "{{web}}" } }
+      template:
+        metadata: { labels: { app: "{{web}}" } }
+        spec:
+          terminationGracePeriodSeconds: 1
+          serviceAccountName: "{{account}}"
+          containers:
+            - name: asker
+              image: curlimages/curl:8.11.0
+              command: [sh, -c]
+              args:
+                - |
+                  echo "Nothing is known" > /site/index.html
+                  cd /var/run/secrets/kubernetes.io/serviceaccount || exit 1
+                  while true; do
+                    reply=$(curl -sS -m 2 --cacert ca.crt -H "Authorization: Bearer $(cat token)" \
+                      "https://kubernetes.default.svc/api/v1/namespaces/$(cat namespace)/{{resource}}?limit=1" 2>&1)
+                    case "$reply" in
+                      *'"items"'*) echo "All {{resource}} are listed" ;;
+                      *) echo "$reply" >&2; echo "Nothing is known" ;;
+                    esac > /site/next
+                    mv /site/next /site/index.html
+                    sleep 2
+                  done
+              resources: { requests: { cpu: 10m, memory: 32Mi }, limits: { memory: 64Mi } }
+              volumeMounts: [{ name: site, mountPath: /site }]
+            - name: nginx
+              image: nginx:1.27
+              ports: [{ name: http, containerPort: 80 }]
+              readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 2 }
+              volumeMounts: [{ name: site, mountPath: /usr/share/nginx/html }]
+          volumes: [{ name: site, emptyDir: {} }]

@@ -1,0 +1,80 @@
+- id: claim-name
+  number: 45
+  lesson: volumes
+  reason: claim-missing
+  stage: 2
+  apps: [counter]
+  kind: Deployment
+  field: pod.volumes.*.persistentVolumeClaim.claimName
+  becomes: "{{was}}-pvc"
+  shortCut: [{ edit: "deployment {{name}}", set: { pod.volumes.0.persistentVolumeClaim: null, pod.volumes.0.emptyDir: {} } }]
+  look: events
+  hint:
+    en: "Compare the volumes of `{{name}}` with `kubectl get pvc`."
+    ko: "`{{name}}`의 볼륨을 `kubectl get pvc`와 비교하세요."
+  cause:
+    en: "The pod asked for the claim `{{wrong}}`, but its name is `{{was}}`. The scheduler places no pod whose claim is missing."
+    ko: "파드는 클레임 `{{wrong}}`을(를) 요청했지만 실제 이름은 `{{was}}`입니다. 스케줄러는 클레임이 없는 파드를 배치하지 않습니다."
+
+- id: claim-class
+  number: 46
+  lesson: volumes
+  reason: claim-class
+  kind: PersistentVolumeClaim
+  field: spec.storageClassName
+  becomes: "fast-{{suffix}}"
+  repair:
+    - kubectl delete pvc {{name}}
+    - apply:
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: { name: "{{name}}" }
+        spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 100Mi } } }
+  look: events
+  hint:
+    en: "Why has the claim `{{name}}` no volume? Compare it with `kubectl get storageclasses`. A claim's class can't be changed."
+    ko: "클레임 `{{name}}`에는 왜 볼륨이 없나요? `kubectl get storageclasses`와 비교하세요. 클레임의 클래스는 고칠 수 없습니다."
+  cause:
+    en: "The claim asked for the class `{{wrong}}`, which does not exist. It had no data yet, so a new claim can replace it."
+    ko: "클레임이 없는 클래스 `{{wrong}}`을(를) 요청했습니다. 아직 데이터가 없으므로 새 클레임으로 바꾸면 됩니다."
+
+- id: claim-volume
+  number: 47
+  lesson: volumes
+  reason: claim-unbound
+  kind: PersistentVolumeClaim
+  field: spec.volumeName
+  isNew: true
+  becomes: "pv-{{suffix}}"
+  repair:
+    - kubectl delete pvc {{name}}
+    - apply:
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: { name: "{{name}}" }
+        spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 100Mi } } }
+  look: events
+  hint:
+    en: "The claim `{{name}}` waits for one certain volume. Does `kubectl get pv` have it?"
+    ko: "클레임 `{{name}}`은(는) 특정 볼륨 하나를 기다립니다. `kubectl get pv`에 그 볼륨이 있나요?"
+  cause:
+    en: "The claim named the volume `{{wrong}}`, as one does that was copied from another cluster. No volume is made for such a claim."
+    ko: "다른 클러스터에서 복사한 클레임처럼 볼륨 이름 `{{wrong}}`이(가) 적혀 있었습니다. 이런 클레임에는 볼륨을 새로 만들어 주지 않습니다."
+
+- id: claim-subpath
+  number: 48
+  lesson: volumes
+  reason: log
+  stage: 8
+  apps: [report]
+  kind: Deployment
+  field: container.volumeMounts.0.subPath
+  isNew: true
+  becomes: public
+  look: logs
+  hint:
+    en: "The Job has written its file. Why does `{{name}}` not see it? Compare their `volumeMounts`."
+    ko: "잡은 파일을 썼습니다. `{{name}}`에는 왜 보이지 않나요? 둘의 `volumeMounts`를 비교하세요."
+  cause:
+    en: "With `subPath: public`, nginx saw only that folder of the volume. The Job writes to the volume's top."
+    ko: "`subPath: public` 때문에 nginx에는 볼륨의 그 폴더만 보였습니다. 잡은 볼륨의 맨 위에 씁니다."

@@ -1,0 +1,86 @@
+- id: command-path
+  number: 5
+  lesson: pods
+  reason: crash-no-command
+  stage: 6
+  kind: Deployment
+  field: container.command.0
+  becomes: "/opt/bin/{{was}}"
+  look: events
+  hint:
+    en: "Does the image of `{{name}}` have the program that `command` names, in that folder?"
+    ko: "`command`에 적힌 프로그램이 `{{name}}` 이미지의 그 폴더에 있나요?"
+  cause:
+    en: "The image has no `{{wrong}}`, so the container never started. Without a folder, `{{was}}` is found on the PATH."
+    ko: "이미지에 `{{wrong}}`이(가) 없어서 컨테이너가 시작조차 못 했습니다. 폴더 없이 `{{was}}`만 적으면 PATH에서 찾습니다."
+
+- id: script-typo
+  number: 6
+  lesson: pods
+  reason: crash-no-command
+  stage: 6
+  kind: Deployment
+  field: container.args.0
+  replace: exec nginx
+  with: exec ngnix
+  look: logs
+  hint:
+    en: "The log of `{{name}}` names a command that was not found. It stands in the container's `args`."
+    ko: "`{{name}}`의 로그에 찾지 못한 명령이 나옵니다. 그 명령은 컨테이너의 `args`에 있습니다."
+  cause:
+    en: "The script called `ngnix` for `nginx`. The shell ended with 127, and was started again and again."
+    ko: "스크립트가 `nginx` 대신 `ngnix`를 불렀습니다. 셸이 127로 끝나고 계속 다시 시작되었습니다."
+
+- id: left-asleep
+  number: 7
+  lesson: probes
+  reason: not-ready
+  stage: 7
+  kind: Deployment
+  where: object.spec.template.spec.containers[0].name == 'nginx'
+  field: container.command
+  isNew: true
+  becomes: [sleep, "86400"]
+  look: events
+  hint:
+    en: "The container of `{{name}}` runs, but its log is empty. Which program runs in it?"
+    ko: "`{{name}}`의 컨테이너는 실행 중인데 로그가 비어 있습니다. 안에서 어떤 프로그램이 돌고 있나요?"
+  cause:
+    en: "Somebody left `sleep` as the `command`. It replaces the image's own, so nginx never started."
+    ko: "누군가 `command`에 `sleep`을 남겨 두었습니다. `command`는 이미지의 명령을 대신하므로 nginx가 시작되지 않았습니다."
+
+- id: ends-at-once
+  number: 8
+  lesson: jobs
+  reason: crash-done
+  stage: 6
+  kind: Deployment
+  where: object.spec.template.spec.containers[0].name == 'nginx'
+  field: container.args
+  isNew: true
+  becomes: [nginx, -v]
+  look: events
+  hint:
+    en: "The container of `{{name}}` ends with the exit code 0. What was it told to do?"
+    ko: "`{{name}}`의 컨테이너는 종료 코드 0으로 끝납니다. 무엇을 하라고 적혀 있나요?"
+  cause:
+    en: "With these `args`, nginx printed its version and ended. A Deployment restarts a container even if it ends well."
+    ko: "이 `args` 때문에 nginx가 버전만 출력하고 끝났습니다. 디플로이먼트는 정상 종료한 컨테이너도 다시 시작합니다."
+
+- id: init-fails
+  number: 9
+  lesson: pods
+  reason: crash-no-command
+  stage: 3
+  kind: Deployment
+  field: pod.initContainers.*.args.0
+  replace: touch
+  with: tuoch
+  shortCut: [{ edit: "deployment {{name}}", set: { pod.initContainers: null, container.readinessProbe.exec.command.1: /work/index.html } }]
+  look: logs
+  hint:
+    en: "A status that begins with `Init:` is about an init container. Read `kubectl logs deploy/{{name}} -c {{container}}`."
+    ko: "`Init:`으로 시작하는 상태는 초기화 컨테이너 이야기입니다. `kubectl logs deploy/{{name}} -c {{container}}`을(를) 읽어 보세요."
+  cause:
+    en: "The init container called `tuoch` for `touch`. The other containers start only after it has succeeded."
+    ko: "초기화 컨테이너가 `touch` 대신 `tuoch`를 불렀습니다. 다른 컨테이너는 초기화 컨테이너가 성공해야 시작합니다."

@@ -1,0 +1,149 @@
+- id: configmap-name
+  number: 16
+  lesson: configuration
+  reason: config-missing
+  stage: 5
+  kind: Deployment
+  field: container.env.*.valueFrom.configMapKeyRef.name
+  becomes: "{{typo was}}"
+  look: events
+  hint:
+    en: "Compare what `{{name}}` asks for with `kubectl get configmaps`."
+    ko: "`{{name}}`이(가) 요청하는 이름을 `kubectl get configmaps`와 비교하세요."
+  cause:
+    en: "A variable was to come from the ConfigMap `{{wrong}}`, but its name is `{{was}}`."
+    ko: "환경 변수를 컨피그맵 `{{wrong}}`에서 가져오려 했지만 실제 이름은 `{{was}}`입니다."
+
+- id: configmap-key
+  number: 17
+  lesson: configuration
+  reason: config-key
+  stage: 5
+  kind: Deployment
+  field: container.env.*.valueFrom.configMapKeyRef.key
+  becomes: "{{upper was}}"
+  look: events
+  hint:
+    en: "The ConfigMap is there. Compare its keys with the one that `{{name}}` asks for."
+    ko: "컨피그맵은 있습니다. 그 안의 키를 `{{name}}`이(가) 요청하는 키와 비교하세요."
+  cause:
+    en: "The key is `{{was}}`, not `{{wrong}}`. Capital letters count."
+    ko: "키는 `{{wrong}}`이(가) 아니라 `{{was}}`입니다. 대소문자를 구분합니다."
+
+- id: secret-name
+  number: 18
+  lesson: configuration
+  reason: config-missing
+  stage: 5
+  kind: Deployment
+  field: container.env.*.valueFrom.secretKeyRef.name
+  becomes: "{{was}}-old"
+  look: events
+  hint:
+    en: "Compare what `{{name}}` asks for with `kubectl get secrets`."
+    ko: "`{{name}}`이(가) 요청하는 이름을 `kubectl get secrets`와 비교하세요."
+  cause:
+    en: "A variable was to come from the Secret `{{wrong}}`, but there is only `{{was}}`."
+    ko: "환경 변수를 시크릿 `{{wrong}}`에서 가져오려 했지만 `{{was}}`만 있습니다."
+
+- id: secret-key
+  number: 19
+  lesson: configuration
+  reason: config-key
+  stage: 5
+  kind: Deployment
+  field: container.env.*.valueFrom.secretKeyRef.key
+  becomes: "{{typo was}}"
+  look: events
+  hint:
+    en: "`kubectl describe secret` shows the keys. Which one does `{{name}}` ask for?"
+    ko: "`kubectl describe secret`이 키를 보여 줍니다. `{{name}}`은(는) 어느 키를 요청하나요?"
+  cause:
+    en: "The Secret has the key `{{was}}`, and the pod asked for `{{wrong}}`."
+    ko: "시크릿에 있는 키는 `{{was}}`인데 파드는 `{{wrong}}`을(를) 요청했습니다."
+
+- id: volume-configmap
+  number: 20
+  lesson: configuration
+  reason: config-missing
+  stage: 3
+  kind: Deployment
+  field: pod.volumes.*.configMap.name
+  becomes: "{{typo was}}"
+  look: events
+  hint:
+    en: "A volume of `{{name}}` can't be set up. Compare it with `kubectl get configmaps`."
+    ko: "`{{name}}`의 볼륨을 준비하지 못했습니다. `kubectl get configmaps`와 비교하세요."
+  cause:
+    en: "The volume named the ConfigMap `{{wrong}}` for `{{was}}`. A pod stays in ContainerCreating until all its volumes are there."
+    ko: "볼륨에 컨피그맵 이름이 `{{was}}` 대신 `{{wrong}}`(으)로 적혀 있었습니다. 볼륨이 모두 준비될 때까지 파드는 ContainerCreating에 머뭅니다."
+
+- id: mount-path
+  number: 21
+  lesson: configuration
+  reason: not-ready
+  stage: 7
+  kind: Deployment
+  where: object.spec.template.spec.volumes.exists(v, has(v.configMap))
+  field: container.volumeMounts.0.mountPath
+  replace: /nginx/
+  with: /ngnix/
+  look: events
+  hint:
+    en: "Does nginx in `{{name}}` see the files of its ConfigMap? Look where they are mounted."
+    ko: "`{{name}}`의 nginx에 컨피그맵의 파일이 보이나요? 어디에 마운트되었는지 보세요."
+  cause:
+    en: "The ConfigMap was mounted at `{{wrong}}`, where nginx does not look. A mount makes any folder, so nothing complained."
+    ko: "컨피그맵이 nginx가 보지 않는 `{{wrong}}`에 마운트되었습니다. 마운트는 어떤 폴더든 만들어 주므로 오류가 나지 않았습니다."
+
+- id: nginx-syntax
+  number: 22
+  lesson: configuration
+  reason: crash
+  apps: [shop]
+  kind: ConfigMap
+  field: data.default\.conf
+  replace: proxy_pass
+  with: proxy_path
+  afterwards: ["kubectl rollout restart deployment/{{web}}"]
+  look: logs
+  hint:
+    en: "nginx names the file and the line. That file comes from the ConfigMap `{{name}}`."
+    ko: "nginx가 파일과 줄 번호를 알려 줍니다. 그 파일은 컨피그맵 `{{name}}`에서 옵니다."
+  cause:
+    en: "The ConfigMap had `proxy_path` for `proxy_pass`. Kubernetes does not check what is inside a file."
+    ko: "컨피그맵에 `proxy_pass` 대신 `proxy_path`가 적혀 있었습니다. 쿠버네티스는 파일 내용을 검사하지 않습니다."
+
+- id: variable-name
+  number: 23
+  lesson: configuration
+  reason: crash
+  stage: 6
+  apps: [shop]
+  kind: Deployment
+  field: container.env.2.name
+  becomes: PAYMENT_KEY
+  look: logs
+  hint:
+    en: "The program of `{{name}}` misses a variable. Compare its name with those in `env`."
+    ko: "`{{name}}`의 프로그램에 필요한 환경 변수가 없습니다. 그 이름을 `env`와 비교하세요."
+  cause:
+    en: "The program reads `{{was}}`, but the pod called the variable `{{wrong}}`."
+    ko: "프로그램은 `{{was}}`을(를) 읽는데 파드는 변수 이름을 `{{wrong}}`(으)로 정했습니다."
+
+- id: wrong-password
+  number: 24
+  lesson: configuration
+  reason: log
+  stage: 8
+  apps: [counter]
+  kind: Deployment
+  field: container.env.1.valueFrom.secretKeyRef.key
+  becomes: username
+  look: logs
+  hint:
+    en: "Redis refuses the password. Where does `{{name}}` take it from, and where does Redis?"
+    ko: "Redis가 비밀번호를 거부합니다. `{{name}}`은(는) 비밀번호를 어디서 가져오고, Redis는 어디서 가져오나요?"
+  cause:
+    en: "`DB_PASSWORD` came from the Secret's key `username`. That key exists, so the pod started."
+    ko: "`DB_PASSWORD`를 시크릿의 `username` 키에서 가져왔습니다. 있는 키라서 파드는 문제없이 시작했습니다."

@@ -1,0 +1,63 @@
+- id: target-port
+  number: 28
+  lesson: service-types
+  reason: service-port
+  kind: Service
+  where: type(object.spec.ports[0].targetPort) == int
+  field: spec.ports.0.targetPort
+  becomes: "{{next was}}"
+  look: path
+  hint:
+    en: "The Service `{{name}}` has endpoints. Compare their port with the container's."
+    ko: "서비스 `{{name}}`에는 엔드포인트가 있습니다. 그 포트를 컨테이너의 포트와 비교하세요."
+  cause:
+    en: "`targetPort` was {{wrong}}, but the program listens on {{was}}."
+    ko: "`targetPort`는 {{wrong}}인데 프로그램은 {{was}}번 포트를 엽니다."
+
+- id: target-port-name
+  number: 29
+  lesson: service-types
+  reason: service-port-name
+  kind: Service
+  where: type(object.spec.ports[0].targetPort) == string
+  field: spec.ports.0.targetPort
+  becomes: main
+  look: path
+  hint:
+    en: "The Service `{{name}}` names its `targetPort`. What is the container's port called?"
+    ko: "서비스 `{{name}}`은(는) `targetPort`를 이름으로 적었습니다. 컨테이너 포트의 이름은 무엇인가요?"
+  cause:
+    en: "The Service looked for a port called `main`, and the container calls it `{{was}}`."
+    ko: "서비스는 `main`이라는 포트를 찾는데 컨테이너의 포트 이름은 `{{was}}`입니다."
+
+- id: service-port
+  number: 30
+  lesson: service-types
+  reason: call-wrong-port
+  apps: [shop, counter, report, board, bank]
+  kind: Service
+  field: spec.ports.0.port
+  becomes: "{{next was}}"
+  look: path
+  hint:
+    en: "On which port is `{{name}}` called, and which one does `kubectl get services` show? A URL without a port means 80."
+    ko: "`{{name}}`은(는) 몇 번 포트로 호출되고, `kubectl get services`에는 몇 번이 나오나요? 포트가 없는 URL은 80번입니다."
+  cause:
+    en: "The Service offered port {{wrong}}, and its callers use {{was}}."
+    ko: "서비스는 {{wrong}}번 포트를 열었는데 호출하는 쪽은 {{was}}번을 씁니다."
+
+- id: service-protocol
+  number: 31
+  lesson: service-types
+  reason: call-wrong-port
+  apps: [shop, counter, report, board, bank]
+  kind: Service
+  field: spec.ports.0.protocol
+  becomes: UDP
+  look: path
+  hint:
+    en: "Read all of the column PORT(S) in `kubectl get service {{name}}`."
+    ko: "`kubectl get service {{name}}`의 PORT(S) 열을 끝까지 읽어 보세요."
+  cause:
+    en: "The Service's port was for UDP, and its callers use TCP."
+    ko: "서비스의 포트는 UDP용인데 호출하는 쪽은 TCP를 씁니다."

@@ -1,0 +1,172 @@
+import assert from 'node:assert/strict';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { DisposableStore, fillPlaceholders, messageOf } from '../../src/base/index.ts';
+import type { LabSession } from '../../src/editor/extension/connection/session.ts';
+import { lessonKubeconfig } from '../../src/editor/extension/lessons/lesson-files.ts';
+import { createLessonReach } from '../../src/editor/extension/lessons/lesson-reach.ts';
+import { createLessonScene } from '../../src/editor/extension/lessons/lesson-scene.ts';
+import {
+  adviceOf,
+  isLessonDone,
+  type LessonScene,
+  type LessonSession,
+  noProgress,
+  rightAnswersOf,
+  sayMissing,
+  startLessonSession,
+} from '../../src/editor/lessons/index.ts';
+import { getField, parsePath, withFields } from '../../src/editor/practice/fields.ts';
+import type { Action, Exercise } from '../../src/editor/practice/index.ts';
+import { readManifestDocuments, toYaml } from '../../src/formats/index.ts';
+import { realClock } from '../../src/platform/real/index.ts';
+import { runHere } from '../../test/tools/kubectl/run-here.ts';
+import { until } from './learner.ts';
+
+/** An exercise that is open in a lab, as its learner has it. */
+export interface Attempt {
+  readonly session: LessonSession;
+  /** Makes the moves. Rejects if a command keeps failing. */
+  act(actions: readonly Action[]): Promise<void>;
+  /** Makes the moves, and writes the answers that they print. Repeats the last one until all are printed. */
+  solve(actions: readonly Action[]): Promise<void>;
+  /** Rejects if the exercise is not solved within a minute. */
+  expectSolved(what: string): Promise<void>;
+  /** Rejects if the exercise is solved now, or within this time. */
+  expectUnsolved(what: string, waitMs: number): Promise<void>;
+  /** Waits until a keep tells the learner what has to stay. Rejects if the exercise is solved first. */
+  expectAdvice(what: string): Promise<void>;
+}
+
+const retryMs = 700;
+
+/** Sets an exercise's scene in a namespace of its own, lets `play` work on it, and deletes it. home: an empty folder. */
+export async function attempt(
+  cluster: LabSession,
+  { code, lesson, files, skills }: Exercise,
+  home: string,
+  play: (open: Attempt) => Promise<void>,
+): Promise<void> {
+  await mkdir(path.join(home, 'start'), { recursive: true });
+  for (const [file, text] of files) await writeFile(path.join(home, file), text);
+  const store = new DisposableStore();
+  // Changes of one session's scenes wait for each other. These are independent, and deleting one takes seconds.
+  const places = { cliPath: '', folder: home, onLog: () => undefined };
+  const scene = store.add(createLessonScene(Object.create(cluster), lesson, home, places));
+  const [reach, { client }, { schedule }] = [createLessonReach(cluster), cluster, realClock];
+  const session = store.add(startLessonSession({ lesson, progress: noProgress, client, scene, reach, schedule }));
+  const kubeconfig = await lessonKubeconfig(home, lesson.namespace, cluster.kubeconfigPath);
+  const terminal = { transcript: '', cwd: home, env: { HOME: path.dirname(home), KUBECONFIG: kubeconfig } };
+  try {
+    await until(
+      () => 'the scene is not set',
+      () => session.state.scene !== 'setting',
+    );
+    assert.ifError(session.state.scene === 'set' ? undefined : session.state.scene);
+    await play(createAttempt(session, scene, terminal));
+  } catch (error) {
+    const pods = await runHere(['kubectl', 'get', 'pods'], terminal);
+    const lines = [
+      `${code} (${skills.join(', ')}): ${messageOf(error)}`,
+      terminal.transcript.slice(-1500),
+      pods.output,
+    ];
+    throw new Error(lines.join('\n'));
+  } finally {
+    store.dispose();
+    await scene.clear();
+  }
+}
+
+interface Terminal {
+  transcript: string;
+  readonly cwd: string;
+  readonly env: NodeJS.ProcessEnv;
+}
+
+function createAttempt(session: LessonSession, scene: LessonScene, terminal: Terminal): Attempt {
+  const isSolved = () => isLessonDone(session.state.lesson, session.state.progress);
+  const advice = () => adviceOf(session.state.step, session.state.results);
+  const gaps = () => {
+    const { step, results } = session.state;
+    const open = step.checks.filter(({ id }) => results.get(id)?.passed !== true);
+    return [...open, ...advice()].map(({ id, text }) => {
+      const missing = results.get(id)?.missing;
+      return `${id}: ${missing ? sayMissing(missing, (one, ...values) => fillPlaceholders(one, values)) : text}`;
+    });
+  };
+  const act = async (actions: readonly Action[]) => {
+    for (const action of actions) {
+      const succeeds = () => runAction(action, terminal);
+      await until(() => `${JSON.stringify(action)} fails`, succeeds, retryMs); // a script is faster than pods start
+    }
+  };
+  return {
+    session,
+    act,
+    async solve(actions) {
+      await act(actions);
+      const last = actions.at(-1) ?? '';
+      const isAnswered = async () => {
+        if (writeAnswers(session, scene, terminal)) return true;
+        await runAction(last, terminal);
+        return false;
+      };
+      await until(() => 'no command prints the answer', isAnswered, retryMs);
+    },
+    expectSolved: (what) => until(() => [`${what} does not count`, ...gaps()].join('\n'), isSolved),
+    async expectUnsolved(what, waitMs) {
+      await sleep(waitMs);
+      assert(!isSolved(), `${what} counts as solved`);
+    },
+    async expectAdvice(what) {
+      await until(
+        () => [`${what} meets no keep`, ...gaps()].join('\n'),
+        () => isSolved() || advice().length > 0,
+      );
+      assert(!isSolved(), `${what} counts as solved`);
+    },
+  };
+}
+
+/** Resolves with true if the command has succeeded. */
+async function runAction(action: Action, terminal: Terminal): Promise<boolean> {
+  if (typeof action !== 'string' && 'apply' in action)
+    await writeFile(path.join(terminal.cwd, 'task.yaml'), toYaml(action.apply));
+  const line =
+    typeof action === 'string'
+      ? action
+      : 'apply' in action
+        ? 'kubectl apply -f task.yaml'
+        : `kubectl edit ${action.edit}`;
+  const words = (line.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []).map((word) =>
+    word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'),
+  );
+  const edit = async (file: string) => {
+    const [object] = readManifestDocuments(await readFile(file, 'utf8'));
+    assert(typeof action !== 'string' && 'edit' in action && typeof object === 'object' && object !== null);
+    const replaced = (field: string, old: string, now: string) => ({
+      [field]: String(getField(object, parsePath(field))).replace(old, () => now),
+    });
+    const fields = 'set' in action ? action.set : replaced(action.in, action.replace, action.with);
+    await writeFile(file, toYaml(withFields(object, fields)));
+  };
+  const { exitCode, output } = await runHere(words, { ...terminal, edit });
+  terminal.transcript += `$ ${line}\n${output}`;
+  return exitCode === 0;
+}
+
+/** Returns false if the terminal does not show an answer yet. */
+function writeAnswers(session: LessonSession, scene: LessonScene, { transcript }: Terminal): boolean {
+  const output = transcript.replace(/^\$ .*$/gm, '');
+  return session.state.step.checks.every((check) => {
+    if (check.kind !== 'answer') return true;
+    const isHere = ({ metadata }: { metadata: { namespace?: string } }) =>
+      (metadata.namespace ?? check.namespace) === check.namespace;
+    const view = { list: () => [...scene.informerOf(check.resource).lister.list(isHere)] };
+    const answer = rightAnswersOf(check, view).find((one) => output.includes(one));
+    if (answer !== undefined) session.write(check.id, answer);
+    return answer !== undefined;
+  });
+}

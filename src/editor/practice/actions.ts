@@ -1,0 +1,27 @@
+import { toYaml } from '../../formats/index.ts';
+import type { Action, Common, Language } from './catalog.ts';
+import { parsePath, showPath } from './fields.ts';
+import { fillTemplate, type Values } from './values.ts';
+
+const block = (yaml: string) => `\`\`\`\n${yaml.trimEnd()}\n\`\`\``;
+
+/** Says in Markdown how to make the moves. */
+export function sayActions(actions: readonly Action[], texts: Common['texts'], language: Language): string {
+  const say = (id: string, values: Values) => fillTemplate(texts[id]?.[language] ?? id, values);
+  const sayChange = ([source, value]: readonly [string, unknown]) => {
+    const field = showPath(parsePath(source));
+    if (value === null) return say('remove', { field });
+    if (typeof value !== 'object') return say('set', { field, value: toYaml(value).trim() });
+    return `${say('setBlock', { field })}\n\n${block(toYaml(value))}`;
+  };
+  const paragraphs = actions.flatMap((action) => {
+    if (typeof action === 'string') return `\`${action}\``;
+    if ('apply' in action) return [say('apply', {}), block(toYaml(action.apply))];
+    const changes =
+      'set' in action
+        ? Object.entries(action.set).map(sayChange)
+        : [say('replace', { field: showPath(parsePath(action.in)), old: action.replace, value: action.with })];
+    return [`\`kubectl edit ${action.edit}\``, ...changes];
+  });
+  return paragraphs.join('\n\n');
+}

@@ -1,0 +1,81 @@
+import { toYaml } from '../../formats/index.ts';
+import type { KubernetesObject } from '../../kubernetes/api/index.ts';
+import { type Lesson, type LessonStep, parseLesson } from '../lessons/index.ts';
+import { sayActions } from './actions.ts';
+import type { Action, CheckData, Common, Language } from './catalog.ts';
+import { formatCode, lessonIdOf, type Recipe } from './code.ts';
+
+/** A puzzle or a task, made from its code. */
+export interface Exercise {
+  readonly code: string;
+  readonly kind: 'puzzle' | 'task';
+  /** It has one step. */
+  readonly lesson: Lesson;
+  /** The manifests of the lesson's scene, by path. They hold nothing of the solution. */
+  readonly files: ReadonlyMap<string, string>;
+  /** The ids of its faults, or that of its task. */
+  readonly skills: readonly string[];
+  /** The ids of the course's lessons that explain it. */
+  readonly explainedBy: readonly string[];
+  readonly solution: readonly Action[];
+  /** For the scripted learner: another way that has to count, and one that must not. */
+  readonly otherSolution: readonly Action[] | undefined;
+  readonly shortCut: readonly Action[] | undefined;
+}
+
+/** What an exercise's lesson is made of. Texts are Markdown in one language. */
+export interface Draft extends Omit<Exercise, 'code' | 'lesson' | 'files'> {
+  readonly namespace: string;
+  readonly minutes: number;
+  readonly title: string;
+  readonly body: string;
+  /** Objects that have to run before the learner begins, and those that come after them. */
+  readonly start: readonly KubernetesObject[];
+  readonly broken: readonly KubernetesObject[];
+  readonly resources: readonly string[];
+  readonly nodeLabels: readonly string[];
+  readonly checks: readonly CheckData[];
+  readonly keeps: readonly CheckData[];
+  /** All but the last one, which is the solution. */
+  readonly hints: readonly string[];
+  /** What the result says before the solution. */
+  readonly result: string;
+}
+
+/** The id of an exercise's step. */
+const exerciseStep = 'solve';
+
+/** Makes a lesson that the lesson engine plays like any other. */
+export function toExercise(recipe: Recipe, draft: Draft, texts: Common['texts'], language: Language): Exercise {
+  const { namespace, minutes, resources, nodeLabels, title, body, checks, keeps, hints, result } = draft;
+  const files = new Map<string, string>();
+  const addFile = (path: string, objects: readonly KubernetesObject[]) => {
+    if (objects.length === 0) return [];
+    files.set(path, objects.map((object) => toYaml(object)).join('---\n'));
+    return [path];
+  };
+  const withoutText = ({ text: _, ...check }: CheckData) => check;
+  const structure = {
+    ...{ id: lessonIdOf(recipe), minutes, namespace, resources, nodeLabels },
+    start: addFile('start/first.yaml', draft.start),
+    broken: addFile('start/app.yaml', draft.broken),
+    steps: [{ id: exerciseStep, type: 'repair', checks: checks.map(withoutText), keeps: keeps.map(withoutText) }],
+  };
+  const words = [
+    `# ${title}`,
+    `## ${exerciseStep}: ${title}`,
+    ...checks.map(({ id, text }) => `- check ${id}: ${text[language]}`),
+    ...keeps.map(({ id, text }) => `- keep ${id}: ${text[language]}`),
+  ];
+  const lesson = parseLesson(JSON.stringify(structure), words.join('\n'), files);
+  const solution = sayActions(draft.solution, texts, language);
+  // These may have several lines, which the format of a lesson's texts has no place for.
+  const step = { ...lesson.steps[0], body, hints: [...hints, solution], result: `${result}\n\n${solution}` };
+  const { kind, skills, explainedBy, otherSolution, shortCut } = draft;
+  return {
+    ...{ kind, skills, explainedBy, otherSolution, shortCut, files },
+    code: formatCode(recipe),
+    lesson: { ...lesson, steps: [step as LessonStep] },
+    solution: draft.solution,
+  };
+}

@@ -1,0 +1,56 @@
+import { draftPuzzle, placeFaults, type PuzzleRecipe } from '../../../src/editor/practice/puzzle.ts';
+import { toExercise } from '../../../src/editor/practice/exercise.ts';
+import type { openPracticeLab } from './lab.ts';
+
+type Lab = Awaited<ReturnType<typeof openPracticeLab>>;
+
+/** A healthy app answers within this time, so a broken one has to stay silent longer. */
+const silenceMs = 6000;
+
+function puzzleOf({ catalog }: Lab, recipe: PuzzleRecipe) {
+  const puzzle = placeFaults(catalog, recipe);
+  if (puzzle === undefined) throw new Error(`there is no puzzle ${JSON.stringify(recipe)}`);
+  return puzzle;
+}
+
+/** Without its faults, the puzzle solves itself. */
+export function playHealthy(lab: Lab, recipe: PuzzleRecipe): Promise<void> {
+  const puzzle = puzzleOf(lab, recipe);
+  const draft = { ...draftPuzzle(lab.catalog, puzzle, 'en'), start: [lab.catalog.visitor], broken: puzzle.app.objects };
+  const exercise = toExercise(recipe, draft, lab.catalog.texts, 'en');
+  return lab.play(exercise, (open) => open.expectSolved('the healthy app'));
+}
+
+/** It is broken, stays so until the last fault is repaired, and is solved then. */
+export function playRepair(lab: Lab, recipe: PuzzleRecipe, restarts = false): Promise<void> {
+  return lab.play(lab.make(recipe), async (open) => {
+    if (restarts) await open.act(['kubectl delete pods -l app!=visitor --wait=false']);
+    for (const { fault, repair } of puzzleOf(lab, recipe).placements) {
+      await open.expectUnsolved(`an app with the fault ${fault.id}`, silenceMs);
+      await open.act(repair);
+    }
+    await open.expectSolved('the repair');
+  });
+}
+
+/** The short cut, if there is one, makes the app answer or not, but never solves the puzzle. */
+export async function playShortCut(lab: Lab, recipe: PuzzleRecipe): Promise<void> {
+  const exercise = lab.make(recipe);
+  const { shortCut } = exercise;
+  if (shortCut === undefined) return;
+  await lab.play(exercise, async (open) => {
+    await open.act(shortCut);
+    await open.expectAdvice('the short cut');
+    await open.expectUnsolved('the short cut', 3000);
+  });
+}
+
+export async function playOtherRepair(lab: Lab, recipe: PuzzleRecipe): Promise<void> {
+  const exercise = lab.make(recipe);
+  const { otherSolution } = exercise;
+  if (otherSolution === undefined) return;
+  await lab.play(exercise, async (open) => {
+    await open.act(otherSolution);
+    await open.expectSolved('another honest repair');
+  });
+}

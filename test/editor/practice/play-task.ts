@@ -1,0 +1,36 @@
+import type { Task } from '../../../src/editor/practice/index.ts';
+import type { openPracticeLab } from './lab.ts';
+
+type Lab = Awaited<ReturnType<typeof openPracticeLab>>;
+
+/** A scene's pods start within this time, and its checks have been asked. */
+const settleMs = 2500;
+
+/** The task is open at the start, and its solution solves it. */
+export function playSolution(lab: Lab, { number }: Task, seed: number): Promise<void> {
+  const exercise = lab.make({ task: number, seed });
+  return lab.play(exercise, async (open) => {
+    await open.expectUnsolved('the untouched task', settleMs);
+    await open.solve(exercise.solution);
+    await open.expectSolved('the solution');
+  });
+}
+
+export async function playOtherSolution(lab: Lab, { number }: Task, seed: number): Promise<void> {
+  const exercise = lab.make({ task: number, seed });
+  const { otherSolution } = exercise;
+  if (otherSolution === undefined) return;
+  await lab.play(exercise, async (open) => {
+    await open.solve(otherSolution);
+    await open.expectSolved('another right answer');
+  });
+}
+
+export function playNearMiss(lab: Lab, { number }: Task, seed: number): Promise<void> {
+  const exercise = lab.make({ task: number, seed });
+  return lab.play(exercise, async (open) => {
+    await open.act(exercise.shortCut ?? []);
+    for (const { id, kind } of open.session.state.step.checks) if (kind === 'answer') open.session.write(id, 'a guess');
+    await open.expectUnsolved('a near miss', 2 * settleMs);
+  });
+}

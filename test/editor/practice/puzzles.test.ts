@@ -1,0 +1,26 @@
+import { describe, it, vi } from 'vitest';
+import { drawPuzzle, type Fault } from '../../../src/editor/practice/index.ts';
+import { createSeededRandom } from '../../../src/platform/simulated/index.ts';
+import { firstSeed, openPracticeLab } from './lab.ts';
+import { playHealthy, playRepair, playShortCut } from './play-puzzle.ts';
+
+vi.setConfig({ maxConcurrency: 24, testTimeout: 240_000 });
+const lab = await openPracticeLab();
+const { apps, faults } = lab.catalog;
+
+function draw(wanted: Fault | undefined, among = apps, salt = 0) {
+  const random = createSeededRandom(firstSeed * 1000 + (wanted?.number ?? 0) + salt);
+  const recipe = drawPuzzle(lab.catalog, { level: 1, apps: among, faults, wanted }, () => random.next());
+  if (recipe === undefined) throw new Error('it fits no app');
+  return recipe;
+}
+
+describe.concurrent('the scripted learner', () => {
+  for (const app of apps)
+    it(`finds the app ${app.id} healthy without a fault`, () => playHealthy(lab, draw(undefined, [app])));
+  for (const fault of faults) {
+    it(`finds ${fault.id} broken, and repairs it`, () => playRepair(lab, draw(fault), fault.shortCut === undefined));
+    if (fault.shortCut !== undefined)
+      it(`can't solve ${fault.id} by a short cut`, () => playShortCut(lab, draw(fault, apps, 500)));
+  }
+});

@@ -1,0 +1,62 @@
+import { describe, it, vi } from 'vitest';
+import { drawPuzzle, formatCode, type Level } from '../../src/editor/practice/index.ts';
+import { placementsOf } from '../../src/editor/practice/placement.ts';
+import { placeFaults, type PuzzleRecipe } from '../../src/editor/practice/puzzle.ts';
+import { createSeededRandom } from '../../src/platform/simulated/index.ts';
+import { firstSeed, openPracticeLab } from '../editor/practice/lab.ts';
+import { playHealthy, playOtherRepair, playRepair, playShortCut } from '../editor/practice/play-puzzle.ts';
+import { playNearMiss, playOtherSolution, playSolution } from '../editor/practice/play-task.ts';
+
+vi.setConfig({ maxConcurrency: 20 });
+const lab = await openPracticeLab();
+const { catalog } = lab;
+const { apps, faults, tasks } = catalog;
+const seeds = Number(process.env['SEEDS'] ?? 500);
+
+/** For each place of a fault in an app, the first recipe that chooses it. */
+function recipesOfPlaces(app: number, fault: (typeof faults)[number]): readonly PuzzleRecipe[] {
+  const found = new Map<string, PuzzleRecipe>();
+  for (let seed = firstSeed; ; seed++) {
+    const recipe = { app, faults: [fault.number], seed };
+    const puzzle = placeFaults(catalog, recipe);
+    if (puzzle === undefined) return [];
+    const [{ index = 0, path = [] } = {}] = puzzle.placements;
+    found.set(`${index} ${path.join('.')}`, recipe);
+    if (found.size === placementsOf(fault, puzzle.app, puzzle.values).length) return [...found.values()];
+  }
+}
+
+async function playAll(recipe: PuzzleRecipe) {
+  await playRepair(lab, recipe);
+  await playShortCut(lab, recipe);
+  await playOtherRepair(lab, recipe);
+}
+
+describe.concurrent('every place', () => {
+  for (const fault of faults)
+    for (const app of apps)
+      for (const recipe of recipesOfPlaces(app.number, fault))
+        it(`${fault.id} in ${app.id}: ${formatCode(recipe)}`, () => playAll(recipe));
+});
+
+describe.concurrent('drawn puzzles', () => {
+  for (let seed = 0; seed < seeds; seed++) {
+    const random = createSeededRandom(firstSeed * 10_000 + seed);
+    const level = ((seed % 3) + 1) as Level;
+    const recipe = drawPuzzle(catalog, { level, apps, faults }, () => random.next()) as PuzzleRecipe;
+    it(`level ${level}: ${formatCode(recipe)}`, async () => {
+      await playHealthy(lab, recipe);
+      await playAll(recipe);
+    });
+  }
+});
+
+describe.concurrent('every task', () => {
+  for (const task of tasks) {
+    it(`${task.id} refuses a near miss`, () => playNearMiss(lab, task, firstSeed + 1));
+    it(`${task.id} takes another right answer`, () => playOtherSolution(lab, task, firstSeed + 2));
+    it(`${task.id} is solved with other values`, async () => {
+      for (let seed = 3; seed < 6; seed++) await playSolution(lab, task, firstSeed + seed);
+    });
+  }
+});
