@@ -36,6 +36,9 @@ texts:
   apply:
     en: "Save this as `task.yaml`, and run `kubectl apply -f task.yaml`."
     ko: "다음을 `task.yaml`로 저장하고 `kubectl apply -f task.yaml`을 실행합니다."
+  write:
+    en: "Give `{{file}}` this content."
+    ko: "`{{file}}` 파일의 내용을 다음과 같이 씁니다."
 
 # First hints: where to look. Many faults share one, so that it gives none of them away.
 looks:

@@ -48,8 +48,7 @@ export async function attempt(
   home: string,
   play: (open: Attempt) => Promise<void>,
 ): Promise<void> {
-  await mkdir(path.join(home, 'start'), { recursive: true });
-  for (const [file, text] of files) await writeFile(path.join(home, file), text);
+  for (const [file, text] of files) await writeIn(home, file, text);
   const store = new DisposableStore();
   // Changes of one session's scenes wait for each other. These are independent, and deleting one takes seconds.
   const places = { cliPath: '', folder: home, onLog: () => undefined };
@@ -77,6 +76,11 @@ export async function attempt(
     store.dispose();
     await scene.clear();
   }
+}
+
+async function writeIn(folder: string, file: string, text: string): Promise<void> {
+  await mkdir(path.dirname(path.join(folder, file)), { recursive: true });
+  await writeFile(path.join(folder, file), text);
 }
 
 interface Terminal {
@@ -132,6 +136,8 @@ function createAttempt(session: LessonSession, scene: LessonScene, terminal: Ter
 
 /** Resolves with true if the command has succeeded. */
 async function runAction(action: Action, terminal: Terminal): Promise<boolean> {
+  if (typeof action !== 'string' && 'write' in action)
+    return writeIn(terminal.cwd, action.write, action.text).then(() => true);
   if (typeof action !== 'string' && 'apply' in action)
     await writeFile(path.join(terminal.cwd, 'task.yaml'), toYaml(action.apply));
   const line =

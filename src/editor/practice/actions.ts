@@ -17,6 +17,7 @@ export function sayActions(actions: readonly Action[], texts: Common['texts'], l
   const paragraphs = actions.flatMap((action) => {
     if (typeof action === 'string') return `\`${action}\``;
     if ('apply' in action) return [say('apply', {}), block(toYaml(action.apply))];
+    if ('write' in action) return [say('write', { file: action.write }), block(action.text)];
     const changes =
       'set' in action
         ? Object.entries(action.set).map(sayChange)

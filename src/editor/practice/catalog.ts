@@ -1,6 +1,7 @@
 import { parse } from 'yaml';
 import type { KubernetesObject } from '../../kubernetes/api/index.ts';
 import { type LessonFolder, loadCel } from '../lessons/index.ts';
+import type { Sketch } from './sketch.ts';
 import type { Choices } from './values.ts';
 
 /** The folder below `lessons/` that has the catalog. It is no lesson. */
@@ -26,7 +27,9 @@ export type Action =
   /** The same, for a part of a long string. */
   | { readonly edit: string; readonly in: string; readonly replace: string; readonly with: string }
   /** A manifest to write and apply. */
-  | { readonly apply: object };
+  | { readonly apply: object }
+  /** A file of the learner's folder, and its whole new text. */
+  | { readonly write: string; readonly text: string };
 
 /** What codes name. A number is never changed or used again. */
 interface Numbered {
@@ -80,8 +83,9 @@ export interface Task extends Numbered {
   readonly lesson: string;
   readonly minutes: number;
   readonly values?: Choices;
-  readonly start?: readonly KubernetesObject[];
-  readonly broken?: readonly KubernetesObject[];
+  readonly start?: readonly (KubernetesObject | Sketch)[];
+  readonly broken?: readonly (KubernetesObject | Sketch)[];
+  readonly files?: Readonly<Record<string, string>>;
   readonly resources?: readonly string[];
   readonly nodeLabels?: readonly string[];
   readonly title: Text;

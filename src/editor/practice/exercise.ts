@@ -11,7 +11,7 @@ export interface Exercise {
   readonly kind: 'puzzle' | 'task';
   /** It has one step. */
   readonly lesson: Lesson;
-  /** The manifests of the lesson's scene, by path. They hold nothing of the solution. */
+  /** The manifests of the lesson's scene, and the learner's `files/`, by path. They hold nothing of the solution. */
   readonly files: ReadonlyMap<string, string>;
   /** The ids of its faults, or that of its task. */
   readonly skills: readonly string[];
@@ -32,6 +32,8 @@ export interface Draft extends Omit<Exercise, 'code' | 'lesson' | 'files'> {
   /** Objects that have to run before the learner begins, and those that come after them. */
   readonly start: readonly KubernetesObject[];
   readonly broken: readonly KubernetesObject[];
+  /** What the learner gets, by its path below `files/`. */
+  readonly learnerFiles?: Readonly<Record<string, string>>;
   readonly resources: readonly string[];
   readonly nodeLabels: readonly string[];
   readonly checks: readonly CheckData[];
@@ -48,7 +50,7 @@ const exerciseStep = 'solve';
 /** Makes a lesson that the lesson engine plays like any other. */
 export function toExercise(recipe: Recipe, draft: Draft, texts: Common['texts'], language: Language): Exercise {
   const { namespace, minutes, resources, nodeLabels, title, body, checks, keeps, hints, result } = draft;
-  const files = new Map<string, string>();
+  const files = new Map(Object.entries(draft.learnerFiles ?? {}).map(([path, text]) => [`files/${path}`, text]));
   const addFile = (path: string, objects: readonly KubernetesObject[]) => {
     if (objects.length === 0) return [];
     files.set(path, objects.map((object) => toYaml(object)).join('---\n'));
