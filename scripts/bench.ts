@@ -19,6 +19,7 @@ import { measureEventLoopDelay } from './bench/event-loop-delay.ts';
 import { measureEtcd } from './bench/etcd.ts';
 import { measureLargeStore } from './bench/store.ts';
 import { measureNetwork } from './bench/network.ts';
+import { measurePractice } from './bench/practice.ts';
 import { measurePrometheus } from './bench/prometheus.ts';
 import { measurePython } from './bench/python.ts';
 import { measureTerminal } from './bench/terminal.ts';
@@ -32,7 +33,7 @@ import { root } from './root.ts';
 
 /*
  * bench [control-plane] [cluster] [start] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [views]
- * [editor] [window] [terminal] [helm] [containers] [python] [network] [prometheus] [workloads] [yaml] [largest]: runs
+ * [editor] [window] [terminal] [practice] [helm] [containers] [python] [network] [prometheus] [workloads] [yaml] [largest]: runs
  * these benchmarks; without a name, all but largest.
  *
  * cluster compares Drydock with webernetes, the other Kubernetes in TypeScript. Both run the same Deployment without
@@ -68,6 +69,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   apiserver: () => measureApiServer(folder),
   kubectl: () => measureKubectl(folder),
   terminal: () => measureTerminal(folder),
+  practice: () => measurePractice(folder),
   helm: () => measureHelm(folder),
   containers: async () => [...(await measureContainers(folder)), await manyContainers()],
   python: () => measurePython(folder),

@@ -15,6 +15,9 @@ texts:
   ready:
     en: All pods are up to date and ready
     ko: 모든 파드가 최신이고 준비되었습니다
+  visitor:
+    en: The Deployment `visitor` asks the app for you. If it is gone, start over.
+    ko: 디플로이먼트 `visitor`가 앱에 요청을 보냅니다. 지웠다면 처음부터 다시 하세요.
   level2:
     en: There are two mistakes, in different parts of the app.
     ko: 잘못된 곳이 두 군데이고, 앱의 서로 다른 부분에 있습니다.
@@ -63,10 +66,10 @@ guards:
   - id: replicas
     kind: Deployment
     resource: deployments.apps
-    cel: object.spec.replicas >= {{replicas}}
+    cel: object.spec.replicas > 0
     text:
-      en: "The app needs its Deployment `{{name}}`, with at least {{replicas}} in `replicas`. If it is gone, start over."
-      ko: "앱에는 `replicas`가 {{replicas}} 이상인 디플로이먼트 `{{name}}`이(가) 필요합니다. 지웠다면 처음부터 다시 하세요."
+      en: "The app needs its Deployment `{{name}}`, with at least one pod. If it is gone, start over."
+      ko: "앱에는 파드가 하나 이상인 디플로이먼트 `{{name}}`이(가) 필요합니다. 지웠다면 처음부터 다시 하세요."
   - id: readiness
     kind: Deployment
     resource: deployments.apps

@@ -7,7 +7,7 @@ import { bundles } from '../build.ts';
 
 /** Builds the program and runs `drydock up`, with a home of its own. The caller ends the process. */
 export async function startBuiltCluster(folder: string) {
-  const cli = await buildProgram(folder, ['cli', 'kubectl', 'yaml', 'pod-preload']);
+  const cli = await buildProgram(folder, ['cli', 'kubectl', 'yaml', 're2js', 'pod-preload']);
   const home = path.join(folder, 'home');
   const lab = path.join(home, '.drydock', 'lab');
   await mkdir(lab, { recursive: true });

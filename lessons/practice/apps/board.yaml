@@ -12,24 +12,25 @@ visit: curl -sS -m 2 http://{{web}}
 answer: All {{resource}} are listed
 lessons: [rbac]
 keeps:
-  - id: secrets
-    access: list secrets
-    user: system:serviceaccount:{{namespace}}:{{account}}
-    allowed: false
-    text: &tooMuch
-      en: "`{{account}}` may now do much more than it needs. It should only read {{resource}}."
-      ko: "`{{account}}`의 권한이 필요 이상으로 넓어졌습니다. {{resource}} 읽기만 허용해야 합니다."
-  - id: deletes
-    access: delete {{resource}}
-    user: system:serviceaccount:{{namespace}}:{{account}}
-    allowed: false
-    text: *tooMuch
-  - id: account
-    cel: object.spec.template.spec.serviceAccountName == '{{account}}'
-    of: deployments.apps/{{web}}
+  - id: least
+    exec: >-
+      cd /var/run/secrets/kubernetes.io/serviceaccount;
+      ask() { curl -s -m 2 -o /dev/null -w '%{http_code} ' --cacert ca.crt -H "Authorization: Bearer $(cat token)"
+      -X "$1" "https://kubernetes.default.svc/api/v1/namespaces/{{namespace}}/$2"; };
+      ask GET secrets/none; ask DELETE {{resource}}/none
+    from: app={{web}}
+    container: asker
+    contains: 403 403
     text:
-      en: "`{{web}}` has to run as its own ServiceAccount, `{{account}}`."
-      ko: "`{{web}}`은(는) 전용 서비스 어카운트 `{{account}}`(으)로 실행해야 합니다."
+      en: "`{{web}}` may now do much more than it needs. It should only read {{resource}}."
+      ko: "`{{web}}`의 권한이 필요 이상으로 넓어졌습니다. {{resource}} 읽기만 허용해야 합니다."
+  - id: others
+    access: list {{resource}}
+    user: system:serviceaccount:{{namespace}}:default
+    allowed: false
+    text:
+      en: "Now every pod of the namespace has these rights. Give them only to the ServiceAccount of `{{web}}`."
+      ko: "이제 네임스페이스의 모든 파드가 이 권한을 가집니다. `{{web}}`의 서비스 어카운트에만 주세요."
 objects:
   - apiVersion: v1
     kind: ServiceAccount

@@ -78,7 +78,11 @@ export function draftPuzzle(catalog: Catalog, { app, values, placements, level }
       { id: 'answers', exec: app.visit, from: 'app=visitor', contains: app.answer, text: textOf('answers') },
       { id: 'ready', after: 'answers', cel: allReady, of: 'deployments.apps', text: textOf('ready') },
     ],
-    keeps: [...guardsOf(catalog, app.objects), ...(app.keeps ?? [])].map((keep) => ({ ...keep, after: 'answers' })),
+    keeps: [
+      { id: 'visitor', object: 'deployments.apps/visitor', text: textOf('visitor') },
+      // Before the app answers, a broken keep could point at the fault.
+      ...[...guardsOf(catalog, app.objects), ...(app.keeps ?? [])].map((keep) => ({ ...keep, after: 'answers' })),
+    ],
     hints: [
       joined([level === 1 ? undefined : textOf(`level${level}`), ...faults.map(({ look }) => catalog.looks[look])]),
       joined(faults.map(({ hint }) => hint)),
@@ -106,10 +110,9 @@ const allReady = `objects.all(d, d.status.observedGeneration == d.metadata.gener
 function guardsOf({ guards }: Catalog, objects: readonly KubernetesObject[]): readonly CheckData[] {
   return objects.flatMap((object) => {
     const { name } = object.metadata;
-    const replicas = (object as { readonly spec?: { readonly replicas?: number } }).spec?.replicas ?? 1;
     return guards
       .filter(({ kind }) => kind === object.kind)
-      .map((guard) => fillTemplate(guard, { name, replicas }))
+      .map((guard) => fillTemplate(guard, { name }))
       .filter(({ cel }) => evaluateExpression(cel, [object]) === true)
       .map(({ id, resource, cel, text }) => ({ id: `${id}.${name}`, cel, of: `${resource}/${name}`, text }));
   });
