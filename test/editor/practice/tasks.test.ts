@@ -5,6 +5,10 @@ import { playSolution } from './play-task.ts';
 vi.setConfig({ maxConcurrency: 24, testTimeout: 240_000 });
 const lab = await openPracticeLab();
 
+/** A few with different actions and checks. `test:long` plays all tasks, and so does TASKS=all. */
+const sample = ['create-deployment', 'kustomize-overlay', 'find-in-logs', 'least-rights', 'repair-service'];
+const tasks = lab.catalog.tasks.filter(({ id }) => process.env['TASKS'] === 'all' || sample.includes(id));
+
 describe.concurrent('the scripted learner', () => {
-  for (const task of lab.catalog.tasks) it(`solves ${task.id}`, () => playSolution(lab, task, firstSeed));
+  for (const task of tasks) it(`solves ${task.id}`, () => playSolution(lab, task, firstSeed));
 });

@@ -1,0 +1,140 @@
+- id: pending-pods
+  number: 67
+  lesson: requests
+  minutes: 4
+  values: { name: &names [web, front, pages, gallery], memory: [32, 48, 64], zone: [moon, attic, annex] }
+  broken:
+    - make: Deployment {{name}}
+      spec.replicas: 2
+      pod.nodeSelector: { "site-{{suffix}}": "{{zone}}" }
+      container.resources.requests.memory: "{{memory}}Ti"
+  nodeLabels: ["site-{{suffix}}"]
+  title: { en: No node takes them, ko: 받아 주는 노드가 없습니다 }
+  text:
+    en: "The 2 pods of the Deployment `{{name}}` stay Pending. Each should request {{memory}}Mi of memory, and any node will do. Get them to run."
+    ko: "디플로이먼트 `{{name}}`의 파드 2개가 Pending에 머물러 있습니다. 파드마다 메모리 {{memory}}Mi를 요청해야 하고, 노드는 어디든 괜찮습니다. 실행되게 하세요."
+  checks:
+    - &twoReady
+      id: ready
+      cel: >-
+        object.status.observedGeneration == object.metadata.generation
+        && [object.status.replicas, object.status.updatedReplicas, object.status.readyReplicas].all(n, n == 2)
+      of: deployments.apps/{{name}}
+      text: { en: 2 pods are up to date and ready, ko: 파드 2개가 최신이고 준비되었습니다 }
+    - id: request
+      cel: quantity(object.spec.template.spec.containers[0].resources.requests.memory).compareTo(quantity('{{memory}}Mi')) == 0
+      of: deployments.apps/{{name}}
+      text: { en: "Each requests {{memory}}Mi", ko: "파드마다 {{memory}}Mi를 요청합니다" }
+  hints:
+    - { en: "The scheduler gives its reasons in the events of `kubectl describe pod`.", ko: "스케줄러는 `kubectl describe pod`의 이벤트에 이유를 적습니다." }
+    - { en: "There are two causes: look at `nodeSelector`, and at the unit of the request.", ko: "원인은 둘입니다. `nodeSelector`와 요청의 단위를 보세요." }
+  result:
+    en: The event names only the first reason for each node, so one cause can hide another.
+    ko: 이벤트에는 노드마다 첫 번째 이유만 나오므로 한 원인이 다른 원인을 가릴 수 있습니다.
+  solution: [{ edit: "deployment {{name}}", set: { pod.nodeSelector: null, container.resources.requests.memory: "{{memory}}Mi" } }]
+  otherSolution:
+    - kubectl label nodes --all site-{{suffix}}={{zone}}
+    - kubectl set resources deployment {{name}} --requests=memory={{memory}}Mi
+  shortCut: [{ edit: "deployment {{name}}", set: { pod.nodeSelector: null, container.resources: null } }]
+
+- id: no-pods-at-all
+  number: 68
+  lesson: rbac
+  minutes: 3
+  values: { name: *names, account: [robot, runner, courier] }
+  broken: [{ make: "Deployment {{name}}", spec.replicas: 2, pod.serviceAccountName: "{{account}}" }]
+  title: { en: Not a single pod, ko: 파드가 하나도 없습니다 }
+  text:
+    en: "The Deployment `{{name}}` wants 2 pods, but has none. Its template is right, so leave it as it is. Get the pods to run."
+    ko: "디플로이먼트 `{{name}}`은(는) 파드 2개를 원하는데 하나도 없습니다. 템플릿은 올바르니 그대로 두고, 파드가 실행되게 하세요."
+  checks: [*twoReady]
+  keeps:
+    - { id: template, cel: "object.spec.template.spec.serviceAccountName == '{{account}}'", of: "deployments.apps/{{name}}", text: { en: Leave the template as it was., ko: 템플릿은 원래대로 두세요. } }
+  hints:
+    - { en: "Pods are made by the ReplicaSet. Read its events: `kubectl describe replicasets`.", ko: "파드는 레플리카셋이 만듭니다. `kubectl describe replicasets`에서 이벤트를 읽어 보세요." }
+    - { en: "Make what is missing. The controller waits longer after each failure, and `kubectl rollout restart` ends the wait.", ko: "없는 것을 만드세요. 컨트롤러는 실패할수록 오래 기다리는데, `kubectl rollout restart`를 하면 바로 다시 시도합니다." }
+  result:
+    en: A pod that the API server refuses never exists, so its owner has the event.
+    ko: API 서버가 거절한 파드는 아예 생기지 않으므로 이벤트는 그 주인에게 남습니다.
+  solution: ["kubectl create serviceaccount {{account}}", "kubectl rollout restart deployment {{name}}"]
+  otherSolution: ["kubectl create serviceaccount {{account}}"]
+  shortCut: ["kubectl set serviceaccount deployment {{name}} default"]
+
+- id: names-do-not-resolve
+  number: 69
+  lesson: expose
+  minutes: 4
+  values: { name: [ledger, stock, records], caller: [till, kiosk, desk] }
+  start:
+    - { make: "Deployment {{name}}" }
+    - { make: "Service {{name}}" }
+    - { make: "Deployment {{caller}}", container.image: curlimages/curl, container.command: [sleep, infinity], pod.dnsPolicy: Default }
+  title: { en: A name that is not found, ko: 찾을 수 없는 이름 }
+  text:
+    en: "In the pod of the Deployment `{{caller}}`, `curl http://{{name}}` fails, although the Service works. Repair the Deployment, so that it finds all Services by their names."
+    ko: "서비스는 정상인데도 디플로이먼트 `{{caller}}`의 파드에서 `curl http://{{name}}` 명령이 실패합니다. 모든 서비스를 이름으로 찾을 수 있게 디플로이먼트를 고치세요."
+  checks:
+    - { id: answers, exec: "curl -s -m 2 http://{{name}}", from: "app={{caller}}", contains: nginx, text: { en: "`{{caller}}` gets the page", ko: "`{{caller}}`이(가) 페이지를 받습니다" } }
+    - { id: all, exec: "curl -sk -m 2 https://kubernetes.default/version && echo found", from: "app={{caller}}", contains: found, text: { en: It finds other Services too, ko: 다른 서비스도 찾습니다 } }
+  hints:
+    - { en: "Compare `/etc/resolv.conf` in both pods.", ko: "두 파드의 `/etc/resolv.conf`를 비교해 보세요." }
+    - { en: "Read `kubectl explain pod.spec.dnsPolicy`.", ko: "`kubectl explain pod.spec.dnsPolicy`를 읽어 보세요." }
+  result:
+    en: "`Default` is not the default: it means the node's DNS, which knows no Services."
+    ko: "`Default`는 기본값이 아닙니다. 서비스를 모르는 노드의 DNS를 쓴다는 뜻입니다."
+  solution: [{ edit: "deployment {{caller}}", set: { pod.dnsPolicy: ClusterFirst } }]
+  otherSolution: [{ edit: "deployment {{caller}}", set: { pod.dnsPolicy: null } }]
+  shortCut: ["kubectl rollout restart deployment {{caller}}"]
+
+- id: find-exit-code
+  number: 70
+  lesson: jobs
+  minutes: 3
+  values: { name: [import, migrate, export], code: { from: 10, to: 120 } }
+  broken:
+    - make: Job {{name}}
+      run: echo done
+      spec.backoffLimit: 0
+      pod.initContainers:
+        - { name: fetch, image: "busybox:1.36", command: [sh, -c, "true"] }
+        - { name: verify, image: "busybox:1.36", command: [sh, -c, "exit $(({{code}} + 1))"] }
+  title: { en: How did it end?, ko: 어떻게 끝났을까 }
+  text:
+    en: "The Job `{{name}}` has failed, and its log says nothing. Find out the exit code of the container that failed."
+    ko: "잡 `{{name}}`이(가) 실패했는데 로그에는 아무것도 없습니다. 실패한 컨테이너의 종료 코드를 알아내세요."
+  checks:
+    - { id: answer, answer: pods, is: "{{next code}}", text: { en: The exit code, ko: 종료 코드 } }
+  hints:
+    - { en: "The Job's pod is still there, and its status remembers each container.", ko: "잡의 파드는 아직 남아 있고, 그 상태에 컨테이너마다 기록이 있습니다." }
+    - { en: "In `kubectl describe pod`, look at the init containers too.", ko: "`kubectl describe pod`에서 초기화 컨테이너도 살펴보세요." }
+  result:
+    en: A code above 128 usually means a signal, such as 137 for SIGKILL. The others are the program's own.
+    ko: 128보다 큰 코드는 보통 시그널을 뜻합니다(SIGKILL은 137). 나머지는 프로그램이 스스로 정한 값입니다.
+  solution: ["kubectl describe pods -l job-name={{name}}"]
+  otherSolution: ['kubectl get pods -o jsonpath="{.items[*].status.initContainerStatuses[*].state.terminated.exitCode}"']
+  shortCut: [kubectl get jobs]
+
+- id: find-failing-probe
+  number: 71
+  lesson: probes
+  minutes: 3
+  values: { a: &two { from: 10, to: 99 }, b: *two, c: *two, d: *two }
+  broken:
+    - { make: "Pod unit-{{a}}2", container.readinessProbe: { httpGet: { port: 80 }, periodSeconds: 5 } }
+    - { make: "Pod unit-{{b}}5", container.readinessProbe: { httpGet: { port: 8080 }, periodSeconds: 5 } }
+    - { make: "Pod unit-{{c}}7", container.readinessProbe: { httpGet: { port: 80, path: /ready }, periodSeconds: 5 } }
+    - { make: "Pod unit-{{d}}9", container.readinessProbe: { exec: { command: [cat, /tmp/ready] }, periodSeconds: 5 } }
+  title: { en: Each for its own reason, ko: 이유는 저마다 다릅니다 }
+  text:
+    en: "Several pods here are not ready. Find out which one's server answers its probe, but with an HTTP error."
+    ko: "여기 있는 파드 몇 개가 준비되지 않았습니다. 그중 서버가 프로브에 응답은 하지만 HTTP 오류를 돌려주는 파드를 알아내세요."
+  checks:
+    - { id: answer, answer: pods, is: "unit-{{c}}7", text: { en: "The pod's name", ko: 파드 이름 } }
+  hints:
+    - { en: The kubelet writes an event when a probe fails., ko: 프로브가 실패하면 kubelet이 이벤트를 남깁니다. }
+    - { en: "`kubectl events --types=Warning` shows them all. Look for a status code.", ko: "`kubectl events --types=Warning`으로 한꺼번에 볼 수 있습니다. 상태 코드를 찾으세요." }
+  result:
+    en: "`connection refused` points to the port, and a status code to the path or the app."
+    ko: "`connection refused`면 포트를, 상태 코드가 나오면 경로나 앱을 의심하세요."
+  solution: [kubectl events --types=Warning]
+  shortCut: [kubectl get pods]
