@@ -1,19 +1,26 @@
+import { h, render as renderInto } from 'preact';
 import type { CourseHostMessage, CoursePage, CoursePanelMessage, CourseView } from '../../src/editor/protocol/index.ts';
 import { openChannel } from '../shared/channel.ts';
 import { addStyles, element } from '../shared/dom.ts';
 import { pageStyles } from '../shared/page-styles.ts';
 import { setLanguage, translate } from '../shared/translate.ts';
+import { ClassPage } from './class-page.tsx';
+import { PracticePage } from './practice-page.tsx';
 import { renderFound, renderGlossary, renderGroups, renderNext, renderRecords } from './pages.ts';
 import { courseStyles } from './styles.ts';
 
-/* The course map: the way through all lessons, the glossary, and what the learner has done. */
+/* The course map: the way through all lessons, practice, the glossary, and what the learner has done. */
 addStyles(pageStyles + courseStyles);
 const post = openChannel<CourseHostMessage, CoursePanelMessage>((message) => {
   setLanguage(message);
   const isSame = JSON.stringify(course) === JSON.stringify(message.course);
   course = message.course;
+  latest = message;
+  renderComponents();
   if (message.page !== undefined) turnTo(message.page);
-  else if (!isSame) render(); // otherwise a button could be replaced while it is pressed
+  else if (!isSame && shown !== 'practice' && shown !== 'class')
+    render(); // otherwise a button could be replaced while it is pressed
+  else renderHeader();
 });
 
 const pages: Readonly<Record<CoursePage, { title(): string; render(view: CourseView): readonly HTMLElement[] }>> = {
@@ -29,11 +36,16 @@ const pages: Readonly<Record<CoursePage, { title(): string; render(view: CourseV
     render: (view) =>
       renderGroups(view, view.chapters, (title, index) => translate('Chapter {0}: {1}', index, title), post),
   },
+  practice: { title: () => translate('Practise'), render: () => [practiceRoot] },
   glossary: { title: () => translate('Glossary'), render: (view) => [renderGlossary(view, view.glossary, post)] },
   record: { title: () => translate('What I have done'), render: (view) => renderRecords(view, post) },
+  class: { title: () => translate('Class'), render: () => [classRoot] },
 };
 
 let course: CourseView | undefined;
+let latest: CourseHostMessage | undefined;
+const practiceRoot = element('div', { class: 'practice' });
+const classRoot = element('div', { class: 'class' });
 let shown: CoursePage = 'path';
 const heading = element('h1', {});
 const search = element('input', { type: 'text', role: 'searchbox', spellcheck: 'false', oninput: render });
@@ -49,21 +61,33 @@ document.body.replaceChildren(
 
 function turnTo(page: CoursePage): void {
   shown = page;
+  if (page === 'practice') post({ type: 'showPractice' });
   search.value = '';
   render();
   main.scrollTop = 0;
 }
 
+/** These pages change in place, so that the focus and a typed code stay. */
+function renderComponents(): void {
+  renderInto(h(PracticePage, { view: latest?.practice, codeProblem: latest?.codeProblem, post }), practiceRoot);
+  renderInto(latest?.class && h(ClassPage, { view: latest.class, post }), classRoot);
+}
+
 function render(): void {
   if (course === undefined) return;
+  renderHeader();
   const query = search.value.trim().toLowerCase();
+  content.replaceChildren(...(query === '' ? pages[shown].render(course) : renderFound(course, query, post)));
+}
+
+function renderHeader(): void {
   heading.textContent = translate('Course Map');
   search.placeholder = search.ariaLabel = translate('Search for a term or a command');
   for (const [page, tab] of tabs) {
     tab.textContent = pages[page].title();
-    tab.ariaCurrent = page === shown && query === '' ? 'page' : null;
+    tab.ariaCurrent = page === shown && search.value.trim() === '' ? 'page' : null;
+    tab.hidden = page === 'class' && latest?.class === undefined;
   }
-  content.replaceChildren(...(query === '' ? pages[shown].render(course) : renderFound(course, query, post)));
 }
 
 post({ type: 'ready' });

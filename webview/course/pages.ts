@@ -8,7 +8,8 @@ import type {
 import { button, element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 
-type Post = (message: CoursePanelMessage) => void;
+/** Sends a message to the extension. */
+export type Post = (message: CoursePanelMessage) => void;
 
 /** A term names so many of the lessons that use it. */
 const lessonsOfTermMax = 3;
@@ -140,6 +141,7 @@ export function renderRecords({ records }: CourseView, post: Post): readonly HTM
     button('button', translate('Export…'), () => post({ type: 'export' })),
     button('button', translate('Import…'), () => post({ type: 'import' })),
     button('button', translate('Start the course over…'), () => post({ type: 'reset' })),
+    button('button', translate('For teachers: a class’s progress…'), () => post({ type: 'chooseClass' })),
   ];
   return [
     element('div', { class: 'row' }, ...buttons),

@@ -37,4 +37,28 @@ dd .link { min-height: 24px; margin-right: 14px; font-size: 13px; }
 .record { padding-top: 12px; border-top: 1px solid var(--line); }
 .record h3 { margin: 8px 0 0; }
 .record ul { margin: 0; padding-left: 20px; }
+.practice section, .class section { margin-bottom: 14px; }
+.practice p, .practice .row { margin-bottom: 6px; }
+.practice .row, .class .row { align-items: center; }
+.practice label { display: inline-flex; align-items: center; gap: 6px; min-height: 24px; }
+.practice input[type=checkbox] { flex: none; width: 15px; height: 15px; margin: 0; accent-color: var(--vscode-focusBorder); }
+.practice input[type=text] { width: 150px; padding: 2px 10px; font-family: var(--vscode-editor-font-family); }
+.practice [aria-invalid=true] { border-color: var(--vscode-errorForeground); }
+.practice select { max-width: 100%; min-height: 30px; padding: 0 6px; border: 1px solid var(--vscode-dropdown-border, var(--line)); border-radius: 2px; color: var(--vscode-dropdown-foreground); background: var(--vscode-dropdown-background); font: inherit; }
+.error { color: var(--vscode-errorForeground); }
+.callout { padding: 8px 14px 2px; border-left: 3px solid var(--vscode-focusBorder); background: var(--vscode-textBlockQuote-background); }
+.score h3 { display: flex; align-items: baseline; gap: 10px; margin: 8px 0 0; font-size: 14px; }
+.score h3 :last-child { margin-left: auto; }
+summary { cursor: pointer; }
+.score details > div { margin: 4px 0 10px 5px; padding-left: 14px; border-left: 1px solid var(--line); font-size: 13px; }
+code { padding: 1px 3px; border-radius: 3px; color: inherit; background: var(--vscode-textCodeBlock-background); font-family: var(--vscode-editor-font-family); font-size: 0.92em; }
+pre code { display: block; padding: 8px 12px; white-space: pre-wrap; }
+main > div:has(> .class) { max-width: 1000px; }
+.class table { width: 100%; margin-bottom: 14px; border-collapse: collapse; table-layout: fixed; font-size: 13px; line-height: 1.5; }
+.class th, .class td { padding: 6px 10px 6px 0; border-top: 1px solid var(--line); text-align: left; vertical-align: top; }
+.class thead th { border: 0; color: var(--vscode-descriptionForeground); font-weight: 400; }
+.class thead th:first-child { width: 14%; }
+.class thead th:nth-child(2) { width: 26%; }
+.class th .muted { display: block; }
+.class ul { margin: 0; padding-left: 16px; }
 `;

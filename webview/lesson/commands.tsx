@@ -3,8 +3,14 @@ import type { LessonStepView } from '../../src/editor/protocol/index.ts';
 import { translate } from '../shared/translate.ts';
 import { PostButton } from './post.tsx';
 
+interface CommandsProps {
+  readonly step: LessonStepView;
+  /** The learner may have to write a manifest. */
+  readonly hasScratchFile: boolean;
+}
+
 /** The commands of a step, and the buttons that lead to a terminal. */
-export function Commands({ step }: { readonly step: LessonStepView }): JSX.Element {
+export function Commands({ step, hasScratchFile }: CommandsProps): JSX.Element {
   const { commands, needsTerminal, needsSecondTerminal, terminalNotice } = step;
   return (
     <div class="commands">
@@ -26,6 +32,11 @@ export function Commands({ step }: { readonly step: LessonStepView }): JSX.Eleme
       {needsTerminal && (
         <div class="row">
           <PostButton message={{ type: 'openTerminal' }}>{translate('Open the terminal')}</PostButton>
+          {hasScratchFile && (
+            <PostButton name="scratch" message={{ type: 'openScratchFile' }}>
+              {translate('Open {0}', 'task.yaml')}
+            </PostButton>
+          )}
           {needsSecondTerminal && (
             <PostButton message={{ type: 'openSecondTerminal' }}>{translate('Open a second terminal')}</PostButton>
           )}

@@ -32,7 +32,7 @@ export interface Toggle {
   toggle(): void;
 }
 
-interface ButtonsProps {
+export interface ButtonsProps {
   readonly lesson: LessonView;
   readonly offersHint: boolean;
   readonly readOn: ReadOn;
@@ -67,11 +67,7 @@ export function Buttons({ lesson, offersHint, readOn, notes, goOn }: ButtonsProp
         </button>
       )}
       <span class="space" />
-      {!step.isDone && step.hints.length < step.hintCount && (
-        <PostButton name="hint" look={offersHint ? 'button offered' : 'button'} message={{ type: 'revealHint' }}>
-          {offersHint ? translate('Do you want a hint?') : translate('Hint')}
-        </PostButton>
-      )}
+      <HintButton step={step} isOffered={offersHint} />
       {isFinished && <CleanUp isCleanedUp={isCleanedUp} />}
       {isFinished && !nextLesson ? (
         <PostButton name="next" look="button primary" message={{ type: 'openRecord' }}>
@@ -89,6 +85,22 @@ export function Buttons({ lesson, offersHint, readOn, notes, goOn }: ButtonsProp
         </button>
       )}
     </div>
+  );
+}
+
+/** It is there while a hint is left. */
+export function HintButton({
+  step,
+  isOffered,
+}: {
+  readonly step: LessonStepView;
+  readonly isOffered: boolean;
+}): JSX.Element | null {
+  if (step.isDone || step.hints.length >= step.hintCount) return null;
+  return (
+    <PostButton name="hint" look={isOffered ? 'button offered' : 'button'} message={{ type: 'revealHint' }}>
+      {isOffered ? translate('Do you want a hint?') : translate('Hint')}
+    </PostButton>
   );
 }
 

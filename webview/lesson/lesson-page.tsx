@@ -5,6 +5,7 @@ import { type Links, LinksContext } from '../shared/markdown.tsx';
 import { progressRing } from '../shared/toolkit.ts';
 import { translate } from '../shared/translate.ts';
 import { Checklist } from './checklist.tsx';
+import { ExamButtons, ExerciseButtons, ExerciseHeader, ExerciseLessons } from './exercise.tsx';
 import { Note } from './fields.tsx';
 import { Buttons, Gaps, type Toggle } from './footer.tsx';
 import { Header } from './header.tsx';
@@ -61,7 +62,8 @@ const Loading = () => (
 
 /** Only `main` scrolls, so the checklist and the buttons are always in sight. */
 function StepPage({ lesson, state, send }: PageProps & { readonly lesson: LessonView }): JSX.Element {
-  const { step, steps, obstacle, nextLesson } = lesson;
+  const { step, steps, obstacle, nextLesson, exercise, exam } = lesson;
+  const kind = exam === undefined ? exercise?.kind : 'task';
   const main = useRef<HTMLElement>(null);
   const post = useRepliesInSight(main, send);
   const readOn = useReadOn(main, step.isDone);
@@ -76,7 +78,8 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
   const goOn = () => {
     if (!step.isDone) return setTries(tries + 1);
     if (readOn.leadToNext()) return;
-    if (step.id !== steps.at(-1)?.id) post({ type: 'next' });
+    if (exercise !== undefined) post({ type: 'nextExercise' });
+    else if (step.id !== steps.at(-1)?.id) post({ type: 'next' });
     else if (nextLesson !== undefined) post({ type: 'openLesson', lessonId: nextLesson.id });
   };
   const isHeldUp = tries > 0 && !step.isDone;
@@ -84,19 +87,22 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
   return (
     <PostContext.Provider value={post}>
       <LinksContext.Provider value={linksOf(step, post)}>
-        <Header lesson={lesson} />
-        <main ref={main}>
+        {kind === undefined ? <Header lesson={lesson} /> : <ExerciseHeader lesson={lesson} />}
+        <main ref={main} class={kind && 'exercise'}>
           <div>
             <Notice {...state} obstacle={obstacle} />
             <WayChoice lesson={lesson} />
-            {obstacle === undefined && <Step step={step} />}
+            {obstacle === undefined && <Step step={step} kind={kind} />}
+            {obstacle === undefined && exercise && <ExerciseLessons lessons={exercise.lessons} />}
             {obstacle === undefined && <Note note={lesson.note} isOpen={notes.isOpen} />}
           </div>
         </main>
         {obstacle === undefined && step.checks.length > 0 && <Checklist checks={step.checks} isHeldUp={isHeldUp} />}
         <footer>
           <Gaps step={step} isHeldUp={isHeldUp} />
-          {obstacle === undefined && <Buttons {...{ lesson, offersHint, readOn, notes, goOn }} />}
+          {exam && <ExamButtons exam={exam} lessonId={lesson.id} />}
+          {exercise && <ExerciseButtons {...{ lesson, offersHint, readOn, goOn }} />}
+          {obstacle === undefined && kind === undefined && <Buttons {...{ lesson, offersHint, readOn, notes, goOn }} />}
         </footer>
       </LinksContext.Provider>
     </PostContext.Provider>

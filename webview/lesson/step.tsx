@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { LessonStepView } from '../../src/editor/protocol/index.ts';
+import type { ExerciseView, LessonStepView } from '../../src/editor/protocol/index.ts';
 import { Markdown } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
 import { Commands } from './commands.tsx';
@@ -15,16 +15,24 @@ const typeNames = {
   observe: () => translate('Look'),
   explain: () => translate('Explain'),
   repair: () => translate('Repair'),
+  puzzle: () => translate('Puzzle'),
+  task: () => translate('Task'),
 };
 
+interface StepProps {
+  readonly step: LessonStepView;
+  /** Only for an exercise. */
+  readonly kind: ExerciseView['kind'] | undefined;
+}
+
 /** A step from its title to its result. Its checks are not here, because they don't scroll. */
-export function Step({ step }: { readonly step: LessonStepView }): JSX.Element {
+export function Step({ step, kind }: StepProps): JSX.Element {
   const { type, guess, picture, sentence, today } = step;
   return (
     <>
       <div class="title">
         <h1 tabIndex={-1}>{step.title}</h1>
-        {type !== 'recap' && <span class="type">{typeNames[type]()}</span>}
+        {type !== 'recap' && <span class="type">{typeNames[kind ?? type]()}</span>}
       </div>
       {guess && <Expectation about={guess.title} text={guess.text} />}
       <Markdown text={step.body} />
@@ -33,12 +41,12 @@ export function Step({ step }: { readonly step: LessonStepView }): JSX.Element {
         <AskField key={ask.id} {...ask} />
       ))}
       {step.files.length > 0 && <Files files={step.files} />}
-      {(step.commands.length > 0 || step.needsTerminal) && <Commands step={step} />}
+      {(step.commands.length > 0 || step.needsTerminal) && <Commands step={step} hasScratchFile={kind !== undefined} />}
       {sentence && <Sentence {...sentence} />}
       {step.questions.map((question) => (
         <Question key={question.id} step={step} question={question} />
       ))}
-      <Help advice={step.advice} hints={step.hints} />
+      <Help advice={step.advice} hints={kind !== undefined && step.isDone ? [] : step.hints} />
       {step.isDone && (step.result !== undefined || guess !== undefined) && <Result step={step} />}
       {picture && type !== 'predict' && <Picture {...picture} />}
       {today !== undefined && (

@@ -111,5 +111,14 @@ footer .primary { margin-left: auto; }
 .gaps > :not(.sr-only) { position: relative; max-height: 30vh; overflow: auto; margin: 0 0 8px; }
 .gaps ul { margin: 0; padding-left: 18px; }
 .number { display: inline-grid; place-items: center; width: 18px; height: 18px; margin: 0 1px; border-radius: 50%; color: var(--vscode-editor-background); background: var(--vscode-foreground); font-size: 11px; font-weight: 700; line-height: 1; vertical-align: 1px; }
+header .code { color: var(--vscode-foreground); font-family: var(--vscode-editor-font-family); user-select: all; }
+.facts .clock { color: var(--vscode-foreground); font-weight: 600; }
+.exam-tasks { display: flex; flex-wrap: wrap; gap: 3px; margin: 2px 0 4px; padding: 0; list-style: none; }
+.exam-tasks button { min-width: 40px; height: 24px; border: 1px solid var(--line); border-radius: 3px; font-size: 12px; text-align: center; }
+.exam-tasks button:hover { background: var(--vscode-list-hoverBackground); }
+.exam-tasks [aria-current] { border: 2px solid var(--vscode-focusBorder); font-weight: 700; }
+.exercise pre code { font-size: 12px; white-space: pre-wrap; }
+.exercise .ways:has(pre) { grid-template-columns: 100%; }
+.ways section { min-width: 0; }
 @media (forced-colors: active) { .passed .tick { forced-color-adjust: none; } }
 `;

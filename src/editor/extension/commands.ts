@@ -9,6 +9,7 @@ import { monitoringCommands } from './monitoring/monitoring-commands.ts';
 import { objectCommands } from './objects/object-commands.ts';
 import { chooseCommands } from './other-cluster/choose-commands.ts';
 import type { Parts } from './parts.ts';
+import { practiceCommands } from './practice/practice-commands.ts';
 import { showQuickMenu } from './status-bar/quick-menu.ts';
 import type { TreeEntry } from './tree/tree-entry.ts';
 import { workflowCommands } from './workflows/workflow-commands.ts';
@@ -24,6 +25,7 @@ export function createCommands(parts: Parts): Commands {
     ...objectCommands(parts),
     ...applicationCommands(parts),
     ...lessonCommands(parts),
+    ...practiceCommands(parts),
     ...monitoringCommands(parts),
     ...workflowCommands(parts),
     ...chartCommands(parts),

@@ -10,7 +10,7 @@ import { watchMissingTrust } from './lab/folder-trust.ts';
 import { showOutage } from './lab/quorum-warning.ts';
 import { createLanguageAnswers } from './language/language-answers.ts';
 import { createLanguageService } from './language/language-service.ts';
-import { createCoursePanel } from './lessons/course-panel.ts';
+import { type CoursePanel, createCoursePanel } from './lessons/course-panel.ts';
 import { createLessonLibrary } from './lessons/lesson-library.ts';
 import { createLessonPanel } from './lessons/lesson-panel.ts';
 import { createLessonTree, type LessonEntry } from './lessons/lesson-tree.ts';
@@ -23,6 +23,9 @@ import { createObjectActions } from './objects/object-actions.ts';
 import { pickObject } from './objects/pick-object.ts';
 import { createForwards } from './objects/port-forward-menu.ts';
 import { createChosenCluster } from './other-cluster/chosen-cluster.ts';
+import { createPractice } from './practice/practice.ts';
+import { createPracticeStore } from './practice/practice-store.ts';
+import { withQuietExercises } from './practice/quiet-reasons.ts';
 import { readSettings } from './settings.ts';
 import { Terminals } from './terminal/terminals.ts';
 import { createClusterTree } from './tree/cluster-tree.ts';
@@ -121,11 +124,11 @@ function createActions(core: Core) {
   );
   const manifests = createManifestActions(language, problems, refused, texts, warnOfOutage);
   const objects = createObjectActions(texts, forwards, (ref) => reasons.of(ref));
-  const reasons: Reasons = keep(
-    createReasons(chosen, planes, refused, async (fix) =>
-      applyFix(await chosen.start(), { language, manifests, objects, refused }, fix),
-    ),
+  const practiceStore = keep(createPracticeStore(core.context.globalState));
+  const allReasons = createReasons(chosen, planes, refused, async (fix) =>
+    applyFix(await chosen.start(), { language, manifests, objects, refused }, fix),
   );
+  const reasons: Reasons = keep(withQuietExercises(allReasons, language, practiceStore));
   /** Finds the object of a tree line or a manifest. Otherwise the user picks one by name. */
   const withObject = (
     args: readonly unknown[],
@@ -139,7 +142,7 @@ function createActions(core: Core) {
         (await pickObject(session, kindToPick));
       return ref === undefined ? undefined : run(session, ref);
     });
-  return { texts, files, forwards, manifests, objects, reasons, withObject };
+  return { texts, files, forwards, manifests, objects, reasons, practiceStore, withObject };
 }
 
 /** The terminal, the trees, the graph and dashboards. */
@@ -156,11 +159,14 @@ function createViews(parts: Core & Actions) {
   return { terminal, clusterTree, library, lessonTree, trust, graph, dashboards };
 }
 
-/** Lessons, the course map and the welcome page. */
+/** Lessons, practice, the course map and the welcome page. */
 function createTeaching(parts: Core & Actions & Views) {
   const { keep } = parts;
   const lessonPanel = keep(createLessonPanel(parts));
-  const course = keep(createCoursePanel({ ...parts, lessonPanel }));
+  const practice = keep(
+    createPractice({ ...parts, lessonPanel, showPractice: (atScore) => course.open('practice', atScore) }),
+  );
+  const course: CoursePanel = keep(createCoursePanel({ ...parts, lessonPanel, practice }));
   const welcome = keep(createWelcomePanel({ ...parts, lessonPanel }));
-  return { lessonPanel, course, welcome };
+  return { lessonPanel, practice, course, welcome };
 }

@@ -26,6 +26,7 @@ export {
   formatProgressFile,
   mergeProgress,
   parseProgressFile,
+  practiceInFile,
 } from './progress.ts';
 export { isInputFor } from './program-input.ts';
 export { readSceneManifests, type SceneManifest } from './scene-manifests.ts';

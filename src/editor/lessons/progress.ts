@@ -95,10 +95,14 @@ const fileKind = 'DrydockProgress';
 /** Raise it if an earlier release would misread the file. A file without one has version 1. */
 const fileFormatVersion = 1;
 
-/** The text of a file with the progress of all lessons, by id. */
-export function formatProgressFile(lessons: ReadonlyMap<string, LessonProgress>): string {
-  return `${JSON.stringify({ kind: fileKind, formatVersion: fileFormatVersion, lessons: portable([...lessons]) }, undefined, 2)}\n`;
+/** The text of a file with the progress of all lessons, by id, and the record of practice. Earlier releases skip that. */
+export function formatProgressFile(lessons: ReadonlyMap<string, LessonProgress>, practice?: object): string {
+  const file = { kind: fileKind, formatVersion: fileFormatVersion, lessons: portable([...lessons]), practice };
+  return `${JSON.stringify(file, undefined, 2)}\n`;
 }
+
+/** The record of practice in a text that parseProgressFile has accepted. Its form is not checked. */
+export const practiceInFile = (text: string): unknown => (JSON.parse(text.trim()) as { practice?: unknown }).practice;
 
 /** Reads a text of formatProgressFile. Returns 'newer' for one of a newer Drydock, and undefined for every other text. */
 export function parseProgressFile(text: string): ReadonlyMap<string, LessonProgress> | 'newer' | undefined {

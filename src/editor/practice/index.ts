@@ -4,3 +4,27 @@ export { drawPuzzle, type PuzzleWish } from './draw-puzzle.ts';
 export type { Exercise } from './exercise.ts';
 export { makeExercise } from './make-exercise.ts';
 export type { Level } from './puzzle.ts';
+export { chooseNext, reviewsOf, type Wish, wishLike } from './choose-next.ts';
+export {
+  drawExam,
+  type Exam,
+  type ExamSize,
+  examSizes,
+  examWeights,
+  minutesLeftOf,
+  parseExam,
+  scoreOf,
+} from './exam.ts';
+export { nextUnlock, type Offer, offerOf } from './offer.ts';
+export { type Pupil, readPupil } from './pupil.ts';
+export {
+  type ExamResult,
+  mergeRecords,
+  noRecord,
+  parseRecord,
+  type PracticeRecord,
+  skillId,
+  withAttempt,
+  withExam,
+  withoutAttempt,
+} from './record.ts';

@@ -1,6 +1,15 @@
 import type { TermView } from './lesson-panel.ts';
 import { fromEveryPanel, type Strings } from './panel.ts';
-import { type MessageOf, parseMessage, parseText } from '../../formats/messages/index.ts';
+import type { ClassView, PracticeView } from './practice.ts';
+import {
+  type MessageOf,
+  oneOf,
+  parseCount,
+  parseFlag,
+  parseMessage,
+  parseOptionalText,
+  parseText,
+} from '../../formats/messages/index.ts';
 
 /** A lesson on the course map. */
 export interface CourseLessonView {
@@ -41,13 +50,19 @@ export interface CourseView {
   readonly records: readonly LessonRecord[];
 }
 
-export type CoursePage = 'path' | 'chapters' | 'glossary' | 'record';
+export type CoursePage = 'path' | 'chapters' | 'practice' | 'glossary' | 'record' | 'class';
 
 /** Extension → course map. */
 export interface CourseHostMessage {
   readonly language: 'en' | 'ko';
   readonly strings: Strings;
   readonly course: CourseView;
+  /** Only after `showPractice`, because it needs the catalog. */
+  readonly practice?: PracticeView | undefined;
+  /** Why the code of the latest `openCode` does not open. */
+  readonly codeProblem?: string | undefined;
+  /** Only after a teacher has chosen a folder. */
+  readonly class?: ClassView | undefined;
   /** Turn to this page. */
   readonly page?: CoursePage | undefined;
 }
@@ -60,6 +75,19 @@ const fromPanel = {
   export: {},
   import: {},
   reset: {},
+  // The page Practise:
+  showPractice: {},
+  newPuzzle: { level: parseCount },
+  newTask: { domain: parseOptionalText },
+  review: {},
+  openCode: { code: parseText },
+  includeAll: { isOn: parseFlag },
+  startExam: { size: oneOf('full', 'short') },
+  resumeExam: {},
+  endExam: {},
+  // A folder of exports:
+  chooseClass: {},
+  reloadClass: {},
 };
 
 /** Course map → extension. */

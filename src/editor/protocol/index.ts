@@ -11,3 +11,4 @@ export * from './course-panel.ts';
 export type * from './objects.ts';
 export type * from './packet.ts';
 export type * from './raft.ts';
+export type * from './practice.ts';

@@ -1,4 +1,5 @@
 import { fromEveryPanel, type PanelCluster, type PanelInit } from './panel.ts';
+import type { ExamView, ExerciseView } from './practice.ts';
 import {
   type Fields,
   type MessageOf,
@@ -118,6 +119,9 @@ export interface LessonView {
   /** Why the lesson can't check the cluster yet. Its button sends `setScene`. Without one, the learner only waits. */
   readonly obstacle?: { readonly text: string; readonly button?: string } | undefined;
   readonly nextLesson?: { readonly id: string; readonly title: string };
+  /** Only for a puzzle or a task. One of a running exam has `exam` instead. */
+  readonly exercise?: ExerciseView;
+  readonly exam?: ExamView;
 }
 
 /** Extension → lesson panel. */
@@ -160,6 +164,13 @@ const fromPanel = {
   openLesson: { lessonId: parseText },
   openCourse: {},
   openRecord: {},
+  openPractice: {},
+  nextExercise: {},
+  copyCode: {},
+  /** Open a file in the exercise's folder for the learner's own manifests. */
+  openScratchFile: {},
+  openExamTask: { lessonId: parseText },
+  endExam: {},
   /** Show an object in the graph that the lesson's text names by this id. */
   showObject: { object: parseText },
   /** The learner's pointer or focus is at an object's name in the text. Undefined: no longer. */

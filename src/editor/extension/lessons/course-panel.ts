@@ -1,45 +1,75 @@
 import * as vscode from 'vscode';
 import type { Disposable } from '../../../base/index.ts';
 import {
+  type ClassView,
   type CourseHostMessage,
   type CoursePage,
   type CoursePanelMessage,
   parseCoursePanelMessage,
 } from '../../protocol/index.ts';
 import { refreshMs } from '../connection/object-store.ts';
+import { readClassFolder } from '../practice/class-folder.ts';
+import type { Practice } from '../practice/practice.ts';
+import type { PracticeStore } from '../practice/practice-store.ts';
+import { toPracticeView } from '../practice/practice-view.ts';
 import { afterPause } from '../ui/after-pause.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { type Asked, connectPage, createPanel, type Page, type PanelTools, restorePanel } from '../ui/panel.ts';
 import type { Reporter } from '../ui/report-errors.ts';
-import { exportProgress, importProgress, printRecords, resetProgress } from './course-progress.ts';
+import { exportProgress, importProgress, printRecords, resetProgress, usualFolder } from './course-progress.ts';
 import { toCourseView } from './course-view.ts';
 import type { LessonPanel } from './lesson-panel.ts';
 import type { Workplace } from './lesson-workplace.ts';
 
-/** The course map: all lessons, the glossary, and what the learner has done. It needs no cluster. */
+/** The course map: all lessons, practice, the glossary, and what the learner has done. It needs no cluster. */
 export interface CoursePanel extends Disposable {
-  open(page?: CoursePage): void;
+  /** atScore: the page *Practise* shows the latest exam first. */
+  open(page?: CoursePage, atScore?: boolean): void;
+  /** Shows a folder of pupils' exports. Without one, it asks. */
+  openClass(folder?: vscode.Uri): Promise<void>;
   restore(panel: vscode.WebviewPanel): void;
 }
 
 export interface CourseTools extends PanelTools, Workplace, Reporter {
   readonly lessonPanel: LessonPanel;
+  readonly practice: Practice;
+  readonly practiceStore: PracticeStore;
 }
 
 /** Creates the panel's manager. No panel is open yet. */
 export function createCoursePanel(tools: CourseTools): CoursePanel {
-  const { cluster, library, lessonPanel, report } = tools;
+  const { cluster, library, lessonPanel, practice, practiceStore, report } = tools;
   let current: Page<CourseHostMessage> | undefined;
   /** The page to turn to when the panel is ready. */
   let wanted: CoursePage | undefined;
+  let showsPractice = false;
+  let hasNewScore = false;
+  let codeProblem: string | undefined;
+  let shownClass: { readonly folder: vscode.Uri; readonly view: ClassView } | undefined;
 
   const view = async () =>
     toCourseView(await library.ownCourse(), await library.lessons(), await library.glossary(), library.progressOf, t);
   const show = async (page?: CoursePage) => {
     const course = await view();
+    const practiceView = showsPractice ? await toPracticeView(library, practiceStore.get(), hasNewScore) : undefined;
     if (current === undefined) return;
     current.panel.title = t('Course Map');
-    current.post({ ...currentLanguage(), course, page });
+    current.post({ ...currentLanguage(), course, page, practice: practiceView, codeProblem, class: shownClass?.view });
+  };
+  const open = (page?: CoursePage, atScore = false) => {
+    hasNewScore = atScore;
+    wanted = page;
+    if (current === undefined) return adopt(createPanel(tools, 'course', t('Course Map'), vscode.ViewColumn.One));
+    current.panel.reveal();
+    void report(() => show(page));
+  };
+  const openClass = async (given?: vscode.Uri) => {
+    const question = { defaultUri: usualFolder(), canSelectFiles: false, canSelectFolders: true };
+    const folder =
+      given ?? (await vscode.window.showOpenDialog({ ...question, title: t('Folder with the pupils’ exports') }))?.[0];
+    if (folder === undefined) return;
+    shownClass = { folder, view: await readClassFolder(folder, library) };
+    open('class');
   };
   const answer = async (message: Asked<CoursePanelMessage>) => {
     switch (message.type) {
@@ -50,11 +80,36 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
       case 'print':
         return printRecords((await view()).records);
       case 'export':
-        return exportProgress(library);
+        return exportProgress(library, practiceStore);
       case 'import':
-        return importProgress(library, lessonPanel);
+        return importProgress(library, lessonPanel, practiceStore);
       case 'reset':
-        return resetProgress(library, lessonPanel, cluster);
+        return resetProgress(library, lessonPanel, cluster, practice);
+      case 'showPractice':
+        showsPractice = true;
+        return show();
+      case 'newPuzzle':
+        return vscode.commands.executeCommand('drydock.newPuzzle', message.level);
+      case 'newTask':
+        return practice.openNew({ kind: 'task', domain: message.domain });
+      case 'review':
+        return practice.openNew({ kind: 'review' });
+      case 'openCode':
+        codeProblem = await practice.checkCode(message.code);
+        await show();
+        return codeProblem ?? practice.openCode(message.code);
+      case 'includeAll':
+        return practiceStore.update({ includesAll: message.isOn });
+      case 'startExam':
+        return practice.exam.start(message.size);
+      case 'resumeExam':
+        return practice.exam.open();
+      case 'endExam':
+        return practice.exam.end();
+      case 'chooseClass':
+        return openClass();
+      case 'reloadClass':
+        return openClass(shownClass?.folder);
     }
   };
   const adopt = (panel: vscode.WebviewPanel) => {
@@ -62,17 +117,17 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
     const update = current.disposables.add(afterPause(refreshMs, () => panel.visible && report(show)));
     current.disposables.add(library.onDidChangeProgress(update.soon));
     current.disposables.add(library.onDidChangeLessons(update.soon));
+    current.disposables.add(practiceStore.onDidChange(update.soon));
     panel.onDidChangeViewState(update.soon);
-    panel.onDidDispose(() => (current = undefined));
+    panel.onDidDispose(() => {
+      current = codeProblem = shownClass = undefined;
+      showsPractice = false;
+    });
     current.load();
   };
   return {
-    open(page) {
-      wanted = page;
-      if (current === undefined) return adopt(createPanel(tools, 'course', t('Course Map'), vscode.ViewColumn.One));
-      current.panel.reveal();
-      void report(() => show(page));
-    },
+    open,
+    openClass,
     restore(panel) {
       current?.panel.dispose();
       adopt(restorePanel(tools, panel));

@@ -1,9 +1,18 @@
 /** What a learner can do with the progress of the whole course: print, export, import, reset. */
 import { homedir } from 'node:os';
 import * as vscode from 'vscode';
-import { formatProgressFile, mergeProgress, noProgress, parseProgressFile } from '../../lessons/index.ts';
+import {
+  formatProgressFile,
+  mergeProgress,
+  noProgress,
+  parseProgressFile,
+  practiceInFile,
+} from '../../lessons/index.ts';
+import { mergeRecords, parseRecord } from '../../practice/index.ts';
 import type { LessonRecord } from '../../protocol/index.ts';
 import type { Cluster } from '../lab/cluster-lifecycle.ts';
+import type { Practice } from '../practice/practice.ts';
+import type { PracticeStore } from '../practice/practice-store.ts';
 import { agrees } from '../ui/ask.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { escapeHtml } from '../ui/panel.ts';
@@ -13,7 +22,7 @@ import type { LessonLibrary } from './lesson-library.ts';
 import type { LessonPanel } from './lesson-panel.ts';
 
 /** The progress of the whole course is about a twentieth of this. */
-const fileBytesMax = 2 * 1024 * 1024;
+export const progressFileBytesMax = 2 * 1024 * 1024;
 const printStyles =
   'body{font:11pt/1.5 system-ui,sans-serif;max-width:44em;margin:2em auto;word-break:keep-all}section{break-inside:avoid;border-top:1px solid #999}h2{font-size:13pt;margin-bottom:0}h3{font-size:10pt;margin:.6em 0 0}p,ul{margin:0 0 .6em}';
 
@@ -39,16 +48,20 @@ export async function printRecords(records: readonly LessonRecord[]): Promise<vo
 }
 
 /** Saves progress, answers and notes in a file that the user chooses. */
-export async function exportProgress(library: LessonLibrary): Promise<void> {
-  await saveAs('drydock-progress.json', formatProgressFile(library.allProgress()));
+export async function exportProgress(library: LessonLibrary, store: PracticeStore): Promise<void> {
+  await saveAs('drydock-progress.json', formatProgressFile(library.allProgress(), store.get().record));
 }
 
 /** Adds the progress of a file that the user chooses. See mergeProgress. */
-export async function importProgress(library: LessonLibrary, lessonPanel: LessonPanel): Promise<void> {
+export async function importProgress(
+  library: LessonLibrary,
+  lessonPanel: LessonPanel,
+  store: PracticeStore,
+): Promise<void> {
   const [uri] = (await vscode.window.showOpenDialog({ defaultUri: usualFolder(), filters: { JSON: ['json'] } })) ?? [];
   if (uri === undefined) return;
-  const imported =
-    (await vscode.workspace.fs.stat(uri)).size > fileBytesMax ? undefined : parseProgressFile(await readUserText(uri));
+  const text = (await vscode.workspace.fs.stat(uri)).size > progressFileBytesMax ? '' : await readUserText(uri);
+  const imported = parseProgressFile(text);
   if (imported === undefined)
     throw new Error(t('This file has no progress of Drydock. Choose a file that “Export…” has saved.'));
   if (imported === 'newer')
@@ -57,11 +70,17 @@ export async function importProgress(library: LessonLibrary, lessonPanel: Lesson
   const known = (await library.lessons()).filter(({ id }) => imported.has(id));
   for (const { id } of known)
     library.keepProgress(id, mergeProgress(library.progressOf(id), imported.get(id) ?? noProgress));
+  store.update({ record: mergeRecords(store.get().record, parseRecord(practiceInFile(text))) });
   tell(t('Lessons imported: {0} of {1}', known.length, imported.size));
 }
 
 /** Asks, then deletes all progress and what the lessons have made. */
-export async function resetProgress(library: LessonLibrary, lessonPanel: LessonPanel, cluster: Cluster): Promise<void> {
+export async function resetProgress(
+  library: LessonLibrary,
+  lessonPanel: LessonPanel,
+  cluster: Cluster,
+  practice: Practice,
+): Promise<void> {
   const isWanted = await agrees({
     message: t('Start the whole course over?'),
     detail: t(
@@ -81,6 +100,7 @@ export async function resetProgress(library: LessonLibrary, lessonPanel: LessonP
     await library.folderOf(lesson, true);
     library.keepProgress(lesson.id, noProgress);
   }
+  await practice.reset();
 }
 
 async function saveAs(name: string, text: string): Promise<vscode.Uri | undefined> {
@@ -91,4 +111,5 @@ async function saveAs(name: string, text: string): Promise<vscode.Uri | undefine
   return uri;
 }
 
-const usualFolder = () => vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(homedir());
+/** Where dialogs for files begin. */
+export const usualFolder = (): vscode.Uri => vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(homedir());

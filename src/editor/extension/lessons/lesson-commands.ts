@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { isBrokenCluster, type Lesson, type Term } from '../../lessons/index.ts';
+import { formatCode, recipeOfLesson } from '../../practice/index.ts';
 import type { Commands } from '../command-ids.ts';
 import type { Parts } from '../parts.ts';
 import { readSettings } from '../settings.ts';
@@ -19,7 +20,17 @@ function topicsOf(lesson: Lesson, glossary: readonly Term[]): readonly string[] 
 }
 
 /** The commands for the welcome page, lessons and the course. */
-export function lessonCommands({ context, chosen, graph, library, lessonPanel, course, welcome, ready }: Parts) {
+export function lessonCommands({
+  context,
+  chosen,
+  graph,
+  library,
+  lessonPanel,
+  course,
+  welcome,
+  practice,
+  ready,
+}: Parts) {
   const pickLesson = async (): Promise<string | undefined> => {
     const [lessons, glossary] = await Promise.all([library.lessons(), library.glossary()]);
     return (
@@ -46,6 +57,8 @@ export function lessonCommands({ context, chosen, graph, library, lessonPanel, c
     'drydock.openLesson': async ([id]) => {
       const lessonId = typeof id === 'string' ? id : await pickLesson();
       if (lessonId === undefined) return;
+      const recipe = recipeOfLesson(lessonId);
+      if (recipe !== undefined) return practice.openCode(formatCode(recipe));
       chosen.chooseLab();
       await lessonPanel.open(lessonId);
     },

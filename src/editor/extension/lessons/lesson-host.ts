@@ -23,8 +23,9 @@ import {
 import { realClock } from '../../../platform/real/index.ts';
 import type { GraphPanel } from '../graph/graph-panel.ts';
 import type { MissingTrust } from '../lab/folder-trust.ts';
-import type { LanguageService } from '../language/language-service.ts';
 import type { Dashboards } from '../monitoring/dashboard-panel.ts';
+import { asExercise } from '../practice/exercise-view.ts';
+import type { PracticeStore } from '../practice/practice-store.ts';
 import { readSettings } from '../settings.ts';
 import { trustQuestionNotice } from '../terminal/trust-question.ts';
 import type { CommandEvent } from '../terminal/terminal-tab.ts';
@@ -32,6 +33,7 @@ import type { Terminals } from '../terminal/terminals.ts';
 import { columnBeside } from '../ui/editor-column.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { type Asked, connectPage, type Page, type PanelTools } from '../ui/panel.ts';
+import { tell } from '../ui/short-notices.ts';
 import type { Reasons } from '../why/reasons.ts';
 import { checkedObjects, pointAt, pointNowhere, refOfFound, stageOf } from './lesson-pointer.ts';
 import { createLessonReach } from './lesson-reach.ts';
@@ -40,6 +42,7 @@ import { toLessonView } from './lesson-view.ts';
 import {
   isDoneWithFile,
   openLessonFile,
+  openScratchFile,
   saveLessonFiles,
   showsOneOf,
   terminalPlaceOf,
@@ -57,7 +60,7 @@ export interface LessonTools extends PanelTools, Workplace {
   readonly graph: GraphPanel;
   readonly dashboards: Dashboards;
   readonly reasons: Reasons;
-  readonly language: LanguageService;
+  readonly practiceStore: PracticeStore;
   readonly layout: WindowLayout;
 }
 
@@ -100,6 +103,7 @@ export class LessonHost {
       vscode.workspace.onDidGrantWorkspaceTrust(() => this.show()),
       vscode.window.onDidOpenTerminal(() => this.show()),
       vscode.window.onDidCloseTerminal(() => this.show()),
+      tools.practiceStore.onDidChange(() => this.show()),
       tools.terminal.onCommand((event) => this.noteCommand(event)),
       toDisposable(() => {
         graph.point(pointNowhere);
@@ -197,12 +201,12 @@ export class LessonHost {
         }),
       );
       this.session.onChange(({ progress }) => {
-        this.show();
-        if (progress === kept || (!vscode.window.state.focused && isBehind())) return;
+        if (progress === kept || (!vscode.window.state.focused && isBehind())) return this.show();
         // Its terminal still points to the namespace that is now gone.
         if (progress.isCleanedUp && !kept.isCleanedUp) terminal.leaveOtherLessons(undefined);
         library.keepProgress(lesson.id, progress);
         kept = progress;
+        this.show(); // after that, because an exam's view reads what is kept
       });
       this.bringTerminal().catch((error: unknown) => this.fail(error));
     }
@@ -230,13 +234,14 @@ export class LessonHost {
     if (!this.page.isReady) return;
     const { lessons, course, glossary } = this;
     const allButtons = readSettings().lessonButtons === 'all';
-    const view = toLessonView(this.state(), {
+    const asLesson = toLessonView(this.state(), {
       lessons,
       course,
       glossary,
       allButtons,
       terminalNotice: trustQuestionNotice(),
     });
+    const view = asExercise(asLesson, this.tools.library, lessons, this.tools.practiceStore.get().exam);
     const shown = JSON.stringify([view, this.pointed, this.state().progress.found]);
     if (shown === this.shown) return;
     this.shown = shown;
@@ -251,7 +256,6 @@ export class LessonHost {
   /** Keeps the open step's answer out of all views and the editor. Hides the repairs of the nodes in keptDown. */
   private hide(riddle: Riddle | undefined, keptDown: readonly string[], scope?: LessonScope): void {
     this.tools.reasons.hide(riddle, keptDown, scope);
-    this.tools.language.hide(riddle);
   }
 
   /** Tells the graph what the visible texts speak of. */
@@ -303,6 +307,20 @@ export class LessonHost {
         return void vscode.commands.executeCommand('drydock.openCourse');
       case 'openRecord':
         return void vscode.commands.executeCommand('drydock.openCourse', 'record');
+      case 'openPractice':
+        return void vscode.commands.executeCommand('drydock.practise');
+      case 'nextExercise':
+        graph.uncover(panel.viewColumn);
+        return void vscode.commands.executeCommand('drydock.nextExercise');
+      case 'copyCode':
+        return this.copyCode();
+      case 'openScratchFile':
+        await this.tools.layout.makeRoomAboveTerminal();
+        return openScratchFile(this.tools, lesson, columnBeside(panel.viewColumn));
+      case 'openExamTask':
+        return void vscode.commands.executeCommand('drydock.mockExam', message.lessonId);
+      case 'endExam':
+        return void vscode.commands.executeCommand('drydock.endExam');
       case 'setScene':
         return this.setSceneAgain();
       case 'note':
@@ -344,6 +362,12 @@ export class LessonHost {
       case 'openLink':
         return void vscode.env.openExternal(vscode.Uri.parse(message.url, true));
     }
+  }
+
+  private async copyCode(): Promise<void> {
+    const code = this.tools.library.exercises.opened(this.lesson.id)?.code ?? '';
+    await vscode.env.clipboard.writeText(code);
+    tell(t('Copied: {0}', code));
   }
 
   /** Brings the graph to the front. In a lesson that uses metrics, an open dashboard comes instead. */

@@ -1,4 +1,4 @@
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type * as vscode from 'vscode';
 import { createTurns, type Disposable, DisposableStore, Emitter, type Listen, messageOf } from '../../../base/index.ts';
@@ -25,6 +25,7 @@ import { decodeTextFile } from '../../../formats/index.ts';
 import { openTextFolder } from '../../../platform/real/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { setFolderNamespace } from '../manifests/file-namespace.ts';
+import { createExerciseShelf, type ExerciseShelf, isExercise } from '../practice/exercise-shelf.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { sayReadError } from '../ui/user-text.ts';
 import { copyLessonFiles } from './lesson-files.ts';
@@ -39,13 +40,18 @@ export interface LessonLibrary extends Disposable {
   ownCourse(): Promise<Course>;
   /** All lessons with all their ways, in the recommended order. Those of the workspace come last. */
   lessons(): Promise<readonly Lesson[]>;
+  /** One of `lessons`, or the lesson of a puzzle or a task, which no list has. */
+  find(lessonId: string): Promise<Lesson | undefined>;
+  readonly exercises: ExerciseShelf;
+  /** Deletes the files and the progress of a puzzle or a task. */
+  discardExercise(lessonId: string): Promise<void>;
   glossary(): Promise<readonly Term[]>;
   /** Call this when the language has changed. The lessons are then read again. */
   forget(): void;
   /** Fires after `forget`, and when a lesson of the workspace was saved. */
   readonly onDidChangeLessons: Listen<void>;
   progressOf(lessonId: string): LessonProgress;
-  /** The progress of every lesson that was begun, also in other workspaces. */
+  /** The progress of every lesson that was begun, also in other workspaces. Without exercises. */
   allProgress(): ReadonlyMap<string, LessonProgress>;
   keepProgress(lessonId: string, progress: LessonProgress): void;
   readonly onDidChangeProgress: Listen<string>;
@@ -68,6 +74,10 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   const disposables = new DisposableStore();
   const progressChanged = disposables.add(new Emitter<string>());
   const lessonsChanged = disposables.add(new Emitter<void>());
+  const exercises = createExerciseShelf(
+    path.join(builtIn, practiceFolder),
+    path.join(context.globalStorageUri.fsPath, 'exercises'),
+  );
   /** The folder of each lesson, by id. */
   const sources = new Map<string, string>();
   /** Files are copied in turn, because a double click asks twice. */
@@ -140,17 +150,31 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
       if (progress !== undefined) void context.globalState.update(keyPrefix + lesson.id, progress);
     }
   };
-  const sourceOf = ({ id }: Lesson) => sources.get(id) ?? path.join(builtIn, id);
-  const copyOf = ({ id }: Lesson) => path.join(context.globalStorageUri.fsPath, 'lessons', id);
+  const sourceOf = ({ id }: Lesson) =>
+    sources.get(id) ?? (isExercise(id) ? exercises.sourceOf(id) : path.join(builtIn, id));
+  const copyOf = ({ id }: Pick<Lesson, 'id'>) => path.join(context.globalStorageUri.fsPath, 'lessons', id);
   const builtInLessons = () => (read.lessons ??= readBuiltIn());
   const wholeCourse = async () => withWorkspace(await course(), await workspace());
+  const allLessons = async () => [
+    ...withRecall(await builtInLessons(), isDone, (await course()).ways),
+    ...(await workspace()).lessons,
+  ];
   return {
     course: wholeCourse,
     ownCourse: async () => withOwnWays(await wholeCourse(), await builtInLessons(), progressOf),
-    lessons: async () => [
-      ...withRecall(await builtInLessons(), isDone, (await course()).ways),
-      ...(await workspace()).lessons,
-    ],
+    lessons: allLessons,
+    async find(lessonId) {
+      const lesson = (await exercises.open(lessonId))?.lesson;
+      if (lesson === undefined) return (await allLessons()).find(({ id }) => id === lessonId);
+      setFolderNamespace(copyOf(lesson), lesson.namespace);
+      return lesson;
+    },
+    exercises,
+    async discardExercise(id) {
+      await context.globalState.update(keyPrefix + id, undefined);
+      await inTurn(() => rm(copyOf({ id }), { recursive: true, force: true }));
+      await exercises.remove(id);
+    },
     glossary,
     forget() {
       read = {};
@@ -162,7 +186,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
       const ids = context.globalState
         .keys()
         .flatMap((key) => (key.startsWith(keyPrefix) ? key.slice(keyPrefix.length) : []));
-      return new Map(ids.map((id) => [id, progressOf(id)]));
+      return new Map(ids.filter((id) => !isExercise(id)).map((id) => [id, progressOf(id)]));
     },
     keepProgress(lessonId, progress) {
       void context.globalState.update(keyPrefix + lessonId, progress);

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { createTurns, type Disposable } from '../../../base/index.ts';
 import type { Lesson } from '../../lessons/index.ts';
+import { isExercise } from '../practice/exercise-shelf.ts';
 import type { TerminalPlace } from '../terminal/terminal-tab.ts';
 import { t } from '../ui/l10n.ts';
 import { createPanel, restorePanel } from '../ui/panel.ts';
@@ -16,6 +17,8 @@ const openLessonKey = 'drydock.openLesson';
 
 /** The lesson panel. It shows one lesson at a time, and checks the cluster while it is open. */
 export interface LessonPanel extends Disposable {
+  /** The lesson that it shows. */
+  readonly lessonId: string | undefined;
   /** Opens a lesson with the graph beside it, and arranges the window for them. */
   open(lessonId: string): Promise<void>;
   /** Opens a lesson for its author: in the second column, beside its file. The window keeps its layout. */
@@ -48,7 +51,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPan
       host = undefined;
     });
   };
-  const find = async (lessonId: string | undefined) => (await library.lessons()).find(({ id }) => id === lessonId);
+  const find = async (lessonId: string | undefined) => (lessonId === undefined ? undefined : library.find(lessonId));
   const close = () => host?.panel.dispose();
   const create = (lesson: Lesson, column: vscode.ViewColumn) =>
     adopt(createPanel(tools, 'lesson', lesson.title, column), lesson);
@@ -72,10 +75,16 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPan
     graph.showBeside(vscode.ViewColumn.One);
   };
   return {
+    get lessonId() {
+      return host?.lesson.id;
+    },
     open: (lessonId) => mutex(() => show(lessonId, createArranged)),
     preview: (lessonId) => mutex(() => show(lessonId, async (lesson) => create(lesson, vscode.ViewColumn.Two))),
     async restore(panel) {
-      const lesson = await find(context.workspaceState.get<string>(openLessonKey));
+      const lessonId = context.workspaceState.get<string>(openLessonKey) ?? '';
+      // Another window may have cleaned the exercise up.
+      const isGone = isExercise(lessonId) && !(await library.exercises.stored()).includes(lessonId);
+      const lesson = isGone ? undefined : await find(lessonId);
       if (lesson === undefined || host !== undefined) panel.dispose();
       else adopt(restorePanel(tools, panel), lesson);
     },

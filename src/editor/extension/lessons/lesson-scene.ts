@@ -10,7 +10,7 @@ import {
   resourceRefs,
   StatusError,
 } from '../../../kubernetes/api/index.ts';
-import { argoCdLabel, type Disposable } from '../../../base/index.ts';
+import { argoCdLabel, createTurnsByKey, type Disposable } from '../../../base/index.ts';
 import { type Client, createClient, unlessGone } from '../../../kubernetes/client/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import { withLastApplied } from '../../../tools/kubectl/index.ts';
@@ -21,6 +21,7 @@ import {
   readSceneManifests,
   valueAt,
 } from '../../lessons/index.ts';
+import { recipeOfLesson } from '../../practice/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import { repairAll } from '../break/break-choices.ts';
 import { repairMembers } from '../break/etcd-members.ts';
@@ -55,8 +56,11 @@ export class SceneError extends Error {
   }
 }
 
-/** The latest change of a scene in each cluster. The next one waits for it. */
-const changes = new WeakMap<ClusterSession, Promise<unknown>>();
+/**
+ * In a cluster, the changes of all lessons' scenes wait for each other. Those of an exercise wait only for its own: it
+ * shares no name with others, and the next one must not wait until its namespace is gone.
+ */
+const mutexes = new WeakMap<ClusterSession, ReturnType<typeof createTurnsByKey>>();
 
 /** What a lesson has in a cluster. `source` is the lesson's own folder. Disposing stops its second cluster. */
 export function createLessonScene(
@@ -66,11 +70,9 @@ export function createLessonScene(
   places: SecondClusterPlaces,
 ): LessonScene & Disposable {
   const second = lesson.secondCluster === undefined ? undefined : createSecondCluster(lesson.secondCluster, places);
-  const inTurn = <T>(change: () => Promise<T>) => {
-    const changed = changes.get(session)?.then(change, change) ?? change();
-    changes.set(session, changed);
-    return changed;
-  };
+  const mutex = mutexes.get(session) ?? createTurnsByKey();
+  mutexes.set(session, mutex);
+  const inTurn = <T>(change: () => Promise<T>) => mutex(recipeOfLesson(lesson.id) ? lesson.id : '', change);
   return {
     set: () =>
       inTurn(async () => {

@@ -1,3 +1,4 @@
+import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import * as vscode from 'vscode';
 import type { Lesson } from '../../lessons/index.ts';
@@ -7,6 +8,9 @@ import type { TerminalPlace } from '../terminal/terminal-tab.ts';
 import { saveUnlessMisread } from '../ui/user-text.ts';
 import { lessonKubeconfig, terminalFolderOf } from './lesson-files.ts';
 import type { LessonLibrary } from './lesson-library.ts';
+
+/** The solutions of exercises use this name. */
+const scratchFile = 'task.yaml';
 
 /** Where a learner works: in the lab, and in a private copy of a lesson's files. */
 export interface Workplace {
@@ -47,6 +51,17 @@ export async function openLessonFile(
   await vscode.window.showTextDocument(document, { viewColumn, preview: false, ...(selection && { selection }) });
 }
 
+/** Opens a file for the learner's own manifests, in the terminal's folder. At first it is empty. */
+export async function openScratchFile(
+  { library }: Workplace,
+  lesson: Lesson,
+  viewColumn: vscode.ViewColumn,
+): Promise<void> {
+  const file = path.join(await library.folderOf(lesson), scratchFile);
+  await writeFile(file, '', { flag: 'a' });
+  await vscode.window.showTextDocument(vscode.Uri.file(file), { viewColumn, preview: false });
+}
+
 /** Closes the saved files of a lesson. Once its namespace is gone, the editor would mark them as wrong. */
 export async function closeLessonFiles({ library }: Pick<Workplace, 'library'>, lesson: Lesson): Promise<void> {
   const own = await urisOf(library, lesson);
@@ -69,7 +84,7 @@ export const showsOneOf = (files: readonly string[]): boolean =>
 
 async function urisOf(library: LessonLibrary, lesson: Lesson): Promise<readonly string[]> {
   const folder = await library.folderOf(lesson);
-  return filesOf(lesson).map((file) => vscode.Uri.file(path.join(folder, file)).toString());
+  return [...filesOf(lesson), scratchFile].map((file) => vscode.Uri.file(path.join(folder, file)).toString());
 }
 
 const filesOf = ({ steps }: Lesson) => steps.flatMap(({ files }) => files);

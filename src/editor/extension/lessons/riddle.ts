@@ -1,6 +1,7 @@
 import { message, type Reason } from '../../../kubernetes/health/index.ts';
 import { isLiveFile } from '../../language/index.ts';
 import type { Lesson, LessonStep } from '../../lessons/index.ts';
+import { recipeOfLesson } from '../../practice/index.ts';
 import type { LessonStepView } from '../../protocol/index.ts';
 
 /** The objects of a lesson. */
@@ -23,6 +24,8 @@ export interface Riddle extends OwnObjects {
   readonly filesOf: string;
   /** The lesson has not asked for the mistake yet: a later step does. */
   readonly isForLater?: true;
+  /** The namespaces of puzzles and tasks. There, the views don't even mark the place of a mistake. */
+  readonly quiet?: readonly string[];
 }
 
 /**
@@ -37,7 +40,22 @@ export function riddleOf(
   const asksForCause = type === 'repair' || ((type === 'do' || type === 'observe') && questions.length > 0);
   const isPosed = asksForCause && !hasNoRiddle && !isDone && hints.length === 0;
   if (!leavesRiddle && !isPosed) return undefined;
-  return { ...ownObjectsOf(lesson), filesOf: lesson.id, ...(isPosed ? {} : { isForLater: true }) };
+  const own = { ...ownObjectsOf(lesson), filesOf: lesson.id };
+  if (recipeOfLesson(lesson.id) !== undefined) return { ...own, quiet: own.namespaces };
+  return isPosed ? own : { ...own, isForLater: true };
+}
+
+/** Adds the namespaces of a running exam, which stay a riddle until it ends. */
+export function withExamRiddle(riddle: Riddle | undefined, exam: readonly string[] | undefined): Riddle | undefined {
+  if (exam === undefined) return riddle;
+  const { namespaces = [], quiet = [], names = [], filesOf = 'exam' } = riddle ?? {};
+  return { ...riddle, names, filesOf, namespaces: [...namespaces, ...exam], quiet: [...quiet, ...exam] };
+}
+
+/** True for a reason about an exercise, also for quiet advice. Missing trust and the learner's refused files are told. */
+export function isKeptQuiet(reason: Reason, riddle: Riddle | undefined): boolean {
+  if (riddle?.quiet === undefined || reason.id === 'trust' || reason.isRefused === true) return false;
+  return isAbout(reason, { namespaces: riddle.quiet, names: recipeOfLesson(riddle.filesOf) ? riddle.names : [] });
 }
 
 /** The scope of a lesson. */

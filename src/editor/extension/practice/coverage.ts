@@ -1,0 +1,13 @@
+import { isLessonDone, usualWayOf } from '../../lessons/index.ts';
+import type { LessonLibrary } from '../lessons/lesson-library.ts';
+
+/** Tells if the learner has finished or skipped a lesson, in any of its ways. */
+export async function readCoverage(library: LessonLibrary): Promise<(lessonId: string) => boolean> {
+  const { ways } = await library.course();
+  const covered = (await library.lessons()).filter((lesson) => {
+    const progress = library.progressOf(lesson.id);
+    return progress.isSkipped || isLessonDone(lesson, progress);
+  });
+  const ids = new Set(covered.map(({ id }) => usualWayOf(ways, id)));
+  return (lessonId) => ids.has(usualWayOf(ways, lessonId));
+}

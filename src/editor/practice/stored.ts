@@ -1,0 +1,23 @@
+/** Reads JSON that was stored or exported. A value of another form becomes an empty one. */
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const stringLengthMax = 100;
+/** The last moment that a Date can hold. */
+const countMax = 8.64e15;
+
+const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
+
+/** The fields of an object. */
+export const fieldsOf = (value: unknown): Fields => (isObject(value) ? value : {});
+
+/** The last objects of a list. */
+export const listOf = (value: unknown, lengthMax: number): readonly Fields[] =>
+  Array.isArray(value) ? value.filter(isObject).slice(-lengthMax) : [];
+
+/** An id or a code. */
+export const stringOf = (value: unknown): string => (typeof value === 'string' ? value.slice(0, stringLengthMax) : '');
+
+/** A count, or a time in ms. */
+export const countOf = (value: unknown): number =>
+  typeof value === 'number' && value >= 0 && value <= countMax ? Math.floor(value) : 0;

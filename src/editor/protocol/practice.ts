@@ -1,0 +1,89 @@
+/** A lesson that a button opens. */
+export interface LessonLink {
+  readonly id: string;
+  readonly title: string;
+}
+
+/** What the lesson panel shows of a puzzle or a task, outside an exam. */
+export interface ExerciseView {
+  readonly kind: 'puzzle' | 'task';
+  readonly code: string;
+  /** The lessons that explain it. Empty until it is solved or all hints are open. */
+  readonly lessons: readonly LessonLink[];
+}
+
+/** A mock exam that runs. */
+export interface ExamView {
+  readonly minutesLeft: number;
+  readonly tasks: readonly { readonly lessonId: string; readonly isSolved: boolean }[];
+}
+
+/** A task of an exam that has ended. Its text and its solution are Markdown. */
+export interface ScoredTask {
+  readonly code: string;
+  readonly title: string;
+  readonly isSolved: boolean;
+  readonly text: string;
+  readonly solution: string;
+  readonly lessons: readonly LessonLink[];
+}
+
+export interface ScoreView {
+  readonly percent: number;
+  readonly time: string;
+  /** The page was opened to show it. */
+  readonly isNew: boolean;
+  readonly domains: readonly {
+    readonly name: string;
+    readonly weight: number;
+    readonly solvedCount: number;
+    readonly taskCount: number;
+    readonly tasks: readonly ScoredTask[];
+  }[];
+}
+
+/** How much of the catalog is offered. */
+interface Share {
+  readonly count: number;
+  readonly total: number;
+}
+
+/** The course map's page *Practise*. */
+export interface PracticeView {
+  readonly includesAll: boolean;
+  /** The next lesson that adds exercises. */
+  readonly unlock: LessonLink | undefined;
+  /** The exercise that is begun and not solved. */
+  readonly open: { readonly code: string; readonly title: string } | undefined;
+  readonly faults: Share;
+  readonly tasks: Share;
+  readonly domains: readonly { readonly id: string; readonly name: string; readonly count: number }[];
+  /** How many skills are due. Their names would give the puzzles away. */
+  readonly dueCount: number;
+  /** When the next one comes back. */
+  readonly nextDue: string | undefined;
+  readonly examSizes: Readonly<Record<'full' | 'short', { readonly taskCount: number; readonly minutes: number }>>;
+  readonly exam: ExamView | undefined;
+  /** Of the latest exam. */
+  readonly score: ScoreView | undefined;
+  readonly earlierScores: readonly string[];
+}
+
+/** One export, as a teacher sees it. All texts are plain. */
+export interface PupilView {
+  readonly name: string;
+  readonly doneCount: number;
+  readonly stops: readonly string[];
+  readonly skills: readonly string[];
+  readonly codes: readonly string[];
+  readonly exams: readonly string[];
+}
+
+/** A folder of exports. */
+export interface ClassView {
+  readonly folder: string;
+  readonly commonStops: readonly { readonly place: string; readonly names: readonly string[] }[];
+  readonly pupils: readonly PupilView[];
+  /** The files that could not be read. */
+  readonly skipped: readonly { readonly name: string; readonly reason: string }[];
+}

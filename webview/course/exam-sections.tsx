@@ -1,0 +1,113 @@
+/** The mock exam on the page *Practise*: before, while and after it runs. */
+import { Fragment, type JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { ExamView, PracticeView, ScoredTask, ScoreView } from '../../src/editor/protocol/index.ts';
+import { Markdown } from '../shared/markdown.tsx';
+import { translate } from '../shared/translate.ts';
+import type { Post } from './pages.ts';
+import { SendButton } from './send-button.tsx';
+
+interface Posting {
+  readonly post: Post;
+}
+
+/** The buttons that start an exam. */
+export const ExamOffer = ({ sizes, post }: Posting & { readonly sizes: PracticeView['examSizes'] }): JSX.Element => (
+  <section>
+    <h2>
+      {translate('Mock exam')}
+      <span class="muted">{translate('Tasks of all lessons, against the clock and without hints.')}</span>
+    </h2>
+    <div class="row">
+      {(['full', 'short'] as const).map((size) => (
+        <SendButton key={size} post={post} message={{ type: 'startExam', size }}>
+          {translate('{0} tasks in {1} minutes', sizes[size].taskCount, sizes[size].minutes)}
+        </SendButton>
+      ))}
+    </div>
+    <p class="muted">{translate('CKAD mock exam. Not affiliated with the CNCF or the Linux Foundation.')}</p>
+  </section>
+);
+
+/** While an exam runs, the page has nothing else. */
+export const RunningExam = ({
+  exam: { minutesLeft, tasks },
+  post,
+}: Posting & { readonly exam: ExamView }): JSX.Element => (
+  <section>
+    <h2>{translate('Mock exam: {0} min left', minutesLeft)}</h2>
+    <p>{translate('Tasks that are not solved: {0}', tasks.filter(({ isSolved }) => !isSolved).length)}</p>
+    <div class="row">
+      <SendButton post={post} look="button primary" message={{ type: 'resumeExam' }}>
+        {translate('Back to the exam')}
+      </SendButton>
+      <SendButton post={post} message={{ type: 'endExam' }}>
+        {translate('End the exam')}
+      </SendButton>
+    </div>
+  </section>
+);
+
+interface ScoreProps extends Posting {
+  readonly score: ScoreView;
+  readonly earlier: readonly string[];
+}
+
+/** The latest exam by domain. When it has just ended, it comes into sight and takes the focus. */
+export function Score({ score: { percent, time, domains, isNew }, earlier, post }: ScoreProps): JSX.Element {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useLayoutEffect(() => {
+    if (!isNew) return;
+    // The page is turned after this.
+    const frame = requestAnimationFrame(() => {
+      heading.current?.focus();
+      heading.current?.scrollIntoView({ block: 'start' });
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [isNew]);
+  return (
+    <section class="score">
+      <h2 ref={heading} tabIndex={-1}>
+        {translate('Score of the mock exam: {0}%', percent)}
+        <span class="muted">{time}</span>
+      </h2>
+      {domains.map(({ name, weight, solvedCount, taskCount, tasks }) => (
+        <Fragment key={name}>
+          <h3>
+            {name}
+            <span class="muted">{translate('weight {0}%', weight)}</span>
+            <span>{`${solvedCount} / ${taskCount}`}</span>
+          </h3>
+          {tasks.map((task) => (
+            <Solution key={task.code} task={task} post={post} />
+          ))}
+        </Fragment>
+      ))}
+      {earlier.length > 0 && <p class="muted">{translate('Earlier exams: {0}', earlier.join(' · '))}</p>}
+    </section>
+  );
+}
+
+const Solution = ({ task, post }: Posting & { readonly task: ScoredTask }) => (
+  <details>
+    <summary>
+      <span aria-hidden="true">{task.isSolved ? '✓ ' : '✗ '}</span>
+      {task.title} <span class="muted">{task.isSolved ? translate('solved') : translate('not solved')}</span>
+    </summary>
+    <div>
+      <Markdown text={task.text} />
+      <h4>{translate('The shortest way')}</h4>
+      <Markdown text={task.solution} />
+      <div class="row">
+        <SendButton post={post} message={{ type: 'openCode', code: task.code }}>
+          {translate('Try again')}
+        </SendButton>
+        {task.lessons.map(({ id, title }) => (
+          <SendButton key={id} post={post} look="link" message={{ type: 'openLesson', lessonId: id }}>
+            {translate('The lesson that explains it: {0}', title)}
+          </SendButton>
+        ))}
+      </div>
+    </div>
+  </details>
+);
