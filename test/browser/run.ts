@@ -33,6 +33,7 @@ import { objectsWalk } from './objects.ts';
 import { checkObjectsBehaviour, takeObjectsPictures } from './objects-behaviour.ts';
 import { openInBrowserWalk } from './open-in-browser.ts';
 import { pastedWalk } from './pasted.ts';
+import { practiceWalk } from './practice.ts';
 import { raftWalk } from './raft.ts';
 import { takeRaftPictures } from './raft-pictures.ts';
 import { reloadWalk } from './reload.ts';
@@ -66,6 +67,7 @@ const walks = {
   first: firstMinuteWalk,
   restricted: restrictedWalk,
   course: courseWalk,
+  practice: practiceWalk,
   ways: waysWalk,
   layout: layoutWalk,
   windows: twoWindowsWalk,

@@ -9,6 +9,7 @@ beforeAll(async () => void (await packageVsix()));
 it.each([
   ['the sample folder: tree, editor, graph, a lesson and problems', ['test/browser/run.ts', 'sample']],
   ['the course map and a teacher’s lesson', ['test/browser/run.ts', 'course']],
+  ['puzzles, a code, a mock exam and a class, in Korean', ['test/browser/run.ts', 'practice']],
   ['the choice between Node.js and Python', ['test/browser/run.ts', 'ways']],
   ['a lesson’s layout, and the user’s own after it', ['test/browser/run.ts', 'layout']],
   ['the graph in all themes and sizes', ['test/browser/run.ts', 'pictures']],

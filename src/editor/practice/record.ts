@@ -40,7 +40,7 @@ export const noRecord: PracticeRecord = { skills: [], attempts: [], exams: [] };
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
 /** After help, and after each success that follows. */
-export const intervalsMs = [10 * minuteMs, dayMs, 3 * dayMs, 7 * dayMs, 21 * dayMs];
+const intervalsMs = [10 * minuteMs, dayMs, 3 * dayMs, 7 * dayMs, 21 * dayMs];
 /** Codes can name 255 faults and 255 tasks. */
 const skillsMax = 510;
 const attemptsMax = 50;

@@ -24,4 +24,6 @@ export interface DiagramLimits {
   readonly tooMany: readonly string[];
   /** The namespaces in which a lesson asks the learner to find a mistake. */
   readonly riddles: readonly string[];
+  /** Those of them in which even the place of the mistake is not shown. */
+  readonly quiet?: readonly string[] | undefined;
 }

@@ -141,6 +141,7 @@ class ObjectsView implements ViewPart {
         limits?.listed.includes(keyOfKind(object)) === true &&
         (limits.namespace === undefined || (object.namespace ?? limits.namespace) === limits.namespace),
       isRiddle: (namespace) => limits?.riddles.includes(namespace) === true,
+      quiet: limits?.quiet,
       reasonOf,
       whyOf: (box) => {
         const reason = reasonOf(box);

@@ -1,4 +1,4 @@
-import type { Box, DiagramOptions, ObjectSet } from '../../../src/editor/graph/index.ts';
+import type { Box, DiagramOptions, Frame, ObjectSet } from '../../../src/editor/graph/index.ts';
 import type { BoxContent } from '../box/box-content.ts';
 import type { Wording } from './words.ts';
 
@@ -24,6 +24,8 @@ export const pointingNowhere: Pointing = { namespaces: [], marks: new Map(), lit
 export interface DiagramSource extends Wording, Pick<DiagramOptions, 'isListed' | 'isRiddle'> {
   readonly set: ObjectSet;
   readonly point: Pointing;
+  /** In these namespaces, a reference that leads nowhere is not drawn. */
+  readonly quiet?: readonly string[] | undefined;
   /** Sentences above the picture, about what it lacks. */
   readonly notices: readonly string[];
   /** Shown while there is no box. */
@@ -39,4 +41,11 @@ export interface DiagramSource extends Wording, Pick<DiagramOptions, 'isListed' 
   /** What tells VS Code which menu a right-click on a box opens. */
   menuOf?(box: Box): string | undefined;
   save(svg: string): void;
+}
+
+/** Leaves out the broken lines of quiet namespaces and their ends, because they point at a puzzle's fault. */
+export function withoutQuietRiddles(frame: Frame, { quiet }: DiagramSource): Frame {
+  if (quiet?.includes(frame.namespace) !== true) return frame;
+  const boxes = frame.boxes.filter(({ form }) => form !== 'riddle');
+  return { ...frame, boxes, lines: frame.lines.filter(({ state }) => state !== 'broken') };
 }

@@ -41,6 +41,7 @@ export function followObjects(
         clock: realClock,
         post,
         riddles: () => namespacesOf(reasons.riddle),
+        quiet: () => reasons.riddle?.quiet,
         onError: (error) => log.warn(`objects: ${messageOf(error)}`),
       });
   };

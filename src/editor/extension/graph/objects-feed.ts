@@ -25,6 +25,8 @@ export interface ObjectsFeedTools {
   post(message: DiagramItems | DiagramLimits): void;
   /** The namespaces in which a lesson hides the cause of a problem. */
   riddles(): readonly string[];
+  /** Those of them that hide its place, too. */
+  quiet(): readonly string[] | undefined;
   onError(error: unknown): void;
 }
 
@@ -70,6 +72,7 @@ export class ObjectsFeed implements Disposable {
       forbidden: withGap('forbidden'),
       tooMany: [...withGap('tooMany'), ...this.leftOut],
       riddles: this.tools.riddles(),
+      quiet: this.tools.quiet(),
     };
     const text = JSON.stringify(limits);
     if (text !== this.sentLimits && !this.disposables.isDisposed) this.tools.post(limits);

@@ -2,13 +2,16 @@ import { describe, expect, it } from 'vitest';
 import { readLessons } from '../../../../scripts/lesson/course.ts';
 import {
   givesAnswer,
+  isKeptQuiet,
   keptDownBy,
   riddleOf,
   scopeOf,
+  withExamRiddle,
   withoutAnswer,
   withoutRepair,
   withoutShortCut,
 } from '../../../../src/editor/extension/lessons/riddle.ts';
+import { lessonIdOf } from '../../../../src/editor/practice/index.ts';
 import { message, quorumReason, type Reason } from '../../../../src/kubernetes/health/index.ts';
 import { membersWith } from '../../graph/members.ts';
 
@@ -161,4 +164,23 @@ describe('while a step needs members of etcd to be stopped', () => {
       expect(hasNoButton.map(({ id }) => id)).toEqual(without);
     },
   );
+});
+
+describe('in an exercise', () => {
+  const exercise = { ...shop, id: lessonIdOf({ task: 1, seed: 1 }) };
+  const advice: Reason = { ...reason, health: 'none' };
+  const elsewhere = { ...reason, object: { ...service, namespace: 'other' } };
+  const quietOf = (riddle: ReturnType<typeof riddleOf>) =>
+    [reason, advice, elsewhere, { ...reason, id: 'trust' }].map((one) => isKeptQuiet(one, riddle));
+
+  it('problems and quiet advice are not even marked, until a hint is opened', () => {
+    expect(quietOf(riddleOf(exercise, step, plain))).toEqual([true, true, false, false]);
+    expect(quietOf(riddleOf(exercise, { ...step, hints: ['Look.'] }, plain))).not.toContain(true);
+    expect(quietOf(riddleOf(shop, step, plain))).not.toContain(true);
+  });
+
+  it('an exam keeps quiet whatever the panel shows', () => {
+    expect(quietOf(withExamRiddle(undefined, ['quiet-shop']))).toEqual([true, true, false, false]);
+    expect(quietOf(withExamRiddle(riddleOf(shop, step, plain), ['other']))).toEqual([false, false, true, false]);
+  });
 });

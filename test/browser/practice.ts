@@ -1,0 +1,237 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Frame, Page } from 'playwright-core';
+import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { readPracticeCatalog } from '../../scripts/lesson/course.ts';
+import { until } from '../../scripts/lesson/learner.ts';
+import { formatProgressFile, noProgress } from '../../src/editor/lessons/index.ts';
+import { parsePath } from '../../src/editor/practice/fields.ts';
+import { type Action, drawPuzzle, type Exercise, formatCode, makeExercise, parseCode } from '../../src/editor/practice/index.ts';
+import { toYaml } from '../../src/formats/index.ts';
+import { inKorean } from './korean.ts';
+import { terminalOf } from './terminal-parts.ts';
+import { partsOf, setTheme, startVsCode, type Step, type Walk } from './walk.ts';
+
+const catalog = await readPracticeCatalog();
+
+interface Window {
+  readonly page: Page;
+  readonly step: Step;
+  readonly workspace: string;
+  /** The extension's global storage. */
+  readonly storage: string;
+}
+
+/** Puzzles, a code, a short exam and a teacher's page: in Korean, on a laptop's screen, with nothing on the PATH. */
+export async function practiceWalk(walk: Walk): Promise<void> {
+  const [bin, workspace] = [path.join(walk.scratch, 'no-bin'), path.join(walk.scratch, 'practice-class')];
+  mkdirSync(bin, { recursive: true });
+  const code = await startVsCode(walk, 'practice', {
+    settings: { 'drydock.language': 'ko' },
+    environment: { PATH: bin, VSCODE_CLI: '1' },
+  });
+  try {
+    const page = await code.open(workspace);
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await closeWelcome(page);
+    const window = { page, step: walk.step, workspace, storage: path.dirname(code.lab) };
+    for (const part of [beginner, byCode, exam, teacher]) await part(window);
+  } finally {
+    await code.stop();
+  }
+}
+
+const press = (frame: Frame, text: string, ...values: (string | number)[]) =>
+  frame.getByRole('button', { name: inKorean(text, ...values), exact: true }).click();
+const agree = (page: Page, text: string) =>
+  page.locator('.monaco-dialog-box .monaco-button', { hasText: inKorean(text) }).click();
+const reload = (page: Page) =>
+  Promise.all([page.waitForEvent('domcontentloaded'), runCommand(page, 'Developer: Reload Window')]);
+const exerciseOf = (code: string) =>
+  makeExercise(catalog, parseCode(code) ?? assert.fail(code), 'ko') ?? assert.fail(code);
+const storedIn = (folder: string) => readdirSync(folder).filter((name) => name.startsWith('practice-'));
+
+async function openPractice(page: Page): Promise<Frame> {
+  await runCommand(page, 'Drydock: Practise');
+  return webviewWith(page, '.practice h2');
+}
+
+async function beginner({ page, step }: Window): Promise<void> {
+  const { picture } = partsOf(page);
+  await step('without a finished lesson, the page names one, and a puzzle opens on request', async () => {
+    const map = await openPractice(page);
+    await map.locator('.callout .link').waitFor();
+    await picture('practice-1-page');
+    await press(map, 'One fault hides another');
+    await agree(page, 'Include everything');
+    const panel = await webviewWith(page, '.exercise h1');
+    await terminalOf(page).prompt();
+    await picture('practice-2-puzzle');
+    for (const count of [1, 2, 3]) {
+      await panel.locator('[data-focus=hint]').click();
+      await panel.locator('.hint h2', { hasText: inKorean('Hint {0}', count) }).waitFor();
+    }
+    await panel.locator('[data-focus=lesson]').first().waitFor();
+    await picture('practice-3-hints');
+  });
+}
+
+async function byCode({ page, step, storage }: Window): Promise<void> {
+  const { picture } = partsOf(page);
+  const wanted = catalog.faults.find(({ kind, field }) => kind === 'Service' && field.includes('selector'));
+  const code = formatCode(drawPuzzle(catalog, { ...catalog, level: 1, wanted }, () => 0) ?? assert.fail());
+  const shown = () => webviewWith(page, `.code:text("${code}")`);
+  await step('a wrong code says why it does not open, and a right one opens', async () => {
+    const map = await openPractice(page);
+    const enter = async (text: string) => {
+      await map.locator('form input').fill(text);
+      await map.locator('form input').press('Enter');
+    };
+    await enter('ABC');
+    await map.getByRole('alert').getByText('8자').waitFor();
+    await enter(formatCode({ task: 255, seed: 1 }));
+    await map.getByRole('alert').getByText('더 새로운 Drydock').waitFor();
+    await picture('practice-4-code');
+    await enter(code.toLowerCase().replace('-', ' '));
+    await (await shown()).locator('.checks').waitFor();
+  });
+  await step('a puzzle comes back after a reload, and no view marks its fault', async () => {
+    await reload(page);
+    await (await shown()).locator('.checks .missing').first().waitFor();
+    const graph = await webviewWith(page, '.pod.ready');
+    await page.waitForTimeout(5000); // reasons wait for a moment
+    await picture('practice-5-quiet');
+    assert.ok(!(await graph.locator('body').innerText()).includes(inKorean('something is wrong')));
+    await graph.locator('.tab', { hasText: inKorean('Objects') }).click();
+    await graph.locator('.ob-box').first().waitFor();
+    await picture('practice-6-objects');
+    assert.equal(await graph.locator('.ob-riddle, .ob-missing').count(), 0);
+    await (await shown()).locator('[data-focus=hint]').click();
+    await graph.locator('.ob-missing').first().waitFor();
+    await graph.locator('.tab', { hasText: inKorean('Apps') }).click();
+  });
+  await step('a repair solves it, and the next puzzle leaves nothing of the earlier ones', async () => {
+    const panel = await shown();
+    await press(panel, 'Open the terminal');
+    await solve(page, exerciseOf(code), storage);
+    await panel.locator('.ways li', { hasText: 'kubectl patch' }).waitFor();
+    await panel.locator('.note').scrollIntoViewIfNeeded();
+    await picture('practice-7-solved');
+    const startedMs = performance.now();
+    await press(panel, 'Next puzzle');
+    await panel.locator('.checks .waiting').first().waitFor();
+    console.log(`    the next puzzle took ${Math.round(performance.now() - startedMs)} ms`);
+    const left = () => ['exercises', 'lessons'].flatMap((name) => storedIn(path.join(storage, name)));
+    await until(() => left().join(), () => left().length === 2);
+    const { namespace } = exerciseOf(await panel.locator('.code').innerText()).lesson;
+    await terminalOf(page).enter('kubectl get ns -l lab.drydock.dev/lesson -o name | xargs echo left:');
+    await terminalOf(page).shows(`left: namespace/${namespace}\n`);
+  });
+}
+
+async function exam({ page, step, storage }: Window): Promise<void> {
+  const { picture } = partsOf(page);
+  let solvedCount = 0;
+  await step('an exam has no hints, its tasks come in any order, and its clock survives a reload', async () => {
+    await press(await openPractice(page), '{0} tasks in {1} minutes', 5, 30);
+    await (await webviewWith(page, '.exam-tasks')).locator('.checks').waitFor();
+    await reload(page);
+    const panel = await webviewWith(page, '.clock:text-matches("(29|30)분")');
+    for (const button of (await panel.locator('.exam-tasks button').all()).reverse()) {
+      await button.click();
+      await button.and(panel.locator('[aria-current]')).waitFor();
+      const title = await panel.locator('h1').innerText();
+      assert.equal(await panel.locator('[data-focus=hint], .code').count(), 0);
+      const tasks = storedIn(path.join(storage, 'exercises')).map((id) => exerciseOf(id.slice(-9)));
+      const task = tasks.find(({ lesson }) => lesson.title.replaceAll('`', '') === title.replaceAll('`', '')) ?? assert.fail(title);
+      if (solvedCount === 2 || !canSolve(task)) continue;
+      await press(panel, 'Open the terminal');
+      await solve(page, task, storage);
+      await button.getByText('✓').waitFor();
+      assert.equal(await panel.locator('.result').count(), 0);
+      solvedCount++;
+      await picture('practice-8-exam');
+    }
+    await panel.locator('[data-focus=scratch], .checklist.complete').first().waitFor();
+    await picture('practice-9-exam');
+    await press(panel, 'End the exam');
+    await agree(page, 'End the exam');
+  });
+  await step('the score has each domain, with solutions and lessons', async () => {
+    const map = await webviewWith(page, '.score');
+    assert.equal(await map.locator('summary', { hasText: '✓' }).count(), solvedCount);
+    await picture('practice-10-score');
+    await map.locator('summary', { hasText: '✗' }).first().press('Enter');
+    await map.locator('details[open] .link').scrollIntoViewIfNeeded();
+    await setTheme(page, 'Light Modern');
+    await picture('practice-11-solution');
+    await until(() => 'the tasks stay', () => storedIn(path.join(storage, 'exercises')).length === 0);
+  });
+}
+
+async function teacher({ page, step, workspace }: Window): Promise<void> {
+  const choose = async (name: string) => {
+    const input = page.locator('.quick-input-widget input[type=text]');
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: '..' }).first().waitFor();
+    await input.fill(path.join(workspace, name));
+    await page.locator('.quick-input-widget .monaco-button', { hasText: 'OK' }).click();
+  };
+  await step('a teacher sees who is stuck where, and which files are no exports', async () => {
+    const map = await openPractice(page);
+    await press(map, 'What I have done');
+    await press(map, 'Export…');
+    await choose('학생 1.json');
+    await page.locator('.statusbar-item', { hasText: '학생 1.json' }).waitFor();
+    const stuck = formatProgressFile(new Map([['quiet-shop', { ...noProgress, commands: ['kubectl get pods'] }]]));
+    const files = {
+      '<img src=x>.json': stuck,
+      ['학생 2.json'.normalize('NFD')]: Buffer.from(`\ufeff${stuck}`, 'utf16le'),
+      'newer.json': readFileSync(path.join(workspace, '학생 1.json'), 'utf8').replace('Version": 1', 'Version": 2'),
+      'large.json': ' '.repeat(3_000_000),
+      'notes.txt': 'no export',
+    };
+    for (const [name, content] of Object.entries(files)) writeFileSync(path.join(workspace, name), content);
+    await press(map, 'For teachers: a class’s progress…');
+    await choose('');
+    await map.getByText(inKorean('Pupils: {0} · Files not read: {1}', 3, 3)).waitFor();
+    assert.deepEqual(await map.locator('tbody th bdi').allTextContents(), ['<img src=x>', '학생 1', '학생 2']);
+    assert.match(await map.locator('tbody tr').nth(1).innerText(), /×1[\s\S]*힌트 \d개[\s\S]*\d+%/);
+    await map.getByText(inKorean('Where several have stopped')).waitFor();
+    await setTheme(page, 'Dark High Contrast');
+    await partsOf(page).picture('practice-12-class');
+  });
+}
+
+/** The walk reads no answers from the terminal, and opens no editor. */
+const canSolve = ({ lesson, solution }: Exercise) =>
+  lesson.steps.every(({ checks }) => checks.every(({ kind }) => kind !== 'answer')) &&
+  solution.every((action) => typeof action === 'string' || !('in' in action));
+
+async function solve(page: Page, { lesson, solution }: Exercise, storage: string): Promise<void> {
+  const terminal = terminalOf(page);
+  const folder = path.join(storage, 'lessons', lesson.id);
+  for (const action of solution) {
+    await terminal.prompt();
+    await terminal.enter(commandFor(action, (file, text) => writeFileSync(path.join(folder, file), text)));
+    await page.waitForTimeout(2000);
+  }
+}
+
+function commandFor(action: Action, write: (file: string, text: string) => void): string {
+  if (typeof action === 'string') return action;
+  if ('write' in action) {
+    write(action.write, action.text);
+    return `cat ${action.write}`;
+  }
+  if ('apply' in action) {
+    write('task.yaml', toYaml(action.apply));
+    return 'kubectl apply -f task.yaml';
+  }
+  assert.ok('set' in action);
+  const patch = Object.entries(action.set).map(([field, value]) => {
+    const keys = parsePath(field).map((key) => String(key).replaceAll('/', '~1'));
+    return { op: value === null ? 'remove' : 'add', path: `/${keys.join('/')}`, value };
+  });
+  return `kubectl patch ${action.edit} --type=json -p '${JSON.stringify(patch)}'`;
+}

@@ -1,0 +1,88 @@
+import { describe, expect, it } from 'vitest';
+import { formatProgressFile, noProgress, parseProgressFile, practiceInFile } from '../../../src/editor/lessons/index.ts';
+import {
+  mergeRecords,
+  noRecord,
+  parseRecord,
+  type PracticeRecord,
+  withAttempt,
+  withExam,
+} from '../../../src/editor/practice/index.ts';
+
+const minuteMs = 60_000;
+const dayMs = 24 * 60 * minuteMs;
+const puzzle = (code: string) => ({ code, kind: 'puzzle' as const, skills: ['image-tag'] });
+const solve = (record: PracticeRecord, atMs: number, hintCount = 0) =>
+  withAttempt(record, puzzle(`at ${atMs}`), { hintCount, isSolved: true }, atMs);
+const dueOf = ({ skills }: PracticeRecord) => skills[0]?.dueAtMs;
+const hinted = solve(noRecord, 0, 1);
+
+describe('what needed a hint', () => {
+  it('comes back at growing intervals, and then no more', () => {
+    const gapsMs: number[] = [];
+    for (let [record, nowMs] = [hinted, 0]; dueOf(record) !== undefined; record = solve(record, nowMs)) {
+      gapsMs.push((dueOf(record) ?? 0) - nowMs);
+      nowMs = dueOf(record) ?? 0;
+    }
+    expect(gapsMs).toEqual([10 * minuteMs, dayMs, 3 * dayMs, 7 * dayMs, 21 * dayMs]);
+  });
+
+  it('keeps its time after an early success', () => expect(dueOf(solve(hinted, minuteMs))).toBe(10 * minuteMs));
+
+  it('begins again after another hint', () =>
+    expect(solve(solve(hinted, dayMs), 3 * dayMs, 2).skills).toEqual([
+      { id: 'puzzle/image-tag', helpCount: 2, streak: 0, dueAtMs: 3 * dayMs + 10 * minuteMs, seenAtMs: 3 * dayMs },
+    ]));
+
+  it('counts once, also if the learner starts over and then solves it', () => {
+    const states = [1, 2, 0].map((hintCount) => ({ hintCount, isSolved: false }));
+    const record = [...states, { hintCount: 0, isSolved: true }].reduce(
+      (sum, state, at) => withAttempt(sum, puzzle('A'), state, at * dayMs),
+      noRecord,
+    );
+    expect(record.attempts).toEqual([{ code: 'A', hintCount: 2, isSolved: true, atMs: 3 * dayMs }]);
+    expect(record.skills).toMatchObject([{ helpCount: 1, streak: 0 }]);
+  });
+});
+
+it('what was solved without a hint does not come back', () => expect(dueOf(solve(noRecord, 5))).toBeUndefined());
+
+it('an exam counts once, and its failed tasks come back', () => {
+  const end = (record: PracticeRecord) =>
+    withExam(record, { startedAtMs: 1, tasks: [] }, [{ code: 'A', kind: 'task', skills: ['scale'] }], 0);
+  expect(end(end(noRecord))).toEqual({
+    skills: [{ id: 'task/scale', helpCount: 1, streak: 0, dueAtMs: 10 * minuteMs, seenAtMs: 0 }],
+    attempts: [],
+    exams: [{ startedAtMs: 1, tasks: [] }],
+  });
+});
+
+it('keeps only the latest attempts', () => {
+  const record = Array.from({ length: 80 }, (_, at) => at).reduce((sum, at) => solve(sum, at), noRecord);
+  expect([record.attempts.length, record.attempts[0]?.code]).toEqual([50, 'at 30']);
+});
+
+describe('an export', () => {
+  const lessons = new Map([['pods', noProgress]]);
+
+  it('has the record beside the lessons, in the format that earlier releases read', () => {
+    const text = formatProgressFile(lessons, hinted);
+    expect([JSON.parse(text).formatVersion, parseProgressFile(text)]).toEqual([1, lessons]);
+    expect(parseRecord(practiceInFile(text))).toEqual(hinted);
+  });
+
+  it('of an earlier release has an empty record', () =>
+    expect(parseRecord(practiceInFile(formatProgressFile(lessons)))).toEqual(noRecord));
+
+  it('is merged by the later state, in either direction and any number of times', () => {
+    const later = solve(hinted, dayMs);
+    const merged = [mergeRecords(hinted, later), mergeRecords(later, hinted), mergeRecords(later, later)];
+    expect(merged).toEqual([later, later, later]);
+  });
+
+  it('may have anything in its record', () =>
+    expect(parseRecord({ skills: [null, 3], attempts: 'a', exams: [{ startedAtMs: 1e99, tasks: [{ code: {} }] }] })).toEqual({
+      ...noRecord,
+      exams: [{ startedAtMs: 0, tasks: [{ code: '', domain: '', isSolved: false }] }],
+    }));
+});
