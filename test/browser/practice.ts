@@ -7,7 +7,14 @@ import { readPracticeCatalog } from '../../scripts/lesson/course.ts';
 import { until } from '../../scripts/lesson/learner.ts';
 import { formatProgressFile, noProgress } from '../../src/editor/lessons/index.ts';
 import { parsePath } from '../../src/editor/practice/fields.ts';
-import { type Action, drawPuzzle, type Exercise, formatCode, makeExercise, parseCode } from '../../src/editor/practice/index.ts';
+import {
+  type Action,
+  drawPuzzle,
+  type Exercise,
+  formatCode,
+  makeExercise,
+  parseCode,
+} from '../../src/editor/practice/index.ts';
 import { toYaml } from '../../src/formats/index.ts';
 import { inKorean } from './korean.ts';
 import { terminalOf } from './terminal-parts.ts';
@@ -85,8 +92,8 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
   await step('a wrong code says why it does not open, and a right one opens', async () => {
     const map = await openPractice(page);
     const enter = async (text: string) => {
-      await map.locator('form input').fill(text);
-      await map.locator('form input').press('Enter');
+      await map.locator('.practice [type=text]').fill(text);
+      await map.locator('.practice [type=text]').press('Enter');
     };
     await enter('ABC');
     await map.getByRole('alert').getByText('8자').waitFor();
@@ -123,7 +130,10 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
     await panel.locator('.checks .waiting').first().waitFor();
     console.log(`    the next puzzle took ${Math.round(performance.now() - startedMs)} ms`);
     const left = () => ['exercises', 'lessons'].flatMap((name) => storedIn(path.join(storage, name)));
-    await until(() => left().join(), () => left().length === 2);
+    await until(
+      () => left().join(),
+      () => left().length === 2,
+    );
     const { namespace } = exerciseOf(await panel.locator('.code').innerText()).lesson;
     await terminalOf(page).enter('kubectl get ns -l lab.drydock.dev/lesson -o name | xargs echo left:');
     await terminalOf(page).shows(`left: namespace/${namespace}\n`);
@@ -144,7 +154,9 @@ async function exam({ page, step, storage }: Window): Promise<void> {
       const title = await panel.locator('h1').innerText();
       assert.equal(await panel.locator('[data-focus=hint], .code').count(), 0);
       const tasks = storedIn(path.join(storage, 'exercises')).map((id) => exerciseOf(id.slice(-9)));
-      const task = tasks.find(({ lesson }) => lesson.title.replaceAll('`', '') === title.replaceAll('`', '')) ?? assert.fail(title);
+      const task =
+        tasks.find(({ lesson }) => lesson.title.replaceAll('`', '') === title.replaceAll('`', '')) ??
+        assert.fail(title);
       if (solvedCount === 2 || !canSolve(task)) continue;
       await press(panel, 'Open the terminal');
       await solve(page, task, storage);
@@ -166,7 +178,10 @@ async function exam({ page, step, storage }: Window): Promise<void> {
     await map.locator('details[open] .link').scrollIntoViewIfNeeded();
     await setTheme(page, 'Light Modern');
     await picture('practice-11-solution');
-    await until(() => 'the tasks stay', () => storedIn(path.join(storage, 'exercises')).length === 0);
+    await until(
+      () => 'the tasks stay',
+      () => storedIn(path.join(storage, 'exercises')).length === 0,
+    );
   });
 }
 

@@ -134,8 +134,8 @@ function CodeField({ problem, post }: { readonly problem: string | undefined; re
   const [code, setCode] = useState('');
   const [sent, setSent] = useState<string>();
   const shown = sent === code ? problem : undefined;
-  const submit = (event: Event) => {
-    event.preventDefault();
+  // A webview's sandbox may forbid forms.
+  const submit = () => {
     setSent(code);
     post({ type: 'openCode', code });
   };
@@ -145,7 +145,7 @@ function CodeField({ problem, post }: { readonly problem: string | undefined; re
         {translate('Code')}
         <span class="muted">{translate('The same code gives everybody the same puzzle or task.')}</span>
       </h2>
-      <form class="row" onSubmit={submit}>
+      <div class="row">
         <input
           type="text"
           value={code}
@@ -155,12 +155,13 @@ function CodeField({ problem, post }: { readonly problem: string | undefined; re
           aria-label={translate('Code of a puzzle or a task')}
           aria-invalid={shown !== undefined}
           aria-describedby="code-problem"
+          onKeyDown={({ key, isComposing }) => key === 'Enter' && !isComposing && submit()}
           onInput={({ currentTarget }) => setCode(currentTarget.value)}
         />
-        <button type="submit" class="button">
+        <button type="button" class="button" onClick={submit}>
           {translate('Open the code')}
         </button>
-      </form>
+      </div>
       <div id="code-problem" class="error" role="alert">
         {shown}
       </div>

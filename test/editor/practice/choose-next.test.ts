@@ -40,7 +40,8 @@ describe('the offer', () => {
 
   it('grows to the whole catalog by the lessons that it names', () => {
     const done: string[] = [];
-    for (let id = nextUnlock(catalog, path, among(done)); id; id = nextUnlock(catalog, path, among(done))) done.push(id);
+    for (let id = nextUnlock(catalog, path, among(done)); id; id = nextUnlock(catalog, path, among(done)))
+      done.push(id);
     expect(offerOf(catalog, among(done))).toEqual({ apps: catalog.apps, faults: catalog.faults, tasks: catalog.tasks });
   });
 });

@@ -1,5 +1,12 @@
 import { expect, it } from 'vitest';
-import { drawExam, examWeights, minutesLeftOf, parseExam, scoreOf, type Task } from '../../../src/editor/practice/index.ts';
+import {
+  drawExam,
+  examWeights,
+  minutesLeftOf,
+  parseExam,
+  scoreOf,
+  type Task,
+} from '../../../src/editor/practice/index.ts';
 import { seededRandom } from './seeded-random.ts';
 
 const domains = [...examWeights.keys(), 'cka-storage'];

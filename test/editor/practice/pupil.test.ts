@@ -18,7 +18,12 @@ it('tells where a pupil has stopped, what needed help, and the scores', () => {
     ['<b>own</b>', { ...noProgress, doneSteps: ['a'] }],
     ['only-opened', noProgress],
   ]);
-  const hinted = withAttempt(noRecord, { code: 'A', kind: 'task', skills: ['x'] }, { hintCount: 3, isSolved: false }, 0);
+  const hinted = withAttempt(
+    noRecord,
+    { code: 'A', kind: 'task', skills: ['x'] },
+    { hintCount: 3, isSolved: false },
+    0,
+  );
   const record = withExam(hinted, { startedAtMs: 7, tasks: [{ code: 'B', domain: 'design', isSolved: true }] }, [], 9);
   expect(readPupil(formatProgressFile(progress, record), [pods, shop, labels])).toEqual({
     doneCount: 1,

@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { formatProgressFile, noProgress, parseProgressFile, practiceInFile } from '../../../src/editor/lessons/index.ts';
+import {
+  formatProgressFile,
+  noProgress,
+  parseProgressFile,
+  practiceInFile,
+} from '../../../src/editor/lessons/index.ts';
 import {
   mergeRecords,
   noRecord,
@@ -81,7 +86,9 @@ describe('an export', () => {
   });
 
   it('may have anything in its record', () =>
-    expect(parseRecord({ skills: [null, 3], attempts: 'a', exams: [{ startedAtMs: 1e99, tasks: [{ code: {} }] }] })).toEqual({
+    expect(
+      parseRecord({ skills: [null, 3], attempts: 'a', exams: [{ startedAtMs: 1e99, tasks: [{ code: {} }] }] }),
+    ).toEqual({
       ...noRecord,
       exams: [{ startedAtMs: 0, tasks: [{ code: '', domain: '', isSolved: false }] }],
     }));
