@@ -19,6 +19,7 @@
       text: { en: The objects have this name, ko: 오브젝트의 이름이 맞습니다 }
   keeps:
     - { id: get, after: list, access: "get {{resource}}", user: *user, allowed: false, text: { en: "Give only `list`.", ko: "`list`만 허용하세요." } }
+    - { id: watch, after: list, access: "watch {{resource}}", user: *user, allowed: false, text: { en: The user must not watch., ko: 워치는 할 수 없어야 합니다. } }
     - { id: others, after: list, access: list pods, user: *user, allowed: false, text: { en: The user must not list other resources., ko: 다른 리소스의 목록은 볼 수 없어야 합니다. } }
   hints:
     - { en: "`{{resource}}` belong to no namespace, so a RoleBinding can't give this right.", ko: "`{{resource}}`은(는) 네임스페이스에 속하지 않아서 롤바인딩으로는 이 권한을 줄 수 없습니다." }

@@ -118,23 +118,22 @@
   number: 71
   lesson: probes
   minutes: 3
-  values: { a: &two { from: 10, to: 99 }, b: *two, c: *two, d: *two }
+  values: { name: *names, step: { from: 1000, to: 9998 } }
   broken:
-    - { make: "Pod unit-{{a}}2", container.readinessProbe: { httpGet: { port: 80 }, periodSeconds: 5 } }
-    - { make: "Pod unit-{{b}}5", container.readinessProbe: { httpGet: { port: 8080 }, periodSeconds: 5 } }
-    - { make: "Pod unit-{{c}}7", container.readinessProbe: { httpGet: { port: 80, path: /ready }, periodSeconds: 5 } }
-    - { make: "Pod unit-{{d}}9", container.readinessProbe: { exec: { command: [cat, /tmp/ready] }, periodSeconds: 5 } }
-  title: { en: Each for its own reason, ko: 이유는 저마다 다릅니다 }
+    - make: Deployment {{name}}
+      container.readinessProbe: { exec: { command: [sh, -c, "echo waiting for migration $(({{step}} + 1)); exit 1"] }, periodSeconds: 10 }
+  title: { en: What does the probe say?, ko: 프로브는 뭐라고 할까 }
   text:
-    en: "Several pods here are not ready. Find out which one's server answers its probe, but with an HTTP error."
-    ko: "여기 있는 파드 몇 개가 준비되지 않았습니다. 그중 서버가 프로브에 응답은 하지만 HTTP 오류를 돌려주는 파드를 알아내세요."
+    en: "The pod of the Deployment `{{name}}` runs, but is not ready. Its probe prints the number of a migration that it waits for. Find out this number."
+    ko: "디플로이먼트 `{{name}}`의 파드는 실행 중이지만 준비되지 않았습니다. 프로브가 기다리는 마이그레이션(migration)의 번호를 출력하고 있습니다. 그 번호를 알아내세요."
   checks:
-    - { id: answer, answer: pods, is: "unit-{{c}}7", text: { en: "The pod's name", ko: 파드 이름 } }
+    - { id: answer, answer: pods, is: "{{next step}}", text: { en: The number of the migration, ko: 마이그레이션 번호 } }
   hints:
-    - { en: The kubelet writes an event when a probe fails., ko: 프로브가 실패하면 kubelet이 이벤트를 남깁니다. }
-    - { en: "`kubectl events --types=Warning` shows them all. Look for a status code.", ko: "`kubectl events --types=Warning`으로 한꺼번에 볼 수 있습니다. 상태 코드를 찾으세요." }
+    - { en: "What a probe prints is not in the container's log.", ko: 프로브의 출력은 컨테이너 로그에 남지 않습니다. }
+    - { en: "The kubelet puts it into an event. See `kubectl events --types=Warning`.", ko: "kubelet이 이벤트에 적어 둡니다. `kubectl events --types=Warning`을 보세요." }
   result:
-    en: "`connection refused` points to the port, and a status code to the path or the app."
-    ko: "`connection refused`면 포트를, 상태 코드가 나오면 경로나 앱을 의심하세요."
+    en: "For an HTTP probe, the event has the status code or the error of the connection."
+    ko: HTTP 프로브라면 이벤트에 상태 코드나 연결 오류가 나옵니다.
   solution: [kubectl events --types=Warning]
-  shortCut: [kubectl get pods]
+  otherSolution: [kubectl describe pods]
+  shortCut: ["kubectl logs deployment/{{name}}"]

@@ -317,6 +317,8 @@
   keeps:
     - { id: watch, after: list, access: "watch {{resource}}", user: *user, allowed: false, text: { en: "Give only `get` and `list`.", ko: "`get`과 `list`만 허용하세요." } }
     - { id: delete, after: list, access: "delete {{resource}}", user: *user, allowed: false, text: { en: It must not delete., ko: 삭제는 할 수 없어야 합니다. } }
+    - { id: create, after: list, access: "create {{resource}}", user: *user, allowed: false, text: { en: It must not create., ko: 생성은 할 수 없어야 합니다. } }
+    - { id: update, after: list, access: "update {{resource}}", user: *user, allowed: false, text: { en: It must not update., ko: 수정은 할 수 없어야 합니다. } }
     - { id: others, after: list, access: get secrets, user: *user, allowed: false, text: { en: It must not read other resources., ko: 다른 리소스는 읽을 수 없어야 합니다. } }
     - { id: elsewhere, after: list, access: "list {{resource}}", namespace: default, user: *user, allowed: false, text: { en: The rights are only for this namespace., ko: 권한은 이 네임스페이스에만 주세요. } }
   hints:

@@ -136,9 +136,10 @@
     en: "Make an Ingress `{{name}}` of the class `nginx`. It sends all paths of the host `{{host}}-{{suffix}}.localhost` to the Service `{{name}}`."
     ko: "클래스가 `nginx`인 인그레스 `{{name}}`을(를) 만드세요. 호스트 `{{host}}-{{suffix}}.localhost`의 모든 경로를 서비스 `{{name}}`(으)로 보냅니다."
   checks:
-    - &forHost
-      id: rule
-      cel: object.spec.ingressClassName == 'nginx' && object.spec.rules.exists(r, r.host == '{{host}}-{{suffix}}.localhost')
+    - id: rule
+      cel: >-
+        (object.spec.ingressClassName == 'nginx' || object.metadata.annotations['kubernetes.io/ingress.class'] == 'nginx')
+        && object.spec.rules.exists(r, r.host == '{{host}}-{{suffix}}.localhost')
       of: ingresses.networking.k8s.io/{{name}}
       text: { en: The Ingress has this class and host, ko: 인그레스의 클래스와 호스트가 맞습니다 }
     - id: answers

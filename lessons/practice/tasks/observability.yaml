@@ -85,7 +85,7 @@
   checks:
     - id: spec
       cel: >-
-        [object.spec.template.spec.containers[0].startupProbe].all(p, (has(p.tcpSocket) || has(p.httpGet))
+        [object.spec.template.spec.containers[0].startupProbe].all(p, (has(p.tcpSocket) || has(p.httpGet) || p.exec.command.join(' ').matches('80|localhost|127.0.0.1'))
         && p.?initialDelaySeconds.orValue(0) + p.periodSeconds * p.failureThreshold >= {{seconds}})
       of: deployments.apps/{{name}}
       text: { en: "The start may take {{seconds}} seconds", ko: "시작에 {{seconds}}초까지 걸려도 됩니다" }

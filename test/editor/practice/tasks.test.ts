@@ -1,4 +1,4 @@
-import { describe, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { firstSeed, openPracticeLab } from './lab.ts';
 import { playSolution } from './play-task.ts';
 
@@ -11,4 +11,12 @@ const tasks = lab.catalog.tasks.filter(({ id }) => process.env['TASKS'] === 'all
 
 describe.concurrent('the scripted learner', () => {
   for (const task of tasks) it(`solves ${task.id}`, () => playSolution(lab, task, firstSeed));
+});
+
+it('has no text that a comma has cut short, as in { en: a, b, ko: c }', () => {
+  const texts = lab.catalog.tasks.flatMap(({ title, text, result, hints, checks, keeps = [] }) => [
+    ...[title, text, result, ...hints],
+    ...[...checks, ...keeps].map((check) => check.text),
+  ]);
+  expect(texts.filter((text) => Object.keys(text).join() !== 'en,ko')).toEqual([]);
 });
