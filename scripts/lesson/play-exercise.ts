@@ -53,7 +53,9 @@ export async function attempt(
   // Changes of one session's scenes wait for each other. These are independent, and deleting one takes seconds.
   const places = { cliPath: '', folder: home, onLog: () => undefined };
   const scene = store.add(createLessonScene(Object.create(cluster), lesson, home, places));
-  const [reach, { client }, { schedule }] = [createLessonReach(cluster), cluster, realClock];
+  const [reach, { client }] = [createLessonReach(cluster), cluster];
+  // Each question to a pod costs a TLS connection, so these sessions ask half as often as a window's.
+  const schedule = (delayMs: number, run: () => void) => realClock.schedule(2 * delayMs, run);
   const session = store.add(startLessonSession({ lesson, progress: noProgress, client, scene, reach, schedule }));
   const kubeconfig = await lessonKubeconfig(home, lesson.namespace, cluster.kubeconfigPath);
   const terminal = { transcript: '', cwd: home, env: { HOME: path.dirname(home), KUBECONFIG: kubeconfig } };

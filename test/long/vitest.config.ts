@@ -1,22 +1,35 @@
 import { defineConfig } from 'vitest/config';
 import { root } from '../../scripts/root.ts';
+import { slowFiles } from '../../scripts/test-kinds.ts';
 
 /** One file at a time: each of these tests keeps the machine busy by itself. */
+const common = { root, env: { LONG: '1' }, fileParallelism: false, testTimeout: 1_800_000, hookTimeout: 120_000 };
+
+const long = {
+  ...common,
+  name: 'long',
+  include: [
+    'test/long/**/*.test.ts',
+    'test/tools/kubectl/transcripts.test.ts',
+    'test/tools/docker/docker-transcripts.test.ts',
+    'test/tools/workflow/scripts.test.ts',
+    'test/tools/in-container/scripts.test.ts',
+  ],
+  pool: 'threads',
+};
+
+/** With the settings of the main configuration that they rely on. */
+const slow = {
+  ...common,
+  name: 'slow',
+  include: [...slowFiles, 'test/lab/cli/up.test.ts'],
+  env: { ...common.env, DRYDOCK_DOWNLOADS: 'off' },
+  setupFiles: 'test/fixed-seed.ts',
+  expect: { poll: { timeout: 40_000, interval: 20 } },
+  pool: 'forks',
+};
+
 export default defineConfig({
   root,
-  test: {
-    include: [
-      'test/long/**/*.test.ts',
-      'test/tools/kubectl/transcripts.test.ts',
-      'test/tools/docker/docker-transcripts.test.ts',
-      'test/tools/workflow/scripts.test.ts',
-      'test/tools/in-container/scripts.test.ts',
-    ],
-    env: { LONG: '1' },
-    globalSetup: ['test/generate-first.ts'],
-    pool: 'threads',
-    fileParallelism: false,
-    testTimeout: 1_800_000,
-    hookTimeout: 120_000,
-  },
+  test: { globalSetup: ['test/generate-first.ts'], projects: [{ test: long }, { test: slow }] },
 });

@@ -312,7 +312,9 @@ require(${JSON.stringify(program.cliPath)});`,
   }, 60_000);
 });
 
-it('starts and stops 50 times and leaves no port, timer or process behind', async () => {
+const starts = process.env['LONG'] === '1' ? 50 : 8;
+
+it(`starts and stops ${starts} times and leaves no port, timer or process behind`, async () => {
   const folder = await mkdtemp(path.join(tmpdir(), 'drydock-hosts-'));
   const lines: string[] = [];
   const start = (index: number) =>
@@ -329,7 +331,7 @@ it('starts and stops 50 times and leaves no port, timer or process behind', asyn
   const open = () => process.getActiveResourcesInfo().filter((name) => /^(TCP|TLS|Pipe|Process|Timeout|FS)/.test(name));
   const ownPipes = ['PipeWrap', 'PipeWrap', 'PipeWrap']; // to the test runner: output, errors and messages
   const servers: string[] = [];
-  for (let index = 0; index < 50; index++) {
+  for (let index = 0; index < starts; index++) {
     const host = await start(index);
     servers.push(host.server);
     if (index % 7 === 0) await host.ready; // others are stopped while their nodes are coming up

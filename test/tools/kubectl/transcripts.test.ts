@@ -29,7 +29,8 @@ const playedAtLength = new Map([
   ],
 ]);
 /** Ours plays these only in npm run test:long. They are slow, and invocations.test.ts has most of their commands. */
-const slow = /^(apply|change|crd|create|delete|describe|disruption|errors|generators|get|nodes|programs|rollout|sets)$/;
+const slow =
+  /^(apply|change|crd|create|delete|describe|disruption|errors|generators|get|kinds|limits|nodes|programs|prune|rollout|set-rollouts|sets|wait)$/;
 /** Ours plays all, others what only they can prove, unless versions are asked for. */
 const isPlayed = (name: string, version: string): boolean => {
   if (wanted !== undefined) return wanted.includes(version);
