@@ -92,7 +92,7 @@ explains:
     reasons: [crash, crash-killed, crash-stopped, crash-segfault]
   - lesson: jobs
     title: { en: Work that ends, ko: "끝나는 일, 반복되는 일" }
-    reasons: [crash-done, job-failed, job-deadline, cron-missed, cron-never]
+    reasons: [crash-done, job-failed, job-deadline, cron-missed, cron-never, job-suspended, job-no-parallelism]
   - lesson: requests
     title: { en: Requests and limits, ko: 요청과 한도 }
     reasons: [pending-cpu, pending-memory, crash-memory]
@@ -101,16 +101,16 @@ explains:
     reasons: [autoscaler-requests, autoscaler-maximum]
   - lesson: probes
     title: { en: "Alive, ready", ko: 활성 프로브와 준비성 프로브 }
-    reasons: [probe-port, probe-restart, not-ready, service-not-ready]
+    reasons: [probe-port, probe-delay, probe-restart, not-ready, service-not-ready]
   - lesson: expose
     title: { en: How Services find pods, ko: 서비스가 파드를 찾는 방법 }
-    reasons: [service-label, service-no-pods]
+    reasons: [service-label, service-no-pods, service-scaled-down, name-unknown]
   - lesson: service-types
     title: { en: The ports of a Service, ko: 서비스의 포트 }
-    reasons: [service-port, service-port-name]
+    reasons: [service-port, service-port-name, call-wrong-port, call-refused]
   - lesson: ingress
     title: { en: By host and path, ko: 도메인과 경로로 }
-    reasons: [ingress-class, ingress-service, ingress-port, ingress-secret]
+    reasons: [ingress-class, ingress-service, ingress-port, ingress-secret, ingress-no-rule]
   - lesson: network-policy
     title: { en: Who may talk, ko: 누가 누구와 말해도 되나 }
     reasons: [policy-no-pods, policy-dns, policy-drops]
@@ -119,10 +119,10 @@ explains:
     reasons: [config-missing, config-key]
   - lesson: volumes
     title: { en: Claims and volumes, ko: 클레임과 볼륨 }
-    reasons: [claim-missing, claim-class, claim-provisioner, claim-no-volume, claim-waits, claim-unused, pending-claim, volume-released]
+    reasons: [claim-missing, claim-class, claim-provisioner, claim-no-volume, claim-waits, claim-unused, pending-claim, volume-released, data-ephemeral]
   - lesson: rollout
     title: { en: When an update gets stuck, ko: 업데이트가 멈췄을 때 }
-    reasons: [rollout-stuck]
+    reasons: [rollout-stuck, rollout-paused]
   - lesson: manifest
     title: { en: How manifests are written, ko: 매니페스트 쓰는 법 }
     reasons: [refused-manifest]
@@ -141,6 +141,12 @@ explains:
   - lesson: gitops
     title: { en: As written in Git, ko: 깃에 적힌 대로 }
     reasons: [application-source, application-sync, application-drift, application-left-over]
+  - lesson: namespaces
+    title: { en: Names across namespaces, ko: 네임스페이스 너머의 이름 }
+    reasons: [name-elsewhere]
+  - lesson: rbac
+    title: { en: Who may do what, ko: 누가 무엇을 해도 되나 }
+    reasons: [request-forbidden]
   - lesson: admission
     title: { en: Quotas and admission, ko: 쿼터와 어드미션 제어 }
     reasons: [refused-quota, quota-raised, refused]

@@ -22,7 +22,7 @@ const common: BuildOptions = {
 /**
  * Puts some libraries into files of their own, which are loaded when they are first used. yaml: several programs share
  * it. re2js: only programs that match patterns need it. The same goes for the clients' ws, for secretbox and bcrypt, for
- * the lab's Prometheus, and for the schemas that few commands of kubectl need.
+ * the lab's Prometheus, for the Korean texts, and for the schemas that few commands of kubectl need.
  */
 const ownFiles: Plugin = {
   name: 'own-files',
@@ -47,6 +47,9 @@ const ownFiles: Plugin = {
     );
     onResolve({ filter: /\/decode-typed\.ts$/ }, ({ kind }) =>
       kind === 'dynamic-import' ? { path: './decode-typed.js', external: true } : undefined,
+    );
+    onResolve({ filter: /\/korean\.ts$/ }, ({ kind }) =>
+      kind === 'dynamic-import' ? { path: './korean.js', external: true } : undefined,
     );
     onResolve({ filter: /\/prometheus\/index\.ts$/ }, ({ kind }) =>
       kind === 'dynamic-import' ? { path: './prometheus.js', external: true } : undefined,
@@ -142,6 +145,7 @@ export const bundles: readonly BuildOptions[] = [
   { ...node, entryPoints: { docker: 'src/tools/docker/node/docker-main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { workflow: 'src/tools/workflow/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { 'repo-server': 'src/tools/repo-server/main.ts' }, outdir: 'dist' },
+  { ...node, entryPoints: { why: 'src/tools/why/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { etcdctl: 'src/tools/etcdctl/main.ts' }, outdir: 'dist' },
   {
     ...node,
@@ -161,6 +165,7 @@ export const bundles: readonly BuildOptions[] = [
     outdir: 'dist',
   },
   { ...node, entryPoints: { prometheus: 'src/nodes/containers/prometheus/index.ts' }, outdir: 'dist' },
+  { ...node, entryPoints: { korean: 'src/tools/why/korean.ts' }, charset: 'utf8', outdir: 'dist' },
   { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { re2js: 'node_modules/re2js/build/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { salsa: 'node_modules/@noble/ciphers/salsa.js' }, outdir: 'dist' },

@@ -58,7 +58,12 @@ export async function measureTraffic(): Promise<readonly Row[]> {
   };
   const { ownerOf } = cluster.network;
   const traffic = new TrafficFlows(
-    { onFlow, ownerOf: ownerOf.bind(cluster.network), denialOf: () => undefined },
+    {
+      onFlow,
+      ownerOf: ownerOf.bind(cluster.network),
+      denialOf: () => undefined,
+      onFailedFlow: () => ({ dispose: () => undefined }),
+    },
     cluster.clock,
     world.clock,
   );

@@ -41,7 +41,7 @@
 - id: claim-volume
   number: 47
   lesson: volumes
-  reason: claim-unbound
+  reason: claim-no-volume
   kind: PersistentVolumeClaim
   field: spec.volumeName
   isNew: true
@@ -64,7 +64,7 @@
 - id: claim-subpath
   number: 48
   lesson: volumes
-  reason: log
+  reason: log-repeats
   stage: 8
   apps: [report]
   kind: Deployment

@@ -1,7 +1,7 @@
 - id: command-path
   number: 5
   lesson: pods
-  reason: crash-no-command
+  reason: crash-no-start
   stage: 6
   kind: Deployment
   field: container.command.0

@@ -134,7 +134,7 @@
 - id: wrong-password
   number: 24
   lesson: configuration
-  reason: log
+  reason: log-repeats
   stage: 8
   apps: [counter]
   kind: Deployment

@@ -40,7 +40,7 @@
 - id: dns-policy
   number: 34
   lesson: pod-network
-  reason: name-unknown
+  reason: name-dns-policy
   stage: 8
   apps: [board, counter]
   kind: Deployment

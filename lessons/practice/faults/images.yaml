@@ -36,7 +36,7 @@
 - id: image-capital
   number: 3
   lesson: first-app
-  reason: image-invalid
+  reason: image-invalid or image-name
   stage: 4
   kind: Deployment
   field: pod.containers.*.image
@@ -53,7 +53,7 @@
 - id: image-registry
   number: 4
   lesson: docker-push
-  reason: image-unreachable
+  reason: image-name
   stage: 4
   kind: Deployment
   field: pod.containers.*.image

@@ -1,7 +1,7 @@
 - id: target-port
   number: 28
   lesson: service-types
-  reason: service-port
+  reason: service-port or call-refused
   kind: Service
   where: type(object.spec.ports[0].targetPort) == int
   field: spec.ports.0.targetPort

@@ -18,7 +18,7 @@
 - id: readiness-port
   number: 11
   lesson: probes
-  reason: probe-port
+  reason: probe-port or not-ready
   stage: 7
   kind: Deployment
   field: container.readinessProbe.*.port
@@ -35,7 +35,7 @@
 - id: readiness-delay
   number: 12
   lesson: probes
-  reason: not-ready
+  reason: probe-delay
   stage: 7
   kind: Deployment
   where: has(object.spec.template.spec.containers[0].readinessProbe)

@@ -37,7 +37,7 @@
 - id: quota-no-request
   number: 57
   lesson: requests
-  reason: refused-quota
+  reason: refused
   stage: 1
   apps: [bank]
   kind: Deployment

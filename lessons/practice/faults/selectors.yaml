@@ -17,7 +17,7 @@
 - id: selector-extra
   number: 26
   lesson: labels
-  reason: service-label
+  reason: service-no-pods
   kind: Service
   field: spec.selector.track
   isNew: true

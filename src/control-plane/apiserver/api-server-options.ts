@@ -4,7 +4,7 @@ import type { Store } from '../etcd/index.ts';
 import type { Clock, Disk, World } from '../../platform/index.ts';
 import type { AdmissionConfiguration } from './admission/index.ts';
 import type { BuiltInServer } from './aggregator/index.ts';
-import type { UserInfo } from './attributes.ts';
+import type { AuthorizationAttributes, UserInfo } from './attributes.ts';
 import type { AuthenticationConfiguration, JsonWebSignatures, TokenSigner } from './authentication/index.ts';
 import type { AdvertisedAddress } from './bootstrap/index.ts';
 import type { Encryption } from './encryption/index.ts';
@@ -58,6 +58,8 @@ export interface ApiServerOptions {
   readonly records?: Records;
   /** Called before a request writes a key that has this modRevision, or 0 if the key is new. */
   readonly onWrite?: (key: string, modRevision: number, user: UserInfo, command?: string) => void;
+  /** Called when the authorizers have refused a request for a resource. isAllowed asks them again. */
+  readonly onForbidden?: (user: UserInfo, asked: AuthorizationAttributes, isAllowed: () => boolean) => void;
   /** The folder where its own moments are kept. Default: they end with the process. */
   readonly momentsDisk?: Disk | undefined;
   /** Called with one line if something on the disk or in the store can't be read. Default: nobody is told. */

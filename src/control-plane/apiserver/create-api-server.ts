@@ -54,7 +54,14 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     endpoints,
     special: createSpecialHandlers(foundation, records, tokenChain),
     aggregator,
-    checkAllowed,
+    checkAllowed(user, asked) {
+      try {
+        return checkAllowed(user, asked);
+      } catch (error) {
+        options.onForbidden?.(user, asked, () => authorize(user, asked).allowed);
+        throw error;
+      }
+    },
     whenServed: () => customResources?.whenServed(),
   });
   const customResources = createCustomResources(foundation);

@@ -1,5 +1,6 @@
 import { splitApiVersion } from './api-version.ts';
 import type { ControlPlane } from './lab/control-plane.ts';
+import type { FailedCall } from './lab/failed-call.ts';
 import type { Fault } from './lab/fault.ts';
 import type { Folder } from './lab/folder.ts';
 import type { LabClock } from './lab/clock.ts';
@@ -30,6 +31,7 @@ import type {
   PersistentVolume,
   PersistentVolumeClaim,
   Pod,
+  PodDisruptionBudget,
   ReplicaSet,
   ReplicationController,
   ResourceQuota,
@@ -55,6 +57,7 @@ export const resourceRefs = {
   Deployment: ref<Deployment>('apps/v1', 'Deployment', 'deployments'),
   EndpointSlice: ref<EndpointSlice>('discovery.k8s.io/v1', 'EndpointSlice', 'endpointslices'),
   Event: ref<Event>('v1', 'Event', 'events'),
+  FailedCall: ref<FailedCall>(lab, 'FailedCall', 'failedcalls', false),
   Fault: ref<Fault>(lab, 'Fault', 'faults', false),
   Folder: ref<Folder>(lab, 'Folder', 'folders', false),
   HorizontalPodAutoscaler: ref<HorizontalPodAutoscaler>(
@@ -74,6 +77,7 @@ export const resourceRefs = {
   PersistentVolume: ref<PersistentVolume>('v1', 'PersistentVolume', 'persistentvolumes', false),
   PersistentVolumeClaim: ref<PersistentVolumeClaim>('v1', 'PersistentVolumeClaim', 'persistentvolumeclaims'),
   Pod: ref<Pod>('v1', 'Pod', 'pods'),
+  PodDisruptionBudget: ref<PodDisruptionBudget>('policy/v1', 'PodDisruptionBudget', 'poddisruptionbudgets'),
   RaftEntry: ref<RaftEntry>(lab, 'RaftEntry', 'raftentries', false),
   RaftMember: ref<RaftMember>(lab, 'RaftMember', 'raftmembers', false),
   ReplicaSet: ref<ReplicaSet>('apps/v1', 'ReplicaSet', 'replicasets'),

@@ -4,6 +4,7 @@ import {
   type CronJob,
   type DaemonSet,
   type Deployment,
+  type FailedCall,
   type HorizontalPodAutoscaler,
   type Ingress,
   type Job,
@@ -14,6 +15,7 @@ import {
   type PersistentVolume,
   type PersistentVolumeClaim,
   type Pod,
+  type PodDisruptionBudget,
   type Service,
   type StatefulSet,
 } from '../api/index.ts';
@@ -25,6 +27,10 @@ import { claimReason, idleClaimReason, unusedClaimReason } from './rules/claim.t
 import { cronJobReason } from './rules/cron-job.ts';
 import { daemonSetReason } from './rules/daemon-set.ts';
 import { deletionReason } from './rules/deletion.ts';
+import { budgetAdvice } from './rules/disruption-budget.ts';
+import { dataAdvice, hasDataOnEmptyDir } from './rules/ephemeral-data.ts';
+import { failedCallAdvice } from './rules/failed-call.ts';
+import { heldJobAdvice, pausedAdvice } from './rules/held-workload.ts';
 import { idleReason } from './rules/no-controller.ts';
 import { ingressReason } from './rules/ingress.ts';
 import { failedJobReason } from './rules/job.ts';
@@ -45,6 +51,7 @@ export const explainedKinds = [
   'CronJob',
   'DaemonSet',
   'Deployment',
+  'FailedCall',
   'HorizontalPodAutoscaler',
   'Ingress',
   'Job',
@@ -54,6 +61,7 @@ export const explainedKinds = [
   'PersistentVolume',
   'PersistentVolumeClaim',
   'Pod',
+  'PodDisruptionBudget',
   'ReplicaSet',
   'ReplicationController',
   'Service',
@@ -66,7 +74,10 @@ export function needsLook(object: KubernetesObject, kind: ExplainedKind): boolea
   if (kind === 'CronJob' && (object as CronJob).spec.suspend !== true) return true;
   if (kind === 'Service' || kind === 'Ingress' || kind === 'StatefulSet' || kind === 'HorizontalPodAutoscaler')
     return true;
-  if (kind === 'NetworkPolicy' || kind === 'PersistentVolumeClaim') return true;
+  if (kind === 'NetworkPolicy' || kind === 'PersistentVolumeClaim' || kind === 'FailedCall') return true;
+  if (kind === 'PodDisruptionBudget') return (object as PodDisruptionBudget).status?.disruptionsAllowed === 0;
+  if (kind === 'Job' && (object as Job).spec.suspend === true) return true;
+  if ((kind === 'Pod' || kind === 'Deployment') && hasDataOnEmptyDir(object, kind)) return true;
   if (kind === 'DaemonSet' && !(object as DaemonSet).status?.desiredNumberScheduled) return true;
   const { health } = stateOf(object, kind);
   return health !== 'ok' && health !== 'none';
@@ -74,7 +85,7 @@ export function needsLook(object: KubernetesObject, kind: ExplainedKind): boolea
 
 /** Why an object is not as it should be. Undefined: nothing is wrong, or it is still on its way. */
 export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: HealthView): Reason | undefined {
-  if (kind === 'Pod') return podReason(object as Pod, view);
+  if (kind === 'Pod') return podReason(object as Pod, view) ?? dataAdvice(object, kind);
   if (object.metadata.deletionTimestamp !== undefined) return deletionReason(object, kind, view);
   switch (kind) {
     case 'ConfigMap':
@@ -86,10 +97,22 @@ export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: He
       return cronJobReason(object as CronJob, view);
     case 'Job':
       return (
-        failedJobReason(object as Job, view) ?? refusedReason(object, kind, view) ?? idleReason(object, kind, view)
+        failedJobReason(object as Job, view) ??
+        refusedReason(object, kind, view) ??
+        idleReason(object, kind, view) ??
+        heldJobAdvice(object as Job)
       );
     case 'Deployment':
-      return rolloutReason(object as Deployment, view) ?? idleReason(object, kind, view);
+      return (
+        rolloutReason(object as Deployment, view) ??
+        idleReason(object, kind, view) ??
+        pausedAdvice(object as Deployment) ??
+        dataAdvice(object, kind)
+      );
+    case 'FailedCall':
+      return failedCallAdvice(object as FailedCall, view);
+    case 'PodDisruptionBudget':
+      return budgetAdvice(object as PodDisruptionBudget);
     case 'HorizontalPodAutoscaler':
       return autoscalerReason(object as HorizontalPodAutoscaler, view);
     case 'NetworkPolicy':
@@ -119,7 +142,8 @@ export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: He
         refusedReason(object, kind, view) ??
         idleReason(object, kind, view) ??
         blockedSetReason(object as StatefulSet, view) ??
-        missingServiceReason(object as StatefulSet, view)
+        missingServiceReason(object as StatefulSet, view) ??
+        dataAdvice(object, kind)
       );
     default:
       return refusedReason(object, kind, view) ?? idleReason(object, kind, view);
@@ -132,18 +156,18 @@ export class ReasonList {
 
   add(object: KubernetesObject, reason: Reason): void {
     const { kind, uid } = reason.object;
-    const owner = kind === 'Pod' ? controllerOf(object)?.uid : undefined;
+    const owner = kind === 'Pod' ? (controllerOf(object) ?? reason.writtenAs)?.uid : undefined;
     const key = JSON.stringify([owner ?? uid, reason.id, reason.sentence, reason.more]);
     const group = this.groups.get(key);
     if (group === undefined) this.groups.set(key, { first: reason, alike: [] });
-    else group.alike.push(reason.object);
+    else if (uid !== group.first.object.uid) group.alike.push(reason.object);
   }
 
-  /** Errors come first. Otherwise the reasons are sorted by name. */
+  /** Errors come first, and advice last. Otherwise the reasons are sorted by name. */
   result(): readonly Reason[] {
     return [...this.groups.values()]
       .map(({ first, alike }) => (alike.length === 0 ? first : { ...first, alike }))
-      .toSorted((a, b) => Number(a.health !== 'error') - Number(b.health !== 'error') || byName(a, b));
+      .toSorted((a, b) => rankOf(a) - rankOf(b) || byName(a, b));
   }
 
   /** Two lists with the same fingerprint tell the same. */
@@ -153,6 +177,8 @@ export class ReasonList {
       .join('\n');
   }
 }
+
+const rankOf = ({ health, advice }: Reason) => (health === 'error' ? 0 : advice === undefined ? 1 : 2);
 
 function byName({ object: a }: Reason, { object: b }: Reason): number {
   return compare(a.namespace, b.namespace) || compare(a.name, b.name) || compare(a.kind, b.kind);

@@ -12,4 +12,6 @@ export { outsideAddresses } from './outside-address.ts';
 export * from './new-object.ts';
 export * from './etcd-members.ts';
 export { quorumReason } from './rules/quorum.ts';
+export { recentLogSeconds, repeatedErrorAdvice } from './rules/repeated-error.ts';
+export { sourceOf } from './pod-source.ts';
 export { unsharedFolderOf } from './rules/application.ts';

@@ -114,6 +114,11 @@ export interface Reason {
    * is no problem of its own: don't count it.
    */
   readonly cause?: ObjectRef;
+  /**
+   * Only with the health none. observation: it tells why something does not happen now. forecast: it tells what will
+   * happen later.
+   */
+  readonly advice?: 'observation' | 'forecast';
   /** The API server has refused the object's manifest. The object is not there, or it is still as it was. */
   readonly isRefused?: true;
   /** The first sentence, shown in bold: `There is no image called “ngnix”.` */

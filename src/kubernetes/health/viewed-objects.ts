@@ -8,6 +8,7 @@ import {
   type Deployment,
   type EndpointSlice,
   type Event,
+  type FailedCall,
   type Fault,
   type HorizontalPodAutoscaler,
   type Ingress,
@@ -21,6 +22,7 @@ import {
   type PersistentVolume,
   type PersistentVolumeClaim,
   type Pod,
+  type PodDisruptionBudget,
   type ReplicaSet,
   type ReplicationController,
   type ResourceQuota,
@@ -43,6 +45,7 @@ export interface ViewedKinds {
   readonly Deployment: Deployment;
   readonly EndpointSlice: EndpointSlice;
   readonly Event: Event;
+  readonly FailedCall: FailedCall;
   readonly Fault: Fault;
   readonly HorizontalPodAutoscaler: HorizontalPodAutoscaler;
   readonly Ingress: Ingress;
@@ -54,6 +57,7 @@ export interface ViewedKinds {
   readonly PersistentVolume: PersistentVolume;
   readonly PersistentVolumeClaim: PersistentVolumeClaim;
   readonly Pod: Pod;
+  readonly PodDisruptionBudget: PodDisruptionBudget;
   readonly ReplicaSet: ReplicaSet;
   readonly ReplicationController: ReplicationController;
   readonly ResourceQuota: ResourceQuota;
@@ -107,6 +111,8 @@ export interface HealthView {
   podsOn(node: string): Iterable<Pod>;
   /** The pods that have a claim among their volumes. */
   podsUsing(claim: KubernetesObject): readonly Pod[];
+  /** The Services of all namespaces that have this name or cluster IP. */
+  servicesBy(nameOrAddress: string): readonly Service[];
   /** What a container has written since it last started. Undefined: not known yet. */
   logOf(pod: Pod, container: string): LogFacts | undefined;
 }

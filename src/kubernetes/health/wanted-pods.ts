@@ -5,7 +5,7 @@ const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', '
 
 /** True if a workload would make such pods. If it has none, it was scaled to zero, or has a reason of its own. */
 export function isWanted(selector: Selector, namespace: string, view: HealthView): boolean {
-  if (view.isOtherCluster && view.list('Pod', namespace) === undefined) return true; // they may be out of sight
+  if (view.list('Pod', namespace) === undefined) return true; // they may be out of sight
   for (const kind of workloadKinds)
     for (const { spec } of view.list(kind, namespace) ?? [])
       if (selector.matches(spec.template?.metadata?.labels)) return true;

@@ -14,7 +14,7 @@ if (process.argv[2] === 'docker-env') process.argv.splice(2, 1, 'docker', 'env')
 if (process.argv[2] === 'restore') process.argv.splice(2, 1, 'kubectl', '--drydock-restore');
 const verb = process.argv[2];
 
-if (['kubectl', 'helm', 'docker', 'etcdctl', 'workflow', 'shell'].includes(verb ?? '')) {
+if (['kubectl', 'helm', 'docker', 'etcdctl', 'workflow', 'shell', 'why'].includes(verb ?? '')) {
   process.argv.splice(2, 1);
   // Uses the lab's cluster, not the shell's KUBECONFIG. Only --kubeconfig names another one. A VS Code terminal sets
   // DRYDOCK_KUBECONFIG to its own.

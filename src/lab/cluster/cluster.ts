@@ -30,6 +30,7 @@ import {
   keepTime,
   noDamage,
   PacketTraces,
+  FailedCalls,
   TrafficFlows,
   writeClockStatus,
 } from '../controllers/index.ts';
@@ -93,6 +94,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const outbound = spec.outbound?.(network);
   const decisions = new Decisions();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));
+  const failedCalls = components.add(new FailedCalls(network, clock, machineClock));
   const restores = restoreObjects(world, {
     lab: labFactsOf(spec),
     clock,
@@ -111,11 +113,13 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     labResources: new Map<string, ComputedResource>([
       ['restores.lab.drydock.dev', restores],
       ['trafficflows.lab.drydock.dev', trafficFlows],
+      ['failedcalls.lab.drydock.dev', failedCalls],
       ['packettraces.lab.drydock.dev', new PacketTraces(network, clock, () => labClient)],
       ...dockerResourcesOf(spec),
     ]),
     kubelets: { connect: (name) => machines.kubelets.connect(name) },
     metricsServers: connectionMetrics(network, clock, () => labClient),
+    onForbidden: (...refusal) => failedCalls.noteRefusal(...refusal),
     schedulingDecisions: () => decisions,
     outbound,
     ...serverSettingsOf(spec),

@@ -7,3 +7,4 @@ export * from './packet-traces.ts';
 export * from './shown-objects.ts';
 export * from './start-lab.ts';
 export * from './traffic-flows.ts';
+export { FailedCalls } from './failed-calls.ts';

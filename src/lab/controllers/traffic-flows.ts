@@ -37,10 +37,10 @@ interface Entry {
 
 /**
  * Counts the connections in the network, and shows them as TrafficFlow objects. Counting begins when somebody first
- * reads them; until then it costs nothing.
+ * reads them. Until then only dropped connections count, so that the first reader learns what a policy has dropped.
  */
 export class TrafficFlows implements ComputedResource, Disposable {
-  private readonly network: Pick<Network, 'onFlow' | 'ownerOf' | 'denialOf'>;
+  private readonly network: Pick<Network, 'onFlow' | 'onFailedFlow' | 'ownerOf' | 'denialOf'>;
   private readonly clock: Clock;
   private readonly machineClock: Clock;
   private readonly entries = new Set<Entry>();
@@ -50,7 +50,8 @@ export class TrafficFlows implements ComputedResource, Disposable {
   private readonly changed = new Set<Entry>();
   private readonly gone: TrafficFlow[] = [];
   private readonly listeners = new Set<(events: readonly WatchEvent[]) => void>();
-  private counting: Disposable | undefined;
+  private counting: Disposable;
+  private countsAll = false;
   private timer: Disposable | undefined;
   private toldMs = Number.NEGATIVE_INFINITY;
   private mustJudge = false;
@@ -62,6 +63,7 @@ export class TrafficFlows implements ComputedResource, Disposable {
     this.network = network;
     this.clock = clock;
     this.machineClock = machineClock;
+    this.counting = network.onFailedFlow((flow) => flow.outcome === 'dropped' && this.count(flow));
   }
 
   get revision(): number {
@@ -96,7 +98,7 @@ export class TrafficFlows implements ComputedResource, Disposable {
   }
 
   dispose(): void {
-    this.counting?.dispose();
+    this.counting.dispose();
     this.timer?.dispose();
   }
 
@@ -108,7 +110,10 @@ export class TrafficFlows implements ComputedResource, Disposable {
   }
 
   private startCounting(): void {
-    this.counting ??= this.network.onFlow((flow) => this.count(flow));
+    if (this.countsAll) return;
+    this.countsAll = true;
+    this.counting.dispose();
+    this.counting = this.network.onFlow((flow) => this.count(flow));
   }
 
   private count(flow: Flow): void {

@@ -36,7 +36,10 @@ export function terminalPrograms(context: TerminalContext, tools: ToolPool): Rea
     ['sh', labPrograms.get('bash') as Program], // as on macOS, where scripts for sh may use what bash has
     ...toolNames.map((name) => [name, tool(name)] as const),
     ['docker-compose', tool('docker', 'compose')],
-    ['drydock', (process) => ([...toolNames, 'restore'].includes(process.args[1] ?? '') ? tool() : drydock)(process)],
+    [
+      'drydock',
+      (process) => ([...toolNames, 'restore', 'why'].includes(process.args[1] ?? '') ? tool() : drydock)(process),
+    ],
     ['jq', createJq()],
     ['help', (process) => help(context, process)],
     ['sudo', (process) => sudo(context, process, programs)],

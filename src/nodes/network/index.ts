@@ -12,7 +12,7 @@ export { establish } from './connection.ts';
 export { NetNamespace } from './net-namespace.ts';
 export type { NetworkNode } from './network-node.ts';
 export type * from './packet.ts';
-export type { Flow } from './wire.ts';
+export type { Flow, PodCall } from './wire.ts';
 export { type DnsRecord, type DnsType, dnsTypes, rcodes } from './dns/dns-message.ts';
 export { dnsPodIp } from './pod-view.ts';
 export { UdpSocket } from './udp.ts';

@@ -20,7 +20,7 @@ import { newRecord } from './packet-record.ts';
 import { emptyRuleTable } from './proxy/rule-table.ts';
 import { type Backend, type Router, Topology } from './topology.ts';
 import type { Trouble } from './delay-and-loss.ts';
-import { type Flow, Wire } from './wire.ts';
+import { type Flow, type PodCall, Wire } from './wire.ts';
 
 export interface NetworkOptions {
   readonly world: Pick<World, 'clock' | 'random' | 'sockets'>;
@@ -42,6 +42,10 @@ export class Network implements ClusterDialer, Disposable {
   readonly dnsIp: string;
   /** Reports every connection attempt, as soon as its outcome is known. */
   readonly onFlow: Listen<Flow>;
+  /** Reports only the attempts that fail. To listen here costs a healthy cluster nothing. */
+  readonly onFailedFlow: Listen<Flow>;
+  /** Reports names that pods do not find, and requests that an ingress controller has no rule for. */
+  readonly onPodCall: Listen<PodCall>;
   /** Reports each node port that could not be opened on the real machine. */
   readonly onNodePortProblem: Listen<NodePortProblem>;
   private readonly topology: Topology;
@@ -63,6 +67,8 @@ export class Network implements ClusterDialer, Disposable {
     const problems = store.add(new Emitter<NodePortProblem>());
     this.onNodePortProblem = problems.event;
     this.onFlow = store.add(this.wire.flows).event;
+    this.onFailedFlow = store.add(this.wire.failedFlows).event;
+    this.onPodCall = store.add(this.wire.podCalls).event;
     if (!exposeNodePorts) return;
     this.gateway = store.add(
       createNodePortGateway({

@@ -36,6 +36,8 @@ export interface PodNetwork {
   bindUdp(port: number, handlers: DatagramHandlers): DatagramSocket;
   /** Sends an ICMP echo request. Says how long the answer takes and how many routers it passes; undefined: none comes. */
   ping(ip: string): { readonly delayMs: number; readonly routerCount: number } | undefined;
+  /** The lab's ingress controller and gateways tell here of a request that fits none of their rules. */
+  reportUnrouted?(host: string, path: string): void;
   /** What `ip` shows. */
   interfaces(): Interfaces;
   /** What `ss` shows. */

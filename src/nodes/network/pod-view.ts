@@ -4,7 +4,7 @@ import { parseIpv4 } from '../../formats/index.ts';
 import { isLoopback } from './address.ts';
 import { askDns } from './dns/dns-client.ts';
 import { type DnsType, dnsTypes, isDnsName } from './dns/dns-message.ts';
-import { notFoundError } from './errors.ts';
+import { NetworkError, notFoundError } from './errors.ts';
 import { type Interfaces, interfacesOf } from './interfaces.ts';
 import type { NetNamespace } from './net-namespace.ts';
 import type { DnsReply, PodNetwork, QueryOptions, Traffic } from './pod-network.ts';
@@ -16,6 +16,8 @@ import type { Wire } from './wire.ts';
 
 /** The address of CoreDNS's pod: the last of the first node. */
 export const dnsPodIp = '10.244.0.254';
+
+const unknownNamesMax = 16;
 
 /** What the nodes and pods of one network share. */
 export interface NetworkParts {
@@ -31,6 +33,8 @@ export class PodView implements PodNetwork {
   readonly ip: string;
   readonly hostname: string;
   private questionCount = 0;
+  /** The latest names whose last look-up has found nothing. Most pods have none. */
+  private unknownNames: Set<string> | undefined;
   private readonly parts: NetworkParts;
   private readonly sender: Sender & { readonly namespace: NetNamespace };
   private readonly resolver: ResolverConfig;
@@ -93,7 +97,20 @@ export class PodView implements PodNetwork {
 
   async lookup(name: string): Promise<readonly string[]> {
     const known = this.knownAddressOf(name);
-    return known === undefined ? lookupAddresses(this.resolver, name, (fqdn) => this.query(fqdn, 'A')) : [known];
+    if (known !== undefined) return [known];
+    try {
+      const addresses = await lookupAddresses(this.resolver, name, (fqdn) => this.query(fqdn, 'A'));
+      this.unknownNames?.delete(name);
+      return addresses;
+    } catch (error) {
+      if (error instanceof NetworkError && error.code === 'ENOTFOUND') this.reportUnknown(name);
+      throw error;
+    }
+  }
+
+  reportUnrouted(host: string, path: string): void {
+    const { pod } = this.sender.namespace;
+    if (pod !== undefined) this.parts.wire.podCalls.fire({ type: 'unrouted', pod, host, path });
   }
 
   interfaces(): Interfaces {
@@ -133,6 +150,15 @@ export class PodView implements PodNetwork {
       }
     }
     throw failure;
+  }
+
+  private reportUnknown(name: string): void {
+    const { pod } = this.sender.namespace;
+    if (pod === undefined || !isDnsName(name.replace(/\.$/, ''))) return;
+    this.unknownNames ??= new Set();
+    const names = this.unknownNames.add(name);
+    if (names.size > unknownNamesMax) names.delete(names.values().next().value ?? '');
+    this.parts.wire.podCalls.fire({ type: 'unknownName', pod, name, isKnownNow: () => !names.has(name) });
   }
 
   /** The address of a name that needs no nameserver. */

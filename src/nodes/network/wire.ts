@@ -4,7 +4,7 @@ import { isLoopback } from './address.ts';
 import { establish } from './connection.ts';
 import { connectError, NoEndpointsError, synTimeoutMs } from './errors.ts';
 import type { NetNamespace } from './net-namespace.ts';
-import type { Packet } from './packet.ts';
+import type { Packet, PodIdentity } from './packet.ts';
 import { follow, newPacket } from './follow-packet.ts';
 import type { PodNetwork } from './pod-network.ts';
 import type { DatagramHandlers } from './sockets.ts';
@@ -33,11 +33,25 @@ export interface Flow {
   readonly outcome: 'connected' | 'refused' | 'unreachable' | 'dropped';
 }
 
+/** What has gone wrong for a pod above the level of packets. */
+export type PodCall = { readonly pod: PodIdentity } & (
+  | {
+      /** A look-up has found no address with any search domain. */
+      readonly type: 'unknownName';
+      readonly name: string;
+      /** True if the pod has found the name since. */
+      readonly isKnownNow: () => boolean;
+    }
+  | { readonly type: 'unrouted'; readonly host: string; readonly path: string }
+);
+
 type Place = Pick<NetNamespace, 'nodeName'>;
 
 /** Carries what programs send. `follow` says where a packet goes; the wire adds the time, the bytes and the errors. */
 export class Wire {
   readonly flows = new Emitter<Flow>();
+  readonly failedFlows = new Emitter<Flow>();
+  readonly podCalls = new Emitter<PodCall>();
   readonly troubles: Troubles<Trouble>;
   private travellingCount = 0;
   private readonly topology: Topology;
@@ -181,8 +195,8 @@ export class Wire {
   }
 
   private report({ node, namespace }: Sender, sent: Packet, { translation }: Fate, outcome: Flow['outcome']): void {
-    if (!this.flows.hasListeners) return;
-    this.flows.fire({
+    if (outcome === 'connected' && !this.flows.hasListeners) return;
+    const flow: Flow = {
       atMs: this.world.clock.nowMs(),
       sourceIp: namespace?.ip ?? sent.sourceIp,
       sourceNode: namespace && node.name,
@@ -192,7 +206,9 @@ export class Wire {
       ...(sent.protocol === 'UDP' ? { isUdp: true } : {}),
       ...(translation?.servicePortName === undefined ? {} : { servicePortName: translation.servicePortName }),
       ...(translation?.kind === 'forward' ? { endpoint: { ip: translation.ip, port: translation.port } } : {}),
-    });
+    };
+    this.flows.fire(flow);
+    if (outcome !== 'connected') this.failedFlows.fire(flow);
   }
 }
 

@@ -14,7 +14,7 @@ export { runKubectl } from './run-kubectl.ts';
 export { type GlobalValues, globalFlags } from './command-line/global-flags.ts';
 export { takeOverFields } from './commands/apply/server-side.ts';
 export { acceptTable, toTable } from './commands/get/print-tables.ts';
-export { CommandError, isAboutLab, textInside } from './errors.ts';
+export { CommandError, describeError, isAboutLab, textInside } from './errors.ts';
 export { createKubectl, type Kubectl } from './kubectl.ts';
 export { isDrydockLab } from './manifests/refuse-add-ons.ts';
 export { createLocalTimes } from './printers/local-times.ts';

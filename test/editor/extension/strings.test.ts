@@ -28,6 +28,7 @@ describe('what users read', () => {
     ...textsIn('src/editor/extension', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/kubernetes/health', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/editor/lessons', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
+    ...textsIn('src/tools/why', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/editor/graph', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/editor/dashboard', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/editor/traces', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),

@@ -1,6 +1,7 @@
 import { draftPuzzle, placeFaults, type PuzzleRecipe } from '../../../src/editor/practice/puzzle.ts';
 import { toExercise } from '../../../src/editor/practice/exercise.ts';
 import type { openPracticeLab } from './lab.ts';
+import { expectNoProblem, expectReason } from './ask-why.ts';
 
 type Lab = Awaited<ReturnType<typeof openPracticeLab>>;
 
@@ -13,20 +14,29 @@ function puzzleOf({ catalog }: Lab, recipe: PuzzleRecipe) {
   return puzzle;
 }
 
-/** Without its faults, the puzzle solves itself. */
+/** Without its faults, the puzzle solves itself, and *Why?* has nothing to say. */
 export function playHealthy(lab: Lab, recipe: PuzzleRecipe): Promise<void> {
   const puzzle = puzzleOf(lab, recipe);
   const draft = { ...draftPuzzle(lab.catalog, puzzle, 'en'), start: [lab.catalog.visitor], broken: puzzle.app.objects };
   const exercise = toExercise(recipe, draft, lab.catalog.texts, 'en');
-  return lab.play(exercise, (open) => open.expectSolved('the healthy app'));
+  return lab.play(exercise, async (open) => {
+    await open.expectSolved('the healthy app');
+    await expectNoProblem(lab.cluster, exercise.lesson.namespace);
+  });
 }
 
-/** It is broken, stays so until the last fault is repaired, and is solved then. */
+/** It is broken, *Why?* names the reason of a single fault, it stays broken until the last fault is repaired, and is solved then. */
 export function playRepair(lab: Lab, recipe: PuzzleRecipe, restarts = false): Promise<void> {
-  return lab.play(lab.make(recipe), async (open) => {
+  const exercise = lab.make(recipe);
+  const { placements } = puzzleOf(lab, recipe);
+  return lab.play(exercise, async (open) => {
     if (restarts) await open.act(['kubectl delete pods -l app!=visitor --wait=false']);
-    for (const { fault, repair } of puzzleOf(lab, recipe).placements) {
-      await open.expectUnsolved(`an app with the fault ${fault.id}`, silenceMs);
+    for (const { fault, repair } of placements) {
+      // One of several faults may hide the reason of another.
+      await Promise.all([
+        open.expectUnsolved(`an app with the fault ${fault.id}`, silenceMs),
+        placements.length === 1 && expectReason(lab.cluster, exercise.lesson.namespace, fault.reason),
+      ]);
       await open.act(repair);
     }
     await open.expectSolved('the repair');

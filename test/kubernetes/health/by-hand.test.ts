@@ -16,6 +16,7 @@ const view: HealthView = {
   podsOf: () => [],
   podsOn: () => [],
   podsUsing: () => [],
+  servicesBy: () => [],
   logOf: () => undefined,
 };
 const waiting = (reason: string, message: string) =>

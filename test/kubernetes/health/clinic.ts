@@ -7,7 +7,7 @@ import {
 } from '../../../src/kubernetes/api/index.ts';
 import { type ByteReader, decodeText } from '../../../src/base/index.ts';
 import { type Client, createClient, createInformerFactory } from '../../../src/kubernetes/client/index.ts';
-import { createReasonKeeper, type ReasonKeeper } from '../../../src/editor/extension/why/reason-keeper.ts';
+import { createReasonKeeper, type ReasonKeeper } from '../../../src/kubernetes/health/keeper/index.ts';
 import {
   type Fix,
   type Message,

@@ -100,18 +100,23 @@ const healthy = [
   core('ResourceQuota', 'large', 'spec: {hard: {pods: "100"}}'),
 ];
 
-it('healthy objects show nothing, neither while they start nor later', async () => {
+it('healthy objects show no problem, neither while they start nor later', async () => {
   expect(healthy.length).toBeGreaterThanOrEqual(40);
   const clinic = await openClinic(3);
   try {
     await clinic.patch('Node', 'node-3', { spec: { unschedulable: true } }); // a cordoned node is no problem by itself
     const told = new Set<string>();
     clinic.keeper.onDidChange(() => {
-      for (const reason of clinic.keeper.current) told.add(tell(reason));
+      for (const reason of clinic.keeper.current)
+        told.add(reason.advice === undefined ? tell(reason) : `${reason.id} ${reason.object.name}`);
     });
     await clinic.apply(healthy.join('\n---\n'));
     await clinic.lab.advance(120_000);
-    expect([...told]).toEqual([]);
+    expect([...told].sort()).toEqual([
+      'job-suspended suspended',
+      'rollout-paused paused',
+      'service-scaled-down of-scaled-down',
+    ]);
     // The whole machinery has been at work: it does tell of a broken one.
     await clinic.apply(core('Pod', 'broken', 'spec: {containers: [{name: main, image: ngnix}]}'));
     await clinic.reason('image-name');

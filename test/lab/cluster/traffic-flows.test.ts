@@ -109,6 +109,7 @@ it('starts a new flow when an address has a new owner', () => {
     {
       ownerOf: () => owner,
       denialOf: () => undefined,
+      onFailedFlow: () => ({ dispose: () => undefined }),
       onFlow(listener) {
         count = listener;
         return { dispose: () => undefined };

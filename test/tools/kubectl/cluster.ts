@@ -32,6 +32,8 @@ export async function buildProgram(): Promise<Program> {
       'repo-server',
       'etcdctl',
       'shell',
+      'why',
+      'korean',
       'yaml',
       're2js',
       'bcryptjs',

@@ -95,6 +95,16 @@ export function withoutShortCut(reason: Reason, scope: LessonScope): Reason {
   return { ...rest, fixes };
 }
 
+/**
+ * True for advice that a lesson is better without. Any advice could solve a riddle, and a forecast could answer a
+ * question about what will happen.
+ */
+export function isSpoiler(reason: Reason, riddle: Riddle | undefined, scope: LessonScope | undefined): boolean {
+  if (reason.advice === undefined) return false;
+  const hidden = [riddle, reason.advice === 'forecast' ? scope : undefined];
+  return hidden.some((objects) => objects !== undefined && isAbout(reason, objects));
+}
+
 /** The reason without its cause and its way out, if that would solve the riddle. */
 export function withoutAnswer(reason: Reason, riddle: Riddle): Reason {
   const isAsked = isAbout(reason, riddle);

@@ -1,14 +1,21 @@
 import { type Event, type ObjectRef, refKey } from '../../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../../../base/index.ts';
 import { type Fix, isProblem, type Reason, viewedResources } from '../../../kubernetes/health/index.ts';
+import { createReasonKeeper, logQuery, type ReasonKeeper } from '../../../kubernetes/health/keeper/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import { followApplications } from '../argo-cd/follow-applications.ts';
 import { podPath, type ClusterSession, isWhole } from '../connection/session.ts';
 import type { ControlPlanes } from '../lab/control-planes.ts';
-import { type LessonScope, type Riddle, withoutAnswer, withoutRepair, withoutShortCut } from '../lessons/riddle.ts';
+import {
+  isSpoiler,
+  type LessonScope,
+  type Riddle,
+  withoutAnswer,
+  withoutRepair,
+  withoutShortCut,
+} from '../lessons/riddle.ts';
 import type { RefusedManifests } from '../manifests/refused-manifests.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
-import { createReasonKeeper, type ReasonKeeper } from './reason-keeper.ts';
 import { createRunningFixes } from './running-fixes.ts';
 
 /** Why objects of the cluster are not as they should be, for all parts of the extension. */
@@ -35,8 +42,6 @@ export interface Reasons extends Disposable {
 
 /** The reasons are first looked for so long after the cluster is running, because its start comes first. */
 const startDelayMs = 1_000;
-/** How much of a log is read to find the line that says why a program ended. */
-const logQuery = 'tailLines=50&limitBytes=16384';
 
 /** Creates the service. It starts its watches only if somebody asks for reasons while the cluster runs. */
 export function createReasons(
@@ -62,10 +67,12 @@ export function createReasons(
     const found = [...refused.reasons, ...(keeper?.current ?? [])];
     const all = members === undefined ? found : members.health === 'error' ? [members, ...found] : [...found, members];
     if (cluster.other !== undefined) return all;
-    return all.map((reason) => {
-      const told = riddle === undefined ? reason : withoutAnswer(reason, riddle);
-      return withoutRepair(scope === undefined ? told : withoutShortCut(told, scope), keptDown);
-    });
+    return all
+      .filter((reason) => !isSpoiler(reason, riddle, scope))
+      .map((reason) => {
+        const told = riddle === undefined ? reason : withoutAnswer(reason, riddle);
+        return withoutRepair(scope === undefined ? told : withoutShortCut(told, scope), keptDown);
+      });
   };
   const tell = () => {
     const reasons = current().toReversed(); // of several reasons of an object, the first one counts
@@ -75,7 +82,9 @@ export function createReasons(
     const own = reasons.flatMap((reason) =>
       [reason.object, ...(reason.alike ?? [])].map((object) => [refKey(object), reason] as const),
     );
-    byObject = new Map([...byPod, ...own]);
+    // Advice about a Deployment must not hide the crash of its pod.
+    const entries = [...byPod, ...own];
+    byObject = new Map([...entries, ...entries.filter(([, { advice }]) => advice === undefined)]);
     changes.fire();
   };
   const follow = () => {
@@ -149,7 +158,7 @@ function keepReasonsOf(session: ClusterSession): ReasonKeeper {
     clock: { ...realClock, nowMs: () => transport.nowMs() },
     informer: (ref) => objects.informers.informer(ref),
     warnings: () => objects.informers.informer<Event>(viewedResources.Event, { fieldSelector: 'type=Warning' }),
-    ...(other && { isWhole: (ref, namespace) => isWhole({ other }, ref, namespace) }),
+    ...(other && { isOtherCluster: true, isWhole: (ref, namespace) => isWhole({ other }, ref, namespace) }),
     followApplications: (handler) => followApplications(session, handler),
     async readLog(pod, container) {
       const path = `${podPath(pod.metadata)}/log?container=${encodeURIComponent(container)}&${logQuery}`;

@@ -2,6 +2,7 @@ export * from './access-explanation.ts';
 export * from './clock.ts';
 export * from './cluster-autoscaler.ts';
 export * from './control-plane.ts';
+export * from './failed-call.ts';
 export * from './fault.ts';
 export * from './folder.ts';
 export * from './machine.ts';

@@ -43,7 +43,7 @@ const end = plainObject({
   name: text(),
 });
 const schema = objectOf(
-  "TrafficFlow counts connections in the cluster's network: from whom, to which Service, and to which pod. Counting begins when somebody first reads the flows. They are kept in memory.",
+  "TrafficFlow counts connections in the cluster's network: from whom, to which Service, and to which pod. Counting begins when somebody first reads the flows; dropped connections count from the start. They are kept in memory.",
   {
     spec: objectOf('Both ends of the connections.', {
       source: { ...end, description: 'The client.' },

@@ -10,7 +10,7 @@ import { changeField, openSource } from '../fixes.ts';
 import { portOf } from '../listening-port.ts';
 import { type Message, message } from '../message.ts';
 import { sourceOf } from '../pod-source.ts';
-import { quote } from '../proofs.ts';
+import { quote, wrongField } from '../proofs.ts';
 import type { Proof, ProofPart, Reason } from '../reason.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
 
@@ -32,8 +32,31 @@ export function probeReason(pod: Pod, view: HealthView): Reason | undefined {
     if (container.status.ready) continue;
     const failure = failureOf(pod, container, view);
     if (failure !== undefined) return explain(pod, container, failure, view);
+    const delayed = delayReason(pod, container, view);
+    if (delayed !== undefined) return delayed;
   }
   return undefined;
+}
+
+/** A first readiness check that comes only after a rollout has given up, by default. It is rarely meant so. */
+const longDelaySeconds = 600;
+
+function delayReason(pod: Pod, { spec, status }: ContainerView, view: HealthView): Reason | undefined {
+  const seconds = spec.readinessProbe?.initialDelaySeconds ?? 0;
+  const startedAt = status.state?.running?.startedAt;
+  if (seconds < longDelaySeconds || startedAt === undefined) return undefined;
+  const startedMs = Date.parse(startedAt);
+  if (!view.isPast(startedMs + startMs) || view.isPast(startedMs + seconds * 1_000)) return undefined;
+  return {
+    id: 'probe-delay',
+    health: 'warning',
+    object: refOf(pod, 'Pod'),
+    sentence: message('Running, but not ready, so it gets no requests.'),
+    more: message('Its first readiness check comes {0} minutes after its start.', Math.round(seconds / 60)),
+    short: message('not ready'),
+    proof: wrongField('initialDelaySeconds', String(seconds)),
+    fixes: openSource(sourceOf(pod, view)),
+  };
 }
 
 interface Failure {

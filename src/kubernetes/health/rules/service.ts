@@ -9,6 +9,7 @@ import { isOneLetterOff, quote, wrongField } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { type HealthView, isOlderThan, type PodGroup, refOf } from '../viewed-objects.ts';
 import { isWanted } from '../wanted-pods.ts';
+import { scaledDownAdvice } from './held-workload.ts';
 
 /** So long after it was made, a Service may be without pods: they are often applied after it. */
 const quietMs = 5_000;
@@ -33,7 +34,9 @@ export function serviceReason(service: Service, view: HealthView): Reason | unde
     const pods = endpoints.slice(0, podsMax).map(podOf);
     return notReady(service, firstReason([...pods.filter((pod) => pod !== undefined), ...own], view));
   }
-  return isWanted(matches, namespace, view) ? undefined : selectsNothing(service, selector, groups);
+  return isWanted(matches, namespace, view)
+    ? scaledDownAdvice(service, matches, view)
+    : selectsNothing(service, selector, groups);
 }
 
 const podsMax = 5;

@@ -40,6 +40,7 @@ export class ToolPool {
     const environment = {
       ...Object.fromEntries(process.environment),
       DRYDOCK_LAB: settings.labFolder,
+      DRYDOCK_LANGUAGE: settings.language,
       DRYDOCK_ETCD_USER: isTrusted ? 'admin' : 'guest',
     };
     const onCall = serveTool(process, { args, environment }, (message) => worker.postMessage(message));

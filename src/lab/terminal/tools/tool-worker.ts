@@ -6,6 +6,7 @@ import { runEtcdctl } from '../../../tools/etcdctl/index.ts';
 import { runHelm } from '../../../tools/helm/index.ts';
 import { runKubectl, runRestore } from '../../../tools/kubectl/index.ts';
 import { createRemoteMachine, type RemoteMachine } from '../../../tools/shared/index.ts';
+import { runWhy } from '../../../tools/why/index.ts';
 import { toolMachine } from './tool-machine.ts';
 
 /** The thread in which the terminal's tools run, one after the other. */
@@ -17,6 +18,7 @@ const tools: Readonly<Record<string, (machine: DockerMachine, args: readonly str
   helm: runHelm,
   etcdctl: runEtcdctl,
   restore: runRestore,
+  why: runWhy,
 };
 
 let current: RemoteMachine | undefined;

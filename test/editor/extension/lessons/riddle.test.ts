@@ -3,6 +3,7 @@ import { readLessons } from '../../../../scripts/lesson/course.ts';
 import {
   givesAnswer,
   isKeptQuiet,
+  isSpoiler,
   keptDownBy,
   riddleOf,
   scopeOf,
@@ -29,6 +30,18 @@ const reason: Reason = {
   proof: { label: message('Service looks for'), parts: [{ text: 'app=shopp' }] },
   fixes: [{ kind: 'change', title: message('Change to {0}', 'app=shop'), object: service, changes: [] }],
 };
+
+it('advice waits until a riddle is over, and a forecast until the lesson is', () => {
+  const riddle = riddleOf(shop, step, plain);
+  const scope = scopeOf({ ...shop, usesWholeCluster: false });
+  const observation: Reason = { ...reason, health: 'none', advice: 'observation' };
+  const forecast: Reason = { ...observation, advice: 'forecast' };
+  const elsewhere: Reason = { ...forecast, object: { ...service, namespace: 'mine' } };
+  const all = [reason, observation, forecast, elsewhere];
+  expect(all.map((each) => isSpoiler(each, riddle, scope))).toEqual([false, true, true, false]);
+  expect(all.map((each) => isSpoiler(each, undefined, scope))).toEqual([false, false, true, false]);
+  expect(all.map((each) => isSpoiler(each, undefined, undefined))).toEqual([false, false, false, false]);
+});
 
 describe('while a lesson asks the learner to find a mistake', () => {
   const riddle = riddleOf(shop, step, plain) ?? expect.fail();

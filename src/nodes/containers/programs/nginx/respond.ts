@@ -84,7 +84,15 @@ async function enterLocation(exchange: Exchange, named?: Block): Promise<Outcome
     logRequestError(exchange, `client intended to send too large body: ${request.body.length} bytes`);
     return { status: 413 };
   }
-  return (location && (await runScript(exchange, location))) ?? (await checkAccess(exchange)) ?? content(exchange);
+  const scripted = location && (await runScript(exchange, location));
+  if (typeof scripted === 'object' && 'status' in scripted && scripted.status === 404) await reportUnrouted(exchange);
+  return scripted ?? (await checkAccess(exchange)) ?? content(exchange);
+}
+
+/** The lab's ingress controller and gateways have `return 404` where no rule fits. */
+async function reportUnrouted(exchange: Exchange): Promise<void> {
+  if (setting(exchange.block, 'lab_check_endpoints') !== 'on') return;
+  exchange.process.system.network.reportUnrouted?.(await fill(exchange, '$host'), exchange.path);
 }
 
 /** nginx's order: exact, longest prefix with ^~, first regular expression, longest prefix. */

@@ -1,6 +1,6 @@
-import type { KubernetesObject, Pod } from '../../../kubernetes/api/index.ts';
+import type { KubernetesObject, Pod } from '../../api/index.ts';
 import { type Disposable, DisposableStore, Emitter, jsonEqual, type Listen } from '../../../base/index.ts';
-import type { EventHandler, Informer } from '../../../kubernetes/client/index.ts';
+import type { EventHandler, Informer } from '../../client/index.ts';
 import {
   type ExplainedKind,
   explainedKinds,
@@ -11,11 +11,12 @@ import {
   ReasonList,
   reasonOf,
   viewedResources,
-} from '../../../kubernetes/health/index.ts';
+} from '../index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import { createHealthView, type HealthSources } from './health-view.ts';
 
-export interface ReasonKeeperOptions extends Pick<HealthSources, 'informer' | 'warnings' | 'isWhole'> {
+export interface ReasonKeeperOptions
+  extends Pick<HealthSources, 'informer' | 'warnings' | 'isWhole' | 'isOtherCluster'> {
   /** Its time is the cluster's. */
   readonly clock: Clock;
   /** Gives a handler the Applications, once the cluster has that kind. */
@@ -87,6 +88,7 @@ export function createReasonKeeper(options: ReasonKeeperOptions): ReasonKeeper {
     warnings: () => follow('events', options.warnings()),
     logOf: logs.factsOf,
     ...(options.isWhole && { isWhole: options.isWhole }),
+    isOtherCluster: options.isOtherCluster === true,
     isPast(ms) {
       const restMs = ms - clock.nowMs();
       if (restMs > 0) lookIn(Math.min(restMs, waitMsMax));

@@ -5,15 +5,9 @@ import {
   type Pod,
   type ResourceRef,
   labelServiceName,
-} from '../../../kubernetes/api/index.ts';
-import { byControllerUid, combinedPrefix, type Informer } from '../../../kubernetes/client/index.ts';
-import {
-  type HealthView,
-  type LogFacts,
-  type PodGroup,
-  type ViewedKinds,
-  viewedResources,
-} from '../../../kubernetes/health/index.ts';
+} from '../../api/index.ts';
+import { byControllerUid, combinedPrefix, type Informer } from '../../client/index.ts';
+import { type HealthView, type LogFacts, type PodGroup, type ViewedKinds, viewedResources } from '../index.ts';
 
 /** What the view reads from. */
 export interface HealthSources {
@@ -23,7 +17,8 @@ export interface HealthSources {
   warnings(): Informer<Event>;
   logOf(pod: Pod, container: string): LogFacts | undefined;
   isPast(ms: number): boolean;
-  /** Only for a cluster that is not the lab. False if some objects may be missing from the watch. */
+  readonly isOtherCluster?: boolean;
+  /** False if some objects may be missing from the informer. Default: all are there. */
   isWhole?(ref: ResourceRef<KubernetesObject>, namespace: string | undefined): boolean;
 }
 
@@ -31,6 +26,7 @@ const bySubject = 'subject';
 const byService = 'service';
 const byNode = 'node';
 const byClaim = 'claim';
+const byNameAndAddress = 'name-and-address';
 
 /** The cluster as the rules of `src/kubernetes/health` see it, read from watches. A kind's watch starts when a rule asks for it. */
 export function createHealthView(sources: HealthSources): HealthView {
@@ -51,7 +47,7 @@ export function createHealthView(sources: HealthSources): HealthView {
   let warnings: Informer<Event> | undefined;
 
   return {
-    isOtherCluster: sources.isWhole !== undefined,
+    isOtherCluster: sources.isOtherCluster === true,
     list: (kind, namespace) => {
       const lister = known(kind);
       if (!isWhole(kind, namespace)) return undefined;
@@ -93,6 +89,11 @@ export function createHealthView(sources: HealthSources): HealthView {
       // Most clusters have no claim, and so never pay for this index.
       pods.addIndex(byClaim, (pod) => claimNamesOf(pod).map((name) => `${pod.metadata.namespace}/${name}`));
       return pods.lister.byIndex(byClaim, `${metadata.namespace}/${metadata.name}`);
+    },
+    servicesBy(nameOrAddress) {
+      const services = sources.informer(viewedResources.Service);
+      services.addIndex(byNameAndAddress, ({ metadata, spec }) => [metadata.name, spec.clusterIP ?? '']);
+      return services.lister.byIndex(byNameAndAddress, nameOrAddress);
     },
     logOf: (pod, container) => sources.logOf(pod, container),
     isPast: (ms) => sources.isPast(ms),

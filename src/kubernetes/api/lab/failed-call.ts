@@ -1,0 +1,82 @@
+import { computedStrategy } from '../define-resource.ts';
+import type { KubernetesObject } from '../meta.ts';
+import { column, nameColumn } from '../printers/columns.ts';
+import { int64, listOf, objectOf, text } from '../schema/open-api-parts.ts';
+import { defineLabResource } from './define-lab-resource.ts';
+
+/** Something that a pod has just tried in vain. The spec has `pod` and one other field. */
+export interface FailedCall extends KubernetesObject {
+  readonly spec: {
+    readonly pod: { readonly namespace: string; readonly name: string; readonly uid?: string | undefined };
+    /** A name that has no address with any of the pod's search domains. */
+    readonly lookup?: { readonly name: string };
+    /** A connection for which there is neither a Service rule, nor a pod or node. */
+    readonly connection?: { readonly address: string; readonly port: number; readonly protocol: string };
+    /** A connection that a Service has passed to a pod, which listens only on other ports. */
+    readonly refusal?: { readonly address: string; readonly targetPort: number; readonly openPorts: readonly number[] };
+    /** A request that the API server has refused, and would refuse again. What it does not name is ''. */
+    readonly request?: {
+      readonly user: string;
+      readonly verb: string;
+      readonly group: string;
+      /** With its subresource: pods/log. */
+      readonly resource: string;
+      readonly namespace: string;
+    };
+    /** An HTTP request for which the pod, an ingress controller or a gateway, has no rule. */
+    readonly route?: { readonly host: string; readonly path: string };
+  };
+}
+
+const schema = objectOf(
+  'FailedCall is something that a pod has tried in vain within the last minute. The latest 200 are kept in memory.',
+  {
+    spec: objectOf('The pod, and one of the other fields.', {
+      pod: objectOf('Who has tried it.', { namespace: text(), name: text(), uid: text() }),
+      lookup: objectOf("A name that has no address with any of the pod's search domains.", { name: text() }),
+      connection: objectOf('A connection for which there is neither a Service rule, nor a pod or node.', {
+        address: text(),
+        port: int64('The port that the pod asked for.'),
+        protocol: text(),
+      }),
+      refusal: objectOf('A connection that a Service has passed to a pod, which listens only on other ports.', {
+        address: text("The Service's address."),
+        targetPort: int64('The port of the pod.'),
+        openPorts: listOf('The ports on which it listens.', int64()),
+      }),
+      request: objectOf('A request that the API server has refused, and would refuse again.', {
+        user: text(),
+        verb: text(),
+        group: text(),
+        resource: text(),
+        namespace: text(),
+      }),
+      route: objectOf('An HTTP request for which the pod, an ingress controller or a gateway, has no rule.', {
+        host: text(),
+        path: text(),
+      }),
+    }),
+  },
+);
+
+/** What pods have just tried in vain. */
+export const failedCalls = defineLabResource<FailedCall>({
+  resource: 'failedcalls',
+  kind: 'FailedCall',
+  openApi: schema,
+  verbs: ['get', 'list', 'watch'],
+  computed: true,
+  columns: [
+    nameColumn,
+    column('Pod', 'string', 'Who has tried it.', ({ spec: { pod } }) => `${pod.namespace}/${pod.name}`),
+    column('Call', 'string', 'What has failed.', callText),
+  ],
+  strategy: computedStrategy(),
+});
+
+function callText({ spec: { lookup, connection, refusal, request, route } }: FailedCall): string {
+  if (lookup !== undefined) return `look up ${lookup.name}`;
+  if (connection !== undefined) return `connect to ${connection.address}:${connection.port}/${connection.protocol}`;
+  if (refusal !== undefined) return `connect through ${refusal.address} to port ${refusal.targetPort}`;
+  return request === undefined ? `route ${route?.host}${route?.path}` : `${request.verb} ${request.resource}`;
+}

@@ -1,0 +1,109 @@
+import { isPodReady, type KubernetesObject, type ObjectRef, type Pod } from '../../api/index.ts';
+import type { Informer } from '../../client/index.ts';
+import {
+  type ExplainedKind,
+  explainedKinds,
+  type LogFacts,
+  logFacts,
+  needsLook,
+  type Reason,
+  ReasonList,
+  reasonOf,
+  viewedResources,
+  type HealthView,
+  recentLogSeconds,
+  repeatedErrorAdvice,
+  sourceOf,
+} from '../index.ts';
+import { createHealthView } from './health-view.ts';
+import type { ReasonKeeperOptions } from './reason-keeper.ts';
+
+/** What `findReasons` reads. */
+export interface FindOptions extends Omit<ReasonKeeperOptions, 'clock' | 'followApplications' | 'readLog'> {
+  /** query: which part of the log, as the API server takes it. */
+  readLog(pod: Pod, container: string, query: string): Promise<string>;
+  /** Chooses, by what a person has written, the ready pods of the namespace whose logs are read. Default: none. */
+  readonly wantsLogOf?: (source: ObjectRef, pod: Pod) => boolean;
+  /** The cluster's time. */
+  nowMs(): number;
+  /** Only objects of this namespace are looked at, and those that have none. Default: all. */
+  readonly namespace?: string | undefined;
+}
+
+/** The query for the end of a log, which has the line that says why a program ended. */
+export const logQuery: string = 'tailLines=50&limitBytes=16384';
+
+/** How many logs are read in all, and how many at once. */
+const logsMax = 200;
+const readsMax = 8;
+/** Of containers that look healthy. */
+const healthyLogsMax = 20;
+
+/** The reasons as they are now. Waits for each informer and log that a rule asks for. */
+export async function findReasons(options: FindOptions): Promise<readonly Reason[]> {
+  const { namespace } = options;
+  const unsynced = new Set<Pick<Informer<KubernetesObject>, 'waitForSync'>>();
+  const awaited = <T extends KubernetesObject>(informer: Informer<T>): Informer<T> => {
+    if (!informer.hasSynced) unsynced.add(informer);
+    return informer;
+  };
+  const logs = new Map<string, LogFacts | undefined>();
+  const reads: (() => Promise<void>)[] = [];
+  const logOf = (pod: Pod, container: string) => {
+    const key = `${pod.metadata.uid}/${container}`;
+    if (!logs.has(key) && logs.size < logsMax) {
+      logs.set(key, undefined);
+      // Without its log, the reason has no proof.
+      reads.push(
+        async () => void logs.set(key, logFacts(await options.readLog(pod, container, logQuery).catch(() => ''))),
+      );
+    }
+    return logs.get(key);
+  };
+  const view = createHealthView({
+    ...options,
+    informer: (ref) => awaited(options.informer(ref)),
+    warnings: () => awaited(options.warnings()),
+    logOf,
+    isPast: (ms) => !(ms > options.nowMs()),
+  });
+  const isInside = (own: string | undefined) => namespace === undefined || own === undefined || own === namespace;
+  const look = () => {
+    const list = new ReasonList();
+    for (const kind of [...explainedKinds, 'Application'] satisfies ExplainedKind[]) {
+      const { lister } = awaited(options.informer<KubernetesObject>(viewedResources[kind]));
+      for (const object of lister.list(({ metadata }) => isInside(metadata.namespace))) {
+        const reason = needsLook(object, kind) ? reasonOf(object, kind, view) : undefined;
+        if (reason !== undefined && isInside(reason.object.namespace)) list.add(object, reason);
+      }
+    }
+    return list.result();
+  };
+  // What one look learns may lead a rule to ask for more. Kinds and logs are limited, so this ends.
+  for (;;) {
+    const reasons = look();
+    if (unsynced.size + reads.length === 0) return [...reasons, ...(await repeatedErrors(options, view, reasons))];
+    await Promise.all(Array.from(unsynced, (informer) => informer.waitForSync()));
+    unsynced.clear();
+    while (reads.length > 0) await Promise.all(reads.splice(0, readsMax).map((read) => read()));
+  }
+}
+
+/** Reads one pod of each workload that has no reason. The editor does not, because no event tells it when to read again. */
+async function repeatedErrors(options: FindOptions, view: HealthView, known: readonly Reason[]): Promise<Reason[]> {
+  const { namespace, wantsLogOf } = options;
+  if (namespace === undefined || wantsLogOf === undefined) return [];
+  const explained = new Set(known.map(({ object, writtenAs = object }) => writtenAs.uid));
+  const containers = [...view.podGroups(namespace)].flatMap(({ first: pod }) => {
+    const source = sourceOf(pod, view)?.ref;
+    if (source === undefined || !isPodReady(pod) || explained.has(source.uid) || !wantsLogOf(source, pod)) return [];
+    return pod.spec.containers.map(({ name }) => ({ pod, name }));
+  });
+  const found = await Promise.all(
+    containers.slice(0, healthyLogsMax).map(async ({ pod, name }) => {
+      const log = await options.readLog(pod, name, `${logQuery}&sinceSeconds=${recentLogSeconds}`).catch(() => '');
+      return repeatedErrorAdvice(pod, name, log, view) ?? [];
+    }),
+  );
+  return found.flat();
+}

@@ -1,0 +1,2 @@
+export * from './find-once.ts';
+export * from './reason-keeper.ts';

@@ -1,0 +1,62 @@
+import { closestName } from '../../../base/index.ts';
+import type { Pod } from '../../api/index.ts';
+import { type Message, message } from '../message.ts';
+import { quote, wrongField } from '../proofs.ts';
+import type { Reason } from '../reason.ts';
+import type { HealthView } from '../viewed-objects.ts';
+
+type Explanation = Pick<Reason, 'id' | 'sentence' | 'more' | 'short' | 'proof'>;
+
+/** `web`, `web.shop`, `web.shop.svc` or `web.shop.svc.cluster.local`. */
+const serviceName = /^([^.]+)(?:\.([^.]+)(\.svc(?:\.cluster\.local\.?)?)?)?$/;
+
+/** Why a pod has found no address for a name. Undefined if it would find one now, or a Service's own reason says why not. */
+export function explainName(pod: Pod, name: string, view: HealthView): Explanation | undefined {
+  const { namespace: own = '' } = pod.metadata;
+  const about = {
+    sentence: message('This pod calls “{0}”, but finds no such name.', name),
+    short: message('unknown name'),
+  };
+  const unknown = (more?: Message) => ({ ...about, id: 'name-unknown', ...(more && { more }) });
+  const [, service, namespace = own, suffix] = serviceName.exec(name.toLowerCase()) ?? [];
+  if (view.list('Service') === undefined || view.list('Namespace') === undefined) return undefined;
+  // example.com has the form of a Service's name, too.
+  if (service === undefined || (suffix === undefined && view.get('Namespace', undefined, namespace) === undefined))
+    return /\.(svc|local)\.?$/i.test(name)
+      ? unknown()
+      : unknown(message('It is not the name of a Service, and the lab does not reach the internet.'));
+
+  const { dnsPolicy, dnsConfig } = pod.spec;
+  if (view.get('Service', namespace, service) !== undefined) {
+    if (dnsPolicy !== 'Default' || dnsConfig !== undefined) return undefined;
+    return {
+      ...about,
+      id: 'name-dns-policy',
+      more: message('The Service exists, but this pod asks its node’s DNS, which knows no Services.'),
+      proof: wrongField('dnsPolicy', dnsPolicy),
+    };
+  }
+  const missing = message('The namespace {0} has no Service called “{1}”.', namespace, service);
+  const names = Array.from(view.list('Service', namespace) ?? [], ({ metadata }) => metadata.name);
+  const similar = closestName(service, names);
+  if (similar !== undefined) return { ...unknown(missing), proof: quote(message('A similar name'), similar) };
+  const namespaces = view.servicesBy(service).map(({ metadata }) => metadata.namespace ?? '');
+  if (namespaces.length === 0) return unknown(missing);
+  const shown = namespaces.includes(own) ? [own] : namespaces.toSorted().slice(0, namespacesMax);
+  return {
+    ...about,
+    id: 'name-elsewhere',
+    more: message(
+      'A Service called “{0}” is not in the namespace {1}, but in {2}.',
+      service,
+      namespace,
+      shown.join(', '),
+    ),
+    proof: quote(
+      message('From here, its name is'),
+      shown.map((each) => (each === own ? service : `${service}.${each}`)).join(', '),
+    ),
+  };
+}
+
+const namespacesMax = 3;

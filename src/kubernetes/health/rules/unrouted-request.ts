@@ -1,0 +1,60 @@
+import { closestName } from '../../../base/index.ts';
+import type { Ingress, Pod } from '../../api/index.ts';
+import { openManifest } from '../fixes.ts';
+import { message } from '../message.ts';
+import { quote } from '../proofs.ts';
+import type { Reason } from '../reason.ts';
+import { type HealthView, refOf } from '../viewed-objects.ts';
+
+/** Browsers ask for these by themselves. */
+const unasked = /^\/(favicon\.ico$|robots\.txt$|apple-touch-icon|\.well-known\/)/;
+
+/**
+ * A request that the lab's ingress controller has answered with 404, because no rule fits. It is told of the Ingress that
+ * has the request's host, or nearly that host.
+ */
+export function unroutedAdvice(
+  { metadata: controller }: Pod,
+  { host, path }: { readonly host: string; readonly path: string },
+  view: HealthView,
+): Reason | undefined {
+  if (controller.namespace !== 'kube-system' || !controller.name.startsWith('lab-ingress') || unasked.test(path))
+    return undefined;
+  const ingresses = [...(view.list('Ingress') ?? [])];
+  // The rule may have come since, or its Ingress has a reason of its own.
+  if (ingresses.some((ingress) => mayFit(ingress, host, path))) return undefined;
+  const hosts = ingresses.flatMap(({ spec }) => spec?.rules?.flatMap((rule) => rule.host ?? []) ?? []);
+  const meant = hosts.includes(host) ? host : (closestName(host, hosts) ?? '');
+  const rulesOf = ({ spec }: Ingress) => spec?.rules?.filter((rule) => (rule.host ?? '') === meant) ?? [];
+  const ingress = ingresses.find((each) => rulesOf(each).length > 0);
+  if (ingress === undefined) return undefined;
+  const object = refOf(ingress, 'Ingress');
+  const places = rulesOf(ingress).flatMap(({ http }) => http?.paths.map((rule) => `${meant}${rule.path ?? ''}`) ?? []);
+  return {
+    id: 'ingress-no-rule',
+    health: 'none',
+    advice: 'observation',
+    object,
+    sentence: message('A request has got 404, because no rule of an Ingress fits it.'),
+    more: meant === host || meant === '' ? message('No rule has its path.') : message('No rule has its host.'),
+    short: message('no rule fits'),
+    proof: {
+      ...quote(message('The request is for'), `${host}${path}`),
+      but: quote(message('but this Ingress has'), places.join(', ')),
+    },
+    fixes: [openManifest(object)],
+  };
+}
+
+/** True also for a regular expression, which only the controller can judge. */
+function mayFit({ spec }: Ingress, host: string, path: string): boolean {
+  if (spec?.defaultBackend !== undefined) return true;
+  return (spec?.rules ?? [])
+    .filter((rule) => !rule.host || rule.host === host || rule.host === host.replace(/^[^.]*/, '*'))
+    .flatMap(({ http }) => http?.paths ?? [])
+    .some(({ path: own = '/', pathType }) => {
+      if (pathType === 'Exact') return own === path;
+      if (/[^\w/.-]/.test(own)) return true;
+      return pathType === 'Prefix' ? `${path}/`.startsWith(`${own.replace(/\/$/, '')}/`) : path.startsWith(own);
+    });
+}

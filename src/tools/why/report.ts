@@ -1,0 +1,82 @@
+import { withoutControls } from '../../base/index.ts';
+import type { ObjectRef } from '../../kubernetes/api/index.ts';
+import { isProblem, type Message, message, type Proof, type Reason } from '../../kubernetes/health/index.ts';
+import { type Gap, objectsMax } from './snapshot.ts';
+
+/** What `drydock why` has found. */
+export interface Findings {
+  readonly reasons: readonly Reason[];
+  /** Objects that are not ready and have no reason, with their states as kubectl says them. */
+  readonly unexplained: readonly { readonly object: ObjectRef; readonly state: string }[];
+  readonly gaps: ReadonlyMap<string, Gap>;
+  /** Undefined: all namespaces. */
+  readonly namespace: string | undefined;
+  /** The object that the user has asked about. */
+  readonly subject: ObjectRef | undefined;
+}
+
+/** Puts a message into the user's language. */
+export type Say = (message: Message) => string;
+
+const unexplainedMax = 5;
+
+/** The whole output. No line has a control character. */
+export function formatReport(findings: Findings, say: Say): string {
+  const nameOf = ({ kind, name, namespace }: ObjectRef) =>
+    `${kind.toLowerCase()}/${name}${namespace === undefined || namespace === findings.namespace ? '' : ` -n ${namespace}`}`;
+  const { reasons, unexplained } = findings;
+  const waiting = unexplained
+    .slice(0, unexplainedMax)
+    .map(({ object, state }) => say(message('{0} is not ready ({1}). No reason is known yet.', nameOf(object), state)));
+  const blocks = [
+    ...reasons.map((reason) => reasonLines(reason, nameOf, say)),
+    [...waiting, ...(unexplained.length > unexplainedMax ? ['…'] : [])],
+    [...gapMessages(findings.gaps), summaryOf(findings, nameOf)].map(say),
+  ];
+  return blocks
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.map((line) => `${withoutControls(line)}\n`).join(''))
+    .join('\n');
+}
+
+function reasonLines(reason: Reason, nameOf: (object: ObjectRef) => string, say: Say): readonly string[] {
+  const { health, object, alike = [], writtenAs, cause, sentence, more, proof, fixes } = reason;
+  const level = health === 'error' ? message('Error') : health === 'warning' ? message('Warning') : message('Note');
+  const others = alike.length === 0 ? '' : ` +${alike.length}`;
+  const proofText = ({ label, parts, but }: Proof): string =>
+    `${say(label)}: ${parts.map(({ text }) => text).join('')}${but === undefined ? '' : `, ${proofText(but)}`}`;
+  const titles = fixes.map(({ title }) => say(title)).join(' | ');
+  const body = [
+    say(sentence),
+    more && say(more),
+    proof && proofText(proof),
+    cause && say(message('This follows from {0}.', nameOf(cause))),
+    fixes.length === 0 ? undefined : say(message('The editor offers: {0}', titles)),
+  ];
+  return [
+    `${say(level)}: ${nameOf(object)}${others}${writtenAs === undefined ? '' : ` (${nameOf(writtenAs)})`}`,
+    ...body.flatMap((line) => (line === undefined ? [] : [`  ${line}`])),
+  ];
+}
+
+function gapMessages(gaps: Findings['gaps']): readonly Message[] {
+  const having = (wanted: Gap) =>
+    [...gaps]
+      .flatMap(([resource, gap]) => (gap === wanted ? [resource] : []))
+      .sort()
+      .join(', ');
+  const [forbidden, tooMany] = [having('forbidden'), having('tooMany')];
+  return [
+    ...(forbidden === '' ? [] : [message('You may not list these, so reasons may be missing: {0}', forbidden)]),
+    ...(tooMany === ''
+      ? []
+      : [message('Only the first {0} of these were read, so reasons may be missing: {1}', objectsMax, tooMany)]),
+  ];
+}
+
+function summaryOf({ reasons, namespace, subject }: Findings, nameOf: (object: ObjectRef) => string): Message {
+  const count = reasons.filter(isProblem).length;
+  if (subject !== undefined) return message('Problems found for {0}: {1}', nameOf(subject), count);
+  if (namespace === undefined) return message('Problems found in all namespaces: {0}', count);
+  return message('Problems found in the namespace {0}: {1}', namespace, count);
+}

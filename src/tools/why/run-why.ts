@@ -1,0 +1,174 @@
+import { withoutControls } from '../../base/index.ts';
+import { apiVersionOf, type ObjectRef, type Pod, resourceRefs } from '../../kubernetes/api/index.ts';
+import {
+  explainedKinds,
+  isProblem,
+  memberStates,
+  quorumReason,
+  type Reason,
+  stateOf,
+} from '../../kubernetes/health/index.ts';
+import { findReasons } from '../../kubernetes/health/keeper/index.ts';
+import {
+  CommandError,
+  createKubectl,
+  describeError,
+  globalFlags,
+  type GlobalValues,
+  type Kubectl,
+  pathOf,
+} from '../kubectl/index.ts';
+import { boolean, type FlagValues, type Machine, parseFlags, text } from '../shared/index.ts';
+import { defaultLanguage, loadLanguage } from './language.ts';
+import { type Findings, formatReport } from './report.ts';
+import { createSnapshot, type Snapshot } from './snapshot.ts';
+
+const flags = {
+  namespace: globalFlags.namespace,
+  kubeconfig: globalFlags.kubeconfig,
+  context: globalFlags.context,
+  'request-timeout': text('How long one request may take', { default: '30s' }),
+  'all-namespaces': boolean('Look at all namespaces', { short: 'A' }),
+  language: text('en or ko'),
+  help: boolean('Show this help', { short: 'h' }),
+};
+type Values = FlagValues<typeof flags>;
+
+const usage = `drydock why [KIND/NAME] [-n NAMESPACE | -A]
+
+Says why objects are not as they should be, as the editor does. It only reads.
+
+  KIND/NAME               only this object and its pods, such as deploy/web
+  -n, --namespace NAME    default: the namespace of the context
+  -A, --all-namespaces    all namespaces
+  --kubeconfig FILE       another cluster than the lab
+  --context NAME          a context of that file
+  --request-timeout TIME  how long one request may take (default: 30s)
+  --language en|ko        default: the language of the terminal
+
+The exit code is 0 without a problem, 1 with one, and 2 if it could not look.
+`;
+
+/** Runs `drydock why`. Resolves with the exit code. Never rejects. */
+export async function runWhy(machine: Machine, args: readonly string[]): Promise<number> {
+  try {
+    const parsed = parseFlags(flags, args);
+    const values = parsed.values as Values;
+    if (values.help) return await machine.output.write(usage).then(() => 0);
+    const language = values.language || defaultLanguage(machine);
+    if (language !== 'en' && language !== 'ko') throw new CommandError(`--language takes en or ko, not "${language}"`);
+    const findings = await connectAndFind(machine, values, parseTarget(parsed.positional, values));
+    await machine.output.write(formatReport(findings, await loadLanguage(language)));
+    return findings.reasons.some(isProblem) ? 1 : 0;
+  } catch (error) {
+    await machine.errors.write(`${linesWithoutControls(describeError(error).text)}\n`);
+    return 2;
+  }
+}
+
+const linesWithoutControls = (lines: string): string => lines.split('\n').map(withoutControls).join('\n');
+
+interface Target {
+  readonly kind: string;
+  readonly name: string;
+}
+
+/** Takes `KIND/NAME` and `KIND NAME`. */
+function parseTarget(words: readonly string[], values: Values): Target | undefined {
+  if (words.length === 0) return undefined;
+  const [kind, name, ...more] = words.flatMap((word) => word.split('/'));
+  if (!kind || !name || more.length > 0)
+    throw new CommandError(`name one object as KIND/NAME, such as deploy/web, not "${words.join(' ')}"`);
+  if (values['all-namespaces']) throw new CommandError('an object is in one namespace: use -n, not -A');
+  return { kind, name };
+}
+
+async function connectAndFind(machine: Machine, values: Values, target: Target | undefined): Promise<Findings> {
+  // kubectl prints the warnings of a server as they come.
+  const write = (data: string | Uint8Array) => machine.errors.write(linesWithoutControls(String(data)));
+  const errors = { isTerminal: false, columns: 0, rows: 0, onResize: machine.errors.onResize, write };
+  const global = { ...parseFlags(globalFlags, []).values, ...values } as unknown as GlobalValues;
+  const kubectl = await createKubectl(Object.create(machine, { errors: { value: errors } }), global, 'drydock why');
+  if (values.kubeconfig !== '' && kubectl.config.server.url === '')
+    throw new CommandError(`${values.kubeconfig} names no server for this context. Choose another with --context`);
+  const snapshot = createSnapshot(kubectl, values['all-namespaces'] ? undefined : kubectl.namespace);
+  try {
+    return await find(kubectl, snapshot, target);
+  } finally {
+    snapshot.dispose();
+    kubectl.end();
+  }
+}
+
+async function find(kubectl: Kubectl, snapshot: Snapshot, target: Target | undefined): Promise<Findings> {
+  const { namespace, gaps } = snapshot;
+  const etcd = kubectl.config.isLab === true ? await etcdReasons(snapshot) : [];
+  // Without a quorum, the other objects can't be read.
+  if (etcd.some(({ health }) => health === 'error'))
+    return { reasons: etcd, unexplained: [], gaps, namespace: undefined, subject: undefined };
+  const subject = target && (await readSubject(kubectl, target));
+  const wantsLogOf = (source: ObjectRef, { metadata }: Pod) =>
+    subject === undefined || [source, { ...metadata, kind: 'Pod' }].some((ref) => isSame(ref, subject.object));
+  const all = [...etcd, ...(await findReasons({ ...snapshot, wantsLogOf }))];
+  snapshot.throwIfFailed();
+  if (subject !== undefined) {
+    const reasons = reasonsAbout(subject.object, all);
+    const isUnexplained = reasons.length === 0 && subject.health !== 'ok' && subject.health !== 'none';
+    return { reasons, unexplained: isUnexplained ? [subject] : [], gaps, namespace, subject: subject.object };
+  }
+  checkNamespace(snapshot);
+  const reasons = all.filter(({ object }) => object.kind !== 'Namespace' || (namespace ?? object.name) === object.name);
+  return { reasons, unexplained: unexplainedPods(snapshot, reasons), gaps, namespace, subject };
+}
+
+async function etcdReasons(snapshot: Snapshot): Promise<readonly Reason[]> {
+  const members = snapshot.informer(resourceRefs.RaftMember);
+  await members.waitForSync();
+  snapshot.throwIfFailed();
+  const reason = quorumReason(memberStates(members.lister.list()));
+  return reason === undefined ? [] : [reason];
+}
+
+/** Rejects if the object does not exist, or if no rule is about its kind. */
+async function readSubject({ mapper, api, namespace }: Kubectl, { kind, name }: Target) {
+  const mapping = await mapper.ofArgument(kind);
+  const kinds: readonly string[] = [...explainedKinds.filter((each) => each !== 'FailedCall'), 'Application'];
+  if (!kinds.includes(mapping.kind))
+    throw new CommandError(`no reasons are known for the kind ${mapping.kind}, only for: ${kinds.join(', ')}`);
+  const found = await api.get(`${pathOf(mapping, namespace)}/${encodeURIComponent(name)}`);
+  const { health, text: state } = stateOf(found, mapping.kind);
+  const place = mapping.namespaced ? { namespace } : {};
+  return { object: { apiVersion: apiVersionOf(mapping), kind: mapping.kind, name, ...place }, health, state };
+}
+
+/** The reasons of an object and of its pods, and those that they follow from. */
+function reasonsAbout(subject: ObjectRef, all: readonly Reason[]): readonly Reason[] {
+  const isAbout = ({ object, alike = [], writtenAs = object }: Reason, other: ObjectRef) =>
+    [object, writtenAs, ...alike].some((ref) => isSame(ref, other));
+  const own = all.filter((reason) => isAbout(reason, subject));
+  return all.filter((reason) => own.includes(reason) || own.some(({ cause }) => cause && isAbout(reason, cause)));
+}
+
+const isSame = (a: Omit<ObjectRef, 'apiVersion'>, b: ObjectRef): boolean =>
+  a.kind === b.kind && a.namespace === b.namespace && a.name === b.name;
+
+/** A mistyped namespace is empty, and would look healthy. */
+function checkNamespace({ namespace, gaps, informer }: Snapshot): void {
+  if (namespace === undefined || gaps.has('namespaces')) return;
+  if (informer(resourceRefs.Namespace).lister.get(undefined, namespace) === undefined)
+    throw new CommandError(`there is no namespace "${namespace}"`);
+}
+
+/** Rules are quiet while a pod starts. Without this, such a namespace would look healthy. */
+function unexplainedPods({ namespace, informer }: Snapshot, reasons: readonly Reason[]): Findings['unexplained'] {
+  const explained = new Set(reasons.flatMap(({ object, alike = [] }) => [object, ...alike].map(({ uid }) => uid)));
+  return informer(resourceRefs.Pod)
+    .lister.list(({ metadata }) => (namespace ?? metadata.namespace) === metadata.namespace)
+    .flatMap((pod) => {
+      const { name, namespace: own = '', uid, deletionTimestamp } = pod.metadata;
+      const { health, text: state } = stateOf(pod, 'Pod');
+      if ((health !== 'busy' && health !== 'warning') || deletionTimestamp !== undefined || explained.has(uid))
+        return [];
+      return [{ object: { apiVersion: 'v1', kind: 'Pod', name, namespace: own }, state }];
+    });
+}

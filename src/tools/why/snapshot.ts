@@ -1,0 +1,101 @@
+import type { Disposable } from '../../base/index.ts';
+import {
+  type Event,
+  hasReason,
+  type KubernetesList,
+  type KubernetesObject,
+  type ResourceName,
+  resourceRefs,
+} from '../../kubernetes/api/index.ts';
+import { type ApiRequest, createClient, createInformerFactory, requestPath } from '../../kubernetes/client/index.ts';
+import type { FindOptions } from '../../kubernetes/health/keeper/index.ts';
+import type { Kubectl } from '../kubectl/index.ts';
+
+/** A cluster as it was when each kind was first asked for. */
+export interface Snapshot extends FindOptions, Disposable {
+  /** Why objects that the report is about are missing, by resource. */
+  readonly gaps: ReadonlyMap<string, Gap>;
+  /** Throws the error of the first list that has failed for another reason than a gap. */
+  throwIfFailed(): void;
+}
+
+/** Why not all objects of a resource are known. */
+export type Gap = 'forbidden' | 'tooMany';
+
+const pageSize = 500;
+/** Of each resource. */
+export const objectsMax: number = 20_000;
+const onlyMetadata = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1';
+/** Most clusters lack these groups, and tell a user without rights Forbidden all the same. */
+const optionalGroups = [resourceRefs.FailedCall.group, 'argoproj.io'];
+
+/** Reads nothing yet. namespace: what the report is about. Undefined: all namespaces. */
+export function createSnapshot({ api, config, machine }: Kubectl, namespace: string | undefined): Snapshot {
+  const isLab = config.isLab === true;
+  const gaps = new Map<string, Gap>();
+  /** The resources of which only the namespace is known. */
+  const narrowed = new Set<string>();
+  const namespaced = new Set<string>();
+  const failures: unknown[] = [];
+
+  const list = async (request: ApiRequest): Promise<{ items: readonly KubernetesObject[]; gap?: Gap }> => {
+    const accept = request.resource === 'secrets' && !isLab ? onlyMetadata : undefined;
+    const fieldSelector = request.query?.fieldSelector;
+    const items: KubernetesObject[] = [];
+    try {
+      for (let next = ''; items.length < objectsMax; ) {
+        const query = { limit: pageSize, ...(fieldSelector && { fieldSelector }), ...(next && { continue: next }) };
+        const page = await api.get<KubernetesList>(requestPath({ ...request, query }), { accept });
+        for (const item of page.items ?? []) items.push(item);
+        next = page.metadata.continue ?? '';
+        if (next === '') return { items };
+      }
+      return { items, gap: 'tooMany' };
+    } catch (error) {
+      if (hasReason(error, 'Forbidden')) return { items: [], gap: 'forbidden' };
+      if (!hasReason(error, 'NotFound')) failures.push(error);
+      return { items: [] };
+    }
+  };
+  const listWidest = async (request: ApiRequest) => {
+    const key = keyOf(request);
+    if (namespace === undefined || !namespaced.has(key)) return list(request);
+    const all = isLab || request.resource === 'pods' ? await list(request) : undefined;
+    if (all !== undefined && all.gap === undefined) return all;
+    narrowed.add(key);
+    return list({ ...request, namespace });
+  };
+  const client = createClient({
+    async request(request) {
+      const { items, gap } = await listWidest(request);
+      if (gap !== undefined && !optionalGroups.includes(request.group)) gaps.set(keyOf(request), gap);
+      return { metadata: { resourceVersion: '' }, items };
+    },
+    watch: () => ({ dispose: () => undefined }),
+  });
+  const informers = createInformerFactory({ client, clock: machine.clock });
+  informers.start();
+  const informer: typeof informers.informer = (ref, selection) => {
+    if (ref.namespaced) namespaced.add(keyOf(ref));
+    return informers.informer(ref, selection);
+  };
+  return {
+    namespace,
+    gaps,
+    isOtherCluster: !isLab,
+    informer,
+    warnings: () => informer<Event>(resourceRefs.Event, { fieldSelector: 'type=Warning' }),
+    isWhole: (ref, where) => !gaps.has(keyOf(ref)) && (!narrowed.has(keyOf(ref)) || where === namespace),
+    nowMs: api.nowMs,
+    readLog({ metadata }, container, query) {
+      const path = requestPath({ ...resourceRefs.Pod, ...metadata, subresource: 'log' });
+      return api.text('GET', `${path}?container=${encodeURIComponent(container)}&${query}`, { accept: '*/*' });
+    },
+    throwIfFailed() {
+      if (failures.length > 0) throw failures[0];
+    },
+    dispose: () => informers.dispose(),
+  };
+}
+
+const keyOf = ({ group, resource }: ResourceName): string => (group === '' ? resource : `${resource}.${group}`);

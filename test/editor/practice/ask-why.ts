@@ -1,0 +1,45 @@
+import { until } from '../../../scripts/lesson/learner.ts';
+import { type ClusterSession, podPath } from '../../../src/editor/extension/connection/session.ts';
+import { type Event, resourceRefs } from '../../../src/kubernetes/api/index.ts';
+import { findReasons } from '../../../src/kubernetes/health/keeper/index.ts';
+
+/** Rules are quiet for up to this long while a pod starts. Asking them as if it were later saves the wait. */
+const aheadMs = 20_000;
+const pollMs = 1_500;
+
+/** The ids of what `drydock why -n NAMESPACE` says, but from the watches that all attempts share. */
+async function reasonIds(
+  { objects: { informers }, transport }: ClusterSession,
+  namespace: string,
+  readsAllLogs: boolean,
+) {
+  const reasons = await findReasons({
+    namespace,
+    wantsLogOf: () => readsAllLogs,
+    informer: (ref) => informers.informer(ref),
+    warnings: () => informers.informer<Event>(resourceRefs.Event, { fieldSelector: 'type=Warning' }),
+    nowMs: () => transport.nowMs() + aheadMs,
+    readLog: async ({ metadata }, container, query) =>
+      String(await transport.get(`${podPath(metadata)}/log?container=${container}&${query}`)),
+  });
+  return reasons.filter(({ object }) => object.namespace === namespace).map(({ id }) => id);
+}
+
+async function expectIds(cluster: ClusterSession, namespace: string, what: string, holds: (ids: string[]) => boolean) {
+  let ids: string[] = [];
+  const ask = async () => {
+    ids = await reasonIds(cluster, namespace, what === 'log-repeats');
+    return holds(ids);
+  };
+  await until(() => `Why? should say ${what}, but says: ${ids.join(', ') || 'nothing'}`, ask, pollMs);
+}
+
+/** Waits until *Why?* gives this reason in the namespace. It may be `one or another`. */
+export function expectReason(cluster: ClusterSession, namespace: string, id: string): Promise<void> {
+  return expectIds(cluster, namespace, id, (ids) => id.split(' or ').some((one) => ids.includes(one)));
+}
+
+/** Waits until *Why?* has neither a problem nor advice for the namespace. */
+export function expectNoProblem(cluster: ClusterSession, namespace: string): Promise<void> {
+  return expectIds(cluster, namespace, 'nothing', (ids) => ids.length === 0);
+}

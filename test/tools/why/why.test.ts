@@ -1,0 +1,154 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { createNodeMachine, type Machine } from '../../../src/tools/shared/index.ts';
+import { runWhy } from '../../../src/tools/why/index.ts';
+import { buildProgram, startCluster } from '../kubectl/cluster.ts';
+import { runHere } from '../kubectl/run-here.ts';
+
+vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
+const home = mkdtempSync(path.join(tmpdir(), 'drydock-why-'));
+const program = await buildProgram();
+const lab = await startCluster(program, home);
+afterAll(async () => {
+  await lab.stop();
+  await program.remove();
+  rmSync(home, { recursive: true, force: true });
+});
+
+const env = { HOME: home, KUBECONFIG: lab.kubeconfig, LANG: 'C' };
+const kubectl = async (...args: string[]) => (await runHere(['kubectl', ...args], { cwd: home, env })).output;
+/** Method and path of each request. */
+const requests: string[] = [];
+const real = createNodeMachine();
+
+async function why(line: string, environment: Machine['environment'] = env): Promise<string> {
+  let text = '';
+  const output = { ...real.output, write: async (data: string | Uint8Array) => void (text += data) };
+  const connect: Machine['connect'] = (server) => {
+    const client = real.connect(server);
+    const send: typeof client.send = (request) => {
+      requests.push(`${request.method} ${request.path}`);
+      return client.send(request);
+    };
+    return { send, openSocket: () => Promise.reject(new Error('no socket')), dispose: () => client.dispose() };
+  };
+  const machine = { ...real, environment, homeFolder: home, output, errors: output, connect };
+  const exitCode = await runWhy(machine, line.split(' ').filter(Boolean));
+  return `${text}[exit ${exitCode}]`.replaceAll(home, '~').replace(/-[a-z0-9]{8,10}-[a-z0-9]{5}\b/g, '-…');
+}
+
+/** The lab under another name, as a ServiceAccount that may read some kinds of its namespace. */
+const other = path.join(home, 'other');
+beforeAll(async () => {
+  const script = String.raw`printf 'Error: \033]0;title\007 \302\2332J boom\n'; exit 1`;
+  await kubectl('create', 'deployment', 'web', '--image=ngnix', '--replicas=2');
+  await kubectl('run', 'loud', '--image=busybox', '--restart=Never', '--', 'sh', '-c', script);
+  await kubectl('create', 'role', 'r', '--verb=get,list', '--resource=pods,deployments,replicasets,services');
+  await kubectl('create', 'rolebinding', 'r', '--role=r', '--serviceaccount=default:default');
+  const token = (await kubectl('create', 'token', 'default')).trim();
+  const cluster = { server: lab.server, 'insecure-skip-tls-verify': true };
+  writeFileSync(
+    other,
+    JSON.stringify({
+      clusters: [{ name: 'work', cluster }],
+      users: [{ name: 'me', user: { token } }],
+      contexts: [{ name: 'work', context: { cluster: 'work', user: 'me' } }],
+    }),
+  );
+  await kubectl('wait', 'pod/loud', '--for=jsonpath={.status.phase}=Failed');
+  await vi.waitFor(async () => expect(await why('deploy/web')).toMatch('+1'), { timeout: 30_000, interval: 500 });
+});
+
+it('prints the reasons of a namespace, without the control characters of a log', async () => {
+  expect(await why('')).toMatchInlineSnapshot(`
+    "Error: pod/loud
+      The program stops as soon as it starts.
+      It ended with exit code 1.
+      Last line of the log: Error:  ]0;title   2J boom
+      The editor offers: Open log
+
+    Error: pod/web-… +1 (deployment/web)
+      There is no image called “ngnix”.
+      Did you mean nginx?
+      It is set to: image: ngnix
+      The editor offers: Change to nginx | Open manifest
+
+    Problems found in the namespace default: 2
+    [exit 1]"
+  `);
+  expect(await why('-n kube-public')).toBe('Problems found in the namespace kube-public: 0\n[exit 0]');
+});
+
+it('is started by the launcher, and speaks Korean', async () => {
+  const variables = { HOME: home, DRYDOCK_LAB: home, DRYDOCK_KUBECONFIG: lab.kubeconfig, LANG: 'ko_KR.UTF-8' };
+  const { stdout } = await promisify(execFile)(process.execPath, [program.cliPath, 'why', '-n', 'kube-public'], {
+    env: variables,
+  });
+  expect(stdout).toBe('네임스페이스 kube-public에서 찾은 문제: 0개\n');
+});
+
+it('only reads another cluster, and says what it may not list', async () => {
+  requests.length = 0;
+  expect(await why(`deployment web --kubeconfig ${other} --context work`)).toMatchInlineSnapshot(`
+    "Error: pod/web-… +1 (deployment/web)
+      There is no image called “ngnix”.
+      The node says: failed to pull and unpack image "docker.io/library/ngnix:latest": failed to resolve reference "docker.io/library/ngnix:latest": docker.io/library/ngnix:latest: not found; did you mean nginx? This lab's registry has among others: alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, redis, ubuntu
+      The editor offers: Open manifest
+
+    You may not list these, so reasons may be missing: configmaps, cronjobs.batch, daemonsets.apps, endpointslices.discovery.k8s.io, events, horizontalpodautoscalers.autoscaling, ingresses.networking.k8s.io, jobs.batch, namespaces, networkpolicies.networking.k8s.io, nodes, persistentvolumeclaims, persistentvolumes, poddisruptionbudgets.policy, replicationcontrollers, statefulsets.apps
+    Problems found for deployment/web: 1
+    [exit 1]"
+  `);
+  expect(requests.filter((request) => !request.startsWith('GET ') || request.includes('watch'))).toEqual([]);
+  expect(requests.length).toBeGreaterThan(10);
+});
+
+it('says what is wrong with its arguments, and dials nothing without a server', async () => {
+  const lines = ['web', 'deploy/nope', 'secret/x', 'pod/loud -A', '-n nope', '--language fr', '--what'];
+  expect((await Promise.all(lines.map((line) => why(line)))).join('\n')).toMatchInlineSnapshot(`
+    "error: name one object as KIND/NAME, such as deploy/web, not "web"
+    [exit 2]
+    Error from server (NotFound): deployments.apps "nope" not found
+    [exit 2]
+    error: no reasons are known for the kind Secret, only for: ConfigMap, CronJob, DaemonSet, Deployment, HorizontalPodAutoscaler, Ingress, Job, Namespace, NetworkPolicy, Node, PersistentVolume, PersistentVolumeClaim, Pod, PodDisruptionBudget, ReplicaSet, ReplicationController, Service, StatefulSet, Application
+    [exit 2]
+    error: an object is in one namespace: use -n, not -A
+    [exit 2]
+    error: there is no namespace "nope"
+    [exit 2]
+    error: --language takes en or ko, not "fr"
+    [exit 2]
+    error: unknown flag: --what
+    [exit 2]"
+  `);
+  requests.length = 0;
+  const nowhere = [
+    why('', { KUBECONFIG: path.join(home, 'none') }),
+    why(`--kubeconfig ${other}`),
+    why('--kubeconfig none'),
+  ];
+  expect((await Promise.all(nowhere)).join('\n')).toMatchInlineSnapshot(`
+    "error: No lab was found: ~/none does not exist.
+    Start it with "Drydock: Start Cluster" in VS Code, or with: drydock up
+    If it runs in another folder, set DRYDOCK_LAB and DRYDOCK_KUBECONFIG as "drydock up" has printed them.
+    [exit 2]
+    error: ~/other names no server for this context. Choose another with --context
+    [exit 2]
+    error: stat none: no such file or directory
+    [exit 2]"
+  `);
+  expect(requests).toEqual([]);
+});
+
+it('fails instead of finding nothing if its credentials are refused', async () => {
+  const refused = path.join(home, 'refused');
+  writeFileSync(refused, readFileSync(other, 'utf8').replace(/"token":"[^"]*"/, '"token":"old"'));
+  expect(await why(`--kubeconfig ${refused} --context work`)).toMatchInlineSnapshot(`
+    "error: You must be logged in to the server (Unauthorized)
+    [exit 2]"
+  `);
+});
