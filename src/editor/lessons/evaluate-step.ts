@@ -157,6 +157,7 @@ export function evaluateCheck(check: LessonCheck, view: ClusterView, baseline: B
     case 'access': {
       const answer = view.answer(check.id);
       if (answer === (check.allowed ? 'yes' : 'no')) return passed;
+      if (answer === undefined) return { passed: false, isPending: true };
       return check.allowed
         ? missing('{0} may not {1} {2} yet.', check.user, check.verb, check.resource.resource)
         : missing('{0} may still {1} {2}.', check.user, check.verb, check.resource.resource);

@@ -1,6 +1,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { evaluateStep } from '../../../src/editor/lessons/evaluate-step.ts';
-import { adviceOf, type ClusterView, type LessonReach, loadCel, parseLesson } from '../../../src/editor/lessons/index.ts';
+import {
+  adviceOf,
+  type ClusterView,
+  type LessonReach,
+  loadCel,
+  parseLesson,
+} from '../../../src/editor/lessons/index.ts';
 import { createInquiry } from '../../../src/editor/lessons/poll-checks.ts';
 import type { Client } from '../../../src/kubernetes/client/index.ts';
 
@@ -30,8 +36,19 @@ describe('a cel check', () => {
     ['size(objects) == 2', 'pods -l app=web', { passed: true }],
     ['size(objects) == 0', 'pods -l app=db', { passed: true }],
     ['object.metadata.name', 'pods/b', { passed: false }],
-    ['true', 'pods/c', { passed: false, missing: { text: 'There is no {0} in the namespace {1} yet.', values: ['pods/c', 'default'] } }],
-    ['object.', 'pods/b', { passed: false, missing: { text: 'This check has a mistake: {0}', values: [expect.stringContaining('Syntax error')] } }],
+    [
+      'true',
+      'pods/c',
+      { passed: false, missing: { text: 'There is no {0} in the namespace {1} yet.', values: ['pods/c', 'default'] } },
+    ],
+    [
+      'object.',
+      'pods/b',
+      {
+        passed: false,
+        missing: { text: 'This check has a mistake: {0}', values: [expect.stringContaining('Syntax error')] },
+      },
+    ],
   ])('evaluates %s of %s', (expression, of, result) => {
     const results = resultsOf(`cel: '${expression}', of: ${of}`, viewOf([podOf('a'), podOf('b')]));
     expect(results.get('k')).toEqual(result);
@@ -75,4 +92,11 @@ it.each([
   ['4', false],
 ])('an answer with "is" takes %j: %s', (written, passed) => {
   expect(resultsOf('answer: pods, is: 42', viewOf([], { written: () => written })).get('k')?.passed).toBe(passed);
+});
+
+it('an access keep is silent until the API server has answered', () => {
+  const check = 'access: delete pods, user: ann, allowed: false';
+  const adviceAt = (answer?: string) =>
+    adviceOf(stepWith(check), resultsOf(check, viewOf([], { answer: () => answer })));
+  expect([undefined, 'no', 'yes'].map((answer) => adviceAt(answer).length)).toEqual([0, 0, 1]);
 });
