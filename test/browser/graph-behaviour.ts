@@ -79,6 +79,7 @@ export async function checkGraphBehaviour(browser: Browser): Promise<void> {
   await checkRefused(browser);
   await checkNodeProblem(browser);
   await checkOwnLesson(browser);
+  await checkAdvice(browser);
   await checkRowInSight(browser);
   await checkNarrowWords(browser);
   await checkDockerRow(browser);
@@ -283,6 +284,23 @@ async function checkOwnLesson(browser: Browser): Promise<void> {
   await link.waitFor({ state: 'detached' });
   assert.deepEqual(await panel.page.locator('.box button').allInnerTexts(), ['Describe']);
   await panel.page.context().close();
+}
+
+/** Advice marks no pod and opens no box. The box of its app tells it, and keeps its buttons. */
+async function checkAdvice(browser: Browser): Promise<void> {
+  const panel = await openGraphPage(browser, { width: 545, height: 500 });
+  const { page } = panel;
+  await panel.show({ items: [node('node-1'), pod('web', { node: 'node-1' })] });
+  const object = { apiVersion: 'v1', kind: 'Pod', namespace: 'default', name: 'web' };
+  const words = { sentence: 'It finds no such name.', short: 'unknown name', fixes: [] };
+  const reasons = [{ id: 'name-unknown', health: 'none', isAdvice: true, object, ...words } as const];
+  await panel.post({ type: 'reasons', reasons, problemCount: 0 });
+  await page.locator('.pod').waitFor();
+  assert.equal(await page.locator('.box').count(), 0);
+  await page.locator('[role=rowheader]').first().click();
+  await page.locator('.box.calm', { hasText: words.sentence }).locator('button', { hasText: 'YAML' }).waitFor();
+  assert.equal(await page.getByText(words.short).count(), 0);
+  await page.context().close();
 }
 
 /** The row that a lesson's step checks stays in sight, until the user scrolls. */

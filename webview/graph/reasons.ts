@@ -14,6 +14,7 @@ export interface Trouble {
 /** The reasons that the extension has sent, and their places in the graph. */
 export class Reasons {
   private all: readonly GraphReason[] = [];
+  private advice: readonly GraphReason[] = [];
   private readonly byPod = new Map<string, GraphReason>();
   private readonly byKey = new Map<string, GraphReason>();
   private byApp = new Map<string, GraphReason>();
@@ -27,11 +28,12 @@ export class Reasons {
   troubles: readonly Trouble[] = [];
 
   set({ reasons, problemCount }: Omit<GraphReasons, 'type'>): void {
-    this.all = reasons;
+    this.all = reasons.filter(({ isAdvice }) => isAdvice !== true);
+    this.advice = reasons.filter(({ isAdvice }) => isAdvice === true);
     this.count = problemCount;
     this.byPod.clear();
     this.byKey.clear();
-    for (const reason of reasons) {
+    for (const reason of this.all) {
       this.byKey.set(keyOf(reason), reason);
       if (!isAboutPod(reason)) continue;
       for (const pod of podsOf(reason)) this.byPod.set(objectKey(pod), reason);
@@ -93,6 +95,11 @@ export class Reasons {
   ofRow(app: App, about: string): GraphReason | undefined {
     const own = this.ofApp(app, about);
     return own === undefined || own.isFollowUp === true ? (this.byAppOfPod.get(app.id) ?? own) : own;
+  }
+
+  /** The first advice about an app's controllers, Services or pods. */
+  adviceOf({ id }: App, census: Census): GraphReason | undefined {
+    return this.advice.find(({ object }) => census.appOf(object)?.id === id);
   }
 
   /** Why an app may not have all its pods. */

@@ -57,6 +57,8 @@ export interface GraphReason {
   readonly running?: number;
   /** Another reason explains this one. It is no problem of its own. */
   readonly isFollowUp?: true;
+  /** It marks nothing, and is told when its app or object is opened. */
+  readonly isAdvice?: true;
   /** The manifest was refused, so the object may not be there. */
   readonly isRefused?: true;
   /** The lesson that explains it. */

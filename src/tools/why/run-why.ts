@@ -145,7 +145,9 @@ async function readSubject({ mapper, api, namespace }: Kubectl, { kind, name }: 
 function reasonsAbout(subject: ObjectRef, all: readonly Reason[]): readonly Reason[] {
   const isAbout = ({ object, alike = [], writtenAs = object }: Reason, other: ObjectRef) =>
     [object, writtenAs, ...alike].some((ref) => isSame(ref, other));
-  const own = all.filter((reason) => isAbout(reason, subject));
+  // That a Deployment is scaled to 0 is told of its Service.
+  const isFixedIn = ({ fixes }: Reason) => fixes.some((fix) => fix.kind === 'change' && isSame(fix.object, subject));
+  const own = all.filter((reason) => isAbout(reason, subject) || isFixedIn(reason));
   return all.filter((reason) => own.includes(reason) || own.some(({ cause }) => cause && isAbout(reason, cause)));
 }
 

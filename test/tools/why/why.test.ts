@@ -83,6 +83,21 @@ it('prints the reasons of a namespace, without the control characters of a log',
   expect(await why('-n kube-public')).toBe('Problems found in the namespace kube-public: 0\n[exit 0]');
 });
 
+it('tells advice about an object, which is no problem', async () => {
+  await kubectl('create', 'deployment', 'idle', '--image=nginx', '--replicas=0', '-n', 'kube-node-lease');
+  await kubectl('expose', 'deployment', 'idle', '--port=80', '-n', 'kube-node-lease');
+  const ask = () => why('deploy/idle -n kube-node-lease');
+  await vi.waitFor(async () => expect(await ask()).toMatch('Note'), { timeout: 30_000, interval: 2_000 });
+  expect(await ask()).toBe(`Note: service/idle
+  No pod answers here, because the Deployment idle is scaled to 0.
+  If you want this, nothing is wrong.
+  It is set to: replicas: 0
+  The editor offers: Change to 1 | Open manifest
+
+Problems found for deployment/idle: 0
+[exit 0]`);
+});
+
 it('is started by the launcher, and speaks Korean', async () => {
   const variables = { HOME: home, DRYDOCK_LAB: home, DRYDOCK_KUBECONFIG: lab.kubeconfig, LANG: 'ko_KR.UTF-8' };
   const { stdout } = await promisify(execFile)(process.execPath, [program.cliPath, 'why', '-n', 'kube-public'], {

@@ -192,11 +192,14 @@ function aboutApp(app: App, scene: Scene): BoxContent {
   const canScale = ['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet'].includes(workload?.kind ?? '');
   const count = countText(app, countApp(app, scene.census.isLost), true);
   const readiness = taskOf(app) === undefined ? `${count} ${translate('ready')}` : count;
+  const state = workload === undefined ? translate('This Service has no pods.') : readiness;
+  const advice = scene.reasons.adviceOf(app, scene.census);
   return {
     tone: 'calm',
     bold: app.name,
-    text: workload === undefined ? translate('This Service has no pods.') : readiness,
+    text: advice === undefined ? state : `${state} · ${advice.sentence} ${advice.more ?? ''}`.trimEnd(),
     proofs: [
+      ...(advice?.proof === undefined ? [] : [advice.proof]),
       ...(workload === undefined ? [] : [code(translate('Labels'), labelText(workload.labels))]),
       ...(service?.selector === undefined
         ? []

@@ -22,10 +22,13 @@ export interface GraphReasonOptions {
 
 /**
  * Translates reasons for the panel. Problems come first. What only informs is left out, because the rows say it. Only a
- * claim without a pod needs its reason to get a row.
+ * claim without a pod needs its reason to get a row, and no row says what advice says.
  */
 export function toGraphReasons(reasons: readonly Reason[], options: GraphReasonOptions): GraphReasons {
-  const shown = reasons.filter(({ health, object }) => health !== 'none' || object.kind === 'PersistentVolumeClaim');
+  const shown = reasons.filter(
+    ({ health, object, advice }) =>
+      health !== 'none' || advice !== undefined || object.kind === 'PersistentVolumeClaim',
+  );
   const problems = shown.filter(isProblem);
   const others = shown.filter((reason) => !isProblem(reason));
   return {
@@ -56,6 +59,7 @@ function toGraphReason(reason: Reason, { t, placeOf, isRunning, lessons }: Graph
     ...(more === undefined ? {} : { more: say(more, t) }),
     ...(proof === undefined ? {} : { proof: { label: say(labelOf(proof, place), t), parts: partsOf(proof, t) } }),
     ...(cause === undefined ? {} : { isFollowUp: true }),
+    ...(reason.advice === undefined ? {} : { isAdvice: true }),
     ...(isRefused === undefined ? {} : { isRefused }),
     ...(lesson === undefined ? {} : { lesson: { id: lesson.lesson, title: lesson.title } }),
   };

@@ -115,6 +115,11 @@ it('what only informs is no problem of the graph', () => {
   expect(shown).toMatchObject({ reasons: [], problemCount: 0 });
 });
 
+it('advice is sent, but not counted', () => {
+  const advice = reason('name-unknown', 'web', { health: 'none', advice: 'observation' });
+  expect(toGraphReasons([advice], options)).toMatchObject({ reasons: [{ isAdvice: true }], problemCount: 0 });
+});
+
 it('a claim that waits for its first pod is shown, but not counted', () => {
   const waits = reason('claim-waits', 'data', { health: 'none', object: ref('PersistentVolumeClaim', 'data') });
   expect(toGraphReasons([waits], options)).toMatchObject({ reasons: [{ id: 'claim-waits' }], problemCount: 0 });
