@@ -64,7 +64,7 @@ async function openPractice(page: Page): Promise<Frame> {
   return webviewWith(page, '.practice h2');
 }
 
-async function beginner({ page, step }: Window): Promise<void> {
+async function beginner({ page, step, storage }: Window): Promise<void> {
   const { picture } = partsOf(page);
   await step('without a finished lesson, the page names one, and a puzzle opens on request', async () => {
     const map = await openPractice(page);
@@ -82,11 +82,23 @@ async function beginner({ page, step }: Window): Promise<void> {
     await panel.locator('[data-focus=lesson]').first().waitFor();
     await picture('practice-3-hints');
   });
+  await step('a puzzle changes its language, and starts over', async () => {
+    const panel = await webviewWith(page, '.exercise h1');
+    const settings = path.join(storage, '..', '..', 'settings.json');
+    const korean = readFileSync(settings, 'utf8');
+    writeFileSync(settings, korean.replace('"ko"', '"en"'));
+    await panel.locator('.hint', { hasText: 'There are two mistakes' }).waitFor();
+    writeFileSync(settings, korean);
+    await press(panel, 'Start over');
+    await agree(page, 'Start over');
+    await panel.locator('[data-focus=hint]').waitFor();
+    assert.equal(await panel.locator('.hint:not(.advice)').count(), 0);
+  });
 }
 
 async function byCode({ page, step, storage }: Window): Promise<void> {
   const { picture } = partsOf(page);
-  const wanted = catalog.faults.find(({ kind, field }) => kind === 'Service' && field.includes('selector'));
+  const wanted = catalog.faults.find(({ id }) => id === 'selector-value');
   const code = formatCode(drawPuzzle(catalog, { ...catalog, level: 1, wanted }, () => 0) ?? assert.fail());
   const shown = () => webviewWith(page, `.code:text("${code}")`);
   await step('a wrong code says why it does not open, and a right one opens', async () => {
@@ -105,11 +117,12 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
   });
   await step('a puzzle comes back after a reload, and no view marks its fault', async () => {
     await reload(page);
-    await (await shown()).locator('.checks .missing').first().waitFor();
+    await (await shown()).locator('.checks .waiting').first().waitFor();
     const graph = await webviewWith(page, '.pod.ready');
     await page.waitForTimeout(5000); // reasons wait for a moment
     await picture('practice-5-quiet');
     assert.ok(!(await graph.locator('body').innerText()).includes(inKorean('something is wrong')));
+    assert.equal(await graph.locator('.dead, .nowhere').count(), 0);
     await graph.locator('.tab', { hasText: inKorean('Objects') }).click();
     await graph.locator('.ob-box').first().waitFor();
     await picture('practice-6-objects');
@@ -117,12 +130,13 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
     await (await shown()).locator('[data-focus=hint]').click();
     await graph.locator('.ob-missing').first().waitFor();
     await graph.locator('.tab', { hasText: inKorean('Apps') }).click();
+    await graph.locator('.nowhere').waitFor();
   });
   await step('a repair solves it, and the next puzzle leaves nothing of the earlier ones', async () => {
     const panel = await shown();
     await press(panel, 'Open the terminal');
     await solve(page, exerciseOf(code), storage);
-    await panel.locator('.ways li', { hasText: 'kubectl patch' }).waitFor();
+    await panel.locator('.ways li', { hasText: 'kubectl set selector' }).waitFor();
     await panel.locator('.note').scrollIntoViewIfNeeded();
     await picture('practice-7-solved');
     const startedMs = performance.now();
@@ -137,6 +151,28 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
     const { namespace } = exerciseOf(await panel.locator('.code').innerText()).lesson;
     await terminalOf(page).enter('kubectl get ns -l lab.drydock.dev/lesson -o name | xargs echo left:');
     await terminalOf(page).shows(`left: namespace/${namespace}\n`);
+  });
+  await step('a task has a file for manifests, and its solution fits the panel', async () => {
+    const { number } =
+      catalog.tasks.find(({ solution }) => JSON.stringify(solution).includes('NetworkPolicy')) ?? assert.fail();
+    await runCommand(page, 'Drydock: Open Puzzle or Task by Code');
+    await page.locator('.quick-input-title', { hasText: inKorean('Code of a puzzle or a task') }).waitFor();
+    await page.keyboard.insertText(formatCode({ task: number, seed: 1 }));
+    await page.keyboard.press('Enter');
+    const panel = await webviewWith(page, `.type:text("${inKorean('Task')}")`);
+    await panel.locator('[data-focus=scratch]').click();
+    await page.locator('.tab.active', { hasText: 'task.yaml' }).waitFor();
+    for (const index of [0, 1, 2]) {
+      await panel.locator('[data-focus=hint]').click();
+      await panel.locator('.hint:not(.advice)').nth(index).waitFor();
+    }
+    await picture('practice-7-task');
+    assert.ok(
+      await panel
+        .locator('.hint pre code')
+        .first()
+        .evaluate((block) => block.scrollWidth <= block.clientWidth),
+    );
   });
 }
 
@@ -173,6 +209,7 @@ async function exam({ page, step, storage }: Window): Promise<void> {
   await step('the score has each domain, with solutions and lessons', async () => {
     const map = await webviewWith(page, '.score');
     assert.equal(await map.locator('summary', { hasText: '✓' }).count(), solvedCount);
+    assert.equal(await page.locator('.tab', { hasText: inKorean('Course Map') }).count(), 1);
     await picture('practice-10-score');
     await map.locator('summary', { hasText: '✗' }).first().press('Enter');
     await map.locator('details[open] .link').scrollIntoViewIfNeeded();
@@ -215,6 +252,20 @@ async function teacher({ page, step, workspace }: Window): Promise<void> {
     await map.getByText(inKorean('Where several have stopped')).waitFor();
     await setTheme(page, 'Dark High Contrast');
     await partsOf(page).picture('practice-12-class');
+  });
+  await step('starting the course over forgets the score, and an import brings it back', async () => {
+    const map = await openPractice(page);
+    await press(map, 'What I have done');
+    await press(map, 'Start the course over…');
+    await agree(page, 'Start over');
+    await press(map, 'Practise');
+    await map.locator('.callout .link').waitFor();
+    assert.equal(await map.locator('.score').count(), 0);
+    await press(map, 'What I have done');
+    await press(map, 'Import…');
+    await choose('학생 1.json');
+    await press(map, 'Practise');
+    await map.locator('.score').waitFor();
   });
 }
 

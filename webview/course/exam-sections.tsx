@@ -60,11 +60,11 @@ export function Score({ score: { percent, time, domains, isNew }, earlier, post 
     if (!isNew) return;
     // The page is turned after this.
     const frame = requestAnimationFrame(() => {
-      heading.current?.focus();
-      heading.current?.scrollIntoView({ block: 'start' });
+      heading.current?.focus({ preventScroll: true });
+      heading.current?.closest('main')?.scrollTo({ top: heading.current.offsetTop - 12 });
     });
     return () => cancelAnimationFrame(frame);
-  }, [isNew]);
+  }, [isNew, time]);
   return (
     <section class="score">
       <h2 ref={heading} tabIndex={-1}>

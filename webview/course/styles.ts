@@ -8,7 +8,7 @@ header input[type=text] { width: 250px; max-width: 100%; padding: 3px 10px; font
 nav { display: flex; flex-wrap: wrap; gap: 0 18px; padding-top: 6px; font-size: 13px; }
 nav button { padding: 6px 0; border-bottom: 2px solid transparent; color: var(--vscode-descriptionForeground); }
 nav [aria-current] { border-color: var(--vscode-focusBorder); color: var(--vscode-foreground); }
-main { flex: 1; overflow: auto; padding: 16px 24px 24px; }
+main { position: relative; flex: 1; overflow: auto; padding: 16px 24px 24px; }
 section { margin-bottom: 22px; }
 h2 { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 10px; font-size: 15px; }
 .muted { font-weight: 400; }

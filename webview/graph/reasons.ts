@@ -27,7 +27,11 @@ export class Reasons {
   /** The problems that have a place in the graph. */
   troubles: readonly Trouble[] = [];
 
-  set({ reasons, problemCount }: Omit<GraphReasons, 'type'>): void {
+  /** See GraphReasons. */
+  quiet: readonly string[] = [];
+
+  set({ reasons, problemCount, quiet = [] }: Omit<GraphReasons, 'type'>): void {
+    this.quiet = quiet;
     this.all = reasons.filter(({ isAdvice }) => isAdvice !== true);
     this.advice = reasons.filter(({ isAdvice }) => isAdvice === true);
     this.count = problemCount;

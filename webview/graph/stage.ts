@@ -233,7 +233,11 @@ export class Stage {
   private drawOnce(view: { readonly top: number; readonly width: number; readonly height: number }): boolean {
     const { census, boxes, reasons, packet } = this;
     const lessonNamespace = packet === undefined ? this.lessonNamespace : undefined;
-    const calls = packet === undefined ? census.calls : [];
+    // A barred line names the policy that is an exercise's fault.
+    const calls =
+      packet === undefined
+        ? census.calls.filter(([, to, barredAt]) => !barredAt || !reasons.quiet.includes(to.namespace))
+        : [];
     // Who talks with an app of the lesson belongs to the lesson.
     const partners = new Set(
       calls.flatMap(([from, to]) =>

@@ -74,6 +74,11 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
   useLayoutEffect(() => {
     if (!state.isFirstStep) main.current?.querySelector('h1')?.focus();
   }, []);
+  // While its scene is set, a step has no title, and the pressed button is gone.
+  useLayoutEffect(() => {
+    const isLost = document.hasFocus() && document.activeElement === document.body;
+    if (!state.isFirstStep && isLost) main.current?.querySelector('h1')?.focus();
+  }, [obstacle === undefined]);
 
   const goOn = () => {
     if (!step.isDone) return setTries(tries + 1);

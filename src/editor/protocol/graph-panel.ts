@@ -71,6 +71,8 @@ export interface GraphReasons {
   readonly reasons: readonly GraphReason[];
   /** How many problems there are, as the status bar says it. */
   readonly problemCount: number;
+  /** The namespaces of exercises whose causes the learner has to find without the graph. */
+  readonly quiet?: readonly string[] | undefined;
 }
 
 /** These are about 100 kB, which the extension host translates and serialises in a millisecond. */

@@ -90,7 +90,8 @@ function aboutPod(app: App, pod: Pod, scene: Scene): BoxContent {
   const { item } = pod;
   const { labels, uses, restarts } = item;
   const look = scene.census.lookOf(pod);
-  const message = look === 'lost' || look === 'deleted' ? undefined : item.message;
+  const isQuiet = scene.reasons.quiet.includes(item.namespace);
+  const message = isQuiet || look === 'lost' || look === 'deleted' ? undefined : item.message;
   const ref = podRef(item);
   const act = (text: string, action: GraphAction): BoxButton => ({
     text,

@@ -68,7 +68,7 @@ class InsideView implements ViewPart {
         this.members = message.members.length > 1 ? message.members : [];
         break;
       case 'reasons':
-        this.hasRiddle = message.reasons.some(({ id }) => id === 'riddle');
+        this.hasRiddle = message.reasons.some(({ id }) => id === 'riddle') || message.quiet !== undefined;
         break;
       case 'objects':
         if (message.more) return;

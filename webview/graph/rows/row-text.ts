@@ -37,7 +37,12 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
   });
   if (hasName && (grid.isWide || shape.lines.length === 0)) {
     const dead = isTight && shape.lines.length === 0 && app.workloads.length === 0;
-    put(shape.nameY, 'line', ...nameOf(row, scene), dead && element('span', { class: 'k' }, nowhereText(app)));
+    put(
+      shape.nameY,
+      'line',
+      ...nameOf(row, scene),
+      dead && element('span', { class: 'k' }, nowhereText(app, scene.reasons)),
+    );
   }
   if (grid.isWide && !isTight && shape.bands.length > 1) {
     shape.bands.forEach(({ y, isOld, sets }, index) => {
@@ -140,7 +145,7 @@ function numberOf(object: Parameters<typeof objectKey>[0], marks: Scene['marks']
 function serviceOf(
   { service, state }: ServiceLine,
   app: App,
-  { census, marks, plan }: Scene,
+  { census, marks, plan, reasons }: Scene,
   isFirst: boolean,
 ): readonly Node[] {
   const hosts = app.hosts.map((host) => (host === '' ? translate('any host') : host));
@@ -157,15 +162,17 @@ function serviceOf(
   return [
     name,
     ...numberOf(service, marks),
-    ...(state === 'dead' && !plan.grid.isWide ? [element('span', { class: 'k' }, nowhereText(app))] : []),
+    ...(state === 'dead' && !plan.grid.isWide ? [element('span', { class: 'k' }, nowhereText(app, reasons))] : []),
     ...(others > 0 ? [more] : []),
     ...(rate > 0 ? [element('span', { class: 'k rate' }, translate('{0}/s', rate))] : []),
   ];
 }
 
-/** Says why a Service leads nowhere. */
-export const nowhereText = ({ sets }: App): string =>
-  sets.some(({ pods }) => pods.count > 0) ? translate('no pod is ready') : translate('no pods');
+/** Says why a Service leads nowhere. In an exercise, the learner has to find that out. */
+export function nowhereText({ sets, namespace }: App, { quiet }: Scene['reasons']): string {
+  if (quiet.includes(namespace)) return '';
+  return sets.some(({ pods }) => pods.count > 0) ? translate('no pod is ready') : translate('no pods');
+}
 
 const addressOf = ({ name, ports }: ServiceItem): string => (ports === '' ? name : `${name}:${ports}`);
 

@@ -181,7 +181,7 @@ function placeSpot(cell: HTMLElement, index: number, row: PlannedRow, scene: Sce
 function drawWires(
   root: SVGElement,
   { shape, app }: PlannedRow,
-  { plan, census }: Scene,
+  { plan, census, reasons }: Scene,
   placed: readonly PlacedPod[],
 ): void {
   const parts: SVGElement[] = [];
@@ -193,13 +193,13 @@ function drawWires(
     parts.push(svg('circle', { class: 'tip', cx: start, cy: shape.railY, r: 3 }));
   }
   for (const { state, y } of shape.lines) {
-    if (state !== 'dead') continue;
+    if (state !== 'dead' || reasons.quiet.includes(app.namespace)) continue;
     const at = y + (grid.isWide ? 9 : 19);
     parts.push(svg('path', { class: 'dead', d: `M${start} ${at}h52` }));
     parts.push(svg('circle', { class: 'tip', cx: start, cy: at, r: 3 }));
     parts.push(svg('path', { class: 'cross', d: `M${start + 58} ${at - 4}l8 8m0 -8l-8 8` }));
     if (!grid.isWide) continue; // there it stands in the text above the line
-    parts.push(svg('text', { class: 'nowhere', x: start + 74, y: at + 4 }, nowhereText(app)));
+    parts.push(svg('text', { class: 'nowhere', x: start + 74, y: at + 4 }, nowhereText(app, reasons)));
   }
   root.replaceChildren(...parts);
 }

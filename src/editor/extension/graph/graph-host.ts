@@ -329,7 +329,8 @@ export class GraphHost {
         this.sendReasons();
       });
     }
-    this.post(toGraphReasons(current, { t, lessons: this.lessons ?? new Map(), placeOf: places.of, isRunning }));
+    const options = { t, lessons: this.lessons ?? new Map(), placeOf: places.of, isRunning };
+    this.post({ ...toGraphReasons(current, options), quiet: reasons.riddle?.quiet });
   }
 
   /** Sends all objects again, from the store's watches. */

@@ -7,6 +7,8 @@ import type { Commands } from '../command-ids.ts';
 import { refOfEntry } from '../command-target.ts';
 import { pickPacket } from '../graph/pick-packet.ts';
 import type { Parts } from '../parts.ts';
+import { isExercise } from '../practice/exercise-shelf.ts';
+import { showWarning } from '../ui/notifications.ts';
 import { agrees } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
 import { withProgress } from '../ui/short-notices.ts';
@@ -17,7 +19,19 @@ import { askForTrust } from './folder-trust.ts';
 import { findPlaces } from './window-lab.ts';
 
 /** The commands that start, stop, back up and break the lab. */
-export function labCommands({ context, log, cluster, graph, trust, texts, ready, withLab, withObject }: Parts) {
+export function labCommands({
+  context,
+  log,
+  cluster,
+  graph,
+  trust,
+  texts,
+  ready,
+  withLab,
+  withObject,
+  reasons,
+  practiceStore,
+}: Parts) {
   const drydock: RunDrydock = (args) =>
     withLab(({ kubeconfigPath }) => runDrydock({ ...findPlaces(context, log), kubeconfigPath }, args));
   return {
@@ -32,6 +46,10 @@ export function labCommands({ context, log, cluster, graph, trust, texts, ready,
     'drydock.showRaft': () => withLab(async () => graph.show(memberRef('etcd-1'))),
     'drydock.followPacket': (args) =>
       withLab(async (session) => {
+        if (isExercise(reasons.riddle?.filesOf ?? '') || practiceStore.get().exam !== undefined)
+          return void showWarning(
+            t('A packet’s way would tell the answer. Follow it after a hint, or after the exam.'),
+          );
         const trace = await pickPacket(session, refOfEntry(args[0]));
         if (trace !== undefined) graph.showPacket(trace);
       }),

@@ -59,7 +59,10 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
   const open = (page?: CoursePage, atScore = false) => {
     hasNewScore = atScore;
     wanted = page;
-    if (current === undefined) return adopt(createPanel(tools, 'course', t('Course Map'), vscode.ViewColumn.One));
+    if (current === undefined) {
+      closeUnrestored();
+      return adopt(createPanel(tools, 'course', t('Course Map'), vscode.ViewColumn.One));
+    }
     current.panel.reveal();
     void report(() => show(page));
   };
@@ -134,4 +137,14 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
     },
     dispose: () => current?.panel.dispose(),
   };
+}
+
+/** After a reload, VS Code restores a covered panel only when it is shown. A new one would stand beside it. */
+function closeUnrestored(): void {
+  const isCourse = ({ input }: vscode.Tab) =>
+    input instanceof vscode.TabInputWebview && input.viewType.endsWith('drydock.course');
+  const tabs = vscode.window.tabGroups.all
+    .flatMap((group) => group.tabs)
+    .filter((tab) => isCourse(tab) && !tab.isActive);
+  if (tabs.length > 0) void vscode.window.tabGroups.close(tabs, true);
 }

@@ -45,11 +45,14 @@ export function riddleOf(
   return isPosed ? own : { ...own, isForLater: true };
 }
 
-/** Adds the namespaces of a running exam, which stay a riddle until it ends. */
-export function withExamRiddle(riddle: Riddle | undefined, exam: readonly string[] | undefined): Riddle | undefined {
-  if (exam === undefined) return riddle;
-  const { namespaces = [], quiet = [], names = [], filesOf = 'exam' } = riddle ?? {};
-  return { ...riddle, names, filesOf, namespaces: [...namespaces, ...exam], quiet: [...quiet, ...exam] };
+/** Adds the namespaces of exercises that stay a riddle while the panel shows something else. */
+export function withQuietNamespaces(
+  riddle: Riddle | undefined,
+  more: readonly string[] | undefined,
+): Riddle | undefined {
+  if (more === undefined) return riddle;
+  const { namespaces = [], quiet = [], names = [], filesOf = 'practice' } = riddle ?? {};
+  return { ...riddle, names, filesOf, namespaces: [...namespaces, ...more], quiet: [...quiet, ...more] };
 }
 
 /** True for a reason about an exercise, also for quiet advice. Missing trust and the learner's refused files are told. */

@@ -39,7 +39,7 @@ export async function readClassFolder(folder: vscode.Uri, library: LessonLibrary
 /** The pupil, or why there is none. */
 async function readEntry(uri: vscode.Uri, type: vscode.FileType, lessons: readonly Lesson[]): Promise<Pupil | string> {
   if (type & vscode.FileType.Directory) return t('It is a folder. Only the files beside it are read.');
-  const noExport = t('It is not a file that “Export…” has saved.');
+  const noExport = t('It is not a file that “Export…” has saved, or it was damaged since.');
   if (!(type & vscode.FileType.File) || !/\.(json|txt)$|^[^.]*$/i.test(path.posix.basename(uri.path))) return noExport;
   if ((await vscode.workspace.fs.stat(uri)).size > progressFileBytesMax)
     return t('It is larger than {0} MB.', progressFileBytesMax / 1024 / 1024);
@@ -59,7 +59,9 @@ function topicsOf({ faults, tasks }: Catalog, lessons: readonly Lesson[]): Reado
 const sayStop = ({ lesson, step }: Pupil['stops'][number]) =>
   step === undefined
     ? t('{0} (a lesson that is not here)', lesson)
-    : t('{0}, step {1}: {2}', lesson, step.number, step.title);
+    : lesson.endsWith(step.title) // a broken cluster
+      ? lesson
+      : t('{0}, step {1}: {2}', lesson, step.number, step.title);
 
 const withHints = (text: string, count = 0) => (count === 0 ? text : `${text} · ${t('hints: {0}', count)}`);
 

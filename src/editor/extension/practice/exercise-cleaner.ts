@@ -1,6 +1,6 @@
 import type * as vscode from 'vscode';
 import { messageOf } from '../../../base/index.ts';
-import type { Workplace } from '../lessons/lesson-workplace.ts';
+import { closeLessonFiles, type Workplace } from '../lessons/lesson-workplace.ts';
 import type { PracticeStore } from './practice-store.ts';
 
 /** Deletes the objects, files and progress of exercises that the learner has left. */
@@ -20,7 +20,10 @@ export function createExerciseCleaner(
   const discard = async (lessonId: string) => {
     const session = await cluster.start();
     const lesson = await library.find(lessonId);
-    if (lesson !== undefined) await library.sceneOf(lesson, session).clear();
+    if (lesson !== undefined) {
+      await closeLessonFiles({ library }, lesson);
+      await library.sceneOf(lesson, session).clear();
+    }
     await library.discardExercise(lessonId);
   };
   return {

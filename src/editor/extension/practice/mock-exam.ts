@@ -8,7 +8,6 @@ import {
   examSizes,
   lessonIdOf,
   makeExercise,
-  minutesLeftOf,
   withExam,
 } from '../../practice/index.ts';
 import type { LessonPanel } from '../lessons/lesson-panel.ts';
@@ -19,6 +18,7 @@ import { agrees } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
 import type { Reporter } from '../ui/report-errors.ts';
 import { tell } from '../ui/short-notices.ts';
+import { followExamClock } from './exam-clock.ts';
 import type { ExerciseCleaner } from './exercise-cleaner.ts';
 import { isSolved } from './exercise-view.ts';
 import type { PracticeStore } from './practice-store.ts';
@@ -42,9 +42,6 @@ export interface MockExam extends Disposable {
   /** Asks first, if a task is not solved. */
   end(): Promise<void>;
 }
-
-/** A timer for the whole exam would stand still while the laptop sleeps. */
-const tickMs = 1000;
 
 /** Goes on with a stored exam, or ends it if its time is over. */
 export function createMockExam(tools: PracticeTools, cleaner: ExerciseCleaner): MockExam {
@@ -76,7 +73,7 @@ export function createMockExam(tools: PracticeTools, cleaner: ExerciseCleaner): 
     tools.showPractice(true);
     if (cluster.session !== undefined) void cleaner.sweep(); // otherwise the next exercise does it
   };
-  disposables.add(followClock(store, () => void tools.report(() => mutex(finish))));
+  disposables.add(followExamClock(store, realClock, () => void tools.report(() => mutex(finish))));
   return {
     start: (size) =>
       mutex(async () => {
@@ -124,29 +121,4 @@ async function noteResult({ library, practiceStore: store }: PracticeTools, exam
     .filter(({ lesson: { id } }) => !isSolved(library, id) && library.progressOf(id).sceneId !== undefined);
   const result = { startedAtMs: exam.startedAtMs, tasks };
   store.update({ exam: undefined, record: withExam(store.get().record, result, failed, Date.now()) });
-}
-
-/** While an exam runs, tells the store's listeners of each new minute. Calls onEnd once for each exam. */
-function followClock(store: PracticeStore, onEnd: () => void): Disposable {
-  let timer: Disposable | undefined;
-  let shownMinutes: number | undefined;
-  const tick = () => {
-    timer = undefined;
-    const { exam } = store.get();
-    const minutes = exam && minutesLeftOf(exam, Date.now());
-    if (exam !== undefined) wind();
-    if (minutes === shownMinutes) return;
-    shownMinutes = minutes;
-    if (minutes === 0) onEnd();
-    else store.update({});
-  };
-  const wind = () => void (timer ??= realClock.schedule(tickMs, tick));
-  const listener = store.onDidChange(wind);
-  wind();
-  return {
-    dispose() {
-      listener.dispose();
-      timer?.dispose();
-    },
-  };
 }

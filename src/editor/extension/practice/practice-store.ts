@@ -8,7 +8,9 @@ export interface PracticeState {
   /** The mock exam that runs. */
   readonly exam: Exam | undefined;
   /** The exercise that was opened last outside an exam, and what *Next* draws after it. */
-  readonly latest: { readonly lessonId: string; readonly wish: Wish } | undefined;
+  readonly latest:
+    | { readonly lessonId: string; readonly code: string; readonly namespace: string; readonly wish: Wish }
+    | undefined;
   /** The learner wants exercises of lessons that are not done, too. */
   readonly includesAll: boolean;
 }

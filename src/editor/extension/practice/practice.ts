@@ -48,9 +48,13 @@ export function createPractice(tools: PracticeTools): Practice {
   const open = async (recipe: Recipe, wish: Wish) => {
     const lessonId = lessonIdOf(recipe);
     await cleaner.whenSettled(lessonId);
+    const code = formatCode(recipe);
+    const namespace = makeExercise(await library.exercises.catalog(), recipe, 'en')?.lesson.namespace ?? '';
     const { latest, record } = store.get();
     const isResumed = latest?.lessonId === lessonId;
-    store.update(isResumed ? {} : { latest: { lessonId, wish }, record: withoutAttempt(record, formatCode(recipe)) });
+    store.update(
+      isResumed ? {} : { latest: { lessonId, code, namespace, wish }, record: withoutAttempt(record, code) },
+    );
     chosen.chooseLab();
     await lessonPanel.open(lessonId);
     void cleaner.sweep();

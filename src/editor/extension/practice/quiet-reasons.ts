@@ -1,23 +1,24 @@
 import type { Reason } from '../../../kubernetes/health/index.ts';
 import type { LanguageService } from '../language/language-service.ts';
-import { isKeptQuiet, type Riddle, withExamRiddle } from '../lessons/riddle.ts';
+import { isKeptQuiet, withQuietNamespaces } from '../lessons/riddle.ts';
 import type { Reasons } from '../why/reasons.ts';
-import type { PracticeStore } from './practice-store.ts';
+import type { PracticeState, PracticeStore } from './practice-store.ts';
 
 /**
  * The reasons without those about an exercise: even "something is wrong" or quiet advice would show where to look.
- * Its `hide` also tells the editor, and keeps the riddle of a running exam, whatever the lesson panel shows.
+ * Its `hide` also tells the editor, and keeps an exam and the latest exercise quiet, whatever the lesson panel shows.
  */
 export function withQuietExercises(reasons: Reasons, language: LanguageService, store: PracticeStore): Reasons {
   let ofLesson: Parameters<Reasons['hide']> = [undefined, []];
   const hide = () => {
     const [own, ...rest] = ofLesson;
-    const riddle: Riddle | undefined = withExamRiddle(
+    const state = store.get();
+    const withExam = withQuietNamespaces(
       own,
-      store.get().exam?.tasks.map(({ namespace }) => namespace),
+      state.exam?.tasks.map(({ namespace }) => namespace),
     );
-    reasons.hide(riddle, ...rest);
-    language.hide(riddle);
+    reasons.hide(withQuietNamespaces(withExam, waitingOf(state)), ...rest);
+    language.hide(withExam); // it hides problems in all live files, which an abandoned exercise must not do
   };
   const listener = store.onDidChange(hide);
   hide();
@@ -48,4 +49,10 @@ export function withQuietExercises(reasons: Reasons, language: LanguageService, 
       reasons.dispose();
     },
   };
+}
+
+/** The namespace of the latest exercise, until it is solved or a hint is opened. */
+function waitingOf({ latest, record }: PracticeState): readonly string[] | undefined {
+  const attempt = record.attempts.find(({ code }) => code === latest?.code);
+  return latest === undefined || attempt?.isSolved || attempt?.hintCount ? undefined : [latest.namespace];
 }

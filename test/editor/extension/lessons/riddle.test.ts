@@ -7,7 +7,7 @@ import {
   keptDownBy,
   riddleOf,
   scopeOf,
-  withExamRiddle,
+  withQuietNamespaces,
   withoutAnswer,
   withoutRepair,
   withoutShortCut,
@@ -193,7 +193,7 @@ describe('in an exercise', () => {
   });
 
   it('an exam keeps quiet whatever the panel shows', () => {
-    expect(quietOf(withExamRiddle(undefined, ['quiet-shop']))).toEqual([true, true, false, false]);
-    expect(quietOf(withExamRiddle(riddleOf(shop, step, plain), ['other']))).toEqual([false, false, true, false]);
+    expect(quietOf(withQuietNamespaces(undefined, ['quiet-shop']))).toEqual([true, true, false, false]);
+    expect(quietOf(withQuietNamespaces(riddleOf(shop, step, plain), ['other']))).toEqual([false, false, true, false]);
   });
 });
