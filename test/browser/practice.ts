@@ -33,7 +33,8 @@ interface Window {
 /** Puzzles, a code, a short exam and a teacher's page: in Korean, on a laptop's screen, with nothing on the PATH. */
 export async function practiceWalk(walk: Walk): Promise<void> {
   const [bin, workspace] = [path.join(walk.scratch, 'no-bin'), path.join(walk.scratch, 'practice-class')];
-  mkdirSync(bin, { recursive: true });
+  for (const folder of [bin, path.join(workspace, '.vscode')]) mkdirSync(folder, { recursive: true });
+  writeFileSync(path.join(workspace, '.vscode', 'settings.json'), '{}');
   const code = await startVsCode(walk, 'practice', {
     settings: { 'drydock.language': 'ko' },
     environment: { PATH: bin, VSCODE_CLI: '1' },
@@ -64,7 +65,7 @@ async function openPractice(page: Page): Promise<Frame> {
   return webviewWith(page, '.practice h2');
 }
 
-async function beginner({ page, step, storage }: Window): Promise<void> {
+async function beginner({ page, step, workspace }: Window): Promise<void> {
   const { picture } = partsOf(page);
   await step('without a finished lesson, the page names one, and a puzzle opens on request', async () => {
     const map = await openPractice(page);
@@ -84,11 +85,10 @@ async function beginner({ page, step, storage }: Window): Promise<void> {
   });
   await step('a puzzle changes its language, and starts over', async () => {
     const panel = await webviewWith(page, '.exercise h1');
-    const settings = path.join(storage, '..', '..', 'settings.json');
-    const korean = readFileSync(settings, 'utf8');
-    writeFileSync(settings, korean.replace('"ko"', '"en"'));
+    const settings = path.join(workspace, '.vscode', 'settings.json');
+    writeFileSync(settings, '{ "drydock.language": "en" }');
     await panel.locator('.hint', { hasText: 'There are two mistakes' }).waitFor();
-    writeFileSync(settings, korean);
+    writeFileSync(settings, '{}');
     await press(panel, 'Start over');
     await agree(page, 'Start over');
     await panel.locator('[data-focus=hint]').waitFor();

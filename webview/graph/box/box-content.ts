@@ -90,7 +90,7 @@ function aboutPod(app: App, pod: Pod, scene: Scene): BoxContent {
   const { item } = pod;
   const { labels, uses, restarts } = item;
   const look = scene.census.lookOf(pod);
-  const isQuiet = scene.reasons.quiet.includes(item.namespace);
+  const isQuiet = scene.reasons.quiet.includes(app.namespace);
   const message = isQuiet || look === 'lost' || look === 'deleted' ? undefined : item.message;
   const ref = podRef(item);
   const act = (text: string, action: GraphAction): BoxButton => ({
