@@ -50,9 +50,8 @@ export async function attempt(
 ): Promise<void> {
   for (const [file, text] of files) await writeIn(home, file, text);
   const store = new DisposableStore();
-  // Changes of one session's scenes wait for each other. These are independent, and deleting one takes seconds.
   const places = { cliPath: '', folder: home, onLog: () => undefined };
-  const scene = store.add(createLessonScene(Object.create(cluster), lesson, home, places));
+  const scene = store.add(createLessonScene(cluster, lesson, home, places));
   const [reach, { client }] = [createLessonReach(cluster), cluster];
   // Each question to a pod costs a TLS connection, so these sessions ask half as often as a window's.
   const schedule = (delayMs: number, run: () => void) => realClock.schedule(2 * delayMs, run);
