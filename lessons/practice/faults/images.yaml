@@ -36,9 +36,10 @@
 - id: image-capital
   number: 3
   lesson: first-app
-  reason: image-invalid or image-name
+  reason: image-invalid
   stage: 4
   kind: Deployment
+  where: object.spec.template.spec.containers.all(c, !c.image.contains("/"))
   field: pod.containers.*.image
   becomes: "{{upper was}}"
   repair: ["kubectl set image deployment/{{name}} {{container}}={{was}}"]
@@ -64,5 +65,5 @@
     en: "Which registry does `{{name}}` pull from? The other pods name none."
     ko: "`{{name}}`은(는) 어느 레지스트리에서 이미지를 받나요? 다른 파드는 레지스트리를 적지 않았습니다."
   cause:
-    en: "`{{wrong}}` names a registry that does not answer. Without a registry's name, the image comes from the default one."
-    ko: "`{{wrong}}`은(는) 응답하지 않는 레지스트리를 가리킵니다. 레지스트리를 적지 않으면 기본 레지스트리에서 받습니다."
+    en: "`{{wrong}}` names a registry from which the image can't be had. Without a registry's name, the image comes from the default one."
+    ko: "`{{wrong}}`은(는) 이미지를 받을 수 없는 레지스트리를 가리킵니다. 레지스트리를 적지 않으면 기본 레지스트리에서 받습니다."
