@@ -265,7 +265,11 @@ function fileOf(value: string | undefined): string | undefined {
 
 function parse<const T extends NonNullable<ParseArgsConfig['options']>>(args: readonly string[], options: T) {
   try {
-    return parseArgs({ args: [...args], options }).values;
+    const { values } = parseArgs({ args: [...args], options });
+    // An unset variable in a script must not mean the working folder.
+    const empty = Object.entries(values).find(([flag, value]) => value === '' && /^(data-dir|kubeconfig)$/.test(flag));
+    if (empty !== undefined) throw new Error(`--${empty[0]} takes a path, not an empty string`);
+    return values;
   } catch (error) {
     const [firstSentence] = messageOf(error).split('. ');
     throw new UsageError(firstSentence as string);

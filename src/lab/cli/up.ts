@@ -91,17 +91,30 @@ export async function runUp(options: UpOptions): Promise<void> {
   if (host === undefined) return;
   const kubeconfig = options.kubeconfigFile ?? path.join(folder, 'kubeconfig');
   makeFolder(path.dirname(kubeconfig));
-  await writeFile(kubeconfig, host.kubeconfig, { mode: 0o600 });
-  await chmod(kubeconfig, 0o600); // writeFile sets the mode only for a new file
+  await writeKubeconfig(kubeconfig, host.kubeconfig);
   await Promise.all([sayReady(host, folder, kubeconfig), rejectIfFailed(host)]);
 }
 
+/** To users of kubectl, --kubeconfig names a file to read. So one with other clusters or users is kept under another name. */
+async function writeKubeconfig(file: string, text: string): Promise<void> {
+  const old = statSync(file, { throwIfNoEntry: false })?.isFile() === true ? await readFile(file, 'latin1') : '';
+  const namesIn = (config: string) => [...new Set(config.match(/(?<=\bname: )\S+/g))].sort().join();
+  if (old !== '' && namesIn(old) !== namesIn(text)) {
+    const copy = `${file}.before-drydock-${realClock.nowMs()}`;
+    await writeFile(copy, old, { encoding: 'latin1', mode: 0o600, flag: 'wx' });
+    process.stderr.write(`${file} was not this lab's kubeconfig, and is replaced. A copy is in ${copy}\n`);
+  }
+  await writeFile(file, text, { mode: 0o600 });
+  await chmod(file, 0o600); // writeFile sets the mode only for a new file
+}
+
 async function sayReady(
-  host: Pick<ClusterHost, 'ready' | 'server'>,
+  host: Pick<ClusterHost, 'ready' | 'server' | 'failed'>,
   folder: string,
   kubeconfig: string,
 ): Promise<void> {
-  await host.ready;
+  // Nodes can get ready while a host that has failed stops.
+  if ((await Promise.race([host.ready, host.failed ?? host.ready])) instanceof Error) return;
   // A window sets the variables in its terminals itself.
   if (process.send === undefined) process.stderr.write(toolsAdvice(folder, kubeconfig));
   process.stdout.write(`${JSON.stringify({ ready: true, server: host.server, kubeconfig, pid: process.pid })}\n`);

@@ -14,15 +14,13 @@ export interface DiskWatch {
 }
 
 /** folder: the lab's folder on this machine, for the message. */
-export function watchDiskAtStart(folder = 'its folder'): DiskWatch {
+export function watchDiskAtStart(folder: string | undefined): DiskWatch {
   const failed = createDeferred<Error>();
   let failure: Error | undefined;
   let isReady = false;
   return {
     onFailure(cause) {
-      failure ??= new Error(
-        `The cluster can't start, because it can't write to ${folder}: ${cause}. Make room on that disk or remove the cause, and start again. No data is lost.`,
-      );
+      failure ??= cannotWriteError(folder, cause);
       if (!isReady) failed.resolve(failure);
     },
     explain(error) {
@@ -37,3 +35,9 @@ export function watchDiskAtStart(folder = 'its folder'): DiskWatch {
     },
   };
 }
+
+/** The one line for a start that has failed to write. */
+export const cannotWriteError = (folder: string | undefined, cause: string): Error =>
+  new Error(
+    `The cluster can't start, because it can't write to ${folder ?? 'its folder'}: ${cause}. Make room on that disk or remove the cause, and start again. No data is lost.`,
+  );

@@ -13,12 +13,12 @@ import {
   verifySignature,
 } from '../../control-plane/apiserver/http/index.ts';
 import { connectError } from '../../nodes/network/index.ts';
-import { subDisk } from '../../platform/index.ts';
+import { DiskError, subDisk } from '../../platform/index.ts';
 import { checkEncryption } from './check-encryption.ts';
 import { type Cluster, startCluster } from './cluster.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { folderHome, memoryHome, pastFolder } from './control-planes/index.ts';
-import { watchDiskAtStart } from './disk-at-start.ts';
+import { cannotWriteError, watchDiskAtStart } from './disk-at-start.ts';
 import { openEtcdDoor } from './etcd-door.ts';
 import { type OuterEtcd, openOuterEtcd } from './external-etcd.ts';
 import { noteFormatVersion, refuseNewerData } from './format-version.ts';
@@ -54,7 +54,11 @@ export interface ClusterHost {
  * is taken.
  */
 export async function startHost(options: HostOptions): Promise<ClusterHost> {
-  const host = await openInOrder((onOpen) => openHost(options, onOpen));
+  const host = await openInOrder((onOpen) => openHost(options, onOpen)).catch((error: unknown) => {
+    throw error instanceof DiskError && error.code === 'ENOSPC'
+      ? cannotWriteError(options.folder, error.message)
+      : error;
+  });
   host.failed?.then(host.stop).catch((error: unknown) => options.log(`the lab can't stop: ${messageOf(error)}`));
   return host;
 }

@@ -7,6 +7,8 @@ import type * as library from './library.d.ts';
 export const startCluster: typeof library.startCluster = async ({ nodes = 3, dataDir, ...others } = {}) => {
   const [unknown] = Object.keys(others);
   if (unknown !== undefined) throw new TypeError(`startCluster has no option ${unknown}. It has nodes and dataDir`);
+  if (dataDir !== undefined && typeof dataDir !== 'string')
+    throw new TypeError('dataDir has to be a path, as a string');
   const flags = [`--nodes=${nodes}`, dataDir === undefined ? '--memory' : `--data-dir=${dataDir}`];
   const child = spawn(process.execPath, ['--', path.join(__dirname, 'cli.js'), 'up', ...flags], {
     // Test runners put their loaders, coverage and debuggers into these.
@@ -35,7 +37,7 @@ function whenReady(child: ChildProcess): Promise<string> {
     child.on('message', (value) => {
       const message = parseClusterHostMessage(value);
       if (message.type === 'ready') resolve(message.kubeconfig);
-      else if (message.type === 'failed') reason = message.message;
+      else if (message.type === 'failed' || message.type === 'newer') reason = message.message;
       else if (message.type === 'damaged') reason = 'its data is damaged. `drydock up --data-dir` tells more';
     });
     child.once('error', reject);

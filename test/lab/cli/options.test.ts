@@ -39,6 +39,7 @@ describe('the flags of a real etcd', () => {
       '--encryption-provider-config-automatic-reload=true',
       '--encryption-provider-config-automatic-reload is not supported: the file is read at the start. Start the lab again after a change',
     ],
+    ['--data-dir=', '--data-dir takes a path, not an empty string'],
     ['--nodes=0', '--nodes takes a number from 1 to 5000, not "0"'],
   ])('%s is refused', (flags, message) => {
     expect(() => parseUpOptions(flags.split(' '))).toThrow(new UsageError(message));

@@ -98,7 +98,7 @@ describe('drydock up', () => {
     expect(await cluster.stop()).toBe(0);
   });
 
-  it("keeps the kubeconfig to its owner, and the user's own as it was", async () => {
+  it("keeps the kubeconfig to its owner, a copy of another that it replaces, and the user's own as it was", async () => {
     const home = await newHome();
     await mkdir(path.join(home, '.kube'));
     await writeFile(path.join(home, '.kube', 'config'), 'mine');
@@ -107,6 +107,9 @@ describe('drydock up', () => {
     const cluster = await startCluster(program, home);
     expect((statSync(kubeconfig).mode & 0o777).toString(8)).toBe('600');
     expect(await cluster.stop()).toBe(0);
+    expect(await (await startCluster(program, home)).stop()).toBe(0);
+    const copies = readdirSync(home).filter((name) => name.startsWith('kubeconfig.before-drydock-'));
+    expect(copies.map((name) => readFileSync(path.join(home, name), 'utf8'))).toEqual(['old']);
     expect(readdirSync(path.join(home, '.kube'))).toEqual(['config']);
     expect(readFileSync(path.join(home, '.kube', 'config'), 'utf8')).toBe('mine');
   });

@@ -81,15 +81,31 @@ describe('certificates', () => {
     expect(await loadOrCreateCertificates(world.disk, 'pki', world)).toEqual(renewed);
   });
 
-  it('are made anew where a file is missing, and a new authority signs the others again', async () => {
-    const world = createSimulatedWorld(2);
-    const first = await loadOrCreateCertificates(world.disk, 'pki', world);
-    await world.disk.remove('pki/ca.crt');
-    const { authority, admin, tokenKeyPem } = await loadOrCreateCertificates(world.disk, 'pki', world);
+  it.each([
+    ['ca.crt', true, ''],
+    ['ca.key', false, ' The authority is a new one, so older kubeconfigs and certificates of users no longer work.'],
+    ['sa.key', true, ' Older tokens of ServiceAccounts no longer work.'],
+  ])('name %s if it is missing; the old kubeconfig stays valid: %s', async (file, staysValid, loss) => {
+    const [world, lines] = [createSimulatedWorld(2), [] as string[]];
+    const first = await loadOrCreateCertificates(world.disk, 'pki', world, (line) => lines.push(line));
+    await world.disk.remove(`pki/${file}`);
+    const { authority, admin } = await loadOrCreateCertificates(world.disk, 'pki', world, (line) => lines.push(line));
     const isSigned = ({ certificatePem }: typeof admin) =>
       new X509Certificate(certificatePem).verify(new X509Certificate(authority.certificatePem).publicKey);
-    expect([isSigned(first.admin), isSigned(admin), tokenKeyPem]).toEqual([false, true, first.tokenKeyPem]);
-    expect(decodeText((await world.disk.read('pki/ca.crt')) ?? new Uint8Array(0))).toBe(authority.certificatePem);
+    expect([isSigned(first.admin), isSigned(admin)]).toEqual([staysValid, true]);
+    expect(lines).toEqual([`pki/${file} was missing, and has been made anew.${loss}`]);
+  });
+
+  it('keep a copy of each file that they replace, which may be somebody else’s', async () => {
+    const world = createSimulatedWorld(3);
+    for (const text of ['my key', 'my other key']) {
+      await world.disk.writeAtomic('pki/ca.key', encodeText(text));
+      await loadOrCreateCertificates(world.disk, 'pki', world);
+    }
+    const copies = (await world.disk.list('pki/replaced')).filter((name) => name.startsWith('ca.key'));
+    const read = async (name: string) =>
+      decodeText((await world.disk.read(`pki/replaced/${name}`)) ?? new Uint8Array());
+    expect(await Promise.all(copies.map(read))).toEqual(['my key', 'my other key']);
   });
 
   const lostAuthority = ' The authority is a new one, so older kubeconfigs and certificates of users no longer work.';

@@ -20,10 +20,15 @@ export async function loadOrCreateCertificates(
   log?: (line: string) => void,
 ): Promise<Certificates> {
   const files = new KeyFiles(disk, folder, port, log);
+  const hasRun = (await disk.read(`${folder}/admin.crt`)) !== undefined; // it is written after sa.key
   const [ca, proxyCa, tokenKeyPem] = await Promise.all([
-    files.authority('ca', 'kubernetes'),
-    files.authority('front-proxy-ca', 'front-proxy-ca'),
-    files.key('sa', 'Older tokens of ServiceAccounts no longer work.'),
+    files.authority(
+      'ca',
+      'kubernetes',
+      'The authority is a new one, so older kubeconfigs and certificates of users no longer work.',
+    ),
+    files.authority('front-proxy-ca', 'front-proxy-ca', 'Aggregated API servers have to start again.'),
+    files.key('sa', 'Older tokens of ServiceAccounts no longer work.', hasRun),
   ]);
   const [server, admin, client] = await Promise.all([
     ca.leaf('apiserver', (authority) => issueOwnCertificate(authority, port), hasServerAddresses),

@@ -12,7 +12,11 @@ export async function loadOrCreateEtcdCertificates(
   port: Port,
   log?: (line: string) => void,
 ): Promise<EtcdCertificates> {
-  const { pair, leaf } = await new KeyFiles(disk, folder, port, log).authority('ca', 'etcd-ca');
+  const { pair, leaf } = await new KeyFiles(disk, folder, port, log).authority(
+    'ca',
+    'etcd-ca',
+    "Copies of etcd's certificates no longer work.",
+  );
   return {
     ca: pair,
     server: await leaf('server', (ca) => issueServerCertificate(ca, 'etcd', ['localhost'], ['127.0.0.1'], port)),

@@ -19,7 +19,8 @@ export interface StoredAuthority {
 
 /**
  * Keys and certificates in a folder, as NAME.key and NAME.crt with mode 0600. Each is checked when it is read, and only
- * what is unusable is made anew. So after a crash between two writes, the next start finishes the work.
+ * what is unusable is made anew. So after a crash between two writes, the next start finishes the work. A file that is
+ * replaced gets a copy in `replaced/`: the folder may not be the lab's own.
  */
 export class KeyFiles {
   private readonly disk: Disk;
@@ -27,7 +28,7 @@ export class KeyFiles {
   private readonly port: Port;
   private readonly log: (line: string) => void;
 
-  /** log gets one line for each damaged file. */
+  /** log gets one line for each damaged or missing file. */
   constructor(disk: Disk, folder: string, port: Port, log: (line: string) => void = () => undefined) {
     this.disk = disk;
     this.folder = folder;
@@ -35,15 +36,17 @@ export class KeyFiles {
     this.log = log;
   }
 
-  /** Loads or makes an authority. If only its certificate is damaged, the key stays, and so does all that it has signed. */
-  async authority(name: string, commonName: string): Promise<StoredAuthority> {
+  /**
+   * Loads or makes an authority. If only its certificate is damaged or missing, the key stays, and so does all that it has
+   * signed. `loss` says what a new key means for the user.
+   */
+  async authority(name: string, commonName: string, loss: string): Promise<StoredAuthority> {
     const found = await this.readPair(name);
     let { pair } = found;
     if (pair === undefined) {
-      const keyPem = found.damaged === `${name}.crt` ? found.keyPem : undefined;
+      const { keyPem } = found;
       pair = await this.writePair(name, await createAuthority(commonName, this.port, keyPem));
-      const loss = ' The authority is a new one, so older kubeconfigs and certificates of users no longer work.';
-      this.report(found.damaged, keyPem === undefined ? loss : '');
+      this.report(found.fault, keyPem === undefined ? ` ${loss}` : '');
     }
     const [authority, issuer] = [pair, new X509Certificate(pair.certificatePem).publicKey];
     const isNewKey = authority.keyPem !== found.keyPem;
@@ -53,32 +56,33 @@ export class KeyFiles {
         const leaf = isNewKey ? undefined : await this.readPair(leafName, issuer, fits);
         if (leaf?.pair !== undefined) return leaf.pair;
         const issued = await this.writePair(leafName, await issue(authority));
-        this.report(leaf?.damaged, '');
+        this.report(leaf?.fault, '');
         return issued;
       },
     };
   }
 
-  /** Loads or makes a key that has no certificate. `loss` says what a new one means for the user. */
-  async key(name: string, loss: string): Promise<string> {
+  /** Loads or makes a key that has no certificate. `loss` says what a new one means for the user. wasThere: a start has made it. */
+  async key(name: string, loss: string, wasThere: boolean): Promise<string> {
     const file = `${name}.key`;
     const found = await this.read(file);
     if (found !== undefined && wholeKey(found) !== undefined) return found;
     const keyPem = await createKeyPem();
     await this.write(file, keyPem);
-    if (found !== undefined) this.report(file, ` ${loss}`);
+    if (found !== undefined || wasThere) this.report(faultOf(file, found), ` ${loss}`);
     return keyPem;
   }
 
   /** Without an issuer, the certificate must have signed itself. */
   private async readPair(name: string, issuer?: KeyObject, fits?: (certificate: X509Certificate) => boolean) {
     const [certificatePem, keyPem] = await Promise.all([this.read(`${name}.crt`), this.read(`${name}.key`)]);
-    const found: { pair?: KeyPair; keyPem?: string; damaged?: string } = {};
-    if (certificatePem === undefined || keyPem === undefined) return found;
-    const key = wholeKey(keyPem);
-    if (key === undefined) return { ...found, damaged: `${name}.key` };
-    const certificate = wholeCertificate(certificatePem, issuer);
-    if (certificate === undefined) return { ...found, keyPem, damaged: `${name}.crt` };
+    const found: { pair?: KeyPair; keyPem?: string; fault?: string } = {};
+    if (certificatePem === undefined && keyPem === undefined) return found;
+    const key = wholeKey(keyPem ?? '');
+    if (keyPem === undefined || key === undefined) return { ...found, fault: faultOf(`${name}.key`, keyPem) };
+    const certificate = wholeCertificate(certificatePem ?? '', issuer);
+    if (certificatePem === undefined || certificate === undefined)
+      return { ...found, keyPem, fault: faultOf(`${name}.crt`, certificatePem) };
     const nowMs = this.port.clock.nowMs();
     // It is not valid yet if the machine's date was wrong.
     const isCurrent =
@@ -98,14 +102,22 @@ export class KeyFiles {
     return bytes && decodeText(bytes);
   }
 
-  private write(file: string, text: string): Promise<void> {
-    return this.disk.writeAtomic(`${this.folder}/${file}`, encodeText(text));
+  private async write(file: string, text: string): Promise<void> {
+    const old = await this.disk.read(`${this.folder}/${file}`);
+    if (old !== undefined && decodeText(old) === text) return;
+    if (old !== undefined) {
+      const copies = (await this.disk.list(`${this.folder}/replaced`)).filter((name) => name.startsWith(`${file}.`));
+      await this.disk.writeAtomic(`${this.folder}/replaced/${file}.${this.port.clock.nowMs()}-${copies.length}`, old);
+    }
+    await this.disk.writeAtomic(`${this.folder}/${file}`, encodeText(text));
   }
 
-  private report(damaged: string | undefined, loss: string): void {
-    if (damaged !== undefined) this.log(`${this.folder}/${damaged} was damaged, and has been made anew.${loss}`);
+  private report(fault: string | undefined, loss: string): void {
+    if (fault !== undefined) this.log(`${this.folder}/${fault}, and has been made anew.${loss}`);
   }
 }
+
+const faultOf = (file: string, text: string | undefined) => `${file} was ${text === undefined ? 'missing' : 'damaged'}`;
 
 /** OpenSSL reads past some stray characters that other clients refuse. */
 const isPem = (text: string): boolean =>
