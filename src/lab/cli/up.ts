@@ -114,7 +114,7 @@ async function sayReady(
   kubeconfig: string,
 ): Promise<void> {
   // Nodes can get ready while a host that has failed stops.
-  if ((await Promise.race([host.ready, host.failed ?? host.ready])) instanceof Error) return;
+  if ((await Promise.race([host.failed ?? host.ready, host.ready])) instanceof Error) return;
   // A window sets the variables in its terminals itself.
   if (process.send === undefined) process.stderr.write(toolsAdvice(folder, kubeconfig));
   process.stdout.write(`${JSON.stringify({ ready: true, server: host.server, kubeconfig, pid: process.pid })}\n`);
