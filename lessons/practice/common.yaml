@@ -1,8 +1,8 @@
 # What all exercises share. README.md explains it.
 texts:
   symptom:
-    en: "“I try it again and again, but I don't get the page.”"
-    ko: "“몇 번을 다시 해 봐도 페이지가 나오지 않아요.”"
+    en: "“I try it again and again, but I don't get the right page.”"
+    ko: "“몇 번을 다시 해 봐도 제대로 된 페이지가 나오지 않아요.”"
   oldVersion:
     en: "“They announced version 2, but I still get version 1.”"
     ko: "“버전 2가 나왔다고 했는데, 저는 아직 버전 1이 보여요.”"

@@ -114,5 +114,5 @@ it('the example for envtest passes', async ({ skip }) => {
   skip(lacks('go version'), 'there is no Go');
   const sh = project('envtest', { 'a_test.go': goTest });
   await sh(`npm install ${tarball}; go mod init a; go get sigs.k8s.io/controller-runtime@v0.22.4; go mod tidy`);
-  expect(await sh(example('sh', 'drydock up'))).toMatch(/^ok\s+a\s/);
+  expect(await sh(example('sh', 'rm -f ready.json'))).toMatch(/^ok\s+a\s/);
 });

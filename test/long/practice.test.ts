@@ -54,7 +54,8 @@ describe.concurrent('drawn puzzles', () => {
 describe.concurrent('every task', () => {
   for (const task of tasks) {
     it(`${task.id} refuses a near miss`, () => playNearMiss(lab, task, firstSeed + 1));
-    it(`${task.id} takes another right answer`, () => playOtherSolution(lab, task, firstSeed + 2));
+    if (task.otherSolution !== undefined)
+      it(`${task.id} takes another right answer`, () => playOtherSolution(lab, task, firstSeed + 2));
     it(`${task.id} is solved with other values`, async () => {
       for (let seed = 3; seed < 6; seed++) await playSolution(lab, task, firstSeed + seed);
     });

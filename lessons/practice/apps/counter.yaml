@@ -8,7 +8,7 @@ values:
 title: { en: The scoreboard, ko: 점수판 }
 story:
   en: "In `{{web}}`, one container reads the score from the Redis `{{db}}`, and another serves it. NetworkPolicies keep all other pods away from Redis."
-  ko: "`{{web}}`에서는 한 컨테이너가 Redis `{{db}}`에서 점수를 읽고, 다른 컨테이너가 그 점수를 보여 줍니다. 네트워크 정책이 다른 파드의 Redis 접근을 막습니다."
+  ko: "`{{web}}`에서는 한 컨테이너가 Redis `{{db}}`에서 점수를 읽고, 다른 컨테이너가 그 점수를 보여 줍니다. 네트워크폴리시가 다른 파드의 Redis 접근을 막습니다."
 visit: curl -sS -m 2 http://{{web}}
 answer: Points of the {{team}}
 lessons: [network-policy]
@@ -27,7 +27,7 @@ keeps:
     of: networkpolicies.networking.k8s.io
     text:
       en: "Now `{{web}}` may call everything. A policy should let it reach only Redis and DNS."
-      ko: "이제 `{{web}}`이(가) 어디든 호출할 수 있습니다. 정책으로 Redis와 DNS만 허용해야 합니다."
+      ko: "이제 `{{web}}`이(가) 어디든 호출할 수 있습니다. 폴리시로 Redis와 DNS만 허용해야 합니다."
   - id: password
     exec: redis-cli -p {{dbPort}} ping || true
     from: app={{db}}
@@ -81,6 +81,7 @@ objects:
     metadata: { name: "{{db}}", labels: { app: "{{db}}" } }
     spec:
       replicas: 1
+      strategy: { type: Recreate } # a new pod on another node could not attach the volume
       selector: { matchLabels: { app: "{{db}}" } }
       template:
         metadata: { labels: { app: "{{db}}" } }

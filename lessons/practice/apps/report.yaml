@@ -56,6 +56,7 @@ objects:
     metadata: { name: "{{web}}", labels: { app: "{{web}}" } }
     spec:
       replicas: 1
+      strategy: { type: Recreate } # a new pod on another node could not attach the volume
       selector: { matchLabels: { app: "{{web}}" } }
       template:
         metadata: { labels: { app: "{{web}}" } }

@@ -36,7 +36,7 @@
     ko: "클레임 `{{name}}`에는 왜 볼륨이 없나요? `kubectl get storageclasses`와 비교하세요. 클레임의 클래스는 고칠 수 없습니다."
   cause:
     en: "The claim asked for the class `{{wrong}}`, which does not exist. It had no data yet, so a new claim can replace it."
-    ko: "클레임이 없는 클래스 `{{wrong}}`을(를) 요청했습니다. 아직 데이터가 없으므로 새 클레임으로 바꾸면 됩니다."
+    ko: "클레임이 요청한 클래스 `{{wrong}}`은(는) 존재하지 않습니다. 아직 데이터가 없으므로 새 클레임으로 바꾸면 됩니다."
 
 - id: claim-volume
   number: 47
@@ -73,8 +73,8 @@
   becomes: public
   look: logs
   hint:
-    en: "The Job has written its file. Why does `{{name}}` not see it? Compare their `volumeMounts`."
-    ko: "잡은 파일을 썼습니다. `{{name}}`에는 왜 보이지 않나요? 둘의 `volumeMounts`를 비교하세요."
+    en: "Does `{{name}}` look where the Job writes its file? Compare their `volumeMounts`."
+    ko: "`{{name}}`은(는) 잡이 파일을 쓰는 곳을 보고 있나요? 둘의 `volumeMounts`를 비교하세요."
   cause:
     en: "With `subPath: public`, nginx saw only that folder of the volume. The Job writes to the volume's top."
     ko: "`subPath: public` 때문에 nginx에는 볼륨의 그 폴더만 보였습니다. 잡은 볼륨의 맨 위에 씁니다."

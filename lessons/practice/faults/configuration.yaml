@@ -142,8 +142,8 @@
   becomes: username
   look: logs
   hint:
-    en: "Redis refuses the password. Where does `{{name}}` take it from, and where does Redis?"
-    ko: "Redis가 비밀번호를 거부합니다. `{{name}}`은(는) 비밀번호를 어디서 가져오고, Redis는 어디서 가져오나요?"
+    en: "Where does `{{name}}` take its password from, and where does Redis?"
+    ko: "`{{name}}`은(는) 비밀번호를 어디서 가져오고, Redis는 어디서 가져오나요?"
   cause:
     en: "`DB_PASSWORD` came from the Secret's key `username`. That key exists, so the pod started."
     ko: "`DB_PASSWORD`를 시크릿의 `username` 키에서 가져왔습니다. 있는 키라서 파드는 문제없이 시작했습니다."

@@ -31,7 +31,7 @@
     ko: "`{{name}}`의 이미지는 있습니다. 콜론 뒤의 태그도 있을까요?"
   cause:
     en: "Nobody has published the tag of `{{wrong}}`, so the pull failed."
-    ko: "`{{wrong}}`의 태그는 배포된 적이 없어서 이미지를 받지 못했습니다."
+    ko: "`{{wrong}}`의 태그가 레지스트리에 없어서 이미지를 받지 못했습니다."
 
 - id: image-capital
   number: 3

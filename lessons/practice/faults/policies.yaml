@@ -9,10 +9,10 @@
   look: logs
   hint:
     en: "No answer at all often means a policy. Whom does `kubectl describe networkpolicy {{name}}` let in?"
-    ko: "응답이 아예 없으면 정책 때문일 때가 많습니다. `kubectl describe networkpolicy {{name}}`은(는) 누구를 들여보내나요?"
+    ko: "응답이 아예 없으면 폴리시 때문일 때가 많습니다. `kubectl describe networkpolicy {{name}}`은(는) 누구를 들여보내나요?"
   cause:
     en: "The policy let in pods with `app={{wrong}}`, and the caller has `app={{was}}`."
-    ko: "정책은 `app={{wrong}}`인 파드만 허용했는데 호출하는 파드는 `app={{was}}`입니다."
+    ko: "폴리시는 `app={{wrong}}`인 파드만 허용했는데 호출하는 파드는 `app={{was}}`입니다."
 
 - id: policy-port
   number: 37
@@ -25,10 +25,10 @@
   look: logs
   hint:
     en: "No answer at all often means a policy. Compare the ports in `kubectl describe networkpolicies` with that of Redis."
-    ko: "응답이 아예 없으면 정책 때문일 때가 많습니다. `kubectl describe networkpolicies`의 포트를 Redis의 포트와 비교하세요."
+    ko: "응답이 아예 없으면 폴리시 때문일 때가 많습니다. `kubectl describe networkpolicies`의 포트를 Redis의 포트와 비교하세요."
   cause:
     en: "The policy `{{name}}` allowed port {{wrong}}, and Redis listens on {{was}}."
-    ko: "정책 `{{name}}`은(는) {{wrong}}번 포트를 허용했지만 Redis는 {{was}}번 포트를 엽니다."
+    ko: "폴리시 `{{name}}`은(는) {{wrong}}번 포트를 허용했지만 Redis는 {{was}}번 포트를 엽니다."
 
 - id: policy-receiver
   number: 38
@@ -44,7 +44,7 @@
     ko: "연결에는 받는 쪽의 허용과 보내는 쪽의 허용이 모두 필요합니다. `{{web}}`은(는) 어디로 보낼 수 있나요?"
   cause:
     en: "The policy `{{name}}` let the pod call `app={{wrong}}`, and Redis has `app={{was}}`."
-    ko: "정책 `{{name}}`은(는) `app={{wrong}}` 호출만 허용했는데 Redis는 `app={{was}}`입니다."
+    ko: "폴리시 `{{name}}`은(는) `app={{wrong}}` 호출만 허용했는데 Redis는 `app={{was}}`입니다."
 
 - id: policy-dns
   number: 39
@@ -57,7 +57,7 @@
   look: logs
   hint:
     en: "Before `{{web}}` can call Redis, it has to look up the name. Does its policy allow that? DNS is on port 53 in `kube-system`."
-    ko: "`{{web}}`은(는) Redis를 호출하기 전에 이름부터 찾아야 합니다. 정책이 그것을 허용하나요? DNS는 `kube-system`의 53번 포트에 있습니다."
+    ko: "`{{web}}`은(는) Redis를 호출하기 전에 이름부터 찾아야 합니다. 폴리시가 그것을 허용하나요? DNS는 `kube-system`의 53번 포트에 있습니다."
   cause:
     en: "The policy `{{name}}` allowed Redis, but not DNS. With a policy for egress, even looking up a name needs a rule."
-    ko: "정책 `{{name}}`은(는) Redis만 허용하고 DNS는 허용하지 않았습니다. 이그레스 정책이 있으면 이름 조회에도 규칙이 필요합니다."
+    ko: "폴리시 `{{name}}`은(는) Redis만 허용하고 DNS는 허용하지 않았습니다. 이그레스 폴리시가 있으면 이름 조회에도 규칙이 필요합니다."

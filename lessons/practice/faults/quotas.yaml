@@ -32,7 +32,7 @@
     ko: "`{{name}}`의 파드가 요청하는 양을 `kubectl describe quota`와 비교하세요."
   cause:
     en: "Each pod requested a whole core, and the namespace may request only half of one. The API server refused the pods."
-    ko: "파드마다 코어 하나를 요청했는데 네임스페이스는 절반까지만 요청할 수 있습니다. 그래서 API 서버가 파드를 거부했습니다."
+    ko: "파드마다 코어 하나를 요청했는데 네임스페이스는 0.5코어까지만 요청할 수 있습니다. 그래서 API 서버가 파드를 거부했습니다."
 
 - id: quota-no-request
   number: 57

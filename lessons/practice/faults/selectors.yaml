@@ -47,4 +47,4 @@
     ko: "디플로이먼트 `{{name}}`은(는) 파드를 몇 개 원하나요?"
   cause:
     en: "`{{name}}` was scaled to 0, so its Service selected nothing. For Kubernetes, 0 of 0 is healthy."
-    ko: "`{{name}}`의 레플리카가 0이어서 서비스가 고를 파드가 없었습니다. 쿠버네티스에게 0개 중 0개는 정상입니다."
+    ko: "`{{name}}`의 레플리카가 0이어서 서비스가 고를 파드가 없었습니다. 쿠버네티스가 보기에 0개 중 0개는 정상입니다."

@@ -165,7 +165,10 @@ export function evaluateCheck(check: LessonCheck, view: ClusterView, baseline: B
     case 'answer': {
       const written = view.written(check.id)?.trim() ?? '';
       if (written === '') return missing('Your answer is missing.');
-      return rightAnswersOf(check, view).includes(written)
+      // kubectl prints names such as pod/web.
+      const [, kind = '', name = written] = /^([a-z]+)\/(.+)$/.exec(written) ?? [];
+      const readings = [kind, `${kind}s`].includes(check.resource.resource) ? [written, name] : [written];
+      return rightAnswersOf(check, view).some((answer) => readings.includes(answer))
         ? passed
         : missing('“{0}” is not the value. Look again, and copy all of it.', written);
     }

@@ -6,8 +6,10 @@ const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', '
 /** True if a workload would make such pods. If it has none, it was scaled to zero, or has a reason of its own. */
 export function isWanted(selector: Selector, namespace: string, view: HealthView): boolean {
   if (view.list('Pod', namespace) === undefined) return true; // they may be out of sight
-  for (const kind of workloadKinds)
-    for (const { spec } of view.list(kind, namespace) ?? [])
-      if (selector.matches(spec.template?.metadata?.labels)) return true;
+  for (const kind of workloadKinds) {
+    const workloads = view.list(kind, namespace);
+    if (workloads === undefined) return true;
+    for (const { spec } of workloads) if (selector.matches(spec.template?.metadata?.labels)) return true;
+  }
   return false;
 }

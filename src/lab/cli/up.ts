@@ -102,7 +102,7 @@ async function writeKubeconfig(file: string, text: string): Promise<void> {
   if (old !== '' && namesIn(old) !== namesIn(text)) {
     const copy = `${file}.before-drydock-${realClock.nowMs()}`;
     await writeFile(copy, old, { encoding: 'latin1', mode: 0o600, flag: 'wx' });
-    process.stderr.write(`${file} was not this lab's kubeconfig, and is replaced. A copy is in ${copy}\n`);
+    process.stderr.write(`${file} had other entries than this lab's, and is replaced. A copy is in ${copy}\n`);
   }
   await writeFile(file, text, { mode: 0o600 });
   await chmod(file, 0o600); // writeFile sets the mode only for a new file

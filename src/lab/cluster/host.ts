@@ -165,6 +165,7 @@ async function startDocker(
     world: { ...world, disk: { ...world.disk, ...subDisk(world.disk, dockerFolder) } },
     folder: options.folder && `${options.folder}/${dockerFolder}`,
     salvage: options.salvage,
+    labFolder: options.folder,
     runtime,
     certificates,
     cluster,

@@ -10,6 +10,8 @@ export interface EngineOptions {
   readonly runtime: RuntimeOptions;
   /** If files are damaged, goes on with what can be read, and logs it. */
   readonly salvage?: boolean | undefined;
+  /** The lab's folder on this machine, for messages. */
+  readonly labFolder?: string | undefined;
   /** True if the user trusts all these folders. */
   isTrusted(folders: readonly string[]): boolean;
   /** Opens a folder or file of the user for `-v`. */
@@ -27,6 +29,10 @@ export interface Surroundings extends EngineOptions {
   /** Reports a change to `docker events` and to the lab's API. */
   tell(type: string, action: string, id: string, attributes?: Readonly<Record<string, string>>): void;
 }
+
+/** The command that starts this lab with what can be read. VS Code's lab is not in the default folder. */
+export const salvageCommand = ({ labFolder }: Pick<EngineOptions, 'labFolder'>): string =>
+  `drydock up --salvage${labFolder === undefined ? '' : ` --data-dir "${labFolder}"`}`;
 
 /** Await this in every long loop. It lets the cluster work, and throws DockerError if memory is short. */
 export type Pause = () => Promise<void> | undefined;

@@ -76,8 +76,11 @@ export async function openEngine(options: EngineOptions): Promise<Engine> {
       options: options.runtime,
     }),
     onEvent: events.event,
-    collectGarbage: () =>
-      format.blobs.keepOnly(new Set([...images.byId.values(), ...hub.pushed.values()].flatMap(blobsOf))),
+    async collectGarbage() {
+      // The copy of a damaged table may name layers that no whole entry does.
+      if ((await world.disk.list('damaged')).some((name) => /^(images|registry)\.json$/.test(name))) return;
+      await format.blobs.keepOnly(new Set([...images.byId.values(), ...hub.pushed.values()].flatMap(blobsOf)));
+    },
   };
   const missing = [...predefined].filter(([name]) => bridges.find(name)?.Name !== name);
   await Promise.all(missing.map(([name, driver]) => bridges.create(name, {}, driver)));

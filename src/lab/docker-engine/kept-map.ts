@@ -1,6 +1,6 @@
 import { createTurns, decodeText, encodeText } from '../../base/index.ts';
 import { sha256 } from '../../platform/index.ts';
-import type { EngineOptions } from './engine-options.ts';
+import { type EngineOptions, salvageCommand } from './engine-options.ts';
 
 /** A small table that is kept in one file of JSON. */
 export interface KeptMap<T> extends Map<string, T> {
@@ -13,7 +13,7 @@ type Row<T> = readonly [key: string, value: T, checksum?: string];
 
 /** Reads a table. Rejects if its file is damaged. With `salvage` it keeps the whole rows, and a copy of the file. */
 export async function openKeptMap<T>(
-  { world: { disk }, salvage, log }: Pick<EngineOptions, 'world' | 'salvage' | 'log'>,
+  { world: { disk }, salvage, labFolder, log }: Pick<EngineOptions, 'world' | 'salvage' | 'labFolder' | 'log'>,
   file: string,
 ): Promise<KeptMap<T>> {
   const bytes = await disk.read(file);
@@ -34,7 +34,7 @@ export async function openKeptMap<T>(
     const report = `docker/${file} in the lab's folder is damaged`;
     if (salvage !== true)
       throw new Error(
-        `${report}. To go on with the entries that are whole, stop the cluster and run: drydock up --salvage`,
+        `${report}. To go on with the entries that are whole, stop the cluster and run: ${salvageCommand({ labFolder })}`,
       );
     await disk.writeAtomic(`damaged/${file}`, bytes);
     await save();

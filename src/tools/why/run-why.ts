@@ -59,7 +59,8 @@ export async function runWhy(machine: Machine, args: readonly string[]): Promise
     if (language !== 'en' && language !== 'ko') throw new CommandError(`--language takes en or ko, not "${language}"`);
     const findings = await connectAndFind(machine, values, parseTarget(parsed.positional, values));
     await machine.output.write(formatReport(findings, await loadLanguage(language)));
-    return findings.reasons.some(isProblem) ? 1 : 0;
+    if (findings.reasons.some(isProblem)) return 1;
+    return findings.gaps.get('pods') === 'forbidden' ? 2 : 0;
   } catch (error) {
     await machine.errors.write(`${linesWithoutControls(describeError(error).text)}\n`);
     return 2;

@@ -89,6 +89,8 @@ describe('an exec check', () => {
 
 it.each([
   [' 42 ', true],
+  ['pod/42', true],
+  ['node/42', false],
   ['4', false],
 ])('an answer with "is" takes %j: %s', (written, passed) => {
   expect(resultsOf('answer: pods, is: 42', viewOf([], { written: () => written })).get('k')?.passed).toBe(passed);

@@ -66,6 +66,14 @@ it('a name of the internet is not taken for the Service that its first part name
   ]);
 });
 
+it('the name of a pod behind a Service, or in a mistyped namespace, is not taken for one of the internet', async () => {
+  await run('curl -s website-0.website; curl -s website.defualt');
+  expect(clinic.keeper.current.map(({ id, more }) => [id, more])).toEqual([
+    ['name-unknown', undefined],
+    ['name-unknown', undefined],
+  ]);
+});
+
 it('a pod that asks the DNS of its node', async () => {
   await clinic.apply(pod('outsider', 'dnsPolicy: Default, '));
   await clinic.lab.advance(5_000);

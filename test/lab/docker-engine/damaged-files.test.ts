@@ -4,6 +4,7 @@ import type { Surroundings } from '../../../src/lab/docker-engine/engine-options
 import { filesOf } from '../../../src/lab/docker-engine/files/file-tree.ts';
 import { openKeptTree } from '../../../src/lab/docker-engine/files/kept-tree.ts';
 import { openKeptMap } from '../../../src/lab/docker-engine/kept-map.ts';
+import { loadEngine } from '../../../src/lab/docker-engine/index.ts';
 import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
 import { tarOf } from './engine-lab.ts';
 
@@ -68,4 +69,18 @@ it('notices a flipped bit in an archive, and salvages its files', async () => {
   }
   await openKeptTree(salvaging, 'v.tar');
   expect(decodeText(filesOf((await openKeptTree(around, 'v.tar')).volume).readFile('/note'))).toBe('iello');
+});
+
+it('names the lab in its advice, and keeps the layers of images that a salvage has dropped', async () => {
+  const { around, salvaging, disk } = setUp();
+  const blob = `${'a'.repeat(64)}-5`;
+  await disk.writeAtomic(`blobs/${blob}`, encodeText('layer'));
+  await disk.writeAtomic('images.json', encodeText('[["sha256:1",{'));
+  const options = { runtime: {}, labFolder: '/my lab' };
+  await expect(loadEngine({ ...around, ...options })).rejects.toThrow('run: drydock up --salvage --data-dir "/my lab"');
+  const engine = await loadEngine({ ...salvaging, ...options });
+  expect(await disk.list('blobs')).toEqual([blob]);
+  await disk.remove('damaged/images.json');
+  await engine.collectGarbage();
+  expect(await disk.list('blobs')).toEqual([]);
 });

@@ -122,6 +122,10 @@ it('only reads another cluster, and says what it may not list', async () => {
   expect(requests.length).toBeGreaterThan(10);
 });
 
+it('does not call a namespace healthy whose pods it may not list', async () => {
+  expect(await why(`-n kube-public --kubeconfig ${other} --context work`)).toMatch(/You may not list.*\[exit 2\]$/s);
+});
+
 it('says what is wrong with its arguments, and dials nothing without a server', async () => {
   const lines = ['web', 'deploy/nope', 'secret/x', 'pod/loud -A', '-n nope', '--language fr', '--what'];
   expect((await Promise.all(lines.map((line) => why(line)))).join('\n')).toMatchInlineSnapshot(`

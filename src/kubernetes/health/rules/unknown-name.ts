@@ -22,7 +22,7 @@ export function explainName(pod: Pod, name: string, view: HealthView): Explanati
   if (view.list('Service') === undefined || view.list('Namespace') === undefined) return undefined;
   // example.com has the form of a Service's name, too.
   if (service === undefined || (suffix === undefined && view.get('Namespace', undefined, namespace) === undefined))
-    return /\.(svc|local)\.?$/i.test(name)
+    return looksInternal(name.toLowerCase(), own, view)
       ? unknown()
       : unknown(message('It is not the name of a Service, and the lab does not reach the internet.'));
 
@@ -60,3 +60,11 @@ export function explainName(pod: Pod, name: string, view: HealthView): Explanati
 }
 
 const namespacesMax = 3;
+
+/** True for `db-0.db`, a pod behind a Service, and for `db.shpo`, a Service in a mistyped namespace. */
+function looksInternal(name: string, own: string, view: HealthView): boolean {
+  const [, second = '', third = own] = name.split('.');
+  if (/\.(svc|local)\.?$/.test(name) || view.get('Service', third, second) !== undefined) return true;
+  const namespaces = Array.from(view.list('Namespace') ?? [], ({ metadata }) => metadata.name);
+  return closestName(second, namespaces) !== undefined;
+}

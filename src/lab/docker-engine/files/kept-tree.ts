@@ -1,7 +1,7 @@
 import { createTurns } from '../../../base/index.ts';
 import { type FolderNode, Volume } from '../../../nodes/containers/index.ts';
 import { DockerError, refuse } from '../docker-error.ts';
-import type { Pause, Surroundings } from '../engine-options.ts';
+import { type Pause, salvageCommand, type Surroundings } from '../engine-options.ts';
 import { digestOf } from './blobs.ts';
 import { changesOf, filesOf, slicesOf, treeBytesMax } from './file-tree.ts';
 import { isSealBroken, sealed } from './sealed-tar.ts';
@@ -30,7 +30,7 @@ export async function openKeptTree(around: Surroundings, file: string, base?: Fo
     if (salvage !== true)
       refuse(
         500,
-        `${report}. Remove its ${owner}, or use what can be read: stop the cluster and run drydock up --salvage`,
+        `${report}. Remove its ${owner}, or use what can be read: stop the cluster, run ${salvageCommand(around)}, and use the ${owner} while that runs`,
       );
     await world.disk.writeAtomic(`damaged/${file}`, bytes);
     await write();

@@ -72,7 +72,9 @@ export class PodDriver implements DrivenPod {
     if (this.isDisposed) return;
     const effects = this.worker.handle(input, this.context.clock.nowMs());
     for (const effect of effects) this.run(effect);
-    if (this.worker.isTerminating) this.containers.stopWaiting();
+    if (!this.worker.isTerminating) return;
+    this.containers.stopWaiting();
+    this.context.storage.attached.stopWaiting(this.pod.metadata.uid);
   }
 
   tell(type: 'Normal' | 'Warning', reason: string, message: string, container?: string): void {

@@ -70,15 +70,19 @@ export class PodVolumes {
     }
     if (failed.length === 0) return this.owner.input({ type: 'volumesMounted' });
     if (this.owner.worker.isFinished) return;
-    for (const message of failed) this.owner.tell('Warning', 'FailedMount', message);
+    for (const message of this.isEnding ? [] : failed) this.owner.tell('Warning', 'FailedMount', message);
     this.owner.input({ type: 'volumesFailed', retryMs: this.mountBackoffMs });
     this.mountBackoffMs = Math.min(this.mountBackoffMs * 2, mountBackoffMsMax);
+  }
+
+  private get isEnding(): boolean {
+    return this.owner.worker.isFinished || this.owner.worker.isTerminating;
   }
 
   private async mountStored(volume: Volume): Promise<void> {
     if (this.stored?.has(volume.name) || this.owner.worker.isFinished) return;
     const { storage } = this.owner.context;
-    const stored = await mountStored(this.owner.pod, volume, storage, () => this.owner.worker.isFinished);
+    const stored = await mountStored(this.owner.pod, volume, storage, () => this.isEnding);
     (this.stored ??= new Map()).set(volume.name, stored);
   }
 

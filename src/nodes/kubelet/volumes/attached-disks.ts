@@ -52,6 +52,8 @@ export class AttachedDisks implements Disposable {
   private readonly options: AttachedDisksOptions;
   /** By the name in the node's status. */
   private readonly uses = new Map<string, Use>();
+  /** The pods that wait for a disk, by uid. */
+  private readonly waits = new Map<string, Deferred<boolean>>();
   private node: Informer<Node> | undefined;
   private growth: Disposable | undefined;
 
@@ -64,7 +66,7 @@ export class AttachedDisks implements Disposable {
     return this.uses.size === 0 ? noVolumes : [...this.uses.keys()].sort();
   }
 
-  /** Resolves when the volume is attached. Undefined: the pod was released before that. */
+  /** Resolves when the volume is attached. Undefined: the pod has stopped waiting before that. */
   async acquire(pod: Pod, volume: PersistentVolume, claim: PersistentVolumeClaim): Promise<LabDisk | undefined> {
     const name = attachedName(volume) ?? '';
     let use = this.uses.get(name);
@@ -74,7 +76,11 @@ export class AttachedDisks implements Disposable {
     }
     use.pods.set(pod.metadata.uid, pod);
     this.lookAtNode();
-    if (!(await use.attached.promise)) return undefined;
+    const wait = createDeferred<boolean>();
+    this.waits.set(pod.metadata.uid, wait);
+    const isAttached = await Promise.race([use.attached.promise, wait.promise]);
+    this.waits.delete(pod.metadata.uid);
+    if (!isAttached) return undefined;
     use.disk = await this.options.disks.open('claim', volume.spec.csi?.volumeHandle ?? '');
     const damage = use.disk.journal?.takeDamage();
     if (damage !== undefined)
@@ -82,6 +88,11 @@ export class AttachedDisks implements Disposable {
         this.options.recorder.event(reference, 'Warning', 'VolumeDamaged', damage);
     await this.resize(use);
     return use.disk;
+  }
+
+  /** Call this when a pod begins to end. Its disk may never come, because another node has it. */
+  stopWaiting(podUid: string): void {
+    this.waits.get(podUid)?.resolve(false);
   }
 
   /** Says that a pod needs its disks no more. */

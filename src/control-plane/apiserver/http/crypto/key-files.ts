@@ -37,7 +37,7 @@ export class KeyFiles {
   }
 
   /**
-   * Loads or makes an authority. If only its certificate is damaged or missing, the key stays, and so does all that it has
+   * Loads or makes an authority. If only its certificate is damaged, missing or out of date, the key stays, and so does all that it has
    * signed. `loss` says what a new key means for the user.
    */
   async authority(name: string, commonName: string, loss: string): Promise<StoredAuthority> {
@@ -87,7 +87,8 @@ export class KeyFiles {
     // It is not valid yet if the machine's date was wrong.
     const isCurrent =
       Date.parse(certificate.validFrom) <= nowMs && nowMs + renewBeforeMs < Date.parse(certificate.validTo);
-    if (!isCurrent || !certificate.checkPrivateKey(key) || fits?.(certificate) === false) return found;
+    if (!certificate.checkPrivateKey(key)) return { ...found, fault: `${name}.key did not fit its certificate` };
+    if (!isCurrent || fits?.(certificate) === false) return { ...found, keyPem };
     return { ...found, keyPem, pair: { certificatePem, keyPem } };
   }
 
