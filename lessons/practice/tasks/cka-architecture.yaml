@@ -21,6 +21,11 @@
     - { id: get, after: list, access: "get {{resource}}", user: *user, allowed: false, text: { en: "Give only `list`.", ko: "`list`만 허용하세요." } }
     - { id: watch, after: list, access: "watch {{resource}}", user: *user, allowed: false, text: { en: The user must not watch., ko: 워치는 할 수 없어야 합니다. } }
     - { id: others, after: list, access: list pods, user: *user, allowed: false, text: { en: The user must not list other resources., ko: 다른 리소스의 목록은 볼 수 없어야 합니다. } }
+    - id: narrow
+      after: named
+      cel: object.rules.all(r, r.resources.all(name, name == '{{resource}}') && r.verbs.all(verb, verb == 'list'))
+      of: clusterroles.rbac.authorization.k8s.io/look-{{suffix}}
+      text: { en: "The ClusterRole may name only `list` of `{{resource}}`.", ko: "클러스터롤에는 `{{resource}}`의 `list`만 적으세요." }
   hints:
     - { en: "`{{resource}}` belong to no namespace, so a RoleBinding can't give this right.", ko: "`{{resource}}`은(는) 네임스페이스에 속하지 않아서 롤바인딩으로는 이 권한을 줄 수 없습니다." }
     - { en: "Use `kubectl create clusterrole` and `kubectl create clusterrolebinding`.", ko: "`kubectl create clusterrole`과 `kubectl create clusterrolebinding`을 쓰세요." }
@@ -28,9 +33,9 @@
     en: A user is no object. It is only a name in a certificate or a token.
     ko: 사용자는 오브젝트가 아닙니다. 인증서나 토큰에 적힌 이름일 뿐입니다.
   solution:
-    - &role kubectl create clusterrole look-{{suffix}} --verb=list --resource={{resource}}
-    - kubectl create clusterrolebinding look-{{suffix}} --clusterrole=look-{{suffix}} --user={{user}}-{{suffix}}
-  shortCut: [*role, "kubectl create rolebinding look-{{suffix}} --clusterrole=look-{{suffix}} --user={{user}}-{{suffix}}"]
+    - kubectl create clusterrole look-{{suffix}} --verb=list --resource={{resource}}
+    - &binding kubectl create clusterrolebinding look-{{suffix}} --clusterrole=look-{{suffix}} --user={{user}}-{{suffix}}
+  shortCut: ["kubectl create clusterrole look-{{suffix}} --verb=list --resource={{resource}},endpoints", *binding]
 
 - id: find-who-may
   number: 59
@@ -70,7 +75,7 @@
   title: { en: Teach the cluster a kind, ko: 클러스터에 새 종류 가르치기 }
   text:
     en: "Define the kind `{{upper word}}` (plural `{{word}}s`) in the API group `{{suffix}}.example.net`, version `v1`. Its objects belong to a namespace, and have a whole number `spec.{{field}}`."
-    ko: "API 그룹 `{{suffix}}.example.net`의 버전 `v1`에 종류 `{{upper word}}`(복수형 `{{word}}s`)을(를) 정의하세요. 오브젝트는 네임스페이스에 속하고 정수 필드 `spec.{{field}}`을(를) 갖습니다."
+    ko: "API 그룹 `{{suffix}}.example.net`의 버전 `v1`에 종류 `{{upper word}}`을(를) 정의하세요. 복수형은 `{{word}}s`입니다. 오브젝트는 네임스페이스에 속하고 정수 필드 `spec.{{field}}`을(를) 갖습니다."
   checks:
     - id: names
       cel: object.spec.names.kind == '{{upper word}}' && object.spec.scope == 'Namespaced'

@@ -101,8 +101,8 @@
       of: horizontalpodautoscalers.autoscaling
       text: { en: An autoscaler has these numbers, ko: 오토스케일러에 이 숫자가 들어 있습니다 }
     - id: request
-      cel: quantity(object.spec.template.spec.containers[0].resources.requests.cpu).compareTo(quantity('20m')) == 0
-      of: deployments.apps/{{name}}
+      cel: size(objects) > 0 && objects.all(p, quantity(p.spec.containers[0].resources.requests.cpu).compareTo(quantity('20m')) == 0)
+      of: pods -l app={{name}}
       text: { en: The container requests 20m, ko: 컨테이너가 20m을 요청합니다 }
   hints:
     - { en: "See `kubectl autoscale --help`.", ko: "`kubectl autoscale --help`를 보세요." }
@@ -113,4 +113,5 @@
   solution:
     - kubectl set resources deployment {{name}} --requests=cpu=20m
     - &scaler kubectl autoscale deployment {{name}} --min=2 --max={{most}} --cpu={{percent}}%
+  otherSolution: ["kubectl set resources deployment {{name}} --limits=cpu=20m", *scaler]
   shortCut: [*scaler]

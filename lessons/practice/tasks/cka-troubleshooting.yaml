@@ -22,8 +22,8 @@
       of: deployments.apps/{{name}}
       text: { en: 2 pods are up to date and ready, ko: 파드 2개가 최신이고 준비되었습니다 }
     - id: request
-      cel: quantity(object.spec.template.spec.containers[0].resources.requests.memory).compareTo(quantity('{{memory}}Mi')) == 0
-      of: deployments.apps/{{name}}
+      cel: size(objects) > 0 && objects.all(p, quantity(p.spec.containers[0].resources.requests.memory).compareTo(quantity('{{memory}}Mi')) == 0)
+      of: pods -l app={{name}}
       text: { en: "Each requests {{memory}}Mi", ko: "파드마다 {{memory}}Mi를 요청합니다" }
   hints:
     - { en: "The scheduler gives its reasons in the events of `kubectl describe pod`.", ko: "스케줄러는 `kubectl describe pod`의 이벤트에 이유를 적습니다." }
@@ -34,7 +34,7 @@
   solution: [{ edit: "deployment {{name}}", set: { pod.nodeSelector: null, container.resources.requests.memory: "{{memory}}Mi" } }]
   otherSolution:
     - kubectl label nodes --all site-{{suffix}}={{zone}}
-    - kubectl set resources deployment {{name}} --requests=memory={{memory}}Mi
+    - { edit: "deployment {{name}}", set: { container.resources: { limits: { memory: "{{memory}}Mi" } } } }
   shortCut: [{ edit: "deployment {{name}}", set: { pod.nodeSelector: null, container.resources: null } }]
 
 - id: no-pods-at-all
@@ -55,7 +55,7 @@
     - { en: "Make what is missing. The controller waits longer after each failure, and `kubectl rollout restart` ends the wait.", ko: "없는 것을 만드세요. 컨트롤러는 실패할수록 오래 기다리는데, `kubectl rollout restart`를 하면 바로 다시 시도합니다." }
   result:
     en: A pod that the API server refuses never exists, so its owner has the event.
-    ko: API 서버가 거절한 파드는 아예 생기지 않으므로 이벤트는 그 주인에게 남습니다.
+    ko: API 서버가 거부한 파드는 아예 생기지 않으므로 이벤트는 그 주인에게 남습니다.
   solution: ["kubectl create serviceaccount {{account}}", "kubectl rollout restart deployment {{name}}"]
   otherSolution: ["kubectl create serviceaccount {{account}}"]
   shortCut: ["kubectl set serviceaccount deployment {{name}} default"]
@@ -77,7 +77,7 @@
     - { id: answers, exec: "curl -s -m 2 http://{{name}}", from: "app={{caller}}", contains: nginx, text: { en: "`{{caller}}` gets the page", ko: "`{{caller}}`이(가) 페이지를 받습니다" } }
     - { id: all, exec: "curl -sk -m 2 https://kubernetes.default/version && echo found", from: "app={{caller}}", contains: found, text: { en: It finds other Services too, ko: 다른 서비스도 찾습니다 } }
   hints:
-    - { en: "Compare `/etc/resolv.conf` in both pods.", ko: "두 파드의 `/etc/resolv.conf`를 비교해 보세요." }
+    - { en: "Compare `/etc/resolv.conf` in the pod of `{{caller}}` with that in the pod of `{{name}}`.", ko: "`{{caller}}`의 파드와 `{{name}}`의 파드에서 `/etc/resolv.conf`를 비교해 보세요." }
     - { en: "Read `kubectl explain pod.spec.dnsPolicy`.", ko: "`kubectl explain pod.spec.dnsPolicy`를 읽어 보세요." }
   result:
     en: "`Default` is not the default: it means the node's DNS, which knows no Services."

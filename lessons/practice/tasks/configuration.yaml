@@ -125,6 +125,17 @@
       text: { en: "Only this key is in `{{folder}}`", ko: "`{{folder}}`에 이 키만 있습니다" }
   keeps:
     - { id: both, object: secrets/keys, has: [data.public, data.signing], text: { en: Leave both keys in the Secret., ko: 시크릿의 두 키는 그대로 두세요. } }
+    - id: hidden
+      cel: >-
+        [object.spec.template.spec].all(p, (p.containers + p.?initContainers.orValue([])).all(c,
+        !c.?envFrom.orValue([]).exists(e, has(e.secretRef) && e.secretRef.name == 'keys')
+        && !c.?env.orValue([]).exists(e, e.?valueFrom.?secretKeyRef.?key.orValue('') == 'signing')
+        && c.?volumeMounts.orValue([]).all(m, p.volumes.filter(v, v.name == m.name).all(v,
+        ([v] + v.?projected.?sources.orValue([])).filter(s, has(s.secret)).all(s,
+        s.secret.?items.orValue([{'key': 'signing', 'path': 'signing'}]).all(i,
+        i.key != 'signing' || has(m.subPath) && !i.path.startsWith(m.subPath)))))))
+      of: deployments.apps/{{name}}
+      text: { en: "The pod must not get `signing`, in any folder or variable.", ko: "`signing`은 어느 폴더나 환경 변수로도 파드에 주면 안 됩니다." }
   hints:
     - { en: "Read `kubectl explain pod.spec.volumes.secret`.", ko: "`kubectl explain pod.spec.volumes.secret`을 읽어 보세요." }
     - { en: "`items` chooses keys, and gives each a `path`.", ko: "`items`로 키를 고르고 키마다 `path`를 정합니다." }
@@ -135,7 +146,7 @@
     - edit: deployment {{name}}
       set:
         pod.volumes: [{ name: keys, secret: { secretName: keys, items: [{ key: public, path: key.txt }] } }]
-        container.volumeMounts: &keys [{ name: keys, mountPath: "{{folder}}" }]
+        container.volumeMounts: [{ name: keys, mountPath: "{{folder}}" }]
   otherSolution:
     - edit: deployment {{name}}
       set:
@@ -144,8 +155,10 @@
   shortCut:
     - edit: deployment {{name}}
       set:
-        pod.volumes: [{ name: keys, secret: { secretName: keys, items: [{ key: public, path: key.txt }, { key: signing, path: other }] } }]
-        container.volumeMounts: *keys
+        pod.volumes:
+          - { name: keys, secret: { secretName: keys, items: [{ key: public, path: key.txt }] } }
+          - { name: whole, secret: { secretName: keys } }
+        container.volumeMounts: [{ name: keys, mountPath: "{{folder}}" }, { name: whole, mountPath: /mnt/whole }]
 
 - id: find-secret-value
   number: 36
@@ -185,7 +198,7 @@
   checks:
     - id: spec
       cel: >-
-        [object.spec.template.spec.containers[0].resources].all(r, quantity(r.requests.cpu).compareTo(quantity('{{cpu}}m')) == 0
+        [object.spec.template.spec.containers[0].resources].all(r, quantity(has(r.requests.cpu) ? r.requests.cpu : r.limits.cpu).compareTo(quantity('{{cpu}}m')) == 0
         && quantity(r.requests.memory).compareTo(quantity('{{memory}}Mi')) == 0 && quantity(r.limits.memory).compareTo(quantity('{{limit}}Mi')) == 0)
       of: deployments.apps/{{name}}
       text: { en: The three amounts are set, ko: 세 값이 맞게 들어 있습니다 }
@@ -205,7 +218,7 @@
     ko: 스케줄러는 요청만큼 자리를 잡아 둡니다. 메모리 한도를 넘은 컨테이너는 강제로 종료됩니다.
   solution: ["kubectl set resources deployment {{name}} --requests=cpu={{cpu}}m,memory={{memory}}Mi --limits=memory={{limit}}Mi"]
   otherSolution:
-    - { edit: "deployment {{name}}", set: { container.resources: { requests: { cpu: "0.0{{cpu}}", memory: "{{memory}}Mi" }, limits: { memory: "{{limit}}Mi" } } } }
+    - { edit: "deployment {{name}}", set: { container.resources: { requests: { memory: "{{memory}}Mi" }, limits: { cpu: "0.0{{cpu}}", memory: "{{limit}}Mi" } } } }
   shortCut: ["kubectl set resources deployment {{name}} --requests=cpu={{cpu}}m,memory={{memory}}M --limits=memory={{limit}}M"]
 
 - id: make-quota
@@ -233,7 +246,7 @@
     - { en: "The keys are `pods`, `requests.cpu` and `limits.memory`.", ko: "키는 `pods`, `requests.cpu`, `limits.memory`입니다." }
   result:
     en: From now on, a pod without a CPU request or a memory limit is refused here.
-    ko: 이제 이곳에서는 CPU 요청이나 메모리 한도가 없는 파드가 거절됩니다.
+    ko: 이제 이곳에서는 CPU 요청이나 메모리 한도가 없는 파드가 거부됩니다.
   solution: ["kubectl create quota {{name}} --hard=pods={{pods}},requests.cpu={{cpu}},limits.memory={{memory}}Gi"]
   otherSolution: ["kubectl create quota {{name}} --hard=count/pods={{pods}},cpu={{cpu}}000m,limits.memory={{memory}}Gi"]
   shortCut: ["kubectl create quota {{name}} --hard=pods={{pods}},cpu={{cpu}},memory={{memory}}Gi"]
@@ -321,6 +334,15 @@
     - { id: update, after: list, access: "update {{resource}}", user: *user, allowed: false, text: { en: It must not update., ko: 수정은 할 수 없어야 합니다. } }
     - { id: others, after: list, access: get secrets, user: *user, allowed: false, text: { en: It must not read other resources., ko: 다른 리소스는 읽을 수 없어야 합니다. } }
     - { id: elsewhere, after: list, access: "list {{resource}}", namespace: default, user: *user, allowed: false, text: { en: The rights are only for this namespace., ko: 권한은 이 네임스페이스에만 주세요. } }
+    - { id: workloads, after: list, access: list deployments.apps, user: *user, allowed: false, text: { en: It must not list Deployments., ko: 디플로이먼트의 목록은 볼 수 없어야 합니다. } }
+    # A check sees one kind, so it can't tell which Role is bound. One narrow Role is enough: another may be left from a first try.
+    - id: narrow
+      after: list
+      cel: >-
+        size(objects) == 0 || objects.exists(o, o.rules.all(r, r.resources.all(name, name == '{{resource}}')
+        && r.verbs.all(verb, verb in ['get', 'list'])))
+      of: roles.rbac.authorization.k8s.io
+      text: { en: "The Role may name only `get` and `list` of `{{resource}}`.", ko: "롤에는 `{{resource}}`의 `get`과 `list`만 적으세요." }
   hints:
     - { en: "A Role lists rights, and a RoleBinding gives them.", ko: 롤에 권한을 적고 롤바인딩으로 줍니다. }
     - { en: "`kubectl create rolebinding` takes `--serviceaccount=NAMESPACE:NAME`.", ko: "`kubectl create rolebinding`에는 `--serviceaccount=네임스페이스:이름`을 줍니다." }
@@ -329,9 +351,9 @@
     ko: "`kubectl auth can-i --list --as=system:serviceaccount:{{namespace}}:{{account}}` 명령으로 확인해 보세요."
   solution:
     - &role kubectl create role reader --verb=get,list --resource={{resource}}
-    - kubectl create rolebinding reader --role=reader --serviceaccount={{namespace}}:{{account}}
+    - &binding kubectl create rolebinding reader --role=reader --serviceaccount={{namespace}}:{{account}}
   otherSolution: [*role, "kubectl create rolebinding mine --role=reader --user=system:serviceaccount:{{namespace}}:{{account}}"]
-  shortCut: ["kubectl create rolebinding reader --clusterrole=view --serviceaccount={{namespace}}:{{account}}"]
+  shortCut: ["kubectl create role reader --verb=get,list --resource={{resource}},endpoints,deployments", *binding]
 
 - id: not-as-root
   number: 42
@@ -339,7 +361,7 @@
   minutes: 4
   values: { name: &workers [worker, mailer, sorter], user: { from: 1001, to: 1999 }, group: { from: 2001, to: 2999 } }
   start: &worker [{ make: "Deployment {{name}}", run: sleep infinity }]
-  title: { en: Not as root, ko: 루트가 아닌 사용자로 }
+  title: { en: Not as root, ko: root가 아닌 사용자로 }
   text:
     en: "Let the container of the Deployment `{{name}}` run as the user {{user}} with the primary group {{group}}, on a root file system that is read-only."
     ko: "디플로이먼트 `{{name}}`의 컨테이너가 사용자 {{user}}, 기본 그룹 {{group}}(으)로 실행되게 하세요. 루트 파일 시스템은 읽기 전용이어야 합니다."
@@ -420,7 +442,7 @@
     - *rolledOut
   hints:
     - { en: "The label is `pod-security.kubernetes.io/enforce`. After it is set, the warning of `kubectl rollout restart` lists what is missing.", ko: "레이블은 `pod-security.kubernetes.io/enforce`입니다. 붙인 뒤 `kubectl rollout restart`를 하면 경고에 빠진 것이 나옵니다." }
-    - { en: "busybox runs as root, so `runAsNonRoot` also needs a `runAsUser`.", ko: "busybox는 루트로 실행되므로 `runAsNonRoot`와 함께 `runAsUser`도 필요합니다." }
+    - { en: "busybox runs as root, so `runAsNonRoot` also needs a `runAsUser`.", ko: "busybox는 `root`로 실행되므로 `runAsNonRoot`와 함께 `runAsUser`도 필요합니다." }
   result:
     en: The standard is checked when a pod is created. Pods that run already stay.
     ko: 기준은 파드를 만들 때 검사합니다. 이미 실행 중인 파드는 그대로 남습니다.

@@ -68,8 +68,8 @@
     - { en: "`kubectl set image` needs the container's name. `kubectl rollout history` shows the causes.", ko: "`kubectl set image`에는 컨테이너 이름이 필요합니다. 사유는 `kubectl rollout history`에 나옵니다." }
     - { en: "The cause is the Deployment's annotation `kubernetes.io/change-cause`.", ko: "사유는 디플로이먼트의 어노테이션 `kubernetes.io/change-cause`입니다." }
   result:
-    en: "The annotation is copied to the newest ReplicaSet. Set it again for each change, or the next revision repeats it."
-    ko: "이 어노테이션은 최신 레플리카셋에 복사됩니다. 바꿀 때마다 새로 적지 않으면 다음 리비전에도 같은 사유가 남습니다."
+    en: "The annotation is copied to the newest ReplicaSet. Set it again for each change, or the next revision repeats it. Set it after the change: if you set it first, the old revision gets it too."
+    ko: "이 어노테이션은 최신 레플리카셋에 복사됩니다. 바꿀 때마다 새로 적지 않으면 다음 리비전에도 같은 사유가 남습니다. 변경보다 먼저 적으면 이전 리비전에도 붙으므로, 변경한 뒤에 적으세요."
   solution:
     - kubectl set image deployment/{{name}} server=nginx:{{tag}}
     - kubectl annotate deployment {{name}} kubernetes.io/change-cause=ticket-{{ticket}}
@@ -188,8 +188,8 @@
     - { make: "Service {{name}}", spec.selector: *blue }
   title: { en: From blue to green, ko: 블루에서 그린으로 }
   text:
-    en: "The Service `{{name}}` leads to `{{name}}-blue`. Run {{replicas}} pods of `{{name}}-green`, and send all requests to them. Blue keeps running, so that you can switch back."
-    ko: "서비스 `{{name}}`은(는) 지금 `{{name}}-blue`에 연결되어 있습니다. `{{name}}-green`의 파드를 {{replicas}}개 실행하고 모든 요청을 그쪽으로 보내세요. 되돌릴 수 있게 블루는 계속 실행해 둡니다."
+    en: "The Service `{{name}}` leads to `{{name}}-blue`. Run {{replicas}} pods of `{{name}}-green`, and send all requests to them. Blue keeps running, so that you can switch back. Use the labels that are there."
+    ko: "서비스 `{{name}}`은(는) 지금 `{{name}}-blue`에 연결되어 있습니다. `{{name}}-green`의 파드를 {{replicas}}개 실행하고 모든 요청을 그쪽으로 보내세요. 되돌릴 수 있게 블루는 계속 실행해 둡니다. 레이블은 이미 있는 것만 씁니다."
   checks:
     - id: green
       object: deployments.apps/{{name}}-green
@@ -202,6 +202,10 @@
       text: { en: The Service leads only to them, ko: 서비스가 그린 파드에만 연결됩니다 }
   keeps:
     - { id: blue, cel: object.status.readyReplicas > 0, of: "deployments.apps/{{name}}-blue", text: { en: Blue has to keep running., ko: 블루는 계속 실행되어야 합니다. } }
+    - id: labels
+      cel: object.spec.?selector.orValue({}).all(key, key in ['app', '{{key}}', 'pod-template-hash'])
+      of: services/{{name}}
+      text: { en: Select only by labels that the pods had from the start., ko: 파드에 처음부터 있던 레이블로만 고르세요. }
   hints:
     - { en: "Compare the Service's selector with the labels in both templates.", ko: 서비스의 셀렉터를 두 템플릿의 레이블과 비교해 보세요. }
     - { en: "Scale green up first. Then change `{{key}}` in the selector.", ko: "먼저 그린을 늘린 다음, 셀렉터의 `{{key}}` 값을 바꾸세요." }
@@ -216,7 +220,9 @@
     - kubectl scale deployment {{name}}-green --replicas={{replicas}}
   shortCut:
     - kubectl scale deployment {{name}}-green --replicas={{replicas}}
-    - kubectl set selector service {{name}} app={{name}}
+    - kubectl rollout status deployment {{name}}-green
+    - kubectl label pods -l {{key}}=green serves=yes
+    - kubectl set selector service {{name}} serves=yes
 
 - id: canary
   number: 7
@@ -232,22 +238,28 @@
     - { make: "Service {{name}}" }
   title: { en: Send a canary ahead, ko: 카나리 먼저 보내기 }
   text:
-    en: "Make a Deployment `{{name}}-canary` of `nginx:1.27` that gets about one in {{next stable}} requests to the Service `{{name}}`. The Service has to lead to {{next stable}} pods in all, as it does now."
-    ko: "`nginx:1.27`을 실행하는 디플로이먼트 `{{name}}-canary`를 만들어, 서비스 `{{name}}`에 오는 요청의 약 {{next stable}}분의 1을 받게 하세요. 서비스에 연결된 파드는 지금처럼 모두 {{next stable}}개여야 합니다."
+    en: "Make a Deployment `{{name}}-canary` of `nginx:1.27` that gets about one in {{next stable}} requests to the Service `{{name}}`. The Service has to lead to {{next stable}} pods in all, as it does now. Leave its selector as it is."
+    ko: "`nginx:1.27`을 실행하는 디플로이먼트 `{{name}}-canary`를 만들어, 서비스 `{{name}}`에 오는 요청의 약 {{next stable}}분의 1을 받게 하세요. 서비스에 연결된 파드는 지금처럼 모두 {{next stable}}개여야 합니다. 서비스의 셀렉터는 그대로 둡니다."
   checks:
     - id: image
       cel: object.spec.template.spec.containers.exists(c, c.image.endsWith('nginx:1.27'))
       of: deployments.apps/{{name}}-canary
       text: { en: "The canary runs `nginx:1.27`", ko: "카나리가 `nginx:1.27`을 실행합니다" }
+    - id: label
+      cel: object.spec.template.metadata.labels.app == '{{name}}'
+      of: deployments.apps/{{name}}-canary
+      text: { en: The Service also finds a new pod of the canary, ko: 카나리의 파드가 새로 생겨도 서비스에 연결됩니다 }
     - id: share
       cel: >-
         objects.exists(s, [s.endpoints.filter(e, e.conditions.ready)].all(ready, size(ready) == {{next stable}}
         && ready.exists_one(e, e.targetRef.name.startsWith('{{name}}-canary-'))))
       of: endpointslices.discovery.k8s.io -l kubernetes.io/service-name={{name}}
       text: { en: "The canary has its share of {{next stable}} pods", ko: "파드 {{next stable}}개 중 카나리의 몫이 맞습니다" }
+  keeps:
+    - { id: selector, cel: "object.spec.selector == {'app': '{{name}}'}", of: "services/{{name}}", text: { en: Leave the Service's selector as it is., ko: 서비스의 셀렉터는 그대로 두세요. } }
   hints:
     - { en: A Service shares requests evenly among all pods that its selector finds., ko: 서비스는 셀렉터에 맞는 모든 파드에 요청을 고르게 나눕니다. }
-    - { en: "Give one canary pod the label `app={{name}}`, and scale the old Deployment down by one.", ko: "카나리 파드 하나에 레이블 `app={{name}}`을(를) 붙이고, 기존 디플로이먼트는 하나 줄이세요." }
+    - { en: "Run one canary pod, with the label `app={{name}}` in its template. Scale the old Deployment down by one.", ko: "템플릿에 레이블 `app={{name}}`을(를) 적어 카나리 파드를 하나 실행하고, 기존 디플로이먼트는 하나 줄이세요." }
   result:
     en: "With only a Service, the numbers of pods set the share. Finer steps need an Ingress or a Gateway with weights."
     ko: 서비스만 쓰면 파드 수가 비율을 정합니다. 더 잘게 나누려면 가중치가 있는 인그레스나 게이트웨이가 필요합니다.
@@ -258,8 +270,14 @@
         spec.template.metadata.labels: { app: "{{name}}", track: canary }
     - kubectl scale deployment {{name}} --replicas={{stable}}
   shortCut:
-    - kubectl create deployment {{name}}-canary --image=nginx:1.27
+    - apply:
+        make: Deployment {{name}}-canary
+        spec.selector.matchLabels: { app: "{{name}}-canary" }
+        spec.template.metadata.labels: { app: "{{name}}-canary" }
     - kubectl scale deployment {{name}} --replicas={{stable}}
+    - kubectl rollout status deployment {{name}}-canary
+    - kubectl label pods --all serves=yes
+    - kubectl set selector service {{name}} serves=yes
 
 - id: helm-install
   number: 8

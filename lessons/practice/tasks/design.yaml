@@ -102,7 +102,14 @@
       object: jobs.batch/{{name}}
       equals: { spec.completions: "{{times}}", spec.parallelism: 2, spec.backoffLimit: "{{retries}}" }
       text: { en: The Job has these three numbers, ko: 잡에 세 숫자가 맞게 들어 있습니다 }
-    - { id: says, cel: "object.spec.template.spec.containers.exists(c, c.image.contains('busybox') && (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches('echo.+done'))", of: "jobs.batch/{{name}}", text: { en: "It runs `echo done` in `busybox`", ko: "`busybox`에서 `echo done`을 실행합니다" } }
+    - id: says
+      cel: >-
+        object.spec.template.spec.containers.exists(c, c.image.contains('busybox')
+        && [(c.?command.orValue([]) + c.?args.orValue([])).filter(word, !word.endsWith('busybox'))].all(words, !words[0].contains(' ')
+        && (words[0].matches('(^|/)a?sh$') ? words.filter(word, !word.startsWith('-'))[1] : words.join(' '))
+        .matches(r'(^|[;&\n])\s*(exec +)?(\S*/)?echo +(-[ne] +)?\W?done\W?\s*($|[;&\n])')))
+      of: jobs.batch/{{name}}
+      text: { en: "It runs `echo done` in `busybox`", ko: "`busybox`에서 `echo done`을 실행합니다" }
     - { id: complete, condition: Complete, of: "jobs.batch/{{name}}", text: { en: It is complete, ko: 잡이 완료되었습니다 } }
   hints:
     - { en: "Begin with `kubectl create job --dry-run=client -o yaml`. To change a Job later, delete it and make it again.", ko: "`kubectl create job --dry-run=client -o yaml`로 시작하세요. 만든 잡을 바꾸려면 지우고 다시 만듭니다." }
@@ -114,7 +121,7 @@
     - apply: &job { make: "Job {{name}}", run: echo done, spec.completions: "{{times}}", spec.parallelism: 2, spec.backoffLimit: "{{retries}}" }
   otherSolution:
     - apply: { <<: *job, container.command: null, container.args: [echo, done], container.image: busybox, pod.restartPolicy: OnFailure }
-  shortCut: [{ apply: { <<: *job, spec.parallelism: 1 } }]
+  shortCut: [{ apply: { <<: *job, container.command: [echo, not done] } }]
 
 - id: nightly-cronjob
   number: 15
@@ -133,7 +140,9 @@
     - id: command
       cel: >-
         object.spec.jobTemplate.spec.template.spec.containers.exists(c, c.image.contains('busybox')
-        && (c.?command.orValue([]) + c.?args.orValue([])).exists(word, word.contains('date')))
+        && [(c.?command.orValue([]) + c.?args.orValue([])).filter(word, !word.endsWith('busybox'))].all(words, !words[0].contains(' ')
+        && (words[0].matches('(^|/)a?sh$') ? words.filter(word, !word.startsWith('-'))[1] : words.join(' '))
+        .matches(r'(^|[;&(`\n])\s*(exec +)?(\S*/)?date\b')))
       of: cronjobs.batch/{{name}}
       text: { en: "It runs `date` in `busybox`", ko: "`busybox`에서 `date`를 실행합니다" }
     - id: policy
@@ -147,14 +156,14 @@
     en: "The time is that of the controller manager, unless `timeZone` names another zone."
     ko: "`timeZone`을 적지 않으면 컨트롤러 매니저의 시간대를 따릅니다."
   solution:
-    - &cron kubectl create cronjob {{name}} --image=busybox --schedule="{{minute}} {{hour}} * * *" -- date
+    - kubectl create cronjob {{name}} --image=busybox --schedule="{{minute}} {{hour}} * * *" -- date
     - &forbid { edit: "cronjob {{name}}", set: { spec.concurrencyPolicy: Forbid, spec.successfulJobsHistoryLimit: "{{kept}}" } }
   otherSolution:
     - kubectl create cronjob {{name}} --image=busybox:1.36 --schedule="{{minute}} 0{{hour}} * * ?" -- sh -c date
     - *forbid
   shortCut:
-    - *cron
-    - { edit: "cronjob {{name}}", set: { spec.concurrencyPolicy: Replace, spec.successfulJobsHistoryLimit: "{{kept}}" } }
+    - kubectl create cronjob {{name}} --image=busybox --schedule="{{minute}} {{hour}} * * *" -- echo date
+    - *forbid
 
 - id: find-cronjob-output
   number: 16
@@ -220,7 +229,7 @@
     - { en: "Take a Deployment's manifest, make its kind `DaemonSet`, and remove `replicas` and `strategy`.", ko: "디플로이먼트의 매니페스트에서 종류를 `DaemonSet`으로 바꾸고 `replicas`와 `strategy`를 지우세요." }
   result:
     en: A DaemonSet leaves out nodes whose taints it does not tolerate.
-    ko: 데몬셋은 톨러레이션이 없는 테인트가 붙은 노드는 건너뜁니다.
+    ko: 테인트가 붙은 노드는 맞는 톨러레이션이 없으면 건너뜁니다.
   solution: [{ apply: { make: "DaemonSet {{name}}", container.image: "nginx:{{tag}}" } }]
   shortCut: ["kubectl create deployment {{name}} --image=nginx:{{tag}} --replicas=3"]
 
@@ -236,7 +245,7 @@
   title: { en: Prepare before the start, ko: 시작 전에 준비하기 }
   text:
     en: "The Deployment `{{name}}` serves an empty volume. Add an init container that writes `{{word}}-{{number}}` into `index.html` on this volume."
-    ko: "디플로이먼트 `{{name}}`은(는) 빈 볼륨을 내주고 있습니다. 이 볼륨의 `index.html`에 `{{word}}-{{number}}`을(를) 쓰는 초기화 컨테이너를 추가하세요."
+    ko: "디플로이먼트 `{{name}}`은(는) 빈 볼륨의 내용을 웹으로 제공합니다. 이 볼륨의 `index.html`에 `{{word}}-{{number}}`을(를) 쓰는 초기화 컨테이너를 추가하세요."
   checks:
     - id: spec
       cel: size(object.spec.template.spec.initContainers) > 0
@@ -320,7 +329,7 @@
   title: { en: Data that stays, ko: 사라지지 않는 데이터 }
   text:
     en: "Make a PersistentVolumeClaim `{{name}}-data` for {{size}} of the default class, `ReadWriteOnce`. Mount it at `{{path}}` in the Deployment `{{name}}`."
-    ko: "기본 클래스에서 {{size}}을(를) `ReadWriteOnce`로 신청하는 퍼시스턴트볼륨클레임 `{{name}}-data`를 만드세요. 디플로이먼트 `{{name}}`의 `{{path}}`에 마운트합니다."
+    ko: "기본 클래스에서 {{size}}을(를) `ReadWriteOnce`로 요청하는 퍼시스턴트볼륨클레임 `{{name}}-data`를 만드세요. 디플로이먼트 `{{name}}`의 `{{path}}`에 마운트합니다."
   checks:
     - id: claim
       cel: >-

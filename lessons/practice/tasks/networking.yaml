@@ -9,7 +9,7 @@
   title: { en: One address for all, ko: 모두를 위한 주소 하나 }
   text:
     en: "The pods of the Deployment `{{name}}` listen on port 80. Make a Service, so that the pod `client` reaches both at `http://{{service}}:{{port}}`."
-    ko: "디플로이먼트 `{{name}}`의 파드는 80번 포트에서 기다립니다. 파드 `client`가 `http://{{service}}:{{port}}` 주소로 두 파드에 닿을 수 있게 서비스를 만드세요."
+    ko: "디플로이먼트 `{{name}}`의 파드는 80번 포트에서 요청을 받습니다. 파드 `client`가 `http://{{service}}:{{port}}` 주소로 두 파드에 닿을 수 있게 서비스를 만드세요."
   checks:
     - &both { id: endpoints, endpoints: "{{service}}", ready: 2, text: { en: The Service leads to both pods, ko: 서비스가 두 파드에 연결됩니다 } }
     - &answers { id: answers, exec: "curl -s -m 2 http://{{service}}:{{port}}", from: app=client, contains: nginx, text: { en: "`client` gets the page", ko: "`client`가 페이지를 받습니다" } }
@@ -64,7 +64,7 @@
   checks: [*both, *answers]
   hints:
     - { en: "`kubectl describe service {{service}}` shows the selector, the ports and the endpoints.", ko: "`kubectl describe service {{service}}`에 셀렉터, 포트, 엔드포인트가 나옵니다." }
-    - { en: "There are two mistakes. A pod needs all labels of the selector, and nginx listens on port 80.", ko: "잘못된 곳은 두 군데입니다. 파드에는 셀렉터의 레이블이 모두 있어야 하고, nginx는 80번 포트에서 기다립니다." }
+    - { en: "There are two mistakes. A pod needs all labels of the selector, and nginx listens on port 80.", ko: "잘못된 곳은 두 군데입니다. 파드에는 셀렉터의 레이블이 모두 있어야 하고, nginx는 80번 포트에서 요청을 받습니다." }
   result:
     en: "No endpoints: look at the selector. Endpoints, but no answer: look at `targetPort`."
     ko: "엔드포인트가 없으면 셀렉터를, 있는데도 응답이 없으면 `targetPort`를 보세요."
@@ -139,7 +139,8 @@
     - id: rule
       cel: >-
         (object.spec.ingressClassName == 'nginx' || object.metadata.annotations['kubernetes.io/ingress.class'] == 'nginx')
-        && object.spec.rules.exists(r, r.host == '{{host}}-{{suffix}}.localhost')
+        && object.spec.rules.exists(r, r.host == '{{host}}-{{suffix}}.localhost'
+        && (has(object.spec.defaultBackend) || r.http.paths.exists(p, p.pathType != 'Exact' && p.?path.orValue('').matches('^/?($|[(.*])'))))
       of: ingresses.networking.k8s.io/{{name}}
       text: { en: The Ingress has this class and host, ko: 인그레스의 클래스와 호스트가 맞습니다 }
     - id: answers
@@ -155,7 +156,10 @@
     ko: "`*`가 없으면 `Exact` 규칙이 되어 `/`만 응답합니다."
   solution: ['kubectl create ingress {{name}} --class=nginx --rule="{{host}}-{{suffix}}.localhost/*={{name}}:{{port}}"']
   otherSolution: ['kubectl create ingress {{name}} --class=nginx --rule="{{host}}-{{suffix}}.localhost/*={{name}}:http"']
-  shortCut: ['kubectl create ingress {{name}} --class=nginx --rule="{{host}}-{{suffix}}.localhost/={{name}}:{{port}}"']
+  shortCut:
+    - >-
+      kubectl create ingress {{name}} --class=nginx --rule="{{host}}-{{suffix}}.localhost/={{name}}:{{port}}"
+      --rule="{{host}}-{{suffix}}.localhost/index.html={{name}}:{{port}}"
 
 - id: ingress-by-path
   number: 53
@@ -186,6 +190,12 @@
       from: app=client
       contains: "{{second}} is up"
       text: { en: "`/{{second}}/status` comes from `{{second}}`", ko: "`/{{second}}/status`에 `{{second}}`이(가) 응답합니다" }
+    - id: below
+      cel: >-
+        objects.exists(i, i.spec.rules.exists(r, r.http.paths.exists(p, p.backend.service.name == '{{second}}'
+        && p.pathType != 'Exact' && p.path.matches('^/[(]?{{second}}/?($|[().*])'))))
+      of: ingresses.networking.k8s.io
+      text: { en: "The rule covers `/{{second}}` and all below it", ko: "규칙이 `/{{second}}` 경로와 그 아래 전부에 적용됩니다" }
     - id: rest
       after: second
       exec: 'curl -s -m 2 -H "Host: {{host}}-{{suffix}}.localhost" http://lab-ingress.kube-system/'
@@ -207,7 +217,7 @@
     - edit: ingress {{name}}
       set: { spec.rules.0.http.paths.1: &path { path: "/{{second}}", pathType: Prefix, backend: { service: { name: "{{second}}", port: { number: "{{port}}" } } } } }
   otherSolution: ['kubectl create ingress more --class=nginx --rule="{{host}}-{{suffix}}.localhost/{{second}}*={{second}}:{{port}}"']
-  shortCut: [{ edit: "ingress {{name}}", set: { spec.rules.0.http.paths.1: { <<: *path, pathType: Exact } } }]
+  shortCut: [{ edit: "ingress {{name}}", set: { spec.rules.0.http.paths.1: { <<: *path, path: "/{{second}}/status", pathType: Exact } } }]
 
 - id: allow-one-caller
   number: 54
@@ -226,12 +236,13 @@
   checks:
     - id: policy
       cel: >-
-        objects.exists(p, p.spec.ingress.exists(r, r.from.exists(f, (!has(f.namespaceSelector) || size(f.namespaceSelector) > 0)
+        objects.exists(p, has(p.spec.ingress)) && objects.all(p, size(p.spec.podSelector) > 0
+        && p.spec.?ingress.orValue([]).all(r, r.from.all(f, (!has(f.namespaceSelector) || size(f.namespaceSelector) > 0
+        && f.namespaceSelector.?matchLabels[?'kubernetes.io/metadata.name'].orValue('{{namespace}}') == '{{namespace}}')
         && (f.podSelector.matchLabels.role == '{{role}}'
         || f.podSelector.matchExpressions.exists(e, e.key == 'role' && e.operator == 'In' && e.values == ['{{role}}'])))))
-        && objects.all(p, size(p.spec.podSelector) > 0)
       of: networkpolicies.networking.k8s.io
-      text: { en: A policy for only these pods allows that label in this namespace, ko: 이 파드만 고른 폴리시가 이 네임스페이스의 그 레이블을 허용합니다 }
+      text: { en: A policy for only these pods allows only that label in this namespace, ko: 이 파드만 고른 네트워크폴리시가 이 네임스페이스의 그 레이블만 허용합니다 }
     - id: blocked
       exec: curl -s --connect-timeout 2 http://{{name}}; test $? = 28 && echo blocked
       from: app=stranger
@@ -243,13 +254,13 @@
     - { en: "The callers stand in a second `podSelector`, below `ingress` and `from`.", ko: "호출하는 쪽은 `ingress`의 `from` 아래에 있는 또 하나의 `podSelector`에 적습니다." }
   result:
     en: Once a policy selects a pod, all that no rule allows is dropped. The caller just waits.
-    ko: 폴리시가 파드를 고르고 나면 규칙이 허용하지 않은 연결은 모두 버려집니다. 호출한 쪽은 그저 기다리게 됩니다.
+    ko: 네트워크폴리시가 파드를 고르고 나면 규칙이 허용하지 않은 연결은 모두 버려집니다. 호출한 쪽은 그저 기다리게 됩니다.
   solution:
     - apply: &only { make: "NetworkPolicy {{name}}", spec.podSelector.matchLabels.app: "{{name}}", spec.ingress: [{ from: [{ podSelector: { matchLabels: { role: "{{role}}" } } }] }] }
   otherSolution:
     - apply: { <<: *only, spec.ingress: [{ ports: [{ port: 80 }], from: [{ podSelector: { matchExpressions: [{ key: role, operator: In, values: ["{{role}}"] }] } }] }] }
   shortCut:
-    - apply: { <<: *only, spec.ingress: [{ from: [{ podSelector: { matchLabels: { role: "{{role}}" } } }, { namespaceSelector: {} }] }] }
+    - apply: { <<: *only, spec.ingress: [{ from: [{ podSelector: { matchLabels: { role: "{{role}}" } } }, { podSelector: { matchLabels: { role: other } } }] }] }
 
 - id: limit-egress
   number: 55
@@ -265,15 +276,28 @@
     - id: policy
       cel: objects.exists(p, 'Egress' in p.spec.policyTypes)
       of: networkpolicies.networking.k8s.io
-      text: { en: A policy restricts outgoing connections, ko: 나가는 연결을 제한하는 폴리시가 있습니다 }
+      text: { en: A policy restricts outgoing connections, ko: 나가는 연결을 제한하는 네트워크폴리시가 있습니다 }
     - id: blocked
       exec: curl -s --connect-timeout 2 http://{{other}}; test $? = 28 && echo blocked
       from: app=client
       contains: blocked
       text: { en: "`{{other}}` is out of reach", ko: "`{{other}}`에는 닿지 않습니다" }
     - { <<: *allowed, text: { en: "`{{name}}` answers, by its name", ko: "`{{name}}`에는 이름으로 닿습니다" } }
+  keeps:
+    # Each rule for `client` is for port 53, or leads only to the server, to DNS, to one address, or to a label of the learner's own.
+    - id: only
+      after: policy
+      cel: >-
+        objects.all(p, p.spec.podSelector.matchLabels.app != 'client'
+        || p.spec.podSelector.matchExpressions.exists(e, e.operator == 'NotIn' && 'client' in e.values)
+        || p.spec.?egress.orValue([]).all(r, r.ports.all(port, string(port.port) in ['53', 'dns', 'dns-tcp'] && !has(port.endPort))
+        || r.to.all(t, [['app', '{{name}}'], ['k8s-app', 'kube-dns']].exists(label, t.podSelector.matchLabels[label[0]] == label[1]
+        || t.podSelector.matchExpressions.exists(e, e.key == label[0] && e.operator == 'In' && e.values == [label[1]]))
+        || t.ipBlock.cidr.endsWith('/32') || !has(t.namespaceSelector) && !('app' in t.podSelector.matchLabels))))
+      of: networkpolicies.networking.k8s.io
+      text: { en: "Allow only the pods of `{{name}}`, and DNS.", ko: "`{{name}}`의 파드와 DNS만 허용하세요." }
   hints:
-    - { en: "The policy selects `client`, and has `policyTypes: [Egress]`.", ko: "폴리시는 `client`를 고르고 `policyTypes: [Egress]`를 갖습니다." }
+    - { en: "The policy selects `client`, and has `policyTypes: [Egress]`.", ko: "네트워크폴리시는 `client`를 고르고 `policyTypes: [Egress]`를 갖습니다." }
     - { en: "It needs two rules: one to the pods, and one for port 53, with UDP and TCP.", ko: "규칙이 둘 필요합니다. 하나는 그 파드로 가는 것, 하나는 53번 포트(UDP와 TCP)입니다." }
   result:
     en: Looking up a name is a connection too. Without its rule, only addresses work.
@@ -292,7 +316,12 @@
         spec.egress:
           - *toServer
           - to: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }, podSelector: { matchLabels: { k8s-app: kube-dns } } }]
-  shortCut: [{ apply: { <<: *out, spec.egress: [*toServer] } }]
+  shortCut:
+    - apply:
+        <<: *out
+        spec.egress:
+          - to: [{ podSelector: { matchExpressions: [{ key: app, operator: NotIn, values: ["{{other}}"] }] } }]
+          - to: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } } }]
 
 - id: label-for-policy
   number: 56
@@ -309,7 +338,7 @@
   title: { en: Within the rules, ko: 규칙은 그대로 두고 }
   text:
     en: "NetworkPolicies keep the pod `client` away from `http://{{name}}`. Let it through, without adding, changing or deleting a policy."
-    ko: "네트워크폴리시 때문에 파드 `client`가 `http://{{name}}` 주소에 닿지 못합니다. 폴리시를 추가하거나 바꾸거나 지우지 말고 통과하게 하세요."
+    ko: "네트워크폴리시 때문에 파드 `client`가 `http://{{name}}` 주소에 닿지 못합니다. 네트워크폴리시를 추가하거나 바꾸거나 지우지 말고 통과하게 하세요."
   checks:
     - { id: allowed, exec: "curl -s -m 2 http://{{name}}", from: app=client, contains: nginx, text: { en: "`client` gets through", ko: "`client`가 통과합니다" } }
   keeps:
@@ -319,13 +348,13 @@
         && objects.exists(p, p.spec.podSelector.matchLabels.app == 'cache')
         && objects.exists(p, p.spec.ingress == [{'from': [{'podSelector': {'matchLabels': {'{{key}}': '{{value}}', 'zone': 'office'}}}]}])
       of: networkpolicies.networking.k8s.io
-      text: { en: Leave the policies as they were., ko: 폴리시는 원래대로 두세요. }
+      text: { en: Leave the policies as they were., ko: 네트워크폴리시는 원래대로 두세요. }
   hints:
-    - { en: "`kubectl describe networkpolicies` shows whom each one lets in.", ko: "`kubectl describe networkpolicies`에 폴리시마다 누구를 들여보내는지 나옵니다." }
-    - { en: "Find the policy that selects `{{name}}`. `client` needs all labels of its rule.", ko: "`{{name}}`을(를) 고르는 폴리시를 찾으세요. `client`에는 그 규칙의 레이블이 모두 있어야 합니다." }
+    - { en: "`kubectl describe networkpolicies` shows whom each one lets in.", ko: "`kubectl describe networkpolicies`에 네트워크폴리시마다 누구를 들여보내는지 나옵니다." }
+    - { en: "Find the policy that selects `{{name}}`. `client` needs all labels of its rule.", ko: "`{{name}}`을(를) 고르는 네트워크폴리시를 찾으세요. `client`에는 그 규칙의 레이블이 모두 있어야 합니다." }
   result:
     en: Policies trust labels. So whoever may label pods decides who gets in.
-    ko: 폴리시는 레이블을 믿습니다. 그래서 파드에 레이블을 붙일 수 있는 사람이 출입을 정하게 됩니다.
+    ko: 네트워크폴리시는 레이블을 믿습니다. 그래서 파드에 레이블을 붙일 수 있는 사람이 출입을 정하게 됩니다.
   solution: ["kubectl label pod client {{key}}={{value}} zone=office"]
   shortCut: [kubectl delete networkpolicies --all]
 

@@ -53,8 +53,10 @@
   checks:
     - id: spec
       cel: >-
-        [object.spec.template.spec.containers[0].livenessProbe].all(p, p.exec.command.join(' ').matches('/tmp/{{file}}($|[^a-z])')
-        && !p.exec.command[0].contains(' ') && p.failureThreshold == {{failures}})
+        [object.spec.template.spec.containers[0].livenessProbe].all(p, p.failureThreshold == {{failures}}
+        && [p.exec.command.filter(word, !word.endsWith('busybox'))].all(words, !words[0].contains(' ')
+        && (words[0].matches('(^|/)a?sh$') ? words.filter(word, !word.startsWith('-'))[1] : words.join(' '))
+        .matches(r'^\s*(exec +)?(\S*/)?(cat|ls|stat|test +-[efr]|\[ +-[efr]) +\W?/tmp/{{file}}\W?( +\])?( *[12&]?> *\S+)*( *\|\| *exit 1)?[\s;]*$')))
       of: deployments.apps/{{name}}
       text: { en: The right kind of probe runs this command, ko: 알맞은 프로브가 이 명령을 실행합니다 }
     - *rolledOut
@@ -69,7 +71,7 @@
   otherSolution:
     - { edit: "deployment {{name}}", set: { container.livenessProbe: { exec: { command: [sh, -c, "cat /tmp/{{file}}"] }, failureThreshold: "{{failures}}" } } }
   shortCut:
-    - { edit: "deployment {{name}}", set: { container.livenessProbe: { exec: { command: ["cat /tmp/{{file}}"] }, failureThreshold: "{{failures}}" } } }
+    - { edit: "deployment {{name}}", set: { container.livenessProbe: { exec: { command: [echo, cat, "/tmp/{{file}}"] }, failureThreshold: "{{failures}}" } } }
 
 - id: startup-probe
   number: 25
@@ -85,7 +87,8 @@
   checks:
     - id: spec
       cel: >-
-        [object.spec.template.spec.containers[0].startupProbe].all(p, (has(p.tcpSocket) || has(p.httpGet) || p.exec.command.join(' ').matches('80|localhost|127.0.0.1'))
+        [object.spec.template.spec.containers[0].startupProbe].all(p, (has(p.tcpSocket) || has(p.httpGet)
+        || [p.exec.command.join(' ')].all(line, line.matches('80|localhost|127.0.0.1') && line.matches(r'\b(curl|wget|nc|netstat|ss)\b|/dev/tcp|/proc/net')))
         && p.?initialDelaySeconds.orValue(0) + p.periodSeconds * p.failureThreshold >= {{seconds}})
       of: deployments.apps/{{name}}
       text: { en: "The start may take {{seconds}} seconds", ko: "시작에 {{seconds}}초까지 걸려도 됩니다" }
@@ -105,7 +108,8 @@
     - { edit: "deployment {{name}}", set: { container.startupProbe: { tcpSocket: { port: 80 }, periodSeconds: 1, failureThreshold: "{{seconds}}" } } }
   otherSolution:
     - { edit: "deployment {{name}}", set: { container.startupProbe: { httpGet: { port: 80 }, periodSeconds: 3, failureThreshold: 50 } } }
-  shortCut: [{ edit: "deployment {{name}}", set: { container.startupProbe: { tcpSocket: { port: 80 }, periodSeconds: 2 } } }]
+  shortCut:
+    - { edit: "deployment {{name}}", set: { container.startupProbe: { exec: { command: [echo, "localhost:80"] }, periodSeconds: 3, failureThreshold: 50 } } }
 
 - id: removed-api
   number: 26
@@ -280,22 +284,32 @@
     - { make: "Pod {{name}}", container.name: "{{main}}", container.image: "registry.k8s.io/pause:3.9" }
   title: { en: A pod without a shell, ko: 셸이 없는 파드 }
   text:
-    en: "The pod `{{name}}` has no shell. Without replacing it, add a `busybox` container for debugging, which can see the processes of the container `{{main}}`."
-    ko: "파드 `{{name}}`에는 셸이 없습니다. 파드를 새로 만들지 말고, `{{main}}` 컨테이너의 프로세스를 볼 수 있는 디버깅용 `busybox` 컨테이너를 추가하세요."
+    en: "The pod `{{name}}` has no shell. Without replacing it, add a `busybox` container for debugging, which can see the processes of the container `{{main}}`. It has to keep running."
+    ko: "파드 `{{name}}`에는 셸이 없습니다. 파드를 새로 만들지 말고, `{{main}}` 컨테이너의 프로세스를 볼 수 있는 디버깅용 `busybox` 컨테이너를 추가하세요. 이 컨테이너는 계속 실행 중이어야 합니다."
   checks:
     - id: added
       cel: object.spec.ephemeralContainers.exists(c, c.image.contains('busybox') && c.targetContainerName == '{{main}}')
       of: pods/{{name}}
       text: { en: "A busybox is in the pod, and sees `{{main}}`", ko: "busybox가 파드에 있고 `{{main}}`을(를) 볼 수 있습니다" }
+    # A command that ends at once is running for a moment too, so the status alone is not enough.
+    - id: running
+      after: added
+      cel: >-
+        object.spec.ephemeralContainers.exists(c, c.image.contains('busybox') && c.targetContainerName == '{{main}}'
+        && object.status.ephemeralContainerStatuses.exists(s, s.name == c.name && has(s.state.running))
+        && !(c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches(c.?stdin.orValue(false)
+        ? r'^(true|ps|ls|echo)\b' : r'^(\S*/)?(sh( -c)? ?)?((true|ps|ls|echo|exit)\b[^;&|\n]*)?$'))
+      of: pods/{{name}}
+      text: { en: It keeps running, ko: 계속 실행 중입니다 }
   hints:
     - { en: "`kubectl debug` adds an ephemeral container. It can't be changed later: after a mistake, add another.", ko: "`kubectl debug`는 임시 컨테이너를 추가합니다. 나중에 고칠 수 없으니 틀렸다면 하나 더 추가하세요." }
-    - { en: "It needs `--image` and `--target`.", ko: "`--image`와 `--target`이 필요합니다." }
+    - { en: "It needs `--image`, `--target`, and a command that lasts, such as `sleep 600`.", ko: "`--image`와 `--target`, 그리고 `sleep 600`처럼 오래 실행되는 명령이 필요합니다." }
   result:
     en: "With `-it` and `sh` you would be inside at once, and `ps` would show the app."
     ko: "`-it`와 `sh`를 쓰면 바로 안으로 들어가고, `ps`에 앱이 보입니다."
   solution: ["kubectl debug {{name}} --image=busybox --target={{main}} -- sleep 600"]
-  otherSolution: ["kubectl debug {{name}} --image=busybox:1.36 -c torch --target={{main}} -- ps"]
-  shortCut: ["kubectl debug {{name}} --image=busybox -- sleep 600"]
+  otherSolution: ["kubectl debug {{name}} --image=busybox:1.36 -c torch --target={{main}} -- sh -c 'ps; sleep 600'"]
+  shortCut: ["kubectl debug {{name}} --image=busybox --target={{main}}"]
 
 - id: stop-the-crashes
   number: 31
