@@ -7,14 +7,14 @@ texts:
     en: "“They announced version 2, but I still get version 1.”"
     ko: "“버전 2가 나왔다고 했는데, 저는 아직 버전 1이 보여요.”"
   goal:
-    en: "Find the cause and repair it. Keep the app's objects and what protects it. To ask as the visitor does:\n\n`kubectl exec deploy/visitor -- {{visit}}`"
-    ko: "원인을 찾아 고치세요. 앱의 오브젝트와 보호 장치는 그대로 둡니다. 방문자처럼 요청해 보려면:\n\n`kubectl exec deploy/visitor -- {{visit}}`"
+    en: "Find the cause and repair it. You may change anything, but don't remove what protects the app. To ask as the visitor does:\n\n`kubectl exec deploy/visitor -- {{visit}}`"
+    ko: "원인을 찾아 고치세요. 무엇이든 바꿔도 되지만 앱의 보호 장치를 없애면 안 됩니다. 방문자처럼 요청해 보려면:\n\n`kubectl exec deploy/visitor -- {{visit}}`"
   answers:
     en: "The visitor gets `{{answer}}`"
     ko: "방문자가 받는 응답: `{{answer}}`"
   ready:
-    en: All pods are up to date and ready
-    ko: 모든 파드가 최신이고 준비되었습니다
+    en: After that, all pods are up to date and ready
+    ko: 그다음, 모든 파드가 최신이고 준비되었습니다
   visitor:
     en: The Deployment `visitor` asks the app for you. If it is gone, start over.
     ko: 디플로이먼트 `visitor`가 앱에 요청을 보냅니다. 지웠다면 처음부터 다시 하세요.

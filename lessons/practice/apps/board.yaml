@@ -13,14 +13,16 @@ answer: All {{resource}} are listed
 lessons: [rbac]
 keeps:
   - id: least
+    # It asks for its rights. A request that is refused would show in Why?.
     exec: >-
       cd /var/run/secrets/kubernetes.io/serviceaccount;
-      ask() { curl -s -m 2 -o /dev/null -w '%{http_code} ' --cacert ca.crt -H "Authorization: Bearer $(cat token)"
-      -X "$1" "https://kubernetes.default.svc/api/v1/namespaces/{{namespace}}/$2"; };
-      ask GET secrets/none; ask DELETE {{resource}}/none
+      lacks() { curl -s -m 2 --cacert ca.crt -H "Authorization: Bearer $(cat token)" -H 'Content-Type: application/json'
+      -d '{"spec":{"resourceAttributes":{"namespace":"{{namespace}}","verb":"'$1'","resource":"'$2'"}}}'
+      https://kubernetes.default.svc/apis/authorization.k8s.io/v1/selfsubjectaccessreviews | grep -q '"allowed": *false'; };
+      lacks get secrets && lacks delete {{resource}} && echo least
     from: app={{web}}
     container: asker
-    contains: 403 403
+    contains: least
     text:
       en: "`{{web}}` may now do much more than it needs. It should only read {{resource}}."
       ko: "`{{web}}`의 권한이 필요 이상으로 넓어졌습니다. {{resource}} 읽기만 허용해야 합니다."

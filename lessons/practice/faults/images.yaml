@@ -8,6 +8,13 @@
   field: pod.containers.*.image
   becomes: "{{typo was}}"
   repair: ["kubectl set image deployment/{{name}} {{container}}={{was}}"]
+  keeps: &inTemplate
+    - id: template
+      cel: object.spec.template.spec.containers.all(c, c.image != '{{wrong}}')
+      of: deployments.apps/{{name}}
+      text:
+        en: "Only a pod is repaired. The next one comes from the template of `{{name}}`, which still has the mistake."
+        ko: "파드만 고쳤습니다. 다음 파드는 `{{name}}`의 템플릿에서 만들어지는데, 거기에는 잘못이 그대로 있습니다."
   look: events
   hint:
     en: "Read the name of the image in `{{name}}`, letter by letter."
@@ -25,6 +32,7 @@
   field: pod.containers.*.image
   becomes: "{{was}}-final"
   repair: ["kubectl set image deployment/{{name}} {{container}}={{was}}"]
+  keeps: *inTemplate
   look: events
   hint:
     en: "The image of `{{name}}` exists. Does its tag, the part after the colon?"
@@ -43,6 +51,7 @@
   field: pod.containers.*.image
   becomes: "{{upper was}}"
   repair: ["kubectl set image deployment/{{name}} {{container}}={{was}}"]
+  keeps: *inTemplate
   look: events
   hint:
     en: "Which letters may the name of an image have? Look at that of `{{name}}`."
@@ -60,6 +69,7 @@
   field: pod.containers.*.image
   becomes: "old-registry.example.com/{{was}}"
   repair: ["kubectl set image deployment/{{name}} {{container}}={{was}}"]
+  keeps: *inTemplate
   look: events
   hint:
     en: "Which registry does `{{name}}` pull from? The other pods name none."

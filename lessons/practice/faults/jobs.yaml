@@ -5,7 +5,9 @@
   kind: Job
   field: spec.suspend
   becomes: true
-  shortCut: ['kubectl exec deploy/{{web}} -- sh -c "echo Report for {{month}} > /usr/share/nginx/html/index.html"']
+  shortCut:
+    - kubectl rollout status deployment/{{web}}
+    - 'kubectl exec deploy/{{web}} -- sh -c "echo Report for {{month}} > /usr/share/nginx/html/index.html"'
   look: missing
   hint:
     en: "The Job `{{name}}` has no pod. What does `kubectl get jobs` say of it?"
@@ -21,7 +23,9 @@
   kind: Job
   field: spec.parallelism
   becomes: 0
-  shortCut: ['kubectl exec deploy/{{web}} -- sh -c "echo Report for {{month}} > /usr/share/nginx/html/index.html"']
+  shortCut:
+    - kubectl rollout status deployment/{{web}}
+    - 'kubectl exec deploy/{{web}} -- sh -c "echo Report for {{month}} > /usr/share/nginx/html/index.html"'
   look: missing
   hint:
     en: "The Job `{{name}}` has no pod. How many may it run at a time? See `kubectl describe job`."
@@ -38,7 +42,9 @@
   kind: ConfigMap
   field: data
   becomes: { period: "{{month}}" }
-  shortCut: ['kubectl exec deploy/{{web}} -- sh -c "echo Report for {{month}} > /usr/share/nginx/html/index.html"']
+  shortCut:
+    - kubectl rollout status deployment/{{web}}
+    - 'kubectl exec deploy/{{web}} -- sh -c "echo Report for {{month}} > /usr/share/nginx/html/index.html"'
   look: events
   hint:
     en: "A Job's template can't be changed. What does its pod miss in the ConfigMap `{{name}}`?"

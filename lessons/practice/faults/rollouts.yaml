@@ -29,6 +29,13 @@
   field: container.image
   becomes: "{{was}}.20"
   repair: ["kubectl set image deployment/{{name}} {{container}}={{was}}"]
+  keeps:
+    - id: template
+      cel: object.spec.template.spec.containers.all(c, c.image != '{{wrong}}')
+      of: deployments.apps/{{name}}
+      text: &onlyPod
+        en: "Only a pod is repaired. The next one comes from the template of `{{name}}`, which still has the mistake."
+        ko: "파드만 고쳤습니다. 다음 파드는 `{{name}}`의 템플릿에서 만들어지는데, 거기에는 잘못이 그대로 있습니다."
   look: rollout
   hint:
     en: "The old pods of `{{name}}` stay until a new one is ready. What keeps the new one?"
@@ -48,6 +55,7 @@
   field: pod.schedulingGates
   isNew: true
   becomes: [{ name: example.com/approval }]
+  keeps: [{ id: template, cel: "!has(object.spec.template.spec.schedulingGates)", of: "deployments.apps/{{name}}", text: *onlyPod }]
   look: rollout
   hint:
     en: "The status of the new pod of `{{name}}` names what holds it. It comes from the Deployment's template."

@@ -6,9 +6,9 @@
   kind: Deployment
   field: pod.nodeSelector
   isNew: true
-  becomes: { example.com/rack: "{{suffix}}" }
-  nodeLabels: [example.com/rack]
-  otherRepair: ["kubectl label nodes --all --overwrite example.com/rack={{suffix}}"]
+  becomes: { "example.com/rack-{{suffix}}": fast }
+  nodeLabels: ["example.com/rack-{{suffix}}"]
+  otherRepair: ["kubectl label nodes --all --overwrite example.com/rack-{{suffix}}=fast"]
   look: events
   hint:
     en: "Which label does `{{name}}` want its node to have? See `kubectl get nodes --show-labels`."

@@ -527,7 +527,7 @@
   broken:
     - { apiVersion: "{{suffix}}.example.org/v1", kind: "{{kind}}", metadata: { name: left }, spec: { team: sales, serial: "{{a}}" } }
     - { apiVersion: "{{suffix}}.example.org/v1", kind: "{{kind}}", metadata: { name: right }, spec: { team: design, serial: "{{b}}" } }
-  title: { en: "Not in `get all`", ko: "`get all`에 없는 것" }
+  title: { en: Not in “get all”, ko: “get all”에 없는 것 }
   text:
     en: "This namespace has objects of a kind from the API group `{{suffix}}.example.org`. Find out the `serial` of the one that belongs to the team `design`."
     ko: "이 네임스페이스에 API 그룹 `{{suffix}}.example.org`에 속한 종류의 오브젝트가 있습니다. 그중 `design` 팀의 것에 적힌 `serial`을 알아내세요."

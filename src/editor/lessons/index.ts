@@ -44,3 +44,4 @@ export { adviceOf, isLessonDone, personalLesson, choiceOf, gapOf, keyOf, mayOpen
 export { hasOwnWords } from './own-words.ts';
 export { sayMissing } from './field-words.ts';
 export { NewerLessonError } from './format-version.ts';
+export { byLesson } from './own-commands.ts';

@@ -1,6 +1,8 @@
 import { type RequestTrace, resourceRefs } from '../../kubernetes/api/index.ts';
 import type { Client } from '../../kubernetes/client/index.ts';
 
+/** Stands before the command of a change that a lesson makes, and not the user. */
+export const byLesson = 'lesson: ';
 /** So many of the learner's latest commands are kept. */
 const commandsMax = 40;
 /** Requests of the same kubectl command belong to one run if they follow each other within this time. */
@@ -26,7 +28,8 @@ export function followCommands(client: Client): () => Promise<readonly string[]>
       (request, index) => isNew(request) && !isSameRun(list.items[index - 1], request),
     );
     latest = [latest ?? '', list.items.at(-1)?.metadata.name ?? ''].toSorted()[1];
-    return commands.map(commandOf);
+    // The exercise before may still be cleaned up.
+    return commands.map(commandOf).filter((command) => !command.startsWith(byLesson));
   };
 }
 

@@ -67,6 +67,7 @@ export interface Fault extends Numbered {
   readonly besides?: Readonly<Record<string, unknown>>;
   readonly earlier?: Readonly<Record<string, unknown>>;
   readonly nodeLabels?: readonly string[];
+  readonly keeps?: readonly CheckData[];
   readonly look: string;
   readonly hint: Text;
   readonly cause: Text;

@@ -63,7 +63,8 @@ export function draftPuzzle(catalog: Catalog, { app, values, placements, level }
   );
   const earlier = rollout === undefined ? [] : changed(app.objects, rollout.index, rollout.fault.earlier ?? {});
   const otherRepairs = placements.flatMap(({ fault, repair }) => fault.otherRepair ?? repair);
-  const shortCuts = placements.flatMap(({ fault, repair }) => fault.shortCut ?? repair);
+  const cheated = placements.find(({ fault }) => fault.shortCut !== undefined);
+  const honestRepairs = placements.flatMap((one) => (one === cheated ? [] : one.repair));
   return {
     kind: 'puzzle',
     namespace: String(values['namespace']),
@@ -81,7 +82,10 @@ export function draftPuzzle(catalog: Catalog, { app, values, placements, level }
     keeps: [
       { id: 'visitor', object: 'deployments.apps/visitor', text: textOf('visitor') },
       // Before the app answers, a broken keep could point at the fault.
-      ...[...guardsOf(catalog, app.objects), ...(app.keeps ?? [])].map((keep) => ({ ...keep, after: 'answers' })),
+      ...[...guardsOf(catalog, app.objects), ...[app, ...faults].flatMap(({ keeps = [] }) => keeps)].map((keep) => ({
+        ...keep,
+        after: 'answers',
+      })),
     ],
     hints: [
       joined([level === 1 ? undefined : textOf(`level${level}`), ...faults.map(({ look }) => catalog.looks[look])]),
@@ -92,7 +96,7 @@ export function draftPuzzle(catalog: Catalog, { app, values, placements, level }
     explainedBy: [...new Set(faults.map(({ lesson }) => lesson))],
     solution: placements.flatMap(({ repair }) => repair),
     otherSolution: faults.some(({ otherRepair }) => otherRepair) ? otherRepairs : undefined,
-    shortCut: faults.some(({ shortCut }) => shortCut) ? shortCuts : undefined,
+    shortCut: cheated && [...honestRepairs, ...(cheated.fault.shortCut ?? [])],
   };
 }
 

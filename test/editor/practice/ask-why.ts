@@ -39,7 +39,7 @@ export function expectReason(cluster: ClusterSession, namespace: string, id: str
   return expectIds(cluster, namespace, id, (ids) => id.split(' or ').some((one) => ids.includes(one)));
 }
 
-/** Waits until *Why?* has neither a problem nor advice for the namespace. */
+/** Waits until *Why?* has neither a problem nor advice for the namespace, but for the call with which a keep tries a policy. */
 export function expectNoProblem(cluster: ClusterSession, namespace: string): Promise<void> {
-  return expectIds(cluster, namespace, 'nothing', (ids) => ids.length === 0);
+  return expectIds(cluster, namespace, 'nothing', (ids) => ids.every((id) => id === 'policy-drops'));
 }

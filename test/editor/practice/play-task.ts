@@ -5,6 +5,8 @@ type Lab = Awaited<ReturnType<typeof openPracticeLab>>;
 
 /** A scene's pods start within this time, and its checks have been asked. */
 const settleMs = 2500;
+/** Checks that wait for a dropped connection take seconds each, and come one after the other. */
+const refusalMs = 25_000;
 
 /** The task is open at the start, and its solution solves it. */
 export function playSolution(lab: Lab, { number }: Task, seed: number): Promise<void> {
@@ -31,6 +33,6 @@ export function playNearMiss(lab: Lab, { number }: Task, seed: number): Promise<
   return lab.play(exercise, async (open) => {
     await open.act(exercise.shortCut ?? []);
     for (const { id, kind } of open.session.state.step.checks) if (kind === 'answer') open.session.write(id, 'a guess');
-    await open.expectUnsolved('a near miss', 2 * settleMs);
+    await open.expectUnsolved('a near miss', refusalMs);
   });
 }

@@ -1,5 +1,6 @@
 import { describe, it, vi } from 'vitest';
 import { drawPuzzle, type Fault } from '../../../src/editor/practice/index.ts';
+import { placeFaults } from '../../../src/editor/practice/puzzle.ts';
 import { createSeededRandom } from '../../../src/platform/simulated/index.ts';
 import { firstSeed, openPracticeLab } from './lab.ts';
 import { playHealthy, playRepair, playShortCut } from './play-puzzle.ts';
@@ -23,4 +24,19 @@ describe.concurrent('the scripted learner', () => {
     if (fault.shortCut !== undefined)
       it(`can't solve ${fault.id} by a short cut`, () => playShortCut(lab, draw(fault, apps, 500)));
   }
+
+  it("can't solve a fault of the template by repairing only its pods", () => {
+    const recipe = draw(
+      faults.find(({ id }) => id === 'image-tag'),
+      apps.filter(({ id }) => id === 'report'),
+      700,
+    );
+    const name = placeFaults(lab.catalog, recipe)?.values['web'];
+    return lab.play(lab.make(recipe), async (open) => {
+      await open.act([`kubectl wait pods -l app=${name} --for=condition=PodScheduled`]);
+      await open.act([`kubectl set image pods -l app=${name} nginx=nginx:1.27`]);
+      await open.expectAdvice('repairing a pod');
+      await open.expectUnsolved('repairing a pod', 3000);
+    });
+  });
 });

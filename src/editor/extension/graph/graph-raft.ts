@@ -5,7 +5,7 @@ import { type EntryItem, type MessageItem, RaftSieve } from '../../graph/index.t
 import type { GraphRaft } from '../../protocol/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import { refreshMs } from '../connection/object-store.ts';
-import { byLesson } from '../manifests/send-manifest.ts';
+import { byLesson } from '../../lessons/index.ts';
 
 /** The messages that are shown, by their type. Proposals and reads that a follower passes on are left out. */
 const topics: ReadonlyMap<string, MessageItem['topic']> = new Map([

@@ -16,7 +16,7 @@ import {
 } from '../../traces/index.ts';
 import { findResource } from '../connection/discovery.ts';
 import type { ClusterSession } from '../connection/session.ts';
-import { byLesson } from '../manifests/send-manifest.ts';
+import { byLesson } from '../../lessons/index.ts';
 
 /** While a change unfolds, its replay is told again at most so often. */
 const retellMs = 200;

@@ -15,6 +15,7 @@ import { type Client, createClient, unlessGone } from '../../../kubernetes/clien
 import { decodeTextFile } from '../../../formats/index.ts';
 import { withLastApplied } from '../../../tools/kubectl/index.ts';
 import {
+  byLesson,
   type Lesson,
   type LessonResource,
   type LessonScene,
@@ -27,7 +28,7 @@ import { repairAll } from '../break/break-choices.ts';
 import { repairMembers } from '../break/etcd-members.ts';
 import { findResource } from '../connection/discovery.ts';
 import type { ClusterSession } from '../connection/session.ts';
-import { byLesson, lessonCleanUp, sendManifest } from '../manifests/send-manifest.ts';
+import { lessonCleanUp, sendManifest } from '../manifests/send-manifest.ts';
 import { countControlPlanes, knownNamespaces, settleControlPlanes } from './lesson-control-planes.ts';
 import { createSecondCluster, type SecondClusterPlaces } from './second-cluster.ts';
 

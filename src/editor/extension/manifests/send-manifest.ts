@@ -1,12 +1,11 @@
 import type { KubernetesObject, ResourceRef } from '../../../kubernetes/api/index.ts';
+import { byLesson } from '../../lessons/index.ts';
 import type { ServedResource } from '../connection/discovery.ts';
 import type { ClusterSession } from '../connection/session.ts';
 
 /** The manager that owns fields which were applied from the editor. */
 const fieldManager = 'drydock';
 
-/** Stands before the command of a change that a lesson makes, and not the user. */
-export const byLesson = 'lesson: ';
 /** The command of each change that a lesson's clean-up makes. */
 export const lessonCleanUp = `${byLesson}clean up`;
 

@@ -3,7 +3,7 @@ import { type Moment, newStatusError } from '../../../../src/kubernetes/api/inde
 import type { ApiRequest } from '../../../../src/kubernetes/client/index.ts';
 import type { ServedResource } from '../../../../src/editor/extension/connection/discovery.ts';
 import { readPast, readPastObject, toGraphMoment } from '../../../../src/editor/extension/graph/graph-time-line.ts';
-import { byLesson } from '../../../../src/editor/extension/manifests/send-manifest.ts';
+import { byLesson } from '../../../../src/editor/lessons/index.ts';
 import type { GraphPast } from '../../../../src/editor/protocol/index.ts';
 import type { ClusterSession } from '../../../../src/editor/extension/connection/session.ts';
 
