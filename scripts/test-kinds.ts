@@ -12,17 +12,21 @@ const ownTimeLimit = /(\btimeout: |^\s*\},\s+)(\d\d?_?\d{3}|\w+Ms(Max)?)(\);|,\n
 const goldenScripts =
   /^test\/(examples\/examples|(control-plane\/controllers|nodes\/kubelet|nodes\/network\/proxy)\/scripts)\.test\.ts$/;
 
-/** These take 6 to 13 s of CPU each, for which npm test has no room. npm run test:long runs them, and so does vitest by itself. */
+/** These take 6 to 20 s of CPU each, for which npm test has no room. npm run test:long runs them, and so does vitest by itself. */
 export const slowFiles: readonly string[] = [
   'test/control-plane/apiserver/memory.test.ts',
   'test/control-plane/controllers/application.test.ts',
+  'test/control-plane/controllers/ingress.test.ts',
   'test/editor/extension/lab/open-lab.test.ts',
   'test/editor/language/never-loses.test.ts',
   'test/lab/cli/salvage.test.ts',
   'test/lab/cluster/restore.test.ts',
   'test/nodes/containers/holds.test.ts',
   'test/platform/lock.test.ts',
+  'test/tools/docker/docker-transcripts.test.ts',
   'test/tools/kubectl/kubia.test.ts',
+  'test/tools/other-clusters.test.ts',
+  'test/tools/repo-server/answer.test.ts',
   'test/tools/workflow/git.test.ts',
 ];
 
@@ -31,11 +35,12 @@ const sources = new Map<string, string>();
 /**
  * A test file needs a process of its own if it replaces modules, may end while one loads, or measures the memory or the
  * time of its process. The transcripts of kubectl are with them, because some of their commands have a timeout.
+ * So is a file that sets how many of its tests run at once: a shared worker keeps the number of its first file.
  */
 export function needsOwnProcess(file: string): boolean {
   return (
     file === 'test/tools/kubectl/transcripts.test.ts' ||
-    /\bvi\.(mock|dynamicImportSettled)\(|\bperformance\.now\(|Usage\(|ActiveResources|EventLoopDelay|\/(heap|holds)\.ts'/.test(
+    /\bvi\.(mock|dynamicImportSettled|setConfig)\(|\bperformance\.now\(|Usage\(|ActiveResources|EventLoopDelay|\/(heap|holds)\.ts'/.test(
       sourceOf(file),
     )
   );

@@ -50,6 +50,7 @@ const records = [
   'raftentries',
   'restores',
   'packettraces',
+  'failedcalls',
   'csinodes',
   'dockerimages',
 ];

@@ -11,7 +11,6 @@ const long = {
   include: [
     'test/long/**/*.test.ts',
     'test/tools/kubectl/transcripts.test.ts',
-    'test/tools/docker/docker-transcripts.test.ts',
     'test/tools/workflow/scripts.test.ts',
     'test/tools/in-container/scripts.test.ts',
   ],

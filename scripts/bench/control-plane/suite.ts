@@ -93,6 +93,8 @@ function withBoth(
   more: (clients: Pair<Client>, times: Pair<StartTimes>) => Promise<void>,
 ): Promise<void> {
   return withCluster(ours, name, (ourClient, ourTimes) =>
-    withCluster(peer, name, (client, times) => more({ ours: ourClient, peer: client }, { ours: ourTimes, peer: times })),
+    withCluster(peer, name, (client, times) =>
+      more({ ours: ourClient, peer: client }, { ours: ourTimes, peer: times }),
+    ),
   );
 }
