@@ -218,7 +218,7 @@ export const bundles: readonly BuildOptions[] = [
 ];
 
 /** Files of lessons/ that no learner needs. */
-const forAuthors = ['learner.yaml', 'concepts.yaml', 'coverage.md'];
+const forAuthors = ['learner.yaml', 'coverage.md'];
 
 /** Deletes dist and builds it again. */
 export async function buildAll(): Promise<void> {

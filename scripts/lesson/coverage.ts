@@ -1,4 +1,4 @@
-import { type Course, type Lesson, parsePlaces } from '../../src/editor/lessons/index.ts';
+import { type Course, type DocumentSection, type Lesson, parseDocuments } from '../../src/editor/lessons/index.ts';
 import { readCourseFile } from './course.ts';
 
 /** The text of coverage.md. Throws if a concept has no home, or if a lesson names a concept that does not exist. */
@@ -7,18 +7,17 @@ export function coverageOf({ coming }: Course, lessons: readonly Lesson[]): stri
     steps.map((step) => ({ name: `[${id}](${id}/en.md): ${step.id}`, covers: step.covers })),
   );
   const homes = [...taught, ...[...coming].map(([id, { covers }]) => ({ name: `${id}: *coming*`, covers }))];
-  const documents = parsePlaces(readCourseFile('concepts.yaml'), 'concepts.yaml');
+  const documents = parseDocuments(readCourseFile('concepts.yaml'), 'ko');
   const known = new Set<string>();
   const lines: string[] = [];
-  for (const [chapter, title] of documents.keys().entries()) {
-    lines.push('', `## ${chapter}. ${title}`, '', '| heading | concept | lesson and step |', '|---|---|---|');
-    for (const heading of documents.at(title).keys()) {
-      const concepts = documents.at(title).at(heading);
-      for (const [index, id] of concepts.keys().entries()) {
+  for (const [chapter, document] of documents.entries()) {
+    lines.push('', `## ${chapter}. ${document.title}`, '', '| heading | concept | lesson and step |', '|---|---|---|');
+    for (const { title: heading, concepts } of withSubsections(document)) {
+      for (const [index, [id, description]] of [...concepts].entries()) {
         known.add(id);
         const names = homes.filter(({ covers }) => covers.includes(id)).map(({ name }) => name);
-        if (names.length === 0) concepts.at(id).fail(`no lesson covers "${id}"`);
-        lines.push(`| ${index === 0 ? heading : ''} | ${concepts.at(id).text()} | ${names.join(', ')} |`);
+        if (names.length === 0) throw new Error(`concepts.yaml: no lesson covers "${id}"`);
+        lines.push(`| ${index === 0 ? heading : ''} | ${description} | ${names.join(', ')} |`);
       }
     }
   }
@@ -35,3 +34,8 @@ export function coverageOf({ coming }: Course, lessons: readonly Lesson[]): stri
     '',
   ].join('\n');
 }
+
+const withSubsections = (section: DocumentSection): readonly DocumentSection[] => [
+  section,
+  ...section.sections.flatMap(withSubsections),
+];

@@ -41,8 +41,8 @@ async function walk(page: Page, workspace: string, step: Step): Promise<void> {
     await picture('60-course-map');
     await map.getByRole('searchbox').fill('축출');
     assert.deepEqual(await map.locator('dt, .lesson strong').allTextContents(), [
-      'eviction',
       'Nodes: failure and eviction',
+      'eviction',
     ]);
     await picture('61-course-search');
   });

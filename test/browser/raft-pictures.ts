@@ -51,14 +51,14 @@ export async function takeRaftPictures(browser: Browser): Promise<void> {
       );
       assert.deepEqual(tooWide, []);
     }
-    await page.locator('.raft .story button').press('Enter');
+    await page.locator('.raft .story .action').press('Enter');
     await page.locator('.tabs .tab').first().click();
     await page.locator('.planes .story.error').waitFor();
     await page.screenshot({ path: path.join(screens, 'raft', `graph-${look.theme}.png`) });
     const lost = membersWith({}, { state: 'Stopped' }, { state: 'Stopped' });
-    await page.locator('.planes .story button').waitFor();
+    await page.locator('.planes .story .action').waitFor();
     await post({ type: 'members', members: lost, wanted: 3, hidesRepair: true });
-    await page.locator('.planes .story button').waitFor({ state: 'detached' });
+    await page.locator('.planes .story .action').waitFor({ state: 'detached' });
     const all = await sent();
     assert.ok(all.some(({ type }) => type === 'raftDrawn'));
     assert.deepEqual(all.filter(({ type }) => type !== 'raftDrawn').slice(1), [

@@ -60,7 +60,7 @@ async function walk(code: VsCode, page: Page, { step }: Walk): Promise<void> {
     await apply('old.yaml');
     await page.locator('.codelens-decoration', { hasText: '4/4 ready' }).waitFor();
     await runCommand(page, 'Drydock: Show etcd and Raft');
-    graph = await webviewWith(page, '.raft .story button');
+    graph = await webviewWith(page, '.raft .story .action');
     await graph.getByRole('button', { name: 'Switch to three control planes' }).click();
     await says('leads. A change counts once 2 of 3 members have it.');
     await graph.locator('.summary', { hasText: '4 of 4 pods ready' }).waitFor({ state: 'attached' });

@@ -29,6 +29,7 @@ import { takeInsidePictures } from './inside-pictures.ts';
 import { layoutWalk } from './layout.ts';
 import { checkLessonBehaviour } from './lesson-behaviour.ts';
 import { checkLessonFit } from './lesson-fit.ts';
+import { lessonLinksWalk } from './lesson-links.ts';
 import { monitoringWalk } from './monitoring.ts';
 import { objectsWalk } from './objects.ts';
 import { checkObjectsBehaviour, takeObjectsPictures } from './objects-behaviour.ts';
@@ -71,6 +72,7 @@ const walks = {
   course: courseWalk,
   practice: practiceWalk,
   ways: waysWalk,
+  links: lessonLinksWalk,
   layout: layoutWalk,
   windows: twoWindowsWalk,
   reload: reloadWalk,

@@ -80,7 +80,7 @@ const banned: readonly { readonly call: RegExp; readonly allowed: readonly strin
   },
   {
     call: /\bMarkdownString\((?!\s*withoutMarkdownLinks\()|\bappendMarkdown\(|\bMarkupKind\.Markdown\b/,
-    allowed: ['src/editor/language/lsp-forms.ts'],
+    allowed: ['src/editor/language/lsp-forms.ts', 'src/editor/extension/ui/command-link.ts'],
     instead: 'withoutMarkdownLinks or toMarkdown',
   },
   { call: /\bMath\.random\(/, allowed: ['src/platform/', 'webview/'], instead: 'world.random' },

@@ -5,6 +5,7 @@ import { addStyles, element } from '../shared/dom.ts';
 import { pageStyles } from '../shared/page-styles.ts';
 import { setLanguage, translate } from '../shared/translate.ts';
 import { ClassPage } from './class-page.tsx';
+import { DocumentsPage } from './documents-page.tsx';
 import { PracticePage } from './practice-page.tsx';
 import { renderFound, renderGlossary, renderGroups, renderNext, renderRecords } from './pages.ts';
 import { courseStyles } from './styles.ts';
@@ -18,7 +19,7 @@ const post = openChannel<CourseHostMessage, CoursePanelMessage>((message) => {
   latest = message;
   renderComponents();
   if (message.page !== undefined) turnTo(message.page);
-  else if (!isSame && shown !== 'practice' && shown !== 'class')
+  else if (!isSame && !['documents', 'practice', 'class'].includes(shown))
     render(); // otherwise a button could be replaced while it is pressed
   else renderHeader();
 });
@@ -36,6 +37,7 @@ const pages: Readonly<Record<CoursePage, { title(): string; render(view: CourseV
     render: (view) =>
       renderGroups(view, view.chapters, (title, index) => translate('Chapter {0}: {1}', index, title), post),
   },
+  documents: { title: () => translate('By document'), render: () => [documentsRoot] },
   practice: { title: () => translate('Practise'), render: () => [practiceRoot] },
   glossary: { title: () => translate('Glossary'), render: (view) => [renderGlossary(view, view.glossary, post)] },
   record: { title: () => translate('What I have done'), render: (view) => renderRecords(view, post) },
@@ -44,6 +46,7 @@ const pages: Readonly<Record<CoursePage, { title(): string; render(view: CourseV
 
 let course: CourseView | undefined;
 let latest: CourseHostMessage | undefined;
+const documentsRoot = element('div', { class: 'documents' });
 const practiceRoot = element('div', { class: 'practice' });
 const classRoot = element('div', { class: 'class' });
 let shown: CoursePage = 'path';
@@ -69,6 +72,7 @@ function turnTo(page: CoursePage): void {
 
 /** These pages change in place, so that the focus and a typed code stay. */
 function renderComponents(): void {
+  renderInto(course && h(DocumentsPage, { documents: course.documents, post }), documentsRoot);
   renderInto(h(PracticePage, { view: latest?.practice, codeProblem: latest?.codeProblem, post }), practiceRoot);
   renderInto(latest?.class && h(ClassPage, { view: latest.class, post }), classRoot);
 }
@@ -76,7 +80,7 @@ function renderComponents(): void {
 function render(): void {
   if (course === undefined) return;
   renderHeader();
-  const query = search.value.trim().toLowerCase();
+  const query = search.value.trim();
   content.replaceChildren(...(query === '' ? pages[shown].render(course) : renderFound(course, query, post)));
 }
 

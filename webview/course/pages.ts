@@ -7,12 +7,15 @@ import type {
 } from '../../src/editor/protocol/index.ts';
 import { button, element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
+import { searchCourse } from './search.ts';
 
 /** Sends a message to the extension. */
 export type Post = (message: CoursePanelMessage) => void;
 
 /** A term names so many of the lessons that use it. */
 const lessonsOfTermMax = 3;
+/** A search shows this many lessons above the terms, so that both are in sight. */
+const lessonsAboveTerms = 3;
 
 const isThere = ({ state }: CourseLessonView) => state !== 'coming';
 const isDone = ({ state }: CourseLessonView) => state === 'done';
@@ -117,20 +120,18 @@ export function renderGlossary({ lessons }: CourseView, terms: readonly TermView
   return element('dl', {}, ...entries);
 }
 
-/** The terms and lessons that have a text, which is in lower case. A term is found by its name in either language. */
+/** The lessons that a search finds, best first, and the terms. */
 export function renderFound(course: CourseView, query: string, post: Post): readonly HTMLElement[] {
-  const terms = course.glossary.filter(({ name, otherName }) => `${name}\n${otherName}`.toLowerCase().includes(query));
-  const names = [query, ...terms.map(({ name }) => name.toLowerCase())];
-  const hits = ({ words }: CourseLessonView) => names.reduce((sum, name) => sum + words.split(name).length - 1, 0);
-  const lessons = course.lessons.filter((lesson) => hits(lesson) > 0).toSorted((a, b) => hits(b) - hits(a));
+  const { terms, lessons } = searchCourse(course, query);
   return [
     element(
       'p',
       { class: 'muted', role: 'status' },
       translate('Terms: {0} · Lessons: {1}', terms.length, lessons.length),
     ),
+    renderLessons(course, lessons.slice(0, lessonsAboveTerms), post),
     renderGlossary(course, terms, post),
-    renderLessons(course, lessons, post),
+    renderLessons(course, lessons.slice(lessonsAboveTerms), post),
   ];
 }
 

@@ -31,6 +31,15 @@ button.lesson:hover { background: var(--vscode-list-hoverBackground); }
 .coming .stop { border-style: dotted; }
 .coming strong { color: var(--vscode-descriptionForeground); font-weight: 400; }
 dl { margin: 0; }
+.way + dl:not(:empty) { margin-top: 14px; }
+.documents details { padding: 8px 0; border-top: 1px solid var(--line); }
+.documents .heading { display: flex; align-items: baseline; gap: 0 10px; margin: 8px 0 0; font-size: 14px; font-weight: 600; }
+.documents summary .heading { display: inline-flex; max-width: calc(100% - 24px); margin: 0; font-size: 15px; }
+.documents ul { margin: 0; padding: 0; list-style: none; }
+.section-body { margin-left: 4px; padding-left: 12px; border-left: 1px solid var(--line); }
+.step-link { display: grid; grid-template-columns: 19px 1fr; gap: 8px; width: 100%; padding: 2px 4px; border-radius: 3px; }
+.step-link:hover { background: var(--vscode-list-hoverBackground); }
+.step-link .link { margin-right: 6px; }
 dt { display: flex; align-items: baseline; gap: 8px; font-weight: 600; }
 dd { margin: 0 0 14px; }
 dd .link { min-height: 24px; margin-right: 14px; font-size: 13px; }

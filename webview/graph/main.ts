@@ -9,6 +9,7 @@ import { applicationStyles, showApplications } from './applications.ts';
 import { foldDocker, showDocker } from './docker-view.ts';
 import { createInsideView } from './inside/inside-view.tsx';
 import { createLazyView, type LazyView } from './lazy-view.ts';
+import { trackLessons } from './lesson-links.ts';
 import { followLesson } from './lesson-tab.ts';
 import { showFaults, showFirstSteps, showTrust } from './notices.ts';
 import { createObjectsView } from './objects/objects-view.tsx';
@@ -97,6 +98,7 @@ function build(): void {
 }
 
 function onMessage(message: GraphHostMessage): void {
+  trackLessons(message);
   switch (message.type) {
     case 'init':
       setLanguage(message);

@@ -15,8 +15,6 @@ export interface Scene {
   readonly marks: ReadonlyMap<string, number>;
   /** What the user points at in a lesson's text, by kind/namespace/name. */
   readonly lit: ReadonlySet<string>;
-  /** The id of the lesson that is open. */
-  readonly lesson: string | undefined;
   /** The pod whose box is open, by app; '' for the box of the app itself. */
   readonly open: ReadonlyMap<string, string>;
   readonly packet: ShownPacket | undefined;

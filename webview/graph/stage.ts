@@ -79,7 +79,6 @@ export class Stage {
   private level: Level | undefined;
   private marks: Scene['marks'] = new Map();
   private lit: Scene['lit'] = new Set();
-  private lesson: string | undefined;
   private lessonNamespace: string | undefined;
   private lessonShowsCpu = false;
   private packet: ShownPacket | undefined;
@@ -163,12 +162,11 @@ export class Stage {
   }
 
   /** Shows what a lesson's text speaks of. */
-  point({ marks, apps, lit, lesson, namespace, checked = [], showsCpu = false }: GraphPoint): void {
+  point({ marks, apps, lit, namespace, checked = [], showsCpu = false }: GraphPoint): void {
     this.marks = new Map(marks.map(({ number, ref }) => [objectKey(ref), number]));
     const isLit = ({ number }: { readonly number: number }) => number === lit;
     this.lit = new Set([...apps, ...marks.filter(isLit).map(({ ref }) => ref)].map(objectKey));
     if (this.lessonNamespace !== namespace) this.grid.scrollTop = 0;
-    this.lesson = lesson;
     this.lessonNamespace = namespace;
     this.checkedRow.follow(checked);
     if (this.lessonShowsCpu !== showsCpu) this.switchCpu(showsCpu);
@@ -307,7 +305,6 @@ export class Stage {
       version,
       marks,
       lit,
-      lesson: this.lesson,
       packet: this.packet,
       cpu: (census === this.live && this.cpu) || {},
       open: this.packet === undefined ? this.boxes.abouts : new Map(),

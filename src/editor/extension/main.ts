@@ -93,7 +93,7 @@ function startWatchers(parts: Parts): void {
       registered.lessonsChanged.fire(undefined);
     }),
   );
-  keep(createGlossaryHover(library.glossary));
+  keep(createGlossaryHover(library));
   keep(createWorkflowLenses());
   keep(createChartLenses());
   keep(createStatusBar(chosen, reasons, registered.status));

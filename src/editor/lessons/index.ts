@@ -9,6 +9,8 @@ export {
   inPathOrder,
   parseCourse,
 } from './course.ts';
+export { type DocumentSection, parseDocuments } from './documents.ts';
+export { keywordsOf, lessonOfField, parseTopics, type Topics } from './topics.ts';
 export type { FoundObject } from './found-object.ts';
 export type { LessonReach } from './poll-checks.ts';
 export * from './lesson.ts';

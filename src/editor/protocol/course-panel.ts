@@ -26,6 +26,27 @@ export interface CourseLessonView {
   readonly terms: readonly string[];
   /** Its texts and commands in lower case, for the search. */
   readonly words: string;
+  /** The kinds, fields and other words for which the search puts it first. */
+  readonly keywords: readonly string[];
+}
+
+/** A step that teaches a part of a study document. */
+export interface StepLinkView {
+  readonly lessonId: string;
+  readonly lessonTitle: string;
+  readonly stepId: string;
+  readonly title: string;
+  /** Its position in the lesson, from 1. */
+  readonly number: number;
+  readonly isDone: boolean;
+}
+
+/** A study document, or the part of one below a heading. */
+export interface DocumentSectionView {
+  readonly title: string;
+  /** Without those of its subsections. */
+  readonly steps: readonly StepLinkView[];
+  readonly sections: readonly DocumentSectionView[];
 }
 
 /** What the learner has really done in a lesson. All texts are plain. */
@@ -46,11 +67,12 @@ export interface CourseView {
   readonly lessons: readonly CourseLessonView[];
   readonly path: readonly CourseGroupView[];
   readonly chapters: readonly CourseGroupView[];
+  readonly documents: readonly DocumentSectionView[];
   readonly glossary: readonly TermView[];
   readonly records: readonly LessonRecord[];
 }
 
-export type CoursePage = 'path' | 'chapters' | 'practice' | 'glossary' | 'record' | 'class';
+export type CoursePage = 'path' | 'chapters' | 'documents' | 'practice' | 'glossary' | 'record' | 'class';
 
 /** Extension → course map. */
 export interface CourseHostMessage {
@@ -70,6 +92,7 @@ export interface CourseHostMessage {
 const fromPanel = {
   ...fromEveryPanel,
   openLesson: { lessonId: parseText },
+  openStep: { lessonId: parseText, stepId: parseText },
   // What can be done with the progress of the whole course:
   print: {},
   export: {},

@@ -160,6 +160,8 @@ export type GraphHostMessage =
   | { readonly type: 'select'; readonly ref: ObjectRef | undefined }
   /** Says if the welcome page or a lesson guides the user. An empty graph then offers no first steps of its own. */
   | { readonly type: 'guided'; readonly isGuided: boolean }
+  /** The id of the lesson that teaches each kind. */
+  | { readonly type: 'kindLessons'; readonly lessons: Readonly<Record<string, string>> }
   /** Opens a tab. */
   | { readonly type: 'showView'; readonly view: GraphView }
   /** Show the tab with the story of this request. */
@@ -183,7 +185,7 @@ const fromPanel = {
   fix: { reason: parseText, object: parseObjectRef, fix: parseCount },
   /** The user reads a reason. Its proof may get the file and line. */
   locate: { reason: parseText, object: parseObjectRef },
-  /** The user opens the lesson that explains a reason. */
+  /** The user opens the lesson about a reason or a box. */
   learn: { lesson: parseText },
   /** The user wants to know what can be broken or repaired about a node or a pod. The answer is GraphChoices. */
   askChoices: { ref: parseObjectRef },

@@ -52,7 +52,7 @@ describe('the course', () => {
 
   it('has a home for every concept of the documents, which coverage.md lists', () => {
     expect(readCourseFile('coverage.md'), 'npm run lesson -- coverage').toBe(coverageOf(readCourse('en'), allWays));
-    expect(() => coverageOf(readCourse('en'), course.slice(1))).toThrow(/^concepts\.yaml, line \d+: no lesson covers/);
+    expect(() => coverageOf(readCourse('en'), course.slice(1))).toThrow(/^concepts\.yaml: no lesson covers/);
   });
 
   it('takes back a node that a lesson has added, before another lesson begins', () => {
@@ -92,12 +92,14 @@ describe('the course', () => {
       );
   });
 
-  it('explains only reasons that exist, with lessons that exist', () => {
+  it('has a lesson for every reason, and none for a reason that a puzzle hides', () => {
     const { explanations } = readCourse('en');
-    const lessons = new Set(course.map(({ id }) => id));
+    const lessons = new Set(course.filter((lesson) => !isBrokenCluster(lesson)).map(({ id }) => id));
     const health = readFileSync(path.join(lessonsFolder, '../src/kubernetes/health/README.md'), 'utf8');
-    const isReason = (id: string) => id === 'refused-manifest' || health.includes(`| \`${id}\` |`);
-    expect([...explanations].filter(([id, { lesson }]) => !isReason(id) || !lessons.has(lesson))).toEqual([]);
+    const reasons = [...(health.match(/(?<=^\| `)[a-z-]+(?=` \|)/gm) ?? []), 'refused-manifest'];
+    expect([...explanations.keys()].toSorted()).toEqual(reasons.toSorted());
+    expect([...explanations].filter(([, { lesson }]) => !lessons.has(lesson))).toEqual([]);
+    expect(explanations.get('riddle')).toBeUndefined();
     expect(explanations.get('service-label')).toEqual({ lesson: 'expose', title: 'How Services find pods' });
   });
 

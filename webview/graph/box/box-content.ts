@@ -3,6 +3,7 @@ import { memberOf, type ProofPart } from '../../../src/kubernetes/health/index.t
 import type { GraphAction, GraphReason, ObjectRef } from '../../../src/editor/protocol/index.ts';
 import { isOtherCluster } from '../../shared/cluster-state.ts';
 import { translate } from '../../shared/translate.ts';
+import { kindLinks, lessonLinks } from '../lesson-links.ts';
 import { podRef } from '../object-key.ts';
 import type { Scene } from '../scene.ts';
 import { countText, stateWord, taskOf } from '../state-words.ts';
@@ -46,10 +47,7 @@ export function boxContent(app: App, about: string, scene: Scene): BoxContent {
 }
 
 /** What a reason says, and its ways out. */
-export function ofReason(
-  reason: GraphReason,
-  { post, lesson: openLesson }: Pick<Scene, 'post' | 'lesson'>,
-): BoxContent {
+export function ofReason(reason: GraphReason, { post }: Pick<Scene, 'post'>): BoxContent {
   const { id, object, proof, lesson } = reason;
   const buttons = reason.fixes.map((text, fix) => ({
     text,
@@ -57,10 +55,7 @@ export function ofReason(
     ...(fix === reason.running ? { isRunning: true as const } : {}),
     run: () => post({ type: 'fix', reason: id, object, fix }),
   }));
-  const more =
-    lesson !== undefined && lesson.id !== openLesson
-      ? { text: lesson.title, run: () => post({ type: 'learn', lesson: lesson.id }) }
-      : reason.isRefused !== true && describe(object, post);
+  const more = reason.isRefused !== true && describe(object, post);
   return {
     tone: reason.health === 'none' ? 'calm' : reason.health,
     bold: reason.sentence,
@@ -68,7 +63,11 @@ export function ofReason(
     proofs: proof === undefined ? [] : [proof],
     buttons: buttons.slice(0, 2),
     hasMain: reason.health !== 'none',
-    links: [...buttons.slice(2), ...(more === false || reason.fixes.includes(more.text) ? [] : [more])],
+    links: [
+      ...buttons.slice(2),
+      ...(more === false || reason.fixes.includes(more.text) ? [] : [more]),
+      ...lessonLinks(lesson, post),
+    ],
     shown: () => post({ type: 'locate', reason: id, object }),
   };
 }
@@ -118,6 +117,7 @@ function aboutPod(app: App, pod: Pod, scene: Scene): BoxContent {
     memberOf(ref) !== undefined && { text: translate('Show etcd and Raft'), run: showRaft },
     runs && !isOtherCluster() && followPacket(ref, scene.post),
     describe(ref, scene.post),
+    ...kindLinks('Pod', scene.post),
   ];
   return {
     tone: look === 'broken' ? 'error' : look === 'notReady' || look === 'waiting' ? 'warning' : 'calm',
@@ -212,7 +212,12 @@ function aboutApp(app: App, scene: Scene): BoxContent {
       act(translate('Delete'), 'delete'),
     ],
     hasMain: false,
-    links: [describe(ref(main), scene.post)],
+    links: [
+      describe(ref(main), scene.post),
+      ...(advice === undefined
+        ? [workload, service].flatMap((object) => kindLinks(object?.kind, scene.post))
+        : lessonLinks(advice.lesson, scene.post)),
+    ],
   };
 }
 

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { type PartId, podKeyOf } from '../../../src/editor/graph/index.ts';
 import type { GraphPanelMessage, ObjectRef } from '../../../src/editor/protocol/index.ts';
 import { translate } from '../../shared/translate.ts';
+import { lessonOfKind } from '../lesson-links.ts';
 import type { InsideScene, Selection } from './inside-scene.ts';
 import {
   foldedWords,
@@ -99,10 +100,14 @@ function detailsOf(scene: InsideScene, selection: Selection): Details {
       if (pod === undefined) return { title: selection.key, text: translate('Deleted'), links: [] };
       const { namespace, name, item } = pod;
       const ref = { apiVersion: 'v1', kind: 'Pod', namespace, name };
+      const lesson = lessonOfKind('Pod');
       return {
         title: name,
         text: `${podWord(pod)}. ${translate('The scheduler chooses a pod’s node, and the kubelet there runs it.')}`,
-        links: item === undefined ? [] : [openLog(translate('Open log'), ref), describe(translate('Describe'), ref)],
+        links: [
+          ...(item === undefined ? [] : [openLog(translate('Open log'), ref), describe(translate('Describe'), ref)]),
+          ...(lesson === undefined ? [] : [learn(lesson)]),
+        ],
       };
     }
   }

@@ -2,6 +2,7 @@ import { type App, isSystemNamespace, type NodeItem } from '../../../src/editor/
 import type { ObjectRef } from '../../../src/editor/protocol/index.ts';
 import { translate } from '../../shared/translate.ts';
 import type { BoxButton, BoxContent } from '../box/box-content.ts';
+import { kindLinks } from '../lesson-links.ts';
 import type { Scene } from '../scene.ts';
 
 /** A list in the box has at most so many names. */
@@ -33,7 +34,7 @@ export function aboutNode({ name }: App, { census, post }: Scene): BoxContent {
     proofs: lines.filter(([, text]) => text !== '').map(([label, text]) => ({ label, parts: [{ text }] })),
     buttons: [open(translate('Describe'), 'details'), open('YAML', 'openYaml')],
     hasMain: false,
-    links: [],
+    links: kindLinks('Node', post),
   };
 }
 

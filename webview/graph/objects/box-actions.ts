@@ -7,11 +7,13 @@ import {
 } from '../../../src/editor/protocol/index.ts';
 import { translate } from '../../shared/translate.ts';
 import type { BoxButton, BoxContent } from '../box/box-content.ts';
+import { kindLinks } from '../lesson-links.ts';
 
-/** What the user can do with the object of a box, as in *Apps*. A stack or an object that is not there offers nothing. */
+/** What the user can do with the object of a box, as in *Apps*. A stack or a deleted object offers only its lesson. */
 export function actionsOf(box: Box, post: (message: GraphPanelMessage) => void): Pick<BoxContent, 'buttons' | 'links'> {
   const ref = refOf(box);
-  if (ref === undefined) return { buttons: [], links: [] };
+  const lessons = kindLinks(box.items[0]?.kind, post);
+  if (ref === undefined) return { buttons: [], links: lessons };
   const { kind, run, owner } = box.items[0] as ObjectItem;
   const act = (text: string, action: GraphAction): BoxButton => ({
     text,
@@ -26,7 +28,10 @@ export function actionsOf(box: Box, post: (message: GraphPanelMessage) => void):
     words.includes('scalable') && owner === undefined && act(translate('Scale'), 'scale'),
     act(translate('Delete'), 'delete'),
   ];
-  return { buttons: buttons.filter((button) => button !== false), links: [act(translate('Describe'), 'details')] };
+  return {
+    buttons: buttons.filter((button) => button !== false),
+    links: [act(translate('Describe'), 'details'), ...lessons],
+  };
 }
 
 /** The right-click menu of a box is that of its object in the tree. */

@@ -145,7 +145,7 @@ class ObjectsView implements ViewPart {
       reasonOf,
       whyOf: (box) => {
         const reason = reasonOf(box);
-        return reason && ofReason(reason, { post, lesson: this.point?.lesson });
+        return reason && ofReason(reason, { post });
       },
       // These would open the object as it is now.
       actionsOf: (box) => (isPast ? { buttons: [], links: [] } : actionsOf(box, post)),

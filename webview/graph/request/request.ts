@@ -7,6 +7,7 @@ import type { PanelContext, PanelPart } from '../panel-part.ts';
 import { joined } from '../time-line/time-scale.ts';
 import { createDecisionTable } from './decision-table.ts';
 import { requestStyles } from './request-styles.ts';
+import { lessonOfStop } from './stop-lessons.ts';
 
 /** The list of other requests has at most so many. */
 const othersMax = 30;
@@ -146,7 +147,7 @@ function stopButton(stop: GraphStop, isChosen: boolean, run: () => void): HTMLEl
 }
 
 function detailOf(
-  { heading, text, code = [], decision, object }: GraphStop,
+  { id, heading, text, code = [], decision, object }: GraphStop,
   { post }: PanelContext,
 ): readonly HTMLElement[] {
   const parts: HTMLElement[] = [element('h2', {}, heading), element('p', {}, text)];
@@ -157,6 +158,15 @@ function detailOf(
     const open = () => post({ type: 'openPast', object });
     parts.push(element('p', {}, button('link', translate('{0} at revision {1}', object.name, object.revision), open)));
   }
+  const lesson = lessonOfStop[id];
+  if (lesson !== undefined)
+    parts.push(
+      element(
+        'p',
+        {},
+        button('link', translate('Open its lesson'), () => post({ type: 'learn', lesson })),
+      ),
+    );
   return parts;
 }
 

@@ -252,6 +252,12 @@ export class GraphHost {
     this.startFeed();
     for (const message of this.waiting.values()) this.post(message);
     this.waiting.clear();
+    void this.tools.report(() => this.sendKindLessons());
+  }
+
+  private async sendKindLessons(): Promise<void> {
+    const { kinds } = await this.tools.library.topics();
+    this.post({ type: 'kindLessons', lessons: Object.fromEntries(kinds) });
   }
 
   /** A newer answer ends this one, so that batches of two never mix. */

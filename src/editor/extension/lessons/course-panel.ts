@@ -47,8 +47,16 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
   let codeProblem: string | undefined;
   let shownClass: { readonly folder: vscode.Uri; readonly view: ClassView } | undefined;
 
-  const view = async () =>
-    toCourseView(await library.ownCourse(), await library.lessons(), await library.glossary(), library.progressOf, t);
+  const view = async () => {
+    const [course, lessons, glossary, topics, documents] = await Promise.all([
+      library.ownCourse(),
+      library.lessons(),
+      library.glossary(),
+      library.topics(),
+      library.documents(),
+    ]);
+    return toCourseView({ course, lessons, glossary, topics, documents }, library.progressOf, t);
+  };
   const show = async (page?: CoursePage) => {
     const course = await view();
     const practiceView = showsPractice ? await toPracticeView(library, practiceStore.get(), hasNewScore) : undefined;
@@ -80,6 +88,8 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
         return show(wanted);
       case 'openLesson':
         return lessonPanel.open(message.lessonId);
+      case 'openStep':
+        return lessonPanel.openStep(message.lessonId, message.stepId);
       case 'print':
         return printRecords((await view()).records);
       case 'export':

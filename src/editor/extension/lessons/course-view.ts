@@ -1,37 +1,53 @@
 import {
   choiceOf,
   type Course,
+  type DocumentSection,
   isBrokenCluster,
   isLessonDone,
   keyOf,
+  keywordsOf,
   type Lesson,
   type LessonProgress,
   listedIn,
   personalLesson,
   type Term,
   termsIn,
+  type Topics,
   usualWayOf,
 } from '../../lessons/index.ts';
 import type { CourseLessonView, CourseView, LessonRecord } from '../../protocol/index.ts';
 import type { Translate } from '../ui/translate-health.ts';
+import { toDocumentViews } from './document-view.ts';
 
-const nothingYet = { isBrokenCluster: false, minutes: 0, stepCount: 0, doneCount: 0, terms: [] };
+/** The files of the course, parsed in one language. */
+export interface CourseSources {
+  readonly course: Course;
+  readonly lessons: readonly Lesson[];
+  readonly glossary: readonly Term[];
+  readonly topics: Topics;
+  readonly documents: readonly DocumentSection[];
+}
+
+const nothingYet = { isBrokenCluster: false, minutes: 0, stepCount: 0, doneCount: 0, terms: [], keywords: [] };
 
 /** Converts the course and the learner's progress for the course map. */
 export function toCourseView(
-  course: Course,
-  lessons: readonly Lesson[],
-  glossary: readonly Term[],
+  { course, lessons, glossary, topics, documents }: CourseSources,
   progressOf: (lessonId: string) => LessonProgress,
   text: Translate,
 ): CourseView {
   const { path, chapters, coming, ways } = course;
+  const listed = listedIn(course, lessons);
   const entryOf = (lesson: Lesson) => toLessonEntry(lesson, progressOf(lesson.id), glossary);
   /** The search finds a lesson by the words of all its ways. */
   const withAllWords = (lesson: Lesson) => {
     const others = lessons.filter((one) => one !== lesson && usualWayOf(ways, one.id) === usualWayOf(ways, lesson.id));
     const entry = entryOf(lesson);
-    return { ...entry, words: [entry, ...others.map(entryOf)].map(({ words }) => words).join(' ') };
+    return {
+      ...entry,
+      keywords: keywordsOf(topics, usualWayOf(ways, lesson.id)),
+      words: [entry, ...others.map(entryOf)].map(({ words }) => words).join(' '),
+    };
   };
   const later = [...coming].map(
     ([id, { title, needs }]): CourseLessonView => ({
@@ -47,12 +63,17 @@ export function toCourseView(
     path,
     chapters,
     glossary,
-    lessons: [...listedIn(course, lessons).map(withAllWords), ...later],
+    documents: toDocumentViews(documents, lessons, listed, progressOf),
+    lessons: [...listed.map(withAllWords), ...later],
     records: lessons.flatMap((lesson) => recordOf(lesson, progressOf(lesson.id), text) ?? []),
   };
 }
 
-function toLessonEntry(lesson: Lesson, progress: LessonProgress, glossary: readonly Term[]): CourseLessonView {
+function toLessonEntry(
+  lesson: Lesson,
+  progress: LessonProgress,
+  glossary: readonly Term[],
+): Omit<CourseLessonView, 'keywords'> {
   const { id, title, summary, minutes, steps } = lesson;
   const doneCount = steps.filter((step) => progress.doneSteps.includes(step.id)).length;
   const untouched = progress.isSkipped ? 'skipped' : 'new';

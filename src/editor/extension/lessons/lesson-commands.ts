@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { isBrokenCluster, type Lesson, type Term } from '../../lessons/index.ts';
+import { isBrokenCluster, keywordsOf, type Term } from '../../lessons/index.ts';
 import { formatCode, recipeOfLesson } from '../../practice/index.ts';
 import type { Commands } from '../command-ids.ts';
 import type { Parts } from '../parts.ts';
@@ -8,15 +8,10 @@ import { t } from '../ui/l10n.ts';
 import { welcomedKey } from '../welcome/welcomed-key.ts';
 import { createWorkspaceLesson } from './workspace-lessons.ts';
 
-/** The words by which a lesson is found: its id and concepts, also as the glossary translates them. A riddle has none. */
-function topicsOf(lesson: Lesson, glossary: readonly Term[]): readonly string[] {
-  if (isBrokenCluster(lesson)) return [];
-  const ids = new Set([lesson.id, ...lesson.steps.flatMap(({ covers }) => covers)]);
-  return [...ids].map((id) => {
-    const words = id.replaceAll('-', ' ');
-    const term = glossary.find(({ name, otherName }) => name !== otherName && otherName.toLowerCase() === words);
-    return term === undefined ? words : `${term.name} (${words})`;
-  });
+/** A keyword, with its name in the user's language if the glossary has one. */
+function withTranslation(keyword: string, glossary: readonly Term[]): string {
+  const term = glossary.find(({ name, otherName }) => name !== otherName && otherName === keyword);
+  return term === undefined ? keyword : `${term.name} (${keyword})`;
 }
 
 /** The commands for the welcome page, lessons and the course. */
@@ -32,12 +27,16 @@ export function lessonCommands({
   ready,
 }: Parts) {
   const pickLesson = async (): Promise<string | undefined> => {
-    const [lessons, glossary] = await Promise.all([library.lessons(), library.glossary()]);
+    const [lessons, glossary, topics] = await Promise.all([library.lessons(), library.glossary(), library.topics()]);
+    const topicsOf = (id: string) =>
+      [...keywordsOf(topics, id), id.replaceAll('-', ' ')].map((keyword) => withTranslation(keyword, glossary));
     return (
       await vscode.window.showQuickPick(
         lessons.map((lesson) => ({
           label: lesson.title,
-          description: [t('{0} min', lesson.minutes), ...topicsOf(lesson, glossary)].join(' · '),
+          description: [t('{0} min', lesson.minutes), ...(isBrokenCluster(lesson) ? [] : topicsOf(lesson.id))].join(
+            ' · ',
+          ),
           detail: lesson.summary,
           id: lesson.id,
         })),

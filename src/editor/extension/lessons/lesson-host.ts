@@ -51,7 +51,7 @@ import {
 import { keptDownBy, type LessonScope, type Riddle, riddleOf, scopeOf } from './riddle.ts';
 import { makeRoom, mayStartOver } from './start-over.ts';
 import type { WindowLayout } from './window-layout.ts';
-import { showWarning } from '../ui/notifications.ts';
+import { showInformation, showWarning } from '../ui/notifications.ts';
 
 /** The parts of the extension that a lesson uses. */
 export interface LessonTools extends PanelTools, Workplace {
@@ -126,6 +126,26 @@ export class LessonHost {
     this.begin();
     void this.readCourse();
     this.startSession();
+  }
+
+  /** Shows a step. If an earlier one is unfinished, shows that one and says why. */
+  goToStep(stepId: string): void {
+    const { lesson, progress } = this.state();
+    const wanted = lesson.steps.find(({ id }) => id === stepId);
+    if (wanted === undefined) return;
+    const shown = lesson.steps.find((step) => step === wanted || !progress.doneSteps.includes(step.id)) ?? wanted;
+    if (this.session === undefined) this.tools.library.keepProgress(lesson.id, { ...progress, shownStep: shown.id });
+    else this.session.open(shown.id);
+    this.show();
+    if (shown === wanted) return;
+    void showInformation(
+      t(
+        '“{0}” is step {1}. It builds on the steps before it, so the lesson opens at step {2}.',
+        wanted.title,
+        lesson.steps.indexOf(wanted) + 1,
+        lesson.steps.indexOf(shown) + 1,
+      ),
+    );
   }
 
   async reset(): Promise<void> {

@@ -5,6 +5,7 @@ import { createTurns, type Disposable, DisposableStore, Emitter, type Listen, me
 import {
   carryOver,
   type Course,
+  type DocumentSection,
   inPathOrder,
   isLessonDone,
   type Lesson,
@@ -12,10 +13,13 @@ import {
   type LessonScene,
   NewerLessonError,
   parseCourse,
+  parseDocuments,
   parseGlossary,
   parseProgress,
+  parseTopics,
   readLesson,
   type Term,
+  type Topics,
   withOwnWays,
   withRecall,
   withTerms,
@@ -47,6 +51,10 @@ export interface LessonLibrary extends Disposable {
   /** Deletes the files and the progress of a puzzle or a task. */
   discardExercise(lessonId: string): Promise<void>;
   glossary(): Promise<readonly Term[]>;
+  /** Which lesson teaches a kind, a field or a search word. */
+  topics(): Promise<Topics>;
+  /** The study documents that the course follows. */
+  documents(): Promise<readonly DocumentSection[]>;
   /** Call this when the language has changed. The lessons are then read again. */
   forget(): void;
   /** Fires after `forget`, and when a lesson of the workspace was saved. */
@@ -87,6 +95,8 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   const inTurn = createTurns();
   let read: {
     course?: Promise<Course>;
+    topics?: Promise<Topics>;
+    documents?: Promise<readonly DocumentSection[]>;
     glossary?: Promise<readonly Term[]>;
     lessons?: Promise<readonly Lesson[]>;
     workspace?: Promise<Shelf> | undefined;
@@ -179,6 +189,8 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
       await exercises.remove(id);
     },
     glossary,
+    topics: () => (read.topics ??= parseFile('topics.yaml', parseTopics)),
+    documents: () => (read.documents ??= parseFile('concepts.yaml', parseDocuments)),
     forget() {
       read = {};
       lessonsChanged.fire();

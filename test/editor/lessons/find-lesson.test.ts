@@ -1,0 +1,149 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it, vi } from 'vitest';
+import { lessonsFolder, readCourseFile } from '../../../scripts/lesson/course.ts';
+import { hoverContents } from '../../../src/editor/extension/lessons/glossary-hover.ts';
+import { readManifestLine } from '../../../src/editor/extension/lessons/manifest-line.ts';
+import { commandLink } from '../../../src/editor/extension/ui/command-link.ts';
+import { isBrokenCluster, parseTopics } from '../../../src/editor/lessons/index.ts';
+import type { CourseView, DocumentSectionView } from '../../../src/editor/protocol/index.ts';
+import { builtinResources } from '../../../src/kubernetes/api/index.ts';
+import { searchCourse } from '../../../webview/course/search.ts';
+import { lessonOfStop } from '../../../webview/graph/request/stop-lessons.ts';
+import { mapOf, readSources } from './course-sources.ts';
+
+vi.mock('vscode', () => ({
+  l10n: { t: (text: string, value: string) => text.replace('{0}', value) },
+  MarkdownString: class {
+    readonly value: string;
+    constructor(value: string) {
+      this.value = value;
+    }
+  },
+}));
+
+const sources = { en: await readSources('en'), ko: await readSources('ko') };
+const { topics, lessons, glossary } = sources.en;
+
+describe.each(['en', 'ko'] as const)('the search (%s)', (language) => {
+  const map = mapOf(sources[language]);
+  const first = (query: string) => searchCourse(map, query).lessons[0]?.id;
+
+  it('puts the right lesson first for 60 words', () => {
+    const lines = readFileSync(new URL('testdata/search-words.txt', import.meta.url), 'utf8')
+      .trim()
+      .split(/\r?\n/);
+    const words = lines.map((line) => line.split(': ')[0] ?? '');
+    expect(words.map((word) => `${word}: ${first(word)}`)).toEqual(lines);
+  });
+
+  it('knows the plural and the short names that the API has for each kind', () => {
+    const wrong = builtinResources
+      .filter(({ kind }) => topics.kinds.has(kind))
+      .flatMap(({ kind, resource, shortNames }) =>
+        [resource, ...shortNames].filter((name) => first(name) !== topics.kinds.get(kind)),
+      );
+    expect(wrong).toEqual(['limits']); // learners mean the field, not a LimitRange
+  });
+
+  it.each([
+    ['컨피그맵'.normalize('NFD'), 'configuration'],
+    ['스테이트푸', 'statefulset'],
+    ['인그레스란', 'ingress'],
+    ['라이브니스프로브', 'probes'],
+    ['로드밸런서', 'service-types'],
+    ['kubectl scale deployment', 'heal-and-scale'],
+    ['deamonset', 'daemonset'],
+    ['kubectl rollout status', 'rollout'],
+    ['spec.template.spec.containers[0].env', 'configuration'],
+    ['(*[', undefined],
+    ['zq '.repeat(100_000), undefined],
+  ])('understands query %#', (query, lesson) => expect(first(query)).toBe(lesson));
+
+  it('does not find a broken cluster by its cause', () => {
+    const found = ['OOMKilled', 'cordon', 'targetPort', 'selector'].flatMap(
+      (cause) => searchCourse(map, cause).lessons,
+    );
+    expect(found.filter((lesson) => lesson.isBrokenCluster)).toEqual([]);
+  });
+});
+
+describe('the topics', () => {
+  it('lead only to lessons that exist, and to no broken cluster', () => {
+    const ids = lessons.filter((lesson) => !isBrokenCluster(lesson)).map(({ id }) => id);
+    const targets = [...topics.kinds, ...topics.fields, ...topics.words, ...Object.entries(lessonOfStop)];
+    expect(targets.filter(([, id]) => !ids.includes(id))).toEqual([]);
+  });
+
+  it('have every kind of the lessons’ manifests and of the glossary', () => {
+    const inManifests = readdirSync(lessonsFolder, { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.endsWith('.yaml'))
+      .flatMap((file) => readCourseFile(file).match(/(?<=^kind: )\w+/gm) ?? []);
+    const inGlossary = builtinResources
+      .map(({ kind }) => kind)
+      .filter((kind) => glossary.some((term) => term.inManifests.includes(kind)));
+    const missing = new Set([...inManifests, ...inGlossary].filter((kind) => !topics.kinds.has(kind)));
+    expect([...missing]).toEqual(['Fault']); // lessons use it to break the cluster, and don't teach it
+  });
+
+  it('belong to one lesson each', () =>
+    expect(() => parseTopics('a: { kinds: Pod }\nb: { kinds: Pod }')).toThrow('"Pod" already belongs to a'));
+});
+
+describe('a hover', () => {
+  const library = {
+    glossary: async () => glossary,
+    topics: async () => topics,
+    find: async (id: string) => lessons.find((lesson) => lesson.id === id),
+  };
+
+  it.each([
+    ['kind: DaemonSet', 'kind', 'daemonset'],
+    ['kind: "Job"', 'Job', 'jobs'],
+    ['kind: constructor', 'kind', undefined],
+    ['kind: Service\nspec:\n  selector:', 'selector', 'expose'],
+    ['kind: Service\n---\nkind: Deployment\nspec:\n  selector:', 'selector', 'labels'],
+    ['kind: Role\r\nrules:\r\n- resources: [pods]\r', 'resources', 'rbac'],
+    ['kind: Pod\nspec:\n  containers:\n  - name: a\n    image: b', 'image', 'first-app'],
+    ['kind: ConfigMap\ndata:\n  replicas: "3"', 'replicas', undefined],
+  ])('at the end of %j on %s links to %s', async (text, word, lesson) => {
+    const lines = text.split('\n');
+    const line = readManifestLine(lines, lines.length - 1);
+    const link = line && (await hoverContents(library, line, word)).find(({ isTrusted }) => isTrusted);
+    expect(link?.value.split('](')[1]).toBe(lesson && `command:drydock.openLesson?%5B%22${lesson}%22%5D)`);
+  });
+
+  it('may run only its own command, and shows a title as text', () =>
+    expect(commandLink('a](command:x)\n<b>', 'drydock.openLesson', ')')).toEqual({
+      value: String.raw`[a\]\(command\:x\) \<b\>](command:drydock.openLesson?%5B%22%29%22%5D)`,
+      isTrusted: { enabledCommands: ['drydock.openLesson'] },
+    }));
+});
+
+describe('the documents on the course map', () => {
+  const flatten = (section: DocumentSectionView): readonly DocumentSectionView[] => [
+    section,
+    ...section.sections.flatMap(flatten),
+  ];
+  const headingsOf = ({ documents }: CourseView) => documents.flatMap(flatten);
+
+  it('have an English title and a step for each heading', () => {
+    const map = mapOf(sources.en);
+    expect(map.documents.length).toBe(5);
+    expect(
+      headingsOf(map).filter(
+        ({ title, steps, sections }) => /[가-힣]/.test(title) || steps.length + sections.length === 0,
+      ),
+    ).toEqual([]);
+  });
+
+  it('show the progress in the version of a lesson that the learner takes', () => {
+    const map = mapOf(sources.ko, { 'docker-build-python': ['build'] });
+    const steps = headingsOf(map).find(({ title }) => title === '개발과정 정형화')?.steps;
+    expect(steps?.map(({ lessonId, stepId, isDone }) => `${lessonId}/${stepId} ${isDone}`)).toEqual([
+      'docker-build-python/build true',
+      'docker-push/too-early false',
+      'docker-build-python/run false',
+      'many-containers/by-hand false',
+    ]);
+  });
+});

@@ -1,0 +1,102 @@
+import { closest } from '../../src/base/index.ts';
+import type { CourseLessonView, CourseView, TermView } from '../../src/editor/protocol/index.ts';
+import { searchKey, splitWords } from './search-key.ts';
+
+/** What a search has found. The best lesson is first. */
+export interface SearchResult {
+  readonly lessons: readonly CourseLessonView[];
+  readonly terms: readonly TermView[];
+}
+
+/** The rest of a longer query is ignored, because the number of its phrases grows quadratically. */
+const queryLengthMax = 120;
+
+/** Beside another keyword these hardly count: `kubectl get pvc` is about claims, and `spec.replicas` about replicas. */
+const generalKeys: ReadonlySet<string> = new Set(
+  `kubectl kubernetes k8s docker get create delete kind spec status metadata template pod container node service cluster
+  resource controller error failed no etcd 쿠버네티스 도커 파드 컨테이너 노드 서비스 클러스터 리소스 컨트롤러 상태 설정`
+    .split(/\s+/)
+    .map(searchKey),
+);
+
+/** Finds lessons by their keywords, titles and texts, in this order, and glossary terms by their name in either language. */
+export function searchCourse(
+  { lessons, glossary }: Pick<CourseView, 'lessons' | 'glossary'>,
+  input: string,
+): SearchResult {
+  const query = input.trim().slice(0, queryLengthMax).normalize('NFKC').toLowerCase();
+  const key = searchKey(query);
+  const phrases = phrasesOf(query);
+  const keywords = indexes.get(lessons) ?? indexKeywords(lessons, glossary);
+  indexes.set(lessons, keywords);
+  const terms = glossary.filter((term) => keysOf(term).some((name) => containsPart(name, key)));
+  const translations = terms.filter((term) => keysOf(term).includes(key)).map(({ name }) => name.toLowerCase());
+  const count = (text: string) => Math.max(...[query, ...translations].map((word) => countMatches(text, word)));
+  const ranked = [...keywords].map(([lesson, keys]) => ({
+    lesson,
+    ranks: [
+      Number(keys.includes(key) || searchKey(lesson.title) === key),
+      Math.max(0, ...keys.map((keyword) => partialScore(keyword, key, phrases))),
+      count(lesson.title.toLowerCase()),
+      count(lesson.words),
+      Number(keys.some((keyword) => phrases.has(keyword))),
+    ],
+  }));
+  const found = ranked
+    .filter(({ ranks }) => ranks.some((rank) => rank > 0))
+    .sort((a, b) => b.ranks.map((rank, at) => rank - (a.ranks[at] ?? 0)).find((difference) => difference !== 0) ?? 0)
+    .map(({ lesson }) => lesson);
+  return { terms, lessons: found.length > 0 ? found : findMistyped(keywords, key) };
+}
+
+type KeywordIndex = ReadonlyMap<CourseLessonView, readonly string[]>;
+
+/** Every key press searches the same lessons again. */
+const indexes = new WeakMap<readonly CourseLessonView[], KeywordIndex>();
+
+const keysOf = ({ name, otherName }: TermView): readonly string[] => [name, otherName].map(searchKey);
+
+/** The search keys of each lesson's keywords, with their translations from the glossary. */
+function indexKeywords(lessons: readonly CourseLessonView[], glossary: readonly TermView[]): KeywordIndex {
+  const termKeys = glossary.map(keysOf);
+  const withTranslations = (key: string) => [key, ...termKeys.filter((keys) => keys.includes(key)).flat()];
+  return new Map(lessons.map((lesson) => [lesson, lesson.keywords.map(searchKey).flatMap(withTranslations)]));
+}
+
+/** The search keys of all runs of consecutive words, also without a Korean particle at their end. */
+function phrasesOf(query: string): ReadonlySet<string> {
+  const words = splitWords(query);
+  const phrases = words.flatMap((_, start) =>
+    words.slice(start).map((_word, more) => words.slice(start, start + more + 1).join('')),
+  );
+  return new Set(
+    phrases.flatMap((phrase) => [phrase, phrase.replace(/(이?란|에서|[은는이가을를의와과들])$/, '')]).map(searchKey),
+  );
+}
+
+/** Above 1 if the query contains the keyword, below 1 if it is a part of the keyword, else 0. Longer matches score higher. */
+function partialScore(keyword: string, key: string, phrases: ReadonlySet<string>): number {
+  // Korean compounds are often written without spaces. Six letters are two or three syllables.
+  const isInCompound = keyword.length >= 6 && key.includes(keyword) && /\p{Script=Hangul}/u.test(keyword);
+  if (!generalKeys.has(keyword) && (phrases.has(keyword) || isInCompound)) {
+    const isVerb = key.startsWith(`kubectl${keyword}`); // `kubectl scale deployment` is about scaling
+    return 1 + keyword.length + (isVerb ? queryLengthMax : 0);
+  }
+  if (generalKeys.has(key) || !containsPart(keyword, key)) return 0;
+  return (key.length / keyword.length) * (keyword.startsWith(key) ? 1 : 0.5);
+}
+
+/** A short part counts only at the start: `rc` does not mean `resource`. */
+const containsPart = (whole: string, part: string): boolean =>
+  part.length > 3 ? whole.includes(part) : part !== '' && whole.startsWith(part);
+
+/** How often a word occurs in a text, other than in the middle or at the end of an English word. */
+function countMatches(text: string, word: string): number {
+  const textsBefore = word === '' ? [] : text.split(word).slice(0, -1);
+  return textsBefore.filter((before) => !/^[a-z]{2}/.test(before.slice(-1) + word)).length;
+}
+
+function findMistyped(keywords: KeywordIndex, key: string): readonly CourseLessonView[] {
+  const meant = key.length > 3 ? closest(key, [...keywords.values()].flat()) : undefined;
+  return [...keywords].filter(([, keys]) => meant !== undefined && keys.includes(meant)).map(([lesson]) => lesson);
+}

@@ -1,0 +1,38 @@
+import { ownValue } from '../../src/base/index.ts';
+import type { GraphHostMessage, GraphPanelMessage } from '../../src/editor/protocol/index.ts';
+import { translate } from '../shared/translate.ts';
+
+/** A link of a box that opens a lesson. */
+interface LessonLink {
+  readonly text: string;
+  run(): void;
+}
+
+type Post = (message: GraphPanelMessage) => void;
+
+let lessonsByKind: Readonly<Record<string, string>> = {};
+let openLesson: string | undefined;
+
+/** Keeps track of the lesson of each kind, and of the one that is open. Call it with every message. */
+export function trackLessons(message: GraphHostMessage): void {
+  if (message.type === 'kindLessons') lessonsByKind = message.lessons;
+  if (message.type === 'point') openLesson = message.lesson;
+}
+
+/** The id of the lesson that teaches a kind. It does not depend on an object's state, so it gives no puzzle away. */
+export const lessonOfKind = (kind: string): string | undefined => ownValue(lessonsByKind, kind);
+
+/** The link to a lesson. Empty if there is no lesson, or if it is already open. */
+export function lessonLinks(
+  lesson: { readonly id: string | undefined; readonly title: string } | undefined,
+  post: Post,
+): readonly LessonLink[] {
+  const { id, title = '' } = lesson ?? {};
+  if (id === undefined || id === openLesson) return [];
+  return [{ text: translate('Lesson: {0}', title), run: () => post({ type: 'learn', lesson: id }) }];
+}
+
+/** The same for the lesson that teaches a kind. */
+export function kindLinks(kind: string | undefined, post: Post): readonly LessonLink[] {
+  return kind === undefined ? [] : lessonLinks({ id: lessonOfKind(kind), title: kind }, post);
+}
