@@ -31,8 +31,9 @@ const lessonAbout = (page: Page, topic: string): Promise<Frame> => webviewWith(p
 async function objectSteps(page: Page, step: Step): Promise<void> {
   const { picture } = partsOf(page);
   await step('each tab of the graph offers a lesson, and the link of Why? opens it', async () => {
-    await applyInExplorer(page, 'pods.yaml');
     await runCommand(page, 'Drydock: Open Graph');
+    await webviewWith(page, '[data-view=objects]');
+    await applyInExplorer(page, 'pods.yaml');
     const graph = await webviewWith(page, '.box .link:has-text("레슨:")');
     await picture('67-link-why');
     const tabs = [
