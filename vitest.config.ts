@@ -2,7 +2,7 @@ import { globSync } from 'node:fs';
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { root } from './scripts/root.ts';
-import { needsOwnProcess, onlyComputes, slowFiles } from './scripts/test-kinds.ts';
+import { mocksModules, needsOwnProcess, onlyComputes, slowFiles } from './scripts/test-kinds.ts';
 
 /** npm test runs vitest twice at the same time, and names the half. Without a name, all files run. */
 const half = process.env['DRYDOCK_TEST_HALF'] as 'foreground' | 'background' | undefined;
@@ -11,9 +11,13 @@ const files = globSync('test/**/*.test.ts', { cwd: root })
   .filter((file) => !file.startsWith('test/long/') && (half === undefined || !slowFiles.includes(file)));
 const sharing = files.filter((file) => !needsOwnProcess(file));
 
+const setupFiles = ['test/compile-cache.ts', 'test/fixed-seed.ts'];
+
 const common = {
   pool: 'forks', // with threads, each program that a test starts would first copy the memory map of all workers
-  setupFiles: 'test/fixed-seed.ts',
+  // Node.js loads the TypeScript itself, which takes less than half the CPU time of Vite's transforms.
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  setupFiles,
   env: { DRYDOCK_DOWNLOADS: 'off' },
   testTimeout: 60_000, // only a test that hangs takes so long, also on a slow machine
   expect: { poll: { timeout: 40_000, interval: 20 } }, // the same for what a test waits for
@@ -23,7 +27,15 @@ const common = {
 const inGroup = (groupOrder: number, maxWorkers: number) => ({ sequence: { groupOrder }, maxWorkers });
 
 // These run first, and only two at once, because some of them measure time.
-const alone = { ...common, ...inGroup(0, 2), name: 'alone', include: files.filter(needsOwnProcess) };
+const alone = {
+  ...common,
+  ...inGroup(0, 2),
+  name: 'alone',
+  include: files.filter((file) => needsOwnProcess(file) && !mocksModules(file)),
+};
+
+// Only Vite can replace a module that does not exist, such as 'vscode'.
+const mocking = { ...alone, name: 'mocking', include: files.filter(mocksModules), experimental: {} };
 
 // Loading src takes longer than most files' tests, so all other files share the modules that a worker has loaded.
 // Many of them wait for a cluster, so two cores keep up with three workers.
@@ -40,7 +52,7 @@ const background = () => ({
   ...inGroup(0, 2),
   name: 'background',
   include: sharing.filter(onlyComputes),
-  setupFiles: [common.setupFiles, 'test/cpu-limit.ts'],
+  setupFiles: [...setupFiles, 'test/cpu-limit.ts'],
   testTimeout: 600_000,
   hookTimeout: 600_000,
   execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'], // fewer garbage collections
@@ -49,6 +61,6 @@ const background = () => ({
 export default defineConfig({
   test: {
     globalSetup: ['test/generate-first.ts'],
-    projects: half === 'background' ? [{ test: background() }] : [{ test: alone }, { test: shared }],
+    projects: half === 'background' ? [{ test: background() }] : [{ test: alone }, { test: mocking }, { test: shared }],
   },
 });

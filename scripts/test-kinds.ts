@@ -27,6 +27,11 @@ export const slowFiles: readonly string[] = [
 
 const sources = new Map<string, string>();
 
+/** True if a test file replaces modules. */
+export function mocksModules(file: string): boolean {
+  return /\bvi\.mock\(/.test(sourceOf(file));
+}
+
 /**
  * A test file needs a process of its own if it replaces modules, may end while one loads, or measures the memory or the
  * time of its process. The transcripts of kubectl are with them, because some of their commands have a timeout.
@@ -35,7 +40,8 @@ const sources = new Map<string, string>();
 export function needsOwnProcess(file: string): boolean {
   return (
     file === 'test/tools/kubectl/transcripts.test.ts' ||
-    /\bvi\.(mock|dynamicImportSettled|setConfig)\(|\bperformance\.now\(|Usage\(|ActiveResources|EventLoopDelay|\/(heap|holds)\.ts'/.test(
+    mocksModules(file) ||
+    /\bvi\.(dynamicImportSettled|setConfig)\(|\bperformance\.now\(|Usage\(|ActiveResources|EventLoopDelay|\/(heap|holds)\.ts'/.test(
       sourceOf(file),
     )
   );

@@ -44,7 +44,7 @@ export function throughDial(agent: Agent, dial: Dial, isSecure: boolean): Agent 
     dial(options.host ?? '', Number(options.port)).then(
       (socket) => {
         if (!isSecure) return done(null, socket);
-        const { connect } = require('node:tls') as typeof import('node:tls');
+        const { connect } = process.getBuiltinModule('node:tls');
         try {
           done(null, connect({ ...options, socket }));
         } catch (error) {
@@ -59,7 +59,7 @@ export function throughDial(agent: Agent, dial: Dial, isSecure: boolean): Agent 
 }
 
 function openTunnel(proxy: URL, target: string, dial: Dial | undefined): Promise<Socket> {
-  const { Agent, request } = require('node:http') as typeof import('node:http');
+  const { Agent, request } = process.getBuiltinModule('node:http');
   const { username, password, hostname, port } = proxy;
   const login = Buffer.from(`${decodeURIComponent(username)}:${decodeURIComponent(password)}`).toString('base64');
   return new Promise((resolve, reject) => {
