@@ -33,7 +33,7 @@ describe.runIf(process.platform === 'linux')("the tools in the system's terminal
   for (const line of ['run box --image=busybox -- sleep 1000', 'wait pod/box --for=condition=Ready'])
     execFileSync('sh', [path.join(bin, 'kubectl'), ...line.split(' ')], { env });
 
-  const advice = `This terminal does not pass your keys to Drydock's tools. For -it and for prompts, use the lab's terminal: press F1 and run "Drydock: Open Drydock Terminal".`;
+  const advice = `This terminal does not pass your keys to Drydock's tools. For -it and for prompts, use the lab's terminal: set drydock.terminal to "lab", then press F1 and run "Drydock: Open Drydock Terminal".`;
   it.each([
     ['docker login', `Error: Cannot perform an interactive login from a non TTY device\n${advice}\n`],
     ['drydock shell', `${advice}\n`],

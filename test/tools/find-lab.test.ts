@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import titles from '../../package.nls.json' with { type: 'json' };
+import { runEtcdctl } from '../../src/tools/etcdctl/run-etcdctl.ts';
 import { type DockerMachine, runDocker } from '../../src/tools/docker/index.ts';
 import { runHelm } from '../../src/tools/helm/commands/run-helm.ts';
 import { runRestore } from '../../src/tools/kubectl/restore.ts';
@@ -11,6 +13,7 @@ const tools = {
   kubectl: runKubectl,
   helm: runHelm,
   docker: runDocker,
+  etcdctl: runEtcdctl,
   restore: runRestore,
   workflow: runWorkflowCommand,
 };
@@ -48,7 +51,7 @@ const lines = [
   'restore --revision 1',
   'workflow run ci.yml',
 ];
-const start = 'Start it with "Drydock: Start Cluster" in VS Code, or with: drydock up';
+const start = 'Start it with "Drydock: Start Cluster" in VS Code. Without VS Code, run: drydock up';
 
 type Send = (request: HttpRequest, sleep: (ms: number) => Promise<void>) => Promise<HttpAnswer>;
 
@@ -184,6 +187,29 @@ describe('with a lab that does not answer', () => {
     const files = { '/lab/kubeconfig': kubeconfig.replaceAll('drydock', 'other') };
     expect((await run('kubectl get pods', { files }, refuse)).said).toBe(
       'The connection to the server 127.0.0.1:6443 was refused - did you specify the right host or port?\n',
+    );
+  });
+});
+
+describe('The hint for a feature that the built-in tool lacks', () => {
+  it('names the terminal profile that runs an installed tool', async () => {
+    const { said } = await run('etcdctl lock a');
+    expect(said).toContain(`choose "${titles['terminal.system.title']}"`);
+    expect(said).toContain('set DRYDOCK_ETCDCTL to its path and run "drydock etcdctl"');
+  });
+
+  it('does not ask to install a helm that is installed', async () => {
+    const { said } = await run('helm registry login a --registry-config b', {
+      environment: { DRYDOCK_HELM: '/bin/helm' },
+    });
+    expect(said).toContain('Hint: Drydock always runs this command itself.');
+  });
+
+  it('does not ask to install anything in a container', async () => {
+    const fake = createFakeMachine({});
+    await runHelm({ ...fake, isContainer: true }, ['plugin', 'list']);
+    expect(fake.printed.errors).toBe(
+      "Error: Drydock's built-in helm does not have 'helm plugin'\nHint: Containers in the lab can run only the built-in helm.\n",
     );
   });
 });

@@ -7,6 +7,7 @@ import { parseEtcdEnvOptions } from './options.ts';
 export async function printEtcdVariables(args: readonly string[]): Promise<void> {
   const { dataFolder, shell = platform === 'win32' ? 'powershell' : 'sh' } = parseEtcdEnvOptions(args);
   const endpoints = await readEtcdEndpoints(dataFolder);
-  if (endpoints === undefined) throw new Error(`no lab runs in ${dataFolder}; start it: drydock up`);
+  if (endpoints === undefined)
+    throw new Error(`no lab runs in ${dataFolder}; start it: drydock up --data-dir "${dataFolder}"`);
   process.stdout.write(`${variableLines(etcdVariables(dataFolder, endpoints, 'admin'), shell).join('\n')}\n`);
 }

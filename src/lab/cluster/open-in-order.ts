@@ -12,7 +12,7 @@ export class DamagedDataError extends Error {
   readonly report: string;
   constructor(report: string) {
     super(
-      `The cluster's data is damaged: ${report}. To start with everything that can be read, run: drydock up --salvage`,
+      `The cluster's data is damaged: ${report}. To start with everything that can be read, run the same drydock up command with --salvage`,
     );
     this.report = report;
   }

@@ -3,7 +3,8 @@ import type { ShellSettings } from '../../formats/messages/index.ts';
 
 const en = {
   greeting: "Drydock's own shell, with kubectl, docker and helm for the lab. Type help to learn more.",
-  stopped: 'The lab is not running. Start it with "Drydock: Start Cluster" in VS Code, or with: drydock up',
+  stopped:
+    'The lab is not running. Start it with "Drydock: Start Cluster" in VS Code. Without VS Code, run: drydock up',
   help: (folders: string) => `This is Drydock's own shell. It is like bash, and the same on Windows, macOS and Linux.
 
   Tools      kubectl, docker, helm, etcdctl and drydock. They use the lab.
@@ -42,7 +43,7 @@ export type Texts = typeof en;
 const ko: Texts = {
   greeting: 'Drydock 전용 셸입니다. kubectl, docker, helm이 실습 환경에 연결됩니다. 자세한 내용은 help를 입력하세요.',
   stopped:
-    '실습 환경이 꺼져 있습니다. VS Code에서 "Drydock: 클러스터 시작"을 실행하거나 drydock up 명령으로 시작하세요.',
+    '실습 환경이 꺼져 있습니다. VS Code에서 "Drydock: 클러스터 시작"을 실행하세요. VS Code 없이 쓸 때는 drydock up 명령으로 시작하세요.',
   help: (folders) => `Drydock 전용 셸입니다. bash처럼 동작하며 Windows, macOS, Linux에서 똑같습니다.
 
   도구       kubectl, docker, helm, etcdctl, drydock. 모두 실습 환경에 연결됩니다.

@@ -29,10 +29,9 @@ export const badArguments = (message: string, hint = '') => new EtcdctlExit('bad
 export const problemOf = (error: unknown): string =>
   error instanceof ConnectError ? error.rawMessage : messageOf(error);
 
+/** A feature that only the real etcdctl has. Its hint depends on where etcdctl runs. */
+export class MissingFeatureError extends EtcdctlExit {}
+
 /** The error for something that only the real etcdctl has. */
 export const lacking = (what: string) =>
-  new EtcdctlExit(
-    'badFeature',
-    `Drydock's built-in etcdctl does not have ${what}`,
-    'Install the real etcdctl. The terminal "Drydock" then uses it for the lab. Elsewhere, see: drydock etcd-env',
-  );
+  new MissingFeatureError('badFeature', `Drydock's built-in etcdctl does not have ${what}`);

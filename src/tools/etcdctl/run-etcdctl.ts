@@ -1,10 +1,10 @@
 import { closest, concatBytes, encodeText, ownValue } from '../../base/index.ts';
 import { argumentsHint, showInvisible } from '../../formats/index.ts';
-import { FlagError, type Machine, type Output, parseFlags } from '../shared/index.ts';
+import { FlagError, type Machine, type Output, parseFlags, realToolHint } from '../shared/index.ts';
 import type { Call, Lines } from './command.ts';
 import { allCommands, lackingCommands, lackingFlags, wordPlaces } from './command-list.ts';
 import { createConnection } from './connection.ts';
-import { EtcdctlExit, lacking, problemOf } from './exit.ts';
+import { EtcdctlExit, lacking, MissingFeatureError, problemOf } from './exit.ts';
 import { globalFlags } from './global-flags.ts';
 import { helpLines } from './help.ts';
 import { runInstalledEtcdctl } from './installed-etcdctl.ts';
@@ -19,10 +19,11 @@ export async function runEtcdctl(machine: Machine, args: readonly string[]): Pro
     return 0;
   } catch (error) {
     const { exitCode, hint } = error instanceof EtcdctlExit ? error : { exitCode: 1, hint: '' };
+    const advice = error instanceof MissingFeatureError ? realToolHint('etcdctl', machine) : hint;
     const message = problemOf(error);
     await writeLines(
       machine.errors,
-      [message && `Error: ${message}`, hint, argumentsHint(args) ?? ''].filter(Boolean).map(showInvisible),
+      [message && `Error: ${message}`, advice, argumentsHint(args) ?? ''].filter(Boolean).map(showInvisible),
     );
     return exitCode;
   }

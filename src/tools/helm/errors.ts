@@ -33,9 +33,10 @@ export function failWithAll(errors: readonly unknown[], separator: string, words
   if (errors.length > 0) fail(words + errors.map(textInside).join(separator), errors.map(hintOf).find(Boolean));
 }
 
+/** A feature that only the real helm has. Its hint depends on where helm runs. */
+export class MissingFeatureError extends Error {}
+
 /** Refuses something that only the real helm has. */
-export const lacking = (what: string): never =>
-  fail(
-    `Drydock's built-in helm does not have ${what}`,
-    'Install the real helm. The terminal "Drydock" then uses it for the lab, and your releases stay.',
-  );
+export function lacking(what: string): never {
+  throw new MissingFeatureError(`Drydock's built-in helm does not have ${what}`);
+}

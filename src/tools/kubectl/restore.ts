@@ -47,12 +47,14 @@ export async function runRestore(machine: Machine, args: readonly string[]): Pro
   }
 }
 
-async function snapshotAt({ files }: Machine, place: string): Promise<string> {
+async function snapshotAt({ files, environment }: Machine, place: string): Promise<string> {
   const file = (await files.stat(place))?.isFolder ? files.join(place, 'member', 'snap', 'db') : place;
   const { sizeBytes } = (await files.stat(file)) ?? fail(`there is no file ${file}`);
   if (sizeBytes === 0) fail(`${file} is empty`);
   if (sizeBytes > restoreBytesMax)
-    fail(`a running lab takes at most ${restoreBytesMax / 2 ** 20} MiB. Stop it, and run: drydock up --restore FILE`);
+    fail(
+      `a running lab takes at most ${restoreBytesMax / 2 ** 20} MiB. Stop it, and run: drydock up --restore FILE --data-dir "${environment['DRYDOCK_LAB'] ?? 'LAB_FOLDER'}"`,
+    );
   return encodeBase64(await files.read(file));
 }
 

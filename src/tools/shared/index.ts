@@ -6,6 +6,7 @@ export * from './kubeconfig/kubeconfig.ts';
 export * from './kubeconfig/load-kubeconfig.ts';
 export * from './lab-client.ts';
 export * from './machine.ts';
+export * from './real-tool-hint.ts';
 export * from './node/http-client.ts';
 export { createAnsweringServer, listenProblem } from './node/http-server.ts';
 export * from './node/key-pair.ts';

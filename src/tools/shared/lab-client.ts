@@ -5,7 +5,8 @@ import { ConnectionError, type HttpClient, type Machine, type ServerAddress } fr
 export class LabUnreachable extends ConnectionError {}
 
 /** What to do if the lab is not running. */
-export const startLabAdvice: string = 'Start it with "Drydock: Start Cluster" in VS Code, or with: drydock up';
+export const startLabAdvice: string =
+  'Start it with "Drydock: Start Cluster" in VS Code. Without VS Code, run: drydock up';
 
 /** What to do if the lab's process is there, but answers nothing. */
 export const frozenLabAdvice: string =

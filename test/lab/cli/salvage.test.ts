@@ -33,7 +33,7 @@ it('refuses a log with one flipped bit, and drydock up --salvage brings back all
 
     const told = `etcd/${name} is damaged at byte ${record}: 1 write is lost (configmaps/default/map-250)`;
     await expect(startCluster(program, folder, args)).rejects.toThrow(
-      `drydock up ended with 1: The cluster's data is damaged: ${told}. To start with everything that can be read, run: drydock up --salvage\n`,
+      `drydock up ended with 1: The cluster's data is damaged: ${told}. To start with everything that can be read, run the same drydock up command with --salvage\n`,
     );
     const salvaged = await startCluster(program, folder, [...args, '--salvage']);
     expect(salvaged.log()).toContain(`${told}. A copy of the damaged file is in etcd/damaged.\n`);

@@ -91,7 +91,9 @@ describe('a restore', () => {
     for (const name of ['etcd-2', 'etcd-3'])
       await own.settled(own.resource(lab, 'raftmembers').patch(name, { spec: { state: 'Stopped' } }, merge));
     await own.advance(5000);
-    await expect(own.restore({ revision })).rejects.toThrow(/has no quorum.*drydock up --restore FILE$/s);
+    await expect(own.restore({ revision })).rejects.toThrow(
+      /has no quorum.*drydock up --restore FILE --data-dir LAB_FOLDER$/s,
+    );
   });
 
   it.each([1, 3])('brings objects back with their uids, and can be undone (control planes: %i)', async (count) => {

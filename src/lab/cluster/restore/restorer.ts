@@ -43,7 +43,9 @@ export function createRestorer(options: RestorerOptions): Restorer {
   const restore: Restorer = async (spec, folders, isDryRun) => {
     const refusal = planes().refusal();
     if (refusal !== undefined) {
-      const way = refusal.includes('no quorum') ? '\nOr stop the lab, and run: drydock up --restore FILE' : '';
+      const way = refusal.includes('no quorum')
+        ? '\nOr stop the lab, and run: drydock up --restore FILE --data-dir LAB_FOLDER'
+        : '';
       throw newStatusError(503, 'ServiceUnavailable', `nothing can be restored: ${refusal}${way}`);
     }
     const source = await sourceOf(spec);

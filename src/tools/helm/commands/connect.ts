@@ -54,7 +54,7 @@ export function createConnection(
           `${unreachable}: ${textInside(error)}`,
           isAboutLab(error) || machine.isContainer === true
             ? undefined
-            : 'Is the cluster running? Start it in VS Code, or with: drydock up',
+            : 'Check that the cluster in your kubeconfig is running, and that your credentials are valid.',
         ),
       );
     return { ...kubectl, now: () => timeNow(machine), pause: createPause(machine, store) };

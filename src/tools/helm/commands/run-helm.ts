@@ -1,8 +1,16 @@
 import { closest, ownValue } from '../../../base/index.ts';
 import { showInvisible } from '../../../formats/index.ts';
-import { completeWords, FlagError, type Flags, type Machine, parseFlags, UserFiles } from '../../shared/index.ts';
+import {
+  completeWords,
+  FlagError,
+  type Flags,
+  type Machine,
+  parseFlags,
+  realToolHint,
+  UserFiles,
+} from '../../shared/index.ts';
 import { textInside } from '../../kubectl/index.ts';
-import { fail, hintOf, lacking } from '../errors.ts';
+import { fail, hintOf, lacking, MissingFeatureError } from '../errors.ts';
 import { type Call, type Command, globalFlags } from './command.ts';
 import { allCommands, findName, lackingCommands, lackingFlags } from './command-list.ts';
 import { completedCommand } from './completion.ts';
@@ -20,7 +28,8 @@ export async function runHelm(machine: Machine, args: readonly string[]): Promis
     return 0;
   } catch (error) {
     const message = textInside(error);
-    const hint = await userFiles.hintLine({ args, message, hint: hintOf(error) });
+    const advice = error instanceof MissingFeatureError ? realToolHint('helm', machine) : hintOf(error);
+    const hint = await userFiles.hintLine({ args, message, hint: advice });
     await machine.errors.write(showInvisible(`Error: ${message}\n${hint ? `${hint.replace(/^h/, 'H')}\n` : ''}`));
     return 1;
   }

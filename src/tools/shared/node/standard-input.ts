@@ -12,7 +12,7 @@ export interface StandardInput {
 }
 
 const keyboardAdvice =
-  'This terminal does not pass your keys to Drydock\'s tools. For -it and for prompts, use the lab\'s terminal: press F1 and run "Drydock: Open Drydock Terminal".';
+  'This terminal does not pass your keys to Drydock\'s tools. For -it and for prompts, use the lab\'s terminal: set drydock.terminal to "lab", then press F1 and run "Drydock: Open Drydock Terminal".';
 
 /** Loaded late, because a command whose output is a pipe starts without it. */
 const loadTty = () => process.getBuiltinModule('node:tty');
