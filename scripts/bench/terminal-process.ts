@@ -54,10 +54,10 @@ export class TerminalProcess extends EventEmitter {
     while (!this.output().includes(text)) await this.next('output');
   }
 
-  /** Closes the channel, as a window does that closes. */
+  /** Ends the process, as a window does when the terminal is closed. */
   async close(): Promise<void> {
     if (!this.child.connected) return;
-    this.child.disconnect();
+    this.send({ type: 'stop' });
     await once(this.child, 'exit');
   }
 }

@@ -48,7 +48,9 @@ export type ShellRequest =
   | { readonly type: 'command'; readonly text: string; readonly runs: boolean }
   | { readonly type: 'trust'; readonly isTrusted: boolean }
   /** The answer to `edit`: the user has closed the file. */
-  | { readonly type: 'edited'; readonly id: number };
+  | { readonly type: 'edited'; readonly id: number }
+  /** Ends the process. Node.js' disconnect() can't: it never closes the channel if a message has been read in part. */
+  | { readonly type: 'stop' };
 
 /** What a terminal's process sends. */
 export type ShellEvent =

@@ -9,7 +9,7 @@ import { PacedScreen } from './paced-screen.ts';
 export async function serveWindow(): Promise<number> {
   const requests: ShellRequest[] = [];
   let onRequest = (request: ShellRequest): void => void requests.push(request);
-  process.on('message', (request: ShellRequest) => onRequest(request));
+  process.on('message', (request: ShellRequest) => (request.type === 'stop' ? process.exit(0) : onRequest(request)));
   process.on('disconnect', () => process.exit(0));
   process.on('SIGTERM', () => process.exit(143)); // unlike the default, this ends the computer's programs too
   await once(process, 'message');

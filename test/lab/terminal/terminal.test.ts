@@ -188,13 +188,14 @@ describe.runIf(onPosix)('A program of the computer', () => {
     expect(output).toMatch(/^ssh: this program needs the terminal of your system.*\n\[126\]$/);
   });
 
-  it('ends with the terminal', async () => {
+  it.each(['terminal', 'window'])('ends with the %s', async (closed) => {
     const other = await open();
     void other.run('stay');
     await other.next('started');
     await other.shows('\n');
     const pid = Number(other.output());
-    await other.close();
+    if (closed === 'window') other.child.disconnect();
+    else await other.close();
     await expect.poll(() => isAlive(pid)).toBe(false);
   });
 

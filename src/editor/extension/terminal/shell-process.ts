@@ -63,13 +63,14 @@ export function startShellProcess(options: ShellProcessOptions): ShellProcess {
     });
   });
   void ended.then((end) => isStopped || options.onEnd({ ...end, errors }));
+  const send = (request: ShellRequest): void => {
+    if (child.connected) child.send(request, () => undefined); // onEnd tells of a process that is gone
+  };
   return {
-    send(request) {
-      if (child.connected) child.send(request, () => undefined); // onEnd tells of a process that is gone
-    },
+    send,
     async stop() {
       isStopped = true;
-      if (child.connected) child.disconnect();
+      send({ type: 'stop' });
       const killer = setTimeout(() => child.kill('SIGKILL'), stopMsMax);
       await ended;
       clearTimeout(killer);
