@@ -3,7 +3,7 @@ export function variableLines(variables: Readonly<Record<string, string>>, shell
   if (shell === 'json') return [JSON.stringify(variables, null, 2)];
   return Object.entries(variables).map(([name, value]) => {
     if (shell === 'sh') return `export ${name}='${value.replaceAll("'", "'\\''")}'`;
-    if (shell === 'powershell') return `$env:${name} = '${value.replace(/['‘’‚‛]/g, '$&$&')}'`;
+    if (shell === 'powershell') return `$env:${name} = '${value.replace(/['\u2018-\u201b]/g, '$&$&')}'`;
     if (shell === 'cmd') return cmdLine(name, value);
     throw new Error(`unknown shell "${shell}": use sh, powershell, cmd or json`);
   });

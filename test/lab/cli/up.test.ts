@@ -54,6 +54,11 @@ describe('drydock up', () => {
   };
   const configMap = (name: string) => ({ namespace, body: { metadata: { name } } });
 
+  it('is bundled as ASCII, since one other character doubles the memory of its source', () => {
+    const source = readFileSync(path.join(path.dirname(program.cliPath), 'drydock.js'), 'utf8');
+    expect(source.match(/\P{ASCII}.{0,40}/gu)).toBeNull();
+  });
+
   it('with --untrusted, starts no Node.js program, and says why', async () => {
     const cluster = await startCluster(program, await newHome(), ['--memory', '--nodes=1', '--untrusted']);
     try {
