@@ -55,7 +55,7 @@ async function objectSteps(page: Page, step: Step): Promise<void> {
     await openFile(page, 'pods.yaml');
     await page.locator('.view-line').getByText('kind', { exact: true }).first().click();
     await runCommand(page, 'Show or Focus Hover');
-    const link = page.locator('.monaco-hover a', { hasText: '레슨: 파드' });
+    const link = page.locator('.monaco-hover a', { hasText: '레슨 열기' });
     await link.waitFor();
     await picture('67-link-hover');
     await link.click();

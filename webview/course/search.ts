@@ -36,6 +36,7 @@ export function searchCourse(
     lesson,
     ranks: [
       Number(keys.includes(key) || searchKey(lesson.title) === key),
+      Number([query, ...translations].map(searchKey).includes(topicKeyOf(lesson))),
       Math.max(0, ...keys.map((keyword) => partialScore(keyword, key, phrases))),
       count(lesson.title.toLowerCase()),
       count(lesson.words),
@@ -54,6 +55,8 @@ type KeywordIndex = ReadonlyMap<CourseLessonView, readonly string[]>;
 /** Every key press searches the same lessons again. */
 const indexes = new WeakMap<readonly CourseLessonView[], KeywordIndex>();
 
+/** A lesson's title begins with its topic. */
+const topicKeyOf = ({ title }: CourseLessonView): string => searchKey(title.split(':')[0] ?? '');
 const keysOf = ({ name, otherName }: TermView): readonly string[] => [name, otherName].map(searchKey);
 
 /** The search keys of each lesson's keywords, with their translations from the glossary. */

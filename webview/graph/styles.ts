@@ -173,7 +173,7 @@ body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space
 .dot { position: absolute; left: 0; top: 0; z-index: 3; width: 8px; height: 8px; border-radius: 50%; background: var(--vscode-foreground); border: 1.5px solid var(--page); offset-rotate: 0deg; pointer-events: none; }
 
 .box-row { position: absolute; left: 0; top: 0; z-index: 3; }
-.box { position: relative; display: grid; grid-template-columns: 1fr auto; gap: 2px 20px; align-items: center; padding: 9px 12px 10px 13px; border: 1px solid var(--line); border-left: 3px solid var(--app); border-radius: 0 3px 3px 0; background: var(--vscode-editorWidget-background); }
+.box { position: relative; display: grid; grid-template-columns: minmax(33%, 1fr) auto; gap: 2px 20px; align-items: center; padding: 9px 12px 10px 13px; border: 1px solid var(--line); border-left: 3px solid var(--app); border-radius: 0 3px 3px 0; background: var(--vscode-editorWidget-background); }
 .box.error { border-left-color: var(--red); }
 .box.warning { border-left-color: var(--yellow); }
 .notch { position: absolute; top: -6px; width: 10px; height: 10px; rotate: 45deg; background: var(--vscode-editorWidget-background); border: solid var(--line); border-width: 1px 0 0 1px; }

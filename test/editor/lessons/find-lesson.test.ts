@@ -59,6 +59,9 @@ describe.each(['en', 'ko'] as const)('the search (%s)', (language) => {
     ['zq '.repeat(100_000), undefined],
   ])('understands query %#', (query, lesson) => expect(first(query)).toBe(lesson));
 
+  it('puts a lesson with the word as its topic above one that only mentions it', () =>
+    expect(searchCourse(map, '포드').lessons[1]?.id).toBe('first-app'));
+
   it('does not find a broken cluster by its cause', () => {
     const found = ['OOMKilled', 'cordon', 'targetPort', 'selector'].flatMap(
       (cause) => searchCourse(map, cause).lessons,

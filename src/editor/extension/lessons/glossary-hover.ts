@@ -46,6 +46,6 @@ export async function hoverContents(
   const lesson = lessonId === undefined ? undefined : await library.find(lessonId);
   return [
     term && new vscode.MarkdownString(withoutMarkdownLinks(`**${term.name}**: ${term.meaning}`)),
-    lesson && commandLink(t('Lesson: {0}', lesson.title), 'drydock.openLesson', lesson.id),
+    lesson && commandLink(t('Open the lesson “{0}”', lesson.title), 'drydock.openLesson', lesson.id),
   ].filter((part) => part !== undefined);
 }

@@ -140,8 +140,7 @@ export class LessonHost {
     if (shown === wanted) return;
     void showInformation(
       t(
-        '“{0}” is step {1}. It builds on the steps before it, so the lesson opens at step {2}.',
-        wanted.title,
+        'Step {0} builds on earlier steps. Start with step {1}.',
         lesson.steps.indexOf(wanted) + 1,
         lesson.steps.indexOf(shown) + 1,
       ),
