@@ -41,7 +41,7 @@ try {
 
 /** Takes the lesson on rolling updates until the new version runs. */
 async function rollOut(page: Page): Promise<void> {
-  const lesson = await openLesson(page, 'Deployments: rolling update and rollback');
+  const lesson = await openLesson(page, 'Deployments and ReplicaSets: rolling updates');
   const terminal = terminalOf(page);
   const type = async (line: string): Promise<void> => {
     await terminal.prompt();

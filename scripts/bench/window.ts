@@ -74,7 +74,7 @@ async function measureChange(page: Page, { client }: ClusterSession): Promise<nu
   const times: number[] = [];
   for (let round = 0; round < rounds; round++) {
     const unschedulable = round % 2 === 0;
-    const cordoned = ':has([aria-label*="takes no new pods"])';
+    const cordoned = ':has([aria-label*="cordoned"])';
     const shown = whenShown(graph, unschedulable ? `.heads${cordoned}` : `.heads:not(${cordoned})`);
     await page.waitForTimeout(pauseMs);
     const startMs = Date.now();

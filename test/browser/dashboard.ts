@@ -153,7 +153,7 @@ async function walkOwn(workspace: string, page: Page, { step }: Walk): Promise<v
   });
   await step('the lines for a real Grafana are offered', async () => {
     await runCommand(page, 'Drydock: Connect a Real Prometheus or Grafana');
-    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'It draws what' }).click();
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'It charts the data' }).click();
     await page.locator('.view-line', { hasText: 'httpHeaderName1' }).waitFor();
     await picture('78-grafana');
   });

@@ -33,7 +33,7 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
     });
     await step('its start plays in the tab Inside, and its page names the pod that answers', async () => {
       const graph = await webviewWith(page, '.diagram');
-      await graph.locator('.sentence', { hasText: 'The API server checks who asks' }).waitFor();
+      await graph.locator('.sentence', { hasText: 'The API server runs authentication' }).waitFor();
       assert.equal(await graph.locator('.inside-pod').count(), 0);
       await graph.locator('[data-do=play]').click();
       for (let count = 0; count < 4; count++) await graph.locator('[data-do=forth]').click();

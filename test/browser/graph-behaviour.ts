@@ -21,9 +21,9 @@ export async function checkGraphBehaviour(browser: Browser): Promise<void> {
   await page.keyboard.press('ArrowRight');
   assert.match(await focused(), /^kubia, node-1: 1 pod, \w{5}, running$/);
   await page.keyboard.press('ArrowRight');
-  assert.match(await focused(), /^kubia, node-2: 1 pod, \w{5}, no contact$/);
+  assert.match(await focused(), /^kubia, node-2: 1 pod, \w{5}, unreachable$/);
   await page.keyboard.press('ArrowUp');
-  assert.match(await focused(), /^node-2: 5 pods, CPU 25%, Memory 0%, \d+ s of silence$/);
+  assert.match(await focused(), /^node-2: 5 pods, CPU 25%, Memory 0%, silent for \d+ s$/);
 
   // A menu belongs to the thing that it breaks. The extension knows what is in it.
   await page.keyboard.press('b');
@@ -241,7 +241,7 @@ async function checkNodeProblem(browser: Browser): Promise<void> {
   await panel.show(graphScenes['faults']?.() ?? { items: [] });
   await panel.post({ type: 'point', marks: [], apps: [], namespace: 'default' });
   const object = { apiVersion: 'v1', kind: 'Node', name: 'node-2' };
-  const words = { sentence: 'There is no contact.', short: 'no contact', fixes: ['Switch node-2 on again'] };
+  const words = { sentence: 'There is no contact.', short: 'unreachable', fixes: ['Switch node-2 on again'] };
   const reasons = [{ id: 'node-silent', health: 'error', object, ...words } as const];
   await panel.post({ type: 'reasons', reasons, problemCount: 1 });
   const repair = page.locator('.box .primary', { hasText: 'Switch node-2 on again' });
@@ -260,7 +260,7 @@ async function checkNodeProblem(browser: Browser): Promise<void> {
 
   await page.locator('.head').getByText('node-1', { exact: true }).click();
   const box = page.locator('.box', { hasText: 'node-1 is a node' });
-  assert.match(await box.innerText(), /Your pods\n.*kubia-\w{5}.*\nPods ask for\nCPU 1\/4/);
+  assert.match(await box.innerText(), /Your pods\n.*kubia-\w{5}.*\nPods request\nCPU 1\/4/);
   assert.notEqual((await panel.sent()).at(-1)?.type, 'askChoices', 'a click on a node offers no fault');
   await box.locator('button', { hasText: 'Describe' }).click();
   const ref = { ...object, name: 'node-1' };
@@ -355,7 +355,7 @@ async function checkNarrowWords(browser: Browser): Promise<void> {
   await page.locator('.pod.done').click();
   assert.doesNotMatch(await page.locator('.box', { hasText: 'job-name=once' }).innerText(), /51de/);
   await panel.show(graphScenes['faults']?.() ?? { items: [] });
-  await page.locator('.head', { hasText: /\d+ s of silence/ }).waitFor();
+  await page.locator('.head', { hasText: /silent for \d+ s/ }).waitFor();
   await page.setViewportSize({ width: 300, height: 500 });
   await page.locator('.head', { hasText: /✕ \d+ s$/ }).waitFor();
   await panel.change({ width: 300, height: 500, language: 'ko' });

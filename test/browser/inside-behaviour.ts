@@ -28,7 +28,7 @@ async function checkReplay(panel: GraphPage, scene: GraphScene): Promise<void> {
   const looks = () => page.locator('.inside-pod').evaluateAll((pods) => pods.map((pod) => pod.classList[1]));
   assert.equal(await lastSent(panel, 'watchReplay'), undefined);
   await showInside(panel, scene);
-  await says('Press Play to see what “kubectl apply -f web.yaml” set off.');
+  await says('Press Play to see what “kubectl apply -f web.yaml” triggered.');
   assert.deepEqual(await looks(), ['is-ready', 'is-ready', 'is-ready']);
 
   const { replay } = scene.more?.find(({ type }) => type === 'replay') as GraphReplay;
@@ -36,7 +36,7 @@ async function checkReplay(panel: GraphPage, scene: GraphScene): Promise<void> {
   await panel.post({ type: 'replay', replay: replay && { ...replay, id: 'next' }, isFresh: true });
   await says('You ask the API server to create Deployment web, Service web.');
   await page.clock.fastForward(3000);
-  await says('The API server checks who asks');
+  await says('The API server runs authentication');
   await page.keyboard.press(',');
   const seen: string[] = [];
   for (let step = 0; step < 8; step++) {

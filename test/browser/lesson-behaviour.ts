@@ -88,7 +88,7 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
   const refusal = async () => [await page.getByRole('alert').textContent(), await field.getAttribute('aria-invalid')];
   await field.fill('Hello');
   await page.locator('[aria-invalid=true]').waitFor();
-  assert.deepEqual(await refusal(), ['This value does not fit. See above what is asked for.', 'true']);
+  assert.deepEqual(await refusal(), ['This value is not valid. See the instructions above.', 'true']);
   await field.fill('hello ');
   await field.blur();
   assert.deepEqual(await refusal(), ['', 'false'], 'spaces around a value do not count');

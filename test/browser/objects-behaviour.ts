@@ -61,7 +61,7 @@ async function checkPointerAndKeys({ page, sent }: GraphPage, items: readonly Ob
   await page.setViewportSize({ width: 800, height: 400 });
   await page.locator('.ob-foot button', { hasText: 'As text' }).click();
   await page
-    .locator('.ob-text li li', { hasText: 'Service typo looks for pods with app=wbe, and finds none.' })
+    .locator('.ob-text li li', { hasText: 'Service typo selects pods with app=wbe, but none match.' })
     .waitFor();
   await page.locator('.ob-foot button', { hasText: 'As text' }).click();
 }

@@ -49,7 +49,7 @@ async function previewSteps(page: Page, step: Step): Promise<void> {
     await preview.locator('.ob-notices', { hasText: 'The manifest at line 1 has an error' }).waitFor();
     assert.equal(await preview.locator('[data-key="Service/default/web"]').count(), 1);
     for (let count = 0; count < 6; count++) await page.keyboard.press('Backspace');
-    await preview.locator('.ob-notices', { hasText: 'What this file asks for' }).waitFor();
+    await preview.locator('.ob-notices', { hasText: 'What this file declares' }).waitFor();
     await preview.locator('.ob-missing', { hasText: 'app=webb' }).waitFor();
     await picture('81-preview-mistake');
   });
@@ -76,7 +76,7 @@ async function liveSteps(page: Page, folder: string, step: Step): Promise<void> 
     await applyInExplorer(page, 'web.yaml');
     await boxes('Pod').filter({ hasText: 'Running' }).nth(2).waitFor();
     await graph.locator('.ob-missing', { hasText: 'pods have app=web' }).click();
-    await graph.locator('.ob-details', { hasText: 'This Service leads nowhere.' }).waitFor();
+    await graph.locator('.ob-details', { hasText: 'This Service reaches no pod.' }).waitFor();
     assert.deepEqual(await findFlaws(graph), []);
     await picture('84-objects-why');
     await graph.locator('.ob-details .primary').click();

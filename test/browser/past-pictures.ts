@@ -99,7 +99,7 @@ async function recordStory(): Promise<(strings: Readonly<Record<string, string>>
         })),
         answeredMs: 2.6,
         answered: say({
-          text: '{0}: the answer arrives. Nothing runs yet; the rest happens without you.',
+          text: '{0}: the response arrives. Nothing runs yet; the rest happens without you.',
           values: ['2.6 ms'],
         }),
       },

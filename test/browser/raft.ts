@@ -62,7 +62,7 @@ async function walk(code: VsCode, page: Page, { step }: Walk): Promise<void> {
     await runCommand(page, 'Drydock: Show etcd and Raft');
     graph = await webviewWith(page, '.raft .story .action');
     await graph.getByRole('button', { name: 'Switch to three control planes' }).click();
-    await says('leads. A change counts once 2 of 3 members have it.');
+    await says('is the leader. A change is committed once 2 of 3 members have it.');
     await graph.locator('.summary', { hasText: '4 of 4 pods ready' }).waitFor({ state: 'attached' });
   });
   await step('an apply is an entry in the log of all three', async () => {

@@ -78,7 +78,7 @@ export async function whyWalk(page: Page, workspace: string, step: Step): Promis
     await lens('Apply').click();
     await lens('There is no image called “ngnix”.').waitFor();
     await page.locator('.codelens-decoration a', { hasText: 'Apply' }).nth(1).click();
-    await lens('This Service leads nowhere.').waitFor();
+    await lens('This Service reaches no pod.').waitFor();
     await page.locator('.statusbar-item', { hasText: '2 problems' }).waitFor();
   });
   await step('the tree says it too, on the folder and on the object', async () => {
@@ -89,7 +89,7 @@ export async function whyWalk(page: Page, workspace: string, step: Step): Promis
     await picture('35-why');
   });
   await step('a description begins with the reason', async () => {
-    const reason = page.locator('.view-line', { hasText: 'Why? This Service leads nowhere.' });
+    const reason = page.locator('.view-line', { hasText: 'Why? This Service reaches no pod.' });
     // While the tree is refreshed, VS Code calls a command without its line, and Drydock asks for the object.
     const picker = page.locator('.quick-input-widget:visible');
     for (let tries = 0; tries < 5; tries++) {
@@ -134,7 +134,7 @@ export async function whyWalk(page: Page, workspace: string, step: Step): Promis
     await lens('2/2 ready').waitFor();
     await lens('Change to app=shop').click();
     await page.locator('.statusbar-item', { hasText: 'problem' }).waitFor({ state: 'detached' });
-    await lens('This Service leads nowhere.').waitFor({ state: 'detached' });
+    await lens('This Service reaches no pod.').waitFor({ state: 'detached' });
     await picture('37-mended');
     await page.locator('.statusbar-item [aria-label^="No Problems"]').waitFor(); // also none of kubectl edit's file
     assert.equal(readFileSync(file, 'utf8'), broken.replace('ngnix', 'nginx').replace('shpo', 'shop'));

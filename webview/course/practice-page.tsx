@@ -76,7 +76,7 @@ function Coverage({ view: { includesAll, unlock, faults, tasks }, post }: Props)
             checked={includesAll}
             onChange={({ currentTarget }) => post({ type: 'includeAll', isOn: currentTarget.checked })}
           />
-          {translate('Include everything, also of lessons that I have not finished')}
+          {translate('Include everything, even from lessons I have not finished')}
         </label>
       </p>
     </section>

@@ -26,7 +26,7 @@ export function alertsView(rules: readonly AlertRule[], nowMs: number): readonly
     const wait = spanText(forSeconds * 1000);
     const words =
       state === 'firing'
-        ? `✕ ${translate('The alert is on.')}`
+        ? `✕ ${translate('The alert is firing.')}`
         : state === 'pending'
           ? `▲ ${translate('The condition holds. It has to hold for {0}.', wait)}`
           : `○ ${translate('The condition does not hold.')}`;

@@ -12,7 +12,7 @@ export function offerToInstall(install: () => Promise<unknown>): HTMLElement {
     start.removeAttribute('aria-disabled');
   });
   const about = translate(
-    'Prometheus reads numbers from nodes and pods every few seconds, and keeps them. Dashboards draw these numbers.',
+    'Prometheus scrapes metrics from nodes and pods every few seconds, and stores them. Dashboards chart these metrics.',
   );
   return element(
     'div',
@@ -22,7 +22,7 @@ export function offerToInstall(install: () => Promise<unknown>): HTMLElement {
     start,
     note(
       ...withCode(
-        translate('This creates the namespace monitoring, with Prometheus and two programs that measure for it.'),
+        translate('This creates the namespace monitoring, with Prometheus and two exporters that supply metrics.'),
       ),
     ),
   );

@@ -100,7 +100,7 @@ export class QueryBox {
 /** What a beginner can do about an error, or about an empty result. May be empty. */
 async function hintFor({ errors, lines, queries }: PanelData, { ask, range }: Omit<Scope, 'choices'>): Promise<string> {
   if (errors.some((error) => error.includes('expected type range vector')))
-    return translate('This function needs a span of time after the metric, as in `rate(http_requests_total[1m])`.');
+    return translate('This function needs a time range after the metric, as in `rate(http_requests_total[1m])`.');
   if (errors.length + lines.length > 0) return '';
   const known = await readLabels(ask, '__name__', '', range).catch((): readonly string[] => []);
   const unknown = metricNamesIn(queries.join(' ')).find((name) => !known.includes(name));

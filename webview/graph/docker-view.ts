@@ -54,8 +54,8 @@ function chipOf({ place, name, image, state, exitCode, ports }: DockerItem): HTM
       : state === 'created'
         ? ['starting', translate('not started')]
         : exitCode === 0
-          ? ['done', translate('ended')]
-          : ['broken', translate('ended with code {0}', exitCode)];
+          ? ['done', translate('exited')]
+          : ['broken', translate('exited with code {0}', exitCode)];
   const text = element('span', { class: 't' }, name, element('small', {}, `${withShortHash(image)} · ${words}`));
   return element('span', { class: `pod ${look}` }, element('i', {}), text);
 }

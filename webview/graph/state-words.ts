@@ -29,11 +29,11 @@ export function stateWord(look: PodLook, { status, restarts }: Pick<PodItem, 'st
     case 'waiting':
       return translate('Waiting for a node');
     case 'ending':
-      return translate('Ending');
+      return translate('Terminating');
     case 'deleted':
       return translate('Deleted');
     case 'lost':
-      return translate('No contact');
+      return translate('Unreachable');
     case 'done':
       return translate('Done');
     case 'broken':
@@ -53,7 +53,7 @@ export function faultWord({ type, node, peer, component = '' }: FaultItem, name?
     case 'NetworkCut':
       return translate('cannot reach {0}', other);
     case 'NetworkSlow':
-      return translate('slow way to {0}', other);
+      return translate('slow link to {0}', other);
     case 'CPUPressure':
       return translate('its CPU is used up');
     case 'MemoryPressure':
@@ -99,7 +99,7 @@ export function progressText(app: App, { ready, pods }: AppCount): string {
 }
 
 function taskText({ state, progress, schedule = '' }: Task): string {
-  if (state !== undefined) return state === 'failed' ? translate('gave up') : translate('suspended');
+  if (state !== undefined) return state === 'failed' ? translate('failed') : translate('suspended');
   return progress === undefined ? schedule : translate('{0}/{1} done', ...progress);
 }
 

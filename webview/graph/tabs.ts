@@ -7,8 +7,8 @@ export function createTabs(current: GraphView, show: (view: GraphView) => void):
   const texts: Readonly<Record<GraphView, readonly [name: string, purpose: string]>> = {
     apps: [translate('Apps'), translate('Which pods run on which node')],
     objects: [translate('Objects'), translate('Who owns, selects and uses what')],
-    inside: [translate('Inside'), translate('The parts of the cluster, and what they do')],
-    request: [translate('Request'), translate('What one request set off, step by step')],
+    inside: [translate('Inside'), translate('The components of the cluster, and what they do')],
+    request: [translate('Request'), translate('What one request triggered, step by step')],
     etcd: ['etcd', translate('The members of etcd')],
   };
   return graphViews.map((view) => {

@@ -168,7 +168,7 @@ function appChoices(actions: ToolsActions): readonly (MenuItem | undefined)[] {
     })),
     ...(names.size === 0 ? [] : [undefined]),
     {
-      text: translate("The cluster's own"),
+      text: translate('System apps'),
       more: 'kube-system',
       isChecked: showsSystem,
       run: () => actions.setFilter({ hidden, showsSystem: !showsSystem }),

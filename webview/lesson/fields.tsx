@@ -38,7 +38,7 @@ export function AskField({ id, text, pattern, value = '' }: LessonAskView): JSX.
         />
       </label>
       <p class="error" id={`error-${id}`} role="alert">
-        {isWrong && translate('This value does not fit. See above what is asked for.')}
+        {isWrong && translate('This value is not valid. See the instructions above.')}
       </p>
     </div>
   );

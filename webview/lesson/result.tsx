@@ -49,11 +49,11 @@ function questionOf({ title, question }: Guess): string {
 const Ways = ({ shortest, own }: { readonly shortest: string; readonly own: readonly string[] }) => (
   <div class="result ways">
     <section>
-      <h2>{translate('The shortest way')}</h2>
+      <h2>{translate('The shortest solution')}</h2>
       <Markdown text={shortest} />
     </section>
     <section>
-      <h2>{translate('Your way')}</h2>
+      <h2>{translate('Your solution')}</h2>
       <ol>
         {own.map((command, index) => (
           <li key={index}>

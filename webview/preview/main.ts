@@ -41,7 +41,7 @@ function sourceOf({ leftOutCount, isRiddle }: PreviewManifests): DiagramSource {
         ? translate('The manifest at line {0} has an error, so its box may be out of date.', broken.firstLine + 1)
         : leftOutCount > 0
           ? translate('The last {0} manifests are not drawn.', leftOutCount)
-          : translate('What this file asks for. A click on a box goes to its lines.'),
+          : translate('What this file declares. Click a box to go to its lines.'),
     ],
     emptyText: leftOutCount > 0 ? '' : translate('It has no Kubernetes manifest.'),
     isListed: () => false, // another file or the cluster may have it

@@ -84,7 +84,7 @@ function render(): void {
     : translate('There is a whole cluster in this window.');
   text.textContent = runs
     ? translate(
-        'Copies of hello now run on {0}. Such a copy is called a pod. The picture shows in slow motion who did what. Open your app: its page names the pod that answers.',
+        'Replicas of hello now run on {0}. Each of these copies is a pod. The picture shows in slow motion who did what. Open your app: its page names the pod that answers.',
         app.nodes ?? '',
       )
     : [

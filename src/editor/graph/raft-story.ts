@@ -36,7 +36,7 @@ export function tellRaft(members: readonly MemberState[], wanted: number, hidesR
     return {
       health: 'warning',
       sentence: message('The number of control planes changes to {0} …', wanted),
-      more: [message('Running pods run on.')],
+      more: [message('Existing pods keep running.')],
     };
   if (count === 1)
     return {
@@ -63,7 +63,7 @@ function tellElection(members: readonly MemberState[]): RaftStory {
   return {
     health: 'warning',
     sentence: message(
-      '{0} wants to lead in term {1}. It has {2} of {3} votes.',
+      '{0} is a candidate in term {1}. It has {2} of {3} votes.',
       name,
       term,
       votes.length,
@@ -81,7 +81,12 @@ function tellLeader(leader: MemberState, members: readonly MemberState[], troubl
   const won = message('It won the election of term {0} with {1} of {2} votes.', leader.term, voters.length, count);
   return {
     health: trouble === undefined ? 'ok' : 'warning',
-    sentence: message('{0} leads. A change counts once {1} of {2} members have it.', leader.name, quorum, count),
+    sentence: message(
+      '{0} is the leader. A change is committed once {1} of {2} members have it.',
+      leader.name,
+      quorum,
+      count,
+    ),
     // A leader that was elected before the others joined has no such votes.
     more: [...(voters.length >= quorum ? [won] : []), ...(trouble === undefined ? [] : [trouble])],
     ...(trouble === undefined && { offer: { title: message('Back to one control plane'), what: 'one' } }),

@@ -113,7 +113,7 @@ export function evaluateCheck(check: LessonCheck, view: ClusterView, baseline: B
       const ready = countReadyEndpoints(view, check.namespace, check.service);
       return ready === Number(check.ready)
         ? passed
-        : missing('{0} leads to {1} pods. It should lead to {2}.', check.service, ready, check.ready);
+        : missing('{0} has {1} ready endpoints. It should have {2}.', check.service, ready, check.ready);
     }
     case 'logs':
       return evaluateLogs(check, view, baseline);
@@ -247,10 +247,10 @@ const isWholeFile = (value: string) => /^\{|\n/.test(value);
 function otherContainer(object: KubernetesObject, path: string, wanted: string): CheckResult {
   const { name } = object.metadata;
   const awaitsEnd = path === 'status.exitCode' || wanted === 'exited';
-  if (awaitsEnd && valueAt(object, 'status.state') === 'running') return missing('“{0}” still runs.', name);
+  if (awaitsEnd && valueAt(object, 'status.state') === 'running') return missing('“{0}” is still running.', name);
   return path === 'status.state' || path === 'status.exitCode'
-    ? missing('“{0}” has stopped or failed. docker logs {0} may say why. Before a new try: docker rm {0}', name)
-    : missing('“{0}” was started in another way. Before a new try: docker rm -f {0}', name);
+    ? missing('“{0}” has stopped or failed. docker logs {0} may say why. Before you retry: docker rm {0}', name)
+    : missing('“{0}” was started with other options. Before you retry: docker rm -f {0}', name);
 }
 
 function otherControlPlanes(object: KubernetesObject, path: string, wanted: string): CheckResult {
@@ -262,7 +262,7 @@ function otherControlPlanes(object: KubernetesObject, path: string, wanted: stri
 
 function otherMember({ metadata: { name } }: KubernetesObject, path: string, wanted: string): CheckResult {
   if (path !== 'spec.state') return missing('The status of {0} does not show this yet.', name);
-  return wanted === 'Running' ? missing('{0} does not run.', name) : missing('{0} has not been stopped.', name);
+  return wanted === 'Running' ? missing('{0} is not running.', name) : missing('{0} has not been stopped.', name);
 }
 
 function notThere({ resource, name, labelSelector }: LessonResource, namespace: string): CheckResult {

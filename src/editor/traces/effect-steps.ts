@@ -142,11 +142,8 @@ function kubeletStep(group: EffectGroup, nodeOf: NodeOf): StepContent {
     return {
       sentence:
         nodes.length === 1
-          ? message(
-              'The kubelet of {0} hears of it from the API server, and has the runtime start the containers.',
-              node,
-            )
-          : message('Each kubelet hears of its pods from the API server, and has its runtime start the containers.'),
+          ? message('The kubelet of {0} sees it through its watch, and has the runtime start the containers.', node)
+          : message('Each kubelet sees its pods through its watch, and has its runtime start the containers.'),
       ...each((kubelet, runtime) => ['api', kubelet, runtime], message('got a pod'), message('starts it')),
     };
   if (first.type === 'removed')
@@ -176,7 +173,7 @@ function endpointsStep({ write, object }: Effect): StepContent {
   const service = object?.metadata.ownerReferences?.[0]?.name ?? write.spec.name ?? '';
   const ready = readyPodsOf(object).size;
   const sentence = isDeletion(write)
-    ? message('A controller deletes the list of pods behind Service {0}.', service)
+    ? message('A controller deletes the EndpointSlice of Service {0}.', service)
     : message('The EndpointSlice controller lists the ready pods behind Service {0}: now {1}.', service, ready);
   return byControllers(sentence, message('updated the endpoints'));
 }
@@ -186,7 +183,7 @@ export function proxyContentOf({ write }: Effect): StepContent | undefined {
   if (write.status.notified?.some(({ user }) => user === 'system:kube-proxy') !== true) return undefined;
   return {
     sentence: message(
-      'On each node, kube-proxy hears of the list from the API server, and updates the rules for the Service.',
+      'On each node, kube-proxy gets the endpoints from the API server, and updates the rules for the Service.',
     ),
     routes: [['api', 'proxy/*']],
     notes: [['proxy/*', message('new rules')]],

@@ -37,10 +37,7 @@ export function acceptedSteps(requests: readonly RequestTrace[], kindOf: KindOf)
     {
       id: 'checks',
       timeMs: checkedMs,
-      sentence: message(
-        'The API server checks who asks ({0}), if they may, and if the request is valid.',
-        first.spec.user,
-      ),
+      sentence: message('The API server runs authentication ({0}), authorization and admission.', first.spec.user),
       routes: [],
       notes: [['api', message('checks the request')]],
       checks: { passed: 3, isRefused: false },
@@ -76,15 +73,18 @@ export function refusedSteps(request: RequestTrace, kindOf: KindOf): readonly Ti
 
 function refusalOf({ spec, status }: RequestTrace): { readonly passed: number; readonly sentence: Message } {
   if (status.code === 401)
-    return { passed: 0, sentence: message('Refused at the first check: the API server does not know who asks.') };
+    return {
+      passed: 0,
+      sentence: message('Authentication failed: the API server does not know who sent the request.'),
+    };
   if (status.code === 403 && status.stages?.some(({ name }) => name === 'authorization') !== true)
-    return { passed: 1, sentence: message('Refused at the second check: {0} may not do this.', spec.user) };
+    return { passed: 1, sentence: message('Authorization failed: {0} has no permission to do this.', spec.user) };
   if (status.code === 422 || status.code === 400)
-    return { passed: 2, sentence: message('Refused at the third check: the request is not valid. Nothing is saved.') };
+    return { passed: 2, sentence: message('Validation failed: the request is not valid. Nothing is saved.') };
   if (status.code === 403 || status.message?.includes('webhook') === true)
     return {
       passed: 2,
-      sentence: message('Refused at the third check: an admission rule forbids it. Nothing is saved.'),
+      sentence: message('Admission control refused the request. Nothing is saved.'),
     };
   return {
     passed: 3,
@@ -114,5 +114,5 @@ function sendSentence(requests: readonly RequestTrace[], first: RequestTrace, ki
     return message('You ask the API server to scale {0}.', objects);
   if (requests.every(({ spec, status }) => spec.verb === 'create' || status.code === 201))
     return message('You ask the API server to create {0}.', objects);
-  return message('You send the API server a change of {0}.', objects);
+  return message('You ask the API server to update {0}.', objects);
 }

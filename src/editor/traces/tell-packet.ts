@@ -103,17 +103,17 @@ function stepOf(
 
 function summaryOf(verdict: string | undefined, policies: string | undefined, destination: string): Message {
   if (verdict === 'Delivered') return message('It arrives at {0}.', destination);
-  if (verdict === 'Refused') return message('It is refused. The sender hears that at once.');
-  if (verdict === 'Unreachable') return message('Nobody has this address.');
+  if (verdict === 'Refused') return message('It is refused. The client gets an error at once.');
+  if (verdict === 'Unreachable') return message('No host has this address.');
   return policies === undefined
-    ? message('It is lost. The sender waits in vain.')
-    : message('The NetworkPolicy “{0}” drops it. The sender waits in vain.', policies);
+    ? message('It is lost. The client times out.')
+    : message('The NetworkPolicy “{0}” drops it. The client times out.', policies);
 }
 
 const words: Readonly<Record<Step, (told: Told) => Words>> = {
   leave: ({ from, first }) => [
     message('It leaves the pod {0}', from),
-    message('A virtual cable leads from the pod to the bridge of {0}.', first.node),
+    message('A veth pair, a virtual cable, connects the pod to the bridge of {0}.', first.node),
   ],
   service({ first, last, isEnd, to, destination, verdict }) {
     if (isEnd)
@@ -121,18 +121,18 @@ const words: Readonly<Record<Step, (told: Told) => Words>> = {
         verdict === 'Refused'
           ? message('The rules of {0} refuse it', first.node)
           : message('The rules of {0} drop it', first.node),
-        message('The Service {0} has no pod that may get it.', to),
+        message('The Service {0} has no endpoint for it.', to),
       ];
     return first.before.destination === last.after.destination
       ? [message('It passes the rules of {0}', first.node), message('No rule changes its address.')]
       : [
           message('The Service {0} chooses the pod {1}', to, destination),
-          message('Rules on {0} put the address of that pod in place of that of the Service.', first.node),
+          message('Rules on {0} replace the Service’s address with that endpoint’s (DNAT).', first.node),
         ];
   },
   masquerade: ({ first }) => [
-    message('{0} writes itself in as the sender', first.node),
-    message('So the answer comes back the same way, and the node can undo its changes.'),
+    message('{0} makes itself the source (SNAT)', first.node),
+    message('So the response takes the same path back, and the node can undo its changes.'),
   ],
   policy({ first: { policy }, isEnd, from, destination }) {
     if (policy === undefined)
@@ -143,31 +143,31 @@ const words: Readonly<Record<Step, (told: Told) => Words>> = {
       return [
         message('The NetworkPolicy “{0}” drops it', names),
         isOut
-          ? message('It selects {0}, and no rule lets this packet out.', from)
-          : message('It selects {0}, and no rule lets this packet in.', destination),
+          ? message('It selects {0}, and no egress rule allows this packet.', from)
+          : message('It selects {0}, and no ingress rule allows this packet.', destination),
       ];
     return [
       message('The NetworkPolicy “{0}” allows it', names),
       isOut
-        ? message('One of its rules lets this packet out of {0}.', from)
-        : message('One of its rules lets this packet in to {0}.', destination),
+        ? message('An egress rule allows this packet from {0}.', from)
+        : message('An ingress rule allows this packet to {0}.', destination),
     ];
   },
   depart: ({ first, next }) => [
     message('{0} sends it to {1}', first.node, next),
     first.place === 'flannel.1'
-      ? message('For the trip, it is wrapped in a packet from node to node.')
+      ? message('It is encapsulated: wrapped in a packet from node to node.')
       : message('A route says which node has this address.'),
   ],
   land: ({ first, last }) => [
     message('It reaches {0}', first.node),
     last.place === 'flannel.1'
-      ? message('The node unwraps it.')
+      ? message('The node decapsulates it.')
       : message('Its addresses have not changed on the way.'),
   ],
   bridge: ({ first, destination }) => [
-    message('The bridge of {0} passes it on', first.node),
-    message('All pods of a node hang on its bridge, and {0} is one of them.', destination),
+    message('The bridge of {0} forwards it', first.node),
+    message('All pods of a node are attached to its bridge, including {0}.', destination),
   ],
   arrive: ({ last, destination, verdict }) =>
     verdict === 'Delivered'
@@ -177,9 +177,9 @@ const words: Readonly<Record<Step, (told: Told) => Words>> = {
           message('No program listens on its port {0}.', last.after.destination.split(':').at(-1) ?? ''),
         ],
   lose: ({ last, verdict, service }) => [
-    message('Its way ends at {0}', last.node),
+    message('Its path ends at {0}', last.node),
     verdict === 'Unreachable'
-      ? message('Nobody has this address. The lab has no way to the internet, either.')
+      ? message('No host has this address, and the lab has no route to the internet.')
       : last.rule?.endsWith(' is cut')
         ? message('The link to the next node is cut.')
         : service === undefined

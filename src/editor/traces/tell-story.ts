@@ -75,9 +75,9 @@ function stopsInside(records: Records): readonly Stop[] {
       title:
         verb === 'delete' ? message('{0} asks to delete one object', sender) : message('{0} sends one object', sender),
       line: wishOf(object, resource, name),
-      heading: message('You send a wish'),
+      heading: message('You send the desired state'),
       text: message(
-        'Not “do this now”, but “this is how it should be”. It goes to the API server, the only door of the cluster.',
+        'Not “do this now”, but “this is how it should be”. Like every request, it goes to the API server.',
       ),
       code: [{ text: `${verbs[verb] ?? verb} ${path}` }, ...changed],
     },
@@ -85,18 +85,18 @@ function stopsInside(records: Records): readonly Stop[] {
       id: 'authentication',
       atMs: 0,
       isOutside: false,
-      title: message('Who are you?'),
+      title: message('Authentication: who are you?'),
       line: message('{0}', user),
-      heading: message('Who are you?'),
+      heading: message('Authentication: who are you?'),
       text: message('Your kubeconfig says that you are {0}, in the groups {1}.', user, groups.join(', ')),
     },
     {
       id: 'authorization',
       atMs: authorizedMs,
       isOutside: false,
-      title: message('May you do this?'),
+      title: message('Authorization: may you do this?'),
       line: isRoot ? message('yes: the group {0} may do everything', masters) : message('yes'),
-      heading: message('May you do this?'),
+      heading: message('Authorization: may you do this?'),
       text:
         status.authorization === undefined
           ? message('The group {0} may do everything. Others need a role that allows it.', masters)
@@ -106,13 +106,13 @@ function stopsInside(records: Records): readonly Stop[] {
       id: 'admission',
       atMs: checkedMs,
       isOutside: false,
-      title: message('Is it complete and allowed?'),
+      title: message('Admission: is it acceptable?'),
       line:
         added.length === 0
           ? message('nothing refused') // of an old request, nobody knows any more what was added
           : message('{0} fields filled in, nothing refused', added.length),
-      heading: message('Is it complete and allowed?'),
-      text: message('Kubernetes adds what you left open, and checks that the rest makes sense.'),
+      heading: message('Admission: is it acceptable?'),
+      text: message('Kubernetes fills in defaults for what you left out, and validates the object.'),
       code: added.slice(0, 20).map(({ path: field, value }) => ({
         text: `${field.slice(1).replaceAll('/', '.').replaceAll('~1', '/')}: ${JSON.stringify(value ?? null)}`,
         isNew: true,
@@ -122,14 +122,14 @@ function stopsInside(records: Records): readonly Stop[] {
       id: 'store',
       atMs: checkedMs + (took.get('storing') ?? 0),
       isOutside: true,
-      title: message('etcd writes it down'),
+      title: message('etcd stores it'),
       line: message('revision {0}, on disk', status.revision ?? ''),
-      heading: message('Written down'),
+      heading: message('Stored'),
       text:
         status.notified === undefined || status.notified.length === 0
-          ? message('From here on the wish survives a crash. The API server answers you now.')
+          ? message('From here on the change survives a crash. The API server responds now.')
           : message(
-              'From here on the wish survives a crash. The API server answers you now, and tells those who watch: {0}.',
+              'From here on the change survives a crash. The API server responds now, and notifies its watchers: {0}.',
               status.notified.map(({ user: watcher }) => watcher.replace(/^system:/, '')).join(', '),
             ),
       ...resultOf(request),
@@ -141,7 +141,7 @@ function wishOf(object: KubernetesObject | undefined, resource: string, name: st
   const { spec } = (object ?? {}) as { readonly spec?: { readonly replicas?: number } };
   return spec?.replicas === undefined
     ? message('{0} {1}', resource, name)
-    : message('{0} {1}, copies wanted: {2}', resource, name, spec.replicas);
+    : message('{0} {1}, replicas: {2}', resource, name, spec.replicas);
 }
 
 /** What the controllers do because of the request. */
@@ -157,11 +157,11 @@ function controllerStops(
       id: 'replicaset',
       atMs: at(replicaSet.write),
       isOutside: true,
-      title: isNew ? message('A controller makes a ReplicaSet') : message('A controller changes a ReplicaSet'),
+      title: isNew ? message('A controller creates a ReplicaSet') : message('A controller changes a ReplicaSet'),
       line: message('Deployment controller, {0}', name),
-      heading: message('One wish becomes another'),
+      heading: message('From Deployment to ReplicaSet'),
       text: isNew
-        ? message('The controller watches Deployments. This one has no ReplicaSet for its pods yet, so it makes one.')
+        ? message('The controller watches Deployments. This one has no ReplicaSet for its pods yet, so it creates one.')
         : message('The controller watches Deployments. It tells the ReplicaSet how many pods there should be.'),
       ...resultOf(replicaSet.write),
     });
@@ -172,11 +172,11 @@ function controllerStops(
       id: 'pods',
       atMs: at(made),
       isOutside: true,
-      title: message('A controller makes pods: {0}', podsMade.length),
+      title: message('A controller creates pods: {0}', podsMade.length),
       line: message('{0} saw too few', controllerOf(made)),
-      heading: message('Too few are there'),
+      heading: message('Too few pods'),
       text: message(
-        'The controller counts the pods and compares. It makes those that are missing. They have no node yet.',
+        'The controller compares the current and desired number of pods, and creates the missing ones. They have no node yet.',
       ),
       ...resultOf(made),
     });
@@ -188,8 +188,8 @@ function controllerStops(
       isOutside: true,
       title: message('A controller deletes pods: {0}', podsEnded.length),
       line: message('{0} saw too many', controllerOf(ended)),
-      heading: message('Too many are there'),
-      text: message('The controller counts the pods and compares. It deletes those that are too many.'),
+      heading: message('Too many pods'),
+      text: message('The controller compares the current and desired number of pods, and deletes the extra ones.'),
       ...resultOf(ended),
     });
   if (endpoints !== undefined)
@@ -197,13 +197,13 @@ function controllerStops(
       id: 'endpoints',
       atMs: at(endpoints.write),
       isOutside: true,
-      title: message('Requests may come'),
+      title: message('The endpoints are updated'),
       line: message('EndpointSlice {0}', endpoints.object.metadata.name),
-      heading: message('Requests may come'),
+      heading: message('The endpoints are updated'),
       text:
         request.spec.resource === 'services'
-          ? message('A controller lists the pods that the Service leads to. Every node sends requests there.')
-          : message('A controller adds the pod to the list of its Service. Every node sends requests there, too.'),
+          ? message('A controller lists the Service’s pods as its endpoints. Every node routes requests to them.')
+          : message('A controller adds the pod to its Service’s endpoints. Every node now routes requests to it, too.'),
       ...resultOf(endpoints.write),
     });
   return stops;
@@ -234,7 +234,9 @@ function podStops({ pod, decision, events }: Records, at: (write: RequestTrace) 
       title: message('The scheduler picks {0}', nodeName),
       line: message('for pod {0}; nodes looked at: {1}', shortName(name), decision?.status.nodes.length ?? 1),
       heading: message('Why {0}?', nodeName),
-      text: message('First the scheduler rules nodes out. Then it gives points to the rest. The most points win.'),
+      text: message(
+        'First the scheduler filters out nodes that don’t fit. Then it scores the rest. The highest score wins.',
+      ),
       ...resultOf(bound.write),
       ...(decision === undefined ? {} : { decision }),
     });
@@ -248,9 +250,9 @@ function podStops({ pod, decision, events }: Records, at: (write: RequestTrace) 
         pull === undefined
           ? message('the image is there already')
           : message('pulls {0}, {1}', pull.image, pull.duration),
-      heading: message('The only one that starts anything'),
+      heading: message('Only the kubelet starts containers'),
       text: message(
-        'The kubelet of {0} watches for pods with its name on them. It pulls the image and starts the container.',
+        'The kubelet of {0} watches for pods bound to its node. It pulls the image and starts the container.',
         nodeName,
       ),
       ...(running === undefined ? {} : resultOf(running.write)),
@@ -262,9 +264,11 @@ function podStops({ pod, decision, events }: Records, at: (write: RequestTrace) 
       atMs: at(ready.write),
       isOutside: true,
       title: message('Ready'),
-      line: message('the kubelet says so'),
+      line: message('reported by the kubelet'),
       heading: message('Ready'),
-      text: message('The container runs, and its checks have passed. Only now does a Service send requests to it.'),
+      text: message(
+        'The container is running, and its probes have passed. Only now does a Service send requests to it.',
+      ),
       ...resultOf(ready.write),
     });
   return stops;

@@ -36,13 +36,13 @@ export function repairTitle({
     case 'NetworkCut':
       return peer === undefined
         ? message('Connect {0} to the control plane again', node)
-        : message('Mend the wire between {0} and {1}', node, peer);
+        : message('Restore the network between {0} and {1}', node, peer);
     case 'NetworkSlow':
       return lossPercent === undefined
-        ? message('Make the wire between {0} and {1} fast again', node, peer ?? '')
-        : message('Lose no more packets between {0} and {1}', node, peer ?? '');
+        ? message('Make the network between {0} and {1} fast again', node, peer ?? '')
+        : message('Stop dropping packets between {0} and {1}', node, peer ?? '');
     case 'ComponentStopped':
-      if (component === 'kubelet') return message('Manage the containers of {0} again (kubelet)', node);
+      if (component === 'kubelet') return message('Start the kubelet on {0} again', node);
       return component === 'kube-proxy'
         ? message('Start kube-proxy on {0} again', node)
         : message('Start {0} again', component);
@@ -53,7 +53,7 @@ export function repairTitle({
     case 'DiskPressure':
       return message('Free the disk of {0}', node);
     case 'PIDPressure':
-      return message('Free the process numbers (PIDs) of {0}', node);
+      return message('Free the process IDs (PIDs) of {0}', node);
     case 'PodStuck':
       return message('Let {0} answer again', pod);
     case 'PodMemory':

@@ -40,25 +40,25 @@ function replayOf(flightMs = 100): RaftReplay {
 describe('the sentence of the Raft view', () => {
   it('says who leads, how the last election went, and who is out', () =>
     expect(told(second)).toEqual([
-      'etcd-2 leads. A change counts once 2 of 3 members have it.',
+      'etcd-2 is the leader. A change is committed once 2 of 3 members have it.',
       'It won the election of term 3 with 2 of 3 votes.',
       'etcd works without etcd-1.',
     ]));
   it('does not count a learner', () => {
     const voted = { votedFor: 'etcd-1' };
     expect(told(membersWith({ role: 'Leader', ...voted }, voted, {}, { role: 'Learner' }), 4)).toEqual([
-      'etcd-1 leads. A change counts once 2 of 3 members have it.',
+      'etcd-1 is the leader. A change is committed once 2 of 3 members have it.',
       'It won the election of term 2 with 2 of 3 votes.',
       'Back to one control plane',
     ]);
     expect(told(membersWith({ role: 'Candidate', votes: ['etcd-1'] }, {}, {}, { role: 'Learner' }))[0]).toBe(
-      'etcd-1 wants to lead in term 2. It has 1 of 3 votes.',
+      'etcd-1 is a candidate in term 2. It has 1 of 3 votes.',
     );
   });
   it('offers three control planes to a member that is alone, until they are asked for', () => {
     const one = membersWith({ role: 'Leader' });
     expect(told(one).at(-1)).toBe('Switch to three control planes');
-    expect(told(one, 3)).toEqual(['The number of control planes changes to 3 …', 'Running pods run on.']);
+    expect(told(one, 3)).toEqual(['The number of control planes changes to 3 …', 'Existing pods keep running.']);
   });
   it('does not believe a leader that is paused', () =>
     expect(told(membersWith({ role: 'Leader', state: 'Paused' }, {}, {}))[0]).toBe(
@@ -71,9 +71,9 @@ describe('slow motion', () => {
     const replay = replayOf();
     replay.setMembers(second, 1000);
     expect([1000, 1400, 1500].map((ms) => told(replay.membersAt(ms))[0])).toEqual([
-      'etcd-2 wants to lead in term 3. It has 1 of 3 votes.',
-      'etcd-2 wants to lead in term 3. It has 2 of 3 votes.',
-      'etcd-2 leads. A change counts once 2 of 3 members have it.',
+      'etcd-2 is a candidate in term 3. It has 1 of 3 votes.',
+      'etcd-2 is a candidate in term 3. It has 2 of 3 votes.',
+      'etcd-2 is the leader. A change is committed once 2 of 3 members have it.',
     ]);
   });
   it('shows an entry on the leader, then on a follower, and then as committed', () => {

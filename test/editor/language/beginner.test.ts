@@ -50,7 +50,7 @@ const mistakes: readonly (readonly [mistake: string, right: string, wrong: strin
   ['a port name that is too long', 'name: http', 'name: the-port-for-http', 'name: http'],
   ['a misspelt field', 'replicas: 2', 'replcias: 2'],
   ['a missing image', '          image: nginx\n', ''],
-  ['a key that is there twice', '  replicas: 2\n', '  replicas: 2\n  replicas: 3\n'],
+  ['a key that appears twice', '  replicas: 2\n', '  replicas: 2\n  replicas: 3\n'],
   ['a Service that selects nothing', '    app: shop\n  ports', '    app: shopp\n  ports'],
 ];
 

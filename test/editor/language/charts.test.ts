@@ -86,11 +86,7 @@ describe('a name in a template', () => {
     ['.Values.replica‸Count', '```yaml\n# How many pods run.\nreplicaCount: 2\n```', 'values.yaml replicaCount'],
     ['.Values.image.ta‸g', '```yaml\n# Empty: the chart\'s appVersion.\ntag: ""\n```', 'values.yaml tag'],
     ['.Chart.Na‸me', 'The name of the chart.\n\n```yaml\nname: web\n```', 'Chart.yaml name'],
-    [
-      'quo‸te 1',
-      'Puts double quotes around it, so that YAML reads a text.\n\n```yaml\n{{ .Values.port | quote }}\n```',
-      '',
-    ],
+    ['quo‸te 1', 'Adds double quotes, so that YAML reads a string.\n\n```yaml\n{{ .Values.port | quote }}\n```', ''],
     [
       'include "web.la‸bels" .',
       `\`\`\`yaml\n${saved['templates/_helpers.tpl']}\`\`\``,
@@ -124,7 +120,7 @@ describe('problems of a template', () => {
 
   it('of parsing and of executing are on their line, in plain words first', async () => {
     expect(await problemsAfter('| nindent 6', '| nindnet 6')).toMatchInlineSnapshot(`
-      "9 [{{- include "web.labels" . | nindnet 6 }}] error: There is no function \`nindnet\`. A value begins with a dot, and a text has quotes.
+      "9 [{{- include "web.labels" . | nindnet 6 }}] error: There is no function \`nindnet\`. A value begins with a dot, and a string needs quotes.
       parse error at (web/templates/deployment.yaml:9): function "nindnet" not defined"
     `);
     expect(await problemsAfter('            {{- end }}\n', '')).toMatchInlineSnapshot(`

@@ -42,7 +42,7 @@ describe('one problem, and a fix that undoes the slip:', () => {
     [
       'api',
       '```yaml\napi',
-      'error <```yaml> This line was copied with the manifest, but is no part of it. [Remove the line "```yaml"]',
+      'error <```yaml> This line was copied with the manifest, but is not part of it. [Remove the line "```yaml"]',
     ],
     [
       'api',
@@ -89,7 +89,7 @@ describe('one problem, and a fix that undoes the slip:', () => {
 describe('"Fix all"', () => {
   it('leaves the choice between two values to the user', () => {
     const text = pod.replace('    ports:', '    image: httpd\n    ports:');
-    expect(inEditor(text).said()).toEqual(['error <image> image is there twice [Remove the second image]']);
+    expect(inEditor(text).said()).toEqual(['error <image> image appears twice [Remove the second image]']);
     expect(inEditor(text).fixAll()).toBe(text);
   });
   it.each(['cat /etc/hosts', 'echo one two three', '> /tmp/log', '42'])(

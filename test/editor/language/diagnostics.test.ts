@@ -127,7 +127,7 @@ describe('problems in manifests', () => {
     ]));
 
   it('reports a key that is there twice', () =>
-    check(manifest('ConfigMap', 'data:\n  a: "1"\n  a: "2"\n'), ['<a> a is there twice -> ']));
+    check(manifest('ConfigMap', 'data:\n  a: "1"\n  a: "2"\n'), ['<a> a appears twice -> ']));
   it('reports YAML that does not parse, at its place', () => {
     const found = problems(manifest('ConfigMap', 'data:\n  a: "1\n'));
     expect(found.map((text) => text.replace(/<[^>]*>/s, '<>'))).toEqual(['<> The closing quote is missing. -> "']);

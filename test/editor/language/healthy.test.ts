@@ -51,6 +51,6 @@ describe('a manifest without mistakes', () => {
       'manifest/files/typo.yaml: DeploymentSpec has no field "replica". Did you mean "replicas"?',
       'manifest/files/web.yaml: apiVersion needs a value',
       'manifest/files/web.yaml: kind needs a value',
-      'quiet-shop/start/shop.yaml: This Service leads nowhere: no pod has the label app: shopp. Did you mean app: shop?',
+      'quiet-shop/start/shop.yaml: This Service has no endpoints: no pod has the label app: shopp. Did you mean app: shop?',
     ]));
 });

@@ -14,7 +14,7 @@ describe('Fix all keeps what a manifest means', () => {
     ],
     ['namespace', object('ConfigMap', '  namespace: dev\n  labels:\n    a: b\n  namespace: prod\n')],
   ])('makes no label of a second %s', (key, text) => {
-    expect(inEditor(text).said()).toEqual([`error <${key}> ${key} is there twice [Remove the second ${key}]`]);
+    expect(inEditor(text).said()).toEqual([`error <${key}> ${key} appears twice [Remove the second ${key}]`]);
     expect(inEditor(text).fixAll()).toBe(text);
   });
 

@@ -101,31 +101,31 @@ describe('a Service', () => {
   it('that finds its pods is right', () => check(`${deployment}---\n${service('app: web')}`, []));
   it('whose label is off by a letter', () =>
     check(`${deployment}---\n${service('app: wbe')}`, [
-      '<app: wbe> This Service leads nowhere: no pod has the label app: wbe. Did you mean app: web?',
+      '<app: wbe> This Service has no endpoints: no pod has the label app: wbe. Did you mean app: web?',
     ]));
   it('that names another app on purpose gets no guess', () => {
     const text = deployment.replaceAll('web', 'numbers-web');
     check(`${text}---\n${service('app: numbers-api', '80')}`, []);
     check(`${text}---\n${service('app: numbers', '80')}`, []);
     check(`${text}---\n${service('app: numbres-web', '80')}`, [
-      '<app: numbres-web> This Service leads nowhere: no pod has the label app: numbres-web. Did you mean app: numbers-web?',
+      '<app: numbres-web> This Service has no endpoints: no pod has the label app: numbres-web. Did you mean app: numbers-web?',
     ]);
   });
   it('whose key is off by a letter', () =>
     check(`${deployment}---\n${service('ap: web')}`, [
-      '<ap: web> This Service leads nowhere: no pod has the label ap: web. Did you mean app: web?',
+      '<ap: web> This Service has no endpoints: no pod has the label ap: web. Did you mean app: web?',
     ]));
   it('whose label is off by a letter from a pod of the cluster', () =>
     check(
       service('app: wbe', '80'),
-      ['<app: wbe> This Service leads nowhere: no pod has the label app: wbe. Did you mean app: web?'],
+      ['<app: wbe> This Service has no endpoints: no pod has the label app: wbe. Did you mean app: web?'],
       { live: allKindsWithPods({ app: 'web' }) },
     ));
   it('that finds nothing at all, once the cluster is known', () => {
     check(service('app: other', '80'), []);
     check(
       service('app: other', '80'),
-      ['<app: other> This Service leads nowhere yet: no pod has the label app: other.'],
+      ['<app: other> This Service has no endpoints yet: no pod has the label app: other.'],
       {
         live: allKindsWithPods(),
       },

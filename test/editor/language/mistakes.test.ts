@@ -69,7 +69,7 @@ describe('syntax', () => {
       '  selector:\n',
       '   selector:\n',
       '   selector:',
-      'The indentation of this line does not fit the lines above it.',
+      'The indentation of this line does not match the lines above it.',
     ));
   it('a line that is not indented enough', () =>
     checkChange(
@@ -77,7 +77,7 @@ describe('syntax', () => {
       '  replicas: 3\n',
       ' replicas: 3\n',
       ' replicas: 3',
-      'The indentation of this line does not fit the lines above it.',
+      'The indentation of this line does not match the lines above it.',
     ));
   it('a line between two levels', () =>
     checkChange(
@@ -85,7 +85,7 @@ describe('syntax', () => {
       '      image: nginx',
       '     image: nginx',
       '     image: nginx',
-      'The indentation of this line does not fit the lines above it.',
+      'The indentation of this line does not match the lines above it.',
     ));
   it('an image beside its container', () =>
     checkChange(
@@ -129,13 +129,13 @@ describe('syntax', () => {
       '  replicas: 3\n',
       '  replicas: 3\n  replicas: 4\n',
       '  replicas: 4',
-      'replicas is there twice',
+      'replicas appears twice',
     ));
   it('a map that is there twice becomes one', () =>
     check(
       deployment.replace('  name: web\n', '  name: web\n  labels:\n    app: web\n  labels:\n    tier: front\n'),
       '  labels:',
-      'labels is there twice',
+      'labels appears twice',
       deployment.replace('  name: web\n', '  name: web\n  labels:\n    app: web\n    tier: front\n'),
     ));
 });
@@ -248,7 +248,7 @@ describe('the rules of Kubernetes', () => {
       '        app: web\n    spec',
       '        app: wbe\n    spec',
       '      labels:',
-      'The selector and the labels of the pod template differ, so these pods would never be found.\nspec.template.metadata.labels: Invalid value: {"app":"wbe"}: `selector` does not match template `labels`',
+      'The selector does not match the labels of the pod template, so these pods would never be found.\nspec.template.metadata.labels: Invalid value: {"app":"wbe"}: `selector` does not match template `labels`',
     ));
   it('a template without labels', () =>
     checkChange(
@@ -256,7 +256,7 @@ describe('the rules of Kubernetes', () => {
       '    metadata:\n      labels:\n        app: web\n',
       '',
       '  template:',
-      'The selector and the labels of the pod template differ, so these pods would never be found.\nspec.template.metadata.labels: Invalid value: null: `selector` does not match template `labels`',
+      'The selector does not match the labels of the pod template, so these pods would never be found.\nspec.template.metadata.labels: Invalid value: null: `selector` does not match template `labels`',
     ));
   it('a port name that is too long', () => {
     const called = (name: string) => pod.replace('name: http', `name: ${name}`);

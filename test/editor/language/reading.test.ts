@@ -75,12 +75,12 @@ describe('Apply says what it skips:', () => {
         `# only a comment\n---\n${configMap('a')}---\n\nport: 80\n---\napiVersion: skaffold/v4beta6\nkind: Config\n---\n`,
       ),
     ).toEqual([
-      '9: This is no manifest, because it has no apiVersion and kind.',
-      '11: This Config configures a tool, and is no object for the cluster.',
+      '9: This is not a manifest, because it has no apiVersion and kind.',
+      '11: This Config configures a tool, and is not an object for the cluster.',
     ]));
   it('items of a List that are no objects', () =>
     expect(skippedIn('apiVersion: v1\nkind: List\nitems:\n- a.yaml\n---\napiVersion: v1\nkind: List\n')).toEqual([
-      '4: This item of the List is no object.',
+      '4: This item of the List is not an object.',
       '6: This List has no items.',
     ]));
   it('the templates of a chart', () =>

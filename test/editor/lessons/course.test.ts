@@ -32,6 +32,24 @@ function skillOf(command: string): string {
 /** Loops and other long commands have a button, because typing them teaches nothing. */
 const longLength = 80;
 
+/** The resources that a beginner looks for by title. Role and RoleBinding stand for their cluster-wide kinds too. */
+const resourcesByLesson = {
+  'node-down': { en: ['Node'], ko: ['노드'] },
+  'first-app': { en: ['Pod'], ko: ['파드'] },
+  rollout: { en: ['Deployment', 'ReplicaSet'], ko: ['디플로이먼트', '레플리카셋'] },
+  daemonset: { en: ['DaemonSet'], ko: ['데몬셋'] },
+  statefulset: { en: ['StatefulSet'], ko: ['스테이트풀셋'] },
+  expose: { en: ['Service'], ko: ['서비스'] },
+  ingress: { en: ['Ingress'], ko: ['인그레스'] },
+  configuration: { en: ['ConfigMap', 'Secret'], ko: ['컨피그맵', '시크릿'] },
+  jobs: { en: ['Jobs and CronJobs'], ko: ['잡과 크론잡'] },
+  namespaces: { en: ['Namespace'], ko: ['네임스페이스'] },
+  admission: { en: ['ResourceQuota'], ko: ['리소스쿼터'] },
+  volumes: { en: ['PersistentVolume', 'claim'], ko: ['퍼시스턴트볼륨', '클레임'] },
+  'network-policy': { en: ['NetworkPolicies'], ko: ['네트워크폴리시'] },
+  rbac: { en: ['ServiceAccount', 'Roles', 'RoleBinding'], ko: ['서비스어카운트', '롤', '롤바인딩'] },
+};
+
 describe('the course', () => {
   it.each(['en', 'ko'] as const)('knows each lesson once: it exists, or it says what is missing (%s)', (language) => {
     const { chapters, path, coming, ways } = readCourse(language);
@@ -48,6 +66,12 @@ describe('the course', () => {
   it.each(['en', 'ko'] as const)('begins each title with its topic, broken clusters aside (%s)', async (language) => {
     const titles = (await readLessons(language)).filter((one) => !isBrokenCluster(one)).map(({ title }) => title);
     expect(titles.filter((title) => !/^[^:]*[^:\s]: \S/.test(title))).toEqual([]);
+  });
+
+  it.each(['en', 'ko'] as const)('names each basic resource in the title of its lesson (%s)', async (language) => {
+    const titles = new Map((await readLessons(language)).map(({ id, title }) => [id, title]));
+    for (const [id, names] of Object.entries(resourcesByLesson))
+      for (const name of names[language]) expect(titles.get(id), id).toContain(name);
   });
 
   it('has a home for every concept of the documents, which coverage.md lists', () => {

@@ -57,15 +57,15 @@ describe('the replay of a command', () => {
     expect(sentences(replay, 0)).toMatchInlineSnapshot(`
       [
         "You ask the API server to create Deployment web, Service web.",
-        "The API server checks who asks (kubernetes-admin), if they may, and if the request is valid.",
+        "The API server runs authentication (kubernetes-admin), authorization and admission.",
         "The API server saves the change in etcd, and answers. The rest happens without you.",
         "The Deployment controller sees the change, and creates ReplicaSet web-X.",
         "The ReplicaSet controller sees that 3 pods are missing, and creates them. They have no node yet.",
         "The scheduler chooses a node for each of the 3 pods, and tells only the API server.",
-        "Each kubelet hears of its pods from the API server, and has its runtime start the containers.",
+        "Each kubelet sees its pods through its watch, and has its runtime start the containers.",
         "The kubelet of node-N tells the API server: web-X is ready.",
         "The EndpointSlice controller lists the ready pods behind Service web: now 3.",
-        "On each node, kube-proxy hears of the list from the API server, and updates the rules for the Service.",
+        "On each node, kube-proxy gets the endpoints from the API server, and updates the rules for the Service.",
       ]
     `);
     expect(
@@ -121,12 +121,12 @@ describe('the replay of a command', () => {
     expect(sentences(replay, 0)).toMatchInlineSnapshot(`
       [
         "You ask the API server to delete Pod web-X.",
-        "The API server checks who asks (kubernetes-admin), if they may, and if the request is valid.",
+        "The API server runs authentication (kubernetes-admin), authorization and admission.",
         "The API server saves the change in etcd, and answers. The rest happens without you.",
         "The ReplicaSet controller sees that a pod is missing, and creates it. It has no node yet.",
         "The scheduler chooses node-N for the pod, and tells only the API server.",
         "The kubelet has the runtime stop the containers. Then it tells the API server to remove the pod.",
-        "The kubelet of node-N hears of it from the API server, and has the runtime start the containers.",
+        "The kubelet of node-N sees it through its watch, and has the runtime start the containers.",
         "The kubelet of node-N tells the API server: web-X is ready.",
       ]
     `);
@@ -142,7 +142,7 @@ describe('the replay of a command', () => {
         "The ReplicaSet controller sees too many pods, and deletes 1.",
         "The kubelet has the runtime stop the containers. Then it tells the API server to remove the pod.",
         "The EndpointSlice controller lists the ready pods behind Service web: now 3.",
-        "On each node, kube-proxy hears of the list from the API server, and updates the rules for the Service.",
+        "On each node, kube-proxy gets the endpoints from the API server, and updates the rules for the Service.",
       ]
     `);
     const containers = [{ name: 'nginx', image: 'nginx:1.27' }];
@@ -151,14 +151,14 @@ describe('the replay of a command', () => {
         "The Deployment controller sees the change, and creates ReplicaSet web-X.",
         "The ReplicaSet controller sees that a pod is missing, and creates it. It has no node yet.",
         "The scheduler chooses node-N for the pod, and tells only the API server.",
-        "The kubelet of node-N hears of it from the API server, and has the runtime start the containers.",
+        "The kubelet of node-N sees it through its watch, and has the runtime start the containers.",
         "The kubelet of node-N tells the API server: web-X is ready.",
         "The Deployment controller sets the replicas of ReplicaSet web-X to 2.",
         "The ReplicaSet controller sees too many pods, and deletes 1.",
         "The kubelet has the runtime stop the containers. Then it tells the API server to remove the pod.",
         "It goes on like this, round by round. More pods created: 2, deleted: 2.",
         "The EndpointSlice controller lists the ready pods behind Service web: now 3.",
-        "On each node, kube-proxy hears of the list from the API server, and updates the rules for the Service.",
+        "On each node, kube-proxy gets the endpoints from the API server, and updates the rules for the Service.",
       ]
     `);
     expect(sentences(await run({ verb: 'delete', ...deployments, name: 'web' }))).toMatchInlineSnapshot(`
@@ -167,7 +167,7 @@ describe('the replay of a command', () => {
         "A controller deletes the pods too, 3 in all.",
         "The kubelet has the runtime stop the containers. Then it tells the API server to remove the pod.",
         "The EndpointSlice controller lists the ready pods behind Service web: now 0.",
-        "On each node, kube-proxy hears of the list from the API server, and updates the rules for the Service.",
+        "On each node, kube-proxy gets the endpoints from the API server, and updates the rules for the Service.",
       ]
     `);
   });
@@ -203,7 +203,7 @@ describe('the replay of a command', () => {
           "isRefused": true,
           "passed": 1,
         },
-        "Refused at the second check: jane may not do this.",
+        "Authorization failed: jane has no permission to do this.",
       ]
     `);
     expect(endOf(await run(createWeb(-1)))).toMatchInlineSnapshot(`
@@ -213,7 +213,7 @@ describe('the replay of a command', () => {
           "isRefused": true,
           "passed": 2,
         },
-        "Refused at the third check: the request is not valid. Nothing is saved.",
+        "Validation failed: the request is not valid. Nothing is saved.",
       ]
     `);
     await run({
@@ -229,7 +229,7 @@ describe('the replay of a command', () => {
           "isRefused": true,
           "passed": 2,
         },
-        "Refused at the third check: an admission rule forbids it. Nothing is saved.",
+        "Admission control refused the request. Nothing is saved.",
       ]
     `);
     expect(endOf(await run(createWeb(1)))).toMatchInlineSnapshot(`

@@ -63,19 +63,19 @@ describe('the story of a request', () => {
     expect(
       story.stops.filter(({ isOutside }) => !isOutside).map(({ title, line }) => [title, line].map(textOf)),
     ).toEqual([
-      ['Who are you?', 'kubernetes-admin'],
-      ['May you do this?', 'yes: the group system:masters may do everything'],
-      ['Is it complete and allowed?', '12 fields filled in, nothing refused'],
+      ['Authentication: who are you?', 'kubernetes-admin'],
+      ['Authorization: may you do this?', 'yes: the group system:masters may do everything'],
+      ['Admission: is it acceptable?', '12 fields filled in, nothing refused'],
     ]);
     expect(outside(story)).toEqual([
       'kubectl sends one object (-)',
-      'etcd writes it down (deployments)',
-      'A controller makes a ReplicaSet (replicasets)',
-      'A controller makes pods: 2 (pods)',
+      'etcd stores it (deployments)',
+      'A controller creates a ReplicaSet (replicasets)',
+      'A controller creates pods: 2 (pods)',
       'The scheduler picks node-N (pods)',
       'The kubelet of node-N starts it (pods)',
       'Ready (pods)',
-      'Requests may come (endpointslices)',
+      'The endpoints are updated (endpointslices)',
     ]);
     const scheduled = story.stops.find(({ id }) => id === 'schedule');
     expect(scheduled?.decision?.metadata.name).toBe(scheduled?.object?.name);
@@ -98,8 +98,8 @@ describe('the story of a request', () => {
       'spec.template.spec.containers.0.image: "nginx" → "nginx:1.27"',
     ]);
     expect(outside(story).slice(2, 5)).toEqual([
-      'A controller makes a ReplicaSet (replicasets)',
-      'A controller makes pods: 2 (pods)',
+      'A controller creates a ReplicaSet (replicasets)',
+      'A controller creates pods: 2 (pods)',
       'The scheduler picks node-N (pods)',
     ]);
   });
@@ -120,8 +120,8 @@ describe('the story of a request', () => {
       { verb: 'delete' },
       [
         'kubectl asks to delete one object (-)',
-        'etcd writes it down (pods)',
-        'A controller makes pods: 1 (pods)',
+        'etcd stores it (pods)',
+        'A controller creates pods: 1 (pods)',
         'The scheduler picks node-N (pods)',
         'The kubelet of node-N starts it (pods)',
         'Ready (pods)',
@@ -129,7 +129,7 @@ describe('the story of a request', () => {
     ],
     [
       { verb: 'patch', patchType: 'application/merge-patch+json', body: { metadata: { labels: { a: 'b' } } } },
-      ['kubectl sends one object (-)', 'etcd writes it down (pods)'],
+      ['kubectl sends one object (-)', 'etcd stores it (pods)'],
     ],
   ] as const)('does not call a running pod newly ready after %j', async (change, stops) => {
     const cluster = await startSmallCluster();
@@ -155,7 +155,7 @@ describe('the story of a request', () => {
     });
     expect(outside(story)).toEqual([
       'kubernetes-admin sends one object (-)',
-      'etcd writes it down (deployments)',
+      'etcd stores it (deployments)',
       'A controller changes a ReplicaSet (replicasets)',
       'A controller deletes pods: 2 (pods)',
     ]);

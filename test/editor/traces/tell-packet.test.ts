@@ -24,7 +24,7 @@ it('a packet through a Service and a policy to another node', async () =>
     node: The Service web chooses the pod web
     node: node-1 sends it to node-2
     node: It reaches node-2
-    node: The bridge of node-2 passes it on
+    node: The bridge of node-2 forwards it
     node: The NetworkPolicy “customers-only” allows it
     receiver: It arrives at web
     A program listens on this port, and gets it."
@@ -32,23 +32,23 @@ it('a packet through a Service and a policy to another node', async () =>
 
 it('a packet that a policy drops', async () =>
   expect(await told({ from: { pod: 'stranger' }, to: { pod: 'web' } })).toMatchInlineSnapshot(`
-    "The NetworkPolicy “customers-only” drops it. The sender waits in vain.
+    "The NetworkPolicy “customers-only” drops it. The client times out.
     sender: It leaves the pod stranger
     node: node-3 sends it to node-2
     node: It reaches node-2
-    node: The bridge of node-2 passes it on
+    node: The bridge of node-2 forwards it
     node: The NetworkPolicy “customers-only” drops it
-    It selects web, and no rule lets this packet in."
+    It selects web, and no ingress rule allows this packet."
   `));
 
 it('a packet from outside through the port of another node', async () =>
   expect(await told({ from: { address: '172.18.0.1' }, to: { node: 'node-3' }, port: 30080 })).toMatchInlineSnapshot(`
     "It arrives at cache.
     node: The Service cache chooses the pod cache
-    node: node-3 writes itself in as the sender
+    node: node-3 makes itself the source (SNAT)
     node: node-3 sends it to node-1
     node: It reaches node-1
-    node: The bridge of node-1 passes it on
+    node: The bridge of node-1 forwards it
     receiver: It arrives at cache
     A program listens on this port, and gets it."
   `));
@@ -67,10 +67,10 @@ it('packets that get nowhere', async () => {
   }
   expect(ends).toMatchInlineSnapshot(`
     [
-      "It is refused. The sender hears that at once. The Service empty has no pod that may get it.",
-      "It is lost. The sender waits in vain. This node has no rule for this address and port: no Service has them, or its kube-proxy is stopped.",
-      "It is refused. The sender hears that at once. No program listens on its port 81.",
-      "Nobody has this address. Nobody has this address. The lab has no way to the internet, either.",
+      "It is refused. The client gets an error at once. The Service empty has no endpoint for it.",
+      "It is lost. The client times out. This node has no rule for this address and port: no Service has them, or its kube-proxy is stopped.",
+      "It is refused. The client gets an error at once. No program listens on its port 81.",
+      "No host has this address. No host has this address, and the lab has no route to the internet.",
     ]
   `);
 });

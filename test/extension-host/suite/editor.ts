@@ -63,10 +63,7 @@ describe('the editor, before anything is applied', () => {
     const tookMs = performance.now() - startedMs;
     console.log(`      ${tookMs.toFixed(0)} ms from the edit to the API server’s answer`);
     assert.ok(tookMs <= answerMsMax);
-    assert.match(
-      problem?.message ?? '',
-      /^The quota few of the namespace does not allow that much\.\n.*exceeded quota: few/,
-    );
+    assert.match(problem?.message ?? '', /^This exceeds the namespace’s quota few\.\n.*exceeded quota: few/);
     const { items } = await store.resource(configMaps).list({ namespace: 'small' });
     assert.deepEqual(
       items.map((item) => item.metadata.name),
@@ -141,7 +138,7 @@ describe('the editor, before anything is applied', () => {
       `apiVersion: v1\nkind: Service\nmetadata:\n  name: editor\nspec:\n  selector:\n    app: ${label}\n  ports:\n    - port: 80\n`;
     const document = await openText(`${service('nobody-has-this')}`);
     const [problem] = await eventually('a warning', () => problemsOf(document).length > 0 && problemsOf(document));
-    assert.equal(problem?.message, 'This Service leads nowhere yet: no pod has the label app: nobody-has-this.');
+    assert.equal(problem?.message, 'This Service has no endpoints yet: no pod has the label app: nobody-has-this.');
     const both = await openText(`${deployment}---\n${service('editor')}`);
     const edit = await vscode.commands.executeCommand<vscode.WorkspaceEdit>(
       'vscode.executeDocumentRenameProvider',

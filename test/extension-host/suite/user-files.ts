@@ -113,7 +113,7 @@ describe('the files of a user', () => {
     const nothing = write('nothing.yaml', '# a list\n- one\n');
     for (const command of ['apply', 'diff', 'deleteManifests']) {
       await run(command, nothing);
-      assert.match(await notice(), /^Skipped the document in nothing\.yaml, line 2: This is no manifest/, command);
+      assert.match(await notice(), /^Skipped the document in nothing\.yaml, line 2: This is not a manifest/, command);
     }
     await run('diff', write('two.yaml', `${configMap('one')}---\n${configMap('two')}`));
     assert.match(await notice(), /^Skipped the document in two\.yaml, line 8: Diff shows one object at a time\./);

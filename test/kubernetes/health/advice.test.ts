@@ -82,7 +82,7 @@ describe('in a cluster', () => {
     expect(await idsAfter(10_000)).toEqual([]);
     expect(tell(await clinic.reason('budget-blocks'))).toMatchInlineSnapshot(`
       "none PodDisruptionBudget web (allows no eviction)
-      This budget allows no eviction, so a drain of its pods’ nodes would wait. Ready pods that it demands: 2. Pods that there are: 2.
+      This PodDisruptionBudget allows no eviction, so a drain of its pods’ nodes would wait. Ready pods required: 2. Existing pods: 2.
       It is set to: minAvailable: [2]
       (Open manifest) manifest of PodDisruptionBudget"
     `);
@@ -95,7 +95,7 @@ describe('in a cluster', () => {
     await deployment('slow', 'replicas: 1', 'readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 120}');
     expect(tell(await clinic.reason('probe-delay'))).toMatchInlineSnapshot(`
       "warning Pod web-… (not ready)
-      Running, but not ready, so it gets no requests. Its first readiness check comes 50 minutes after its start.
+      Running, but not ready, so it gets no requests. Its first readiness probe runs 50 minutes after it starts.
       It is set to: initialDelaySeconds: [3000]
       (Open manifest) manifest of Deployment"
     `);

@@ -78,7 +78,7 @@ describe('an Application', () => {
     const drifted = { ...synced, resources: [scaled] };
     expect(told(application(drifted))).toEqual([
       'application-drift',
-      'Deployment web is not as Git says. A sync undoes the change. To keep it, commit it.',
+      'Deployment web is out of sync with Git. A sync undoes the change. To keep it, commit it.',
       'The cluster has: spec.replicas: [5] but Git says: 2',
       '(Sync)',
       '(Show Diff)',

@@ -54,8 +54,8 @@ it('an autoscaler whose pods have no request', async () => {
   const reason = await clinic.reason('autoscaler-requests');
   expect(tell(reason)).toMatchInlineSnapshot(`
     "warning HorizontalPodAutoscaler shop (no request)
-    The autoscaler cannot tell how busy the pods are. It counts in percent of the request, and the container main requests no cpu.
-    Measured / wanted: [cpu: <unknown>/80%]
+    The autoscaler cannot calculate the pods’ utilization. Utilization is a percentage of the request, and the container main requests no cpu.
+    Current / target: [cpu: <unknown>/80%]
     (Request cpu: 100m) Deployment shop: spec.template.spec.containers.0.resources.requests.cpu = "100m"
     (Open manifest) manifest of Deployment"
   `);
@@ -93,8 +93,8 @@ it('an autoscaler at its maximum, for as long as the load runs', async () => {
   expect(await press()).toBe('started');
   expect(tell(await clinic.reason('autoscaler-maximum')).replace(/\d+%\//, '…%/')).toMatchInlineSnapshot(`
     "warning HorizontalPodAutoscaler shop (at its maximum)
-    More pods are needed, but the autoscaler may not go above 1.
-    Measured / wanted: cpu: …%/80%
+    More pods are needed, but the autoscaler’s maximum is 1.
+    Current / target: cpu: …%/80%
     (Allow 2 pods) HorizontalPodAutoscaler shop: spec.maxReplicas = 2
     (Open manifest) manifest of HorizontalPodAutoscaler"
   `);

@@ -40,8 +40,8 @@ it('an image that cannot be fetched', () => {
   expect(
     told('image-unreachable', waiting('ImagePullBackOff', 'Back-off pulling image "nginx": ErrImagePull: i/o timeout')),
   ).toMatchInlineSnapshot(`
-    "error Pod web (image not fetched)
-    The image nginx cannot be fetched.
+    "error Pod web (image pull failed)
+    The image nginx cannot be pulled.
     The node says: i/o timeout
     (Open manifest) manifest of Pod"
   `);
@@ -60,8 +60,8 @@ it('a program that waits for its folder to be trusted', () => {
 
 it('a reason that no rule knows', () => {
   expect(told('other', waiting('CreateContainerError', 'context deadline exceeded'))).toMatchInlineSnapshot(`
-    "error Pod web (does not run)
-    This pod does not run.
+    "error Pod web (not running)
+    This pod is not running.
     Kubernetes says: context deadline exceeded
     (Describe) description of Pod"
   `);
@@ -130,7 +130,7 @@ it('a Node.js program more than the lab runs', () => {
   const reason = reasonOf(pod, 'Pod', { ...view, logOf: () => logFacts(labIsFullText) });
   expect([reason?.id, reason && tell(reason).split('\n')[1]]).toEqual([
     'crash-lab-full',
-    'The lab cannot run more Node.js or Python programs at a time. Ask for fewer pods, or delete pods and containers that you do not need.',
+    'The lab cannot run more Node.js or Python programs at a time. Scale down, or delete pods and containers that you do not need.',
   ]);
 });
 
@@ -140,7 +140,7 @@ it('a ReplicaSet whose pods the full store refuses, like its events', () => {
   const reason = reasonOf(set as unknown as ReplicaSet, 'ReplicaSet', view);
   expect([reason?.id, reason && tell(reason).split('\n')[1]]).toEqual([
     'store-full',
-    'The cluster has no room to store more objects. Delete what you do not need, first the workload with the most or the largest objects.',
+    'The cluster has no space to store more objects. Delete what you do not need, first the workload with the most or the largest objects.',
   ]);
 });
 

@@ -39,7 +39,7 @@ it('a mistyped name, for a minute', async () => {
   await run('curl -s websiet');
   expect(tell(await clinic.reason('name-unknown'))).toMatchInlineSnapshot(`
     "none Pod client (unknown name)
-    This pod calls “websiet”, but finds no such name. The namespace default has no Service called “websiet”.
+    This pod calls “websiet”, but DNS cannot resolve that name. The namespace default has no Service called “websiet”.
     A similar name: website
     (Open manifest) manifest of Pod"
   `);
@@ -50,7 +50,7 @@ it('a Service of another namespace, until this one has it too', async () => {
   await run('curl -s db');
   expect(tell(await clinic.reason('name-elsewhere'))).toMatchInlineSnapshot(`
     "none Pod client (unknown name)
-    This pod calls “db”, but finds no such name. A Service called “db” is not in the namespace default, but in shop.
+    This pod calls “db”, but DNS cannot resolve that name. A Service called “db” is not in the namespace default, but in shop.
     From here, its name is: db.shop
     (Open manifest) manifest of Pod"
   `);
@@ -80,9 +80,9 @@ it('a name without search domains, with a variable, or of a pod alone', async ()
   expect(clinic.keeper.current.flatMap((reason) => tell(reason).split('\n').slice(1, -1)).sort()).toEqual([
     'From here, its name is: db-0.store',
     'From here, its name is: db.shop.svc.cluster.local',
-    'This pod calls “$(HOST)”, but finds no such name. A variable was not replaced. Kubernetes replaces only $(NAME), and in env only with a variable above it.',
-    'This pod calls “db-0”, but finds no such name. A pod has a DNS name only below its headless Service.',
-    'This pod calls “db.shop.”, but finds no such name. The Service exists, but this lookup uses no search domains, as with the resolver of nginx.',
+    'This pod calls “$(HOST)”, but DNS cannot resolve that name. A variable was not replaced. Kubernetes replaces only $(NAME), and in env only with a variable above it.',
+    'This pod calls “db-0”, but DNS cannot resolve that name. A pod has a DNS name only below its headless Service.',
+    'This pod calls “db.shop.”, but DNS cannot resolve that name. The Service exists, but this lookup uses no search domains, as with the resolver of nginx.',
   ]);
 });
 
@@ -92,7 +92,7 @@ it('a pod that asks the DNS of its node', async () => {
   await run('curl -s website', 'outsider');
   expect(tell(await clinic.reason('name-dns-policy'))).toMatchInlineSnapshot(`
     "none Pod outsider (unknown name)
-    This pod calls “website”, but finds no such name. The Service exists, but this pod asks its node’s DNS, which knows no Services.
+    This pod calls “website”, but DNS cannot resolve that name. The Service exists, but this pod asks its node’s DNS, which knows no Services.
     It is set to: dnsPolicy: [Default]
     (Open manifest) manifest of Pod"
   `);
@@ -118,7 +118,7 @@ it('a call to a port that the Service lacks, once for all callers, until it has 
   for (const from of ['client', 'web']) await run('curl -s -m 1 website:8080', from);
   expect(tell(await clinic.reason('call-wrong-port'))).toMatchInlineSnapshot(`
     "none Service website (called on another port)
-    This Service is called on the port 8080/TCP, which it does not have. Either the caller or the Service has the wrong port.
+    This Service is called on the port 8080/TCP, which it does not have. Either the client or the Service has the wrong port.
     client calls: website:8080/TCP but the Service has: 80/TCP
     (Open manifest) manifest of Service"
   `);
@@ -132,7 +132,7 @@ it('a targetPort on which the pod does not listen, until it is changed', async (
   await run('curl -s website');
   expect(tell(await clinic.reason('call-refused'))).toMatchInlineSnapshot(`
     "none Service website (wrong port)
-    A pod of this Service refuses its calls. It sends requests to port 81; the program listens on 80.
+    A pod of this Service refuses connections. It sends requests to port 81; the program listens on 80.
     It is set to: targetPort: [81]
     (Open manifest) manifest of Service"
   `);
@@ -164,7 +164,7 @@ it('a request that RBAC refuses to a pod, until it is granted, but no question a
   await list(inPod);
   expect(tell(await clinic.reason('request-forbidden'))).toMatchInlineSnapshot(`
     "none Pod client (request refused)
-    The API server refuses this pod’s request “list secrets”. No binding allows it to the ServiceAccount default in the namespace shop.
+    The API server refuses this pod’s request “list secrets”. No binding grants this permission to the ServiceAccount default in the namespace shop.
     Run: kubectl auth can-i list secrets -n shop --as system:serviceaccount:default:default
     (Open manifest) manifest of Pod"
   `);
@@ -187,8 +187,8 @@ it('a request that fits no rule of an Ingress, but no icon, no foreign host and 
   expect([(await calls()).length, await idsAfter(1_000)]).toEqual([2, []]);
   await visit('school.localhost', '/events');
   expect(tell(await clinic.reason('ingress-no-rule'))).toMatchInlineSnapshot(`
-    "none Ingress door (no rule fits)
-    A request has got 404, because no rule of an Ingress fits it. No rule has its path.
+    "none Ingress door (no rule matches)
+    A request got 404, because no Ingress rule matches it. No rule has its path.
     The request is for: school.localhost/events but this Ingress has: school.localhost/news
     (Open manifest) manifest of Ingress"
   `);

@@ -36,14 +36,14 @@ spec:
   `);
   expect(await mend('ingress-service')).toMatchInlineSnapshot(`
     "warning Ingress door (no such Service)
-    A rule of this Ingress leads nowhere. There is no Service called “shpo”.
+    A rule of this Ingress has no valid backend. There is no Service called “shpo”.
     It is set to: name: sh[po]
     (Change to shop) Ingress door: spec.rules.0.http.paths.0.backend.service.name = "shop"
     (Open manifest) manifest of Ingress"
   `);
   expect(await mend('ingress-port')).toMatchInlineSnapshot(`
     "warning Ingress door (wrong port)
-    A rule of this Ingress leads nowhere. The Service shop has no port 8080.
+    A rule of this Ingress has no valid backend. The Service shop has no port 8080.
     It is set to: port: [8080] but the Service has: 80
     (Change to 80) Ingress door: spec.rules.0.http.paths.0.backend.service.port = {"number":80}
     (Open manifest) manifest of Ingress"

@@ -28,8 +28,8 @@ it('a Job that has used up its retries is one problem, with the log line of its 
   expect(
     await told('job-failed', job(`backoffLimit: 1, ${template('echo no space left; exit 1')}`)),
   ).toMatchInlineSnapshot(`
-    "error Job backup (gave up)
-    This Job has failed, and does not try again. Its backoffLimit is 1, and it has used up these retries.
+    "error Job backup (failed)
+    This Job has failed, and will not retry. Its backoffLimit is 1, and it has used up these retries.
     Last line of the log: no space left
     (Open log) log of Pod
     (Open manifest) manifest of Job"
@@ -41,8 +41,8 @@ it('a Job whose pod was deleted with its log', async () => {
   expect(
     await told('job-failed', job(`backoffLimit: 1, ${template('exit 1', { policy: 'OnFailure' })}`)),
   ).toMatchInlineSnapshot(`
-    "error Job backup (gave up)
-    This Job has failed, and does not try again. Its pod was deleted with the log. With restartPolicy: Never, failed pods stay.
+    "error Job backup (failed)
+    This Job has failed, and will not retry. Its pod was deleted with the log. With restartPolicy: Never, failed pods stay.
     Kubernetes says: BackoffLimitExceeded: Job has reached the specified backoff limit
     (Open manifest) manifest of Job"
   `);
@@ -51,8 +51,8 @@ it('a Job whose pod was deleted with its log', async () => {
 it('a Job with failed indexes', async () => {
   const spec = 'completionMode: Indexed, completions: 3, backoffLimitPerIndex: 0';
   expect(await told('job-failed', job(`${spec}, ${template('exit $JOB_COMPLETION_INDEX')}`))).toMatchInlineSnapshot(`
-    "error Job backup (gave up)
-    This Job has failed, and does not try again. These indexes have failed: 1,2.
+    "error Job backup (failed)
+    This Job has failed, and will not retry. These indexes have failed: 1,2.
     Kubernetes says: FailedIndexes: Job has failed indexes
     (Open log) log of Pod
     (Open manifest) manifest of Job"
@@ -61,8 +61,8 @@ it('a Job with failed indexes', async () => {
 
 it('a Job that takes too long', async () => {
   expect(await told('job-deadline', job(`activeDeadlineSeconds: 5, ${template('sleep 60')}`))).toMatchInlineSnapshot(`
-    "error Job backup (time is up)
-    This Job was not done in time, so it was stopped. Its activeDeadlineSeconds is 5.
+    "error Job backup (deadline exceeded)
+    This Job exceeded its deadline, so it was stopped. Its activeDeadlineSeconds is 5.
     Kubernetes says: DeadlineExceeded: Job was active longer than specified deadline
     (Open manifest) manifest of Job"
   `);
@@ -103,16 +103,16 @@ it('a CronJob that waits for its last Job', async () => {
   expect(
     await told('cron-missed', cronJob('concurrencyPolicy: Forbid,', template('sleep 999'))),
   ).toMatchInlineSnapshot(`
-    "warning CronJob backup (missed a start)
-    This CronJob has missed a start. The Job backup-29453761 still runs, and concurrencyPolicy is Forbid.
+    "warning CronJob backup (missed a run)
+    This CronJob has missed a scheduled run. The Job backup-29453761 is still running, and concurrencyPolicy is Forbid.
     (Open manifest) manifest of CronJob"
   `);
 });
 
 it('a CronJob that is too late', async () => {
   expect(await told('cron-missed', cronJob('startingDeadlineSeconds: 0,', template('true')))).toMatchInlineSnapshot(`
-    "warning CronJob backup (missed a start)
-    This CronJob has missed a start. Its startingDeadlineSeconds is 0. It waits for the next start.
+    "warning CronJob backup (missed a run)
+    This CronJob has missed a scheduled run. Its startingDeadlineSeconds is 0. It waits for the next start.
     Kubernetes says: Missed scheduled time to start a job: Thu, 01 Jan 2026 00:01:00 +0000
     (Open manifest) manifest of CronJob"
   `);
@@ -122,8 +122,8 @@ it('a CronJob whose Job is refused', async () => {
   expect(
     await told('cron-missed', quota('count/jobs.batch: "0"') + cronJob('', template('true'))),
   ).toMatchInlineSnapshot(`
-    "warning CronJob backup (missed a start)
-    This CronJob has missed a start. The API server has refused its Job.
+    "warning CronJob backup (missed a run)
+    This CronJob has missed a scheduled run. The API server has refused its Job.
     Kubernetes says: Error creating job: jobs.batch "backup-29453761" is forbidden: exceeded quota: small, requested: count/jobs.batch=1, used: count/jobs.batch=0, limited: count/jobs.batch=0
     (Open manifest) manifest of CronJob"
   `);
@@ -132,7 +132,7 @@ it('a CronJob whose Job is refused', async () => {
 it('a CronJob for 30 February', async () => {
   expect(await told('cron-never', cronJob('', template('true'), '0 0 30 2 *'))).toMatchInlineSnapshot(`
     "warning CronJob backup (never starts)
-    The time of this schedule never comes. The five fields are minute, hour, day of the month, month and day of the week.
+    This schedule matches no date. The five fields are minute, hour, day of the month, month and day of the week.
     Schedule: [0 0 30 2 *]
     (Open manifest) manifest of CronJob"
   `);

@@ -31,8 +31,8 @@ it('a policy that selects no pod, until a pod gets the label', async () => {
   const reason = await clinic.reason('policy-no-pods');
   expect(tell(reason)).toMatchInlineSnapshot(`
     "warning NetworkPolicy guard (no pods)
-    This NetworkPolicy protects no pod. No pod in the namespace default has the labels that it looks for.
-    The policy looks for: app=we[p] but 1 pod has: app=we[b]
+    This NetworkPolicy protects no pod. No pod in the namespace default matches its selector.
+    The policy selects: app=we[p] but 1 pod has: app=we[b]
     (Change to app=web) NetworkPolicy guard: spec.podSelector.matchLabels.app = "web"
     (Open manifest) manifest of NetworkPolicy"
   `);
@@ -49,7 +49,7 @@ it('a policy for egress that forgets the DNS', async () => {
   const reason = await clinic.reason('policy-dns');
   expect(tell(reason)).toMatchInlineSnapshot(`
     "warning NetworkPolicy guard (blocks DNS)
-    The NetworkPolicy “guard” keeps pods from looking up names. It limits where client may call, and no rule lets it ask the DNS.
+    The NetworkPolicy “guard” blocks DNS lookups. It restricts the egress of client, and no rule allows DNS.
     No egress rule allows: UDP 53 → kube-system/kube-dns
     (Allow DNS) NetworkPolicy guard: spec.egress = [{"ports":[{"port":80,"protocol":"TCP"}]},{"to":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"kube-system"}}}],"ports":[{"protocol":"UDP","port":53},{"protocol":"TCP","port":53}]}]
     (Open manifest) manifest of NetworkPolicy"
@@ -74,8 +74,8 @@ it('a policy that has dropped a call, for a minute or until it allows it', async
   await call();
   const reason = await clinic.reason('policy-drops');
   expect(tell(reason)).toMatchInlineSnapshot(`
-    "none NetworkPolicy guard (drops calls)
-    The NetworkPolicy “guard” drops calls from client to web. The caller gets no answer, and waits. If you want this, nothing is wrong.
+    "none NetworkPolicy guard (drops traffic)
+    The NetworkPolicy “guard” drops traffic from client to web. The client gets no response, and times out. If you want this, nothing is wrong.
     No ingress rule allows: default/client → default/web:80
     (Open manifest) manifest of NetworkPolicy"
   `);

@@ -27,8 +27,8 @@ it('a pod that fills its node is one problem, that of the node', async () => {
     (Open manifest) manifest of Pod"
   `);
   expect(await told('node-memory')).toMatchInlineSnapshot(`
-    "warning Node node-1 (short of memory)
-    node-1 is short of memory. It evicts pods until there is enough, and keeps new pods away for 5 more minutes.
+    "warning Node node-1 (memory pressure)
+    node-1 is under memory pressure. It evicts pods until there is enough, and keeps new pods away for 5 more minutes.
     Kubernetes says: MemoryPressure: kubelet has insufficient memory available
     (Describe) description of Node"
   `);
@@ -37,8 +37,8 @@ it('a pod that fills its node is one problem, that of the node', async () => {
 
 it('a node without disk space', async () => {
   expect(await toldAfter('node-disk', 'DiskPressure')).toMatchInlineSnapshot(`
-    "warning Node node-1 (short of disk space)
-    node-1 is short of disk space. It evicts pods until there is enough, and keeps new pods away for 5 more minutes.
+    "warning Node node-1 (disk pressure)
+    node-1 is under disk pressure. It evicts pods until there is enough, and keeps new pods away for 5 more minutes.
     Kubernetes says: DiskPressure: kubelet has disk pressure
     (Free the disk of node-1) ends node-disk
     (Describe) description of Node"
@@ -50,7 +50,7 @@ it('a node without process numbers', async () => {
     "warning Node node-1 (too many processes)
     node-1 has too many processes. It evicts pods until there is enough, and keeps new pods away for 5 more minutes.
     Kubernetes says: PIDPressure: kubelet has insufficient PID available
-    (Free the process numbers (PIDs) of node-1) ends node-processes
+    (Free the process IDs (PIDs) of node-1) ends node-processes
     (Describe) description of Node"
   `);
 });
@@ -60,7 +60,7 @@ it('a pod that writes too much', async () => {
     await told('evicted-storage', pod('truncate -s 2M /f; sleep 1d', '{limits: {ephemeral-storage: 1Mi}}')),
   ).toMatchInlineSnapshot(`
     "error Pod hog (evicted)
-    This pod was evicted because it wrote more than it may. An evicted pod never starts again. It stays until you delete it.
+    This pod was evicted because it exceeded its ephemeral storage limit. An evicted pod never starts again. It stays until you delete it.
     The node says: Pod ephemeral local storage usage exceeds the total limit of containers 1Mi.
     (Open manifest) manifest of Pod"
   `);

@@ -19,7 +19,7 @@ spec:
 `);
   const expectPort = () =>
     expect(clinic.keeper.current.map(tell).join()).toContain(
-      'restarted because it fails its check. The check asks port 8080; the program listens on 80.',
+      'restarted because it fails its probe. The probe uses port 8080; the program listens on 80.',
     );
   await clinic.lab.advance(60_000);
   for (let look = 0; look < 30; look++) {

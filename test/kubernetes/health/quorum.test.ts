@@ -20,13 +20,13 @@ describe('the members of etcd', () => {
   it('work without one of three', () =>
     expect(told({}, stopped, {})).toEqual([
       'member-out',
-      'etcd works without etcd-2. 2 of 3 members are in touch, and 2 are needed.',
+      'etcd works without etcd-2. 2 of 3 members are reachable, and a quorum needs 2.',
       'Start etcd-2 again',
     ]));
   it('have no quorum without two of three', () =>
     expect(told({}, { state: 'Paused' }, stopped)).toEqual([
       'no-quorum',
-      'No quorum: nothing can change. etcd needs 2 of its 3 members in touch, but has 1. Running pods run on.',
+      'No quorum: nothing can change. etcd needs 2 of its 3 members to be reachable, but has 1. Existing pods keep running.',
       'Start etcd-2 again',
     ]));
   it('are all repaired if the start of one would not bring a quorum', () => {

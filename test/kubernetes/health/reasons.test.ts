@@ -76,7 +76,7 @@ describe('an image', () => {
       await told('image-tag', pod('typo', 'containers: [{name: main, image: "nginx:1.99"}]')),
     ).toMatchInlineSnapshot(`
       "error Pod typo (no such image)
-      The image nginx has no version “1.99”. Did you mean nginx:1.31?
+      The image nginx has no tag “1.99”. Did you mean nginx:1.31?
       It is set to: image: nginx:1.[99]
       (Change to nginx:1.31) Pod typo: spec.containers.0.image = "nginx:1.31"
       (Open manifest) manifest of Pod"
@@ -104,7 +104,7 @@ describe('an image', () => {
   });
   it('of a language that this lab cannot run', async () => {
     expect(await told('image-language', deployment('own', 'image: "tomcat:10"'))).toMatchInlineSnapshot(`
-      "error Pod own-… (language not here)
+      "error Pod own-… (unsupported language)
       This lab cannot run Java programs. Choose a real cluster for them, or go on here with a placeholder.
       It is set to: image: tomcat:10
       (Choose Cluster)
@@ -131,7 +131,7 @@ describe('an image', () => {
       await told('image-invalid', pod('own', 'containers: [{name: main, image: "My App"}]')),
     ).toMatchInlineSnapshot(`
       "error Pod own (no such image)
-      “My App” cannot be the name of an image.
+      “My App” is not a valid image name.
       The node says: Failed to apply default image tag "My App": couldn't parse image name "My App": invalid reference format
       (Open manifest) manifest of Pod"
     `);
@@ -143,10 +143,10 @@ describe('an image', () => {
         pod('own', 'containers: [{name: main, image: "redis:7", imagePullPolicy: Never}]'),
       ),
     ).toMatchInlineSnapshot(`
-      "error Pod own (image not here)
-      The image redis:7 is not on this node, and the pod may not fetch it. Its imagePullPolicy is Never.
+      "error Pod own (image not on node)
+      The image redis:7 is not on this node, and the pod may not pull it. Its imagePullPolicy is Never.
       The node says: Container image "redis:7" is not present with pull policy of Never
-      (Let it fetch the image) Pod own: spec.containers.0.imagePullPolicy = "IfNotPresent""
+      (Let it pull the image) Pod own: spec.containers.0.imagePullPolicy = "IfNotPresent""
     `);
   });
 });
@@ -167,7 +167,7 @@ describe('a program', () => {
       await told('crash', deployment('crasher', shell('echo cannot find config file /etc/app.conf; exit 1'))),
     ).toMatchInlineSnapshot(`
       "error Pod crasher-… (crashed)
-      The program stops as soon as it starts. It ended with exit code 1.
+      The program exits as soon as it starts. Its exit code was 1.
       Last line of the log: cannot find config file /etc/app.conf
       (Open log) log of Pod"
     `);
@@ -179,7 +179,7 @@ describe('a program', () => {
     await clinic.patch('Deployment', 'web', { spec: { template: { spec: { containers: [container] } } } });
     expect(tell(await clinic.reason('crash'))).toMatchInlineSnapshot(`
       "error Pod web-… (crashed)
-      The program stops as soon as it starts. It worked without command.
+      The program exits as soon as it starts. It worked without command.
       (Undo this change) Deployment web: spec.template.spec.containers.0.command = undefined
       (Open log) log of Pod"
     `);
@@ -188,8 +188,8 @@ describe('a program', () => {
     expect(
       await told('crash-done', pod('hello', `containers:\n- name: main\n  ${indent(shell('echo hello'), 2)}`)),
     ).toMatchInlineSnapshot(`
-      "error Pod hello (ends by itself)
-      The program ends by itself, and is started again and again. It has reported no error. For programs that end, use a Job.
+      "error Pod hello (exits by itself)
+      The program exits by itself, and is restarted again and again. It reported no error. For a program that runs to completion, use a Job.
       Last line of the log: hello
       (Open log) log of Pod"
     `);
@@ -198,7 +198,7 @@ describe('a program', () => {
     const hook = 'lifecycle: {postStart: {exec: {command: [sh, -c, "exit 3"]}}}';
     expect(await told('crash-post-start', deployment('web', `image: nginx\n${hook}`))).toMatchInlineSnapshot(`
       "error Pod web-… (postStart hook failed)
-      The container was ended because its postStart hook failed.
+      The container was killed because its postStart hook failed.
       It is set to: postStart: [sh -c exit 3]
       (Open manifest) manifest of Deployment
       (Open log) log of Pod"
@@ -222,8 +222,8 @@ describe('a program', () => {
   it('that has run until its deadline', async () => {
     const spec = 'activeDeadlineSeconds: 5\ncontainers: [{name: main, image: nginx}]';
     expect(await told('pod-deadline', pod('web', spec))).toMatchInlineSnapshot(`
-      "error Pod web (time is up)
-      This pod has run as long as it may. Its activeDeadlineSeconds is 5.
+      "error Pod web (deadline exceeded)
+      This pod has exceeded its deadline. Its activeDeadlineSeconds is 5.
       (Open manifest) manifest of Pod"
     `);
   });
@@ -238,7 +238,7 @@ describe('a program', () => {
   it('that is no program', async () => {
     expect(await told('crash-not-executable', deployment('web', shell('/etc')))).toMatchInlineSnapshot(`
       "error Pod web-… (crashed)
-      The command was found, but it cannot be run. It is a folder, or a file without the right to be run (exit code 126).
+      The command was found, but it cannot be run. It is a folder, or a file without execute permission (exit code 126).
       Last line of the log: sh: /etc: Permission denied
       (Open log) log of Pod"
     `);
@@ -254,7 +254,7 @@ describe('a program', () => {
   it('that is killed', async () => {
     expect(await told('crash-killed', deployment('web', shell('kill -9 $$$$')))).toMatchInlineSnapshot(`
       "error Pod web-… (killed)
-      The program was killed. It did not end by itself, but got the signal SIGKILL (exit code 137).
+      The program was killed. It did not exit by itself, but received SIGKILL (exit code 137).
       (Open log) log of Pod"
     `);
   });
@@ -268,7 +268,7 @@ describe('a program', () => {
   it('that crashes inside', async () => {
     expect(await told('crash-segfault', deployment('web', shell('kill -11 $$$$')))).toMatchInlineSnapshot(`
       "error Pod web-… (crashed)
-      The program crashed inside. It used memory that is not its own (exit code 139).
+      The program crashed with a segmentation fault. It accessed invalid memory (exit code 139).
       (Open log) log of Pod"
     `);
   });
@@ -283,7 +283,7 @@ describe('a program', () => {
       ),
     ).toMatchInlineSnapshot(`
       "error Pod greedy-… (out of memory)
-      The program needed more memory than it may use. It may use 100Mi.
+      The program ran out of memory (OOMKilled). Its memory limit is 100Mi.
       Last line of the log: stress: FAIL: [1] (452) failed run completed in 0s
       (Allow 200Mi) Deployment greedy: spec.template.spec.containers.0.resources.limits.memory = "200Mi"
       (Open log) log of Pod"
@@ -374,9 +374,9 @@ describe('a pod without a node', () => {
       await told('pending-cpu', deployment('greedy', 'image: nginx\nresources: {requests: {cpu: "8"}}')),
     ).toMatchInlineSnapshot(`
       "warning Pod greedy-… (needs 8 CPUs)
-      No node has room for this pod. It asks for 8 CPUs; the most that is free on one node is 4.
+      No node has enough resources for this pod. It requests 8 CPUs; the most that is free on one node is 4.
       Free CPUs: node-1 4
-      (Ask for 2 CPUs) Deployment greedy: spec.template.spec.containers.0.resources.requests.cpu = "2"
+      (Request 2 CPUs) Deployment greedy: spec.template.spec.containers.0.resources.requests.cpu = "2"
       (Open manifest) manifest of Deployment"
     `);
     // Values are not translated, so they hold no words.
@@ -387,19 +387,19 @@ describe('a pod without a node', () => {
       await told('pending-memory', deployment('greedy', 'image: nginx\nresources: {limits: {memory: 64Gi}}')),
     ).toMatchInlineSnapshot(`
       "warning Pod greedy-… (needs 64Gi)
-      No node has room for this pod. It asks for 64Gi of memory; the most that is free on one node is 7.9Gi.
+      No node has enough resources for this pod. It requests 64Gi of memory; the most that is free on one node is 7.9Gi.
       Free memory: node-1 7.9Gi
-      (Ask for 2Gi) Deployment greedy: spec.template.spec.containers.0.resources.requests.memory = "2Gi", spec.template.spec.containers.0.resources.limits.memory = "2Gi"
+      (Request only 2Gi) Deployment greedy: spec.template.spec.containers.0.resources.requests.memory = "2Gi", spec.template.spec.containers.0.resources.limits.memory = "2Gi"
       (Open manifest) manifest of Deployment"
     `);
   });
   it('that no node lets in', async () => {
     await clinic.patch('Node', 'node-1', { spec: { taints: [{ key: 'gpu', effect: 'NoSchedule' }] } });
     expect(await told('pending-taint', deployment('web', 'image: nginx'))).toMatchInlineSnapshot(`
-      "warning Pod web-… (no node lets it in)
-      No node lets this pod in. The taint gpu keeps away all pods that do not tolerate it.
+      "warning Pod web-… (untolerated taint)
+      A taint keeps this pod from being scheduled. The taint gpu keeps away all pods that do not tolerate it.
       The scheduler says: 0/1 nodes are available: 1 node(s) had untolerated taint(s). preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.
-      (Tolerate it) Deployment web: spec.template.spec.tolerations = [{"key":"gpu","operator":"Exists","effect":"NoSchedule"}]
+      (Add a toleration) Deployment web: spec.template.spec.tolerations = [{"key":"gpu","operator":"Exists","effect":"NoSchedule"}]
       (Open manifest) manifest of Deployment"
     `);
   });
@@ -419,10 +419,10 @@ describe('a pod without a node', () => {
   it('because the node is cordoned', async () => {
     await clinic.patch('Node', 'node-1', { spec: { unschedulable: true } });
     expect(await told('pending-cordon', deployment('web', 'image: nginx'))).toMatchInlineSnapshot(`
-      "warning Pod web-… (no open node)
-      No node takes this pod. node-1 is closed for new pods (cordoned).
+      "warning Pod web-… (node cordoned)
+      No schedulable node fits this pod. node-1 is cordoned, so it takes no new pods.
       The scheduler says: 0/1 nodes are available: 1 node(s) were unschedulable. preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.
-      (Open node-1 again) Node node-1: spec.unschedulable = undefined"
+      (Uncordon node-1) Node node-1: spec.unschedulable = undefined"
     `);
   });
   const nginx = 'containers: [{name: main, image: nginx}]';
@@ -442,8 +442,8 @@ describe('a pod without a node', () => {
   });
   it('that must run beside a pod that is not there', async () => {
     expect(await told('pending-affinity', pod('web', term('podAffinity', 'db')))).toMatchInlineSnapshot(`
-      "warning Pod web (no pod to run beside)
-      This pod must run beside another one, and finds no such place. It needs a pod with app=db in the same kubernetes.io/hostname.
+      "warning Pod web (pod affinity unmet)
+      No node satisfies this pod’s affinity to other pods. It needs a pod with app=db in the same kubernetes.io/hostname.
       The scheduler says: 0/1 nodes are available: 1 node(s) didn't match pod affinity rules. preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.
       (Make it a preference) Pod web: spec.affinity.podAffinity = {"preferredDuringSchedulingIgnoredDuringExecution":[{"weight":100,"podAffinityTerm":{"topologyKey":"kubernetes.io/hostname","labelSelector":{"matchLabels":{"app":"db"}}}}]}
       (Open manifest) manifest of Pod"
@@ -451,8 +451,8 @@ describe('a pod without a node', () => {
   });
   it('that must run apart from another', async () => {
     expect(await told('pending-anti-affinity', beside(nginx, term('podAntiAffinity', 'db')))).toMatchInlineSnapshot(`
-      "warning Pod web (no place apart)
-      This pod must run apart from others, and no such place is left. It may not be in the same kubernetes.io/hostname as a pod with app=db.
+      "warning Pod web (anti-affinity unmet)
+      No node satisfies this pod’s anti-affinity. It may not be in the same kubernetes.io/hostname as a pod with app=db.
       The scheduler says: 0/1 nodes are available: 1 node(s) didn't match pod anti-affinity rules. preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.
       (Make it a preference) Pod web: spec.affinity.podAntiAffinity = {"preferredDuringSchedulingIgnoredDuringExecution":[{"weight":100,"podAffinityTerm":{"topologyKey":"kubernetes.io/hostname","labelSelector":{"matchLabels":{"app":"db"}}}}]}
       (Open manifest) manifest of Pod"
@@ -460,8 +460,8 @@ describe('a pod without a node', () => {
   });
   it('that another keeps away', async () => {
     expect(await told('pending-repelled', beside(term('podAntiAffinity', 'web'), nginx))).toMatchInlineSnapshot(`
-      "warning Pod web (kept away by other pods)
-      Other pods refuse to run beside this one. Their anti-affinity selects the labels of this pod.
+      "warning Pod web (others’ anti-affinity)
+      Other pods keep this one off their nodes. Their anti-affinity selects the labels of this pod.
       The scheduler says: 0/1 nodes are available: 1 node(s) didn't satisfy existing pods anti-affinity rules. preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.
       (Open manifest) manifest of Pod"
     `);
@@ -470,7 +470,7 @@ describe('a pod without a node', () => {
     const spec = `topologySpreadConstraints: [{maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule}]\n${nginx}`;
     expect(await told('pending-spread', pod('web', spec))).toMatchInlineSnapshot(`
       "warning Pod web (cannot be spread)
-      No node keeps these pods as evenly spread as they ask. They are spread by the label rack, which no node has.
+      No node satisfies this pod’s topology spread constraint. The pods are spread by the label rack, which no node has.
       The scheduler says: 0/1 nodes are available: 1 node(s) didn't match pod topology spread constraints (missing required label). preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.
       (Make it a preference) Pod web: spec.topologySpreadConstraints = [{"maxSkew":1,"topologyKey":"rack","whenUnsatisfiable":"ScheduleAnyway"}]
       (Open manifest) manifest of Pod"
@@ -479,8 +479,8 @@ describe('a pod without a node', () => {
   it('that has a gate', async () => {
     const spec = `schedulingGates: [{name: example.com/approval}]\n${nginx}`;
     expect(await told('pending-gate', pod('web', spec))).toMatchInlineSnapshot(`
-      "warning Pod web (held by a gate)
-      This pod waits behind a scheduling gate. The scheduler looks for a node only after all gates are removed.
+      "warning Pod web (scheduling gated)
+      A scheduling gate blocks this pod. The scheduler looks for a node only after all gates are removed.
       Its gates: example.com/approval
       (Remove the gates) Pod web: spec.schedulingGates = undefined
       (Open manifest) manifest of Pod"
@@ -492,8 +492,8 @@ describe('a pod without a node', () => {
       await told('pending-selector', pod('web', 'nodeSelector: {disk: sdd}\ncontainers: [{name: main, image: nginx}]')),
     ).toMatchInlineSnapshot(`
       "warning Pod web (no node matches)
-      No node has the labels that this pod asks for.
-      The pod asks for: disk=s[d]d but nodes have: disk=s[s]d
+      No node matches this pod’s node selector or affinity.
+      The pod selects: disk=s[d]d but nodes have: disk=s[s]d
       (Change to disk=ssd) Pod web: spec.nodeSelector.disk = "ssd"
       (Open manifest) manifest of Pod"
     `);
@@ -502,8 +502,8 @@ describe('a pod without a node', () => {
     const spec = 'nodeSelector: {node-role.kubernetes.io/master: ""}\ncontainers: [{name: main, image: nginx}]';
     expect(await told('pending-selector', pod('web', spec))).toMatchInlineSnapshot(`
       "warning Pod web (no node matches)
-      No node has the labels that this pod asks for. Kubernetes has replaced the label node-role.kubernetes.io/master by node-role.kubernetes.io/control-plane.
-      The pod asks for: [node-role.kubernetes.io/master]=
+      No node matches this pod’s node selector or affinity. Kubernetes has replaced the label node-role.kubernetes.io/master with node-role.kubernetes.io/control-plane.
+      The pod selects: [node-role.kubernetes.io/master]=
       (Change to node-role.kubernetes.io/control-plane) Pod web: spec.nodeSelector.node-role.kubernetes.io/master = undefined, spec.nodeSelector.node-role.kubernetes.io/control-plane = ""
       (Open manifest) manifest of Pod"
     `);
@@ -537,9 +537,9 @@ describe('a check', () => {
       ),
     ).toMatchInlineSnapshot(`
       "warning Pod shop-… (not ready)
-      Running, but not ready, so it gets no requests. The check asks port 8080; the program listens on 80.
-      Readiness check: GET http://10.244.0.2:[8080]/health connection refused
-      (Check port 80) Deployment shop: spec.template.spec.containers.0.readinessProbe.httpGet.port = 80
+      Running, but not ready, so it gets no requests. The probe uses port 8080; the program listens on 80.
+      Readiness probe: GET http://10.244.0.2:[8080]/health connection refused
+      (Probe port 80) Deployment shop: spec.template.spec.containers.0.readinessProbe.httpGet.port = 80
       (Open manifest) manifest of Deployment"
     `);
   });
@@ -548,8 +548,8 @@ describe('a check', () => {
       await told('not-ready', deployment('shop', 'image: nginx\nreadinessProbe: {httpGet: {path: /health, port: 80}}')),
     ).toMatchInlineSnapshot(`
       "warning Pod shop-… (not ready)
-      Running, but not ready, so it gets no requests. It answers its check with the error 404.
-      Readiness check: HTTP probe failed with statuscode: 404
+      Running, but not ready, so it gets no requests. It answers its probe with the error 404.
+      Readiness probe: HTTP probe failed with statuscode: 404
       (Open manifest) manifest of Deployment"
     `);
   });
@@ -561,9 +561,9 @@ describe('a check', () => {
         120_000,
       ),
     ).toMatchInlineSnapshot(`
-      "error Pod shop-… (fails its check)
-      The program runs, but is restarted because it fails its check. It answers its check with the error 404.
-      Liveness check: HTTP probe failed with statuscode: 404
+      "error Pod shop-… (fails its probe)
+      The program runs, but is restarted because it fails its probe. It answers its probe with the error 404.
+      Liveness probe: HTTP probe failed with statuscode: 404
       (Open manifest) manifest of Deployment"
     `);
   });
@@ -576,8 +576,8 @@ it('a pod that waits for its init container', async () => {
   await clinic.reason('init-waits', 120_000);
   await clinic.lab.advance(2_000); // its log is read meanwhile
   expect(tell(await clinic.reason('init-waits'))).toMatchInlineSnapshot(`
-    "warning Pod web (init container still runs)
-    This pod still waits for its init container wait. The other containers start only after it has ended.
+    "warning Pod web (init container running)
+    This pod still waits for its init container wait. The other containers start only after it has completed.
     Last line of the log: waiting for the database
     (Open log) log of Pod"
   `);
@@ -592,8 +592,8 @@ describe('a Service', () => {
       ),
     ).toMatchInlineSnapshot(`
       "warning Service lonely (no pods)
-      This Service leads nowhere. No pod has the label that it looks for. One letter is off.
-      Service looks for: app=ku[d]ia but 3 pods have: app=ku[b]ia
+      This Service reaches no pod. No pod matches its selector. One letter is off.
+      Service selects: app=ku[d]ia but 3 pods have: app=ku[b]ia
       (Change to app=kubia) Service lonely: spec.selector.app = "kubia"
       (Open manifest) manifest of Service"
     `);
@@ -603,8 +603,8 @@ describe('a Service', () => {
       await told('service-no-pods', service('lonely', '{selector: {app: shop, tier: web}, ports: [{port: 80}]}')),
     ).toMatchInlineSnapshot(`
       "warning Service lonely (no pods)
-      This Service leads nowhere. No pod has the labels that it looks for.
-      Service looks for: app=shop,tier=web
+      This Service reaches no pod. No pod matches its selector.
+      Service selects: app=shop,tier=web
       (Open manifest) manifest of Service"
     `);
   });
@@ -630,7 +630,7 @@ describe('a Service', () => {
       ),
     ).toMatchInlineSnapshot(`
       "warning Service web (wrong port)
-      This Service leads nowhere. Its pods have no port called “htpp”.
+      This Service reaches no pod. Its pods have no port called “htpp”.
       It is set to: targetPort: ht[p]p
       (Change to http) Service web: spec.ports.0.targetPort = "http"
       (Open manifest) manifest of Service"
@@ -644,7 +644,7 @@ describe('a Service', () => {
       ),
     ).toMatchInlineSnapshot(`
       "warning Service web (wrong port)
-      This Service leads nowhere. It sends requests to port 8080; the program listens on 80.
+      This Service reaches no pod. It sends requests to port 8080; the program listens on 80.
       It is set to: targetPort: [8080]
       (Change to 80) Service web: spec.ports.0.targetPort = 80
       (Open manifest) manifest of Service"
@@ -659,7 +659,7 @@ describe('a workload', () => {
       "warning Deployment batch (pod refused)
       The third pod was refused. The namespace default may have 2 pods, and has 2.
       Quota “small”: pods 2 / 2
-      (Ask for 2 pods) Deployment batch: spec.replicas = 2
+      (Scale to 2 pods) Deployment batch: spec.replicas = 2
       (Raise the quota to 3) ResourceQuota small: spec.hard.pods = "3""
     `);
   });
@@ -679,7 +679,7 @@ describe('a workload', () => {
     });
     await clinic.lab.advance(1000);
     expect(tell(await clinic.reason('quota-raised'))).toMatchInlineSnapshot(`
-      "warning Deployment batch (waits for next try)
+      "warning Deployment batch (waiting to retry)
       The quota is higher now. Kubernetes tries again by itself, which can take some minutes.
       Quota “small”: pods 2 / 3"
     `);
@@ -693,7 +693,7 @@ describe('a workload', () => {
       await told('refused', deployment('web', 'image: nginx').replace('{name: web}', '{name: web, namespace: strict}')),
     ).toMatchInlineSnapshot(`
       "warning Deployment web (pod refused)
-      The first pod was refused. This namespace has rules for its pods.
+      The first pod was refused. This namespace enforces a Pod Security Standard.
       The API server says: violates PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "main" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (container "main" must set securityContext.capabilities.drop=["ALL"]), runAsNonRoot != true (pod or container "main" must set securityContext.runAsNonRoot=true), seccompProfile (pod or container "main" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")
       (Open manifest) manifest of Deployment"
     `);
@@ -706,7 +706,7 @@ describe('a workload', () => {
       ),
     ).toMatchInlineSnapshot(`
       "warning Job backup (no controller)
-      Nothing creates the pods of this Job. Kubernetes has a controller for each kind, and the one for this kind does not run here.
+      No controller creates the pods of this Job. Kubernetes has a controller for each kind, and the one for this kind does not run here.
       (Describe) description of Job"
     `);
   });
@@ -714,8 +714,8 @@ describe('a workload', () => {
     expect(
       await told('rollout-stuck', deployment('web', 'image: ngnix', { more: 'progressDeadlineSeconds: 10' })),
     ).toMatchInlineSnapshot(`
-      "error Deployment web (update stuck)
-      The update is stuck. 1 of 1 pods have the new version, and 0 are ready.
+      "error Deployment web (rollout stuck)
+      The rollout is stuck. 1 of 1 pods have the new version, and 0 are ready.
       The Deployment says: ReplicaSet "web-59567c8c49" has timed out progressing.
       (Open manifest) manifest of Deployment"
     `);
@@ -728,12 +728,12 @@ describe('a node', () => {
     await clinic.lab.advance(5_000);
     await clinic.lab.cluster.stopNode('node-1');
     expect(tell(await clinic.reason('pod-lost', 90_000))).toMatchInlineSnapshot(`
-      "warning Pod web-… (no contact)
-      Nobody knows how this pod is, because node-1 does not answer."
+      "warning Pod web-… (unreachable)
+      This pod’s status is unknown, because node-1 is unreachable."
     `);
     expect(tell(await clinic.reason('node-silent'))).toMatchInlineSnapshot(`
-      "error Node node-1 (no contact)
-      There is no contact with node-1. Its pods are replaced on other nodes after 5 minutes.
+      "error Node node-1 (unreachable)
+      node-1 is unreachable. Its pods are replaced on other nodes after 5 minutes.
       Kubernetes says: Kubelet stopped posting node status.
       (Describe) description of Node"
     `);
@@ -748,7 +748,7 @@ describe('a node', () => {
     await clinic.lab.cluster.stopNode('node-2');
     await clinic.lab.advance(80_000);
     expect(tell(await clinic.reason('node-silent')).split('\n')[1]).toBe(
-      'There is no contact with node-2. The cluster has stopped waiting, and has evicted its pods.',
+      'node-2 is unreachable. The cluster has stopped waiting, and has evicted its pods.',
     );
   });
   it('that the user has broken offers to end the faults that silence it, and no others', async () => {
@@ -763,8 +763,8 @@ describe('a node', () => {
     await clinic.reason('node-silent', 90_000);
     await clinic.lab.advance(500); // the watch of Faults starts only now
     expect(tell(await clinic.reason('node-silent'))).toMatchInlineSnapshot(`
-      "error Node node-1 (no contact)
-      There is no contact with node-1. Its pods are replaced on other nodes after 5 minutes.
+      "error Node node-1 (unreachable)
+      node-1 is unreachable. Its pods are replaced on other nodes after 5 minutes.
       Kubernetes says: Kubelet stopped posting node status.
       (Switch node-1 on again) ends plug
       (Connect node-1 to the control plane again) ends cut
@@ -778,8 +778,8 @@ describe('a deletion', () => {
     await clinic.apply('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kept, finalizers: [example.com/backup]}');
     await clinic.remove('ConfigMap', 'default', 'kept');
     expect(tell(await clinic.reason('deletion-finalizer'))).toMatchInlineSnapshot(`
-      "warning ConfigMap kept (deletion held up)
-      kept was deleted, but something still holds it. It goes when a program has done its last work and has removed this finalizer.
+      "warning ConfigMap kept (deletion blocked)
+      kept was deleted, but a finalizer blocks its removal. It is removed once a controller has cleaned up and cleared this finalizer.
       Finalizer: example.com/backup
       (Remove the finalizer) ConfigMap kept: metadata.finalizers = undefined"
     `);
@@ -790,8 +790,8 @@ describe('a deletion', () => {
     );
     await clinic.remove('Namespace', undefined, 'old');
     expect(tell(await clinic.reason('deletion-namespace'))).toMatchInlineSnapshot(`
-      "warning Namespace old (deletion held up)
-      The namespace old was deleted, but does not go. Something in it is still there.
+      "warning Namespace old (deletion blocked)
+      The namespace old is stuck in Terminating. It still contains objects.
       Kubernetes says: Some content in the namespace has finalizers remaining: example.com/backup in 1 resource instances
       (Describe) description of Namespace"
     `);

@@ -24,7 +24,7 @@ describe('a StatefulSet', () => {
     const reason = await clinic.reason('set-no-service');
     expect(tell(reason)).toMatchInlineSnapshot(`
       "warning StatefulSet web (no Service)
-      There is no Service called “peers”. Without it, nobody finds these pods by names such as web-0.peers.
+      There is no Service called “peers”. Without it, these pods have no DNS names such as web-0.peers.
       (Create peers) {"apiVersion":"v1","kind":"Service","metadata":{"name":"peers","namespace":"default"},"spec":{"clusterIP":"None","selector":{"app":"web"}}}
       (Open manifest) manifest of StatefulSet"
     `);
@@ -40,8 +40,8 @@ describe('a StatefulSet', () => {
     `);
     await clinic.patch('StatefulSet', 'web', withImage('nginx'));
     expect(await told('set-old-pod')).toMatchInlineSnapshot(`
-      "warning StatefulSet web (update stuck)
-      web-0 still has the old template. A StatefulSet updates a pod only while all pods are ready. Delete this one, and it comes back new.
+      "warning StatefulSet web (rollout stuck)
+      web-0 still has the old template. A StatefulSet updates a pod only while all pods are ready. Delete this one to have it recreated.
       Run: kubectl delete pod web-0 -n default
       (Open manifest) manifest of StatefulSet"
     `);
@@ -71,7 +71,7 @@ describe('a StatefulSet', () => {
       "warning StatefulSet web (pod refused)
       The second pod was refused. The namespace default may have 1 pods, and has 1.
       Quota “small”: pods 1 / 1
-      (Ask for 1 pod) StatefulSet web: spec.replicas = 1
+      (Scale to 1 pod) StatefulSet web: spec.replicas = 1
       (Raise the quota to 3) ResourceQuota small: spec.hard.pods = "3""
     `);
   });
@@ -82,8 +82,8 @@ describe('a DaemonSet', () => {
     await create(daemonSet('agent', {}, { spec: { nodeSelector: { disk: 'ssd' } } }));
     expect(await told('daemon-no-node')).toMatchInlineSnapshot(`
       "warning DaemonSet agent (no node matches)
-      No node is one that this DaemonSet asks for. It has no pods until there is such a node.
-      The pod asks for: disk=ssd
+      No node matches this DaemonSet’s node selector or affinity. It has no pods until there is such a node.
+      The pod selects: disk=ssd
       (Open manifest) manifest of DaemonSet"
     `);
     await clinic.patch('Node', 'node-2', { metadata: { labels: { disk: 'ssd' } } });
@@ -96,9 +96,9 @@ describe('a DaemonSet', () => {
     await expectNoReason();
     await clinic.patch('Node', 'node-2', tainted);
     expect(await told('daemon-taint')).toMatchInlineSnapshot(`
-      "warning DaemonSet agent (no node lets it in)
-      No node lets the pods of this DaemonSet in. The taint gpu keeps away all pods that do not tolerate it.
-      (Tolerate it) DaemonSet agent: spec.template.spec.tolerations = [{"key":"gpu","operator":"Exists","effect":"NoSchedule"}]
+      "warning DaemonSet agent (untolerated taint)
+      Taints keep this DaemonSet’s pods from being scheduled. The taint gpu keeps away all pods that do not tolerate it.
+      (Add a toleration) DaemonSet agent: spec.template.spec.tolerations = [{"key":"gpu","operator":"Exists","effect":"NoSchedule"}]
       (Open manifest) manifest of DaemonSet"
     `);
   });
@@ -107,8 +107,8 @@ describe('a DaemonSet', () => {
     await expectNoReason();
     await clinic.patch('DaemonSet', 'agent', withImage('ngnix'));
     expect(await told('rollout-stuck')).toMatchInlineSnapshot(`
-      "error DaemonSet agent (update stuck)
-      The update is stuck. 1 of 2 pods have the new version, and 1 are ready.
+      "error DaemonSet agent (rollout stuck)
+      The rollout is stuck. 1 of 2 pods have the new version, and 1 are ready.
       (Open manifest) manifest of DaemonSet"
     `);
   });

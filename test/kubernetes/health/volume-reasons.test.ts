@@ -34,7 +34,7 @@ describe('a claim', () => {
     clinic.keeper.onDidChange(() => seen.push(...clinic.keeper.current.map(({ id }) => id)));
     expect(await told('claim-waits', claim())).toMatchInlineSnapshot(`
       "none PersistentVolumeClaim data (waits for a first pod)
-      The claim data has no volume yet. That is normal: it gets one as soon as a pod uses it.
+      The claim data has no volume yet. That is normal: it is bound as soon as a pod uses it.
       (Open manifest) manifest of PersistentVolumeClaim"
     `);
     await clinic.lab.advance(30_000);
@@ -45,7 +45,7 @@ describe('a claim', () => {
   it('is told of its missing class, also beside a free volume', async () => {
     const text = await told('claim-mismatch', volume('storageClassName: manual'), claim('storageClassName: gp2'));
     expect(text.split('\n')[1]).toBe(
-      'The claim data has no volume. There is no StorageClass called “gp2”, and the free volume disk has another class.',
+      'The claim data is not bound to a volume. There is no StorageClass called “gp2”, and the free volume disk has another class.',
     );
   });
   it('that no pod uses is told of before it counts as a problem', async () => {
@@ -98,7 +98,7 @@ spec:
     await clinic.patch('PersistentVolume', 'disk', { metadata: { finalizers: null } });
     expect(tell(await clinic.reason('claim-lost'))).toMatchInlineSnapshot(`
       "error PersistentVolumeClaim data (no volume)
-      The claim data has no volume. Its volume disk was deleted, or belongs to another claim now.
+      The claim data is not bound to a volume. Its volume disk was deleted, or is now bound to another claim.
       (Open manifest) manifest of PersistentVolumeClaim"
     `);
   });
@@ -116,7 +116,7 @@ spec:
   it('of a class that does not exist, and its pod', async () => {
     expect(await told('claim-class', claim('storageClassName: gp2'), pod('web'))).toMatchInlineSnapshot(`
       "warning PersistentVolumeClaim data (no volume)
-      The claim data has no volume. There is no StorageClass called “gp2”.
+      The claim data is not bound to a volume. There is no StorageClass called “gp2”.
       This cluster has: standard
       (Create gp2) {"apiVersion":"storage.k8s.io/v1","kind":"StorageClass","metadata":{"name":"gp2"},"provisioner":"disk.lab.drydock.dev","allowVolumeExpansion":true}
       (Open manifest) manifest of PersistentVolumeClaim"
@@ -134,7 +134,7 @@ spec:
       await told('claim-provisioner', storageClass('fast', 'kubernetes.io/gce-pd'), claim('storageClassName: fast')),
     ).toMatchInlineSnapshot(`
       "warning PersistentVolumeClaim data (no volume)
-      The claim data has no volume. Its class fast needs storage that this lab does not have. Delete the claim, and apply it again without storageClassName.
+      The claim data is not bound to a volume. Its class fast needs storage that this lab does not have. Delete the claim, and apply it again without storageClassName.
       The class asks for: provisioner: [kubernetes.io/gce-pd]
       (Open manifest) manifest of PersistentVolumeClaim"
     `);
@@ -144,8 +144,8 @@ spec:
       await told('claim-mismatch', volume('storageClassName: manual', '1Gi'), claim('storageClassName: manual')),
     ).toMatchInlineSnapshot(`
       "warning PersistentVolumeClaim data (no volume)
-      The claim data has no volume. The volume disk is not what the claim asks for.
-      The claim asks for: storage: 2Gi but the volume has: storage: 1Gi
+      The claim data is not bound to a volume. The volume disk does not match the claim.
+      The claim requests: storage: 2Gi but the volume has: storage: 1Gi
       (Open manifest) manifest of PersistentVolumeClaim"
     `);
   });
@@ -154,22 +154,22 @@ spec:
       await told('claim-mismatch', volume(''), claim('storageClassName: ""', 'ReadWriteMany')),
     ).toMatchInlineSnapshot(`
       "warning PersistentVolumeClaim data (no volume)
-      The claim data has no volume. The volume disk is not what the claim asks for.
-      The claim asks for: accessModes: ReadWriteMany but the volume has: accessModes: ReadWriteOnce
+      The claim data is not bound to a volume. The volume disk does not match the claim.
+      The claim requests: accessModes: ReadWriteMany but the volume has: accessModes: ReadWriteOnce
       (Open manifest) manifest of PersistentVolumeClaim"
     `);
   });
   it('without any volume', async () => {
     expect(await told('claim-no-volume', claim('storageClassName: ""'))).toMatchInlineSnapshot(`
       "warning PersistentVolumeClaim data (no volume)
-      The claim data has no volume. No volume is made for it automatically. Create a PersistentVolume that fits it.
+      The claim data is not bound to a volume. No volume is provisioned for it automatically. Create a matching PersistentVolume.
       (Open manifest) manifest of PersistentVolumeClaim"
     `);
   });
   it('that the provisioner refuses', async () => {
     expect(await told('claim-unbound', claim('volumeMode: Block'), pod('web'))).toMatchInlineSnapshot(`
       "warning PersistentVolumeClaim data (no volume)
-      The claim data has no volume.
+      The claim data is not bound to a volume.
       Kubernetes says: failed to provision volume with StorageClass "standard": the lab has no block devices: use volumeMode Filesystem
       (Open manifest) manifest of PersistentVolumeClaim"
     `);
@@ -179,8 +179,8 @@ spec:
     await clinic.lab.advance(2_000);
     await clinic.remove('PersistentVolumeClaim', 'default', 'data');
     expect(tell(await clinic.reason('deletion-in-use'))).toMatchInlineSnapshot(`
-      "warning PersistentVolumeClaim data (deletion held up)
-      data was deleted, but something still holds it. It goes when Pod web is gone, which still uses it.
+      "warning PersistentVolumeClaim data (deletion blocked)
+      data was deleted, but a finalizer blocks its removal. It is removed once Pod web no longer uses it.
       Finalizer: kubernetes.io/pvc-protection
       (Describe) description of Pod"
     `);
@@ -197,7 +197,7 @@ spec:
     `);
     expect(await told('claim-no-volume', claim('storageClassName: ""'))).toMatchInlineSnapshot(`
       "warning PersistentVolumeClaim data (no volume)
-      The claim data has no volume. The volume disk still has the data of a deleted claim, so no other claim gets it.
+      The claim data is not bound to a volume. The volume disk still has the data of a deleted claim, so no other claim gets it.
       (Open manifest) manifest of PersistentVolumeClaim"
     `);
   });
@@ -236,7 +236,7 @@ describe('a pod', () => {
       ),
     ).toMatchInlineSnapshot(`
       "warning Pod web (volume is elsewhere)
-      No node has both room for this pod and its volume. Some volumes can be used only on one node, or in one zone.
+      No node can both run this pod and access its volume. Some volumes can be used only on one node, or in one zone.
       Kubernetes says: 0/2 nodes are available: 1 node(s) didn't match PersistentVolume's node affinity, 1 node(s) didn't match Pod's node affinity/selector. preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.
       (Open manifest) manifest of Pod"
     `);

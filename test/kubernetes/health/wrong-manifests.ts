@@ -104,7 +104,7 @@ export const wrongManifests: Readonly<Record<string, WrongManifest>> = {
   },
   'goes-on': {
     id: 'crash',
-    sentence: 'The program stops as soon as it starts.',
+    sentence: 'The program exits as soon as it starts.',
     container: `${shell('touch /tmp/a; echo no license; exit 1')}, ${readOnly}`,
     needsRun,
     hasNoFix,
@@ -317,12 +317,12 @@ export const wrongManifests: Readonly<Record<string, WrongManifest>> = {
   },
   daemon: {
     id: 'nginx-daemon',
-    sentence: 'nginx goes to the background, so its container ends.',
+    sentence: 'nginx goes to the background, so its container exits.',
     container: `${nginx}, command: [nginx]`,
   },
   'daemon-script': {
     id: 'nginx-daemon',
-    sentence: 'nginx goes to the background, so its container ends.',
+    sentence: 'nginx goes to the background, so its container exits.',
     container: `${shell('echo hi\nnginx\n', 'nginx')}, ${ready()}`,
   },
   'site-as-main': {
@@ -435,13 +435,13 @@ export const wrongManifests: Readonly<Record<string, WrongManifest>> = {
   },
   'own-exit-code': {
     id: 'probe-restart',
-    sentence: 'The program runs, but is restarted because it fails its check.',
+    sentence: 'The program runs, but is restarted because it fails its probe.',
     container: `${shell('trap "exit 7" QUIT; sleep 20 & wait; nginx; sleep 999', 'nginx')}, startupProbe: {tcpSocket: {port: 80}, periodSeconds: 2}`,
     needsRun,
   },
   'crashes-itself': {
     id: 'crash',
-    sentence: 'The program stops as soon as it starts.',
+    sentence: 'The program exits as soon as it starts.',
     container: `${shell('sleep 5; exit 1')}, livenessProbe: {tcpSocket: {port: 80}, periodSeconds: 2, failureThreshold: 9}`,
     needsRun,
     hasNoFix,
@@ -460,7 +460,7 @@ export const wrongManifests: Readonly<Record<string, WrongManifest>> = {
   },
   'redis-daemon': {
     id: 'server-daemon',
-    sentence: 'The server goes to the background, so its container ends.',
+    sentence: 'The server goes to the background, so its container exits.',
     container: 'image: redis, args: [--daemonize, "yes"]',
   },
   'redis-typo': {

@@ -66,8 +66,8 @@ beforeAll(async () => {
 it('prints the reasons of a namespace, without the control characters of a log', async () => {
   expect(await why('')).toMatchInlineSnapshot(`
     "Error: pod/loud
-      The program stops as soon as it starts.
-      It ended with exit code 1.
+      The program exits as soon as it starts.
+      Its exit code was 1.
       Last line of the log: Error:  ]0;title   2J boom
       The editor offers: Open log
 

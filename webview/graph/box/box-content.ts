@@ -140,38 +140,38 @@ function sentencesOf({ services: [service] }: App, pod: Pod, { census }: Scene):
         bold: translate('{0} runs on {1}.', name, node),
         text:
           service === undefined
-            ? translate('No Service leads to it yet.')
+            ? translate('No Service selects it yet.')
             : census.traffic.isServed(item)
               ? translate('It gets its share of the requests to {0}.', service.name)
               : translate('{0} does not send it requests.', service.name),
       };
     case 'lost':
       return {
-        bold: translate('Nobody hears from {0}, so nobody knows how {1} is.', node, name),
+        bold: translate('{0} is unreachable, so the status of {1} is unknown.', node, name),
         text: [
           translate('kubectl still shows its last state: {0}.', item.status),
           item.owner === undefined
-            ? translate('After 5 minutes, Kubernetes deletes it, and nobody replaces it.')
+            ? translate('After 5 minutes, Kubernetes deletes it, and no controller replaces it.')
             : translate('After 5 minutes, Kubernetes replaces it.'),
         ].join(' '),
       };
     case 'ending':
       return {
-        bold: translate('{0} was deleted and is ending.', name),
+        bold: translate('{0} was deleted and is terminating.', name),
         text: translate('Its program gets up to 30 seconds to finish.'),
       };
     case 'deleted':
       return { bold: translate('{0} was deleted.', name), text: '' };
     case 'waiting':
-      return { bold: translate('{0} waits for a node.', name), text: '' };
+      return { bold: translate('{0} is waiting to be scheduled to a node.', name), text: '' };
     case 'notReady':
-      return { bold: translate('{0} runs, but it is not ready, so it gets no requests.', name), text: '' };
+      return { bold: translate('{0} is running but not ready, so it gets no requests.', name), text: '' };
     case 'starting':
       return { bold: translate('{0} is starting on {1}.', name, node), text: item.status };
     case 'done':
       return { bold: translate('{0} has finished its work.', name), text: '' };
     case 'broken':
-      return { bold: translate('{0} does not run:', name), text: stateWord(look, item) };
+      return { bold: translate('{0} is not running:', name), text: stateWord(look, item) };
   }
 }
 
@@ -204,7 +204,7 @@ function aboutApp(app: App, scene: Scene): BoxContent {
       ...(workload === undefined ? [] : [code(translate('Labels'), labelText(workload.labels))]),
       ...(service?.selector === undefined
         ? []
-        : [code(translate('{0} looks for', `Service ${service.name}`), labelText(service.selector))]),
+        : [code(translate('{0} selects', `Service ${service.name}`), labelText(service.selector))]),
     ],
     buttons: [
       ...(canScale ? [act(translate('Scale'), 'scale')] : []),

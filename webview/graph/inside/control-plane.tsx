@@ -10,23 +10,24 @@ import { checkWords, planeWords, wordsOf } from './part-words.ts';
 
 const memberPitch = 25;
 const checkGap = 4;
+const roomyWidth = 700;
 
 /** The places in the API server's bar: its name, its checks, and the pods that have no node. */
 export function layOutApi(
   scene: InsideScene,
   { api }: DiagramLayout,
 ): { readonly nameWidth: number; readonly checks: readonly Rect[]; readonly tray: Rect } {
-  const isRoomy = api.width >= 700;
-  const hasTerms = isRoomy && api.height >= 42;
+  const isRoomy = api.width >= roomyWidth;
+  const hasQuestions = isRoomy && api.height >= 42;
   const widths = apiChecks.map((check) => {
-    const { question, term } = checkWords(check);
-    return Math.ceil(Math.max(textWidth(question, 'note') + 23, hasTerms ? textWidth(term, 'note') + 14 : 0));
+    const { question, term } = checkWords(check, isRoomy);
+    return Math.ceil(Math.max(textWidth(term, 'note') + 23, hasQuestions ? textWidth(question, 'note') + 14 : 0));
   });
   const balancer = scene.members.length > 1 ? balancerWidth() + scene.members.length * memberPitch : 0;
   const needed = Math.max(balancer, textWidth(wordsOf(scene, 'api').now.at(-1) ?? '', 'note')) + 20;
   const checksWidth = widths.reduce((sum, width) => sum + width + checkGap, 0);
   const nameWidth = Math.round(Math.max(needed, (api.width - checksWidth) / 2 - (isRoomy ? 0 : 40)));
-  const height = hasTerms ? 32 : 24;
+  const height = hasQuestions ? 32 : 24;
   let x = api.x + nameWidth;
   const checks = widths.map((width) => {
     x += width + checkGap;
@@ -81,7 +82,7 @@ export function ControlPlane({ layout, ...props }: DiagramProps & { readonly lay
         below={hasSeveral ? (x, y) => <Balancer scene={scene} x={x} y={y} /> : undefined}
       >
         {checks.map((rect, index) => (
-          <Check key={index} scene={scene} index={index} rect={rect} />
+          <Check key={index} scene={scene} index={index} rect={rect} isRoomy={layout.api.width >= roomyWidth} />
         ))}
         {scene.cluster.waiting.length > 0 && (
           <text class="note" x={tray.x} y={tray.y - 5}>
@@ -113,17 +114,19 @@ function Check({
   scene,
   index,
   rect,
+  isRoomy,
 }: {
   readonly scene: InsideScene;
   readonly index: number;
   readonly rect: Rect;
+  readonly isRoomy: boolean;
 }): JSX.Element {
-  const { question, term } = checkWords(apiChecks[index] ?? 'admission');
+  const { question, term } = checkWords(apiChecks[index] ?? 'admission', isRoomy);
   const { passed = 0, isRefused = false } = scene.steps.findLast(({ checks }) => checks !== undefined)?.checks ?? {};
   const state = index < passed ? 'passed' : index === passed && isRefused ? 'refused' : 'open';
-  const hasTerm = rect.height >= 32;
-  const x = rect.x + (rect.width - textWidth(question, 'note') - 13) / 2;
-  const y = rect.y + (hasTerm ? 10 : rect.height / 2);
+  const hasQuestion = rect.height >= 32;
+  const x = rect.x + (rect.width - textWidth(term, 'note') - 13) / 2;
+  const y = rect.y + (hasQuestion ? 10 : rect.height / 2);
   const signs = {
     passed: 'm0 0 3 3 5-7',
     refused: 'm.5-3.5 7 7m0-7-7 7',
@@ -134,11 +137,11 @@ function Check({
       <rect class="shape" {...rect} rx={4} />
       <path class="sign" d={`M${x} ${y}${signs[state]}`} />
       <text x={x + 13} y={y + 4}>
-        {question}
+        {term}
       </text>
-      {hasTerm && (
+      {hasQuestion && (
         <text class="note middle" x={rect.x + rect.width / 2} y={y + 17}>
-          {term}
+          {question}
         </text>
       )}
     </g>
@@ -166,7 +169,7 @@ function Balancer({ scene, x, y }: RowProps): JSX.Element {
 
 function EtcdMembers({ scene, x, y, right }: RowProps & { readonly right: number }): JSX.Element {
   const left = x + scene.members.length * memberPitch + 2;
-  const leader = translate('★ leads');
+  const leader = translate('★ leader');
   const [legend] = fitLines([`${leader} · ${translate('API server only')}`, leader], right - left - 4, 1);
   return (
     <g>

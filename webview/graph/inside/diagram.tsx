@@ -28,7 +28,7 @@ export function Diagram({ size, ...props }: DiagramProps & { readonly size: Diag
       class="diagram"
       role="group"
       aria-label={translate(
-        'The parts of the cluster. Everyone talks only to the API server, and only it talks to etcd.',
+        'The components of the cluster. They talk only to the API server, and only it talks to etcd.',
       )}
       viewBox={`0 0 ${size.width} ${size.height}`}
       width={Math.floor(size.width * size.scale)}

@@ -249,7 +249,7 @@ class InsideView implements ViewPart {
           {!scene.isOtherCluster && (
             <IconButton
               name="time"
-              label={translate('Show the time line')}
+              label={translate('Show the timeline')}
               path="M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2M8 5v3l2 2"
               isPressed={showsTimeLine}
               onClick={() => this.change(() => (this.showsTimeLine = !showsTimeLine))}

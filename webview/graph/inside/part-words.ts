@@ -41,7 +41,7 @@ export const lessonOfPart: Readonly<Record<PartKind, string>> = {
 export function wordsOf(scene: InsideScene, part: PartId, node?: InsideNode): PartWords {
   const title = titleOf(scene, kindOfPart(part));
   if (scene.cluster.stopped.has(part)) return { title, now: [translate('stopped')], state: 'stopped' };
-  if (node?.isSilent === true) return { title, now: [translate('no contact'), '?'], state: 'silent' };
+  if (node?.isSilent === true) return { title, now: [translate('unreachable'), '?'], state: 'silent' };
   const note = scene.notes.get(part);
   return {
     title,
@@ -77,9 +77,9 @@ function nowOf({ cluster }: InsideScene, kind: PartKind, node: InsideNode | unde
       return [translate('only the API server talks to it'), translate('API server only')];
     case 'controllers': {
       const counts = [numberText(cluster.wanted), numberText(cluster.owned)];
-      if (cluster.wanted + cluster.owned === 0) return [translate('keep what you asked for'), translate('watching')];
+      if (cluster.wanted + cluster.owned === 0) return [translate('keep the desired state'), translate('watching')];
       return [
-        translate('pods wanted: {0}, there: {1}', ...counts),
+        translate('pods desired: {0}, now: {1}', ...counts),
         translate('want {0}, have {1}', ...counts),
         translate('watching'),
       ];
@@ -89,7 +89,7 @@ function nowOf({ cluster }: InsideScene, kind: PartKind, node: InsideNode | unde
     case 'kubelet':
       return pods.length === 0
         ? [translate('waits for pods'), translate('waiting')]
-        : [translate('looks after {0}', podsText(pods.length)), podsText(pods.length)];
+        : [translate('manages {0}', podsText(pods.length)), podsText(pods.length)];
     case 'runtime': {
       const images = [...new Set(pods.filter(runsContainers).flatMap(({ item }) => item?.image.split(', ') ?? []))];
       const [first] = images.map((image) => image.replace(/^.*\/|[:@].*$/g, ''));
@@ -110,39 +110,41 @@ function nowOf({ cluster }: InsideScene, kind: PartKind, node: InsideNode | unde
 export function roleOf(part: PartId): string {
   const roles: Readonly<Record<PartKind, string>> = {
     client: translate('Sends your commands to the API server. It starts nothing itself.'),
-    api: translate('Checks each request, saves it in etcd, and tells those who watch. Nobody else talks to etcd.'),
+    api: translate('Checks each request, saves it in etcd, and notifies watchers. No other component talks to etcd.'),
     etcd: translate('The database with all objects of the cluster. Only the API server reads and writes it.'),
     controllers: translate(
-      'Compare what you asked for with what is there, and create or delete objects until both match.',
+      'Compare the desired state with the current state, and create or delete objects until they match.',
     ),
     scheduler: translate('Chooses a node for each new pod, and tells the API server. It starts nothing itself.'),
-    kubelet: translate('Watches the API server for the pods of its node, has them started, and reports how they are.'),
+    kubelet: translate('Watches the API server for the pods of its node, has them started, and reports their status.'),
     runtime: translate('Pulls images and runs containers when the kubelet tells it to.'),
-    proxy: translate('Watches Services at the API server, and writes the rules that lead their traffic to pods.'),
+    proxy: translate('Watches the API server for Services, and writes the rules that route their traffic to pods.'),
   };
   return roles[kindOfPart(part)];
 }
 
-/** A check of the API server: its question, and its name in Kubernetes. */
-export function checkWords(check: ApiCheck): { readonly question: string; readonly term: string } {
-  if (check === 'authentication') return { question: translate('Who?'), term: translate('authentication') };
-  if (check === 'authorization') return { question: translate('Allowed?'), term: translate('authorization') };
-  return { question: translate('Valid?'), term: translate('admission') };
+/** A check of the API server: its question, and its name in Kubernetes, abbreviated in a narrow bar. */
+export function checkWords(check: ApiCheck, isRoomy: boolean): { readonly question: string; readonly term: string } {
+  if (check === 'authentication')
+    return { question: translate('Who?'), term: isRoomy ? translate('Authentication') : translate('AuthN') };
+  if (check === 'authorization')
+    return { question: translate('Allowed?'), term: isRoomy ? translate('Authorization') : translate('AuthZ') };
+  return { question: translate('Valid?'), term: translate('Admission') };
 }
 
 /** What is wrong with a node, or else how many pods it has. In ever shorter words. */
 export function nodeWords(node: InsideNode): readonly string[] {
   const { item, fault, isSilent, pods } = node;
-  if (isSilent) return [translate('no contact')];
+  if (isSilent) return [translate('unreachable')];
   if (isInTrouble(node))
-    return [fault === undefined ? translate('not ready') : faultWord(fault, item.name), translate('in trouble')];
+    return [fault === undefined ? translate('not ready') : faultWord(fault, item.name), translate('unhealthy')];
   const count = podsText(pods.length);
-  return item.isCordoned ? [`${count} · ${translate('takes no new pods')}`, `${count} · cordon`, 'cordon'] : [count];
+  return item.isCordoned ? [`${count} · ${translate('cordoned')}`, `${count} · cordon`, 'cordon'] : [count];
 }
 
 /** A pod's state in a few words. */
 export function podWord({ look, item }: InsidePod): string {
-  if (look === 'assigned') return translate('Has a node, not started yet');
+  if (look === 'assigned') return translate('Scheduled, not started yet');
   return stateWord(look, item ?? { status: '', restarts: 0 });
 }
 
@@ -156,7 +158,7 @@ export function foldedWords(folded: readonly InsideNode[]): {
   return {
     title: translate('+{0} nodes', numberText(folded.length)),
     pods: podsText(folded.reduce((sum, { pods }) => sum + pods.length, 0)),
-    trouble: troubled === 0 ? '' : translate('{0} in trouble', troubled),
+    trouble: troubled === 0 ? '' : translate('{0} unhealthy', troubled),
   };
 }
 

@@ -57,7 +57,7 @@ export function ReplayControls({ player, step, playOrPause }: ControlsProps): JS
     <div class="controls">
       <IconButton
         name="back"
-        label={translate('One step back')}
+        label={translate('Previous step')}
         path="M4 3v10M13 3 6 8l7 5z"
         isDisabled={(frame?.index ?? 0) === 0}
         onClick={() => step(-1)}
@@ -65,7 +65,7 @@ export function ReplayControls({ player, step, playOrPause }: ControlsProps): JS
       <IconButton name="play" label={label} path={path} onClick={playOrPause} />
       <IconButton
         name="forth"
-        label={translate('One step on')}
+        label={translate('Next step')}
         path="M12 3v10M3 3l7 5-7 5z"
         isDisabled={isAtEnd}
         onClick={() => step(1)}
@@ -89,7 +89,7 @@ export function ReplayCaption({ scene, offered, explainChoice }: CaptionProps): 
       <>
         <p class="sentence">{offerOf(offered, isOtherCluster)}</p>
         <p class="more">
-          <span>{translate('Click a part to see what it does.')}</span>
+          <span>{translate('Click a component to see what it does.')}</span>
         </p>
       </>
     );
@@ -122,7 +122,7 @@ function offerOf(offered: Replay | undefined, isOtherCluster: boolean): string {
     );
   return offered === undefined
     ? translate('Apply, scale or delete something, and watch the requests travel here.')
-    : translate('Press Play to see what “{0}” set off.', commandOf(offered));
+    : translate('Press Play to see what “{0}” triggered.', commandOf(offered));
 }
 
 /** A command from the editor has its file's name encoded. */

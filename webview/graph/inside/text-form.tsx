@@ -25,7 +25,7 @@ export function TextForm({ replay, seek, ...props }: TextProps): JSX.Element {
   const others = foldedWords(folded);
   return (
     <div class="text-form">
-      <p>{translate('The parts of the cluster. Everyone talks only to the API server, and only it talks to etcd.')}</p>
+      <p>{translate('The components of the cluster. They talk only to the API server, and only it talks to etcd.')}</p>
       {replay && <h2>{translate('Steps')}</h2>}
       <ol>
         {replay?.steps.map(({ id, sentence }, index) => (

@@ -66,7 +66,7 @@ export function describeHeads(
 /** What is wrong with a node, the worst first. */
 function troubleOf({ name, state }: NodeItem, census: Census, isSilent: boolean, silentMs: number | undefined): string {
   if (isSilent)
-    return silentMs === undefined ? translate('stopped') : translate('{0} of silence', durationText(silentMs));
+    return silentMs === undefined ? translate('stopped') : translate('silent for {0}', durationText(silentMs));
   const fault = census.faults.find(({ node, peer }) => node === name || peer === name);
   if (fault !== undefined) return faultWord(fault, name);
   return state === 'notReady' ? translate('not ready') : '';
@@ -100,7 +100,7 @@ export function headText(head: Head): string {
   if (head.finished > 0) parts.push(finishedText(head));
   if (hasLoad(head)) parts.push(cpuText(head), memoryText(head));
   if (trouble !== '') parts.push(trouble);
-  if (node?.isCordoned) parts.push(translate('takes no new pods'));
+  if (node?.isCordoned) parts.push(translate('cordoned'));
   for (const taint of node?.taints ?? []) parts.push(translate('taint {0}', taint));
   return `${name}: ${parts.join(', ')}`;
 }

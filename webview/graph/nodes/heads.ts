@@ -87,7 +87,7 @@ function stateText(head: Head): string {
   if (trouble !== '' && width < crossMax) return '✕';
   if (silentMs !== undefined && width < silenceMin) return `✕ ${durationText(silentMs)}`;
   if (trouble !== '') return trouble;
-  if (node?.isCordoned) return translate('takes no new pods');
+  if (node?.isCordoned) return translate('cordoned');
   if (width < numberMax) return String(pods);
   if (node?.taints !== undefined) return taintsText(head, width < systemMin);
   if (pods === 0 && head.finished > 0) return finishedText(head);

@@ -20,7 +20,7 @@ export function aboutNode({ name }: App, { census, post }: Scene): BoxContent {
   const lines: readonly (readonly [label: string, text: string])[] = [
     [translate('Your pods'), listText(namesIn(false)) || translate('none')],
     [translate('For Kubernetes'), listText(namesIn(true))],
-    [translate('Pods ask for'), node === undefined ? '' : loadText(node, census.load(name))],
+    [translate('Pods request'), node === undefined ? '' : loadText(node, census.load(name))],
     [translate('Taints'), node?.taints?.join(', ') ?? ''],
   ];
   const open = (text: string, action: 'details' | 'openYaml'): BoxButton => ({
@@ -30,7 +30,7 @@ export function aboutNode({ name }: App, { census, post }: Scene): BoxContent {
   return {
     tone: 'calm',
     bold: translate('{0} is a node: a computer that runs pods.', name),
-    text: node?.isCordoned === true ? translate('It takes no new pods.') : '',
+    text: node?.isCordoned === true ? translate('It is cordoned, so it takes no new pods.') : '',
     proofs: lines.filter(([, text]) => text !== '').map(([label, text]) => ({ label, parts: [{ text }] })),
     buttons: [open(translate('Describe'), 'details'), open('YAML', 'openYaml')],
     hasMain: false,

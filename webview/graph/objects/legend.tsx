@@ -21,13 +21,13 @@ export function legendOf({ lines, boxes }: Layout): readonly LegendEntry[] {
   }
   if (boxes.some(({ box }) => box.form === 'planned')) used.add('planned');
   const all = [
-    ['owns', 'fine', translate('makes and owns')],
+    ['owns', 'fine', translate('creates and owns')],
     ['requests', 'fine', translate('sends requests to')],
     ['requests', 'idle', translate('no requests: not ready')],
     ['uses', 'fine', translate('uses')],
     ['controls', 'fine', translate('applies to')],
-    ['uses', 'broken', translate('leads nowhere')],
-    ['owns', 'planned', translate('not made yet')],
+    ['uses', 'broken', translate('has no target')],
+    ['owns', 'planned', translate('not created yet')],
   ] as const;
   return all
     .filter(([style, state]) => used.has(state === 'fine' ? style : state))

@@ -32,7 +32,7 @@ export function titleOf({ form, kind, name, items, isSelector }: Box): string {
 
 /** The label of a frame. */
 export const frameTitle = ({ namespace }: Frame): string =>
-  namespace === '' ? translate('Outside of all namespaces') : `Namespace ${namespace}`;
+  namespace === '' ? translate('Cluster-scoped objects') : `Namespace ${namespace}`;
 
 /** How a box is, in a few words. */
 export function stateOfBox(box: Box, { isPreview, reasonOf }: Wording): { readonly text: string; readonly tone: Tone } {
@@ -77,7 +77,7 @@ export function nearText({ near, isSelector }: Box): string | undefined {
 /** For a box that stands in a frame but is not of its namespace. */
 export function elsewhereText({ namespace, form }: Box, frame: string): string | undefined {
   if ((namespace ?? '') === frame || form === 'riddle') return undefined;
-  return namespace === undefined ? translate('has no namespace') : translate('in namespace {0}', namespace);
+  return namespace === undefined ? translate('cluster-scoped') : translate('in namespace {0}', namespace);
 }
 
 /** What a line says, as a sentence. */
@@ -87,8 +87,8 @@ export function sentenceOf(line: Line): string {
   if (target.form === 'riddle') return translate('The lesson asks you to find out what. It has hints.');
   if (state === 'broken')
     return target.isSelector
-      ? translate('{0} looks for pods with {1}, and finds none.', titleOf(holder), target.name)
-      : translate('{0} names {1}, and finds none.', titleOf(holder), titleOf(target));
+      ? translate('{0} selects pods with {1}, but none match.', titleOf(holder), target.name)
+      : translate('{0} refers to {1}, which does not exist.', titleOf(holder), titleOf(target));
   return relationSentence(line, titleOf(from), titleOf(to));
 }
 
@@ -96,7 +96,7 @@ function relationSentence({ relation, state, to: { form } }: Line, from: string,
   switch (relation) {
     case 'owns':
       return form === 'planned'
-        ? translate('{0} makes {1} from its template.', from, to)
+        ? translate('{0} creates {1} from its template.', from, to)
         : translate('{0} owns {1}.', from, to);
     case 'selects':
       if (state !== 'idle') return translate('{0} selects {1} by its labels, and sends it requests.', from, to);
@@ -104,13 +104,13 @@ function relationSentence({ relation, state, to: { form } }: Line, from: string,
         ? translate('{0} would select {1}, but there is none right now.', from, to)
         : translate('{0} selects {1}, but sends requests only to ready pods.', from, to);
     case 'routes':
-      return translate('{0} passes requests on to {1}.', from, to);
+      return translate('{0} routes requests to {1}.', from, to);
     case 'uses':
       return translate('{0} uses {1}.', from, to);
     case 'binds':
-      return translate('{0} gets its rights through {1}.', from, to);
+      return translate('{0} gets its permissions through {1}.', from, to);
     case 'grants':
-      return translate('{0} grants the rights of {1}.', from, to);
+      return translate('{0} grants the permissions of {1}.', from, to);
     case 'scales':
       return translate('{0} sets the number of pods of {1}.', from, to);
     case 'covers':

@@ -15,7 +15,7 @@ const stepMs = 900;
  */
 export function createPacket(context: PanelContext): PanelPart {
   addStyles(packetStyles);
-  const root = element('section', { class: 'packet', 'aria-label': translate('The way of a packet'), hidden: true });
+  const root = element('section', { class: 'packet', 'aria-label': translate('The path of a packet'), hidden: true });
   let way: GraphPacket | undefined;
   let items: readonly HTMLElement[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -56,7 +56,7 @@ export function createPacket(context: PanelContext): PanelPart {
       return item;
     });
     const head = headOf(next, stepper.root, context, close);
-    root.replaceChildren(head, element('ol', { 'aria-label': translate('Stops of the packet') }, ...items));
+    root.replaceChildren(head, element('ol', { 'aria-label': translate('Hops of the packet') }, ...items));
     root.hidden = false;
     context.show('apps');
     if (isStill()) goTo(items.length - 1);
@@ -98,7 +98,7 @@ function createStepper(goTo: (stop: number) => void) {
     button('turn', sign, () => goTo(at + by), { 'aria-label': label, title: label });
   const place = element('span', {});
   return {
-    root: element('span', {}, turn('↑', translate('Previous stop'), -1), place, turn('↓', translate('Next stop'), 1)),
+    root: element('span', {}, turn('↑', translate('Previous hop'), -1), place, turn('↓', translate('Next hop'), 1)),
     show(stop: number, count: number) {
       at = stop;
       place.textContent = `${stop + 1}/${count}`;
@@ -139,7 +139,7 @@ function stopItem(stop: GraphPacketStop, index: number, { stops, hasArrived }: G
     const isChanged = before[part] !== after[part];
     if (!isChanged && !isEnd) return [];
     const value = isChanged ? [`${before[part]} → `, element('ins', {}, after[part])] : [after[part]];
-    const label = part === 'source' ? translate('Sender') : translate('Receiver');
+    const label = part === 'source' ? translate('Source') : translate('Destination');
     return [element('p', {}, `${label} `, element('code', {}, ...value))];
   });
   const lines = (rules.length > 0 ? rules : [places.join(' › ')]).map((line) =>

@@ -47,7 +47,7 @@ export function createDecisionTable(decision: SchedulingDecision): HTMLElement {
     row(
       weight === 1
         ? (reasons[strategy ?? plugin] ?? plugin)
-        : translate('{0}, counts {1} times', reasons[plugin] ?? plugin, weight),
+        : translate('{0}, weight {1}', reasons[plugin] ?? plugin, weight),
       plugin,
       (name) => (nodes[name] === undefined ? [] : [String(nodes[name]), scoreBar(nodes[name])]),
       new Set(Object.values(nodes)).size === 1,
@@ -67,9 +67,9 @@ export function createDecisionTable(decision: SchedulingDecision): HTMLElement {
     'table',
     { class: 'decision' },
     element('tr', {}, element('td', {}), ...heads),
-    heading(translate('Can it run there?')),
+    heading(translate('Filtering: can it run there?')),
     ...filterRows,
-    ...(scores.length === 0 ? [] : [heading(translate('Where is it best?')), ...scoreRows, sum]),
+    ...(scores.length === 0 ? [] : [heading(translate('Scoring: where is it best?')), ...scoreRows, sum]),
   );
   const best = Math.max(...all.map(({ total = 0 }) => total));
   const isTied = all.filter(({ total }) => total === best).length > 1;
@@ -79,7 +79,7 @@ export function createDecisionTable(decision: SchedulingDecision): HTMLElement {
     {},
     table,
     message !== undefined && element('p', {}, element('code', {}, message)),
-    isTied && quiet(translate('The best nodes have the same sum, so chance decided.')),
+    isTied && quiet(translate('The best nodes have the same score, so one was picked at random.')),
     hiddenCount > 0 && quiet(translate('Nodes not shown: {0}', hiddenCount)),
     offerToUnfold(table),
   );
@@ -93,7 +93,7 @@ function offerToUnfold(table: HTMLElement): Child {
     table.classList.add('whole');
     unfold.parentElement?.remove();
   });
-  return count > 0 && quiet(`${translate('Rules that gave every node the same: {0}.', count)} `, unfold);
+  return count > 0 && quiet(`${translate('Plugins with the same result on every node: {0}.', count)} `, unfold);
 }
 
 function yes(plugin: string, name: string, { status }: SchedulingDecision): string {
@@ -113,28 +113,28 @@ function scoreBar(score: number): HTMLElement {
 }
 
 const filterQuestions = (): Readonly<Record<string, string>> => ({
-  SchedulingGates: translate('No gate holds it back'),
-  NodeUnschedulable: translate('Open for new pods'),
+  SchedulingGates: translate('No scheduling gate'),
+  NodeUnschedulable: translate('Not cordoned'),
   NodeName: translate('The node that the pod names'),
-  TaintToleration: translate('No taint in the way'),
-  NodeAffinity: translate('The kind of node that the pod asks for'),
-  NodePorts: translate('Its ports are free'),
-  NodeResourcesFit: translate('Enough room'),
-  VolumeRestrictions: translate('No other pod holds its volumes'),
-  NodeVolumeLimits: translate('Room for its disks'),
-  VolumeBinding: translate('Its volumes can be reached'),
+  TaintToleration: translate('No untolerated taint'),
+  NodeAffinity: translate('Node selector and affinity match'),
+  NodePorts: translate('Host ports are free'),
+  NodeResourcesFit: translate('Enough resources'),
+  VolumeRestrictions: translate('No volume conflict'),
+  NodeVolumeLimits: translate('Within the volume limit'),
+  VolumeBinding: translate('Its volumes can be bound'),
   VolumeZone: translate('In the zone of its volumes'),
-  PodTopologySpread: translate('Spread out far enough'),
-  InterPodAffinity: translate('Near or far from other pods, as asked'),
+  PodTopologySpread: translate('Topology spread is met'),
+  InterPodAffinity: translate('Pod affinity and anti-affinity are met'),
 });
 
 const scoreReasons = (): Readonly<Record<string, string>> => ({
-  TaintToleration: translate('No taint that it would rather avoid'),
-  NodeAffinity: translate('The kind of node that it prefers'),
-  NodeResourcesFit: translate('Much room left'),
-  MostAllocated: translate('Little room left over'),
-  PodTopologySpread: translate('Away from its siblings'),
-  InterPodAffinity: translate('Near the pods that it prefers'),
+  TaintToleration: translate('No PreferNoSchedule taint'),
+  NodeAffinity: translate('Preferred node affinity'),
+  NodeResourcesFit: translate('Most free resources'),
+  MostAllocated: translate('Fewest free resources'),
+  PodTopologySpread: translate('Replicas spread evenly'),
+  InterPodAffinity: translate('Preferred pod affinity'),
   NodeResourcesBalancedAllocation: translate('CPU and memory used evenly'),
   VolumeLocality: translate('Its volume is already there'),
   ImageLocality: translate('The image is already there'),

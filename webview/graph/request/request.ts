@@ -72,12 +72,12 @@ export function createRequest(context: PanelContext): PanelPart {
     items.splice(after + 1, 0, element('li', { class: 'note' }, answered));
     const list = element(
       'ol',
-      { 'aria-label': translate('Stops of the request') },
+      { 'aria-label': translate('Steps of the request') },
       element(
         'li',
         { class: 'note key' },
         element('b', {}, translate('This line is the API server.')),
-        ` ${translate('Everyone talks to it, and nobody to each other.')}`,
+        ` ${translate('Components talk to it, not to each other.')}`,
       ),
       ...items,
     );
@@ -131,7 +131,7 @@ export function createRequest(context: PanelContext): PanelPart {
 const firstStops: ReadonlySet<string> = new Set(['send', 'authentication', 'authorization', 'admission', 'store']);
 
 function emptyText(told: GraphStory | undefined, count: number): string {
-  if (told !== undefined) return translate('The cluster has forgotten this request. It remembers the latest thousand.');
+  if (told !== undefined) return translate('The cluster no longer has this request. It keeps the latest thousand.');
   return count === 0 ? translate('Change something, and follow it here.') : '';
 }
 

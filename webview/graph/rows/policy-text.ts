@@ -5,10 +5,8 @@ import type { Scene } from '../scene.ts';
 /** What NetworkPolicies do to a pod or an app, or '' if there are none. */
 export function isolationText(policies: readonly PolicyItem[]): string {
   if (policies.length === 0) return '';
-  if (!limits(policies, 'Egress')) return translate('only allowed calls get in');
-  return limits(policies, 'Ingress')
-    ? translate('only allowed calls get in or out')
-    : translate('only allowed calls get out');
+  if (!limits(policies, 'Egress')) return translate('restricts ingress');
+  return limits(policies, 'Ingress') ? translate('restricts ingress and egress') : translate('restricts egress');
 }
 
 /** `NetworkPolicy closed: blocks calls from client`, or '' if no policy selects the app's pods. */
@@ -17,8 +15,8 @@ export function policyText(app: App, { calls }: Scene): string {
   const callers = calls.flatMap(([from, to, at]) => (at === 'Ingress' && to === app ? [from.name] : []));
   const called = calls.flatMap(([from, to, at]) => (at === 'Egress' && from === app ? [to.name] : []));
   const blocked = [
-    ...(callers.length === 0 ? [] : [translate('blocks calls from {0}', callers.join(', '))]),
-    ...(called.length === 0 ? [] : [translate('blocks calls to {0}', called.join(', '))]),
+    ...(callers.length === 0 ? [] : [translate('blocks traffic from {0}', callers.join(', '))]),
+    ...(called.length === 0 ? [] : [translate('blocks traffic to {0}', called.join(', '))]),
   ];
   const names = app.policies.map(({ name }) => name).join(', ');
   return `NetworkPolicy ${names}: ${blocked.join(' · ') || isolationText(app.policies)}`;

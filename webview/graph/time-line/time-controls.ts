@@ -21,9 +21,9 @@ export interface ShownTime {
 export function createTimeControls(actions: { step(by: -1 | 1): void; playOrPause(): void; follow(): void }) {
   const iconButton = (label: string, path: string, onclick: () => void) =>
     element('button', { class: 'step', title: label, 'aria-label': label, onclick }, icon(path));
-  const back = iconButton(translate('One change back'), 'M4 3v10M13 3 6 8l7 5z', () => actions.step(-1));
+  const back = iconButton(translate('Previous change'), 'M4 3v10M13 3 6 8l7 5z', () => actions.step(-1));
   const play = iconButton(translate('Play'), playPath, actions.playOrPause);
-  const on = iconButton(translate('One change on'), 'M12 3v10M3 3l7 5-7 5z', () => actions.step(1));
+  const on = iconButton(translate('Next change'), 'M12 3v10M3 3l7 5-7 5z', () => actions.step(1));
   const track = element('div', { class: 'track', role: 'slider', tabindex: '0', 'aria-label': translate('Time') });
   const time = element('b', {});
   const detail = element('span', {});
@@ -65,5 +65,5 @@ export const clockTime = (timeMs: number) =>
 
 function whatOf({ type, text, readyPods }: GraphMoment): string {
   if (text !== '') return text;
-  return type === 'start' ? translate('the past starts here') : translate('ready pods: {0}', readyPods);
+  return type === 'start' ? translate('history starts here') : translate('ready pods: {0}', readyPods);
 }

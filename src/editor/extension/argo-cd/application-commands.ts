@@ -37,7 +37,7 @@ async function sync(session: ClusterSession, application: Application): Promise<
   const leftOver = (status?.resources ?? []).filter((each) => each.requiresPruning);
   if (operation !== undefined) {
     const question = { message: t('A sync is under way.'), detail: status?.operationState?.message ?? '' };
-    if (await agrees({ ...question, yes: t('End it') })) await patch(session, application, { operation: null });
+    if (await agrees({ ...question, yes: t('Terminate it') })) await patch(session, application, { operation: null });
     return;
   }
   const [prune, keep] = [t('Sync and delete them'), t('Sync and keep them')];

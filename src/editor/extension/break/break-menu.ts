@@ -31,7 +31,7 @@ const speeds = [1, 2, 5, 10, 20];
 /** Asks how fast time should pass in the cluster. */
 export async function showSpeedMenu(client: Client): Promise<void> {
   const items = speeds.map((speed) => ({
-    label: speed === 1 ? t('Usual speed') : t('{0} times as fast', speed),
+    label: speed === 1 ? t('Normal speed') : t('{0} times as fast', speed),
     description: speed === 1 ? '' : t('5 minutes pass in {0} s', 300 / speed),
     ...(speed === 1
       ? {

@@ -28,8 +28,8 @@ export async function memberChoices(client: Client, name: string, text: Translat
   }
   const set = (spec: Spec) => () => change(client, name, spec);
   const [stops, pauses, starts, slowly] = [
-    text('Like pulling the plug. It keeps its disk.'),
-    text('It stands still, and keeps its memory.'),
+    text('Like a power failure. The data on its disk is kept.'),
+    text('Its process is frozen, and keeps its memory.'),
     text('It catches up with the leader.'),
     text('Each write takes half a second.'),
   ];
@@ -42,16 +42,22 @@ export async function memberChoices(client: Client, name: string, text: Translat
   else add('break', 'slow-disk', text('Slow down the disk of {0}', name), slowly, set({ diskDelay }));
   const peers = items.map(({ metadata }) => metadata.name).filter((peer) => peer !== name);
   const wires = (to: readonly string[], link?: RaftLink) => () => setWires(client, items, name, to, link);
-  if (member.links.length > 0) add('repair', 'mend', text('Mend all wires of {0}', name), '', wires(peers));
+  if (member.links.length > 0) add('repair', 'mend', text('Restore the network of {0}', name), '', wires(peers));
   const uncut = peers.filter((peer) => !member.links.some((link) => link.peer === peer && link.lossPercent === 100));
   if (uncut.length === 0) return choices;
   const [late, lossy] = [text('Each message is 300 ms late.'), text('30 of 100 messages are lost.')];
-  add('break', 'slow', text('Slow down the wires of {0}', name), late, wires(uncut, { delay: wireDelay }));
-  add('break', 'lossy', text('Lose messages of {0}', name), lossy, wires(uncut, { lossPercent: 30 }));
+  add('break', 'slow', text('Slow down the network of {0}', name), late, wires(uncut, { delay: wireDelay }));
+  add('break', 'lossy', text('Drop messages of {0}', name), lossy, wires(uncut, { lossPercent: 30 }));
   const cut = (to: readonly string[]) => wires(to, { lossPercent: 100 });
-  add('break', 'cut', text('Cut {0} off from all others', name), text('It runs on, but hears nobody.'), cut(peers));
+  add(
+    'break',
+    'cut',
+    text('Cut {0} off from all others', name),
+    text('A network partition: it keeps running, but reaches no other member.'),
+    cut(peers),
+  );
   for (const peer of uncut)
-    add('break', `cut/${peer}`, text('Cut the wire between {0} and {1}', name, peer), '', cut([peer]));
+    add('break', `cut/${peer}`, text('Cut the network between {0} and {1}', name, peer), '', cut([peer]));
   return choices;
 }
 

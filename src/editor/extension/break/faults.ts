@@ -43,30 +43,30 @@ function nodeBreakages(node: string, all: readonly string[], text: Translate): r
   return [
     {
       spec: { type: 'NodeStopped', node },
-      label: text('Pull the plug of {0}', node),
-      detail: text('After 50 s the node is not ready. After 5 minutes its pods are replaced on other nodes.'),
+      label: text('Power off {0}', node),
+      detail: text('After 50 s the node is NotReady. After 5 minutes its pods are replaced on other nodes.'),
     },
     {
       spec: { type: 'NetworkCut', node },
       label: text('Cut {0} off from the control plane', node),
-      detail: text('Its pods run on, but nobody hears of them.'),
+      detail: text('Its pods keep running, but their status is no longer reported.'),
     },
     ...all
       .filter((peer) => peer !== node)
       .flatMap((peer) => [
         {
           spec: { type: 'NetworkCut', node, peer } as const,
-          label: text('Cut the wire between {0} and {1}', node, peer),
-          detail: text('Their pods do not reach each other.'),
+          label: text('Cut the network between {0} and {1}', node, peer),
+          detail: text('Their pods cannot reach each other.'),
         },
         {
           spec: { type: 'NetworkSlow', node, peer, latency: '500ms' } as const,
-          label: text('Slow down the wire between {0} and {1}', node, peer),
+          label: text('Slow down the network between {0} and {1}', node, peer),
           detail: text('Their pods answer each other late.'),
         },
         {
           spec: { type: 'NetworkSlow', node, peer, lossPercent: 30 } as const,
-          label: text('Lose packets between {0} and {1}', node, peer),
+          label: text('Drop packets between {0} and {1}', node, peer),
           detail: text('30 of 100 packets are lost. TCP sends them again, UDP and ping do not.'),
         },
       ]),
@@ -87,13 +87,13 @@ function nodeBreakages(node: string, all: readonly string[], text: Translate): r
     },
     {
       spec: { type: 'PIDPressure', node },
-      label: text('Use up the process numbers (PIDs) of {0}', node),
+      label: text('Use up the process IDs (PIDs) of {0}', node),
       detail: text('The node evicts its pods, and takes no new ones.'),
     },
     {
       spec: { type: 'ComponentStopped', component: 'kubelet', node },
-      label: text('Stop managing the containers of {0} (kubelet)', node),
-      detail: text('Its containers run on, but nobody looks after them.'),
+      label: text('Stop the kubelet on {0}', node),
+      detail: text('Its containers keep running, but nothing probes or restarts them.'),
     },
     proxyBreakage(node, text),
   ];
@@ -118,9 +118,9 @@ function componentBreakages({ kind, namespace, name }: ObjectRef, text: Translat
   ];
   switch (component) {
     case 'kube-scheduler':
-      return stop(component, text('New pods get no node. Pods that have one run on.'));
+      return stop(component, text('New pods stay Pending. Scheduled pods keep running.'));
     case 'kube-controller-manager':
-      return stop(component, text('Nobody makes or replaces pods.'));
+      return stop(component, text('No controller creates or replaces pods.'));
     case 'coredns':
       return stop(component, text('Pods no longer find Services by their names.'));
     case 'kube-proxy':

@@ -13,8 +13,8 @@ export function maintenanceChoices(
     client.resource(resourceRefs.Node).patch({ name }, { spec: { unschedulable: isAllowed ? null : true } });
   const drain: BreakChoice = {
     id: 'drain',
-    label: text('Empty {0} (drain)', name),
-    detail: text('Its pods move to other nodes, as before an upgrade.'),
+    label: text('Drain {0}', name),
+    detail: text('Its pods are evicted and replaced on other nodes, as before an upgrade.'),
     group: 'maintain',
     run: () => allowPods(false).then(() => evictAll(client, name)),
   };
@@ -22,8 +22,8 @@ export function maintenanceChoices(
     return [
       {
         id: 'cordon',
-        label: text('Send no new pods to {0} (cordon)', name),
-        detail: text('Pods that run there stay.'),
+        label: text('Cordon {0}', name),
+        detail: text('No new pods are scheduled there. Running pods stay.'),
         group: 'maintain',
         run: () => allowPods(false),
       },
@@ -31,7 +31,7 @@ export function maintenanceChoices(
     ];
   const uncordon: BreakChoice = {
     id: 'uncordon',
-    label: text('Let new pods run on {0} again (uncordon)', name),
+    label: text('Uncordon {0}', name),
     detail: '',
     group: 'repair',
     run: () => allowPods(true),

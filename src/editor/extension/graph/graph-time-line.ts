@@ -102,7 +102,7 @@ function textOf({ type, command, verb = '', reason, object }: Moment['spec']): s
     case 'ImagePullFailed':
       return t('no image for {0}', name);
     case 'Evicted':
-      return t('{0} had to leave', name);
+      return t('{0} evicted', name);
     case 'NodeLost':
       return t('{0} lost', name);
     default:
@@ -162,7 +162,7 @@ export async function* readPast(
     yield { ...answer, reset, items: [], more: false };
   } catch (error) {
     if (!hasReason(error, 'Expired')) throw error;
-    const problem = t('The cluster no longer knows how it was then.');
+    const problem = t('The cluster’s history no longer has that moment.');
     yield { ...answer, reset: true, items: [], more: false, problem };
   }
 }
@@ -206,7 +206,10 @@ function toGraphStory({ command, summary, phases, stops, answeredMs }: Story): N
       text: say(stop.text, t),
     })),
     answeredMs,
-    answered: t('{0}: the answer arrives. Nothing runs yet; the rest happens without you.', shortDuration(answeredMs)),
+    answered: t(
+      '{0}: the response arrives. Nothing runs yet; the rest happens without you.',
+      shortDuration(answeredMs),
+    ),
   };
 }
 

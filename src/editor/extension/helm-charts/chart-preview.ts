@@ -57,7 +57,7 @@ export function chartCommands({ keep, language, texts }: Parts): Pick<Commands, 
         // While the user types, the template is often broken. What it gave last stays.
         if ('error' in result)
           return comment(`${t('The template has an error. Below is its last output.')}\n${result.error}`) + last;
-        last = result.text.trim() === '' ? comment(t('With these values, the template gives nothing.')) : result.text;
+        last = result.text.trim() === '' ? comment(t('With these values, the template renders nothing.')) : result.text;
         return comment(t('Rendered with `values.yaml`, as `helm template` does it.')) + last;
       };
       const [own, extension] = [path.posix.parse(uri.path).name, path.posix.extname(uri.path)];

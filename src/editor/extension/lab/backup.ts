@@ -52,7 +52,10 @@ async function restoreAfterAsking(run: RunDrydock, source: readonly string[], me
   const { undoRevision = '' } = await restore(run, source, t('Restoring the cluster'));
   const undo = t('Undo');
   const offerWayBack = async () => {
-    const done = t('The cluster was restored, and its pods start anew. Before, it was at revision {0}.', undoRevision);
+    const done = t(
+      'The cluster was restored, and its pods are restarting. Before, it was at revision {0}.',
+      undoRevision,
+    );
     if ((await showInformation(done, undo)) === undo)
       await vscode.commands.executeCommand('drydock.restoreRevision', undoRevision);
   };
@@ -72,8 +75,8 @@ function detailOf({ created, changed, deleted, keepsSecrets, fromAnotherLab }: S
     changed.count > 0 && t('Changes ({0}): {1}', changed.count, names(changed)),
     deleted.count > 0 && t('Goes away ({0}): {1}', deleted.count, names(deleted)),
     created.count + changed.count + deleted.count === 0 && t('The objects are the same as now.'),
-    t('All pods of the cluster start anew. The files of volumes stay as they are now. You can undo the restore.'),
-    keepsSecrets && t('Secrets stay as they are now, because the older past does not keep them.'),
+    t('All pods of the cluster restart. The files in volumes stay as they are now. You can undo the restore.'),
+    keepsSecrets && t('Secrets stay as they are now, because older history does not include them.'),
     fromAnotherLab &&
       (vscode.workspace.isTrusted
         ? t('This backup was not made in this cluster. Its programs will run on your computer: do you trust it?')

@@ -48,7 +48,7 @@ export function labCommands({
       withLab(async (session) => {
         if (isExercise(reasons.riddle?.filesOf ?? '') || practiceStore.get().exam !== undefined)
           return void showWarning(
-            t('A packet’s way would tell the answer. Follow it after a hint, or after the exam.'),
+            t('A packet’s path would give away the answer. Follow it after a hint, or after the exam.'),
           );
         const trace = await pickPacket(session, refOfEntry(args[0]));
         if (trace !== undefined) graph.showPacket(trace);

@@ -63,7 +63,7 @@ export async function importProgress(
   const text = (await vscode.workspace.fs.stat(uri)).size > progressFileBytesMax ? '' : await readUserText(uri);
   const imported = parseProgressFile(text);
   if (imported === undefined)
-    throw new Error(t('This file has no progress of Drydock. Choose a file that “Export…” has saved.'));
+    throw new Error(t('This is not a Drydock progress file. Choose a file that “Export…” has saved.'));
   if (imported === 'newer')
     throw new Error(t('This file was made by a newer Drydock, nothing was changed. Update Drydock to import it.'));
   await lessonPanel.close(); // it would write its own progress over the new one

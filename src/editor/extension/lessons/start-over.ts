@@ -29,7 +29,7 @@ export function mayStartOver({ title, namespace, resources, usesWholeCluster }: 
       t('This deletes your progress in this lesson and your changes to its files.'),
       ...(namespace === 'default' ? [] : [t('It also deletes the namespace {0} with everything in it.', namespace)]),
       ...(names.length === 0 ? [] : [t('These objects are deleted, too: {0}', names.join(', '))]),
-      ...(usesWholeCluster ? [t('All faults end, and all nodes take pods again.')] : []),
+      ...(usesWholeCluster ? [t('All faults are repaired, and all nodes are uncordoned.')] : []),
     ].join('\n'),
     yes: t('Start over'),
   });

@@ -48,7 +48,7 @@ export async function createWorkspaceLesson(
     value: templateName,
     validateInput(name) {
       if (!/^(?!kube-|default$)[a-z][a-z0-9-]{0,38}[a-z0-9]$/.test(name))
-        return t('Use small letters, digits and hyphens, as in {0}.', templateName);
+        return t('Use lowercase letters, digits and hyphens, as in {0}.', templateName);
       return taken.includes(name) || existsSync(path.join(parent, name))
         ? t('Another lesson has this name.')
         : undefined;

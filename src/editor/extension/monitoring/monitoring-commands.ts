@@ -40,8 +40,8 @@ function dashboardInEditor(): vscode.Uri | undefined {
 
 async function pickProgram(): Promise<OutsideProgram | undefined> {
   const choices = [
-    { program: 'prometheus', label: 'Prometheus', detail: t('It reads the metrics of the lab by itself.') },
-    { program: 'grafana', label: 'Grafana', detail: t('It draws what the Prometheus in the lab has read.') },
+    { program: 'prometheus', label: 'Prometheus', detail: t('It scrapes the lab’s metrics itself.') },
+    { program: 'grafana', label: 'Grafana', detail: t('It charts the data of the lab’s Prometheus.') },
   ] as const;
   return (await vscode.window.showQuickPick(choices, { placeHolder: t('Which program runs on your computer?') }))
     ?.program;
@@ -60,8 +60,8 @@ async function linesFor(
     [
       ...comments,
       t('The program has to run on this computer itself, not in a container.'),
-      t('Keep the token to yourself. It changes no objects, and ends after {0} days.', tokenDays),
-      t('To end it now: {0}', `kubectl delete serviceaccount outside-${program} -n monitoring`),
+      t('Keep the token private. It cannot change objects, and expires after {0} days.', tokenDays),
+      t('To revoke it now: {0}', `kubectl delete serviceaccount outside-${program} -n monitoring`),
     ].reduceRight((rest, comment) => `# ${comment}\n${rest}`, lines);
   if (program === 'grafana')
     return withComments(

@@ -12,7 +12,7 @@ import { openClaimReader, shownBytesMax } from './claim-reader.ts';
 /** Lets the user choose a file of a claim, and shows it read-only. */
 export async function showClaimFiles(session: ClusterSession, ref: ObjectRef, texts: Texts): Promise<void> {
   const claim = (await session.get(ref)) as PersistentVolumeClaim;
-  if (claim.status?.phase !== 'Bound') return tell(t('The claim {0} has no volume.', ref.name));
+  if (claim.status?.phase !== 'Bound') return tell(t('The claim {0} is not bound to a volume.', ref.name));
   const tools = { client: session.client, clock: realClock, runInPod: createLessonReach(session).runInPod };
   const reader = await withProgress(t('Starting a pod that reads {0}…', ref.name), () => openClaimReader(claim, tools));
   if (reader === undefined)
@@ -23,7 +23,8 @@ export async function showClaimFiles(session: ClusterSession, ref: ObjectRef, te
     const path = await vscode.window.showQuickPick(paths, { title: t('Files in the claim {0}', ref.name) });
     if (path === undefined) return;
     const content = await reader.read(path);
-    if (content.includes('\0')) return tell(t('{0} is not a text. kubectl cp can copy it to your computer.', path));
+    if (content.includes('\0'))
+      return tell(t('{0} is not a text file. kubectl cp can copy it to your computer.', path));
     const isCut = Buffer.byteLength(content) >= shownBytesMax;
     const text = isCut
       ? `${content}\n\n${t('The file is longer. kubectl cp can copy all of it to your computer.')}\n`

@@ -79,7 +79,7 @@ async function pickNamespace(session: ClusterSession | undefined): Promise<strin
       value: session?.other?.namespace ?? '',
       prompt: t('The name of a namespace. Leave it empty for all.'),
       validateInput: (text) =>
-        /^[a-z0-9-]{0,63}$/.test(text) ? undefined : t('Only small letters, digits and dashes'),
+        /^[a-z0-9-]{0,63}$/.test(text) ? undefined : t('Only lowercase letters, digits and hyphens'),
     });
   const items = list.items.map(({ metadata: { name } }) => ({ label: name, name }));
   return (await vscode.window.showQuickPick([{ label: t('All namespaces'), name: '' }, ...items], { title }))?.name;

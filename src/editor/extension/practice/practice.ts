@@ -69,7 +69,7 @@ export function createPractice(tools: PracticeTools): Practice {
     if (includesAll) throw new Error(t('There is no such exercise.'));
     const isWanted = await agrees({
       message: t('The lessons that you have finished cover no such exercise.'),
-      detail: t('You can practise the matter of all lessons anyway. Each exercise has hints.'),
+      detail: t('You can still practise the topics of all lessons. Each exercise has hints.'),
       yes: t('Include everything'),
     });
     if (!isWanted) return;
@@ -83,7 +83,8 @@ export function createPractice(tools: PracticeTools): Practice {
   };
   const readCode = async (text: string): Promise<Recipe | string> => {
     const recipe = parseCode(text);
-    if (recipe === undefined) return t('This is no code. A code has 8 letters and digits: check each of them.');
+    if (recipe === undefined)
+      return t('This is not a valid code. A code has 8 letters and digits: check each of them.');
     if (makeExercise(await library.exercises.catalog(), recipe, 'en') !== undefined) return recipe;
     return t(
       'This Drydock has no exercise with this code. Check the code: if it is right, a newer Drydock may have made it.',

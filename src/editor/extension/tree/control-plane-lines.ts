@@ -86,7 +86,7 @@ export function memberLines(members: readonly MemberState[], text: Translate): r
     const { name, state, term, isReachable } = member;
     const role = say(roleOf(member), text);
     if (state !== 'Running') return line(name, role, 'error', name);
-    const trouble = isReachable ? [] : [leaderOf(members) === undefined ? text('no leader') : text('no contact')];
+    const trouble = isReachable ? [] : [leaderOf(members) === undefined ? text('no leader') : text('unreachable')];
     return line(name, [role, text('term {0}', term), ...trouble].join(' · '), isReachable ? 'ok' : 'warning', name);
   });
 }

@@ -141,7 +141,7 @@ function managerOf(object: KubernetesObject) {
 
 function actionOf({ title, object, changes }: Change): Action {
   const name = `${object.kind} ${object.name}`;
-  const message = needsNewObject(object, changes) ? t('Delete {0}, and create it anew?', name) : t('Change {0}?', name);
+  const message = needsNewObject(object, changes) ? t('Delete and recreate {0}?', name) : t('Change {0}?', name);
   return { message, detail: [say(title, t), placeOf(object).detail].join('\n').trim(), yes: t('Change') };
 }
 

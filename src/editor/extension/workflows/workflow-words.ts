@@ -12,7 +12,7 @@ export const workflowMessages = [
   message('This lab cannot run {0} programs.'),
   message('The lab cannot run {0}.'),
   message(
-    'The job has no access to the cluster. To give it some, create the ServiceAccount {0}, with the rights that it needs:',
+    'The job has no access to the cluster. To grant it, create the ServiceAccount {0} with the permissions that it needs:',
   ),
   message('On GitHub it runs an action of this repository. Put its commands into a run step.'),
   message('On GitHub it runs that image. Use docker run in a run step.'),

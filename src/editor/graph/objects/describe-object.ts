@@ -14,14 +14,14 @@ const allAt = (object: unknown, pattern: string): string => joined(findAll(objec
 /** How an object of the cluster is. kind: '' for a custom kind. */
 export function liveState(object: KubernetesObject, kind: string, wanted: number | undefined): State {
   const { health, text } = stateOf(object, kind);
-  if (object.metadata.deletionTimestamp !== undefined) return { health, state: message('Ending') };
+  if (object.metadata.deletionTimestamp !== undefined) return { health, state: message('Terminating') };
   const count = (field: string): number => numberAt(object, `status.${field}`) ?? 0;
   if (wanted !== undefined)
     return { health, state: message('{0}/{1} ready', count('readyReplicas') + count('numberReady'), wanted) };
   switch (kind) {
     case 'Job':
       if (health === 'error' || health === 'none')
-        return { health, state: health === 'error' ? message('gave up') : message('suspended') };
+        return { health, state: health === 'error' ? message('failed') : message('suspended') };
       return { health, state: message('{0}/{1} done', count('succeeded'), numberAt(object, 'spec.completions') ?? 1) };
     case 'PersistentVolume':
     case 'PersistentVolumeClaim':

@@ -160,7 +160,7 @@ function plainError(message: string, translate: Translate): string {
     missing !== '' &&
       message.includes('nil pointer') &&
       translate('`{0}` has no value, so it has no `{1}`.', missing, field),
-    unknown && translate('There is no function `{0}`. A value begins with a dot, and a text has quotes.', unknown),
+    unknown && translate('There is no function `{0}`. A value begins with a dot, and a string needs quotes.', unknown),
     unnamed && translate('No template has the name `{0}`.', unnamed),
     message.includes('unexpected EOF') && translate('An `if`, `with`, `range` or `define` has no `end`.'),
   ].find(Boolean);

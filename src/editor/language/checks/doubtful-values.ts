@@ -72,7 +72,7 @@ function swallowedItem(node: Scalar, text: string, translate: Translate): Proble
     range: { start: dash, end: dash + 1 },
     severity: 'warning',
     code: 'bad-value',
-    message: translate('This line is no item of its own. YAML adds it to the text of the line above.'),
+    message: translate('This line is not a separate item. YAML appends it to the string on the line above.'),
     fix: edit && { title: translate('Fix the indentation'), edits: [edit] },
   };
 }

@@ -67,7 +67,7 @@ function listProblems(root: YAMLMap, ofObject: (map: YAMLMap) => readonly Proble
     const item = resolved(given);
     const found = isMap(item)
       ? ofObject(item)
-      : [errorAt(given, 'wrong-type', translate('This item of the List is no object.'))];
+      : [errorAt(given, 'wrong-type', translate('This item of the List is not an object.'))];
     if (found.length === 0) goodItems.add(given);
     problems.push(...found);
   }

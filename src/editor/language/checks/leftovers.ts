@@ -82,14 +82,14 @@ function toProblem({ line, kind, isInside }: Leftover, translate: Translate): Pr
     fix: { ...fix, isManual },
   });
   if (kind === 'sentence')
-    return problem(translate('This line is a sentence, and no YAML.'), {
+    return problem(translate('This line is a sentence, not YAML.'), {
       title: translate('Make it a comment'),
       edits: [insertion(start, '# ')],
     });
   const message =
     kind === 'omission'
-      ? translate('This line stands for lines that were left out. It is no part of the manifest.')
-      : translate('This line was copied with the manifest, but is no part of it.');
+      ? translate('This line stands for lines that were left out. It is not part of the manifest.')
+      : translate('This line was copied with the manifest, but is not part of it.');
   return problem(message, {
     title: translate('Remove the line {0}', quote(shortText(content, 40))),
     edits: [{ range: { start: lineStart, end: next }, newText: '' }],

@@ -34,7 +34,7 @@ export function findLineNumbers(text: string, countProblems: CountProblems, tran
       range: { start: first.numberStart, end: first.numberEnd },
       severity: 'error',
       code: 'not-yaml',
-      message: translate('The line numbers were copied with the manifest, but are no part of it.'),
+      message: translate('The line numbers were copied with the manifest, but are not part of it.'),
       fix: { title: translate('Remove the line numbers'), edits: isByColumn ? byColumn : byGap },
     },
   ];
@@ -51,7 +51,7 @@ export function findLinePrompts(text: string, translate: Translate): readonly Pr
     range,
     severity: 'error',
     code: 'not-yaml',
-    message: translate('The ">" before the lines was copied with the manifest, but is no part of it.'),
+    message: translate('The ">" before the lines was copied with the manifest, but is not part of it.'),
     fix: { title: translate('Remove the ">" before the lines'), edits },
   }));
 }

@@ -18,7 +18,7 @@ export function findPastedProblems(
     certain.length === 0
       ? undefined
       : {
-          title: translate('Replace all pasted characters by plain ones'),
+          title: translate('Replace all pasted characters with plain ones'),
           edits: [differenceOf(text, withPlainCharacters(text, certain, countProblems))],
           isShared: true,
         };
@@ -28,7 +28,7 @@ export function findPastedProblems(
     code: 'pasted-character',
     message: describe(mistake.kind, mistake.kind === 'entity' ? text.slice(start, end) : text.charAt(start), translate),
     fix: shared ?? {
-      title: translate('Replace it by the plain character'),
+      title: translate('Replace it with the plain character'),
       edits: [{ range: { start, end }, newText: mistake.plain }],
     },
   }));

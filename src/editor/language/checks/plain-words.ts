@@ -7,7 +7,7 @@ const sentences: readonly (readonly [pattern: RegExp, sentence: Sentence])[] = [
   [
     /`selector` does not match template `labels`/,
     (translate) =>
-      translate('The selector and the labels of the pod template differ, so these pods would never be found.'),
+      translate('The selector does not match the labels of the pod template, so these pods would never be found.'),
   ],
   [/^Required value/, (translate, field) => translate('{0} is missing', lastOf(field))],
   [/must be no more than 15 characters/, (translate) => translate('The name of a port has at most 15 characters.')],
@@ -36,25 +36,25 @@ const sentences: readonly (readonly [pattern: RegExp, sentence: Sentence])[] = [
     (translate, field, match) =>
       translate('{0} cannot be {1}; it is one of {2}', lastOf(field), match[1] ?? '', match[2] ?? ''),
   ],
-  [/^Duplicate value: (.+)$/, (translate, _, match) => translate('{0} is there twice', match[1] ?? '')],
+  [/^Duplicate value: (.+)$/, (translate, _, match) => translate('{0} appears twice', match[1] ?? '')],
   [
     /field is immutable|updates to .* are forbidden|may not change fields other than/,
     (translate) =>
       translate(
-        'This cannot be changed in an object that exists. Undo the change, or delete the object before you apply the manifest.',
+        'This field is immutable: it cannot be changed in an existing object. Undo the change, or delete the object before you apply the manifest.',
       ),
   ],
   [
     /exceeded quota: ([^,]+)/,
-    (translate, _, match) => translate('The quota {0} of the namespace does not allow that much.', match[1] ?? ''),
+    (translate, _, match) => translate('This exceeds the namespace’s quota {0}.', match[1] ?? ''),
   ],
   [
     /failed quota: ([^:]+): must specify (.+)$/,
     (translate, _, match) =>
-      translate('The quota {0} of the namespace wants each container to say {1}.', match[1] ?? '', match[2] ?? ''),
+      translate('The namespace’s quota {0} requires each container to set {1}.', match[1] ?? '', match[2] ?? ''),
   ],
   [/namespaces "([^"]+)" not found/, (translate, _, match) => translate('There is no namespace {0}.', match[1] ?? '')],
-  [/violates PodSecurity/, (translate) => translate('The namespace does not allow pods with these rights.')],
+  [/violates PodSecurity/, (translate) => translate('The namespace does not allow pods with these privileges.')],
 ];
 
 /** Explains a message of Kubernetes. Its own words come second. Messages without an explanation stay as they are. */

@@ -35,7 +35,7 @@ export function findSyntaxProblems(
       range: { start, end },
       severity: 'error',
       code: 'duplicate-key',
-      message: translate('{0} is there twice', text.slice(start, end)),
+      message: translate('{0} appears twice', text.slice(start, end)),
       fix: fixDuplicateKey(document, start, translate),
     };
   });
@@ -96,7 +96,7 @@ function syntaxProblem(
       ...kind,
       range: tabs[0].range,
       message: translate('YAML does not allow tabs at the start of a line. Use spaces.'),
-      fix: { title: translate('Replace the tabs by spaces'), edits: spacesFor(text, tabs, countProblems) },
+      fix: { title: translate('Replace the tabs with spaces'), edits: spacesFor(text, tabs, countProblems) },
     };
   if (/excessive aliasing|exceeded max depth/.test(error.message))
     return { ...kind, range, message: `${translate('YAML cannot read this document.')}\n${error.message}` };

@@ -58,8 +58,8 @@ export function listManifests(documents: readonly PlacedDocument[], options: Lis
 /** Why Apply skips a document that has content and is no manifest. */
 export function whySkipped({ purpose, header }: ManifestDocument, translate: Translate): string {
   return purpose === 'tool'
-    ? translate('This {0} configures a tool, and is no object for the cluster.', header.kind ?? 'YAML')
-    : translate('This is no manifest, because it has no apiVersion and kind.');
+    ? translate('This {0} configures a tool, and is not an object for the cluster.', header.kind ?? 'YAML')
+    : translate('This is not a manifest, because it has no apiVersion and kind.');
 }
 
 function partsOf(
@@ -93,7 +93,7 @@ function partsOf(
     const node = isSeq(nodes) ? (nodes.items[at] as Node | null | undefined) : undefined;
     return {
       offset: start + (node?.range?.[0] ?? first.start),
-      reason: translate('This item of the List is no object.'),
+      reason: translate('This item of the List is not an object.'),
     };
   });
 }

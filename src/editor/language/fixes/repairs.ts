@@ -146,7 +146,7 @@ function followsBlockScalar(text: string, lineStart: number): boolean {
 }
 
 function indentationRepair(range: TextRange, edits: readonly TextEdit[], translate: Translate): Repair {
-  const message = translate('The indentation of this line does not fit the lines above it.');
+  const message = translate('The indentation of this line does not match the lines above it.');
   return { range, message, fix: { title: translate('Fix the indentation'), edits } };
 }
 

@@ -132,7 +132,7 @@ function selectsNothing({ around, live, translate, wantedKinds }: Check, { facts
     const { label, key, value } = typo;
     const range = { start: label.keyRange.start, end: label.range.end };
     const message = translate(
-      'This Service leads nowhere: no pod has the label {0}. Did you mean {1}?',
+      'This Service has no endpoints: no pod has the label {0}. Did you mean {1}?',
       `${label.key}: ${label.text}`,
       `${key}: ${value}`,
     );
@@ -150,7 +150,7 @@ function selectsNothing({ around, live, translate, wantedKinds }: Check, { facts
   return warning(
     'selects-nothing',
     range,
-    translate('This Service leads nowhere yet: no pod has the label {0}.', labels),
+    translate('This Service has no endpoints yet: no pod has the label {0}.', labels),
     changeTo(first.range, meant, translate),
   );
 }

@@ -69,12 +69,12 @@ export const nginxDaemon: MistakeRule = (setup, symptom) => {
   const field = inScript?.field ?? [...path, container.args?.length ? 'args' : 'command'];
   return {
     id: 'nginx-daemon',
-    sentence: message('nginx goes to the background, so its container ends.'),
+    sentence: message('nginx goes to the background, so its container exits.'),
     more: message(
       'A container lasts only as long as its first process. With {0}, nginx stays in the foreground.',
       '-g "daemon off;"',
     ),
-    short: message('ends by itself'),
+    short: message('exits by itself'),
     field,
     repair: isDirect
       ? { title, changes: ['-g', 'daemon off;'].map((value) => ({ path: [...field, endOfList], value })) }

@@ -74,7 +74,7 @@ export const probeScheme: MistakeRule = probeRule(({ httpGet }, probeField, { co
     id: 'probe-scheme',
     sentence: message('The probe uses HTTPS, but port {0} speaks plain HTTP.', httpGet.port),
     more: message('A probe goes straight to the pod, not through an Ingress that has the certificate.'),
-    short: message('fails its check'),
+    short: message('fails its probe'),
     field,
     repair: setField(message('Change to {0}', 'HTTP'), field, 'HTTP'),
   };
@@ -95,7 +95,7 @@ export const probeHost: MistakeRule = probeRule(({ httpGet, tcpSocket }, probeFi
     more: isService
       ? message('The kubelet sends it from the node, whose DNS knows no Services.')
       : message('The kubelet sends it, and for the kubelet {0} is the node.', host),
-    short: message('fails its check'),
+    short: message('fails its probe'),
     field,
     repair: setField(message('Remove {0}', `host: ${host}`), field, undefined),
   };
@@ -160,9 +160,9 @@ export const probeStatus: MistakeRule = probeRule(({ httpGet }, field, _setup, s
       ? message('The probe follows a redirect from {0}, and fails there.', path)
       : message('The probe of {0} ends at a page that needs a login.', path),
     more: message('Give it a path that answers 200 without a login, or check only the port.'),
-    short: message('fails its check'),
+    short: message('fails its probe'),
     field,
-    repair: replaceHandler(message('Check only the port'), field, 'httpGet', 'tcpSocket', { port }),
+    repair: replaceHandler(message('Probe only the port'), field, 'httpGet', 'tcpSocket', { port }),
   };
 });
 
@@ -209,7 +209,7 @@ export const slowStart: MistakeRule = (setup, symptom) => {
       name,
       patienceOf(probe),
     ),
-    short: message('fails its check'),
+    short: message('fails its probe'),
     field: [...path, name],
     repair: allowSlowStart(setup),
   };

@@ -14,9 +14,9 @@ export const redisDaemon: MistakeRule = (setup, symptom) => {
   return (
     written && {
       id: 'server-daemon',
-      sentence: message('The server goes to the background, so its container ends.'),
+      sentence: message('The server goes to the background, so its container exits.'),
       more: message('A container lasts only as long as its first process.'),
-      short: message('ends by itself'),
+      short: message('exits by itself'),
       field: written.field,
       repair: written.replace(message('Change to {0}', 'daemonize no'), 'no'),
     }
@@ -67,7 +67,7 @@ export const skippedEntrypoint: MistakeRule = (setup, symptom) => {
     id: 'postgres-command',
     sentence: message('PostgreSQL refuses to run as root.'),
     more: message(
-      '{0} replaces the image’s entry script, which creates the database and changes the user. {1} keeps it.',
+      '{0} replaces the image’s entrypoint, which creates the database and changes the user. {1} keeps it.',
       'command',
       'args',
     ),

@@ -75,7 +75,7 @@ function adviceFor(said: string): Message | undefined {
   if (/has no commit yet|app path does not exist/.test(said))
     return message('Only files that are committed count. Check path, and commit the files.');
   if (said.startsWith('Unable to resolve')) return message('The repository has no branch or tag of this name.');
-  return said.startsWith('Failed to unmarshal') ? message('Mend the file, and commit it.') : undefined;
+  return said.startsWith('Failed to unmarshal') ? message('Fix the file, and commit it.') : undefined;
 }
 
 function failedSyncReason(application: Application): Reason | undefined {
@@ -131,7 +131,7 @@ function driftReason(application: Application, view: HealthView): Reason | undef
   return {
     id: 'application-drift',
     ...common,
-    sentence: message('{0} is not as Git says.', name),
+    sentence: message('{0} is out of sync with Git.', name),
     more: message('A sync undoes the change. To keep it, commit it.'),
     ...proofOf(differing),
   };

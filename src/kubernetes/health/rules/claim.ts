@@ -43,7 +43,7 @@ export function claimReason(claim: PersistentVolumeClaim, view: HealthView): Rea
     ...rest,
     health: phase === 'Lost' ? 'error' : 'warning',
     object,
-    sentence: message('The claim {0} has no volume.', object.name),
+    sentence: message('The claim {0} is not bound to a volume.', object.name),
     short: message('no volume'),
     fixes: [...(fix === undefined ? [] : [fix]), openManifest(object)],
   };
@@ -66,7 +66,7 @@ export function unusedClaimReason(claim: PersistentVolumeClaim, view: HealthView
   return {
     ...about,
     id: 'claim-waits',
-    more: message('That is normal: it gets one as soon as a pod uses it.'),
+    more: message('That is normal: it is bound as soon as a pod uses it.'),
     short: message('waits for a first pod'),
   };
 }
@@ -102,7 +102,7 @@ const isMadeBy = ({ metadata, spec }: StatefulSet, claim: string): boolean =>
 
 const lost = ({ spec }: PersistentVolumeClaim): Finding => ({
   id: 'claim-lost',
-  more: message('Its volume {0} was deleted, or belongs to another claim now.', spec.volumeName ?? ''),
+  more: message('Its volume {0} was deleted, or is now bound to another claim.', spec.volumeName ?? ''),
 });
 
 function whyUnbound(claim: PersistentVolumeClaim, view: HealthView): Finding | undefined {
@@ -126,9 +126,9 @@ function whyUnbound(claim: PersistentVolumeClaim, view: HealthView): Finding | u
         ),
       };
     if (near !== undefined) return mismatch(claim, near, waitsForConsumer(kind));
-    if (volumeName) return noVolume(message('It asks for the volume {0}, which does not exist.', volumeName));
+    if (volumeName) return noVolume(message('It requests the volume {0}, which does not exist.', volumeName));
     if (kind !== undefined || name === '')
-      return noVolume(message('No volume is made for it automatically. Create a PersistentVolume that fits it.'));
+      return noVolume(message('No volume is provisioned for it automatically. Create a matching PersistentVolume.'));
     return missingClass(name, [...classes]);
   }
   const isLab = [...classes].some(({ provisioner }) => provisioner === labDriver);
@@ -196,16 +196,16 @@ function mismatch(claim: PersistentVolumeClaim, volume: PersistentVolume, isDela
       volume.status?.phase === 'Released'
         ? message('The volume {0} still has the data of a deleted claim, so no other claim gets it.', name)
         : message(
-            'The volume {0} belongs to the claim {1}. A volume serves only one claim.',
+            'The volume {0} is bound to the claim {1}. A volume serves only one claim.',
             name,
             claimRef?.name ?? '',
           ),
     );
   return {
     id: 'claim-mismatch',
-    more: message('The volume {0} is not what the claim asks for.', name),
+    more: message('The volume {0} does not match the claim.', name),
     proof: {
-      ...quote(message('The claim asks for'), fieldText(claim, first)),
+      ...quote(message('The claim requests'), fieldText(claim, first)),
       but: quote(message('but the volume has'), fieldText(volume, first)),
     },
   };

@@ -46,9 +46,9 @@ function deadlineReason(pod: Pod, view: HealthView): Reason {
     id: 'pod-deadline',
     health: 'error',
     object: refOf(pod, 'Pod'),
-    sentence: message('This pod has run as long as it may.'),
+    sentence: message('This pod has exceeded its deadline.'),
     more: message('Its activeDeadlineSeconds is {0}.', pod.spec.activeDeadlineSeconds ?? 0),
-    short: message('time is up'),
+    short: message('deadline exceeded'),
     fixes: openSource(sourceOf(pod, view)),
   };
 }
@@ -78,7 +78,7 @@ function postStartReason(pod: Pod, { spec }: ContainerView, log: Fix, view: Heal
     id: 'crash-post-start',
     health: 'error',
     object: refOf(pod, 'Pod'),
-    sentence: message('The container was ended because its postStart hook failed.'),
+    sentence: message('The container was killed because its postStart hook failed.'),
     short: message('postStart hook failed'),
     ...(command === undefined ? {} : { proof: wrongField('postStart', command.join(' ')) }),
     fixes: [...openSource(source), log],
@@ -134,22 +134,22 @@ function explain(pod: Pod, container: ContainerView, end: ContainerStateTerminat
     return {
       id: 'crash-lab-full',
       sentence: message('The lab cannot run more Node.js or Python programs at a time.'),
-      more: message('Ask for fewer pods, or delete pods and containers that you do not need.'),
+      more: message('Scale down, or delete pods and containers that you do not need.'),
       short: message('lab is full'),
     };
   switch (exitCode) {
     case 0:
       return {
         id: 'crash-done',
-        sentence: message('The program ends by itself, and is started again and again.'),
-        more: message('It has reported no error. For programs that end, use a Job.'),
-        short: message('ends by itself'),
+        sentence: message('The program exits by itself, and is restarted again and again.'),
+        more: message('It reported no error. For a program that runs to completion, use a Job.'),
+        short: message('exits by itself'),
       };
     case 126:
       return {
         id: 'crash-not-executable',
         sentence: message('The command was found, but it cannot be run.'),
-        more: message('It is a folder, or a file without the right to be run (exit code 126).'),
+        more: message('It is a folder, or a file without execute permission (exit code 126).'),
         short,
       };
     case 127:
@@ -163,14 +163,14 @@ function explain(pod: Pod, container: ContainerView, end: ContainerStateTerminat
       return {
         id: 'crash-killed',
         sentence: message('The program was killed.'),
-        more: message('It did not end by itself, but got the signal SIGKILL (exit code 137).'),
+        more: message('It did not exit by itself, but received SIGKILL (exit code 137).'),
         short: message('killed'),
       };
     case 139:
       return {
         id: 'crash-segfault',
-        sentence: message('The program crashed inside.'),
-        more: message('It used memory that is not its own (exit code 139).'),
+        sentence: message('The program crashed with a segmentation fault.'),
+        more: message('It accessed invalid memory (exit code 139).'),
         short,
       };
     case 143:
@@ -187,9 +187,9 @@ function explain(pod: Pod, container: ContainerView, end: ContainerStateTerminat
     id: 'crash',
     sentence:
       ranMs < atOnceMs
-        ? message('The program stops as soon as it starts.')
-        : message('The program stopped with an error.'),
-    more: message('It ended with exit code {0}.', exitCode),
+        ? message('The program exits as soon as it starts.')
+        : message('The program exited with an error.'),
+    more: message('Its exit code was {0}.', exitCode),
     short,
     ...before,
   };
@@ -202,8 +202,8 @@ function outOfMemory(pod: Pod, container: ContainerView, view: HealthView): Expl
   const more = limit === undefined ? undefined : twice(limit);
   return {
     id: 'crash-memory',
-    sentence: message('The program needed more memory than it may use.'),
-    ...(limit === undefined ? {} : { more: message('It may use {0}.', limit) }),
+    sentence: message('The program ran out of memory (OOMKilled).'),
+    ...(limit === undefined ? {} : { more: message('Its memory limit is {0}.', limit) }),
     short: message('out of memory'),
     fixes: more === undefined ? [] : changeField(message('Allow {0}', more), source?.ref, path, more),
   };

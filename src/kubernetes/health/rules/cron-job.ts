@@ -20,7 +20,7 @@ export function cronJobReason(cronJob: CronJob, view: HealthView): Reason | unde
     return {
       ...about,
       id: 'cron-never',
-      sentence: message('The time of this schedule never comes.'),
+      sentence: message('This schedule matches no date.'),
       more: message('The five fields are minute, hour, day of the month, month and day of the week.'),
       short: message('never starts'),
       proof: { label: message('Schedule'), parts: [{ text: spec.schedule, isWrong: true }] },
@@ -29,12 +29,12 @@ export function cronJobReason(cronJob: CronJob, view: HealthView): Reason | unde
   const missed = {
     ...about,
     id: 'cron-missed',
-    sentence: message('This CronJob has missed a start.'),
-    short: message('missed a start'),
+    sentence: message('This CronJob has missed a scheduled run.'),
+    short: message('missed a run'),
   };
   const running = status?.active?.[0]?.name;
   if (spec.concurrencyPolicy === 'Forbid' && running !== undefined)
-    return { ...missed, more: message('The Job {0} still runs, and concurrencyPolicy is Forbid.', running) };
+    return { ...missed, more: message('The Job {0} is still running, and concurrencyPolicy is Forbid.', running) };
   const warning = view.warningsOf(cronJob).find(({ reason }) => reason === 'MissSchedule' || reason === 'FailedCreate');
   if (warning === undefined || parseTime(warning.lastTimestamp ?? '') < dueMs) return undefined;
   return {

@@ -28,10 +28,10 @@ function withoutNodes(set: DaemonSet, view: HealthView): Reason | undefined {
     id: 'daemon-no-node',
     health: 'warning',
     object,
-    sentence: message('No node is one that this DaemonSet asks for.'),
+    sentence: message('No node matches this DaemonSet’s node selector or affinity.'),
     more: message('It has no pods until there is such a node.'),
     short: message('no node matches'),
-    ...(labels.length === 0 ? {} : { proof: quote(message('The pod asks for'), labels.join(', ')) }),
+    ...(labels.length === 0 ? {} : { proof: quote(message('The pod selects'), labels.join(', ')) }),
     fixes: [openManifest(object)],
   };
 }
@@ -43,11 +43,11 @@ function keptOff(set: DaemonSet, { key, effect }: Taint): Reason {
     id: 'daemon-taint',
     health: 'warning',
     object,
-    sentence: message('No node lets the pods of this DaemonSet in.'),
+    sentence: message('Taints keep this DaemonSet’s pods from being scheduled.'),
     more: message('The taint {0} keeps away all pods that do not tolerate it.', key),
-    short: message('no node lets it in'),
+    short: message('untolerated taint'),
     fixes: [
-      ...changeField(message('Tolerate it'), object, ['spec', 'template', 'spec', 'tolerations'], tolerations),
+      ...changeField(message('Add a toleration'), object, ['spec', 'template', 'spec', 'tolerations'], tolerations),
       openManifest(object),
     ],
   };

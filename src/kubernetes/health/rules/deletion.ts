@@ -33,13 +33,13 @@ export function deletionReason(
   const about = {
     health: 'warning' as const,
     object: ref,
-    sentence: message('{0} was deleted, but something still holds it.', ref.name),
-    short: message('deletion held up'),
+    sentence: message('{0} was deleted, but a finalizer blocks its removal.', ref.name),
+    short: message('deletion blocked'),
     proof: quote(message('Finalizer'), holding),
   };
   const user = userOf(object, kind, view);
   if (user !== undefined) {
-    const more = message('It goes when {0} is gone, which still uses it.', `${user.kind} ${user.name}`);
+    const more = message('It is removed once {0} no longer uses it.', `${user.kind} ${user.name}`);
     const proof = quote(about.proof.label, finalizers.find((name) => name.endsWith('-protection')) ?? holding);
     return { ...about, id: 'deletion-in-use', more, proof, fixes: [openDescription(user)] };
   }
@@ -49,7 +49,7 @@ export function deletionReason(
   return {
     ...about,
     id: 'deletion-finalizer',
-    more: message('It goes when a program has done its last work and has removed this finalizer.'),
+    more: message('It is removed once a controller has cleaned up and cleared this finalizer.'),
     fixes: changeField(message('Remove the finalizer'), ref, ['metadata', 'finalizers'], rest),
   };
 }
@@ -78,9 +78,9 @@ function namespaceReason(namespace: Namespace): Reason | undefined {
     id: 'deletion-namespace',
     health: 'warning',
     object,
-    sentence: message('The namespace {0} was deleted, but does not go.', object.name),
-    more: message('Something in it is still there.'),
-    short: message('deletion held up'),
+    sentence: message('The namespace {0} is stuck in Terminating.', object.name),
+    more: message('It still contains objects.'),
+    short: message('deletion blocked'),
     proof: kubernetesSays(cause.message ?? ''),
     fixes: [openDescription(object)],
   };

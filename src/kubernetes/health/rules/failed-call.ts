@@ -50,8 +50,12 @@ function explainRequest({ user, verb, group, resource, namespace }: Spec['reques
     sentence: message('The API server refuses this pod’s request “{0}”.', `${verb} ${resource}`),
     more:
       namespace === ''
-        ? message('No ClusterRoleBinding allows it to the ServiceAccount {0}.', account)
-        : message('No binding allows it to the ServiceAccount {0} in the namespace {1}.', account, namespace),
+        ? message('No ClusterRoleBinding grants this permission to the ServiceAccount {0}.', account)
+        : message(
+            'No binding grants this permission to the ServiceAccount {0} in the namespace {1}.',
+            account,
+            namespace,
+          ),
     short: message('request refused'),
     proof: quote(message('Run'), `kubectl auth can-i ${verb} ${qualified} ${flags.join(' ')}`),
   };
@@ -70,7 +74,7 @@ function portAdvice(pod: Pod, { address, port, protocol }: Spec['connection'], v
     advice: 'observation',
     object,
     sentence: message('This Service is called on the port {0}, which it does not have.', called),
-    more: message('Either the caller or the Service has the wrong port.'),
+    more: message('Either the client or the Service has the wrong port.'),
     short: message('called on another port'),
     proof: {
       ...quote(message('{0} calls', pod.metadata.name), `${object.name}:${called}`),
@@ -91,7 +95,7 @@ function targetPortAdvice({ address, targetPort, openPorts }: Spec['refusal'], v
     health: 'none',
     advice: 'observation',
     object,
-    sentence: message('A pod of this Service refuses its calls.'),
+    sentence: message('A pod of this Service refuses connections.'),
     more: message('It sends requests to port {0}; the program listens on {1}.', targetPort, openPorts.join(', ')),
     short: message('wrong port'),
     proof: wrongField('targetPort', String(targetPort)),

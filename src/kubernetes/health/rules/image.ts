@@ -29,7 +29,7 @@ export function imageReason(pod: Pod, view: HealthView): Reason | undefined {
     return {
       ...about,
       id: 'image-invalid',
-      sentence: message('“{0}” cannot be the name of an image.', image),
+      sentence: message('“{0}” is not a valid image name.', image),
       short: message('no such image'),
       proof: asItIs,
     };
@@ -37,12 +37,12 @@ export function imageReason(pod: Pod, view: HealthView): Reason | undefined {
     return {
       ...about,
       id: 'image-never-pulled',
-      sentence: message('The image {0} is not on this node, and the pod may not fetch it.', image),
+      sentence: message('The image {0} is not on this node, and the pod may not pull it.', image),
       more: message('Its imagePullPolicy is Never.'),
-      short: message('image not here'),
+      short: message('image not on node'),
       proof: asItIs,
       fixes: changeField(
-        message('Let it fetch the image'),
+        message('Let it pull the image'),
         source?.ref,
         fieldIn(source, container, 'imagePullPolicy'),
         'IfNotPresent',
@@ -52,8 +52,8 @@ export function imageReason(pod: Pod, view: HealthView): Reason | undefined {
     return {
       ...about,
       id: 'image-unreachable',
-      sentence: message('The image {0} cannot be fetched.', image),
-      short: message('image not fetched'),
+      sentence: message('The image {0} cannot be pulled.', image),
+      short: message('image pull failed'),
       proof: asItIs,
     };
   if (view.isOtherCluster)
@@ -97,7 +97,7 @@ function missingImage(
       id: 'image-language',
       sentence: message('This lab cannot run {0} programs.', language),
       more: message('Choose a real cluster for them, or go on here with a placeholder.'),
-      short: message('language not here'),
+      short: message('unsupported language'),
       proof: quote(inManifest, `image: ${image}`),
       fixes: [{ kind: 'chooseCluster', title: message('Choose Cluster') }, ...runPlaceholder, ...open],
     };
@@ -122,7 +122,7 @@ function missingImage(
     id: hasName ? 'image-tag' : 'image-name',
     sentence:
       hasName && tag !== ''
-        ? message('The image {0} has no version “{1}”.', name, tag)
+        ? message('The image {0} has no tag “{1}”.', name, tag)
         : message('There is no image called “{0}”.', image),
     more: message('Did you mean {0}?', meant),
     short: message('no such image'),

@@ -69,7 +69,11 @@ function backendReason(
   const services = view.list('Service', namespace);
   if (service === undefined || services === undefined) return undefined;
   const object = refOf(ingress, 'Ingress');
-  const about = { health: 'warning', object, sentence: message('A rule of this Ingress leads nowhere.') } as const;
+  const about = {
+    health: 'warning',
+    object,
+    sentence: message('A rule of this Ingress has no valid backend.'),
+  } as const;
   const spec = view.get('Service', namespace, service.name)?.spec;
   if (spec === undefined) {
     const right = closestName(

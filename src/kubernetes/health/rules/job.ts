@@ -24,18 +24,18 @@ export function failedJobReason(job: Job, view: HealthView): Reason | undefined 
     return {
       ...about,
       id: 'job-deadline',
-      sentence: message('This Job was not done in time, so it was stopped.'),
+      sentence: message('This Job exceeded its deadline, so it was stopped.'),
       more: message('Its activeDeadlineSeconds is {0}.', job.spec.activeDeadlineSeconds ?? 0),
-      short: message('time is up'),
+      short: message('deadline exceeded'),
     };
   const last = lastFailedPod(job, view);
   const crash = last && crashReason(last, view);
   return {
     ...about,
     id: 'job-failed',
-    sentence: message('This Job has failed, and does not try again.'),
+    sentence: message('This Job has failed, and will not retry.'),
     more: whyOf(job, failure, last !== undefined),
-    short: message('gave up'),
+    short: message('failed'),
     ...(crash?.proof === undefined ? {} : { proof: crash.proof }),
     fixes: [...(crash?.fixes ?? []), ...about.fixes],
   };

@@ -48,14 +48,14 @@ function selectsNothing(policy: NetworkPolicy, view: HealthView): Reason | undef
   if (isWanted(selectorOf(podSelector), namespace, view)) return undefined;
   const object = refOf(policy, 'NetworkPolicy');
   const near = nearestLabel(podSelector.matchLabels ?? {}, [...view.podGroups(namespace)]);
-  const label = message('The policy looks for');
+  const label = message('The policy selects');
   const path = ['spec', 'podSelector', 'matchLabels', near?.key ?? ''];
   return {
     id: 'policy-no-pods',
     health: 'warning',
     object,
     sentence: message('This NetworkPolicy protects no pod.'),
-    more: message('No pod in the namespace {0} has the labels that it looks for.', namespace),
+    more: message('No pod in the namespace {0} matches its selector.', namespace),
     short: message('no pods'),
     proof: near === undefined ? quote(label, formatLabelSelector(podSelector)) : nearProof(label, near),
     fixes: [
@@ -92,8 +92,8 @@ function blocksNames(policy: NetworkPolicy, pods: readonly Pod[], view: HealthVi
     id: 'policy-dns',
     health: 'warning',
     object,
-    sentence: message('The NetworkPolicy “{0}” keeps pods from looking up names.', object.name),
-    more: message('It limits where {0} may call, and no rule lets it ask the DNS.', blocked.metadata.name),
+    sentence: message('The NetworkPolicy “{0}” blocks DNS lookups.', object.name),
+    more: message('It restricts the egress of {0}, and no rule allows DNS.', blocked.metadata.name),
     short: message('blocks DNS'),
     proof: quote(message('No egress rule allows'), `UDP ${dnsPort} → kube-system/kube-dns`),
     fixes: [
@@ -121,9 +121,9 @@ function dropsCalls(policy: NetworkPolicy, view: HealthView): Reason | undefined
     id: 'policy-drops',
     health: 'none',
     object,
-    sentence: message('The NetworkPolicy “{0}” drops calls from {1} to {2}.', name, from, to),
-    more: message('The caller gets no answer, and waits. If you want this, nothing is wrong.'),
-    short: message('drops calls'),
+    sentence: message('The NetworkPolicy “{0}” drops traffic from {1} to {2}.', name, from, to),
+    more: message('The client gets no response, and times out. If you want this, nothing is wrong.'),
+    short: message('drops traffic'),
     proof: {
       label: isEgress ? message('No egress rule allows') : message('No ingress rule allows'),
       parts: [{ text: `${fullName(source) ?? from} → ${fullName(destination) ?? address}:${port}` }],

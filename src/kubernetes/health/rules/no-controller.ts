@@ -24,7 +24,7 @@ export function idleReason(workload: KubernetesObject, kind: WorkloadKind, view:
     id: 'no-controller',
     health: 'warning',
     object,
-    sentence: message('Nothing creates the pods of this {0}.', kind),
+    sentence: message('No controller creates the pods of this {0}.', kind),
     more: message('Kubernetes has a controller for each kind, and the one for this kind does not run here.'),
     short: message('no controller'),
     fixes: [openDescription(object)],

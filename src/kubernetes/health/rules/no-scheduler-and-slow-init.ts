@@ -49,8 +49,8 @@ export function initReason(pod: Pod, view: HealthView): Reason | undefined {
     health: 'warning',
     object,
     sentence: message('This pod still waits for its init container {0}.', name),
-    more: message('The other containers start only after it has ended.'),
-    short: message('init container still runs'),
+    more: message('The other containers start only after it has completed.'),
+    short: message('init container running'),
     ...(line === undefined ? {} : { proof: quote(message('Last line of the log'), line) }),
     fixes: [openLog(object, name)],
   };

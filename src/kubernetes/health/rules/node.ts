@@ -24,11 +24,11 @@ export function nodeReason(node: Node, view: HealthView): Reason | undefined {
     return {
       ...about,
       id: 'node-silent',
-      sentence: message('There is no contact with {0}.', object.name),
+      sentence: message('{0} is unreachable.', object.name),
       more: [...view.podsOn(object.name)].some(isEvicted)
         ? message('The cluster has stopped waiting, and has evicted its pods.')
         : message('Its pods are replaced on other nodes after 5 minutes.'),
-      short: message('no contact'),
+      short: message('unreachable'),
       fixes: [...nodeRepairs(object.name, ['NodeStopped', 'NetworkCut', 'ComponentStopped'], view), ...about.fixes],
     };
   if (!isOlderThan(node, startMs, view)) return undefined;
@@ -52,8 +52,8 @@ export function lostReason(pod: Pod, view: HealthView): Reason | undefined {
     id: 'pod-lost',
     health: 'warning',
     object: refOf(pod, 'Pod'),
-    sentence: message('Nobody knows how this pod is, because {0} does not answer.', node.metadata.name),
-    short: message('no contact'),
+    sentence: message('This pod’s status is unknown, because {0} is unreachable.', node.metadata.name),
+    short: message('unreachable'),
     fixes: [],
     cause: refOf(node, 'Node'),
   };

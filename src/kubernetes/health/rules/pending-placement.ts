@@ -18,9 +18,9 @@ export function gatedReason(pod: Pod, view: HealthView): Reason | undefined {
     id: 'pending-gate',
     health: 'warning',
     object: refOf(pod, 'Pod'),
-    sentence: message('This pod waits behind a scheduling gate.'),
+    sentence: message('A scheduling gate blocks this pod.'),
     more: message('The scheduler looks for a node only after all gates are removed.'),
-    short: message('held by a gate'),
+    short: message('scheduling gated'),
     proof: quote(message('Its gates'), gates.map(({ name }) => name).join(', ')),
     fixes: [
       ...changeInSpec(message('Remove the gates'), source, ['schedulingGates'], undefined),
@@ -45,9 +45,9 @@ export function placementReason(
   if (!said.includes('existing pods anti-affinity rules')) return undefined;
   return {
     id: 'pending-repelled',
-    sentence: message('Other pods refuse to run beside this one.'),
+    sentence: message('Other pods keep this one off their nodes.'),
     more: message('Their anti-affinity selects the labels of this pod.'),
-    short: message('kept away by other pods'),
+    short: message('others’ anti-affinity'),
     fixes: [],
   };
 }
@@ -84,14 +84,14 @@ function spreadReason(pod: Pod, nodes: readonly Node[], source: PodSource | unde
   const relaxed = all.map(({ minDomains: _onlyIfHard, ...one }) => ({ ...one, whenUnsatisfiable: 'ScheduleAnyway' }));
   return {
     id: 'pending-spread',
-    sentence: message('No node keeps these pods as evenly spread as they ask.'),
+    sentence: message('No node satisfies this pod’s topology spread constraint.'),
     more:
       unknown === undefined || nodes.length === 0
         ? message(
-            'They are spread by {0}, and the place with the fewest pods cannot take this one.',
+            'The pods are spread by {0}, and the domain with the fewest cannot take this one.',
             hard.map(({ topologyKey }) => topologyKey).join(', '),
           )
-        : message('They are spread by the label {0}, which no node has.', unknown.topologyKey),
+        : message('The pods are spread by the label {0}, which no node has.', unknown.topologyKey),
     short: message('cannot be spread'),
     fixes: changeInSpec(message('Make it a preference'), source, ['topologySpreadConstraints'], relaxed),
   };
@@ -107,16 +107,16 @@ function affinityReason(pod: Pod, side: 'podAffinity' | 'podAntiAffinity', sourc
   return side === 'podAffinity'
     ? {
         id: 'pending-affinity',
-        sentence: message('This pod must run beside another one, and finds no such place.'),
+        sentence: message('No node satisfies this pod’s affinity to other pods.'),
         more: message('It needs a pod with {0} in the same {1}.', labels, key),
-        short: message('no pod to run beside'),
+        short: message('pod affinity unmet'),
         fixes,
       }
     : {
         id: 'pending-anti-affinity',
-        sentence: message('This pod must run apart from others, and no such place is left.'),
+        sentence: message('No node satisfies this pod’s anti-affinity.'),
         more: message('It may not be in the same {1} as a pod with {0}.', labels, key),
-        short: message('no place apart'),
+        short: message('anti-affinity unmet'),
         fixes,
       };
 }

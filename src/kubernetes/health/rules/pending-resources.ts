@@ -37,14 +37,14 @@ export function resourceReason(
     const free = wanted === undefined ? undefined : freeOn(nodes, name, view);
     const most = free?.reduce((a, b) => (b.amount.nanos > a.amount.nanos ? b : a)).amount;
     if (wanted === undefined || free === undefined || most === undefined || most.nanos >= wanted.nanos) continue;
-    const sentence = message('No node has room for this pod.');
+    const sentence = message('No node has enough resources for this pod.');
     const list = (text: (amount: Quantity) => string) =>
       free.map(({ node, amount }) => `${node} ${text(amount)}`).join(' · ');
     return name === 'cpu'
       ? {
           id: 'pending-cpu',
           sentence,
-          more: message('It asks for {0} CPUs; the most that is free on one node is {1}.', cpus(wanted), cpus(most)),
+          more: message('It requests {0} CPUs; the most that is free on one node is {1}.', cpus(wanted), cpus(most)),
           short: message('needs {0} CPUs', cpus(wanted)),
           proof: quote(message('Free CPUs'), list(cpus)),
           fixes: askForLess(pod, name, fewerCpus(most), view),
@@ -53,7 +53,7 @@ export function resourceReason(
           id: 'pending-memory',
           sentence,
           more: message(
-            'It asks for {0} of memory; the most that is free on one node is {1}.',
+            'It requests {0} of memory; the most that is free on one node is {1}.',
             bytes(wanted),
             bytes(most),
           ),
@@ -75,9 +75,13 @@ function askForLess(pod: Pod, name: 'cpu' | 'memory', less: string | undefined, 
   // A limit may not be below a request, so it stays only if it is another number.
   const sides = limits?.[name] === requests?.[name] ? ['requests', 'limits'] : ['requests'];
   const changes = sides.map((side) => ({ path: [...path, side, name], value: less }));
-  const ofCpu = less === '1' ? message('Ask for 1 CPU') : message('Ask for {0} CPUs', less);
+  const ofCpu = less === '1' ? message('Request 1 CPU') : message('Request {0} CPUs', less);
   const title =
-    name === 'memory' ? message('Ask for {0}', less) : less.endsWith('m') ? message('Ask for {0} of CPU', less) : ofCpu;
+    name === 'memory'
+      ? message('Request only {0}', less)
+      : less.endsWith('m')
+        ? message('Request {0} of CPU', less)
+        : ofCpu;
   return [{ kind: 'change', title, object: source.ref, changes }];
 }
 

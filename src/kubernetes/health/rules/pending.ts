@@ -30,10 +30,10 @@ export function pendingReason(pod: Pod, view: HealthView): Reason | undefined {
     return {
       ...about,
       id: 'pending-taint',
-      sentence: message('No node lets this pod in.'),
+      sentence: message('A taint keeps this pod from being scheduled.'),
       more: message('The taint {0} keeps away all pods that do not tolerate it.', taint.key),
-      short: message('no node lets it in'),
-      fixes: [...changeInSpec(message('Tolerate it'), source, ['tolerations'], tolerations), ...open],
+      short: message('untolerated taint'),
+      fixes: [...changeInSpec(message('Add a toleration'), source, ['tolerations'], tolerations), ...open],
     };
   }
   const closed = nodes.filter(({ spec }) => spec?.unschedulable === true);
@@ -43,13 +43,13 @@ export function pendingReason(pod: Pod, view: HealthView): Reason | undefined {
     return {
       ...about,
       id: 'pending-cordon',
-      sentence: message('No node takes this pod.'),
+      sentence: message('No schedulable node fits this pod.'),
       more:
         closed.length === 1
-          ? message('{0} is closed for new pods (cordoned).', ref.name)
-          : message('{0} nodes are closed for new pods (cordoned).', closed.length),
-      short: message('no open node'),
-      fixes: changeField(message('Open {0} again', ref.name), ref, ['spec', 'unschedulable'], undefined),
+          ? message('{0} is cordoned, so it takes no new pods.', ref.name)
+          : message('{0} nodes are cordoned, so they take no new pods.', closed.length),
+      short: message('node cordoned'),
+      fixes: changeField(message('Uncordon {0}', ref.name), ref, ['spec', 'unschedulable'], undefined),
     };
   }
   if (said.includes('node affinity/selector')) {
@@ -85,11 +85,11 @@ function selectorReason(
 ): Omit<Reason, 'health' | 'object'> {
   const base = {
     id: 'pending-selector',
-    sentence: message('No node has the labels that this pod asks for.'),
+    sentence: message('No node matches this pod’s node selector or affinity.'),
     short: message('no node matches'),
     fixes: [],
   };
-  const label = message('The pod asks for');
+  const label = message('The pod selects');
   for (const [key, value] of Object.entries(pod.spec.nodeSelector ?? {})) {
     const values = new Set(nodes.map(({ metadata }) => metadata.labels?.[key]).filter((has) => has !== undefined));
     if (values.has(value)) continue;
@@ -98,7 +98,7 @@ function selectorReason(
     if (values.size === 0 && newKey !== undefined)
       return {
         ...base,
-        more: message('Kubernetes has replaced the label {0} by {1}.', key, newKey),
+        more: message('Kubernetes has replaced the label {0} with {1}.', key, newKey),
         proof: { label, parts: [{ text: key, isWrong: true }, { text: `=${value}` }] },
         fixes: source === undefined ? [] : [renameLabel(source, key, newKey, value)],
       };

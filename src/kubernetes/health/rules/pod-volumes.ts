@@ -110,7 +110,7 @@ function aboutVolume(said: string): Finding | undefined {
   )
     return {
       id: 'volume-elsewhere',
-      sentence: message('No node has both room for this pod and its volume.'),
+      sentence: message('No node can both run this pod and access its volume.'),
       more: message('Some volumes can be used only on one node, or in one zone.'),
       short: message('volume is elsewhere'),
     };

@@ -51,7 +51,7 @@ export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, vi
       ...about,
       id: 'store-full',
       health: 'error',
-      sentence: message('The cluster has no room to store more objects.'),
+      sentence: message('The cluster has no space to store more objects.'),
       more: message('Delete what you do not need, first the workload with the most or the largest objects.'),
       short: message('lab is full'),
     };
@@ -60,7 +60,9 @@ export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, vi
     return {
       ...about,
       id: 'refused',
-      ...(text.startsWith('violates PodSecurity') ? { more: message('This namespace has rules for its pods.') } : {}),
+      ...(text.startsWith('violates PodSecurity')
+        ? { more: message('This namespace enforces a Pod Security Standard.') }
+        : {}),
     };
   const [, name = '', , used = '', limited = ''] = quota;
   const amounts = (list: string) => new Map(list.split(',').map((item) => item.split('=') as [string, string]));
@@ -74,14 +76,14 @@ export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, vi
       id: 'quota-raised',
       sentence: message('The quota is higher now.'),
       more: message('Kubernetes tries again by itself, which can take some minutes.'),
-      short: message('waits for next try'),
+      short: message('waiting to retry'),
       proof: quote(message('Quota “{0}”', name), `${resource} ${has} / ${limitNow}`),
       fixes: [],
     };
   const quotaRef = { apiVersion: 'v1', kind: 'ResourceQuota', namespace, name };
   const isCount = resource === 'pods' || resource === 'count/pods';
   const hasReplicas = (object as Workload).spec?.replicas !== undefined;
-  const fewer = count === 1 ? message('Ask for 1 pod') : message('Ask for {0} pods', count);
+  const fewer = count === 1 ? message('Scale to 1 pod') : message('Scale to {0} pods', count);
   const needed = isCount ? quantityValue(has) + wanted - count : 0;
   const fixes: readonly Fix[] = [
     ...(count > 0 && hasReplicas ? changeField(fewer, ref, ['spec', 'replicas'], count) : []),

@@ -25,15 +25,15 @@ export function pressureReason(node: Node, view: HealthView): Reason | undefined
       return {
         ...about,
         id: 'node-memory',
-        sentence: message('{0} is short of memory.', object.name),
-        short: message('short of memory'),
+        sentence: message('{0} is under memory pressure.', object.name),
+        short: message('memory pressure'),
       };
     case 'DiskPressure':
       return {
         ...about,
         id: 'node-disk',
-        sentence: message('{0} is short of disk space.', object.name),
-        short: message('short of disk space'),
+        sentence: message('{0} is under disk pressure.', object.name),
+        short: message('disk pressure'),
       };
     default:
       return {
@@ -69,7 +69,7 @@ export function evictedReason(pod: Pod, view: HealthView): Reason | undefined {
     return {
       ...about,
       id: 'evicted-storage',
-      sentence: message('This pod was evicted because it wrote more than it may.'),
+      sentence: message('This pod was evicted because it exceeded its ephemeral storage limit.'),
       more,
     };
   const node = view.get('Node', undefined, pod.spec.nodeName ?? '');

@@ -26,9 +26,9 @@ type ProbeName = 'startup' | 'liveness' | 'readiness';
 const startMs = 20_000;
 
 const labels: Readonly<Record<ProbeName, Message>> = {
-  startup: message('Startup check'),
-  liveness: message('Liveness check'),
-  readiness: message('Readiness check'),
+  startup: message('Startup probe'),
+  liveness: message('Liveness probe'),
+  readiness: message('Readiness probe'),
 };
 
 /** A container that runs but fails a check. */
@@ -58,7 +58,7 @@ function delayReason(pod: Pod, { spec, status }: ContainerView, view: HealthView
     health: 'warning',
     object: refOf(pod, 'Pod'),
     sentence: message('Running, but not ready, so it gets no requests.'),
-    more: message('Its first readiness check comes {0} minutes after its start.', Math.round(seconds / 60)),
+    more: message('Its first readiness probe runs {0} minutes after it starts.', Math.round(seconds / 60)),
     short: message('not ready'),
     proof: wrongField('initialDelaySeconds', String(seconds)),
     fixes: openSource(sourceOf(pod, view)),
@@ -150,13 +150,13 @@ function explain(pod: Pod, container: ContainerView, failure: Failure, view: Hea
   const isWrongPort = port !== undefined && listensOn !== undefined;
   const statusCode = /statuscode: (\d+)/.exec(answer ?? '')?.[1];
   const more = isWrongPort
-    ? message('The check asks port {0}; the program listens on {1}.', port, listensOn)
+    ? message('The probe uses port {0}; the program listens on {1}.', port, listensOn)
     : isRefused && port !== undefined
       ? view.isOtherCluster
         ? message('Nothing listens on port {0} at the pod’s address.', port)
         : message('Nothing in it listens on port {0}.', port)
       : statusCode !== undefined
-        ? message('It answers its check with the error {0}.', statusCode)
+        ? message('It answers its probe with the error {0}.', statusCode)
         : undefined;
   const path = fieldIn(source, container, `${name}Probe`, handler, 'port');
   const symptom = {
@@ -176,12 +176,12 @@ function explain(pod: Pod, container: ContainerView, failure: Failure, view: Hea
     sentence:
       name === 'readiness'
         ? message('Running, but not ready, so it gets no requests.')
-        : message('The program runs, but is restarted because it fails its check.'),
+        : message('The program runs, but is restarted because it fails its probe.'),
     ...(more === undefined ? {} : { more }),
-    short: name === 'readiness' ? message('not ready') : message('fails its check'),
+    short: name === 'readiness' ? message('not ready') : message('fails its probe'),
     ...(answer === undefined ? {} : { proof: proofOf(labels[name], answer, isWrongPort ? port : undefined) }),
     fixes: [
-      ...(isWrongPort ? changeField(message('Check port {0}', listensOn), source?.ref, path, listensOn) : []),
+      ...(isWrongPort ? changeField(message('Probe port {0}', listensOn), source?.ref, path, listensOn) : []),
       ...openSource(source),
     ],
     ...explained,
@@ -201,13 +201,13 @@ function earlyRestart(
   if (isOtherPort || isQuick || (name === 'liveness' && container.startupProbe !== undefined)) return undefined;
   return {
     id: 'probe-restart',
-    sentence: message('The program runs, but is restarted because it fails its check.'),
+    sentence: message('The program runs, but is restarted because it fails its probe.'),
     more: message(
       'It was not ready on port {0} after about {1} s. If it needs longer to start, a startup probe gives it that time.',
       port,
       patienceOf(probe),
     ),
-    short: message('fails its check'),
+    short: message('fails its probe'),
     field: setup.path,
     repair: allowSlowStart(setup),
   };

@@ -25,8 +25,8 @@ export function quorumReason(members: readonly MemberState[]): Reason | undefine
       health: 'warning',
       object,
       sentence: message('etcd works without {0}.', names),
-      more: message('{0} of {1} members are in touch, and {2} are needed.', inTouch.length, count, quorum),
-      short: message('member is out'),
+      more: message('{0} of {1} members are reachable, and a quorum needs {2}.', inTouch.length, count, quorum),
+      short: message('member is down'),
       ...(cause && { proof: cause }),
       fixes: [fix],
     };
@@ -36,13 +36,13 @@ export function quorumReason(members: readonly MemberState[]): Reason | undefine
     object,
     sentence: message('No quorum: nothing can change.'),
     more: message(
-      'etcd needs {0} of its {1} members in touch, but has {2}. Running pods run on.',
+      'etcd needs {0} of its {1} members to be reachable, but has {2}. Existing pods keep running.',
       quorum,
       count,
       inTouch.length,
     ),
     short: message('no quorum'),
-    proof: cause || quote(message('Out of touch'), names),
+    proof: cause || quote(message('Unreachable members'), names),
     fixes: [fix],
   };
 }

@@ -32,9 +32,9 @@ export function updateIsStuck(object: ObjectRef, updated: number, wanted: number
     id: 'rollout-stuck',
     health: 'error',
     object,
-    sentence: message('The update is stuck.'),
+    sentence: message('The rollout is stuck.'),
     more: message('{0} of {1} pods have the new version, and {2} are ready.', updated, wanted, ready),
-    short: message('update stuck'),
+    short: message('rollout stuck'),
     fixes: [openManifest(object)],
   };
 }

@@ -67,7 +67,7 @@ function portReason(service: Service, pod: Pod | undefined, view: HealthView): R
     const about = {
       health: 'warning' as const,
       object,
-      sentence: message('This Service leads nowhere.'),
+      sentence: message('This Service reaches no pod.'),
       short: message('wrong port'),
     };
     const path = ['spec', 'ports', index, 'targetPort'];
@@ -109,7 +109,7 @@ function selectsNothing(
   const about = {
     health: 'warning' as const,
     object,
-    sentence: message('This Service leads nowhere.'),
+    sentence: message('This Service reaches no pod.'),
     short: message('no pods'),
   };
   const looksFor = Object.entries(selector)
@@ -120,8 +120,8 @@ function selectsNothing(
     return {
       ...about,
       id: 'service-no-pods',
-      more: message('No pod has the labels that it looks for.'),
-      proof: quote(message('Service looks for'), looksFor),
+      more: message('No pod matches its selector.'),
+      proof: quote(message('Service selects'), looksFor),
       fixes: [openManifest(object)],
     };
   const { key, value, has } = near;
@@ -129,9 +129,9 @@ function selectsNothing(
     ...about,
     id: 'service-label',
     more: isOneLetterOff(value, has)
-      ? message('No pod has the label that it looks for. One letter is off.')
-      : message('No pod has the label that it looks for, but one is almost the same.'),
-    proof: nearProof(message('Service looks for'), near),
+      ? message('No pod matches its selector. One letter is off.')
+      : message('No pod matches its selector, but one label is almost the same.'),
+    proof: nearProof(message('Service selects'), near),
     fixes: [
       ...changeField(message('Change to {0}', `${key}=${has}`), object, ['spec', 'selector', key], has),
       openManifest(object),

@@ -46,7 +46,7 @@ export function missingServiceReason(set: StatefulSet, view: HealthView): Reason
     object,
     sentence: message('There is no {0} called “{1}”.', 'Service', name),
     more: message(
-      'Without it, nobody finds these pods by names such as {0}.',
+      'Without it, these pods have no DNS names such as {0}.',
       `${object.name}-${ordinalRange(set).start}.${name}`,
     ),
     short: message('no Service'),
@@ -86,10 +86,8 @@ function waitsFor(set: StatefulSet, pod: Pod, view: HealthView): Reason | undefi
       ...about,
       id: 'set-old-pod',
       sentence: message('{0} still has the old template.', name),
-      more: message(
-        'A StatefulSet updates a pod only while all pods are ready. Delete this one, and it comes back new.',
-      ),
-      short: message('update stuck'),
+      more: message('A StatefulSet updates a pod only while all pods are ready. Delete this one to have it recreated.'),
+      short: message('rollout stuck'),
       proof: quote(message('Run'), `kubectl delete pod ${name} -n ${object.namespace}`),
     };
   const isUpdating = isRolling && isUpdated && currentRevision !== updateRevision && updatedReplicas < replicas;

@@ -14,7 +14,7 @@ const serviceName = /^([^.]+)(?:\.([^.]+)(\.svc(?:\.cluster\.local\.?)?)?)?$/;
 export function explainName(pod: Pod, name: string, view: HealthView): Explanation | undefined {
   const { namespace: own = '' } = pod.metadata;
   const about = {
-    sentence: message('This pod calls “{0}”, but finds no such name.', name),
+    sentence: message('This pod calls “{0}”, but DNS cannot resolve that name.', name),
     short: message('unknown name'),
   };
   const unknown = (more?: Message) => ({ ...about, id: 'name-unknown', ...(more && { more }) });

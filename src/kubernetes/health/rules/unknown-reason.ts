@@ -21,8 +21,8 @@ export function otherReason(pod: Pod, view: HealthView): Reason | undefined {
     id: 'other',
     health: 'error',
     object,
-    sentence: message('This pod does not run.'),
-    short: message('does not run'),
+    sentence: message('This pod is not running.'),
+    short: message('not running'),
     proof: kubernetesSays(said ?? state.text),
     fixes: [openDescription(object)],
   };

@@ -35,9 +35,9 @@ export function unroutedAdvice(
     health: 'none',
     advice: 'observation',
     object,
-    sentence: message('A request has got 404, because no rule of an Ingress fits it.'),
+    sentence: message('A request got 404, because no Ingress rule matches it.'),
     more: meant === host || meant === '' ? message('No rule has its path.') : message('No rule has its host.'),
-    short: message('no rule fits'),
+    short: message('no rule matches'),
     proof: {
       ...quote(message('The request is for'), `${host}${path}`),
       but: quote(message('but this Ingress has'), places.join(', ')),

@@ -13,7 +13,7 @@ export const serviceAccountText: string = `kubectl and helm act as the ServiceAc
 
 /** Tells the user how to let the steps into the cluster. */
 export const noServiceAccountLines: readonly string[] = [
-  `The job has no access to the cluster. To give it some, create the ServiceAccount ${name}, with the rights that it needs:`,
+  `The job has no access to the cluster. To grant it, create the ServiceAccount ${name} with the permissions that it needs:`,
   `  kubectl -n ${namespace} create serviceaccount ${name}`,
   `  kubectl -n ${namespace} create rolebinding ${name} --clusterrole=edit --serviceaccount=${namespace}:${name}`,
 ];

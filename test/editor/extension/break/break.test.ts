@@ -42,50 +42,50 @@ afterEach(async () => {
 
 it('says what can be broken about a node, and offers to repair what is broken', async () => {
   const all = [
-    'Pull the plug of node-2',
+    'Power off node-2',
     'Cut node-2 off from the control plane',
-    'Cut the wire between node-2 and node-1',
-    'Slow down the wire between node-2 and node-1',
-    'Lose packets between node-2 and node-1',
+    'Cut the network between node-2 and node-1',
+    'Slow down the network between node-2 and node-1',
+    'Drop packets between node-2 and node-1',
     'Use up the CPU of node-2 for 30 s',
     'Use up the memory of node-2',
     'Fill the disk of node-2',
-    'Use up the process numbers (PIDs) of node-2',
-    'Stop managing the containers of node-2 (kubelet)',
+    'Use up the process IDs (PIDs) of node-2',
+    'Stop the kubelet on node-2',
     'Stop kube-proxy on node-2',
-    'Send no new pods to node-2 (cordon)',
-    'Empty node-2 (drain)',
+    'Cordon node-2',
+    'Drain node-2',
   ];
   expect(await labelsOf()).toEqual(all);
-  await pick('Cut the wire between node-2 and node-1');
-  await pick('Pull the plug of node-2');
+  await pick('Cut the network between node-2 and node-1');
+  await pick('Power off node-2');
   expect((await labelsOf()).slice(0, 3)).toEqual([
     'Switch node-2 on again',
-    'Mend the wire between node-2 and node-1',
+    'Restore the network between node-2 and node-1',
     'Cut node-2 off from the control plane',
   ]);
-  expect((await labelsOf({ name: 'node-1' }))[0]).toBe('Mend the wire between node-1 and node-2');
+  expect((await labelsOf({ name: 'node-1' }))[0]).toBe('Restore the network between node-1 and node-2');
   await pick('Switch node-2 on again');
-  await pick('Mend the wire between node-2 and node-1');
+  await pick('Restore the network between node-2 and node-1');
   expect(await labelsOf()).toEqual(all);
 });
 
 it('has only translated words in its menu, also for a fault that is active', async () => {
-  await pick('Pull the plug of node-2');
+  await pick('Power off node-2');
   const choices = await breakChoices(client, { apiVersion: 'v1', kind: 'Node', name: 'node-2' }, () => '번역');
   expect(new Set(choices.flatMap(({ label, detail }) => [label, detail]))).toEqual(new Set(['번역']));
 });
 
 it('tells lost packets from a slow wire, and a full disk from a lack of processes', async () => {
-  await pick('Lose packets between node-2 and node-1');
+  await pick('Drop packets between node-2 and node-1');
   await pick('Fill the disk of node-2');
   expect((await labelsOf()).slice(0, 3)).toEqual([
-    'Lose no more packets between node-2 and node-1',
+    'Stop dropping packets between node-2 and node-1',
     'Free the disk of node-2',
-    'Pull the plug of node-2',
+    'Power off node-2',
   ]);
-  await pick('Slow down the wire between node-2 and node-1');
-  await pick('Use up the process numbers (PIDs) of node-2');
+  await pick('Slow down the network between node-2 and node-1');
+  await pick('Use up the process IDs (PIDs) of node-2');
   expect((await client.resource(faults).list()).items).toHaveLength(4);
 });
 
@@ -119,7 +119,7 @@ it('empties a node, and repairs everything at once', async () => {
     'Let web answer again',
     'Fill the memory of web',
   ]);
-  await pick('Empty node-2 (drain)');
+  await pick('Drain node-2');
   await lab.advance(40_000);
   const left = (await client.resource(pods).list({ namespace: 'default' })).items;
   const places = left.map(({ metadata, spec: { nodeName } }) => `${metadata.generateName} ${nodeName}`);

@@ -61,7 +61,7 @@ it('takes back what it has sent if the rest is forgotten meanwhile', async () =>
   const messages = await messagesOf(session);
   expect(messages.at(-1)).toEqual({
     ...{ type: 'past', revision: '86', reset: true, items: [], more: false },
-    problem: 'The cluster no longer knows how it was then.',
+    problem: 'The cluster’s history no longer has that moment.',
   });
 });
 

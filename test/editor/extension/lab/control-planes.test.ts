@@ -30,7 +30,7 @@ async function pick(member: string, label: string): Promise<void> {
 
 it('mends a wire from either end, and repairs everything also without a quorum', async () => {
   await lab.set({ links: [{ lossPercent: 100 }] }, 'etcd-3');
-  await pick('etcd-2', 'Mend all wires of etcd-2');
+  await pick('etcd-2', 'Restore the network of etcd-2');
   expect((await states()).map(({ links }) => links.map(({ peer }) => peer))).toEqual([['etcd-3'], [], ['etcd-1']]);
   await pick('etcd-2', 'Stop etcd-2');
   await pick('etcd-3', 'Pause etcd-3');
@@ -45,10 +45,10 @@ it('mends a wire from either end, and repairs everything also without a quorum',
 });
 
 it.each([
-  ['Slow down the wires of etcd-3', { links: ['etcd-1', 'etcd-2'].map((peer) => ({ peer, delayMs: 300 })) }],
-  ['Lose messages of etcd-3', { links: ['etcd-1', 'etcd-2'].map((peer) => ({ peer, lossPercent: 30 })) }],
+  ['Slow down the network of etcd-3', { links: ['etcd-1', 'etcd-2'].map((peer) => ({ peer, delayMs: 300 })) }],
+  ['Drop messages of etcd-3', { links: ['etcd-1', 'etcd-2'].map((peer) => ({ peer, lossPercent: 30 })) }],
   ['Cut etcd-3 off from all others', { links: ['etcd-1', 'etcd-2'].map((peer) => ({ peer, lossPercent: 100 })) }],
-  ['Cut the wire between etcd-3 and etcd-2', { links: [{ peer: 'etcd-2', lossPercent: 100 }] }],
+  ['Cut the network between etcd-3 and etcd-2', { links: [{ peer: 'etcd-2', lossPercent: 100 }] }],
   ['Slow down the disk of etcd-3', { links: [], diskDelayMs: 500 }],
 ])('"%s" does what it says', async (label, state) => {
   await pick('etcd-3', label);

@@ -24,10 +24,10 @@ const reason: Reason = {
   id: 'service-label',
   health: 'error',
   object: service,
-  sentence: message('This Service leads nowhere.'),
-  more: message('No pod has the label that it looks for. One letter is off.'),
+  sentence: message('This Service reaches no pod.'),
+  more: message('No pod matches its selector. One letter is off.'),
   short: message('leads nowhere'),
-  proof: { label: message('Service looks for'), parts: [{ text: 'app=shopp' }] },
+  proof: { label: message('Service selects'), parts: [{ text: 'app=shopp' }] },
   fixes: [{ kind: 'change', title: message('Change to {0}', 'app=shop'), object: service, changes: [] }],
 };
 
