@@ -1,7 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { readCourse, readLessonAt } from '../../../scripts/lesson/course.ts';
 import { toCourseView } from '../../../src/editor/extension/lessons/course-view.ts';
-import { inPathOrder, listedIn, noProgress, withOwnWays, withRecall } from '../../../src/editor/lessons/index.ts';
+import {
+  inPathOrder,
+  listedIn,
+  noProgress,
+  parseTopics,
+  withOwnWays,
+  withRecall,
+} from '../../../src/editor/lessons/index.ts';
 
 const course = readCourse('en');
 const ids =
@@ -30,9 +37,15 @@ describe('a lesson with two ways', () => {
 
   it('is done on the course map after either way, which finds it by the words of both', () => {
     const progressOf = learner(1, 7);
-    const view = toCourseView(withOwnWays(course, lessons, progressOf), lessons, [], progressOf, (text) => text);
+    const sources = { lessons, glossary: [], topics: parseTopics('docker-build: { words: image }'), documents: [] };
+    const view = toCourseView(
+      { ...sources, course: withOwnWays(course, lessons, progressOf) },
+      progressOf,
+      (text) => text,
+    );
     expect(view.lessons.slice(0, 3).map(({ state }) => state)).toEqual(['new', 'done', 'new']);
     expect(view.lessons[1]?.words).toMatch(/app\.py.*app\.js/s);
+    expect(view.lessons[1]?.keywords).toEqual(['image']);
     expect(view.records.map(({ title }) => title)).toEqual([
       'Images: your first build',
       'Images: your first build (Python)',
