@@ -4,9 +4,11 @@ import {
   type Course,
   inPathOrder,
   type Lesson,
+  type LessonSummary,
   parseCourse,
   parseGlossary,
   readLesson,
+  readSummary,
   type Term,
   withRecall,
 } from '../../src/editor/lessons/index.ts';
@@ -30,6 +32,11 @@ export const readGlossary = (language: Language): readonly Term[] =>
 /** Reads a lesson of the course by its id, or any other by its absolute path. */
 export async function readLessonAt(folder: string, language: Language): Promise<Lesson> {
   return readLesson(await openTextFolder(path.resolve(lessonsFolder, folder), decodeTextFile), language);
+}
+
+/** Reads the summary of a lesson, if it has one. `folder` is as for readLessonAt. */
+export async function readSummaryAt(folder: string, language: Language): Promise<LessonSummary | undefined> {
+  return readSummary(await openTextFolder(path.resolve(lessonsFolder, folder), decodeTextFile), language);
 }
 
 /** All lessons with all their ways, in the recommended order, with the questions from earlier ones that are done. */

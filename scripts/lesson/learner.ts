@@ -29,6 +29,9 @@ const refusalMs = 2 * inquiryMs;
 /** Commands that can be run again without changing objects. */
 const looking = /^(kubectl (get|describe|logs|exec)|helm (list|history)|etcdctl (get|endpoint|member list)) /;
 
+/** True for a command that may be tried again if it fails. */
+export const isRepeatable = (line: string): boolean => looking.test(line) || line.startsWith('curl ');
+
 /** Waits until something holds. Rejects with `what` after a minute. */
 export async function until(what: () => string, holds: () => boolean | Promise<boolean>, periodMs = 25): Promise<void> {
   for (const endMs = performance.now() + waitMsMax; !(await holds()); await sleep(periodMs))
@@ -163,7 +166,7 @@ async function run(desk: Desk, command: Command, expected: readonly string[]): P
     if (command.copies !== undefined) copyValue(desk, command.copies, output);
     if (command.until !== undefined) return output.includes(command.until);
     if (!hasFailed || expected.some((text) => output.includes(text))) return true;
-    assert(looking.test(command.run) || command.run.startsWith('curl '), problem());
+    assert(isRepeatable(command.run), problem());
     return false;
   };
   await until(problem, attempt, refusalMs);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { DisposableStore, messageOf } from '../../src/base/index.ts';
@@ -26,7 +26,8 @@ import {
 } from '../../src/editor/lessons/index.ts';
 import { realClock } from '../../src/platform/real/index.ts';
 import { buildParts, type Program, sharedCacheFolder, startCluster } from '../../test/tools/kubectl/cluster.ts';
-import { lessonsFolder, readLessonAt } from './course.ts';
+import { assertNoDiagnostics, trySummary } from './check-summary.ts';
+import { lessonsFolder, readLessonAt, readSummaryAt } from './course.ts';
 import { LabTerminals } from './lab-terminals.ts';
 import { parseLearnerScript } from './learner-script.ts';
 import { type Desk, inquiryMs, takeStep, until } from './learner.ts';
@@ -123,21 +124,25 @@ async function playLesson(
 ): Promise<void> {
   const lesson = await readLessonAt(source, 'en');
   const korean = await readLessonAt(source, 'ko');
+  const [summary] = await Promise.all([readSummaryAt(source, 'en'), readSummaryAt(source, 'ko')]);
+  if (summary !== undefined) assertNoDiagnostics(summary);
   const scripts = parseLearnerScript(readLearnerScript(source), lesson);
   await copyLessonFiles(source, folder, true, lesson.repository);
   const { client, kubeconfigPath } = cluster;
   const store = new DisposableStore();
   const kubeconfig = await lessonKubeconfig(folder, lesson.namespace, kubeconfigPath);
-  const workingFolder = terminalFolderOf(lesson, folder);
   const isOfCourse = path.dirname(source) === lessonsFolder;
   const told: Promise<void>[] = [];
-  const terminal = store.add(
-    terminals?.enter(
-      { workspaceFolders: [], lesson: { id: lesson.id, folder }, workingFolder, kubeconfig },
-      lesson.repository || !isOfCourse, // the course has to work in folders that are not trusted, unless it needs git
-      (event) => told.push(...desk.sessions.map((one) => tellCommand(one, event))),
-    ) ?? createTerminal(folder, cliPath, kubeconfig, installed, await labFolderIn(path.dirname(folder)), workingFolder),
-  );
+  const openTerminal = async (workingFolder: string) =>
+    store.add(
+      terminals?.enter(
+        { workspaceFolders: [], lesson: { id: lesson.id, folder }, workingFolder, kubeconfig },
+        lesson.repository || !isOfCourse, // the course has to work in folders that are not trusted, unless it needs git
+        (event) => told.push(...desk.sessions.map((one) => tellCommand(one, event))),
+      ) ??
+        createTerminal(folder, cliPath, kubeconfig, installed, await labFolderIn(path.dirname(folder)), workingFolder),
+    );
+  let terminal = await openTerminal(terminalFolderOf(lesson, folder));
   const scene = store.add(createLessonScene(cluster, lesson, source, { cliPath, folder, onLog: () => undefined }));
   const open = (inLanguage: Lesson) =>
     store.add(
@@ -162,6 +167,7 @@ async function playLesson(
     killAndRestart,
   };
   const [session] = desk.sessions;
+  let stage: 'summary.yaml' | 'clean-up' | undefined;
   try {
     for (const script of scripts) {
       await takeStep(desk, script);
@@ -175,11 +181,19 @@ async function playLesson(
       }
     }
     terminal.dispose();
+    if (summary !== undefined) {
+      stage = 'summary.yaml';
+      const files = path.join(folder, 'files');
+      await mkdir(files, { recursive: true });
+      terminal = await openTerminal(files);
+      await trySummary(summary, { cluster, lesson, terminal, folder: files });
+      terminal.dispose();
+    }
+    stage = 'clean-up';
     await session.cleanUp();
   } catch (error) {
-    throw new Error(
-      [`step ${session.state.step.id}: ${messageOf(error)}`, ...terminal.transcript.split('\n').slice(-12)].join('\n'),
-    );
+    const where = stage ?? `step ${session.state.step.id}`;
+    throw new Error([`${where}: ${messageOf(error)}`, ...terminal.transcript.split('\n').slice(-12)].join('\n'));
   } finally {
     store.dispose();
   }

@@ -37,17 +37,20 @@ export interface ButtonsProps {
   readonly offersHint: boolean;
   readonly readOn: ReadOn;
   readonly notes: Toggle;
+  readonly showsSummary: boolean;
   goOn(): void;
 }
 
 /** Back, the notes, Hint and Next. */
-export function Buttons({ lesson, offersHint, readOn, notes, goOn }: ButtonsProps): JSX.Element {
+export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn }: ButtonsProps): JSX.Element {
   const { steps, step, isCleanedUp, nextLesson } = lesson;
   const current = steps.findIndex(({ id }) => id === step.id);
-  const before = steps[current - 1];
+  const before = showsSummary ? step : steps[current - 1];
   const isLast = current === steps.length - 1;
   const isFinished = isLast && step.isDone;
-  const label = isLast && nextLesson ? translate('Next lesson: {0}', nextLesson.title) : translate('Next');
+  const isSummaryNext = lesson.summary !== undefined && !showsSummary;
+  const onward = isFinished && nextLesson ? translate('Next lesson: {0}', nextLesson.title) : translate('Next');
+  const label = isSummaryNext ? translate('Show summary') : onward;
   const row = useRef<HTMLDivElement>(null);
   // The row must not lose a line by a shorter text. More would come into sight, and the longer text would return.
   useLayoutEffect(() => row.current?.style.setProperty('min-height', `${row.current.offsetHeight}px`));
@@ -69,7 +72,7 @@ export function Buttons({ lesson, offersHint, readOn, notes, goOn }: ButtonsProp
       <span class="space" />
       <HintButton step={step} isOffered={offersHint} />
       {isFinished && <CleanUp isCleanedUp={isCleanedUp} />}
-      {isFinished && !nextLesson ? (
+      {isFinished && !nextLesson && !isSummaryNext ? (
         <PostButton name="next" look="button primary" message={{ type: 'openRecord' }}>
           {translate('What I have done')}
         </PostButton>

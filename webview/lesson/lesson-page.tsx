@@ -13,6 +13,7 @@ import { Notice, type Surroundings } from './notice.tsx';
 import { type Post, PostContext } from './post.tsx';
 import { useReadOn, useRepliesInSight } from './scrolling.ts';
 import { Step } from './step.tsx';
+import { Summary } from './summary.tsx';
 import { WayChoice } from './way-choice.tsx';
 
 /** After this time without progress, the page points to the hints. */
@@ -65,7 +66,11 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
   const { step, steps, obstacle, nextLesson, exercise, exam } = lesson;
   const kind = exam === undefined ? exercise?.kind : 'task';
   const main = useRef<HTMLElement>(null);
-  const post = useRepliesInSight(main, send);
+  const { summary, setSummaryOpen } = useSummary(main, lesson);
+  const post = useRepliesInSight(main, (message) => {
+    if (message.type === 'openStep' && summary !== undefined) setSummaryOpen(false);
+    send(message);
+  });
   const readOn = useReadOn(main, step.isDone);
   const isStuck = useIsStuck(step);
   const notes = useNotes(main, lesson.note);
@@ -80,11 +85,13 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
     if (!state.isFirstStep && isLost) main.current?.querySelector('h1')?.focus();
   }, [obstacle === undefined]);
 
+  const showsSummary = summary !== undefined;
   const goOn = () => {
     if (!step.isDone) return setTries(tries + 1);
     if (readOn.leadToNext()) return;
     if (exercise !== undefined) post({ type: 'nextExercise' });
     else if (step.id !== steps.at(-1)?.id) post({ type: 'next' });
+    else if (lesson.summary !== undefined && !showsSummary) setSummaryOpen(true);
     else if (nextLesson !== undefined) post({ type: 'openLesson', lessonId: nextLesson.id });
   };
   const isHeldUp = tries > 0 && !step.isDone;
@@ -97,21 +104,39 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
           <div>
             <Notice {...state} obstacle={obstacle} />
             <WayChoice lesson={lesson} />
-            {obstacle === undefined && <Step step={step} kind={kind} />}
+            {obstacle === undefined && (showsSummary ? <Summary {...summary} /> : <Step step={step} kind={kind} />)}
             {obstacle === undefined && exercise && <ExerciseLessons lessons={exercise.lessons} />}
             {obstacle === undefined && <Note note={lesson.note} isOpen={notes.isOpen} />}
           </div>
         </main>
-        {obstacle === undefined && step.checks.length > 0 && <Checklist checks={step.checks} isHeldUp={isHeldUp} />}
+        {obstacle === undefined && !showsSummary && step.checks.length > 0 && (
+          <Checklist checks={step.checks} isHeldUp={isHeldUp} />
+        )}
         <footer>
           <Gaps step={step} isHeldUp={isHeldUp} />
           {exam && <ExamButtons exam={exam} lessonId={lesson.id} />}
           {exercise && <ExerciseButtons {...{ lesson, offersHint, readOn, goOn }} />}
-          {obstacle === undefined && kind === undefined && <Buttons {...{ lesson, offersHint, readOn, notes, goOn }} />}
+          {obstacle === undefined && kind === undefined && (
+            <Buttons {...{ lesson, offersHint, readOn, notes, showsSummary, goOn }} />
+          )}
         </footer>
       </LinksContext.Provider>
     </PostContext.Provider>
   );
+}
+
+/** The summary is a page after the last step. `summary` is undefined while that page is not open. */
+function useSummary(main: RefObject<HTMLElement | null>, lesson: LessonView) {
+  /** Undefined until the learner turns the page. */
+  const [isOpen, setSummaryOpen] = useState<boolean>();
+  useLayoutEffect(() => {
+    if (isOpen === undefined) return;
+    main.current?.querySelector('h1')?.focus();
+    main.current?.scrollTo(0, 0);
+  }, [isOpen]);
+  // A lesson with one step keeps its page when it starts over.
+  useLayoutEffect(() => setSummaryOpen(undefined), [lesson.step.isDone]);
+  return { summary: isOpen === true ? lesson.summary : undefined, setSummaryOpen };
 }
 
 /** True when no check has passed and no hint was opened for a while. */

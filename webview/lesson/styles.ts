@@ -82,6 +82,13 @@ code span { display: inline-block; max-width: 100%; }
 .today { margin: 14px 0; padding: 10px 14px 0; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-editorWidget-background); font-size: 13px; }
 .ways { display: grid; grid-template-columns: repeat(auto-fit, minmax(215px, 1fr)); gap: 4px 20px; font-size: 13px; }
 .ways ol { padding-left: 22px; }
+.lesson-summary h2 { margin: 0 0 2px; }
+.lesson-summary ul { padding: 4px 10px; border-radius: 3px; background: var(--vscode-textCodeBlock-background); list-style: none; }
+.lesson-summary li { display: flex; flex-wrap: wrap; align-items: baseline; column-gap: 12px; padding: 2px 0; font-size: 12px; }
+.lesson-summary li code { min-width: 0; padding: 0; background: none; font-size: 12px; }
+.lesson-summary li .muted { margin-left: auto; }
+.lesson-summary pre { margin-top: 0; }
+.lesson-summary pre code { padding: 6px 10px; font-size: 12px; line-height: 1.35; }
 .note { min-height: 1px; }
 .note textarea { margin-bottom: var(--gap); }
 .notes { padding: 0 4px; color: var(--vscode-descriptionForeground); font-size: 12px; line-height: 24px; }

@@ -56,6 +56,7 @@ export const commandIds = [
   'drydock.openLesson',
   'drydock.resetLesson',
   'drydock.openCourse',
+  'drydock.saveSummaries',
   'drydock.newLesson',
   'drydock.practise',
   'drydock.newPuzzle',

@@ -100,6 +100,15 @@ export interface LessonStepView {
   readonly missing: readonly string[];
 }
 
+/** The last page of a lesson. `definition` and `atWork` are Markdown, and `page` is a URL. */
+export interface LessonSummaryView {
+  readonly definition: string;
+  readonly atWork: string;
+  readonly file: { readonly name: string; readonly content: string } | undefined;
+  readonly commands: readonly { readonly run: string; readonly purpose: string }[];
+  readonly page: string | undefined;
+}
+
 /** A lesson as the panel shows it. */
 export interface LessonView {
   readonly id: string;
@@ -116,6 +125,8 @@ export interface LessonView {
   /** The lesson is done, and its objects are deleted. */
   readonly isCleanedUp: boolean;
   readonly note: string;
+  /** Only with the last step, once it is done. */
+  readonly summary?: LessonSummaryView | undefined;
   /** Why the lesson can't check the cluster yet. Its button sends `setScene`. Without one, the learner only waits. */
   readonly obstacle?: { readonly text: string; readonly button?: string } | undefined;
   readonly nextLesson?: { readonly id: string; readonly title: string };
@@ -164,6 +175,7 @@ const fromPanel = {
   openLesson: { lessonId: parseText },
   openCourse: {},
   openRecord: {},
+  saveSummaries: {},
   openPractice: {},
   nextExercise: {},
   copyCode: {},

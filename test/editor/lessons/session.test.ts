@@ -2,6 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { assertNoDiagnostics, trySummary } from '../../../scripts/lesson/check-summary.ts';
 import { lessonsFolder, readLessonAt } from '../../../scripts/lesson/course.ts';
 import { playLessons } from '../../../scripts/lesson/play-lessons.ts';
 import { createTerminal } from '../../../scripts/lesson/terminal.ts';
@@ -140,6 +141,29 @@ it('plays a teacher’s lesson, and says what is wrong with one', { timeout }, a
     'early: step scale: the step passes before the learner does anything',
     'typo: step scale: "kubectl scael deployment/web --replicas=3" fails',
   ]);
+});
+
+it('refuses a summary with a wrong field, a pod that does not start, or a failing command', { timeout }, async () => {
+  const summaryWith = (field: string, run = 'kubectl get pods') => ({
+    definition: 'A pod.',
+    atWork: 'Every day.',
+    file: {
+      name: 'pod.yaml',
+      content: `apiVersion: v1\nkind: Pod\nmetadata: { name: demo }\nspec: { containers: [{ name: web, ${field} }] }`,
+    },
+    commands: [{ run, purpose: '' }],
+    page: undefined,
+  });
+  const folder = mkdtempSync(path.join(home, 'summary-'));
+  const terminal = createTerminal(folder, program.cliPath, cluster.kubeconfigPath);
+  const context = { cluster, lesson: await readLessonAt('first-app', 'en'), terminal, folder };
+  expect(() => assertNoDiagnostics(summaryWith('imag: nginx'))).toThrow(/pod\.yaml: .*no field "imag"/);
+  await expect(trySummary(summaryWith('image: nginx', 'kubectl gte'), context)).rejects.toThrow('"kubectl gte" fails');
+  await terminal.run({ run: 'kubectl delete pod demo' });
+  await expect(trySummary(summaryWith('image: luksa/kubai'), context)).rejects.toThrow(
+    /^Pod demo does not become healthy: .*ImagePull/,
+  );
+  await terminal.run({ run: 'kubectl delete pod demo' });
 });
 
 it('keeps the outage of a lesson about control planes, and heals etcd for any other', { timeout }, async () => {

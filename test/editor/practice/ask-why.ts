@@ -1,18 +1,19 @@
 import { until } from '../../../scripts/lesson/learner.ts';
 import { type ClusterSession, podPath } from '../../../src/editor/extension/connection/session.ts';
 import { type Event, resourceRefs } from '../../../src/kubernetes/api/index.ts';
+import type { Reason } from '../../../src/kubernetes/health/index.ts';
 import { findReasons } from '../../../src/kubernetes/health/keeper/index.ts';
 
 /** Rules are quiet for up to this long while a pod starts. Asking them as if it were later saves the wait. */
 const aheadMs = 20_000;
 const pollMs = 1_500;
 
-/** The ids of what `drydock why -n NAMESPACE` says, but from the watches that all attempts share. */
-async function reasonIds(
+/** What `drydock why -n NAMESPACE` says, but from the watches that all attempts share. */
+export async function reasonsIn(
   { objects: { informers }, transport }: ClusterSession,
   namespace: string,
   readsAllLogs: boolean,
-) {
+): Promise<readonly Reason[]> {
   const reasons = await findReasons({
     namespace,
     wantsLogOf: () => readsAllLogs,
@@ -22,13 +23,13 @@ async function reasonIds(
     readLog: async ({ metadata }, container, query) =>
       String(await transport.get(`${podPath(metadata)}/log?container=${container}&${query}`)),
   });
-  return reasons.filter(({ object }) => object.namespace === namespace).map(({ id }) => id);
+  return reasons.filter(({ object }) => object.namespace === namespace);
 }
 
 async function expectIds(cluster: ClusterSession, namespace: string, what: string, holds: (ids: string[]) => boolean) {
   let ids: string[] = [];
   const ask = async () => {
-    ids = await reasonIds(cluster, namespace, what === 'log-repeats');
+    ids = (await reasonsIn(cluster, namespace, what === 'log-repeats')).map(({ id }) => id);
     return holds(ids);
   };
   await until(() => `Why? should say ${what}, but says: ${ids.join(', ') || 'nothing'}`, ask, pollMs);

@@ -3,6 +3,7 @@ import { homedir } from 'node:os';
 import * as vscode from 'vscode';
 import {
   formatProgressFile,
+  isLessonDone,
   mergeProgress,
   noProgress,
   parseProgressFile,
@@ -15,11 +16,13 @@ import type { Practice } from '../practice/practice.ts';
 import type { PracticeStore } from '../practice/practice-store.ts';
 import { agrees } from '../ui/ask.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
+import { showWarning } from '../ui/notifications.ts';
 import { escapeHtml } from '../ui/panel.ts';
 import { tell } from '../ui/short-notices.ts';
-import { readUserText } from '../ui/user-text.ts';
+import { readUserText, sayReadError } from '../ui/user-text.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 import type { LessonPanel } from './lesson-panel.ts';
+import { formatSummaries } from './summary-markdown.ts';
 
 /** The progress of the whole course is about a twentieth of this. */
 export const progressFileBytesMax = 2 * 1024 * 1024;
@@ -45,6 +48,19 @@ export async function printRecords(records: readonly LessonRecord[]): Promise<vo
   ];
   const uri = await saveAs('drydock-record.html', page.join('\n'));
   if (uri !== undefined && vscode.env.remoteName === undefined) await vscode.env.openExternal(uri);
+}
+
+/** Saves the summaries and notes of all finished lessons in a Markdown file that the user chooses. */
+export async function saveSummaries(library: LessonLibrary): Promise<void> {
+  const finished = (await library.lessons()).filter((lesson) => isLessonDone(lesson, library.progressOf(lesson.id)));
+  if (finished.length === 0) return void showWarning(t('There are no summaries to save yet. Finish a lesson first.'));
+  const sections = finished.map(async (lesson) => ({
+    title: lesson.title,
+    // A mistake in one teacher's summary must not cost the learner all the others.
+    summary: await library.summaryOf(lesson).catch((error: unknown) => new Error(sayReadError(error))),
+    note: library.progressOf(lesson.id).note,
+  }));
+  await saveAs('drydock-summaries.md', formatSummaries(await Promise.all(sections), t));
 }
 
 /** Saves progress, answers and notes in a file that the user chooses. */

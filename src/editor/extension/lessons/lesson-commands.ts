@@ -6,6 +6,7 @@ import type { Parts } from '../parts.ts';
 import { readSettings } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
 import { welcomedKey } from '../welcome/welcomed-key.ts';
+import { saveSummaries } from './course-progress.ts';
 import { createWorkspaceLesson } from './workspace-lessons.ts';
 
 /** A keyword, with its name in the user's language if the glossary has one. */
@@ -62,6 +63,7 @@ export function lessonCommands({
       await lessonPanel.open(lessonId);
     },
     'drydock.openCourse': ([page]) => course.open(page === 'record' ? page : undefined),
+    'drydock.saveSummaries': () => saveSummaries(library),
     'drydock.newLesson': async () => {
       const { path, ways } = await library.course();
       const taken = [...path.flatMap(({ lessons }) => lessons), ...ways.flat().map((way) => way.id)];

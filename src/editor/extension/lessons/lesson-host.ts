@@ -9,6 +9,7 @@ import {
   type LessonProgress,
   type LessonSession,
   type LessonState,
+  type LessonSummary,
   startLessonSession,
   stateWithoutCluster,
   type Term,
@@ -34,6 +35,7 @@ import { columnBeside } from '../ui/editor-column.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { type Asked, connectPage, type Page, type PanelTools } from '../ui/panel.ts';
 import { tell } from '../ui/short-notices.ts';
+import { sayReadError } from '../ui/user-text.ts';
 import type { Reasons } from '../why/reasons.ts';
 import { checkedObjects, pointAt, pointNowhere, refOfFound, stageOf } from './lesson-pointer.ts';
 import { createLessonReach } from './lesson-reach.ts';
@@ -78,6 +80,8 @@ export class LessonHost {
   private course: Course | undefined;
   private glossary: readonly Term[] = [];
   private readonly missingPackages = new Map<string, readonly string[]>();
+  /** A lesson has an entry as soon as its summary is being read. */
+  private readonly summaries = new WeakMap<Lesson, LessonSummary | undefined>();
   /** The session and its scene. */
   private running = new DisposableStore();
   private session: LessonSession | undefined;
@@ -198,6 +202,15 @@ export class LessonHost {
     this.show();
   }
 
+  /** Reads the summary when the last step opens, so that it is there when the step is done. */
+  private async loadSummary(): Promise<void> {
+    const { lesson, summaries } = this;
+    if (summaries.has(lesson) || this.state().step.id !== lesson.steps.at(-1)?.id) return;
+    summaries.set(lesson, undefined);
+    summaries.set(lesson, await this.tools.library.summaryOf(lesson));
+    this.show();
+  }
+
   private startSession(): void {
     this.running.dispose();
     this.running = new DisposableStore();
@@ -253,6 +266,7 @@ export class LessonHost {
   /** What the panel shows now. */
   private show(): void {
     if (!this.page.isReady) return;
+    this.loadSummary().catch((error: unknown) => showWarning(sayReadError(error)));
     const { lessons, course, glossary } = this;
     const allButtons = readSettings().lessonButtons === 'all';
     const asLesson = toLessonView(this.state(), {
@@ -260,6 +274,7 @@ export class LessonHost {
       course,
       glossary,
       allButtons,
+      summary: this.summaries.get(this.lesson),
       terminalNotice: trustQuestionNotice(),
       missingPackages: this.missingPackages.get(this.lesson.id),
     });
@@ -329,6 +344,8 @@ export class LessonHost {
         return void vscode.commands.executeCommand('drydock.openCourse');
       case 'openRecord':
         return void vscode.commands.executeCommand('drydock.openCourse', 'record');
+      case 'saveSummaries':
+        return void vscode.commands.executeCommand('drydock.saveSummaries');
       case 'openPractice':
         return void vscode.commands.executeCommand('drydock.practise');
       case 'nextExercise':

@@ -11,6 +11,7 @@ import {
   type Lesson,
   type LessonProgress,
   type LessonScene,
+  type LessonSummary,
   NewerLessonError,
   parseCourse,
   parseDocuments,
@@ -18,6 +19,7 @@ import {
   parseProgress,
   parseTopics,
   readLesson,
+  readSummary,
   type Term,
   type Topics,
   withOwnWays,
@@ -65,6 +67,8 @@ export interface LessonLibrary extends Disposable {
   keepProgress(lessonId: string, progress: LessonProgress): void;
   readonly onDidChangeProgress: Listen<string>;
   sceneOf(lesson: Lesson, session: ClusterSession): LessonScene & Disposable;
+  /** Reads a lesson's summary from disk. Undefined if it has none. */
+  summaryOf(lesson: Lesson): Promise<LessonSummary | undefined>;
   /** The Python packages that a lesson needs and this build lacks. */
   missingPackagesOf(lesson: Lesson): Promise<readonly string[]>;
   /** The folder with the learner's copy of the lesson's files. Created at the first call. fresh: replaces all files. */
@@ -214,6 +218,10 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
         folder: copyOf(lesson),
         onLog: (line) => log.info(line),
       }),
+    async summaryOf(lesson) {
+      if (isExercise(lesson.id)) return undefined;
+      return readSummary(await openTextFolder(sourceOf(lesson), decodeTextFile), currentLanguage().language);
+    },
     missingPackagesOf: (lesson) => packagesMissingFor(sourceOf(lesson), path.dirname(builtIn)),
     async folderOf(lesson, fresh = false) {
       await inTurn(() => copyLessonFiles(sourceOf(lesson), copyOf(lesson), fresh, lesson.repository));

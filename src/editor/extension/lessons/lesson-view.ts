@@ -15,6 +15,7 @@ import {
   type LessonQuestion,
   type LessonState,
   type LessonStep,
+  type LessonSummary,
   listedIn,
   mayOpen,
   type StepGap,
@@ -37,6 +38,7 @@ export interface LessonViewOptions {
   readonly course: Course | undefined;
   readonly glossary: readonly Term[];
   readonly terminalNotice: string | undefined;
+  readonly summary?: LessonSummary | undefined;
   /** The Python packages that the lesson needs and this build lacks. */
   readonly missingPackages?: readonly string[] | undefined;
 }
@@ -48,6 +50,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
   const ways = waysOf(course?.ways ?? [], lesson.id);
   const later = lessons.slice(lessons.findIndex(({ id }) => id === (ways.at(-1) ?? lesson).id) + 1);
   const [next] = course === undefined ? [] : listedIn(course, later);
+  const isAtEnd = state.step.id === lesson.steps.at(-1)?.id && progress.doneSteps.includes(state.step.id);
   return {
     id: lesson.id,
     title: lesson.title,
@@ -61,6 +64,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
     step: toStepView(state, options),
     isCleanedUp: progress.isCleanedUp,
     note: progress.note,
+    summary: isAtEnd ? options.summary : undefined,
     obstacle: obstacleOf(state, options),
     ...(next === undefined ? {} : { nextLesson: { id: next.id, title: next.title } }),
   };
