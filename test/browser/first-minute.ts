@@ -119,6 +119,8 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await lesson.locator('button', { hasText: 'Compare with an answer' }).click();
   await choose('Only this computer');
   await choose('Its pod');
+  await lesson.locator('button', { hasText: 'Show summary' }).click();
+  await lesson.locator('.lesson-summary pre', { hasText: 'kind: Pod' }).waitFor();
   await lesson.locator('button', { hasText: 'Next lesson: ReplicationControllers: healing and scaling' }).waitFor();
   await picture('44-lesson-finished');
 }

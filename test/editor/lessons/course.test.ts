@@ -7,6 +7,7 @@ import {
   readCourseFile,
   readLessonAt,
   readLessons,
+  readSummaryAt,
 } from '../../../scripts/lesson/course.ts';
 import { coverageOf } from '../../../scripts/lesson/coverage.ts';
 import { isBrokenCluster, type Lesson, listedIn, usualWayOf, withRecall } from '../../../src/editor/lessons/index.ts';
@@ -72,6 +73,16 @@ describe('the course', () => {
     const titles = new Map((await readLessons(language)).map(({ id, title }) => [id, title]));
     for (const [id, names] of Object.entries(resourcesByLesson))
       for (const name of names[language]) expect(titles.get(id), id).toContain(name);
+  });
+
+  it.each(allWays.map(({ id }) => id))('has a complete summary of %s in both languages', async (id) => {
+    for (const language of ['en', 'ko'] as const) {
+      const { definition = '', atWork = '', commands = [], page } = (await readSummaryAt(id, language)) ?? {};
+      const texts = [definition, atWork, ...commands.map(({ purpose }) => purpose)];
+      expect(texts.filter((text) => text === '' || /[가-힣]/.test(text) !== (language === 'ko'))).toEqual([]);
+      expect(commands).not.toEqual([]);
+      expect(page).toBeDefined();
+    }
   });
 
   it('has a home for every concept of the documents, which coverage.md lists', () => {

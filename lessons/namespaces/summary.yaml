@@ -1,0 +1,25 @@
+definition:
+  en: A **namespace** groups objects within a cluster. Names need to be unique only within it. Some kinds, such as nodes, belong to no namespace.
+  ko: "**네임스페이스**(Namespace)는 한 클러스터의 오브젝트를 나누는 단위입니다. 이름은 그 안에서만 고유하면 됩니다. 노드처럼 네임스페이스에 속하지 않는 리소스도 있습니다."
+atWork:
+  en: Give each team or environment its own, with its own permissions and quotas. A namespace alone does not block network traffic.
+  ko: 팀이나 환경별로 나누어 권한과 쿼터를 따로 적용할 때 씁니다. 네임스페이스만으로는 네트워크 통신이 차단되지 않습니다.
+file:
+  name: namespace.yaml
+  content: |
+    apiVersion: v1
+    kind: Namespace
+    metadata:
+      name: demo
+commands:
+  - run: kubectl apply -f namespace.yaml
+    purpose: { en: Create the namespace, ko: 네임스페이스 생성 }
+  - run: kubectl get pods -n demo
+    purpose: { en: Look in one namespace, ko: 네임스페이스를 지정해 조회 }
+  - run: kubectl get pods -A
+    purpose: { en: Look in all of them, ko: 모든 네임스페이스에서 조회 }
+  - run: kubectl config set-context --current --namespace=demo
+    purpose: { en: Make it your default, ko: 기본 네임스페이스 변경 }
+page:
+  en: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/
+  ko: https://kubernetes.io/ko/docs/concepts/overview/working-with-objects/namespaces/

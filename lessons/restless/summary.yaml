@@ -1,0 +1,30 @@
+definition:
+  en: "**OOMKilled** (exit code 137) means that the kernel killed a container for lack of memory, usually at its limit. Repeated restarts show as `CrashLoopBackOff`."
+  ko: "**OOMKilled**(종료 코드 137)는 메모리가 부족해 커널이 컨테이너를 강제 종료했다는 뜻입니다. 대개 메모리 한도를 넘은 경우이며, 재시작이 반복되면 `CrashLoopBackOff`로 표시됩니다."
+atWork:
+  en: When an app restarts without logging an error, check its `Last State`. Then raise the limit or reduce the app's memory use.
+  ko: 오류 로그 없이 앱이 재시작되면 `Last State`를 확인합니다. 메모리가 원인이면 한도를 높이거나 앱의 사용량을 줄입니다.
+file:
+  name: pod.yaml
+  content: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: demo
+    spec:
+      containers:
+        - name: web
+          image: nginx:1.28
+          resources:
+            limits:
+              memory: 200Mi
+commands:
+  - run: kubectl apply -f pod.yaml
+    purpose: { en: Create a pod with a limit, ko: 한도가 있는 파드 생성 }
+  - run: kubectl describe pod demo
+    purpose: { en: Check state and limits, ko: 상태와 한도 확인 }
+  - run: kubectl set resources deployment/report --limits=memory=200Mi
+    purpose: { en: Change a Deployment's limit, ko: 디플로이먼트의 한도 변경 }
+page:
+  en: https://kubernetes.io/docs/tasks/configure-pod-container/assign-memory-resource/
+  ko: https://kubernetes.io/ko/docs/tasks/configure-pod-container/assign-memory-resource/
