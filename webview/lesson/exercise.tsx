@@ -77,7 +77,12 @@ export const ExerciseLessons = ({ lessons }: Pick<ExerciseView, 'lessons'>): JSX
 );
 
 /** Hint and Next. An exercise can be left at any time, also one whose scene can't be set. */
-export function ExerciseButtons({ lesson, offersHint, readOn, goOn }: Omit<ButtonsProps, 'notes'>): JSX.Element {
+export function ExerciseButtons({
+  lesson,
+  offersHint,
+  readOn,
+  goOn,
+}: Omit<ButtonsProps, 'notes' | 'showsSummary'>): JSX.Element {
   const { step, exercise, obstacle } = lesson;
   const post = usePost();
   const next = exercise?.kind === 'task' ? translate('Next task') : translate('Next puzzle');
