@@ -72,7 +72,7 @@ export interface LessonLibrary extends Disposable {
   /** The Python packages that a lesson needs and this build lacks. */
   missingPackagesOf(lesson: Lesson): Promise<readonly string[]>;
   /** The folder with the learner's copy of the lesson's files. Created at the first call. fresh: replaces all files. */
-  folderOf(lesson: Lesson, fresh?: boolean): Promise<string>;
+  folderOf(lesson: Pick<Lesson, 'id' | 'repository'>, fresh?: boolean): Promise<string>;
 }
 
 /** The lessons of some folders, and why the others could not be read, by name. */
@@ -167,7 +167,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
       if (progress !== undefined) void context.globalState.update(keyPrefix + lesson.id, progress);
     }
   };
-  const sourceOf = ({ id }: Lesson) =>
+  const sourceOf = ({ id }: Pick<Lesson, 'id'>) =>
     sources.get(id) ?? (isExercise(id) ? exercises.sourceOf(id) : path.join(builtIn, id));
   const copyOf = ({ id }: Pick<Lesson, 'id'>) => path.join(context.globalStorageUri.fsPath, 'lessons', id);
   const builtInLessons = () => (read.lessons ??= readBuiltIn());

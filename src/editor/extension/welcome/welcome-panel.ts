@@ -40,11 +40,7 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
   const labReasons: Pick<Reasons, 'of'> = { of: (ref) => (chosen.other === undefined ? reasons.of(ref) : undefined) };
   let page: Page<WelcomeHostMessage> | undefined;
 
-  const manifestFile = async () => {
-    const lesson = (await library.lessons()).find(({ id }) => id === firstLesson);
-    if (lesson === undefined) throw new Error(t('There is no lesson {0}.', firstLesson));
-    return path.join(await library.folderOf(lesson), manifest);
-  };
+  const manifestFile = async () => path.join(await library.folderOf({ id: firstLesson, repository: false }), manifest);
   /** Marks the lessons before the first one about Kubernetes, so that the course map goes on after them. */
   const skipDocker = async (isSkipped: boolean) => {
     const ids = (await library.lessons()).map(({ id }) => id);
@@ -75,8 +71,10 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
         graph.showView('inside');
         return startFirstApp(await cluster.start(), await manifestFile());
       case 'openApp':
-        return tools.objects.openInBrowser(await cluster.start(), firstAppService);
+        await tools.objects.openInBrowser(await cluster.start(), firstAppService);
+        return library.lessons(); // parsed while the learner looks at the app, because a lesson comes next
       case 'openManifest':
+        await library.lessons(); // registers the lesson's folder, so that Apply keeps this file out of other clusters
         return void (await vscode.window.showTextDocument(vscode.Uri.file(await manifestFile()), {
           ...(panel.viewColumn === undefined ? {} : { viewColumn: panel.viewColumn }),
         }));
