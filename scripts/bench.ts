@@ -27,6 +27,7 @@ import { measureTerminal } from './bench/terminal.ts';
 import { measureTraffic } from './bench/traffic.ts';
 import { measureDecisions } from './bench/decisions.ts';
 import { measureProcessStart } from './bench/process-start.ts';
+import { measureWaits } from './bench/waits.ts';
 import { measureWindow } from './bench/window.ts';
 import { measureYamlBodies } from './bench/yaml-bodies.ts';
 import { measureLargestCluster, measureWorkloads } from './bench/workloads/suite.ts';
@@ -34,8 +35,8 @@ import { root } from './root.ts';
 
 /*
  * bench [control-plane] [cluster] [start] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [views]
- * [editor] [window] [terminal] [practice] [helm] [containers] [python] [network] [prometheus] [workloads] [yaml] [largest]
- * [soak] [loops]: runs these benchmarks; without a name, all but the last three.
+ * [editor] [window] [waits] [terminal] [practice] [helm] [containers] [python] [network] [prometheus] [workloads] [yaml]
+ * [largest] [soak] [loops]: runs these benchmarks; without a name, all but the last three.
  *
  * cluster compares Drydock with webernetes, the other Kubernetes in TypeScript. Both run the same Deployment without
  * simulated delays, and an informer counts the pods. Both are bundled, take turns, and use a new process for each
@@ -85,6 +86,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   views: measureGraphViews,
   editor: () => measureEditor(folder),
   window: () => measureWindow(folder),
+  waits: () => measureWaits(folder),
   soak: () => measureSoak(folder),
   loops: () => measureLoops(folder),
 };
