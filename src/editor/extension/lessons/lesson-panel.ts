@@ -4,7 +4,7 @@ import type { Lesson } from '../../lessons/index.ts';
 import { isExercise } from '../practice/exercise-shelf.ts';
 import type { TerminalPlace } from '../terminal/terminal-tab.ts';
 import { t } from '../ui/l10n.ts';
-import { createPanel, restorePanel } from '../ui/panel.ts';
+import { createPanel, restorePanel, untilLoaded } from '../ui/panel.ts';
 import { reach } from '../welcome/walkthrough.ts';
 import { LessonHost, type LessonTools } from './lesson-host.ts';
 import { closeLessonFiles, terminalPlaceOf } from './lesson-workplace.ts';
@@ -72,7 +72,11 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPan
     if (lesson.id !== before.id) await closeLessonFiles(tools, before);
   };
   const createArranged = async (lesson: Lesson) => {
-    if (await layout.arrange(() => create(lesson, vscode.ViewColumn.One))) return;
+    const load = async () => {
+      create(lesson, vscode.ViewColumn.One);
+      if (host !== undefined) await untilLoaded(host.panel);
+    };
+    if (await layout.arrange(load)) return;
     create(lesson, vscode.ViewColumn.One);
     graph.showBeside(vscode.ViewColumn.One);
   };

@@ -62,8 +62,9 @@ export class WindowLayout implements Disposable {
   /**
    * Arranges the window, and calls `open`, which must open the lesson in the first column. Resolves to false, and does
    * neither, if the user has more groups than a lesson needs or a floating window: merging them could not be undone.
+   * The graph and the terminals wait until `open` resolves, so that they do not slow down the lesson's page.
    */
-  arrange(open: () => void): Promise<boolean> {
+  arrange(open: () => Promise<void>): Promise<boolean> {
     return this.mutex(async () => {
       await closeTabs('lesson');
       await this.giveBack();
@@ -74,10 +75,9 @@ export class WindowLayout implements Disposable {
       this.ownTerminal = vscode.window.activeTerminal;
       await setLayout(probeLayout);
       await this.keep({ editors, graphColumn, closed: await closeBars() });
-      open();
+      const loaded = open();
       if (graphColumn !== Two) await closeTabs('graph');
-      this.tools.graph.showIn(Two);
-      await untilTabs(() => columnOfPanel('lesson') === One && columnOfPanel('graph') === Two);
+      await untilTabs(() => columnOfPanel('lesson') === One);
       // A group that held only the graph has closed meanwhile.
       await setLayout(probeLayout);
       const layout = lessonLayout(areaOf(await getLayout()), terminalRowPx());
@@ -85,6 +85,10 @@ export class WindowLayout implements Disposable {
       // VS Code opens no file in a locked group, so none covers the lesson.
       await run('workbench.action.focusFirstEditorGroup');
       await run('workbench.action.lockEditorGroup');
+      await loaded;
+      if (!this.isInPlace) return true;
+      this.tools.graph.showIn(Two);
+      await untilTabs(() => columnOfPanel('graph') === Two);
       return true;
     });
   }

@@ -7,6 +7,9 @@ import { currentLanguage } from './l10n.ts';
 /** A panel's folder in webview/. Its script and its view type have this name too. */
 type PanelName = 'course' | 'dashboard' | 'graph' | 'lesson' | 'preview' | 'welcome';
 
+/** A page that is covered at once may never load. */
+const loadMsMax = 3000;
+
 /** What every panel needs. */
 export interface PanelTools {
   readonly context: vscode.ExtensionContext;
@@ -34,6 +37,19 @@ export function restorePanel({ context }: PanelTools, panel: vscode.WebviewPanel
 /** Brings a panel to the front, unless it would cover this column. The focus stays. */
 export function uncoverPanel(panel: vscode.WebviewPanel | undefined, besides: vscode.ViewColumn | undefined): void {
   if (panel?.visible === false && panel.viewColumn !== besides) panel.reveal(undefined, true);
+}
+
+/** Resolves at the first message of a new panel's page, when the panel is closed, or after three seconds. */
+export function untilLoaded(panel: vscode.WebviewPanel): Promise<void> {
+  return new Promise((resolve) => {
+    const end = () => {
+      clearTimeout(timer);
+      for (const listener of listeners) listener.dispose();
+      resolve();
+    };
+    const timer = setTimeout(end, loadMsMax);
+    const listeners = [panel.webview.onDidReceiveMessage(end), panel.onDidDispose(end)];
+  });
 }
 
 /** The page in a panel, and the channel to it. */
