@@ -1,64 +1,72 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { goOn, openLesson } from '../test/browser/take-lesson.ts';
-import { terminalOf } from '../test/browser/terminal-parts.ts';
 import { startVsCode } from '../test/browser/walk.ts';
-import { closeWelcome, launchChromium, runCommand, webviewWith } from './browser.ts';
+import { closeWelcome, launchChromium } from './browser.ts';
+import { exitWithError } from './command.ts';
 import { packageVsix } from './package.ts';
+import { applySettings, recordApply } from './pictures/apply.ts';
+import { captureLesson } from './pictures/lesson.ts';
 import { root } from './root.ts';
 
 /*
- * Takes the README's picture, media/screenshot.png: the packaged extension in a real VS Code, with a lesson beside the
- * graph. Each step waits for what the picture has to show, so the script fails if the product no longer shows it.
+ * pictures [apply] [apply.ko] [screenshot]: takes these pictures of the packaged extension in a real VS Code; without a
+ * name, all. Each step waits for what the picture has to show, so the script fails if the product no longer shows it.
  */
-const picture = path.join(root, 'media', 'screenshot.png');
+interface Picture {
+  readonly name: string;
+  readonly folder: string;
+  readonly settings: Readonly<Record<string, unknown>>;
+  take(page: Page, workspace: string): Promise<Buffer>;
+}
+
+const bytesMax = 700_000;
+const animation = (name: string, language: 'en' | 'ko'): Picture => ({
+  name,
+  folder: path.join('media', 'readme'),
+  settings: { ...applySettings, 'drydock.language': language },
+  take: (page, workspace) => recordApply(page, workspace, language),
+});
+const pictures: readonly Picture[] = [
+  animation('apply', 'en'),
+  animation('apply.ko', 'ko'),
+  { name: 'screenshot', folder: 'media', settings: {}, take: captureLesson },
+];
+
+const wanted = process.argv.length > 2 ? [...new Set(process.argv.slice(2))].map(pictureNamed) : pictures;
 const vsix = await packageVsix();
 const scratch = mkdtempSync(path.join(tmpdir(), 'dp-'));
-const workspace = path.join(scratch, 'my-first-cluster');
 const browser = await launchChromium();
 try {
-  const code = await startVsCode({ browser, vsix, scratch }, 'pictures');
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await closeWelcome(page);
-    await rollOut(page);
-    await webviewWith(page, '.summary:has-text("4 of 4 pods ready")');
-    await runCommand(page, 'Notifications: Clear All Notifications');
-    await page.mouse.move(0, 0); // no hover in the picture
-    await page.waitForTimeout(4000); // the deleted pods give up their places
-    await page.screenshot({ path: picture });
-    console.log(path.relative(root, picture));
-  } finally {
-    await code.stop();
-  }
+  for (const picture of wanted) await save(picture);
 } finally {
   await browser.close();
   rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
 }
 
-/** Takes the lesson on rolling updates until the new version runs. */
-async function rollOut(page: Page): Promise<void> {
-  const lesson = await openLesson(page, 'Deployments and ReplicaSets: rolling updates');
-  const terminal = terminalOf(page);
-  const type = async (line: string): Promise<void> => {
-    await terminal.prompt();
-    await terminal.enter(line);
-  };
-  await lesson.locator('.option', { hasText: '4' }).click();
-  await goOn(lesson);
-  await lesson.locator('h1', { hasText: 'Who made the pods?' }).waitFor();
-  await type('kubectl get replicasets');
-  await lesson.locator('.option', { hasText: 'The ReplicaSet' }).click();
-  await goOn(lesson);
-  await lesson.locator('h1', { hasText: 'Release a new version' }).waitFor();
-  await type('clear');
-  await terminal.shows(/^rollout \$$/);
-  await type('kubectl set image deployment/kubia kubia=luksa/kubia:v2');
-  await terminal.shows('image updated');
-  await type('kubectl rollout status deployment/kubia');
-  await terminal.shows('successfully rolled out');
-  await lesson.locator('.result').waitFor();
+function pictureNamed(name: string): Picture {
+  const names = pictures.map((picture) => picture.name).join(', ');
+  return (
+    pictures.find((picture) => picture.name === name) ??
+    exitWithError(new Error(`there is no picture "${name}": choose one of ${names}`))
+  );
+}
+
+/** Each picture gets its own profile, and so an empty cluster. */
+async function save({ name, folder, settings, take }: Picture): Promise<void> {
+  const code = await startVsCode({ browser, vsix, scratch }, name, { settings });
+  try {
+    const workspace = path.join(scratch, `${name}-files`, 'my-first-cluster');
+    const page = await code.open(workspace);
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await closeWelcome(page);
+    const png = await take(page, workspace);
+    const file = path.join(folder, `${name}.png`);
+    writeFileSync(path.join(root, file), png);
+    console.log(`${file}: ${Math.round(png.length / 1000)} KB`);
+    if (png.length > bytesMax) throw new Error(`${file} has ${png.length} bytes; the budget is ${bytesMax}`);
+  } finally {
+    await code.stop();
+  }
 }

@@ -69,7 +69,7 @@ it("the VSIX runs, and its page links to the repository's address", async () => 
   await sh(`unzip -q ${await packageVsix('https://git.example.com/team/drydock')}`);
   expect(await sh(kubia('node -- extension/dist/cli.js'))).toBe(answers);
   const targets = [...(await sh('cat extension/readme.md')).matchAll(/\]\(([^)]+)\)/g)].map(([, target]) => target);
-  expect(targets).toContain('https://git.example.com/team/drydock/raw/HEAD/media/screenshot.png');
+  expect(targets).toContain('https://git.example.com/team/drydock/raw/HEAD/media/readme/apply.png');
   expect(targets.filter((target) => !target?.startsWith('https://'))).toEqual([]);
 });
 

@@ -1,0 +1,39 @@
+import type { Page } from 'playwright-core';
+import { goOn, openLesson } from '../../test/browser/take-lesson.ts';
+import { terminalOf } from '../../test/browser/terminal-parts.ts';
+import { runCommand, webviewWith } from '../browser.ts';
+import { readLessonAt } from '../lesson/course.ts';
+
+/** Takes a screenshot of a lesson beside the graph and the terminal. */
+export async function captureLesson(page: Page): Promise<Buffer> {
+  await rollOut(page);
+  await webviewWith(page, '.summary:has-text("4 of 4 pods ready")');
+  await runCommand(page, 'Notifications: Clear All Notifications');
+  await page.mouse.move(0, 0); // no hover in the picture
+  await page.waitForTimeout(4000); // the deleted pods give up their places
+  return page.screenshot();
+}
+
+/** Takes the lesson on rolling updates until the new version runs. */
+async function rollOut(page: Page): Promise<void> {
+  const lesson = await openLesson(page, (await readLessonAt('rollout', 'en')).title);
+  const terminal = terminalOf(page);
+  const type = async (line: string): Promise<void> => {
+    await terminal.prompt();
+    await terminal.enter(line);
+  };
+  await lesson.locator('.option', { hasText: '4' }).click();
+  await goOn(lesson);
+  await lesson.locator('h1', { hasText: 'Who made the pods?' }).waitFor();
+  await type('kubectl get replicasets');
+  await lesson.locator('.option', { hasText: 'The ReplicaSet' }).click();
+  await goOn(lesson);
+  await lesson.locator('h1', { hasText: 'Release a new version' }).waitFor();
+  await type('clear');
+  await terminal.shows(/^rollout \$$/);
+  await type('kubectl set image deployment/kubia kubia=luksa/kubia:v2');
+  await terminal.shows('image updated');
+  await type('kubectl rollout status deployment/kubia');
+  await terminal.shows('successfully rolled out');
+  await lesson.locator('.result').waitFor();
+}
