@@ -6,6 +6,7 @@ import { columnOfPanel, isPanelTab, isTerminalTab, untilTabs } from '../ui/edito
 import type { PanelTools } from '../ui/panel.ts';
 import { ownLayoutKey } from './layout-key.ts';
 import {
+  type Area,
   areaOf,
   areaWidthMin,
   countGroups,
@@ -74,13 +75,12 @@ export class WindowLayout implements Disposable {
       const graphColumn = columnOfPanel('graph');
       this.ownTerminal = vscode.window.activeTerminal;
       await setLayout(probeLayout);
-      await this.keep({ editors, graphColumn, closed: await closeBars() });
+      const { closed, area } = await closeBars();
+      await this.keep({ editors, graphColumn, closed });
       const loaded = open();
       if (graphColumn !== Two) await closeTabs('graph');
-      await untilTabs(() => columnOfPanel('lesson') === One);
-      // A group that held only the graph has closed meanwhile.
-      await setLayout(probeLayout);
-      const layout = lessonLayout(areaOf(await getLayout()), terminalRowPx());
+      await untilTabs(() => columnOfPanel('lesson') === One && (columnOfPanel('graph') ?? Two) === Two);
+      const layout = lessonLayout(area, terminalRowPx());
       await setLayout(vscode.window.tabGroups.all[2]?.tabs.length ? layout : withoutRows(layout));
       // VS Code opens no file in a locked group, so none covers the lesson.
       await run('workbench.action.focusFirstEditorGroup');
@@ -186,10 +186,10 @@ export class WindowLayout implements Disposable {
 }
 
 /**
- * Closes the panel, and the side bars if the window is narrow. Returns those that were open. No API tells that, but the
- * editor area grows when one closes.
+ * Closes the panel, and the side bars if the window is narrow. Returns those that were open, and the editor area
+ * without them. No API tells which are open, but the area grows when one closes.
  */
-async function closeBars(): Promise<readonly Bar[]> {
+async function closeBars(): Promise<{ readonly closed: readonly Bar[]; readonly area: Area }> {
   const closed: Bar[] = [];
   let before = areaOf(await getLayout());
   for (const bar of ['panel', 'secondary', 'primary'] as const) {
@@ -199,7 +199,7 @@ async function closeBars(): Promise<readonly Bar[]> {
     if (after.width > before.width || after.height > before.height) closed.push(bar);
     before = after;
   }
-  return closed;
+  return { closed, area: before };
 }
 
 /** Closes a panel by its tab. After a reload, a hidden tab has no panel yet. */
