@@ -28,7 +28,7 @@ spec:
 `;
 
 /** Little wider than a README's text, so that the letters keep their size. */
-const viewport = { width: 1000, height: 560 };
+const viewport = { width: 1000, height: 500 };
 const editorWidth = 370;
 
 /** Settings that leave the window to the manifest and the graph. */
@@ -37,6 +37,8 @@ export const applySettings = {
   'breadcrumbs.enabled': false,
   'editor.glyphMargin': false,
   'editor.folding': false,
+  'editor.scrollBeyondLastLine': false,
+  'editor.stickyScroll.enabled': false,
   'editor.quickSuggestions': { other: 'off', strings: 'off' },
   'editor.hover.enabled': 'off',
   'editor.occurrencesHighlight': 'off',
@@ -51,15 +53,17 @@ export async function recordApply(page: Page, workspace: string, language: 'en' 
   const graph = await webviewWith(page, '.summary');
   const apply = partsOf(page).lens(language === 'ko' ? inKorean('Apply') : 'Apply');
   const untilReady = async (count: number) => {
-    await graph.waitForFunction(
-      `['.pod', '.pod.ready'].every((pods) => document.querySelectorAll(pods).length === ${count})`,
-    );
+    await graph
+      .locator('.pod.ready')
+      .nth(count - 1)
+      .waitFor();
+    await graph.locator('.pod').nth(count).waitFor({ state: 'detached' });
     await page.waitForTimeout(3000); // the deleted pods give up their places
   };
   await apply.click();
   await untilReady(2);
   await runCommand(page, 'Notifications: Clear All Notifications');
-  await runCommand(page, 'Developer: Toggle Screencast Mode'); // it marks the clicks
+  await runCommand(page, 'Toggle Screencast Mode'); // it marks the clicks
 
   const animation = new Animation(page);
   await page.mouse.move(0, 0);
@@ -94,7 +98,6 @@ export async function recordApply(page: Page, workspace: string, language: 'en' 
 
 async function openBesideGraph(page: Page, workspace: string): Promise<void> {
   writeFileSync(path.join(workspace, 'web.yaml'), manifest);
-  await runCommand(page, 'File: Refresh Explorer');
   await partsOf(page).row('web.yaml').dblclick();
   await page.locator('.view-line').first().waitFor();
   await page.keyboard.press('ControlOrMeta+B');
