@@ -62,6 +62,7 @@ export async function recordApply(page: Page, workspace: string, language: 'en' 
   };
   await apply.click();
   await untilReady(2);
+  await partsOf(page).lens('2/2').waitFor();
   await runCommand(page, 'Notifications: Clear All Notifications');
   await runCommand(page, 'Toggle Screencast Mode'); // it marks the clicks
 
@@ -78,13 +79,11 @@ export async function recordApply(page: Page, workspace: string, language: 'en' 
     for (const key of [digit, 'ControlOrMeta+S']) await page.keyboard.press(key);
     await page.waitForTimeout(2000); // the lenses follow the edit
     await animation.addFrame(1000);
+    const podsBefore = await graph.locator('.pod').count();
     await apply.hover();
     await page.mouse.down();
     await animation.addFrame(700);
-    const changed = graph
-      .locator('.pod')
-      .nth(await graph.locator('.pod').count())
-      .waitFor();
+    const changed = graph.locator('.pod').nth(podsBefore).waitFor();
     await page.mouse.up();
     await page.mouse.move(0, 0);
     await animation.addFramesUntil(
