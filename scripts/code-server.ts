@@ -61,6 +61,8 @@ export interface CodeServerOptions {
   readonly settings: Readonly<Record<string, unknown>>;
   /** An extension to install. The server can start while the extension is still being packed. */
   readonly vsix?: string | Promise<string>;
+  /** Lets it reach the extension gallery on the internet, which it does at each start. */
+  readonly hasGallery?: boolean;
   readonly port?: number;
   readonly logFile: number | 'ignore';
   readonly extraArgs?: readonly string[];
@@ -88,6 +90,7 @@ export async function startCodeServer(server: CodeServer, options: CodeServerOpt
   const environment = {
     ...process.env,
     XDG_DATA_HOME: path.join(options.userDataFolder, 'xdg'),
+    ...(options.hasGallery === true ? {} : { EXTENSIONS_GALLERY: '{}' }),
     ...options.environment,
   };
   const child = spawn(

@@ -97,6 +97,7 @@ async function openInBrowser(packed: Promise<string>): Promise<void> {
     fail(`code-server could not be installed: ${String(error)}. Install VS Code, or use npm start -- --headless.`),
   );
   const starting = startCodeServer(server, {
+    hasGallery: true, // for the Korean language pack
     userDataFolder: path.join(profile, 'server-data'),
     extensionsFolder: path.join(profile, 'server-extensions'),
     settings: defaultSettings,
