@@ -24,6 +24,7 @@ export interface ClusterView {
 }
 
 export const podKind = { group: '', resource: 'pods' } as const;
+export const serviceKind = { group: '', resource: 'services' } as const;
 export const eventKind = { group: '', resource: 'events' } as const;
 export const packetKind = { group: 'lab.drydock.dev', resource: 'packettraces' } as const;
 export const sliceKind = { group: 'discovery.k8s.io', resource: 'endpointslices' } as const;

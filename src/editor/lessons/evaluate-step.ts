@@ -16,6 +16,7 @@ import { describeField } from './field-words.ts';
 import { namesBefore, objectKey } from './found-object.ts';
 import type { Baseline, CheckOf, CheckResult, LessonCheck, LessonResource, Missing } from './lesson-check.ts';
 import { allChecksOf, type LessonStep } from './lesson.ts';
+import { describeAbsence, describeNearMiss, findNearMisses, serviceNamed } from './missing-object.ts';
 import { requestKey } from './own-commands.ts';
 
 const passed: CheckResult = { passed: true };
@@ -52,7 +53,7 @@ function existing(check: LessonCheck, view: ClusterView): readonly string[] {
     case 'order':
       return eventsAbout(view, check.namespace, check.about).map(eventKey);
     default:
-      return [];
+      return findNearMisses(check, view).map(({ metadata }) => metadata.uid);
   }
 }
 
@@ -65,6 +66,10 @@ export function evaluateStep(
   const results = new Map<string, CheckResult>();
   for (const check of allChecksOf(step))
     results.set(check.id, isDue(check, results) ? evaluateCheck(check, view, baseline) : { passed: false });
+  for (const check of step.checks.filter(({ id }) => results.get(id)?.missing !== undefined)) {
+    const nearMiss = describeNearMiss(check, step.checks, view, baseline.seen[check.id] ?? []);
+    if (nearMiss !== undefined) results.set(check.id, { passed: false, missing: nearMiss });
+  }
   return results;
 }
 
@@ -76,9 +81,12 @@ export function renewBaseline(
   results: ReadonlyMap<string, CheckResult>,
 ): Baseline {
   const counts = step.checks
-    .flatMap((check) =>
-      check.kind === 'logs' && !isDue(check, results) ? [[check.id, countLines(view, check)] as const] : [],
-    )
+    .flatMap((check) => {
+      if (check.kind !== 'logs' || check.after === undefined) return [];
+      // The count falls when a pod that was still terminating goes, and takes its old lines with it.
+      const countMax = isDue(check, results) ? (baseline.logLines[check.id] ?? 0) : Number.POSITIVE_INFINITY;
+      return [[check.id, Math.min(countLines(view, check), countMax)] as const];
+    })
     .filter(([id, count]) => count !== baseline.logLines[id]);
   return counts.length === 0
     ? baseline
@@ -109,12 +117,8 @@ export function evaluateCheck(check: LessonCheck, view: ClusterView, baseline: B
     }
     case 'pods':
       return evaluatePods(check, view, seen);
-    case 'endpoints': {
-      const ready = countReadyEndpoints(view, check.namespace, check.service);
-      return ready === Number(check.ready)
-        ? passed
-        : missing('{0} has {1} ready endpoints. It should have {2}.', check.service, ready, check.ready);
-    }
+    case 'endpoints':
+      return evaluateEndpoints(check, view);
     case 'logs':
       return evaluateLogs(check, view, baseline);
     case 'condition':
@@ -265,10 +269,8 @@ function otherMember({ metadata: { name } }: KubernetesObject, path: string, wan
   return wanted === 'Running' ? missing('{0} is not running.', name) : missing('{0} has not been stopped.', name);
 }
 
-function notThere({ resource, name, labelSelector }: LessonResource, namespace: string): CheckResult {
-  if (resource === 'dockercontainers') return missing('There is no container called “{0}” yet.', name ?? '');
-  if (resource === 'dockerimages') return missing('The image is not there yet.');
-  return missing('There is no {0} in the namespace {1} yet.', `${resource}/${name ?? labelSelector ?? ''}`, namespace);
+function notThere(resource: LessonResource, namespace: string): CheckResult {
+  return { passed: false, missing: describeAbsence(resource, namespace) };
 }
 
 function countedPods({ namespace, labelSelector, node }: CheckOf<'pods'>, view: ClusterView): readonly Pod[] {
@@ -292,19 +294,20 @@ function evaluatePods(check: CheckOf<'pods'>, view: ClusterView, before: readonl
   return missing('{0} pods are ready. There should be {1}. {2}: {3}', ready, check.ready, name, podStatusText(waiting));
 }
 
+/** The text that is searched for is not quoted: it may be cryptic, or the answer to the step's question. */
 function evaluateLogs(check: CheckOf<'logs'>, view: ClusterView, baseline: Baseline): CheckResult {
   if (!check.inEach) {
     const lines = countLines(view, check) - (check.grows ? (baseline.logLines[check.id] ?? 0) : 0);
     if (lines > 0) return passed;
     return check.contains.startsWith(etcdRequestMark)
       ? missing('etcd has seen no such request yet.')
-      : missing('The log has no new line with “{0}” yet.', check.contains);
+      : missing('The log does not show this yet.');
   }
   const pods = podsOf(view, check.namespace, check.labelSelector);
   const found = pods.filter((pod) => view.logLines(pod.metadata.uid).some((line) => line.includes(check.contains)));
   return pods.length > 0 && found.length === pods.length
     ? passed
-    : missing('“{0}” is in the logs of {1} of {2} pods.', check.contains, found.length, pods.length);
+    : missing('The logs of {0} of {1} pods show this.', found.length, pods.length);
 }
 
 function countLines(view: ClusterView, check: CheckOf<'logs'>): number {
@@ -357,6 +360,14 @@ function evaluateRequest(check: CheckOf<'request'>, view: ClusterView, seen: rea
   return found.length > 0 && !counts
     ? missing('The command has failed. Read its message in the terminal, and try again.')
     : missing('The cluster has seen no such request yet: {0}', wanted.join(' '));
+}
+
+function evaluateEndpoints({ namespace, service, ready }: CheckOf<'endpoints'>, view: ClusterView): CheckResult {
+  const count = countReadyEndpoints(view, namespace, service);
+  if (count === Number(ready)) return passed;
+  return objectsOf(view, serviceNamed(service), namespace).length === 0
+    ? notThere(serviceNamed(service), namespace)
+    : missing('{0} has {1} ready endpoints. It should have {2}.', service, count, ready);
 }
 
 function countReadyEndpoints(view: ClusterView, namespace: string, service: string): number {

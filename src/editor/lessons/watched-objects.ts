@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore } from '../../base/index.ts';
 import type { Informer } from '../../kubernetes/client/index.ts';
 import { loadCel } from './cel-expression.ts';
-import { eventKind, packetKind, podKind, sliceKind } from './cluster-view.ts';
+import { eventKind, packetKind, podKind, serviceKind, sliceKind } from './cluster-view.ts';
 import type { LessonCheck, LessonKind } from './lesson-check.ts';
 import { allChecksOf, type Lesson } from './lesson.ts';
 
@@ -42,6 +42,7 @@ export class WatchedObjects implements Disposable {
 function watchedKinds({ steps }: Lesson): ReadonlyMap<string, LessonKind> {
   const kinds = steps.flatMap((step) => [
     ...allChecksOf(step).flatMap((check) => (check.kind === 'cel' && check.others) || []),
+    ...allChecksOf(step).flatMap((check) => (check.kind === 'endpoints' ? serviceKind : [])),
     ...step.objects.map(({ resource }) => resource),
     ...allChecksOf(step).flatMap((check) => kindOf(check) ?? []),
   ]);

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readCourseFile as read, readGlossary, readLessons } from '../../../scripts/lesson/course.ts';
 import { fillPlaceholders } from '../../../src/base/index.ts';
 import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
+import { evaluateStep, renewBaseline } from '../../../src/editor/lessons/evaluate-step.ts';
 import {
   allChecksOf,
   type ClusterView,
@@ -241,14 +242,50 @@ describe('checks', () => {
     const asked = check({ kind: 'logs', labelSelector: 'app=kubia', contains: 'Received', grows: true, inEach: false });
     const before = viewOf([pod('a')], { 'uid-a': ['starting', 'Received request'] });
     const after = viewOf([pod('a')], { 'uid-a': ['starting', 'Received request', 'Received request'] });
-    expect(said(asked, before, before)).toBe('The log has no new line with “Received” yet.');
+    expect(said(asked, before, before)).toBe('The log does not show this yet.');
     expect(said(asked, after, before)).toBe('');
+  });
+
+  it('forget the old lines of a pod that goes after their turn has come', () => {
+    const asked = check({ kind: 'logs', labelSelector: 'app=kubia', contains: 'GET', grows: true, after: 'first' });
+    const logs = { 'uid-old': ['GET', 'GET'], 'uid-new': ['GET'] };
+    const before = takeBaseline(step(asked), viewOf([pod('old')], logs));
+    const renewed = renewBaseline(step(asked), empty, before, new Map([['first', { passed: true }]]));
+    expect(evaluateCheck(asked, viewOf([pod('new')], logs), renewed).passed).toBe(true);
+  });
+
+  /** Objects are written as resource/name, or resource/name/namespace. */
+  const clusterWith = (objects: readonly string[]): ClusterView => ({
+    ...empty,
+    list: (kind, listed) =>
+      objects.flatMap((uid) => {
+        const [resource, name, namespace] = uid.split('/');
+        const isListed = resource === kind.resource && (namespace ?? listed) === listed;
+        return isListed ? ({ metadata: { name, namespace, uid } } as KubernetesObject) : [];
+      }),
+  });
+
+  it.each([
+    ['namespaces/rooms/b', [], ['namespaces/team-a'], 'There is no namespaces/team-b yet.'],
+    ['namespaces/rooms/b', ['namespaces/team-c'], [], 'There is no namespaces/team-b yet.'],
+    ['namespaces/rooms/b', [], ['namespaces/teamb'], 'There is “teamb”, but the name has to be “team-b”.'],
+    ['namespaces/same-name/b', [], ['services/web/team-a'], 'There is no services/web in the namespace team-b'],
+    ['namespaces/same-name/b', ['services/web/default'], [], 'There is no services/web'],
+    ['namespaces/same-name/b', [], ['services/web/default'], 'in the namespace default. Try again with -n team-b.'],
+    ['namespaces/same-name/b', [], ['services/web/default', 'services/web/team-b'], 'web has 0 ready endpoints'],
+    ['expose/create/service', [], ['services/kubia-htp/expose'], 'There is “kubia-htp”'],
+    ['why-containers/two-systems/debian', [], ['dockercontainers/frist'], 'There is “frist”'],
+  ])('explain %s with the old objects %j and the new ones %j', (path, old, added, expected) => {
+    const [lessonId = '', stepId, checkId = ''] = path.split('/');
+    const shown = load(lessonId, 'en').steps.find(({ id }) => id === stepId) as LessonStep;
+    const results = evaluateStep(shown, clusterWith([...old, ...added]), takeBaseline(shown, clusterWith(old)));
+    expect(sentence(results.get(checkId)?.missing as Missing)).toContain(expected);
   });
 
   it('want the line in the log of each pod', () => {
     const each = check({ kind: 'logs', labelSelector: 'app=kubia', contains: 'Received', grows: false, inEach: true });
     const logs = { 'uid-a': ['Received'], 'uid-b': ['Received'] };
-    expect(said(each, viewOf([pod('a'), pod('b'), pod('c')], logs))).toBe('“Received” is in the logs of 2 of 3 pods.');
+    expect(said(each, viewOf([pod('a'), pod('b'), pod('c')], logs))).toBe('The logs of 2 of 3 pods show this.');
     expect(said(each, viewOf([pod('a'), pod('b')], logs))).toBe('');
   });
 });
