@@ -86,120 +86,112 @@ ways:
   - { docker-build: Node.js, docker-build-python: Python }
   - { web-service: Node.js, web-service-python: Python }
 # What the graph offers to read beside a problem: the lesson that explains it. The reasons are those of src/kubernetes/health.
+# Each title is the lesson's own. It is repeated here so that the graph need not read the lessons.
 explains:
   - lesson: pods
-    title: { en: When a container dies, ko: 컨테이너가 죽으면 }
+    title: { en: "Pods: two containers in one", ko: "파드: 컨테이너 둘을 하나로" }
     reasons: [crash, crash-killed, crash-stopped, crash-segfault, crash-no-start, crash-post-start, init-waits,
       hook-waits, port-shared, log-repeats]
   - lesson: jobs
-    title: { en: Jobs and CronJobs, ko: 잡과 크론잡 }
+    title: { en: "Jobs and CronJobs: work that ends", ko: "잡과 크론잡: 끝이 있는 작업" }
     reasons: [crash-done, job-failed, job-deadline, cron-missed, cron-never, job-suspended, job-no-parallelism,
       pod-deadline]
   - lesson: requests
-    title: { en: Requests and limits, ko: 요청과 한도 }
+    title: { en: "Requests and limits: bin packing", ko: "리소스 요청과 한도: 빈 패킹" }
     reasons: [pending-cpu, pending-memory, crash-memory, node-memory, node-disk, node-processes, evicted,
       evicted-storage]
   - lesson: autoscaling
-    title: { en: Autoscaling, ko: 오토스케일링 }
+    title: { en: "Autoscaling: HorizontalPodAutoscaler", ko: "오토스케일링: HPA로 파드 수 조절" }
     reasons: [autoscaler-requests, autoscaler-maximum, autoscaler-target, autoscaler-blind]
   - lesson: probes
-    title: { en: Liveness and readiness, ko: 활성 프로브와 준비성 프로브 }
+    title: { en: "Probes: liveness and readiness", ko: "프로브: 활성과 준비성" }
     reasons: [probe-port, probe-delay, probe-restart, probe-port-name, probe-scheme, probe-host, probe-command,
       probe-status, not-ready, service-not-ready]
   - lesson: expose
-    title: { en: How Services find pods, ko: 서비스가 파드를 찾는 방법 }
+    title: { en: "Services: an address that stays", ko: "서비스: 변하지 않는 주소" }
     reasons: [service-label, service-no-pods, service-scaled-down, name-unknown, calls-localhost, nginx-upstream,
       name-dns-policy, nginx-resolver, service-variable]
   - lesson: service-types
-    title: { en: The ports of a Service, ko: 서비스의 포트 }
+    title: { en: "Service types: NodePort and LoadBalancer", ko: "서비스 타입: NodePort와 LoadBalancer" }
     reasons: [service-port, service-port-name, call-wrong-port, call-refused, listens-locally]
   - lesson: ingress
-    title: { en: Ingress routing, ko: 인그레스 라우팅 }
+    title: { en: "Ingress: routing by host and path", ko: "인그레스: 호스트와 경로로 라우팅" }
     reasons: [ingress-class, ingress-service, ingress-port, ingress-secret, ingress-no-rule, ingress-conflict,
       ingress-pattern]
   - lesson: network-policy
-    title: { en: NetworkPolicies, ko: 네트워크폴리시 }
+    title: { en: "NetworkPolicies: who may connect", ko: "네트워크폴리시: 연결 허용과 차단" }
     reasons: [policy-no-pods, policy-dns, policy-drops]
   - lesson: configuration
-    title: { en: ConfigMaps and Secrets, ko: 컨피그맵과 시크릿 }
+    title: { en: "ConfigMaps and Secrets: an app's settings", ko: "컨피그맵과 시크릿: 앱의 설정" }
     reasons: [config-missing, config-key, mount-sub-path, mount-on-file, mount-hides, database-password, config,
       mount-nested, mount-on-folder, mount-etc, command-variable, server-config, script-mode]
   - lesson: volumes
-    title: { en: Claims and volumes, ko: 클레임과 볼륨 }
+    title: { en: "Volumes: PersistentVolumes and claims", ko: "볼륨: 퍼시스턴트볼륨과 클레임" }
     reasons: [claim-missing, claim-class, claim-provisioner, claim-no-volume, claim-waits, claim-unused, pending-claim,
       volume-released, data-ephemeral, volume-taken, volume-elsewhere, volume-path, volume-unavailable, volume-failed,
       claim-mismatch, claim-new, claim-lost, claim-unbound, deletion-in-use, postgres-folder, postgres-mount,
       postgres-version, write-denied, write-read-only]
   - lesson: rollout
-    title: { en: When an update gets stuck, ko: 업데이트가 멈췄을 때 }
+    title: { en: "Deployments and ReplicaSets: rolling updates", ko: "디플로이먼트와 레플리카셋: 롤링 업데이트" }
     reasons: [rollout-stuck, rollout-paused]
   - lesson: manifest
-    title: { en: How manifests are written, ko: 매니페스트 쓰는 법 }
+    title: { en: "Manifests: reading and writing YAML", ko: "매니페스트: YAML 읽고 쓰기" }
     reasons: [refused-manifest]
   - lesson: scheduler
-    title: { en: How a node is chosen, ko: 노드를 고르는 방법 }
+    title: { en: "Scheduling: choosing a node", ko: "스케줄링: 노드 고르기" }
     reasons: [pending-cordon, pending-selector, pending-port, pending-spread, pending-affinity, pending-anti-affinity,
       pending, pending-repelled, pending-gate, pending-scheduler]
   - lesson: node-down
-    title: { en: Node failure and eviction, ko: 노드 장애와 축출 }
+    title: { en: "Nodes: failure and eviction", ko: "노드: 장애와 축출" }
     reasons: [node-silent, node-not-ready, pod-lost, budget-blocks]
   - lesson: daemonset
-    title: { en: DaemonSets, ko: 데몬셋 }
-    reasons: [daemon-no-node, daemon-taint]
+    title: { en: "DaemonSets: one pod on each node", ko: "데몬셋: 노드마다 파드 하나" }
+    reasons: [daemon-no-node, daemon-taint, pending-taint]
   - lesson: statefulset
-    title: { en: StatefulSets, ko: 스테이트풀셋 }
+    title: { en: "StatefulSets: pods with stable names", ko: "스테이트풀셋: 이름이 고정된 파드" }
     reasons: [set-waits, set-old-pod, set-name-taken, set-no-service]
   - lesson: gitops
-    title: { en: GitOps with Argo CD, ko: 깃옵스와 Argo CD }
+    title: { en: "GitOps: deploying with Argo CD", ko: "깃옵스: Argo CD로 배포하기" }
     reasons: [application-source, application-sync, application-drift, application-left-over, application-trust,
       application-not-shared]
   - lesson: namespaces
-    title: { en: Names across namespaces, ko: 네임스페이스 너머의 이름 }
-    reasons: [name-elsewhere]
+    title: { en: "Namespaces: two teams, one cluster", ko: "네임스페이스: 두 팀, 클러스터 하나" }
+    reasons: [name-elsewhere, deletion-namespace]
   - lesson: rbac
-    title: { en: RBAC permissions, ko: RBAC 권한 }
+    title: { en: "RBAC: ServiceAccounts, Roles and RoleBindings", ko: "RBAC: 서비스어카운트, 롤, 롤바인딩" }
     reasons: [request-forbidden]
   - lesson: admission
-    title: { en: Quotas and admission, ko: 쿼터와 어드미션 컨트롤 }
-    reasons: [refused-quota, quota-raised, refused]
-  - lesson: daemonset
-    title: { en: Taints and tolerations, ko: 테인트와 톨러레이션 }
-    reasons: [pending-taint]
+    title: { en: "Admission control: ResourceQuotas and policies", ko: "어드미션 컨트롤: 리소스쿼터와 정책" }
+    reasons: [refused-quota, quota-raised, refused, capability-missing, needs-root, runs-as-root, sysctl]
   - lesson: first-app
-    title: { en: Running an image in a pod, ko: 파드로 이미지 실행하기 }
+    title: { en: "Pods: your first app", ko: "파드: 첫 번째 앱" }
     reasons: [image-name, image-invalid, trust]
   - lesson: docker-push
-    title: { en: Registries and tags, ko: 레지스트리와 태그 }
+    title: { en: "Registries: sharing an image", ko: "레지스트리: 이미지 공유하기" }
     reasons: [image-tag, image-never-pulled, image-unreachable]
   - lesson: docker-build
-    title: { en: An image and its command, ko: 이미지와 실행 명령 }
+    title: { en: "Images: your first build", ko: "이미지: 첫 빌드" }
     reasons: [crash-no-command, crash-not-executable, command-install, command-no-bash, command-one-string,
       command-arguments, script-bash, script-crlf, script-interpreter, script-shebang, postgres-command]
   - lesson: why-containers
-    title: { en: A container is a process, ko: 컨테이너는 프로세스 }
+    title: { en: "Containers: why we use them", ko: "컨테이너: 왜 쓰는가" }
     reasons: [nginx-daemon, server-daemon]
   - lesson: web-service
-    title: { en: nginx as a front end, ko: 프런트엔드로 쓰는 nginx }
+    title: { en: "Web service: front end and back end", ko: "웹 서비스: 프런트엔드와 백엔드" }
     reasons: [nginx-config, nginx-context, nginx-events, nginx-index, nginx-page-mode, nginx-templates, nginx-variable,
       nginx-unread]
-  - lesson: admission
-    title: { en: What a pod may do, ko: 파드에 허용되는 것 }
-    reasons: [capability-missing, needs-root, runs-as-root, sysctl]
   - lesson: object-model
-    title: { en: Reading an object, ko: 오브젝트 읽는 법 }
+    title: { en: "Objects: spec and status", ko: "오브젝트: 명세와 상태" }
     reasons: [other, deletion-finalizer]
-  - lesson: namespaces
-    title: { en: Namespaces, ko: 네임스페이스 }
-    reasons: [deletion-namespace]
   - lesson: desired-state
-    title: { en: How controllers work, ko: 컨트롤러의 동작 원리 }
+    title: { en: "Desired state: how controllers work", ko: "의도한 상태: 컨트롤러의 동작 원리" }
     reasons: [no-controller]
   - lesson: etcd-keys
-    title: { en: What etcd stores, ko: etcd에 저장되는 것 }
+    title: { en: "etcd: keys, watches and leases", ko: "etcd: 키, 워치, 리스" }
     reasons: [store-full]
   - lesson: quorum
-    title: { en: Quorum, ko: 정족수 }
+    title: { en: "Quorum: three control planes", ko: "정족수: 컨트롤 플레인 셋" }
     reasons: [no-quorum, member-out]
   - lesson: real-clusters
-    title: { en: On to real clusters, ko: 실제 클러스터로 }
+    title: { en: "kubeconfig: on to real clusters", ko: "kubeconfig: 실제 클러스터로" }
     reasons: [image-built-in, image-language, image-not-here, crash-lab-full]

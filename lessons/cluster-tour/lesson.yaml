@@ -37,7 +37,7 @@ steps:
     commands:
       - { run: kubectl apply -f files/stop-scheduler.yaml, shown: kubectl ___ files/stop-scheduler.yaml }
       - { run: "kubectl scale rc/kubia --replicas={{copies}}", shown: "" }
-      - { run: "kubectl exec client -- curl -s http://kubia", hasButton: true }
+      - { run: "kubectl exec client -- curl -sS http://kubia", hasButton: true }
     objects:
       - { id: waiting, new: pods -l app=kubia }
     checks:

@@ -12,4 +12,4 @@ push:
     - { do: [docker push postcard], meets: pushed }
   sees: [Pushed]
 cluster:
-  more: [{ run: kubectl exec try -- curl -s localhost, until: Greetings }]
+  more: [{ run: kubectl exec try -- curl -sS localhost, until: Greetings }]

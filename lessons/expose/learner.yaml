@@ -3,7 +3,11 @@ create:
     - { do: ["kubectl create service clusterip kubia-http --tcp=80:8080"], meets: selector, undo: [kubectl delete service kubia-http] }
 by-name:
   wrong:
-    - { do: ["kubectl exec client -- curl -s http://kubia-http:80 -m 1"], meets: asked }
+    - { do: ["kubectl exec client -- curl -sS http://kubia-http:80 -m 1"], meets: asked }
+balance:
+  sees: [" You've hit kubia-"]
 replace:
   wrong:
     - { do: ["kubectl delete pod {{pod}}"], meets: replaced }
+    - { do: [kubectl delete pod -l app=kubia], meets: answers }
+  instead: ["kubectl exec client -- curl -sS http://kubia-http:8080"]

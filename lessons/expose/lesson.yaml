@@ -27,7 +27,7 @@ steps:
     about: service
     commands:
       - kubectl get endpointslices
-      - { run: kubectl get pods -o wide, hasButton: true }
+      - { run: "kubectl get pods -l app=kubia -o custom-columns=NAME:metadata.name,IP:status.podIP", hasButton: true }
     objects:
       - { id: service, object: services/kubia-http }
       - { id: pod, object: pods -l app=kubia }
@@ -40,7 +40,7 @@ steps:
     type: do
     view: apps
     commands:
-      - { run: "kubectl exec client -- curl -s http://kubia-http:8080", shown: "kubectl exec client -- curl -s http://___:8080" }
+      - { run: "kubectl exec client -- curl -sS http://kubia-http:8080", shown: "kubectl exec client -- curl -sS http://___:8080" }
     checks:
       - { id: asked, logs: app=kubia, contains: "Received request from ::ffff:10.244.", grows: true }
     picture: pictures/name.svg
@@ -50,7 +50,7 @@ steps:
     was: balance
     guess: guess
     commands:
-      - run: kubectl exec client -- sh -c "for i in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do curl -s http://kubia-http:8080; done"
+      - run: kubectl exec client -- sh -c "seq 20 | while read i; do curl -sS http://kubia-http:8080; done | sort | uniq -c"
         hasButton: true
     checks:
       - { id: all, logs: app=kubia, contains: "Received request from ::ffff:10.244.", inEach: true }
@@ -61,10 +61,11 @@ steps:
     about: service
     commands:
       - { run: kubectl delete pod -l app=kubia, shown: kubectl delete pod -l ___ }
+      - { run: "kubectl exec client -- curl -sS http://kubia-http:8080", shown: "" }
     checks:
       - { id: replaced, pods: app=kubia, ready: 3, replaced: true }
       - { id: endpoints, endpoints: kubia-http, ready: 3, after: replaced }
-      - { id: answers, http: "http://kubia-http:8080", from: run=client, contains: "You've hit kubia-", after: endpoints }
+      - { id: answers, logs: app=kubia, contains: "Received request from ::ffff:10.244.", grows: true, after: endpoints }
   - id: recap
     type: recap
     questions:

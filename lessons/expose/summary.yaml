@@ -33,7 +33,7 @@ commands:
     purpose: { en: Create a Service and a pod, ko: 서비스와 파드 생성 }
   - run: kubectl get endpointslices
     purpose: { en: List the pods behind it, ko: 연결된 파드의 주소 조회 }
-  - run: kubectl exec demo -- curl -s http://demo
+  - run: kubectl exec demo -- curl -sS http://demo
     purpose: { en: Call it by name, ko: 이름으로 호출 }
 page:
   en: https://kubernetes.io/docs/concepts/services-networking/service/

@@ -30,7 +30,7 @@ steps:
     guess: guess
     commands:
       - kubectl get pods -o wide
-      - kubectl exec kubia -- curl -s localhost:8080
+      - kubectl exec kubia -- curl -sS localhost:8080
     checks:
       - { id: ip, answer: pods/kubia, path: status.podIP }
       - { id: asked, logs: run=kubia, contains: "Received request from ::ffff:127.0.0.1", grows: true }

@@ -22,7 +22,7 @@ commands:
     purpose: { en: "Status, IP and node", ko: "상태, IP, 노드 조회" }
   - run: kubectl describe pod demo
     purpose: { en: Details and events, ko: 상세 정보와 이벤트 확인 }
-  - run: kubectl exec demo -- curl -s localhost
+  - run: kubectl exec demo -- curl -sS localhost
     purpose: { en: Run a command inside, ko: 파드 안에서 명령 실행 }
 page:
   en: https://kubernetes.io/docs/concepts/workloads/pods/

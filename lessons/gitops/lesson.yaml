@@ -43,7 +43,7 @@ steps:
     files: [files/application.yaml]
     commands:
       - { run: kubectl apply -f application.yaml, hasButton: true }
-      - { run: kubectl exec deploy/board -- curl -s localhost, shown: "" }
+      - { run: kubectl exec deploy/board -- curl -sS localhost, shown: "" }
     checks:
       - { id: automated, object: applications.argoproj.io/board, equals: { spec.syncPolicy.automated.enabled: true } }
       - id: synced

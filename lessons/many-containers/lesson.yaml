@@ -23,7 +23,7 @@ steps:
     guess: guess
     commands:
       - docker kill fleet-web-1
-      - docker ps
+      - docker ps --format "{{.Names}}"
     checks:
       - { id: killed, object: dockercontainers.lab.drydock.dev/fleet-web-1, equals: { status.state: exited } }
     keeps:

@@ -35,16 +35,23 @@ steps:
     view: apps
     guess: guess
     commands:
-      - { run: "kubectl exec client -n team-a -- curl -s http://web", shown: "kubectl exec client -n ___ -- curl -s http://web" }
+      - { run: "kubectl exec client -n team-a -- curl -sS http://web", shown: "kubectl exec client -n ___ -- curl -sS http://web" }
+    objects:
+      - { id: client, object: pods/client, namespace: team-a }
     checks:
-      - { id: asked, logs: app=web, namespace: team-a, contains: Received request, grows: true }
+      - { id: asked, logs: app=web, namespace: team-a, contains: "from ::ffff:{{client.status.podIP}}", grows: true }
+    mistakes:
+      - { id: moved, request: { command: kubectl exec, namespace: team-b } }
   - id: across
     type: do
     commands:
-      - { run: "kubectl exec client -n team-a -- curl -s http://web.team-b", shown: "" }
+      - { run: "kubectl exec client -n team-a -- curl -sS http://web.team-b", shown: "" }
+    objects:
+      - { id: caller, object: pods/client, namespace: team-a }
     checks:
-      - { id: asked, logs: app=web, namespace: team-b, contains: Received request, grows: true }
+      - { id: asked, logs: app=web, namespace: team-b, contains: "from ::ffff:{{caller.status.podIP}}", grows: true }
     mistakes:
+      - { id: moved, request: { command: kubectl exec, namespace: team-b } }
       - { id: own, logs: app=web, namespace: team-a, contains: Received request, grows: true }
   - id: current
     type: observe

@@ -11,7 +11,7 @@ steps:
     type: do
     guess: guess
     commands:
-      - run: kubectl exec client -- sh -c "for i in 1 2 3 4 5 6 7 8; do curl -s http://sick; echo; done"
+      - run: kubectl exec client -- sh -c "for i in 1 2 3 4 5 6 7 8; do curl -sS http://sick; echo; done"
         hasButton: true
       - { run: kubectl get pods, hasButton: true }
     objects:

@@ -14,7 +14,7 @@ steps:
     about: deployments.apps/kubia
     was: deployment
     commands:
-      - kubectl get deployments,replicasets,pods
+      - kubectl get deployments,replicasets,pods -o name
     objects:
       - { id: set, object: replicasets.apps -l app=kubia }
       - { id: pod, object: pods -l app=kubia }
@@ -29,7 +29,7 @@ steps:
     was: rollout
     guess: guess
     commands:
-      - run: kubectl exec client -- sh -c "while true; do curl -s http://kubia; sleep 0.5; done"
+      - run: kubectl exec client -- sh -c "while true; do curl -sS http://kubia; sleep 0.5; done"
         hasButton: true
         keepsRunning: true
       - kubectl set image deployment/kubia kubia=luksa/kubia:v2

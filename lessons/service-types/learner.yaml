@@ -6,4 +6,4 @@ load-balancer:
     - { do: [kubectl create service clusterip shop --tcp=80], meets: type, undo: [kubectl delete service shop] }
 external-name:
   wrong:
-    - { do: ["kubectl exec client -- curl -s -m 1 http://front"], meets: type }
+    - { do: ["kubectl exec client -- curl -sS -m 1 http://front"], meets: type }

@@ -29,8 +29,8 @@ steps:
     about: packet
     guess: guess
     commands:
-      - { run: "kubectl exec client -- curl -s http://{{second.status.addresses.0.address}}:{{web.spec.ports.0.nodePort}}", shown: "" }
-      - { run: "kubectl exec client -- curl -s http://{{third.status.addresses.0.address}}:{{web.spec.ports.0.nodePort}}", shown: "" }
+      - { run: "kubectl exec client -- curl -sS http://{{second.status.addresses.0.address}}:{{web.spec.ports.0.nodePort}}", shown: "" }
+      - { run: "kubectl exec client -- curl -sS http://{{third.status.addresses.0.address}}:{{web.spec.ports.0.nodePort}}", shown: "" }
     objects:
       - { id: second, object: nodes/node-2 }
       - { id: third, object: nodes/node-3 }
@@ -56,7 +56,7 @@ steps:
     about: services/front
     commands:
       - kubectl create service externalname front --external-name=web.service-types.svc.cluster.local
-      - { run: "kubectl exec client -- curl -s http://front", shown: "" }
+      - { run: "kubectl exec client -- curl -sS http://front", shown: "" }
     checks:
       - { id: type, object: services/front, equals: { spec.type: ExternalName } }
       - { id: asked, logs: app=web, contains: Received request, grows: true }

@@ -26,8 +26,8 @@ steps:
     commands:
       - run: kubectl exec web-1 -- sh -c "echo {{word}} > index.html"
         shown: kubectl ___ web-1 -- sh -c "echo {{word}} > index.html"
-      - { run: kubectl exec web-0 -- curl -s web-1.web, hasButton: true }
-      - { run: kubectl exec web-0 -- curl -s web-2.web, shown: "" }
+      - { run: kubectl exec web-0 -- curl -sS web-1.web, hasButton: true }
+      - { run: kubectl exec web-0 -- curl -sS web-2.web, shown: "" }
     options: [word, forbidden]
     right: forbidden
     checks:
@@ -39,7 +39,7 @@ steps:
     guess: guess
     commands:
       - { run: kubectl delete pod web-1, shown: "" }
-      - { run: kubectl exec web-0 -- curl -s web-1.web, hasButton: true }
+      - { run: kubectl exec web-0 -- curl -sS web-1.web, hasButton: true }
     checks:
       - { id: fresh, pods: statefulset.kubernetes.io/pod-name=web-1, ready: 1, replaced: true }
       - { id: kept, http: "http://web-1.web", from: statefulset.kubernetes.io/pod-name=web-0, contains: "{{word}}", after: fresh }

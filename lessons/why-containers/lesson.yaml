@@ -45,7 +45,7 @@ steps:
   - id: throw-away
     type: do
     commands:
-      - docker ps -a
+      - docker ps -a --format "{{.Names}} {{.Status}}"
       - docker rm writer reader
       - docker images
     checks:

@@ -19,7 +19,7 @@ const generalKeys: ReadonlySet<string> = new Set(
     .map(searchKey),
 );
 
-/** Finds lessons by their keywords, titles and texts, in this order, and glossary terms by their name in either language. */
+/** Finds lessons by their keywords, titles, descriptions and texts, in this order, and glossary terms by their name in either language. */
 export function searchCourse(
   { lessons, glossary }: Pick<CourseView, 'lessons' | 'glossary'>,
   input: string,
@@ -39,6 +39,7 @@ export function searchCourse(
       Number([query, ...translations].map(searchKey).includes(topicKeyOf(lesson))),
       Math.max(0, ...keys.map((keyword) => partialScore(keyword, key, phrases))),
       count(lesson.title.toLowerCase()),
+      count(lesson.summary.toLowerCase()),
       count(lesson.words),
       Number(keys.some((keyword) => phrases.has(keyword))),
     ],

@@ -402,5 +402,5 @@
   result:
     en: "From another namespace, the name is `{{name}}.{{namespace}}`. From your own computer, use `kubectl port-forward`."
     ko: "다른 네임스페이스에서는 `{{name}}.{{namespace}}`(으)로 접속합니다. 내 컴퓨터에서는 `kubectl port-forward`를 쓰세요."
-  solution: [kubectl get services, "kubectl exec client -- curl -s http://{{name}}:{{port}}/total"]
+  solution: [kubectl get services, "kubectl exec client -- curl -sS http://{{name}}:{{port}}/total"]
   shortCut: [kubectl get services]

@@ -135,7 +135,31 @@ describe('the course', () => {
     expect([...explanations.keys()].toSorted()).toEqual(reasons.toSorted());
     expect([...explanations].filter(([, { lesson }]) => !lessons.has(lesson))).toEqual([]);
     expect(explanations.get('riddle')).toBeUndefined();
-    expect(explanations.get('service-label')).toEqual({ lesson: 'expose', title: 'How Services find pods' });
+    expect(explanations.get('service-label')?.lesson).toBe('expose');
+  });
+
+  it.each(['en', 'ko'] as const)('links from a reason to a lesson by its title (%s)', (language) => {
+    for (const { lesson, title } of new Set(readCourse(language).explanations.values()))
+      expect(readCourseFile(lesson, `${language}.md`).split(/\r?\n/)[0]).toBe(`# ${title}`);
+  });
+
+  it('never silences the errors of curl', () => {
+    const commands = allWays.flatMap(({ steps }) => steps).flatMap((step) => step.commands);
+    expect(commands.filter(({ run }) => /curl -s\b/.test(run))).toEqual([]);
+  });
+
+  it('says to delete an object that was created with a mistyped option', () => {
+    const creates = /^kubectl (create|run|expose|autoscale) [^-].* --/;
+    const unhelpful = allWays
+      .filter((lesson) => !isBrokenCluster(lesson))
+      .flatMap(({ id, steps }) =>
+        steps
+          .filter(({ commands }) => commands.some(({ run }) => creates.test(run)))
+          .filter(({ hints }) => !hints.some((hint) => hint.includes('kubectl delete')))
+          .map((step) => `${id}/${step.id}`),
+      );
+    // These commands are meant to go wrong.
+    expect(unhelpful).toEqual(['first-app/old-command', 'admission/refused']);
   });
 
   it('lets the learner type what is new, and gives less help each time', () => {

@@ -62,6 +62,14 @@ describe.each(['en', 'ko'] as const)('the search (%s)', (language) => {
   it('puts a lesson with the word as its topic above one that only mentions it', () =>
     expect(searchCourse(map, '포드').lessons[1]?.id).toBe('first-app'));
 
+  it('puts a lesson with the word in its description above one that mentions it more often', () => {
+    const ids = searchCourse(map, '디플로이먼트').lessons.map(({ id }) => id);
+    expect(ids.slice(0, 2)).toEqual(['rollout', 'manifest']);
+  });
+
+  it('leads from SchedulingDisabled to a lesson that explains it', () =>
+    expect(searchCourse(map, 'SchedulingDisabled').lessons[0]?.words).toMatch(/cordon.*schedulingdisabled/));
+
   it('does not find a broken cluster by its cause', () => {
     const found = ['OOMKilled', 'cordon', 'targetPort', 'selector'].flatMap(
       (cause) => searchCourse(map, cause).lessons,
