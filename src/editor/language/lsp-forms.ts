@@ -37,6 +37,7 @@ const completionKinds: Readonly<Record<Completion['kind'], CompletionItemKind>> 
 interface FixData {
   readonly title: string;
   readonly edits: readonly (TextEdit & { readonly uri: string | undefined })[];
+  readonly alternative?: FixData;
 }
 
 /** A shared fix is too large for each diagnostic to carry it. This stands for it. */
@@ -46,10 +47,11 @@ const sharedFix = 'shared';
 export const hasSharedFix = ({ data }: Diagnostic): boolean => data === sharedFix;
 
 /** A fix for the file with this URI, as the data of a diagnostic. */
-export function toFixData({ title, edits }: Fix, uri: string, textOf: (uri: string) => TextFile): FixData {
+export function toFixData({ title, edits, alternative }: Fix, uri: string, textOf: (uri: string) => TextFile): FixData {
   return {
     title,
     edits: edits.map(({ range, newText, file }) => ({ range: textOf(file ?? uri).rangeAt(range), newText, uri: file })),
+    ...(alternative && { alternative: toFixData(alternative, uri, textOf) }),
   };
 }
 
@@ -68,16 +70,20 @@ export function toDiagnostic(problem: Problem, uri: string, textOf: (uri: string
   };
 }
 
-/** The fix that toDiagnostic has put into a diagnostic, if there is one. */
-export function toQuickFix(uri: string, diagnostic: Diagnostic): CodeAction | undefined {
+/** The fixes that toDiagnostic has put into a diagnostic, the preferred one first. */
+export function toQuickFixes(uri: string, diagnostic: Diagnostic): readonly CodeAction[] {
   const fix = diagnostic.data as FixData | undefined;
-  if (diagnostic.source !== 'drydock' || fix === undefined) return undefined;
+  if (diagnostic.source !== 'drydock' || fix === undefined) return [];
+  const preferred = { ...toQuickFix(uri, diagnostic, fix), isPreferred: true };
+  return fix.alternative === undefined ? [preferred] : [preferred, toQuickFix(uri, diagnostic, fix.alternative)];
+}
+
+function toQuickFix(uri: string, diagnostic: Diagnostic, fix: FixData): CodeAction {
   const changes: Record<string, TextEdit[]> = {};
   for (const { range, newText, uri: other = uri } of fix.edits) (changes[other] ??= []).push({ range, newText });
   return {
     title: fix.title,
     kind: CodeActionKind.QuickFix,
-    isPreferred: true,
     diagnostics: [diagnostic],
     edit: { changes },
   };

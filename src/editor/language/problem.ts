@@ -40,6 +40,8 @@ export interface Fix {
   readonly isManual?: boolean;
   /** True if many problems share it. It then has the edits for all of them in the file. */
   readonly isShared?: boolean;
+  /** Another way to solve the problem, which the light bulb offers second. */
+  readonly alternative?: Fix;
 }
 
 /** The text after some edits that don't overlap. */
@@ -74,8 +76,13 @@ export function shift(problem: Problem, by: number): Problem {
   return {
     ...problem,
     range: shiftRange(range, by),
-    fix: fix && { ...fix, edits: fix.edits.map((edit) => ({ ...edit, range: shiftRange(edit.range, by) })) },
+    fix: fix && shiftFix(fix, by),
   };
+}
+
+function shiftFix(fix: Fix, by: number): Fix {
+  const edits = fix.edits.map((edit) => ({ ...edit, range: shiftRange(edit.range, by) }));
+  return { ...fix, edits, ...(fix.alternative && { alternative: shiftFix(fix.alternative, by) }) };
 }
 
 /** The fix that writes another word. Undefined if none is known. */

@@ -22,7 +22,7 @@ import { stringifyObject } from './documents/stringify.ts';
 import { changeFields } from './fixes/change-fields.ts';
 import { completeLesson, isLessonFile, lessonProblems } from './lesson-file.ts';
 import type { SharedWord } from './links/navigate.ts';
-import { hasSharedFix, toCompletionItem, toDiagnostic, toFixData, toMarkdown, toQuickFix } from './lsp-forms.ts';
+import { hasSharedFix, toCompletionItem, toDiagnostic, toFixData, toMarkdown, toQuickFixes } from './lsp-forms.ts';
 import { OpenCharts } from './open-charts.ts';
 import { applyEdits, differenceOf, inEnglish, type Problem, type Translate, translateWith } from './problem.ts';
 import {
@@ -218,7 +218,7 @@ connection.onCodeAction(({ textDocument: { uri }, context }): CodeAction[] => {
   return [
     ...sharing.map((diagnostic) => ({ ...diagnostic, data: shared && toFixData(shared, uri, textOf) })),
     ...context.diagnostics.filter((diagnostic) => !hasSharedFix(diagnostic)),
-  ].flatMap((diagnostic) => toQuickFix(uri, diagnostic) ?? []);
+  ].flatMap((diagnostic) => toQuickFixes(uri, diagnostic));
 });
 
 function fixAllAction(uri: string): CodeAction[] {

@@ -43,6 +43,23 @@ describe('the fix for what the API server refuses', () => {
     expect(fix?.title).toBe('Give the pods the labels of the selector');
     expect(applyEdits(text, fix?.edits ?? [])).toBe(text.replace('wep', 'web'));
   });
+  it('corrects the selector if the name confirms the labels, and offers the other direction too', () => {
+    const spec =
+      'spec:\n  selector: { app: wep }\n  template:\n    metadata: { labels: { app: web } }\n    spec: { containers: [{ name: a, image: nginx }] }\n';
+    const text = `${manifest('ConfigMap', '')}---\n${manifest('ReplicationController', spec)}`;
+    const fix = open(text, loadApiSchema()).workspace.fixAt(text, 1, 'spec.template.metadata.labels');
+    expect(applyEdits(text, fix?.edits ?? [])).toBe(text.replace('wep', 'web'));
+    expect(applyEdits(text, fix?.alternative?.edits ?? [])).toBe(text.replace('app: web', 'app: wep'));
+  });
+  it.each([
+    ['Pod', 'containers:\n    - name: shop', false],
+    ['Pod', 'containers:\n    - name: redis', true],
+    ['Service', 'ports:\n    - name: db', false],
+    ['Service', 'ports:\n    - targetPort: 5432', true],
+  ])('is part of Fix All only if the manifest suggests the value: %s %j', (kind, spec, isFixed) => {
+    const { workspace, text } = open(manifest(kind, `spec:\n  ${spec}\n`), loadApiSchema());
+    expect(workspace.fixAll(text) !== text).toBe(isFixed);
+  });
   it('is unknown for most fields', () =>
     expect(open(text).workspace.fixAt(text, 0, 'spec.template.spec.containers[0].image')).toBe(undefined));
 });

@@ -14,7 +14,7 @@ import {
 } from '../documents/nodes.ts';
 import { fieldsBesidesText } from '../documents/reparse-document.ts';
 import { fillField, insertField } from '../fixes/field-edits.ts';
-import { newFieldValue } from '../fixes/new-field.ts';
+import { isGuessedValue, newFieldValue } from '../fixes/new-field.ts';
 import { type Fix, type Problem, quote, shift, type TextRange, type Translate } from '../problem.ts';
 import { type FieldType, findKind, type SchemaField, type SchemaSource, shortName } from '../schema/schema.ts';
 import { mistyped } from '../fixes/mistyped.ts';
@@ -214,7 +214,11 @@ class Validation {
     const value = newFieldValue(name, map, this.document);
     if (value === undefined) return undefined;
     const line = `${name}: ${value}`;
-    return { title: this.translate('Add {0}', line), edits: [insertField(this.document.text, map, [line])] };
+    return {
+      title: this.translate('Add {0}', line),
+      edits: [insertField(this.document.text, map, [line])],
+      isManual: isGuessedValue(name, value, map),
+    };
   }
 
   /** Returns the field that is probably meant. */

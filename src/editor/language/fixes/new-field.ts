@@ -42,6 +42,12 @@ export function newFieldValue(key: string, parent: YAMLMap, document: ManifestDo
   }
 }
 
+/** True if nothing in the manifest suggests the value of `newFieldValue`, and a wrong one would go unnoticed. */
+export function isGuessedValue(key: string, value: string, parent: YAMLMap): boolean {
+  if (key === 'image') return value !== textAt(parent, 'name');
+  return (key === 'port' || key === 'containerPort') && value !== textAt(parent, 'targetPort');
+}
+
 /** The selector that finds a template's pods, in one line. */
 function labelsOfTemplate(spec: YAMLMap): string | undefined {
   const node = valueOf(spec, 'template', 'metadata', 'labels');

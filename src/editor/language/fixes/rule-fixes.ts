@@ -6,9 +6,9 @@ import { nodeAt } from '../documents/locate-field.ts';
 import { mapsAt, textAt, valueOf } from '../documents/nodes.ts';
 import type { Fix, TextEdit, Translate } from '../problem.ts';
 import { insertField, replaceValue } from './field-edits.ts';
-import { newFieldValue } from './new-field.ts';
+import { isGuessedValue, newFieldValue } from './new-field.ts';
 import { shortPortName } from './port-name.ts';
-import { changeSelectedLabels } from './selector-fix.ts';
+import { matchSelectorAndLabels } from './selector-fix.ts';
 
 /** The fix for an error that the rules of a kind have found, if there is an obvious one. */
 export function fixRule(
@@ -17,7 +17,7 @@ export function fixRule(
   error: FieldError,
   translate: Translate,
 ): Fix | undefined {
-  if (error.detail.includes('does not match template')) return changeSelectedLabels(document, field, translate);
+  if (error.detail.includes('does not match template')) return matchSelectorAndLabels(document, field, translate);
   if (error.type === 'Required') return addMissing(document, field, translate);
   const node = nodeAt(document, field);
   if (!isScalar(node)) return undefined;
@@ -56,7 +56,11 @@ function addMissing(document: ManifestDocument, field: string, translate: Transl
   const value = newFieldValue(key, parent, document);
   if (value === undefined) return undefined;
   const line = `${key}: ${value}`;
-  return { title: translate('Add {0}', line), edits: [insertField(document.text, parent, [line], 'name')] };
+  return {
+    title: translate('Add {0}', line),
+    edits: [insertField(document.text, parent, [line], 'name')],
+    isManual: isGuessedValue(key, value, parent),
+  };
 }
 
 /** How the other ports of the same container are called, and what the long names above this port are changed to. */

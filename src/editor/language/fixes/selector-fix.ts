@@ -7,23 +7,47 @@ import type { Fix, TextEdit, Translate } from '../problem.ts';
 import { fillField, insertField, replaceValue } from './field-edits.ts';
 
 /**
- * Gives a pod template the labels that its selector looks for. `field` is the path of the template's labels. The
- * selector stays, because it cannot be changed in an object that exists.
+ * Makes a selector and the labels of its pod template agree, in either direction. `field` is the path of the labels.
+ * Changing the labels comes first, because a live selector is immutable, unless the object's name confirms the labels.
  */
-export function changeSelectedLabels(document: ManifestDocument, field: string, translate: Translate): Fix | undefined {
+export function matchSelectorAndLabels(
+  document: ManifestDocument,
+  field: string,
+  translate: Translate,
+): Fix | undefined {
   const template = nodeAt(document, field.replace(/\.metadata\.labels$/, ''));
   const selector = nodeAt(document, field.replace(/template\.metadata\.labels$/, 'selector'));
   if (!isMap(template) || !isMap(selector)) return undefined;
   const wanted = valueOf(selector, 'matchLabels') ?? selector;
   if (!isMap(wanted) || wanted.items.length === 0) return undefined;
   const edits = labelEdits(document.text, template, wanted);
-  // A label that is far from the selector's, or has another number, is no typo, and may be the right one.
+  if (edits.length === 0) return undefined;
+  const ofLabels = toFix(translate('Give the pods the labels of the selector'), edits, document.text);
+  const reverse = selectorEdits(document.text, template, wanted);
+  // A label that the pods lack has no value to give to the selector.
+  if (reverse.length !== edits.length) return ofLabels;
+  const ofSelector = toFix(translate('Give the selector the labels of the pods'), reverse, document.text);
+  return reverse.every(({ newText }) => newText === document.header.name)
+    ? { ...ofSelector, alternative: ofLabels }
+    : { ...ofLabels, alternative: ofSelector };
+}
+
+function toFix(title: string, edits: readonly TextEdit[], text: string): Fix {
+  // A value that is far from the other one, or has another number, is no typo, and may be the right one.
   const isManual = edits.some(({ range: { start, end }, newText }) => {
-    const label = document.text.slice(start, end);
+    const label = text.slice(start, end);
     return end > start && (closest(label, [newText]) === undefined || digitsOf(label) !== digitsOf(newText));
   });
-  const title = translate('Give the pods the labels of the selector');
-  return edits.length === 0 ? undefined : { title, edits, isManual };
+  return { title, edits, isManual };
+}
+
+function selectorEdits(text: string, template: YAMLMap, wanted: YAMLMap): readonly TextEdit[] {
+  return wanted.items.flatMap(({ key, value }) => {
+    const given = isScalar(key) ? valueOf(template, 'metadata', 'labels', String(key.value)) : undefined;
+    return isScalar(given) && isScalar(value) && given.value !== null && given.value !== value.value
+      ? [replaceValue(value, textOf(text, given))]
+      : [];
+  });
 }
 
 const digitsOf = (text: string): string => text.replace(/\D/g, '');
