@@ -9,6 +9,8 @@ export interface ObjectState {
   readonly health: Health;
   /** As kubectl says it. */
   readonly text: string;
+  /** The text for translation, if it has words that are not kubectl's. */
+  readonly message?: Message;
 }
 
 /** A piece of the proof. Wrong letters are shown red and underlined. */

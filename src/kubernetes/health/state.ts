@@ -12,6 +12,7 @@ import {
   podSummary,
   type Service,
 } from '../api/index.ts';
+import { message } from './message.ts';
 import { outsideAddresses } from './outside-address.ts';
 import type { ObjectState } from './reason.ts';
 
@@ -123,17 +124,20 @@ function replicaState(object: KubernetesObject, readyCount: unknown, wantedCount
   const observed = fieldsOf(object, 'status')['observedGeneration'];
   const { generation } = object.metadata;
   const isSeen = generation === undefined || observed === undefined || observed === generation;
-  const text = `${ready}/${wanted} ready`;
-  if (ready !== wanted || !isSeen) return { health: 'busy', text };
-  return { health: wanted === 0 ? 'none' : 'ok', text };
+  const words = { text: `${ready}/${wanted} ready`, message: message('{0}/{1} ready', ready, wanted) };
+  if (ready !== wanted || !isSeen) return { health: 'busy', ...words };
+  return { health: wanted === 0 ? 'none' : 'ok', ...words };
 }
 
 function jobState(spec: Fields, status: Fields): ObjectState {
   if (['Failed', 'FailureTarget'].some((type) => conditionOf(status, type) === 'True'))
     return { health: 'error', text: 'Failed' };
-  const text = `${textOf(status['succeeded'] ?? 0)}/${textOf(spec['completions'] ?? 1)}`;
+  const counts = [textOf(status['succeeded'] ?? 0), textOf(spec['completions'] ?? 1)];
+  const text = counts.join('/');
   if (conditionOf(status, 'Complete') === 'True') return { health: 'ok', text: `${text} Complete` };
-  return spec['suspend'] === true ? { health: 'none', text: 'Suspended' } : { health: 'busy', text: `${text} done` };
+  return spec['suspend'] === true
+    ? { health: 'none', text: 'Suspended' }
+    : { health: 'busy', text: `${text} done`, message: message('{0}/{1} done', ...counts) };
 }
 
 /** The condition which says that a node is short of memory, disk space or process numbers, if there is one. */

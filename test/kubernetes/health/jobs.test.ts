@@ -72,7 +72,7 @@ it('a pod that a quota refuses is a problem only while the Job wants it', async 
   const spec = `completions: 2, parallelism: 2, ${template('sleep 20')}`;
   expect(await told('refused-quota', quota('pods: "1"') + job(spec))).toMatchInlineSnapshot(`
     "warning Job backup (pod refused)
-    The second pod was refused. The namespace default may have 1 pods, and has 1.
+    The second pod was refused. The namespace default may have 1 pod, and has 1.
     Quota “small”: pods 1 / 1
     (Raise the quota to 2) ResourceQuota small: spec.hard.pods = "2""
   `);

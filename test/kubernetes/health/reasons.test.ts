@@ -375,12 +375,20 @@ describe('a pod without a node', () => {
     ).toMatchInlineSnapshot(`
       "warning Pod greedy-… (needs 8 CPUs)
       No node has enough resources for this pod. It requests 8 CPUs; the most that is free on one node is 4.
-      Free CPUs: node-1 4
+      Free CPUs: node-1: 4
       (Request 2 CPUs) Deployment greedy: spec.template.spec.containers.0.resources.requests.cpu = "2"
       (Open manifest) manifest of Deployment"
     `);
     // Values are not translated, so they hold no words.
     expect((await clinic.reason('pending-cpu')).fixes[0]?.title.values).toEqual(['2']);
+  });
+  it('is not told of the free CPUs of a stopped node', async () => {
+    await clinic.close();
+    clinic = await openClinic(3);
+    await clinic.lab.cluster.stopNode('node-2');
+    await clinic.reason('node-silent', 90_000);
+    const greedy = deployment('greedy', 'image: nginx\nresources: {requests: {cpu: "8"}}');
+    expect(await told('pending-cpu', greedy)).toContain('Free CPUs: node-1: 4, node-3: 4\n');
   });
   it('that asks for too much memory', async () => {
     expect(
@@ -388,7 +396,7 @@ describe('a pod without a node', () => {
     ).toMatchInlineSnapshot(`
       "warning Pod greedy-… (needs 64Gi)
       No node has enough resources for this pod. It requests 64Gi of memory; the most that is free on one node is 7.9Gi.
-      Free memory: node-1 7.9Gi
+      Free memory: node-1: 7.9Gi
       (Request only 2Gi) Deployment greedy: spec.template.spec.containers.0.resources.requests.memory = "2Gi", spec.template.spec.containers.0.resources.limits.memory = "2Gi"
       (Open manifest) manifest of Deployment"
     `);

@@ -69,7 +69,7 @@ describe('a StatefulSet', () => {
     await create(workload('StatefulSet', 'web', 3));
     expect(await told('refused-quota')).toMatchInlineSnapshot(`
       "warning StatefulSet web (pod refused)
-      The second pod was refused. The namespace default may have 1 pods, and has 1.
+      The second pod was refused. The namespace default may have 1 pod, and has 1.
       Quota “small”: pods 1 / 1
       (Scale to 1 pod) StatefulSet web: spec.replicas = 1
       (Raise the quota to 3) ResourceQuota small: spec.hard.pods = "3""
@@ -117,7 +117,7 @@ describe('a DaemonSet', () => {
     await create(daemonSet('agent'));
     expect(await told('refused-quota')).toMatchInlineSnapshot(`
       "warning DaemonSet agent (pod refused)
-      The second pod was refused. The namespace default may have 1 pods, and has 1.
+      The second pod was refused. The namespace default may have 1 pod, and has 1.
       Quota “small”: pods 1 / 1
       (Raise the quota to 2) ResourceQuota small: spec.hard.pods = "2""
     `);

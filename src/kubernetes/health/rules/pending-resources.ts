@@ -1,6 +1,7 @@
 import {
   addQuantities,
   formatQuantity,
+  isNodeReady,
   isPodTerminal,
   type Node,
   parseQuantity,
@@ -39,13 +40,16 @@ export function resourceReason(
     if (wanted === undefined || free === undefined || most === undefined || most.nanos >= wanted.nanos) continue;
     const sentence = message('No node has enough resources for this pod.');
     const list = (text: (amount: Quantity) => string) =>
-      free.map(({ node, amount }) => `${node} ${text(amount)}`).join(' · ');
+      free.map(({ node, amount }) => `${node}: ${text(amount)}`).join(', ');
+    const isOneCpu = wanted.nanos === nano;
     return name === 'cpu'
       ? {
           id: 'pending-cpu',
           sentence,
-          more: message('It requests {0} CPUs; the most that is free on one node is {1}.', cpus(wanted), cpus(most)),
-          short: message('needs {0} CPUs', cpus(wanted)),
+          more: isOneCpu
+            ? message('It requests 1 CPU; the most that is free on one node is {0}.', cpus(most))
+            : message('It requests {0} CPUs; the most that is free on one node is {1}.', cpus(wanted), cpus(most)),
+          short: isOneCpu ? message('needs 1 CPU') : message('needs {0} CPUs', cpus(wanted)),
           proof: quote(message('Free CPUs'), list(cpus)),
           fixes: askForLess(pod, name, fewerCpus(most), view),
         }
@@ -85,9 +89,9 @@ function askForLess(pod: Pod, name: 'cpu' | 'memory', less: string | undefined, 
   return [{ kind: 'change', title, object: source.ref, changes }];
 }
 
-/** What is free on each node that is open. Undefined if the cluster is too large, or not all pods are known. */
+/** What is free on each node that takes pods. Undefined if the cluster is too large, or not all pods are known. */
 function freeOn(nodes: readonly Node[], name: 'cpu' | 'memory', view: HealthView): readonly Free[] | undefined {
-  const open = nodes.filter(({ spec }) => spec?.unschedulable !== true);
+  const open = nodes.filter((node) => node.spec?.unschedulable !== true && isNodeReady(node));
   if (open.length === 0 || open.length > nodesMax || view.list('Pod') === undefined) return undefined;
   let podCount = 0;
   const free: Free[] = [];

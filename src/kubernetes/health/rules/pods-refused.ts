@@ -84,6 +84,10 @@ export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, vi
   const isCount = resource === 'pods' || resource === 'count/pods';
   const hasReplicas = (object as Workload).spec?.replicas !== undefined;
   const fewer = count === 1 ? message('Scale to 1 pod') : message('Scale to {0} pods', count);
+  const podsAllowed =
+    limit === '1'
+      ? message('The namespace {0} may have 1 pod, and has {1}.', namespace, has)
+      : message('The namespace {0} may have {1} pods, and has {2}.', namespace, limit, has);
   const needed = isCount ? quantityValue(has) + wanted - count : 0;
   const fixes: readonly Fix[] = [
     ...(count > 0 && hasReplicas ? changeField(fewer, ref, ['spec', 'replicas'], count) : []),
@@ -95,7 +99,7 @@ export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, vi
     ...about,
     id: 'refused-quota',
     more: isCount
-      ? message('The namespace {0} may have {1} pods, and has {2}.', namespace, limit, has)
+      ? podsAllowed
       : message('The namespace {0} may use {1} of {2}, and uses {3}.', namespace, limit, resource, has),
     proof: quote(message('Quota “{0}”', name), `${resource} ${has} / ${limit}`),
     fixes,
