@@ -35,6 +35,7 @@ async function checkReplay(panel: GraphPage, scene: GraphScene): Promise<void> {
   await page.clock.install();
   await panel.post({ type: 'replay', replay: replay && { ...replay, id: 'next' }, isFresh: true });
   await says('You ask the API server to create Deployment web, Service web.');
+  assert.doesNotMatch(await page.locator('body').innerText(), /now: 3|have 3|1 Service/);
   await page.clock.fastForward(3000);
   await says('The API server runs authentication');
   await page.keyboard.press(',');

@@ -109,7 +109,7 @@ async function fixAndApply(page: Page, { step }: Walk): Promise<void> {
     await lens(fixAll).click();
     await lens(fixAll).waitFor({ state: 'detached' });
     await lens(new RegExp(`^${t('Apply')}$`)).click();
-    await lens('2/2 ready').waitFor();
+    await lens(t('{0}/{1} ready', 2, 2)).waitFor();
     await picture('pasted-4-running');
   });
 }

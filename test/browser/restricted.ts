@@ -61,13 +61,13 @@ export async function restrictedWalk(walk: Walk): Promise<void> {
         await closeWelcome(page);
         await page.locator('.activitybar [aria-label^="Drydock"]').first().click();
         await page.locator('.pane-body .monaco-list-row', { hasText: 'node-3' }).first().waitFor();
-        await apply(page, 'kubia-rc.yaml', '1/1 ready');
+        await apply(page, 'kubia-rc.yaml', t('{0}/{1} ready', 1, 1));
         assert.equal(await toast.count(), 0);
         await picture('30-restricted');
       },
     );
     await step("a program of the folder's own waits, and says for what", async () => {
-      await apply(page, 'own.yaml', '0/1 ready');
+      await apply(page, 'own.yaml', t('{0}/{1} ready', 0, 1));
       await toast.locator('.monaco-button', { hasText: t('Trust this folder') }).waitFor();
       await pane.first().waitFor();
       await runCommand(page, 'Drydock: Open Graph');
@@ -95,7 +95,7 @@ export async function restrictedWalk(walk: Walk): Promise<void> {
         .locator('.monaco-button', { hasText: /^Yes, / })
         .first()
         .click();
-      await apply(other, 'mine.yaml', '1/1 ready');
+      await apply(other, 'mine.yaml', t('{0}/{1} ready', 1, 1));
       await other.locator('.activitybar [aria-label^="Drydock"]').first().click();
       await other
         .locator('.pane-body', { hasText: t('Programs from {0} run once you trust that folder', workspace) })

@@ -22,6 +22,7 @@ import { dashboardWalk } from './dashboard.ts';
 import { firstMinuteWalk } from './first-minute.ts';
 import { gitopsWalk } from './gitops.ts';
 import { checkGraphBehaviour } from './graph-behaviour.ts';
+import { checkGraphBesideLesson } from './graph-beside-lesson.ts';
 import { measureGraphFrames } from './graph-frames.ts';
 import { takeGraphPictures } from './graph-pictures.ts';
 import { checkInsideBehaviour } from './inside-behaviour.ts';
@@ -131,6 +132,7 @@ async function sampleWalk(options: Walk): Promise<void> {
 /** The panels in pages of their own, without VS Code. */
 async function panelsWalk(): Promise<void> {
   await step('the graph can be used with keys, beside a lesson and as a list', () => checkGraphBehaviour(browser));
+  await step('a small graph keeps a lesson’s namespaces and each fix in sight', () => checkGraphBesideLesson(browser));
   await step('the view Objects explains its lines, follows a lesson, and is saved', () =>
     checkObjectsBehaviour(browser),
   );

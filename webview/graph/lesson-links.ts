@@ -5,6 +5,7 @@ import { translate } from '../shared/translate.ts';
 /** A link of a box that opens a lesson. */
 interface LessonLink {
   readonly text: string;
+  readonly isLesson: true;
   run(): void;
 }
 
@@ -29,7 +30,7 @@ export function lessonLinks(
 ): readonly LessonLink[] {
   const { id, title = '' } = lesson ?? {};
   if (id === undefined || id === openLesson) return [];
-  return [{ text: translate('Lesson: {0}', title), run: () => post({ type: 'learn', lesson: id }) }];
+  return [{ text: translate('Lesson: {0}', title), isLesson: true, run: () => post({ type: 'learn', lesson: id }) }];
 }
 
 /** The same for the lesson that teaches a kind. */

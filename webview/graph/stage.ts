@@ -80,6 +80,7 @@ export class Stage {
   private marks: Scene['marks'] = new Map();
   private lit: Scene['lit'] = new Set();
   private lessonNamespace: string | undefined;
+  private moreNamespaces: readonly string[] = [];
   private lessonShowsCpu = false;
   private packet: ShownPacket | undefined;
   /** The row of a node without a problem, while its box is open. */
@@ -162,12 +163,13 @@ export class Stage {
   }
 
   /** Shows what a lesson's text speaks of. */
-  point({ marks, apps, lit, namespace, checked = [], showsCpu = false }: GraphPoint): void {
+  point({ marks, apps, lit, namespace, moreNamespaces = [], checked = [], showsCpu = false }: GraphPoint): void {
     this.marks = new Map(marks.map(({ number, ref }) => [objectKey(ref), number]));
     const isLit = ({ number }: { readonly number: number }) => number === lit;
     this.lit = new Set([...apps, ...marks.filter(isLit).map(({ ref }) => ref)].map(objectKey));
     if (this.lessonNamespace !== namespace) this.grid.scrollTop = 0;
     this.lessonNamespace = namespace;
+    this.moreNamespaces = moreNamespaces;
     this.checkedRow.follow(checked);
     if (this.lessonShowsCpu !== showsCpu) this.switchCpu(showsCpu);
     this.lessonShowsCpu = showsCpu;
@@ -220,9 +222,11 @@ export class Stage {
     // Read first, then written: a browser that must do both in turn lays out the page each time.
     const { clientWidth, clientHeight } = grid.hidden ? this.list.root : grid;
     const view = { top: grid.scrollTop, width: clientWidth, height: clientHeight - headsHeight };
+    const hadBox = this.boxes.abouts.size > 0;
     // A box's height is known only when it is drawn. Then the rows below it are placed again.
     for (let triesLeft = 2; this.drawOnce(view) && triesLeft > 0; triesLeft--);
     if (this.scene !== undefined) this.checkedRow.keepInSight(this.scene, view);
+    if (!hadBox && this.boxes.abouts.size > 0) this.showOpenedBox(view.top + view.height);
     if (this.wanted !== undefined) this.showObject(this.wanted);
     keepTabStop(grid);
   }
@@ -236,12 +240,9 @@ export class Stage {
       packet === undefined
         ? census.calls.filter(([, to, barredAt]) => !barredAt || !reasons.quiet.includes(to.namespace))
         : [];
+    const isOfLesson = ({ namespace }: App) => namespace === lessonNamespace || this.moreNamespaces.includes(namespace);
     // Who talks with an app of the lesson belongs to the lesson.
-    const partners = new Set(
-      calls.flatMap(([from, to]) =>
-        from.namespace === lessonNamespace || to.namespace === lessonNamespace ? [from, to] : [],
-      ),
-    );
+    const partners = new Set(calls.flatMap(([from, to]) => (isOfLesson(from) || isOfLesson(to) ? [from, to] : [])));
     const isNow = census === this.live;
     reasons.follow(census);
     const nodeRows = this.nodeRow !== undefined && boxes.abouts.has(this.nodeRow.id) ? [this.nodeRow] : [];
@@ -256,7 +257,7 @@ export class Stage {
       isFolded:
         lessonNamespace === undefined
           ? undefined
-          : (app) => app.kind !== 'Node' && app.namespace !== lessonNamespace && !partners.has(app),
+          : (app) => app.kind !== 'Node' && !isOfLesson(app) && !partners.has(app),
       isUnfolded: ({ id }) => this.unfolded.has(id),
       ownRows: packet === undefined ? [...nodeRows, ...(isNow ? reasons.ownRows : [])] : [],
       boxHeight: (app) => (packet === undefined && boxes.abouts.has(app.id) ? this.picture.boxHeight(app) : 0),
@@ -357,6 +358,12 @@ export class Stage {
       grid.scrollTop = Math.max(grid.scrollTop, row.top + row.height + headsHeight - grid.clientHeight);
   }
 
+  /** A problem's box has opened by itself. If its row is on the screen, its buttons should be too. */
+  private showOpenedBox(viewBottom: number): void {
+    const row = this.plan?.rows.find(({ app }) => this.boxes.abouts.has(app.id));
+    if (row !== undefined && row.top < viewBottom) this.scrollToBox(row.app);
+  }
+
   /** Opens an object's box, or gives its head the focus. */
   private showObject(ref: ObjectRef): void {
     if (ref.kind === 'RaftMember') return this.showView('etcd');
@@ -399,7 +406,10 @@ export class Stage {
     const { showsSystem } = this.filter;
     if (!this.isShown(app)) this.filter = { hidden: new Set(), showsSystem: showsSystem || isSystem(app) };
     this.change();
-    requestAnimationFrame(() => this.scrollTo(app));
+    requestAnimationFrame(() => {
+      this.scrollTo(app);
+      this.scrollToBox(app);
+    });
   }
 
   private go({ row, column }: Place): void {
@@ -494,7 +504,7 @@ export class Stage {
     // A row of cells unfolds in place. A click on a free place folds it again.
     else if (target instanceof HTMLCanvasElement) this.change(() => this.unfolded.add(app.id));
     else if (plan.level === 'cell') this.fold(app.id);
-    if (pod !== undefined) this.scrollToBox(app);
+    if (target.closest('.box') === null) this.scrollToBox(app);
   }
 }
 

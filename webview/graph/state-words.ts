@@ -111,3 +111,9 @@ export function durationText(ms: number): string {
 
 /** An image whose tag or digest has only the first 7 digits of a long hash, as git shows a commit. */
 export const withShortHash = (image: string): string => image.replace(/([\da-f]{7})[\da-f]{25,}/g, '$1…');
+
+const notStarted = /^(Pending|SchedulingGated|ContainerCreating|CreateContainer|ErrImage|ImagePull|InvalidImage)/;
+
+/** False for a pod whose container has never started. */
+export const mayHaveLog = ({ status, restarts }: { readonly status: string; readonly restarts: number }): boolean =>
+  restarts > 0 || !notStarted.test(status);

@@ -19,6 +19,7 @@ button[disabled] { opacity: .45; cursor: default; }
 .link { color: var(--vscode-textLink-foreground); white-space: nowrap; }
 .link:hover { text-decoration: underline; }
 .k, .gen, .state { color: var(--muted); font-size: 11px; }
+.k.why { flex: none; color: var(--vscode-textLink-foreground); }
 .k.warn, .state.tainted { color: var(--yellow); }
 .k.bad, .state.bad, .count.bad, .label.bad { color: var(--red); }
 .sr-only { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap; }
@@ -36,6 +37,9 @@ body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space
 .narrow .tools .tab { padding: 0 6px; }
 .narrow .tools:has(.problems:not([hidden])) .summary, .narrow[data-shows=apps] .tools:has(.slow:not([hidden])) .summary { display: none; }
 .tools .problems { color: var(--red); font-weight: 600; padding: 2px 6px; border-radius: 3px; }
+/* When the toolbar is full, the count of pods is the last to be cut. */
+.tools .follow-packet { flex-shrink: 10000; min-width: 56px; overflow: hidden; text-overflow: ellipsis; }
+@media (max-width: 920px) { .tools { gap: 2px; padding: 0 8px; } .tools .tab { padding: 0 5px; } }
 .tools .space { flex: 1; }
 .view-menu::after { content: ' ▾' / ''; }
 .tools .tab:hover:not([aria-pressed=true]), .tools .problems:hover, .break:hover { background: var(--vscode-toolbar-hoverBackground, var(--vscode-list-hoverBackground)); }
@@ -107,6 +111,8 @@ body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space
 .text span { overflow: hidden; text-overflow: ellipsis; }
 .text .kind { flex: none; margin-right: -3px; overflow: visible; }
 .text .rate { margin-left: auto; overflow: visible; }
+/* Here labels lie across the columns, so they cover the lines between them. */
+.narrow .row:not(.lit) .text > * { background: var(--page); box-shadow: 3px 0 var(--page), -3px 0 var(--page); }
 .narrow .text .rate { margin: 0; }
 .text .service { pointer-events: auto; }
 .narrow .text b ~ .service { margin-left: 8px; }

@@ -84,7 +84,7 @@ function render(): void {
     : translate('There is a whole cluster in this window.');
   text.textContent = runs
     ? translate(
-        'Replicas of hello now run on {0}. Each of these copies is a pod. The picture shows in slow motion who did what. Open your app: its page names the pod that answers.',
+        'Your app, hello, is running. Kubernetes started copies of it on {0}. Each copy is called a pod. The picture shows in slow motion who did what. Open your app: its page names the pod that answers.',
         app.nodes ?? '',
       )
     : [

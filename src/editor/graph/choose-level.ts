@@ -47,6 +47,6 @@ export const unfoldedLevel = (grid: Grid): Level =>
   fullestLevel(grid) === 'cell' && (grid.columns[0]?.width ?? 0) >= smallMarkColumnMin ? 'mark' : fullestLevel(grid);
 
 /** The level that shows most of a pod in columns of this width. */
-export function fullestLevel({ columns }: Grid): Level {
+function fullestLevel({ columns }: Grid): Level {
   return levels.find((level) => (columns[0]?.width ?? 0) >= columnMin[level]) ?? 'cell';
 }

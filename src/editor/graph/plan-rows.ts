@@ -1,6 +1,6 @@
 import type { App } from './app.ts';
 import type { Census } from './census.ts';
-import { chooseLevel, fullestLevel, unfoldedLevel } from './choose-level.ts';
+import { chooseLevel, unfoldedLevel } from './choose-level.ts';
 import { type AppCount, countApp } from './count-app.ts';
 import type { ServiceItem } from './graph-item.ts';
 import { type Grid, gridOf } from './node-columns.ts';
@@ -10,6 +10,8 @@ import { type Level, type LineState, type RowShape, shapeRow } from './row-shape
 const headingHeight = 24;
 /** The gap between a row's pods and the box below them. */
 export const boxGap = 8;
+/** A lesson speaks of pods by name, so its rows may scroll up to this height before they lose details. */
+const lessonHeight = 900;
 const cellHeightMin = 15;
 const cellHeightMax = 18;
 
@@ -64,7 +66,15 @@ export function planRows(census: Census, wishes: PlanWishes): Plan {
     gridOf({ width, nodes, hasWaiting, hasCalls: wishes.hasCalls, isCells: level === 'cell' });
   const stateOf = (service: ServiceItem, app: App) => lineState(census, service, app);
 
-  const chosen = isFolded === undefined ? chooseLevel(apps, gridAt, height, stateOf) : fullestLevel(gridAt('card'));
+  const chosen =
+    isFolded === undefined
+      ? chooseLevel(apps, gridAt, height, stateOf)
+      : chooseLevel(
+          apps.filter((app) => !isFolded(app)),
+          gridAt,
+          Math.max(height, lessonHeight),
+          stateOf,
+        );
   const level = wishes.level ?? chosen;
   const grid = gridAt(level);
   const cellHeight = Math.min(cellHeightMax, Math.max(cellHeightMin, Math.floor(height / apps.length)));

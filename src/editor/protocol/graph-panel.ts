@@ -129,6 +129,8 @@ export interface GraphPoint {
   readonly lesson?: string;
   /** The lesson's own namespace. Apps in others are folded to a line. */
   readonly namespace?: string;
+  /** Further namespaces of the lesson, which are not folded either. */
+  readonly moreNamespaces?: readonly string[];
 }
 
 /** What the pods use now. Empty if nobody knows. */

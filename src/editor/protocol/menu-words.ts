@@ -1,4 +1,10 @@
-const scalable: ReadonlySet<string> = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController']);
+/** The kinds that *Scale* works on. */
+export const scalableKinds: ReadonlySet<string> = new Set([
+  'Deployment',
+  'ReplicaSet',
+  'StatefulSet',
+  'ReplicationController',
+]);
 const withPods: ReadonlySet<string> = new Set(['Pod', 'Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job']);
 
 /** The words by which package.json chooses the right-click menu of an object, in the tree and in the graph. */
@@ -6,7 +12,7 @@ export function menuWords(kind: string): readonly string[] {
   return [
     'object',
     kind,
-    ...(scalable.has(kind) ? ['scalable'] : []),
+    ...(scalableKinds.has(kind) ? ['scalable'] : []),
     ...(withPods.has(kind) ? ['logs'] : []),
     ...(kind === 'Pod' || kind === 'Service' || kind === 'Deployment' ? ['forward'] : []),
   ];

@@ -37,7 +37,10 @@ export function acceptedSteps(requests: readonly RequestTrace[], kindOf: KindOf)
     {
       id: 'checks',
       timeMs: checkedMs,
-      sentence: message('The API server runs authentication ({0}), authorization and admission.', first.spec.user),
+      sentence: message(
+        'The API server runs authentication (AuthN: it is {0}), authorization (AuthZ: allowed?) and admission (valid?).',
+        first.spec.user,
+      ),
       routes: [],
       notes: [['api', message('checks the request')]],
       checks: { passed: 3, isRefused: false },

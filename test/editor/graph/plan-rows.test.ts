@@ -88,6 +88,19 @@ describe('the rows', () => {
     const { rows } = planRows(scene('five'), wishes({ isFolded: ({ name }: App) => name !== 'kubia' }));
     expect(rows.map(({ app, shape }) => `${app.name} ${shape.level}`)).toEqual(['kubia card', 'nginx mark']);
   });
+  it('lose details beside a lesson only if its own pods are many', () => {
+    const web = workload('ReplicationController', 'web');
+    const pods = Array.from({ length: 292 }, (_, at) => pod(`web-${at}`, { ...ownedBy(web), node: `node-${at % 3}` }));
+    const census = censusOf([
+      ...[0, 1, 2].map((at) => node(`node-${at}`)),
+      web,
+      ...pods,
+      pod('one', { node: 'node-1' }),
+    ]);
+    const levelFor = (own: string) =>
+      planRows(census, wishes({ height: 40, isFolded: ({ name }) => name !== own })).level;
+    expect([levelFor('web'), levelFor('one')]).toEqual(['mark', 'card']);
+  });
   it('show pods that stand alone side by side, if a Service joins them', () => {
     const labels = { app: 'kubia' };
     const pods = ['one', 'two'].map((name) => pod(name, { labels, node: 'node-1' }));

@@ -57,7 +57,7 @@ describe('the replay of a command', () => {
     expect(sentences(replay, 0)).toMatchInlineSnapshot(`
       [
         "You ask the API server to create Deployment web, Service web.",
-        "The API server runs authentication (kubernetes-admin), authorization and admission.",
+        "The API server runs authentication (AuthN: it is kubernetes-admin), authorization (AuthZ: allowed?) and admission (valid?).",
         "The API server saves the change in etcd, and answers. The rest happens without you.",
         "The Deployment controller sees the change, and creates ReplicaSet web-X.",
         "The ReplicaSet controller sees that 3 pods are missing, and creates them. They have no node yet.",
@@ -121,7 +121,7 @@ describe('the replay of a command', () => {
     expect(sentences(replay, 0)).toMatchInlineSnapshot(`
       [
         "You ask the API server to delete Pod web-X.",
-        "The API server runs authentication (kubernetes-admin), authorization and admission.",
+        "The API server runs authentication (AuthN: it is kubernetes-admin), authorization (AuthZ: allowed?) and admission (valid?).",
         "The API server saves the change in etcd, and answers. The rest happens without you.",
         "The ReplicaSet controller sees that a pod is missing, and creates it. It has no node yet.",
         "The scheduler chooses node-N for the pod, and tells only the API server.",

@@ -6,10 +6,12 @@ import { translate } from '../../shared/translate.ts';
 import { kindLinks, lessonLinks } from '../lesson-links.ts';
 import { podRef } from '../object-key.ts';
 import type { Scene } from '../scene.ts';
-import { countText, stateWord, taskOf } from '../state-words.ts';
+import { countText, mayHaveLog, stateWord, taskOf } from '../state-words.ts';
 
 /** A button of a box. It changes something, or opens something to read, or opens a menu. */
 export interface BoxButton {
+  /** It opens a lesson. */
+  readonly isLesson?: true;
   readonly text: string;
   readonly changes?: true;
   /** The button was pressed, and what it does has not ended yet. */
@@ -106,7 +108,8 @@ function aboutPod(app: App, pod: Pod, scene: Scene): BoxContent {
   ];
   const runs = look === 'ready' || look === 'notReady';
   const buttons: readonly (BoxButton | false)[] = [
-    act(translate('Open log'), 'logs'),
+    ...(look === 'lost' ? nodeRepairs(item.node, scene) : []),
+    mayHaveLog(item) && act(translate('Open log'), 'logs'),
     runs && act(translate('Shell'), 'shell'),
     act(translate('Delete'), 'delete'),
     scene.can.break &&
@@ -127,6 +130,15 @@ function aboutPod(app: App, pod: Pod, scene: Scene): BoxContent {
     hasMain: false,
     links: isGone ? [] : links.filter((link) => link !== false),
   };
+}
+
+/** The buttons that bring an unreachable node back. */
+function nodeRepairs(node: string | undefined, scene: Scene): readonly BoxButton[] {
+  const row = scene.reasons.rowOfNode(node);
+  const reason = row && scene.reasons.ofOwnRow(row);
+  return reason === undefined
+    ? []
+    : ofReason(reason, scene).buttons.filter(({ text }) => text !== translate('Describe'));
 }
 
 function sentencesOf({ services: [service] }: App, pod: Pod, { census }: Scene): Pick<BoxContent, 'bold' | 'text'> {

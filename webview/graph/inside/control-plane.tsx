@@ -121,7 +121,8 @@ function Check({
   readonly rect: Rect;
   readonly isRoomy: boolean;
 }): JSX.Element {
-  const { question, term } = checkWords(apiChecks[index] ?? 'admission', isRoomy);
+  const check = apiChecks[index] ?? 'admission';
+  const { question, term } = checkWords(check, isRoomy);
   const { passed = 0, isRefused = false } = scene.steps.findLast(({ checks }) => checks !== undefined)?.checks ?? {};
   const state = index < passed ? 'passed' : index === passed && isRefused ? 'refused' : 'open';
   const hasQuestion = rect.height >= 32;
@@ -134,6 +135,7 @@ function Check({
   };
   return (
     <g class={`check check-${index} ${state}`}>
+      <title>{`${checkWords(check, true).term}: ${question}`}</title>
       <rect class="shape" {...rect} rx={4} />
       <path class="sign" d={`M${x} ${y}${signs[state]}`} />
       <text x={x + 13} y={y + 4}>

@@ -66,8 +66,10 @@ function titleOf({ frame }: InsideScene, kind: PartKind): string {
 
 const runsContainers = ({ look }: InsidePod): boolean => look === 'ready' || look === 'notReady';
 
-function nowOf({ cluster }: InsideScene, kind: PartKind, node: InsideNode | undefined): readonly string[] {
+function nowOf({ cluster, frame }: InsideScene, kind: PartKind, node: InsideNode | undefined): readonly string[] {
   const pods = node?.pods.filter(({ look }) => look !== 'assigned' && look !== 'done') ?? [];
+  // The counts of workloads and Services are those of now, which a replay reaches only at its end.
+  const isReplaying = frame !== undefined && frame.index < frame.replay.steps.length - 1;
   switch (kind) {
     case 'client':
       return [translate('your commands'), translate('you')];
@@ -77,7 +79,8 @@ function nowOf({ cluster }: InsideScene, kind: PartKind, node: InsideNode | unde
       return [translate('only the API server talks to it'), translate('API server only')];
     case 'controllers': {
       const counts = [numberText(cluster.wanted), numberText(cluster.owned)];
-      if (cluster.wanted + cluster.owned === 0) return [translate('keep the desired state'), translate('watching')];
+      if (isReplaying || cluster.wanted + cluster.owned === 0)
+        return [translate('keep the desired state'), translate('watching')];
       return [
         translate('pods desired: {0}, now: {1}', ...counts),
         translate('want {0}, have {1}', ...counts),
@@ -99,6 +102,7 @@ function nowOf({ cluster }: InsideScene, kind: PartKind, node: InsideNode | unde
       return [translate('runs {0}', `${first}${more}`), `${first}${more}`, translate('running')];
     }
     case 'proxy':
+      if (isReplaying) return [translate('watches Services'), translate('watching')];
       if (cluster.serviceCount === 0) return [translate('waits for Services'), translate('waiting')];
       return cluster.serviceCount === 1
         ? [translate('routes 1 Service'), translate('1 Service')]

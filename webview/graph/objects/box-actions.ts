@@ -8,6 +8,7 @@ import {
 import { translate } from '../../shared/translate.ts';
 import type { BoxButton, BoxContent } from '../box/box-content.ts';
 import { kindLinks } from '../lesson-links.ts';
+import { mayHaveLog } from '../state-words.ts';
 
 /** What the user can do with the object of a box, as in *Apps*. A stack or a deleted object offers only its lesson. */
 export function actionsOf(box: Box, post: (message: GraphPanelMessage) => void): Pick<BoxContent, 'buttons' | 'links'> {
@@ -23,7 +24,7 @@ export function actionsOf(box: Box, post: (message: GraphPanelMessage) => void):
   const words = menuWords(kind);
   const buttons = [
     act('YAML', 'openYaml'),
-    words.includes('logs') && act(translate('Open log'), 'logs'),
+    words.includes('logs') && (run === undefined || mayHaveLog(run)) && act(translate('Open log'), 'logs'),
     (run?.state === 'ready' || run?.state === 'notReady') && act(translate('Shell'), 'shell'),
     words.includes('scalable') && owner === undefined && act(translate('Scale'), 'scale'),
     act(translate('Delete'), 'delete'),

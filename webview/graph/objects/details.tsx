@@ -28,9 +28,12 @@ export function Details({ box, lines, source, toggleStack, close }: DetailsProps
   const { stackKey } = box;
   const fold = box.form === 'stack' ? translate('Show each one') : translate('Fold into one box');
   const taken = new Set([...content.buttons, ...content.links].map(({ text }) => text));
+  const hasLesson = content.links.some(({ isLesson }) => isLesson);
   const links = [
     ...content.links,
-    ...[...actions.buttons, ...actions.links].filter(({ text, changes }) => !changes && !taken.has(text)),
+    ...[...actions.buttons, ...actions.links].filter(
+      ({ text, changes, isLesson }) => !changes && !taken.has(text) && !(isLesson && hasLesson),
+    ),
     ...(stackKey === undefined ? [] : [{ text: fold, run: () => toggleStack(stackKey) }]),
   ];
   useEffect(() => why?.shown?.(), [box.key, why?.bold]);

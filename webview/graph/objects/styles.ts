@@ -93,6 +93,7 @@ export const diagramStyles = `
 .ob-tip p { margin: 0; }
 .ob-tip small { display: block; margin-top: 3px; font-size: 11px; color: var(--muted); }
 .ob-pane .ob-details { flex: none; display: flex; flex-wrap: wrap; justify-content: space-between; gap: 4px 20px; max-height: 55%; overflow: auto; margin: 0 8px 4px; padding: 6px 34px 7px 12px; }
+.ob-details .actions { position: sticky; bottom: 0; background: inherit; box-shadow: 0 7px var(--vscode-editorWidget-background); }
 .ob-details .proof { display: flex; flex-wrap: wrap; gap: 0 10px; margin-top: 1px; }
 .ob-details .proof span { flex: 0 1 auto; }
 .ob-close { position: absolute; right: 4px; top: 4px; width: 24px; height: 24px; text-align: center; color: var(--muted); }

@@ -11,6 +11,8 @@ import { lessonOfStop } from './stop-lessons.ts';
 
 /** The list of other requests has at most so many. */
 const othersMax = 30;
+/** For so long after a request, changes of pods may be its effects, and its story is read again. */
+const effectsMs = 10_000;
 
 /** The tab “Follow a request”: the way of one change from kubectl to a running pod. */
 export function createRequest(context: PanelContext): PanelPart {
@@ -19,17 +21,22 @@ export function createRequest(context: PanelContext): PanelPart {
   let told: GraphStory | undefined;
   /** The revision of the story that is on its way. */
   let awaited: string | undefined;
+  /** True if the cluster has changed since a story was last asked for. */
+  let hasNews = false;
   let chosen: string | undefined;
   const detail = element('section', { class: 'stop-detail', 'aria-live': 'polite' });
   const root = element('div', { class: 'request', hidden: true });
 
   const follow = (revision: string) => {
     awaited = revision;
+    hasNews = false;
     context.post({ type: 'follow', revision });
   };
+  /** Shows the latest request and keeps it up to date, unless the user is reading an older one. */
   const followLast = () => {
     const last = changes.at(-1);
-    if (!root.hidden && told === undefined && awaited === undefined && last !== undefined) follow(last.revision);
+    if (root.hidden || !hasNews || awaited !== undefined || last === undefined) return;
+    if (told?.story === undefined || told.revision === last.revision) follow(last.revision);
   };
   const choose = (id: string) => {
     chosen = id;
@@ -107,6 +114,8 @@ export function createRequest(context: PanelContext): PanelPart {
         case 'moments': {
           const all = message.reset ? message.moments : [...changes, ...message.moments];
           changes = joined(all.filter(({ type }) => type === 'change'));
+          const settledMs = (changes.at(-1)?.timeMs ?? 0) + effectsMs;
+          hasNews ||= message.moments.some(({ timeMs }) => timeMs <= settledMs);
           followLast();
           break;
         }
@@ -118,7 +127,11 @@ export function createRequest(context: PanelContext): PanelPart {
           awaited = undefined;
           if (told?.revision !== message.revision) chosen = undefined;
           told = message;
+          followLast();
           break;
+        case 'cluster':
+          if (message.state !== 'running') awaited = undefined; // no answer will come
+          return;
         default:
           return;
       }
@@ -131,8 +144,11 @@ export function createRequest(context: PanelContext): PanelPart {
 const firstStops: ReadonlySet<string> = new Set(['send', 'authentication', 'authorization', 'admission', 'store']);
 
 function emptyText(told: GraphStory | undefined, count: number): string {
-  if (told !== undefined) return translate('The cluster no longer has this request. It keeps the latest thousand.');
-  return count === 0 ? translate('Change something, and follow it here.') : '';
+  if (told !== undefined)
+    return translate(
+      'This request is no longer recorded. The cluster keeps only recent requests, and forgets them when it restarts, as after a window reload. Change something to follow it here.',
+    );
+  return count === 0 ? translate('Change something, and follow it here.') : translate('Reading the request…');
 }
 
 function stopButton(stop: GraphStop, isChosen: boolean, run: () => void): HTMLElement {

@@ -123,6 +123,8 @@ function nameOf({ app, count, shape }: PlannedRow, { plan: { grid }, marks, reas
       { class: isShort || own?.health === 'error' ? 'k bad' : refused || own?.health === 'warning' ? 'k warn' : 'k' },
       app.kind === '' || state === '' ? state : ` · ${state}`,
     ),
+    // A node's row has no pod to click, and beside a lesson its box stays closed.
+    ...(own !== undefined && app.kind === 'Node' ? [element('span', { class: 'k why' }, translate('Why?'))] : []),
   ];
 }
 

@@ -12,7 +12,7 @@ import { plannedBoxes } from './planned-boxes.ts';
 const oldSetsMax = 2;
 
 /**
- * The frames of a picture: first the namespace `first`, then the others by name, and last what has no namespace. Those
+ * The frames of a picture: the namespace `first`, the `wanted` ones, the others, and last what has no namespace. Those
  * of Kubernetes itself are left out, unless they are among `wanted`. A preview has all that its file has.
  */
 export function buildFrames(
@@ -27,7 +27,9 @@ export function buildFrames(
   const isWanted = (name: string): boolean => options.isPreview || name === first || wanted.includes(name);
   const names = [...new Set([...declared, ...set.spaces.keys()])]
     .filter((name) => name !== '' && (!isSystemNamespace(name) || isWanted(name)))
-    .sort((a, b) => Number(b === top) - Number(a === top) || (a < b ? -1 : 1));
+    .sort(
+      (a, b) => Number(b === top) - Number(a === top) || Number(isWanted(b)) - Number(isWanted(a)) || (a < b ? -1 : 1),
+    );
   const frames = names.map((namespace) => buildFrame(namespace, set, options, own));
   const rest = new FrameBuilder('', set, options);
   const drawn = new Set<string>();

@@ -1,0 +1,67 @@
+import assert from 'node:assert/strict';
+import type { Browser } from 'playwright-core';
+import { type GraphPage, openGraphPage } from './graph-page.ts';
+import { graphScenes } from './graph-scenes.ts';
+import { settle } from './objects-page.ts';
+import { partsOf } from './walk.ts';
+
+/** The graph's share of a 1366×768 screen, beside a lesson and above a terminal. */
+const size = { width: 802, height: 400 };
+
+/** Checks that what a learner needs is in sight in a small panel. */
+export async function checkGraphBesideLesson(browser: Browser): Promise<void> {
+  for (const check of [checkNamespaces, checkProblems, checkForgottenRequest]) {
+    const panel = await openGraphPage(browser, size);
+    await check(panel);
+    assert.deepEqual(panel.problems, []);
+    await panel.page.context().close();
+  }
+}
+
+async function checkNamespaces({ page, show, post }: GraphPage): Promise<void> {
+  await show(graphScenes['namespaces']?.() ?? { items: [] });
+  await post({ type: 'point', marks: [], apps: [], namespace: 'team-a', moreNamespaces: ['team-b'] });
+  await settle(page);
+  const headings = await page
+    .locator('.row:not(.folded)')
+    .evaluateAll((rows) => rows.map((row) => row.dataset['heading']));
+  assert.deepEqual(headings.sort(), ['team-a', 'team-b']);
+}
+
+async function checkProblems({ page, show }: GraphPage): Promise<void> {
+  await show(graphScenes['why']?.() ?? { items: [] });
+  await settle(page);
+  // With this button, the toolbar is at its fullest.
+  await page.locator('.slow').evaluate((button) => button.removeAttribute('hidden'));
+  assert.ok(await page.locator('.summary').evaluate((summary) => summary.scrollWidth <= summary.clientWidth));
+  await partsOf(page).picture('graph-full-toolbar');
+  await page.setViewportSize({ width: 520, height: 320 });
+  for (let problem = 0; problem < 4; problem++) {
+    await page.locator('.problems').click();
+    await settle(page);
+    const fix = await page.locator('.box .action').first().boundingBox();
+    const grid = await page.locator('.grid').boundingBox();
+    assert.ok(fix && grid && fix.y + fix.height <= grid.y + grid.height, `the fix of problem ${problem} is in sight`);
+  }
+}
+
+async function checkForgottenRequest({ page, show, post, sent }: GraphPage): Promise<void> {
+  const change = (revision: string, timeMs: number) =>
+    post({
+      type: 'moments',
+      reset: false,
+      moments: [{ type: 'change', revision, timeMs, readyPods: 0, text: revision }],
+    });
+  await show({ items: [] });
+  await post({ type: 'showView', view: 'request' });
+  await change('5', 0);
+  await page.getByText('Reading the request…').waitFor();
+  await post({ type: 'story', revision: '5' });
+  await page.getByText('forgets them when it restarts').waitFor();
+  await change('9', 60_000);
+  await settle(page);
+  assert.deepEqual(
+    (await sent()).filter(({ type }) => type === 'follow'),
+    ['5', '9'].map((revision) => ({ type: 'follow', revision })),
+  );
+}
