@@ -16,6 +16,7 @@ import { createManifestLenses } from './manifests/manifest-lenses.ts';
 import { createParts, type Parts, type Registered } from './parts.ts';
 import { onSettingChange, readSettings } from './settings.ts';
 import { tellOfLab, tellOfOtherCluster } from './status-bar/cluster-notices.ts';
+import { explainRestarts } from './status-bar/restart-notice.ts';
 import { createStatusBar } from './status-bar/status-bar.ts';
 import { offerTerminal } from './terminal/terminal-offer.ts';
 import { type Answer, answerQuestionsWith } from './ui/ask.ts';
@@ -107,6 +108,7 @@ function startWatchers(parts: Parts): void {
   if (context.globalState.keys().some((key) => key.startsWith('lesson.'))) reach('hasLesson');
   keep(showMissingTrust(trust, registered.clusterView));
   keep(tellOfLab(cluster));
+  keep(explainRestarts(cluster, context.globalState));
   keep(tellOfOtherCluster(chosen));
   keep(chosen.onDidChange(forwards.stopAll));
   keep(followCustomKinds(chosen, language.setCustomKinds));

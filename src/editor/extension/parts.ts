@@ -133,13 +133,13 @@ function createActions(core: Core) {
   const withObject = (
     args: readonly unknown[],
     run: (session: ClusterSession, ref: ObjectRef) => Promise<void>,
-    kindToPick?: string,
+    ...kindsToPick: readonly string[]
   ) =>
     withSession(async (session) => {
       const ref =
         refOfEntry(args[0]) ??
         (await refOfManifest({ chosen, language }, args)) ??
-        (await pickObject(session, kindToPick));
+        (await pickObject(session, kindsToPick));
       return ref === undefined ? undefined : run(session, ref);
     });
   return { texts, files, forwards, manifests, objects, reasons, practiceStore, withObject };
@@ -155,6 +155,11 @@ function createViews(parts: Core & Actions) {
   const trust = keep(watchMissingTrust(cluster));
   const places = keep(createManifestPlaces(language, () => chosen.session?.credentials.namespace ?? 'default'));
   const graph = keep(createGraphPanel({ ...parts, library, trust, places }));
+  keep(
+    graph.onDidPoint(({ namespace, moreNamespaces = [] }) =>
+      clusterTree.expandNamespaces(namespace === undefined ? [] : [namespace, ...moreNamespaces]),
+    ),
+  );
   const dashboards = keep(createDashboards(parts));
   return { terminal, clusterTree, library, lessonTree, trust, graph, dashboards };
 }

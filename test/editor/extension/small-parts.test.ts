@@ -2,6 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
 import { createBackoff } from '../../../src/editor/extension/connection/backoff.ts';
 import { discover } from '../../../src/editor/extension/connection/discovery.ts';
+import { lessonNamespaces } from '../../../src/editor/extension/lessons/lesson-namespaces.ts';
+import { conflictDetail } from '../../../src/editor/extension/manifests/conflict-detail.ts';
+import { inEnglish } from '../../../src/editor/language/problem.ts';
 import { looksLikeManifest } from '../../../src/editor/extension/manifests/looks-like-manifest.ts';
 import { GraphQueue } from '../../../src/editor/extension/graph/graph-objects.ts';
 import { inNamespace, parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
@@ -229,4 +232,21 @@ describe('a file that starts the cluster when it is opened', () => {
     expect(looksLikeManifest('jobs:\n  build:\n    kind: test\n    apiVersion: v1\n')).toBe(false);
     expect(looksLikeManifest('apiVersion:\nkind:\n')).toBe(false);
   });
+});
+
+it('a lesson is about the namespaces that it creates', () => {
+  const resources = [
+    { resource: 'namespaces', name: 'team-a' },
+    { resource: 'nodes', name: 'node-9' },
+  ] as never;
+  expect(lessonNamespaces({ namespace: 'default', resources })).toEqual(['team-a']);
+  expect(lessonNamespaces({ namespace: 'shop', resources })).toEqual(['shop', 'team-a']);
+  expect(lessonNamespaces({ namespace: 'default', resources: [] })).toEqual(['default']);
+});
+
+it('a conflict names each field and its manager', () => {
+  const causes = [{ field: '.spec.replicas', message: 'conflict with "kubectl" with subresource "scale"' }];
+  expect(conflictDetail({ status: { details: { causes } } } as never, inEnglish)).toContain(
+    'spec.replicas: last set by kubectl\n',
+  );
 });

@@ -4,7 +4,7 @@ import type { Client } from '../../../kubernetes/client/index.ts';
 import { memberOf } from '../../../kubernetes/health/index.ts';
 import type { Translate } from '../ui/translate-health.ts';
 import type { BreakChoice } from './choice.ts';
-import { memberChoices, repairMembers } from './etcd-members.ts';
+import { brokenMembers, memberChoices, repairMembers } from './etcd-members.ts';
 import { faultChoices } from './faults.ts';
 
 const groups = ['repair', 'break', 'maintain'];
@@ -14,6 +14,21 @@ export async function breakChoices(client: Client, ref: ObjectRef, text: Transla
   const member = memberOf(ref);
   const choices = await (member === undefined ? faultChoices(client, ref, text) : memberChoices(client, member, text));
   return choices.toSorted((a, b) => groups.indexOf(a.group) - groups.indexOf(b.group));
+}
+
+/** True if `repairAll` has something to do. */
+export async function needsRepair(client: Client): Promise<boolean> {
+  if ((await brokenMembers(client)).length > 0) return true; // the rest needs a quorum
+  const [faults, nodes, clock] = await Promise.all([
+    client.resource(resourceRefs.Fault).list(),
+    client.resource(resourceRefs.Node).list(),
+    client.resource(resourceRefs.Clock).get({ name: clockName }),
+  ]);
+  return (
+    faults.items.some(({ status }) => status?.phase !== 'Ended') ||
+    nodes.items.some(({ spec }) => spec.unschedulable === true) ||
+    (clock.spec.speed ?? 1) !== 1
+  );
 }
 
 /** Ends all faults, lets pods run on every node, and time at its usual speed. */

@@ -85,11 +85,16 @@ async function setWires(
 /** Starts one member. Without a name: ends all trouble of all members. */
 export async function repairMembers(client: Client, name?: string): Promise<void> {
   if (name !== undefined) return void (await change(client, name, { state: 'Running' }));
-  const { items } = await client.resource(resourceRefs.RaftMember).list();
-  const broken = items.filter(({ spec }) => (spec.state ?? 'Running') !== 'Running' || spec.diskDelay || spec.links);
+  const broken = await brokenMembers(client);
   await Promise.all(
     broken.map(({ metadata }) => change(client, metadata.name, { state: 'Running', diskDelay: null, links: null })),
   );
+}
+
+/** The members that the user has stopped, slowed down or cut off. */
+export async function brokenMembers(client: Client): Promise<readonly RaftMember[]> {
+  const { items } = await client.resource(resourceRefs.RaftMember).list();
+  return items.filter(({ spec }) => (spec.state ?? 'Running') !== 'Running' || spec.diskDelay || spec.links);
 }
 
 /** Asks for 1, 3 or 5 control planes. Pods run on while the lab changes. */

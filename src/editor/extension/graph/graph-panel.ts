@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { ObjectRef, PacketTrace } from '../../../kubernetes/api/index.ts';
-import type { Disposable } from '../../../base/index.ts';
+import { type Disposable, Emitter, type Listen } from '../../../base/index.ts';
 import type { GraphPoint, GraphView } from '../../protocol/index.ts';
 import { columnBeside } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
@@ -23,6 +23,8 @@ export interface GraphPanel extends Disposable {
   guide(page: 'welcome' | 'lesson', isThere: boolean): void;
   /** Shows what a lesson's text speaks of. Does not open the panel. */
   point(point: GraphPoint): void;
+  /** Fires for each `point`, also while the panel is closed. */
+  readonly onDidPoint: Listen<GraphPoint>;
   /** Opens a tab of the panel, if the panel is open. */
   showView(view: GraphView): void;
   /** Brings an open panel to the front, unless it would cover this column. */
@@ -42,6 +44,7 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
   let host: GraphHost | undefined;
   const guides = new Set<string>();
   let pointed: GraphPoint | undefined;
+  const points = new Emitter<GraphPoint>();
   const guided = () => ({ type: 'guided', isGuided: guides.size > 0 }) as const;
   const adopt = (panel: vscode.WebviewPanel) => {
     host = new GraphHost(tools, panel, () => (pointed === undefined ? [guided()] : [guided(), pointed]));
@@ -78,7 +81,9 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
     point(point) {
       pointed = point;
       host?.post(point);
+      points.fire(point);
     },
+    onDidPoint: points.event,
     showView: (view) => host?.postWhenReady({ type: 'showView', view }),
     uncover: (besides) => uncoverPanel(host?.panel, besides),
     follow(revision) {

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
+import type { Client } from '../../../kubernetes/client/index.ts';
 import { memberRef } from '../../../kubernetes/health/index.ts';
-import { repairAll } from '../break/break-choices.ts';
+import { needsRepair, repairAll } from '../break/break-choices.ts';
 import { showBreakMenu, showSpeedMenu } from '../break/break-menu.ts';
 import { addNode } from '../break/node-maintenance.ts';
 import type { Commands } from '../command-ids.ts';
@@ -8,10 +9,10 @@ import { refOfEntry } from '../command-target.ts';
 import { pickPacket } from '../graph/pick-packet.ts';
 import type { Parts } from '../parts.ts';
 import { isExercise } from '../practice/exercise-shelf.ts';
-import { showWarning } from '../ui/notifications.ts';
+import { showInformation, showWarning } from '../ui/notifications.ts';
 import { agrees } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
-import { withProgress } from '../ui/short-notices.ts';
+import { tell, withProgress } from '../ui/short-notices.ts';
 import { backUp, restoreFile, restoreRevision, type RunDrydock } from './backup.ts';
 import { runDrydock } from './cluster-process.ts';
 import type { Cluster } from './cluster-lifecycle.ts';
@@ -55,7 +56,7 @@ export function labCommands({
       }),
     'drydock.break': (args) =>
       withLab(({ client }) => withObject(args, (_, ref) => showBreakMenu(client, ref), 'Node')),
-    'drydock.repairAll': () => withLab(({ client }) => repairAll(client)),
+    'drydock.repairAll': () => withLab(({ client }) => repairAndReport(client)),
     'drydock.addNode': () => withLab(({ client }) => addNode(client)),
     'drydock.speedUp': () => withLab(({ client }) => showSpeedMenu(client)),
     'drydock.checkComputer': async () =>
@@ -65,6 +66,18 @@ export function labCommands({
 }
 
 const asFile = (argument: unknown) => (argument instanceof vscode.Uri ? argument : undefined);
+
+async function repairAndReport(client: Client): Promise<void> {
+  const wasBroken = await needsRepair(client);
+  await repairAll(client);
+  if (wasBroken) tell(t('All injected faults are repaired.'));
+  else
+    void showInformation(
+      t(
+        'There is no injected fault to repair. For a problem in an app, click it in the graph to see its cause and fix.',
+      ),
+    );
+}
 
 async function resetAfterAsking(cluster: Cluster): Promise<void> {
   const detail = t('This deletes every object in the cluster. Your files stay as they are.');

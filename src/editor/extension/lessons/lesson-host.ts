@@ -38,6 +38,7 @@ import { tell } from '../ui/short-notices.ts';
 import { sayReadError } from '../ui/user-text.ts';
 import type { Reasons } from '../why/reasons.ts';
 import { checkedObjects, pointAt, pointNowhere, refOfFound, stageOf } from './lesson-pointer.ts';
+import { lessonNamespaces } from './lesson-namespaces.ts';
 import { createLessonReach } from './lesson-reach.ts';
 import { SceneError } from './lesson-scene.ts';
 import { toLessonView } from './lesson-view.ts';
@@ -301,12 +302,14 @@ export class LessonHost {
     const { lesson, progress } = this.state();
     const refOf = (id: string) => refOfFound(progress.found[id], session?.discovery);
     const hidesFaults = isBrokenCluster(lesson) && riddleOf(lesson, step, this.state().step) !== undefined;
-    const point = pointAt(step, lesson.namespace, this.pointed, refOf);
+    const [namespace, ...moreNamespaces] = lessonNamespaces(lesson);
+    const point = pointAt(step, namespace, this.pointed, refOf);
     const checked = checkedObjects(this.state().step.checks, session?.discovery);
     const staged = stageOf(this.state(), this.pointed, session?.discovery);
     this.tools.graph.point({
       ...point,
       ...staged,
+      moreNamespaces,
       checked,
       hidesFaults,
       showsCpu: this.usesMetrics(),

@@ -18,6 +18,7 @@ import type { ApplyProblems } from './apply-problems.ts';
 import { isOfLesson, namespaceOfFile } from './file-namespace.ts';
 import { installKind, missingAddOn } from './install-kind.ts';
 import { type ManifestInFile, refOfFile } from './manifest-in-file.ts';
+import { conflictDetail } from './conflict-detail.ts';
 import type { RefusedManifests } from './refused-manifests.ts';
 import {
   isOwnershipConflict,
@@ -121,7 +122,7 @@ export function createManifestActions(
     } catch (error) {
       if (!isOwnershipConflict(error)) throw error;
       const message = t('Other managers own fields that {0} sets.', target.name);
-      if (!(await agrees({ message, detail: messageOf(error), yes: t('Force') }))) throw error;
+      if (!(await agrees({ message, detail: conflictDetail(error, t), yes: t('Force') }))) throw error;
       return sendManifest(session, target, { ...options, force: true }, command);
     }
   };

@@ -8,7 +8,7 @@ import { type LanguageService, toVsCodeRange } from '../language/language-servic
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import { afterPause } from '../ui/after-pause.ts';
 import { t } from '../ui/l10n.ts';
-import { say, sayAll } from '../ui/translate-health.ts';
+import { say, sayAll, sayState } from '../ui/translate-health.ts';
 import type { Reasons } from '../why/reasons.ts';
 import { refOfFile } from './manifest-in-file.ts';
 
@@ -152,7 +152,7 @@ function liveStateOf(
   const state = stateOf(object, resource.kind);
   const reason = reasons.of(ref);
   return {
-    text: `${icons[state.health]}${space}${state.text === '' ? t('in the cluster') : state.text}`,
+    text: `${icons[state.health]}${space}${state.text === '' ? t('in the cluster') : sayState(state, t)}`,
     ...(reason === undefined ? {} : { reason, isMending: reason.fixes.some(reasons.isRunning) }),
   };
 }

@@ -115,7 +115,7 @@ export async function sendManifest(
 }
 
 /** True if an apply was not sent because it would change fields of other managers. */
-export function isOwnershipConflict(error: unknown): boolean {
+export function isOwnershipConflict(error: unknown): error is StatusError {
   return (
     hasReason(error, 'Conflict') &&
     (error.status.details?.causes ?? []).some(({ reason }) => reason === 'FieldManagerConflict')

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { Fix } from '../../../kubernetes/health/index.ts';
+import { scalableKinds } from '../../protocol/index.ts';
 import type { Commands } from '../command-ids.ts';
 import { refOfEntry, refOfManifest } from '../command-target.ts';
 import { lastChange } from '../graph/graph-time-line.ts';
@@ -30,7 +31,7 @@ export function objectCommands(parts: Parts) {
     'drydock.load': (args) => withObject(args, objects.load, 'Service'),
     'drydock.portForward': (args) => withObject(args, objects.portForward, 'Pod'),
     'drydock.stopPortForward': () => forwards.stop(),
-    'drydock.scale': (args) => withObject(args, objects.scale, 'Deployment'),
+    'drydock.scale': (args) => withObject(args, objects.scale, ...scalableKinds),
     'drydock.deleteObject': (args) => withObject(args, objects.remove),
     'drydock.fix': ([fix]) => reasons.apply(fix as Fix),
     'drydock.copyName': ([entry]) => vscode.env.clipboard.writeText(refOfEntry(entry)?.name ?? ''),

@@ -1,27 +1,53 @@
 import * as vscode from 'vscode';
-import { apiVersionOf, type ObjectRef } from '../../../kubernetes/api/index.ts';
+import { apiVersionOf, controllerOf, type KubernetesObject, type ObjectRef } from '../../../kubernetes/api/index.ts';
 import type { ServedResource } from '../connection/discovery.ts';
 import { type ClusterSession, listSome, nameIn } from '../connection/session.ts';
 import { t } from '../ui/l10n.ts';
 
-/** Asks the user for an object, and first for its kind if needed. For commands from the command palette. */
-export async function pickObject(session: ClusterSession, kind: string | undefined): Promise<ObjectRef | undefined> {
-  const resources = session.discovery.resources.filter((resource) => resource.verbs.has('list'));
-  const resource = kind === undefined ? await pickKind(resources) : resources.find((each) => each.kind === kind);
-  if (resource === undefined) return undefined;
-  const { items } = await listSome(session, resource);
-  const picked = await vscode.window.showQuickPick(
-    items.map(({ metadata }) => ({ label: metadata.name, description: metadata.namespace ?? '', metadata })),
-    { placeHolder: resource.kind },
-  );
+interface ObjectChoice extends vscode.QuickPickItem {
+  readonly metadata: KubernetesObject['metadata'];
+  readonly resource: ServedResource;
+}
+
+/** Asks the user for an object of these kinds. Without kinds, asks for one first. For commands from the palette. */
+export async function pickObject(session: ClusterSession, kinds: readonly string[]): Promise<ObjectRef | undefined> {
+  const served = session.discovery.resources.filter((resource) => resource.verbs.has('list'));
+  const wanted =
+    kinds.length === 0 ? [await pickKind(served)] : kinds.map((kind) => served.find((each) => each.kind === kind));
+  const resources = wanted.filter((resource) => resource !== undefined);
+  if (resources.length === 0) return undefined;
+  const items = await listChoices(session, resources);
+  const placeHolder = items.length === 0 ? t('There is nothing to choose from') : t('Choose by name');
+  const picked = await vscode.window.showQuickPick(items, { placeHolder, matchOnDescription: true });
   if (picked === undefined) return undefined;
-  const { metadata } = picked;
+  const { metadata, resource } = picked;
   return {
     apiVersion: apiVersionOf(resource),
     kind: resource.kind,
     ...nameIn(session, resource, metadata),
     uid: metadata.uid,
   };
+}
+
+/** Fails only if no resource can be listed: in another cluster, the user may be allowed to see just some. */
+async function listChoices(
+  session: ClusterSession,
+  resources: readonly ServedResource[],
+): Promise<readonly ObjectChoice[]> {
+  const isMixed = resources.length > 1;
+  const lists = await Promise.allSettled(
+    resources.map(async (resource) =>
+      (await listSome(session, resource)).items
+        // A Deployment stands for its ReplicaSets, and would undo a change to them.
+        .filter((object) => !isMixed || controllerOf(object)?.kind !== 'Deployment')
+        .map(({ metadata }) => {
+          const description = [isMixed && resource.kind, metadata.namespace].filter(Boolean).join(' · ');
+          return { label: metadata.name, description, metadata, resource };
+        }),
+    ),
+  );
+  if (lists.every((list) => list.status === 'rejected')) throw lists[0]?.reason;
+  return lists.flatMap((list) => (list.status === 'fulfilled' ? list.value : []));
 }
 
 async function pickKind(resources: readonly ServedResource[]): Promise<ServedResource | undefined> {

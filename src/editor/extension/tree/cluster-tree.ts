@@ -14,6 +14,8 @@ import { treeChildren } from './tree-lines.ts';
 /** The Cluster view. It draws the lines that tree-lines.ts makes, and draws a list again when it has changed. */
 export interface ClusterTree extends vscode.TreeDataProvider<TreeEntry>, Disposable {
   showMore(id: string): void;
+  /** Expands the namespaces of the open lesson. Empty: no lesson is open. */
+  expandNamespaces(names: readonly string[]): void;
 }
 
 interface ShownList {
@@ -27,6 +29,8 @@ interface ShownList {
 /** How many lines of a list are shown before "Show more". So a refresh is quick, even with many pods. */
 const linesMax = 100;
 
+const namespacesKey = resourceKey(viewedResources.Namespace);
+
 const { None, Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
 const collapsibleStates = { no: None, collapsed: Collapsed, expanded: Expanded };
 
@@ -37,6 +41,7 @@ export function createClusterTree(
   changed: vscode.EventEmitter<TreeEntry | undefined>,
 ): ClusterTree {
   const disposables = new DisposableStore();
+  let lessonNamespaces: readonly string[] = [];
   const limits = new Map<string, number>();
   /** The lists that VS Code has asked for, by the id of their entry. */
   const shown = new Map<string, ShownList>();
@@ -72,6 +77,7 @@ export function createClusterTree(
       resources: session.discovery.resources,
       reasons: reasons.current,
       reasonOf: (ref) => reasons.of(ref),
+      lessonNamespaces,
       text: t,
       nowMs: () => session.transport.nowMs(),
       objects(resource: ServedResource) {
@@ -99,7 +105,7 @@ export function createClusterTree(
     reasons.onDidChange(() => {
       const before = explained;
       explained = new Set(reasons.current.flatMap(resourcesOf));
-      refresh(new Set([...before, ...explained]));
+      refresh(new Set([...before, ...explained, namespacesKey]));
     }),
   );
 
@@ -112,6 +118,11 @@ export function createClusterTree(
     },
     getParent: (entry) => parents.get(entry.id),
     getTreeItem: toTreeItem,
+    expandNamespaces(names) {
+      if (names.join() === lessonNamespaces.join()) return;
+      lessonNamespaces = names;
+      refresh(new Set([namespacesKey]));
+    },
     showMore(id) {
       const list = id.replace(/^more\//, '');
       limits.set(list, (limits.get(list) ?? linesMax) + linesMax * 4);

@@ -8,7 +8,7 @@ import {
 import { outsideAddresses, stateOf, untrustedFoldersOf } from '../../../kubernetes/health/index.ts';
 import { menuWords } from '../../protocol/index.ts';
 import type { ServedResource } from '../connection/discovery.ts';
-import { say, sayAll } from '../ui/translate-health.ts';
+import { say, sayAll, sayState } from '../ui/translate-health.ts';
 import { leaf, type TreeEntry, type TreeSource } from './tree-entry.ts';
 
 /** A line for each object. withNamespace: it names namespaces other than `default`. */
@@ -63,9 +63,10 @@ export function objectLine(
     ...(uid === undefined ? {} : { uid }),
   };
   const state = stateOf(object, kind);
+  const stateText = sayState(state, source.text);
   const reason = source.reasonOf(ref);
   // What a beginner understands comes first, and then Kubernetes' own word.
-  const description = [...(reason === undefined ? [] : [say(reason.short, source.text)]), state.text]
+  const description = [...(reason === undefined ? [] : [say(reason.short, source.text)]), stateText]
     .filter((part) => part !== '')
     .join(' · ');
   const title = `${kind} ${namespace === undefined ? '' : `${namespace}/`}${ref.name}`;
@@ -77,7 +78,7 @@ export function objectLine(
   return {
     ...leaf(`${parent}/${refKey(ref)}`, name, description, reason?.health ?? state.health, words.join(' ')),
     accessibleLabel: `${kind} ${ref.name} ${description}`.trim(),
-    tooltip: [title, ...(reason === undefined ? [] : [sayAll(reason, source.text)]), state.text]
+    tooltip: [title, ...(reason === undefined ? [] : [sayAll(reason, source.text)]), stateText]
       .filter((line) => line !== '')
       .join('\n'),
     ref,

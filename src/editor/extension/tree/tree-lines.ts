@@ -66,14 +66,19 @@ function topLevel(source: TreeSource): readonly TreeEntry[] {
 
 function nodes(source: TreeSource): readonly TreeEntry[] {
   // Finished pods are listed below their node, but not counted: they take no room there.
-  const podCounts = new Map<string, number>();
-  for (const pod of podsOf(source))
-    if (pod.spec?.nodeName !== undefined)
-      podCounts.set(pod.spec.nodeName, (podCounts.get(pod.spec.nodeName) ?? 0) + (isPodTerminal(pod) ? 0 : 1));
+  const podCounts = new Map<string, { own: number; system: number }>();
+  for (const pod of podsOf(source)) {
+    if (pod.spec?.nodeName === undefined) continue;
+    const counts = podCounts.get(pod.spec.nodeName) ?? { own: 0, system: 0 };
+    podCounts.set(pod.spec.nodeName, counts);
+    if (!isPodTerminal(pod)) counts[isSystemNamespace(pod.metadata.namespace ?? '') ? 'system' : 'own']++;
+  }
   const lines = paged('nodes', sortByName([...objectsOf(source, '', 'Node')]), source, (node): TreeEntry => {
     const entry = objectLine('node', node, source);
-    const count = podCounts.get(node.metadata.name) ?? 0;
-    const description = `${entry.description} · ${count === 1 ? source.text('1 pod') : source.text('{0} pods', count)}`;
+    const { own = 0, system = 0 } = podCounts.get(node.metadata.name) ?? {};
+    const ownText = own === 1 ? source.text('1 pod') : source.text('{0} pods', own);
+    const systemText = system === 0 ? '' : ` ${source.text('+{0} for Kubernetes', system)}`;
+    const description = `${entry.description} · ${ownText}${systemText}`;
     return {
       ...entry,
       icon: entry.icon === 'ok' ? 'node' : entry.icon,
@@ -98,16 +103,24 @@ function namespaces(source: TreeSource): readonly TreeEntry[] {
   const isSystem = (object: KubernetesObject) => isSystemNamespace(object.metadata.name);
   const sorted = [...sortByName(all.filter((object) => !isSystem(object))), ...sortByName(all.filter(isSystem))];
   const lines = paged('namespaces', sorted, source, (namespace): TreeEntry => {
-    // VS Code remembers by id that a line was closed. The only namespace should be open.
-    const entry = objectLine(other?.namespace === undefined ? 'namespace' : 'only', namespace, source);
-    const description = entry.icon === 'ok' ? '' : entry.description;
+    const { name } = namespace.metadata;
+    // VS Code remembers by id that a line was closed. The only namespace, or a lesson's, should be open.
+    const isOpened =
+      other === undefined
+        ? name !== 'default' && source.lessonNamespaces?.includes(name) === true
+        : other.namespace !== undefined;
+    const entry = objectLine(isOpened ? 'opened' : 'namespace', namespace, source);
+    // Otherwise a collapsed namespace would hide what is wrong in it.
+    const trouble = source.reasons.find(({ health, object }) => health !== 'none' && object.namespace === name);
+    const state = entry.icon === 'ok' ? '' : entry.description;
+    const description = state === '' && trouble !== undefined ? say(trouble.short, source.text) : state;
     return {
       ...entry,
-      icon: entry.icon === 'warning' ? entry.icon : 'namespace',
+      icon: entry.icon === 'warning' ? entry.icon : (trouble?.health ?? 'namespace'),
       description,
-      accessibleLabel: `${source.text('Namespace')} ${namespace.metadata.name} ${description}`.trim(),
-      expandable: namespace.metadata.name === (other?.namespace ?? 'default') ? 'expanded' : 'collapsed',
-      target: { kind: 'namespace', name: namespace.metadata.name },
+      accessibleLabel: `${source.text('Namespace')} ${name} ${description}`.trim(),
+      expandable: isOpened || name === 'default' ? 'expanded' : 'collapsed',
+      target: { kind: 'namespace', name },
     };
   });
   return other?.namespace === undefined ? lines : [...lines, ...scopeLines('namespaces', undefined, source)];

@@ -1,10 +1,14 @@
-import type { Message, Proof, Reason } from '../../../kubernetes/health/index.ts';
+import type { Message, ObjectState, Proof, Reason } from '../../../kubernetes/health/index.ts';
 
 /** Translates a text and fills in its values, as t() does. */
 export type Translate = (text: string, ...values: readonly (string | number)[]) => string;
 
 /** A message of `src/kubernetes/health` in the user's language. */
 export const say = ({ text, values = [] }: Message, t: Translate): string => t(text, ...values);
+
+/** An object's state. Kubernetes' own words, such as Running, stay as kubectl prints them. */
+export const sayState = ({ text, message }: ObjectState, t: Translate): string =>
+  message === undefined ? text : say(message, t);
 
 /** Why something is wrong, in one line. */
 export const sayWhy = ({ sentence, more }: Reason, t: Translate): string =>

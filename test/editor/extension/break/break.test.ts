@@ -10,7 +10,12 @@ import {
   pods,
 } from '../../../../src/kubernetes/api/index.ts';
 import { type Client, createClient } from '../../../../src/kubernetes/client/index.ts';
-import { breakChoices, repairAll, setSpeed } from '../../../../src/editor/extension/break/break-choices.ts';
+import {
+  breakChoices,
+  needsRepair,
+  repairAll,
+  setSpeed,
+} from '../../../../src/editor/extension/break/break-choices.ts';
 import { addNode } from '../../../../src/editor/extension/break/node-maintenance.ts';
 import { Lab } from '../../../simulation/lab.ts';
 
@@ -125,8 +130,10 @@ it('empties a node, and repairs everything at once', async () => {
   const places = left.map(({ metadata, spec: { nodeName } }) => `${metadata.generateName} ${nodeName}`);
   expect(places.sort()).toEqual(['logs- node-1', 'logs- node-2']);
   await lab.passUntil(setSpeed(client, 5));
+  expect(await lab.passUntil(needsRepair(client))).toBe(true);
   await lab.passUntil(repairAll(client));
   await lab.advance(1_000);
+  expect(await lab.passUntil(needsRepair(client))).toBe(false);
   expect([(await node('node-2')).spec.unschedulable, lab.cluster.clock.speed]).toEqual([undefined, 1]);
   expect((await client.resource(faults).list()).items).toEqual([]);
 });

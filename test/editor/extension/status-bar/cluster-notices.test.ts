@@ -3,6 +3,7 @@ import { Emitter, toDisposable } from '../../../../src/base/index.ts';
 import type { ClusterChange } from '../../../../src/editor/extension/lab/cluster-lifecycle.ts';
 import { createChosenCluster } from '../../../../src/editor/extension/other-cluster/chosen-cluster.ts';
 import { tellOfOtherCluster } from '../../../../src/editor/extension/status-bar/cluster-notices.ts';
+import { explainRestarts } from '../../../../src/editor/extension/status-bar/restart-notice.ts';
 
 const statusBar = vi.hoisted(() => new Set<string>());
 vi.mock('vscode', () => ({
@@ -40,4 +41,27 @@ it('no longer says that it connects to a silent cluster when the user is back in
   chosen.chooseLab();
   await Promise.race([choosing, new Promise((resolve) => setImmediate(resolve))]);
   expect([...statusBar]).toEqual([]);
+});
+
+it.each([
+  ['Unknown', '2026-01-01T10:00:00Z', 1],
+  ['Unknown', '2026-01-01T09:00:00Z', 0],
+  ['Error', '2026-01-01T10:00:00Z', 0],
+])('explains only the restarts that this start of the lab has caused: %s at %s', (reason, finishedAt, count) => {
+  statusBar.clear();
+  const changes = new Emitter<void>();
+  const pod = {
+    metadata: { namespace: 'default' },
+    status: { containerStatuses: [{ lastState: { terminated: { reason, finishedAt } } }] },
+  };
+  const session = {
+    transport: { nowMs: () => Date.parse('2026-01-01T10:00:01Z') },
+    objects: {
+      informer: () => ({ lister: { list: () => [pod] } }),
+      onDidChangeOf: (_: unknown, listener: () => void) => changes.event(listener),
+    },
+  };
+  explainRestarts({ session, onDidChange: new Emitter().event } as never, { get: () => true } as never);
+  changes.fire();
+  expect(statusBar.size).toBe(count);
 });

@@ -99,6 +99,30 @@ describe('the Cluster tree', () => {
       'section Namespaces ▸',
       'section Cluster-wide ▸',
     ]));
+  it('counts the pods of Kubernetes apart, as the graph does', () => {
+    const Node = [{ kind: 'Node', metadata: { name: 'n' }, spec: {}, status: ready }];
+    check({ kind: 'nodes' }, source({ Node, Pod: [pod('web', 'n'), pod('dns', 'n', 'kube-system')] }), [
+      'node n (Ready · 1 pod +1 for Kubernetes) ▸',
+    ]);
+  });
+  it('marks a namespace with a problem', () => {
+    const reason = { health: 'error', object: { namespace: 'kube-system' }, short: message('crashed') } as Reason;
+    expect(treeChildren({ kind: 'namespaces' }, '', { ...cluster, reasons: [reason] }).map(say)).toContain(
+      'error kube-system (crashed) ▸',
+    );
+  });
+  it('expands a lesson’s namespace, with a new id so that VS Code forgets that it was collapsed', () => {
+    const [before, after] = [[], ['team-a']].map(
+      (lessonNamespaces) => treeChildren({ kind: 'namespaces' }, '', { ...cluster, lessonNamespaces })[1],
+    );
+    expect([before?.expandable, after?.expandable]).toEqual(['collapsed', 'expanded']);
+    expect(after?.id).not.toBe(before?.id);
+  });
+  it('translates how many replicas are ready', () => {
+    const text: TreeSource['text'] = (english, ...values) => inEnglish(english.replace('ready', '준비됨'), ...values);
+    const target = { kind: 'objects', resource: resource('apps', 'deployments', 'Deployment') } as const;
+    expect(treeChildren(target, '', { ...cluster, text })[0]?.description).toBe('2/2 준비됨');
+  });
   it('says whose lease has expired', () =>
     check({ kind: 'controlPlane' }, cluster, [
       'ok kube-apiserver (127.0.0.1:6443)',
