@@ -22,7 +22,7 @@ export function explainRestarts(lab: Followed, state: vscode.Memento): Disposabl
       if (![...lister.list()].some((pod) => wasRecovered(pod, startedMs - startMs))) return;
       listener.dispose();
       const text = t(
-        'The cluster stops when its window closes or reloads. Its containers have started again, so RESTARTS went up by 1.',
+        'The cluster has restarted, as it does with each window reload. Its containers did too, so RESTARTS went up by 1.',
       );
       if (state.get(explainedKey) === true) return tell(text);
       void state.update(explainedKey, true);
