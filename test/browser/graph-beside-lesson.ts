@@ -31,8 +31,10 @@ async function checkNamespaces({ page, show, post }: GraphPage): Promise<void> {
 async function checkProblems({ page, show }: GraphPage): Promise<void> {
   await show(graphScenes['why']?.() ?? { items: [] });
   await settle(page);
-  // With this button, the toolbar is at its fullest.
-  await page.locator('.slow').evaluate((button) => button.removeAttribute('hidden'));
+  // With these buttons and a wide font, the toolbar is at its fullest.
+  await page.addStyleTag({
+    content: '.tools { letter-spacing: .7px; } .tools :is(.slow, .follow-packet) { display: block !important; }',
+  });
   assert.ok(await page.locator('.summary').evaluate((summary) => summary.scrollWidth <= summary.clientWidth));
   await partsOf(page).picture('graph-full-toolbar');
   await page.setViewportSize({ width: 520, height: 320 });
