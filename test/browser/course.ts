@@ -38,6 +38,7 @@ async function walk(page: Page, workspace: string, step: Step): Promise<void> {
     await closeWelcome(page);
     const map = await openMap('Recommended order');
     await map.locator('[aria-current=step]', { hasText: 'Containers: why we use them' }).waitFor();
+    await map.getByText(/0 of \d+ lessons and 0 of \d+ broken clusters done. About \d+ hours to go./).waitFor();
     await picture('60-course-map');
     await map.getByRole('searchbox').fill('축출');
     assert.deepEqual(await map.locator('dt, .lesson strong').allTextContents(), [

@@ -105,7 +105,10 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await run('kubectl port-forward');
   await said(page, 'Forwarding from 127.0.0.1:8888');
   await run('curl');
+  const terminals = page.locator('.terminal-wrapper.active:visible');
+  await terminals.nth(1).getByText('Handling connection').first().waitFor(); // beside the terminal of curl
   await goOn('A command from old texts');
+  await terminals.nth(1).waitFor({ state: 'detached' });
   await run('kubectl run old');
   await said(page, 'unknown flag');
   await choose('It does not know the flag');
@@ -123,6 +126,8 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await lesson.locator('.lesson-summary pre', { hasText: 'kind: Pod' }).waitFor();
   await lesson.locator('button', { hasText: 'Next lesson: ReplicationControllers: healing and scaling' }).waitFor();
   await picture('44-lesson-finished');
+  await lesson.getByRole('button', { name: 'Open pod.yaml' }).click();
+  await page.locator('.view-line', { hasText: 'kind: Pod' }).waitFor();
 }
 
 /** Reads the pod's address in the terminal. */

@@ -85,6 +85,7 @@ async function openLesson(page: Page): Promise<Frame> {
     .locator('.quick-input-list .monaco-list-row', { hasText: 'Containers: why we use them' })
     .first()
     .waitFor();
+  assert.doesNotMatch(await page.locator('.quick-input-list').innerText(), /\p{sc=Hangul}/u);
   await page.keyboard.type(title);
   await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: title }).waitFor();
   await page.keyboard.press('Enter');
@@ -95,14 +96,14 @@ const closeLesson = (page: Page) => page.locator('.tab', { hasText: title }).fir
 
 async function onLaptop(page: Page, own: Layout, step: Step): Promise<void> {
   const terminal = terminalOf(page);
-  await step('a lesson gets the full height, and the terminal nine rows below the graph', async () => {
+  await step('a lesson gets the full height, and the terminal eleven rows below the graph', async () => {
     const lesson = await openLesson(page);
     await expectLayout(page, (layout) => [inFront(layout), layout.bars], [[title, graph, title], []]);
     await terminal.shows(/heal-and-scale \$$/);
     const size = await lesson.evaluate<typeof laptopPage>('({ width: innerWidth, height: innerHeight })');
     const offPx = Math.max(Math.abs(size.width - laptopPage.width), Math.abs(size.height - laptopPage.height));
     assert.ok(offPx <= 1, `the lesson has ${JSON.stringify(size)}`); // VS Code rounds
-    assert.equal(await page.locator('.terminal-wrapper .xterm-rows > div').count(), 9);
+    assert.equal(await page.locator('.terminal-wrapper .xterm-rows > div').count(), 11);
     await partsOf(page).picture('70-layout');
   });
   await step('files open above the terminal, and the graph comes back after kubectl edit', async () => {

@@ -27,7 +27,7 @@ const step: LessonStepView = {
   advice: [],
   terms: [],
   files: [],
-  checks: [{ id: 'ready', text: 'The pod is ready for requests', isPassed: false }],
+  checks: [{ id: 'ready', text: 'The `pod` is [ready](term:ready) for requests', isPassed: false }],
   hints: [],
   hintCount: 2,
   missing: ['Choose an answer.'],
@@ -59,6 +59,7 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
   await post({ type: 'init', language: 'en', strings: {}, cluster: 'running' });
 
   await show(step);
+  await page.locator('h1:focus').waitFor();
   await show({ ...step, isDone: true, result, missing: [] });
   await page.locator('.result').waitFor();
   assert.equal(await isInSight(), false, 'the page must not scroll by itself');
@@ -88,7 +89,10 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
   const refusal = async () => [await page.getByRole('alert').textContent(), await field.getAttribute('aria-invalid')];
   await field.fill('Hello');
   await page.locator('[aria-invalid=true]').waitFor();
-  assert.deepEqual(await refusal(), ['This value is not valid. See the instructions above.', 'true']);
+  await field.fill('');
+  await field.fill('일기');
+  await field.press('Enter');
+  assert.deepEqual(await refusal(), ['This value is not valid. See the instructions above. Your word', 'true']);
   await field.fill('hello ');
   await field.blur();
   assert.deepEqual(await refusal(), ['', 'false'], 'spaces around a value do not count');
@@ -103,6 +107,7 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
   );
 
   await assertFieldsAndGuess(page, show);
+  await assertKeysAndWrapping(page, show);
 
   const steps = ['first', 'last'].map((id) => ({ id, title: id, isDone: true, isOpen: true }));
   const nextLesson = { id: 'b', title: 'A lesson whose title needs a line of its own in the footer' };
@@ -138,11 +143,27 @@ async function assertFieldsAndGuess(page: Page, show: (shown: LessonStepView) =>
   await page.locator('h1:focus').waitFor();
   assert.equal(await page.locator('#more-words').textContent(), '');
   await page.getByRole('button', { name: 'Compare with an answer' }).click();
-  await page.getByText('Write a few words of your own first.').waitFor();
+  await page.getByText('That is a little short.').waitFor();
+  await show({ ...explain, sentence: { text: 'A node runs it.', isTooShort: false, other: 'The kubelet does.' } });
+  await page.locator('.result:focus').waitFor();
 
   const guess = { title: 'One dies', question: 'How many run then?', text: 'Two', isRight: false, reply: 'Three.' };
+  await show({ ...step, id: 'guess', guess });
+  await page.locator('.said', { hasText: guess.question }).waitFor();
   await show({ ...step, id: 'guess', isDone: true, guess });
   assert.equal(await page.locator('.result .said').textContent(), 'One dies · How many run then? You expected: Two');
+  assert.equal(await page.locator('.said').count(), 1);
+}
+
+async function assertKeysAndWrapping(page: Page, show: (shown: LessonStepView) => Promise<unknown>): Promise<void> {
+  await show({ ...step, id: 'keys', title: 'Keys', body: '`--all-namespaces` or '.repeat(20) });
+  await page.locator('h1', { hasText: 'Keys' }).waitFor();
+  const isTorn = '[...document.querySelectorAll("p code")].some((code) => code.offsetHeight > 25)';
+  assert.equal(await page.evaluate(isTorn), false, 'no line breaks inside a flag');
+  await page.evaluate('sent.length = 0');
+  await page.getByRole('radio').first().focus();
+  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
+  assert.deepEqual(await page.evaluate('sent'), [{ type: 'choose', question: '', option: 'A node' }]);
 }
 
 /** The result just fits above a footer of one line, but then the button's longer text needs a second one. */

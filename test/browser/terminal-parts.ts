@@ -12,7 +12,8 @@ export interface Xterm {
   };
 }
 
-const active = '.terminal-wrapper.active';
+const visible = '.terminal-wrapper.active:visible';
+const activeGroup = '.editor-group-container.active';
 
 /** All text of a terminal, also what has scrolled away. Wrapped lines are joined. */
 export function readXterm(xterm: JSHandle<Xterm>): Promise<string> {
@@ -28,9 +29,11 @@ export function readXterm(xterm: JSHandle<Xterm>): Promise<string> {
 /** True if a terminal's text ends with the lab's prompt. */
 export const endsWithPrompt = (text: string): boolean => /\S \$$/.test(text);
 
-/** Uses the terminal that is in sight. */
+/** Uses the terminal that is in sight. Of two, it prefers the one in the active group. */
 export function terminalOf(page: Page) {
-  const element = page.locator(`${active}:visible`).first();
+  const element = page
+    .locator(`${activeGroup} ${visible}, body:not(:has(${activeGroup} .terminal-wrapper)) ${visible}`)
+    .first();
   const xterm = (): Promise<JSHandle<Xterm>> =>
     element.evaluateHandle((wrapper) => (wrapper as unknown as { readonly xterm: Xterm }).xterm);
   const text = async (): Promise<string> => readXterm(await xterm());

@@ -7,6 +7,7 @@ import type {
 } from '../../src/editor/protocol/index.ts';
 import { button, element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
+import { describeCourseProgress } from './progress-text.ts';
 import { searchCourse } from './search.ts';
 
 /** Sends a message to the extension. */
@@ -32,13 +33,11 @@ const nextOf = ({ lessons }: CourseView) =>
 /** How far the learner is, and the button to go on. */
 export function renderNext(course: CourseView, post: Post): HTMLElement {
   const lessons = course.lessons.filter(isThere);
-  const done = lessons.filter(isDone).length;
-  const minutes = lessons.reduce((sum, lesson) => sum + (isDone(lesson) ? 0 : lesson.minutes), 0);
   const next = nextOf(course);
   return element(
     'section',
     { class: 'next' },
-    element('p', {}, translate('{0} of {1} lessons done. About {2} minutes are left.', done, lessons.length, minutes)),
+    element('p', {}, describeCourseProgress(lessons)),
     element(
       'div',
       { class: 'bar', 'aria-hidden': 'true' },

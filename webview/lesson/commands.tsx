@@ -18,7 +18,7 @@ export function Commands({ step, hasScratchFile }: CommandsProps): JSX.Element {
       {commands.map(({ run, hasButton }, index) => (
         <div class="command" key={index}>
           {run === '' ? (
-            <span class="own">{translate('Here you type a command of your own.')}</span>
+            <span class="own">{translate('Work out this command and type it in the terminal.')}</span>
           ) : (
             <CommandLine command={run} />
           )}
@@ -48,7 +48,7 @@ export function Commands({ step, hasScratchFile }: CommandsProps): JSX.Element {
 
 /** A line may break only between words: after a hyphen, the rest of a flag would look like another word. */
 export const CommandLine = ({ command }: { readonly command: string }): JSX.Element => (
-  <code>
+  <code class="command-line">
     {command.split(' ').map((word, index) => (
       <Fragment key={index}>
         <span>{word}</span>{' '}

@@ -3,11 +3,11 @@ import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { compileRegex } from '../../src/base/index.ts';
 import type { LessonAskView, LessonStepView } from '../../src/editor/protocol/index.ts';
-import { InlineMarkdown, Markdown } from '../shared/markdown.tsx';
+import { InlineMarkdown, Markdown, toPlainText } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
 import { usePost } from './post.tsx';
 
-/** The first letters of a good value may not fit yet. So the error waits for a pause in the typing. */
+/** The first letters of a good value may not fit yet. So the error waits for a pause, Enter or Tab. */
 const pauseMs = 1000;
 
 const plainInput = { type: 'text', spellcheck: false, autocomplete: 'off' } as const;
@@ -17,11 +17,12 @@ export function AskField({ id, text, pattern, value = '' }: LessonAskView): JSX.
   const post = usePost();
   const [isWrong, setWrong] = useState(false);
   const timer = useRef(0);
+  const isInvalid = (typed: string) => typed !== '' && !compileRegex(pattern).test(typed);
   const write = (typed: string) => {
     post({ type: 'write', part: id, text: typed });
     clearTimeout(timer.current);
-    if (typed === '' || compileRegex(pattern).test(typed)) setWrong(false);
-    else timer.current = window.setTimeout(() => setWrong(true), pauseMs);
+    if (isInvalid(typed)) timer.current = window.setTimeout(() => setWrong(true), pauseMs);
+    else setWrong(false);
   };
   return (
     <div class="ask">
@@ -35,10 +36,12 @@ export function AskField({ id, text, pattern, value = '' }: LessonAskView): JSX.
           aria-invalid={isWrong}
           aria-describedby={`error-${id}`}
           onInput={({ currentTarget }) => write(currentTarget.value.trim())}
+          onChange={({ currentTarget }) => setWrong(isInvalid(currentTarget.value.trim()))}
         />
       </label>
       <p class="error" id={`error-${id}`} role="alert">
         {isWrong && translate('This value is not valid. See the instructions above.')}
+        {isWrong && <span class="sr-only"> {toPlainText(text)}</span>}
       </p>
     </div>
   );
@@ -86,7 +89,11 @@ export function Sentence({ text, isTooShort, other }: NonNullable<LessonStepView
         />
         <div id="more-words" role="status">
           {isRefused && (
-            <p class="hint">{translate('Write a few words of your own first. They don’t have to be right.')}</p>
+            <p class="hint">
+              {text.trim() !== ''
+                ? translate('That is a little short. Add a few more words.')
+                : translate('Write a few words of your own first. They don’t have to be right.')}
+            </p>
           )}
         </div>
         {other === undefined && (

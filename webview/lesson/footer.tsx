@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { LessonStepView, LessonView } from '../../src/editor/protocol/index.ts';
+import { toPlainText } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
 import { PostButton } from './post.tsx';
 import type { ReadOn } from './scrolling.ts';
@@ -16,7 +17,7 @@ export function Gaps({ step, isHeldUp }: { readonly step: LessonStepView; readon
           <ul>
             {step.missing.map((gap, index) => (
               <li key={index} class={isListed(gap) ? 'sr-only' : undefined}>
-                {gap.replaceAll('`', '')}
+                {toPlainText(gap)}
               </li>
             ))}
           </ul>

@@ -28,8 +28,8 @@ export function Header({ lesson: { title, steps, step } }: { readonly lesson: Le
               title={name}
               aria-label={`${index + 1}. ${name}, ${isDone ? translate('done') : translate('not yet')}`}
               aria-current={index === current ? 'step' : undefined}
-              aria-disabled={isOpen ? undefined : true}
-              onClick={() => isOpen && post({ type: 'openStep', stepId: id })}
+              disabled={!isOpen}
+              onClick={() => post({ type: 'openStep', stepId: id })}
             />
           </li>
         ))}

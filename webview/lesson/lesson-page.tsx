@@ -7,6 +7,7 @@ import { translate } from '../shared/translate.ts';
 import { Checklist } from './checklist.tsx';
 import { ExamButtons, ExerciseButtons, ExerciseHeader, ExerciseLessons } from './exercise.tsx';
 import { Note } from './fields.tsx';
+import { useFocusRecovery } from './focus.ts';
 import { Buttons, Gaps, type Toggle } from './footer.tsx';
 import { Header } from './header.tsx';
 import { Notice, type Surroundings } from './notice.tsx';
@@ -26,7 +27,7 @@ export interface PageState extends Surroundings {
   readonly lesson?: LessonView;
   /** For screen readers: what has just passed. */
   readonly announcement: string;
-  /** The step with which the page opens does not take the focus. */
+  /** The step with which the page opens does not take the focus from other parts of the window. */
   readonly isFirstStep: boolean;
 }
 
@@ -77,13 +78,9 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
   /** How often the learner has pressed Next before the step was done. */
   const [tries, setTries] = useState(0);
   useLayoutEffect(() => {
-    if (!state.isFirstStep) main.current?.querySelector('h1')?.focus();
+    if (!state.isFirstStep) main.current?.querySelector('h1')?.focus({ preventScroll: true });
   }, []);
-  // While its scene is set, a step has no title, and the pressed button is gone.
-  useLayoutEffect(() => {
-    const isLost = document.hasFocus() && document.activeElement === document.body;
-    if (!state.isFirstStep && isLost) main.current?.querySelector('h1')?.focus();
-  }, [obstacle === undefined]);
+  useFocusRecovery(main);
 
   const showsSummary = summary !== undefined;
   const goOn = () => {
@@ -131,7 +128,7 @@ function useSummary(main: RefObject<HTMLElement | null>, lesson: LessonView) {
   const [isOpen, setSummaryOpen] = useState<boolean>();
   useLayoutEffect(() => {
     if (isOpen === undefined) return;
-    main.current?.querySelector('h1')?.focus();
+    main.current?.querySelector('h1')?.focus({ preventScroll: true });
     main.current?.scrollTo(0, 0);
   }, [isOpen]);
   // A lesson with one step keeps its page when it starts over.

@@ -2,6 +2,7 @@ import { h, render } from 'preact';
 import type { LessonHostMessage, LessonPanelMessage, LessonView } from '../../src/editor/protocol/index.ts';
 import { openChannel } from '../shared/channel.ts';
 import { addStyles } from '../shared/dom.ts';
+import { toPlainText } from '../shared/markdown.tsx';
 import { pageStyles } from '../shared/page-styles.ts';
 import { setLanguage, translate } from '../shared/translate.ts';
 import { LessonPage, type PageState } from './lesson-page.tsx';
@@ -35,7 +36,7 @@ function reduce(before: PageState, message: LessonHostMessage): PageState {
 function describeProgress(before: LessonView, { step }: LessonView): string {
   const news = step.checks
     .filter((check, index) => check.isPassed && before.step.checks[index]?.isPassed === false)
-    .map((check) => check.text);
+    .map((check) => toPlainText(check.text));
   if (step.isDone && !before.step.isDone) news.push(translate('Step done: {0}', step.title));
   return news.join('. ');
 }

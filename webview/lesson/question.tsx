@@ -24,6 +24,7 @@ export function Question({ step, question }: QuestionProps): JSX.Element {
             type="radio"
             name={`${step.id} ${question.id}`}
             checked={option.id === choice}
+            onKeyDown={(event) => handleOptionKey(event, event.currentTarget)}
             onChange={() => post({ type: 'choose', question: question.id, option: option.id })}
           />
           <span>
@@ -42,4 +43,17 @@ export function Question({ step, question }: QuestionProps): JSX.Element {
       )}
     </fieldset>
   );
+}
+
+const arrowOffsets: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
+
+/** A choice is graded at once, so arrow keys only move the focus. Enter answers, as Space does. */
+function handleOptionKey(event: KeyboardEvent, option: HTMLInputElement): void {
+  if (event.altKey || event.ctrlKey || event.metaKey) return;
+  if (event.key === 'Enter') option.click();
+  const offset = arrowOffsets[event.key];
+  if (offset === undefined) return;
+  event.preventDefault();
+  const options = [...(option.closest('fieldset')?.querySelectorAll('input') ?? [])];
+  options.at((options.indexOf(option) + offset) % options.length)?.focus();
 }

@@ -7,16 +7,16 @@ import { CommandLine } from './commands.tsx';
 type Guess = NonNullable<LessonStepView['guess']>;
 
 /** What the learner expected, and what that was about. */
-export const Expectation = ({ about, text }: { readonly about: string; readonly text: string }): JSX.Element => (
+export const Expectation = ({ guess }: { readonly guess: Guess }): JSX.Element => (
   <p class="said">
     <span>
-      <InlineMarkdown text={about} />
+      <InlineMarkdown text={questionOf(guess)} />
     </span>{' '}
     <span>
       {translate('You expected')}
       {': '}
       <strong>
-        <InlineMarkdown text={text} />
+        <InlineMarkdown text={guess.text} />
       </strong>
     </span>
   </p>
@@ -30,7 +30,7 @@ export function Result({ step: { guess, result = '', ownCommands } }: { readonly
       {guess && (
         <>
           <h2>{guess.isRight ? translate('As you expected') : translate('Not quite what you expected')}</h2>
-          <Expectation about={questionOf(guess)} text={guess.text} />
+          <Expectation guess={guess} />
           <Markdown text={guess.reply} />
         </>
       )}

@@ -12,6 +12,7 @@ const asking: readonly LessonPanelMessage['type'][] = ['choose', 'write', 'compa
 const replyMsMax = 1000;
 /** A text counts as seen when this much of it is in sight: about six lines. */
 const seenPx = 150;
+const scrollMarginPx = 16;
 
 /** Returns `send`, changed so that the reply to a learner's action is scrolled into sight. */
 export function useRepliesInSight(scroller: Scroller, send: Post): Post {
@@ -20,7 +21,11 @@ export function useRepliesInSight(scroller: Scroller, send: Post): Post {
   useLayoutEffect(() => {
     const replies = [...(scroller.current?.querySelectorAll('.reply, .hint, .result') ?? [])];
     if (performance.now() - askedAtMs.current < replyMsMax)
-      replies.findLast((reply) => !known.current.includes(reply))?.scrollIntoView({ block: 'nearest' });
+      reveal(
+        scroller,
+        replies.findLast((reply) => !known.current.includes(reply)),
+        'nearest',
+      );
     known.current = replies;
   });
   return (message) => {
@@ -62,16 +67,25 @@ export function useReadOn(scroller: Scroller, isDone: boolean): ReadOn {
   });
   return {
     hasMore,
-    showMore: () => nextBelow()?.scrollIntoView({ block: 'center' }),
+    showMore: () => reveal(scroller, nextBelow(), 'nearest'),
     leadToNext() {
       const unseen = nextBelow();
       if (unseen === undefined) return false;
       ledTo.add(unseen);
-      unseen.scrollIntoView({ block: 'start' });
+      reveal(scroller, unseen, 'start');
       look();
       return true;
     },
   };
+}
+
+/** Scrolls only the step. `scrollIntoView` would also shift VS Code's frame around the page by a few pixels. */
+function reveal({ current: page }: Scroller, node: Element | undefined, block: 'start' | 'nearest'): void {
+  if (page === null || node === undefined) return;
+  const [box, visible] = [node.getBoundingClientRect(), page.getBoundingClientRect()];
+  const toTop = box.top - visible.top - scrollMarginPx;
+  const toBottom = box.bottom - visible.bottom + scrollMarginPx;
+  page.scrollBy(0, block === 'start' ? toTop : Math.min(toTop, Math.max(toBottom, 0)));
 }
 
 function isBelow(node: Element, page: Element): boolean {

@@ -34,7 +34,7 @@ export function Step({ step, kind }: StepProps): JSX.Element {
         <h1 tabIndex={-1}>{step.title}</h1>
         {type !== 'recap' && <span class="type">{typeNames[kind ?? type]()}</span>}
       </div>
-      {guess && <Expectation about={guess.title} text={guess.text} />}
+      {guess && !step.isDone && <Expectation guess={guess} />}
       <Markdown text={step.body} />
       {picture && type === 'predict' && <Picture {...picture} />}
       {step.asks.map((ask) => (

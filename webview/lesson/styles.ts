@@ -1,6 +1,6 @@
 /** The lesson panel's style sheet; all colours are VS Code's. */
 export const lessonStyles = `
-body { --side: max(20px, (100vw - 560px) / 2); --gap: 10px; line-height: 1.5; }
+body { --side: max(20px, (100vw - 560px) / 2); --gap: 8px; line-height: 1.5; }
 body:lang(ko) { line-height: 1.6; }
 p, ul, ol, blockquote, pre, .row { margin-bottom: var(--gap); }
 header { flex: none; padding: 4px var(--side) 0; }
@@ -15,7 +15,7 @@ header { flex: none; padding: 4px var(--side) 0; }
 .bar button::after { content: ""; display: block; height: 4px; border-radius: 1px; background: var(--line); }
 .bar .done::after { background: var(--vscode-foreground); opacity: 0.55; }
 .bar [aria-current]::after { background: var(--vscode-focusBorder); opacity: 1; height: 6px; }
-.bar [aria-disabled=true] { cursor: default; }
+.bar :disabled { cursor: default; }
 main { position: relative; flex: 1; overflow: auto; padding: 4px var(--side) 0; }
 .way-choice { display: flex; flex-wrap: wrap; align-items: center; gap: 4px; margin: 2px 0 12px; font-size: 13px; }
 .way-choice span { margin-right: 6px; }
@@ -34,7 +34,8 @@ blockquote { border-left: 2px solid var(--line); padding-left: 12px; }
 .notice:empty { display: none; }
 .notice p { margin: 0 0 8px; }
 .error { color: var(--vscode-errorForeground); }
-.said { display: flex; flex-wrap: wrap; gap: 0 8px; border-left: 2px solid var(--line); padding: 0 0 0 10px; color: var(--vscode-descriptionForeground); font-size: 13px; }
+.said > :first-child { margin-right: 4px; }
+.said { line-height: 1.4; border-left: 2px solid var(--line); padding: 0 0 0 10px; color: var(--vscode-descriptionForeground); font-size: 13px; }
 .said strong { color: var(--vscode-foreground); font-weight: 600; }
 fieldset { border: 0; margin: 0 0 var(--gap); padding: 0; min-width: 0; }
 fieldset > p { margin: 8px 0 0; }
@@ -57,11 +58,12 @@ textarea { height: 60px; resize: vertical; }
 .command { display: flex; align-items: center; gap: 8px; margin: 0 0 4px; padding: 2px 3px 2px 10px; min-height: 30px; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-textCodeBlock-background); }
 .commands { margin: 0 0 var(--gap); }
 main .button { min-height: 26px; padding: 0 12px; font-size: 13px; }
-.command code { flex: 1; min-width: 0; background: none; padding: 0; font-size: 13px; line-height: 1.4; }
-.command:has(.own) { border-style: dashed; background: none; color: var(--vscode-descriptionForeground); font-size: 13px; }
+.command code { flex: 1; min-width: 0; background: none; font-size: 13px; line-height: 1.4; }
+.command:has(.own) { min-height: 24px; border: 0; background: none; color: var(--vscode-descriptionForeground); font-size: 13px; }
 .command .button { flex: none; min-height: 24px; padding: 0 10px; background: var(--vscode-editor-background); }
 .command + .row { margin-top: 6px; }
-code span { display: inline-block; max-width: 100%; }
+.command-line span { display: inline-block; max-width: 100%; text-indent: 0; }
+:is(.command, .lesson-summary) .command-line { display: block; padding: 0 0 0 2ch; text-indent: -2ch; }
 .field .row, .field .hint { margin: 6px 0 0; }
 .checklist { flex: none; max-height: 45vh; overflow: auto; position: relative; padding: 6px var(--side); border-top: 1px solid var(--line); background: var(--vscode-editorWidget-background); }
 .checklist.held-up { box-shadow: inset 3px 0 var(--vscode-charts-yellow); }
@@ -84,9 +86,11 @@ code span { display: inline-block; max-width: 100%; }
 .ways ol { padding-left: 22px; }
 .lesson-summary h2 { margin: 0 0 2px; }
 .lesson-summary ul { padding: 4px 10px; border-radius: 3px; background: var(--vscode-textCodeBlock-background); list-style: none; }
-.lesson-summary li { display: flex; flex-wrap: wrap; align-items: baseline; column-gap: 12px; padding: 2px 0; font-size: 12px; }
-.lesson-summary li code { min-width: 0; padding: 0; background: none; font-size: 12px; }
-.lesson-summary li .muted { margin-left: auto; }
+.lesson-summary li { padding: 3px 0; line-height: 1.4; }
+.lesson-summary li code { background: none; font-size: 12px; }
+.lesson-summary li .muted { font-size: 12px; }
+.lesson-summary .row { align-items: center; margin-bottom: 4px; }
+.lesson-summary .row h2 { flex: 1; }
 .lesson-summary pre { margin-top: 0; }
 .lesson-summary pre code { padding: 6px 10px; font-size: 12px; line-height: 1.35; }
 .note { min-height: 1px; }
@@ -108,7 +112,6 @@ figure .api { stroke: var(--vscode-focusBorder); stroke-width: 2; }
 figure .request { stroke: var(--app); stroke-width: 1.5; }
 figure .broken { stroke: var(--vscode-charts-red); }
 figure .gone { stroke-dasharray: 4 3; }
-.reply, .hint, .result, .today, figure { scroll-margin: 16px; }
 .result { border-top: 1px solid var(--line); margin-top: 12px; padding-top: 10px; }
 .vscode-high-contrast .bar button:not(.done, [aria-current])::after { height: 1px; }
 footer { flex: none; border-top: 1px solid var(--line); padding: 7px var(--side); }

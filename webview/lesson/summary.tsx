@@ -1,9 +1,10 @@
 import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
 import type { LessonSummaryView } from '../../src/editor/protocol/index.ts';
 import { Markdown } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
 import { CommandLine } from './commands.tsx';
-import { PostButton } from './post.tsx';
+import { PostButton, usePost } from './post.tsx';
 
 /** The last page of a finished lesson. */
 export function Summary({ definition, atWork, file, commands, page }: LessonSummaryView): JSX.Element {
@@ -26,15 +27,29 @@ export function Summary({ definition, atWork, file, commands, page }: LessonSumm
         </p>
       )}
       {commands.length > 0 && <CommandList commands={commands} />}
-      {file && (
-        <>
-          <h2>{file.name}</h2>
-          <pre>
-            <code>{file.content}</code>
-          </pre>
-        </>
-      )}
+      {file && <ExampleFile {...file} />}
     </article>
+  );
+}
+
+function ExampleFile({ name, content }: NonNullable<LessonSummaryView['file']>): JSX.Element {
+  const post = usePost();
+  useEffect(() => post({ type: 'createSummaryFile' }), [name]);
+  return (
+    <>
+      <div class="row">
+        <h2>{name}</h2>
+        <PostButton name="open-example" message={{ type: 'openSummaryFile' }}>
+          {translate('Open {0}', name)}
+        </PostButton>
+        <PostButton name="copy-example" message={{ type: 'copySummaryFile' }}>
+          {translate('Copy')}
+        </PostButton>
+      </div>
+      <pre>
+        <code>{content}</code>
+      </pre>
+    </>
   );
 }
 
@@ -44,8 +59,8 @@ const CommandList = ({ commands }: Pick<LessonSummaryView, 'commands'>) => (
     <ul>
       {commands.map(({ run, purpose }, index) => (
         <li key={index}>
+          {purpose !== '' && <div class="muted"># {purpose}</div>}
           <CommandLine command={run} />
-          <span class="muted">{purpose}</span>
         </li>
       ))}
     </ul>

@@ -24,6 +24,21 @@ export const InlineMarkdown = ({ text }: { readonly text: string }): JSX.Element
   <>{Lexer.lexInline(text).map(renderInline)}</>
 );
 
+/** One line of Markdown without its markup, for a screen reader. */
+export const toPlainText = (text: string): string => Lexer.lexInline(text).map(plainTextOf).join('');
+
+function plainTextOf(token: Token): string {
+  const { tokens, text = ' ' } = token as Partial<Tokens.Text>;
+  return tokens?.map(plainTextOf).join('') ?? text;
+}
+
+/** A longer word of code may not fit on a line, so it is allowed to break. */
+const unbrokenLengthMax = 24;
+
+/** Browsers break lines after a hyphen, which would tear a flag such as `-n` apart. */
+const renderCodeWord = (word: string): ComponentChild =>
+  word.includes('-') && word.length <= unbrokenLengthMax ? <span class="unbroken">{word}</span> : word;
+
 const wordsOf = (token: Token) => ((token as Tokens.Text).tokens ?? [token]).map(renderInline);
 
 function renderBlock(token: Token): ComponentChild {
@@ -62,7 +77,7 @@ function renderInline(token: Token): ComponentChild {
     case 'em':
       return <em>{wordsOf(token)}</em>;
     case 'codespan':
-      return <code>{(token as Tokens.Codespan).text}</code>;
+      return <code>{(token as Tokens.Codespan).text.split(/( )/).map(renderCodeWord)}</code>;
     case 'br':
       return <br />;
     case 'link':

@@ -20,9 +20,10 @@ input[type=text], textarea { display: block; width: 100%; font: inherit; color: 
 .button:hover { background: var(--vscode-button-secondaryHoverBackground, var(--vscode-button-secondaryBackground)); }
 .button.primary { color: var(--vscode-button-foreground); background: var(--vscode-button-background); border-color: var(--vscode-contrastBorder, var(--vscode-button-border, transparent)); }
 .button.primary:hover:not([aria-disabled=true]) { background: var(--vscode-button-hoverBackground, var(--vscode-button-background)); }
-.button[aria-disabled=true] { color: var(--vscode-descriptionForeground); background: none; border: 1px dashed var(--line); }
+.button[aria-disabled=true] { color: var(--vscode-disabledForeground); background: none; border: 1px dashed currentColor; cursor: default; }
 .button.offered { border-color: var(--vscode-focusBorder); }
 .link { display: inline; color: var(--vscode-textLink-foreground); overflow-wrap: anywhere; }
 .link:hover { text-decoration: underline; }
+.unbroken { white-space: nowrap; }
 .sr-only { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap; }
 `;

@@ -176,6 +176,10 @@ const fromPanel = {
   openCourse: {},
   openRecord: {},
   saveSummaries: {},
+  /** The summary is shown, and its commands need its file in the terminal's folder. */
+  createSummaryFile: {},
+  openSummaryFile: {},
+  copySummaryFile: {},
   openPractice: {},
   nextExercise: {},
   copyCode: {},

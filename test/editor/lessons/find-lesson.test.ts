@@ -2,9 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { lessonsFolder, readCourseFile } from '../../../scripts/lesson/course.ts';
 import { hoverContents } from '../../../src/editor/extension/lessons/glossary-hover.ts';
+import { toLessonView } from '../../../src/editor/extension/lessons/lesson-view.ts';
 import { readManifestLine } from '../../../src/editor/extension/lessons/manifest-line.ts';
 import { commandLink } from '../../../src/editor/extension/ui/command-link.ts';
-import { isBrokenCluster, parseTopics } from '../../../src/editor/lessons/index.ts';
+import { isBrokenCluster, noProgress, parseTopics, stateWithoutCluster } from '../../../src/editor/lessons/index.ts';
 import type { CourseView, DocumentSectionView } from '../../../src/editor/protocol/index.ts';
 import { builtinResources } from '../../../src/kubernetes/api/index.ts';
 import { searchCourse } from '../../../webview/course/search.ts';
@@ -157,4 +158,18 @@ describe('the documents on the course map', () => {
       'many-containers/by-hand false',
     ]);
   });
+});
+
+it('no checklist is complete while its step has an unanswered question', () => {
+  const options = { ...sources.en, allButtons: false, terminalNotice: undefined };
+  const openRows = lessons.flatMap((lesson) =>
+    lesson.steps
+      .filter(({ checks, questions, asks }) => checks.length > 0 && questions.length > 0 && asks.length === 0)
+      .map((step) => {
+        const results = new Map(step.checks.map(({ id }) => [id, { passed: true }]));
+        const view = toLessonView({ ...stateWithoutCluster(lesson, noProgress), step, results }, options);
+        return view.step.checks.find(({ isPassed }) => !isPassed)?.text;
+      }),
+  );
+  expect(new Set(openRows)).toEqual(new Set(['Choose an answer.']));
 });

@@ -27,7 +27,7 @@ commands: [ls, { run: pwd, purpose: Where }]
 page: https://kubernetes.io/`);
     const lessons = [
       { title: 'Pods', summary, note: '' },
-      { title: 'None', summary: undefined, note: 'Mine' },
+      { title: 'None', summary: undefined, sentences: ['I think so.'], note: 'Mine' },
       { title: 'Bad', summary: new Error('line 1'), note: ' ' },
     ];
     expect(formatSummaries(lessons, untranslated).split('\n\n')).toEqual([
@@ -41,6 +41,8 @@ page: https://kubernetes.io/`);
       'Official documentation: <https://kubernetes.io/>',
       '## None',
       'This lesson has no summary.',
+      '### In my own words',
+      '```text\nI think so.\n```',
       '### My notes',
       '```text\nMine\n```',
       '## Bad',

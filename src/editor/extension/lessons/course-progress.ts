@@ -4,6 +4,7 @@ import * as vscode from 'vscode';
 import {
   formatProgressFile,
   isLessonDone,
+  keyOf,
   mergeProgress,
   noProgress,
   parseProgressFile,
@@ -15,6 +16,7 @@ import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import type { Practice } from '../practice/practice.ts';
 import type { PracticeStore } from '../practice/practice-store.ts';
 import { agrees } from '../ui/ask.ts';
+import { editorColumn } from '../ui/editor-column.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { showWarning } from '../ui/notifications.ts';
 import { escapeHtml } from '../ui/panel.ts';
@@ -50,7 +52,7 @@ export async function printRecords(records: readonly LessonRecord[]): Promise<vo
   if (uri !== undefined && vscode.env.remoteName === undefined) await vscode.env.openExternal(uri);
 }
 
-/** Saves the summaries and notes of all finished lessons in a Markdown file that the user chooses. */
+/** Saves the summaries and notes of all finished lessons in a Markdown file that the user chooses, and opens it. */
 export async function saveSummaries(library: LessonLibrary): Promise<void> {
   const finished = (await library.lessons()).filter((lesson) => isLessonDone(lesson, library.progressOf(lesson.id)));
   if (finished.length === 0) return void showWarning(t('There are no summaries to save yet. Finish a lesson first.'));
@@ -58,9 +60,11 @@ export async function saveSummaries(library: LessonLibrary): Promise<void> {
     title: lesson.title,
     // A mistake in one teacher's summary must not cost the learner all the others.
     summary: await library.summaryOf(lesson).catch((error: unknown) => new Error(sayReadError(error))),
+    sentences: lesson.steps.flatMap((step) => library.progressOf(lesson.id).texts[keyOf(step, '')] ?? []),
     note: library.progressOf(lesson.id).note,
   }));
-  await saveAs('drydock-summaries.md', formatSummaries(await Promise.all(sections), t));
+  const uri = await saveAs('drydock-summaries.md', formatSummaries(await Promise.all(sections), t));
+  if (uri !== undefined) await vscode.window.showTextDocument(uri, { viewColumn: editorColumn(), preview: false });
 }
 
 /** Saves progress, answers and notes in a file that the user chooses. */

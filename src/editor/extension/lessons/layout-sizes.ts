@@ -23,10 +23,10 @@ const lessonShare = 0.385;
 const lessonWidthMin = 400;
 /** A lesson's text is at most 560 px wide. */
 const lessonWidthMax = 610;
-const terminalShare = 0.28;
-const terminalRowsMin = 9;
+const terminalShare = 0.32;
+const terminalRowsMin = 11;
 /** The terminal's tab and margins. */
-const terminalFramePx = 48;
+const terminalFramePx = 54;
 
 /** Any layout that shows both the width and the height of the editor area to `areaOf`. */
 export const probeLayout: EditorLayout = {
@@ -63,3 +63,14 @@ export const withoutRows = ({ orientation, groups }: EditorLayout): EditorLayout
   orientation,
   groups: groups.map(({ size = 0 }) => ({ size })),
 });
+
+/** A lesson's layout with one or two groups below the graph. Undefined if the learner has made another layout. */
+export function withTerminalGroups(layout: EditorLayout, count: 1 | 2): EditorLayout | undefined {
+  const [lesson, right] = layout.groups;
+  const [graph, terminals] = right?.groups ?? [];
+  if (layout.orientation !== 0 || !lesson || !graph || !terminals) return undefined;
+  if (countGroups(layout) !== 2 + countGroups(terminals)) return undefined;
+  const half = { size: (right?.size ?? 0) / 2 };
+  const row = { size: terminals.size ?? 0, ...(count === 2 && { groups: [half, half] }) };
+  return { ...layout, groups: [lesson, { ...right, groups: [graph, row] }] };
+}

@@ -4,10 +4,13 @@ import { formatCode, recipeOfLesson } from '../../practice/index.ts';
 import type { Commands } from '../command-ids.ts';
 import type { Parts } from '../parts.ts';
 import { readSettings } from '../settings.ts';
-import { t } from '../ui/l10n.ts';
+import { currentLanguage, t } from '../ui/l10n.ts';
 import { welcomedKey } from '../welcome/welcomed-key.ts';
 import { saveSummaries } from './course-progress.ts';
 import { createWorkspaceLesson } from './workspace-lessons.ts';
+
+const isInUserLanguage = (keyword: string): boolean =>
+  currentLanguage().language === 'ko' || !/\p{sc=Hangul}/u.test(keyword);
 
 /** A keyword, with its name in the user's language if the glossary has one. */
 function withTranslation(keyword: string, glossary: readonly Term[]): string {
@@ -30,7 +33,9 @@ export function lessonCommands({
   const pickLesson = async (): Promise<string | undefined> => {
     const [lessons, glossary, topics] = await Promise.all([library.lessons(), library.glossary(), library.topics()]);
     const topicsOf = (id: string) =>
-      [...keywordsOf(topics, id), id.replaceAll('-', ' ')].map((keyword) => withTranslation(keyword, glossary));
+      [...keywordsOf(topics, id), id.replaceAll('-', ' ')]
+        .filter(isInUserLanguage)
+        .map((keyword) => withTranslation(keyword, glossary));
     return (
       await vscode.window.showQuickPick(
         lessons.map((lesson) => ({

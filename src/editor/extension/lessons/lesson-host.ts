@@ -43,6 +43,7 @@ import { createLessonReach } from './lesson-reach.ts';
 import { SceneError } from './lesson-scene.ts';
 import { toLessonView } from './lesson-view.ts';
 import {
+  createSummaryFile,
   isDoneWithFile,
   openLessonFile,
   openScratchFile,
@@ -285,10 +286,18 @@ export class LessonHost {
     this.shown = shown;
     this.page.post({ type: 'lesson', lesson: view });
     this.point(view.step);
+    this.arrangeTerminals().catch((error: unknown) => this.fail(error));
     const { step, progress } = this.state();
     const scope = isLessonDone(this.lesson, progress) ? undefined : scopeOf(this.lesson);
     if (view.obstacle?.button === undefined) this.hide(riddleOf(this.lesson, view.step, step), keptDownBy(step), scope);
     else this.hide(undefined, []);
+  }
+
+  /** A step whose command keeps running shows two terminals. Other steps need the full width for kubectl's tables. */
+  private async arrangeTerminals(): Promise<void> {
+    const { layout, terminal } = this.tools;
+    if (this.state().step.commands.some(({ keepsRunning }) => keepsRunning)) layout.splitNewTerminals();
+    else if (await layout.joinTerminals()) terminal.revealIdle(this.lesson.id);
   }
 
   /** Keeps the open step's answer out of all views and the editor. Hides the repairs of the nodes in keptDown. */
@@ -300,6 +309,7 @@ export class LessonHost {
   private point(step: LessonStepView): void {
     const { session } = this.tools.cluster;
     const { lesson, progress } = this.state();
+    if (progress.isCleanedUp) return this.tools.graph.point(pointNowhere);
     const refOf = (id: string) => refOfFound(progress.found[id], session?.discovery);
     const hidesFaults = isBrokenCluster(lesson) && riddleOf(lesson, step, this.state().step) !== undefined;
     const [namespace, ...moreNamespaces] = lessonNamespaces(lesson);
@@ -349,6 +359,10 @@ export class LessonHost {
         return void vscode.commands.executeCommand('drydock.openCourse', 'record');
       case 'saveSummaries':
         return void vscode.commands.executeCommand('drydock.saveSummaries');
+      case 'createSummaryFile':
+      case 'openSummaryFile':
+      case 'copySummaryFile':
+        return this.handleSummaryFile(message.type);
       case 'openPractice':
         return void vscode.commands.executeCommand('drydock.practise');
       case 'nextExercise':
@@ -404,6 +418,22 @@ export class LessonHost {
       case 'openLink':
         return void vscode.env.openExternal(vscode.Uri.parse(message.url, true));
     }
+  }
+
+  private async handleSummaryFile(action: `${'create' | 'open' | 'copy'}SummaryFile`): Promise<void> {
+    const { tools, lesson, panel } = this;
+    const file = this.summaries.get(lesson)?.file;
+    if (file === undefined) return;
+    if (action === 'copySummaryFile') {
+      await vscode.env.clipboard.writeText(`${file.content}\n`);
+      return tell(t('Copied: {0}', file.name));
+    }
+    const uri = await createSummaryFile(tools, lesson, file);
+    if (action === 'createSummaryFile') return;
+    // The clean-up has moved the terminal out of the file's folder.
+    if (this.state().progress.isCleanedUp) await tools.terminal.open(await terminalPlaceOf(tools, lesson));
+    await tools.layout.makeRoomAboveTerminal();
+    await vscode.window.showTextDocument(uri, { viewColumn: columnBeside(panel.viewColumn), preview: false });
   }
 
   private async copyCode(): Promise<void> {

@@ -28,7 +28,7 @@ export interface LessonPanel extends Disposable {
   restore(panel: vscode.WebviewPanel): Promise<void>;
   /** Resolves when the user's layout is back. The lesson ends at once. */
   close(): Promise<void>;
-  /** The terminal of the lesson in sight, if that has a namespace of its own and the lab is not stopped. */
+  /** The terminal of the lesson in sight, if that still has a namespace of its own and the lab is not stopped. */
   terminalPlace(): Promise<TerminalPlace | undefined>;
   /** Call this when the lessons have changed, or their language. */
   retell(): Promise<void>;
@@ -100,7 +100,10 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPan
       else adopt(restorePanel(tools, panel), lesson);
     },
     terminalPlace: async () =>
-      host?.panel.visible && host.lesson.namespace !== 'default' && cluster.state !== 'stopped'
+      host?.panel.visible &&
+      host.lesson.namespace !== 'default' &&
+      !library.progressOf(host.lesson.id).isCleanedUp &&
+      cluster.state !== 'stopped'
         ? terminalPlaceOf(tools, host.lesson)
         : undefined,
     async close() {

@@ -113,9 +113,10 @@ function toStepView(state: LessonState, { allButtons, glossary, terminalNotice }
   const { lesson, step, progress } = state;
   const isDone = progress.doneSteps.includes(step.id);
   const checks = checkViews(state, isDone);
-  // Without a row of its own, the list would look complete.
-  const isHeld = !isDone && checks.length > 0 && isHeldByKeep(step, state.results);
   const gap = gapText(gapOf(step, progress));
+  // Without a row for what else holds the step up, the list would look complete.
+  const looksComplete = !isDone && checks.length > 0 && checks.every(({ isPassed }) => isPassed);
+  const remaining = isHeldByKeep(step, state.results) ? t('The note above is dealt with') : gap;
   const advice = adviceOf(step, state.results).map(({ text }) => text);
   const guess = guessOf(lesson, state);
   /** The hidden command of a repair is its answer, so it never gets a button. */
@@ -143,7 +144,7 @@ function toStepView(state: LessonState, { allButtons, glossary, terminalNotice }
     terminalNotice,
     needsSecondTerminal: step.commands.some((command) => command.keepsRunning && isTyped(command)),
     files: step.files.filter((file) => !step.body.includes(`](${file}`)),
-    checks: isHeld ? [...checks, { id: '', text: t('The note above is dealt with'), isPassed: false }] : checks,
+    checks: looksComplete && remaining ? [...checks, { id: '', text: remaining, isPassed: false }] : checks,
     ...(step.compare === undefined
       ? {}
       : {

@@ -1,7 +1,8 @@
 import { writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import type { Lesson } from '../../lessons/index.ts';
+import type { Lesson, LessonSummary } from '../../lessons/index.ts';
 import { ProtocolError } from '../../../formats/messages/index.ts';
 import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import type { TerminalPlace } from '../terminal/terminal-tab.ts';
@@ -18,7 +19,10 @@ export interface Workplace {
   readonly library: LessonLibrary;
 }
 
-/** A terminal in the lesson's folder and namespace. Writes its kubeconfig if that is missing. */
+/**
+ * A terminal in the lesson's folder and namespace. Writes its kubeconfig if that is missing. After the clean-up that
+ * namespace is gone, so the terminal gets the lab's kubeconfig.
+ */
 export async function terminalPlaceOf(
   { cluster, library }: Workplace,
   lesson: Lesson,
@@ -26,8 +30,9 @@ export async function terminalPlaceOf(
 ): Promise<TerminalPlace> {
   const folder = await library.folderOf(lesson);
   const { kubeconfigPath } = await cluster.start();
-  const kubeconfig = await lessonKubeconfig(folder, lesson.namespace, kubeconfigPath);
-  return { ...which, lesson: { id: lesson.id, folder }, folder: terminalFolderOf(lesson, folder), kubeconfig };
+  const place = { ...which, lesson: { id: lesson.id, folder }, folder: terminalFolderOf(lesson, folder) };
+  if (library.progressOf(lesson.id).isCleanedUp) return place;
+  return { ...place, kubeconfig: await lessonKubeconfig(folder, lesson.namespace, kubeconfigPath) };
 }
 
 /** Saves the learner's changes to the lesson's files, so that a command reads what the editor shows. */
@@ -60,6 +65,17 @@ export async function openScratchFile(
   const file = path.join(await library.folderOf(lesson), scratchFile);
   await writeFile(file, '', { flag: 'a' });
   await vscode.window.showTextDocument(vscode.Uri.file(file), { viewColumn, preview: false });
+}
+
+/** Writes a summary's file into the terminal's folder, and returns its URI. An existing file is kept as it is. */
+export async function createSummaryFile(
+  { library }: Pick<Workplace, 'library'>,
+  lesson: Lesson,
+  { name, content }: NonNullable<LessonSummary['file']>,
+): Promise<vscode.Uri> {
+  const file = path.join(terminalFolderOf(lesson, await library.folderOf(lesson)), name);
+  if (!existsSync(file)) await writeFile(file, `${content}\n`);
+  return vscode.Uri.file(file);
 }
 
 /** Closes the saved files of a lesson. Once its namespace is gone, the editor would mark them as wrong. */

@@ -6,17 +6,24 @@ export interface FinishedLesson {
   readonly title: string;
   /** An Error if it could not be read. */
   readonly summary: LessonSummary | Error | undefined;
+  /** What the learner has written in the steps that ask for an explanation. */
+  readonly sentences?: readonly string[];
   readonly note: string;
 }
 
-/** One Markdown document with a section for each lesson. Notes are kept verbatim, in code blocks. */
+/** One Markdown document with a section for each lesson. The learner's texts are kept verbatim, in code blocks. */
 export function formatSummaries(lessons: readonly FinishedLesson[], text: Translate): string {
-  const blocks = lessons.flatMap(({ title, summary, note }) => [
+  const blocks = lessons.flatMap(({ title, summary, sentences = [], note }) => [
     `## ${title}`,
     ...summaryBlocks(summary, text),
-    ...(note.trim() === '' ? [] : [`### ${text('My notes')}`, codeBlock('text', note.trimEnd())]),
+    ...verbatimSection(text('In my own words'), sentences.join('\n\n')),
+    ...verbatimSection(text('My notes'), note),
   ]);
   return `${[`# Drydock: ${text('Lesson summaries')}`, ...blocks].join('\n\n')}\n`;
+}
+
+function verbatimSection(heading: string, content: string): readonly string[] {
+  return content.trim() === '' ? [] : [`### ${heading}`, codeBlock('text', content.trimEnd())];
 }
 
 function summaryBlocks(summary: FinishedLesson['summary'], text: Translate): readonly string[] {

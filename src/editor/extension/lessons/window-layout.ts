@@ -14,6 +14,7 @@ import {
   lessonLayout,
   probeLayout,
   withoutRows,
+  withTerminalGroups,
 } from './layout-sizes.ts';
 
 /** The parts around the editor area. None of these commands writes a setting. */
@@ -32,7 +33,7 @@ interface OwnLayout {
   readonly graphColumn: vscode.ViewColumn | undefined;
 }
 
-const { One, Two, Three } = vscode.ViewColumn;
+const { One, Two, Three, Four } = vscode.ViewColumn;
 const run = (command: string, ...args: readonly unknown[]) => vscode.commands.executeCommand(command, ...args);
 const getLayout = () => vscode.commands.executeCommand<EditorLayout>('vscode.getEditorLayout');
 const setLayout = (layout: EditorLayout) => run('vscode.setEditorLayout', layout);
@@ -47,6 +48,7 @@ export class WindowLayout implements Disposable {
   private readonly mutex = createTurns();
   /** The terminal that the user's panel showed. */
   private ownTerminal: vscode.Terminal | undefined;
+  private splitsTerminals = false;
 
   constructor(tools: WindowLayout['tools']) {
     this.tools = tools;
@@ -97,12 +99,25 @@ export class WindowLayout implements Disposable {
   makeRoomAboveTerminal(): Promise<void> {
     return this.mutex(async () => {
       const { all } = vscode.window.tabGroups;
-      if (!this.isInPlace || all.length !== 2 || !all[1]?.tabs.every(isTerminalTab)) return;
+      const hasOnlyTerminals = all.slice(1).every(({ tabs }) => tabs.length > 0 && tabs.every(isTerminalTab));
+      if (!this.isInPlace || all.length === 1 || !hasOnlyTerminals) return;
       await run('workbench.action.focusSecondEditorGroup');
       await run('workbench.action.newGroupAbove');
       await this.splitRightSide();
       await run('workbench.action.focusFirstEditorGroup');
     });
+  }
+
+  /** Until `joinTerminals`, a second terminal opens beside the first one. */
+  splitNewTerminals(): void {
+    this.splitsTerminals = true;
+  }
+
+  /** Makes the terminals tabs of one group again. Resolves to false if they were not split. */
+  async joinTerminals(): Promise<boolean> {
+    if (!this.splitsTerminals) return false;
+    this.splitsTerminals = false;
+    return this.mutex(async () => this.isInPlace && vscode.window.tabGroups.all.length === 4 && setTerminalGroups(1));
   }
 
   /** Gives the user's layout back without waiting for VS Code to report that the lesson's tab has closed. */
@@ -132,12 +147,13 @@ export class WindowLayout implements Disposable {
     if (!this.isInPlace) return undefined;
     const { all } = vscode.window.tabGroups;
     const known = all.findLast(({ viewColumn, tabs }) => viewColumn !== One && tabs.some(isTerminalTab));
+    if (this.splitsTerminals && known?.viewColumn === Three && (await setTerminalGroups(2))) return Four;
     if (known !== undefined) return known.viewColumn;
     if (all.length === 1) {
       await setLayout(withoutRows(lessonLayout(areaOf(await getLayout()), 0)));
       return Two;
     }
-    if (all.length > 2) return all.at(-1)?.viewColumn;
+    if (all.length > 2) return (all.slice(2).find(({ tabs }) => tabs.length === 0) ?? all.at(-1))?.viewColumn;
     await this.splitRightSide();
     return Three;
   }
@@ -200,6 +216,13 @@ async function closeBars(): Promise<{ readonly closed: readonly Bar[]; readonly 
     before = after;
   }
   return { closed, area: before };
+}
+
+/** Resolves to false, and changes nothing, if the learner has rearranged the groups. */
+async function setTerminalGroups(count: 1 | 2): Promise<boolean> {
+  const layout = withTerminalGroups(await getLayout(), count);
+  if (layout !== undefined) await setLayout(layout);
+  return layout !== undefined;
 }
 
 /** Closes a panel by its tab. After a reload, a hidden tab has no panel yet. */

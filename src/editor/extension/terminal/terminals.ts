@@ -99,6 +99,12 @@ export class Terminals implements Disposable {
     return tab !== undefined;
   }
 
+  /** Brings a lesson's terminal that is at its prompt to the front, and leaves the focus where it is. */
+  revealIdle(lessonId: string): void {
+    const idle = this.tabs.findLast(({ place, queue }) => place.lesson?.id === lessonId && queue.running === undefined);
+    idle?.terminal.show(true);
+  }
+
   /** Closes the terminals of all lessons but this one, if any. A command there would go to the wrong namespace. */
   leaveOtherLessons(lessonId: string | undefined): void {
     for (const tab of this.tabs) {

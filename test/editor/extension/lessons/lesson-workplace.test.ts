@@ -1,11 +1,20 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import * as vscode from 'vscode';
+import {
+  lessonLayout,
+  withoutRows,
+  withTerminalGroups,
+} from '../../../../src/editor/extension/lessons/layout-sizes.ts';
 import type { LessonLibrary } from '../../../../src/editor/extension/lessons/lesson-library.ts';
 import {
   closeLessonFiles,
+  createSummaryFile,
   isDoneWithFile,
   showsOneOf,
+  terminalPlaceOf,
 } from '../../../../src/editor/extension/lessons/lesson-workplace.ts';
 import type { Lesson } from '../../../../src/editor/lessons/index.ts';
 
@@ -37,4 +46,29 @@ it('leaving a lesson closes its saved files, and nothing else', async () => {
   const library = { folderOf: async () => '/jobs' } as unknown as LessonLibrary;
   await closeLessonFiles({ library }, { steps: [{ files: ['a.yaml', 'b.yaml'] }] } as unknown as Lesson);
   expect(close.mock.calls).toEqual([[[tabs[0]], true]]);
+});
+
+it('after the clean-up, a terminal no longer gets the kubeconfig of the deleted namespace', async () => {
+  const library = { folderOf: async () => '/jobs', progressOf: () => ({ isCleanedUp: true }) } as never;
+  const cluster = { start: async () => ({ kubeconfigPath: '/lab' }) } as never;
+  const place = await terminalPlaceOf({ cluster, library }, { id: 'jobs', title: 'Jobs', namespace: 'jobs' } as Lesson);
+  expect(place).toEqual({ name: 'Jobs', folder: '/jobs', lesson: { id: 'jobs', folder: '/jobs' } });
+});
+
+it('a summary’s file is created, and never overwritten', async () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-summary-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const library = { folderOf: async () => folder } as never;
+  for (const content of ['first', 'second'])
+    await createSummaryFile({ library }, {} as Lesson, { name: 'a.yaml', content });
+  expect(readFileSync(path.join(folder, 'a.yaml'), 'utf8')).toBe('first\n');
+});
+
+it('terminals split and join at the same height, but only in the lesson’s layout', () => {
+  const layout = lessonLayout({ width: 1300, height: 1000 }, 16, 500);
+  const split = withTerminalGroups(layout, 2);
+  expect(split?.groups[1]?.groups).toEqual([{ size: 680 }, { size: 320, groups: [{ size: 400 }, { size: 400 }] }]);
+  expect(split && withTerminalGroups(split, 1)).toEqual(layout);
+  for (const other of [withoutRows(layout), { ...layout, groups: [...layout.groups, {}] }])
+    expect(withTerminalGroups(other, 2)).toBeUndefined();
 });

@@ -65,7 +65,7 @@ async function setUp(setting: readonly [string, string] = ['terminal', 'system']
     vi.unstubAllEnvs();
     rmSync(folder, { recursive: true });
   });
-  const library = { folderOf: async () => folder } as never;
+  const library = { folderOf: async () => folder, progressOf: () => ({ isCleanedUp: false }) } as never;
   const lesson = { id: 'gitops', title: 'GitOps', namespace: 'gitops', repository: true } as never;
   return { terminals, folder, place: await terminalPlaceOf({ cluster, library }, lesson) };
 }
