@@ -128,6 +128,8 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await picture('44-lesson-finished');
   await lesson.getByRole('button', { name: 'Open pod.yaml' }).click();
   await page.locator('.view-line', { hasText: 'kind: Pod' }).waitFor();
+  await lesson.locator('[data-focus=clean]').click();
+  await page.locator('.tab', { hasText: 'kubectl port-forward' }).waitFor({ state: 'detached' });
 }
 
 /** Reads the pod's address in the terminal. */

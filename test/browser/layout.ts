@@ -96,14 +96,14 @@ const closeLesson = (page: Page) => page.locator('.tab', { hasText: title }).fir
 
 async function onLaptop(page: Page, own: Layout, step: Step): Promise<void> {
   const terminal = terminalOf(page);
-  await step('a lesson gets the full height, and the terminal eleven rows below the graph', async () => {
+  await step('a lesson gets the full height, and the terminal twelve rows below the graph', async () => {
     const lesson = await openLesson(page);
     await expectLayout(page, (layout) => [inFront(layout), layout.bars], [[title, graph, title], []]);
     await terminal.shows(/heal-and-scale \$$/);
     const size = await lesson.evaluate<typeof laptopPage>('({ width: innerWidth, height: innerHeight })');
     const offPx = Math.max(Math.abs(size.width - laptopPage.width), Math.abs(size.height - laptopPage.height));
     assert.ok(offPx <= 1, `the lesson has ${JSON.stringify(size)}`); // VS Code rounds
-    assert.equal(await page.locator('.terminal-wrapper .xterm-rows > div').count(), 11);
+    assert.equal(await page.locator('.terminal-wrapper .xterm-rows > div').count(), 12);
     await partsOf(page).picture('70-layout');
   });
   await step('files open above the terminal, and the graph comes back after kubectl edit', async () => {

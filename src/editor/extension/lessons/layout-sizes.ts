@@ -24,9 +24,9 @@ const lessonWidthMin = 400;
 /** A lesson's text is at most 560 px wide. */
 const lessonWidthMax = 610;
 const terminalShare = 0.32;
-const terminalRowsMin = 11;
+const terminalRowsMin = 12;
 /** The terminal's tab and margins. */
-const terminalFramePx = 54;
+const terminalFramePx = 38;
 
 /** Any layout that shows both the width and the height of the editor area to `areaOf`. */
 export const probeLayout: EditorLayout = {

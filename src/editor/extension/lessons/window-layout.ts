@@ -117,7 +117,16 @@ export class WindowLayout implements Disposable {
   async joinTerminals(): Promise<boolean> {
     if (!this.splitsTerminals) return false;
     this.splitsTerminals = false;
-    return this.mutex(async () => this.isInPlace && vscode.window.tabGroups.all.length === 4 && setTerminalGroups(1));
+    return this.mutex(async () => {
+      const { all } = vscode.window.tabGroups;
+      const tabCount = all.slice(2).flatMap(({ tabs }) => tabs).length;
+      if (!this.isInPlace || all.length !== 4 || !(await setTerminalGroups(1))) return false;
+      // VS Code ignores `show` and `dispose` of a terminal that has changed groups, until its tab has been in front.
+      await run('workbench.action.focusThirdEditorGroup');
+      for (let shown = 0; shown < tabCount; shown++) await run('workbench.action.nextEditorInGroup');
+      await run('workbench.action.focusFirstEditorGroup');
+      return true;
+    });
   }
 
   /** Gives the user's layout back without waiting for VS Code to report that the lesson's tab has closed. */
