@@ -1,15 +1,16 @@
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore, createLogFilter, withoutControls } from '../../../base/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
 import { type ClusterSession, podPath } from '../connection/session.ts';
 import { createTerminal } from '../terminal/terminal-dock.ts';
 import { editorColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import type { Texts } from '../ui/read-only-texts.ts';
+import { LogBatcher } from './log-batcher.ts';
 import type { PodContainer } from './pick-pod.ts';
 
-/** A log that is shown as a text keeps so many characters, and is drawn again at most this often. */
+/** A log that is shown as a text keeps so many characters. */
 const textLengthMax = 200_000;
-const refreshMs = 300;
 
 /** Text of ours in a terminal. It is dim, so that it looks different from the program's output. */
 export const dim = (text: string) => `\u001b[2m${withoutControls(text)}\u001b[0m\r\n`;
@@ -31,10 +32,21 @@ function followLog(
   onEnd: (why: string) => void,
 ): Disposable {
   const query = new URLSearchParams({ container, tailLines: '1000', follow: 'true' });
-  return transport.stream(`${podPath(pod.metadata)}/log?${query.toString()}`, {
-    onText,
-    onClose: (error) => onEnd(error === undefined ? t('(the log ends here)') : error.message),
-  });
+  const parts = new DisposableStore();
+  const skipNotice = t('(the log is too fast, so some lines are not shown)');
+  const batcher = parts.add(
+    new LogBatcher(realClock, (text, hasSkipped) => onText(hasSkipped ? `\n${skipNotice}\n${text}` : text)),
+  );
+  parts.add(
+    transport.stream(`${podPath(pod.metadata)}/log?${query.toString()}`, {
+      onText: (text) => batcher.add(text),
+      onClose(error) {
+        batcher.flush();
+        onEnd(error === undefined ? t('(the log ends here)') : error.message);
+      },
+    }),
+  );
+  return parts;
 }
 
 async function openInTerminal(session: ClusterSession, target: PodContainer): Promise<void> {
@@ -64,7 +76,6 @@ const followed = new Map<string, Disposable>();
 
 async function openAsText(session: ClusterSession, target: PodContainer, texts: Texts): Promise<void> {
   let log = '';
-  let isRefreshDue = false;
   const uri = texts.showLive(`${terminalName(session, target)}.log`.replaceAll('/', '\u2215'), async () => log);
   const id = uri.toString();
   // This language wraps lines. Without it, VS Code also draws a warning frame around each Korean word.
@@ -75,12 +86,7 @@ async function openAsText(session: ClusterSession, target: PodContainer, texts: 
   const editor = await vscode.window.showTextDocument(opened, { preview: true, viewColumn: editorColumn() });
   const add = (text: string) => {
     log = (log + text).slice(-textLengthMax);
-    if (isRefreshDue) return;
-    isRefreshDue = true;
-    setTimeout(() => {
-      isRefreshDue = false;
-      texts.refresh(uri);
-    }, refreshMs);
+    texts.refresh(uri);
   };
   const parts = new DisposableStore();
   followed.get(id)?.dispose();
