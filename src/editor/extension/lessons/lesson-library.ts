@@ -135,7 +135,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
         }
       }
     }
-    for (const lesson of lessons) setFolderNamespace(copyOf(lesson), lesson.namespace);
+    for (const lesson of lessons) registerFolder(lesson);
     return { lessons, problems };
   };
   const readBuiltIn = async () => {
@@ -170,6 +170,9 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   const sourceOf = ({ id }: Pick<Lesson, 'id'>) =>
     sources.get(id) ?? (isExercise(id) ? exercises.sourceOf(id) : path.join(builtIn, id));
   const copyOf = ({ id }: Pick<Lesson, 'id'>) => path.join(context.globalStorageUri.fsPath, 'lessons', id);
+  // The clean-up deletes the lesson's namespace, but the summary's manifest can still be applied.
+  const registerFolder = ({ id, namespace }: Lesson) =>
+    setFolderNamespace(copyOf({ id }), () => (progressOf(id).isCleanedUp ? 'default' : namespace));
   const builtInLessons = () => (read.lessons ??= readBuiltIn());
   const wholeCourse = async () => withWorkspace(await course(), await workspace());
   const allLessons = async () => [
@@ -183,7 +186,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     async find(lessonId) {
       const lesson = (await exercises.open(lessonId))?.lesson;
       if (lesson === undefined) return (await allLessons()).find(({ id }) => id === lessonId);
-      setFolderNamespace(copyOf(lesson), lesson.namespace);
+      registerFolder(lesson);
       return lesson;
     },
     exercises,
