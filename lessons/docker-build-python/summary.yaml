@@ -11,8 +11,8 @@ file:
     COPY app.py /app.py
     ENTRYPOINT ["python", "app.py"]
 commands:
-  - run: docker build -t hello .
-    purpose: { en: Build in the folder with app.py, ko: app.py가 있는 폴더에서 빌드 }
+  - run: docker build -t hello -f Dockerfile files
+    purpose: { en: Build with app.py from the folder files, ko: files 폴더의 app.py로 빌드 }
   - run: docker run --name demo -p 4350:8080 -d hello
     purpose: { en: Run it on local port 4350, ko: 로컬 4350 포트로 실행 }
   - run: docker logs demo

@@ -11,8 +11,8 @@ file:
     COPY app.js /app.js
     ENTRYPOINT ["node", "app.js"]
 commands:
-  - run: docker build -t kubia .
-    purpose: { en: Build in the folder with app.js, ko: app.js가 있는 폴더에서 빌드 }
+  - run: docker build -t kubia -f Dockerfile files
+    purpose: { en: Build with app.js from the folder files, ko: files 폴더의 app.js로 빌드 }
   - run: docker run --name demo -p 4150:8080 -d kubia
     purpose: { en: Run it on local port 4150, ko: 로컬 4150 포트로 실행 }
   - run: docker logs demo

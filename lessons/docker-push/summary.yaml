@@ -10,7 +10,7 @@ file:
     FROM nginx
     COPY index.html /usr/share/nginx/html/
 commands:
-  - run: docker build -t postcard .
+  - run: docker build -t postcard -f Dockerfile files
     purpose: { en: Build the image, ko: 이미지 빌드 }
   - run: docker tag postcard sailor/postcard:v1
     purpose: { en: Add account and tag, ko: 계정과 태그 지정 }

@@ -8,8 +8,8 @@ commands:
   - run: etcdctl snapshot save backup.db
     purpose: { en: Take a snapshot, ko: 스냅샷 저장 }
   - run: etcdctl snapshot status backup.db -w table
-    purpose: { en: Inspect it, ko: 스냅샷 확인 }
+    purpose: { en: Inspect it (etcdutl since 3.6), ko: 스냅샷 확인(3.6부터는 etcdutl) }
   - run: etcdctl snapshot restore backup.db --data-dir from-backup
-    purpose: { en: Restore to a new directory, ko: 새 디렉터리에 복원 }
+    purpose: { en: Restore to a new directory (etcdutl since 3.6), ko: 새 디렉터리에 복원(3.6부터는 etcdutl) }
 page:
   en: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/

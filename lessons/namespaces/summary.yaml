@@ -10,7 +10,7 @@ file:
     apiVersion: v1
     kind: Namespace
     metadata:
-      name: demo
+      name: team-a
 commands:
   - run: kubectl apply -f namespace.yaml
     purpose: { en: Create the namespace, ko: 네임스페이스 생성 }
@@ -18,11 +18,11 @@ commands:
     purpose: { en: Create one without a file, ko: 파일 없이 생성 }
   - run: kubectl delete namespace scratch
     purpose: { en: Delete it with its objects, ko: 안의 오브젝트까지 삭제 }
-  - run: kubectl get pods -n demo
+  - run: kubectl get pods -n team-a
     purpose: { en: Look in one namespace, ko: 네임스페이스를 지정해 조회 }
   - run: kubectl get pods -A
     purpose: { en: Look in all of them, ko: 모든 네임스페이스에서 조회 }
-  - run: kubectl config set-context --current --namespace=demo
+  - run: kubectl config set-context --current --namespace=team-a
     purpose: { en: Make it your default, ko: 기본 네임스페이스 변경 }
 page:
   en: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/

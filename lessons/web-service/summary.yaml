@@ -37,7 +37,7 @@ file:
 commands:
   - run: kubectl apply -f backend.yaml
     purpose: { en: Create one tier, ko: 계층 하나 생성 }
-  - run: helm upgrade --install shop ./chart --set replicas=2
+  - run: helm upgrade --install shop ./files/chart --set replicas=2
     purpose: { en: Install or upgrade, ko: 설치 또는 업그레이드 }
   - run: helm history shop
     purpose: { en: List revisions, ko: 리비전 조회 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
-import { mkdir, mkdtemp, readdir, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { DisposableStore, messageOf } from '../../src/base/index.ts';
@@ -133,7 +133,8 @@ async function playLesson(
   const kubeconfig = await lessonKubeconfig(folder, lesson.namespace, kubeconfigPath);
   const isOfCourse = path.dirname(source) === lessonsFolder;
   const told: Promise<void>[] = [];
-  const openTerminal = async (workingFolder: string) =>
+  const workingFolder = terminalFolderOf(lesson, folder);
+  const openTerminal = async () =>
     store.add(
       terminals?.enter(
         { workspaceFolders: [], lesson: { id: lesson.id, folder }, workingFolder, kubeconfig },
@@ -142,7 +143,7 @@ async function playLesson(
       ) ??
         createTerminal(folder, cliPath, kubeconfig, installed, await labFolderIn(path.dirname(folder)), workingFolder),
     );
-  let terminal = await openTerminal(terminalFolderOf(lesson, folder));
+  let terminal = await openTerminal();
   const scene = store.add(createLessonScene(cluster, lesson, source, { cliPath, folder, onLog: () => undefined }));
   const open = (inLanguage: Lesson) =>
     store.add(
@@ -183,10 +184,8 @@ async function playLesson(
     terminal.dispose();
     if (summary !== undefined) {
       stage = 'summary.yaml';
-      const files = path.join(folder, 'files');
-      await mkdir(files, { recursive: true });
-      terminal = await openTerminal(files);
-      await trySummary(summary, { cluster, lesson, terminal, folder: files });
+      terminal = await openTerminal();
+      await trySummary(summary, { cluster, lesson, terminal, folder: workingFolder });
       terminal.dispose();
     }
     stage = 'clean-up';
