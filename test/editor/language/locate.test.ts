@@ -50,6 +50,7 @@ describe('the fix for what the API server refuses', () => {
     const fix = open(text, loadApiSchema()).workspace.fixAt(text, 1, 'spec.template.metadata.labels');
     expect(applyEdits(text, fix?.edits ?? [])).toBe(text.replace('wep', 'web'));
     expect(applyEdits(text, fix?.alternative?.edits ?? [])).toBe(text.replace('app: web', 'app: wep'));
+    expect(fix?.isManual).toBe(true); // a live selector is immutable
   });
   it.each([
     ['Pod', 'containers:\n    - name: shop', false],

@@ -9,6 +9,7 @@ import { fillField, insertField, replaceValue } from './field-edits.ts';
 /**
  * Makes a selector and the labels of its pod template agree, in either direction. `field` is the path of the labels.
  * Changing the labels comes first, because a live selector is immutable, unless the object's name confirms the labels.
+ * Fix All never changes a selector.
  */
 export function matchSelectorAndLabels(
   document: ManifestDocument,
@@ -26,7 +27,7 @@ export function matchSelectorAndLabels(
   const reverse = selectorEdits(document.text, template, wanted);
   // A label that the pods lack has no value to give to the selector.
   if (reverse.length !== edits.length) return ofLabels;
-  const ofSelector = toFix(translate('Give the selector the labels of the pods'), reverse, document.text);
+  const ofSelector = { title: translate('Give the selector the labels of the pods'), edits: reverse, isManual: true };
   return reverse.every(({ newText }) => newText === document.header.name)
     ? { ...ofSelector, alternative: ofLabels }
     : { ...ofLabels, alternative: ofSelector };
