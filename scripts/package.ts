@@ -46,8 +46,8 @@ export async function packageVsix(repository?: string): Promise<string> {
   const folder = path.join(root, '.vscode-test', 'package');
   await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   for (const name of packed) await cp(path.join(root, name), path.join(folder, name), { recursive: true });
-  // The extension's page loads the README's pictures from the repository.
-  await rm(path.join(folder, 'media', 'readme'), { recursive: true, force: true });
+  // A published extension's page loads the README's pictures from the repository.
+  if (url !== undefined) await rm(path.join(folder, 'media', 'readme'), { recursive: true, force: true });
   // These fields are for the npm package and the clone.
   const { files: _, scripts: __, ...extension } = manifest;
   const published = url === undefined ? extension : { ...extension, repository: { type: 'git', url }, homepage: url };
