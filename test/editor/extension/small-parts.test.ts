@@ -239,9 +239,14 @@ it('a lesson is about the namespaces that it creates', () => {
     { resource: 'namespaces', name: 'team-a' },
     { resource: 'nodes', name: 'node-9' },
   ] as never;
-  expect(lessonNamespaces({ namespace: 'default', resources })).toEqual(['team-a']);
-  expect(lessonNamespaces({ namespace: 'shop', resources })).toEqual(['shop', 'team-a']);
-  expect(lessonNamespaces({ namespace: 'default', resources: [] })).toEqual(['default']);
+  const podsIn = (namespace: string) => [{ checks: [{ kind: 'pods', namespace }] }] as never;
+  expect(lessonNamespaces({ namespace: 'default', resources, steps: podsIn('team-a') })).toEqual(['team-a']);
+  expect(lessonNamespaces({ namespace: 'default', resources, steps: podsIn('default') })).toEqual([
+    'default',
+    'team-a',
+  ]);
+  expect(lessonNamespaces({ namespace: 'shop', resources, steps: [] })).toEqual(['shop', 'team-a']);
+  expect(lessonNamespaces({ namespace: 'default', resources: [], steps: [] })).toEqual(['default']);
 });
 
 it('a conflict names each field and its manager', () => {

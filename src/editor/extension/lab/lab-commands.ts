@@ -68,7 +68,7 @@ export function labCommands({
 const asFile = (argument: unknown) => (argument instanceof vscode.Uri ? argument : undefined);
 
 async function repairAndReport(client: Client): Promise<void> {
-  const wasBroken = await needsRepair(client);
+  const wasBroken = await needsRepair(client).catch(() => true); // a fault may be why the read fails
   await repairAll(client);
   if (wasBroken) tell(t('All injected faults are repaired.'));
   else

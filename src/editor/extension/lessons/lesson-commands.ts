@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { isBrokenCluster, keywordsOf, type Term } from '../../lessons/index.ts';
+import { isBrokenCluster, keywordsOf, type Term, usualWayOf } from '../../lessons/index.ts';
 import { formatCode, recipeOfLesson } from '../../practice/index.ts';
 import type { Commands } from '../command-ids.ts';
 import type { Parts } from '../parts.ts';
@@ -32,8 +32,9 @@ export function lessonCommands({
 }: Parts) {
   const pickLesson = async (): Promise<string | undefined> => {
     const [lessons, glossary, topics] = await Promise.all([library.lessons(), library.glossary(), library.topics()]);
+    const { ways } = await library.course();
     const topicsOf = (id: string) =>
-      [...keywordsOf(topics, id), id.replaceAll('-', ' ')]
+      [...keywordsOf(topics, usualWayOf(ways, id)), id.replaceAll('-', ' ')]
         .filter(isInUserLanguage)
         .map((keyword) => withTranslation(keyword, glossary));
     return (

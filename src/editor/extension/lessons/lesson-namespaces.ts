@@ -1,11 +1,18 @@
-import type { Lesson } from '../../lessons/index.ts';
+import type { Lesson, LessonCheck } from '../../lessons/index.ts';
 
-/** The namespaces that a lesson works in. One that starts in `default` and creates its own is about those. */
+/** The namespaces that a lesson works in. `default` is left out if the lesson checks only namespaces that it creates. */
 export function lessonNamespaces({
   namespace,
   resources,
-}: Pick<Lesson, 'namespace' | 'resources'>): readonly [string, ...string[]] {
+  steps,
+}: Pick<Lesson, 'namespace' | 'resources' | 'steps'>): readonly [string, ...string[]] {
   const created = resources.flatMap(({ resource, name }) => (resource === 'namespaces' ? (name ?? []) : []));
-  const [first = namespace, ...others] = namespace === 'default' ? created : [namespace, ...created];
+  const usesOwn = namespace !== 'default' || steps.some(({ checks }) => checks.some(looksIntoDefault));
+  const [first = namespace, ...others] = usesOwn ? [namespace, ...created] : created;
   return [first, ...others];
+}
+
+function looksIntoDefault(check: LessonCheck): boolean {
+  const isAboutNamespace = check.kind === 'object' && check.resource.resource === 'namespaces';
+  return check.namespace === 'default' && check.kind !== 'request' && !isAboutNamespace;
 }

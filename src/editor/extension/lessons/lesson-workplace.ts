@@ -21,7 +21,7 @@ export interface Workplace {
 
 /**
  * A terminal in the lesson's folder and namespace. Writes its kubeconfig if that is missing. After the clean-up that
- * namespace is gone, so the terminal gets the lab's kubeconfig.
+ * namespace is gone, so the terminal uses `default`.
  */
 export async function terminalPlaceOf(
   { cluster, library }: Workplace,
@@ -30,9 +30,9 @@ export async function terminalPlaceOf(
 ): Promise<TerminalPlace> {
   const folder = await library.folderOf(lesson);
   const { kubeconfigPath } = await cluster.start();
-  const place = { ...which, lesson: { id: lesson.id, folder }, folder: terminalFolderOf(lesson, folder) };
-  if (library.progressOf(lesson.id).isCleanedUp) return place;
-  return { ...place, kubeconfig: await lessonKubeconfig(folder, lesson.namespace, kubeconfigPath) };
+  const namespace = library.progressOf(lesson.id).isCleanedUp ? 'default' : lesson.namespace;
+  const kubeconfig = await lessonKubeconfig(folder, namespace, kubeconfigPath);
+  return { ...which, lesson: { id: lesson.id, folder }, folder: terminalFolderOf(lesson, folder), kubeconfig };
 }
 
 /** Saves the learner's changes to the lesson's files, so that a command reads what the editor shows. */

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -49,10 +49,14 @@ it('leaving a lesson closes its saved files, and nothing else', async () => {
 });
 
 it('after the clean-up, a terminal no longer gets the kubeconfig of the deleted namespace', async () => {
-  const library = { folderOf: async () => '/jobs', progressOf: () => ({ isCleanedUp: true }) } as never;
+  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-place-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const inDefault = path.join(folder, '.kubeconfig-default');
+  writeFileSync(inDefault, '');
+  const library = { folderOf: async () => folder, progressOf: () => ({ isCleanedUp: true }) } as never;
   const cluster = { start: async () => ({ kubeconfigPath: '/lab' }) } as never;
   const place = await terminalPlaceOf({ cluster, library }, { id: 'jobs', title: 'Jobs', namespace: 'jobs' } as Lesson);
-  expect(place).toEqual({ name: 'Jobs', folder: '/jobs', lesson: { id: 'jobs', folder: '/jobs' } });
+  expect(place.kubeconfig?.split(path.delimiter)[0]).toBe(inDefault);
 });
 
 it('a summary’s file is created, and never overwritten', async () => {
