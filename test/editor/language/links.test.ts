@@ -138,6 +138,14 @@ describe('a Service', () => {
       'selects-nothing',
     );
   });
+  it.each([
+    ['apps/v1', 'v1'],
+    ['Deployment', 'Deploymnet'],
+  ])('is not blamed when its Deployment has %s written as %s', (right, wrong) => {
+    const text = `${deployment.replace(right, wrong)}---\n${service('app: web')}`;
+    const problems = open(text, { live: allKindsWithPods() }).problems('k8s/a.yaml');
+    expect(problems.map(({ range }) => text.slice(range.start, range.end))).toEqual([wrong]);
+  });
   it('whose pods are in another file of the folder, or in the cluster', () => {
     check(service('app: web'), [], { neighbours: { 'k8s/b.yaml': deployment }, live: allKindsWithPods() });
     check(service('app: web'), [], { live: allKindsWithPods({ app: 'web' }) });

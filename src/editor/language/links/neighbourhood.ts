@@ -26,7 +26,7 @@ export interface KnownManifest {
 /** All manifests of the open files and their folders, with quick ways to find them. */
 export interface Neighbourhood {
   readonly manifests: readonly KnownManifest[];
-  /** The files with a manifest that YAML can't read. What that contains is unknown. */
+  /** The files with a manifest whose pods are unknown: its YAML is broken, or its kind or apiVersion is not known. */
   readonly unreadable: ReadonlySet<string>;
   /** Finds manifests by kind and name. */
   named(kind: string, name: string, namespace: string | undefined): readonly KnownManifest[];
@@ -61,8 +61,9 @@ export function createNeighbourhood(
     for (const { kind, name } of kustomization?.generated ?? []) generated.add(`${kind}/${name}`);
     for (const { start, document } of documents) {
       if (mayBeTemplate && document.text.includes('{{')) continue;
-      if (document.isManifest && document.yaml.errors.length > 0) unreadable.add(file);
-      for (const facts of factsOf(document, schema)) {
+      const found = factsOf(document, schema);
+      if (document.isManifest && found.length === 0) unreadable.add(file);
+      for (const facts of found) {
         const manifest = { file, start, facts, document };
         manifests.push(manifest);
         push(byKind, facts.kind, manifest);
