@@ -103,6 +103,9 @@ describe('a restore', () => {
     expect(before.map(({ ready }) => ready)).toEqual([true, true]);
     await own.closeShop();
     await own.create('v1', 'secrets', { metadata: { name: 'later' } }, 'default');
+    // The plan does not list what the cluster keeps for itself.
+    const spec = { attacher: 'example.com', nodeName: 'node-1', source: { persistentVolumeName: 'data' } };
+    await own.create('storage.k8s.io/v1', 'volumeattachments', { metadata: { name: 'csi-0a1b' }, spec });
     const secrets = async () => namesOf(await own.settled(own.resource('v1', 'secrets').list()));
 
     const planned = await own.restore({ snapshot }, admin, { dryRun: 'All' });

@@ -5,7 +5,7 @@ import type { KeyChange } from './plan.ts';
 const examplesMax = 8;
 /** The cluster keeps these for itself. They would hide what the user cares about. */
 const byTheCluster =
-  /^\/registry\/(events\/|leases\/|ipaddresses\/|services\/endpoints\/|endpointslices\/|configmaps\/[^/]+\/kube-root-ca\.crt$|serviceaccounts\/[^/]+\/default$)/;
+  /^\/registry\/(events\/|leases\/|ipaddresses\/|services\/endpoints\/|endpointslices\/|volumeattachments\/|configmaps\/[^/]+\/kube-root-ca\.crt$|serviceaccounts\/[^/]+\/default$)/;
 
 /** Says which objects come back, change and go away. */
 export function summaryOf(changes: readonly KeyChange[]) {
