@@ -49,7 +49,7 @@ export function chartCommands({ keep, language, texts }: Parts): Pick<Commands, 
       const uri = given instanceof vscode.Uri ? given : vscode.window.activeTextEditor?.document.uri;
       const folder = uri && (await findChartFolder(uri));
       if (!uri || !folder || !vscode.languages.match(templates, await vscode.workspace.openTextDocument(uri)))
-        throw new Error(t('Open a file in the folder `templates` of a Helm chart first.'));
+        throw new Error(t('Open a file in the templates folder of a Helm chart first.'));
       let last = '';
       const render = async () => {
         await vscode.workspace.openTextDocument(uri); // the server knows only open files

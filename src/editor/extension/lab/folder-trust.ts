@@ -153,6 +153,8 @@ export async function askForTrust(missing: MissingTrust, client: Client | undefi
   const waiting = ((await client?.resource(resourceRefs.Folder).list())?.items ?? []).filter(
     ({ metadata, spec }) => spec.trusted !== true && metadata.name !== own,
   );
+  if (waiting.length === 0 && vscode.workspace.isTrusted)
+    return void showInformation(t('This folder is already trusted.'));
   const picked =
     waiting.length < 2
       ? waiting[0]?.spec.path

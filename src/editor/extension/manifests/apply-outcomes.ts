@@ -55,7 +55,8 @@ function tellWarnings(applied: readonly Success[]): void {
   const fromServer = applied.flatMap(({ name, serverWarnings }) =>
     serverWarnings.length === 0 ? [] : [`${name}: ${serverWarnings.join(' · ')}`],
   );
-  if (fromServer.length > 0) void showWarning(fromServer.join(' · '));
+  if (fromServer.length > 0)
+    void showWarning(t('Applied, with a warning from the API server: {0}', fromServer.join(' · ')));
   const namesWith = (wanted: Success['warning']): string =>
     applied.flatMap(({ name, warning }) => (warning === wanted ? [name] : [])).join(', ');
   const [neverApplied, tooLarge] = [namesWith('never applied'), namesWith('too large')];

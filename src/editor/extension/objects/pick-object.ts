@@ -2,7 +2,9 @@ import * as vscode from 'vscode';
 import { apiVersionOf, controllerOf, type KubernetesObject, type ObjectRef } from '../../../kubernetes/api/index.ts';
 import type { ServedResource } from '../connection/discovery.ts';
 import { type ClusterSession, listSome, nameIn } from '../connection/session.ts';
+import { compareKinds } from '../tree/kind-folders.ts';
 import { t } from '../ui/l10n.ts';
+import { showInformation } from '../ui/notifications.ts';
 
 interface ObjectChoice extends vscode.QuickPickItem {
   readonly metadata: KubernetesObject['metadata'];
@@ -15,9 +17,14 @@ export async function pickObject(session: ClusterSession, kinds: readonly string
   const wanted =
     kinds.length === 0 ? [await pickKind(served)] : kinds.map((kind) => served.find((each) => each.kind === kind));
   const resources = wanted.filter((resource) => resource !== undefined);
-  if (resources.length === 0) return undefined;
+  if (resources.length === 0) {
+    if (kinds.length > 0) void showInformation(t('The kind {0} is not installed in this cluster.', kinds.join(', ')));
+    return undefined;
+  }
   const items = await listChoices(session, resources);
-  const placeHolder = items.length === 0 ? t('There is nothing to choose from') : t('Choose by name');
+  if (items.length === 0)
+    return void showInformation(t('There is no {0} to choose from.', resources.map(({ kind }) => kind).join(' / ')));
+  const placeHolder = t('Choose by name');
   const picked = await vscode.window.showQuickPick(items, { placeHolder, matchOnDescription: true });
   if (picked === undefined) return undefined;
   const { metadata, resource } = picked;
@@ -51,6 +58,8 @@ async function listChoices(
 }
 
 async function pickKind(resources: readonly ServedResource[]): Promise<ServedResource | undefined> {
-  const items = resources.map((resource) => ({ label: resource.kind, description: resource.group, resource }));
+  const items = resources
+    .toSorted(compareKinds)
+    .map((resource) => ({ label: resource.kind, description: resource.group, resource }));
   return (await vscode.window.showQuickPick(items, { placeHolder: t('Kind') }))?.resource;
 }

@@ -100,7 +100,6 @@ export function namespaceFolders(namespace: string, source: TreeSource): readonl
 }
 
 function namespacedKinds(source: TreeSource): readonly ServedResource[] {
-  const order = (kind: string) => (kindOrder.includes(kind) ? kindOrder.indexOf(kind) : kindOrder.length);
   return source.resources
     .filter(
       (resource) =>
@@ -113,7 +112,13 @@ function namespacedKinds(source: TreeSource): readonly ServedResource[] {
       (resource, index, all) =>
         all.findIndex((other) => other.group === resource.group && other.kind === resource.kind) === index,
     ) // the preferred version
-    .sort((a, b) => order(a.kind) - order(b.kind) || a.kind.localeCompare(b.kind));
+    .sort(compareKinds);
+}
+
+/** Sorts the common kinds first, and the others by name. */
+export function compareKinds(a: ServedResource, b: ServedResource): number {
+  const order = (kind: string) => (kindOrder.includes(kind) ? kindOrder.indexOf(kind) : kindOrder.length);
+  return order(a.kind) - order(b.kind) || a.kind.localeCompare(b.kind);
 }
 
 function folder(resource: ServedResource, namespace: string | undefined, source: TreeSource): TreeEntry {
