@@ -306,9 +306,9 @@ export class GraphHost {
     const { session } = this.tools.chosen;
     this.replayWish = wish;
     this.replay?.dispose();
-    this.replay = this.panel.visible
-      ? session && sendReplay(session, wish, (message) => this.post(message))
-      : undefined;
+    // This also runs when the panel closes, and VS Code throws if a closed panel is asked whether it is visible.
+    const isVisible = !this.page.disposables.isDisposed && this.panel.visible;
+    this.replay = isVisible ? session && sendReplay(session, wish, (message) => this.post(message)) : undefined;
   }
 
   private followRaft(isOpen = this.isRaftOpen): void {
