@@ -15,7 +15,7 @@ import { setVariable } from './user-shell.ts';
 const defaultSettings = {
   'telemetry.telemetryLevel': 'off',
   'extensions.autoCheckUpdates': false,
-  'extensions.autoUpdate': false,
+  'extensions.autoUpdate': 'off',
   'workbench.enableExperiments': false,
   'workbench.startupEditor': 'none',
   'chat.disableAIFeatures': true,
