@@ -337,7 +337,8 @@ it(`starts and stops ${starts} times and leaves no port, timer or process behind
       log: (line) => lines.push(line),
     });
   const open = () => process.getActiveResourcesInfo().filter((name) => /^(TCP|TLS|Pipe|Process|Timeout|FS)/.test(name));
-  const ownPipes = ['PipeWrap', 'PipeWrap', 'PipeWrap']; // to the test runner: output, errors and messages
+  void process.stdin; // opens on first use, which an import of node:process may or may not have been
+  const ownPipes = Array(4).fill('PipeWrap'); // to the test runner: input, output, errors and messages
   const servers: string[] = [];
   for (let index = 0; index < starts; index++) {
     const host = await start(index);
