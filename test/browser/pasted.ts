@@ -90,6 +90,7 @@ async function fixAndApply(page: Page, { step }: Walk): Promise<void> {
     await picture('pasted-1-problems');
     await page.keyboard.press('Control+Home');
     await page.keyboard.press('F8');
+    await page.locator('[class*=codicon-gutter-lightbulb], .lightBulbWidget').first().waitFor();
     await page.keyboard.press('Control+.');
     await page.locator('.action-widget .monaco-list-row', { hasText: fixAll }).waitFor();
     await picture('pasted-2-light-bulb');
