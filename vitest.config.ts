@@ -15,7 +15,7 @@ const setupFiles = ['test/compile-cache.ts', 'test/fixed-seed.ts'];
 
 const common = {
   pool: 'forks', // with threads, each program that a test starts would first copy the memory map of all workers
-  // Node.js loads the TypeScript itself, which takes less than half the CPU time of Vite's transforms.
+  // Node.js loads the TypeScript itself, which takes about half the CPU time of Vite's transforms.
   experimental: { viteModuleRunner: false, nodeLoader: false },
   setupFiles,
   env: { DRYDOCK_DOWNLOADS: 'off' },
