@@ -51,7 +51,7 @@ if (noBrowser && !(await canRunDesktopCode())) skip(`extension host: no desktop 
 else await suite('extension host', 'test/extension-host/run.ts');
 // The other walks are in test/long: each needs a VS Code of its own, which is slow to start.
 if (noBrowser) skip(`browser walk: ${noBrowser}`);
-else await suite('browser walk', 'test/browser/run.ts', ['panels', 'first']);
+else await suite('browser walk', 'test/browser/run.ts', ['panels', 'first', 'typing']);
 await background;
 
 exitWithTallies(tallies);

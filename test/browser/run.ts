@@ -47,6 +47,7 @@ import { restrictedWalk } from './restricted.ts';
 import { terminalWalk } from './terminal.ts';
 import { terminalProfilesWalk } from './terminal-profiles.ts';
 import { twoWindowsWalk } from './two-windows.ts';
+import { typingSummariesWalk, typingWalk } from './typing.ts';
 import { countSteps, partsOf, screens, setTheme, startVsCode, type Walk } from './walk.ts';
 import { waysWalk } from './ways.ts';
 import { wholeCourseWalk } from './whole-course.ts';
@@ -71,6 +72,8 @@ const walks = {
   panels: panelsWalk,
   pictures: picturesWalk,
   first: firstMinuteWalk,
+  typing: typingWalk,
+  'typing-summaries': typingSummariesWalk,
   apply: applyWalk,
   restricted: restrictedWalk,
   course: courseWalk,

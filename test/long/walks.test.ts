@@ -9,6 +9,7 @@ beforeAll(async () => void (await packageVsix()));
 it.each([
   ['the sample folder: tree, editor, graph, a lesson and problems', ['test/browser/run.ts', 'sample']],
   ['kubectl apply and the editor’s Apply in turns', ['test/browser/run.ts', 'apply']],
+  ['the manifests of all summaries, typed key by key', ['test/browser/run.ts', 'typing-summaries']],
   ['the course map and a teacher’s lesson', ['test/browser/run.ts', 'course']],
   ['puzzles, a code, a mock exam and a class, in Korean', ['test/browser/run.ts', 'practice']],
   ['the choice between Node.js and Python', ['test/browser/run.ts', 'ways']],

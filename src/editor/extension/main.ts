@@ -20,6 +20,7 @@ import { explainRestarts } from './status-bar/restart-notice.ts';
 import { createStatusBar } from './status-bar/status-bar.ts';
 import { offerTerminal } from './terminal/terminal-offer.ts';
 import { type Answer, answerQuestionsWith } from './ui/ask.ts';
+import { followTypedManifest } from './typing/typing-keys.ts';
 import { initialiseLanguage, t } from './ui/l10n.ts';
 import { sayProblems } from './ui/translate-health.ts';
 import { reach, watchMilestones } from './welcome/walkthrough.ts';
@@ -71,6 +72,7 @@ export function createMain(registered: Registered): Main {
     answerQuestionsWith,
     startLanguage() {
       if (!hasLenses) {
+        keep(followTypedManifest());
         keep(createManifestLenses(chosen, language, reasons));
         keep(offerFixAll(language)); // the lens of a later provider comes first
         keep(offerLessHelp(registered.context.globalState));

@@ -6,7 +6,7 @@ export * from './documents/document.ts';
 export * from './hover.ts';
 export * from './documents/locate-field.ts';
 export * from './documents/list-manifests.ts';
-export { mayBeOfChart } from './documents/purpose.ts';
+export { mayBeOfChart, startsManifest } from './documents/purpose.ts';
 export * from './links/navigate.ts';
 export * from './links/neighbourhood.ts';
 export * from './problem.ts';

@@ -28,6 +28,7 @@ const severities: Readonly<Record<Problem['severity'], DiagnosticSeverity>> = {
 const completionKinds: Readonly<Record<Completion['kind'], CompletionItemKind>> = {
   field: CompletionItemKind.Property,
   value: CompletionItemKind.EnumMember,
+  name: CompletionItemKind.Reference,
   kind: CompletionItemKind.Class,
   snippet: CompletionItemKind.Snippet,
   function: CompletionItemKind.Function,
@@ -91,8 +92,8 @@ function toQuickFix(uri: string, diagnostic: Diagnostic, fix: FixData): CodeActi
 
 /** A suggestion. Its data says which documentation to load when the user looks at it. */
 export function toCompletionItem(item: Completion, file: TextFile): CompletionItem {
-  // After "key: ", suggestions for the value open at once.
-  const suggestsValue = item.kind === 'field' && item.insert.endsWith(': ');
+  // After a field, the suggestions for its content open at once. With `auto`, a list without a match closes.
+  const suggestsValue = item.kind === 'field' && item.insert.endsWith(' ');
   return {
     label: item.label,
     kind: completionKinds[item.kind],
@@ -104,7 +105,9 @@ export function toCompletionItem(item: Completion, file: TextFile): CompletionIt
     textEdit: { range: file.rangeAt(item.replace), newText: item.insert },
     data: item.documents,
     ...(item.markdown ? { documentation: toMarkdown(item.markdown) } : {}),
-    ...(suggestsValue ? { command: { title: '', command: 'editor.action.triggerSuggest' } } : {}),
+    ...(suggestsValue
+      ? { command: { title: '', command: 'editor.action.triggerSuggest', arguments: [{ auto: true }] } }
+      : {}),
   };
 }
 

@@ -106,7 +106,7 @@ connection.onInitialize((params) => {
   return {
     capabilities: {
       textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental },
-      completionProvider: { resolveProvider: true, triggerCharacters: [' ', ':', '-', ...templateTriggers] },
+      completionProvider: { resolveProvider: true, triggerCharacters: [' ', ...templateTriggers] },
       hoverProvider: true,
       codeActionProvider: { codeActionKinds: [CodeActionKind.QuickFix, fixAllKind] },
       definitionProvider: true,
@@ -262,6 +262,12 @@ connection.onCompletion(({ textDocument: { uri }, position, context }): Completi
   const offset = file.offsetAt(position);
   const isForTemplate = templateTriggers.includes(context?.triggerCharacter ?? '');
   if (isForTemplate && !charts.has(uri)) return [];
+  // A space that only indents opens no list, which would take the Enter of an empty line.
+  if (
+    context?.triggerCharacter === ' ' &&
+    file.slice({ start: offset - position.character, end: offset }).trim() === ''
+  )
+    return [];
   const items = charts.has(uri)
     ? charts.complete(uri, offset, isForTemplate)
     : isLessonFile(uri)

@@ -10,6 +10,8 @@ export interface Place {
 /** A text that can convert offsets to lines and back. */
 export interface TextFile {
   readonly text: string;
+  /** A part of the text. It does not join the pieces of a long one. */
+  slice(range: TextRange): string;
   offsetAt(place: Place): number;
   placeAt(offset: number): Place;
   rangeAt(range: TextRange): LineRange;
@@ -40,6 +42,7 @@ function fromPieces(given: readonly string[], length: number, knownStarts?: Uint
       if (pieces.length > 1) pieces = [pieces.join('')];
       return pieces[0] ?? '';
     },
+    slice: ({ start, end }) => slice(start, end).join(''),
     offsetAt({ line, character }) {
       const lines = starts();
       const start = lines[line];

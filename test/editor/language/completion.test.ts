@@ -7,34 +7,34 @@ describe('completions', () => {
   it('offers required fields first, without those that are there', () =>
     check(manifest('Deployment', 'spec:\n  replicas: 1\n  |\n'), ['selector', 'template', 'paused', 'strategy']));
   it('offers fields while a word is half typed', () =>
-    check(manifest('Pod', 'spec:\n  hostN|\n'), ['containers', 'hostNetwork', 'nodeSelector', 'restartPolicy']));
+    check(manifest('Pod', 'spec:\n  hostN|\n'), ['containers', 'restartPolicy', 'hostNetwork', 'nodeSelector']));
   it('offers fields after the dash of an item', () =>
     check(manifest('Pod', 'spec:\n  containers:\n    - |\n'), [
       'name',
       'command',
-      'env',
       'image',
-      'imagePullPolicy',
       'ports',
       'resources',
+      'env',
+      'imagePullPolicy',
     ]));
   it('offers items below the key of a list', () =>
     check(manifest('Pod', 'spec:\n  containers:\n    |\n'), [
       '- name',
       '- command',
-      '- env',
       '- image',
-      '- imagePullPolicy',
       '- ports',
       '- resources',
+      '- env',
+      '- imagePullPolicy',
     ]));
   it('offers fields in the middle of an item', () =>
     check(manifest('Pod', 'spec:\n  containers:\n    - name: a\n      |\n      image: b\n'), [
       'command',
-      'env',
-      'imagePullPolicy',
       'ports',
       'resources',
+      'env',
+      'imagePullPolicy',
     ]));
   it('offers top-level fields without status', () => check(manifest('Pod', '|\n'), ['spec']));
   it('offers the values of an enumeration', () =>
@@ -59,17 +59,21 @@ describe('completions', () => {
   it('stays out of comments', () => check(manifest('Pod', 'spec:\n  # hostN|\n'), []));
   it('stays out of maps with free keys', () => check(manifest('ConfigMap', 'data:\n  |\n'), []));
 
-  it('writes a list with its first item', () =>
+  it('writes a list with its first dash', () =>
     expect(accept(manifest('Pod', 'spec:\n  cont|\n'), 'containers')).toBe(
-      manifest('Pod', 'spec:\n  containers:\n    - name: $1\n'),
+      manifest('Pod', 'spec:\n  containers:\n    - \n'),
     ));
-  it('writes an object with its required plain fields', () =>
+  it('goes on below an object’s key', () =>
     expect(accept(manifest('Deployment', 'spec:\n  tem|\n'), 'template')).toBe(
-      manifest('Deployment', 'spec:\n  template:\n    $1\n'),
+      manifest('Deployment', 'spec:\n  template:\n    \n'),
     ));
-  it('writes a field with a choice of its values', () =>
+  it('leaves the value of a field to the learner', () =>
     expect(accept(manifest('Pod', 'spec:\n  |\n'), 'restartPolicy')).toBe(
-      manifest('Pod', 'spec:\n  restartPolicy: ${1|Always,OnFailure,Never|}\n'),
+      manifest('Pod', 'spec:\n  restartPolicy: \n'),
+    ));
+  it('indents below a field that follows a dash', () =>
+    expect(accept(manifest('Pod', 'spec:\n  containers:\n  - res|\n'), 'resources')).toBe(
+      manifest('Pod', 'spec:\n  containers:\n  - resources:\n      \n'),
     ));
   it('replaces the name of a field that has a value', () =>
     expect(accept(manifest('Pod', 'spec:\n  host|Net: true\n'), 'hostNetwork')).toBe(

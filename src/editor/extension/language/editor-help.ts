@@ -2,6 +2,9 @@ import type * as vscode from 'vscode';
 import type { Middleware } from 'vscode-languageclient/node';
 import type { Disposable } from '../../../base/index.ts';
 import { onSettingChange, readSettings } from '../settings.ts';
+import { problemsWhileTyping } from '../typing/held-problems.ts';
+import { suggestForTyping } from '../typing/suggestions.ts';
+import { trackTyping } from '../typing/typed-line.ts';
 
 /** The part of the language client that follows the setting `drydock.editorHelp`. */
 export interface EditorHelp extends Disposable {
@@ -14,23 +17,32 @@ export interface EditorHelp extends Disposable {
  */
 export function createEditorHelp(isShown: (uri: vscode.Uri, diagnostic: vscode.Diagnostic) => boolean): EditorHelp {
   const isOn = (): boolean => readSettings().editorHelp;
-  /** For each file with diagnostics, a function that shows the last ones again. */
-  const publishers = new Map<string, () => void>();
+  /** For each file with diagnostics, those on the screen, and a function that chooses them again. */
+  const files = new Map<string, { readonly shown: readonly vscode.Diagnostic[]; publish(): void }>();
   const listener = onSettingChange('editorHelp', () => {
-    for (const publish of publishers.values()) publish();
+    for (const { publish } of files.values()) publish();
   });
+  const typing = trackTyping((uri) => files.get(uri.toString())?.publish());
   return {
     middleware: {
       handleDiagnostics(uri, all, show) {
-        const publish = (): void => show(uri, isOn() ? all.filter((diagnostic) => isShown(uri, diagnostic)) : []);
-        if (all.length === 0) publishers.delete(uri.toString());
-        else publishers.set(uri.toString(), publish);
+        const publish = (): void => {
+          const found = isOn() ? all.filter((diagnostic) => isShown(uri, diagnostic)) : [];
+          const typed = typing.lineOf(uri);
+          const shown = typed ? problemsWhileTyping(found, files.get(uri.toString())?.shown ?? [], typed) : found;
+          if (all.length === 0) files.delete(uri.toString());
+          else files.set(uri.toString(), { shown, publish });
+          show(uri, [...shown]);
+        };
         publish();
       },
       provideCompletionItem: (document, position, context, token, next) =>
-        isOn() ? next(document, position, context, token) : undefined,
+        isOn() ? suggestForTyping(document, position, () => next(document, position, context, token)) : undefined,
       provideHover: (document, position, token, next) => (isOn() ? next(document, position, token) : undefined),
     },
-    dispose: () => listener.dispose(),
+    dispose() {
+      listener.dispose();
+      typing.dispose();
+    },
   };
 }

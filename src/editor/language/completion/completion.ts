@@ -16,7 +16,8 @@ import { snippets } from './snippets.ts';
 /** One suggestion of what to write. */
 export interface Completion {
   readonly label: string;
-  readonly kind: 'field' | 'value' | 'kind' | 'snippet' | 'function';
+  /** A `value` is one of a field's fixed values. A `name` is only an offer: the learner may mean another word. */
+  readonly kind: 'field' | 'value' | 'name' | 'kind' | 'snippet' | 'function';
   /** Shown beside the label, e.g. the type. */
   readonly detail: string;
   readonly replace: TextRange;
@@ -33,6 +34,9 @@ export interface Completion {
 }
 
 type Suggestion = Omit<Completion, 'replace'>;
+
+/** The fields of the whole manifests. They come right after the required ones. */
+const commonFields: ReadonlySet<string> = new Set(snippets.flatMap(({ text }) => text.match(/\w+(?=:\s)/g) ?? []));
 
 /** The suggestions for an offset of the file. None in documents that are not manifests. */
 export function complete(
@@ -79,12 +83,12 @@ function completionsFor(cursor: Cursor, schema: SchemaSource, translate: Transla
   if (place.type.kind === 'object') return fields(cursor, schema, place.type.type, '');
   if (place.type.kind === 'array') {
     // the cursor is below a line such as `containers:`, and the dash is not written yet
-    return place.type.items.kind === 'object' && !cursor.afterDash
+    return place.type.items.kind === 'object' && cursor.dashWidth === 0
       ? fields(cursor, schema, place.type.items.type, '- ')
       : [];
   }
   // after a dash in a list of plain values: only because of the placeholder, it looks like a map
-  return cursor.afterDash ? values(place.type, place.field) : [];
+  return cursor.dashWidth > 0 ? values(place.type, place.field) : [];
 }
 
 function apiVersions(cursor: Cursor, schema: SchemaSource): readonly Suggestion[] {
@@ -117,7 +121,7 @@ function kinds(cursor: Cursor, schema: SchemaSource): readonly Suggestion[] {
 }
 
 function header(cursor: Cursor, name: string): Suggestion {
-  const insert = cursor.hasColon ? name : name === 'metadata' ? 'metadata:\n  name: $1' : `${name}: `;
+  const insert = cursor.hasColon ? name : name === 'metadata' ? 'metadata:\n  ' : `${name}: `;
   return {
     label: name,
     kind: 'field',
@@ -147,38 +151,18 @@ function fields(cursor: Cursor, schema: SchemaSource, typeName: string, prefix: 
       label: `${prefix}${field.name}`,
       kind: 'field',
       detail: `${formatType(field.type)}${field.required ? ' · required' : ''}`,
-      insert: `${prefix}${cursor.hasColon ? field.name : fieldText(schema, field, prefix === '' ? 0 : 1)}`,
-      sort: `${field.required ? 0 : 1}${field.name}`,
+      insert: `${prefix}${cursor.hasColon ? field.name : fieldText(field, prefix.length + cursor.dashWidth)}`,
+      sort: `${field.required ? 0 : commonFields.has(field.name) ? 1 : 2}${field.name}`,
       documents: { type: typeName, field: field.name },
     }));
 }
 
-/** The text for a field, in snippet syntax. It includes the start of the value and the required fields below. */
-function fieldText(schema: SchemaSource, field: SchemaField, indent: number): string {
-  const below = '  '.repeat(indent + 1);
-  switch (field.type.kind) {
-    case 'object':
-      return `${field.name}:\n${below}${firstField(schema, field.type.type, indent + 1)}`;
-    case 'map':
-      return `${field.name}:\n${below}$1`;
-    case 'array':
-      return `${field.name}:\n${below}- ${field.type.items.kind === 'object' ? firstField(schema, field.type.items.type, indent + 2) : '$1'}`;
-    case 'boolean':
-      return `${field.name}: \${1|true,false|}`;
-    default:
-      return field.values === undefined ? `${field.name}: ` : `${field.name}: \${1|${field.values.join(',')}|}`;
-  }
+/** A field and the start of its value. It brings no fields of its own, which the learner would type a second time. */
+function fieldText({ name, type }: SchemaField, dashWidth: number): string {
+  const below = `${name}:\n${' '.repeat(dashWidth + 2)}`;
+  if (type.kind === 'array') return `${below}- `;
+  return type.kind === 'object' || type.kind === 'map' ? below : `${name}: `;
 }
-
-function firstField(schema: SchemaSource, typeName: string, indent: number): string {
-  const required = [...(schema.type(typeName)?.fields.values() ?? [])].filter(
-    (field) => field.required && isPlain(field.type),
-  );
-  if (required.length === 0) return '$1';
-  return required.map((field, index) => `${field.name}: $${index + 1}`).join(`\n${'  '.repeat(indent)}`);
-}
-
-const isPlain = (type: FieldType) => type.kind !== 'object' && type.kind !== 'array' && type.kind !== 'map';
 
 function values(type: FieldType, field: SchemaField | undefined): readonly Suggestion[] {
   const known = type.kind === 'boolean' ? ['true', 'false'] : type.kind === 'string' ? (field?.values ?? []) : [];

@@ -15,8 +15,8 @@ export interface Cursor {
   readonly replace: TextRange;
   /** True if a `:` follows already. A key is then written without one. */
   readonly hasColon: boolean;
-  /** True in a list item that has only its dash. */
-  readonly afterDash: boolean;
+  /** In a list item that has only its dash: how far the key stands from the line's indentation. Otherwise 0. */
+  readonly dashWidth: number;
   readonly header: Pick<ManifestHeader, 'apiVersion' | 'kind'>;
   /** True if the document has no other text. */
   readonly documentIsEmpty: boolean;
@@ -43,7 +43,12 @@ export function findCursor(text: string, offset: number): Cursor | undefined {
     const hasColon = rest?.[2] !== undefined;
     if (!hasColon && after.slice((rest?.[1] ?? '').length).trim() !== '') return undefined;
     const probe = `${text.slice(0, start)}${placeholder}${hasColon ? '' : ': '}${text.slice(end)}`;
-    return lookUp(probe, { position: 'key', replace: { start, end }, hasColon, afterDash: /-\s+$/.test(key[1] ?? '') });
+    return lookUp(probe, {
+      position: 'key',
+      replace: { start, end },
+      hasColon,
+      dashWidth: (key[1] ?? '').trimStart().length,
+    });
   }
   const value = /^(\s*(?:-\s+)*["']?[\w./-]+["']?\s*:\s+)(["']?[^#"'{}[\]]*)$/.exec(before);
   if (value !== null) {
@@ -53,7 +58,7 @@ export function findCursor(text: string, offset: number): Cursor | undefined {
       position: 'value',
       replace: { start, end },
       hasColon: false,
-      afterDash: false,
+      dashWidth: 0,
     });
   }
   return undefined;
@@ -61,7 +66,7 @@ export function findCursor(text: string, offset: number): Cursor | undefined {
 
 function lookUp(
   probe: string,
-  known: Pick<Cursor, 'position' | 'replace' | 'hasColon' | 'afterDash'>,
+  known: Pick<Cursor, 'position' | 'replace' | 'hasColon' | 'dashWidth'>,
 ): Cursor | undefined {
   const document = parseManifestDocument(probe);
   const root = document.yaml.contents;

@@ -40,6 +40,19 @@ export function purposeOf(
   return new Set(keys.filter((key) => topKeys.has(key))).size >= 2 ? 'manifest' : 'other';
 }
 
+/** True if a file that begins with this text has a manifest, or may get one: it is empty, or its first key is typed. */
+export function startsManifest(head: string, file: string): boolean {
+  const [apiVersion, kind] = [/^apiVersion: +["']?([\w./-]+)/m, /^kind: +["']?(\w+)\W/m].map(
+    (key) => key.exec(head)?.[1],
+  );
+  const purpose = purposeOf({ apiVersion, kind }, null, head);
+  if (purpose !== 'other' || isToolFile(file)) return purpose === 'manifest';
+  const [first = '', ...others] = head.split('\n').filter((line) => !/^\s*(#|-{1,3}\s*$|$)/.test(line));
+  if (!first.includes(':')) return others.length === 0 && /^\w*$/.test(first.trim());
+  const key = keyLetters(first.slice(0, first.indexOf(':')));
+  return key === 'apiversion' || (topKeys.has(key) && others.every((line) => !/^\w+:/.test(line)));
+}
+
 /** Indented keys count only if the text starts like a manifest. A workflow may have a manifest in one of its scripts. */
 function keysInText(text: string): readonly string[] {
   const lines = text

@@ -1,0 +1,39 @@
+/** Where the line after Enter begins, if the text before the cursor matches. */
+export interface EnterRule {
+  readonly beforeText: RegExp;
+  /** The width of the line's dashes: the fields of a list item stand below its first one. */
+  readonly spaces: number;
+  /** True if the line opens a map, a list or a block scalar, whose content is one level deeper. */
+  readonly opens: boolean;
+}
+
+const key = String.raw`(?:"[^"]*"|'[^']*'|[^\s"'#{[]\S*):`;
+const anchorOrTag = String.raw`(?: +[&!]\S+){0,2}`;
+const blockScalar = String.raw`[|>][+\-\d]{0,2}`;
+const lineEnd = '(?: +#.*| *)$';
+/** In `-   name: web` and `- - name: web`, the key stands four columns after the first dash. */
+const dashes: readonly (readonly [pattern: string, width: number])[] = [
+  ['', 0],
+  ['- ', 2],
+  ['- [- ] ', 4],
+];
+
+/**
+ * The first rule that matches counts. Without one, the indentation stays. They are patterns, because VS Code applies
+ * those at once, while an answer of the extension could come after the next key.
+ */
+export const enterRules: readonly EnterRule[] = [
+  ...dashes.map(([dash, spaces]) => rule(`${dash}${key}${anchorOrTag}(?: +${blockScalar})?${lineEnd}`, spaces, true)),
+  ...dashes.slice(1).map(([dash, spaces]) => rule(`${dash}${key} `, spaces, false)),
+  rule(`-${anchorOrTag}(?: +${blockScalar})?${lineEnd}`, 2, false),
+];
+
+/** The indentation after a line that ends in a value. */
+export function indentationAfterValue(line: string): string {
+  const spaces = enterRules.find(({ beforeText }) => beforeText.test(line))?.spaces ?? 0;
+  return ' '.repeat(line.length - line.trimStart().length + spaces);
+}
+
+function rule(pattern: string, spaces: number, opens: boolean): EnterRule {
+  return { beforeText: new RegExp(`^ *${pattern}`), spaces, opens };
+}

@@ -1,0 +1,48 @@
+import * as vscode from 'vscode';
+import { type Disposable, DisposableStore } from '../../../base/index.ts';
+import { holdsManifest } from '../manifests/holds-manifest.ts';
+import { onSettingChange, readSettings } from '../settings.ts';
+import { enterRules } from './next-line.ts';
+import { resetEnter } from './suggestions.ts';
+
+/**
+ * Makes Enter indent and end lines while the active editor holds a manifest. VS Code has one configuration for all YAML,
+ * so ours is taken back for other files. The key bindings of package.json read the context key.
+ */
+export function followTypedManifest(): Disposable {
+  const disposables = new DisposableStore();
+  let configuration: vscode.Disposable | undefined;
+  let wasManifest = false;
+  const update = (): void => {
+    const document = vscode.window.activeTextEditor?.document;
+    const isManifest = document !== undefined && holdsManifest(document);
+    if (isManifest !== wasManifest) void vscode.commands.executeCommand('setContext', 'drydock.inManifest', isManifest);
+    wasManifest = isManifest;
+    const isHelped = isManifest && readSettings().editorHelp;
+    if (isHelped) resetEnter();
+    if (isHelped === (configuration !== undefined)) return;
+    configuration?.dispose();
+    configuration = isHelped ? configureYaml() : undefined;
+  };
+  const updateIfActive = (document: vscode.TextDocument): void => {
+    if (document === vscode.window.activeTextEditor?.document) update();
+  };
+  disposables.add(vscode.window.onDidChangeActiveTextEditor(update));
+  disposables.add(vscode.workspace.onDidChangeTextDocument(({ document }) => updateIfActive(document)));
+  disposables.add(vscode.workspace.onDidOpenTextDocument(updateIfActive)); // also when its language changes
+  disposables.add(onSettingChange('editorHelp', update));
+  disposables.add({ dispose: () => configuration?.dispose() });
+  update();
+  return disposables;
+}
+
+function configureYaml(): vscode.Disposable {
+  return vscode.languages.setLanguageConfiguration('yaml', {
+    onEnterRules: enterRules.map(({ beforeText, spaces, opens }) => ({
+      beforeText,
+      action: { indentAction: vscode.IndentAction[opens ? 'Indent' : 'None'], appendText: ' '.repeat(spaces) },
+    })),
+    // A bracket that VS Code has closed is doubled when the learner closes it on a later line, as in nginx.conf.
+    autoClosingPairs: [],
+  });
+}

@@ -1,0 +1,18 @@
+import { indentationAfterValue } from './next-line.ts';
+
+/**
+ * The snippet for a suggested value at the end of a line, which begins with `before`. It completes an abbreviation of the
+ * value. Anything else, also the whole value, is kept and followed by a new line, so that the suggestion never swallows
+ * an Enter. VS Code evaluates the snippet when the key is pressed, so the speed of typing makes no difference.
+ */
+export function completeOrEndLine(before: string, value: string, lineEnd: string): string {
+  const letters = [...value].map((letter) => `[${escapeSymbols(letter.toLowerCase() + letter.toUpperCase())}]?`);
+  const abbreviation = `(?!${escapeSymbols(value)}$)${letters.join('')}$`;
+  const newLine = lineEnd + indentationAfterValue(before + value);
+  const completed = value.replace(/[$}\\]/g, '\\$&');
+  return `\${TM_CURRENT_LINE/^.{${before.length}}(?:${abbreviation}|(.*))/$1\${1:?${newLine}:${completed}}/}`;
+}
+
+/** Escapes that mean the same inside and outside a character class, and nothing to the parser of snippets. */
+const escapeSymbols = (text: string): string =>
+  text.replace(/\W/g, (symbol) => `\\u${symbol.charCodeAt(0).toString(16).padStart(4, '0')}`);

@@ -1,0 +1,149 @@
+import assert from 'node:assert/strict';
+import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Page } from 'playwright-core';
+import { parse } from 'yaml';
+import { closeWelcome, openFile, runCommand } from '../../scripts/browser.ts';
+import { root } from '../../scripts/root.ts';
+import { inKorean } from './korean.ts';
+import { terminalOf } from './terminal-parts.ts';
+import { type Habit, typeText } from './typist.ts';
+import { partsOf, startVsCode, type Walk } from './walk.ts';
+
+const habits: readonly Habit[] = ['pausing', 'Enter', 'fast', 'Tab'];
+/** A Service, an Ingress, a Deployment and a ConfigMap. */
+const app = readFileSync(path.join(import.meta.dirname, 'testdata', 'typed-app.yaml'), 'utf8');
+
+/** An app is typed into an empty file, each manifest with another habit, and applied with one click. In Korean. */
+export const typingWalk = (walk: Walk) =>
+  inWindow(walk, 'ko', async (window) => {
+    await typeApp(walk, window, habits, inKorean('Apply all ({0})', 4));
+    await checkKeys(walk, window);
+  });
+
+/** The same app in English, and then the manifest of each lesson's summary. SEED shifts the habits. */
+export const typingSummariesWalk = (walk: Walk) =>
+  inWindow(walk, 'en', async (window) => {
+    await typeApp(walk, window, habits.toReversed(), 'Apply all (4)');
+    const summaries = globSync('lessons/*/summary.yaml', { cwd: root })
+      .sort()
+      .map((file) => ({ file, text: parse(readFileSync(path.join(root, file), 'utf8')).file?.content ?? '' }))
+      .filter(({ text }) => /^apiVersion:/m.test(text));
+    assert.ok(summaries.length > 0);
+    for (const [index, { file, text }] of summaries.entries()) {
+      const habit = habits[(index + Number(process.env['SEED'] ?? 0)) % habits.length] ?? 'fast';
+      await walk.step(`the manifest of ${file} comes out as typed (${habit})`, async () => {
+        await window.clear();
+        await typeText(window.page, text, habit);
+        assert.equal(await window.saved(), text);
+      });
+    }
+  });
+
+type Window = ReturnType<typeof windowOf>;
+
+async function typeApp({ step }: Walk, { page, saved, lineEnd }: Window, order: readonly Habit[], applyAll: string) {
+  const { lens, picture } = partsOf(page);
+  let typed = '';
+  for (const [index, manifest] of app.split(/^(?=---)/m).entries()) {
+    const habit = order[index] ?? 'fast';
+    await step(`the ${/kind: (\w+)/.exec(manifest)?.[1]} comes out as typed (${habit})`, async () => {
+      const { accepted } = await typeText(page, manifest, habit);
+      typed += manifest.replaceAll('\n', lineEnd);
+      assert.equal(await saved(), typed);
+      assert.equal(accepted > 0, habit === 'Enter' || habit === 'Tab');
+    });
+  }
+  await step('one click applies the four manifests, and the app answers', async () => {
+    await lens(applyAll).click();
+    await runCommand(page, 'Drydock: Open Drydock Terminal');
+    const terminal = terminalOf(page);
+    await terminal.prompt();
+    await terminal.enter('until curl -sf http://web.localhost/; do sleep 1; done');
+    await terminal.shows('typed by hand');
+    await picture(`typing-applied-${order[0]}`);
+    await runCommand(page, 'View: Toggle Panel Visibility');
+  });
+}
+
+async function checkKeys({ step }: Walk, { page, saved, clear }: Window) {
+  const { keyboard } = page;
+  const suggestion = (hasText: string) => page.locator('.suggest-widget.visible .monaco-list-row', { hasText }).first();
+  const typeUntil = async (keys: string, suggested: string) => {
+    await keyboard.type(keys);
+    await keyboard.press('Control+Space'); // after fast keys, VS Code does not always open the list by itself
+    await suggestion(suggested).waitFor();
+  };
+  const enterBeside = async (keys: string, suggested: string) => {
+    await typeUntil(keys, suggested);
+    await keyboard.press('Enter', { delay: 100 });
+  };
+  await step('Enter keeps a finished word, completes a fixed value, and takes what the arrows chose', async () => {
+    await clear();
+    await keyboard.type('# webcache webdb\n');
+    await enterBeside('apiVersion: v1', 'apps/v1');
+    await enterBeside('kind: Service', 'ServiceAccount');
+    await enterBeside('meta', 'metadata');
+    await enterBeside('name: web', 'webdb');
+    await typeUntil('namespace: we', 'webdb');
+    for (const key of ['ArrowUp', 'Enter', 'Enter', 'Backspace']) await keyboard.press(key);
+    await enterBeside('spe', 'spec');
+    await enterBeside('type: nod', 'NodePort');
+    assert.equal(
+      (await saved()).replaceAll('\r', ''),
+      '# webcache webdb\napiVersion: v1\nkind: Service\nmetadata:\n  name: web\n  namespace: webdb\nspec:\n  type: NodePort',
+    );
+  });
+  await step('half a field is no mistake until the cursor leaves it', async () => {
+    const marks = page.locator('.squiggly-error');
+    await keyboard.type('\nports: [{port: 80}]\n');
+    await marks.first().waitFor({ state: 'detached' });
+    for (const key of 'selec') {
+      await keyboard.press(key, { delay: 400 });
+      assert.equal(await marks.count(), 0);
+    }
+    await keyboard.press('ControlOrMeta+Home');
+    await marks.first().waitFor();
+  });
+  await step('other YAML files keep the keys of VS Code', async () => {
+    await openFile(page, 'compose.yaml');
+    await page.locator('.monaco-editor.focused[data-uri$="compose.yaml"]').waitFor();
+    await keyboard.type('services:\nweb: [', { delay: 200 });
+    assert.equal((await saved('compose.yaml')).replaceAll('\r', ''), 'services:\nweb: []');
+  });
+}
+
+async function inWindow(walk: Walk, language: 'ko' | 'en', use: (window: Window) => Promise<void>): Promise<void> {
+  const workspace = path.join(walk.scratch, `typed-${language}`);
+  mkdirSync(workspace);
+  for (const name of ['app.yaml', 'compose.yaml']) writeFileSync(path.join(workspace, name), '');
+  const lineEnd = language === 'ko' ? '\r\n' : '\n';
+  const settings = { 'drydock.language': language, 'files.eol': lineEnd, 'files.autoSave': 'off' };
+  const code = await startVsCode(walk, `typing-${language}`, { settings });
+  try {
+    const page = await code.open(workspace);
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await closeWelcome(page);
+    await openFile(page, 'app.yaml');
+    await partsOf(page).lens(/./).waitFor();
+    await use(windowOf(page, workspace, lineEnd));
+  } finally {
+    await code.stop();
+  }
+}
+
+const windowOf = (page: Page, workspace: string, lineEnd: string) => ({
+  page,
+  lineEnd,
+  async clear() {
+    await page.locator('.tab', { hasText: 'app.yaml' }).click();
+    for (const key of ['Escape', 'ControlOrMeta+A', 'Delete']) await page.keyboard.press(key);
+  },
+  async saved(name = 'app.yaml') {
+    const unsaved = page.locator('.tab.active.dirty');
+    await unsaved.waitFor();
+    await page.keyboard.press('ControlOrMeta+S');
+    await unsaved.waitFor({ state: 'detached' });
+    return readFileSync(path.join(workspace, name), 'utf8');
+  },
+});

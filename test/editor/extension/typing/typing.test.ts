@@ -1,0 +1,69 @@
+import { describe, expect, it } from 'vitest';
+import { problemsWhileTyping } from '../../../../src/editor/extension/typing/held-problems.ts';
+import { enterRules } from '../../../../src/editor/extension/typing/next-line.ts';
+import { startsManifest } from '../../../../src/editor/language/index.ts';
+
+it.each([
+  ['metadata:', 2],
+  ['  spec:  # 원하는 상태', 2],
+  ['  labels: &common', 2],
+  ['  "a b":', 2],
+  ['  nginx.conf: |-', 2],
+  ['  - name: web', 2],
+  ['  -   name: web', 4],
+  ['  - podSelector:', 4],
+  ['  - script: >', 4],
+  ['  - |', 2],
+  ['  -', 2],
+  ['  name: web', 0],
+  ['  image: nginx:', 0],
+  ['  - http://web:80', 0],
+  ['  - "echo a: b"', 0],
+  ['  - { name: web }', 0],
+  ['  # ports:', 0],
+  ['    echo the result is:', 0],
+  ['    cat a |', 0],
+  ['---', 0],
+])('Enter after %j goes %i columns deeper', (line, columns) => {
+  const rule = enterRules.find(({ beforeText }) => beforeText.test(line));
+  expect((rule?.spaces ?? 0) + (rule?.opens ? 2 : 0)).toBe(columns);
+});
+
+describe('the help for typing', () => {
+  it.each([
+    '# 설정: 웹\r\n---\r\napiVersion: v1\r\nkind: ConfigMap\r\nmetadata:\r\n  name: a\r\n',
+    'kind: Pod\nmetadata:\n  name: a\napiVersion: v1\n',
+    'apiVersion: v1\ndata:\n  a: b\nkind: ConfigMap\n',
+  ])('is on after each key of %j', (text) => {
+    const heads = [...text].map((_, length) => text.slice(0, length));
+    expect(heads.filter((head) => !startsManifest(head, '/web.yaml'))).toEqual([]);
+  });
+
+  it.each([
+    ['/compose.yaml', ''],
+    ['/.github/workflows/ci.yaml', 'na'],
+    ['/Chart.yaml', 'apiVersion: v2\n'],
+    ['/a.yaml', 'services:'],
+    ['/a.yaml', '- hosts'],
+    ['/drone.yaml', 'kind: pipeline\nsteps:\n'],
+    ['/a.yaml', 'apiVersion: v1\nkind: Config\n'],
+    ['/a.yaml', 'apiVersion: kind.x-k8s.io/v1alpha4\nkind: Cluster\n'],
+  ])('is off in %s with %j', (file, text) => expect(startsManifest(text, file)).toBe(false));
+});
+
+describe('while line 5 is typed', () => {
+  const at = (line: number, code: string) => ({ range: { start: { line }, end: { line } }, message: code, code });
+  const [old, repaired] = [at(1, 'old'), at(2, 'repaired')];
+  const found = [old, at(3, 'new'), at(5, 'here'), at(5, 'missing-field')];
+
+  it.each([
+    ['no problem appears, and repaired ones go', '  replicas: x', false, ['old']],
+    ['a pause shows a wrong value, but not what is still to be typed', '  replicas: x', true, ['old', 'new', 'here']],
+    ['a key may wait for its value', '  replicas: ', true, ['old', 'new']],
+    ['half a key changes nothing', '  - repl', true, ['old', 'repaired']],
+    ['an open list changes nothing', '  args: ["a",', true, ['old', 'repaired']],
+  ])('%s', (_, text, isPaused, codes) => {
+    const shown = problemsWhileTyping(found, [old, repaired, at(5, 'here')], { line: 5, text, isPaused });
+    expect(shown.map(({ code }) => code)).toEqual(codes);
+  });
+});
