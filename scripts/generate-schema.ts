@@ -1,10 +1,10 @@
 // Writes src/kubernetes/api/generated/: structure.ts has the schema of every Kubernetes type in one compact text, descriptions.ts
 // has the documentation, types.ts the TypeScript types. The structure and the types come from src/kubernetes/api/schema/facts.json
-// (see scripts/facts.ts), the documentation from @kubernetes/client-node. Run: npm run generate
+// (see scripts/facts.ts), the documentation from kubernetes-models. Run: npm run generate
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Model, readModels } from './client-node-models.ts';
+import { type FindModel, type Model, readModels } from './api-descriptions.ts';
 import { type FactExtra, type Facts, meta } from './facts.ts';
 import { generateTypes } from './generate-types.ts';
 import { root } from './root.ts';
@@ -79,23 +79,15 @@ const groups: Readonly<Record<string, string>> = {
   meta: '',
 };
 
-/** Kinds outside k8s.io/api. The names of their models don't begin with their group. */
-const modelNames: Readonly<Record<string, string>> = {
-  'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ServiceReference': 'ApiextensionsV1ServiceReference',
-  'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.WebhookClientConfig': 'ApiextensionsV1WebhookClientConfig',
-  'io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.ServiceReference': 'ApiregistrationV1ServiceReference',
-};
-
 /** Writes src/kubernetes/api/generated/. */
 export async function generateSchema(): Promise<void> {
   const facts = JSON.parse(readFileSync(path.join(root, 'src/kubernetes/api/schema/facts.json'), 'utf8')) as Facts;
-  const models = readModels();
   const definitions = [...fromFacts(facts)].sort((a, b) => (a.name < b.name ? -1 : 1));
   const folder = path.join(root, 'src/kubernetes/api/generated');
   mkdirSync(folder, { recursive: true });
   writeIfChanged(path.join(folder, 'types.ts'), generateTypes(facts));
   const structure = writeStructure(definitions);
-  const descriptions = writeDescriptions(definitions, models);
+  const descriptions = writeDescriptions(definitions, readModels());
   writeIfChanged(
     path.join(folder, 'structure.ts'),
     `/** Made by scripts/generate-schema. */\nexport const structureText: string = ${JSON.stringify(structure)};\n`,
@@ -243,19 +235,17 @@ function kindOf(name: string, isKind: boolean): string {
  * For each definition, in order, one line: the numbers of its own text and of its fields' texts; after an empty line
  * the texts, as JSON strings.
  */
-function writeDescriptions(definitions: readonly Definition[], models: ReadonlyMap<string, Model>): string {
+function writeDescriptions(definitions: readonly Definition[], findModel: FindModel): string {
   const texts = new Map<string, number>([['', 0]]);
   const numberOf = (text: string): string => {
     if (!texts.has(text)) texts.set(text, texts.size);
     return (texts.get(text) ?? 0).toString(36);
   };
-  const byName = new Map(definitions.map((definition) => [definition.name, definition]));
   const lines = definitions.map((definition) => {
-    const model = modelOf(definition, byName, models);
-    const descriptionOf = new Map(model?.fields.map((field) => [field.name, field.description]));
+    const model = modelOf(definition, definitions, findModel);
     return [
       model?.description ?? '',
-      ...definition.fields.map(({ name }) => (name === null ? '' : (descriptionOf.get(name) ?? ''))),
+      ...definition.fields.map(({ name }) => (name === null ? '' : (model?.fields.get(name) ?? ''))),
     ]
       .map(numberOf)
       .join(' ');
@@ -263,31 +253,15 @@ function writeDescriptions(definitions: readonly Definition[], models: ReadonlyM
   return [...lines, '', ...[...texts.keys()].map((text) => JSON.stringify(text))].join('\n');
 }
 
-/**
- * Finds the model for a definition: the one with its name that has most of its fields. An embedded struct has no model,
- * so its texts come from a struct that embeds it.
- */
-function modelOf(
-  definition: Definition,
-  byName: ReadonlyMap<string, Definition>,
-  models: ReadonlyMap<string, Model>,
-): Model | undefined {
-  const only = modelNames[definition.name];
-  if (only !== undefined) return models.get(only);
-  const [group = '', version = '', short = ''] = definition.name.split('.').slice(-3);
-  const prefix = version.charAt(0).toUpperCase() + version.slice(1);
-  const capital = group.charAt(0).toUpperCase() + group.slice(1);
-  const model = models.get(`${capital}${prefix}${short}`) ?? models.get(`${prefix}${short}`);
-  const named = definition.fields.filter((field) => field.name !== null);
-  if (model !== undefined && named.every((field) => model.fields.some((other) => other.name === field.name)))
-    return model;
-  const embedder = [...byName.values()].find((other) =>
-    other.fields.some(
-      (field) => field.name === null && field.type.kind === 'definition' && field.type.name === definition.name,
-    ),
+/** An embedded struct may have no model. Then its texts come from a struct that embeds it. */
+function modelOf({ name }: Definition, definitions: readonly Definition[], findModel: FindModel): Model | undefined {
+  const model = findModel(name);
+  if (model !== undefined) return model;
+  const embedder = definitions.find(({ fields }) =>
+    fields.some((field) => field.name === null && field.type.kind === 'definition' && field.type.name === name),
   );
-  const found = embedder === undefined ? model : modelOf(embedder, byName, models);
-  return found === undefined || found === model ? found : { ...found, description: '' };
+  const found = embedder === undefined ? undefined : modelOf(embedder, definitions, findModel);
+  return found === undefined ? undefined : { ...found, description: '' };
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) await generateSchema();

@@ -1,9 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { descriptionPackages } from './api-descriptions.ts';
 import { root } from './root.ts';
 
-/** Drydock's schema and its documentation come from the Kubernetes API, partly through this package. */
-const generated = { from: 'src/kubernetes/api/generated/', package: 'node_modules/@kubernetes/client-node' };
+/** Drydock's schema and its documentation come from the Kubernetes API, partly through these packages. */
+const generated = { from: 'src/kubernetes/api/generated/', packages: descriptionPackages };
 
 const heading = `Drydock contains parts of the programs below, under their licences.
 
@@ -21,8 +22,8 @@ python/pip.zip and each wheel in python/drydock-wheels contain their own licence
 export function noticeOf(inputs: Iterable<string>): string {
   const folders = new Set<string>();
   for (const input of inputs) {
-    const folder = input.startsWith(generated.from) ? generated.package : packageFolder(input);
-    if (folder !== undefined) folders.add(folder);
+    const sources = input.startsWith(generated.from) ? generated.packages : [packageFolder(input)];
+    for (const folder of sources) if (folder !== undefined) folders.add(folder);
   }
   return [heading, ...[...folders].sort().map(section)].join(`\n${'-'.repeat(80)}\n\n`);
 }

@@ -21,14 +21,6 @@ import {
 /** A JSON object in an OpenAPI document. */
 export type OpenApiObject = { [key: string]: unknown };
 
-/** Upstream has no description for these fields, so they are plain references. */
-const undocumented = new Set([
-  'IngressRule.http',
-  ...['additionalItems', 'additionalProperties', 'example', 'externalDocs', 'items', 'not'].map(
-    (name) => `JSONSchemaProps.${name}`,
-  ),
-]);
-
 /** Upstream registers these kinds in every group and version. */
 const ofAllGroups = new Set([`${meta}DeleteOptions`, `${meta}WatchEvent`]);
 
@@ -157,7 +149,7 @@ export class SchemaWriter {
   }
 
   private field(owner: ObjectSchema, field: Field): OpenApiObject {
-    const description = field.description ?? this.proseOf(owner, field);
+    const description = field.description ?? this.descriptions.ofField(owner.name, field.name);
     return {
       ...(description === '' ? {} : { description }),
       ...this.withDefault(
@@ -202,24 +194,6 @@ export class SchemaWriter {
     // Readers ignore everything beside $ref. So if there is more, the reference must be wrapped.
     const wrapped = '$ref' in value && (described || given !== undefined) ? { allOf: [value] } : value;
     return given === undefined ? wrapped : { ...wrapped, default: given };
-  }
-
-  /**
-   * The description of a field. If it is only the description of the field's type, a sentence with the field's name
-   * replaces it. Otherwise explain would print the same text twice.
-   */
-  private proseOf(owner: ObjectSchema, field: Field): string {
-    if (undocumented.has(`${owner.shortName}.${field.name}`)) return '';
-    const prose = this.descriptions.ofField(owner.name, field.name);
-    const isTypes =
-      prose === '' || prose.startsWith('IntOrString is a type') || prose === this.proseOfType(field.schema);
-    return isTypes ? partOf(owner, field.name) : prose;
-  }
-
-  private proseOfType(schema: Schema): string | undefined {
-    if (schema.type === 'list') return this.proseOfType(schema.items);
-    if (schema.type === 'map') return this.proseOfType(schema.values);
-    return schema.type === 'object' ? this.descriptions.ofDefinition(schema.name) : undefined;
   }
 
   private value(schema: Schema): OpenApiObject {
@@ -276,20 +250,6 @@ export class SchemaWriter {
 
   private item(schema: Schema): OpenApiObject {
     return this.withDefault(schema, undefined, true, true, false);
-  }
-}
-
-/** A sentence for a field if only its name is known. */
-function partOf({ shortName }: ObjectSchema, field: string): string {
-  switch (field) {
-    case 'metadata':
-      return shortName.endsWith('List') ? 'Standard list metadata.' : "Standard object's metadata.";
-    case 'spec':
-      return `The state that is wanted of this ${shortName}.`;
-    case 'status':
-      return `The state that this ${shortName} was last seen in.`;
-    default:
-      return `The ${field} of this ${shortName}.`;
   }
 }
 

@@ -1,4 +1,5 @@
 import { builtInFieldNames, builtInIndex, builtInSchema } from './built-in-schemas.ts';
+import { schemaOf } from './known-schemas.ts';
 
 /** The descriptions of definitions and fields from the API reference. */
 export interface Descriptions {
@@ -36,13 +37,18 @@ function readDescriptions(source: string): Descriptions {
       }
       const text = textOf(ofFields.get(field));
       if (text !== '') return text;
-      // A field whose type is a definition uses the definition's description.
-      const { schema } = builtInSchema(definition)?.fields.get(field) ?? {};
-      const type = schema?.type === 'list' ? schema.items : schema;
-      if (type?.type === 'object' && type.name !== definition) return descriptions.ofDefinition(type.name);
+      const shared = sharedSource(definition, field);
+      if (shared !== undefined && shared !== definition) return descriptions.ofField(shared, field);
       const embedded = builtInSchema(definition)?.embedded.find(({ schema }) => schema.fields.has(field));
       return embedded === undefined ? '' : descriptions.ofField(embedded.schema.name, field);
     },
   };
   return descriptions;
+}
+
+/** For a field that all kinds have, a definition with its description. Most kinds lack one for apiVersion and kind. */
+function sharedSource(definition: string, field: string): string | undefined {
+  if (schemaOf(definition)?.kind === undefined) return undefined;
+  if (field === 'apiVersion' || field === 'kind') return 'io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions';
+  return field === 'metadata' && builtInSchema(definition) === undefined ? 'io.k8s.api.core.v1.Pod' : undefined;
 }

@@ -149,6 +149,26 @@ describe('OpenAPI v3', () => {
     });
     expect(schemas?.['io.k8s.apimachinery.pkg.apis.meta.v1.LabelSelector']?.['x-kubernetes-map-type']).toBe('atomic');
   });
+  it('gives each field its own description, or none', async () => {
+    const { definitions } = openApiV2Document(builtinResources, await loadDescriptions(), 'v1.32.3') as Json;
+    const fields = Object.entries(definitions ?? {}).flatMap(([type, { properties }]) =>
+      Object.entries(properties ?? {}).map(([field, { description }]) => ({
+        name: `${type.split('.').at(-1)}.${field}`,
+        text: String(description ?? ''),
+      })),
+    );
+    expect(fields.filter(({ text }) => /^The \w+ of this [A-Z]\w+\.$|^IntOrString is|@deprecated/.test(text))).toEqual(
+      [],
+    );
+    // Upstream has none for these fields, nor for most fields of the skipped types.
+    const skipped = /^(JSONSchemaProps|ExternalDocumentation|Info)\./;
+    expect(fields.flatMap(({ name, text }) => (text === '' && !skipped.test(name) ? [name] : []))).toEqual([
+      'CertificateSigningRequest.metadata',
+      'CertificateSigningRequestList.metadata',
+      'IngressRule.http',
+      'WatchEvent.type',
+    ]);
+  });
   it('refers only to what it defines, in every document and in the v2 one', async () => {
     const paths = Object.keys((openApiV3Index(builtinResources, String) as { paths: object }).paths);
     const documents: object[] = [openApiV2Document(builtinResources, await loadDescriptions(), 'v1.32.3')];

@@ -229,7 +229,7 @@ describe('schemas', () => {
       'Number of desired pods. This is a pointer to distinguish between explicit zero and not specified. Defaults to 1.',
     );
     expect(descriptions.ofField('io.k8s.api.core.v1.Volume', 'hostPath')).toBe(
-      'Represents a host path mapped into a pod. Host path volumes do not support ownership management or SELinux relabeling.',
+      'hostPath represents a pre-existing file or directory on the host machine that is directly exposed to the container. This is generally used for system agents or other privileged things that are allowed to see the host machine. Most containers will NOT need this. More info: https://kubernetes.io/docs/concepts/storage/volumes#hostpath',
     );
     expect(descriptions.ofDefinition('no.such.Type')).toBe('');
   });

@@ -157,7 +157,7 @@ function indent(text: string, by: number): string {
 
 /**
  * Breaks lines at spaces so that no line is longer than width. Longer words stay whole. Keeps the text's own line
- * breaks. Kubernetes: term.NewWordWrapWriter.
+ * breaks and indentation. Kubernetes: term.NewWordWrapWriter.
  */
 function wrapWords(text: string, width: number): string {
   return text
@@ -165,11 +165,11 @@ function wrapWords(text: string, width: number): string {
     .map((line) => {
       const lines: string[] = [];
       let current = '';
-      for (const word of line.split(' ')) {
-        if (current !== '' && current.length + 1 + word.length > width) {
+      for (const word of line.match(/\s*\S+|\s+/g) ?? []) {
+        if (current !== '' && current.length + word.length > width) {
           lines.push(current);
-          current = word;
-        } else current = current === '' ? word : `${current} ${word}`;
+          current = word.trimStart();
+        } else current += word;
       }
       return [...lines, current].join('\n');
     })
