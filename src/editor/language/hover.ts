@@ -1,5 +1,6 @@
 import { documentAt, type PlacedDocument } from './documents/document.ts';
 import { findTarget } from './documents/nodes.ts';
+import { findGuide } from './guides/with-guides.ts';
 import { shiftRange, type TextRange, type Translate } from './problem.ts';
 import { findKind, formatType, resolvePath, type SchemaSource } from './schema/schema.ts';
 
@@ -9,12 +10,16 @@ export interface Hover {
   readonly markdown: string;
 }
 
-/** The documentation of the field or kind at an offset of the file. Resolves with undefined if there is none. */
+/**
+ * The documentation of the field or kind at an offset of the file. Resolves with undefined if there is none.
+ * meaning: what the value means in this file, as Markdown.
+ */
 export async function hover(
   documents: readonly PlacedDocument[],
   offset: number,
   schema: SchemaSource,
   translate: Translate,
+  meaning?: string,
 ): Promise<Hover | undefined> {
   const placed = documentAt(documents, offset);
   if (placed === undefined || !placed.document.isManifest) return undefined;
@@ -24,27 +29,39 @@ export async function hover(
   const range = shiftRange(target.range, placed.start);
 
   if (target.path.length === 1 && (target.path[0] === 'kind' || target.path[0] === 'apiVersion')) {
+    const guide = await findGuide(schema, known.type, target.path[0]);
     const text = await schema.description(known.type);
-    return {
-      range,
-      markdown: [`**${known.kind}** \`${known.apiVersion}\``, text].filter((part) => part !== undefined).join('\n\n'),
-    };
+    return { range, markdown: paragraphs([`**${known.kind}** \`${known.apiVersion}\``, guide, meaning, text]) };
   }
   const place = resolvePath(schema, known.type, target.path);
   if (place?.field === undefined || place.owner === undefined) return undefined;
   const { field, owner } = place;
+  const text = await schema.description(owner, field.name);
   const lines = [
     `**${field.name}** \`${formatType(field.type)}\`${field.required ? ` — ${translate('required')}` : ''}`,
+    await findGuide(schema, owner, field.name),
+    meaning,
+    text,
   ];
-  const text = await schema.description(owner, field.name);
-  if (text !== undefined && text !== '') lines.push(text);
-  if (field.values !== undefined)
+  if (field.values !== undefined && !text?.includes('Possible enum values:'))
     lines.push(
       `${translate('One of:')} ${field.values.map((value) => `\`${value === '' ? '""' : value}\``).join(', ')}`,
     );
   lines.push(`\`kubectl explain ${explainPath(known.kind, target.path)}\``);
-  return { range, markdown: lines.join('\n\n') };
+  return { range, markdown: paragraphs(lines) };
 }
+
+/** The documentation of a suggested kind or field, as Markdown. Resolves with undefined if there is none. */
+export async function documentSuggestion(
+  schema: SchemaSource,
+  type: string,
+  field?: string,
+): Promise<string | undefined> {
+  const guide = field === undefined ? undefined : await findGuide(schema, type, field);
+  return paragraphs([guide, await schema.description(type, field)]) || undefined;
+}
+
+const paragraphs = (parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join('\n\n');
 
 const explainPath = (kind: string, path: readonly (string | number)[]) =>
   [kind.toLowerCase(), ...path.filter((step) => typeof step === 'string')].join('.');

@@ -11,6 +11,8 @@ export interface SchemaSource {
   type(name: string): SchemaType | undefined;
   /** The documentation of a type or of one of its fields. It is loaded when it is first needed. */
   description(type: string, field?: string): Promise<string | undefined>;
+  /** Drydock's own explanation of a field, as Markdown. Absent: there are no guides. */
+  readonly guide?: (type: string, field: string) => Promise<string | undefined>;
   /** The errors that the rules of an object's kind find, beyond its fields' types. Absent: there are no rules. */
   readonly fieldErrors?: (object: unknown) => readonly FieldError[];
 }

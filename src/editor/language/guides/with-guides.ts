@@ -1,0 +1,40 @@
+import { isScalar, parseDocument, visit } from 'yaml';
+import type { SchemaSource } from '../schema/schema.ts';
+import { anyKind, type Guide, guideKey } from './guide.ts';
+
+let loaded: Promise<ReadonlyMap<string, Guide>> | undefined;
+
+/** Adds the guides in one language to a schema. They are loaded when the first one is needed. */
+export function withGuides(schema: SchemaSource, language: 'en' | 'ko'): SchemaSource {
+  return {
+    ...schema,
+    async guide(type, field) {
+      loaded ??= import('./all-guides.ts').then(({ allGuides }) => new Map(allGuides));
+      const guide = (await loaded).get(guideKey(type, field));
+      return (
+        guide &&
+        `${guide[language]}\n\n\`\`\`yaml\n${formatExample(field, guide.example, exampleLabels[language])}\`\`\``
+      );
+    },
+  };
+}
+
+/** The guide of a field, as Markdown. Resolves with undefined if it has none. */
+export async function findGuide(schema: SchemaSource, type: string, field: string): Promise<string | undefined> {
+  const own = await schema.guide?.(type, field);
+  return own ?? (schema.kinds.some((kind) => kind.type === type) ? schema.guide?.(anyKind, field) : undefined);
+}
+
+/** Without a label, an example looks like the value in the user's file. */
+const exampleLabels = { en: 'example', ko: '예시' } as const;
+
+function formatExample(field: string, value: string, label: string): string {
+  // The failsafe schema keeps scalars as they are written, such as 0755.
+  const document = parseDocument(`${field}: ${value}`, { schema: 'failsafe' });
+  visit(document, {
+    Collection(_, node) {
+      node.flow = node.items.every(isScalar);
+    },
+  });
+  return document.toString({ flowCollectionPadding: false }).replace('\n', ` # ${label}\n`);
+}
