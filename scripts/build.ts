@@ -54,6 +54,9 @@ const ownFiles: Plugin = {
     onResolve({ filter: /\/korean\.ts$/ }, ({ kind }) =>
       kind === 'dynamic-import' ? { path: './korean.js', external: true } : undefined,
     );
+    onResolve({ filter: /\/all-guides\.ts$/ }, ({ kind }) =>
+      kind === 'dynamic-import' ? { path: './field-guides.js', external: true } : undefined,
+    );
     onResolve({ filter: /\/prometheus\/index\.ts$/ }, ({ kind }) =>
       kind === 'dynamic-import' ? { path: './prometheus.js', external: true } : undefined,
     );
@@ -129,6 +132,12 @@ export const bundles: readonly BuildOptions[] = [
     outdir: 'dist',
   },
   { ...node, entryPoints: { 'language-server': 'src/editor/language/server.ts' }, outdir: 'dist' },
+  {
+    ...node,
+    entryPoints: { 'field-guides': 'src/editor/language/guides/all-guides.ts' },
+    charset: 'utf8',
+    outdir: 'dist',
+  },
   { ...node, entryPoints: { 'chart-language': 'src/editor/language/chart/main.ts' }, outdir: 'dist' },
   {
     ...node,

@@ -189,6 +189,7 @@ export interface KindsParams {
 
 /** initializationOptions of the language server. */
 export interface LanguageServerOptions {
+  readonly language: 'en' | 'ko';
   /** English → the user's language. */
   readonly strings: Readonly<Record<string, string>>;
 }

@@ -49,6 +49,7 @@ import {
   requests,
   type StringifyParams,
 } from './requests.ts';
+import { withGuides } from './guides/with-guides.ts';
 import { loadApiSchema } from './schema/api-schema.ts';
 import type { SchemaSource } from './schema/schema.ts';
 import { drawManifests } from './draw-manifests.ts';
@@ -102,7 +103,7 @@ const charts = new OpenCharts({
 connection.onInitialize((params) => {
   const options = params.initializationOptions as LanguageServerOptions | undefined;
   if (options?.strings !== undefined) translate = translateWith(options.strings);
-  workspace = createLanguageWorkspace(baseSchema, translate);
+  workspace = createLanguageWorkspace(withGuides(baseSchema, options?.language ?? 'en'), translate);
   return {
     capabilities: {
       textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental },

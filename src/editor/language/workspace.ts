@@ -7,7 +7,7 @@ import { type FileContents, listManifests, type Manifest } from './documents/lis
 import { locateField } from './documents/locate-field.ts';
 import { editFile } from './documents/reparse-file.ts';
 import { fixAll } from './fixes/fix-all.ts';
-import { hover, type Hover } from './hover.ts';
+import { documentSuggestion, hover, type Hover } from './hover.ts';
 import { foreseeFailures } from './links/foreseen-failures.ts';
 import { findLinkProblems } from './links/missing-references.ts';
 import { type SharedWord, wordAt } from './links/navigate.ts';
@@ -166,7 +166,7 @@ export function createLanguageWorkspace(builtIn: SchemaSource, translate: Transl
     wordAt: (file, offset) => wordAt(neighbourhood(), file, offset),
     complete: (file, offset) => complete(documentsOf(file), offset, schemaOf(file), translate, file),
     hover: (file, offset) => hover(documentsOf(file), offset, schemaOf(file), translate),
-    document: ({ type, field }) => schemas.of([]).description(type, field),
+    document: ({ type, field }) => documentSuggestion(schemas.of([]), type, field),
     manifests: (text) => listFile(parse(text), false).manifests,
     contents: (text, { isInChart, isForApply }) =>
       listFile(isForApply ? parseManifestFile(text) : parse(text), isInChart),

@@ -84,7 +84,7 @@ export function createLanguageService(
             { scheme: 'file', pattern: '**/templates/**/{_*.tpl,NOTES.txt}' },
           ],
           outputChannel: log,
-          initializationOptions: (): LanguageServerOptions => ({ strings: currentLanguage().strings }),
+          initializationOptions: (): LanguageServerOptions => currentLanguage(),
           synchronize: {
             fileEvents: vscode.workspace.createFileSystemWatcher(
               '{**/*.yaml,**/*.yml,**/_*.tpl,**/charts/*.tgz,**/lessons/*/*.md}',
