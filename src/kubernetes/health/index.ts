@@ -7,6 +7,7 @@ export * from './log-facts.ts';
 export * from './trust.ts';
 export { type HealthView, type PodGroup, type ViewedKinds, viewedResources } from './viewed-objects.ts';
 export * from './with-changes.ts';
+export { usualPortOf } from './listening-port.ts';
 export { repairTitle } from './node-repairs.ts';
 export { outsideAddresses } from './outside-address.ts';
 export * from './new-object.ts';

@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
-import { applyEdits, createLanguageWorkspace, inEnglish, type LiveObject } from '../../../src/editor/language/index.ts';
+import {
+  applyEdits,
+  createLanguageWorkspace,
+  createNeighbourhood,
+  inEnglish,
+  type LiveObject,
+  parseManifestFile,
+} from '../../../src/editor/language/index.ts';
 
 const schema = loadApiSchema();
 
@@ -67,6 +74,20 @@ const allKindsWithPods = (podLabels?: Readonly<Record<string, string>>) =>
       podLabels === undefined ? [] : [{ name: 'web', namespace: 'default', podLabels }],
     ]),
   );
+
+it('finds the same manifests before and after it builds its index', () => {
+  const around = createNeighbourhood(
+    [['a.yaml', parseManifestFile(`${deployment}---\n${service('app: web')}`)]],
+    schema,
+  );
+  for (let lookup = 0; lookup < 10; lookup++) {
+    const found = [
+      ...around.named('Service', 'web', undefined),
+      ...around.workloadsWith([{ key: 'app', text: 'web' }], undefined),
+    ];
+    expect(found.map(({ facts }) => facts.kind)).toEqual(['Service', 'Deployment']);
+  }
+});
 
 describe('a StatefulSet whose Service is nowhere', () => {
   const set = deployment

@@ -3,6 +3,7 @@ import type { ManifestDocument } from '../documents/document.ts';
 import { mapsAt, rangeOf, textAt, valueOf, mergedPairs, resolved } from '../documents/nodes.ts';
 import type { TextRange } from '../problem.ts';
 import { type FieldType, findKind, type SchemaSource, shortName } from '../schema/schema.ts';
+import { type ContainerFacts, readContainers, readServicePort, type ServicePortFacts } from './port-facts.ts';
 
 /** A word of a manifest that other manifests may repeat. */
 export interface Word {
@@ -31,13 +32,14 @@ export interface Label extends Word {
 /** Pods that a manifest describes, directly or with a template. */
 export interface PodFacts {
   readonly labels: ReadonlyMap<string, string>;
-  readonly portNames: readonly string[];
+  readonly containers: readonly ContainerFacts[];
   /** The containers without a request for CPU, as nodes of the document. */
   readonly withoutRequests: readonly YAMLMap[];
 }
 
 /** What a manifest says about itself and about others. All ranges are offsets into the document. */
 export interface Facts {
+  readonly root: YAMLMap;
   readonly apiVersion: string;
   readonly kind: string;
   readonly name?: Word | undefined;
@@ -45,14 +47,14 @@ export interface Facts {
   readonly references: readonly Reference[];
   readonly labels: readonly Label[];
   readonly pods: readonly PodFacts[];
-  /** For a Service: its selector, the named target ports, and its own ports by name and number. */
+  /** For a Service: its selector, the named target ports, and its own ports. */
   readonly selector: readonly Label[];
   readonly targetPorts: readonly Word[];
-  readonly servicePorts: readonly string[];
+  readonly servicePorts: readonly ServicePortFacts[];
 }
 
 /** Fields that name another object, by their type. A kind in lower case is the name of the field that has the kind. */
-const referenceFields: Readonly<Record<string, string>> = {
+export const referenceFields: Readonly<Record<string, string>> = {
   'ConfigMapKeySelector.name': 'ConfigMap',
   'ConfigMapEnvSource.name': 'ConfigMap',
   'ConfigMapVolumeSource.name': 'ConfigMap',
@@ -71,7 +73,8 @@ const referenceFields: Readonly<Record<string, string>> = {
   'RoleRef.name': 'kind',
   'Subject.name': 'kind',
 };
-const selectorFields: ReadonlySet<string> = new Set([
+/** Fields with the labels that a selector looks for. */
+export const selectorFields: ReadonlySet<string> = new Set([
   'LabelSelector.matchLabels',
   'ServiceSpec.selector',
   'ReplicationControllerSpec.selector',
@@ -108,7 +111,7 @@ function readFacts(root: YAMLMap, schema: SchemaSource): readonly Facts[] {
   const pods: PodFacts[] = [];
   const selector: Label[] = [];
   const targetPorts: Word[] = [];
-  const servicePorts: string[] = [];
+  const servicePorts: ServicePortFacts[] = [];
 
   let aliasCount = 0;
 
@@ -133,7 +136,6 @@ function readFacts(root: YAMLMap, schema: SchemaSource): readonly Facts[] {
       const word = wordOf(value);
       if (word !== undefined && !/^\d+$/.test(word.text)) targetPorts.push(word);
     }
-    if (owner === 'ServicePort' && (field === 'name' || field === 'port')) servicePorts.push(wordOf(value)?.text ?? '');
   };
   const visit = (given: Node | null, fieldType: FieldType, depth: number): void => {
     if (isAlias(given) && ++aliasCount > aliasesMax) return;
@@ -144,6 +146,7 @@ function readFacts(root: YAMLMap, schema: SchemaSource): readonly Facts[] {
     if (fieldType.kind !== 'object' || !isMap(node)) return;
     const owner = shortName(fieldType.type);
     if (owner === 'PodTemplateSpec' || owner === 'Pod') pods.push(podFacts(node));
+    if (owner === 'ServicePort') servicePorts.push(readServicePort(node));
     const fields = schema.type(fieldType.type)?.fields;
     for (const { key, value } of node.items) {
       const field = isScalar(key) ? fields?.get(String(key.value)) : undefined;
@@ -157,7 +160,7 @@ function readFacts(root: YAMLMap, schema: SchemaSource): readonly Facts[] {
   const [pod] = pods;
   if (pod !== undefined && pods.length === 1 && meant !== undefined)
     pods.push({ ...pod, labels: meant, withoutRequests: [] });
-  return [{ apiVersion, kind, name, namespace, references, labels, pods, selector, targetPorts, servicePorts }];
+  return [{ root, apiVersion, kind, name, namespace, references, labels, pods, selector, targetPorts, servicePorts }];
 }
 
 /** The labels that a workload's pods should have. If they don't, this is a mistake of the workload only. */
@@ -177,9 +180,7 @@ function podFacts(pod: YAMLMap): PodFacts {
   const containers = mapsAt(pod, 'spec', 'containers');
   return {
     labels: labelValues(labels),
-    portNames: containers.flatMap((container) =>
-      mapsAt(container, 'ports').flatMap((port) => textAt(port, 'name') ?? []),
-    ),
+    containers: readContainers(pod),
     // Without a request, Kubernetes uses the limit.
     withoutRequests: containers.filter((container) =>
       ['requests', 'limits'].every((side) => valueOf(container, 'resources', side, 'cpu') === undefined),

@@ -13,8 +13,10 @@ import {
   type Translate,
   withMeant,
 } from '../problem.ts';
-import type { Facts, Label, PodFacts, Reference, Word } from './facts.ts';
+import type { Facts, Label, Reference, Word } from './facts.ts';
+import { declaredPortsOf } from './nearest.ts';
 import { isSameNamespace, type KnownManifest, type LiveObjects, type Neighbourhood } from './neighbourhood.ts';
+import { findUndeclaredPorts } from './undeclared-ports.ts';
 
 /** Kinds whose pods a Service can select. */
 const kindsWithPods = ['Pod', 'Deployment', 'StatefulSet', 'DaemonSet', 'ReplicationController', 'ReplicaSet'] as const;
@@ -64,6 +66,7 @@ export function findLinkProblems(
       ...facts.references.map((reference) => missingServicePort(check, facts, reference)),
       selectsNothing(check, manifest),
       ...missingTargetPorts(check, facts),
+      ...findUndeclaredPorts(manifest, around, translate),
       sameName(check, manifest),
       noRequests(check, manifest),
     ];
@@ -106,8 +109,9 @@ function missingObject({ around, live, translate, wantedKinds }: Check, manifest
 function missingServicePort({ around, translate }: Check, facts: Facts, { kind, text, namespace, port }: Reference) {
   if (kind !== 'Service' || port === undefined) return undefined;
   const [service] = around.named('Service', text, namespace ?? facts.namespace);
-  if (service === undefined || service.facts.servicePorts.includes(port.text)) return undefined;
-  const ports = service.facts.servicePorts.filter((known) => /^\d+$/.test(known) === /^\d+$/.test(port.text));
+  const offered = service?.facts.servicePorts.flatMap((own) => [own.port, own.name ?? '']).filter((own) => own !== '');
+  if (offered === undefined || offered.includes(port.text)) return undefined;
+  const ports = offered.filter((known) => /^\d+$/.test(known) === /^\d+$/.test(port.text));
   const meant = closestName(port.text, ports) ?? (ports.length === 1 ? ports[0] : undefined);
   const message = translate('The Service {0} has no port {1}', quote(text), quote(port.text));
   return notThere(port, message, meant, translate);
@@ -117,7 +121,7 @@ function selectsNothing({ around, live, translate, wantedKinds }: Check, { facts
   if (around.unreadable.has(file)) return undefined;
   const { selector, namespace } = facts;
   const [first] = selector;
-  if (first === undefined || around.podsWith(selector, namespace).length > 0) return undefined;
+  if (first === undefined || around.workloadsWith(selector, namespace).length > 0) return undefined;
   for (const kind of kindsWithPods) wantedKinds.add(kind);
   const inCluster = kindsWithPods
     .flatMap((kind) => live.get(kind) ?? [])
@@ -170,9 +174,9 @@ function findTypo(selector: readonly Label[], pods: readonly ReadonlyMap<string,
 }
 
 function missingTargetPorts({ around, translate }: Check, facts: Facts): readonly (Problem | undefined)[] {
-  const pods: readonly PodFacts[] = facts.selector.length === 0 ? [] : around.podsWith(facts.selector, facts.namespace);
-  const names = new Set(pods.flatMap((pod) => pod.portNames));
-  if (pods.length === 0) return [];
+  const workloads = facts.targetPorts.length === 0 ? [] : around.workloadsWith(facts.selector, facts.namespace);
+  if (workloads.length === 0) return [];
+  const names = new Set(workloads.flatMap(declaredPortsOf).flatMap(({ name }) => name ?? []));
   return facts.targetPorts.map((port: Word) => {
     if (names.has(port.text)) return undefined;
     const meant = closestName(port.text, names) ?? (names.size === 1 ? [...names][0] : undefined);

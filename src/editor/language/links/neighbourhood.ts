@@ -1,5 +1,5 @@
 import type { ManifestDocument, PlacedDocument } from '../documents/document.ts';
-import { type Facts, factsOf, type PodFacts } from './facts.ts';
+import { type Facts, factsOf } from './facts.ts';
 import { readKustomization } from './kustomization.ts';
 import { mayBeOfChart } from '../documents/purpose.ts';
 import type { SchemaSource } from '../schema/schema.ts';
@@ -35,11 +35,11 @@ export interface Neighbourhood {
   isGenerated(kind: string, name: string): boolean;
   /** True for a file with a kustomize patch, which has only some fields of its objects. */
   isPatch(file: string): boolean;
-  /** Finds the pods that have all labels. */
-  podsWith(
+  /** Finds the manifests whose pods have all labels. */
+  workloadsWith(
     labels: readonly { readonly key: string; readonly text: string }[],
     namespace: string | undefined,
-  ): readonly PodFacts[];
+  ): readonly KnownManifest[];
 }
 
 /** Reads the facts of all documents. Those of unchanged documents are known already. */
@@ -48,9 +48,6 @@ export function createNeighbourhood(
   schema: SchemaSource,
 ): Neighbourhood {
   const manifests: KnownManifest[] = [];
-  const byName = new Map<string, KnownManifest[]>();
-  const byKind = new Map<string, KnownManifest[]>();
-  const podsByLabel = new Map<string, { readonly pod: PodFacts; readonly namespace: string | undefined }[]>();
   const unreadable = new Set<string>();
   const patches = new Set<string>();
   const generated = new Set<string>();
@@ -63,31 +60,31 @@ export function createNeighbourhood(
       if (mayBeTemplate && document.text.includes('{{')) continue;
       const found = factsOf(document, schema);
       if (document.isManifest && found.length === 0 && document.text.includes('containers')) unreadable.add(file);
-      for (const facts of found) {
-        const manifest = { file, start, facts, document };
-        manifests.push(manifest);
-        push(byKind, facts.kind, manifest);
-        if (facts.name !== undefined) push(byName, `${facts.kind}/${facts.name.text}`, manifest);
-        for (const pod of facts.pods)
-          for (const [key, value] of pod.labels)
-            push(podsByLabel, `${key}=${value}`, { pod, namespace: facts.namespace });
-      }
+      for (const facts of found) manifests.push({ file, start, facts, document });
     }
   }
+  const byName = lazyIndex(manifests, ({ kind, name }) => [`${kind}/${name?.text}`]);
+  const byLabel = lazyIndex(manifests, labelKeysOf);
+  const byKind = new Map<string, KnownManifest[]>();
+  for (const manifest of manifests) push(byKind, manifest.facts.kind, manifest);
   return {
     manifests,
     unreadable,
     named: (kind, name, namespace) =>
-      (byName.get(`${kind}/${name}`) ?? []).filter((other) => isSameNamespace(other.facts.namespace, namespace)),
+      byName(`${kind}/${name}`).filter(
+        ({ facts }) => facts.kind === kind && facts.name?.text === name && isSameNamespace(facts.namespace, namespace),
+      ),
     ofKind: (kind) => byKind.get(kind) ?? [],
     isGenerated: (kind, name) => generated.has(`${kind}/${name}`),
     isPatch: (file) => patches.has(file),
-    podsWith([first, ...more], namespace) {
+    workloadsWith(labels, namespace) {
+      const [first] = labels;
       if (first === undefined) return [];
-      return (podsByLabel.get(`${first.key}=${first.text}`) ?? [])
-        .filter((known) => isSameNamespace(known.namespace, namespace))
-        .map(({ pod }) => pod)
-        .filter((pod) => more.every(({ key, text }) => pod.labels.get(key) === text));
+      return byLabel(`${first.key}=${first.text}`).filter(
+        ({ facts }) =>
+          isSameNamespace(facts.namespace, namespace) &&
+          facts.pods.some((pod) => labels.every(({ key, text }) => pod.labels.get(key) === text)),
+      );
     },
   };
 }
@@ -95,6 +92,32 @@ export function createNeighbourhood(
 /** A manifest without a namespace can be applied to any, so it fits all. */
 export const isSameNamespace = (a: string | undefined, b: string | undefined): boolean =>
   a === undefined || b === undefined || a === b;
+
+/** A hover or a completion needs only a few lookups, for which an index costs more than it saves. */
+const scansMax = 4;
+
+/** Returns the candidates for a key, which the caller must filter: at first all manifests, later those of an index. */
+function lazyIndex(
+  manifests: readonly KnownManifest[],
+  keysOf: (facts: Facts) => Iterable<string>,
+): (key: string) => readonly KnownManifest[] {
+  let scanCount = 0;
+  let index: Map<string, KnownManifest[]> | undefined;
+  return (wanted) => {
+    if (++scanCount <= scansMax) return manifests;
+    if (index === undefined) {
+      index = new Map();
+      for (const manifest of manifests) for (const key of keysOf(manifest.facts)) push(index, key, manifest);
+    }
+    return index.get(wanted) ?? [];
+  };
+}
+
+function labelKeysOf({ pods }: Facts): ReadonlySet<string> {
+  const keys = new Set<string>();
+  for (const { labels } of pods) for (const [key, value] of labels) keys.add(`${key}=${value}`);
+  return keys;
+}
 
 function push<K, V>(map: Map<K, V[]>, key: K, value: V): void {
   const list = map.get(key);
