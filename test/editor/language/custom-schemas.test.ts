@@ -34,8 +34,12 @@ function open(text: string, others: Record<string, string> = {}) {
   workspace.setInstalledKinds(kindsOfDefinition(definition('Hat')));
   workspace.setNeighbours(new Map(Object.entries(others)));
   workspace.setText('a.yaml', text);
-  const marked = () => workspace.problems('a.yaml').map(({ range }) => text.slice(range.start, range.end));
-  return { workspace, marked };
+  const found = (isNotice: boolean) =>
+    workspace.problems('a.yaml').filter(({ code }) => (code === 'other-definition') === isNotice);
+  const marked = () => found(false).map(({ range }) => text.slice(range.start, range.end));
+  const notices = () =>
+    found(true).map(({ range, severity, message }) => `${severity} <${text.slice(range.start, range.end)}> ${message}`);
+  return { workspace, marked, notices };
 }
 
 describe.each([
@@ -73,6 +77,34 @@ describe.each([
     expect(marked()).toEqual([]);
     workspace.setInstalledKinds(kindsOfDefinition(definition('Hat', brim)));
     expect(marked()).toHaveLength(1);
+  });
+});
+
+describe('a CustomResourceDefinition in a file, of a kind that is installed', () => {
+  const beside = (defining: string, spec = 'size: 1') => open(object('Hat', spec), { 'k8s/my%20crd.yaml': defining });
+  const notice =
+    '<Hat> Hat is checked against the CustomResourceDefinition in my crd.yaml, which differs from the cluster’s.';
+
+  it('is named at its objects, with what it lacks', () => {
+    expect(beside(crd('Hat', brim)).notices()).toEqual([`warning ${notice} Only the cluster’s has spec.size.`]);
+    expect(beside(crd('Hat', undefined, 'v1beta1')).notices()).toEqual([
+      `warning ${notice} Only the cluster’s has shop.example.com/v1.`,
+    ]);
+    expect(beside(crd('Hat', { size: { type: 'integer' }, ...brim })).notices()).toEqual([`information ${notice}`]);
+  });
+
+  it('is not named if the cluster would store the same', () => {
+    expect(beside(crd('Hat')).notices()).toEqual([]);
+    expect(beside(crd('Hat', { size: { type: 'integer', nullable: false, description: '' } })).notices()).toEqual([]);
+  });
+
+  it('does not count without a schema', () => {
+    const whole = definition('Hat');
+    const { marked, notices } = beside(
+      stringify({ ...whole, spec: { ...whole.spec, versions: [{ name: 'v1' }] } }),
+      'sise: 1',
+    );
+    expect([marked(), notices()]).toEqual([['sise'], []]);
   });
 });
 

@@ -1,5 +1,5 @@
-import { jsonEqual } from '../../../base/index.ts';
-import { splitApiVersion } from '../../../kubernetes/api/index.ts';
+import { addTo, jsonEqual } from '../../../base/index.ts';
+import { isJsonObject, splitApiVersion } from '../../../kubernetes/api/index.ts';
 import {
   isList,
   type ManifestDocument,
@@ -15,21 +15,37 @@ import { withCustomKinds } from './with-custom-kinds.ts';
 /** The served versions of one CustomResourceDefinition. */
 type Definition = readonly CustomKind[];
 
+/** A file's definition that the cluster does not have in this form. */
+export interface DefinitionInFile {
+  readonly file: string;
+  readonly kinds: Definition;
+  /** Empty if the cluster does not have the kind. */
+  readonly installed: Definition;
+}
+
 /** The schemas of a workspace. A definition in the same file wins over one in another file, and that over the cluster's. */
 export interface CustomSchemas {
   /** Has only the cluster's kinds. */
   readonly installed: SchemaSource;
   /** Takes the documents of all files. Of two definitions of a kind, the later one counts. */
-  setFiles(files: readonly (readonly PlacedDocument[])[]): void;
+  setFiles(files: readonly (readonly [file: string, documents: readonly PlacedDocument[]])[]): void;
   /** The schema for a file. It stays the same object while the definitions do, because checks are cached by it. */
   of(documents: readonly PlacedDocument[]): SchemaSource;
-  /** Returns a test for the manifests of a file: true if the cluster has another definition of the kind, or none. */
-  differsFromCluster(documents: readonly PlacedDocument[]): (header: ManifestHeader) => boolean;
+  /** Returns a lookup for the manifests of a file: the definition that checks one, unless the cluster has the same. */
+  differingFromCluster(documents: readonly PlacedDocument[]): (header: ManifestHeader) => DefinitionInFile | undefined;
 }
 
 /** Creates the schemas from the built-in kinds and those that the cluster has. */
 export function createCustomSchemas(base: SchemaSource, installedKinds: readonly CustomKind[]): CustomSchemas {
   const installed = withCustomKinds(base, installedKinds);
+  const inCluster = new Map<string, CustomKind[]>();
+  for (const kind of installedKinds) addTo(inCluster, groupKindOf(kind), kind);
+  /** A definition without any schema is a patch or a draft. It cannot be applied, so it hides no installed one. */
+  const usableIn = (documents: readonly PlacedDocument[]): readonly Definition[] =>
+    definitionsIn(documents).filter(
+      (kinds) => kinds.some(({ schema }) => isJsonObject(schema)) || !inCluster.has(groupKindOf(kinds[0])),
+    );
+  const differing = new WeakMap<Definition, DefinitionInFile | undefined>();
   let inFiles: ReadonlyMap<string, Definition> = new Map();
   let shared = installed;
   /** For files that define a kind in another way than a later file, by their first such definition. */
@@ -44,14 +60,21 @@ export function createCustomSchemas(base: SchemaSource, installedKinds: readonly
   return {
     installed,
     setFiles(files) {
-      const next = byGroupKind(files.flatMap(definitionsIn));
-      if (jsonEqual([...next], [...inFiles])) return;
+      for (const [file, documents] of files)
+        for (const kinds of usableIn(documents)) {
+          if (differing.has(kinds)) continue;
+          const installed = inCluster.get(groupKindOf(kinds[0])) ?? [];
+          differing.set(kinds, jsonEqual(kinds, installed) ? undefined : { file, kinds, installed });
+        }
+      const next = byGroupKind(files.flatMap(([, documents]) => usableIn(documents)));
+      const isSame = jsonEqual([...next], [...inFiles]);
       inFiles = next;
+      if (isSame) return;
       shared = schemaOf(next);
       ownSchemas = new WeakMap();
     },
     of(documents) {
-      const own = [...byGroupKind(definitionsIn(documents))].flatMap(([key, definition]) =>
+      const own = [...byGroupKind(usableIn(documents))].flatMap(([key, definition]) =>
         jsonEqual(definition, inFiles.get(key)) ? [] : [definition],
       );
       if (own[0] === undefined) return shared;
@@ -61,18 +84,11 @@ export function createCustomSchemas(base: SchemaSource, installedKinds: readonly
       ownSchemas.set(own[0], { own, schema });
       return schema;
     },
-    differsFromCluster(documents) {
-      const definitions = withOwn(definitionsIn(documents));
+    differingFromCluster(documents) {
+      const definitions = withOwn(usableIn(documents));
       return (header) => {
-        const key = groupKindOf(header);
-        const definition = definitions.get(key);
-        return (
-          definition !== undefined &&
-          !jsonEqual(
-            definition,
-            installedKinds.filter((kind) => groupKindOf(kind) === key),
-          )
-        );
+        const definition = definitions.get(groupKindOf(header));
+        return definition && differing.get(definition);
       };
     },
   };
