@@ -71,7 +71,8 @@ async function checkKeys({ step }: Walk, { page, saved, clear }: Window) {
   const suggestion = (hasText: string) => page.locator('.suggest-widget.visible .monaco-list-row', { hasText }).first();
   const typeUntil = async (keys: string, suggested: string) => {
     await keyboard.type(keys);
-    await keyboard.press('Control+Space'); // after fast keys, VS Code does not always open the list by itself
+    // After fast keys, VS Code does not always open the list by itself.
+    for (const key of ['Escape', 'Control+Space']) await keyboard.press(key);
     await suggestion(suggested).waitFor();
   };
   const enterBeside = async (keys: string, suggested: string) => {

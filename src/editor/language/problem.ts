@@ -114,6 +114,7 @@ export type ProblemCode =
   | 'selects-nothing'
   | 'not-there'
   | 'same-name'
+  | 'other-definition'
   | 'will-fail'
   | 'read-only'
   | 'rejected';

@@ -29,6 +29,10 @@ export const questions = {
   dryRun: 'drydock/dryRun',
   /** LiveObjectsParams → LiveObjectsResult */
   liveObjects: 'drydock/liveObjects',
+  /** SelectPodsParams → SelectPodsResult */
+  selectPods: 'drydock/selectPods',
+  /** FileParams → boolean: a lesson asks what is wrong in this file. */
+  isRiddle: 'drydock/isRiddle',
   /** NeighboursParams → NeighboursResult */
   neighbours: 'drydock/neighbours',
   /** FileParams → ChartResult */
@@ -49,6 +53,16 @@ export interface DryRunParams {
 /** Without problems: the cluster is not running, or does not have the kind. */
 export interface DryRunResult {
   readonly problems?: readonly FieldProblem[];
+}
+
+export interface SelectPodsParams extends FileParams {
+  readonly selector: string;
+  readonly namespace: string | undefined;
+}
+
+/** Without names: the lab is not running. */
+export interface SelectPodsResult {
+  readonly names?: readonly string[];
 }
 
 export interface LiveObjectsParams {

@@ -11,7 +11,7 @@ import {
   type TextEdit,
 } from 'vscode-languageserver/node';
 import { decodeTextFile } from '../../formats/index.ts';
-import { openTextFolder } from '../../platform/real/index.ts';
+import { openTextFolder, realClock } from '../../platform/real/index.ts';
 import { createClusterChecks } from './checks/cluster-checks.ts';
 import { isLiveFile } from './checks/live-file.ts';
 import { inPlainWords } from './checks/plain-words.ts';
@@ -23,6 +23,7 @@ import { changeFields } from './fixes/change-fields.ts';
 import { completeLesson, isLessonFile, lessonProblems } from './lesson-file.ts';
 import type { SharedWord } from './links/navigate.ts';
 import { hasSharedFix, toCompletionItem, toDiagnostic, toFixData, toMarkdown, toQuickFixes } from './lsp-forms.ts';
+import type { MeaningHost } from './meanings/subject.ts';
 import { OpenCharts } from './open-charts.ts';
 import { applyEdits, differenceOf, inEnglish, type Problem, type Translate, translateWith } from './problem.ts';
 import {
@@ -47,6 +48,8 @@ import {
   questions,
   type RenderedResult,
   requests,
+  type SelectPodsParams,
+  type SelectPodsResult,
   type StringifyParams,
 } from './requests.ts';
 import { withGuides } from './guides/with-guides.ts';
@@ -286,8 +289,19 @@ connection.onCompletionResolve(async (item) => {
 connection.onHover(async ({ textDocument: { uri }, position }) => {
   const file = files.get(uri);
   if (file === undefined) return null;
-  const hover = await featuresOf(uri).hover(uri, file.offsetAt(position));
+  const hover = await featuresOf(uri).hover(uri, file.offsetAt(position), meaningHost(uri));
   return hover === undefined ? null : { range: file.rangeAt(hover.range), contents: toMarkdown(hover.markdown) };
+});
+
+const meaningHost = (uri: string): MeaningHost => ({
+  nowMs: realClock.nowMs(),
+  timeZone: () => Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC',
+  isRiddle: async () => (await connection.sendRequest(questions.isRiddle, { uri } satisfies FileParams)) === true,
+  async selectPods(selector, namespace) {
+    const params: SelectPodsParams = { uri, selector, namespace };
+    return (await connection.sendRequest<SelectPodsResult>(questions.selectPods, params)).names;
+  },
+  schedule,
 });
 
 connection.onRequest(requests.manifests, async ({ text, bodies, uri }: ManifestsParams): Promise<ManifestsResult> => {

@@ -1,5 +1,6 @@
 import { findProblems, problemsOf } from './checks/diagnostics.ts';
 import { type Answers, type DryRun, findServerProblems, listDryRuns } from './checks/dry-run.ts';
+import { findHiddenDefinition } from './checks/hidden-definition.ts';
 import { fadeStatus, isLiveFile, withoutRules } from './checks/live-file.ts';
 import { complete, type Completion } from './completion/completion.ts';
 import { type ManifestDocument, parseManifestFile, type PlacedDocument } from './documents/document.ts';
@@ -12,6 +13,8 @@ import { foreseeFailures } from './links/foreseen-failures.ts';
 import { findLinkProblems } from './links/missing-references.ts';
 import { type SharedWord, wordAt } from './links/navigate.ts';
 import { createNeighbourhood, type LiveObjects, type Neighbourhood } from './links/neighbourhood.ts';
+import { meaningAt } from './meanings/meaning.ts';
+import type { MeaningHost } from './meanings/subject.ts';
 import { type Fix, type Problem, shift, shiftRange, type TextEdit, type TextRange, type Translate } from './problem.ts';
 import type { CustomKind } from './requests.ts';
 import { createCustomSchemas } from './schema/custom-schemas.ts';
@@ -41,7 +44,8 @@ export interface LanguageWorkspace {
   /** The name or label at an offset, with all places that mean the same. */
   wordAt(file: string, offset: number): SharedWord | undefined;
   complete(file: string, offset: number): readonly Completion[];
-  hover(file: string, offset: number): Promise<Hover | undefined>;
+  /** With a host, it also says what the value means here. */
+  hover(file: string, offset: number, host?: MeaningHost): Promise<Hover | undefined>;
   /** The documentation for a suggestion. */
   document(of: NonNullable<Completion['documents']>): Promise<string | undefined>;
   /** The manifests in a text. The text does not have to be an open file. */
@@ -77,11 +81,7 @@ export function createLanguageWorkspace(builtIn: SchemaSource, translate: Transl
   ];
   const changed = (): void => {
     around = undefined;
-    schemas.setFiles(
-      allFiles()
-        .map(([, documents]) => documents)
-        .reverse(),
-    ); // an open file wins
+    schemas.setFiles(allFiles().reverse()); // an open file wins
   };
   const neighbourhood = () => (around ??= createNeighbourhood(allFiles(), schemas.of([])));
   const schemaOf = (file: string): SchemaSource =>
@@ -154,18 +154,25 @@ export function createLanguageWorkspace(builtIn: SchemaSource, translate: Transl
       if (documents.length <= comparedAtOnceMax) checkLinks(file);
       if (around?.isPatch(file) === true)
         return findProblems(documents, withoutRules(schema), translate).filter(({ code }) => code !== 'missing-field');
-      const differsFromCluster = schemas.differsFromCluster(documents);
-      return findProblems(documents, schema, translate, (document) => [
-        ...findServerProblems(document, answers, neighbourhood, translate).filter(
-          () => !differsFromCluster(document.header),
-        ),
-        ...(links.get(document) ?? []),
-      ]);
+      const differing = schemas.differingFromCluster(documents);
+      return findProblems(documents, schema, translate, (document) => {
+        const definition = differing(document.header);
+        const ofCluster = definition
+          ? findHiddenDefinition(document, definition, translate)
+          : findServerProblems(document, answers, neighbourhood, translate);
+        return [...ofCluster, ...(links.get(document) ?? [])];
+      });
     },
     checkLinks,
     wordAt: (file, offset) => wordAt(neighbourhood(), file, offset),
-    complete: (file, offset) => complete(documentsOf(file), offset, schemaOf(file), translate, file),
-    hover: (file, offset) => hover(documentsOf(file), offset, schemaOf(file), translate),
+    complete: (file, offset) =>
+      complete(documentsOf(file), offset, schemaOf(file), translate, { file, around: neighbourhood }),
+    async hover(file, offset, host) {
+      const [documents, schema] = [documentsOf(file), schemaOf(file)];
+      const meaning =
+        host && (await meaningAt(offset, { file, documents, schema, around: neighbourhood, host, translate }));
+      return hover(documentsOf(file), offset, schema, translate, meaning);
+    },
     document: ({ type, field }) => documentSuggestion(schemas.of([]), type, field),
     manifests: (text) => listFile(parse(text), false).manifests,
     contents: (text, { isInChart, isForApply }) =>

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { accept, completions, manifest } from './check.ts';
+import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
+import { accept, completions, manifest, open } from './check.ts';
 
 const check = (marked: string, expected: readonly string[]) => expect(completions(marked)).toEqual(expected);
 
@@ -46,6 +47,11 @@ describe('completions', () => {
   it('offers whole manifests in an empty document', () => {
     const found = completions(`${manifest('Pod', '')}---\n|`);
     expect(found.slice(0, 4)).toEqual(['apiVersion', 'kind', 'ConfigMap', 'CronJob']);
+  });
+  it('offers the names of other manifests, which Enter does not accept', () => {
+    const pod = manifest('Pod', 'spec:\n  volumes:\n  - configMap:\n      name: w|\n');
+    const { workspace, offset } = open(`${manifest('ConfigMap', '')}---\n${pod}`, loadApiSchema());
+    expect(workspace.complete('a.yaml', offset)).toMatchObject([{ label: 'web', kind: 'name' }]);
   });
   it('stays out of other YAML', () => check('services:\n  web:\n    |\n', []));
   it('stays out of block scalars', () =>

@@ -10,6 +10,8 @@ import type {
   LiveObjectsResult,
   NeighboursParams,
   NeighboursResult,
+  SelectPodsParams,
+  SelectPodsResult,
 } from '../../language/index.ts';
 import type { ServedResource } from '../connection/discovery.ts';
 import type { ClusterSession } from '../connection/session.ts';
@@ -23,6 +25,7 @@ import { readSmallFile } from '../ui/user-text.ts';
 export interface LanguageAnswers {
   dryRun(params: DryRunParams): Promise<DryRunResult>;
   liveObjects(params: LiveObjectsParams): Promise<LiveObjectsResult>;
+  selectPods(params: SelectPodsParams): Promise<SelectPodsResult>;
   neighbours(params: NeighboursParams): Promise<NeighboursResult>;
 }
 
@@ -66,6 +69,16 @@ export function createLanguageAnswers(cluster: ChosenCluster): LanguageAnswers {
       const resource = session?.discovery.resources.find((known) => known.kind === kind && known.verbs.has('list'));
       if (session === undefined || resource === undefined) return {};
       return { objects: await listObjects(session, resource) };
+    },
+    async selectPods({ uri, selector, namespace: written }) {
+      const session = labSession();
+      const resource = session?.discovery.ofKind('v1', 'Pod');
+      if (session === undefined || resource === undefined) return {};
+      const namespace = written || (namespaceOfFile(uri) ?? session.credentials.namespace);
+      const path = requestPath({ ...resource, namespace, query: { labelSelector: selector, limit: objectsMax } });
+      const list = await session.transport.get(path, onlyMetadata);
+      const { items = [] } = list as { readonly items?: readonly KubernetesObject[] };
+      return { names: items.map(({ metadata }) => metadata.name) };
     },
     async neighbours({ uris }) {
       const patterns = new Map(

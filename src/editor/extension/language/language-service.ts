@@ -95,6 +95,8 @@ export function createLanguageService(
       );
       client.onRequest(questions.dryRun, answers.dryRun);
       client.onRequest(questions.liveObjects, answers.liveObjects);
+      client.onRequest(questions.selectPods, answers.selectPods);
+      client.onRequest(questions.isRiddle, ({ uri }: FileParams) => givesAnswer(riddle, uri, 'not-there'));
       client.onRequest(questions.neighbours, answers.neighbours);
       client.onRequest(questions.chart, ({ uri }: FileParams) => readChart(vscode.Uri.parse(uri)));
       client.onDidChangeState(({ newState }) => {

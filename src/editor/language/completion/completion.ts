@@ -1,6 +1,8 @@
 import { documentAt, type PlacedDocument } from '../documents/document.ts';
 import { firstContentOf } from '../documents/lines.ts';
 import { isToolFile } from '../documents/purpose.ts';
+import type { Neighbourhood } from '../links/neighbourhood.ts';
+import { namesFor } from '../links/offered-names.ts';
 import { shiftRange, type TextRange, type Translate } from '../problem.ts';
 import {
   type FieldType,
@@ -44,7 +46,7 @@ export function complete(
   offset: number,
   schema: SchemaSource,
   translate: Translate,
-  file = '',
+  { file = '', around }: { readonly file?: string; readonly around?: () => Neighbourhood } = {},
 ): readonly Completion[] {
   const placed = documentAt(documents, offset);
   if (placed === undefined || placed.document.purpose === 'tool') return [];
@@ -56,7 +58,23 @@ export function complete(
     documents.some(({ document }) => document.isManifest) || (!isToolFile(file) && !documents.some(isOther));
   if (cursor.documentIsEmpty && !mayHoldManifests) return [];
   const replace = shiftRange(cursor.replace, placed.start);
-  return completionsFor(cursor, schema, translate).map((item) => ({ ...item, replace }));
+  const fixed = completionsFor(cursor, schema, translate);
+  const names =
+    around !== undefined && fixed.length === 0 && cursor.position === 'value'
+      ? namesFor(around(), schema, file, placed.start, cursor.path)
+      : [];
+  return [...fixed, ...names.map(nameSuggestion)].map((item) => ({ ...item, replace }));
+}
+
+/** It names its key, because Enter keeps the learner's own word. */
+function nameSuggestion({ value, detail }: { readonly value: string; readonly detail: string }): Suggestion {
+  return {
+    label: value,
+    kind: 'name',
+    detail: `Tab · ${detail}`,
+    insert: value.replace(/[$}\\]/g, '\\$&'),
+    sort: value,
+  };
 }
 
 function completionsFor(cursor: Cursor, schema: SchemaSource, translate: Translate): readonly Suggestion[] {

@@ -1,7 +1,7 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
 import type { TextRange } from '../problem.ts';
 import type { ManifestDocument } from './document.ts';
-import { lineEndOf } from './lines.ts';
+import { firstContentOf, lineEndOf } from './lines.ts';
 import { rangeOf, resolved } from './nodes.ts';
 
 /**
@@ -10,7 +10,7 @@ import { rangeOf, resolved } from './nodes.ts';
  * spec.nodeSelector.kubernetes.io/os, and server-side apply's .spec.containers[name="web"].image.
  */
 export function locateField(document: ManifestDocument, field: string): TextRange {
-  const start = /\S/.exec(document.text)?.index ?? 0;
+  const start = firstContentOf(document.text)?.start ?? 0;
   const { node, parentKey } = walk(document.yaml.contents, pathOf(field), undefined);
   if (isScalar(node) && node.range !== null && node.range !== undefined && node.range[1] > node.range[0])
     return rangeOf(node);
