@@ -59,7 +59,8 @@ async function typeApp({ step }: Walk, { page, saved, lineEnd }: Window, order: 
     await runCommand(page, 'Drydock: Open Drydock Terminal');
     const terminal = terminalOf(page);
     await terminal.prompt();
-    await terminal.enter('until curl -sf http://web.localhost/; do sleep 1; done');
+    const port = "$(kubectl get ingress web -o 'jsonpath={.status..port}' | cut -d ' ' -f 1)";
+    await terminal.enter(`until p=${port} && [ "$p" ] && curl -sf web.localhost:$p; do sleep 1; done`);
     await terminal.shows('typed by hand');
     await picture(`typing-applied-${order[0]}`);
     await runCommand(page, 'View: Toggle Panel Visibility');

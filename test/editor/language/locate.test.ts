@@ -80,3 +80,9 @@ describe('the place of a field that the API server complains about', () => {
     check('.spec.template.spec.containers[name="web"].ports[containerPort=80,protocol="TCP"].containerPort', '80'));
   it('is the first line where nothing of it is there', () => check('status.foo', 'apiVersion: apps/v1'));
 });
+
+it('marks a missing top-level field on the first line that is no comment', () => {
+  const commented = `---\n# 웹\n${manifest('Pod', '')}`;
+  const { start, end } = open(commented).workspace.locate(commented, 0, 'spec');
+  expect(commented.slice(start, end)).toBe('apiVersion: v1');
+});
