@@ -2,6 +2,7 @@ import { type ManifestDocument, parseManifestDocument } from '../documents/docum
 import { indentOf, lineStartOf } from '../documents/lines.ts';
 import { findTarget } from '../documents/nodes.ts';
 import { bestRepair, type CountProblems, type Repair, repairCharactersMax } from '../fixes/best-repair.ts';
+import { moveStrayBlock } from '../fixes/move-block.ts';
 import { dashRepairs, indentationRepairs, lostLineRepairs, signRepairs } from '../fixes/repairs.ts';
 import { applyEdits, type Problem, type Translate } from '../problem.ts';
 import { findKind, resolvePath, type SchemaSource } from '../schema/schema.ts';
@@ -11,7 +12,7 @@ const triedMax = 5;
 
 /**
  * Finds out which unknown fields and wrong types come from the layout of a line: its indentation, a missing dash or a
- * missing space. These problems get the fix that mends the line.
+ * missing space. These problems get the fix that mends the line, or moves its block.
  */
 export function explainMisplaced(
   document: ManifestDocument,
@@ -47,11 +48,13 @@ export function explainMisplaced(
     const unlikely = above.map((other): Repair => ({ ...other, countToBeat: 1 }));
     const mayBeParent = (name: string) => code === 'wrong-type' || fitsBelow(name, document, range.start, schema);
     const lost = fix === undefined && isFirstInLine ? lostLineRepairs(text, line, translate, mayBeParent) : [];
-    const repair = bestRepair(text, [...repairs, ...unlikely, ...lost], countProblems, (count ??= countProblems(text)));
+    const ofLine = bestRepair(text, [...repairs, ...unlikely, ...lost], countProblems, (count ??= countProblems(text)));
+    const move = moveStrayBlock(document, range.start, ofLine?.fix ?? fix, schema, countProblems, translate);
+    const repair = move ?? ofLine;
     if (repair === undefined) continue;
     const message = code === 'unknown-field' ? repair.message : `${problem.message}\n${repair.message}`;
     const isAbove = repair.range.end < line;
-    explained[index] = { ...problem, message, fix: repair.fix, ...(isAbove && repair) };
+    explained[index] = { ...problem, message, fix: repair.fix, ...(isAbove && repair), ...move };
     // The other errors follow from this one.
     if (countProblems(applyEdits(text, repair.fix.edits)) === 0)
       return explained.filter(({ severity }, at) => at === index || severity !== 'error');

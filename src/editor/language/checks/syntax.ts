@@ -4,6 +4,7 @@ import { contentLineFrom, indentOf, lineEndOf, lineStartOf, linesOf } from '../d
 import { isInFlow, isInString, outlineOf } from '../documents/spans.ts';
 import { bestRepair, type CountProblems, type Repair, repairCharactersMax } from '../fixes/best-repair.ts';
 import { fixDuplicateKey } from '../fixes/duplicate-key.ts';
+import { moveStrayBlock } from '../fixes/move-block.ts';
 import { dashRepairs, documentRepairs, indentationRepairs, lostLineRepairs, signRepairs } from '../fixes/repairs.ts';
 import { applyEdits, type Problem, problemsMax, type TextEdit, type Translate } from '../problem.ts';
 import type { SchemaSource } from '../schema/schema.ts';
@@ -25,7 +26,7 @@ export function findSyntaxProblems(
   const { text, yaml } = document;
   const [first] = yaml.errors;
   if (first === undefined) return [];
-  if (first.code !== 'DUPLICATE_KEY') return [syntaxProblem(document, first, countProblems, translate)];
+  if (first.code !== 'DUPLICATE_KEY') return [syntaxProblem(document, first, schema, countProblems, translate)];
   const repair =
     text.length > repairCharactersMax ? undefined : separateKeys(document, first, schema, countProblems, translate);
   if (repair !== undefined) return [{ ...repair, severity: 'error', code: 'yaml-syntax' }];
@@ -62,7 +63,9 @@ function separateKeys(
       : indentationRepairs(text, start, translate).filter((one) => !joinsMap(text, start, one, schema))),
     ...dashRepairs(text, start, translate),
   ]);
-  return bestRepair(text, repairs, countProblems, 1);
+  const repair = bestRepair(text, repairs, countProblems, 1);
+  const move = moveStrayBlock(document, at, repair?.fix ?? harmless, schema, countProblems, translate);
+  return move === undefined || move.fix.isManual === true ? repair : move;
 }
 
 /** Labels and the like take any key, so moving a line to the end of such a map always seems to help. */
@@ -73,11 +76,13 @@ function joinsMap(text: string, line: number, { fix }: Repair, schema: SchemaSou
 }
 
 function syntaxProblem(
-  { text, unread }: ManifestDocument,
+  document: ManifestDocument,
   error: YAMLParseError,
+  schema: SchemaSource,
   countProblems: CountProblems,
   translate: Translate,
 ): Problem {
+  const { text, unread } = document;
   const kind = { severity: 'error', code: 'yaml-syntax' } as const;
   const at = Math.min(error.pos[0], text.trimEnd().length);
   const line = text.slice(lineStartOf(text, at), lineEndOf(text, at));
@@ -100,8 +105,11 @@ function syntaxProblem(
     };
   if (/excessive aliasing|exceeded max depth/.test(error.message))
     return { ...kind, range, message: `${translate('YAML cannot read this document.')}\n${error.message}` };
-  const repair = text.length > repairCharactersMax ? undefined : findRepair(text, at, countProblems, translate);
-  if (repair !== undefined) return { ...kind, ...repair };
+  if (text.length <= repairCharactersMax) {
+    const ofLine = findRepair(text, at, countProblems, translate);
+    const repair = moveStrayBlock(document, at, ofLine?.fix, schema, countProblems, translate) ?? ofLine;
+    if (repair !== undefined) return { ...kind, ...repair };
+  }
   const words =
     error.code === 'MULTIPLE_DOCS'
       ? translate('The object ends above this line, so kubectl would drop everything from here on.')

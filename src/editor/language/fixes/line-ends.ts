@@ -1,4 +1,4 @@
-import type { Problem, TextEdit } from '../problem.ts';
+import type { Fix, Problem, TextEdit } from '../problem.ts';
 
 /** Makes an edit fit a text whose lines end with CRLF. The fixes are written for lines that end with \n. */
 export function withLineEndsOf(text: string, edit: TextEdit): TextEdit {
@@ -14,5 +14,6 @@ export function withLineEndsOf(text: string, edit: TextEdit): TextEdit {
 export function keepingLineEnds(text: string, problem: Problem): Problem {
   const { fix } = problem;
   if (fix === undefined || fix.isShared === true) return problem;
-  return { ...problem, fix: { ...fix, edits: fix.edits.map((edit) => withLineEndsOf(text, edit)) } };
+  const fitted = (one: Fix): Fix => ({ ...one, edits: one.edits.map((edit) => withLineEndsOf(text, edit)) });
+  return { ...problem, fix: { ...fitted(fix), ...(fix.alternative && { alternative: fitted(fix.alternative) }) } };
 }
