@@ -18,6 +18,7 @@ export { type ReadOptions, yamlDepthMax } from './yaml/parser.ts';
 export * from './yaml/read-yaml.ts';
 export { goTimeOf } from './yaml/reads-as-text.ts';
 export { resolvePlain, type YamlScalar, type YamlVersion } from './yaml/scalars.ts';
+export { Scanner as YamlScanner, type Token as YamlToken } from './yaml/scanner.ts';
 export { isYamlMap, setKey, type YamlMap, type YamlValue } from './yaml/values.ts';
 export { writeFloat, writeNumber } from './yaml/write-scalar.ts';
 export * from './yaml/write-yaml.ts';

@@ -1,0 +1,122 @@
+import { isYamlMap } from '../../formats/index.ts';
+import { type Entry, isBelow, scanEntries } from './documents/entries.ts';
+import { readDocument } from './documents/read-document.ts';
+import { splitDocuments } from './documents/split.ts';
+
+/**
+ * One row of the outline. It is below the nearest row before it with a smaller depth. Rows are tuples because a long
+ * file has tens of thousands, which go from one process to another after each edit.
+ */
+export type SymbolRow = [
+  depth: number,
+  kind: 'manifest' | 'map' | 'list' | 'value',
+  name: string,
+  detail: string,
+  start: number,
+  nameEnd: number,
+  end: number,
+];
+
+interface Branch {
+  readonly entry: Entry;
+  readonly children: Branch[];
+  end: number;
+}
+
+const depthMax = 64;
+const nameLengthMax = 80;
+/** The fields that tell the items of a list apart, the best first. */
+const namingKeys = ['name', 'host', 'path', 'key', 'type', 'port', 'containerPort'];
+
+/**
+ * The outline of a file, also of a half-typed one: each manifest as `Deployment web`, with its fields below it. If there
+ * are more than rowsMax rows, the deepest levels are left out.
+ */
+export function listSymbols(text: string, rowsMax: number): readonly SymbolRow[] {
+  const rows: SymbolRow[] = [];
+  for (const chunk of splitDocuments(text)) {
+    const fields = growBranches(chunk.text);
+    const title = (childOf(fields, 'kind') ?? fields[0])?.entry;
+    if (title === undefined) continue;
+    const name = shortened(manifestName(fields) || title.key?.trim() || '-');
+    const namespace = valueIn(childOf(fields, 'metadata')?.children, 'namespace');
+    const end = chunk.end === text.length ? chunk.end : chunk.end - (chunk.text.endsWith('\r\n') ? 2 : 1);
+    rows.push([0, 'manifest', name, shortened(namespace), chunk.start, chunk.start, end]);
+    addRows(fields, 1, chunk.start, rows);
+  }
+  return rows.length <= rowsMax ? rows : upperLevels(rows, rowsMax);
+}
+
+function growBranches(text: string): readonly Branch[] {
+  const roots: Branch[] = [];
+  const open: Branch[] = [];
+  let above: Entry | undefined;
+  /** Ends the branches that `next` is not below. A line with only indentation counts: the cursor is there after Enter. */
+  const close = (next: Entry | undefined): void => {
+    const end = above?.end ?? 0;
+    const gapEnd = next?.lineStart ?? text.length;
+    const blanks = gapEnd - end > 2 ? [...text.slice(end, gapEnd).matchAll(/^( +)(?:#.*)?$/gm)] : undefined;
+    for (let last = open.at(-1); last !== undefined; last = open.at(-1)) {
+      if (next !== undefined && last.entry.value === '' && isBelow(next, last.entry) && open.length < depthMax) return;
+      const { column } = last.entry;
+      const blank = blanks?.findLast(([, indent = '']) => indent.length > column);
+      last.end = blank === undefined ? end : end + blank.index + blank[0].length;
+      open.pop();
+    }
+  };
+  for (const entry of scanEntries(text)) {
+    close(entry);
+    const branch: Branch = { entry, children: [], end: entry.end };
+    (open.at(-1)?.children ?? roots).push(branch);
+    open.push(branch);
+    above = entry;
+  }
+  close(undefined);
+  return roots;
+}
+
+function addRows(branches: readonly Branch[], depth: number, offset: number, rows: SymbolRow[]): void {
+  for (const [index, { entry, children, end }] of branches.entries()) {
+    const { key, value, lineStart, column, keyEnd } = entry;
+    const kind = children[0] === undefined ? 'value' : children[0].entry.key === undefined ? 'list' : 'map';
+    const shown = /^[|>]/.test(value) ? '' : value;
+    const name =
+      key === undefined
+        ? nameInBrackets(shown) || unquoted(shown) || itemName(children) || String(index)
+        : key.trim() || '""';
+    const detail = key === undefined ? '' : shortened(shown);
+    rows.push([depth, kind, shortened(name), detail, offset + lineStart + column, offset + keyEnd, offset + end]);
+    if (kind !== 'value') addRows(children, depth + 1, offset, rows);
+  }
+}
+
+function manifestName(fields: readonly Branch[]): string {
+  const { children, entry } = childOf(fields, 'metadata') ?? {};
+  const name = valueIn(children, 'name') || valueIn(children, 'generateName') || nameInBrackets(entry?.value ?? '');
+  return `${valueIn(fields, 'kind')} ${name}`.trim();
+}
+
+/** `{name: web}` → `web`. Empty for any other value. */
+function nameInBrackets(value: string): string {
+  const read = value.startsWith('{') ? readDocument(value) : undefined;
+  const name = read !== undefined && 'value' in read && isYamlMap(read.value) ? read.value['name'] : undefined;
+  return typeof name === 'string' ? name.trim() : '';
+}
+
+function itemName(fields: readonly Branch[]): string {
+  const key = namingKeys.find((one) => valueIn(fields, one) !== '');
+  if (childOf(fields, 'metadata') !== undefined) return manifestName(fields);
+  return key === undefined ? valueIn(fields[0]?.children, 'name') : valueIn(fields, key);
+}
+
+function upperLevels(rows: readonly SymbolRow[], rowsMax: number): readonly SymbolRow[] {
+  const firstLeftOut = Uint8Array.from(rows, ([depth]) => depth).sort()[rowsMax] ?? 0;
+  return rows.filter(([depth]) => depth < Math.max(1, firstLeftOut)).slice(0, rowsMax);
+}
+
+const childOf = (branches: readonly Branch[] | undefined, key: string): Branch | undefined =>
+  branches?.find(({ entry }) => entry.key === key);
+const valueIn = (branches: readonly Branch[] | undefined, key: string): string =>
+  unquoted(childOf(branches, key)?.entry.value ?? '');
+const unquoted = (value: string): string => (/^(["']).*\1$/.test(value) ? value.slice(1, -1) : value).trim();
+const shortened = (name: string): string => (name.length > nameLengthMax ? `${name.slice(0, nameLengthMax)}…` : name);
