@@ -10,7 +10,7 @@ import {
   type OutlineResult,
   structureRequests,
 } from './structure-requests.ts';
-import { listSymbols } from './symbols.ts';
+import { listSymbols, type SymbolCache } from './symbols.ts';
 import type { TextFile } from './text-file.ts';
 
 /**
@@ -22,9 +22,10 @@ export function serveStructure(
   files: ReadonlyMap<string, TextFile>,
   hasManifest: (uri: string) => boolean,
 ): () => void {
+  const cache: SymbolCache = {};
   connection.onRequest(
     structureRequests.outline,
-    ({ uri, rowsMax }: OutlineParams): OutlineResult => listSymbols(files.get(uri)?.text ?? '', rowsMax),
+    ({ uri, rowsMax }: OutlineParams): OutlineResult => listSymbols(files.get(uri)?.text ?? '', rowsMax, cache),
   );
   connection.onRequest(structureRequests.format, ({ uri }: FileParams): FormatResult => {
     const text = files.get(uri)?.text ?? '';

@@ -17,6 +17,11 @@ export type SymbolRow = [
   end: number,
 ];
 
+/** The rows of each document in the last outline, by the document's text. */
+export interface SymbolCache {
+  documents?: ReadonlyMap<string, readonly SymbolRow[]>;
+}
+
 interface Branch {
   readonly entry: Entry;
   readonly children: Branch[];
@@ -32,19 +37,28 @@ const namingKeys = ['name', 'host', 'path', 'key', 'type', 'port', 'containerPor
  * The outline of a file, also of a half-typed one: each manifest as `Deployment web`, with its fields below it. If there
  * are more than rowsMax rows, the deepest levels are left out.
  */
-export function listSymbols(text: string, rowsMax: number): readonly SymbolRow[] {
+export function listSymbols(text: string, rowsMax: number, cache: SymbolCache = {}): readonly SymbolRow[] {
   const rows: SymbolRow[] = [];
-  for (const chunk of splitDocuments(text)) {
-    const fields = growBranches(chunk.text);
-    const title = (childOf(fields, 'kind') ?? fields[0])?.entry;
-    if (title === undefined) continue;
-    const name = shortened(manifestName(fields) || title.key?.trim() || '-');
-    const namespace = valueIn(childOf(fields, 'metadata')?.children, 'namespace');
-    const end = chunk.end === text.length ? chunk.end : chunk.end - (chunk.text.endsWith('\r\n') ? 2 : 1);
-    rows.push([0, 'manifest', name, shortened(namespace), chunk.start, chunk.start, end]);
-    addRows(fields, 1, chunk.start, rows);
+  const documents = new Map<string, readonly SymbolRow[]>();
+  for (const { text: source, start: by } of splitDocuments(text)) {
+    const own = cache.documents?.get(source) ?? rowsOfDocument(source);
+    documents.set(source, own);
+    for (const [depth, kind, name, detail, start, nameEnd, end] of own)
+      rows.push([depth, kind, name, detail, start + by, nameEnd + by, end + by]);
   }
+  cache.documents = documents;
   return rows.length <= rowsMax ? rows : upperLevels(rows, rowsMax);
+}
+
+function rowsOfDocument(source: string): readonly SymbolRow[] {
+  const text = structuredClone(source); // cached slices would keep each version of the whole file in memory
+  const fields = growBranches(text);
+  if (fields[0] === undefined) return [];
+  const name = shortened(manifestName(fields) || fields[0].entry.key?.trim() || '-');
+  const namespace = valueIn(childOf(fields, 'metadata')?.children, 'namespace');
+  const rows: SymbolRow[] = [[0, 'manifest', name, shortened(namespace), 0, 0, text.length]];
+  addRows(fields, 1, rows);
+  return rows;
 }
 
 function growBranches(text: string): readonly Branch[] {
@@ -75,7 +89,7 @@ function growBranches(text: string): readonly Branch[] {
   return roots;
 }
 
-function addRows(branches: readonly Branch[], depth: number, offset: number, rows: SymbolRow[]): void {
+function addRows(branches: readonly Branch[], depth: number, rows: SymbolRow[]): void {
   for (const [index, { entry, children, end }] of branches.entries()) {
     const { key, value, lineStart, column, keyEnd } = entry;
     const kind = children[0] === undefined ? 'value' : children[0].entry.key === undefined ? 'list' : 'map';
@@ -85,8 +99,8 @@ function addRows(branches: readonly Branch[], depth: number, offset: number, row
         ? nameInBrackets(shown) || unquoted(shown) || itemName(children) || String(index)
         : key.trim() || '""';
     const detail = key === undefined ? '' : shortened(shown);
-    rows.push([depth, kind, shortened(name), detail, offset + lineStart + column, offset + keyEnd, offset + end]);
-    if (kind !== 'value') addRows(children, depth + 1, offset, rows);
+    rows.push([depth, kind, shortened(name), detail, lineStart + column, keyEnd, end]);
+    if (kind !== 'value') addRows(children, depth + 1, rows);
   }
 }
 

@@ -39,6 +39,12 @@ describe('the outline', () => {
   it('leaves out the deepest levels of a long file, and keeps each manifest', () =>
     expect(outline(`${deployment}---\n${deployment}`, 9)).toEqual(['Deployment web', 'Deployment web']));
 
+  it('moves the cached rows of a document after an edit above it', () => {
+    const cache = {};
+    for (const text of [deployment, `kind: Pod\n---\n${deployment}`])
+      expect(listSymbols(text, 100, cache)).toEqual(listSymbols(text, 100));
+  });
+
   it('has only rows that VS Code accepts: with a name, and inside their parent', () => {
     const piece = fc.constantFrom(
       '\n',
