@@ -1,15 +1,15 @@
-import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
-import { createMessageConnection, StreamMessageReader, StreamMessageWriter } from 'vscode-languageserver/node';
 import { builtinResources, loadDescriptions } from '../../src/kubernetes/api/index.ts';
 import { openApiV2Document } from '../../src/control-plane/apiserver/openapi/documents.ts';
 import { createTextFile } from '../../src/editor/language/text-file.ts';
 import { bundles } from '../build.ts';
 import { root } from '../root.ts';
+import { measureRequests } from './editor-requests.ts';
+import { type Server, withEditorSession } from './editor-session.ts';
 import { costRow, middleOf, type Row } from './row.ts';
 
 const lines = 50_000;
@@ -67,14 +67,9 @@ const inOneDocument: Readonly<Record<string, Case>> = {
   },
 };
 
-interface Server {
-  readonly program: string;
-  readonly settings: object;
-}
-
 /**
- * Measures how long the editor waits for the problems of a large file after an edit. Compares this with
- * yaml-language-server, which gets the same file and the schema of a Deployment.
+ * Measures how long the editor waits for problems, completion, hover and the outline after an edit in a large file.
+ * Compares this with yaml-language-server, which gets the same file and the schema of a Deployment.
  */
 export async function measureEditor(folder: string): Promise<Row[]> {
   const program = path.join(folder, 'language');
@@ -88,61 +83,19 @@ export async function measureEditor(folder: string): Promise<Row[]> {
   await writeFile(schema, JSON.stringify({ $ref: '#/definitions/io.k8s.api.apps.v1.Deployment', definitions }));
   const other = path.join(root, 'node_modules', 'yaml-language-server', 'bin', 'yaml-language-server');
   const ours = { program: path.join(program, 'language-server.js'), settings: {} };
-  const peer = existsSync(other)
-    ? await measureServer(
-        {
-          program: other,
-          settings: { yaml: { validate: true, schemas: { [pathToFileURL(schema).href]: '*.yaml' } } },
-        },
-        documents,
-      )
-    : null;
+  const yaml = { validate: true, completion: true, hover: true, schemas: { [pathToFileURL(schema).href]: '*.yaml' } };
+  const theirs = existsSync(other) ? { program: other, settings: { yaml } } : undefined;
+  const peer = theirs === undefined ? null : await measureServer(theirs, documents);
   const id = `edit to diagnostics, ${lines.toLocaleString('en')} lines`;
   const rows = [costRow(`${id}, beside yaml-language-server`, await measureServer(ours, documents), 'ms', peer)];
   for (const [name, one] of Object.entries(inOneDocument))
     rows.push(costRow(`${id} in ${name}`, await measureServer(ours, one), 'ms'));
-  return rows;
+  return [...rows, ...(await measureRequests(ours, theirs, documents.text, lines))];
 }
 
 /** The median time from an edit to the problem that it causes, in ms. Every other edit removes the problem again. */
-async function measureServer({ program, settings }: Server, { text, right, wrong }: Case): Promise<number> {
-  const child = spawn(process.execPath, [program, '--stdio'], { stdio: ['pipe', 'pipe', 'inherit'] });
-  const connection = createMessageConnection(
-    new StreamMessageReader(child.stdout),
-    new StreamMessageWriter(child.stdin),
-  );
-  let arrived: ((problems: number) => void) | undefined;
-  connection.onNotification(
-    'textDocument/publishDiagnostics',
-    ({ diagnostics }: { readonly diagnostics: readonly unknown[] }) => arrived?.(diagnostics.length),
-  );
-  connection.onRequest(
-    'workspace/configuration',
-    ({ items }: { readonly items: readonly { readonly section?: string }[] }) =>
-      items.map(({ section }) => (settings as Readonly<Record<string, unknown>>)[section ?? ''] ?? null),
-  );
-  connection.onRequest((method: string) => (method === 'drydock/neighbours' ? { texts: {} } : {}));
-  connection.listen();
-  const until = (isWanted: (problems: number) => boolean) =>
-    new Promise<void>((resolve) => {
-      arrived = (problems) => {
-        if (isWanted(problems)) resolve();
-      };
-    });
-  try {
-    await connection.sendRequest('initialize', {
-      processId: process.pid,
-      rootUri: null,
-      capabilities: { workspace: { configuration: true } },
-    });
-    await connection.sendNotification('initialized', {});
-    await connection.sendNotification('workspace/didChangeConfiguration', { settings });
-    const uri = 'file:///bench/large.yaml';
-    const opened = until((problems) => problems === 0);
-    await connection.sendNotification('textDocument/didOpen', {
-      textDocument: { uri, languageId: 'yaml', version: 1, text },
-    });
-    await opened;
+function measureServer(server: Server, { text, right, wrong }: Case): Promise<number> {
+  return withEditorSession(server, text, async ({ replace, until }) => {
     const start = createTextFile(text).placeAt(text.indexOf(right, text.length / 2));
     const times: number[] = [];
     for (let edit = 0; edit < edits * 2; edit++) {
@@ -150,21 +103,10 @@ async function measureServer({ program, settings }: Server, { text, right, wrong
       const isWrong = edit % 2 === 0;
       const shown = until((problems) => problems > 0 === isWrong);
       const startedMs = performance.now();
-      await connection.sendNotification('textDocument/didChange', {
-        textDocument: { uri, version: edit + 2 },
-        contentChanges: [
-          {
-            range: { start, end: { ...start, character: start.character + (isWrong ? right : wrong).length } },
-            text: isWrong ? wrong : right,
-          },
-        ],
-      });
+      await replace(start, isWrong ? right : wrong, isWrong ? wrong : right);
       await shown;
       times.push(performance.now() - startedMs);
     }
     return middleOf(times);
-  } finally {
-    connection.dispose();
-    child.kill();
-  }
+  });
 }
