@@ -35,9 +35,9 @@ export async function measureRequests(
 }
 
 const readRows: ReadOutline = async ({ request, uri }) =>
-  (await request<OutlineResult>(structureRequests.outline, { uri, rowsMax: Number.MAX_SAFE_INTEGER })).map(
-    ([, , name]) => name,
-  );
+  (await request<OutlineResult>(structureRequests.outline, { uri, rowsMax: Number.MAX_SAFE_INTEGER }))
+    .flatMap(({ rows }) => rows)
+    .map(([, , name]) => name);
 
 const readTree: ReadOutline = async ({ request, uri }) => {
   const names: string[] = [];

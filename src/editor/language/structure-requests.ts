@@ -1,5 +1,5 @@
 import type { TextEdit } from './problem.ts';
-import type { SymbolRow } from './symbols.ts';
+import type { DocumentRows } from './symbols.ts';
 
 /**
  * The outline and Format Document. They are no capabilities of the server, because those would count for all YAML files.
@@ -24,6 +24,6 @@ export interface OutlineParams {
   readonly rowsMax: number;
 }
 
-export type OutlineResult = readonly SymbolRow[];
+export type OutlineResult = readonly DocumentRows[];
 
 export type FormatResult = readonly TextEdit[];

@@ -17,6 +17,12 @@ export type SymbolRow = [
   end: number,
 ];
 
+/** The outline of one document. The offsets of its rows count from `offset`. */
+export interface DocumentRows {
+  readonly offset: number;
+  readonly rows: readonly SymbolRow[];
+}
+
 /** The rows of each document in the last outline, by the document's text. */
 export interface SymbolCache {
   documents?: ReadonlyMap<string, readonly SymbolRow[]>;
@@ -37,21 +43,20 @@ const namingKeys = ['name', 'host', 'path', 'key', 'type', 'port', 'containerPor
  * The outline of a file, also of a half-typed one: each manifest as `Deployment web`, with its fields below it. If there
  * are more than rowsMax rows, the deepest levels are left out.
  */
-export function listSymbols(text: string, rowsMax: number, cache: SymbolCache = {}): readonly SymbolRow[] {
-  const rows: SymbolRow[] = [];
-  const documents = new Map<string, readonly SymbolRow[]>();
-  for (const { text: source, start: by } of splitDocuments(text)) {
-    const own = cache.documents?.get(source) ?? rowsOfDocument(source);
-    documents.set(source, own);
-    for (const [depth, kind, name, detail, start, nameEnd, end] of own)
-      rows.push([depth, kind, name, detail, start + by, nameEnd + by, end + by]);
-  }
-  cache.documents = documents;
-  return rows.length <= rowsMax ? rows : upperLevels(rows, rowsMax);
+export function listSymbols(text: string, rowsMax: number, cache: SymbolCache = {}): readonly DocumentRows[] {
+  const known = new Map<string, readonly SymbolRow[]>();
+  const documents = splitDocuments(text).flatMap((chunk) => {
+    const rows = cache.documents?.get(chunk.text) ?? rowsOfDocument(chunk.text);
+    known.set(chunk.text, rows);
+    return rows.length === 0 ? [] : [{ offset: chunk.start, rows }];
+  });
+  cache.documents = known;
+  return upperLevels(documents.slice(0, rowsMax), rowsMax);
 }
 
 function rowsOfDocument(source: string): readonly SymbolRow[] {
-  const text = structuredClone(source); // cached slices would keep each version of the whole file in memory
+  // A copy, because cached slices would keep each version of the whole file in memory.
+  const text = ` ${source}`.slice(1);
   const fields = growBranches(text);
   if (fields[0] === undefined) return [];
   const name = shortened(manifestName(fields) || fields[0].entry.key?.trim() || '-');
@@ -123,9 +128,11 @@ function itemName(fields: readonly Branch[]): string {
   return key === undefined ? valueIn(fields[0]?.children, 'name') : valueIn(fields, key);
 }
 
-function upperLevels(rows: readonly SymbolRow[], rowsMax: number): readonly SymbolRow[] {
-  const firstLeftOut = Uint8Array.from(rows, ([depth]) => depth).sort()[rowsMax] ?? 0;
-  return rows.filter(([depth]) => depth < Math.max(1, firstLeftOut)).slice(0, rowsMax);
+function upperLevels(documents: readonly DocumentRows[], rowsMax: number): readonly DocumentRows[] {
+  if (documents.reduce((count, { rows }) => count + rows.length, 0) <= rowsMax) return documents;
+  const depths = new Uint8Array(documents.flatMap(({ rows }) => rows.map(([depth]) => depth))).sort();
+  const firstLeftOut = depths[rowsMax] ?? depthMax;
+  return documents.map(({ offset, rows }) => ({ offset, rows: rows.filter(([depth]) => depth < firstLeftOut) }));
 }
 
 const childOf = (branches: readonly Branch[] | undefined, key: string): Branch | undefined =>

@@ -1,15 +1,30 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { listSymbols } from '../../../src/editor/language/symbols.ts';
+import { listSymbols, type SymbolRow } from '../../../src/editor/language/symbols.ts';
 import { deployment } from './pasted-blocks.ts';
 
+const rowsOf = (text: string, rowsMax: number): readonly SymbolRow[] =>
+  listSymbols(text, rowsMax).flatMap(({ offset, rows }) =>
+    rows.map(
+      ([depth, kind, name, detail, start, nameEnd, end]): SymbolRow => [
+        depth,
+        kind,
+        name,
+        detail,
+        offset + start,
+        offset + nameEnd,
+        offset + end,
+      ],
+    ),
+  );
+
 const outline = (text: string, rowsMax = 100): readonly string[] =>
-  listSymbols(text, rowsMax).map(([depth, , name, detail]) => `${' '.repeat(depth)}${name}${detail && ` (${detail})`}`);
+  rowsOf(text, rowsMax).map(([depth, , name, detail]) => `${' '.repeat(depth)}${name}${detail && ` (${detail})`}`);
 
 /** The breadcrumbs at the ^ in a text. */
 function breadcrumbs(marked: string): string {
   const at = marked.indexOf('^');
-  const rows = listSymbols(marked.replace('^', ''), 100).filter(([, , , , start, , end]) => start <= at && at <= end);
+  const rows = rowsOf(marked.replace('^', ''), 100).filter(([, , , , start, , end]) => start <= at && at <= end);
   return rows.map(([, , name]) => name).join(' › ');
 }
 
@@ -68,7 +83,7 @@ describe('the outline', () => {
     );
     const check = (text: string): boolean => {
       const ends = [text.length];
-      return listSymbols(text, 100).every(([depth, , name, , start, nameEnd, end]) => {
+      return rowsOf(text, 100).every(([depth, , name, , start, nameEnd, end]) => {
         ends[depth + 1] = end;
         return name.trim() !== '' && start <= nameEnd && nameEnd <= end && end <= (ends[depth] ?? -1);
       });

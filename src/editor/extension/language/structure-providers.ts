@@ -28,8 +28,11 @@ export function createStructureProviders(
 ): StructureProviders {
   const provider: vscode.DocumentSymbolProvider & vscode.DocumentFormattingEditProvider = {
     async provideDocumentSymbols(document, token) {
-      const rows = await request<OutlineResult>(structureRequests.outline, { uri: document.uri.toString(), rowsMax });
-      return token.isCancellationRequested ? undefined : toSymbols(rows, document);
+      const outline = await request<OutlineResult>(structureRequests.outline, {
+        uri: document.uri.toString(),
+        rowsMax,
+      });
+      return token.isCancellationRequested ? undefined : toSymbols(outline, document);
     },
     async provideDocumentFormattingEdits(document) {
       const { version } = document;
@@ -75,17 +78,24 @@ const selectorOfFile = ({ scheme, fsPath }: vscode.Uri): vscode.DocumentFilter =
   pattern: fsPath.replaceAll('\\', '/').replace(/[*[\]{}]/g, '?'),
 });
 
-function toSymbols(rows: OutlineResult, document: vscode.TextDocument): vscode.DocumentSymbol[] {
+function toSymbols(outline: OutlineResult, document: vscode.TextDocument): vscode.DocumentSymbol[] {
   const { SymbolKind } = vscode;
   const kinds = { manifest: SymbolKind.Class, map: SymbolKind.Object, list: SymbolKind.Array, value: SymbolKind.Field };
   const roots: vscode.DocumentSymbol[] = [];
   const levels = [roots];
-  for (const [depth, kind, name, detail, start, nameEnd, end] of rows) {
-    const range = rangeIn(document, start, end);
-    const symbol = new vscode.DocumentSymbol(name, detail, kinds[kind], range, rangeIn(document, start, nameEnd));
-    levels[depth]?.push(symbol);
-    levels[depth + 1] = symbol.children;
-  }
+  for (const { offset, rows } of outline)
+    for (const [depth, kind, name, detail, start, nameEnd, end] of rows) {
+      const range = rangeIn(document, offset + start, offset + end);
+      const symbol = new vscode.DocumentSymbol(
+        name,
+        detail,
+        kinds[kind],
+        range,
+        rangeIn(document, offset + start, offset + nameEnd),
+      );
+      levels[depth]?.push(symbol);
+      levels[depth + 1] = symbol.children;
+    }
   return roots;
 }
 
