@@ -16,4 +16,5 @@ export * from './completion/snippets.ts';
 export * from './documents/stringify.ts';
 export * from './schema/definition-kinds.ts';
 export * from './schema/with-custom-kinds.ts';
+export * from './structure-requests.ts';
 export * from './workspace.ts';

@@ -55,6 +55,7 @@ import {
 import { withGuides } from './guides/with-guides.ts';
 import { loadApiSchema } from './schema/api-schema.ts';
 import type { SchemaSource } from './schema/schema.ts';
+import { serveStructure } from './serve-structure.ts';
 import { drawManifests } from './draw-manifests.ts';
 import { createTextFile, type Place, type TextFile } from './text-file.ts';
 import { createLanguageWorkspace, type LanguageWorkspace } from './workspace.ts';
@@ -102,6 +103,7 @@ const charts = new OpenCharts({
   show: publishSoon,
   release: changedFile,
 });
+const announceManifestFiles = serveStructure(connection, files, (uri) => workspace.hasManifest(uri));
 
 connection.onInitialize((params) => {
   const options = params.initializationOptions as LanguageServerOptions | undefined;
@@ -185,6 +187,7 @@ function publishChanged(): void {
   const uris = [...(publishedSchema === workspace.schema() ? changed : files.keys())];
   publishedSchema = workspace.schema();
   changed.clear();
+  announceManifestFiles();
   for (const uri of uris) {
     const file = files.get(uri);
     if (file === undefined || deleted.has(uri)) continue;

@@ -27,6 +27,7 @@ export interface LanguageWorkspace {
   /** Changes a part of a file. This is much quicker than a whole text. `text` returns the new text of the file. */
   edit(file: string, edit: TextEdit, text: () => string): void;
   close(file: string): void;
+  hasManifest(file: string): boolean;
   /** Sets the kinds of the cluster's CustomResourceDefinitions. */
   setInstalledKinds(kinds: readonly CustomKind[]): void;
   /** Has the kinds of the cluster and of all files. It is another object when one of them has changed. */
@@ -124,6 +125,7 @@ export function createLanguageWorkspace(builtIn: SchemaSource, translate: Transl
       files.delete(file);
       changed();
     },
+    hasManifest: (file) => documentsOf(file).some(({ document }) => document.isManifest),
     schema: () => schemas.of([]),
     setInstalledKinds(kinds) {
       schemas = createCustomSchemas(builtIn, kinds);

@@ -20,6 +20,7 @@ import {
   type PlacedManifest,
   questions,
   requests,
+  structureRequests,
 } from '../../language/index.ts';
 import { readChart } from '../helm-charts/chart-folder.ts';
 import { givesAnswer, type Riddle } from '../lessons/riddle.ts';
@@ -27,6 +28,7 @@ import { currentLanguage } from '../ui/l10n.ts';
 import { editorText } from '../ui/user-text.ts';
 import { createEditorHelp } from './editor-help.ts';
 import type { LanguageAnswers } from './language-answers.ts';
+import { createStructureProviders } from './structure-providers.ts';
 
 /** The connection to the language server. YAML is only parsed in that server's process. */
 export interface LanguageService extends Disposable {
@@ -99,6 +101,7 @@ export function createLanguageService(
       client.onRequest(questions.isRiddle, ({ uri }: FileParams) => givesAnswer(riddle, uri, 'not-there'));
       client.onRequest(questions.neighbours, answers.neighbours);
       client.onRequest(questions.chart, ({ uri }: FileParams) => readChart(vscode.Uri.parse(uri)));
+      client.onNotification(structureRequests.manifestFiles, structure.setFiles);
       client.onDidChangeState(({ newState }) => {
         if (newState === State.Stopped) log.warn('the language server stopped'); // the client starts it again
         if (newState === State.Running && customKinds.length > 0)
@@ -111,6 +114,7 @@ export function createLanguageService(
     return started;
   };
   const request = async <Result>(method: string, params: object) => (await start()).sendRequest<Result>(method, params);
+  const structure = createStructureProviders(request);
   const list = (params: ManifestsParams) => request<ManifestsResult>(requests.manifests, params);
   const stringify = (object: unknown) => request<string>(requests.stringify, { object });
   return {
@@ -146,6 +150,7 @@ export function createLanguageService(
     },
     dispose() {
       help.dispose();
+      structure.dispose();
       void client?.stop().catch(() => undefined); // it ends together with the window anyway
     },
   };
