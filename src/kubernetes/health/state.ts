@@ -60,7 +60,7 @@ export function stateOf(object: KubernetesObject, kind: string): ObjectState {
       return autoscalerState(object as HorizontalPodAutoscaler);
     case 'ConfigMap':
     case 'Secret':
-      return { health: 'none', text: `${Object.keys(fieldsOf(object, 'data')).length}` };
+      return keysState(object);
     case 'Event': {
       const { reason, type } = object as KubernetesObject & { readonly reason?: string; readonly type?: string };
       return { health: type === 'Warning' ? 'warning' : 'none', text: reason ?? '' };
@@ -156,8 +156,20 @@ function nodeState(node: Node): ObjectState {
 
 function autoscalerState(autoscaler: HorizontalPodAutoscaler): ObjectState {
   const { spec, status } = autoscaler;
-  const size = `${status?.currentReplicas ?? 0} (${spec.minReplicas ?? 1}–${spec.maxReplicas})`;
-  return { health: 'none', text: `${size} ${metricsText(autoscaler)}` };
+  const count = status?.currentReplicas ?? 0;
+  const rest = `(${spec.minReplicas ?? 1}–${spec.maxReplicas}) ${metricsText(autoscaler)}`;
+  return count === 1
+    ? { health: 'none', text: `1 pod ${rest}`, message: message('1 pod {0}', rest) }
+    : { health: 'none', text: `${count} pods ${rest}`, message: message('{0} pods {1}', count, rest) };
+}
+
+/** Says nothing without keys, because a Secret that was read as metadata has none either. */
+function keysState(object: KubernetesObject): ObjectState {
+  const count = Object.keys(fieldsOf(object, 'data')).length + Object.keys(fieldsOf(object, 'binaryData')).length;
+  if (count === 0) return { health: 'none', text: '' };
+  return count === 1
+    ? { health: 'none', text: '1 key', message: message('1 key') }
+    : { health: 'none', text: `${count} keys`, message: message('{0} keys', count) };
 }
 
 function phaseState(text: string): ObjectState {

@@ -15,6 +15,15 @@ const pod = (status: object, rest: object = {}) => ({
 const container = (state: object, ready = false) => ({ name: 'a', ready, state });
 
 describe('how an object fares', () => {
+  it('a number says what it counts', () => {
+    check({ kind: 'Secret', data: { a: '' } }, 'none: 1 key');
+    check({ kind: 'ConfigMap', data: { a: '' }, binaryData: { b: '' } }, 'none: 2 keys');
+    check({ kind: 'Secret' }, 'none: ');
+    check(
+      { kind: 'HorizontalPodAutoscaler', spec: { maxReplicas: 5 }, status: { currentReplicas: 2 } },
+      'none: 2 pods (1–5) <none>',
+    );
+  });
   it('a pod that runs', () =>
     check(
       pod({
