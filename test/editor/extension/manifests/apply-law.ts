@@ -10,6 +10,7 @@ import { unlessGone } from '../../../../src/kubernetes/client/index.ts';
 import { runHere } from '../../../tools/kubectl/run-here.ts';
 import type { AnyServer } from '../other-cluster/any-server.ts';
 import { kubeconfigOf } from '../other-cluster/home.ts';
+import { itFindsChanges } from './changes-law.ts';
 import { editsBy, hatDefinition } from './manifest-edits.ts';
 
 const deployment = (name: string, container: object = {}, spec: object = {}) => ({
@@ -93,6 +94,8 @@ export function describeApply({ home, admin }: AnyServer, numRuns: number, realK
       await kubectl('wait', '--for=condition=Established', 'crd/hats.shop.example.com');
     });
     afterAll(() => session.dispose());
+
+    itFindsChanges({ kubectl, fileOf, read, comparable }, numRuns);
 
     it('and its dry run end as if kubectl had applied all edits', async () => {
       const edits = editsBy(['editor', 'editor', 'ours', ...(realKubectl === undefined ? [] : ['real'])]);

@@ -41,6 +41,13 @@ export function editorAppliedOf(live: KubernetesObject): EditorApplied | undefin
   };
 }
 
+/** The part of an object that these field sets cover. */
+export function ownedPartOf(live: KubernetesObject, sets: readonly FieldSet[]): JsonObject {
+  const owned = sets.reduce(union, emptySet);
+  const all = [...managersOf(live).values()].map(({ fields }) => fields).reduce(union, emptySet);
+  return isEmptySet(owned) ? {} : (extractFields(live, owned, all) as JsonObject);
+}
+
 /**
  * Finds the fields of other managers that a client-side apply would change or remove, and returns server-side apply's
  * error for them. `dryRun` gives the object after the apply. It is called only if there may be such managers.

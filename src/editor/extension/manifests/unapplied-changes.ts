@@ -1,0 +1,88 @@
+import { jsonEqual, ownValue } from '../../../base/index.ts';
+import {
+  clientSideManager,
+  type Decoded,
+  editorAppliedOf,
+  editorManager,
+  type FieldSet,
+  type JsonSchemaProps,
+  type KubernetesObject,
+  type ManagedFieldsEntry,
+  ownedPartOf,
+} from '../../../kubernetes/api/index.ts';
+import { lastAppliedOf } from '../../../tools/kubectl/index.ts';
+import { normalizeObject } from './normalize-object.ts';
+
+/** Field managers that write whole manifests. `kubectl scale`, `kubectl label` and controllers write single fields. */
+const manifestManagers = /^(kubectl-(create|replace|run|expose)|helm)$/;
+
+/**
+ * True if a field of the manifest differs both from what was last applied and from the live object. So what an
+ * autoscaler or a webhook changes afterwards does not count. Without kubectl's annotation, `live` needs its managedFields.
+ */
+export function hasUnappliedChanges(manifest: unknown, live: KubernetesObject, defaults?: JsonSchemaProps): boolean {
+  const normalize = (object: unknown): Decoded | undefined => normalizeObject(object, live, defaults);
+  const [wanted, current] = [normalize(manifest), normalize(live)];
+  if (current === undefined) return false;
+  if (wanted === undefined) return true;
+  const applied = normalize(annotatedManifestOf(live) ?? managedManifestOf(live));
+  const accepted = new Set([...current.unknownFields, ...(applied?.unknownFields ?? [])]);
+  if (wanted.unknownFields.some((field) => !accepted.has(field))) return true;
+  return differsFromBoth(wanted.value, applied?.value, current.value);
+}
+
+/** The manifest in kubectl's annotation, if it is readable and has the version of `live`. */
+export function annotatedManifestOf(live: KubernetesObject): KubernetesObject | undefined {
+  try {
+    const manifest = JSON.parse(lastAppliedOf(live) ?? 'null') as KubernetesObject | null;
+    return manifest !== null && manifest.apiVersion === live.apiVersion ? manifest : undefined;
+  } catch {
+    return undefined; // anyone may write the annotation
+  }
+}
+
+function differsFromBoth(wanted: unknown, applied: unknown, current: unknown): boolean {
+  if (!isCollection(wanted) || !isCollection(current))
+    return !jsonEqual(wanted ?? null, applied ?? null) && !jsonEqual(wanted ?? null, current ?? null);
+  const before = isCollection(applied) ? applied : {};
+  return [...new Set([...Object.keys(wanted), ...Object.keys(before)])].some((key) =>
+    differsFromBoth(ownValue(wanted, key), ownValue(before, key), ownValue(current, key)),
+  );
+}
+
+/** An object or a list. Lists are compared by position. */
+const isCollection = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null;
+
+/** Rebuilds the last manifest from managedFields. */
+function managedManifestOf(live: KubernetesObject): unknown {
+  const entries = (live.metadata.managedFields ?? []).filter(
+    ({ manager, subresource, apiVersion }) =>
+      !subresource &&
+      apiVersion === live.apiVersion &&
+      (manager !== editorManager || editorAppliedOf(live) !== undefined),
+  );
+  const known = entries.filter(({ manager = '', operation }) =>
+    operation === 'Apply'
+      ? ['kubectl', 'helm', editorManager].includes(manager)
+      : manager === clientSideManager || manifestManagers.test(manager),
+  );
+  // Controllers use server-side apply too, so an unknown manager counts only if there is no known one.
+  const writers = known.length > 0 ? known : entries.filter(({ operation }) => operation === 'Apply');
+  return ownedPartOf(
+    live,
+    writers.map((entry) => writtenFieldsOf(entry, live.kind)),
+  );
+}
+
+function writtenFieldsOf({ fieldsV1 }: ManagedFieldsEntry, kind: string | undefined): FieldSet {
+  const fields = (fieldsV1 ?? {}) as FieldSet;
+  // Server-side apply records stringData, which is stored as data.
+  if (kind === 'Secret' && fields['f:stringData'] !== undefined)
+    return { ...fields, 'f:data': { ...fields['f:data'], ...fields['f:stringData'] } };
+  if (kind !== 'Pod') return fields;
+  // A pod's creator owns its empty `resources`, but not what a LimitRange has put there.
+  return JSON.parse(JSON.stringify(fields), (key, value: FieldSet) =>
+    key === 'f:resources' && Object.keys(value).length === 0 ? undefined : value,
+  ) as FieldSet;
+}

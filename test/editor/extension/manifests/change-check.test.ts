@@ -1,0 +1,42 @@
+import { expect, it, vi } from 'vitest';
+import { ChangeCheck } from '../../../../src/editor/extension/manifests/change-check.ts';
+import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
+
+function onRealCluster(kind: 'ConfigMap' | 'Secret') {
+  const object = { apiVersion: 'v1', kind, metadata: { name: 'a' } };
+  const request = vi.fn(async (_: object) => ({ ...object, data: { key: 'old' } }));
+  const check = new ChangeCheck({ sleep: async () => undefined }, () => undefined);
+  const session = { other: {}, transport: { request } };
+  const type = async (text: string, watched = object) => {
+    const readBody = async () => ({ ...object, data: { key: text } });
+    await check.update({
+      session,
+      resource: { ...resourceRefs[kind], kind },
+      object: watched,
+      text,
+      readBody,
+    } as never);
+    return check.hasChanges;
+  };
+  return { object, request, type };
+}
+
+it('reads an object once, however much is typed', async () => {
+  const { request, type } = onRealCluster('ConfigMap');
+  expect([await type('old'), await type('new'), await type('old')]).toEqual([false, true, false]);
+  expect(request.mock.calls).toEqual([
+    [{ verb: 'get', group: '', version: 'v1', resource: 'configmaps', name: 'a', query: {} }],
+  ]);
+});
+
+it('skips to the latest of many changes', async () => {
+  const { object, request, type } = onRealCluster('ConfigMap');
+  const [result] = await Promise.all(['old', 'old', 'old', 'new'].map((text) => type(text, { ...object })));
+  expect([result, request.mock.calls.length]).toEqual([true, 2]);
+});
+
+it('does not read the Secret of a real cluster', async () => {
+  const { request, type } = onRealCluster('Secret');
+  await type('new');
+  expect(request).not.toHaveBeenCalled();
+});
