@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { inKorean as t } from './korean.ts';
+import { linkFiles, linkSteps } from './manifest-links.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
 
@@ -30,6 +31,7 @@ export async function applyWalk(walk: Walk): Promise<void> {
   mkdirSync(workspace);
   writeFileSync(path.join(workspace, 'web.yaml'), crashing);
   writeFileSync(path.join(workspace, 'site.yaml'), unprivileged);
+  for (const [name, text] of Object.entries(linkFiles)) writeFileSync(path.join(workspace, name), text);
   const code = await startVsCode(walk, 'apply', { settings: { 'drydock.language': 'ko' } });
   try {
     const page = await code.open(workspace);
@@ -54,6 +56,7 @@ export async function applyWalk(walk: Walk): Promise<void> {
       await page.keyboard.press('ControlOrMeta+Shift+K');
       await page.locator('.view-line', { hasText: 'command:' }).waitFor({ state: 'detached' });
       await page.keyboard.press('ControlOrMeta+S');
+      await lens(t('changes not applied')).waitFor();
       await lens(t('Apply')).click();
       await terminal.enter('clear; kubectl wait deployment/web --for=condition=Available; kubectl apply -f web.yaml');
       await terminal.shows(/condition met\s+deployment.apps\/web unchanged/);
@@ -64,7 +67,7 @@ export async function applyWalk(walk: Walk): Promise<void> {
       await terminal.shows('web scaled');
       await lens(t('Apply')).click();
       const dialog = page.locator('.monaco-dialog-box');
-      assert.match(await dialog.innerText(), /\.spec\.replicas/);
+      assert.match(await dialog.innerText(), /spec\.replicas/);
       await picture('apply-question');
       await dialog.locator('.monaco-button', { hasText: t('Force') }).click();
       await terminal.enter("clear; kubectl wait deployment/web --for='jsonpath={.spec.replicas}=1' && echo back-$?");
@@ -91,6 +94,7 @@ export async function applyWalk(walk: Walk): Promise<void> {
       assert.match(readFileSync(path.join(workspace, 'site.yaml'), 'utf8'), /mountPath: \/var\/cache\/nginx/);
       await picture('apply-fixed');
     });
+    await linkSteps(page, step);
   } finally {
     await code.stop();
   }

@@ -95,7 +95,7 @@ export async function clustersWalk(walk: Walk): Promise<void> {
       await openFile(page, 'shop.yaml');
       await lens('Apply to production').click();
       await answer('production: Apply Deployment shop?', 'Cancel');
-      await runCommand(page, 'Drydock: Apply');
+      await runCommand(page, 'Drydock: Apply to Cluster');
       await dialog.waitFor();
       assert.equal(await replicas(), undefined);
       await answer('production: Apply 2 objects?', 'Apply', '71-question');
@@ -153,7 +153,7 @@ export async function clustersWalk(walk: Walk): Promise<void> {
       await row('no permission').waitFor();
       // With the fix's selection, only the Service would be applied.
       await page.locator('.view-line', { hasText: /kind:\sDeployment/ }).click();
-      await runCommand(page, 'Drydock: Apply');
+      await runCommand(page, 'Drydock: Apply to Cluster');
       await answer('Deployment shop · Namespace team', 'Apply');
       await lens('ClusterIP').waitFor();
       await runCommand(page, 'Drydock: Open Graph');

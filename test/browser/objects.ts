@@ -34,7 +34,8 @@ async function previewSteps(page: Page, step: Step): Promise<void> {
   await step('a file is shown as a picture, with the pods that it would make', async () => {
     await closeWelcome(page);
     await openFile(page, 'web.yaml');
-    await lens('Show as a picture').click();
+    await lens('More…').click();
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Preview This File' }).click();
     preview = await webviewWith(page, '.ob-planned');
     await preview.locator('.ob-box', { hasText: 'Pod × 3' }).waitFor();
     assert.deepEqual(await findFlaws(preview), []);

@@ -66,7 +66,7 @@ export async function pastedWalk(walk: Walk): Promise<void> {
       await offer.getByText(t('Keep both')).click();
       await page.waitForTimeout(2000); // the browser stores the state after a moment
       await page.reload({ waitUntil: 'commit' });
-      await lens(t('Diff')).waitFor();
+      await lens(t('Apply')).waitFor();
       await page.waitForTimeout(4000);
       assert.equal(await offer.count(), 0);
     });
@@ -98,7 +98,7 @@ async function fixAndApply(page: Page, { step }: Walk): Promise<void> {
     await page.keyboard.press('Escape');
   });
   await step('an Apply that comes too early offers Fix all too', async () => {
-    await runCommand(page, 'Drydock: Apply');
+    await runCommand(page, 'Drydock: Apply to Cluster');
     await page.locator('.notification-toast .monaco-button', { hasText: fixAll }).waitFor();
     await partsOf(page)
       .toast(t('{0}, line {1}', 'blog.yaml', 1))

@@ -165,7 +165,7 @@ async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof star
     await step('after a failed pull, the image has a lens and Why? applies its file', async () => {
       await page.locator('.tab', { hasText: 'shop.yaml' }).click();
       await openFile(page, 'queue.yaml');
-      await lens('rabbitmq').waitFor();
+      await page.locator('.codelens-decoration a[title*=rabbitmq]').first().waitFor();
       await lens(offer).waitFor();
       await runFromWhy('real-9-both-ways');
       await answer('queue.yaml', inKorean('Apply'), 'real-10-file');

@@ -76,9 +76,12 @@ export async function whyWalk(page: Page, workspace: string, step: Step): Promis
     await openFile(page, 'shop.yaml');
     await lens('not in the cluster').waitFor();
     await lens('Apply').click();
-    await lens('There is no image called “ngnix”.').waitFor();
-    await page.locator('.codelens-decoration a', { hasText: 'Apply' }).nth(1).click();
-    await lens('This Service reaches no pod.').waitFor();
+    await lens('no such image').waitFor();
+    await page
+      .locator('.codelens-decoration a', { hasText: /^Apply$/ })
+      .nth(1)
+      .click();
+    await lens('no pods').waitFor();
     await page.locator('.statusbar-item', { hasText: '2 problems' }).waitFor();
   });
   await step('the tree says it too, on the folder and on the object', async () => {
@@ -134,7 +137,7 @@ export async function whyWalk(page: Page, workspace: string, step: Step): Promis
     await lens('2/2 ready').waitFor();
     await lens('Change to app=shop').click();
     await page.locator('.statusbar-item', { hasText: 'problem' }).waitFor({ state: 'detached' });
-    await lens('This Service reaches no pod.').waitFor({ state: 'detached' });
+    await lens('no pods').waitFor({ state: 'detached' });
     await picture('37-mended');
     await page.locator('.statusbar-item [aria-label^="No Problems"]').waitFor(); // also none of kubectl edit's file
     assert.equal(readFileSync(file, 'utf8'), broken.replace('ngnix', 'nginx').replace('shpo', 'shop'));

@@ -16,6 +16,8 @@ export const commandIds = [
   'drydock.quickMenu',
   'drydock.welcome',
   'drydock.apply',
+  'drydock.applyAll',
+  'drydock.manifestMenu',
   'drydock.diff',
   'drydock.deleteManifests',
   'drydock.fixAll',

@@ -57,7 +57,7 @@ describe('Drydock in VS Code', () => {
       const all = lenses.map((lens) => lens.command?.title ?? '');
       return all.some((title) => title.includes('3/3 ready')) && all;
     });
-    assert.deepEqual(titles.slice(0, 4), ['Apply', 'Diff', 'Delete', 'Show in Graph']);
+    assert.deepEqual(titles.toSpliced(1, 1), ['Apply', 'Diff', 'Follow', 'Delete', 'More…']);
     const deployment = await (await client())
       .resource(deployments)
       .get({ namespace: 'default', name: 'nginx-deployment' });

@@ -1,7 +1,6 @@
 /** Fix all, where a beginner looks for it: beside Apply, in the light bulb, and in the messages of Apply. */
 import * as vscode from 'vscode';
-import { type Disposable, DisposableStore } from '../../../base/index.ts';
-import { type LanguageService, toVsCodeRange } from '../language/language-service.ts';
+import type { Disposable } from '../../../base/index.ts';
 import { openDocumentOf } from '../ui/documents.ts';
 import { editorColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
@@ -28,34 +27,39 @@ export async function canFixAll(uri: vscode.Uri): Promise<boolean> {
   return document.lineCount > triedLinesMax || (await findEdit(uri)) !== undefined;
 }
 
-/** Offers Fix all above each manifest that has such an error, and in the light bulb if the file has several. */
-export function offerFixAll(language: LanguageService): Disposable {
-  const disposables = new DisposableStore();
-  const changed = disposables.add(new vscode.EventEmitter<void>());
+/** Offers Fix all in the light bulb if the file has several such errors. */
+export function offerFixAll(): Disposable {
+  return vscode.languages.registerCodeActionsProvider(
+    'yaml',
+    { provideCodeActions: ({ uri }, _, { diagnostics }) => quickFixesOf(uri, diagnostics) },
+    { providedCodeActionKinds: [vscode.CodeActionKind.QuickFix] },
+  );
+}
+
+/** Calls `listener` when the errors with a fix may have changed in a file. */
+export function onDidChangeFixable(listener: () => void): Disposable {
   /** The files that have such errors. */
   const offered = new Set<string>();
-  disposables.add(
-    vscode.languages.onDidChangeDiagnostics(({ uris }) => {
-      for (const uri of uris)
-        if (fixableErrors(uri).length > 0 ? offered.add(uri.toString()) : offered.delete(uri.toString()))
-          changed.fire();
-    }),
-  );
-  disposables.add(
-    vscode.languages.registerCodeLensProvider('yaml', {
-      onDidChangeCodeLenses: changed.event,
-      provideCodeLenses: (document) => lensesOf(language, document),
-    }),
-  );
-  disposables.add(
-    vscode.languages.registerCodeActionsProvider(
-      'yaml',
-      { provideCodeActions: ({ uri }, _, { diagnostics }) => quickFixesOf(uri, diagnostics) },
-      { providedCodeActionKinds: [vscode.CodeActionKind.QuickFix] },
-    ),
-  );
-  return disposables;
+  return vscode.languages.onDidChangeDiagnostics(({ uris }) => {
+    for (const uri of uris)
+      if (fixableErrors(uri).length > 0 ? offered.add(uri.toString()) : offered.delete(uri.toString())) listener();
+  });
 }
+
+/** The lines of the errors for which Fix all is offered, in rising order. */
+export async function fixableLines(uri: vscode.Uri): Promise<readonly number[]> {
+  if (!(await canFixAll(uri))) return [];
+  return fixableErrors(uri)
+    .map(({ range }) => range.start.line)
+    .sort((a, b) => a - b);
+}
+
+/** Fix all, for the row above a manifest. */
+export const fixAllLink = (uri: vscode.Uri): vscode.Command => ({
+  ...commandFor(uri),
+  title: `$(lightbulb-autofix)\u00a0${t('Fix all problems')}`,
+  tooltip: t('Fix all problems'),
+});
 
 async function findEdit(uri: vscode.Uri): Promise<vscode.WorkspaceEdit | undefined> {
   const actions = await vscode.commands.executeCommand<readonly vscode.CodeAction[]>(
@@ -65,19 +69,6 @@ async function findEdit(uri: vscode.Uri): Promise<vscode.WorkspaceEdit | undefin
     fixAllKind,
   );
   return actions[0]?.edit;
-}
-
-async function lensesOf(language: LanguageService, document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
-  const { uri } = document;
-  if (!(await canFixAll(uri))) return [];
-  const manifests = await language.headers(document);
-  // An error may keep its document from being a manifest. The lens is then at the top.
-  const lineAbove = ({ range }: vscode.Diagnostic): number =>
-    manifests.findLast((manifest) => toVsCodeRange(manifest.range).contains(range.start))?.titleRange.start.line ?? 0;
-  const command = { ...commandFor(uri), title: `$(lightbulb-autofix)\u00a0${t('Fix all problems')}` };
-  return [...new Set(fixableErrors(uri).map(lineAbove))].map(
-    (line) => new vscode.CodeLens(new vscode.Range(line, 0, line, 0), command),
-  );
 }
 
 async function quickFixesOf(uri: vscode.Uri, here: readonly vscode.Diagnostic[]): Promise<vscode.CodeAction[]> {

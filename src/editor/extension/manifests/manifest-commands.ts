@@ -11,6 +11,18 @@ export function manifestCommands({ language, manifests, withSession }: Parts) {
       const picked = await pickManifests(language, args);
       return picked.length === 0 ? undefined : withSession((session) => manifests.apply(session, picked));
     },
+    // With the file's URI, Apply ignores the selection.
+    'drydock.applyAll': ([given]) =>
+      vscode.commands.executeCommand(
+        'drydock.apply',
+        given instanceof vscode.Uri ? given : vscode.window.activeTextEditor?.document.uri,
+      ),
+    'drydock.manifestMenu': async ([links]) => {
+      if (!Array.isArray(links)) return;
+      const items = links.map((link: vscode.Command) => ({ label: link.title, description: link.tooltip ?? '', link }));
+      const { link } = (await vscode.window.showQuickPick(items)) ?? {};
+      if (link !== undefined) await vscode.commands.executeCommand(link.command, ...(link.arguments ?? []));
+    },
     'drydock.diff': async (args) => {
       const first = await pickOneManifest(language, args);
       return first === undefined ? undefined : withSession((session) => manifests.diff(session, first));
@@ -23,9 +35,22 @@ export function manifestCommands({ language, manifests, withSession }: Parts) {
       const uri = given instanceof vscode.Uri ? given : vscode.window.activeTextEditor?.document.uri;
       return uri && fixAll(uri);
     },
-    'drydock.newManifest': async () => {
-      await vscode.window.showTextDocument(await vscode.workspace.openTextDocument({ language: 'yaml', content: '' }));
+    'drydock.newManifest': async ([uri, line]) => {
+      if (uri instanceof vscode.Uri && typeof line === 'number') await goToEmptyLine(uri, line);
+      else
+        await vscode.window.showTextDocument(
+          await vscode.workspace.openTextDocument({ language: 'yaml', content: '' }),
+        );
       await vscode.commands.executeCommand('editor.action.triggerSuggest');
     },
   } satisfies Partial<Commands>;
+}
+
+/** Puts the cursor on a line, or on a new one below it if it has text. */
+async function goToEmptyLine(uri: vscode.Uri, line: number): Promise<void> {
+  const editor = await vscode.window.showTextDocument(uri);
+  const { range, text } = editor.document.lineAt(Math.min(line, editor.document.lineCount - 1));
+  if (text !== '') await editor.edit((edit) => edit.insert(range.end, '\n'));
+  const empty = range.end.line + (text === '' ? 0 : 1);
+  editor.selection = new vscode.Selection(empty, 0, empty, 0);
 }

@@ -1,53 +1,50 @@
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../../base/index.ts';
-import { type Health, type Reason, stateOf } from '../../../kubernetes/health/index.ts';
-import type { PlacedManifest } from '../../language/index.ts';
+import { isToolFile, mayBeOfChart } from '../../language/index.ts';
 import { followSession } from '../connection/follow-session.ts';
-import { type ClusterSession, isWhole } from '../connection/session.ts';
-import { type LanguageService, toVsCodeRange } from '../language/language-service.ts';
+import type { LanguageService } from '../language/language-service.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
-import { imageLenses } from '../real-cluster/image-lenses.ts';
+import { realClusterLink } from '../real-cluster/image-lenses.ts';
+import { readSettings } from '../settings.ts';
 import { afterPause } from '../ui/after-pause.ts';
 import { t } from '../ui/l10n.ts';
-import { say, sayAll, sayState } from '../ui/translate-health.ts';
+import { sayAll } from '../ui/translate-health.ts';
+import { editorText } from '../ui/user-text.ts';
 import type { Reasons } from '../why/reasons.ts';
-import { refOfFile } from './manifest-in-file.ts';
+import { createApplyAllButton } from './apply-all-button.ts';
+import { fixAllLink, fixableLines, onDidChangeFixable } from './fix-all.ts';
+import { isBlankDocument, type LensRow, placeRows } from './lens-rows.ts';
+import { createLiveStates, type LiveStates } from './live-states.ts';
+import { type LiveState, manifestLinks } from './manifest-links.ts';
 
 interface Shown {
-  readonly uri: vscode.Uri;
-  readonly manifests: readonly PlacedManifest[];
-  readonly states: string;
+  readonly rows: readonly LensRow[];
+  readonly manifestCount: number;
+  /** True if the file was empty or had a manifest since it was opened. Other YAML files get no rows. */
+  readonly isForManifests: boolean;
+  readonly readStates: LiveStates;
+  readonly states: readonly (LiveState | undefined)[];
 }
 
 /** If VS Code has not asked for new lenses after this time, the event is sent again, later each time. */
 const askAgainMs = 1000;
 const doublingsMax = 5;
-/** VS Code leaves out a normal space after an icon. */
-const space = '\u00a0';
+const scrollPauseMs = 100;
 
-const icons: Readonly<Record<Health, string>> = {
-  ok: '$(pass)',
-  busy: '$(sync)',
-  warning: '$(warning)',
-  error: '$(error)',
-  none: '$(circle-outline)',
-};
-
-/**
- * The line above each manifest: Apply · Diff · Delete · Show in Graph, and the state of the live object. If something is
- * wrong with it, this comes first, with the fix.
- */
+/** The row of links above each manifest, with the state of its live object. */
 export function createManifestLenses(cluster: ChosenCluster, language: LanguageService, reasons: Reasons): Disposable {
   const disposables = new DisposableStore();
   const changed = disposables.add(new vscode.EventEmitter<void>());
   /** What the lenses of each document showed last. They are drawn again only if this changes. */
   const said = new Map<string, Shown>();
 
-  const statesOf = ({ uri, manifests }: Omit<Shown, 'states'>) =>
-    manifests.map((manifest) => cluster.session && liveStateOf(cluster.session, reasons, uri, manifest));
+  const button = disposables.add(createApplyAllButton((uri) => said.get(uri.toString())?.manifestCount ?? 0));
+
   const isStale = ({ document }: vscode.TextEditor) => {
     const shown = said.get(document.uri.toString());
-    return shown !== undefined && fingerprint(statesOf(shown)) !== shown.states;
+    return (
+      shown !== undefined && fingerprint(shown.readStates(cluster.session, shown.rows)) !== fingerprint(shown.states)
+    );
   };
   // After the event, VS Code waits a moment before it asks for lenses. Another event makes it wait anew. If the editor
   // loses the focus in this moment, it never asks. On a slow machine the moment is seconds long.
@@ -73,6 +70,9 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
     }),
   );
   disposables.add(reasons.onDidChange(look));
+  disposables.add(onDidChangeFixable(() => changed.fire()));
+  const scrolled = disposables.add(afterPause(scrollPauseMs, look));
+  disposables.add(vscode.window.onDidChangeTextEditorVisibleRanges(scrolled.soon));
   disposables.add(vscode.workspace.onDidCloseTextDocument((document) => said.delete(document.uri.toString())));
   disposables.add(
     vscode.languages.registerCodeLensProvider(
@@ -83,32 +83,27 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
           // These documents are live objects already.
           if (document.uri.scheme === 'drydock' || document.uri.scheme === 'drydock-text') return [];
           if (/\/kubectl-edit-[^/]+\/[^/]+$/.test(document.uri.path)) return [saveAndCloseLens()];
-          const manifests = await language.headers(document);
+          const { uri } = document;
+          const isEmpty = editorText(document).trim() === '';
+          // An empty file gets its row without waiting for the language server to start.
+          const [manifests, errorLines] = isEmpty
+            ? [[], []]
+            : await Promise.all([language.headers(document), fixableLines(uri)]);
           if (token.isCancellationRequested) return [];
-          const states = statesOf({ uri: document.uri, manifests });
-          said.set(document.uri.toString(), { uri: document.uri, manifests, states: fingerprint(states) });
+          // The user may have typed meanwhile, and VS Code puts the rows into the text as it is now.
+          const text = editorText(document);
+          const before = said.get(uri.toString());
+          const isForManifests = before?.isForManifests || manifests.length > 0 || (isEmpty && !isToolFile(uri.path));
+          const isTemplate = mayBeOfChart(uri.toString()) && text.includes('{{');
+          const rows = placeRows(text, manifests, isForManifests && !isTemplate && readSettings().editorHelp);
+          const readStates = before?.readStates ?? createLiveStates(uri, language, reasons, look);
+          const states = readStates(cluster.session, rows);
+          const shown = { rows, manifestCount: manifests.length, isForManifests, readStates, states };
+          said.set(uri.toString(), shown);
           isAwaited = false;
           tries = 0;
-          const other = cluster.other?.choice.context;
-          return manifests.flatMap((manifest, at) => {
-            const range = toVsCodeRange(manifest.titleRange);
-            const lens = (title: string, command: string) =>
-              new vscode.CodeLens(range, { title, command, arguments: [document.uri, at] });
-            const { text: state = '', reason, isMending = false } = states[at] ?? {};
-            return [
-              // First, because a reason can fill the line just when the learner wants to apply a repair.
-              lens(other === undefined ? t('Apply') : t('Apply to {0}', other), 'drydock.apply'),
-              ...(reason === undefined ? [] : reasonLenses(range, reason, isMending, [document.uri, at])),
-              lens(t('Diff'), 'drydock.diff'),
-              lens(t('Delete'), 'drydock.deleteManifests'),
-              lens(t('Show in Graph'), 'drydock.showInGraph'),
-              ...(state === '' || other !== undefined ? [] : [lens(t('Follow'), 'drydock.follow')]),
-              ...(state === '' ? [] : [lens(state, 'drydock.openYaml')]),
-              // Last, because beside the graph a laptop's editor cuts the line off, and the state must stay in sight.
-              ...(at === 0 ? [lens(t('Show as a picture'), 'drydock.showPicture')] : []),
-              ...(other === undefined ? imageLenses(document, manifest, reason) : []),
-            ];
-          });
+          button.update();
+          return lensesOf(document, shown, errorLines, cluster.other?.choice.context);
         },
       },
     ),
@@ -127,63 +122,50 @@ function saveAndCloseLens(): vscode.CodeLens {
   });
 }
 
-/** What the lenses say about the live object of a manifest. */
-interface LiveState {
-  readonly text: string;
-
-  readonly reason?: Reason;
-  /** True while a fix of the reason is at work. */
-  readonly isMending?: boolean;
+function lensesOf(
+  document: vscode.TextDocument,
+  { rows, states, manifestCount }: Shown,
+  errorLines: readonly number[],
+  context: string | undefined,
+): vscode.CodeLens[] {
+  const { uri } = document;
+  // An error may keep its document from being a manifest.
+  if (rows.length === 0) return errorLines.length === 0 ? [] : rowOf(0, [fixAllLink(uri)]);
+  let nextError = 0;
+  return rows.flatMap((row, index) => {
+    const { manifest, at, line } = row;
+    const nextLine = rows[index + 1]?.line ?? Infinity;
+    const firstError = nextError;
+    while ((errorLines[nextError] ?? Infinity) < nextLine) nextError++;
+    const fixAll = nextError > firstError ? fixAllLink(uri) : undefined;
+    if (manifest === undefined) return rowOf(line, draftLinks(uri, row, fixAll));
+    const state = states[index];
+    const lines = { first: line, last: Math.min(row.lastLine, nextLine - 1) };
+    const realCluster =
+      context === undefined ? realClusterLink(document, manifest.header.kind, lines, state?.reason) : undefined;
+    return rowOf(line, manifestLinks({ uri, at, manifestCount, context, state, fixAll, realCluster }, t));
+  });
 }
 
-/** Undefined if nothing is known. Starts the watch of the manifest's kind. */
-function liveStateOf(
-  session: ClusterSession,
-  reasons: Reasons,
-  uri: vscode.Uri,
-  manifest: PlacedManifest,
-): LiveState | undefined {
-  const ref = refOfFile({ uri, manifest }, session);
-  const resource = session.discovery.ofKind(ref.apiVersion, ref.kind);
-  if (manifest.header.name === undefined || resource?.verbs.has('watch') !== true) return undefined;
-  const { hasSynced, lister } = session.objects.informer(resource);
-  if (!hasSynced) return undefined;
-  const object = lister.get(ref.namespace, ref.name);
-  if (object === undefined)
-    return isWhole(session, resource, ref.namespace) ? { text: t('not in the cluster') } : undefined;
-  const state = stateOf(object, resource.kind);
-  const reason = reasons.of(ref);
-  return {
-    text: `${icons[state.health]}${space}${state.text === '' ? t('in the cluster') : sayState(state, t)}`,
-    ...(reason === undefined ? {} : { reason, isMending: reason.fixes.some(reasons.isRunning) }),
-  };
-}
-
-const fingerprint = (states: readonly (LiveState | undefined)[]) =>
-  states
-    .map((state) => state && `${state.text}${state.isMending}${state.reason && sayAll(state.reason, t)}`)
-    .join('\n');
-
-/** What is wrong, and the button that mends it. The first leads to the graph, which says more. */
-function reasonLenses(
-  range: vscode.Range,
-  reason: Reason,
-  isMending: boolean,
-  target: readonly unknown[],
-): readonly vscode.CodeLens[] {
-  // "Run on a real cluster" is a separate CodeLens on the image's line.
-  const fix = reason.fixes.find(({ kind }) => kind !== 'open' && kind !== 'realCluster');
+/** What a row has until its document is a manifest. Always two entries: see `rowOf`. */
+function draftLinks(uri: vscode.Uri, row: LensRow, fixAll: vscode.Command | undefined): readonly vscode.Command[] {
+  if (!isBlankDocument(row.text))
+    return [
+      fixAll ?? { title: t('Not a manifest yet'), command: '' },
+      { title: t('needs apiVersion and kind'), command: '' },
+    ];
   return [
-    new vscode.CodeLens(range, {
-      title: `${icons[reason.health]}${space}${say(reason.sentence, t)}`,
-      tooltip: sayAll(reason, t),
-      command: 'drydock.showInGraph',
-      arguments: [...target],
-    }),
-    ...(fix === undefined
-      ? []
-      : isMending
-        ? [new vscode.CodeLens(range, { title: `$(loading~spin)${space}${say(fix.title, t)}`, command: '' })]
-        : [new vscode.CodeLens(range, { title: say(fix.title, t), command: 'drydock.fix', arguments: [fix] })]),
+    { title: t('New Manifest'), command: 'drydock.newManifest', arguments: [uri, row.lastLine] },
+    { title: t('or type your own'), command: '' },
   ];
 }
+
+/**
+ * VS Code drops a row at once if an edit fills all its empty ranges or empties all its filled ones, as the first key
+ * on an empty line does. A row with both sorts of range stays.
+ */
+const rowOf = (line: number, links: readonly vscode.Command[]): vscode.CodeLens[] =>
+  links.map((link, index) => new vscode.CodeLens(new vscode.Range(line, 0, line, index === 0 ? 1 : 0), link));
+
+const fingerprint = (states: readonly (LiveState | undefined)[]): string =>
+  JSON.stringify(states.map((state) => state && { ...state, reason: state.reason && sayAll(state.reason, t) }));

@@ -16,7 +16,7 @@ import { namespaceOfFile } from './file-namespace.ts';
 /** The picture follows when the user has not typed for so long. */
 const pauseMs = 120;
 
-/** Show as a Picture: the objects of a file beside it, without a cluster. There is at most one such panel. */
+/** Preview This File: the objects of a file beside it, without a cluster. There is at most one such panel. */
 export function previewCommands(parts: Parts): Pick<Commands, 'drydock.showPicture'> {
   let preview: ManifestPreview | undefined;
   return {

@@ -29,7 +29,7 @@ export async function pickOneManifest(
   args: readonly unknown[],
 ): Promise<ManifestInFile | undefined> {
   const { manifests, skipped } = await findPicked(language, args);
-  const reason = t('Diff shows one object at a time. Click Diff above this one.');
+  const reason = t('Diff shows one object at a time. Choose Diff under More… above this one.');
   const others = manifests
     .slice(1)
     .map(({ uri, manifest }) => ({ uri, line: manifest.titleRange.start.line + 1, reason }));

@@ -1,8 +1,7 @@
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import { otherLanguage, placeholderPrefix } from '../../../base/index.ts';
 import { familiarName } from '../../../formats/index.ts';
 import type { Reason } from '../../../kubernetes/health/index.ts';
-import type { PlacedManifest } from '../../language/index.ts';
 import { isOfLesson } from '../manifests/file-namespace.ts';
 import { t } from '../ui/l10n.ts';
 
@@ -11,29 +10,31 @@ const kindsWithPods = /^(Pod|Deployment|StatefulSet|DaemonSet|ReplicaSet|Replica
 const catalogPlaceholders = /^(mysql|mariadb|mongo|wordpress|grafana\/grafana)$/;
 const imageField = /(?:^|[\s{,])"?image"?: +["']?([^\s"',}]+)/g;
 
-/** A lens above each image of a manifest that the lab can't run. reason: that of the manifest's live object. */
-export function imageLenses(
+/**
+ * A link for the row above a manifest whose lines have an image that the lab can't run. A row above the image would
+ * move the text while it is typed. reason: that of the manifest's live object.
+ */
+export function realClusterLink(
   document: vscode.TextDocument,
-  { header, range }: PlacedManifest,
+  kind: string | undefined,
+  lines: { readonly first: number; readonly last: number },
   reason: Reason | undefined,
-): readonly vscode.CodeLens[] {
-  if (!kindsWithPods.test(header.kind ?? '') || isOfLesson(document.uri)) return [];
+): vscode.Command | undefined {
+  if (!kindsWithPods.test(kind ?? '') || isOfLesson(document.uri)) return undefined;
   const failedImage = reason?.fixes.find((fix) => fix.kind === 'realCluster')?.image;
-  const lenses: vscode.CodeLens[] = [];
-  for (let line = range.start.line; line <= Math.min(range.end.line, document.lineCount - 1); line++) {
+  for (let line = lines.first; line <= Math.min(lines.last, document.lineCount - 1); line++) {
     const [code = ''] = document.lineAt(line).text.split('#', 1);
     const images = Array.from(code.matchAll(imageField), ([, image = '']) => image);
-    if (!images.some((image) => image === failedImage || isKnownNotToRun(image))) continue;
-    lenses.push(
-      new vscode.CodeLens(new vscode.Range(line, 0, line, 0), {
-        title: t('Run on a real cluster'),
-        tooltip: t('The lab cannot run this image.'),
-        command: 'drydock.runOnRealCluster',
-        arguments: [document.uri],
-      }),
-    );
+    const found = images.find((image) => image === failedImage || isKnownNotToRun(image));
+    if (found === undefined) continue;
+    return {
+      title: t('Run on a real cluster'),
+      tooltip: `${found}: ${t('The lab cannot run this image.')}`,
+      command: 'drydock.runOnRealCluster',
+      arguments: [document.uri],
+    };
   }
-  return lenses;
+  return undefined;
 }
 
 /** True if the name alone shows that the lab can't run the image. */

@@ -19,7 +19,7 @@ export interface Manifest {
   readonly header: ManifestHeader;
   /** The place of the document in the file. */
   readonly range: TextRange;
-  /** Its first line. The code lenses are shown above it. */
+  /** Its first line, or that of its item in a List. */
   readonly titleRange: TextRange;
   /** The object as JSON; undefined if the YAML or the header has an error, which is then in `problem`. */
   readonly body?: Readonly<Record<string, unknown>>;
@@ -89,10 +89,11 @@ function partsOf(
   if (!Array.isArray(items) || items.length === 0) return [{ offset, reason: translate('This List has no items.') }];
   const nodes = valueOf(root, 'items');
   return items.map((item: unknown, at): Manifest | Skipped => {
-    if (isJsonObject(item)) return manifestOf(item);
     const node = isSeq(nodes) ? (nodes.items[at] as Node | null | undefined) : undefined;
+    const itemStart = start + (node?.range?.[0] ?? first.start);
+    if (isJsonObject(item)) return { ...manifestOf(item), titleRange: { start: itemStart, end: itemStart } };
     return {
-      offset: start + (node?.range?.[0] ?? first.start),
+      offset: itemStart,
       reason: translate('This item of the List is not an object.'),
     };
   });

@@ -4,15 +4,25 @@ import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { Emitter } from '../../../../src/base/index.ts';
 import { createManifestLenses } from '../../../../src/editor/extension/manifests/manifest-lenses.ts';
 
+const listen = vi.hoisted(() => () => ({ dispose: () => undefined }));
 vi.mock('vscode', async () => ({
   EventEmitter: (await import('../../../../src/base/index.ts')).Emitter,
   CodeLens: class {},
   Range: class {},
   l10n: { t: (text: string) => text },
-  languages: { registerCodeLensProvider: vi.fn(() => ({ dispose: () => undefined })) },
-  window: { visibleTextEditors: [{ document: { uri: 'file:///web.yaml', getText: () => '' } }] },
-  workspace: { onDidCloseTextDocument: () => ({ dispose: () => undefined }) },
+  StatusBarAlignment: {},
+  languages: { registerCodeLensProvider: vi.fn(listen), onDidChangeDiagnostics: listen },
+  window: {
+    visibleTextEditors: [
+      { document: { uri: 'file:///web.yaml', getText: () => 'kind: ConfigMap' }, visibleRanges: [] },
+    ],
+    createStatusBarItem: () => ({ ...listen(), hide: () => undefined }),
+    onDidChangeActiveTextEditor: listen,
+    onDidChangeTextEditorVisibleRanges: listen,
+  },
+  workspace: { onDidCloseTextDocument: listen, textDocuments: [] },
 }));
+vi.mock('../../../../src/editor/extension/settings.ts', () => ({ readSettings: () => ({}) }));
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
@@ -26,7 +36,7 @@ async function applied() {
     objects: { informer: () => ({ hasSynced: true, lister: { get: () => object } }), onDidChange: changes.event },
   };
   const never = new Emitter<void>().event;
-  const manifest = { header: { name: 'web' }, titleRange: { start: {}, end: {} } };
+  const manifest = { index: 0, header: { name: 'web' }, titleRange: { start: {}, end: {} } };
   const lenses = createManifestLenses(
     { session, onDidChange: never } as never,
     { headers: async () => [manifest] } as never,

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { Emitter } from '../../../../src/base/index.ts';
-import { imageLenses } from '../../../../src/editor/extension/real-cluster/image-lenses.ts';
+import { realClusterLink } from '../../../../src/editor/extension/real-cluster/image-lenses.ts';
 import { findLocalClusters } from '../../../../src/editor/extension/real-cluster/local-clusters.ts';
 import { setupGuide } from '../../../../src/editor/extension/real-cluster/setup-guide.ts';
 import { tellOfLabTerminal } from '../../../../src/editor/extension/status-bar/cluster-notices.ts';
@@ -62,9 +62,9 @@ it.each([
   ['ConfigMap', '    image: maven', 0],
 ])('puts a lens only on an image that the lab cannot run: %s %s', (kind, text, count) => {
   const document = { uri: Uri.file('/a.yaml'), lineCount: 1, lineAt: () => ({ text }) };
-  const manifest = { header: { kind }, range: { start: { line: 0 }, end: { line: 1 } } };
   const reason = { fixes: [{ kind: 'realCluster', image: 'kong:3' }] };
-  expect(imageLenses(document as never, manifest as never, reason as never)).toHaveLength(count);
+  const link = realClusterLink(document as never, kind, { first: 0, last: 1 }, reason as never);
+  expect(link === undefined ? 0 : 1).toBe(count);
 });
 
 it.each([
