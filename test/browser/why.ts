@@ -125,6 +125,7 @@ export async function whyWalk(page: Page, workspace: string, step: Step): Promis
     await graph.locator('.row.own [role=rowheader]').click();
     await graph.locator('.proof', { hasText: 'web.yaml, line 9' }).waitFor();
     await picture('39-refused');
+    await runCommand(page, 'Notifications: Clear All Notifications'); // the error covers the button
     await graph.locator('.action', { hasText: 'Give the pods the labels of the selector' }).click();
     await graph.locator('.row.own').waitFor({ state: 'detached' });
     await lens('1/1 ready').waitFor();

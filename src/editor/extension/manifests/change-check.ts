@@ -1,4 +1,4 @@
-import { apiVersionOf, type JsonSchemaProps, type KubernetesObject } from '../../../kubernetes/api/index.ts';
+import { apiVersionOf, type JSONSchemaProps, type KubernetesObject } from '../../../kubernetes/api/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import { findDefinitions, type ServedResource } from '../connection/discovery.ts';
 import type { ClusterSession } from '../connection/session.ts';
@@ -80,7 +80,7 @@ export class ChangeCheck {
   }
 }
 
-function customDefaultsOf(session: ClusterSession, served: ServedResource): JsonSchemaProps | undefined {
+function customDefaultsOf(session: ClusterSession, served: ServedResource): JSONSchemaProps | undefined {
   const definitions = served.group.includes('.') ? findDefinitions(session.discovery) : undefined;
   if (definitions === undefined) return undefined;
   const definition = session.objects.informer(definitions).lister.get(undefined, `${served.resource}.${served.group}`);

@@ -1,5 +1,6 @@
 import type * as vscode from 'vscode';
 import type { Health, Reason } from '../../../kubernetes/health/index.ts';
+import { platform } from '../../../platform/real/systems/index.ts';
 import { say, sayAll, type Translate } from '../ui/translate-health.ts';
 import { cutTitle, fitLinks, type Link } from './fit-links.ts';
 
@@ -27,7 +28,7 @@ export interface RowFacts {
 }
 
 /** The keybinding of Apply all in package.json. */
-export const applyAllKey: string = process.platform === 'darwin' ? 'Shift+Option+Enter' : 'Shift+Alt+Enter';
+export const applyAllKey: string = platform === 'darwin' ? 'Shift+Option+Enter' : 'Shift+Alt+Enter';
 
 /** VS Code leaves out a normal space after an icon. */
 const space = '\u00a0';

@@ -7,7 +7,7 @@ import {
   decodeStrict,
   isJsonObject,
   type JsonObject,
-  type JsonSchemaProps,
+  type JSONSchemaProps,
   type KubernetesObject,
   type Pod,
   schemaOf,
@@ -20,7 +20,7 @@ import {
 export function normalizeObject(
   object: unknown,
   { apiVersion, kind, metadata: { name } }: KubernetesObject,
-  defaults: JsonSchemaProps | undefined,
+  defaults: JSONSchemaProps | undefined,
 ): Decoded | undefined {
   if (!isJsonObject(object)) return undefined;
   const { status: _, metadata, ...rest } = object;

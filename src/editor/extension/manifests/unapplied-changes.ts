@@ -5,7 +5,7 @@ import {
   editorAppliedOf,
   editorManager,
   type FieldSet,
-  type JsonSchemaProps,
+  type JSONSchemaProps,
   type KubernetesObject,
   type ManagedFieldsEntry,
   ownedPartOf,
@@ -20,7 +20,7 @@ const manifestManagers = /^(kubectl-(create|replace|run|expose)|helm)$/;
  * True if a field of the manifest differs both from what was last applied and from the live object. So what an
  * autoscaler or a webhook changes afterwards does not count. Without kubectl's annotation, `live` needs its managedFields.
  */
-export function hasUnappliedChanges(manifest: unknown, live: KubernetesObject, defaults?: JsonSchemaProps): boolean {
+export function hasUnappliedChanges(manifest: unknown, live: KubernetesObject, defaults?: JSONSchemaProps): boolean {
   const normalize = (object: unknown): Decoded | undefined => normalizeObject(object, live, defaults);
   const [wanted, current] = [normalize(manifest), normalize(live)];
   if (current === undefined) return false;
@@ -80,9 +80,14 @@ function writtenFieldsOf({ fieldsV1 }: ManagedFieldsEntry, kind: string | undefi
   // Server-side apply records stringData, which is stored as data.
   if (kind === 'Secret' && fields['f:stringData'] !== undefined)
     return { ...fields, 'f:data': { ...fields['f:data'], ...fields['f:stringData'] } };
-  if (kind !== 'Pod') return fields;
-  // A pod's creator owns its empty `resources`, but not what a LimitRange has put there.
-  return JSON.parse(JSON.stringify(fields), (key, value: FieldSet) =>
-    key === 'f:resources' && Object.keys(value).length === 0 ? undefined : value,
-  ) as FieldSet;
+  return kind === 'Pod' ? withoutEmptyResources(fields) : fields;
+}
+
+/** A pod's creator owns its empty `resources`, but not what a LimitRange has put there. */
+function withoutEmptyResources(fields: FieldSet): FieldSet {
+  return Object.fromEntries(
+    Object.entries(fields)
+      .filter(([key, below]) => key !== 'f:resources' || Object.keys(below).length > 0)
+      .map(([key, below]) => [key, withoutEmptyResources(below)]),
+  );
 }

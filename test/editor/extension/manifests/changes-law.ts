@@ -117,6 +117,15 @@ export function itFindsChanges({ kubectl, fileOf, read, comparable }: Tools, num
     }
   });
 
+  it('takes the defaults of a LimitRange for no change', async () => {
+    const manifest = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'limited' }, ...pod({}) };
+    await send(manifest, 'create');
+    const live = await read(manifest);
+    // Admission comes after managedFields are written.
+    const spec = { ...live.spec, containers: [{ ...live.spec.containers[0], ...limit('1') }] };
+    expect(hasUnappliedChanges(manifest, { ...live, spec })).toBe(false);
+  });
+
   it("takes a custom kind's defaults for no change", async () => {
     const hat = (spec: object) => ({
       apiVersion: 'shop.example.com/v1',

@@ -34,7 +34,7 @@ it.each([
 });
 
 it.each([inEnglish, inKorean])('every row fits, and keeps its commands in reach: %#', (t) => {
-  const oneOf = fc.constantFrom<unknown>;
+  const oneOf = (...values: unknown[]) => fc.constantFrom(...values);
   const facts = fc.record({
     manifestCount: oneOf(1, 3, 120),
     fixAll: oneOf(undefined, { title: t('Fix all problems') }),
