@@ -74,7 +74,7 @@ export function createMain(registered: Registered): Main {
       if (!hasLenses) {
         keep(followTypedManifest());
         keep(createManifestLenses(chosen, language, reasons));
-        keep(offerFixAll(language)); // the lens of a later provider comes first
+        keep(offerFixAll());
         keep(offerLessHelp(registered.context.globalState));
       }
       hasLenses = true;

@@ -6,15 +6,18 @@ let loaded: Promise<ReadonlyMap<string, Guide>> | undefined;
 
 /** Adds the guides in one language to a schema. They are loaded when the first one is needed. */
 export function withGuides(schema: SchemaSource, language: 'en' | 'ko'): SchemaSource {
+  const formatted = new Map<string, string>();
   return {
     ...schema,
     async guide(type, field) {
       loaded ??= import('./all-guides.ts').then(({ allGuides }) => new Map(allGuides));
-      const guide = (await loaded).get(guideKey(type, field));
-      return (
-        guide &&
-        `${guide[language]}\n\n\`\`\`yaml\n${formatExample(field, guide.example, exampleLabels[language])}\`\`\``
-      );
+      const key = guideKey(type, field);
+      const guide = (await loaded).get(key);
+      if (guide !== undefined && !formatted.has(key)) {
+        const example = formatExample(field, guide.example, exampleLabels[language]);
+        formatted.set(key, `${guide[language]}\n\n\`\`\`yaml\n${example}\`\`\``);
+      }
+      return formatted.get(key);
     },
   };
 }
