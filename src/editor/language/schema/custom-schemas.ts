@@ -86,6 +86,7 @@ export function createCustomSchemas(base: SchemaSource, installedKinds: readonly
     },
     differingFromCluster(documents) {
       const definitions = withOwn(usableIn(documents));
+      if (definitions.size === 0) return () => undefined; // it is asked for each document, at each key
       return (header) => {
         const definition = definitions.get(groupKindOf(header));
         return definition && differing.get(definition);
