@@ -179,3 +179,20 @@ describe('what a value means here', () => {
     }
   });
 });
+
+it('describes nothing that cannot happen, and does not guess between overlays', async () => {
+  const alias = web.replace('containerPort', '|containerPort') + exposed('port: 8080', 'type: ExternalName');
+  const recreated = deployment('', 'replicas: 3, strategy: {type: Recreate, rollingUpdate: {|maxSurge: 1}}');
+  const overlays = { 'dev/a.yaml': web, 'prod/a.yaml': deployment('', 'replicas: 9') };
+  const said = [
+    await meaning(alias),
+    await meaning(recreated),
+    await meaning(budget('|minAvailable: 2'), {}, overlays),
+  ];
+  expect(said).toEqual([undefined, undefined, undefined]);
+});
+
+it('names the protocol when only that differs', async () =>
+  expect(await meaning(web + exposed('|port: 80, targetPort: http, protocol: UDP'))).toBe(
+    'Service `web:80` → nowhere: `Deployment web` has no port called `http/UDP`',
+  ));

@@ -1,4 +1,4 @@
-import { apiVersionOf, type JSONSchemaProps, type KubernetesObject } from '../../../kubernetes/api/index.ts';
+import { apiVersionOf, hasReason, type JSONSchemaProps, type KubernetesObject } from '../../../kubernetes/api/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import { findDefinitions, type ServedResource } from '../connection/discovery.ts';
 import type { ClusterSession } from '../connection/session.ts';
@@ -44,7 +44,10 @@ export class ChangeCheck {
     for (let done: Compared | undefined; done !== this.latest; ) {
       done = this.latest;
       // The user may not be allowed to get the object. Then the line shows only its state.
-      const hasChanges = await this.compare(done).catch(() => false);
+      const hasChanges = await this.compare(done).catch((error: unknown) => {
+        if (!hasReason(error, 'Forbidden')) this.read = undefined;
+        return false;
+      });
       if (hasChanges === this.hasChanges) continue;
       this.hasChanges = hasChanges;
       this.onChange();

@@ -128,7 +128,7 @@ function stateLinks({ uri, at, state, fixAll, realCluster }: RowFacts, t: Transl
     const changes = link('$(edit)', t('changes not applied'), 'drydock.diff', tooltip);
     return [changes, optional(reason && why('short', reason), ranks.sentence)];
   }
-  const plain = link(health && icons[health], text, 'drydock.openYaml', text);
+  const plain = link(health && icons[health], text, health ? 'drydock.openYaml' : 'drydock.diff', text);
   if (reason === undefined) return [fixAll || realCluster ? optional(plain, ranks.state) : plain];
   return [
     shortened(why('sentence', reason), ranks.sentence, why('short', reason)),

@@ -25,10 +25,11 @@ export function hasUnappliedChanges(manifest: unknown, live: KubernetesObject, d
   const [wanted, current] = [normalize(manifest), normalize(live)];
   if (current === undefined) return false;
   if (wanted === undefined) return true;
-  const applied = normalize(annotatedManifestOf(live) ?? managedManifestOf(live));
+  const annotated = annotatedManifestOf(live);
+  const applied = normalize(annotated ?? managedManifestOf(live));
   const accepted = new Set([...current.unknownFields, ...(applied?.unknownFields ?? [])]);
   if (wanted.unknownFields.some((field) => !accepted.has(field))) return true;
-  return differsFromBoth(wanted.value, applied?.value, current.value);
+  return differsFromBoth([wanted.value, applied?.value, current.value, manifest, annotated ?? manifest]);
 }
 
 /** The manifest in kubectl's annotation, if it is readable and has the version of `live`. */
@@ -41,12 +42,16 @@ export function annotatedManifestOf(live: KubernetesObject): KubernetesObject | 
   }
 }
 
-function differsFromBoth(wanted: unknown, applied: unknown, current: unknown): boolean {
-  if (!isCollection(wanted) || !isCollection(current))
-    return !jsonEqual(wanted ?? null, applied ?? null) && !jsonEqual(wanted ?? null, current ?? null);
+/** The first three versions have their defaults. The last two are the manifest and the last applied one, as written. */
+function differsFromBoth(versions: readonly unknown[]): boolean {
+  const [wanted, applied, current, written, writtenBefore] = versions.map((version) => version ?? null);
+  if (!isCollection(wanted) || !isCollection(current)) {
+    const isEdited = !jsonEqual(wanted, applied) || (written === null) !== (writtenBefore === null);
+    return isEdited && !jsonEqual(wanted, current);
+  }
   const before = isCollection(applied) ? applied : {};
   return [...new Set([...Object.keys(wanted), ...Object.keys(before)])].some((key) =>
-    differsFromBoth(ownValue(wanted, key), ownValue(before, key), ownValue(current, key)),
+    differsFromBoth(versions.map((version) => (isCollection(version) ? ownValue(version, key) : undefined))),
   );
 }
 

@@ -23,7 +23,7 @@ export function problemsWhileTyping<Problem extends LineProblem>(
   { line, text, isPaused }: TypedLine,
 ): readonly Problem[] {
   const isElsewhere = ({ range }: Problem): boolean => line < range.start.line || line > range.end.line;
-  const content = text.trim().replace(/^(- +)+/, '');
+  const content = text.trim();
   // Half a key or an open quote breaks the syntax, which hides the other problems and blames other lines.
   if (found.length > 0 && isUnfinished(content)) return shown.filter(isElsewhere);
   if (!isPaused) {
@@ -36,5 +36,5 @@ export function problemsWhileTyping<Problem extends LineProblem>(
 
 function isUnfinished(content: string): boolean {
   const count = (symbols: RegExp): number => content.match(symbols)?.length ?? 0;
-  return /^[\w./-]+$/.test(content) || count(/"/g) % 2 === 1 || count(/[[{]/g) > count(/[\]}]/g);
+  return /^(- +[a-z]\w*|[\w./-]+)$/.test(content) || count(/"/g) % 2 === 1 || count(/[[{]/g) > count(/[\]}]/g);
 }

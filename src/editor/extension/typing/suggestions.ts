@@ -4,8 +4,6 @@ import { completeOrEndLine } from './value-snippet.ts';
 
 type Suggestions = vscode.CompletionItem[] | vscode.CompletionList | null | undefined;
 
-/** A longer value would make a pattern that is slow to match. Only a CustomResourceDefinition has such values. */
-const valueCharactersMax = 64;
 /** What Enter does in the last list of suggestions. */
 let enterAccepts = false;
 
@@ -27,7 +25,7 @@ export async function suggestForTyping(
   const lineEnd = document.eol === vscode.EndOfLine.CRLF ? '\r\n' : '\n';
   for (const item of mayEndLine ? items : []) {
     const { kind, range, filterText: value = '' } = item;
-    if ((kind === Class || kind === EnumMember) && range instanceof vscode.Range && value.length <= valueCharactersMax)
+    if ((kind === Class || kind === EnumMember) && range instanceof vscode.Range)
       item.insertText = new vscode.SnippetString(
         completeOrEndLine(line.slice(0, range.start.character), value, lineEnd),
       );

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../../base/index.ts';
 import { holdsManifest } from '../manifests/holds-manifest.ts';
 import { onSettingChange, readSettings } from '../settings.ts';
-import { enterRules } from './next-line.ts';
+import { enterRules } from './enter-rules.ts';
 import { resetEnter } from './suggestions.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { indentationAfterValue } from './next-line.ts';
+import { indentationAfterValue } from './enter-rules.ts';
 
 /**
  * The snippet for a suggested value at the end of a line, which begins with `before`. It completes an abbreviation of the
@@ -6,8 +6,10 @@ import { indentationAfterValue } from './next-line.ts';
  * an Enter. VS Code evaluates the snippet when the key is pressed, so the speed of typing makes no difference.
  */
 export function completeOrEndLine(before: string, value: string, lineEnd: string): string {
-  const letters = [...value].map((letter) => `[${escapeSymbols(letter.toLowerCase() + letter.toUpperCase())}]?`);
-  const abbreviation = `(?!${escapeSymbols(value)}$)${letters.join('')}$`;
+  const letters = [...value].map((letter) => `[${escapeSymbols(letter.toLowerCase() + letter.toUpperCase())}]`);
+  // With `?`, repeated letters would take exponential time.
+  const optional = letters.map((letter) => `(?:${letter}|(?!${letter}))`);
+  const abbreviation = `(?!${escapeSymbols(value)}$)${optional.join('')}$`;
   const newLine = lineEnd + indentationAfterValue(before + value);
   const completed = value.replace(/[$}\\]/g, '\\$&');
   return `\${TM_CURRENT_LINE/^.{${before.length}}(?:${abbreviation}|(.*))/$1\${1:?${newLine}:${completed}}/}`;

@@ -37,7 +37,7 @@ export interface Completion {
 
 type Suggestion = Omit<Completion, 'replace'>;
 
-/** The fields of the whole manifests. They come right after the required ones. */
+/** The fields that the snippets use. They come right after the required ones. */
 const commonFields: ReadonlySet<string> = new Set(snippets.flatMap(({ text }) => text.match(/\w+(?=:\s)/g) ?? []));
 
 /** The suggestions for an offset of the file. None in documents that are not manifests. */
@@ -66,7 +66,7 @@ export function complete(
   return [...fixed, ...names.map(nameSuggestion)].map((item) => ({ ...item, replace }));
 }
 
-/** It names its key, because Enter keeps the learner's own word. */
+/** The detail says to press Tab, because Enter keeps the learner's own word. */
 function nameSuggestion({ value, detail }: { readonly value: string; readonly detail: string }): Suggestion {
   return {
     label: value,

@@ -33,7 +33,7 @@ export function findUndeclaredPorts(
     return [];
 
   const hinted = new Set(containers.flatMap((container) => [...container.probedPorts, ...imagePortsOf(container)]));
-  const isTrusted = containers.flatMap(imagePortsOf).every((port) => numbers.has(port));
+  const declaresImagePorts = containers.flatMap(imagePortsOf).every((port) => numbers.has(port));
   const unused = declared.filter((port) => !service.facts.servicePorts.some((own) => leadsTo(own, port)));
   return undeclared.flatMap((port): readonly Problem[] => {
     const isDefault = followPath(port.node, 'targetPort') === null;
@@ -49,7 +49,7 @@ export function findUndeclaredPorts(
       [...numbers].join(', '),
     );
     const problem: Problem = { range, severity: 'warning', code: 'not-there', message };
-    if (meant === undefined || others.length > 0 || !isTrusted) return [problem];
+    if (meant === undefined || others.length > 0 || !declaresImagePorts) return [problem];
     return [
       { ...problem, fix: isDefault ? addTarget(service, port, meant, translate) : changeTo(range, meant, translate) },
     ];

@@ -22,6 +22,7 @@ const exampleNodeCount = 3;
 
 /** A Deployment's maxSurge or maxUnavailable in pods. Kubernetes: deployment/util, ResolveFenceposts. */
 export function explainRollout({ manifest, path, translate }: Subject): Paragraphs {
+  if (scalarAt(manifest.facts.root, 'spec', 'strategy', 'type') === 'Recreate') return [];
   const replicas = replicasOf(manifest);
   const limit = (field: string): string => scalarAt(manifest.facts.root, ...path.slice(0, -1), field) ?? '25%';
   const surge = countPods(limit('maxSurge'), replicas, 'up', translate);
@@ -65,11 +66,11 @@ export function explainBudget(subject: Subject): Paragraphs {
   const { manifest, path, translate } = subject;
   const selector = readSelector({ ...subject, path: ['spec', 'selector'] });
   const selected = selector === undefined ? [] : selectedWorkloads(selector, subject);
-  // Several files may have versions of one workload. The nearest counts.
-  const workloads = new Map(
-    [...selected, ...nearestTo(manifest.file, selected)].map((each) => [manifestTitle(each), each]),
-  );
-  const total = [...workloads.values()].reduce((sum, workload) => sum + replicasOf(workload), 0);
+  // Several files may have versions of one workload. The nearest count, if they agree.
+  const nearest = nearestTo(manifest.file, selected);
+  const replicas = new Map([...selected, ...nearest].map((each) => [manifestTitle(each), replicasOf(each)]));
+  if (nearest.some((each) => replicasOf(each) !== replicas.get(manifestTitle(each)))) return [];
+  const total = [...replicas.values()].reduce((sum, count) => sum + count, 0);
   const pods = countPods(scalarAt(manifest.facts.root, ...path) ?? '', total, 'up', translate);
   if (pods === undefined) return [];
   const evictable = path.at(-1) === 'minAvailable' ? Math.max(0, total - pods.count) : Math.min(total, pods.count);

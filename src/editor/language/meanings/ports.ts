@@ -52,6 +52,7 @@ export function explainContainerPort({ manifest, path, around, translate }: Subj
   if (port === undefined || !isPortNumber(port.number)) return [];
   const selectsPod = ({ facts }: KnownManifest): boolean =>
     facts.selector.length > 0 &&
+    scalarAt(facts.root, 'spec', 'type') !== 'ExternalName' &&
     isSameNamespace(facts.namespace, namespace) &&
     facts.selector.every(({ key, text }) => pods[0]?.labels.get(key) === text);
   const routes = preferFolderOf(manifest.file, around().ofKind('Service').filter(selectsPod)).flatMap((service) =>
@@ -87,7 +88,7 @@ function routesThrough(
   { around, translate }: Subject,
 ): Paragraphs {
   if (port.port === '' || scalarAt(service.facts.root, 'spec', 'type') === 'ExternalName') return [];
-  const target = inlineCode(port.target);
+  const target = inlineCode(port.protocol === 'TCP' ? port.target : `${port.target}/${port.protocol}`);
   const ends = workloadsBehind(service, around()).map((workload) => {
     const title = inlineCode(manifestTitle(workload));
     const declared = declaredPortsOf(workload).find((each) => leadsTo(port, each));

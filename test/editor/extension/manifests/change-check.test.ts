@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { ChangeCheck } from '../../../../src/editor/extension/manifests/change-check.ts';
+import { hasUnappliedChanges } from '../../../../src/editor/extension/manifests/unapplied-changes.ts';
 import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 
 function onRealCluster(kind: 'ConfigMap' | 'Secret') {
@@ -39,4 +40,18 @@ it('does not read the Secret of a real cluster', async () => {
   const { request, type } = onRealCluster('Secret');
   await type('new');
   expect(request).not.toHaveBeenCalled();
+});
+
+it('reads again after a failure', async () => {
+  const { request, type } = onRealCluster('ConfigMap');
+  request.mockRejectedValueOnce(new Error('timeout'));
+  expect([await type('ne'), await type('new')]).toEqual([false, true]);
+});
+
+it('counts a default that is newly written, if the object has another value', () => {
+  const manifest = (spec: object) => ({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'a' }, spec });
+  const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(manifest({})) };
+  const scaled = { ...manifest({ replicas: 5 }), metadata: { name: 'a', annotations } };
+  const changes = [{}, { replicas: 5 }, { replicas: 1 }].map((spec) => hasUnappliedChanges(manifest(spec), scaled));
+  expect(changes).toEqual([false, false, true]);
 });

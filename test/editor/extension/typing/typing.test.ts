@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { problemsWhileTyping } from '../../../../src/editor/extension/typing/held-problems.ts';
-import { enterRules } from '../../../../src/editor/extension/typing/next-line.ts';
+import { enterRules } from '../../../../src/editor/extension/typing/enter-rules.ts';
+import { completeOrEndLine } from '../../../../src/editor/extension/typing/value-snippet.ts';
 import { startsManifest } from '../../../../src/editor/language/index.ts';
 
 it.each([
@@ -60,10 +61,22 @@ describe('while line 5 is typed', () => {
     ['no problem appears, and repaired ones go', '  replicas: x', false, ['old']],
     ['a pause shows a wrong value, but not what is still to be typed', '  replicas: x', true, ['old', 'new', 'here']],
     ['a key may wait for its value', '  replicas: ', true, ['old', 'new']],
+    ['a value in a list is no half key', '  - 3600', true, ['old', 'new', 'here']],
     ['half a key changes nothing', '  - repl', true, ['old', 'repaired']],
     ['an open list changes nothing', '  args: ["a",', true, ['old', 'repaired']],
   ])('%s', (_, text, isPaused, codes) => {
     const shown = problemsWhileTyping(found, [old, repaired, at(5, 'here')], { line: 5, text, isPaused });
     expect(shown.map(({ code }) => code)).toEqual(codes);
   });
+});
+
+it.each([
+  ['apps/v1', '', undefined],
+  ['apps/v1', 'ap/V', undefined],
+  ['apps/v1', 'apps/v1', 'apps/v1'],
+  ['autoscaling/v1', 'autoscaling/v2', 'autoscaling/v2'],
+  ['0'.repeat(80), `${'0'.repeat(40)}1`, `${'0'.repeat(40)}1`],
+])('the suggestion %s, accepted after %j, keeps %j', (value, typed, kept) => {
+  const [, pattern = ''] = completeOrEndLine('a: ', value, '\n').split('/');
+  expect(new RegExp(pattern).exec(`a: ${typed}`)?.slice(1)).toEqual([kept]);
 });

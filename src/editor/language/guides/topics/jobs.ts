@@ -56,7 +56,7 @@ export const jobsGuides: GuideTopic = {
   'batch.CronJobSpec': {
     schedule: {
       en: 'When to run, in five parts: minute, hour, day of month, month and day of week. Quote it, because a leading `*` has its own meaning in YAML.',
-      ko: '실행할 때를 분, 시, 일, 월, 요일 순서로 적습니다. 맨 앞의 `*`는 YAML에서 다른 뜻이므로 따옴표로 감쌉니다.',
+      ko: '실행 일정을 분, 시, 일, 월, 요일 순서로 적습니다. 맨 앞의 `*`는 YAML에서 다른 뜻이므로 따옴표로 감쌉니다.',
       example: '"*/5 * * * *"',
     },
     timeZone: {

@@ -14,8 +14,8 @@ export const metadataGuides: GuideTopic = {
       example: 'Deployment',
     },
     metadata: {
-      en: 'What identifies the object: its name, namespace, labels and annotations.',
-      ko: '이름, 네임스페이스, 레이블, 어노테이션처럼 오브젝트를 식별하는 정보입니다.',
+      en: 'The name, namespace, labels and annotations of the object.',
+      ko: '오브젝트의 이름, 네임스페이스, 레이블, 어노테이션을 적습니다.',
       example: '{name: web}',
     },
   },
@@ -27,7 +27,7 @@ export const metadataGuides: GuideTopic = {
     },
     namespace: {
       en: "The namespace of the object, which must already exist; without it, kubectl uses `-n` or the current context's. Leave it out in templates and in cluster-wide kinds such as Node.",
-      ko: '오브젝트가 속할 네임스페이스로 미리 만들어 두어야 하며, 생략하면 kubectl은 `-n`이나 현재 컨텍스트의 값을 씁니다. 템플릿이나 노드 같은 클러스터 범위 리소스에는 적지 않습니다.',
+      ko: '오브젝트가 속할 네임스페이스로 미리 만들어 두어야 하며, 생략하면 kubectl은 `-n`이나 현재 컨텍스트의 값을 씁니다. 노드 같은 클러스터 범위 리소스와 템플릿에는 적지 않습니다.',
       example: 'team-a',
     },
     labels: {

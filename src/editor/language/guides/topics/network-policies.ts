@@ -11,8 +11,8 @@ export const networkPoliciesGuides: GuideTopic = {
   },
   'networking.NetworkPolicySpec': {
     podSelector: {
-      en: 'The labels of the pods that this policy applies to, in its own namespace. `{}` selects all of them.',
-      ko: '같은 네임스페이스에서 이 정책을 적용할 파드의 레이블입니다. `{}`는 모든 파드를 선택합니다.',
+      en: 'The pods of its own namespace that this policy applies to, by their labels under `matchLabels`. `{}` selects all of them.',
+      ko: '같은 네임스페이스에서 이 정책을 적용할 파드의 레이블을 `matchLabels` 아래에 적습니다. `{}`는 모든 파드를 선택합니다.',
       example: '{matchLabels: {app: db}}',
     },
     policyTypes: {

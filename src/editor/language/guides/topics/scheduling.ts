@@ -169,7 +169,7 @@ export const schedulingGuides: GuideTopic = {
   'core.WeightedPodAffinityTerm': {
     podAffinityTerm: {
       en: 'Which pods this preference is about, and what counts as the same place. It needs `topologyKey`.',
-      ko: '이 선호 조건의 기준이 되는 파드와 같은 위치로 볼 범위를 정합니다. `topologyKey`가 필요합니다.',
+      ko: '어떤 파드를 기준으로 삼고, 어디까지를 같은 위치로 볼지 정합니다. `topologyKey`가 필요합니다.',
       example: '{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}',
     },
   },

@@ -23,7 +23,7 @@ export const securityGuides: GuideTopic = {
       example: 'true',
     },
     runAsUser: {
-      en: "The user ID of the processes; 0 is root. The container's setting overrides the pod's, and without both the image's `USER` applies.",
+      en: "The user ID of the processes; 0 is root. The container's setting overrides the pod's, and with neither the image's `USER` applies.",
       ko: '프로세스를 실행할 사용자 ID이며 0은 root입니다. 컨테이너의 설정이 파드보다 우선하고, 둘 다 없으면 이미지의 `USER`를 따릅니다.',
       example: '1000',
     },

@@ -5,7 +5,7 @@ export const storageGuides: GuideTopic = {
   'core.PersistentVolumeClaim': {
     spec: {
       en: 'The storage that you ask for. It needs `accessModes` and a size in `resources`.',
-      ko: '어떤 스토리지가 필요한지 적습니다. `accessModes`와 `resources`의 용량이 필요합니다.',
+      ko: '어떤 스토리지가 필요한지 적습니다. `accessModes`와 용량(`resources`)이 필요합니다.',
       example: '{accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}',
     },
   },

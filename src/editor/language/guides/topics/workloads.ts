@@ -25,7 +25,7 @@ export const workloadsGuides: GuideTopic = {
   },
   'apps.DaemonSet': {
     spec: {
-      en: 'Describes the pod that runs once on each eligible node. It needs `selector` and `template`, and has no `replicas`.',
+      en: 'Keeps one pod on each eligible node. It needs `selector` and `template`, and has no `replicas`.',
       ko: '조건에 맞는 노드마다 하나씩 실행할 파드를 정의합니다. `selector`와 `template`이 필요하고 `replicas`는 없습니다.',
       example: '{selector: {matchLabels: {app: agent}}}',
     },
@@ -146,7 +146,7 @@ export const workloadsGuides: GuideTopic = {
   'policy.PodDisruptionBudgetSpec': {
     maxUnavailable: {
       en: 'How many of the selected pods may be unavailable after an eviction, as a number or a percentage. Set either this or `minAvailable`.',
-      ko: '축출 후에 사용할 수 없어도 되는 파드의 최대 수나 비율입니다. `minAvailable`과 둘 중 하나만 씁니다.',
+      ko: '축출 후 허용되는 사용 불가 파드의 최대 수나 비율입니다. `minAvailable`과 둘 중 하나만 씁니다.',
       example: '1',
     },
     minAvailable: {
