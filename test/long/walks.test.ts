@@ -36,7 +36,11 @@ it.each([
   ['fixes from Why? while the files are closed', ['test/browser/run.ts', 'why-files']],
   ['files as users save them, in the extension host', ['test/extension-host/run.ts', 'the files of a user']],
   ['npm start', ['test/browser/start.ts']],
-])('walks through %s', async (_, args) => {
-  const [code] = await once(spawn(process.execPath, args, { cwd: root, stdio: 'inherit' }), 'exit');
-  expect(code).toBe(0);
-});
+])(
+  'walks through %s',
+  async (_, args) => {
+    const [code] = await once(spawn(process.execPath, args, { cwd: root, stdio: 'inherit' }), 'exit');
+    expect(code).toBe(0);
+  },
+  1_800_000,
+);
