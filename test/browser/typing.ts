@@ -107,6 +107,24 @@ async function checkKeys({ step }: Walk, { page, saved, clear }: Window) {
     await keyboard.press('ControlOrMeta+Home');
     await marks.first().waitFor();
   });
+  await step('--- goes to the start of its line, and Enter takes a name only while none is typed', async () => {
+    await clear();
+    const first = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web-db\n';
+    const second = 'apiVersion: v1\nkind: Pod\nspec:\n  volumes:\n';
+    await typeText(page, first, 'fast');
+    await keyboard.type('  ---');
+    await page.locator('[id="status.editor.selection"]', { hasText: 'Ln 5, Col 4' }).waitFor();
+    await keyboard.press('Enter');
+    await typeText(page, second, 'fast');
+    for (const keys of ['\n\n', 'web\n']) {
+      await typeText(page, '  - configMap:', 'fast');
+      await typeUntil('      name: ', 'web-db');
+      await keyboard.type(keys);
+      for (let level = 0; level < 3; level++) await keyboard.press('Backspace');
+    }
+    const volumes = ['web-db', 'web'].map((name) => `  - configMap:\n      name: ${name}\n`).join('');
+    assert.equal((await saved()).replaceAll('\r', ''), `${first}---\n${second}${volumes}`);
+  });
   await step('other YAML files keep the keys of VS Code', async () => {
     await openFile(page, 'compose.yaml');
     await page.locator('.monaco-editor.focused[data-uri$="compose.yaml"]').waitFor();

@@ -90,3 +90,8 @@ describe('completions', () => {
       manifest('Pod', 'spec:\n  restartPolicy: Never # keep\n'),
     ));
 });
+
+it('knows the fields of a kind whose apiVersion is still to be typed', () => {
+  expect(completions('kind: Pod\nmetadata:\n  |\n')[0]).toBe('name');
+  expect(completions('kind: Pod\nspec:\n  |\n')[0]).toBe('containers');
+});

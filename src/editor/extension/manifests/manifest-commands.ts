@@ -17,10 +17,10 @@ export function manifestCommands({ language, manifests, withSession }: Parts) {
         'drydock.apply',
         given instanceof vscode.Uri ? given : vscode.window.activeTextEditor?.document.uri,
       ),
-    'drydock.manifestMenu': async ([links]) => {
+    'drydock.manifestMenu': async ([links, object]) => {
       if (!Array.isArray(links)) return;
       const items = links.map((link: vscode.Command) => ({ label: link.title, description: link.tooltip ?? '', link }));
-      const { link } = (await vscode.window.showQuickPick(items)) ?? {};
+      const { link } = (await vscode.window.showQuickPick(items, { placeHolder: String(object) })) ?? {};
       if (link !== undefined) await vscode.commands.executeCommand(link.command, ...(link.arguments ?? []));
     },
     'drydock.diff': async (args) => {

@@ -143,7 +143,8 @@ function lensesOf(
     const lines = { first: line, last: Math.min(row.lastLine, nextLine - 1) };
     const realCluster =
       context === undefined ? realClusterLink(document, manifest.header.kind, lines, state?.reason) : undefined;
-    return rowOf(line, manifestLinks({ uri, at, manifestCount, context, state, fixAll, realCluster }, t));
+    const { kind, name } = manifest.header;
+    return rowOf(line, manifestLinks({ uri, at, kind, name, manifestCount, context, state, fixAll, realCluster }, t));
   });
 }
 

@@ -19,6 +19,8 @@ export interface LiveState {
 export interface RowFacts {
   readonly uri: vscode.Uri;
   readonly at: number;
+  readonly kind: string | undefined;
+  readonly name: string | undefined;
   readonly manifestCount: number;
   /** The context of the chosen cluster. Undefined in the lab. */
   readonly context: string | undefined;
@@ -65,6 +67,7 @@ export function manifestLinks(facts: RowFacts, t: Translate): readonly Link[] {
   const menu = [
     state?.isMending ? undefined : fix,
     realCluster,
+    isBrowsable(facts) ? link(t('Open in Browser'), 'drydock.openInBrowser', '') : undefined,
     diff,
     link(t('Show in Graph'), 'drydock.showInGraph', t('Finds the live object in the graph of the cluster.')),
     follow,
@@ -73,12 +76,17 @@ export function manifestLinks(facts: RowFacts, t: Translate): readonly Link[] {
     remove,
   ].filter((item) => item !== undefined);
   const tooltip = menu.map(({ title }) => title).join(' · ');
-  const more: Link = { title: t('More…'), command: 'drydock.manifestMenu', tooltip, arguments: [menu] };
+  const more: Link = {
+    title: t('More…'),
+    command: 'drydock.manifestMenu',
+    tooltip,
+    arguments: [menu, [facts.kind, facts.name].join(' ')],
+  };
   const shortFix = state?.isMending ? { title: '$(loading~spin)', command: '' } : { ...more, title: t('Fix…') };
   const shortcuts = [optional(diff, ranks.diff), optional(follow, ranks.follow), optional(remove, ranks.delete)];
   const links = [
-    fixAll && shortened(fixAll, ranks.last, { ...fixAll, title: '$(lightbulb-autofix)' }),
     ...applyLinks(facts, t),
+    fixAll && shortened(fixAll, ranks.last, { ...fixAll, title: '$(lightbulb-autofix)' }),
     ...stateLinks(facts, t),
     fix && !state?.hasChanges
       ? shortened(fix, ranks.fixTitle, { ...shortFix, fallback: { rank: ranks.fix } })
@@ -89,6 +97,9 @@ export function manifestLinks(facts: RowFacts, t: Translate): readonly Link[] {
   ];
   return fitLinks(links.filter((item) => item !== undefined));
 }
+
+const isBrowsable = ({ kind, state, context }: RowFacts): boolean =>
+  (kind === 'Ingress' || kind === 'Service') && state?.health !== undefined && context === undefined;
 
 const optional = (link: Link | undefined, rank: number): Link | undefined => link && { ...link, fallback: { rank } };
 
@@ -114,7 +125,8 @@ function applyLinks({ uri, at, manifestCount, context, state, realCluster }: Row
   ];
 }
 
-function stateLinks({ uri, at, state, fixAll, realCluster }: RowFacts, t: Translate): readonly (Link | undefined)[] {
+function stateLinks(facts: RowFacts, t: Translate): readonly (Link | undefined)[] {
+  const { uri, at, state, fixAll, realCluster } = facts;
   if (state === undefined) return [];
   const { health, text, reason, hasChanges } = state;
   const link = (icon: string | undefined, words: string, command: string, tooltip: string): Link => {
@@ -128,7 +140,9 @@ function stateLinks({ uri, at, state, fixAll, realCluster }: RowFacts, t: Transl
     const changes = link('$(edit)', t('changes not applied'), 'drydock.diff', tooltip);
     return [changes, optional(reason && why('short', reason), ranks.sentence)];
   }
-  const plain = link(health && icons[health], text, health ? 'drydock.openYaml' : 'drydock.diff', text);
+  // The state of an Ingress is its address.
+  const opens = facts.kind === 'Ingress' && isBrowsable(facts) ? 'drydock.openInBrowser' : 'drydock.openYaml';
+  const plain = link(health && icons[health], text, health ? opens : 'drydock.diff', text);
   if (reason === undefined) return [fixAll || realCluster ? optional(plain, ranks.state) : plain];
   return [
     shortened(why('sentence', reason), ranks.sentence, why('short', reason)),

@@ -34,6 +34,20 @@ export function indentationAfterValue(line: string): string {
   return ' '.repeat(line.length - line.trimStart().length + spaces);
 }
 
+/** Whether the last of these lines belongs to a block scalar. Undefined if they don't reach up to a top-level key. */
+export function isInBlockScalar(lines: readonly string[]): boolean | undefined {
+  const opensScalar = new RegExp(` ${blockScalar}${lineEnd}`);
+  let column = Infinity;
+  for (const line of lines.toReversed()) {
+    const indentation = line.search(/\S/);
+    if (indentation < 0 || indentation >= column) continue;
+    if (opensScalar.test(line)) return true;
+    if (indentation === 0) return false;
+    column = indentation;
+  }
+  return undefined;
+}
+
 function rule(pattern: string, spaces: number, opens: boolean): EnterRule {
   return { beforeText: new RegExp(`^ *${pattern}`), spaces, opens };
 }

@@ -9,8 +9,8 @@ let enterAccepts = false;
 
 /**
  * Asks for suggestions, and decides what Enter does while they show. It accepts a field, because no line ends in a bare
- * key, and it completes one of a field's fixed values. Where the learner chooses the word, it ends the line, whoever
- * suggests another. The key bindings of package.json read the context key, which arrives before the suggestions.
+ * key, and it completes one of a field's fixed values. Once the learner has begun a word of their own, it ends the line,
+ * whoever suggests another. The key bindings of package.json read the context key, which arrives before the suggestions.
  */
 export async function suggestForTyping(
   document: vscode.TextDocument,
@@ -23,16 +23,21 @@ export async function suggestForTyping(
   const items = Array.isArray(suggestions) ? suggestions : (suggestions?.items ?? []);
   const { Class, EnumMember, Reference } = vscode.CompletionItemKind;
   const lineEnd = document.eol === vscode.EndOfLine.CRLF ? '\r\n' : '\n';
+  const isValueEmpty = mayEndLine && line.endsWith(' ');
   for (const item of mayEndLine ? items : []) {
     const { kind, range, filterText: value = '' } = item;
-    if ((kind === Class || kind === EnumMember) && range instanceof vscode.Range)
-      item.insertText = new vscode.SnippetString(
-        completeOrEndLine(line.slice(0, range.start.character), value, lineEnd),
-      );
+    const isFixed = kind === Class || kind === EnumMember;
+    if (!(isFixed || (kind === Reference && isValueEmpty)) || !(range instanceof vscode.Range)) continue;
+    const before = line.slice(0, range.start.character);
+    item.insertText = new vscode.SnippetString(completeOrEndLine(before, value, lineEnd, isFixed));
   }
-  enterAccepts = items.length > 0 && items.every(({ kind }) => kind !== Reference);
+  const hasNames = items.some(({ kind }) => kind === Reference);
+  enterAccepts = items.length > 0 && (!hasNames || isValueEmpty);
   resetEnter();
-  return suggestions;
+  // Without any item, VS Code would list all words of the file. It does not show one without a label.
+  if (isValueEmpty && items.length === 0) return new vscode.CompletionList([{ label: '' }], true);
+  // VS Code asks for an incomplete list again at the next key.
+  return isValueEmpty && hasNames ? new vscode.CompletionList(items, true) : suggestions;
 }
 
 /** An arrow key makes Enter accept any suggestion. Call this after an edit, which takes that choice back. */

@@ -3,6 +3,7 @@ import { type Disposable, DisposableStore } from '../../../base/index.ts';
 import { holdsManifest } from '../manifests/holds-manifest.ts';
 import { onSettingChange, readSettings } from '../settings.ts';
 import { enterRules } from './enter-rules.ts';
+import { outdentSeparator } from './separator.ts';
 import { resetEnter } from './suggestions.ts';
 
 /**
@@ -29,6 +30,7 @@ export function followTypedManifest(): Disposable {
   };
   disposables.add(vscode.window.onDidChangeActiveTextEditor(update));
   disposables.add(vscode.workspace.onDidChangeTextDocument(({ document }) => updateIfActive(document)));
+  disposables.add(vscode.workspace.onDidChangeTextDocument((event) => configuration && outdentSeparator(event)));
   disposables.add(vscode.workspace.onDidOpenTextDocument(updateIfActive)); // also when its language changes
   disposables.add(onSettingChange('editorHelp', update));
   disposables.add({ dispose: () => configuration?.dispose() });

@@ -1,12 +1,14 @@
 import { indentationAfterValue } from './enter-rules.ts';
 
 /**
- * The snippet for a suggested value at the end of a line, which begins with `before`. It completes an abbreviation of the
- * value. Anything else, also the whole value, is kept and followed by a new line, so that the suggestion never swallows
- * an Enter. VS Code evaluates the snippet when the key is pressed, so the speed of typing makes no difference.
+ * The snippet for a suggested value at the end of a line, which begins with `before`. It fills in an empty value, and
+ * completes an abbreviation of a fixed one. Anything else, also the whole value, is kept and followed by a new line, so
+ * that the suggestion never swallows an Enter. VS Code evaluates the snippet at the key, however fast the typing is.
  */
-export function completeOrEndLine(before: string, value: string, lineEnd: string): string {
-  const letters = [...value].map((letter) => `[${escapeSymbols(letter.toLowerCase() + letter.toUpperCase())}]`);
+export function completeOrEndLine(before: string, value: string, lineEnd: string, isFixed: boolean): string {
+  const letters = [...(isFixed ? value : '')].map(
+    (letter) => `[${escapeSymbols(letter.toLowerCase() + letter.toUpperCase())}]`,
+  );
   // With `?`, repeated letters would take exponential time.
   const optional = letters.map((letter) => `(?:${letter}|(?!${letter}))`);
   const abbreviation = `(?!${escapeSymbols(value)}$)${optional.join('')}$`;

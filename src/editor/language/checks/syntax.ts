@@ -2,10 +2,23 @@ import type { YAMLParseError } from 'yaml';
 import type { ManifestDocument } from '../documents/document.ts';
 import { contentLineFrom, indentOf, lineEndOf, lineStartOf, linesOf } from '../documents/lines.ts';
 import { isInFlow, isInString, outlineOf } from '../documents/spans.ts';
-import { bestRepair, type CountProblems, type Repair, repairCharactersMax } from '../fixes/best-repair.ts';
+import {
+  bestRepair,
+  type CountProblems,
+  hidingErrorCount,
+  type Repair,
+  repairCharactersMax,
+} from '../fixes/best-repair.ts';
 import { fixDuplicateKey } from '../fixes/duplicate-key.ts';
 import { moveStrayBlock } from '../fixes/move-block.ts';
-import { dashRepairs, documentRepairs, indentationRepairs, lostLineRepairs, signRepairs } from '../fixes/repairs.ts';
+import {
+  bareKeyRepairs,
+  dashRepairs,
+  documentRepairs,
+  indentationRepairs,
+  lostLineRepairs,
+  signRepairs,
+} from '../fixes/repairs.ts';
 import { applyEdits, type Problem, problemsMax, type TextEdit, type Translate } from '../problem.ts';
 import type { SchemaSource } from '../schema/schema.ts';
 import { roleOfKey } from './indentation.ts';
@@ -107,7 +120,10 @@ function syntaxProblem(
     return { ...kind, range, message: `${translate('YAML cannot read this document.')}\n${error.message}` };
   if (text.length <= repairCharactersMax) {
     const ofLine = findRepair(text, at, countProblems, translate);
-    const repair = moveStrayBlock(document, at, ofLine?.fix, schema, countProblems, translate) ?? ofLine;
+    const guess = moveStrayBlock(document, at, ofLine?.fix, schema, countProblems, translate) ?? ofLine;
+    // Moving other lines can make one value of several bare keys, which only hides them.
+    const colons = bestRepair(text, bareKeyRepairs(text, at, translate), countProblems, hidingErrorCount);
+    const repair = colons && !(guess && countProblems(applyEdits(text, guess.fix.edits)) === 0) ? colons : guess;
     if (repair !== undefined) return { ...kind, ...repair };
   }
   const words =

@@ -88,7 +88,10 @@ function completionsFor(cursor: Cursor, schema: SchemaSource, translate: Transla
   const hasHeader =
     (apiVersion ?? kind) !== undefined || cursor.siblings.has('apiVersion') || cursor.siblings.has('kind');
   if (!hasHeader) return [];
-  const known = findKind(schema, cursor.header);
+  const known =
+    apiVersion === undefined && cursor.path.length > 0
+      ? schema.kinds.find((each) => each.kind === kind)
+      : findKind(schema, cursor.header);
   if (known === undefined) {
     if (cursor.position !== 'key' || cursor.path.length > 0) return [];
     return ['apiVersion', 'kind', 'metadata']
@@ -98,11 +101,11 @@ function completionsFor(cursor: Cursor, schema: SchemaSource, translate: Transla
   const place = resolvePath(schema, known.type, cursor.path);
   if (place === undefined) return [];
   if (cursor.position === 'value') return values(place.type, place.field);
-  if (place.type.kind === 'object') return fields(cursor, schema, place.type.type, '');
+  if (place.type.kind === 'object') return fields(cursor, schema, place.type.type, '', translate);
   if (place.type.kind === 'array') {
     // the cursor is below a line such as `containers:`, and the dash is not written yet
     return place.type.items.kind === 'object' && cursor.dashWidth === 0
-      ? fields(cursor, schema, place.type.items.type, '- ')
+      ? fields(cursor, schema, place.type.items.type, '- ', translate)
       : [];
   }
   // after a dash in a list of plain values: only because of the placeholder, it looks like a map
@@ -133,7 +136,7 @@ function kinds(cursor: Cursor, schema: SchemaSource): readonly Suggestion[] {
       kind: 'kind',
       detail: known.apiVersion,
       insert: known.kind,
-      sort: known.kind,
+      sort: `${snippets.some(({ kind }) => kind === known.kind) ? 0 : 1}${known.kind}`,
       documents: { type: known.type },
     }));
 }
@@ -159,7 +162,13 @@ function manifestSnippets(translate: Translate): readonly Suggestion[] {
   }));
 }
 
-function fields(cursor: Cursor, schema: SchemaSource, typeName: string, prefix: string): readonly Suggestion[] {
+function fields(
+  cursor: Cursor,
+  schema: SchemaSource,
+  typeName: string,
+  prefix: string,
+  translate: Translate,
+): readonly Suggestion[] {
   const type = schema.type(typeName);
   if (type === undefined) return [];
   const isRoot = cursor.path.length === 0;
@@ -168,9 +177,9 @@ function fields(cursor: Cursor, schema: SchemaSource, typeName: string, prefix: 
     .map((field) => ({
       label: `${prefix}${field.name}`,
       kind: 'field',
-      detail: `${formatType(field.type)}${field.required ? ' · required' : ''}`,
+      detail: `${formatType(field.type)}${field.required ? ` · ${translate('required')}` : ''}`,
       insert: `${prefix}${cursor.hasColon ? field.name : fieldText(field, prefix.length + cursor.dashWidth)}`,
-      sort: `${field.required ? 0 : commonFields.has(field.name) ? 1 : 2}${field.name}`,
+      sort: `${field.required || field.name === 'name' ? 0 : commonFields.has(field.name) ? 1 : 2}${field.name}`,
       documents: { type: typeName, field: field.name },
     }));
 }

@@ -50,6 +50,9 @@ export function scanEntries(text: string): readonly Entry[] {
 export const isBelow = (entry: Entry, owner: Entry): boolean =>
   entry.column > owner.column || (entry.column === owner.column && entry.key === undefined && owner.key !== undefined);
 
+/** True for a word that stands where a key would, but has no colon. */
+export const isBareKey = ({ key, keyEnd, end }: Entry): boolean => key !== undefined && keyEnd === end;
+
 function scanLine(content: string, indent: number, line: number, lineStart: number, last?: Entry): readonly Entry[] {
   const found: Entry[] = [];
   const markLength = content[0] === '\ufeff' ? 1 : 0;

@@ -1,5 +1,5 @@
 import type { ManifestDocument } from '../documents/document.ts';
-import { type Entry, isBelow, scanEntries } from '../documents/entries.ts';
+import { type Entry, isBareKey, isBelow, scanEntries } from '../documents/entries.ts';
 import { indentOf, lineEndOf, lineStartOf } from '../documents/lines.ts';
 import { applyEdits, type Fix, insertion, type TextEdit, type Translate } from '../problem.ts';
 import { type FieldType, findKind, type SchemaSource } from '../schema/schema.ts';
@@ -31,9 +31,11 @@ export function moveStrayBlock(
   translate: Translate,
 ): Repair | undefined {
   const kind = findKind(schema, header);
-  if (kind === undefined) return undefined;
+  const all = scanEntries(text);
+  // A move could join a bare key to the value above it.
+  if (kind === undefined || all.some(isBareKey)) return undefined;
   const root: FieldType = { kind: 'object', type: kind.type };
-  const blocks = findStrayBlocks(scanEntries(text), offset, root, schema).filter(
+  const blocks = findStrayBlocks(all, offset, root, schema).filter(
     ({ entries }) => rival === undefined || entries.length > 1,
   );
   if (blocks[0] === undefined) return undefined;

@@ -1,3 +1,4 @@
+import { isBareKey, scanEntries } from '../documents/entries.ts';
 import { firstContentOf, indentOf, lineEndOf, lineStartOf, linesOf, reindentations } from '../documents/lines.ts';
 import { isInString, outlineOf } from '../documents/spans.ts';
 import { insertion, quote, type TextEdit, type TextRange, type Translate } from '../problem.ts';
@@ -137,6 +138,19 @@ export function documentRepairs(text: string, translate: Translate): readonly Re
       fix: { title: translate('Add a space'), edits: tight },
     });
   return repairs;
+}
+
+/** Adds the colons of several keys that stand alone on their lines, unless the error is above them. */
+export function bareKeyRepairs(text: string, at: number, translate: Translate): readonly Repair[] {
+  const bare = scanEntries(text).filter(isBareKey);
+  if (bare[0] === undefined || bare.length === 1 || at < bare[0].lineStart) return [];
+  return [
+    {
+      range: contentRange(text, bare[0].lineStart),
+      message: translate('A ":" is missing after the name of the field.'),
+      fix: { title: translate('Add ":"'), edits: bare.map(({ end }) => insertion(end, ':')) },
+    },
+  ];
 }
 
 /** Several words after a script are more likely its next line than a field. */

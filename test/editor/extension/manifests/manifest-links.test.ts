@@ -69,3 +69,11 @@ it.each([inEnglish, inKorean])('every row fits, and keeps its commands in reach:
   });
   fc.assert(property, { seed: 1, numRuns: 400 });
 });
+
+it.each([
+  [undefined, 'drydock.openInBrowser'],
+  ['prod', 'drydock.openYaml'],
+])('the address of an Ingress in the context %s runs %s', (context, command) => {
+  const facts = { kind: 'Ingress', manifestCount: 1, context, state: { health: 'ok', text: 'web.localhost' } };
+  expect(manifestLinks(facts as never, inEnglish)[1]?.command).toBe(command);
+});

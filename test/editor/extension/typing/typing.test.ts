@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { problemsWhileTyping } from '../../../../src/editor/extension/typing/held-problems.ts';
-import { enterRules } from '../../../../src/editor/extension/typing/enter-rules.ts';
+import { enterRules, isInBlockScalar } from '../../../../src/editor/extension/typing/enter-rules.ts';
 import { completeOrEndLine } from '../../../../src/editor/extension/typing/value-snippet.ts';
 import { startsManifest } from '../../../../src/editor/language/index.ts';
 
@@ -77,6 +77,16 @@ it.each([
   ['autoscaling/v1', 'autoscaling/v2', 'autoscaling/v2'],
   ['0'.repeat(80), `${'0'.repeat(40)}1`, `${'0'.repeat(40)}1`],
 ])('the suggestion %s, accepted after %j, keeps %j', (value, typed, kept) => {
-  const [, pattern = ''] = completeOrEndLine('a: ', value, '\n').split('/');
+  const [, pattern = ''] = completeOrEndLine('a: ', value, '\n', true).split('/');
   expect(new RegExp(pattern).exec(`a: ${typed}`)?.slice(1)).toEqual([kept]);
 });
+
+it.each([
+  ['spec:\n  ports:\n  - port: 80\n    ---', false],
+  ['data:\n  a: |\n    b\n  ---', false],
+  ['data:\n  ca.crt: |- # PEM\n\n    ---', true],
+  ['args:\n- >\n  a:\n    ---', true],
+  ['    a\n    ---', undefined],
+])('the last line of %j is in a block scalar: %s', (text, expected) =>
+  expect(isInBlockScalar(text.split('\n'))).toBe(expected),
+);
