@@ -13,7 +13,7 @@ import { createRealWorld, realClock } from '../../src/platform/real/index.ts';
 import { runHelm } from '../../src/tools/helm/index.ts';
 import { runKubectl } from '../../src/tools/kubectl/index.ts';
 import { createNodeMachine } from '../../src/tools/shared/index.ts';
-import { findProxy } from '../../src/tools/shared/node/http-proxy.ts';
+import { findProxy } from '../../src/platform/real/outbound/index.ts';
 import { base64, createHome } from '../editor/extension/other-cluster/home.ts';
 import { createFakeMachine } from './kubectl/fake-machine.ts';
 import './kubectl/run-here.ts';
@@ -67,7 +67,8 @@ async function runTool(run: typeof runKubectl, ...args: readonly string[]): Prom
 }
 
 function editor(options = {}, ownClock = clock) {
-  const transport = transportOver(createLoginClient(createLogin('prod', { ...home.options, ...options }), ownClock));
+  const login = { ...createLogin('prod', { ...home.options, ...options }), environment: process.env };
+  const transport = transportOver(createLoginClient(login, ownClock));
   onTestFinished(() => transport.dispose());
   return {
     transport,
@@ -186,9 +187,10 @@ it('keeps to --request-timeout while a proxy is silent', async () => {
   const silent = http
     .createServer()
     .on('connect', (_, client) => void setTimeout(() => client.destroy(), 3000).unref());
-  use({ ...(await serve()).cluster, ...trusted, 'proxy-url': `http://127.0.0.1:${await listen(silent)}` });
+  const host = `127.0.0.1:${await listen(silent)}`;
+  use({ ...(await serve()).cluster, ...trusted, 'proxy-url': `http://${host}` });
   expect(await runTool(runKubectl, 'get', '--raw=/api', '--context=prod', '--request-timeout=100ms')).toBe(
-    'Unable to connect to the server: context deadline exceeded (Client.Timeout exceeded while awaiting headers)\n',
+    `Unable to connect to the server: context deadline exceeded (Client.Timeout exceeded while awaiting headers) (through the proxy ${host})\n`,
   );
 });
 

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { controlPlaneCounts } from '../../kubernetes/api/index.ts';
 import type { Disposable } from '../../base/index.ts';
+import { proxyVariables } from './connection/proxy-variables.ts';
 
 /** The user's settings, or their default values. */
 export interface Settings {
@@ -61,6 +62,12 @@ export function readSettings(): Settings {
     editorHelp: oneOf('editorHelp', [true, false]),
     mayAutoStart: config.get('autoStart') !== 'never',
   };
+}
+
+/** VS Code's proxy settings, as variables for our clients and child processes. */
+export function readProxyVariables(): Record<string, string> {
+  const config = vscode.workspace.getConfiguration('http');
+  return proxyVariables((name) => config.get(name), process.env);
 }
 
 /** Calls `listener` when the user has changed a setting. */

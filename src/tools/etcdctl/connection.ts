@@ -53,7 +53,7 @@ export function createConnection(machine: Machine, flags: GlobalValues): Connect
   const probe = async (endpoint: string, signal: AbortSignal, isAlone: boolean) => {
     const { tls } = await find();
     const url = endpoint.includes('://') ? endpoint : `${tls.ca || tls.cert ? 'https' : 'http'}://${endpoint}`;
-    const refusal = machine.refusalOf?.(url.replace(bracketedIpv4, '$1'));
+    const refusal = await machine.refusalOf?.(url.replace(bracketedIpv4, '$1'));
     if (refusal !== undefined) throw new EtcdctlExit('error', refusal, labHint);
     const client = clients.get(endpoint) ?? connectEtcd({ endpoint: url.replace(bracketedIpv4, '$1'), ...tls });
     clients.set(endpoint, client);

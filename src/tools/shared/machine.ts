@@ -26,7 +26,7 @@ export interface Machine {
   /** True in a container of the lab, where the lab's kubeconfig and its registry are out of reach. */
   readonly isContainer?: boolean;
   /** Why a server must not be dialled from here. For a tool that connects without `connect`. */
-  refusalOf?(url: string): string | undefined;
+  refusalOf?(url: string): Promise<string | undefined>;
   /** Returns a client for one server. It connects at its first request. */
   connect(server: ServerAddress): HttpClient;
   /**

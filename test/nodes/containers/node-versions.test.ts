@@ -61,7 +61,7 @@ describe('the version of Node.js', () => {
 
   it.each([
     [{}, 'its package has a wrong checksum'],
-    [{ url: 'http://127.0.0.1:2' }, "127.0.0.1 can't be reached"],
+    [{ url: 'http://127.0.0.1:2' }, "127.0.0.1:2 can't be reached (ECONNREFUSED)"],
     [{ downloads: false }, 'downloads are switched off'],
   ])("is the lab's own with %j, because %s", async (options, reason) => {
     const { lab, notes } = open(options);

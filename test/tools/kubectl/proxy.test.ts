@@ -2,7 +2,7 @@ import http from 'node:http';
 import net, { type AddressInfo } from 'node:net';
 import { describe, expect, it } from 'vitest';
 import { createHttpClient } from '../../../src/tools/shared/node/http-client.ts';
-import { findProxy } from '../../../src/tools/shared/node/http-proxy.ts';
+import { findProxy } from '../../../src/platform/real/outbound/index.ts';
 import { startInvocationServer } from './invocation-server.ts';
 
 const listen = (server: net.Server) =>

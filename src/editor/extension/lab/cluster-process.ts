@@ -16,6 +16,8 @@ export interface ClusterProcessOptions {
   readonly strictInit?: boolean;
   /** If false, the host fetches nothing from the npm registry. */
   readonly downloads?: boolean;
+  /** Added to the host's environment. */
+  readonly variables?: Readonly<Record<string, string>>;
   /** If the cluster's data is damaged, start with everything that can be read. */
   readonly salvage?: boolean;
   /** Called for each line that the host writes to stderr. */
@@ -88,7 +90,7 @@ export function startClusterProcess(options: ClusterProcessOptions): ClusterProc
   // The cluster host ends when the message channel closes. This also works if this process crashes, and on Windows,
   // which has no signals.
   const child = spawn(process.execPath, args, {
-    env: childEnvironment(),
+    env: { ...childEnvironment(), ...options.variables },
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     windowsHide: true,
   });

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type * as vscode from 'vscode';
 import { isAlive } from '../../../platform/real/index.ts';
 import { type LabSession, connectSession } from '../connection/session.ts';
-import { readSettings } from '../settings.ts';
+import { readProxyVariables, readSettings } from '../settings.ts';
 import { agrees } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
 import { type ClusterProcess, type DamagedLabError, NewerLabError, readFolderKubeconfig } from './cluster-process.ts';
@@ -48,7 +48,7 @@ export async function openWindowLab(
   const { nodes, unknownImages, binPacking, strictInit, downloads } = readSettings();
   await mkdir(places.dataDir, { recursive: true, mode: 0o700 });
   const lab = await openOrSalvageLab(
-    { ...places, nodes, unknownImages, binPacking, strictInit, downloads },
+    { ...places, nodes, unknownImages, binPacking, strictInit, downloads, variables: readProxyVariables() },
     onStart,
     askToSalvage,
   ).catch(translateNewer);

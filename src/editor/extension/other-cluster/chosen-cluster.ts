@@ -4,6 +4,7 @@ import { type Disposable, Emitter } from '../../../base/index.ts';
 import { platform } from '../../../platform/real/systems/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import type { Cluster, ClusterChange } from '../lab/cluster-lifecycle.ts';
+import { readProxyVariables } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
 import { withProgress } from '../ui/short-notices.ts';
 import { type Choice, type Connection, openConnection } from './connection.ts';
@@ -35,11 +36,19 @@ export interface Candidate extends Disposable {
 /** Where this user's kubeconfig is. No setting changes it, because a workspace could bring that setting. */
 export function userPlaces(): UserPlaces {
   return {
-    environment: process.env,
+    environment: withProxySettings(),
     homeFolder: homedir(),
     platform,
     workspaceFolders: (vscode.workspace.workspaceFolders ?? []).map(({ uri }) => uri.fsPath),
   };
+}
+
+/** A copy only if it is needed: on Windows, only process.env itself ignores the case of names. */
+function withProxySettings(): NodeJS.ProcessEnv {
+  const added = readProxyVariables();
+  if (Object.keys(added).length === 0) return process.env;
+  const names = Object.keys(process.env).flatMap((name) => (platform === 'win32' ? [name, name.toUpperCase()] : name));
+  return { ...Object.fromEntries(names.map((name) => [name, process.env[name]])), ...added };
 }
 
 /** A window always begins with the lab, so no plugin runs and no cluster is asked before the user chooses it. */

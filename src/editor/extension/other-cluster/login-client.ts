@@ -23,7 +23,7 @@ export function createLoginClient(login: Login, clock: Pick<Clock, 'sleep'> = re
     disposed.signal.throwIfAborted();
     if (open === undefined || !jsonEqual(open.server, server)) {
       open?.client.dispose(); // its connections have the old certificate
-      open = { server, client: createHttpClient(server) };
+      open = { server, client: createHttpClient(server, undefined, { environment: login.environment }) };
     }
     return open.client;
   };

@@ -7,6 +7,8 @@ import { type PluginOptions, runPlugin } from './credential-plugin.ts';
 
 /** The credentials of one context. They are kept in memory only. */
 export interface Login {
+  /** Names the proxy, and the system's authorities. */
+  readonly environment: UserPlaces['environment'];
   /** Reads them when they are first needed, and again when they expire. Rejects with a 401 StatusError. */
   current(): Promise<ClientConfig>;
   /** Call this after a 401. Resolves with other credentials, or with undefined if there are no better ones. */
@@ -54,6 +56,7 @@ export function createLogin(context: string, options: LoginOptions): Login {
     return (await reading).config;
   };
   return {
+    environment: options.environment,
     current: () => fresh(({ untilMs }) => clock.nowMs() >= untilMs),
     async renew(refused) {
       const next = await fresh(({ config }) => {

@@ -1,9 +1,12 @@
-import { lookup } from 'node:dns/promises';
 import net from 'node:net';
 import { embeddedIpv4 } from '../../../formats/index.ts';
 import { NetworkError, notFoundError, type PodNetwork } from '../../../nodes/network/index.ts';
+import { resolveHost } from '../../../platform/real/outbound/index.ts';
 import type { TerminalContext } from '../context.ts';
 import { connectToAddress } from './route.ts';
+
+/** A name that only the cluster's DNS knows. */
+export const clusterName: RegExp = /\.(?:svc|cluster\.local)$/;
 
 /**
  * The computer's network, for commands such as curl. It only connects. `readHosts` returns the terminal's /etc/hosts.
@@ -17,15 +20,11 @@ export function createComputerNetwork(
 ): PodNetwork {
   const addressesOf = async (host: string): Promise<readonly string[]> => {
     const name = host.toLowerCase().replace(/\.$/, '');
-    if (net.isIP(name) !== 0) return [name];
-    if (/(?:^|\.)localhost$/.test(name)) return ['127.0.0.1', '::1'];
-    const lines = readHosts().toLowerCase().split('\n');
-    const known = lines.map((line) => line.trim().split(/\s+/)).find((words) => words.indexOf(name) > 0)?.[0];
-    if (known !== undefined && net.isIP(known) !== 0) return [known];
-    if (net.isIPv4(embeddedIpv4(name))) return [embeddedIpv4(name)];
-    const isInside = /\.(?:svc|cluster\.local)$/.test(name);
+    const known = addressesWithoutDns(name, readHosts());
+    if (known !== undefined) return known;
+    const isInside = clusterName.test(name);
     if (isInside) notify(context.texts.insideCluster(host));
-    const found = isInside ? [] : await lookup(name, { all: true }).catch(() => []);
+    const found = isInside ? [] : await resolveHost(name).catch(() => []);
     if (found.length === 0) throw notFoundError(host);
     return found.map(({ address }) => address).sort((a, b) => net.isIP(a) - net.isIP(b));
   };
@@ -55,4 +54,14 @@ export function createComputerNetwork(
     nameservers: [],
     resolvConf: '',
   };
+}
+
+/** The addresses that a lower-case name has by itself, or in the content of /etc/hosts. */
+export function addressesWithoutDns(name: string, hosts: string): readonly string[] | undefined {
+  if (net.isIP(name) !== 0) return [name];
+  if (/(?:^|\.)localhost$/.test(name)) return ['127.0.0.1', '::1'];
+  const lines = hosts.toLowerCase().split('\n');
+  const known = lines.map((line) => line.trim().split(/\s+/)).find((words) => words.indexOf(name) > 0)?.[0];
+  if (known !== undefined && net.isIP(known) !== 0) return [known];
+  return net.isIPv4(embeddedIpv4(name)) ? [embeddedIpv4(name)] : undefined;
 }

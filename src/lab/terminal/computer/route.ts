@@ -49,6 +49,12 @@ export async function connectToAddress(
   });
 }
 
+/** True for the addresses of this computer, and for private ones, which include all of the lab's. */
+export function mayBeInLab(address: string): boolean {
+  const ip = embeddedIpv4(address);
+  return privateAddress.test(ip) || /^(?:127\.|0\.0\.0\.0$|::1?$)/.test(ip);
+}
+
 function dialComputerNetwork(host: string, port: number): Promise<ByteDuplex> {
   return new Promise((resolve, reject) => {
     const socket = net.connect({ host, port, allowHalfOpen: true, noDelay: true });

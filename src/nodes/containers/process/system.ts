@@ -1,4 +1,4 @@
-import type { Clock, Processes, Random, Tls } from '../../../platform/index.ts';
+import type { Clock, Processes, ProxyRoute, Random, Tls } from '../../../platform/index.ts';
 import { decodeEscaped } from '../../../base/index.ts';
 import type { PodNetwork } from '../../network/index.ts';
 import type { ContainerStats, MachineStats } from '../cri.ts';
@@ -101,6 +101,8 @@ export interface SystemSpec {
   readonly isDocker?: boolean;
   /** True if this is no container, but the lab's terminal on the learner's computer. */
   readonly isLabTerminal?: boolean;
+  /** The proxy that a process' variables name for a server. Only the lab's terminal has one. */
+  readonly findProxy?: (server: URL, variables: Record<string, string>) => Promise<ProxyRoute | undefined>;
   /** True for a RUN of a Dockerfile. Someone waits for it, so it is never throttled. */
   readonly isBuildStep?: boolean | undefined;
   /** As in Image. */

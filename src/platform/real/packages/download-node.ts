@@ -2,18 +2,24 @@ import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
+import type { IncomingMessage } from 'node:http';
 import { homedir } from 'node:os';
 import path from 'node:path';
+import { json } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
 import { createGunzip } from 'node:zlib';
 import { extract } from 'tar-stream';
 import type { DownloadProgress, NodeBinary } from '../../packages.ts';
+import { openDownload } from '../outbound/download.ts';
+import { lowerCaseFirst } from '../outbound/find-proxy.ts';
 import { platform } from '../systems/index.ts';
 import { askNpmForRegistry } from './machine-npm.ts';
 
 /** How long the registry may take to list the versions. A machine without a network waits no longer than this. */
 const listMsMax = 8_000;
+/** A proxy may scan the whole package before it sends the first byte. */
+const silenceMsMax = 5 * 60_000;
 const downloadMsMax = 15 * 60_000;
 /** The limit for the package, and for the program in it. */
 const nodeBytesMax = 256 * 1024 * 1024;
@@ -43,9 +49,12 @@ export async function downloadNode(
 ): Promise<NodeBinary> {
   const name = packageNames[`${platform}-${process.arch}`];
   if (name === undefined) throw new Error('there is no package for this kind of machine');
-  const { versions = {} } = (await (
-    await get(`${await registryOf(environment)}/${name}`, listMsMax)
-  ).json()) as Listing;
+  const setting = await readNpmSettings(environment);
+  const registry = (setting('registry') ?? (await askNpmForRegistry(environment))).replace(/\/$/, '');
+  const get = (url: string, msMax: number) => getFromRegistry(new URL(url), msMax, setting, environment);
+  const listing = await get(`${registry}/${name}`, listMsMax);
+  const isZipped = listing.headers['content-encoding'] === 'gzip';
+  const { versions = {} } = (await json(isZipped ? listing.compose(createGunzip()) : listing)) as Listing;
   const sameMajor = Object.keys(versions)
     .filter((version) => /^(\d+)\.\d+\.\d+$/.exec(version)?.[1] === wanted.split('.')[0])
     .sort(new Intl.Collator('en', { numeric: true }).compare);
@@ -63,35 +72,56 @@ export async function downloadNode(
   return { path: program, version, flags, canConfine: flags.some((flag) => flag.endsWith('-permission')) };
 }
 
-/** The registry that the user has chosen for npm. */
-async function registryOf(environment: NodeJS.ProcessEnv): Promise<string> {
-  const settings = await readFile(path.join(environment['HOME'] ?? homedir(), '.npmrc'), 'utf8').catch(() => '');
-  const chosen =
-    environment['npm_config_registry'] ??
-    environment['NPM_CONFIG_REGISTRY'] ??
-    /^registry *= *"?([^\s"]+)/m.exec(settings)?.[1];
-  return (chosen ?? (await askNpmForRegistry(environment))).replace(/\/$/, '');
+type NpmSetting = (name: string) => string | undefined;
+
+/** What the user has chosen for npm, in variables or in ~/.npmrc. */
+async function readNpmSettings(environment: NodeJS.ProcessEnv): Promise<NpmSetting> {
+  const file = await readFile(path.join(environment['HOME'] ?? homedir(), '.npmrc'), 'utf8').catch(() => '');
+  return (name) => {
+    const variable = `npm_config_${name.replaceAll('-', '_')}`;
+    const written = new RegExp(`^${name} *= *"?([^\\r\\n"]+)`, 'm')
+      .exec(file)?.[1]
+      ?.replace(/\s[#;].*/, '')
+      .replace(/\$\{(\w+)\}/g, (_, key: string) => environment[key] ?? '');
+    const value = environment[variable] || environment[variable.toUpperCase()] || written?.trim();
+    return value && value !== 'null' && value !== 'false' ? value : undefined;
+  };
 }
 
-async function get(url: string, msMax: number): Promise<Response> {
-  const { protocol, hostname } = new URL(url);
-  if (protocol !== 'https:' && hostname !== '127.0.0.1' && hostname !== 'localhost')
-    throw new Error(`${hostname} does not use HTTPS`);
-  const headers = { accept: 'application/vnd.npm.install-v1+json, */*;q=0.5' };
-  const response = await fetch(url, { headers, signal: AbortSignal.timeout(msMax) }).catch(() => undefined);
-  if (response === undefined) throw new Error(`${hostname} can't be reached`);
-  if (!response.ok) throw new Error(`${hostname} answers with status ${response.status}`);
-  return response;
+async function getFromRegistry(
+  url: URL,
+  totalMsMax: number,
+  setting: NpmSetting,
+  environment: NodeJS.ProcessEnv,
+): Promise<IncomingMessage> {
+  const { https_proxy, no_proxy } = lowerCaseFirst(environment);
+  const download = await openDownload(url, {
+    environment: {
+      ...environment,
+      https_proxy: setting('https-proxy') ?? setting('proxy') ?? https_proxy,
+      no_proxy: setting('noproxy') ?? no_proxy,
+    },
+    caFile: setting('cafile'),
+    headers: {
+      accept: 'application/vnd.npm.install-v1+json, */*;q=0.5',
+      'accept-encoding': url.pathname.endsWith('.tgz') ? 'identity' : 'gzip',
+      'user-agent': 'drydock',
+    },
+    silenceMsMax: Math.min(silenceMsMax, totalMsMax),
+    totalMsMax,
+  });
+  if (download === undefined) throw new Error(`${url.host} answers with status 404`);
+  return download.response;
 }
 
-async function* checked(response: Response, integrity: string | undefined, onProgress: DownloadProgress) {
+async function* checked(response: IncomingMessage, integrity: string | undefined, onProgress: DownloadProgress) {
   const hash = createHash('sha512');
   let doneBytes = 0;
-  for await (const chunk of (response.body ?? []) as AsyncIterable<Uint8Array>) {
+  for await (const chunk of response as AsyncIterable<Uint8Array>) {
     doneBytes += chunk.length;
     if (doneBytes > nodeBytesMax) throw new Error('its package is too large');
     hash.update(chunk);
-    onProgress(doneBytes, Number(response.headers.get('content-length')));
+    onProgress(doneBytes, Number(response.headers['content-length'] ?? 0));
     yield chunk;
   }
   if (integrity !== `sha512-${hash.digest('base64')}`) throw new Error('its package has a wrong checksum');

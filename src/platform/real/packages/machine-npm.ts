@@ -6,6 +6,8 @@ import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import type { NpmJob, Packages } from '../../packages.ts';
+import { parseProxy } from '../outbound/find-proxy.ts';
+import { trustedAuthorities } from '../outbound/system-certificates.ts';
 import { platform } from '../systems/index.ts';
 import type { PackageOptions } from './package-options.ts';
 
@@ -36,10 +38,11 @@ async function run(job: NpmJob, options: PackageOptions): Promise<number | undef
   try {
     await mkdir(folder);
     for (const [name, text] of job.files) await writeFile(path.join(folder, name), text);
+    const network = options.downloads ? await networkVariables(options.environment, parent) : {};
     job.signal.throwIfAborted();
     const child = spawn(command, [...args, ...job.args], {
       cwd: folder,
-      env: environmentOf(options, path.join(parent, 'not-allowed-in-this-lab')),
+      env: { ...environmentOf(options, path.join(parent, 'not-allowed-in-this-lab')), ...network },
       stdio: ['ignore', 'pipe', 'pipe'],
       windowsHide: true,
       signal: job.signal,
@@ -59,6 +62,16 @@ async function run(job: NpmJob, options: PackageOptions): Promise<number | undef
   } finally {
     void rm(parent, { recursive: true, force: true, maxRetries: 5 }).catch(() => undefined);
   }
+}
+
+/** npm does not read the system's authorities, and needs a proxy as a valid URL. Writes a file into `folder`. */
+async function networkVariables(environment: NodeJS.ProcessEnv, folder: string): Promise<NodeJS.ProcessEnv> {
+  const file = path.join(folder, 'authorities.pem');
+  await writeFile(file, trustedAuthorities(environment).join('\n'));
+  const variables: NodeJS.ProcessEnv = { NODE_EXTRA_CA_CERTS: file };
+  for (const [name, value = ''] of Object.entries(environment))
+    if (/^https?_proxy$/i.test(name)) variables[name] = parseProxy(value)?.href;
+  return variables;
 }
 
 /** The address of the registry that this machine's npm uses outside of projects. Rejects if there is no npm. */

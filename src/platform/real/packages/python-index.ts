@@ -3,9 +3,10 @@ import { mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { messageOf } from '../../../base/index.ts';
 import type { PythonFile, PythonIndex } from '../../packages.ts';
+import { withLogin } from '../outbound/download.ts';
 import { system } from '../systems/index.ts';
 import { type ListedFile, listingTypes, packageFileName, readListing } from './index-listing.ts';
-import { requestFromIndex, withLogin } from './index-request.ts';
+import { requestFromIndex } from './index-request.ts';
 import type { PackageOptions } from './package-options.ts';
 import { readPipConfig } from './pip-config.ts';
 

@@ -87,6 +87,8 @@ export async function fetchAny(machine: Machine, repository: Repository, request
 }
 
 function connectionHint({ isContainer }: Machine, { message }: ConnectionError): string {
+  if (message.startsWith('proxyconnect'))
+    return "Check the proxy's address and login in HTTPS_PROXY, HTTP_PROXY or VS Code's setting http.proxy.";
   if (message.includes('x509')) return "Name the certificate of the server's authority with --ca-file.";
   if (isContainer === true)
     return "A container of the lab can't reach the internet. Use a chart in a folder or a .tgz.";

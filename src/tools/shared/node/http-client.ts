@@ -1,6 +1,13 @@
 import type { Agent, ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
 import { dialFailure, sslReason } from '../../../base/index.ts';
-import { platform } from '../../../platform/real/systems/index.ts';
+import { ProxyError } from '../../../platform/index.ts';
+import {
+  createRoute,
+  type Dial,
+  findProxy,
+  type RouteOptions,
+  trustedAuthorities,
+} from '../../../platform/real/outbound/index.ts';
 import {
   ConnectionError,
   type HttpAnswer,
@@ -9,12 +16,7 @@ import {
   type ServerAddress,
   UpgradeRefused,
 } from '../machine.ts';
-import { type Dial, findProxy, throughDial, throughProxy } from './http-proxy.ts';
-import { trustedAuthorities } from './system-certificates.ts';
 import { openWebSocket } from './web-socket.ts';
-
-/** An unused connection is closed after this time, before a load balancer drops it without a word. */
-const idleMsMax = 30_000;
 
 /** Where a client runs. */
 export interface ClientPlace {
@@ -22,29 +24,33 @@ export interface ClientPlace {
   readonly environment: Machine['environment'];
   /** Set in a container. The client then uses neither the computer's network nor its authorities. */
   readonly dial?: Dial;
+  readonly lookup?: RouteOptions['lookup'];
 }
 
 /** Sends requests over a few connections that stay open. Loads TLS only for https addresses. */
 export function createHttpClient(
   server: ServerAddress,
   connections?: Agent,
-  { environment, dial }: ClientPlace = { environment: process.env },
+  { environment, dial, lookup }: ClientPlace = { environment: process.env },
 ): HttpClient {
   const address = new URL(server.url);
   const isSecure = address.protocol === 'https:';
-  const library = process.getBuiltinModule(isSecure ? 'node:https' : 'node:http') as typeof import('node:https');
-  // Not library.request: in VS Code that replaces the agent, and with it the kubeconfig's proxy.
+  // Not http.request: in VS Code that replaces the agent, and with it the kubeconfig's proxy.
   const { ClientRequest } = process.getBuiltinModule('node:http');
-  const proxy = findProxy(server.proxyUrl, address, environment);
-  const ownAgent = new library.Agent({ keepAlive: true, timeout: idleMsMax });
-  if (dial !== undefined) throughDial(ownAgent, dial, isSecure);
-  const agent = connections ?? (proxy === undefined ? ownAgent : throughProxy(ownAgent, proxy, isSecure, dial));
+  const authorities = () => (dial === undefined ? trustedAuthorities(environment) : []);
+  const routing = { proxy: findProxy(server.proxyUrl, address, environment), dial, lookup, authorities };
+  const route = createRoute(address, routing);
+  const socketRoute = route.targetPrefix === '' ? route : createRoute(address, { ...routing, alwaysTunnels: true });
+  const failure = (error: Error) =>
+    error instanceof ProxyError
+      ? new ConnectionError(`proxyconnect tcp: ${error.message}`)
+      : new ConnectionError(connectionError(error, address).message + route.via);
   const options: RequestOptions & import('node:tls').ConnectionOptions = {
     host: address.hostname.replace(/^\[|\]$/g, ''),
     port: address.port === '' ? (isSecure ? 443 : 80) : Number(address.port),
     protocol: address.protocol,
     defaultPort: isSecure ? 443 : 80,
-    agent,
+    agent: connections ?? route.agent,
     ...(server.certificateAuthority === undefined ? {} : { ca: server.certificateAuthority }),
     ...(server.clientCertificate === undefined ? {} : { cert: server.clientCertificate }),
     ...(server.clientKey === undefined ? {} : { key: server.clientKey }),
@@ -55,39 +61,49 @@ export function createHttpClient(
   const withAuthorities = () => {
     if (isSecure && dial === undefined && server.certificateAuthority === undefined && server.insecure !== true)
       options.secureContext ??= process.getBuiltinModule('node:tls').createSecureContext({
-        ca: trustedAuthorities({ environment, platform }),
+        ca: authorities(),
         cert: server.clientCertificate,
         key: server.clientKey,
       });
     return options;
   };
   return {
-    send({ method, path, headers, body, timeoutMs = 0, signal }) {
-      return new Promise<HttpAnswer>((resolve, reject) => {
-        const request = new ClientRequest(
-          {
-            ...withAuthorities(),
-            method,
-            path,
-            headers: {
-              ...(headers as Record<string, string>),
-              ...(body === undefined ? {} : { 'content-length': String(Buffer.byteLength(body)) }),
-            },
-            ...(timeoutMs > 0 ? { timeout: timeoutMs } : {}), // also while it connects
-            ...(signal === undefined ? {} : { signal }),
-          },
-          (answer) => resolve(toAnswer(answer, server.url, signal)),
-        );
-        if (timeoutMs > 0) limitTime(request, timeoutMs, reject);
-        request.on('error', (error: NodeJS.ErrnoException) => reject(connectionError(error, address, signal)));
-        void sendBody(request, body);
+    async send({ method, path, headers, body, timeoutMs = 0, signal }) {
+      const request = new ClientRequest({
+        ...withAuthorities(),
+        method,
+        path: route.targetPrefix + path,
+        headers: {
+          ...(headers as Record<string, string>),
+          ...route.headers,
+          ...(body === undefined ? {} : { 'content-length': String(Buffer.byteLength(body)) }),
+        },
+        ...(timeoutMs > 0 ? { timeout: timeoutMs } : {}), // also while it connects
+        ...(signal === undefined ? {} : { signal }),
       });
+      try {
+        const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+          if (timeoutMs > 0) limitTime(request, timeoutMs, reject);
+          void sendBody(request.on('response', resolve).on('error', reject), body);
+        });
+        route.checkStatus(answer.statusCode ?? 0);
+        return toAnswer(answer, server.url, route.via, signal);
+      } catch (error) {
+        request.destroy();
+        throw signal?.aborted === true ? error : failure(error as Error);
+      }
     },
     openSocket: async (path, protocols, headers) =>
-      openWebSocket(withAuthorities(), path, protocols, headers).catch((error: Error) => {
-        throw error instanceof UpgradeRefused ? error : connectionError(error, address);
-      }),
-    dispose: () => agent.destroy(),
+      openWebSocket({ ...withAuthorities(), agent: connections ?? socketRoute.agent }, path, protocols, headers).catch(
+        (error: Error) => {
+          throw error instanceof UpgradeRefused ? error : failure(error);
+        },
+      ),
+    dispose() {
+      connections?.destroy();
+      route.dispose();
+      socketRoute.dispose();
+    },
   };
 }
 
@@ -120,13 +136,14 @@ async function sendBody(request: ClientRequest, body: string | Uint8Array = ''):
   if (!isAnswered) request.end();
 }
 
-function toAnswer(answer: IncomingMessage, url: string, signal?: AbortSignal): HttpAnswer {
+function toAnswer(answer: IncomingMessage, url: string, via: string, signal?: AbortSignal): HttpAnswer {
   const headers: Record<string, string> = {};
   for (const [name, value] of Object.entries(answer.headers))
     headers[name] = Array.isArray(value) ? value.join('\n') : (value ?? '');
   return {
     status: answer.statusCode ?? 0,
-    statusText: `${answer.statusCode} ${answer.statusMessage ?? ''}`.trim(),
+    statusText:
+      `${answer.statusCode} ${answer.statusMessage ?? ''}`.trim() + ((answer.statusCode ?? 0) >= 400 ? via : ''),
     headers,
     body: bodyOf(answer, url, signal),
   };
@@ -142,8 +159,8 @@ async function* bodyOf(answer: IncomingMessage, url: string, signal?: AbortSigna
 }
 
 /** Translates Node.js' errors into Go's texts. People search the web for these. */
-function connectionError(error: NodeJS.ErrnoException, address: URL, signal?: AbortSignal): Error {
-  if (error instanceof ConnectionError || signal?.aborted === true) return error;
+function connectionError(error: NodeJS.ErrnoException, address: URL): Error {
+  if (error instanceof ConnectionError) return error;
   const port = address.port === '' ? (address.protocol === 'https:' ? '443' : '80') : address.port;
   const first = (error as { readonly errors?: readonly NodeJS.ErrnoException[] }).errors?.[0] ?? error;
   const dialText = dialFailure(first.code, `${address.hostname}:${port}`);

@@ -109,7 +109,9 @@ describe('the way to the server', () => {
     const get = await connect({ token: 't' }, { cluster: { 'proxy-url': `http://127.0.0.1:${await listen(proxy)}` } });
     expect([await get(), tunnelCount]).toEqual(['Bearer t /api', 1]);
     const socks = await connect({ token: 't' }, { cluster: { 'proxy-url': 'socks5://127.0.0.1:1' } });
-    expect(await socks()).toBe('503: proxyconnect tcp: the built-in kubectl supports only http proxies, not socks5://');
+    expect(await socks()).toBe(
+      '503: proxyconnect tcp: the proxy 127.0.0.1:1 uses socks5://, but only http:// and https:// proxies are supported',
+    );
   });
 });
 

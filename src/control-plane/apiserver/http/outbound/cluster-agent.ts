@@ -7,9 +7,11 @@ import {
   type PeerCertificate,
   type TLSSocket,
 } from 'node:tls';
+import { embeddedIpv4, labAddressKind } from '../../../../formats/index.ts';
 import type { ClusterDialer } from '../../../../kubernetes/client/index.ts';
 import type { ClusterAddress } from '../../outbound-types.ts';
 import { toNodeDuplex } from '../../../../platform/real/index.ts';
+import { lookupWith, resolveHost } from '../../../../platform/real/outbound/index.ts';
 import { describeWrongName, toError } from './failure.ts';
 
 /** The most unused connections to a server. Kubernetes: utilnet.SetTransportDefaults, MaxIdleConnsPerHost 25. */
@@ -46,9 +48,20 @@ export class ClusterAgent extends Agent {
     const { at } = options;
     // The check is set here, not in the request's options: Node.js would not reuse connections of such requests.
     const checked: ClusterRequestOptions = { ...options, checkServerIdentity: checkName };
-    if (at === undefined) return super.createConnection(checked, connected);
     // If there is an error, there is no stream. The callback's type does not allow that.
     const failed = (connected as ((error: Error) => void) | undefined) ?? (() => undefined);
+    if (at === undefined) {
+      resolveHost(options.host ?? '')
+        .then((found) => {
+          const ip = found.map(({ address }) => embeddedIpv4(address)).find(labAddressKind);
+          if (ip !== undefined)
+            this.createConnection({ ...options, at: { ip, port: Number(options.port) } }, connected);
+          else
+            connected?.(null, super.createConnection({ ...checked, lookup: lookupWith(async () => found) }) as Duplex);
+        })
+        .catch((error: unknown) => failed(toError(error)));
+      return undefined;
+    }
     this.dialer.dial(at.ip, at.port).then(
       (connection) => {
         const plain = toNodeDuplex(connection);

@@ -1,6 +1,6 @@
 import { concatBytes, encodeBase64, encodeText } from '../../../../base/index.ts';
 import { NetworkError } from '../../../network/index.ts';
-import { TlsError } from '../../../../platform/index.ts';
+import { ProxyError, TlsError } from '../../../../platform/index.ts';
 import type { Process, Program } from '../../process/process.ts';
 import {
   type ClientRequest,
@@ -9,6 +9,7 @@ import {
   type HttpUrl,
   hostOf,
   parseUrl,
+  proxyFor,
   remoteName,
   resolveLocation,
   sendRequest,
@@ -39,6 +40,7 @@ const longNames: LongOptions = {
   'post-file': ':',
   'no-verbose': '',
   'no-clobber': '',
+  'no-proxy': '',
   spider: '',
   'no-check-certificate': '',
   'ca-certificate': ':',
@@ -51,7 +53,7 @@ class WgetError extends Error {}
 
 /** wget with busybox's messages. In other images and in the terminal, it treats files as GNU's does. */
 export const wget: Program = async (process) => {
-  const options = optionsOf(process, 'cqSO:P:Y:U:T:t:n:', longNames, { Y: 'no proxy is ever used' });
+  const options = optionsOf(process, 'cqSO:P:Y:U:T:t:n:', longNames);
   const other = options.values('n').find((letter) => letter !== 'c' && letter !== 'v');
   if (other !== undefined) throw unsupported(`-n${other}`);
   if (options.operands.length === 0) return process.complain('BusyBox wget: missing URL');
@@ -201,13 +203,17 @@ async function request(
   const place = hostOf(url);
   const seconds = options.value('T');
   try {
+    const proxy = options.value('Y') === 'off' || options.has('no-proxy') ? undefined : await proxyFor(process, url);
     const isAddress = /^[\d.]+$/.test(url.host) || url.host === 'localhost';
-    const addresses = isAddress ? [url.host] : await process.block(process.system.network.lookup(url.host));
-    await say(`Connecting to ${place} (${addresses[0] ?? url.host}:${url.port})`);
+    const addresses = isAddress || proxy ? [url.host] : await process.block(process.system.network.lookup(url.host));
+    await say(
+      `Connecting to ${place} (${proxy ? `through the proxy ${proxy.name}` : `${addresses[0] ?? url.host}:${url.port}`})`,
+    );
     const sending = sendRequest(process, {
       method: body === undefined ? 'GET' : 'POST',
       host: url.host,
       port: url.port,
+      proxy,
       target: url.target,
       tls: url.scheme === 'https' ? await tlsFor(process, options, url.host) : undefined,
       headers: headers(options, url, place, payload),
@@ -227,6 +233,7 @@ async function request(
     }
     return response;
   } catch (error) {
+    if (error instanceof ProxyError) throw new WgetError(error.message);
     if (!(error instanceof NetworkError)) throw error;
     throw new WgetError(
       error.code === 'ENOTFOUND'

@@ -1,5 +1,5 @@
 import { type ByteDuplex, concatBytes } from '../../../../base/index.ts';
-import type { TlsClientOptions, TlsConnection } from '../../../../platform/index.ts';
+import type { ProxyRoute, TlsClientOptions, TlsConnection } from '../../../../platform/index.ts';
 import type { Process } from '../../process/process.ts';
 import { hangUp } from '../connections.ts';
 import { type HttpHead, HttpProtocolError, HttpReader, encodeHead } from './http-message.ts';
@@ -48,6 +48,19 @@ export function hostOf({ scheme, host, port }: HttpUrl): string {
   return port === (scheme === 'https' ? 443 : 80) ? host : `${host}:${port}`;
 }
 
+/** The proxy for a URL, if the process has one. `noProxy` replaces the variable no_proxy. */
+export async function proxyFor(
+  process: Process,
+  { scheme, host, port }: HttpUrl,
+  noProxy?: string,
+): Promise<ProxyRoute | undefined> {
+  const { findProxy } = process.system.spec;
+  const origin = `${scheme}://${host.includes(':') ? `[${host}]` : host}:${port}`;
+  if (findProxy === undefined || !URL.canParse(origin)) return undefined;
+  const variables = { ...Object.fromEntries(process.environment), ...(noProxy !== undefined && { no_proxy: noProxy }) };
+  return process.block(findProxy(new URL(origin), variables));
+}
+
 export interface ClientRequest {
   readonly method: string;
   readonly host: string;
@@ -58,6 +71,7 @@ export interface ClientRequest {
   readonly body?: Uint8Array | undefined;
   /** For HTTPS. Nothing is sent if `check` throws. */
   readonly tls?: (TlsClientOptions & { check?(connection: TlsConnection): void }) | undefined;
+  readonly proxy?: ProxyRoute | undefined;
   /** The local address to connect from. Default: that of the route. */
   readonly sourceIp?: string | undefined;
   /** Called when the host's address is known. */
@@ -81,15 +95,18 @@ const closersByProcess = new WeakMap<Process, Set<() => void>>();
 
 /**
  * Sends a request over a new connection. Resolves when the response's head has arrived. Rejects with NetworkError,
- * TlsError, EmptyReplyError or HttpProtocolError.
+ * ProxyError, TlsError, EmptyReplyError or HttpProtocolError.
  */
 export async function sendRequest(
   process: Process,
   request: ClientRequest,
   onSent?: (head: Uint8Array) => void,
 ): Promise<ClientResponse> {
+  const { proxy } = request;
   let connection = await process.block(
-    process.system.network.connect(request.host, request.port, request.onResolved, request.sourceIp),
+    proxy !== undefined
+      ? connectUntilExit(process, proxy)
+      : process.system.network.connect(request.host, request.port, request.onResolved, request.sourceIp),
   );
   process.throttle.noteWait();
   const closers = closersOf(process);
@@ -105,10 +122,14 @@ export async function sendRequest(
       connection = secure;
       request.tls.check?.(secure);
     }
-    const head = encodeHead(`${request.method} ${request.target} HTTP/1.1`, request.headers);
+    const startLine = `${request.method} ${proxy?.targetPrefix ?? ''}${request.target} HTTP/1.1`;
+    const head = encodeHead(
+      startLine,
+      proxy ? [...request.headers, ...Object.entries(proxy.headers)] : request.headers,
+    );
     // A server may answer and hang up before it has read everything. So only reading reports errors.
     connection.writer.write(concatBytes([head, request.body ?? new Uint8Array(0)])).catch(() => undefined);
-    onSent?.(head);
+    onSent?.(proxy ? encodeHead(startLine, request.headers) : head); // without the proxy's login
     const reader = new HttpReader(connection.reader);
     let response = await process.block(reader.readHead());
     while (response !== undefined && /^HTTP\/1\.[01] 1(?!01)\d\d/.test(response.startLine))
@@ -116,6 +137,7 @@ export async function sendRequest(
     if (response === undefined) throw new EmptyReplyError();
     const status = Number(/^HTTP\/\d(?:\.\d)? (\d{3})/.exec(response.startLine)?.[1] ?? '0');
     if (status === 0) throw new HttpProtocolError(400, 'Received HTTP/0.9 when not allowed');
+    proxy?.checkStatus(status);
     const tunnel = status === 101 ? { reader: reader.rest(), writer: connection.writer } : undefined;
     const hasNoBody = request.method === 'HEAD' || status === 101 || status === 204 || status === 304;
     return { status, head: response, body: hasNoBody ? noBody() : reader.readBody(response, true), tunnel, close };
@@ -123,6 +145,12 @@ export async function sendRequest(
     close();
     throw error;
   }
+}
+
+function connectUntilExit(process: Process, proxy: ProxyRoute): Promise<ByteDuplex> {
+  const exited = new AbortController();
+  process.onExit(() => exited.abort());
+  return proxy.connect(exited.signal);
 }
 
 function closersOf(process: Process): Set<() => void> {

@@ -73,6 +73,7 @@ const longNames: LongOptions = {
   disable: 'q',
   globoff: 'g',
   interface: ':',
+  noproxy: ':',
 };
 
 const noEffect: NoEffect = {

@@ -1,6 +1,6 @@
 import { StreamClosedError, createDeferred, decodeText, encodeBase64, encodeText } from '../../../../../base/index.ts';
 import { NetworkError } from '../../../../network/index.ts';
-import { TlsError } from '../../../../../platform/index.ts';
+import { ProxyError, TlsError } from '../../../../../platform/index.ts';
 import type { Process } from '../../../process/process.ts';
 import {
   type ClientRequest,
@@ -8,6 +8,7 @@ import {
   EmptyReplyError,
   type HttpUrl,
   hostOf,
+  proxyFor,
   sendRequest,
 } from '../../http/http-client.ts';
 import { HttpProtocolError, splitHeader } from '../../http/http-message.ts';
@@ -17,17 +18,21 @@ import type { Body } from './body.ts';
 import { CurlError, connectionReset } from './error.ts';
 import { tlsFor, toCurlError } from './tls.ts';
 
+const proxyExitCodes: Readonly<Record<ProxyError['reason'], number>> = { unresolved: 5, unreachable: 7, refused: 56 };
+
 /** How far a transfer has got. */
 export interface Progress {
   readonly startMs: number;
   stage: 'Resolving' | 'Connection' | 'Operation';
   sizeBytes: number;
+  proxyName?: string | undefined;
 }
 
 /** The error of a transfer whose time is over. */
-export function timedOut({ stage, sizeBytes }: Progress, afterMs: number): CurlError {
+export function timedOut({ stage, sizeBytes, proxyName }: Progress, afterMs: number): CurlError {
   const received = stage === 'Operation' ? ` with ${sizeBytes} bytes received` : '';
-  return new CurlError(28, `${stage} timed out after ${Math.round(afterMs)} milliseconds${received}`);
+  const via = proxyName === undefined ? '' : ` (through the proxy ${proxyName})`;
+  return new CurlError(28, `${stage} timed out after ${Math.round(afterMs)} milliseconds${received}${via}`);
 }
 
 /** Sends one request. Resolves when the head of the response has arrived. Throws CurlError. */
@@ -42,9 +47,16 @@ export async function request(
   if (url.scheme !== 'http' && url.scheme !== 'https') throw new CurlError(1, `Protocol "${url.scheme}" not supported`);
   const say = (line: string) => void (options.has('v') && process.post(2, `* ${line}\n`));
   const files = { cacert: options.value('cacert'), cert: options.value('E'), key: options.value('key') };
+  const { host, port } = destination(options, url);
+  const proxy =
+    host === url.host && port === url.port ? await proxyFor(process, url, options.value('noproxy')) : undefined;
+  if (proxy !== undefined) say(`Uses proxy ${proxy.name}`);
+  progress.proxyName = proxy?.name;
   const outgoing: ClientRequest = {
     method,
-    ...destination(options, url),
+    host,
+    port,
+    proxy,
     tls: url.scheme === 'http' ? undefined : tlsFor(process, url.host, { ...files, isInsecure: options.has('k'), say }),
     sourceIp: sourceIpOf(process, options.value('interface')),
     target: url.target,
@@ -57,7 +69,7 @@ export async function request(
   };
   const connectMs = Number(options.value('connect-timeout') ?? 0) * 1000;
   const connected = createDeferred<void>();
-  progress.stage = 'Resolving';
+  progress.stage = proxy === undefined ? 'Resolving' : 'Connection';
   try {
     const work = sendRequest(process, outgoing, (head) => {
       progress.stage = 'Operation';
@@ -68,6 +80,7 @@ export async function request(
       throw timedOut(progress, connectMs);
     return await work;
   } catch (error) {
+    if (error instanceof ProxyError) throw new CurlError(proxyExitCodes[error.reason], error.message);
     if (error instanceof EmptyReplyError) throw new CurlError(52, 'Empty reply from server');
     if (error instanceof HttpProtocolError) throw new CurlError(1, error.message);
     if (error instanceof TlsError) throw toCurlError(error, `${url.host}:${url.port}`);

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Machine } from '../machine.ts';
+import { platform } from '../systems/index.ts';
 
 /** Where Linux distributions keep their authorities: Debian, Fedora, openSUSE, RHEL, Alpine. The first that exists counts. */
 const bundleFiles = [
@@ -12,12 +12,23 @@ const bundleFiles = [
 ];
 const certificateFolders = ['/etc/ssl/certs', '/etc/pki/tls/certs'];
 
+/** Reading blocks the process, and one installation makes many requests. A CA that was just installed counts soon. */
+const keptMs = 10_000;
+let kept: { readonly places: string; readonly untilMs: number; readonly authorities: string[] } | undefined;
+
 /**
- * The authorities, as PEM, for a server whose kubeconfig names none: the system's and those of Node.js. On Linux,
+ * The authorities, as PEM, for a server whose settings name none: the system's and those of Node.js. On Linux,
  * SSL_CERT_FILE and SSL_CERT_DIR replace the system's places, as in Go's crypto/x509. The stores of Windows and macOS
  * can be read only with Node.js 22.15 or later.
  */
-export function trustedAuthorities({ environment, platform }: Pick<Machine, 'environment' | 'platform'>): string[] {
+export function trustedAuthorities(environment: NodeJS.ProcessEnv): string[] {
+  const places = ['SSL_CERT_FILE', 'SSL_CERT_DIR', 'NODE_EXTRA_CA_CERTS'].map((name) => environment[name]).join('\n');
+  if (kept?.places !== places || Date.now() > kept.untilMs)
+    kept = { places, authorities: readSystemAuthorities(environment), untilMs: Date.now() + keptMs };
+  return kept.authorities;
+}
+
+function readSystemAuthorities(environment: NodeJS.ProcessEnv): string[] {
   const tls = process.getBuiltinModule('node:tls');
   const { getCACertificates } = tls as Partial<typeof tls>;
   const hasStore = platform === 'win32' || platform === 'darwin';
@@ -27,7 +38,7 @@ export function trustedAuthorities({ environment, platform }: Pick<Machine, 'env
   return [...new Set([...system, ...ofNode, ...extra].map((pem) => pem.trim()))];
 }
 
-function authoritiesInFiles({ SSL_CERT_FILE: file, SSL_CERT_DIR: folders }: Machine['environment']): readonly string[] {
+function authoritiesInFiles({ SSL_CERT_FILE: file, SSL_CERT_DIR: folders }: NodeJS.ProcessEnv): readonly string[] {
   let bundle: readonly string[] = [];
   for (const candidate of file ? [file] : bundleFiles) if (bundle.length === 0) bundle = certificatesIn(candidate);
   return [...bundle, ...(folders ? folders.split(':') : certificateFolders).flatMap(filesIn).flatMap(certificatesIn)];

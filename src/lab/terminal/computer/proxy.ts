@@ -1,0 +1,44 @@
+import { isIP } from 'node:net';
+import type { ProxyRoute } from '../../../platform/index.ts';
+import { realClock, toByteReader, toByteWriter } from '../../../platform/real/index.ts';
+import {
+  connectThroughProxy,
+  findProxy,
+  lowerCaseFirst,
+  proxyRequestParts,
+  resolveHost,
+  trustedAuthorities,
+} from '../../../platform/real/outbound/index.ts';
+import { addressesWithoutDns, clusterName } from './network.ts';
+import { mayBeInLab } from './route.ts';
+
+/** Behind a proxy, DNS may never answer for a public name. */
+const lookupMsMax = 1000;
+
+/**
+ * The proxy that the variables of curl or wget name for a server. A proxy can't reach the lab or this computer, so their
+ * names and addresses get none. `hosts` is the terminal's /etc/hosts.
+ */
+export async function findTerminalProxy(
+  server: URL,
+  variables: NodeJS.ProcessEnv,
+  hosts: string,
+): Promise<ProxyRoute | undefined> {
+  const proxy = findProxy(undefined, server, lowerCaseFirst(variables));
+  if (proxy === undefined || (await isDirect(server.hostname.replace(/^\[|[\].]$/g, ''), hosts))) return undefined;
+  const options = { authorities: () => trustedAuthorities(process.env) };
+  return {
+    ...proxyRequestParts(proxy, server, options),
+    async connect(signal) {
+      const socket = await connectThroughProxy(proxy, server, options, signal);
+      return { reader: toByteReader(socket), writer: toByteWriter(socket) };
+    },
+  };
+}
+
+async function isDirect(name: string, hosts: string): Promise<boolean> {
+  if (isIP(name) !== 0) return mayBeInLab(name);
+  if (!name.includes('.') || clusterName.test(name) || addressesWithoutDns(name, hosts) !== undefined) return true;
+  const found = await Promise.race([resolveHost(name).catch(() => []), realClock.sleep(lookupMsMax).then(() => [])]);
+  return found.some(({ address }) => mayBeInLab(address));
+}
