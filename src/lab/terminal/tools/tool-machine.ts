@@ -3,9 +3,11 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type DisposableStore, etcdVariables, toDisposable } from '../../../base/index.ts';
 import { labAddressKind } from '../../../formats/index.ts';
+import { lookupWith, resolveHost } from '../../../platform/real/outbound/index.ts';
 import { createDockerMachine, type DockerMachine } from '../../../tools/docker/index.ts';
 import {
   ConnectionError,
+  createHttpClient,
   createRejectingClient,
   type Files,
   type HttpClient,
@@ -34,12 +36,19 @@ export function toolMachine(parts: RemoteParts, disposables: DisposableStore): D
     ...computer,
     ...parts,
     files: withEtcdCertificates(parts),
-    refusalOf,
+    refusalOf: async (url) => refusalOf(url) ?? refusalAfterResolving(url),
     connect(server) {
       const refusal = refusalOf(server.url);
       if (refusal !== undefined && !hasOtherAuthority(server, parts))
         return createRejectingClient(new ConnectionError(refusal));
-      const client = keptClient(server) ?? disposables.add(computer.connect(server));
+      const client =
+        keptClient(server) ??
+        disposables.add(
+          createHttpClient(server, undefined, {
+            environment: process.env,
+            lookup: hasOtherAuthority(server, parts) ? undefined : lookupWith(resolveOutsideLab),
+          }),
+        );
       const closed = new AbortController();
       return {
         send: (request) =>
@@ -64,7 +73,27 @@ export function toolMachine(parts: RemoteParts, disposables: DisposableStore): D
 
 function refusalOf(url: string): string | undefined {
   const host = URL.canParse(url) ? new URL(url).hostname : '';
-  if (labAddressKind(host) === undefined) return undefined;
+  return labAddressKind(host) === undefined ? undefined : insideLab(host);
+}
+
+async function refusalAfterResolving(url: string): Promise<string | undefined> {
+  try {
+    await resolveOutsideLab(new URL(url).hostname);
+    return undefined;
+  } catch (error) {
+    return error instanceof ConnectionError ? error.message : undefined; // the tool reports other errors when it connects
+  }
+}
+
+/** Rejects with ConnectionError if one of the host's addresses is in the lab's ranges. */
+const resolveOutsideLab: typeof resolveHost = async (host) => {
+  const found = await resolveHost(host);
+  const inside = found.find(({ address }) => labAddressKind(address) !== undefined);
+  if (inside !== undefined) throw new ConnectionError(insideLab(`${host} (${inside.address})`));
+  return found;
+};
+
+function insideLab(host: string): string {
   return `${host} is an address inside the lab, which this tool can't reach. The lab's ports are on 127.0.0.1. For a real server at this address, use your system's terminal`;
 }
 
