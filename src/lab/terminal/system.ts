@@ -1,5 +1,4 @@
 import { availableParallelism, totalmem } from 'node:os';
-import { rootCertificates } from 'node:tls';
 import { decodeText } from '../../base/index.ts';
 import {
   buildImage,
@@ -17,8 +16,10 @@ import {
 } from '../../nodes/containers/index.ts';
 import type { Tls } from '../../platform/index.ts';
 import { createRealWorld } from '../../platform/real/index.ts';
+import { trustedAuthorities } from '../../platform/real/outbound/index.ts';
 import { computerFolder, nativeProgram } from './computer/computer-programs.ts';
 import { createComputerNetwork } from './computer/network.ts';
+import { findTerminalProxy } from './computer/proxy.ts';
 import type { TerminalContext } from './context.ts';
 import { learner } from './folders.ts';
 import { missingCommandHint } from './missing-command.ts';
@@ -74,6 +75,7 @@ export function createSystem(
       containerId: hostname,
       kernel: new PodKernel({ hostname, hostNetwork: false }),
       network: createComputerNetwork(context, hostname, readHosts, notify),
+      findProxy: (server, variables) => findTerminalProxy(server, variables, readHosts()),
       user,
       privileges: undefined,
       sharedTable: undefined,
@@ -94,6 +96,9 @@ function trustingPublicAuthorities(tls: Tls): Tls {
   return {
     ...tls,
     connect: (connection, options) =>
-      tls.connect(connection, { ...options, authoritiesPem: options?.authoritiesPem ?? rootCertificates.join('\n') }),
+      tls.connect(connection, {
+        ...options,
+        authoritiesPem: options?.authoritiesPem ?? trustedAuthorities(process.env).join('\n'),
+      }),
   };
 }

@@ -8,7 +8,7 @@ import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import { childEnvironment } from '../lab/cluster-process.ts';
 import { windowKubeconfigPath } from '../lab/folder-trust.ts';
 import { findPlaces } from '../lab/window-lab.ts';
-import { readSettings } from '../settings.ts';
+import { readProxyVariables, readSettings } from '../settings.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { reach } from '../welcome/walkthrough.ts';
 import { openForEditing } from './edit-file.ts';
@@ -107,7 +107,7 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
 function describeWindow({ context, cluster, log, onCommand, openConsole }: LabTerminalsOptions): LabTerminalWindow {
   return {
     cliPath: findPlaces(context, log).cliPath,
-    environment: childEnvironment(),
+    environment: { ...childEnvironment(), ...readProxyVariables() },
     log,
     settings: () => ({
       labFolder: findPlaces(context, log).dataDir,

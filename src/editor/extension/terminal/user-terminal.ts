@@ -8,7 +8,7 @@ import { readEtcdEndpoints, realClock } from '../../../platform/real/index.ts';
 import { platform } from '../../../platform/real/systems/index.ts';
 import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import { findPlaces } from '../lab/window-lab.ts';
-import { readSettings } from '../settings.ts';
+import { readProxyVariables, readSettings } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
 import { reach } from '../welcome/walkthrough.ts';
 import { CommandQueue } from './command-queue.ts';
@@ -75,7 +75,7 @@ export function createUserTerminal(
       ...(shellArgs === undefined ? {} : { shellArgs: typeof shellArgs === 'string' ? shellArgs : [...shellArgs] }),
       iconPath: new vscode.ThemeIcon('server'),
       isTransient: true,
-      env,
+      env: { ...env, ...readProxyVariables() },
       message: [
         t(
           'kubectl in this terminal talks to the Drydock cluster ({0}). Your own kubeconfig is untouched.',
