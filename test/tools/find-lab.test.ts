@@ -18,7 +18,9 @@ const tools = {
   workflow: runWorkflowCommand,
 };
 const kubeconfig = JSON.stringify({
-  clusters: [{ name: 'drydock', cluster: { server: 'https://127.0.0.1:6443' } }],
+  clusters: [
+    { name: 'drydock', cluster: { server: 'https://127.0.0.1:6443', 'certificate-authority-data': btoa('CA') } },
+  ],
   users: [{ name: 'kubernetes-admin', user: {} }],
   contexts: [{ name: 'drydock', context: { cluster: 'drydock', user: 'kubernetes-admin' } }],
   'current-context': 'drydock',

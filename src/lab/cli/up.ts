@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readlinkSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { chmod, readFile, writeFile } from 'node:fs/promises';
+import { chmod, readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { decodeTextFile, readYaml } from '../../formats/index.ts';
@@ -19,9 +19,9 @@ import {
   isAlive,
   lockHolder,
   realClock,
-  writeUserFile,
 } from '../../platform/real/index.ts';
 import { cacheFolder, platform } from '../../platform/real/systems/index.ts';
+import { saveLabEntries } from '../../tools/shared/index.ts';
 import { readStoreOptions } from './store-options.ts';
 import type { UpOptions } from './options.ts';
 import { tellWindow } from './tell-window.ts';
@@ -94,21 +94,9 @@ export async function runUp(options: UpOptions): Promise<void> {
   if (host === undefined) return;
   const kubeconfig = options.kubeconfigFile ?? path.join(folder, 'kubeconfig');
   makeFolder(path.dirname(kubeconfig));
-  await writeKubeconfig(kubeconfig, host.kubeconfig);
+  await saveLabEntries(kubeconfig, host.kubeconfig, (line) => process.stderr.write(`${line}\n`));
+  await chmod(kubeconfig, 0o600); // an existing file has kept its mode
   await Promise.all([sayReady(host, folder, kubeconfig), rejectIfFailed(host)]);
-}
-
-/** To users of kubectl, --kubeconfig names a file to read. So one with other clusters or users is kept under another name. */
-async function writeKubeconfig(file: string, text: string): Promise<void> {
-  const old = statSync(file, { throwIfNoEntry: false })?.isFile() === true ? await readFile(file, 'latin1') : '';
-  const namesIn = (config: string) => [...new Set(config.match(/(?<=\bname: )\S+/g))].sort().join();
-  if (old !== '' && namesIn(old) !== namesIn(text)) {
-    const copy = `${file}.before-drydock-${realClock.nowMs()}`;
-    await writeFile(copy, old, { encoding: 'latin1', mode: 0o600, flag: 'wx' });
-    process.stderr.write(`${file} had other entries than this lab's, and is replaced. A copy is in ${copy}\n`);
-  }
-  await writeUserFile(file, text, 0o600);
-  await chmod(file, 0o600); // an existing file has kept its mode
 }
 
 async function sayReady(

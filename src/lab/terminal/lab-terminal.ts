@@ -18,9 +18,11 @@ import { isAlive, lockHolder } from '../../platform/real/index.ts';
 import { computerUmask } from '../../platform/real/systems/index.ts';
 import type { TerminalContext, TerminalWindow } from './context.ts';
 import { learner, mountFolders, type TerminalFolders } from './folders.ts';
+import { foreignContext } from './foreign-context.ts';
 import { searchPath, terminalPrograms } from './programs.ts';
 import { createSystem } from './system.ts';
 import { type Texts, texts } from './texts.ts';
+import { TerminalGuard } from './tools/terminal-guard.ts';
 import { ToolPool } from './tools/tool-pool.ts';
 
 /** The variables of the computer that the shell starts with. */
@@ -28,6 +30,11 @@ const inherited = /^(?:(?:https?|all|no)_proxy|NO_COLOR|TZ)$/i;
 
 /** The folder in blue. `\[` and `\]` enclose what takes no room. */
 const prompt = '\\[\\e[1;34m\\]\\W\\[\\e[0m\\] \\$ ';
+
+/** The prompt shows another cluster through this variable. A name in PS1 itself could run as a command. */
+const clusterVariable = 'DRYDOCK_CLUSTER';
+/** Cloud providers put the cluster's own name at the end of a long one. */
+const shownContextLengthMax = 24;
 
 /** What a lab terminal is made from. */
 export interface LabTerminalSpec {
@@ -48,6 +55,7 @@ export class LabTerminal implements TerminalContext {
   isTrusted: boolean;
   private readonly system: System;
   private readonly tools: ToolPool;
+  private readonly guard: TerminalGuard;
   private readonly mounts = new Map<string, MountPoint>();
   private readonly ownFolder: string;
   private place: ShellPlace;
@@ -74,6 +82,7 @@ export class LabTerminal implements TerminalContext {
         : this.interactive.printAbove(text);
     this.system = createSystem(this, this.mounts, terminalPrograms(this, this.tools), notify);
     this.terminal = new Terminal(this.system, screen);
+    this.guard = new TerminalGuard(this, this.terminal, () => this.place.lesson);
     this.mount(place);
     // A killed command removes its temporary files.
     process.once('exit', () => {
@@ -98,13 +107,17 @@ export class LabTerminal implements TerminalContext {
         shell.set('PS1', prompt);
         shell.set('HISTFILE', `${learner.home}/.bash_history`);
         this.shell = shell;
-        this.interactive = new InteractiveShell(shell, this.terminal, listener);
+        this.interactive = new InteractiveShell(shell, this.terminal, this.guardedListener(shell, listener));
+        this.tools.guard = this.guard;
         this.tools.warmUp();
         const holder = await lockHolder(this.settings.labFolder);
-        const lines = [this.texts.greeting, ...(holder !== undefined && isAlive(holder) ? [] : [this.texts.stopped])];
+        const foreign = foreignContext(shell, this.guard.authorities());
+        const greeting = foreign === undefined ? this.texts.greeting : this.texts.foreignGreeting(foreign);
+        const lines = [greeting, ...(holder !== undefined && isAlive(holder) ? [] : [this.texts.stopped])];
         await process.write(2, `${lines.join('\n')}\n`);
         // All untrusted folders share one home, and any of them may be trusted while its shell runs.
         if (this.isTrusted) await runProfile(shell);
+        if (this.place.lesson !== undefined) this.resetKubeconfig();
         return this.interactive.run();
       },
       [],
@@ -121,22 +134,64 @@ export class LabTerminal implements TerminalContext {
       const isOther = place.lesson?.id !== this.place.lesson?.id || place.kubeconfig !== this.place.kubeconfig;
       if (isOther) this.endJobsOfLesson(shell);
       const before = this.folders?.workingFolder;
-      const { workingFolder, kubeconfig } = this.mount(place);
-      if (isOther) shell.variables.set('KUBECONFIG', { value: kubeconfig, isExported: true, isReadOnly: false });
+      const { workingFolder } = this.mount(place);
+      if (isOther) this.resetKubeconfig();
+      this.showCluster(shell);
       if (!isOther && workingFolder === before && this.system.files.find(process.workingFolder) !== undefined) return;
       process.workingFolder = workingFolder;
       shell.variables.set('PWD', { value: workingFolder, isExported: true, isReadOnly: false });
     });
   }
 
-  /** Puts a command at the prompt, as soon as no other one runs. */
+  /** Puts a command at the prompt, as soon as no other one runs. In a lesson, it can reach only the lab. */
   typeAtPrompt(text: string, runs: boolean): void {
+    this.interactive?.changeAtPrompt(() => {
+      if (!runs || this.place.lesson === undefined || this.shell === undefined) return;
+      this.resetKubeconfig();
+      this.guard.expectLessonCommand(this.shell.jobs.map(({ process }) => process));
+      this.showCluster(this.shell);
+    });
     this.interactive?.typeAtPrompt(text, runs);
   }
 
   /** Sends a signal to the shell and to the commands that it waits for. */
   signal(name: SignalName): void {
     if (this.main !== undefined) this.system.signalGroup(this.main.group, name);
+  }
+
+  private guardedListener(shell: Shell, listener: ShellListener | undefined): ShellListener {
+    return {
+      onPrompt: () => {
+        // Another terminal may have switched the context. An empty change draws the prompt again.
+        if (this.showCluster(shell)) this.interactive?.changeAtPrompt(() => undefined);
+        listener?.onPrompt();
+      },
+      onStart: (command) => listener?.onStart(command),
+      onEnd: (command, exitCode) => {
+        this.guard.endCommand();
+        this.showCluster(shell);
+        listener?.onEnd(command, exitCode);
+      },
+    };
+  }
+
+  /** Puts another cluster's context before the prompt, also before the learner's own. True if that has changed. */
+  private showCluster(shell: Shell): boolean {
+    let name = foreignContext(shell, this.guard.authorities());
+    if (name !== undefined && name.length > shownContextLengthMax) name = `…${name.slice(-shownContextLengthMax)}`;
+    const label = name === undefined ? '' : `\x1b[1;31m${this.texts.foreignPrompt(name)}\x1b[0m `;
+    const set = (variable: string, value: string) =>
+      shell.variables.set(variable, { value, isExported: false, isReadOnly: false });
+    const format = shell.get('PS1') ?? '';
+    if (label !== '' && !format.includes(clusterVariable)) set('PS1', `\${${clusterVariable}}${format}`);
+    if (label === (shell.get(clusterVariable) ?? '')) return false;
+    set(clusterVariable, label);
+    return true;
+  }
+
+  private resetKubeconfig(): void {
+    const value = this.variables.get('KUBECONFIG') ?? '';
+    this.shell?.variables.set('KUBECONFIG', { value, isExported: true, isReadOnly: false });
   }
 
   /** They would keep their ports, and use the wrong namespace. Jobs from before the lesson go on. */

@@ -1,10 +1,26 @@
+import { withoutControls } from '../../base/index.ts';
 import { showInvisible } from '../../formats/index.ts';
 import type { ShellSettings } from '../../formats/messages/index.ts';
+
+const goBack = 'kubectl config use-context drydock';
+
+/** A name from a kubeconfig, on one line. */
+const shown = (name: string): string => showInvisible(withoutControls(name).replace(/\s/g, ' '));
 
 const en = {
   greeting: "Drydock's own shell, with kubectl, docker and helm for the lab. Type help to learn more.",
   stopped:
     'The lab is not running. Start it with "Drydock: Start Cluster" in VS Code. Without VS Code, run: drydock up',
+  foreignGreeting: (context: string) =>
+    `Drydock's own shell. kubectl and helm now use "${shown(context)}", which is not the lab.\nTo go back: ${goBack}`,
+  foreignPrompt: (context: string) => `[not the lab: ${shown(context)}]`,
+  confirmWrite: (context: string, url: string) =>
+    `"${shown(context)}" (${shown(url)}) is not the lab.\nLet this command change that cluster?`,
+  writeDeclined: `Cancelled. To go back to the lab: ${goBack}`,
+  cannotAsk: (context: string) =>
+    `"${shown(context)}" is not the lab, and a background job can't ask you. To change that cluster, name it with --context (helm: --kube-context).`,
+  lessonOnlyInLab: (context: string) =>
+    `A lesson's commands run only in the lab, and "${shown(context)}" is another cluster. To go back: ${goBack}`,
   help: (folders: string) => `This is Drydock's own shell. It is like bash, and the same on Windows, macOS and Linux.
 
   Tools      kubectl, docker, helm, etcdctl and drydock. They use the lab.
@@ -51,6 +67,16 @@ const ko: Texts = {
   greeting: 'Drydock 전용 셸입니다. kubectl, docker, helm이 실습 환경에 연결됩니다. 자세한 내용은 help를 입력하세요.',
   stopped:
     '실습 환경이 꺼져 있습니다. VS Code에서 "Drydock: 클러스터 시작"을 실행하세요. VS Code 없이 쓸 때는 drydock up 명령으로 시작하세요.',
+  foreignGreeting: (context) =>
+    `Drydock 전용 셸입니다. 지금 kubectl과 helm은 실습 환경이 아닌 "${shown(context)}"에 연결됩니다.\n돌아가려면: ${goBack}`,
+  foreignPrompt: (context) => `[실습 환경 아님: ${shown(context)}]`,
+  confirmWrite: (context, url) =>
+    `"${shown(context)}" 컨텍스트(${shown(url)})는 실습 환경이 아닙니다.\n이 명령으로 그 클러스터를 변경할까요?`,
+  writeDeclined: `취소했습니다. 실습 환경으로 돌아가려면: ${goBack}`,
+  cannotAsk: (context) =>
+    `"${shown(context)}" 컨텍스트는 실습 환경이 아니며, 백그라운드 작업에서는 확인을 받을 수 없습니다. 그 클러스터를 변경하려면 --context(helm은 --kube-context)로 지정하세요.`,
+  lessonOnlyInLab: (context) =>
+    `레슨의 명령은 실습 환경에서만 실행되는데, "${shown(context)}" 컨텍스트는 다른 클러스터를 가리킵니다. 돌아가려면: ${goBack}`,
   help: (folders) => `Drydock 전용 셸입니다. bash처럼 동작하며 Windows, macOS, Linux에서 똑같습니다.
 
   도구       kubectl, docker, helm, etcdctl, drydock. 모두 실습 환경에 연결됩니다.

@@ -1,6 +1,9 @@
 import { decodeBase64, decodeText, messageOf } from '../../base/index.ts';
 import {
   connectToLab,
+  clusterServer,
+  isLabCluster,
+  isLabServer,
   LabUnreachable,
   loadKubeconfig,
   type Machine,
@@ -30,9 +33,10 @@ export async function findLabAccess(machine: Machine & { readonly labAccess?: La
   const pem = (base64 = '') => decodeText(decodeBase64(base64) ?? new Uint8Array());
   const loaded = await loadKubeconfig(machine, '');
   for (const { path, config } of loaded.files) {
-    const cluster = config?.clusters.find(({ name }) => name === 'drydock')?.cluster;
+    const cluster = config?.clusters.find(({ name, cluster }) => isLabCluster(name, cluster.server ?? ''))?.cluster;
     const user = config?.users.find(({ name }) => name === 'kubernetes-admin')?.user;
     if (cluster?.server === undefined || user === undefined) continue;
+    if (machine.guard && !isLabServer(clusterServer(cluster), machine.guard.authorities)) continue;
     return {
       apiServer: {
         url: cluster.server,

@@ -1,7 +1,7 @@
 import { encodeBase64 } from '../../base/index.ts';
 import { type Restore, restoreBytesMax, resourceRefs } from '../../kubernetes/api/index.ts';
 import { boolean, type FlagValues, type Machine, parseFlags, text } from '../shared/index.ts';
-import { globalFlags, type GlobalValues } from './command-line/global-flags.ts';
+import { labFlags } from './config/lab-flags.ts';
 import { describeError, fail } from './errors.ts';
 import { createKubectl } from './kubectl.ts';
 
@@ -59,7 +59,7 @@ async function snapshotAt({ files, environment }: Machine, place: string): Promi
 }
 
 async function send(machine: Machine, spec: Restore['spec'], isDryRun: boolean): Promise<Restore> {
-  const kubectl = await createKubectl(machine, parseFlags(globalFlags, []).values as GlobalValues, 'drydock restore');
+  const kubectl = await createKubectl(machine, await labFlags(machine), 'drydock restore');
   const { group, version, resource, kind } = resourceRefs.Restore;
   const body = { apiVersion: `${group}/${version}`, kind, metadata: {}, spec };
   try {

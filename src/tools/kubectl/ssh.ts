@@ -1,8 +1,8 @@
 import { messageOf } from '../../base/index.ts';
 import { parseSshCommand, type SshCommand } from '../../formats/index.ts';
 import { resourceRefs, StatusError } from '../../kubernetes/api/index.ts';
-import { type Machine, parseFlags } from '../shared/index.ts';
-import { globalFlags, type GlobalValues } from './command-line/global-flags.ts';
+import type { Machine } from '../shared/index.ts';
+import { labFlags } from './config/lab-flags.ts';
 import { describeError, fail } from './errors.ts';
 import { createKubectl } from './kubectl.ts';
 import { joinProcess, RemoteExitError } from './server/process-streams.ts';
@@ -63,7 +63,7 @@ async function connect(machine: Machine, { host, flags, commandLine }: SshComman
   if (choice === 't' && !terminal)
     await errors.write('Pseudo-terminal will not be allocated because stdin is not a terminal.\n');
   if (commandLine === '' && input.keyboardAdvice !== undefined) await errors.write(`${input.keyboardAdvice}\n`);
-  const kubectl = await createKubectl(machine, parseFlags(globalFlags, []).values as GlobalValues, 'ssh');
+  const kubectl = await createKubectl(machine, await labFlags(machine), 'ssh');
   const { group, version, resource } = resourceRefs.Machine;
   try {
     await joinProcess(

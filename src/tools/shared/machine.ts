@@ -16,6 +16,8 @@ export interface Machine {
   readonly output: Output;
   readonly errors: Output;
   readonly files: Files;
+  /** Set in the lab's interactive terminal. */
+  readonly guard?: ClusterGuard;
   /** Is told each text of the user that a command reads, for the hint about pasted characters. */
   readonly onUserText?: (bytes: Uint8Array, name: string) => void;
   /**
@@ -41,6 +43,23 @@ export interface Machine {
   keyPairProblem(certificate: string, key: string): string | undefined;
   /** Calls run when the user presses Ctrl-C. The process then does not end by itself. */
   onInterrupt(run: () => void): Disposable;
+}
+
+/** Keeps a learner from changing a real cluster by accident. */
+export interface ClusterGuard {
+  /** The CAs (PEM) of the labs. Every other server is foreign. */
+  readonly authorities: readonly string[];
+  /** Why a request must not be sent. Undefined: it may. It can ask the user. */
+  refusalOf(request: ForeignRequest): Promise<string | undefined>;
+}
+
+/** A request to another cluster than the lab. */
+export interface ForeignRequest {
+  readonly context: string;
+  readonly url: string;
+  readonly isWrite: boolean;
+  /** True if a flag has chosen the cluster. */
+  readonly isExplicit: boolean;
 }
 
 /** A place to write text and bytes to: stdout or stderr. */

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { decodeTextFile } from '../../../formats/index.ts';
-import { parseKubeconfig } from '../../../tools/shared/index.ts';
+import { clusterServer, isLabServer, labEntryName, labUserName, parseKubeconfig } from '../../../tools/shared/index.ts';
 
 /** The server and certificates of a kubeconfig's context, for a TLS connection. */
 export interface ClusterCredentials {
@@ -25,15 +25,22 @@ export async function readKubeconfigText(file: string): Promise<string> {
 
 /**
  * Reads the lab's context of a kubeconfig. Its certificates must be in the file itself, as the cluster host writes
- * them. Throws if the context is incomplete.
+ * them. Throws if the context is incomplete, or if its server lacks `authority`, the lab's CA.
  */
-export function parseCredentials(text: string): ClusterCredentials {
+export function parseCredentials(text: string, authority?: string): ClusterCredentials {
   const config = parseKubeconfig(text);
   const { clusters, users, contexts } = config;
   const contextName = labContextName(config);
-  const context = contexts.find(({ name }) => name === contextName)?.context;
-  const cluster = clusters.find(({ name }) => name === context?.cluster)?.cluster;
-  const user = users.find(({ name }) => name === context?.user)?.user;
+  const chosen = contexts.find(({ name }) => name === contextName)?.context;
+  // Any context can be renamed or pointed at another cluster, so the lab's own entries come first.
+  const find = <T extends { readonly name: string }>(entries: readonly T[], own: string, other?: string) =>
+    entries.find(({ name }) => name === own) ?? entries.find(({ name }) => name === other);
+  const candidates = clusters.filter(
+    ({ cluster }) => authority === undefined || isLabServer(clusterServer(cluster), [authority]),
+  );
+  const { name: clusterName, cluster } = find(candidates, labEntryName, chosen?.cluster) ?? {};
+  const user = find(users, labUserName, chosen?.user)?.user;
+  const context = chosen?.cluster === clusterName ? chosen : undefined;
   if (cluster?.server === undefined) throw new Error('the kubeconfig names no server');
   const ca = decoded(cluster['certificate-authority-data']);
   const certificate = decoded(user?.['client-certificate-data']);
@@ -48,6 +55,18 @@ export function parseCredentials(text: string): ClusterCredentials {
     ...(key !== undefined && { clientKey: key }),
     ...(token !== undefined && { token }),
   };
+}
+
+/** A kubeconfig with the entries that the lab has written for these credentials. */
+export function labKubeconfigText(credentials: ClusterCredentials): string {
+  const { server, certificateAuthority = '', clientCertificate = '', clientKey = '' } = credentials;
+  const user = { 'client-certificate-data': btoa(clientCertificate), 'client-key-data': btoa(clientKey) };
+  return JSON.stringify({
+    clusters: [{ name: labEntryName, cluster: { server, 'certificate-authority-data': btoa(certificateAuthority) } }],
+    users: [{ name: labUserName, user }],
+    contexts: [{ name: labEntryName, context: { cluster: labEntryName, user: labUserName } }],
+    'current-context': labEntryName,
+  });
 }
 
 /**

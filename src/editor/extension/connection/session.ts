@@ -69,14 +69,15 @@ const pickedMax = 1000;
 
 /**
  * Connects to the lab of a kubeconfig. Resolves when the API server is ready, or only lacks a quorum. Rejects with
- * StatusError after waitMsMax.
+ * StatusError after waitMsMax. authority: the lab's CA, for a file that other programs may have changed.
  */
 export async function connectSession(
   kubeconfigPath: string,
   waitMsMax: number,
   log: (line: string) => void,
+  authority?: string,
 ): Promise<LabSession> {
-  const credentials = parseCredentials(await readKubeconfigText(kubeconfigPath));
+  const credentials = parseCredentials(await readKubeconfigText(kubeconfigPath), authority);
   const transport = createHttpsTransport(credentials);
   try {
     await waitUntilReady(transport, waitMsMax);

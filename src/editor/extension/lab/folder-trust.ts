@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import * as vscode from 'vscode';
 import { resourceRefs } from '../../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore, Emitter, type Listen, withoutLinks } from '../../../base/index.ts';
 import { type Client, createClient } from '../../../kubernetes/client/index.ts';
 import { untrustedFoldersOf } from '../../../kubernetes/health/index.ts';
+import { contextCluster, parseKubeconfig, readLabAuthority, saveLabEntries } from '../../../tools/shared/index.ts';
 import type { TrustNotice } from '../../protocol/index.ts';
 import { type Followed, followResources } from '../connection/follow-session.ts';
 import { createHttpsTransport } from '../connection/https-transport.ts';
@@ -46,7 +47,7 @@ export async function windowKubeconfig(
   const file = windowKubeconfigPath(admin.kubeconfigPath);
   if (await leadsTo(file, admin.credentials)) return file;
   await mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
-  await writeFile(file, await credentialsOf(name), { mode: 0o600 });
+  await saveLabEntries(file, await credentialsOf(name));
   return file;
 }
 
@@ -59,8 +60,9 @@ export function windowKubeconfigPath(adminPath: string): string {
 /** True if this kubeconfig from an earlier start still leads to the cluster. */
 async function leadsTo(file: string, { server, certificateAuthority }: ClusterCredentials): Promise<boolean> {
   try {
-    const known = parseCredentials(await readKubeconfigText(file));
-    return known.server === server && known.certificateAuthority === certificateAuthority;
+    const text = await readKubeconfigText(file);
+    const known = parseCredentials(text, certificateAuthority);
+    return known.server === server && contextCluster(parseKubeconfig(text))?.server === server;
   } catch {
     return false; // the file does not exist yet
   }
@@ -68,7 +70,8 @@ async function leadsTo(file: string, { server, certificateAuthority }: ClusterCr
 
 /** Tells the lab that the user has just trusted this window's folder. Only the administrator may do this. */
 export async function noteTrustGranted(adminKubeconfig: string): Promise<void> {
-  const transport = createHttpsTransport(parseCredentials(await readKubeconfigText(adminKubeconfig)));
+  const authority = readLabAuthority(path.dirname(adminKubeconfig));
+  const transport = createHttpsTransport(parseCredentials(await readKubeconfigText(adminKubeconfig), authority));
   try {
     await noteTrust(createClient(transport));
   } finally {

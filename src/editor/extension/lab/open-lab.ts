@@ -1,4 +1,5 @@
 import { isAlive, lockHolder, realClock } from '../../../platform/real/index.ts';
+import { readLabAuthority } from '../../../tools/shared/index.ts';
 import { type LabSession, connectSession } from '../connection/session.ts';
 import { type ClusterProcess, type ClusterProcessOptions, startClusterProcess } from './cluster-process.ts';
 
@@ -77,7 +78,7 @@ export async function joinLab(places: LabPlaces): Promise<OpenLab | undefined> {
 /** Connects to the cluster of this process. Returns undefined if it does not answer or no longer uses the folder. */
 async function join({ dataDir, kubeconfigPath, onLog }: LabPlaces, pid: number): Promise<OpenLab | undefined> {
   try {
-    const session = await connectSession(kubeconfigPath, joinMsMax, onLog);
+    const session = await connectSession(kubeconfigPath, joinMsMax, onLog, readLabAuthority(dataDir));
     if ((await lockHolder(dataDir)) === pid) return { session, pid, owned: undefined };
     session.dispose();
   } catch {

@@ -1,8 +1,9 @@
-import { cp, mkdir, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, rm, rmdir } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { secondLabFolder } from '../../../tools/shared/index.ts';
 import type { Lesson } from '../../lessons/index.ts';
-import { inNamespace, readKubeconfigText } from '../connection/kubeconfig.ts';
+import { type LessonContextOptions, pinLessonContext } from './lesson-context.ts';
 import { makeLessonRepository } from './lesson-repository.ts';
 
 /**
@@ -29,16 +30,21 @@ export const terminalFolderOf = ({ repository }: Pick<Lesson, 'repository'>, fol
 
 /**
  * The value of KUBECONFIG in a lesson's terminal. Its first file names the lesson's namespace, and keeps what the learner
- * changes with `kubectl config` until the lesson starts over.
+ * changes with `kubectl config` until the lesson starts over. Each call leads its current context back to a lab.
  */
-export async function lessonKubeconfig(folder: string, namespace: string, labKubeconfig: string): Promise<string> {
-  const own = path.join(folder, `.kubeconfig-${namespace}`);
-  if (!existsSync(own)) await writeFile(own, inNamespace(await readKubeconfigText(labKubeconfig), namespace));
-  return [own, labKubeconfig, secondKubeconfigIn(folder)].join(path.delimiter); // kubectl skips files that are missing
+export async function lessonKubeconfig(
+  folder: string,
+  namespace: string,
+  labKubeconfig: string,
+  options: LessonContextOptions = {},
+): Promise<string> {
+  const files = [path.join(folder, `.kubeconfig-${namespace}`), labKubeconfig, secondKubeconfigIn(folder)] as const;
+  await pinLessonContext(files, namespace, options);
+  return files.join(path.delimiter); // kubectl skips files that are missing
 }
 
 /** Where the context of a lesson's second cluster is, if it has one. */
-export const secondKubeconfigIn = (folder: string): string => path.join(`${folder}.cluster`, 'context');
+export const secondKubeconfigIn = (folder: string): string => path.join(secondLabFolder(folder), 'context');
 
 /** Deletes everything in a folder except the folders that `model` also has. */
 async function empty(folder: string, model: string): Promise<void> {

@@ -6,6 +6,8 @@ import type { Lesson, LessonSummary } from '../../lessons/index.ts';
 import { ProtocolError } from '../../../formats/messages/index.ts';
 import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import type { TerminalPlace } from '../terminal/terminal-tab.ts';
+import { t } from '../ui/l10n.ts';
+import { showWarning } from '../ui/notifications.ts';
 import { saveUnlessMisread } from '../ui/user-text.ts';
 import { lessonKubeconfig, terminalFolderOf } from './lesson-files.ts';
 import type { LessonLibrary } from './lesson-library.ts';
@@ -30,10 +32,26 @@ export async function terminalPlaceOf(
   which: Pick<TerminalPlace, 'name' | 'role'> = { name: lesson.title },
 ): Promise<TerminalPlace> {
   const folder = await library.folderOf(lesson);
-  const { kubeconfigPath } = await cluster.start();
   const namespace = library.progressOf(lesson.id).isCleanedUp ? 'default' : lesson.namespace;
-  const kubeconfig = await lessonKubeconfig(folder, namespace, kubeconfigPath);
-  return { ...which, lesson: { id: lesson.id, folder }, folder: terminalFolderOf(lesson, folder), kubeconfig };
+  const pinContext = async (): Promise<string> => {
+    const { kubeconfigPath, credentials } = await cluster.start();
+    return lessonKubeconfig(folder, namespace, kubeconfigPath, {
+      credentials,
+      onSwitch: (from) =>
+        void showWarning(
+          t('The context “{0}” led to another cluster. The lesson’s terminal is back on the lab.', from),
+        ),
+      onDamage: (copy) => void showWarning(t('A damaged kubeconfig was replaced. A copy is in {0}', copy)),
+    });
+  };
+  const kubeconfig = await pinContext();
+  return {
+    ...which,
+    lesson: { id: lesson.id, folder },
+    folder: terminalFolderOf(lesson, folder),
+    kubeconfig,
+    pinContext,
+  };
 }
 
 /** Saves the learner's changes to the lesson's files, so that a command reads what the editor shows. */

@@ -1,5 +1,6 @@
-import { rm, writeFile } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import path from 'node:path';
+import { saveLabEntries } from '../../../tools/shared/index.ts';
 import { withName } from '../connection/kubeconfig.ts';
 import type { LabSession } from '../connection/session.ts';
 import { readFolderKubeconfig } from '../lab/cluster-process.ts';
@@ -40,7 +41,7 @@ export function createSecondCluster(name: string, { cliPath, folder, onLog }: Se
         () => undefined,
       );
       // With the rights of a folder that is never trusted, so that this cluster is no way around the folder's trust.
-      await writeFile(contextFile, withName(await readFolderKubeconfig(cliPath, dataDir, name), name), { mode: 0o600 });
+      await saveLabEntries(contextFile, withName(await readFolderKubeconfig(cliPath, dataDir, name), name), onLog);
     },
     async stop() {
       lab?.session.dispose();

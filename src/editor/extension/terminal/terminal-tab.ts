@@ -10,6 +10,8 @@ export interface TerminalPlace {
   readonly folder?: string;
   /** The value of KUBECONFIG there. Default: the lab's kubeconfig. */
   readonly kubeconfig?: string;
+  /** Leads a lesson's current context back to the lab. If it rejects, no command of a button may run. */
+  pinContext?(): Promise<unknown>;
   /** `second`: a lesson's other terminal. `program`: it belongs to one command. Undefined: the main terminal. */
   readonly role?: 'second' | 'program';
 }

@@ -1,17 +1,27 @@
 import { randomUUID } from 'node:crypto';
-import { rm } from 'node:fs/promises';
+import { readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { type Disposable, DisposableStore } from '../../../base/index.ts';
+import { type Disposable, DisposableStore, messageOf, withoutControls } from '../../../base/index.ts';
 import { readEtcdEndpoints, realClock } from '../../../platform/real/index.ts';
 import { platform } from '../../../platform/real/systems/index.ts';
+import {
+  contextCluster,
+  isLabServer,
+  mergeKubeconfigFiles,
+  parseKubeconfig,
+  readClusterServer,
+} from '../../../tools/shared/index.ts';
+import { readKubeconfigText } from '../connection/kubeconfig.ts';
+import type { LabSession } from '../connection/session.ts';
 import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import { findPlaces } from '../lab/window-lab.ts';
 import { readProxyVariables, readSettings } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
+import { showWarning } from '../ui/notifications.ts';
 import { reach } from '../welcome/walkthrough.ts';
-import { CommandQueue } from './command-queue.ts';
+import { CommandQueue, type QueuedCommand } from './command-queue.ts';
 import { createEditRequests, type EditRequests } from './edit-requests.ts';
 import { findProgram } from './find-program.ts';
 import { createTerminal } from './terminal-dock.ts';
@@ -77,10 +87,7 @@ export function createUserTerminal(
       isTransient: true,
       env: { ...env, ...readProxyVariables() },
       message: [
-        t(
-          'kubectl in this terminal talks to the Drydock cluster ({0}). Your own kubeconfig is untouched.',
-          session.credentials.server,
-        ),
+        await describeContext(place, session),
         t('docker uses the lab too, not your own Docker.'),
         t('`helm` and `drydock` are here as well.'),
       ].join(' '),
@@ -92,11 +99,22 @@ export function createUserTerminal(
       const { options, readyFile } = await start(place, plain);
       const terminal = await createTerminal(options);
       let unfollowed: string | undefined;
-      const queue: CommandQueue = new CommandQueue(({ text, runs }) => {
+      const send = ({ text, runs }: QueuedCommand): void => {
         terminal.sendText(text, runs);
         // Without shell integration, nothing tells when the command ends.
         unfollowed = terminal.shellIntegration === undefined ? text : undefined;
         if (unfollowed !== undefined) queueMicrotask(() => queue.onPrompt());
+      };
+      const queue: CommandQueue = new CommandQueue((command) => {
+        if (place.pinContext === undefined) return send(command);
+        // The context may have been switched while the command waited, and no guard sees this shell's requests.
+        place
+          .pinContext()
+          .then(() => send(command))
+          .catch((error: unknown) => {
+            void showWarning(messageOf(error));
+            queue.onPrompt();
+          });
       });
       // VS Code may first ask whether the user trusts the folder.
       const isOurs = Promise.resolve(terminal.processId).then(() => appears(readyFile));
@@ -118,6 +136,33 @@ export function createUserTerminal(
     },
     dispose: () => disposables.dispose(),
   };
+}
+
+/** Says which cluster kubectl uses at first. A lesson's terminal always opens on a lab. */
+async function describeContext(
+  { lesson, kubeconfig }: TerminalPlace,
+  { credentials, kubeconfigPath }: LabSession,
+): Promise<string> {
+  const read = async (file: string) => ({
+    path: file,
+    config: await readKubeconfigText(file)
+      .then(parseKubeconfig)
+      .catch(() => undefined),
+  });
+  const config = mergeKubeconfigFiles(
+    await Promise.all((kubeconfig ?? kubeconfigPath).split(path.delimiter).map(read)),
+    path,
+  );
+  const server = await readClusterServer({ read: readFile }, contextCluster(config));
+  if (lesson !== undefined || server.url === '' || isLabServer(server, [credentials.certificateAuthority]))
+    return t(
+      'kubectl in this terminal talks to the Drydock cluster ({0}). Your own kubeconfig is untouched.',
+      credentials.server,
+    );
+  return t(
+    'kubectl and helm now use “{0}”, which is not the lab. Go back with `kubectl config use-context drydock`.',
+    withoutControls(config['current-context']),
+  );
 }
 
 /** Lessons quote what the built-in programs print, and other versions have other commands and flags. */

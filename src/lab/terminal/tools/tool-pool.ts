@@ -4,7 +4,8 @@ import { createDeferred, messageOf } from '../../../base/index.ts';
 import type { FromTool } from '../../../formats/messages/index.ts';
 import { type Process, serveTool } from '../../../nodes/containers/index.ts';
 import type { TerminalContext } from '../context.ts';
-import type { WindowCall, WindowReply } from './window-calls.ts';
+import type { TerminalGuard } from './terminal-guard.ts';
+import type { GuardCall, GuardReply, GuardStart, WindowCall, WindowReply } from './window-calls.ts';
 
 /** How many tools one terminal runs at a time. Each has a thread of its own. */
 const runningMax = 12;
@@ -16,6 +17,8 @@ const quietWaitMs = 5000;
 
 /** Runs kubectl, docker, helm and etcdctl in worker threads, where they can't hold up the echo or Ctrl-C. */
 export class ToolPool {
+  /** Only an interactive terminal has one. */
+  guard: TerminalGuard | undefined;
   private readonly context: TerminalContext;
   private readonly idle: Worker[] = [];
   private readonly waiting = new Set<() => void>();
@@ -44,10 +47,13 @@ export class ToolPool {
       DRYDOCK_LANGUAGE: settings.language,
       DRYDOCK_ETCD_USER: isTrusted ? 'admin' : 'guest',
     };
+    if (this.guard !== undefined)
+      worker.postMessage({ type: 'authorities', authorities: this.guard.authorities() } satisfies GuardStart);
     const onCall = serveTool(process, { args, environment }, (message) => worker.postMessage(message));
-    const onMessage = (message: FromTool | WindowCall) => {
+    const onMessage = (message: FromTool | WindowCall | GuardCall) => {
       if (message.type === 'exit') exited.resolve(message.exitCode);
       else if (message.type === 'window') void this.askWindow(worker, message);
+      else if (message.type === 'guard') void this.askGuard(worker, process, message);
       else onCall(message);
     };
     const onError = (error: Error) => exited.reject(new Error(messageOf(error)));
@@ -69,6 +75,11 @@ export class ToolPool {
   private async askWindow(worker: Worker, { action }: WindowCall): Promise<void> {
     const outcome = (await this.context.window?.perform(action)) ?? { isDone: false };
     worker.postMessage({ type: 'window', outcome } satisfies WindowReply);
+  }
+
+  private async askGuard(worker: Worker, process: Process, { id, request }: GuardCall): Promise<void> {
+    const refusal = await this.guard?.refusalOf(process, request).catch(messageOf);
+    worker.postMessage({ type: 'guard', id, refusal } satisfies GuardReply);
   }
 
   private async takeSlot(process: Process): Promise<void> {

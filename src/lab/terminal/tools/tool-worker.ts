@@ -5,10 +5,15 @@ import { type DockerMachine, runDocker, runPodman } from '../../../tools/docker/
 import { runEtcdctl } from '../../../tools/etcdctl/index.ts';
 import { runHelm } from '../../../tools/helm/index.ts';
 import { runKubectl, runRestore, runSsh } from '../../../tools/kubectl/index.ts';
-import { createRemoteMachine, type RemoteMachine } from '../../../tools/shared/index.ts';
+import {
+  type ClusterGuard,
+  createRemoteMachine,
+  type ForeignRequest,
+  type RemoteMachine,
+} from '../../../tools/shared/index.ts';
 import { runWhy } from '../../../tools/why/index.ts';
 import { toolMachine } from './tool-machine.ts';
-import type { WindowCall, WindowReply } from './window-calls.ts';
+import type { GuardCall, GuardReply, GuardStart, WindowCall, WindowReply } from './window-calls.ts';
 
 /** The thread in which the terminal's tools run, one after the other. */
 const port = parentPort as MessagePort;
@@ -30,9 +35,14 @@ const tools: Readonly<Record<string, (machine: DockerMachine, args: readonly str
 
 let current: RemoteMachine | undefined;
 let onWindowReply: ((outcome: WindowOutcome) => void) | undefined;
-port.on('message', (message: ToTool | WindowReply) => {
+let guard: ClusterGuard | undefined;
+const guardCalls = new Map<number, (refusal: string | undefined) => void>();
+let lastGuardId = 0;
+port.on('message', (message: ToTool | WindowReply | GuardStart | GuardReply) => {
   if (message.type === 'start') void run(message.start);
   else if (message.type === 'window') onWindowReply?.(message.outcome);
+  else if (message.type === 'authorities') guard = { authorities: message.authorities, refusalOf: askGuard };
+  else if (message.type === 'guard') guardCalls.get(message.id)?.(message.refusal);
   else current?.receive(message);
 });
 
@@ -41,7 +51,8 @@ async function run(start: ToolStart): Promise<void> {
   const disposables = new DisposableStore();
   const remote: RemoteMachine = createRemoteMachine(start, (call) => current === remote && port.postMessage(call));
   current = remote;
-  const exitCode = (await ownValue(tools, name)?.(toolMachine(remote.parts, disposables), args)) ?? 127;
+  const machine = { ...toolMachine(remote.parts, disposables), ...(guard && { guard }) };
+  const exitCode = (await ownValue(tools, name)?.(machine, args)) ?? 127;
   current = undefined;
   disposables.dispose();
   port.postMessage({ type: 'exit', exitCode } satisfies FromTool);
@@ -52,4 +63,10 @@ function askWindow(action: WindowAction): Promise<boolean> {
     onWindowReply = (outcome) => ('error' in outcome ? reject(new Error(outcome.error)) : resolve(outcome.isDone));
     port.postMessage({ type: 'window', action } satisfies WindowCall);
   });
+}
+
+function askGuard(request: ForeignRequest): Promise<string | undefined> {
+  const id = ++lastGuardId;
+  port.postMessage({ type: 'guard', id, request } satisfies GuardCall);
+  return new Promise<string | undefined>((resolve) => guardCalls.set(id, resolve)).finally(() => guardCalls.delete(id));
 }

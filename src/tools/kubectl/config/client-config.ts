@@ -3,6 +3,7 @@ import { decodeBase64, decodeText } from '../../../base/index.ts';
 import { globalFlags, type GlobalValues } from '../command-line/global-flags.ts';
 import {
   isLabCluster,
+  isLabServer,
   labKubeconfig,
   type LoadedKubeconfig,
   loadKubeconfig,
@@ -22,6 +23,8 @@ export interface ClientConfig {
   readonly server: ServerAddress;
   /** True if the server is the API server of a lab. */
   readonly isLab?: boolean;
+  /** True if a flag has chosen the cluster. */
+  readonly isExplicit?: boolean;
   /** The context of --context, or else the current one. */
   readonly contextName?: string;
   readonly namespace: string;
@@ -94,7 +97,11 @@ export async function readClientConfig(machine: Machine, flags: GlobalValues): P
       ...(certificate === undefined ? {} : { clientCertificate: certificate }),
       ...(key === undefined ? {} : { clientKey: key }),
     },
-    isLab: url === cluster?.server && isLabCluster(clusterName ?? '', url),
+    isLab:
+      machine.guard === undefined
+        ? url === cluster?.server && isLabCluster(clusterName ?? '', url)
+        : isLabServer(server, machine.guard.authorities),
+    isExplicit: Boolean(flags.kubeconfig || flags.context || flags.cluster || flags.server),
     contextName,
     namespace: flags.namespace || context?.namespace || inCluster?.namespace || 'default',
     isNamespaceGiven: flags.namespace !== '',

@@ -10,13 +10,15 @@ import {
   noLabError,
 } from '../../shared/index.ts';
 import type { ClientConfig } from '../config/client-config.ts';
+import { guardedClient } from './guarded-client.ts';
 
 /** The HTTP client for the configured server. Without a server it dials nothing, and each request says why. */
 export function connectToServer(machine: Machine, config: ClientConfig): HttpClient {
   if (config.server.url === '') return createRejectingClient(noServerError(config));
   const keyProblem = clientKeyProblem(machine, config);
   if (keyProblem !== undefined) return createRejectingClient(new LabUnreachable(keyProblem));
-  const client = config.isLab === true ? connectToLab(machine, config.server) : machine.connect(config.server);
+  const direct = config.isLab === true ? connectToLab(machine, config.server) : machine.connect(config.server);
+  const client = machine.guard && !config.isLab ? guardedClient(direct, machine.guard, config) : direct;
   return config.tokenFile === undefined ? client : withFreshToken(machine, client, config.tokenFile);
 }
 

@@ -5,6 +5,8 @@ import { type ClusterEntry, emptyKubeconfig, type Kubeconfig, type UserEntry } f
 import { kubeconfigType } from './kubeconfig-type.ts';
 import { decodeUserText } from '../user-text.ts';
 
+type Paths = Pick<Files, 'join' | 'resolve' | 'isAbsolute'>;
+
 /** One file that makes up the configuration. */
 export interface KubeconfigFile {
   readonly path: string;
@@ -35,10 +37,14 @@ export async function loadKubeconfig(machine: Machine, explicit: string): Promis
   const paths = listed.length > 0 ? [...new Set(listed)] : [files.join(machine.homeFolder, '.kube', 'config')];
   const loaded: KubeconfigFile[] = [];
   for (const path of paths) loaded.push({ path, config: await readKubeconfig(machine, path) });
-  const there = loaded.flatMap(({ path, config }) =>
-    config === undefined ? [] : [withAbsolutePaths(config, path, files)],
+  return { files: loaded, isExplicit: false, merged: mergeKubeconfigFiles(loaded, files) };
+}
+
+/** The entries of all files, as in LoadedKubeconfig. */
+export function mergeKubeconfigFiles(files: readonly KubeconfigFile[], paths: Paths): Kubeconfig {
+  return merge(
+    files.flatMap(({ path, config }) => (config === undefined ? [] : [withAbsolutePaths(config, path, paths)])),
   );
-  return { files: loaded, isExplicit: false, merged: merge(there) };
 }
 
 /** The kubeconfig of the lab that the environment names, or '' if it names no lab. */
@@ -96,7 +102,7 @@ function merge(configs: readonly Kubeconfig[]): Kubeconfig {
 }
 
 /** Makes the file paths in a kubeconfig absolute. They are relative to its folder. */
-function withAbsolutePaths(config: Kubeconfig, path: string, files: Files): Kubeconfig {
+function withAbsolutePaths(config: Kubeconfig, path: string, files: Paths): Kubeconfig {
   const folder = files.join(files.resolve(path), '..');
   const absolute = (file: string) => (files.isAbsolute(file) ? file : files.join(folder, file));
   const fix = <T extends object>(entry: T | undefined, fields: readonly (keyof T & string)[]): T => {

@@ -37,6 +37,10 @@ vi.mock('vscode', () => {
         opened.push(terminal);
         return terminal;
       },
+      terminals: [],
+      tabGroups: { onDidChangeTabs: listen('tabs') },
+      showWarningMessage: async () => undefined,
+      onDidChangeActiveTerminal: listen('active'),
       onDidOpenTerminal: listen('open'),
       onDidCloseTerminal: listen('close'),
       onDidStartTerminalShellExecution: listen('start'),
@@ -56,9 +60,12 @@ async function setUp(setting: readonly [string, string] = ['terminal', 'system']
   settings.clear();
   settings.set('kubectl', 'builtin').set(...setting);
   opened.length = 0;
-  const session = { kubeconfigPath: path.join(root, 'package.json'), credentials: { server: '' } };
+  const session = {
+    kubeconfigPath: path.join(folder, 'kubeconfig'),
+    credentials: { server: 'https://127.0.0.1:1', certificateAuthority: 'CA' },
+  };
   const cluster = { start: async () => session, onDidChange: () => ({ dispose: () => undefined }) } as never;
-  const context = { extensionPath: root, globalStorageUri: { fsPath: folder } };
+  const context = { extensionPath: root, globalStorageUri: { fsPath: folder }, workspaceState: new Map() };
   const terminals = new Terminals(context as never, cluster, {} as never);
   onTestFinished(() => {
     terminals.dispose();
@@ -88,16 +95,29 @@ it('keeps a button’s command from the password prompt of the one before it, an
   const events: unknown[] = [];
   terminals.onCommand((event) => events.push(event));
   await terminals.run('docker login', place);
+  await expect.poll(typed).toEqual([['docker login']]);
   tell('start', 'docker login');
   void terminals.run('docker push', place);
   await new Promise((resolve) => setTimeout(resolve, 20));
   expect(typed()).toEqual([['docker login']]);
   tell('end', 'docker login', 1);
-  expect(typed()).toEqual([['docker login', 'docker push']]);
+  await expect.poll(typed).toEqual([['docker login', 'docker push']]);
   expect(events).toEqual([
     { type: 'started', command: 'docker login' },
     { type: 'ended', command: 'docker login', exitCode: 1 },
   ]);
+});
+
+it('goes back to the lab if the context was switched while a button’s command waited', async () => {
+  const { terminals, place, folder } = await setUp();
+  await terminals.run('sleep 9', place);
+  await expect.poll(typed).toEqual([['sleep 9']]);
+  void terminals.run('kubectl delete pod --all', place);
+  const own = path.join(folder, '.kubeconfig-gitops');
+  writeFileSync(own, readFileSync(own, 'utf8').replace('current-context: drydock', 'current-context: prod'));
+  tell('end', 'sleep 9', 0);
+  await expect.poll(typed).toEqual([['sleep 9', 'kubectl delete pod --all']]);
+  expect(readFileSync(own, 'utf8')).toContain('current-context: drydock');
 });
 
 it('takes another terminal while the learner’s own program runs, and starts a watch only once', async () => {
@@ -107,7 +127,7 @@ it('takes another terminal while the learner’s own program runs, and starts a 
   await terminals.run('kubectl get pods', place);
   const own = { ...place, name: 'kubectl proxy', role: 'program' } as const;
   await Promise.all([terminals.run('kubectl proxy', own), terminals.run('kubectl proxy', own)]);
-  expect(typed()).toEqual([[], ['kubectl get pods'], ['kubectl proxy']]);
+  await expect.poll(typed).toEqual([[], ['kubectl get pods'], ['kubectl proxy']]);
 });
 
 it.skipIf(process.platform === 'win32').each([

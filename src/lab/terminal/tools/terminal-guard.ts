@@ -1,0 +1,76 @@
+import { createTurns, decodeText, encodeText } from '../../../base/index.ts';
+import type { ShellPlace } from '../../../formats/messages/index.ts';
+import { baseName, type Process, type Terminal } from '../../../nodes/containers/index.ts';
+import { type ForeignRequest, readLabAuthority, secondLabFolder } from '../../../tools/shared/index.ts';
+import type { TerminalContext } from '../context.ts';
+
+/** Decides what the tools of an interactive terminal may send to another cluster than the lab. */
+export class TerminalGuard {
+  private readonly context: Pick<TerminalContext, 'settings' | 'texts'>;
+  private readonly terminal: Terminal;
+  private readonly lesson: () => ShellPlace['lesson'];
+  /** The tools of a pipeline must not ask at the same time. */
+  private readonly mutex = createTurns();
+  /** The answers for the current command line, by server. */
+  private readonly answers = new Map<string, boolean>();
+  /** Set while a lesson's command runs: the process groups that are not part of it. */
+  private earlierJobs: ReadonlySet<number> | undefined;
+
+  constructor(context: TerminalGuard['context'], terminal: Terminal, lesson: TerminalGuard['lesson']) {
+    this.context = context;
+    this.terminal = terminal;
+    this.lesson = lesson;
+  }
+
+  /** The CAs of the lab and of the lesson's second lab. They are read each time, because a reset makes new ones. */
+  authorities(): readonly string[] {
+    const lesson = this.lesson();
+    const folders = [this.context.settings.labFolder, ...(lesson ? [secondLabFolder(lesson.folder)] : [])];
+    return folders.flatMap((folder) => readLabAuthority(folder) ?? []);
+  }
+
+  /** The next command line comes from a lesson's Run button. The jobs that run already are not part of it. */
+  expectLessonCommand(jobs: readonly Process[]): void {
+    this.earlierJobs = new Set(jobs.map(({ group }) => group));
+  }
+
+  /** A command line has ended. */
+  endCommand(): void {
+    this.earlierJobs = undefined;
+    this.answers.clear();
+  }
+
+  /** Why a process must not send a request. Undefined: it may. Rejects if the process is killed while it asks. */
+  async refusalOf(process: Process, request: ForeignRequest): Promise<string | undefined> {
+    const { texts } = this.context;
+    const { context, url, isWrite, isExplicit } = request;
+    if (this.earlierJobs?.has(process.group) === false) return texts.lessonOnlyInLab(context);
+    if (!isWrite || isExplicit || (this.lesson() === undefined && isInScript(process))) return undefined;
+    if (process.group !== this.terminal.foregroundGroup) return texts.cannotAsk(context);
+    return this.mutex(async () => {
+      if (!this.answers.has(url) && process.exitCode === undefined)
+        this.answers.set(url, await this.ask(process, texts.confirmWrite(context, url)));
+      return this.answers.get(url) === true ? undefined : texts.writeDeclined;
+    });
+  }
+
+  /** Uses the terminal itself, because the standard streams may be a manifest or a file. */
+  private async ask(process: Process, question: string): Promise<boolean> {
+    const { terminal } = this;
+    const { mode } = terminal;
+    terminal.mode = 'canonical';
+    void terminal.write(encodeText(`\x1b[1;31m${question}\x1b[0m [y/N] `));
+    const { chunk, cancel } = terminal.read();
+    const answer = await process.block(chunk, cancel);
+    terminal.mode = mode;
+    // A Korean keyboard has ㅛ on the key of y.
+    return answer !== undefined && /^(?:y|yes|ㅛ)$/i.test(decodeText(answer).trim());
+  }
+}
+
+/** True below a shell that runs a file. The command of `sh -c` counts as typed. */
+function isInScript({ parent }: Process): boolean {
+  if (parent === undefined) return false;
+  const [name = '', ...args] = parent.args;
+  return (/^(?:ba)?sh$/.test(baseName(name)) && args.length > 0 && args[0] !== '-c') || isInScript(parent);
+}

@@ -1,0 +1,111 @@
+import { once } from 'node:events';
+import fs from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, beforeEach, describe, expect, it } from 'vitest';
+import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
+import { buildProgram, sharedCacheFolder, startCluster } from '../../tools/kubectl/cluster.ts';
+
+let requests: string[] = [];
+const production = createServer((request, response) => {
+  requests.push(`${request.method} ${request.url}`);
+  response.end('{}');
+}).listen(0, '127.0.0.1');
+await once(production, 'listening');
+const server = `http://127.0.0.1:${(production.address() as AddressInfo).port}`;
+
+const program = await buildProgram();
+const folder = fs.realpathSync(fs.mkdtempSync(path.join(tmpdir(), 'drydock-other-')));
+const labFolder = path.join(folder, 'lab');
+const cluster = await startCluster(program, folder, ['--data-dir', labFolder, '--nodes', '1']);
+const place = { workspaceFolders: [folder], kubeconfig: cluster.kubeconfig };
+const terminal = new TerminalProcess(
+  program.cliPath,
+  { settings: { labFolder, ownFolder: path.join(folder, 'own'), language: 'en' }, place, isTrusted: true },
+  { PATH: '', HOME: folder, XDG_CACHE_HOME: sharedCacheFolder },
+);
+await terminal.next('prompt');
+await terminal.run(
+  `kubectl config set-cluster prod --server=${server}; kubectl config set-context prod --cluster=prod; kubectl config use-context prod`,
+);
+const switched = fs.readFileSync(cluster.kubeconfig);
+
+beforeEach(() => {
+  requests = [];
+  fs.writeFileSync(cluster.kubeconfig, switched);
+});
+afterAll(async () => {
+  await Promise.all([terminal.close(), cluster.stop()]);
+  production.close();
+  await program.remove();
+  fs.rmSync(folder, { recursive: true, maxRetries: 3 });
+});
+
+const remove = 'kubectl delete --raw /a';
+
+/** Types a command, and answers each question. Resolves with the number of questions. */
+async function type(command: string, answer = '\r'): Promise<number> {
+  let questions = 0;
+  const onOutput = ({ text }: { text: string }) => text.includes('[y/N]') && ++questions && terminal.type(answer);
+  terminal.on('output', onOutput).type(`${command}\r`);
+  await terminal.next('ended');
+  terminal.off('output', onOutput);
+  return questions;
+}
+
+describe('outside lessons', () => {
+  it.each([
+    [remove, '\r', 1, []],
+    [remove, '\x03', 1, []],
+    [`${remove}; ${remove}`, 'y\r', 1, ['DELETE /a', 'DELETE /a']],
+    ['echo y | kubectl create --raw /a -f - &> /dev/null', 'n\r', 1, []],
+    ['echo /a /b | xargs -n1 -P2 kubectl delete --raw', 'n\r', 1, []],
+    [`(${remove})`, 'n\r', 1, []],
+    [`${remove} & wait`, '', 0, []],
+    ['kubectl get --raw /a', '', 0, ['GET /a']],
+    [`${remove} --context prod`, '', 0, ['DELETE /a']],
+    [`${remove} --kubeconfig ~/.kube/config`, '', 0, ['DELETE /a']],
+  ])('%s, answered with %j', async (command, answer, questions, sent) => {
+    expect([await type(command, answer), requests]).toEqual([questions, sent]);
+  });
+
+  it.each(['', '#!/bin/sh', '#!/usr/bin/env bash'])('a script that starts with "%s" does not ask', async (line) => {
+    fs.writeFileSync(path.join(folder, 'a.sh'), `${line}\n${remove}\n`, { mode: 0o755 });
+    expect([await type('./a.sh'), requests]).toEqual([0, ['DELETE /a']]);
+  });
+
+  it('ssh and restore use the lab', async () => {
+    expect(await terminal.run('ssh node-1 hostname')).toBe('node-1\n');
+    await type('drydock restore --revision 2 --dry-run');
+    expect(requests).toEqual([]);
+  });
+
+  it('knows the lab by its CA under any name, and shows only another cluster in the prompt', async () => {
+    const renamed = switched.toString().replaceAll(': drydock', ': mine').replaceAll(': prod', ': drydock');
+    fs.writeFileSync(cluster.kubeconfig, renamed);
+    expect(await type(remove)).toBe(1);
+    await terminal.shows('[not the lab: drydock]');
+    expect(await type(`kubectl config use-context mine; ${remove}`)).toBe(0);
+    expect(await terminal.run('echo "$DRYDOCK_CLUSTER"')).toBe('\n');
+  });
+});
+
+describe('in a lesson', () => {
+  beforeEach(() => terminal.send({ type: 'enter', place: { ...place, lesson: { id: 'a', folder } } }));
+
+  it.each([remove, 'kubectl get pods --context prod', 'helm uninstall a'])('Run sends nothing: %s', async (command) => {
+    expect(await terminal.run(command)).toContain("A lesson's commands run only in the lab");
+    expect(requests).toEqual([]);
+  });
+
+  it('a script asks', async () => {
+    expect([await type(`echo '${remove}' > b.sh; bash b.sh`), requests]).toEqual([1, []]);
+  });
+
+  it('Run takes back an exported KUBECONFIG', async () => {
+    await type('cp $KUBECONFIG /tmp/prod; kubectl config use-context drydock; export KUBECONFIG=/tmp/prod');
+    expect(await terminal.run('kubectl get nodes -o name')).toBe('node/node-1\n');
+  });
+});
