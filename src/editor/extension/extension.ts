@@ -9,6 +9,7 @@ import type { LessonEntry } from './lessons/lesson-tree.ts';
 import type { DrydockApi, Main } from './main.ts';
 import { looksLikeManifest } from './manifests/looks-like-manifest.ts';
 import { isFailedKubectl, offeredKey } from './terminal/failed-kubectl.ts';
+import { panelTerminalKey } from './terminal/panel-key.ts';
 import type { TreeEntry } from './tree/tree-entry.ts';
 import { welcomedKey } from './welcome/welcomed-key.ts';
 
@@ -132,6 +133,7 @@ export function activate(context: vscode.ExtensionContext): DrydockApi {
     if (vscode.workspace.textDocuments.some(isYaml)) load().startLanguage();
     look(vscode.window.activeTextEditor);
     if (context.workspaceState.get(ownLayoutKey) !== undefined) load(); // it gives the layout back after the lesson
+    if (context.workspaceState.get(panelTerminalKey) !== undefined) void load().terminal.restore();
     if (autoStart() === 'always') load().autoStart();
     if (context.globalState.get(welcomedKey) === true)
       void vscode.commands.executeCommand('setContext', welcomedKey, true);

@@ -23,6 +23,9 @@ const focusCommands: Readonly<Record<number, string>> = {
 const run = (command: string, ...args: readonly unknown[]) => vscode.commands.executeCommand(command, ...args);
 const terminalTabs = () => vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs).filter(isTerminalTab);
 
+/** True for a terminal that stands beside a lesson. */
+export const isDocked = (terminal: vscode.Terminal): boolean => docked.has(terminal);
+
 /** Lets the window's layout decide where terminals open, until the result is disposed. */
 export function dockTerminalsIn(room: WithRoom): Disposable {
   withRoom = room;

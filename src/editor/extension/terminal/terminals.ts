@@ -1,12 +1,13 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { createTurns, type Disposable, DisposableStore, Emitter, type Listen } from '../../../base/index.ts';
+import { createTurns, type Disposable, DisposableStore, Emitter, type Listen, messageOf } from '../../../base/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import { readSettings } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
 import type { QueuedCommand } from './command-queue.ts';
 import { createLabTerminals, type LabTerminals } from './lab-terminals.ts';
+import { createPanelMemory, type PanelMemory } from './panel-memory.ts';
 import { quoteCommand, syntaxOf } from './quote-command.ts';
 import { dockTerminal } from './terminal-dock.ts';
 import { type CommandEvent, type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
@@ -27,6 +28,8 @@ export class Terminals implements Disposable {
   readonly onOwnCommand: Listen<string> = this.ownCommands.event;
   private readonly lab: LabTerminals;
   private readonly system: UserTerminal;
+  private readonly panel: PanelMemory;
+  private readonly log: vscode.LogOutputChannel;
   /** Two quick clicks must not open two terminals. */
   private readonly mutex = createTurns();
   /** The options that profiles have handed to VS Code. */
@@ -52,6 +55,13 @@ export class Terminals implements Disposable {
         openConsole: (args, folder, kubeconfig) => this.openConsole(args, folder, kubeconfig),
       }),
     );
+    this.log = log;
+    this.panel = this.disposables.add(
+      createPanelMemory(context.workspaceState, (terminal) => {
+        if (!this.profileOptions.has(terminal.creationOptions)) return tabOf(terminal)?.kind;
+        return 'pty' in terminal.creationOptions ? 'lab' : 'system';
+      }),
+    );
     for (const listener of [
       // VS Code does not wait for a profile's terminal, and so gives the focus to the one before it.
       window.onDidOpenTerminal((terminal) => this.profileOptions.has(terminal.creationOptions) && terminal.show()),
@@ -75,6 +85,13 @@ export class Terminals implements Disposable {
   /** Shows a terminal at a place. Opens a new one if there is none, or if the user runs a program in it. */
   async open(place: TerminalPlace = workspacePlace): Promise<vscode.Terminal> {
     return (await this.acquire(place, ({ queue }) => !queue.isTaken)).terminal;
+  }
+
+  /** Brings back the terminal that was in the panel before a reload. Never rejects. */
+  restore(): Promise<void> {
+    const open = (kind: TerminalTab['kind']) =>
+      this.mutex(async () => (this.tabs[0] ?? this.add(await this[kind].open(workspacePlace))).terminal);
+    return this.panel.restore(open).catch((error: unknown) => this.log.error(messageOf(error)));
   }
 
   /** Like `open`, but warns if kubectl there may use another cluster. */
