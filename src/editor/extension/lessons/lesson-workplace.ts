@@ -37,10 +37,7 @@ export async function terminalPlaceOf(
     const { kubeconfigPath, credentials } = await cluster.start();
     return lessonKubeconfig(folder, namespace, kubeconfigPath, {
       credentials,
-      onSwitch: (from) =>
-        void showWarning(
-          t('The context “{0}” led to another cluster. The lesson’s terminal is back on the lab.', from),
-        ),
+      onSwitch: (from) => void showWarning(t('Switched back to the lab: “{0}” is another cluster.', from)),
       onDamage: (copy) => void showWarning(t('A damaged kubeconfig was replaced. A copy is in {0}', copy)),
     });
   };

@@ -1,12 +1,21 @@
+import { readFileSync } from 'node:fs';
 import { createTurns, decodeText, encodeText } from '../../../base/index.ts';
+import { decodeTextFile } from '../../../formats/index.ts';
 import type { ShellPlace } from '../../../formats/messages/index.ts';
 import { baseName, type Process, type Terminal } from '../../../nodes/containers/index.ts';
-import { type ForeignRequest, readLabAuthority, secondLabFolder } from '../../../tools/shared/index.ts';
+import {
+  clusterServer,
+  type ForeignRequest,
+  isLabCluster,
+  parseKubeconfig,
+  readLabAuthority,
+  secondLabFolder,
+} from '../../../tools/shared/index.ts';
 import type { TerminalContext } from '../context.ts';
 
 /** Decides what the tools of an interactive terminal may send to another cluster than the lab. */
 export class TerminalGuard {
-  private readonly context: Pick<TerminalContext, 'settings' | 'texts'>;
+  private readonly context: Pick<TerminalContext, 'settings' | 'texts' | 'kubeconfig'>;
   private readonly terminal: Terminal;
   private readonly lesson: () => ShellPlace['lesson'];
   /** The tools of a pipeline must not ask at the same time. */
@@ -25,8 +34,8 @@ export class TerminalGuard {
   /** The CAs of the lab and of the lesson's second lab. They are read each time, because a reset makes new ones. */
   authorities(): readonly string[] {
     const lesson = this.lesson();
-    const folders = [this.context.settings.labFolder, ...(lesson ? [secondLabFolder(lesson.folder)] : [])];
-    return folders.flatMap((folder) => readLabAuthority(folder) ?? []);
+    const own = readLabAuthority(this.context.settings.labFolder) ?? writtenAuthority(this.context.kubeconfig);
+    return [own, lesson && readLabAuthority(secondLabFolder(lesson.folder))].filter((pem) => pem !== undefined);
   }
 
   /** The next command line comes from a lesson's Run button. The jobs that run already are not part of it. */
@@ -65,6 +74,17 @@ export class TerminalGuard {
     terminal.mode = mode;
     // A Korean keyboard has ㅛ on the key of y.
     return answer !== undefined && /^(?:y|yes|ㅛ)$/i.test(decodeText(answer).trim());
+  }
+}
+
+/** For `drydock shell` with DRYDOCK_KUBECONFIG alone, where the lab's folder is unknown. */
+function writtenAuthority(file: string): string | undefined {
+  try {
+    const { clusters } = parseKubeconfig(decodeTextFile(readFileSync(file), file));
+    const lab = clusters.find(({ name, cluster }) => isLabCluster(name, cluster.server ?? ''));
+    return lab && clusterServer(lab.cluster).certificateAuthority;
+  } catch {
+    return undefined; // no lab has written it
   }
 }
 
