@@ -198,6 +198,13 @@ export interface ForkSpec {
 
 export interface ChildProcess {
   readonly pid: number;
+  /** The entry file's path without links, as stack traces show it. */
+  readonly entryPath: string;
+  /**
+   * Takes all memory that the process uses now, except `heapBytes`, as the runtime's own share. Call it while the process
+   * waits for its program. Returns a function for the bytes that count against the limit, where the system can tell.
+   */
+  measureRuntime(heapBytes: number): () => number | undefined;
   readonly stdin: ByteWriter;
   readonly stdout: ByteReader;
   readonly stderr: ByteReader;

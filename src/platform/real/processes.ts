@@ -12,12 +12,16 @@ import type { System } from './systems/operating-system.ts';
 
 /** How often the memory use of programs is measured, in ms. */
 const memoryPeriodMs = 200;
-/** Memory that Node.js itself uses, including its code, in bytes. */
-const nodeBytes = 64 * 1024 * 1024;
+/** What Node.js may use by itself in a process whose share is not measured, in bytes. */
+const runtimeBytesDefault = 64 * 1024 * 1024;
+/** Room for garbage, in bytes. In a real container, V8 sees the limit and collects earlier. */
+const garbageBytes = 16 * 1024 * 1024;
 
 interface Running {
   readonly child: NodeChild;
   readonly memoryBytesMax: number;
+  /** What Node.js or Electron uses by itself. Undefined until it is measured. */
+  runtimeBytes?: number;
   isOutOfMemory: boolean;
 }
 
@@ -42,7 +46,8 @@ export function createProcesses(system: System, electron: string | undefined = o
   };
   const watchMemory = () => {
     for (const [processId, program] of running) {
-      if ((system.memoryBytes(processId) ?? 0) <= program.memoryBytesMax + nodeBytes) continue;
+      const bytesMax = program.memoryBytesMax + (program.runtimeBytes ?? runtimeBytesDefault) + garbageBytes;
+      if ((system.memoryBytes(processId) ?? 0) <= bytesMax) continue;
       program.isOutOfMemory = true;
       program.child.kill('SIGKILL');
     }
@@ -85,6 +90,8 @@ export function createProcesses(system: System, electron: string | undefined = o
     }
     return {
       pid: child.pid ?? 0,
+      entryPath,
+      measureRuntime: (heapBytes) => measureRuntime(system, program, heapBytes),
       stdin: toByteWriter(child.stdin as Writable),
       stdout: toByteReader(child.stdout as Readable),
       stderr: toByteReader(child.stderr as Readable),
@@ -118,4 +125,14 @@ export function createProcesses(system: System, electron: string | undefined = o
       return { usedBytes: heapBytes + bufferBytes, bytesMax };
     },
   };
+}
+
+function measureRuntime(system: System, program: Running, heapBytes: number): () => number | undefined {
+  const bytesAbove = (baseBytes: number): number | undefined => {
+    const bytes = system.memoryBytes(program.child.pid ?? 0);
+    return bytes === undefined ? undefined : Math.max(0, bytes - baseBytes);
+  };
+  const runtimeBytes = bytesAbove(heapBytes) ?? runtimeBytesDefault;
+  program.runtimeBytes = runtimeBytes;
+  return () => bytesAbove(runtimeBytes);
 }

@@ -1,3 +1,4 @@
+import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createBytePipe } from '../../../src/base/index.ts';
 import type { ContainerTrust } from '../../../src/nodes/containers/index.ts';
@@ -33,6 +34,29 @@ describe('Node.js in a container', () => {
     );
     await lab.runtime.stopContainer(kubia.id, 5000);
     expect(lab.runtime.containerStatus(kubia.id)).toMatchObject({ state: 'exited', exitCode: 143, reason: 'Error' });
+  });
+
+  it('is not charged for the memory that the runtime needs by itself, however much that is', async () => {
+    const preloadPath = `${preload.preloadPath}.heavy.cjs`;
+    const ballast = 'globalThis.ballast = new Uint8Array(new SharedArrayBuffer(100 * 2 ** 20)).fill(1);';
+    writeFileSync(preloadPath, ballast + readFileSync(preload.preloadPath, 'utf8'));
+    const lab = createLab({ processFiles: { ...preload, preloadPath } });
+    const script = `const held = Buffer.alloc(20 * 2 ** 20, 1);
+      setInterval(() => {
+        const used = fs.readFileSync('/sys/fs/cgroup/memory.current', 'utf8') / 2 ** 20;
+        if (used > 20) process.exit(console.log(held[0], used < 50));
+      }, 300)`;
+    const run = await lab.run({ image: 'node', command: ['node', '-e', script], memoryLimitBytes: 64 * 2 ** 20 });
+    expect([await lab.exit(run.id), await lab.log(run.id)]).toEqual([0, '1 true\n']);
+  });
+
+  it('shows no path of the computer in a stack trace', async () => {
+    const lab = createLab({ processFiles: preload });
+    const mounts = [filesMount('/app', { 'a.js': "require('fs').readFileSync('/none')" })];
+    const run = await lab.run({ image: 'node', command: ['node', '/app/a.js'], mounts });
+    await lab.exit(run.id);
+    const files = (await lab.log(run.id)).match(/(?<=^|[\s(])[^\s(]+?(?=(?::\d+)+\)?$)/gm);
+    expect(files?.filter((file) => !file.startsWith('node:'))).toEqual(['/app/a.js']);
   });
 
   it('is refused while the nodes of the lab run 64 programs together, and starts when one has ended', async () => {

@@ -1,5 +1,4 @@
-import { pathToFileURL } from 'node:url';
-import { type ByteReader, decodeText, encodeHex, encodeText } from '../../../base/index.ts';
+import { type ByteReader, decodeText, encodeHex } from '../../../base/index.ts';
 import type {
   ChildProcess,
   Confinement,
@@ -16,6 +15,7 @@ import { refuseUntrusted } from '../process/trust.ts';
 import type { Calls, FileCalls } from './call-frames.ts';
 import { serveFiles } from './call-server.ts';
 import { createFileCalls } from './file-calls.ts';
+import { hideHostPaths } from './hide-host-paths.ts';
 import { NodeChildren } from './node-children.ts';
 import { type ChildMessage, type HostMessage, parseChildMessage } from './node-messages.ts';
 import { NodeNetwork } from './node-network.ts';
@@ -61,7 +61,7 @@ export interface ChildSpec {
   /** The program starts when this has resolved. */
   readonly filled?: Promise<unknown>;
   readonly needsStackSwitching?: boolean;
-  /** Memory that the process needs by itself. It does not count against the container's limit. */
+  /** Memory that the process needs by itself. It does not count against the container's limit. Default: measured. */
   readonly ownBytes?: number;
   /** Undefined: the lab's own Node.js. */
   chooseNode(): Promise<NodeBinary | undefined>;
@@ -88,6 +88,9 @@ export class ChildRun {
   private readonly network: NodeNetwork;
   private readonly children: NodeChildren;
   private child: ChildProcess | undefined;
+  private onLoaded: ((heapBytes: number) => void) | undefined;
+  /** The memory that counts against the limit. Without a figure, the program's own report counts. */
+  private chargedBytes: (() => number | undefined) | undefined;
   private isOutOfMemory = false;
   /** Node.js prints this text before it aborts. A program may print it too, so it counts only after an abort. */
   private saidOutOfMemory = false;
@@ -140,7 +143,8 @@ export class ChildRun {
       memoryBytesMax: processBytesMax,
       onMessage: (value) => {
         const message = parseChildMessage(value);
-        if (message?.type === 'usage') onUsage(message);
+        if (message?.type === 'usage')
+          onUsage({ ...message, memoryBytes: this.chargedBytes?.() ?? message.memoryBytes });
         else if (message !== undefined) this.receive(message);
       },
     });
@@ -158,8 +162,9 @@ export class ChildRun {
       ...spec.calls(fileCalls),
       ...this.children.calls(fileCalls),
     });
-    const output = Promise.all([this.pump(child.stdout, 1, codeFolder), this.pump(child.stderr, 2, codeFolder)]);
-    await process.block(Promise.resolve(spec.filled)); // Node.js starts at the same time
+    const hide = hideHostPaths(codeFolder, child.entryPath);
+    const output = Promise.all([this.pump(child.stdout, 1, hide), this.pump(child.stderr, 2, hide)]);
+    await process.block(Promise.all([spec.filled, spec.ownBytes ?? this.measureRuntime(child)]));
     const zone = localZoneOf(process);
     this.send({
       type: 'start',
@@ -183,6 +188,15 @@ export class ChildRun {
     });
     const [exit] = await process.block(Promise.all([child.exited, output]));
     return this.exitCode(exit);
+  }
+
+  /** Measures before the program starts, so that nothing that it allocates is taken for the runtime's. */
+  private async measureRuntime(child: ChildProcess): Promise<void> {
+    const loaded = new Promise<number>((resolve) => {
+      this.onLoaded = resolve;
+    });
+    const heapBytes = await Promise.race([loaded, child.exited]);
+    if (typeof heapBytes === 'number') this.chargedBytes = child.measureRuntime(heapBytes);
   }
 
   private exitCode(exit: ProcessExit): number {
@@ -225,15 +239,15 @@ export class ChildRun {
     child.stdin.end();
   }
 
-  /** Copies output to the container. Replaces the machine's private folder by the container's path. */
-  private async pump(reader: ByteReader, descriptor: 1 | 2, folder: string): Promise<void> {
+  /** Copies output to the container. `hide` replaces the machine's paths. */
+  private async pump(reader: ByteReader, descriptor: 1 | 2, hide: (chunk: Uint8Array) => Uint8Array): Promise<void> {
     try {
       for (let chunk = await reader.read(); chunk !== undefined; chunk = await reader.read()) {
         if (descriptor === 2 && !this.saidOutOfMemory)
           this.saidOutOfMemory = decodeText(chunk).includes('JavaScript heap out of memory');
         // A parent that reads the output may count its bytes.
         const isForParent = this.process.file(descriptor) instanceof SocketEnd;
-        await this.process.write(descriptor, isForParent ? chunk : hideFolder(chunk, folder));
+        await this.process.write(descriptor, isForParent ? chunk : hide(chunk));
         this.children.countPrinted(chunk.length);
       }
     } catch {
@@ -244,6 +258,9 @@ export class ChildRun {
 
   private receive(message: ChildMessage): void {
     switch (message.type) {
+      case 'loaded':
+        this.onLoaded?.(message.heapBytes);
+        return;
       case 'ready':
         if (!message.isConfined) this.files.onUnconfined?.();
         return;
@@ -266,12 +283,4 @@ export class ChildRun {
         this.network.receive(message);
     }
   }
-}
-
-function hideFolder(chunk: Uint8Array, folder: string): Uint8Array {
-  const text = decodeText(chunk);
-  const url = pathToFileURL(folder).href;
-  return text.includes(folder) || text.includes(url)
-    ? encodeText(text.replaceAll(url, 'file://').replaceAll(folder, ''))
-    : chunk;
 }

@@ -57,10 +57,12 @@ export interface StartMessage {
 
 /** The fields of each message from a child. Both the check and the type come from here, so none goes unchecked. */
 const fields = {
+  /** Node.js has started, and waits for the program. */
+  loaded: { heapBytes: 'number' },
   /** isConfined: Node.js keeps the program inside its folder. */
   ready: { isConfined: 'boolean' },
   outOfMemory: {},
-  /** How many processors were busy since the last report, and the size of the process. */
+  /** How many processors were busy since the last report, and the program's memory. */
   usage: { cores: 'number', memoryBytes: 'number' },
   /** Says if the program handles a signal. */
   handles: { name: 'string', isHandled: 'boolean' },

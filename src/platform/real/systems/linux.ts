@@ -53,8 +53,8 @@ export const linux: System = {
 
   memoryBytes(processId) {
     try {
-      const resident = readFileSync(`/proc/${processId}/statm`, 'latin1').split(' ')[1];
-      return Number(resident) * pageBytes;
+      const [, resident, shared] = readFileSync(`/proc/${processId}/statm`, 'latin1').split(' ');
+      return (Number(resident) - Number(shared)) * pageBytes;
     } catch {
       return undefined; // the process has just ended
     }

@@ -19,7 +19,10 @@ export interface System {
   readonly socketPrefix: string | undefined;
   /** Replaces the list of child processes that are killed when this process ends, for any reason. */
   killWithThis(processIds: readonly number[]): void;
-  /** The memory that a process uses, in bytes. Returns undefined if measuring it is too slow on this system. */
+  /**
+   * The memory that a process uses, in bytes, without the executable's pages that all such processes share. Returns
+   * undefined if measuring it is too slow on this system.
+   */
   memoryBytes(processId: number): number | undefined;
   /**
    * The address for a server that only programs of this machine can reach. A name has less than 30 letters, because the

@@ -9,6 +9,7 @@ import { call, fileError } from './fs/call-runtime.ts';
 import { bytesOf } from './fs/fs-values.ts';
 import { Pipe } from './pipe.ts';
 import { inContainer, place } from './place.ts';
+import { withSlashes } from './container-path.ts';
 
 /** What Node.js has made of the arguments of spawn(), exec() and fork(). */
 interface Options {
@@ -109,7 +110,10 @@ function start({ file, args, envPairs, cwd, stdio, detached }: Options) {
 
 /** A path that was made from `__dirname` begins with a folder of the machine, which the container does not have. */
 function withoutCodeFolder(text: string): string {
-  const [before = '', ...paths] = String(text).split(place.codeFolder);
+  const [before = '', ...paths] = String(text)
+    .split(withSlashes(place.codeFolder))
+    .join(place.codeFolder)
+    .split(place.codeFolder);
   return before + paths.map((rest) => inContainer(place.codeFolder + rest)).join('');
 }
 

@@ -4,7 +4,7 @@ import path from 'node:path';
 import urls from 'node:url';
 import { isPlatformPackage } from '../platform-packages.ts';
 import { treeFunctions } from './fs/tree-functions.ts';
-import { inCodeFolder, isInCodeFolder } from './place.ts';
+import { inCodeFolder, isInCodeFolder, place } from './place.ts';
 import { nativeAddonError } from './unsupported.ts';
 
 interface HiddenModule {
@@ -27,7 +27,7 @@ export function findModulesInContainer(): void {
     if (path.isAbsolute(request)) return findPath(inCodeFolder(request), given, ...more) || findUncopied(request);
     const isRelative = request.startsWith('.');
     const folders = [...(given ?? []), ...(isRelative ? [] : shared)].map((folder) =>
-      isInCodeFolder(folder) ? folder : inCodeFolder(folder),
+      folder.startsWith(place.codeFolder) ? folder : inCodeFolder(folder),
     );
     const found = findPath(request, folders, ...more);
     if (!found && !isRelative && isPlatformPackage(request)) throw nativeAddonError(request, 'MODULE_NOT_FOUND');
@@ -39,8 +39,8 @@ export function findModulesInContainer(): void {
 let hasImportHook = false;
 
 /**
- * Makes import('/app/a.js') work, from Node.js 22.15 on. This slows down every require(), so call it only when the
- * program has started, or if it may need it earlier.
+ * Makes import('/app/a.js') work, and on Windows gives POSIX's `path`, from Node.js 22.15 on. This slows down every
+ * require(), so call it only when the program has started, or if it may need it earlier.
  */
 export function findAbsoluteImports(): void {
   if (hasImportHook) return;
@@ -48,6 +48,7 @@ export function findAbsoluteImports(): void {
   Module.registerHooks?.({
     resolve(specifier, { importAttributes }, next) {
       const isImport = importAttributes !== undefined;
+      if (isImport && path.sep !== '/' && /^(?:node:)?path$/.test(specifier)) return next('node:path/posix');
       if (!isImport || !/^(?:\/|file:)/.test(specifier) || isInCodeFolder(specifier)) return next(specifier);
       const url = new URL(specifier, 'file:///');
       return next(pathToFileURL(inCodeFolder(url)).href + url.search);

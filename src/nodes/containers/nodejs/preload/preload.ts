@@ -8,15 +8,18 @@ import { collectGarbageAtExit } from '../../../../platform/real/garbage/index.ts
 import { enterContainer, onStart } from './enter-container.ts';
 import { findModulesInContainer } from './find-modules.ts';
 import { limitMemory } from './limit-memory.ts';
-import { reportUsage } from './report-usage.ts';
+import { reportLoaded, reportUsage } from './report-usage.ts';
 import { runProgram } from './run-program.ts';
+import { showLinux } from './show-linux.ts';
 
+const usedBytes = reportLoaded();
 onStart((message) => {
   enterContainer(message);
   limitMemory(message.memoryBytesMax);
   collectGarbageAtExit();
-  reportUsage();
+  reportUsage(usedBytes);
   findModulesInContainer();
+  showLinux();
   syncBuiltinESMExports();
   runProgram(message);
 });

@@ -40,7 +40,7 @@ export function patchProcess(message: StartMessage): void {
   for (const [name, value] of Object.entries(ids))
     Object.defineProperty(process, name, { value: () => value, configurable: true, writable: true });
 
-  process.cwd = () => path.normalize(place.workingFolder);
+  process.cwd = () => path.posix.normalize(place.workingFolder);
   process.chdir = (target) => {
     if (!fs.statSync(target).isDirectory()) throw fileError('ENOTDIR', 'chdir', target);
     place.workingFolder = call('realpath', target);

@@ -3,6 +3,7 @@ import Module, { createRequire } from 'node:module';
 import vm from 'node:vm';
 import type { StartMessage } from '../node-messages.ts';
 import { builtIn } from './built-in.ts';
+import { withSlashes } from './container-path.ts';
 import { findAbsoluteImports } from './find-modules.ts';
 import { inCodeFolder } from './place.ts';
 
@@ -46,8 +47,8 @@ export function runProgram(message: StartMessage): void {
     return;
   }
   if (/bin[\\/](?:esbuild|vite)$/.test(main)) skipWasmOptimizer();
-  process.argv = [process.argv[0] as string, inCodeFolder(main), ...args];
-  (Module as unknown as { runMain(): void }).runMain();
+  process.argv = [process.argv[0] as string, withSlashes(inCodeFolder(main)), ...args];
+  (Module as unknown as { runMain(file: string): void }).runMain(inCodeFolder(main));
   findAbsoluteImports();
 }
 

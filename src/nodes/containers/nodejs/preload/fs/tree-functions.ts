@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import { posix } from 'node:path';
+import { withSlashes } from '../container-path.ts';
 import { inCodeFolder, inContainer, isInCodeFolder, pathText } from '../place.ts';
 import { call, fileError, unless } from './call-runtime.ts';
 import { contentFunctions } from './content-functions.ts';
@@ -48,7 +49,8 @@ export const treeFunctions = {
   /** A module's path stays in the code folder, where Node.js looks for its neighbours. */
   realpath(path: unknown, options?: unknown) {
     const real = call('realpath', path === '' ? '.' : path);
-    return nameAs(isInCodeFolder(path) ? inCodeFolder(real) : real, options);
+    if (!isInCodeFolder(path)) return nameAs(real, options);
+    return nameAs(pathText(path).startsWith('/') ? withSlashes(inCodeFolder(real)) : inCodeFolder(real), options);
   },
   mkdtemp(prefix: unknown, options?: unknown) {
     const path = pathText(prefix) + process.hrtime.bigint().toString(36).slice(-6);
