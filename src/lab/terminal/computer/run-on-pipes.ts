@@ -3,7 +3,7 @@ import { constants } from 'node:os';
 import { codeOf, messageOf } from '../../../base/index.ts';
 import type { Process } from '../../../nodes/containers/index.ts';
 import { toByteReader, toByteWriter } from '../../../platform/real/index.ts';
-import { callOf, processGroups } from '../../../platform/real/systems/index.ts';
+import { callOf, createOutputDecoder, processGroups } from '../../../platform/real/systems/index.ts';
 
 /** How many programs of the computer one terminal may run at a time. */
 const programsMax = 64;
@@ -85,6 +85,8 @@ async function passOutput(
 ): Promise<void> {
   const stream = descriptor === 1 ? child.stdout : child.stderr;
   const reader = toByteReader(stream);
+  // Files and pipes get the bytes as they are, because they may be no text.
+  const decode = own.file(descriptor)?.terminal === undefined ? undefined : createOutputDecoder();
   let isReading = true;
   let chunkCount = 0;
   void ended.then(async () => {
@@ -96,9 +98,10 @@ async function passOutput(
   });
   while (true) {
     const chunk = await reader.read().catch(() => undefined); // a program that could not start has broken pipes
-    if (chunk === undefined) return;
     isReading = false;
-    await own.write(descriptor, chunk);
+    const output = decode === undefined ? chunk : await decode(chunk);
+    if (output !== undefined && output.length > 0) await own.write(descriptor, output);
+    if (chunk === undefined) return;
     [isReading, chunkCount] = [true, chunkCount + 1];
   }
 }

@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { lstatSync, statSync } from 'node:fs';
 import path from 'node:path';
 
 /** What Windows can start. A file without an ending, such as `npm` beside `npm.cmd`, is a script for another shell. */
@@ -26,6 +26,15 @@ function isProgram(file: string, isWindows: boolean): boolean {
   try {
     const facts = statSync(file, { throwIfNoEntry: false });
     return facts?.isFile() === true && (isWindows || (facts.mode & 0o111) !== 0);
+  } catch {
+    return isWindows && isAppAlias(file);
+  }
+}
+
+/** The Store's programs, such as winget, are links that Windows can start but stat can't follow. */
+function isAppAlias(file: string): boolean {
+  try {
+    return !lstatSync(file).isDirectory();
   } catch {
     return false; // the folder can't be read
   }

@@ -1,5 +1,6 @@
 export { callOf } from './call-of.ts';
 export { cacheFolder } from './cache-folder.ts';
+export { createOutputDecoder } from './console-output.ts';
 export { computerUmask, openDirectFolder } from './direct-folder.ts';
 export { findOnPath } from './find-on-path.ts';
 export { processGroups } from './process-groups.ts';
