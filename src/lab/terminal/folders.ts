@@ -1,5 +1,5 @@
 import { mkdirSync } from 'node:fs';
-import path from 'node:path';
+import path, { type PlatformPath } from 'node:path';
 import type { ShellPlace } from '../../formats/messages/index.ts';
 import { createFolderNode, DirectVolume, type MountPoint, readOnlyMount } from '../../nodes/containers/index.ts';
 import { openDirectFolder } from '../../platform/real/systems/index.ts';
@@ -60,12 +60,30 @@ export function mountFolders(place: ShellPlace, ownFolder: string, isTrusted: ()
   };
 }
 
+/** A folder of the computer at one of these paths would hide the terminal's own files. */
+const ownPaths =
+  /^\/(?:(?:tmp|etc|dev|bin|usr|usr\/bin|computer|home|home\/learner(?:\/\.kube)?)?$|(?:workspaces|lessons)(?:\/|$))/;
+
+/** Lets the POSIX path that a workspace or lesson has on the computer lead to its mount. Other paths stay as they are. */
+export function mapComputerPath(mounts: ReadonlyMap<string, MountPoint>, file: string): string {
+  for (const [at, { source }] of mounts) {
+    const isInside = file.startsWith(source) && (file[source.length] ?? '/') === '/';
+    if (isInside && /^\/(?:workspaces|lessons)\//.test(at) && !ownPaths.test(source))
+      return at + file.slice(source.length);
+  }
+  return file;
+}
+
 /** The terminal's path of a file of the computer. Undefined if none of the folders has it. */
-function terminalPath(sources: readonly (readonly [string, string])[], file: string): string | undefined {
+export function terminalPath(
+  sources: readonly (readonly [string, string])[],
+  file: string,
+  rules: PlatformPath = path,
+): string | undefined {
   for (const [at, folder] of sources) {
-    const relative = path.relative(folder, file);
-    const names = relative.split(path.sep);
-    if (names[0] !== '..' && !path.isAbsolute(relative)) return path.posix.join(at, ...names);
+    const relative = rules.relative(folder, file);
+    const names = relative.split(rules.sep);
+    if (names[0] !== '..' && !rules.isAbsolute(relative)) return path.posix.join(at, ...names);
   }
   return undefined;
 }

@@ -37,6 +37,42 @@ describe("The lab's terminal", () => {
     expect(await run("alias s=sed\necho a > f; s -i '' s/a/b/ f; s -i '' -e s/b/c/ f; cat f")).toBe('c\n');
   });
 
+  it('corrects a line whose paths have backslashes, and does not run it', async () => {
+    const script = String.raw`mkdir -p k8s; echo b > k8s/b.yaml
+      cat k8s\b.yaml | cat > .\copy
+      cp .\k8s\b.yaml k8s\c.yaml
+      cat 'k8s\b.yaml'
+      echo k8s\b.yaml; ls k8s/b\.yaml; \ls k8s; grep -c '.\w' k8s/b.yaml`;
+    const hint = 'hint: this shell separates folders with /, not with \\. Try this instead:';
+    expect((await run(script)).split('\n').filter((line) => !line.startsWith('bash:'))).toEqual([
+      `${hint} cat k8s/b.yaml | cat > ./copy`,
+      `${hint} cat k8s/b.yaml | cat > ./copy`,
+      `${hint} cp ./k8s/b.yaml k8s/c.yaml`,
+      `${hint} cat 'k8s/b.yaml'`,
+      expect.stringMatching(/^cat: .*No such file/),
+      'k8sb.yaml',
+      'k8s/b.yaml',
+      'b.yaml',
+      '0',
+      '[1]',
+    ]);
+  });
+
+  it("takes the computer's own paths of the workspace, and no others", async () => {
+    fs.writeFileSync(path.join(folder, 'outside'), '');
+    const real = (...names: string[]) => `'${[fs.realpathSync(workspace), ...names].join(path.sep)}'`;
+    const script = `mkdir -p ${real('x', 'y')}; echo 1 > ${real('x', 'a')}; ls x; cat ${real('x', 'a')}; echo ${real()}
+      rm -rf ${real()} 2> /dev/null; cd ${real('x')}; cat a; test -e ${real('..', 'outside')}`;
+    expect(await run(script)).toBe(`a\ny\n1\n${fs.realpathSync(workspace)}\n1\n[1]`);
+  });
+
+  it("matches patterns against macOS's decomposed names", async () => {
+    fs.writeFileSync(path.join(workspace, '배포.txt'.normalize('NFD')), 'in\n');
+    expect(await run(`cat 배* ?포.txt ${'배'.normalize('NFD')}*; GLOBIGNORE='배*'; echo *포.txt`)).toBe(
+      'in\nin\nin\n*포.txt\n',
+    );
+  });
+
   it('has paste, comm, fold and envsubst', async () => {
     const script = `seq 3 | paste -sd, -; seq 4 | paste - -; paste <(seq 1) <(seq 2); comm <(seq 2) <(seq 2 3)
       echo 'aa bb cc' | fold -s -w 5; export A=1; echo '$A \${A} $B \${A:-x} $1' | envsubst; printf '$A $B' | envsubst '$B'`;
@@ -54,7 +90,8 @@ describe('jq', () => {
     );
   });
 
-  it('answers each input at once, and Ctrl-C ends an endless program', async () => {
+  it('answers each input at once, and Ctrl-C ends an endless program', async ({ skip }) => {
+    skip(process.platform === 'win32', 'Windows sends Ctrl-C only through a console');
     const { child, output } = start(`jq 'if . == 1 then . else def f: f; f end'`);
     child.stdin.write('1\n');
     await once(child.stdout, 'data');

@@ -50,6 +50,8 @@ export class FileSystem {
   user: User = rootUser;
   /** Called before anything in the root volume is changed or opened for writing. */
   beforeRootChange: (() => void) | undefined;
+  /** Gives some folders a second path. It applies to the paths of callers, not to the targets of links. */
+  mapPath: ((path: string) => string) | undefined;
   private readonly nowMs: () => number;
 
   constructor(root: Volume, mounts: ReadonlyMap<string, MountPoint> = new Map(), nowMs = () => 0) {
@@ -63,6 +65,7 @@ export class FileSystem {
     return Object.assign(new FileSystem(this.rootVolume, this.mounts, this.nowMs), {
       user,
       beforeRootChange: this.beforeRootChange,
+      mapPath: this.mapPath,
     });
   }
 

@@ -37,7 +37,7 @@ export function walk(files: FileSystem, path: string, follow: boolean): Step[] |
   if (path === '') return undefined; // not the root: it may come from `rm -rf "$UNSET"`
   if (path.length > pathLengthMax) throw new FileError('ENAMETOOLONG');
   let steps = [rootStep(files, '', '/')];
-  const todo = path.split('/').reverse();
+  const todo = (files.mapPath?.(path) ?? path).split('/').reverse();
   if (todo.length > depthMax) throw limitError(`a path may have ${depthMax} parts`, 'ENAMETOOLONG');
   let partsLeft = 2 * depthMax;
   let linksFollowed = 0;

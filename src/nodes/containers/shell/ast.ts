@@ -1,6 +1,10 @@
+import type { TypedWord } from '../process/typed-path.ts';
+
 /** A word before expansion. For example, `"$a"b*` has three parts. */
 export interface Word {
   readonly parts: readonly WordPart[];
+  /** Only for a word that may be a path of Windows. */
+  readonly typed?: TypedWord;
 }
 
 export type WordPart =

@@ -1,5 +1,6 @@
 import { pathLengthMax } from '../files/walk-path.ts';
 import { MemoryLimitError } from '../process/process.ts';
+import type { TypedWord } from '../process/typed-path.ts';
 import { countLetters, indexAfterLetters } from '../programs/long-text.ts';
 import { compileExpression, replaceMatches } from '../programs/regex/expression.ts';
 import { type Work, doWork, giveWay } from '../programs/cpu-and-memory.ts';
@@ -32,7 +33,7 @@ interface Segment {
 export async function expandWords(shell: Shell, words: readonly Word[]): Promise<string[]> {
   const fields: string[] = [];
   for (const word of words) {
-    const plain = plainText(word);
+    const plain = (word.typed && (await readTypedPath(shell, words[0] as Word, word.typed))) ?? plainText(word);
     if (plain !== undefined) fields.push(plain);
     else if (isDeclaration(words[0] as Word, word)) fields.push(await expandDeclaration(shell, word));
     else
@@ -42,6 +43,17 @@ export async function expandWords(shell: Shell, words: readonly Word[]): Promise
     if (fields.length % 1000 === 999) await giveWay(shell.process);
   }
   return fields;
+}
+
+/** In the lab's terminal, the text that stands for a path of Windows. Throws ExpansionError if the line must not run. */
+async function readTypedPath({ process }: Shell, command: Word, typed: TypedWord): Promise<string | undefined> {
+  if (['echo', 'printf'].includes(plainText(command) ?? '')) return undefined;
+  const verdict = process.system.spec.checkTypedPath?.(typed, process.workingFolder);
+  if (verdict === undefined || verdict.kind === 'replace') return verdict?.text;
+  if (verdict.kind === 'refuse')
+    throw new ExpansionError(`${typed.script.slice(typed.start, typed.end)}: invalid path\n${verdict.hint}`, 1);
+  await process.write(2, `${verdict.hint}\n`);
+  return undefined;
 }
 
 /** The value in `export a=$b` is not split, as in an assignment. */

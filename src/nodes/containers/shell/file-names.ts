@@ -12,17 +12,24 @@ export async function expandFileNames(shell: Shell, pattern: string): Promise<re
   const unicode = isUtf8Locale(shell);
   const findsHidden = ignored.length > 0 || shell.shellOptions.has('dotglob');
   let paths = await matchingPaths(shell.process, pattern, findsHidden, unicode);
-  for (const other of ignored) paths = await doWork(shell.process, withoutMatches(paths, other, unicode));
+  for (const other of ignored)
+    paths = await doWork(shell.process, withoutMatches(shell.process, paths, other, unicode));
   return paths;
 }
 
-function* withoutMatches(paths: readonly string[], pattern: string, unicode: boolean): Work<readonly string[]> {
+function* withoutMatches(
+  process: Process,
+  paths: readonly string[],
+  pattern: string,
+  unicode: boolean,
+): Work<readonly string[]> {
   const depth = pattern.split('/').length;
   const kept: string[] = [];
   for (const path of paths) {
     // As in bash, only a * at the end matches slashes.
     const compared = pattern.endsWith('*') ? path.split('/', depth) : path.split('/');
-    if (compared.length !== depth || !(yield* matchesPattern(pattern, compared.join('/'), unicode))) kept.push(path);
+    if (compared.length !== depth || !(yield* matchesName(process, pattern, compared.join('/'), unicode)))
+      kept.push(path);
     yield;
   }
   return kept;
@@ -54,7 +61,7 @@ async function matchingPaths(
       }
       for (const name of names) {
         if (!findsHidden && name.startsWith('.') && !part.startsWith('.')) continue;
-        if (await doWork(process, matchesPattern(part, name, unicode)))
+        if (await doWork(process, matchesName(process, part, name, unicode)))
           next.push(folder === '' ? name : joinPath(folder, name));
         const pause = giveWay(process);
         if (pause !== undefined) await pause;
@@ -65,6 +72,13 @@ async function matchingPaths(
   return pattern.endsWith('/')
     ? found.map((path) => `${path}/`).filter((path) => kindAt(process, path) === 'folder')
     : found;
+}
+
+/** macOS may store a Korean syllable or an accented letter in its parts, while a keyboard types it as one character. */
+function matchesName({ system }: Process, pattern: string, name: string, unicode: boolean): Work<boolean> {
+  return system.spec.isLabTerminal === true
+    ? matchesPattern(pattern.normalize(), name.normalize(), unicode)
+    : matchesPattern(pattern, name, unicode);
 }
 
 /** What is at a path. Undefined if there is nothing, or if the path can't be followed. */

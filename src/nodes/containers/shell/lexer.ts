@@ -50,6 +50,8 @@ const partsMax = 10_000;
 /** Characters without a special meaning: in a word, and between double quotes. */
 const plainInWord = /[\w.,=@%+-]+/y;
 const plainInQuotes = /[^"\\$`\n]+/y;
+/** A backslash or a drive near the start of a word. */
+const windowsPathSign = /^.{0,260}?(?:\\|\b[a-z]:\/)/i;
 
 /** Splits a script into tokens. Words contain their quotes and substitutions as parts. */
 export class Lexer {
@@ -128,7 +130,12 @@ export class Lexer {
       this.position += number[0].length;
       return { kind: 'descriptor', number: Number(number[0]), line };
     }
-    const word = this.readWord((at) => /[ \t\n|&;<>()]/.test(at) || this.isBlankReturn(at), true);
+    const { source: script, position: start } = this;
+    const { parts } = this.readWord((at) => /[ \t\n|&;<>()]/.test(at) || this.isBlankReturn(at), true);
+    const end = this.position;
+    const word: Word = windowsPathSign.test(script.slice(start, end))
+      ? { parts, typed: { script, start, end } }
+      : { parts };
     const only = word.parts.length === 1 ? word.parts[0] : undefined;
     return { kind: 'word', word, text: only?.kind === 'text' && !only.quoted ? only.text : undefined, line };
   }

@@ -1,6 +1,7 @@
 /** What the shell itself knows for Tab: commands, files and variables. */
 import { FileError } from '../../files/inodes.ts';
 import { giveWay } from '../../programs/cpu-and-memory.ts';
+import { kindAt } from '../file-names.ts';
 import type { Shell } from '../shell.ts';
 
 const pathFoldersMax = 256;
@@ -28,7 +29,8 @@ export async function fileCandidates(
     const folder = expandTypedWord(shell, word.slice(pathStart, nameStart));
     const prefix = word.slice(nameStart);
     const names = listFolder(shell, folder);
-    for (const name of prefix === '..' ? ['..'] : names) {
+    for (const stored of prefix === '..' ? ['..'] : names) {
+      const name = stored.startsWith(prefix) ? stored : composedName(shell, folder, stored);
       if (!name.startsWith(prefix) || (prefix === '' && name.startsWith('.'))) continue;
       const kind = kindOfEntry(shell, folder + name);
       if (kind === 'folder' || wanted === 'all' || (wanted === 'programs' && kind === 'program'))
@@ -50,6 +52,12 @@ export function expandTypedWord(shell: Shell, word: string): string {
   return word.replace(/^~(?=\/|$)|\$(\w+)|\$\{(\w+)\}/g, (whole, name?: string, braced?: string) => {
     return shell.get(name ?? braced ?? 'HOME')?.slice(0, 4096) ?? whole;
   });
+}
+
+/** A decomposed name as a keyboard types it, if the disk takes both for the same file, as on macOS. */
+function composedName({ process }: Shell, folder: string, name: string): string {
+  const composed = name.normalize();
+  return composed !== name && kindAt(process, folder + composed) !== undefined ? composed : name;
 }
 
 function listFolder({ process }: Shell, folder: string): readonly string[] {

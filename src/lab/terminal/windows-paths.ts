@@ -1,0 +1,74 @@
+import { posix, win32 } from 'node:path';
+import {
+  type FileSystem,
+  type TypedPathVerdict,
+  type TypedWord,
+  unlessFileError,
+} from '../../nodes/containers/index.ts';
+import { terminalPath } from './folders.ts';
+import type { Texts } from './texts.ts';
+
+/** Nobody types a longer line, so it is not corrected. */
+const lineLengthMax = 2000;
+/** A path with what may stand around it, as in `--file="PATH"` and `PATH:/data`. */
+const pathInWord =
+  /^((?:[\w.-]+=){0,2}@?)(['"]?)((?:[a-z]:(?=[\\/]))?[^'":*?`\n]+)(?:\2(:\/[\w/:.,-]*)?|(:\/[\w/:.,-]*)\2)$/i;
+const startsWithDrive = /^[a-z]:/i;
+const workingFolderVariable = /^\$(?:PWD|\{PWD\}|\(pwd\))/;
+
+/**
+ * Decides on a word that may be a path of Windows. A full path inside a mounted folder becomes the terminal's. A relative
+ * one gets the corrected line, because no real bash would take it. Undefined for all other uses of a backslash.
+ */
+export function checkTypedPath(
+  texts: Texts,
+  files: FileSystem,
+  { script, start, end }: TypedWord,
+  workingFolder: string,
+): TypedPathVerdict | undefined {
+  if (end - start > lineLengthMax) return undefined;
+  const word = script.slice(start, end);
+  const [, option = '', quote, file = '', afterQuote, inQuote] = pathInWord.exec(word) ?? [];
+  if (startsWithDrive.test(file) && (quote === "'" || !file.includes('$'))) {
+    const folders = [...files.mounts].flatMap(([at, { source }]) =>
+      startsWithDrive.test(source) ? [[at, source] as const] : [],
+    );
+    const inside = terminalPath(folders, file.replaceAll('\\ ', ' '), win32);
+    const rest = (/[\\/]$/.test(file) ? '/' : '') + (afterQuote ?? inQuote ?? '');
+    if (inside !== undefined) return { kind: 'replace', text: option + inside + rest };
+    return quote === '' && /^.:\\[^\\]/.test(file) ? { kind: 'warn', hint: texts.outsideWorkspace } : undefined;
+  }
+  const isMistyped = (other: string) => hasWrongSeparators(files, workingFolder, other);
+  if (!isMistyped(word)) return undefined;
+  const correct = (text: string) =>
+    text.replace(/(?:[^\s|&;<>'"]|'[^']*'|"[^"]*")+/g, (other) => (isMistyped(other) ? withSlashes(other) : other));
+  const before =
+    script
+      .slice(Math.max(0, start - lineLengthMax), start)
+      .split(/(?<!\\)\n/)
+      .at(-1) ?? '';
+  const after = script.slice(end, end + lineLengthMax).split(/(?<!\\)\n/)[0] ?? '';
+  const line = correct(before) + withSlashes(word) + correct(after);
+  // In quotes it may be meant: as a pattern, or for a program of Windows.
+  return {
+    kind: quote === '' ? 'refuse' : 'warn',
+    hint: texts.backslashes(line.length < lineLengthMax ? line.replaceAll('\\\n', '').trim() : withSlashes(word)),
+  };
+}
+
+const withSlashes = (text: string): string => text.replace(/\\(?! )/g, '/');
+
+/** True if a word would name a file with slashes. A new file counts too, if the backslash escapes nothing. */
+function hasWrongSeparators(files: FileSystem, workingFolder: string, word: string): boolean {
+  const [, , quote, file = ''] = pathInWord.exec(word) ?? [];
+  if (!/^[^\\].*\\(?:\.?[\p{L}\p{N}_]|\.\.)/u.test(file) || file.includes('\\\\')) return false;
+  const kindOf = (name: string) => {
+    const full = posix.resolve(workingFolder, name.replace(workingFolderVariable, '.').replace(/^~/, files.user.home));
+    return unlessFileError(() => files.find(full))?.node.kind;
+  };
+  const meant = withSlashes(file).replaceAll('\\', '');
+  const escapesNothing = quote === '' && /\\[\p{L}\p{N}_]/u.test(file);
+  // `rm .\env` must not remove `.env`.
+  if (escapesNothing) return kindOf(posix.dirname(meant)) === 'folder';
+  return kindOf(meant) !== undefined && kindOf(quote === '' ? file.replaceAll('\\', '') : file) === undefined;
+}

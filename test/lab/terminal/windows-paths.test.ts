@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { mapComputerPath } from '../../../src/lab/terminal/folders.ts';
+import { texts } from '../../../src/lab/terminal/texts.ts';
+import { checkTypedPath } from '../../../src/lab/terminal/windows-paths.ts';
+import { createFolderNode, FileSystem, readOnlyMount, Volume } from '../../../src/nodes/containers/index.ts';
+
+const mountsOf = (source: string) => new Map([['/workspaces/app', readOnlyMount(createFolderNode(undefined), source)]]);
+const replace = (text: string) => ({ kind: 'replace', text });
+
+it.each([
+  ['c:\\users\\김\\app\\k8s\\a.yaml', replace('/workspaces/app/k8s/a.yaml')],
+  ['--filename="C:\\Users\\김\\app\\a b.yaml"', replace('--filename=/workspaces/app/a b.yaml')],
+  ['C:/Users/김/app/html/', replace('/workspaces/app/html/')],
+  ['C:\\Users\\김\\app:/data:ro', replace('/workspaces/app:/data:ro')],
+  ["'C:\\Users\\김\\app:/data'", replace('/workspaces/app:/data')],
+  ['C:\\Users\\김\\app\\..\\app2', { kind: 'warn', hint: texts.en.outsideWorkspace }],
+  ["'C:\\Windows'", undefined],
+  ['v:/data', undefined],
+  ['jsonpath={.data.tls\\.crt}', undefined],
+])('the terminal reads the word %s', (script, verdict) => {
+  const files = new FileSystem(new Volume(undefined), mountsOf('C:\\Users\\김\\app'));
+  expect(checkTypedPath(texts.en, files, { script, start: 0, end: script.length }, '/')).toEqual(verdict);
+});
+
+it.each([
+  ['/Users/kim/app', '/Users/kim/app/a', '/workspaces/app/a'],
+  ['/Users/kim/app', '/Users/kim/app2', '/Users/kim/app2'],
+  ['/tmp', '/tmp/a', '/tmp/a'],
+  ['/home', '/home/learner', '/home/learner'],
+])('with the workspace %s, the path %s leads to %s', (source, file, wanted) => {
+  expect(mapComputerPath(mountsOf(source), file)).toBe(wanted);
+});
