@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { buildProgram, type Program, type RunningCluster, startCluster } from '../tools/kubectl/cluster.ts';
-import { anyKubectl, kubectlEnvironment } from '../tools/kubectl/kubectl.ts';
+import { anyKubectl, kubectlCall, kubectlEnvironment } from '../tools/kubectl/kubectl.ts';
 import { pod, workload } from './objects.ts';
 
 interface Result {
@@ -20,13 +20,16 @@ describe('with kubectl', () => {
   let program: Program;
   let cluster: RunningCluster;
   let folder: string;
+  let binary: string;
   let environment: NodeJS.ProcessEnv;
 
   beforeAll(async () => {
     program = await buildProgram();
     folder = await mkdtemp(path.join(tmpdir(), 'drydock-conformance-'));
     cluster = await startCluster(program, folder);
-    environment = kubectlEnvironment(await anyKubectl(folder), folder, cluster.kubeconfig);
+    const found = await anyKubectl(folder);
+    binary = found.path;
+    environment = kubectlEnvironment(found, folder, cluster.kubeconfig);
   }, 60_000);
   afterAll(async () => {
     expect(await cluster.stop(), cluster.log()).toBe(0);
@@ -36,7 +39,7 @@ describe('with kubectl', () => {
 
   const run = (args: readonly string[], input = ''): Promise<Result> =>
     new Promise((resolve) => {
-      const child = execFile('kubectl', args, { env: environment }, (error, stdout, stderr) =>
+      const child = execFile(...kubectlCall(binary, args), { env: environment }, (error, stdout, stderr) =>
         resolve({ code: error === null ? 0 : Number(error.code), stdout, stderr }),
       );
       child.stdin?.end(input);
@@ -178,7 +181,7 @@ describe('with kubectl', () => {
 
   /** What `kubectl proxy` shows of /api/, by a port or a socket. */
   const proxied = async (args: readonly string[], connection: (line: string) => object): Promise<unknown> => {
-    const proxy = spawn('kubectl', ['proxy', '--disable-filter=true', ...args], {
+    const proxy = spawn(...kubectlCall(binary, ['proxy', '--disable-filter=true', ...args]), {
       env: environment,
       stdio: ['ignore', 'pipe', 'inherit'],
     });
@@ -202,7 +205,8 @@ describe('with kubectl', () => {
     ).toMatchObject({ kind: 'APIVersions', versions: ['v1'] });
   });
 
-  it('[sig-cli] Kubectl client Proxy server should support --unix-socket=/path [Conformance]', async () => {
+  it('[sig-cli] Kubectl client Proxy server should support --unix-socket=/path [Conformance]', async ({ skip }) => {
+    skip(process.platform === 'win32', 'Node.js has no Unix sockets on Windows');
     const socketPath = path.join(folder, 'proxy.sock');
     expect(await proxied([`--unix-socket=${socketPath}`], () => ({ socketPath }))).toMatchObject({
       kind: 'APIVersions',

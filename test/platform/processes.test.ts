@@ -27,6 +27,7 @@ async function writeProgram(name: string, code: string): Promise<string> {
 /** Whether a process does something; one that nobody has asked for its exit code does not. */
 function isRunning(processId: number): boolean {
   try {
+    if (process.platform === 'win32') return process.kill(processId, 0); // it has no ps, and no zombies
     return !/^Z/.test(execFileSync('ps', ['-o', 'stat=', '-p', String(processId)], { encoding: 'utf8' }));
   } catch {
     return false;

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 import { type Program, type RunningCluster, sharedCacheFolder, startCluster } from '../tools/kubectl/cluster.ts';
+import { homeVariables } from '../portable.ts';
 
 /** A folder with a lab's data in `lab`, on which any release can be started. It is deleted when the test ends. */
 export class StoredLab {
@@ -32,7 +33,8 @@ export class StoredLab {
   }
 
   async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
-    this.running?.process.kill(signal);
+    if (signal === 'SIGTERM') await this.running?.stop();
+    else this.running?.process.kill(signal);
     await this.running?.exited;
     this.running = undefined;
   }
@@ -42,7 +44,7 @@ export class StoredLab {
     const env = {
       PATH: process.env['PATH'],
       SystemRoot: process.env['SystemRoot'],
-      HOME: this.home,
+      ...homeVariables(this.home),
       XDG_CACHE_HOME: sharedCacheFolder,
       DRYDOCK_DOWNLOADS: 'off',
       DRYDOCK_LAB: this.file('lab'),

@@ -12,7 +12,7 @@ import type { Disposable } from '../../../src/base/index.ts';
 import { startControllers } from '../../../src/control-plane/controllers/index.ts';
 import { openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
 import { type Door, openDoor, testCertificates, world } from '../apiserver/http/harness.ts';
-import { anyKubectl, type Kubectl, kubectlEnvironment } from '../../tools/kubectl/kubectl.ts';
+import { anyKubectl, type Kubectl, kubectlCall, kubectlEnvironment } from '../../tools/kubectl/kubectl.ts';
 
 interface Result {
   readonly code: number;
@@ -42,7 +42,7 @@ describe('certificates that kubectl approves', () => {
   const kubectl = (args: readonly string[], stdin = '', config = 'config'): Promise<Result> =>
     new Promise((resolve) => {
       const env = kubectlEnvironment(program, home, file(config));
-      const child = execFile('kubectl', [...args], { env, timeout: 20_000 }, (error, stdout, stderr) => {
+      const child = execFile(...kubectlCall(program.path, args), { env, timeout: 20_000 }, (error, stdout, stderr) => {
         resolve({ code: typeof error?.code === 'number' ? error.code : error === null ? 0 : -1, stdout, stderr });
       });
       child.stdin?.end(stdin);

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { runCached } from '../../../src/lab/cli/run-cached.ts';
+import { shownMode } from '../../portable.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'drydock-cached-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -15,7 +16,7 @@ describe('a program that is run with its bytecode of last time', () => {
   const write = (word: string) =>
     writeFileSync(
       file,
-      `const { sep } = require('node:path');\nfunction say() { ran(['${word}', sep, __filename === '${file}'].join(' ')); }\nsay();\n`,
+      `const { sep } = require('node:path').posix;\nfunction say() { ran(['${word}', sep, __filename === ${JSON.stringify(file)}].join(' ')); }\nsay();\n`,
     );
 
   it('finds it from the second run on, runs what the file says now, and leaves nothing that others may read', () => {
@@ -33,7 +34,7 @@ describe('a program that is run with its bytecode of last time', () => {
       name.endsWith(`-${process.version}-${process.arch}.bin`),
       statSync(path.join(cacheFolder, name)).mode & 0o077,
       statSync(cacheFolder).mode & 0o077,
-    ]).toEqual([1, true, 0, 0]);
+    ]).toEqual([1, true, shownMode(0o600) & 0o077, shownMode(0o700) & 0o077]);
   });
 
   it('keeps no bytecode of what the program was before', () => {

@@ -13,6 +13,7 @@ import { eventually, serveEtcd } from '../../control-plane/etcd/wire/served-etcd
 import { type Program, buildProgram, startCluster } from '../../tools/kubectl/cluster.ts';
 import { anyKubectl, kubectlEnvironment } from '../../tools/kubectl/kubectl.ts';
 import { runCommand } from '../../tools/kubectl/transcript.ts';
+import { homeVariables, shownMode, tempVariables } from '../../portable.ts';
 
 const namespace = 'default';
 
@@ -35,7 +36,11 @@ describe('drydock up', () => {
     new Promise<{ code: number | null; stdout: string; stderr: string }>((resolve) => {
       const child = spawn(process.execPath, [program.cliPath, ...args], {
         cwd: home,
-        env: { PATH: process.env['PATH'] ?? '', HOME: home, KUBECONFIG: path.join(folder, 'of-another-cluster') },
+        env: {
+          PATH: process.env['PATH'] ?? '',
+          ...homeVariables(home),
+          KUBECONFIG: path.join(folder, 'of-another-cluster'),
+        },
         stdio: ['ignore', 'pipe', 'pipe'],
       });
       let [stdout, stderr] = ['', ''];
@@ -110,7 +115,7 @@ describe('drydock up', () => {
     const kubeconfig = path.join(home, 'kubeconfig');
     await writeFile(kubeconfig, 'old', { mode: 0o644 });
     const cluster = await startCluster(program, home);
-    expect((statSync(kubeconfig).mode & 0o777).toString(8)).toBe('600');
+    expect(statSync(kubeconfig).mode & 0o777).toBe(shownMode(0o600));
     expect(await cluster.stop()).toBe(0);
     expect(await (await startCluster(program, home)).stop()).toBe(0);
     const copies = readdirSync(home).filter((name) => name.startsWith('kubeconfig.before-drydock-'));
@@ -231,7 +236,7 @@ describe('drydock up', () => {
   ])('ends in peace when the window that started it is gone, %s', async (_, delayMs) => {
     const home = await newHome();
     const child = spawn(process.execPath, [program.cliPath, 'up', '--data-dir', path.join(home, 'lab')], {
-      env: { PATH: process.env['PATH'] ?? '', HOME: home, TMPDIR: home },
+      env: { PATH: process.env['PATH'] ?? '', ...homeVariables(home), ...tempVariables(home) },
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
     });
     const exited = new Promise((resolve) => child.once('exit', (code, signal) => resolve(code ?? signal)));
@@ -240,7 +245,9 @@ describe('drydock up', () => {
     child.stderr?.destroy();
     child.disconnect();
     expect(await exited).toBe(0);
-    expect(readdirSync(home)).toEqual(['.cache', 'lab'].filter((name) => existsSync(path.join(home, name))));
+    expect(readdirSync(home).sort()).toEqual(
+      ['.cache', 'AppData', 'Library', 'lab'].filter((name) => existsSync(path.join(home, name))),
+    );
     expect(readdirSync(path.join(home, 'lab'))).not.toContain('lock');
   });
 

@@ -19,6 +19,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { janeRequest } from '../../control-plane/controllers/certificate-requests.ts';
 import { buildProgram, type Program, type RunningCluster, startCluster } from '../../tools/kubectl/cluster.ts';
+import { homeVariables } from '../../portable.ts';
 
 const namespace = 'default';
 const text = 'Your own programs run once you trust this folder';
@@ -36,7 +37,7 @@ describe('A window whose folder is not trusted', () => {
     admin = new KubeConfig();
     admin.loadFromFile(cluster.kubeconfig);
     const args = [program.cliPath, 'kubeconfig', '--folder', 'shop', '--data-dir', data];
-    const { stdout } = await promisify(execFile)(process.execPath, args, { env: { HOME: home } });
+    const { stdout } = await promisify(execFile)(process.execPath, args, { env: homeVariables(home) });
     stranger = new KubeConfig();
     stranger.loadFromString(stdout);
   };
@@ -134,7 +135,7 @@ describe('A window whose folder is not trusted', () => {
   const inTerminal = async (config: KubeConfig, line: string) => {
     const file = path.join(home, 'terminal-kubeconfig');
     await writeFile(file, config.exportConfig());
-    const env = { HOME: home, DRYDOCK_LAB: path.join(home, 'lab'), DRYDOCK_KUBECONFIG: file };
+    const env = { ...homeVariables(home), DRYDOCK_LAB: path.join(home, 'lab'), DRYDOCK_KUBECONFIG: file };
     const cwd = await mkdtemp(path.join(home, 'work-'));
     const args = [program.cliPath, 'shell', '-c', `exec 2>&1 </dev/null; ${line}; echo $?`];
     return (await promisify(execFile)(process.execPath, args, { env, cwd })).stdout;

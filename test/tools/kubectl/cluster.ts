@@ -1,11 +1,14 @@
 import { type BuildOptions, build, type OutputFile } from 'esbuild';
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, type ChildProcessByStdio, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { copyFile, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
 import { bundles } from '../../../scripts/build.ts';
 import { root } from '../../../scripts/root.ts';
+import { homeVariables, isWindows, tempVariables } from '../../portable.ts';
 
 /** As XDG_CACHE_HOME, it lets all programs that tests start share their compiled code. */
 export const sharedCacheFolder = path.join(root, '.vscode-test', 'cache');
@@ -80,7 +83,7 @@ export interface RunningCluster {
   readonly exited: Promise<number | null>;
   /** All that the program wrote to stderr so far. */
   log(): string;
-  /** SIGTERM, then the exit code (null where a signal ended it). */
+  /** SIGTERM, or on Windows the end of the message channel; then the exit code (null where a signal ended it). */
   stop(): Promise<number | null>;
 }
 
@@ -101,22 +104,21 @@ export function startCluster(
       env: {
         ...environment,
         PATH: process.env['PATH'] ?? '',
-        HOME: folder,
-        TMPDIR: folder,
+        ...homeVariables(folder),
+        ...tempVariables(folder),
         TZ: 'UTC',
         ELECTRON_RUN_AS_NODE: '1',
         MALLOC_MMAP_THRESHOLD_: String(128 * 1024),
       },
-      stdio: ['ignore', 'pipe', 'pipe'],
+      stdio: ['ignore', 'pipe', 'pipe', ...(isWindows ? ['ipc' as const] : [])],
     },
-  );
+  ) as ChildProcessByStdio<null, Readable, Readable>;
   let log = '';
   child.stderr.on('data', (chunk: Buffer) => {
     log += chunk.toString();
   });
-  const exited = new Promise<number | null>((resolve) => {
-    child.once('close', (code) => resolve(code));
-  });
+  // After disconnect(), Node.js never emits the child's 'close'.
+  const exited = Promise.all([once(child, 'exit'), once(child.stderr, 'close')]).then(() => child.exitCode);
   return new Promise((resolve, reject) => {
     createInterface(child.stdout).once('line', (line) => {
       const readyLine = JSON.parse(line) as { readonly server: string };
@@ -128,7 +130,8 @@ export function startCluster(
         exited,
         log: () => log,
         stop() {
-          child.kill('SIGTERM');
+          if (child.connected) child.disconnect();
+          else if (!isWindows) child.kill('SIGTERM');
           return exited;
         },
       });

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { findOnPath } from '../../../src/platform/real/systems/index.ts';
 import { buildParts, type Program } from './cluster.ts';
 
 /** The versions that may stand side by side. */
@@ -21,8 +22,8 @@ export const ourKubectl = ({ cliPath }: Program): Kubectl => ({
 
 /** The kubectl binaries of this machine, newest first. Several may stand side by side as kubectl.1.33. */
 export function findKubectls(): readonly Kubectl[] {
-  const which = spawnSync('which', ['kubectl'], { encoding: 'utf8' }).stdout.trim();
-  if (which === '') return [];
+  const which = findOnPath('kubectl');
+  if (which === undefined) return [];
   const folder = path.dirname(realpathSync(which));
   const found = versions
     .map((version) => ({ version, path: path.join(folder, `kubectl.${version}`) }))
@@ -42,13 +43,17 @@ export async function anyKubectl(folder: string): Promise<Kubectl> {
   return { version: 'ours', path: path.join(folder, 'dist', 'kubectl.js') };
 }
 
+/** The first two arguments of spawn or execFile for that kubectl. They need no shell. */
+export function kubectlCall(file: string, args: readonly string[]): [string, string[]] {
+  return file.endsWith('.js') ? [process.execPath, [file, ...args]] : [file, [...args]];
+}
+
 /** A program that is that kubectl; where there is none yet, one is put into the folder. */
-export function kubectlCommand({ path: file }: Kubectl, folder: string): string {
+function kubectlCommand({ path: file }: Kubectl, folder: string): string {
   if (!file.endsWith('.js')) return file;
   mkdirSync(folder, { recursive: true });
   const command = path.join(folder, 'kubectl');
-  const cache = `export NODE_COMPILE_CACHE="${file}.cache"`; // a test starts it a thousand times
-  writeFileSync(command, `#!/bin/sh\n${cache}\nexec "${process.execPath}" "${file}" "$@"\n`, { mode: 0o755 });
+  writeFileSync(command, `#!/bin/sh\nexec "${process.execPath}" "${file}" "$@"\n`, { mode: 0o755 });
   return command;
 }
 
@@ -61,10 +66,11 @@ export function kubectlEnvironment(kubectl: Kubectl, folder: string, kubeconfig:
     symlinkSync(command, path.join(bin, 'kubectl'));
   }
   return {
-    PATH: `${bin}:${process.env['PATH'] ?? ''}`,
+    PATH: `${bin}${path.delimiter}${process.env['PATH'] ?? ''}`,
     HOME: folder,
     KUBECONFIG: kubeconfig,
     KUBECACHEDIR: path.join(folder, 'cache'),
+    ...(kubectl.version === 'ours' && { NODE_COMPILE_CACHE: `${kubectl.path}.cache` }), // a test starts ours a thousand times
     LANG: 'C.UTF-8',
     TZ: 'UTC',
   };

@@ -7,7 +7,7 @@ import { type ApiServer, createApiServer } from '../../../../src/control-plane/a
 import { createTokenSigner } from '../../../../src/control-plane/apiserver/http/index.ts';
 import { openMemoryStore } from '../../../../src/control-plane/etcd/index.ts';
 import { type Door, openDoor, testCertificates, world } from '../http/harness.ts';
-import { anyKubectl, type Kubectl, kubectlEnvironment } from '../../../tools/kubectl/kubectl.ts';
+import { anyKubectl, type Kubectl, kubectlCall, kubectlEnvironment } from '../../../tools/kubectl/kubectl.ts';
 import { readSteps } from './golden.ts';
 
 const steps = readSteps('objects.json');
@@ -22,8 +22,7 @@ describe('kubectl with custom resources', () => {
     new Promise((resolve) => {
       const environment = kubectlEnvironment(program, home, path.join(home, 'config'));
       const child = execFile(
-        'kubectl',
-        args.split(' '),
+        ...kubectlCall(program.path, args.split(' ')),
         { env: environment, timeout: 20_000 },
         (_error, stdout, stderr) => resolve(stdout + stderr),
       );

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { openAuditLog } from '../../../../src/control-plane/apiserver/http/audit-log.ts';
 import { createSimulatedWorld } from '../../../../src/platform/simulated/index.ts';
+import { shownMode } from '../../../portable.ts';
 
 describe('the audit log', () => {
   let folder: string;
@@ -20,7 +21,7 @@ describe('the audit log', () => {
       log.write(line);
       await log.close();
     }
-    expect([readFileSync(file, 'utf8'), statSync(file).mode & 0o777]).toEqual(['one\ntwo\n', 0o600]);
+    expect([readFileSync(file, 'utf8'), statSync(file).mode & 0o777]).toEqual(['one\ntwo\n', shownMode(0o600)]);
   });
 
   it('that is full is put aside, and of those the latest five are kept', async () => {
@@ -70,6 +71,6 @@ describe('the audit log', () => {
       await new Promise((resolve) => setImmediate(resolve));
     }
     await log.close();
-    expect(told).toEqual([expect.stringMatching(/^audit log .*: EISDIR/)]);
+    expect(told).toEqual([expect.stringMatching(/^audit log .*: E[A-Z]+: /)]);
   });
 });

@@ -7,7 +7,7 @@ import { createApiServer, parseTokenFile } from '../../../../src/control-plane/a
 import { createTokenSigner } from '../../../../src/control-plane/apiserver/http/index.ts';
 import { openMemoryStore } from '../../../../src/control-plane/etcd/index.ts';
 import { type Door, openDoor, testCertificates, world } from '../http/harness.ts';
-import { anyKubectl, type Kubectl, kubectlEnvironment } from '../../../tools/kubectl/kubectl.ts';
+import { anyKubectl, type Kubectl, kubectlCall, kubectlEnvironment } from '../../../tools/kubectl/kubectl.ts';
 
 describe('kubectl', () => {
   const home = mkdtempSync(path.join(tmpdir(), 'drydock-identity-'));
@@ -60,15 +60,19 @@ describe('kubectl', () => {
       }),
     );
     return new Promise((resolve) => {
-      execFile('kubectl', args, { env: kubectlEnvironment(program, home, config) }, (error, stdout, stderr) => {
-        const text = `${stdout}${stderr}`
-          .replace(/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, '<uuid>')
-          .split('\n')
-          .map((line) => line.trimEnd())
-          .join('\n')
-          .trim();
-        resolve(error === null ? text : `${String(error.code)}: ${text}`);
-      });
+      execFile(
+        ...kubectlCall(program.path, args),
+        { env: kubectlEnvironment(program, home, config) },
+        (error, stdout, stderr) => {
+          const text = `${stdout}${stderr}`
+            .replace(/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, '<uuid>')
+            .split('\n')
+            .map((line) => line.trimEnd())
+            .join('\n')
+            .trim();
+          resolve(error === null ? text : `${String(error.code)}: ${text}`);
+        },
+      );
     });
   }
 

@@ -9,13 +9,11 @@ import { createApiServer, type ApiServer } from '../../../../src/control-plane/a
 import { createTokenSigner } from '../../../../src/control-plane/apiserver/http/index.ts';
 import { openMemoryStore } from '../../../../src/control-plane/etcd/index.ts';
 import { type Door, openDoor, testCertificates, world } from './harness.ts';
-import { anyKubectl, findKubectls, kubectlCommand } from '../../../tools/kubectl/kubectl.ts';
+import { anyKubectl, findKubectls, kubectlCall } from '../../../tools/kubectl/kubectl.ts';
 
 const home = mkdtempSync(path.join(tmpdir(), 'drydock-kubectl-'));
 const found = findKubectls().filter(({ version }) => ['1.33', '1.31', '1.27'].includes(version));
-const binaries = (found.length > 0 ? found.reverse() : [await anyKubectl(home)]).map((kubectl) =>
-  kubectlCommand(kubectl, home),
-);
+const binaries = (found.length > 0 ? found.reverse() : [await anyKubectl(home)]).map((kubectl) => kubectl.path);
 const newest = binaries.at(-1) as string;
 
 interface Result {
@@ -32,6 +30,7 @@ describe('kubectl against the API server', () => {
     HOME: home,
     KUBECONFIG: path.join(home, 'config'),
     KUBECACHEDIR: path.join(home, 'cache'),
+    NODE_COMPILE_CACHE: path.join(home, 'compiled'),
     ...more,
   });
 
@@ -43,8 +42,7 @@ describe('kubectl against the API server', () => {
   ): Promise<Result> =>
     new Promise((resolve) => {
       const child = execFile(
-        binary,
-        [...args],
+        ...kubectlCall(binary, args),
         { env: environment(more), timeout: 20_000, maxBuffer: 64 * 1024 * 1024 },
         (error, stdout, stderr) => {
           resolve({ code: typeof error?.code === 'number' ? error.code : error === null ? 0 : -1, stdout, stderr });
@@ -147,7 +145,9 @@ describe('kubectl against the API server', () => {
   });
 
   it('watches as a Table', async () => {
-    const child = spawn(newest, ['get', 'pods', '-w', '-l', 'app=x', '--no-headers'], { env: environment() });
+    const child = spawn(...kubectlCall(newest, ['get', 'pods', '-w', '-l', 'app=x', '--no-headers']), {
+      env: environment(),
+    });
     let text = '';
     const seen = new Promise<void>((resolve) =>
       child.stdout.on('data', (chunk: Buffer) => {
@@ -195,7 +195,7 @@ describe('kubectl against the API server', () => {
     ["over a WebSocket's tunnel", {}],
     ['over SPDY', { KUBECTL_PORT_FORWARD_WEBSOCKETS: 'false' }],
   ])('forwards ports %s', async (_name, more) => {
-    const child = spawn(newest, ['port-forward', 'web', ':8080', ':7'], { env: environment(more) });
+    const child = spawn(...kubectlCall(newest, ['port-forward', 'web', ':8080', ':7']), { env: environment(more) });
     const ports = await new Promise<readonly number[]>((resolve) => {
       let text = '';
       child.stdout.on('data', (chunk: Buffer) => {

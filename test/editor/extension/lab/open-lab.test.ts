@@ -8,6 +8,7 @@ import { type ClusterProcess, startClusterProcess } from '../../../../src/editor
 import { type OpenLab, openLab } from '../../../../src/editor/extension/lab/open-lab.ts';
 import { openOrSalvageLab } from '../../../../src/editor/extension/lab/salvage-lab.ts';
 import { buildProgram, type Program } from '../../../tools/kubectl/cluster.ts';
+import { tempVariables } from '../../../portable.ts';
 
 describe('the windows of one lab', { timeout: 60_000 }, () => {
   let program: Program;
@@ -18,7 +19,7 @@ describe('the windows of one lab', { timeout: 60_000 }, () => {
   beforeAll(async () => {
     program = await buildProgram();
     folder = await mkdtemp(path.join(tmpdir(), 'drydock-windows-'));
-    vi.stubEnv('TMPDIR', folder);
+    for (const [name, value] of Object.entries(tempVariables(folder))) vi.stubEnv(name, value);
   }, 60_000);
   afterEach(async () => {
     for (const { session } of opened.splice(0)) session.dispose();
@@ -53,13 +54,23 @@ describe('the windows of one lab', { timeout: 60_000 }, () => {
   });
 
   it('wait for a cluster that takes long to start', async () => {
-    const first = startClusterProcess(optionsOf('slow'));
+    const [cliPath, resume] = [path.join(folder, 'slow.cjs'), path.join(folder, 'resume')];
+    // It stands still from when it has the lock until the file `resume` exists.
+    await writeFile(
+      cliPath,
+      `const { existsSync, statSync } = require('fs');
+      setInterval(() => {
+        if (statSync(${JSON.stringify(path.join(folder, 'slow', 'lock'))}, { throwIfNoEntry: false })?.size)
+          while (!existsSync(${JSON.stringify(resume)})) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
+      }, 1).unref();
+      require(${JSON.stringify(program.cliPath)});`,
+    );
+    const first = startClusterProcess({ ...optionsOf('slow'), cliPath });
     started.push(first);
     await expect.poll(() => existsSync(path.join(folder, 'slow', 'lock')), { interval: 5 }).toBe(true);
-    process.kill(first.pid, 'SIGSTOP');
     const second = open('slow');
     await sleep(1500);
-    process.kill(first.pid, 'SIGCONT');
+    await writeFile(resume, '');
     expect(await second).toMatchObject({ pid: first.pid, owned: undefined });
   });
 
