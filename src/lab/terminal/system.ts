@@ -21,9 +21,10 @@ import { computerFolder, nativeProgram } from './computer/computer-programs.ts';
 import { createComputerNetwork } from './computer/network.ts';
 import { findTerminalProxy } from './computer/proxy.ts';
 import type { TerminalContext } from './context.ts';
-import { learner } from './folders.ts';
+import { learner, mapComputerPath } from './folders.ts';
 import { missingCommandHint } from './missing-command.ts';
 import { commandsLayer, computerBin } from './programs.ts';
+import { checkTypedPath } from './windows-paths.ts';
 
 const hostname = 'drydock';
 
@@ -55,6 +56,7 @@ export function createSystem(
   const files = new FileSystem(new Volume(imageRoot, { namesLimits: true }), mounts, () => clock.nowMs());
   const user = { uid: learner.id, gid: learner.id, groups: [learner.id], home: learner.home, capabilities: [] };
   files.user = user;
+  files.mapPath = (file) => mapComputerPath(mounts, file);
   const readHosts = () => decodeText(unlessFileError(() => files.readFile('/etc/hosts')) ?? new Uint8Array());
   const bootedAtMs = clock.nowMs();
   const used = { cpuMs: 0, memoryBytes: 0 };
@@ -86,6 +88,7 @@ export function createSystem(
       mountPaths: [''],
       isLabTerminal: true,
       missingCommandHint: (name) => missingCommandHint(context.texts, name, files.list('/usr/bin')),
+      checkTypedPath: (word, workingFolder) => checkTypedPath(context.texts, files, word, workingFolder),
       nativeProgram: (file, firstLine) => nativeProgram(context, file, firstLine),
     },
   );

@@ -51,6 +51,9 @@ const en = {
   pastedCharacter: (name: string) =>
     `hint: "${name}" has a special character from a web page. Type the command yourself.`,
   tryInstead: (command: string) => `hint: try this instead: ${command}`,
+  backslashes: (line: string) =>
+    `hint: this shell separates folders with /, not with \\. Try this instead: ${showInvisible(line)}`,
+  outsideWorkspace: 'hint: this shell sees only the files in your workspace. Put a path with spaces in quotes.',
   translated: (name: string) => `This is not the real ${name}: Drydock translates its commands to the lab.`,
   podmanIsDocker: "This is not the real podman: Drydock runs the lab's docker in its place.",
   editing: 'Waiting for you to save and close the file in VS Code …',
@@ -105,6 +108,9 @@ const ko: Texts = {
   koreanKeyboard: '힌트: 한글 입력 상태입니다. 한/영 키를 누른 뒤 다시 입력하세요.',
   pastedCharacter: (name) => `힌트: "${name}" 안에 웹 페이지에서 따라온 특수 문자가 있습니다. 명령을 직접 입력하세요.`,
   tryInstead: (command) => `힌트: 대신 이렇게 입력해 보세요: ${command}`,
+  backslashes: (line) =>
+    `힌트: 이 셸에서는 폴더를 \\ 대신 /로 구분합니다. 이렇게 입력해 보세요: ${showInvisible(line)}`,
+  outsideWorkspace: '힌트: 이 셸에서는 작업 폴더 안의 파일만 보입니다. 공백이 있는 경로는 따옴표로 감싸세요.',
   translated: (name) => `실제 ${name}가 아닙니다. Drydock이 명령을 실습 환경에 맞게 바꿔 실행합니다.`,
   podmanIsDocker: '실제 podman이 아닙니다. Drydock이 실습 환경의 docker를 대신 실행합니다.',
   editing: 'VS Code에서 파일을 저장하고 닫을 때까지 기다립니다 …',

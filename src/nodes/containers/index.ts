@@ -54,6 +54,7 @@ export { openPath } from './process/open-path.ts';
 export { PodKernel } from './process/pod-kernel.ts';
 export type { Process, Program } from './process/process.ts';
 export { System } from './process/system.ts';
+export type { TypedPathVerdict, TypedWord } from './process/typed-path.ts';
 export { Terminal } from './process/terminal.ts';
 export { lazyProgram } from './programs/lazy-program.ts';
 export { execCommand } from './programs/other-commands.ts';

@@ -17,6 +17,7 @@ import { dockerContainers, folderGroup, folders, pods } from '../../../src/kuber
 import { untrustedText } from '../../../src/nodes/containers/index.ts';
 import { asCp949, savedForms } from '../../saved-forms.ts';
 import { startEngineLab, tarOf } from './engine-lab.ts';
+import { shownMode } from '../../portable.ts';
 
 const lab = await startEngineLab();
 afterAll(lab.stop);
@@ -281,7 +282,7 @@ it('keeps the rights of a moved file, and a folder that is moved into itself', a
   mkdirSync(path.join(project, 'd'), { recursive: true });
   writeFileSync(path.join(project, 'd', 'secret'), '', { mode: 0o600 });
   expect(await docker.run(shell('cd /p; mv d/secret d/moved; ln -s d l; mv d l/', `${project}:/p`))).toMatch(/^mv: /);
-  expect(statSync(path.join(project, 'd', 'moved')).mode & 0o777).toBe(0o600);
+  expect(statSync(path.join(project, 'd', 'moved')).mode & 0o777).toBe(shownMode(0o600));
 });
 
 it('tells how much a volume holds', async () => {

@@ -23,6 +23,7 @@ import { asOwner } from './run-child.ts';
 import type { SignalName } from './signals.ts';
 import { type SteadyUse, Usage } from './usage.ts';
 import { tolerates } from './leniency.ts';
+import type { TypedPathVerdict, TypedWord } from './typed-path.ts';
 
 /**
  * The first line of an executable that is a program of the lab: `#!drydock NAME`. Such a file can be copied and
@@ -111,6 +112,8 @@ export interface SystemSpec {
   readonly isLenient?: boolean | undefined;
   /** A line for a person at the prompt who has typed a command that does not exist. */
   readonly missingCommandHint?: (name: string) => string | undefined;
+  /** Looks at a word that may be a path of Windows, before the shell expands it. */
+  readonly checkTypedPath?: (word: TypedWord, workingFolder: string) => TypedPathVerdict | undefined;
   /** What runs an executable file without `#!`, if it is a program for the computer. */
   readonly nativeProgram?: (path: string, firstLine: string) => Program | undefined;
 }
@@ -223,7 +226,11 @@ export class System {
     const stats = (this.usageIfMade ?? new Usage(this.createdAtMs, this.spec.coresMax)).stats(this.nowMs());
     return {
       ...stats,
-      memoryBytes: stats.memoryBytes + this.processCount * processBytes,
+      // A cgroup never shows more than its limit.
+      memoryBytes: Math.min(
+        stats.memoryBytes + this.processCount * processBytes,
+        this.spec.memoryLimitBytes ?? Infinity,
+      ),
       processes: this.processCount,
     };
   }
