@@ -13,6 +13,7 @@ import { type Asked, connectPage, createPanel, type Page, type PanelTools, resto
 import type { Reporter } from '../ui/report-errors.ts';
 import type { Reasons } from '../why/reasons.ts';
 import { firstAppOf, firstAppResources, firstAppService, startFirstApp } from './first-app.ts';
+import { makeRoomForGraph } from './room-for-graph.ts';
 
 const firstLesson = 'first-app';
 const manifest = path.join('files', 'hello-app.yaml');
@@ -69,6 +70,7 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
       case 'startApp':
         graph.showBeside(panel.viewColumn);
         graph.showView('inside');
+        makeRoomForGraph().catch(complain);
         return startFirstApp(await cluster.start(), await manifestFile());
       case 'openApp':
         await tools.objects.openInBrowser(await cluster.start(), firstAppService);
@@ -107,10 +109,11 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
     });
   };
   return {
-    open: () =>
-      page === undefined
-        ? adopt(createPanel(tools, 'welcome', t('Welcome'), vscode.ViewColumn.One))
-        : page.panel.reveal(),
+    open() {
+      if (page === undefined) adopt(createPanel(tools, 'welcome', t('Welcome'), vscode.ViewColumn.One));
+      else page.panel.reveal();
+      makeRoomForGraph().catch(complain);
+    },
     restore(panel) {
       page?.panel.dispose();
       adopt(restorePanel(tools, panel));
