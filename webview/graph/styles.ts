@@ -1,3 +1,5 @@
+import { secondaryBorder } from '../shared/button-border.ts';
+
 /**
  * The graph panel's style sheet. All colours are VS Code's. An app's colour is only a help: its row and name say the
  * same. Each state of a pod has a shape of its own, so that colour is never needed.
@@ -14,7 +16,7 @@ button[disabled] { opacity: .45; cursor: default; }
 :focus-visible { outline: 1px solid var(--vscode-focusBorder); outline-offset: 1px; }
 .action { flex: none; max-width: 100%; min-height: 26px; padding: 3px 11px; border: 1px solid var(--vscode-contrastBorder, var(--vscode-button-border, transparent)); border-radius: 2px; line-height: 18px; text-align: center; color: var(--vscode-button-foreground); background: var(--vscode-button-background); }
 .action:hover:not([disabled]) { background: var(--vscode-button-hoverBackground); }
-.action.secondary { border-color: var(--vscode-contrastBorder, var(--vscode-button-secondaryBorder, transparent)); color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); }
+.action.secondary { border-color: ${secondaryBorder}; color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); }
 .action.secondary:hover:not([disabled]) { background: var(--vscode-button-secondaryHoverBackground); }
 .link { color: var(--vscode-textLink-foreground); white-space: nowrap; }
 .link:hover { text-decoration: underline; }

@@ -1,3 +1,5 @@
+import { secondaryBorder } from './button-border.ts';
+
 /** Text, fields and buttons of the pages that are read: a lesson and the course map. All colours are VS Code's. */
 export const pageStyles = `
 html, body { height: 100%; }
@@ -16,7 +18,7 @@ p { text-wrap: pretty; }
 .muted { color: var(--vscode-descriptionForeground); font-size: 13px; }
 input[type=text], textarea { display: block; width: 100%; font: inherit; color: var(--vscode-input-foreground, inherit); background: var(--vscode-input-background, var(--vscode-editor-background)); border: 1px solid var(--vscode-input-border, var(--line)); border-radius: 3px; padding: 6px 11px; }
 .row { display: flex; flex-wrap: wrap; gap: 8px; margin: 0 0 14px; }
-.button { min-height: 30px; padding: 3px 14px; border: 1px solid var(--vscode-contrastBorder, var(--vscode-button-secondaryBorder, transparent)); border-radius: 2px; color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); line-height: 22px; }
+.button { min-height: 30px; padding: 3px 14px; border: 1px solid ${secondaryBorder}; border-radius: 2px; color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); line-height: 22px; }
 .button:hover { background: var(--vscode-button-secondaryHoverBackground, var(--vscode-button-secondaryBackground)); }
 .button.primary { color: var(--vscode-button-foreground); background: var(--vscode-button-background); border-color: var(--vscode-contrastBorder, var(--vscode-button-border, transparent)); }
 .button.primary:hover:not([aria-disabled=true]) { background: var(--vscode-button-hoverBackground, var(--vscode-button-background)); }

@@ -1,3 +1,5 @@
+import { secondaryBorder } from '../shared/button-border.ts';
+
 /** The welcome page's style sheet; all colours are VS Code's. */
 export const welcomeStyles = `
 html, body { height: 100%; margin: 0; padding: 0; }
@@ -13,11 +15,11 @@ code { display: block; width: fit-content; margin: 6px 0; padding: 2px 8px; bord
 .ring[hidden] { display: none; }
 .start { height: 40px; padding: 0 22px; border: 1px solid var(--vscode-button-border, transparent); border-radius: 2px; font: inherit; line-height: 1; color: var(--vscode-button-foreground); background: var(--vscode-button-background); cursor: pointer; }
 .start:hover { background: var(--vscode-button-hoverBackground); }
-.start.secondary { color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); border-color: var(--vscode-contrastBorder, var(--vscode-button-secondaryBorder, transparent)); }
+.start.secondary { color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); border-color: ${secondaryBorder}; }
 .start.secondary:hover { background: var(--vscode-button-secondaryHoverBackground); }
 .start[aria-disabled=true] { opacity: 0.7; cursor: default; }
 h1:focus { outline: none; }
-.option { flex-basis: 100%; padding: 8px 14px; border: 1px solid var(--vscode-button-border, transparent); border-radius: 2px; font: inherit; text-align: start; color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); cursor: pointer; }
+.option { flex-basis: 100%; padding: 8px 14px; border: 1px solid ${secondaryBorder}; border-radius: 2px; font: inherit; text-align: start; color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); cursor: pointer; }
 .option:hover { background: var(--vscode-button-secondaryHoverBackground); }
 .small { min-height: 1.6em; font-size: 13px; color: var(--vscode-descriptionForeground); }
 .trouble { color: var(--vscode-errorForeground); }
