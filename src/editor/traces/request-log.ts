@@ -7,6 +7,8 @@ export type Burst = readonly [RequestTrace, ...RequestTrace[]];
 const tracesMax = 2000;
 /** A request belongs to the burst before it if it follows within this time. */
 const burstGapMs = 1000;
+/** On a busy computer, one command may take this long to get to its next object. */
+const commandGapMs = 5000;
 const burstsMax = 200;
 const reads: ReadonlySet<string> = new Set(['get', 'list', 'watch']);
 const component = /^system:(node:|kube-|serviceaccount:kube-system:|lab$|apiserver$)/;
@@ -42,7 +44,7 @@ export class RequestLog {
     const last = burst?.at(-1);
     // A program that tries again and again is shown once.
     if (last !== undefined && isRefused(trace) && trace.spec.command === undefined && isRetry(last, trace)) return;
-    if (burst !== undefined && last !== undefined && startMsOf(trace) - startMsOf(last) < burstGapMs)
+    if (burst !== undefined && continuesBurst(trace, burst))
       this.bursts[this.bursts.length - 1] = [...burst, trace];
     else if (this.bursts.push([trace]) > burstsMax) this.bursts.shift();
   }
@@ -53,6 +55,16 @@ export const isRefused = ({ status }: RequestTrace): boolean => status.code >= 4
 export const isRead = ({ spec }: RequestTrace): boolean => reads.has(spec.verb);
 /** True for requests of Kubernetes itself and of the lab. */
 export const isFromComponent = ({ spec }: RequestTrace): boolean => component.test(spec.user);
+
+function continuesBurst(trace: RequestTrace, burst: Burst): boolean {
+  const last = burst.at(-1) ?? burst[0];
+  const gapMs = startMsOf(trace) - startMsOf(last);
+  if (gapMs < burstGapMs) return true;
+  const { command, resource, name } = trace.spec;
+  if (gapMs >= commandGapMs || command === undefined || command !== last.spec.command) return false;
+  // A second request for the same object means that the user has run the command again.
+  return !burst.some(({ spec }) => spec.resource === resource && spec.name === name);
+}
 
 function isNoise(trace: RequestTrace): boolean {
   const { spec, status } = trace;
