@@ -1,12 +1,13 @@
 import { createVSIX } from '@vscode/vsce';
 import { existsSync, statSync } from 'node:fs';
-import { cp, rm, writeFile } from 'node:fs/promises';
+import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import manifest from '../package.json' with { type: 'json' };
 import { buildAll } from './build.ts';
 import { exitWithError } from './command.ts';
+import { offlinePage } from './offline-page.ts';
 import { requireWheels } from './python/python-files.ts';
 import { root } from './root.ts';
 
@@ -31,7 +32,7 @@ const packed = [
 
 /**
  * Builds everything and packs drydock-<version>.vsix. Resolves with its path. Throws if pip can't be had, or a file is too large.
- * repository: the web address of this repository. The extension's page needs it for its picture and links.
+ * repository: the web address of this repository. Without it, the extension's page has no picture and no links.
  */
 export async function packageVsix(repository?: string): Promise<string> {
   if (repository !== undefined && !/^https:\/\/\S+$/.test(repository))
@@ -48,6 +49,9 @@ export async function packageVsix(repository?: string): Promise<string> {
   for (const name of packed) await cp(path.join(root, name), path.join(folder, name), { recursive: true });
   // A published extension's page loads the README's pictures from the repository.
   if (url !== undefined) await rm(path.join(folder, 'media', 'readme'), { recursive: true, force: true });
+  else
+    for (const name of ['README.md', 'CHANGELOG.md'])
+      await writeFile(path.join(folder, name), offlinePage(await readFile(path.join(root, name), 'utf8')));
   // These fields are for the npm package and the clone.
   const { files: _, scripts: __, ...extension } = manifest;
   const published = url === undefined ? extension : { ...extension, repository: { type: 'git', url }, homepage: url };
