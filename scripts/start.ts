@@ -7,6 +7,7 @@ import { buildAll } from './build.ts';
 import { type CodeServer, ensureCodeServer, freePort, type RunningCodeServer, startCodeServer } from './code-server.ts';
 import { ended, spawnCommand, waitFor } from './command.ts';
 import { type DesktopCode, findDesktopCode } from './desktop-code.ts';
+import { runDesktopWindow } from './desktop-window.ts';
 import { profileFolder } from './profile-folder.ts';
 import { root } from './root.ts';
 import { trustFolder, trustingPage } from './trust.ts';
@@ -85,9 +86,7 @@ async function openDesktop({ command, version }: DesktopCode, packed: Promise<st
     console.log,
   ).catch(fail);
   console.log('Opening VS Code. Close its window or press Ctrl-C here to end.');
-  const window = spawnCommand(command, [...apart, '--new-window', '--wait', workspace], { stdio: 'inherit' });
-  process.on('SIGINT', () => window.kill());
-  window.on('exit', (exitCode) => process.exit(exitCode ?? 0));
+  process.exit(await runDesktopWindow(command, [...apart, '--new-window', '--wait', workspace], userData));
 }
 
 async function openInBrowser(packed: Promise<string>): Promise<void> {

@@ -1,0 +1,37 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, it, onTestFinished } from 'vitest';
+import { root } from '../../scripts/root.ts';
+
+it.skipIf(process.platform === 'win32')(
+  'Ctrl-C in npm start ends a VS Code that is still starting, and not the process in an old lock file',
+  async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'window-'));
+    const lock = path.join(folder, 'code.lock');
+    const [stranger, vsCode] = [spawn('sleep', ['100']), spawn('sleep', ['100'])];
+    onTestFinished(() => {
+      for (const child of [stranger, vsCode]) child.kill();
+      rmSync(folder, { recursive: true });
+    });
+    writeFileSync(lock, String(stranger.pid));
+    utimesSync(lock, 1, 1);
+    const script = `import { runDesktopWindow } from './scripts/desktop-window.ts';
+      runDesktopWindow('sleep', ['100'], process.argv[1]).then(process.exit);
+      console.log('opening');`;
+    const start = spawn(process.execPath, ['--input-type=module', '-e', script, folder], { cwd: root, detached: true });
+    const exits = Promise.all([once(start, 'exit'), once(vsCode, 'exit')]);
+    await once(start.stdout, 'data');
+    process.kill(-Number(start.pid), 'SIGINT');
+    await sleep(200);
+    writeFileSync(lock, String(vsCode.pid));
+    expect(await exits).toEqual([
+      [0, null],
+      [null, 'SIGTERM'],
+    ]);
+    expect(stranger.signalCode).toBeNull();
+  },
+);
