@@ -44,8 +44,7 @@ export class RequestLog {
     const last = burst?.at(-1);
     // A program that tries again and again is shown once.
     if (last !== undefined && isRefused(trace) && trace.spec.command === undefined && isRetry(last, trace)) return;
-    if (burst !== undefined && continuesBurst(trace, burst))
-      this.bursts[this.bursts.length - 1] = [...burst, trace];
+    if (burst !== undefined && continuesBurst(trace, burst)) this.bursts[this.bursts.length - 1] = [...burst, trace];
     else if (this.bursts.push([trace]) > burstsMax) this.bursts.shift();
   }
 }

@@ -257,6 +257,16 @@ describe('the replay of a command', () => {
     );
   });
 
+  it('plays by itself in a view that takes five seconds to load', async () => {
+    const { lab } = await openView();
+    await lab.send(createWeb(1));
+    await lab.world.clock.advance(5000);
+    const messages: GraphReplay[] = [];
+    recordReplays(lab, (message) => messages.push(message));
+    await lab.world.clock.advance(1000);
+    expect(messages[0]?.isFresh).toBe(true);
+  });
+
   it('is only offered to a view that is opened later, also for a moment of the past', async () => {
     const { lab, run } = await openView();
     const { metadata } = await lab.send(createWeb(1));

@@ -21,8 +21,8 @@ import { byLesson } from '../../lessons/index.ts';
 /** While a change unfolds, its replay is told again at most so often. */
 const retellMs = 200;
 const listenAgainMs = 1000;
-/** A request that came so shortly before the view was opened still plays by itself. */
-const freshMs = 3000;
+/** A request that came so shortly before the view was opened still plays by itself. The view may load slowly. */
+const freshMs = 10_000;
 
 /** What the page has asked for. */
 export interface ReplayWish {
