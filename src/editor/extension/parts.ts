@@ -73,7 +73,8 @@ function createCore(registered: Registered) {
   context.subscriptions.push(disposables);
   const keep = <T extends Disposable>(item: T): T => disposables.add(item);
 
-  const log = keep(vscode.window.createOutputChannel('Drydock', { log: true }));
+  // Never disposed: the cluster host still logs while it shuts down, and a closed channel would throw.
+  const log = vscode.window.createOutputChannel('Drydock', { log: true });
   initialiseLanguage(context.extensionPath, readSettings().language);
   const cluster = keep(createCluster(context, log));
   const chosen = keep(createChosenCluster(cluster, log));
