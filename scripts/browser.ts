@@ -46,6 +46,11 @@ export async function runCommand(page: Page, title: string): Promise<void> {
   await pick(page, 'F1', `>${title}`, title);
 }
 
+/** Reloads the window with VS Code's own command, which also works on a desktop. */
+export async function reloadWindow(page: Page): Promise<void> {
+  await Promise.all([page.waitForEvent('domcontentloaded'), runCommand(page, 'Developer: Reload Window')]);
+}
+
 /** Opens a file of the workspace by name. */
 export async function openFile(page: Page, name: string): Promise<void> {
   await pick(page, 'Control+P', name, name);

@@ -1,6 +1,6 @@
 import { homedir } from 'node:os';
 import path from 'node:path';
-import { spawnCommand } from './command.ts';
+import { ended, spawnCommand } from './command.ts';
 
 /** The VS Code that is installed on this machine. */
 export interface DesktopCode {
@@ -18,8 +18,25 @@ export async function findDesktopCode(): Promise<DesktopCode | undefined> {
   return undefined;
 }
 
-/** True if @vscode/test-electron can download a desktop VS Code, and there is a screen for it. */
+/** The executable of the desktop VS Code in which the tests run, if DESKTOP_CODE names one. */
+export const namedDesktopCode: string | undefined = process.env['DESKTOP_CODE'] || undefined;
+
+/** Installs a VSIX with the `code` command that belongs to an executable. profile: the flags that name its folders. */
+export async function installInDesktopCode(
+  executable: string,
+  profile: readonly string[],
+  vsix: string,
+  env: NodeJS.ProcessEnv = process.env,
+): Promise<void> {
+  const { resolveCliPathFromVSCodeExecutablePath } = await import('@vscode/test-electron');
+  const command = resolveCliPathFromVSCodeExecutablePath(executable);
+  const args = [...profile, '--install-extension', vsix];
+  await ended(spawnCommand(command, args, { env, stdio: ['ignore', 'ignore', 'inherit'] }), 'The installation');
+}
+
+/** True if DESKTOP_CODE names a desktop VS Code, or @vscode/test-electron can download one and there is a screen. */
 export async function canRunDesktopCode(): Promise<boolean> {
+  if (namedDesktopCode !== undefined) return true;
   if (process.platform === 'linux' && process.env['DISPLAY'] === undefined) return false;
   const releases = 'https://update.code.visualstudio.com/api/releases/stable';
   return fetch(releases, { signal: AbortSignal.timeout(3000) }).then(

@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { partsOf, startVsCode, type Walk } from './walk.ts';
+import { partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
 
 /**
  * The first minute of somebody who has nothing but VS Code: the welcome page, its one button, and then the whole first
@@ -21,9 +21,10 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
   });
   try {
     const page = await code.open(workspace);
+    await page.setViewportSize({ width: 1366, height: 768 });
     const { picture } = partsOf(page);
     await step('a welcome page opens by itself; its one button starts an app, which the graph shows', async () => {
-      const welcome = await webviewWith(page, 'button.start');
+      const welcome = await webviewWith(page, 'button.start', 3 * waitMsMax); // a busy machine starts slowly
       await welcome.locator('p', { hasText: 'called nodes, and nothing on them yet.' }).waitFor();
       const graph = await webviewWith(page, '.empty:visible:has-text("Your app will appear in this row.")');
       await picture('40-welcome');
@@ -33,9 +34,12 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
     });
     await step('its start plays in the tab Inside, and its page names the pod that answers', async () => {
       const graph = await webviewWith(page, '.diagram');
+      const back = graph.locator('[data-do=back][aria-disabled=false]');
+      await back.waitFor(); // it plays by itself, and may be at any step by now
+      while (await back.isVisible()) await back.click();
+      await graph.locator('[data-do=forth]').click();
       await graph.locator('.sentence', { hasText: 'The API server runs authentication' }).waitFor();
       assert.equal(await graph.locator('.inside-pod').count(), 0);
-      await graph.locator('[data-do=play]').click();
       for (let count = 0; count < 4; count++) await graph.locator('[data-do=forth]').click();
       await graph.locator('.sentence', { hasText: 'The scheduler chooses a node for each of the 2 pods' }).waitFor();
       await picture('41-first-app');
@@ -45,6 +49,21 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
       const answer = await site.locator('body', { hasText: "You've hit hello-" }).innerText();
       await site.close();
       await graph.locator('.inside-pod', { hasText: answer.replace("You've hit", '').trim() }).waitFor();
+    });
+    await step('the whole diagram is in sight on a laptop, and the side bar stays', async () => {
+      const graph = await webviewWith(page, '.diagram');
+      const cutOffPx = await graph.evaluate<number>(
+        'document.querySelector(".diagram").getBoundingClientRect().right - innerWidth',
+      );
+      assert.ok(cutOffPx <= 0, `${cutOffPx} px are cut off`);
+      assert.ok(await page.locator('.part.sidebar').isVisible());
+    });
+    await step('a secondary button has a border, also in a theme that gives it none', async () => {
+      const welcome = await webviewWith(page, 'button.secondary');
+      const border = await welcome.evaluate<string>(`
+        document.documentElement.style.removeProperty('--vscode-button-secondaryBorder');
+        getComputedStyle(document.querySelector('button.secondary')).borderTopColor`);
+      assert.notEqual(border, 'rgba(0, 0, 0, 0)');
     });
     await step('the page and the graph change to Korean at once', async () => {
       const welcome = await webviewWith(page, 'button.start');

@@ -3,7 +3,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { Frame, Page } from 'playwright-core';
-import { closeTab, closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { closeTab, closeWelcome, openFile, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
 import { laptopPage } from './lesson-fit.ts';
 import { terminalOf } from './terminal-parts.ts';
@@ -46,7 +46,7 @@ export async function layoutWalk(walk: Walk): Promise<void> {
   const workspace = path.join(walk.scratch, 'at-work');
   cpSync(path.join(root, 'media', 'sample-workspace'), workspace, { recursive: true });
   const code = await startVsCode(walk, 'layout', {
-    settings: { 'files.autoSave': 'off', 'workbench.editor.enablePreview': false },
+    settings: { 'workbench.editor.enablePreview': false },
   });
   try {
     const page = await code.open(workspace);
@@ -133,7 +133,7 @@ async function laterOn(page: Page, own: Layout, step: Step): Promise<void> {
     await page.locator('.tab', { hasText: 'kubia-rc.yaml' }).click();
     await page.waitForTimeout(storeMs);
     page.once('dialog', (dialog) => void dialog.accept());
-    await page.reload();
+    await reloadWindow(page);
     await webviewWith(page, '.summary');
     await closeLesson(page);
     await expectLayout(page, (layout) => layout, own);

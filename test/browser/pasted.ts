@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { closeWelcome, openFile, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { inCp949 } from '../editor/extension/saved-forms.ts';
 import { inKorean as t } from './korean.ts';
 import { applyInExplorer, partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
@@ -60,12 +60,12 @@ export async function pastedWalk(walk: Walk): Promise<void> {
     await step('beside another YAML extension, the setting is offered once', async () => {
       assert.equal(await offer.count(), 0);
       addStandIn(path.join(scratch, 'extensions'));
-      await page.reload({ waitUntil: 'commit' });
+      await reloadWindow(page);
       await offer.waitFor();
       await picture('pasted-7-offer');
       await offer.getByText(t('Keep both')).click();
       await page.waitForTimeout(2000); // the browser stores the state after a moment
-      await page.reload({ waitUntil: 'commit' });
+      await reloadWindow(page);
       await lens(t('Apply')).waitFor();
       await page.waitForTimeout(4000);
       assert.equal(await offer.count(), 0);

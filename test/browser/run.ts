@@ -12,6 +12,7 @@ import {
   runCommand,
   webviewWith,
 } from '../../scripts/browser.ts';
+import { namedDesktopCode } from '../../scripts/desktop-code.ts';
 import { applyWalk } from './apply.ts';
 import { backupWalk } from './backup.ts';
 import { chartWalk } from './chart.ts';
@@ -27,6 +28,7 @@ import { measureGraphFrames } from './graph-frames.ts';
 import { takeGraphPictures } from './graph-pictures.ts';
 import { checkInsideBehaviour } from './inside-behaviour.ts';
 import { takeInsidePictures } from './inside-pictures.ts';
+import { extensionPageWalk, quitWalk } from './installed.ts';
 import { layoutWalk } from './layout.ts';
 import { checkLessonBehaviour } from './lesson-behaviour.ts';
 import { checkLessonFit } from './lesson-fit.ts';
@@ -57,8 +59,9 @@ import { workflowWalk } from './workflow.ts';
 import { root } from '../../scripts/root.ts';
 
 /*
- * The whole flow as a person walks it, in a real VS Code in a browser, from the packaged VSIX: start, apply, look, learn.
- * With names from `walks` as its arguments, it takes only these walks.
+ * The whole flow as a person walks it, in a real VS Code, from the packaged VSIX: start, apply, look, learn.
+ * With names from `walks` as its arguments, it takes only these walks. VS Code is code-server in a browser, or the
+ * desktop one that DESKTOP_CODE names.
  */
 const vsix = readdirSync(root).find((name) => /^drydock-.*\.vsix$/.test(name));
 assert.ok(vsix !== undefined, 'npm run package comes first');
@@ -66,7 +69,7 @@ assert.ok(vsix !== undefined, 'npm run package comes first');
 const vsCodeOwn = /^https:\/\/(open-vsx\.org\/|[^/]*\.vscode-cdn\.net\/)|^vscode-/;
 const scratch = mkdtempSync(path.join(tmpdir(), 'dw-'));
 const browser = await launchChromium();
-const { step, end } = countSteps(browser, 'walk');
+const { step, skip, end } = countSteps(browser, 'walk');
 const walks = {
   sample: sampleWalk,
   panels: panelsWalk,
@@ -94,6 +97,8 @@ const walks = {
   objects: objectsWalk,
   gitops: gitopsWalk,
   pasted: pastedWalk,
+  'extension-page': extensionPageWalk,
+  quit: quitWalk,
   doctor: checkComputerWalk,
   'node-shell': nodeShellWalk,
   'open-in-browser': openInBrowserWalk,
@@ -103,10 +108,15 @@ const walks = {
   'whole-course': wholeCourseWalk,
   'why-files': whyFilesWalk,
 };
+const skipReasons: Readonly<Record<string, string>> = namedDesktopCode
+  ? { 'open-in-browser': 'it is about the port proxy of a remote window, which a desktop window does not use' }
+  : { quit: 'only a desktop VS Code quits; name one in DESKTOP_CODE' };
 try {
-  for (const [name, run] of Object.entries(walks))
-    if (process.argv.length === 2 || process.argv.includes(name))
-      await run({ browser, vsix: path.join(root, vsix), scratch, step });
+  for (const [name, run] of Object.entries(walks)) {
+    if (process.argv.length > 2 && !process.argv.includes(name)) continue;
+    if (name in skipReasons) skip(`${name}: ${skipReasons[name]}`);
+    else await run({ browser, vsix: path.join(root, vsix), scratch, step });
+  }
 } finally {
   await browser.close();
   rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });

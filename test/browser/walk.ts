@@ -3,12 +3,15 @@ import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { plainFiles } from '../../scripts/browser.ts';
 import { ensureCodeServer, startCodeServer } from '../../scripts/code-server.ts';
+import { namedDesktopCode } from '../../scripts/desktop-code.ts';
 import { root } from '../../scripts/root.ts';
+import { type DesktopOptions, desktopPages, prepareDesktop, type Windows } from './desktop.ts';
 
 /** Each step leaves a picture here. Git ignores the folder. */
 export const screens = path.join(root, 'test', 'browser', 'screens');
 /** How long a step waits for one thing. Only a failure takes so long. */
 export const waitMsMax = 60_000;
+const viewport = { width: 1440, height: 900 };
 /** Settings with which VS Code does nothing by itself. */
 export const quietSettings = {
   'workbench.startupEditor': 'none',
@@ -18,11 +21,13 @@ export const quietSettings = {
   'extensions.autoUpdate': 'off',
   'workbench.enableExperiments': false,
   'terminal.integrated.gpuAcceleration': 'off',
-  'workbench.secondarySideBar.defaultVisibility': 'hidden',
   'workbench.colorTheme': 'Default Dark Modern',
   'git.enabled': false,
   'remote.autoForwardPorts': false,
   'terminal.integrated.suggest.enabled': false,
+  // The defaults of a new desktop profile, which differ in a browser.
+  'files.autoSave': 'off',
+  'workbench.secondarySideBar.defaultVisibility': 'visibleInWorkspace',
   // Without a graphics card, everything that moves costs the processor much.
   'workbench.reduceMotion': 'on',
   'editor.cursorBlinking': 'solid',
@@ -42,12 +47,9 @@ export interface Walk {
 }
 
 /** A VS Code with Drydock and a profile of its own. */
-export interface VsCode {
+export interface VsCode extends Windows {
   /** The folder of its cluster. */
   readonly lab: string;
-  /** Opens a window with a folder. Does not wait for it. */
-  open(folder: string): Promise<Page>;
-  stop(): Promise<void>;
 }
 
 interface Profile {
@@ -56,7 +58,10 @@ interface Profile {
   readonly asksForTrust?: true;
 }
 
-/** Starts VS Code with a profile in the folder `name` of scratch. The extension is installed once for all of them. */
+/**
+ * Starts VS Code with a profile in the folder `name` of scratch: the one that DESKTOP_CODE names, or code-server. The
+ * extension is installed once for all profiles.
+ */
 export async function startVsCode(
   { browser, vsix, scratch }: Omit<Walk, 'step'>,
   name: string,
@@ -64,21 +69,35 @@ export async function startVsCode(
 ): Promise<VsCode> {
   const userDataFolder = path.join(scratch, name);
   const extensionsFolder = path.join(scratch, 'extensions');
-  const running = await startCodeServer(await ensureCodeServer(console.error), {
+  const options: DesktopOptions = {
     userDataFolder,
     extensionsFolder,
     ...(existsSync(extensionsFolder) ? {} : { vsix }),
-    logFile: openSync(`${userDataFolder}.log`, 'w'),
     settings: { ...quietSettings, ...profile.settings },
     extraArgs: profile.asksForTrust ? [] : ['--disable-workspace-trust'],
     environment: { HOME: scratch, DRYDOCK_DOWNLOADS: 'off', ...profile.environment },
-  });
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, ...plainFiles });
-  context.setDefaultTimeout(waitMsMax);
+  };
+  const windows = await (namedDesktopCode ? prepareDesktop(namedDesktopCode, options) : serveTo(browser, options));
   return {
     lab: path.join(userDataFolder, 'User', 'globalStorage', 'drydock.drydock', 'lab'),
     async open(folder) {
       mkdirSync(folder, { recursive: true });
+      const page = await windows.open(folder);
+      page.context().setDefaultTimeout(waitMsMax);
+      await page.setViewportSize(viewport);
+      return page;
+    },
+    stop: windows.stop,
+  };
+}
+
+async function serveTo(browser: Browser, options: DesktopOptions): Promise<Windows> {
+  const logFile = openSync(`${options.userDataFolder}.log`, 'w');
+  const running = await startCodeServer(await ensureCodeServer(console.error), { ...options, logFile });
+  const context = await browser.newContext({ viewport, ...plainFiles });
+  context.setDefaultTimeout(waitMsMax);
+  return {
+    async open(folder) {
       const page = await context.newPage();
       await page.goto(`${running.url}?folder=${folder}`, { waitUntil: 'commit' });
       return page;
@@ -106,9 +125,12 @@ export async function applyInExplorer(page: Page, name: string): Promise<void> {
 }
 
 /** Counts the steps of a program. A step that fails leaves pictures of all windows. `end` prints the sum and exits. */
-export function countSteps(browser: Browser, program: string): { readonly step: Step; end(): never } {
+export function countSteps(
+  browser: Browser,
+  program: string,
+): { readonly step: Step; skip(reason: string): void; end(): never } {
   mkdirSync(screens, { recursive: true });
-  let [passed, failed] = [0, 0];
+  let [passed, failed, skipped] = [0, 0, 0];
   return {
     async step(name, run) {
       const startedMs = performance.now();
@@ -119,12 +141,16 @@ export function countSteps(browser: Browser, program: string): { readonly step: 
       } catch (error) {
         failed++;
         console.log(`  ✖ ${name}: ${error instanceof Error ? error.message.slice(0, 600) : String(error)}`);
-        const pages = browser.contexts().flatMap((context) => context.pages());
+        const pages = [...browser.contexts().flatMap((context) => context.pages()), ...desktopPages()];
         await Promise.allSettled(pages.map((page, at) => partsOf(page).picture(`failed-${program}-${failed}-${at}`)));
       }
     },
+    skip(reason) {
+      skipped++;
+      console.log(`skipped: ${reason}`);
+    },
     end() {
-      console.log(`${passed} passed, ${failed} failed, 0 skipped`);
+      console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
       process.exit(failed === 0 ? 0 : 1);
     },
   };

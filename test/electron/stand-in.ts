@@ -1,6 +1,9 @@
 import { copyFile, mkdir, realpath, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 
+/** The executable of a real Electron, if ELECTRON names one. */
+export const realElectron: string | undefined = process.env['ELECTRON'] || undefined;
+
 /** How a stand-in differs from the Electron that we expect. */
 export interface StandInOptions {
   /** The Node.js inside it. Default: the one that runs the tests. */

@@ -8,7 +8,9 @@ import path from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { addRuntime } from '../../scripts/lesson/runtimes.ts';
 import { copyPostgresFiles } from '../../scripts/postgres-files.ts';
-import { type StandInOptions, writeStandIn } from '../electron/stand-in.ts';
+import { createProcesses } from '../../src/platform/real/processes.ts';
+import { system } from '../../src/platform/real/systems/index.ts';
+import { realElectron, type StandInOptions, writeStandIn } from '../electron/stand-in.ts';
 import { buildParts, buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
 
 const program = await buildProgram();
@@ -17,11 +19,18 @@ await buildParts(['doctor'], programs);
 await addRuntime(program, 'python');
 afterAll(program.remove);
 
-/** A home folder with a stand-in, and `drydock` on it. */
+/** In a real Electron, this depends on the version of its Node.js. */
+const needsAddons = !realElectron || (await createProcesses(system, realElectron).confinement()) === 'allow-addons';
+const confinement = needsAddons
+  ? '[note] Confinement: works only with --allow-addons: programs in pods are kept from your files, but Node.js would let them load native code'
+  : "[ok] Confinement: Node.js' permission model works";
+
+/** A home folder with Electron, and `drydock` on it. Only the stand-in can have a broken permission model. */
 async function computerWith(options: StandInOptions = {}) {
   const home = await mkdtemp(path.join(tmpdir(), 'drydock 김철수 kim-'));
   onTestFinished(() => rm(home, { recursive: true, force: true, maxRetries: 3 }));
-  const code = await writeStandIn(path.join(home, 'code'), options);
+  const standIn = await writeStandIn(path.join(home, 'code'), options);
+  const code = options.permissionModel === undefined ? (realElectron ?? standIn) : standIn;
   const lab = path.join(home, 'lab');
   const env = {
     PATH: process.env['PATH'],
@@ -48,7 +57,7 @@ async function computerWith(options: StandInOptions = {}) {
 
 const patiently = { timeout: 60_000, interval: 500 };
 
-describe.skipIf(process.platform === 'win32')('Drydock on the stand-in for Electron', () => {
+describe.skipIf(process.platform === 'win32')('Drydock on Electron', () => {
   it("explains BoringSSL's error for a server without TLS", async () => {
     const { drydock } = await computerWith();
     const server = createServer().listen(0, '127.0.0.1');
@@ -63,7 +72,7 @@ describe.skipIf(process.platform === 'win32')('Drydock on the stand-in for Elect
     );
   });
 
-  it("runs PostgreSQL and a container's kubectl with --allow-addons, and says so once in the log", async () => {
+  it("runs PostgreSQL and a container's kubectl, and logs once if that needs --allow-addons", async () => {
     await buildParts(['postgres/postgres-engine'], path.join(programs, 'postgres'));
     await copyPostgresFiles(path.join(programs, 'postgres'));
     const { drydock, up } = await computerWith();
@@ -76,7 +85,7 @@ describe.skipIf(process.platform === 'win32')('Drydock on the stand-in for Elect
     expect(await drydock('kubectl logs kubia')).toBe('Kubia server starting...\n');
     await drydock('kubectl run tools --image=bitnami/kubectl --command -- kubectl version --client');
     await expect.poll(() => drydock('kubectl logs tools'), patiently).toMatch(/^Client Version: /);
-    expect(cluster.log().match(/confined less than usual/g)).toHaveLength(1);
+    expect(cluster.log().match(/confined less than usual/g) ?? []).toHaveLength(needsAddons ? 1 : 0);
   });
 
   it('lets even an unchanged image wait for trust where nothing confines it', async () => {
@@ -104,7 +113,7 @@ describe.skipIf(process.platform === 'win32')('Drydock on the stand-in for Elect
     await mkdir(temporary);
     const { output, exitCode } = await run(['doctor'], { TMPDIR: temporary, https_proxy: 'http://kim:secret@a.test' });
     expect(findings(output)).toBe(`[ok] Child process: answers after N ms
-[note] Confinement: works only with --allow-addons: programs in pods are kept from your files, but Node.js would let them load native code
+${confinement}
 [ok] TLS: TLSv1.3, TLS_AES_256_GCM_SHA384, h2
 Ports
 [ok] Disk: a flush takes N ms, N GiB are free
