@@ -50,7 +50,7 @@ try {
   ]);
   const query = new URLSearchParams(folder === undefined ? { ew: 'true' } : { folder });
   query.set('payload', JSON.stringify([...payload, ['skipWelcome', 'true'], ['skipReleaseNotes', 'true']]));
-  await page.goto(`${running.url}?${query}`);
+  await page.goto(`${running.url}?${query}`, { waitUntil: 'commit' });
   exitCode = await Promise.race([exited, new Promise<number>((resolve) => setTimeout(() => resolve(124), suiteMsMax))]);
   if (exitCode === 124) console.error(`the suite did not end within ${suiteMsMax} ms`);
 } finally {
