@@ -112,7 +112,7 @@ async function serveTo(browser: Browser, options: DesktopOptions): Promise<Windo
 /** Finds the parts of a window by their text, and takes pictures of it. */
 export const partsOf = (page: Page) => ({
   picture: (name: string) => page.screenshot({ path: path.join(screens, `${name}.png`) }),
-  lens: (text: string | RegExp) => page.locator('.codelens-decoration a', { hasText: text }).first(),
+  lens: (text: string | RegExp) => page.locator('.codelens-decoration a:visible', { hasText: text }).first(),
   toast: (text: string | RegExp) => page.locator('.notification-toast', { hasText: text }).first(),
   row: (text: string | RegExp) => page.locator('.pane-body .monaco-list-row', { hasText: text }).first(),
 });
