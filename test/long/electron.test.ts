@@ -105,7 +105,10 @@ describe.skipIf(process.platform === 'win32')('Drydock on Electron', () => {
 
   /** The lines of the checks, without what differs from run to run. */
   const findings = (report: string) =>
-    (report.split('\n\n')[1] ?? report).replace(/[\d.]+ (ms|GiB)/g, 'N $1').replace(/^\[.*?\] (Ports|포트): .*/m, '$1');
+    (report.split('\n\n')[1] ?? report)
+      .replace(/TLS_\w+/, 'CIPHER')
+      .replace(/[\d.]+ (ms|GiB)/g, 'N $1')
+      .replace(/^\[.*?\] (Ports|포트): .*/m, '$1');
 
   it('reports on the computer without a lab, and leaves nothing behind', async () => {
     const { home, run } = await computerWith();
@@ -114,7 +117,7 @@ describe.skipIf(process.platform === 'win32')('Drydock on Electron', () => {
     const { output, exitCode } = await run(['doctor'], { TMPDIR: temporary, https_proxy: 'http://kim:secret@a.test' });
     expect(findings(output)).toBe(`[ok] Child process: answers after N ms
 ${confinement}
-[ok] TLS: TLSv1.3, TLS_AES_256_GCM_SHA384, h2
+[ok] TLS: TLSv1.3, CIPHER, h2
 Ports
 [ok] Disk: a flush takes N ms, N GiB are free
 [ok] WebAssembly: runs, with the memory for PostgreSQL
@@ -134,7 +137,7 @@ Ports
     const { output, exitCode } = await run(['doctor', '--data-dir', file], { LANG: 'ko_KR.UTF-8' });
     expect(findings(output)).toBe(`[정상] 자식 프로세스: N ms 만에 응답합니다
 [참고] 격리: 격리되지 않습니다. 파드의 프로그램이 내 파일에 접근할 수 있으므로 신뢰하는 폴더의 것만 실행합니다
-[정상] TLS: TLSv1.3, TLS_AES_256_GCM_SHA384, h2
+[정상] TLS: TLSv1.3, CIPHER, h2
 포트
 [실패] 디스크: ENOTDIR: not a directory, mkdtemp <path>
 [정상] WebAssembly: 실행되며 PostgreSQL에 필요한 메모리도 확보됩니다
