@@ -31,6 +31,7 @@ it.each([
   ['the death of the leader during a rollout, and a lost quorum', ['test/browser/run.ts', 'raft']],
   ['an Ingress that is opened from a remote window', ['test/browser/run.ts', 'open-in-browser']],
   ['Check This Computer', ['test/browser/run.ts', 'doctor']],
+  ['the extension’s page, and quitting', ['test/browser/run.ts', 'extension-page', 'quit']],
   ['backup and restore', ['test/browser/run.ts', 'backup']],
   ['a pasted manifest, skipped files, and another YAML extension', ['test/browser/run.ts', 'pasted']],
   ['fixes from Why? while the files are closed', ['test/browser/run.ts', 'why-files']],
