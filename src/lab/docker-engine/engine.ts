@@ -83,6 +83,6 @@ export async function openEngine(options: EngineOptions): Promise<Engine> {
   const missing = [...predefined].filter(([name]) => bridges.find(name)?.Name !== name);
   await Promise.all(missing.map(([name, driver]) => bridges.create(name, {}, driver)));
   await engine.collectGarbage();
-  containers.resume();
+  await containers.resume();
   return engine;
 }

@@ -325,6 +325,12 @@ it('has its images, pushes, volumes and containers after kill -9', async () => {
     HostConfig: { RestartPolicy: { Name: 'always' } },
   });
   await docker.send('POST /containers/always/start');
+  const others = { running: {}, stopped: {}, interactive: { OpenStdin: true, StdinOnce: true } };
+  for (const [name, config] of Object.entries(others)) {
+    await docker.send(`POST /containers/create?name=was-${name}`, { ...shell('sleep 999'), ...config });
+    await docker.send(`POST /containers/was-${name}/start`);
+  }
+  await docker.send('POST /containers/was-stopped/kill');
   await lab.killAndStart();
   const spec = {
     restartPolicy: 'Never',
@@ -344,6 +350,14 @@ it('has its images, pushes, volumes and containers after kill -9', async () => {
   expect(await docker.run({ Image: 'me/kept' })).toBe('built');
   expect(await docker.run(shell('cat /data/a', 'data:/data'))).toBe('written');
   expect((await lab.api().resource(dockerContainers).get({ name: 'always' })).status.state).toBe('running');
+  const stateOf = async (name: string) =>
+    (
+      await lab
+        .api()
+        .resource(dockerContainers)
+        .get({ name: `was-${name}` })
+    ).status.state;
+  expect(await Promise.all(Object.keys(others).map(stateOf))).toEqual(['running', 'exited', 'exited']);
 });
 
 it('answers nonsense with a cause, and never with a 500', async () => {

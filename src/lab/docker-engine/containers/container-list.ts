@@ -36,19 +36,28 @@ export class ContainerList {
     return [...this.byId.values()].reverse();
   }
 
-  /** Takes over the containers of the last start. Those with a restart policy run again. */
-  resume(): void {
+  /**
+   * Takes over the containers of the last start. Those with a restart policy run again. So do those that ended with
+   * the lab, because a reload of the editor would not stop real Docker's.
+   */
+  async resume(): Promise<void> {
     const { around } = this.engine();
     for (const record of this.records.values()) {
       const container = new DockerContainer(this.engine(), record);
       this.byId.set(record.id, container);
       if (container.isRunning)
         Object.assign(record, { state: 'exited', exitCode: 255, finishedMs: around.world.clock.nowMs() });
+    }
+    // In their earlier order: a container may need the name or the address of another.
+    for (const container of this.all.toSorted((a, b) => a.record.startedMs - b.record.startedMs)) {
+      const { record } = container;
       const { Name } = record.host.RestartPolicy;
       const report = (error: unknown) => around.log(`docker: ${record.name}: ${messageOf(error)}`);
       if (record.state === 'created') continue;
-      if (record.host.AutoRemove) this.remove(container, { force: false, volumes: true }).catch(report);
-      else if (Name === 'always' || (Name === 'unless-stopped' && !record.isStopped)) container.start().catch(report);
+      if (record.host.AutoRemove && !record.startsWithLab)
+        this.remove(container, { force: false, volumes: true }).catch(report);
+      else if (record.startsWithLab || Name === 'always' || (Name === 'unless-stopped' && !record.isStopped))
+        await container.start().catch(report);
     }
   }
 

@@ -24,6 +24,8 @@ export interface ContainerRecord {
   restartCount: number;
   /** True if the user has stopped it. It then does not start again by itself. */
   isStopped: boolean;
+  /** True from its start until it ends for another reason than the lab's end. It then starts again with the lab. */
+  startsWithLab?: boolean;
   /** True once its own layer is on disk. */
   hasFile?: boolean;
 }

@@ -126,11 +126,15 @@ export class DockerContainer {
         this.log.reopen();
         await engine.runtime.runtime.startContainer(task.id);
         Object.assign(record, { state: 'running', startedMs: this.nowMs(), exitCode: 0, isStopped: false });
+        // A build, `run -i` and `run --rm` in the foreground belong to a client, which does not come back.
+        const { config, host } = record;
+        record.startsWithLab = !this.isBuildStep && !config.StdinOnce && !(host.AutoRemove && config.AttachStdout);
         [this.task, this.ports] = [task, ports];
         this.exited = task.exited.then(() => this.inTurn(() => this.finish(task, running))).catch(this.report);
         this.watch([{ ...layer, isBind: false }, ...mounts], running);
       } catch (error) {
         this.endRun(running);
+        record.startsWithLab = false;
         if (record.state === 'restarting') record.state = 'exited';
         record.exitCode = /not found|no such file/.test(messageOf(error)) ? 127 : 128;
         await this.changed('fail');
@@ -152,6 +156,7 @@ export class DockerContainer {
   async stop(graceMs: number, signal?: SignalName): Promise<void> {
     await this.inTurn(async () => {
       this.record.isStopped = !this.engine.containers.isClosing;
+      if (this.record.isStopped) this.record.startsWithLab = false;
       this.restartTimer?.dispose();
       if (this.record.state !== 'restarting') return;
       this.record.state = 'exited';
@@ -294,6 +299,7 @@ export class DockerContainer {
       !this.engine.containers.isClosing &&
       (retries || Name === 'always' || Name === 'unless-stopped');
     Object.assign(record, { exitCode, finishedMs: this.nowMs(), isOutOfMemory: reason === 'OOMKilled' });
+    record.startsWithLab &&= this.engine.containers.isClosing;
     record.state = restarts ? 'restarting' : 'exited';
     if (restarts) {
       record.restartCount++;
@@ -308,7 +314,7 @@ export class DockerContainer {
   }
 
   private removeIfWanted(): void {
-    if (this.record.host.AutoRemove && !this.isComingBack)
+    if (this.record.host.AutoRemove && !this.isComingBack && !this.record.startsWithLab)
       this.engine.containers.remove(this, { force: false, volumes: true }).catch(this.report);
   }
 
