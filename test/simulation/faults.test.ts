@@ -16,6 +16,8 @@ import {
   type ResourceRef,
   type Service,
   services,
+  resourceRefs,
+  wholeClusterLabel,
 } from '../../src/kubernetes/api/index.ts';
 import { type Client, createClient } from '../../src/kubernetes/client/index.ts';
 import { Lab } from './lab.ts';
@@ -370,6 +372,17 @@ describe('A Fault', () => {
     await breakIt({ type: 'NodeStopped', node: 'node-1' });
     expect(await statusOf()).toMatchObject({ phase: 'Failed', message: 'at most 100 faults can be active' });
     expect(await isNodeReady('node-1')).toBe('True');
+  });
+
+  it('outlasts a restart while a lesson uses the whole cluster', async () => {
+    await start(2);
+    await create(resourceRefs.Namespace, { metadata: { name: 'lesson', labels: { [wholeClusterLabel]: 'lesson' } } });
+    await breakIt({ type: 'NodeStopped', node: 'node-2' });
+    await lab.crash();
+    await boot();
+    await lab.eventually(async () => (await isNodeReady('node-2')) === 'Unknown', 90_000);
+    await client.resource(faults).deleteCollection({});
+    await lab.eventually(async () => (await isNodeReady('node-2')) === 'True', 30_000);
   });
 
   it('ends when the cluster restarts', async () => {

@@ -33,3 +33,5 @@ export const finalizerKubernetes = 'kubernetes';
 
 /** A label of every namespace that a lesson has made. One without it is the user's, and is never used or deleted. */
 export const lessonLabel = 'lab.drydock.dev/lesson';
+/** A label of the namespace of a lesson that uses the whole cluster. Its value is the lesson's id. */
+export const wholeClusterLabel = 'lab.drydock.dev/whole-cluster';

@@ -27,6 +27,7 @@ import { type ControlPlanes, type EtcdHome, startControlPlanes } from './control
 import {
   connectionMetrics,
   type Damage,
+  findLastingFaults,
   keepTime,
   noDamage,
   PacketTraces,
@@ -92,7 +93,6 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const clusterCidr = podRangeFor(spec.nodes).cidr;
   const network = components.add(createNetwork({ world, clusterCidr, serviceCidr }));
   const loadBalancers = components.add(new LoadBalancers(world.sockets, network));
-  const outbound = spec.outbound?.(network);
   const decisions = new Decisions();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));
   const failedCalls = components.add(new FailedCalls(network, clock, machineClock));
@@ -123,7 +123,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     metricsServers: connectionMetrics(network, clock, () => labClient),
     onForbidden: (...refusal) => failedCalls.noteRefusal(...refusal),
     schedulingDecisions: () => decisions,
-    outbound,
+    outbound: spec.outbound?.(network),
     ...serverSettingsOf(spec),
   };
   const overTransport = spec.overTransport ?? ((transport: Transport) => transport);
@@ -145,6 +145,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const labClient: Client = createClient(apiServer.transportFor(labUser));
   const disks = openDisks(spec, machineClock);
   await installStorage(labClient);
+  const lastingFaults = await findLastingFaults(labClient);
 
   const transportFor = (user: UserInfo) => overTransport(apiServer.transportFor(user), user);
   const transportAs = (name: string, ...groups: string[]) => transportFor({ name, groups: [...groups, authenticated] });
@@ -162,7 +163,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     onPolicyChange: () => trafficFlows.judgeAgain(),
   });
   const leading = leadingComponentsOf(spec, { world, loadBalancers, clusterCidr, disks, decisions });
-  planes.run(leading);
+  planes.run(withoutStopped(leading, new Set(lastingFaults.map((fault) => fault.spec.component))));
   components.add(toDisposable(() => planes.run({})));
 
   const machines = createMachines({
@@ -185,7 +186,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     troubles.set(next === noDamage ? undefined : next);
     network.setTrouble(next.network);
     dns.set(!next.components.has('coredns'));
-    planes.run(Object.fromEntries(Object.entries(leading).filter(([name]) => !next.components.has(name))));
+    planes.run(withoutStopped(leading, next.components));
     machines.applyDamage(next);
   };
   let isStopping = false;
@@ -197,20 +198,20 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const ready = machines.ready();
   void ready.then(() => {
     if (isStopping) return;
-    components.add(
-      startLab({
-        client: labClient,
-        clock,
-        machineClock,
-        onSpeed: () => keptTime?.save(),
-        apply: applyDamage,
-        fillMemory: machines.fillMemory,
-        add: machines.add,
-        remove: machines.remove,
-        nodeSource: nodeSourceAfter(spec.nodes),
-        onError: (error) => spec.log?.(`lab: ${String(error)}`),
-      }),
-    );
+    const controllers = startLab({
+      client: labClient,
+      clock,
+      machineClock,
+      onSpeed: () => keptTime?.save(),
+      apply: applyDamage,
+      lastingFaults,
+      fillMemory: machines.fillMemory,
+      add: machines.add,
+      remove: machines.remove,
+      nodeSource: nodeSourceAfter(spec.nodes),
+      onError: (error) => spec.log?.(`lab: ${String(error)}`),
+    });
+    components.add(controllers);
   });
   return {
     clock,
@@ -232,6 +233,9 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     },
   };
 }
+
+const withoutStopped = <T>(components: Readonly<Record<string, T>>, stopped: ReadonlySet<string | undefined>) =>
+  Object.fromEntries(Object.entries(components).filter(([name]) => !stopped.has(name)));
 
 /** Goes on with the time that the lab has gained before. catchUp puts the time forward, also for the next start. */
 async function continueTime(

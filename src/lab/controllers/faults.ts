@@ -13,6 +13,8 @@ export interface FaultRunnerOptions {
   readonly apply: (damage: Damage) => void;
   /** Kills a container of the pod as if its memory were full. Returns the container's name, if one was running. */
   readonly fillMemory: (pod: Pod) => string | undefined;
+  /** These were active before the restart, and go on. See findLastingFaults. */
+  readonly lastingFaults: readonly Fault[];
   readonly onError: (error: unknown) => void;
 }
 
@@ -121,7 +123,14 @@ export function runFaults(options: FaultRunnerOptions): Disposable {
       slowDown(new Set(starved.flatMap(({ status }) => status?.podIP ?? [])));
     });
 
-  const registration = informers.informer(faults).addEventHandler({
+  // At once, so that a stopped Machine does not boot first. One may have been deleted since it was listed.
+  for (const fault of options.lastingFaults) void start(fault);
+  const informer = informers.informer(faults);
+  void informer.waitForSync().then(() => {
+    const uids = new Set(informer.lister.list().flatMap((fault) => (isDeleted(fault) ? [] : fault.metadata.uid)));
+    for (const fault of options.lastingFaults) if (!uids.has(fault.metadata.uid)) stop(fault);
+  });
+  const registration = informer.addEventHandler({
     onAdd(fault) {
       const phase = fault.status?.phase;
       if (phase === undefined && !isDeleted(fault)) void start(fault);

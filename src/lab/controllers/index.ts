@@ -2,6 +2,7 @@ export * from './clock.ts';
 export * from './connection-metrics.ts';
 export * from './fault-effects.ts';
 export * from './kept-time.ts';
+export * from './lasting-faults.ts';
 export * from './node-api-connection.ts';
 export * from './packet-traces.ts';
 export * from './shown-objects.ts';
