@@ -7,18 +7,21 @@ import { coverageOf } from './lesson/coverage.ts';
 import { playLessons } from './lesson/play-lessons.ts';
 
 const usage = `npm run lesson -- check [folder …]   plays lessons as a learner would; without a folder, the usual way of each
+npm run lesson -- resume [folder …]  the same, with a restart of the lab and the terminal at each step
 npm run lesson -- coverage           writes lessons/coverage.md`;
 
 const [verb, ...names] = process.argv.slice(2);
 if (verb === 'coverage')
   await writeFile(path.join(lessonsFolder, 'coverage.md'), coverageOf(readCourse('en'), await readLessons('en')));
-else if (verb === 'check') {
+else if (verb === 'check' || verb === 'resume') {
   const folders =
     names.length === 0
       ? listedIn(readCourse('en'), await readLessons('en')).map(({ id }) => path.join(lessonsFolder, id))
       : names.map((name) => path.resolve(process.env['INIT_CWD'] ?? '.', name)); // where npm was called
   const program = await buildProgram();
-  const failed = await playLessons(folders, { program, log: console.log }).finally(program.remove);
+  const failed = await playLessons(folders, { program, reloads: verb === 'resume', log: console.log }).finally(
+    program.remove,
+  );
   console.log(`${folders.length - failed.length} passed, ${failed.length} failed, 0 skipped`);
   process.exit(failed.length === 0 ? 0 : 1);
 } else {

@@ -28,6 +28,8 @@ steps:
       - { id: ip, answer: pods/web, path: status.podIP }
   - id: create
     type: do
+    afterRestart:
+      - { run: kubectl proxy, keepsRunning: true }
     view: inside
     about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     guess: guess
@@ -49,6 +51,8 @@ steps:
     covers: [changes-reads-state, json-yaml-crud, json-yaml]
   - id: change
     type: do
+    afterRestart:
+      - { run: kubectl proxy, keepsRunning: true }
     view: request
     files: [files/label.json]
     commands:
@@ -60,6 +64,8 @@ steps:
       - { id: label, answer: "pods/{{name}}", path: metadata.labels.via }
   - id: watch
     type: do
+    afterRestart:
+      - { run: kubectl proxy, keepsRunning: true }
     view: inside
     about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     commands:

@@ -9,7 +9,7 @@ change:
     - kubectl logs deployment/shop --tail=3
 restart:
   wrong:
-    - { do: [kubectl rollout status deployment/shop], meets: read }
+    - { do: [kubectl rollout status deployment/shop], meets: replaced }
 secret:
   values: { key: abc123 }
   sees: [abc123]

@@ -43,7 +43,8 @@ steps:
     objects:
       - { id: fresh, new: pods -l app=shop }
     checks:
-      - { id: read, logs: app=shop, contains: "variable: {{other}}, file: {{other}}" }
+      - { id: replaced, event: Scheduled, about: pods/shop- }
+      - { id: read, logs: app=shop, contains: "variable: {{other}}, file: {{other}}", after: replaced }
   - id: secret
     type: do
     about: aws

@@ -16,11 +16,16 @@ dashboard:
   values: { sick: shop-0-00000 }
   wrong:
     - do:
+        # After a restart, Prometheus needs a moment to find the failing pod.
+        - run: kubectl get --raw "/api/v1/namespaces/signals/services/prometheus:9090/proxy/api/v1/query?query=shop_database_up==0"
+          until: shop-
         - run: kubectl get --raw "/api/v1/namespaces/signals/services/prometheus:9090/proxy/api/v1/query?query=shop_database_up==1"
+          until: shop-
           copies: sick
       meets: well
   instead:
     - run: kubectl get --raw "/api/v1/namespaces/signals/services/prometheus:9090/proxy/api/v1/query?query=http_requests_total%7Bcode=%22503%22%7D"
+      until: shop-
       copies: sick
 alert:
   wrong:

@@ -22,6 +22,8 @@ steps:
     covers: [which-metrics]
   - id: query
     type: do
+    afterRestart:
+      - "kubectl exec deployment/customers -- wget -q -O- http://shop.signals.svc.cluster.local/break"
     guess: guess
     ask:
       - { id: code, pattern: "[1-5][0-9][0-9]" }
@@ -34,6 +36,8 @@ steps:
     covers: [prometheus]
   - id: dashboard
     type: observe
+    afterRestart:
+      - "kubectl exec deployment/customers -- wget -q -O- http://shop.signals.svc.cluster.local/break"
     ask:
       - { id: sick, pattern: "shop-[a-z0-9]+-[a-z0-9]{5}" }
     checks:
@@ -44,6 +48,8 @@ steps:
     covers: [grafana]
   - id: alert
     type: do
+    afterRestart:
+      - "kubectl get --raw /api/v1/namespaces/signals/pods/{{sick}}:8080/proxy/break"
     files: [files/alert.yaml]
     commands:
       - { run: kubectl apply -f files/alert.yaml, shown: "" }
@@ -56,6 +62,8 @@ steps:
       - { id: healed, promql: min(shop_database_up or 0 * up) == 1 }
   - id: mend
     type: repair
+    afterRestart:
+      - "kubectl get --raw /api/v1/namespaces/signals/pods/{{sick}}:8080/proxy/break"
     commands:
       - { run: "kubectl delete pod {{sick}}", shown: "" }
     checks:

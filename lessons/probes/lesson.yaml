@@ -52,6 +52,8 @@ steps:
       - { id: endpoints, endpoints: shop, ready: 2 }
   - id: back
     type: repair
+    afterRestart:
+      - "kubectl exec {{shop}} -- rm -f /tmp/ready"
     about: shop
     commands:
       - { run: "kubectl exec {{shop}} -- touch /tmp/ready", shown: "" }

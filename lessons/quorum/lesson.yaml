@@ -43,6 +43,8 @@ steps:
     covers: [distributed-highly-available]
   - id: two-down
     type: do
+    afterRestart:
+      - kubectl patch raftmember etcd-3 --type=merge --patch-file=files/stop.yaml
     view: etcd
     guess: guess
     commands:
@@ -64,6 +66,9 @@ steps:
     covers: [master-lost]
   - id: heal
     type: do
+    afterRestart:
+      - kubectl patch raftmember etcd-3 --type=merge --patch-file=files/stop.yaml
+      - kubectl patch raftmember etcd-2 --type=merge --patch-file=files/stop.yaml
     files: [files/start.yaml]
     commands:
       - { run: kubectl patch raftmember etcd-3 --type=merge --patch-file=files/start.yaml, shown: "" }

@@ -35,6 +35,8 @@ steps:
     covers: [election-votes-new]
   - id: replicate
     type: do
+    afterRestart:
+      - "kubectl patch raftmember {{first}} --type=merge --patch-file=files/stop.yaml"
     ask:
       - { id: word, pattern: "[a-z]{2,12}" }
     commands:
@@ -49,6 +51,8 @@ steps:
     covers: [leader-writes-followers]
   - id: back
     type: do
+    afterRestart:
+      - "kubectl patch raftmember {{first}} --type=merge --patch-file=files/stop.yaml"
     commands:
       - { run: "kubectl patch raftmember {{first}} --type=merge --patch-file=files/start.yaml", hasButton: true }
       - { run: kubectl get configmap note -o yaml, shown: kubectl get ___ note -o yaml }

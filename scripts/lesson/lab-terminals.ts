@@ -70,6 +70,7 @@ export class LabTerminals {
   /** Resolves when the last terminal has ended. */
   async stop(): Promise<void> {
     await this.main?.stop();
+    this.main = undefined;
   }
 }
 

@@ -57,10 +57,7 @@ export interface Desk {
 /** Takes the open step: first in each wrong way, and then in the right one. Rejects with what did not hold. */
 export async function takeStep(desk: Desk, script: StepScript): Promise<void> {
   const { sessions, terminal } = desk;
-  await waitFor(desk, 'the step does not begin', (now) => {
-    if (now.scene instanceof Error) throw now.scene;
-    return now.scene === 'set' && (now.step.checks.length === 0 || now.results.size > 0 || isDone(now));
-  });
+  await waitForStep(desk);
   const { state } = sessions[0];
   const { step } = state;
   if (step.checks.length > 0) assert(!isDone(state), 'the step passes before the learner does anything');
@@ -100,6 +97,21 @@ export async function takeStep(desk: Desk, script: StepScript): Promise<void> {
     );
     session.next();
   }
+}
+
+/** Waits until the scene is set, and the open step has its first results. */
+export async function waitForStep(desk: Desk): Promise<void> {
+  await waitFor(desk, 'the scene is not set', ({ scene }) => scene !== 'setting');
+  const { scene, step } = desk.sessions[0].state;
+  if (scene === 'restarted') {
+    // The panel has a button for this. It does not wait for the commands either.
+    for (const session of desk.sessions) session.resume();
+    await act(desk, step.afterRestart, []);
+  }
+  await waitFor(desk, 'the step does not begin', (now) => {
+    if (now.scene instanceof Error) throw now.scene;
+    return now.scene === 'set' && (now.step.checks.length === 0 || now.results.size > 0 || isDone(now));
+  });
 }
 
 const isDone = ({ step, progress }: LessonState) => progress.doneSteps.includes(step.id);
@@ -163,8 +175,9 @@ async function run(desk: Desk, command: Command, expected: readonly string[]): P
       if (shown.run === line) desk.typed?.add(index);
     const { output, hasFailed } = await desk.terminal.run({ ...command, ...inputRoleOf(desk, line), run: line });
     await desk.settled();
+    if (command.until !== undefined && !output.includes(command.until)) return false;
     if (command.copies !== undefined) copyValue(desk, command.copies, output);
-    if (command.until !== undefined) return output.includes(command.until);
+    if (command.until !== undefined) return true;
     if (!hasFailed || expected.some((text) => output.includes(text))) return true;
     assert(isRepeatable(command.run), problem());
     return false;

@@ -19,8 +19,10 @@ import type { ShellEvent } from '../../src/formats/messages/index.ts';
 import {
   isBrokenCluster,
   type Lesson,
+  type LessonProgress,
   type LessonSession,
   noProgress,
+  parseProgress,
   startLessonSession,
   valueAt,
 } from '../../src/editor/lessons/index.ts';
@@ -30,9 +32,9 @@ import { assertNoDiagnostics, trySummary } from './check-summary.ts';
 import { lessonsFolder, readLessonAt, readSummaryAt } from './course.ts';
 import { LabTerminals } from './lab-terminals.ts';
 import { parseLearnerScript } from './learner-script.ts';
-import { type Desk, inquiryMs, takeStep, until } from './learner.ts';
+import { type Desk, inquiryMs, takeStep, until, waitForStep } from './learner.ts';
 import { addRuntimesOfLessons } from './runtimes.ts';
-import { createTerminal, type InstalledPrograms } from './terminal.ts';
+import { createTerminal, type InstalledPrograms, type Terminal } from './terminal.ts';
 
 /** A lesson mostly waits, so several are played at a time, each on a cluster of its own. */
 const clustersMax = 6;
@@ -61,7 +63,24 @@ export interface PlayOptions extends InstalledPrograms {
   readonly start?: typeof startCluster;
   /** `system`: each command is a program of the computer. Default: the lab's terminal, unless a program is named. */
   readonly terminal?: 'lab' | 'system';
+  /** Restarts the lab, the terminals and the lesson when a step has begun, as a reload of the window does. */
+  readonly reloads?: boolean;
   log(line: string): void;
+}
+
+/** A lab with the window's connection to it. `restart` replaces the session. */
+interface Lab extends Pick<Desk, 'killAndRestart'> {
+  session: LabSession;
+  readonly terminals: LabTerminals | undefined;
+  restart(): Promise<void>;
+}
+
+/** A lesson's own folder, the learner's copy of it, and the lesson in English and in Korean. */
+interface LessonCopy {
+  readonly source: string;
+  readonly folder: string;
+  readonly lesson: Lesson;
+  readonly korean: Lesson;
 }
 
 /** Plays the lessons in some folders. Resolves with a report for each that has failed. */
@@ -70,7 +89,7 @@ export async function playLessons(folders: readonly string[], options: PlayOptio
   const isLab = (options.terminal ?? ((options.kubectl ?? options.helm) === undefined ? 'lab' : 'system')) === 'lab';
   if (isLab) await buildParts(['shell'], path.dirname(program.cliPath));
   await addRuntimesOfLessons(program, folders);
-  const onDisk = folders.filter(killsTheCluster);
+  const onDisk = options.reloads ? folders : folders.filter(killsTheCluster);
   // They are taken first, so that each starts a cluster of its own.
   const waiting = [...folders.filter((source) => !onDisk.includes(source)), ...onDisk];
   const failed: string[] = [];
@@ -79,32 +98,40 @@ export async function playLessons(folders: readonly string[], options: PlayOptio
     const home = await mkdtemp(path.join(tmpdir(), 'drydock-learner-'));
     const flags = onDisk.includes(first) ? ['--data-dir', path.join(home, labOnDisk)] : undefined;
     let cluster = await start(program, home, flags);
-    const killAndRestart = async () => {
-      cluster.process.kill('SIGKILL');
-      await cluster.exited;
-      cluster = await start(program, home, flags); // it takes its old port again
+    const connect = () => connectSession(cluster.kubeconfig, readyMsMax, () => undefined);
+    const lab: Lab = {
+      session: await connect(),
+      terminals: isLab ? await createLabTerminals(program, home) : undefined,
+      async killAndRestart() {
+        cluster.process.kill('SIGKILL');
+        await cluster.exited;
+        cluster = await start(program, home, flags); // it takes its old port again
+      },
+      async restart() {
+        await stop();
+        cluster = await start(program, home, flags);
+        lab.session = await connect();
+      },
     };
-    const session = await connectSession(cluster.kubeconfig, readyMsMax, () => undefined);
-    const terminals = isLab ? await createLabTerminals(program, home) : undefined;
+    const stop = async () => {
+      lab.session.dispose();
+      await lab.terminals?.stop();
+      await cluster.stop();
+    };
     let source: string | undefined = first;
     try {
-      const before = await restingContents(session);
+      const before = await restingContents(lab.session);
       for (; source !== undefined; source = waiting.pop()) {
         const startedMs = performance.now();
-        await playLesson(source, path.join(home, path.basename(source)), session, terminals, {
-          ...options,
-          killAndRestart,
-        });
-        await assertContents(session, before);
+        await playLesson(source, path.join(home, path.basename(source)), lab, options);
+        await assertContents(lab.session, before);
         log(`  ✔ ${path.basename(source)} (${Math.round(performance.now() - startedMs)} ms)`);
       }
     } catch (error) {
       failed.push(`${path.basename(source ?? first)}: ${messageOf(error)}`);
       log(`  ✖ ${failed.at(-1)?.replaceAll('\n', '\n      ')}`);
     } finally {
-      session.dispose();
-      await terminals?.stop();
-      await cluster.stop();
+      await stop();
       await rm(home, { recursive: true, force: true, maxRetries: 3 });
     }
   };
@@ -115,19 +142,61 @@ export async function playLessons(folders: readonly string[], options: PlayOptio
   return failed;
 }
 
-async function playLesson(
-  source: string,
-  folder: string,
-  cluster: LabSession,
-  terminals: LabTerminals | undefined,
-  { program: { cliPath }, killAndRestart, ...installed }: PlayOptions & Pick<Desk, 'killAndRestart'>,
-): Promise<void> {
+async function playLesson(source: string, folder: string, lab: Lab, options: PlayOptions): Promise<void> {
   const lesson = await readLessonAt(source, 'en');
   const korean = await readLessonAt(source, 'ko');
   const [summary] = await Promise.all([readSummaryAt(source, 'en'), readSummaryAt(source, 'ko')]);
   if (summary !== undefined) assertNoDiagnostics(summary);
   const scripts = parseLearnerScript(readLearnerScript(source), lesson);
   await copyLessonFiles(source, folder, true, lesson.repository);
+  const copy = { source, folder, lesson, korean };
+  let desk = await openDesk(copy, lab, options, []);
+  let { terminal } = desk;
+  let stage: 'summary.yaml' | 'clean-up' | undefined;
+  try {
+    for (const script of scripts) {
+      if (options.reloads) {
+        await waitForStep(desk);
+        const stored = desk.sessions.map(({ state }) => parseProgress(JSON.parse(JSON.stringify(state.progress))));
+        await desk.close();
+        await lab.restart();
+        desk = await openDesk(copy, lab, options, stored);
+        terminal = desk.terminal;
+      }
+      await takeStep(desk, script);
+      for (const instead of script.also) {
+        assert(isBrokenCluster(lesson), '"also" is only for a broken cluster');
+        await desk.sessions[0].reset();
+        await takeStep(
+          { ...desk, sessions: [desk.sessions[0]], typed: undefined },
+          { ...script, wrong: [], first: [], instead, more: [], sees: [] },
+        );
+      }
+    }
+    terminal.dispose();
+    if (summary !== undefined) {
+      stage = 'summary.yaml';
+      terminal = await desk.openTerminal();
+      await trySummary(summary, { cluster: lab.session, lesson, terminal, folder: terminalFolderOf(lesson, folder) });
+      terminal.dispose();
+    }
+    stage = 'clean-up';
+    await desk.sessions[0].cleanUp();
+  } catch (error) {
+    const where = stage ?? `step ${desk.sessions[0].state.step.id}`;
+    throw new Error([`${where}: ${messageOf(error)}`, ...terminal.transcript.split('\n').slice(-12)].join('\n'));
+  } finally {
+    await desk.close();
+  }
+}
+
+/** Opens a lesson as a window does. stored: the progress in each language, if there is any. */
+async function openDesk(
+  { source, folder, lesson, korean }: LessonCopy,
+  { session: cluster, terminals, killAndRestart }: Lab,
+  { program: { cliPath }, ...installed }: PlayOptions,
+  stored: readonly LessonProgress[],
+): Promise<Desk & { openTerminal(): Promise<Terminal>; close(): Promise<void> }> {
   const { client, kubeconfigPath } = cluster;
   const store = new DisposableStore();
   const kubeconfig = await lessonKubeconfig(folder, lesson.namespace, kubeconfigPath);
@@ -143,13 +212,13 @@ async function playLesson(
       ) ??
         createTerminal(folder, cliPath, kubeconfig, installed, await labFolderIn(path.dirname(folder)), workingFolder),
     );
-  let terminal = await openTerminal();
-  const scene = store.add(createLessonScene(cluster, lesson, source, { cliPath, folder, onLog: () => undefined }));
-  const open = (inLanguage: Lesson) =>
+  const terminal = await openTerminal();
+  const scene = createLessonScene(cluster, lesson, source, { cliPath, folder, onLog: () => undefined });
+  const open = (inLanguage: Lesson, progress = noProgress) =>
     store.add(
       startLessonSession({
         lesson: inLanguage,
-        progress: noProgress,
+        progress,
         client,
         scene,
         reach: createLessonReach(cluster),
@@ -158,7 +227,7 @@ async function playLesson(
     );
   const desk: Desk = {
     lesson,
-    sessions: [open(lesson), open(korean)],
+    sessions: [open(lesson, stored[0]), open(korean, stored[1])],
     scene,
     client,
     terminal,
@@ -167,35 +236,11 @@ async function playLesson(
     settled: () => Promise.all(told.splice(0)),
     killAndRestart,
   };
-  const [session] = desk.sessions;
-  let stage: 'summary.yaml' | 'clean-up' | undefined;
-  try {
-    for (const script of scripts) {
-      await takeStep(desk, script);
-      for (const instead of script.also) {
-        assert(isBrokenCluster(lesson), '"also" is only for a broken cluster');
-        await session.reset();
-        await takeStep(
-          { ...desk, sessions: [session], typed: undefined },
-          { ...script, wrong: [], first: [], instead, more: [], sees: [] },
-        );
-      }
-    }
-    terminal.dispose();
-    if (summary !== undefined) {
-      stage = 'summary.yaml';
-      terminal = await openTerminal();
-      await trySummary(summary, { cluster, lesson, terminal, folder: workingFolder });
-      terminal.dispose();
-    }
-    stage = 'clean-up';
-    await session.cleanUp();
-  } catch (error) {
-    const where = stage ?? `step ${session.state.step.id}`;
-    throw new Error([`${where}: ${messageOf(error)}`, ...terminal.transcript.split('\n').slice(-12)].join('\n'));
-  } finally {
+  const close = async () => {
     store.dispose();
-  }
+    await scene.dispose();
+  };
+  return { ...desk, openTerminal, close };
 }
 
 async function createLabTerminals({ cliPath }: Program, home: string): Promise<LabTerminals> {

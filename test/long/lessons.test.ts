@@ -31,6 +31,11 @@ it('plays every lesson with the programs of the system’s terminal', async () =
   expect(await play(ids, { terminal: 'system' })).toEqual([]);
 });
 
+it('resumes every step of every lesson after a reload', async () => {
+  const ids = (await readLessons('en')).map(({ id }) => id);
+  expect(await play(ids, { reloads: true })).toEqual([]);
+});
+
 it('plays every lesson with the real kubectl', async ({ skip }) => {
   const kubectl = findKubectls()[0]?.path ?? skip('there is no kubectl on the PATH');
   expect(

@@ -111,6 +111,7 @@ export function isDue({ after }: LessonCheck, results: ReadonlyMap<string, Check
 
 /** Finds out if a check passes now, and if not, what is missing. */
 export function evaluateCheck(check: LessonCheck, view: ClusterView, baseline: Baseline): CheckResult {
+  if (baseline.carriedOver?.includes(check.id)) return passed;
   const seen = baseline.seen[check.id] ?? [];
   switch (check.kind) {
     case 'object':

@@ -171,6 +171,10 @@ export interface Baseline {
   readonly seen: Readonly<Record<string, readonly string[]>>;
   /** The number of matching log lines, by check id. */
   readonly logLines: Readonly<Record<string, number>>;
+  /** The ids of the checks, keeps and mistakes that passed at the last evaluation. */
+  readonly passed?: readonly string[];
+  /** The ids of the checks that stay passed, because a restart of the lab has erased their evidence. */
+  readonly carriedOver?: readonly string[];
 }
 
 export interface CheckResult {

@@ -11,6 +11,7 @@ import type { Baseline, CheckResult, LessonCheck, LessonKind } from './lesson-ch
 import { allChecksOf, isBrokenCluster, type Lesson, type LessonStep } from './lesson.ts';
 import { followCommands, requestKey, withCommands } from './own-commands.ts';
 import { type LessonProgress, noProgress } from './progress.ts';
+import { Resumption } from './resumption.ts';
 import { isLessonDone, isStepDone, keyOf, mayOpen, personalLesson, shownStepOf } from './step-goals.ts';
 import { WatchedObjects } from './watched-objects.ts';
 
@@ -52,8 +53,9 @@ export interface LessonState {
   /**
    * Checks wait until the scene is set, because its objects would count as new. An Error says why it is not.
    * lost: what the learner has made in earlier steps is gone, so the lesson has to start over.
+   * restarted: the lab has restarted, and the step waits for its `afterRestart` commands.
    */
-  readonly scene: 'setting' | 'set' | 'lost' | Error;
+  readonly scene: 'setting' | 'set' | 'lost' | 'restarted' | Error;
 }
 
 /** A running lesson. It watches the cluster. A step that is done stays done, and stays in sight until `next`. */
@@ -70,6 +72,8 @@ export interface LessonSession extends Disposable {
   /** Call these for each command of a terminal, if its shell tells them. See ExitCodeTracker. */
   commandStarted(command: string): void;
   commandEnded(command: string, exitCode: number | undefined): Promise<void>;
+  /** Call this when the step's `afterRestart` commands have been started. */
+  resume(): void;
   /** Goes to the next step. Does nothing if this one is not done. */
   next(): void;
   /** Opens a step. All steps before it have to be done. */
@@ -91,6 +95,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
   const store = new DisposableStore();
   const changed = store.add(new Emitter<LessonState>());
   const watched = store.add(new WatchedObjects());
+  const resumption = store.add(new Resumption(options.client, options.schedule, evaluateSoon));
   let inquiry = createInquiry(options.client, options.reach);
   /** True when the shown step's inquiry has asked for everything at least once. */
   let hasAsked = false;
@@ -113,7 +118,8 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     answer: (checkId) => inquiry.answer(checkId),
     written: (checkId) => progress.texts[keyOf(shownStepOf(lesson, progress), checkId)],
   };
-  const state = (): LessonState => ({ lesson, progress, step: shownStepOf(lesson, progress), results, scene });
+  const state = () => withResumption({ lesson, progress, results, scene }, resumption);
+  const change = (next: LessonProgress): void => (next === progress ? undefined : keep(next));
   const exitCodes = store.add(trackExitCodes(options, state, (next) => store.isDisposed || change(next), evaluateSoon));
 
   function evaluateSoon(): void {
@@ -124,14 +130,15 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
   }
 
   function evaluate(): void {
-    const { step } = state();
-    if (store.isDisposed || progress.doneSteps.includes(step.id)) return;
+    const { step, scene: shown } = state();
+    if (store.isDisposed || shown === 'restarted' || progress.doneSteps.includes(step.id)) return;
     const checks = allChecksOf(step);
     if (scene !== 'set' && checks.length + step.objects.length > 0) return;
     if (needsInquiry(checks) || newCommands !== undefined) {
       inquiryTimer ??= options.schedule(0, () => void inquire());
       if (!hasAsked) return;
     }
+    if (scene === 'set' && shown === 'setting') return change(resumption.tryFinish(lesson, step, view, progress));
     const known = progress.baseline?.stepId === step.id ? progress.baseline.value : undefined;
     if (known === undefined && !inquiry.hasLogs(checks, view)) return;
     const outcome = advance(step, view, progress, known);
@@ -166,10 +173,6 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     evaluateSoon();
   }
 
-  function change(next: LessonProgress): void {
-    if (next !== progress) keep(next);
-  }
-
   /** Forgets what was asked for the step before. */
   function beginStep(next: LessonProgress): void {
     inquiry = createInquiry(options.client, options.reach);
@@ -190,9 +193,10 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
       const sceneId = await options.scene.set();
       if (store.isDisposed) return;
       await watched.follow(lesson, (kind) => options.scene.informerOf(kind), evaluateSoon);
+      const labStartTime = await resumption.begin(lesson, progress);
       if (turn !== sceneTurn) return;
       newCommands = isBrokenCluster(lesson) ? followCommands(options.client) : undefined;
-      ({ scene, progress } = enterScene(lesson, progress, sceneId));
+      ({ scene, progress } = enterScene(lesson, progress, sceneId, labStartTime));
     } catch (error) {
       if (turn !== sceneTurn) return;
       scene = error instanceof Error ? error : new Error(String(error));
@@ -206,13 +210,13 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
       return state();
     },
     onChange: changed.event,
-    choose: (questionId, optionId) => change(withChoice(progress, state().step, questionId, optionId)),
-    write: (part, text) => change(withText(progress, state().step, part, text)),
-    compare: () => change(withCompared(progress, state().step)),
-    revealHint: () => change(withNextHint(progress, state().step)),
-    writeNote: (note) => keep({ ...progress, note }),
+    ...inputMethods(state, change),
     commandStarted: exitCodes.start,
     commandEnded: exitCodes.end,
+    resume() {
+      resumption.isAccepted = true;
+      keep(progress);
+    },
     next() {
       const following = followingStepId(state());
       if (following !== undefined) this.open(following);
@@ -237,6 +241,25 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
   };
 }
 
+/** The methods of a session that only note what the learner chooses and writes. */
+function inputMethods(
+  state: () => LessonState,
+  change: (progress: LessonProgress) => void,
+): Pick<LessonSession, 'choose' | 'write' | 'compare' | 'revealHint' | 'writeNote'> {
+  return {
+    choose: (questionId, optionId) => change(withChoice(state().progress, state().step, questionId, optionId)),
+    write: (part, text) => change(withText(state().progress, state().step, part, text)),
+    compare: () => change(withCompared(state().progress, state().step)),
+    revealHint: () => change(withNextHint(state().progress, state().step)),
+    writeNote: (note) => change({ ...state().progress, note }),
+  };
+}
+
+function withResumption(parts: Omit<LessonState, 'step'>, resumption: Resumption): LessonState {
+  const step = shownStepOf(parts.lesson, parts.progress);
+  return { ...parts, step, scene: parts.scene === 'set' ? resumption.sceneOf(step, parts.progress) : parts.scene };
+}
+
 /** Evaluates a step. Returns the same progress if nothing is new. known: the step's baseline, if it has one yet. */
 function advance(
   step: LessonStep,
@@ -246,7 +269,9 @@ function advance(
 ): Pick<LessonState, 'progress' | 'results'> {
   const baseline = known ?? takeBaseline(step, view);
   const results = evaluateStep(step, view, baseline);
-  const value = renewBaseline(step, view, baseline, results);
+  const renewed = renewBaseline(step, view, baseline, results);
+  const passed = [...results].flatMap(([id, result]) => (result.passed ? id : []));
+  const value = passed.join() === renewed.passed?.join() ? renewed : { ...renewed, passed };
   let progress = withFound(before, step, view, baseline);
   if (value !== known) progress = { ...progress, baseline: { stepId: step.id, value } };
   if (!isStepDone(step, progress, results)) return { progress, results };
@@ -292,11 +317,15 @@ function enterScene(
   lesson: Lesson,
   progress: LessonProgress,
   sceneId: string,
+  labStartTime: string | undefined,
 ): Pick<LessonState, 'scene' | 'progress'> {
   const isOther = (progress.sceneId ?? sceneId) !== sceneId;
   if (isOther && isHalfBuilt(lesson, progress)) return { scene: 'lost', progress };
-  if (progress.sceneId === sceneId) return { scene: 'set', progress };
-  return { scene: 'set', progress: { ...progress, sceneId, baseline: isOther ? undefined : progress.baseline } };
+  if (progress.sceneId === sceneId && progress.labStartTime !== undefined) return { scene: 'set', progress };
+  return {
+    scene: 'set',
+    progress: { ...progress, sceneId, labStartTime, baseline: isOther ? undefined : progress.baseline },
+  };
 }
 
 /** True if some steps that use the cluster are done, and others are not. */

@@ -51,6 +51,8 @@ export interface LessonStep {
   /** Values that the learner chooses. Texts, commands and checks contain them as `{{id}}`. */
   readonly asks: readonly LessonAsk[];
   readonly commands: readonly LessonCommand[];
+  /** They bring back what the step needs of earlier steps, and what a restart of the lab ends. */
+  readonly afterRestart: readonly LessonCommand[];
   /** Paths below the lesson's folder. */
   readonly files: readonly string[];
   readonly checks: readonly LessonCheck[];

@@ -157,6 +157,7 @@ function parseStep(
     ],
     asks: place.at('ask').map((ask) => parseAsk(ask, textOf(ask))),
     commands,
+    afterRestart: place.at('afterRestart').map(parseCommand),
     files: place.at('files').map((file) => fileAt(file, 'files', files)),
     checks: checksAt('check'),
     keeps: checksAt('keep'),

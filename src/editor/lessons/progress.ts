@@ -29,6 +29,8 @@ export interface LessonProgress {
   readonly isSkipped: boolean;
   /** The scene in which the steps were done. See LessonScene.set. */
   readonly sceneId: string | undefined;
+  /** When the lab in which the learner last worked had started. See Resumption. */
+  readonly labStartTime: string | undefined;
   /** The baseline of the shown step. */
   readonly baseline: { readonly stepId: string; readonly value: Baseline } | undefined;
 }
@@ -47,6 +49,7 @@ export const noProgress: LessonProgress = {
   isCleanedUp: false,
   isSkipped: false,
   sceneId: undefined,
+  labStartTime: undefined,
   baseline: undefined,
 };
 
@@ -67,6 +70,7 @@ export function parseProgress(value: unknown): LessonProgress {
     isCleanedUp: fields['isCleanedUp'] === true,
     isSkipped: fields['isSkipped'] === true,
     sceneId: isText(fields['sceneId']) ? fields['sceneId'] : undefined,
+    labStartTime: isText(fields['labStartTime']) ? fields['labStartTime'] : undefined,
     baseline: isBaseline(fields['baseline']) ? fields['baseline'] : undefined,
   };
 }

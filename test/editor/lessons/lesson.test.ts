@@ -177,6 +177,7 @@ describe('checks', () => {
     result: undefined,
     compare: undefined,
     guess: undefined,
+    afterRestart: [],
     leavesRiddle: false,
     hasNoRiddle: false,
     was: undefined,

@@ -69,7 +69,12 @@ it('keeps the learner’s own commands of a broken cluster, and only the note af
       commands: ['kubectl get pods -l app=shop', 'kubectl uncordon nodes/node-3'],
     });
   await session.reset();
-  expect(session.state.progress).toEqual({ ...noProgress, note: 'cordon', sceneId: expect.any(String) });
+  expect(session.state.progress).toEqual({
+    ...noProgress,
+    note: 'cordon',
+    sceneId: expect.any(String),
+    labStartTime: expect.any(String),
+  });
   expect(await run('kubectl get node node-3 -o jsonpath={.spec.unschedulable}')).toBe('true');
 });
 
@@ -113,6 +118,45 @@ it('breaks a cluster again whose fault has ended, as it does at a restart', { ti
   expect(await first.run(patch)).toBe('fault.lab.drydock.dev/last-night patched\n');
   const { run } = await open('frozen-cluster', first.session.state.progress);
   expect(await run('kubectl get faults -o jsonpath={.items[*].status.phase}')).toBe('Active');
+});
+
+it('after a restart, waits for the step’s earlier commands, and keeps a request that had passed', {
+  timeout,
+}, async () => {
+  const first = await open('api-rest');
+  first.session.dispose();
+  const { session } = await open('api-rest', {
+    ...first.session.state.progress,
+    doneSteps: ['guess', 'verbose', 'read'],
+    labStartTime: '2020-01-01T00:00:00Z',
+    baseline: { stepId: 'create', value: { seen: {}, logLines: {}, passed: ['created', 'ready'] } },
+  });
+  expect(session.state.scene).toBe('restarted');
+  session.resume();
+  const passed = () => [...session.state.results].flatMap(([id, result]) => (result.passed ? id : []));
+  await expect.poll(passed, { timeout }).toEqual(['created']);
+});
+
+it('counts a restart of the lab only when the step has asked for it', { timeout }, async () => {
+  const first = await open('etcd-backup');
+  first.session.dispose();
+  await first.run('kubectl create configmap note --from-literal=word=hello');
+  const uid = await first.run('kubectl get pods -l app=witness -o jsonpath={.items[0].metadata.uid}');
+  const counts = async (passed: readonly string[]) => {
+    const { session } = await open('etcd-backup', {
+      ...first.session.state.progress,
+      doneSteps: ['guess'],
+      values: { word: passed.length > 0 ? 'hello' : 'other' },
+      labStartTime: '2020-01-01T00:00:00Z',
+      baseline: { stepId: 'kill', value: { seen: { killed: [`${uid}/-1`] }, logLines: {}, passed } }, // one restart ago
+    });
+    session.write('word', 'hello');
+    const passes = (id: string) =>
+      session.state.results.get(id)?.passed ?? session.state.progress.doneSteps.includes('kill');
+    await expect.poll(() => passes('note'), { timeout }).toBe(true);
+    return passes('killed');
+  };
+  expect([await counts([]), await counts(['note'])]).toEqual([false, true]);
 });
 
 it('keeps what the learner sets with kubectl config', { timeout }, async () => {

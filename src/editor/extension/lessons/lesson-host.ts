@@ -6,6 +6,7 @@ import {
   isInputFor,
   isLessonDone,
   type Lesson,
+  type LessonCommand,
   type LessonProgress,
   type LessonSession,
   type LessonState,
@@ -253,11 +254,18 @@ export class LessonHost {
   private async setSceneAgain(): Promise<void> {
     const { scene } = this.state();
     if (scene === 'lost') return this.resetAfterAsking();
+    if (scene === 'restarted') return this.resumeStep();
     const other = this.lessons.find(
       ({ id }) => scene instanceof SceneError && scene.reason === 'taken' && scene.subject === id,
     );
     if (other !== undefined) await makeRoom(this.tools, other);
     this.startSession();
+  }
+
+  private async resumeStep(): Promise<void> {
+    const { session } = this;
+    for (const command of this.state().step.afterRestart) await this.runInTerminal(command);
+    session?.resume();
   }
 
   private state(): LessonState {
@@ -468,7 +476,11 @@ export class LessonHost {
         t('Not run: this line is for a program that does not run. Run the lesson’s earlier command first.'),
       );
     if (isDoneWithFile(text)) this.uncover(); // not every shell reports the end of a command
+    await this.runInTerminal(command);
+  }
+
+  private async runInTerminal({ run: text, keepsRunning }: LessonCommand): Promise<void> {
     const own = { name: text.split(' ').slice(0, 2).join(' '), role: 'program' } as const;
-    await terminal.run(text, await terminalPlaceOf(this.tools, this.lesson, command.keepsRunning ? own : undefined));
+    await this.tools.terminal.run(text, await terminalPlaceOf(this.tools, this.lesson, keepsRunning ? own : undefined));
   }
 }

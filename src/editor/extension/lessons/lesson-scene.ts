@@ -11,8 +11,9 @@ import {
   type Pod,
   resourceRefs,
   StatusError,
+  wholeClusterLabel,
 } from '../../../kubernetes/api/index.ts';
-import { argoCdLabel, createTurnsByKey, type Disposable } from '../../../base/index.ts';
+import { argoCdLabel, createTurnsByKey } from '../../../base/index.ts';
 import { type Client, createClient, unlessGone } from '../../../kubernetes/client/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import {
@@ -33,8 +34,6 @@ import { lessonCleanUp, sendManifest } from '../manifests/send-manifest.ts';
 import { countControlPlanes, knownNamespaces, settleControlPlanes } from './lesson-control-planes.ts';
 import { createSecondCluster, type SecondClusterPlaces } from './second-cluster.ts';
 
-/** A label of the namespace of a lesson that uses the whole cluster. Its value is the lesson's id. */
-const wholeClusterLabel = 'lab.drydock.dev/whole-cluster';
 /** A label of a namespace whose scene is not complete. If the window closes meanwhile, the scene is set again. */
 const unfinishedLabel = 'lab.drydock.dev/unfinished-scene';
 /** A label of the namespace of a lesson that sets the number of control planes: how many there were before. */
@@ -68,7 +67,7 @@ export function createLessonScene(
   lesson: Lesson,
   source: string,
   places: SecondClusterPlaces,
-): LessonScene & Disposable {
+): LessonScene & { dispose(): Promise<void> } {
   const second = lesson.secondCluster === undefined ? undefined : createSecondCluster(lesson.secondCluster, places);
   const mutex = mutexes.get(session) ?? createTurnsByKey();
   mutexes.set(session, mutex);
@@ -108,7 +107,7 @@ export function createLessonScene(
         `The cluster has no resource "${kind.resource}" in the group "${kind.group}". Write it like deployments.apps.`,
       );
     },
-    dispose: () => void inTurn(async () => second?.stop()),
+    dispose: () => inTurn(async () => second?.stop()),
   };
 }
 

@@ -86,6 +86,14 @@ function obstacleOf(
     return step.type === 'predict' ? undefined : { text: t('Getting the cluster ready for this lesson …') };
   if (scene === 'lost')
     return { text: t('The cluster no longer has what you made in the earlier steps.'), button: t('Start over') };
+  if (scene === 'restarted')
+    return {
+      text: t(
+        'The cluster has restarted. This step needs earlier work again: {0}',
+        step.afterRestart.map(({ run }) => run).join('; '),
+      ),
+      button: t('Run it and go on'),
+    };
   const button = t('Try again');
   if (!(scene instanceof SceneError)) return { text: sayReadError(scene), button };
   const { reason, subject } = scene;
