@@ -27,7 +27,7 @@ export const inquiryMs = 300;
 /** A wrong turn has to be refused for so long. */
 const refusalMs = 2 * inquiryMs;
 /** Commands that can be run again without changing objects. */
-const looking = /^(kubectl (get|describe|logs|exec)|helm (list|history)|etcdctl (get|endpoint|member list)) /;
+const looking = /^(kubectl (get|describe|logs|exec|top)|helm (list|history)|etcdctl (get|endpoint|member list)) /;
 
 /** True for a command that may be tried again if it fails. */
 export const isRepeatable = (line: string): boolean => looking.test(line) || line.startsWith('curl ');

@@ -11,6 +11,8 @@ import type { LessonProgress } from './progress.ts';
 const pollMs = 200;
 /** Each wait ends after so many polls, because the lesson or the learner may have broken something on purpose. */
 const pollsMax = 75;
+/** The effect of `afterRestart` shows only at the next probe or scrape. So the results must hold for so many polls. */
+const steadyPollsMin = 35;
 /** A restart erases the evidence for these checks, or makes evidence that is not the learner's. */
 const volatileKinds: readonly LessonCheck['kind'][] = [
   'logs',
@@ -36,6 +38,7 @@ export class Resumption implements Disposable {
   private readonly onPoll: () => void;
   private labStartTime: string | undefined;
   private polls = 0;
+  private steadySincePoll = 0;
   private timer: Disposable | undefined;
   private isDisposed = false;
 
@@ -68,7 +71,8 @@ export class Resumption implements Disposable {
   /** The progress with which the step goes on. The same progress while the cluster is not yet as it was. */
   tryFinish(lesson: Lesson, step: LessonStep, view: ClusterView, progress: LessonProgress): LessonProgress {
     const value = rebase(step, view, progress.baseline?.stepId === step.id ? progress.baseline.value : undefined);
-    if (this.polls >= pollsMax || isAsBefore(step, view, value)) {
+    if (!isAsBefore(step, view, value)) this.steadySincePoll = Math.min(this.polls + 1, pollsMax);
+    if (this.polls >= this.steadySincePoll + (step.afterRestart.length > 0 ? steadyPollsMin : 0)) {
       const found = refreshFound(lesson, view, progress);
       return { ...progress, found, labStartTime: this.labStartTime, baseline: { stepId: step.id, value } };
     }

@@ -41,7 +41,7 @@ async function open(id: string, progress = noProgress) {
     progress,
     client: cluster.client,
     reach: createLessonReach(cluster),
-    schedule: realClock.schedule,
+    schedule: (delayMs, run) => realClock.schedule(progress.labStartTime === undefined ? delayMs : delayMs / 5, run),
   });
   onTestFinished(async () => {
     session.dispose();
