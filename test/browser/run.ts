@@ -14,6 +14,7 @@ import {
 } from '../../scripts/browser.ts';
 import { namedDesktopCode } from '../../scripts/desktop-code.ts';
 import { applyWalk } from './apply.ts';
+import { unsavedWalk } from './unsaved.ts';
 import { backupWalk } from './backup.ts';
 import { chartWalk } from './chart.ts';
 import { checkComputerWalk } from './check-computer.ts';
@@ -78,6 +79,7 @@ const walks = {
   typing: typingWalk,
   'typing-summaries': typingSummariesWalk,
   apply: applyWalk,
+  unsaved: unsavedWalk,
   restricted: restrictedWalk,
   course: courseWalk,
   practice: practiceWalk,

@@ -21,6 +21,7 @@ it.each([
   ['the lesson on monitoring', ['test/browser/run.ts', 'monitoring']],
   ['the lab’s terminal, and the system’s shell', ['test/browser/run.ts', 'terminal']],
   ['the terminal’s trust, profiles and setting', ['test/browser/run.ts', 'terminal-profiles']],
+  ['commands that read unsaved files', ['test/browser/run.ts', 'unsaved']],
   ['the picture of a file, and the view Objects', ['test/browser/run.ts', 'objects']],
   ['an Application', ['test/browser/run.ts', 'gitops']],
   ['a folder that is not trusted', ['test/browser/run.ts', 'restricted']],

@@ -31,9 +31,16 @@ export interface ShellSize {
   readonly rows: number;
 }
 
-/** What minikube and kind can ask of a window. `reset` asks the user first. `browser` opens a port of 127.0.0.1. */
+/** A file that has unsaved changes in the editor. isAutoSaved: the editor would save it by itself. */
+export interface UnsavedFile {
+  readonly path: string;
+  readonly isAutoSaved: boolean;
+}
+
+/** What commands can ask of a window. `reset` asks the user first. `browser` opens a port of 127.0.0.1. */
 export type WindowAction =
   | { readonly name: 'start' | 'stop' | 'reset' | 'graph' }
+  | { readonly name: 'save'; readonly file: string }
   | { readonly name: 'browser'; readonly scheme: 'http' | 'https'; readonly port: number };
 
 /** How a WindowAction has ended. `isDone` is false if the user has declined. */
@@ -55,6 +62,8 @@ export type ShellRequest =
   /** Puts text at the prompt in place of what stands there. It never reaches a program: it waits for the next prompt. */
   | { readonly type: 'command'; readonly text: string; readonly runs: boolean }
   | { readonly type: 'trust'; readonly isTrusted: boolean }
+  /** The whole list, at the start and after each change. */
+  | { readonly type: 'unsaved'; readonly files: readonly UnsavedFile[] }
   /** The answer to `edit`: the user has closed the file. */
   | { readonly type: 'edited'; readonly id: number }
   /** The answer to `perform`. */

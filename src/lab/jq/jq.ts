@@ -2,7 +2,7 @@ import { on } from 'node:events';
 import path from 'node:path';
 import { MessageChannel, Worker } from 'node:worker_threads';
 import { createDeferred } from '../../base/index.ts';
-import { FileError, openPath, type Process, type Program } from '../../nodes/containers/index.ts';
+import { FileError, beforeRead, openPath, type Process, type Program } from '../../nodes/containers/index.ts';
 import type { JqAnswer, JqRequest, JqStart } from './messages.ts';
 
 /** How many jq one terminal, or all containers together, run at a time. Each may fill 256 MiB, the limit of its WebAssembly memory. */
@@ -75,6 +75,7 @@ async function perform(process: Process, request: Exclude<JqRequest, { type: 'ex
     case 'stat':
       return { isFolder: process.system.files.get(process.path(request.path)).node.kind === 'folder' };
     case 'open': {
+      await beforeRead(process, request.path);
       let descriptor = firstDescriptor;
       while (process.file(descriptor) !== undefined) descriptor++;
       process.setFile(descriptor, openPath(process, request.path, 'read'));

@@ -24,6 +24,7 @@ import { createSystem } from './system.ts';
 import { type Texts, texts } from './texts.ts';
 import { TerminalGuard } from './tools/terminal-guard.ts';
 import { ToolPool } from './tools/tool-pool.ts';
+import { UnsavedFiles } from './unsaved-files.ts';
 
 /** The variables of the computer that the shell starts with. */
 const inherited = /^(?:(?:https?|all|no)_proxy|NO_COLOR|TZ)$/i;
@@ -52,6 +53,7 @@ export class LabTerminal implements TerminalContext {
   readonly window: TerminalWindow | undefined;
   readonly variables: Map<string, string>;
   readonly terminal: Terminal;
+  readonly unsavedFiles: UnsavedFiles;
   isTrusted: boolean;
   private readonly system: System;
   private readonly tools: ToolPool;
@@ -80,7 +82,8 @@ export class LabTerminal implements TerminalContext {
       this.interactive === undefined
         ? void this.terminal.write(encodeText(`${text}\n`))
         : this.interactive.printAbove(text);
-    this.system = createSystem(this, this.mounts, terminalPrograms(this, this.tools), notify);
+    this.unsavedFiles = new UnsavedFiles(this, notify);
+    this.system = createSystem(this, this.mounts, terminalPrograms(this, this.tools), notify, this.unsavedFiles);
     this.terminal = new Terminal(this.system, screen);
     this.guard = new TerminalGuard(this, this.terminal, () => this.place.lesson);
     this.mount(place);

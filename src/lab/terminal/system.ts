@@ -25,6 +25,7 @@ import { learner, mapComputerPath } from './folders.ts';
 import { missingCommandHint } from './missing-command.ts';
 import { commandsLayer, computerBin } from './programs.ts';
 import { checkTypedPath } from './windows-paths.ts';
+import type { UnsavedFiles } from './unsaved-files.ts';
 
 const hostname = 'drydock';
 
@@ -46,6 +47,7 @@ export function createSystem(
   mounts: Map<string, MountPoint>,
   programs: ReadonlyMap<string, Program>,
   notify: (text: string) => void,
+  { beforeRead }: UnsavedFiles,
 ): System {
   const { clock, random, tls, processes } = createRealWorld(context.settings.ownFolder);
   const rootOf = (layer: Layer): FolderNode => buildImage({ config: {}, layers: [layer] }).root;
@@ -87,6 +89,7 @@ export function createSystem(
       imageRoot,
       mountPaths: [''],
       isLabTerminal: true,
+      beforeRead,
       missingCommandHint: (name) => missingCommandHint(context.texts, name, files.list('/usr/bin')),
       checkTypedPath: (word, workingFolder) => checkTypedPath(context.texts, files, word, workingFolder),
       nativeProgram: (file, firstLine) => nativeProgram(context, file, firstLine),

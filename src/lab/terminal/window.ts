@@ -52,7 +52,10 @@ export async function serveWindow(): Promise<number> {
   void lab.terminal.feedFrom(keys.reader);
   const ended = lab.runInteractive(lab.terminal.openStreams(), {
     onPrompt: () => send({ type: 'prompt' }),
-    onStart: (command) => send({ type: 'started', command }),
+    onStart: (command) => {
+      lab.unsavedFiles.startCommand();
+      send({ type: 'started', command });
+    },
     onEnd: (command, exitCode) => send({ type: 'ended', command, exitCode }),
   });
   onRequest = (request) => {
@@ -61,6 +64,7 @@ export async function serveWindow(): Promise<number> {
     else if (request.type === 'enter') lab.enter(request.place);
     else if (request.type === 'command') lab.typeAtPrompt(request.text, request.runs);
     else if (request.type === 'trust') lab.isTrusted = request.isTrusted;
+    else if (request.type === 'unsaved') lab.unsavedFiles.update(request.files);
     else if (request.type === 'edited') {
       edits.get(request.id)?.();
       edits.delete(request.id);

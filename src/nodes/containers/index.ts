@@ -50,6 +50,7 @@ export { deviceMount, readOnlyMount } from './files/mounts.ts';
 export type { MountPoint } from './files/walk-path.ts';
 export { toNode } from './images/image.ts';
 export { type OpenFile, StreamInput, StreamOutput } from './process/open-file.ts';
+export { beforeRead } from './process/before-read.ts';
 export { openPath } from './process/open-path.ts';
 export { PodKernel } from './process/pod-kernel.ts';
 export type { Process, Program } from './process/process.ts';

@@ -6,6 +6,7 @@ import type {
   ShellPlace,
   ShellSettings,
   ShellSize,
+  UnsavedFile,
   WindowAction,
 } from '../../../formats/messages/index.ts';
 import { CommandQueue } from './command-queue.ts';
@@ -23,6 +24,7 @@ export interface LabTerminalWindow {
   readonly environment: NodeJS.ProcessEnv;
   readonly log: Pick<vscode.LogOutputChannel, 'error'>;
   settings(): ShellSettings;
+  unsavedFiles(): readonly UnsavedFile[];
   /** The window's translator, which knows the language of the settings. */
   t(message: string, ...values: readonly string[]): string;
   onCommand(event: CommandEvent): void;
@@ -106,6 +108,11 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     this.shell?.send({ type: 'trust', isTrusted: true });
   }
 
+  /** Tells the shell which files have unsaved changes. */
+  sendUnsavedFiles(): void {
+    this.shell?.send({ type: 'unsaved', files: this.window.unsavedFiles() });
+  }
+
   private startShell(): void {
     const { window, place, size } = this;
     this.state = 'open';
@@ -117,6 +124,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
       onEnd: (end) => this.end(end),
     });
     this.shell.send({ type: 'start', settings: window.settings(), place, size, isTrusted: vscode.workspace.isTrusted });
+    this.sendUnsavedFiles();
   }
 
   private stopShell(): void {

@@ -15,6 +15,7 @@ import { openForEditing } from './edit-file.ts';
 import type { LabPseudoterminal, LabTerminalWindow } from './lab-pseudoterminal.ts';
 import { createTerminal } from './terminal-dock.ts';
 import { type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
+import { listUnsavedFiles, onDidChangeUnsavedFiles } from './unsaved-documents.ts';
 import { performAction } from './window-actions.ts';
 
 /** A terminal waits so long for the lab to start, and then for its answer. After that it opens without the lab. */
@@ -67,6 +68,9 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
     vscode.workspace.onDidGrantWorkspaceTrust(() => {
       for (const pty of places.keys()) pty.grantTrust();
     }),
+    onDidChangeUnsavedFiles(() => {
+      for (const pty of places.keys()) pty.sendUnsavedFiles();
+    }),
     vscode.window.onDidCloseTerminal(({ creationOptions }) => {
       if ('pty' in creationOptions) places.delete(creationOptions.pty as LabPseudoterminal);
     }),
@@ -116,6 +120,7 @@ function describeWindow({ context, cluster, log, onCommand, openConsole }: LabTe
     }),
     t,
     onCommand,
+    unsavedFiles: listUnsavedFiles,
     edit: openForEditing,
     openConsole,
     perform: (action) => performAction(cluster, action),

@@ -47,7 +47,8 @@ function parseAbsolutePath(fields: Fields, name: string): string {
 
 function parseAction(fields: Fields, field: string): WindowAction {
   const action = parseFields(fields[field]);
-  const name = oneOf('start', 'stop', 'reset', 'graph', 'browser')(action, 'name');
+  const name = oneOf('start', 'stop', 'reset', 'graph', 'browser', 'save')(action, 'name');
+  if (name === 'save') return { name, file: parseAbsolutePath(action, 'file') };
   if (name !== 'browser') return { name };
   return { name, scheme: oneOf('http', 'https')(action, 'scheme'), port: parseCount(action, 'port') };
 }

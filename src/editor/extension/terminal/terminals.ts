@@ -11,6 +11,7 @@ import { createPanelMemory, type PanelMemory } from './panel-memory.ts';
 import { quoteCommand, syntaxOf } from './quote-command.ts';
 import { dockTerminal } from './terminal-dock.ts';
 import { type CommandEvent, type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
+import { warnOfUnsavedFiles } from './unsaved-documents.ts';
 import { createUserTerminal, type UserTerminal } from './user-terminal.ts';
 import { showInformation, showWarning } from '../ui/notifications.ts';
 
@@ -69,8 +70,10 @@ export class Terminals implements Disposable {
       window.onDidStartTerminalShellExecution(({ terminal, execution }) => {
         if ('pty' in terminal.creationOptions) return;
         tabOf(terminal)?.queue.onStart(execution.commandLine.value);
-        if (tabOf(terminal) !== undefined || this.profileOptions.has(terminal.creationOptions))
+        if (tabOf(terminal) !== undefined || this.profileOptions.has(terminal.creationOptions)) {
           this.ownCommands.fire(execution.commandLine.value);
+          void warnOfUnsavedFiles(execution);
+        }
         this.commands.fire({ type: 'started', command: execution.commandLine.value });
       }),
       window.onDidEndTerminalShellExecution(({ terminal, execution, exitCode }) => {

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import type { WindowAction } from '../../../formats/messages/index.ts';
 import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import { resetAfterAsking } from '../lab/reset-lab.ts';
+import { saveFile } from './unsaved-documents.ts';
 
 /** Does what a command in the lab's terminal has asked for. Resolves with false if the user declines. */
 export async function performAction(cluster: Cluster, action: WindowAction): Promise<boolean> {
@@ -12,6 +13,8 @@ export async function performAction(cluster: Cluster, action: WindowAction): Pro
       return true;
     case 'reset':
       return resetAfterAsking(cluster);
+    case 'save':
+      return saveFile(action.file);
     case 'graph':
       await vscode.commands.executeCommand('drydock.openGraph');
       return true;

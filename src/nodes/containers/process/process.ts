@@ -86,6 +86,8 @@ export class Process {
   umask: number;
   /** Set when the process has ended: 0 to 255, or 128 + n after signal n. */
   exitCode: number | undefined;
+  /** Set by the shell on a job after `&`, and on a new `sh`. Nobody waits for a question from it or its children. */
+  unattended: 'background' | 'script' | undefined;
   /** True if the process was ended because it used too much memory. */
   ranOutOfMemory = false;
   /** The processor time that its steps are reckoned with. */

@@ -104,6 +104,8 @@ export interface SystemSpec {
   readonly isLabTerminal?: boolean;
   /** The proxy that a process' variables name for a server. Only the lab's terminal has one. */
   readonly findProxy?: (server: URL, variables: Record<string, string>) => Promise<ProxyRoute | undefined>;
+  /** A process is about to read the file at an absolute path. It waits for the promise. */
+  readonly beforeRead?: (process: Process, path: string, isScript: boolean) => Promise<void> | undefined;
   /** True for a RUN of a Dockerfile. Someone waits for it, so it is never throttled. */
   readonly isBuildStep?: boolean | undefined;
   /** As in Image. */

@@ -1,4 +1,5 @@
 import { FileError } from '../files/inodes.ts';
+import { beforeRead } from '../process/before-read.ts';
 import { InputDecoder, toByteString } from '../process/byte-text.ts';
 import { FileHandle, type OpenFile } from '../process/open-file.ts';
 import { openPath } from '../process/open-path.ts';
@@ -31,6 +32,8 @@ export async function* chunksOf(
   path: string | OpenFile,
   { lastByte, bytesMax = Infinity }: { readonly lastByte?: number; readonly bytesMax?: number } = {},
 ): AsyncGenerator<Uint8Array> {
+  const saving = typeof path === 'string' ? beforeRead(process, path) : undefined;
+  if (saving !== undefined) await saving;
   const file =
     typeof path !== 'string'
       ? path.retain()

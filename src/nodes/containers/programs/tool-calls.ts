@@ -9,6 +9,7 @@ import type {
 } from '../../../formats/messages/index.ts';
 import { computerPathAt } from '../files/direct-volume.ts';
 import { limitError, unlessFileError } from '../files/inodes.ts';
+import { beforeRead } from '../process/before-read.ts';
 import { FunctionOutput, StreamInput } from '../process/open-file.ts';
 import { descriptorAt } from '../process/open-path.ts';
 import { type Process, readAllBytesMax } from '../process/process.ts';
@@ -130,6 +131,7 @@ function fileCalls(process: Process): Omit<ToolCalls, keyof StreamCalls> {
   const { files } = process.system;
   return {
     async readFile(path) {
+      await beforeRead(process, path);
       const descriptor = descriptorAt(path);
       return descriptor === undefined ? files.readFile(path) : process.readAll(descriptor);
     },
@@ -148,6 +150,7 @@ function fileCalls(process: Process): Omit<ToolCalls, keyof StreamCalls> {
       if (descriptorAt(path) !== undefined) return stream;
       const node = unlessFileError(() => files.find(path))?.node;
       if (node?.kind !== 'file' && node?.kind !== 'folder') return node && stream;
+      if (node.kind === 'file' && node.lengthBytes === 0) await beforeRead(process, path); // docker skips its read
       const sizeBytes = node.kind === 'file' ? node.lengthBytes : 0;
       return { isFolder: node.kind === 'folder', sizeBytes, mode: node.mode & 0o777, modifiedMs: node.modifiedAtMs };
     },

@@ -54,7 +54,10 @@ export function runInBackground(shell: Shell, command: Command): void {
   const input = files[0]?.terminal && new BackgroundInput(files[0], files[0].terminal);
   files[0] = input ?? files[0];
   const child = shell.fork(
-    (copy) => runLast(copy, command),
+    (copy) => {
+      copy.process.unattended = 'background';
+      return runLast(copy, command);
+    },
     files,
     shell.options.has('m') ? undefined : shell.childGroup,
   );

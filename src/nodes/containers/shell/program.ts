@@ -25,6 +25,7 @@ const noEffectLetters = 'li';
 export function shellProgram(flavor: ShellFlavor): Program {
   return async (process) => {
     const { args } = process;
+    process.unattended ??= 'script';
     const shell = new Shell(process, flavor, args[0] ?? 'sh', builtins);
     importFunctions(shell);
     let index = 1;

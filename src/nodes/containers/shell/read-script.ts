@@ -1,5 +1,6 @@
 import { decodeEscaped } from '../../../base/index.ts';
 import { decodeTextFile, TextEncodingError } from '../../../formats/index.ts';
+import { beforeRead } from '../process/before-read.ts';
 import { isDescriptorPath } from '../process/open-path.ts';
 import type { Process } from '../process/process.ts';
 import { readBytes } from '../programs/input.ts';
@@ -11,6 +12,7 @@ import { ShellError } from './errors.ts';
  */
 export async function readScript(process: Process, path: string): Promise<string> {
   const absolute = process.path(path);
+  await beforeRead(process, absolute, true);
   const bytes = isDescriptorPath(absolute)
     ? await readBytes(process, absolute)
     : process.system.files.readFile(absolute);

@@ -1,5 +1,6 @@
 import { encodeEscaped } from '../../../base/index.ts';
 import { FileError, createFileNode } from '../files/inodes.ts';
+import { beforeRead } from '../process/before-read.ts';
 import { FileHandle, type OpenFile } from '../process/open-file.ts';
 import { openPath } from '../process/open-path.ts';
 import type { Redirection } from './ast.ts';
@@ -34,6 +35,7 @@ export async function tryRedirect(shell: Shell, redirection: Redirection): Promi
   let target = '';
   try {
     target = await targetOf(shell, redirection);
+    if (redirection.kind === 'read') await beforeRead(shell.process, target);
     redirect(shell, redirection, target);
     return true;
   } catch (error) {

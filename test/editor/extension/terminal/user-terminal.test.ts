@@ -49,6 +49,12 @@ vi.mock('vscode', () => {
     workspace: {
       getConfiguration: () => settings,
       onDidChangeWorkspaceFolders: listen('folders'),
+      textDocuments: [],
+      onDidOpenTextDocument: listen('folders'),
+      onDidChangeTextDocument: listen('folders'),
+      onDidSaveTextDocument: listen('folders'),
+      onDidCloseTextDocument: listen('folders'),
+      onDidChangeConfiguration: listen('folders'),
       onDidGrantWorkspaceTrust: listen('trust'),
     },
   };

@@ -1,6 +1,7 @@
 import { concatBytes, encodeBase64, encodeText } from '../../../../base/index.ts';
 import { NetworkError } from '../../../network/index.ts';
 import { ProxyError, TlsError } from '../../../../platform/index.ts';
+import { beforeRead } from '../../process/before-read.ts';
 import type { Process, Program } from '../../process/process.ts';
 import {
   type ClientRequest,
@@ -78,8 +79,10 @@ export const wget: Program = async (process) => {
 async function readBody(process: Process, options: Options): Promise<Uint8Array | undefined> {
   const file = options.value('post-file');
   const parts = options.values('post-data').map(encodeText);
-  if (file !== undefined)
+  if (file !== undefined) {
+    await beforeRead(process, file);
     parts.push(file === '-' ? await process.readAll(0) : process.system.files.readFile(process.path(file)));
+  }
   return parts.length === 0 ? undefined : concatBytes(parts);
 }
 

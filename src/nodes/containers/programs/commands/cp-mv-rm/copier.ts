@@ -9,6 +9,7 @@ import {
   unlessFileError,
 } from '../../../files/inodes.ts';
 import { folderName, joinPath } from '../../../files/path.ts';
+import { beforeRead } from '../../../process/before-read.ts';
 import type { OpenFile } from '../../../process/open-file.ts';
 import { descriptorAt, openPath } from '../../../process/open-path.ts';
 import type { Process } from '../../../process/process.ts';
@@ -172,6 +173,7 @@ export class Copier {
   ): Promise<void> {
     const { process, files, rules } = this;
     const isBusybox = hasBusybox(process);
+    await beforeRead(process, from);
     const input = attempt(isBusybox ? `can't open '${from}'` : `cannot open '${from}' for reading`, () =>
       openPath(process, from, 'read'),
     );

@@ -1,5 +1,6 @@
 import { decodeText, encodeText } from '../../../../../base/index.ts';
 import { FileError } from '../../../files/inodes.ts';
+import { beforeRead } from '../../../process/before-read.ts';
 import { isDescriptorPath } from '../../../process/open-path.ts';
 import type { Process } from '../../../process/process.ts';
 import { readBytes } from '../../input.ts';
@@ -21,6 +22,7 @@ export async function readBody(process: Process, options: Options): Promise<Body
   const load = async (value: string, keepsLines: boolean): Promise<Uint8Array> => {
     if (!value.startsWith('@')) return encodeText(value);
     const path = value.slice(1);
+    await beforeRead(process, path);
     try {
       const bytes =
         path === '-' || isDescriptorPath(path)
