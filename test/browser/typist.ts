@@ -53,6 +53,11 @@ async function typeWord(page: Page, word: string, habit: Habit, colon: string): 
       .locator('.suggest-widget.visible .monaco-list-row.focused')
       .filter({ has: page.locator(kinds.map((kind) => `.codicon-symbol-${kind}`).join()) })
       .locator('.label-name', { hasText: new RegExp(`^${word}$`) });
+    if (word === 'metadata') {
+      // It is always suggested, so even a slow machine accepts something.
+      for (const key of ['Escape', 'Control+Space']) await page.keyboard.press(key);
+      await row.waitFor();
+    }
     await row.waitFor({ timeout: 2 * suggestionsMs }).catch(() => undefined);
     if (await row.isVisible()) {
       await page.keyboard.press(habit);
