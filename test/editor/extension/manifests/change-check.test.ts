@@ -52,6 +52,8 @@ it('counts a default that is newly written, if the object has another value', ()
   const manifest = (spec: object) => ({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'a' }, spec });
   const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(manifest({})) };
   const scaled = { ...manifest({ replicas: 5 }), metadata: { name: 'a', annotations } };
-  const changes = [{}, { replicas: 5 }, { replicas: 1 }].map((spec) => hasUnappliedChanges(manifest(spec), scaled));
+  const changes = [{}, { replicas: 5 }, { replicas: 1 }].map((spec) =>
+    hasUnappliedChanges(manifest(spec), scaled as never),
+  );
   expect(changes).toEqual([false, false, true]);
 });
