@@ -16,7 +16,7 @@ vi.mock('vscode', () => ({
   commands: { executeCommand: async () => undefined },
   l10n: { t: (text: string) => text },
   window: { withProgress: (_: unknown, run: () => unknown) => run() },
-  workspace: {},
+  workspace: { getConfiguration: () => new Map() },
 }));
 
 const kubernetes = hasKubernetes ? await startKubernetes() : undefined;

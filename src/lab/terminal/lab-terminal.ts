@@ -150,7 +150,7 @@ export class LabTerminal implements TerminalContext {
   typeAtPrompt(text: string, runs: boolean): void {
     this.interactive?.changeAtPrompt(() => {
       if (!runs || this.place.lesson === undefined || this.shell === undefined) return;
-      this.resetKubeconfig();
+      if (foreignContext(this.shell, this.guard.authorities()) !== undefined) this.resetKubeconfig();
       this.guard.expectLessonCommand(this.shell.jobs.map(({ process }) => process));
       this.showCluster(this.shell);
     });

@@ -67,7 +67,7 @@ function hasWrongSeparators(files: FileSystem, workingFolder: string, word: stri
     return unlessFileError(() => files.find(full))?.node.kind;
   };
   const meant = withSlashes(file).replaceAll('\\', '');
-  const escapesNothing = quote === '' && /\\[\p{L}\p{N}_]/u.test(file);
+  const escapesNothing = quote === '' && /\\[\p{L}\p{N}]/u.test(file);
   // `rm .\env` must not remove `.env`.
   if (escapesNothing) return kindOf(posix.dirname(meant)) === 'folder';
   return kindOf(meant) !== undefined && kindOf(quote === '' ? file.replaceAll('\\', '') : file) === undefined;

@@ -91,6 +91,19 @@ describe('a start of the lab', () => {
     ]);
   });
 
+  it('moves the learner’s own entry for the lab to its new port', async () => {
+    add(files.lab, parseKubeconfig(withName(labText, 'mine')));
+    await restart();
+    expect(target(files.lab, 'mine')).toBe('https://127.0.0.1:2 lab -');
+  });
+
+  it('keeps a copy of a file whose comments it drops', async () => {
+    fs.appendFileSync(files.lab, '\n# token: abc\n');
+    await restart();
+    const copies = fs.readdirSync(folder).filter((name) => name.includes('.before-drydock-'));
+    expect(copies.map((name) => textOf(path.join(folder, name)))).toEqual([`${labText}\n# token: abc\n`]);
+  });
+
   it('does not write a file whose entries are up to date', async () => {
     fs.appendFileSync(files.lab, '\n# mine\n');
     await saveLabEntries(files.lab, labText);
@@ -119,6 +132,24 @@ describe("a lesson's kubeconfig", () => {
       'https://127.0.0.1:1 lab shop',
       'https://prod.invalid prod -',
     ]);
+  });
+
+  it('neither reads nor writes through a link', async () => {
+    const outside = path.join(folder, '..', 'notes');
+    fs.writeFileSync(outside, 'a: [private');
+    fs.rmSync(files.own);
+    fs.symlinkSync(outside, files.own);
+    expect(target(await open())).toBe('https://127.0.0.1:1 lab shop');
+    expect([textOf(outside), fs.readdirSync(folder).length]).toEqual(['a: [private', 2]);
+  });
+
+  it('keeps a context for the lab whose CA file has a path of the terminal', async () => {
+    add(files.own, {
+      ...jane,
+      clusters: [{ name: 'mine', cluster: { server: credentials.server, 'certificate-authority': '/lessons/ca.crt' } }],
+      contexts: [{ name: 'jane', context: { cluster: 'mine', user: 'jane' } }],
+    });
+    expect(target(await open())).toBe('https://127.0.0.1:1 abc -');
   });
 
   it("keeps the learner's user", async () => {

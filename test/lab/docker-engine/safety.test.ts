@@ -325,7 +325,12 @@ it('has its images, pushes, volumes and containers after kill -9', async () => {
     HostConfig: { RestartPolicy: { Name: 'always' } },
   });
   await docker.send('POST /containers/always/start');
-  const others = { running: {}, stopped: {}, interactive: { OpenStdin: true, StdinOnce: true } };
+  const others = {
+    running: {},
+    stopped: {},
+    foreground: { AttachStdout: true },
+    interactive: { OpenStdin: true, StdinOnce: true },
+  };
   for (const [name, config] of Object.entries(others)) {
     await docker.send(`POST /containers/create?name=was-${name}`, { ...shell('sleep 999'), ...config });
     await docker.send(`POST /containers/was-${name}/start`);
@@ -357,7 +362,7 @@ it('has its images, pushes, volumes and containers after kill -9', async () => {
         .resource(dockerContainers)
         .get({ name: `was-${name}` })
     ).status.state;
-  expect(await Promise.all(Object.keys(others).map(stateOf))).toEqual(['running', 'exited', 'exited']);
+  expect(await Promise.all(Object.keys(others).map(stateOf))).toEqual(['running', 'exited', 'exited', 'exited']);
 });
 
 it('answers nonsense with a cause, and never with a 500', async () => {

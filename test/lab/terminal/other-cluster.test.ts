@@ -76,6 +76,13 @@ describe('outside lessons', () => {
     expect([await type('./a.sh'), requests]).toEqual([0, ['DELETE /a']]);
   });
 
+  it('takes no line that was typed ahead as the answer', async () => {
+    let commands = 0;
+    terminal.on('ended', () => commands++).type(`${remove}\ry\r`);
+    await expect.poll(() => commands).toBe(2);
+    expect(requests).toEqual([]);
+  });
+
   it('ssh and restore use the lab', async () => {
     expect(await terminal.run('ssh node-1 hostname')).toBe('node-1\n');
     await type('drydock restore --revision 2 --dry-run');
@@ -102,6 +109,13 @@ describe('in a lesson', () => {
 
   it('a script asks', async () => {
     expect([await type(`echo '${remove}' > b.sh; bash b.sh`), requests]).toEqual([1, []]);
+  });
+
+  it('Run keeps a KUBECONFIG for the lab, and reaches the lab without its CA', async () => {
+    await type('kubectl config use-context drydock; cp $KUBECONFIG /tmp/alice; old=$KUBECONFIG; KUBECONFIG=/tmp/alice');
+    const said = await terminal.run('echo $KUBECONFIG; kubectl get nodes -o name --insecure-skip-tls-verify');
+    await type('KUBECONFIG=$old');
+    expect(said).toBe('/tmp/alice\nnode/node-1\n');
   });
 
   it('Run takes back an exported KUBECONFIG', async () => {

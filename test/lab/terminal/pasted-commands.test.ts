@@ -73,6 +73,10 @@ describe("The lab's terminal", () => {
     );
   });
 
+  it.skipIf(process.platform === 'win32')('matches a pattern below the real path, and takes \\_ for _', async () => {
+    expect(await run(`echo in > real_a; cat '${workspace}'/real_* real\\_a`)).toBe('in\nin\n');
+  });
+
   it('has paste, comm, fold and envsubst', async () => {
     const script = `seq 3 | paste -sd, -; seq 4 | paste - -; paste <(seq 1) <(seq 2); comm <(seq 2) <(seq 2 3)
       echo 'aa bb cc' | fold -s -w 5; export A=1; echo '$A \${A} $B \${A:-x} $1' | envsubst; printf '$A $B' | envsubst '$B'`;

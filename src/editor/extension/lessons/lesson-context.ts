@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import {
   contextCluster,
@@ -9,7 +8,6 @@ import {
   labUserName,
   mergeKubeconfigFiles,
   parseKubeconfig,
-  readClusterServer,
   readLabAuthority,
   readOrBackUpKubeconfig,
   renameAside,
@@ -48,7 +46,7 @@ export async function pinLessonContext(
 ): Promise<void> {
   if (credentials !== undefined) await restoreLabEntries(labFile, credentials, onDamage);
   const labText = await readKubeconfigText(labFile);
-  const { certificateAuthority } = credentials ?? parseCredentials(labText);
+  const { certificateAuthority, server } = credentials ?? parseCredentials(labText);
   const authorities = [certificateAuthority, readLabAuthority(path.dirname(secondFile))];
   const others = [
     { path: labFile, config: parseKubeconfig(labText) },
@@ -59,25 +57,28 @@ export async function pinLessonContext(
         .catch(() => undefined),
     },
   ];
-  const saved = readOrBackUpKubeconfig(ownFile, onDamage);
+  const saved = readOrBackUpKubeconfig(ownFile, onDamage, 'ignore');
   let own = saved ?? parseKubeconfig(inNamespace(labText, namespace));
   const merged = (): Kubeconfig => mergeKubeconfigFiles([{ path: ownFile, config: own }, ...others], path);
-  const leadsToLab = async (context: string): Promise<boolean> =>
-    isLabServer(await readClusterServer({ read: readFile }, contextCluster(merged(), context)), authorities);
+  // A CA's file is not read: its path may be one of the terminal. Nothing else listens at the running lab's address.
+  const leadsToLab = (context: string): boolean => {
+    const target = clusterServer(contextCluster(merged(), context));
+    return target.url === server || isLabServer(target, authorities);
+  };
 
   const current = own['current-context'];
-  const staysCurrent = current !== '' && (await leadsToLab(current));
+  const staysCurrent = current !== '' && leadsToLab(current);
   const wasForeign = !staysCurrent && contextCluster(merged()) !== undefined;
   // These would hide the lab's entries, because the first file counts.
   own = renameAside(renameAside(own, 'cluster', labEntryName), 'user', labUserName);
-  if (!(await leadsToLab(labEntryName))) own = renameAside(own, 'context', labEntryName);
+  if (!leadsToLab(labEntryName)) own = renameAside(own, 'context', labEntryName);
   if (!own.contexts.some(({ name }) => name === labEntryName)) {
     const context = { cluster: labEntryName, user: labUserName, namespace };
     own = { ...own, contexts: [...own.contexts, { name: labEntryName, context }] };
   }
   if (!staysCurrent) own = { ...own, 'current-context': labEntryName };
-  if (!(await leadsToLab(own['current-context']))) throw new Error(`${labFile} names no lab`);
-  if (own !== saved) await writeKubeconfigFile(ownFile, own);
+  if (!leadsToLab(own['current-context'])) throw new Error(`${labFile} names no lab`);
+  if (own !== saved) await writeKubeconfigFile(ownFile, own, 'ignore');
   if (wasForeign) onSwitch?.(current);
 }
 

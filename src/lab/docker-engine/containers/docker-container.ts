@@ -126,9 +126,11 @@ export class DockerContainer {
         this.log.reopen();
         await engine.runtime.runtime.startContainer(task.id);
         Object.assign(record, { state: 'running', startedMs: this.nowMs(), exitCode: 0, isStopped: false });
-        // A build, `run -i` and `run --rm` in the foreground belong to a client, which does not come back.
+        // A build and a run in the foreground belong to a client, which does not come back. A server does without it.
         const { config, host } = record;
-        record.startsWithLab = !this.isBuildStep && !config.StdinOnce && !(host.AutoRemove && config.AttachStdout);
+        const isServer =
+          !host.AutoRemove && (ports.length > 0 || 'com.docker.compose.project' in (config.Labels ?? {}));
+        record.startsWithLab = !this.isBuildStep && !config.StdinOnce && (!config.AttachStdout || isServer);
         [this.task, this.ports] = [task, ports];
         this.exited = task.exited.then(() => this.inTurn(() => this.finish(task, running))).catch(this.report);
         this.watch([{ ...layer, isBind: false }, ...mounts], running);

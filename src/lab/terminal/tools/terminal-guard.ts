@@ -7,6 +7,8 @@ import {
   clusterServer,
   type ForeignRequest,
   isLabCluster,
+  isLabServer,
+  type ServerAddress,
   parseKubeconfig,
   readLabAuthority,
   secondLabFolder,
@@ -34,7 +36,8 @@ export class TerminalGuard {
   /** The CAs of the lab and of the lesson's second lab. They are read each time, because a reset makes new ones. */
   authorities(): readonly string[] {
     const lesson = this.lesson();
-    const own = readLabAuthority(this.context.settings.labFolder) ?? writtenAuthority(this.context.kubeconfig);
+    const own =
+      readLabAuthority(this.context.settings.labFolder) ?? writtenLab(this.context.kubeconfig)?.certificateAuthority;
     return [own, lesson && readLabAuthority(secondLabFolder(lesson.folder))].filter((pem) => pem !== undefined);
   }
 
@@ -53,6 +56,9 @@ export class TerminalGuard {
   async refusalOf(process: Process, request: ForeignRequest): Promise<string | undefined> {
     const { texts } = this.context;
     const { context, url, isWrite, isExplicit } = request;
+    // A command may call the lab without its CA, as with --insecure-skip-tls-verify.
+    const lab = writtenLab(this.context.kubeconfig);
+    if (lab?.url === url && isLabServer(lab, this.authorities())) return undefined;
     if (this.earlierJobs?.has(process.group) === false) return texts.lessonOnlyInLab(context);
     if (!isWrite || isExplicit || (this.lesson() === undefined && isInScript(process))) return undefined;
     if (process.group !== this.terminal.foregroundGroup) return texts.cannotAsk(context);
@@ -69,6 +75,12 @@ export class TerminalGuard {
     const { mode } = terminal;
     terminal.mode = 'canonical';
     void terminal.write(encodeText(`\x1b[1;31m${question}\x1b[0m [y/N] `));
+    if (terminal.hasInput) {
+      // What was typed before the question is no answer to it.
+      terminal.mode = mode;
+      void terminal.write(encodeText('\n'));
+      return false;
+    }
     const { chunk, cancel } = terminal.read();
     const answer = await process.block(chunk, cancel);
     terminal.mode = mode;
@@ -77,12 +89,12 @@ export class TerminalGuard {
   }
 }
 
-/** For `drydock shell` with DRYDOCK_KUBECONFIG alone, where the lab's folder is unknown. */
-function writtenAuthority(file: string): string | undefined {
+/** The lab's entry. With DRYDOCK_KUBECONFIG alone, the lab's folder is unknown, and only this has its CA. */
+function writtenLab(file: string): ServerAddress | undefined {
   try {
     const { clusters } = parseKubeconfig(decodeTextFile(readFileSync(file), file));
     const lab = clusters.find(({ name, cluster }) => isLabCluster(name, cluster.server ?? ''));
-    return lab && clusterServer(lab.cluster).certificateAuthority;
+    return lab && clusterServer(lab.cluster);
   } catch {
     return undefined; // no lab has written it
   }

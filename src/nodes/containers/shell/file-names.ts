@@ -43,7 +43,7 @@ async function matchingPaths(
 ): Promise<readonly string[]> {
   const { files } = process.system;
   let found = [pattern.startsWith('/') ? '/' : ''];
-  for (const part of pattern.split('/')) {
+  for (const part of (files.mapPath?.(pattern) ?? pattern).split('/')) {
     if (part === '') continue;
     const next: string[] = [];
     for (const folder of found) {

@@ -27,9 +27,15 @@ export function mergeLabEntries(old: Kubeconfig, fresh: Kubeconfig): Kubeconfig 
   if (hasOtherKey && isForeignUser) kept = renameAside(kept, 'user', user.name);
   if (named(foreignContexts, context.name) !== undefined) kept = renameAside(kept, 'context', context.name);
   const settings = isRestart ? named(kept.contexts, context.name)?.context : undefined;
+  const oldServer = named(kept.clusters, cluster.name)?.cluster.server;
+  const { server = '' } = cluster.cluster;
+  const withNewPort = (entry: NamedCluster): NamedCluster =>
+    isThisLab(entry) && entry.cluster.server === oldServer
+      ? { ...entry, cluster: { ...entry.cluster, server } }
+      : entry;
   const merged = {
     ...kept,
-    clusters: withEntry(kept.clusters, cluster),
+    clusters: withEntry(kept.clusters.map(withNewPort), cluster),
     users: withEntry(kept.users, user),
     contexts: withEntry(kept.contexts, { ...context, context: { ...settings, ...context.context } }),
   };

@@ -54,7 +54,8 @@ it('after the clean-up, a terminal no longer gets the kubeconfig of the deleted 
   const inDefault = path.join(folder, '.kubeconfig-default');
   writeFileSync(inDefault, '');
   const library = { folderOf: async () => folder, progressOf: () => ({ isCleanedUp: true }) } as never;
-  const cluster = { start: async () => ({ kubeconfigPath: '/lab' }) } as never;
+  const credentials = { server: 'https://127.0.0.1:1', certificateAuthority: 'lab' };
+  const cluster = { start: async () => ({ kubeconfigPath: path.join(folder, 'lab'), credentials }) } as never;
   const place = await terminalPlaceOf({ cluster, library }, { id: 'jobs', title: 'Jobs', namespace: 'jobs' } as Lesson);
   expect(place.kubeconfig?.split(path.delimiter)[0]).toBe(inDefault);
 });

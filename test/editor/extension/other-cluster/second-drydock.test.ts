@@ -19,7 +19,7 @@ vi.mock('vscode', () => ({
   commands: { executeCommand: async () => undefined },
   l10n: { t: (text: string, ...values: unknown[]) => text.replace(/\{(\d)\}/g, (_, at) => String(values[at])) },
   window: { withProgress: (_: unknown, run: () => unknown) => run() },
-  workspace: {},
+  workspace: { getConfiguration: () => new Map() },
 }));
 
 const server = await startLabServer();

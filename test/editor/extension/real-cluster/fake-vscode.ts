@@ -68,6 +68,7 @@ export const window = {
   },
 };
 export const workspace = {
+  getConfiguration: () => new Map(),
   isTrusted: true,
   textDocuments: [],
   asRelativePath: ({ path }: Uri) => path.slice(1),

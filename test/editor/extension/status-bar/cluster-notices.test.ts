@@ -18,7 +18,7 @@ vi.mock('vscode', () => ({
     withProgress: ({ title }: { title: string }, run: () => Promise<unknown>) =>
       statusBar.add(title) && run().finally(() => statusBar.delete(title)),
   },
-  workspace: { onDidChangeConfiguration: () => undefined },
+  workspace: { getConfiguration: () => new Map(), onDidChangeConfiguration: () => undefined },
 }));
 vi.mock('../../../../src/editor/extension/other-cluster/other-session.ts', () => ({
   connectOther: () => new Promise(() => undefined),
