@@ -34,7 +34,7 @@ async function objectSteps(page: Page, step: Step): Promise<void> {
     await runCommand(page, 'Drydock: Open Graph');
     await webviewWith(page, '[data-view=objects]');
     await applyInExplorer(page, 'pods.yaml');
-    const graph = await webviewWith(page, '.box .link:has-text("레슨:")');
+    const graph = await webviewWith(page, '.box .link:has-text("레슨 ·")');
     await picture('67-link-why');
     const tabs = [
       ['objects', '[data-key="Pod/default/web"]', '.ob-details'],
@@ -48,7 +48,7 @@ async function objectSteps(page: Page, step: Step): Promise<void> {
       await picture(`67-link-${view}`);
     }
     await graph.locator('[data-view=apps]:visible').click();
-    await graph.locator('.box .link:visible', { hasText: '레슨:' }).click();
+    await graph.locator('.box .link:visible', { hasText: '레슨 ·' }).click();
     await lessonAbout(page, '첫 번째 앱');
   });
   await step('the hover on a kind opens its lesson', async () => {

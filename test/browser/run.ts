@@ -220,13 +220,15 @@ async function walk(page: Page): Promise<void> {
     await page.keyboard.type('x');
     await page.locator('.squiggly-error').first().waitFor();
     await picture('04-mistake');
-    await page.keyboard.press('Backspace');
+    for (const key of ['Backspace', 'ControlOrMeta+S']) await page.keyboard.press(key);
     await page.locator('.squiggly-error').first().waitFor({ state: 'detached' });
   });
   await step('the graph shows apps as rows and nodes as columns', async () => {
     await palette('Open Graph');
     await activeWebview(page).locator('.summary', { hasText: '3 of 3 pods ready' }).waitFor();
     assert.equal(await activeWebview(page).locator('.pod.ready').count(), 3);
+    // The editor lost the focus right after its last edit.
+    await page.locator('.codelens-decoration', { hasText: '3/3 ready' }).waitFor();
     await picture('05-graph');
   });
   await step('every cell of the graph can be reached by keyboard, and its pod opened', async () => {

@@ -18,6 +18,7 @@ import { createLiveStates, type LiveStates } from './live-states.ts';
 import { type LiveState, manifestLinks } from './manifest-links.ts';
 
 interface Shown {
+  readonly version: number;
   readonly rows: readonly LensRow[];
   readonly manifestCount: number;
   /** True if the file was empty or had a manifest since it was opened. Other YAML files get no rows. */
@@ -43,7 +44,9 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
   const isStale = ({ document }: vscode.TextEditor) => {
     const shown = said.get(document.uri.toString());
     return (
-      shown !== undefined && fingerprint(shown.readStates(cluster.session, shown.rows)) !== fingerprint(shown.states)
+      shown?.isForManifests === true &&
+      (shown.version !== document.version ||
+        fingerprint(shown.readStates(cluster.session, shown.rows)) !== fingerprint(shown.states))
     );
   };
   // After the event, VS Code waits a moment before it asks for lenses. Another event makes it wait anew. If the editor
@@ -71,6 +74,10 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
   );
   disposables.add(reasons.onDidChange(look));
   disposables.add(onDidChangeFixable(() => changed.fire()));
+  const edited = disposables.add(afterPause(askAgainMs, look));
+  disposables.add(
+    vscode.workspace.onDidChangeTextDocument(({ document }) => said.has(document.uri.toString()) && edited.soon()),
+  );
   const scrolled = disposables.add(afterPause(scrollPauseMs, look));
   disposables.add(vscode.window.onDidChangeTextEditorVisibleRanges(scrolled.soon));
   disposables.add(vscode.workspace.onDidCloseTextDocument((document) => said.delete(document.uri.toString())));
@@ -83,7 +90,7 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
           // These documents are live objects already.
           if (document.uri.scheme === 'drydock' || document.uri.scheme === 'drydock-text') return [];
           if (/\/kubectl-edit-[^/]+\/[^/]+$/.test(document.uri.path)) return [saveAndCloseLens()];
-          const { uri } = document;
+          const { uri, version } = document;
           const isEmpty = editorText(document).trim() === '';
           // An empty file gets its row without waiting for the language server to start.
           const [manifests, errorLines] = isEmpty
@@ -98,7 +105,7 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
           const rows = placeRows(text, manifests, isForManifests && !isTemplate && readSettings().editorHelp);
           const readStates = before?.readStates ?? createLiveStates(uri, language, reasons, look);
           const states = readStates(cluster.session, rows);
-          const shown = { rows, manifestCount: manifests.length, isForManifests, readStates, states };
+          const shown = { version, rows, manifestCount: manifests.length, isForManifests, readStates, states };
           said.set(uri.toString(), shown);
           isAwaited = false;
           tries = 0;

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../../base/index.ts';
+import { mayBeOfChart } from '../../language/index.ts';
 import { holdsManifest } from '../manifests/holds-manifest.ts';
 import { onSettingChange, readSettings } from '../settings.ts';
 import { enterRules } from './enter-rules.ts';
@@ -14,6 +15,7 @@ export function followTypedManifest(): Disposable {
   const disposables = new DisposableStore();
   let configuration: vscode.Disposable | undefined;
   let wasManifest = false;
+  let wasTemplate = false;
   const update = (): void => {
     const document = vscode.window.activeTextEditor?.document;
     const isManifest = document !== undefined && holdsManifest(document);
@@ -21,9 +23,11 @@ export function followTypedManifest(): Disposable {
     wasManifest = isManifest;
     const isHelped = isManifest && readSettings().editorHelp;
     if (isHelped) resetEnter();
-    if (isHelped === (configuration !== undefined)) return;
+    const isTemplate = isHelped && mayBeOfChart(document.uri.toString());
+    if (isHelped === (configuration !== undefined) && isTemplate === wasTemplate) return;
+    wasTemplate = isTemplate;
     configuration?.dispose();
-    configuration = isHelped ? configureYaml() : undefined;
+    configuration = isHelped ? configureYaml(isTemplate) : undefined;
   };
   const updateIfActive = (document: vscode.TextDocument): void => {
     if (document === vscode.window.activeTextEditor?.document) update();
@@ -38,13 +42,14 @@ export function followTypedManifest(): Disposable {
   return disposables;
 }
 
-function configureYaml(): vscode.Disposable {
+function configureYaml(isTemplate: boolean): vscode.Disposable {
   return vscode.languages.setLanguageConfiguration('yaml', {
     onEnterRules: enterRules.map(({ beforeText, spaces, opens }) => ({
       beforeText,
       action: { indentAction: vscode.IndentAction[opens ? 'Indent' : 'None'], appendText: ' '.repeat(spaces) },
     })),
     // A bracket that VS Code has closed is doubled when the learner closes it on a later line, as in nginx.conf.
-    autoClosingPairs: [],
+    // A chart's template keeps them, because its preview needs each {{ closed.
+    ...(isTemplate ? {} : { autoClosingPairs: [] }),
   });
 }

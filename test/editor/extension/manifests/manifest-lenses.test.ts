@@ -20,7 +20,7 @@ vi.mock('vscode', async () => ({
     onDidChangeActiveTextEditor: listen,
     onDidChangeTextEditorVisibleRanges: listen,
   },
-  workspace: { onDidCloseTextDocument: listen, textDocuments: [] },
+  workspace: { onDidChangeTextDocument: () => ({ dispose() {} }), onDidCloseTextDocument: listen, textDocuments: [] },
 }));
 vi.mock('../../../../src/editor/extension/settings.ts', () => ({ readSettings: () => ({}) }));
 beforeEach(() => void vi.useFakeTimers());
