@@ -31,7 +31,7 @@ async function walk(page: Page, { step }: Walk): Promise<void> {
         await showTree();
         for (const last of ['node-3', 'ConfigMaps', 'ServiceAccounts']) await row(last).waitFor(); // until then, rows move
         await row('Services').click();
-        await row('kubernetes').dblclick();
+        await row('ClusterIP').dblclick();
       },
       () => page.locator('.view-line', { hasText: 'kind: Service' }).waitFor(),
     );

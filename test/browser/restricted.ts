@@ -67,7 +67,7 @@ export async function restrictedWalk(walk: Walk): Promise<void> {
       },
     );
     await step("a program of the folder's own waits, and says for what", async () => {
-      await apply(page, 'own.yaml', t('{0}/{1} ready', 0, 1));
+      await apply(page, 'own.yaml', t('Trust this folder'));
       await toast.locator('.monaco-button', { hasText: t('Trust this folder') }).waitFor();
       await pane.first().waitFor();
       await runCommand(page, 'Drydock: Open Graph');

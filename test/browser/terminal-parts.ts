@@ -59,6 +59,7 @@ export function terminalOf(page: Page) {
     /** Enters a line at once, as an input method does, and presses Enter. */
     async enter(line: string): Promise<void> {
       await focus();
+      await page.keyboard.press('Shift'); // xterm.js drops text while it has not seen the last key go up
       await page.keyboard.insertText(line);
       await page.keyboard.press('Enter');
     },
