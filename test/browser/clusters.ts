@@ -129,7 +129,7 @@ export async function clustersWalk(walk: Walk): Promise<void> {
       await row('Deployments').click();
       await row(/^shop.*2\/2/).click();
       await page
-        .locator('.monaco-editor[data-uri^="drydock:"] .view-line', { hasText: /^\s*replicas:\s2/ })
+        .locator('.monaco-editor[data-uri^="drydock:"] .view-line > span', { hasText: /^\s*replicas:\s2/ })
         .first()
         .click();
       for (const key of ['End', 'Backspace', '3']) await page.keyboard.press(key);

@@ -101,8 +101,11 @@ async function onLaptop(page: Page, own: Layout, step: Step): Promise<void> {
     await expectLayout(page, (layout) => [inFront(layout), layout.bars], [[title, graph, title], []]);
     await terminal.shows(/heal-and-scale \$$/);
     const size = await lesson.evaluate<typeof laptopPage>('({ width: innerWidth, height: innerHeight })');
-    const offPx = Math.max(Math.abs(size.width - laptopPage.width), Math.abs(size.height - laptopPage.height));
-    assert.ok(offPx <= 1, `the lesson has ${JSON.stringify(size)}`); // VS Code rounds
+    // VS Code rounds, and some versions have thinner borders.
+    const isAsMeasured = [size.width - laptopPage.width, size.height - laptopPage.height].every(
+      (px) => px >= -1 && px <= 10,
+    );
+    assert.ok(isAsMeasured, `the lesson has ${JSON.stringify(size)}`);
     assert.equal(await page.locator('.terminal-wrapper .xterm-rows > div').count(), 12);
     await partsOf(page).picture('70-layout');
   });

@@ -9,9 +9,9 @@ import { partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
 export async function terminalProfilesWalk(walk: Walk): Promise<void> {
   const { scratch, step } = walk;
   const home = path.join(scratch, 'profiles-home');
-  const machineSettings = path.join(scratch, 'profiles', 'Machine', 'settings.json');
-  for (const folder of [home, path.dirname(machineSettings)]) mkdirSync(folder, { recursive: true });
-  writeFileSync(machineSettings, '{ "drydock.kubectl": "builtin" }');
+  const folderSettings = path.join(scratch, 'later', '.vscode', 'settings.json');
+  for (const folder of [home, path.dirname(folderSettings)]) mkdirSync(folder, { recursive: true });
+  writeFileSync(folderSettings, '{ "drydock.kubectl": "builtin" }');
   // This user works with another cluster, too. The lab's kubectl must win.
   writeFileSync(
     path.join(home, '.bashrc'),
@@ -69,7 +69,7 @@ export async function terminalProfilesWalk(walk: Walk): Promise<void> {
       await closeAll();
     });
     await step('on the system’s shell, a command that fails does not count', async () => {
-      writeFileSync(machineSettings, '{ "drydock.kubectl": "builtin", "drydock.terminal": "system" }');
+      writeFileSync(folderSettings, '{ "drydock.kubectl": "builtin", "drydock.terminal": "system" }');
       const lesson = await openLesson(page, 'Labels and selectors: grouping pods');
       await lesson.locator('.option').first().click();
       await goOn(lesson);
