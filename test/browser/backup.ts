@@ -34,11 +34,12 @@ export async function backupWalk(walk: Walk): Promise<void> {
     await step('a moment of the time line is restored after a question, and that is undone', async () => {
       await runCommand(page, 'Drydock: Open Graph');
       const graph = await webviewWith(page, '[role=slider]');
-      await graph.locator('[role=slider]').focus();
+      const slider = graph.locator('[role=slider]');
+      await slider.click();
       const moment = graph.locator('.past', { hasText: '클러스터 복구됨' });
-      await page.keyboard.press('End');
+      await slider.press('End');
       while ((await moment.count()) === 0) {
-        await page.keyboard.press('ArrowLeft');
+        await slider.press('ArrowLeft');
         await graph.locator('.past', { hasText: await graph.locator('.when b').innerText() }).waitFor();
         await page.waitForTimeout(300);
       }

@@ -21,7 +21,7 @@ export async function checkComputerWalk(options: Walk): Promise<void> {
         await page.waitForTimeout(200);
         copied = await page.evaluate<string>('navigator.clipboard.readText()');
       }
-      assert.match(copied, /^code-server [\d.]+, web, 신뢰하는 폴더\nDrydock [\s\S]*\[정상\] 터미널/);
+      assert.match(copied, /^.+ [\d.]+, (web|desktop), 신뢰하는 폴더\nDrydock [\s\S]*\[정상\] 터미널/);
       assert.ok(!copied.includes(options.scratch), copied);
     });
     await options.step('Show Log has the start of the cluster', async () => {

@@ -121,8 +121,8 @@ export async function takeLesson(
       await partsOf(page).picture(`lesson-${id}-${index + 1}`);
       if (index < steps.length - 1) await goOn(panel);
     }
-    // The lesson's terminal points to a namespace that the clean-up deletes, so it must close too.
-    const terminal = page.locator('.terminal-wrapper .xterm').first();
+    // The lesson's terminal points to a namespace that the clean-up deletes, so it must leave the lesson.
+    const terminal = page.locator('.tab:has(.codicon-server)', { hasNotText: 'Drydock' }).first();
     await terminal.waitFor();
     await panel.locator('[data-focus=clean]').click();
     await panel.locator('[data-focus=clean]').waitFor({ state: 'detached' });

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../../base/index.ts';
+import { holdsManifest } from '../manifests/holds-manifest.ts';
 import { afterPause } from '../ui/after-pause.ts';
 import type { TypedLine } from './held-problems.ts';
 
@@ -27,8 +28,8 @@ export function trackTyping(listener: (uri: vscode.Uri) => void): TypingTracker 
     vscode.workspace.onDidChangeTextDocument((event) => {
       const { document, contentChanges } = event;
       const editor = vscode.window.activeTextEditor;
-      if (editor?.document !== document || document.languageId !== 'yaml' || contentChanges.length === 0) return;
-      const line = typedLineOf(event, editor.selection.active.line);
+      if (editor?.document !== document || contentChanges.length === 0) return;
+      const line = holdsManifest(document) ? typedLineOf(event, editor.selection.active.line) : undefined;
       // The server answers each edit with new problems, so the listener is not needed here.
       typed =
         line === undefined ? line : { uri: document.uri, line, text: document.lineAt(line).text, isPaused: false };
