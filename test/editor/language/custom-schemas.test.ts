@@ -86,9 +86,11 @@ describe('a CustomResourceDefinition in a file, of a kind that is installed', ()
     '<Hat> Hat is checked against the CustomResourceDefinition in my crd.yaml, which differs from the cluster’s.';
 
   it('is named at its objects, with what it lacks', () => {
-    expect(beside(crd('Hat', brim)).notices()).toEqual([`warning ${notice} Only the cluster’s has spec.size.`]);
+    expect(beside(crd('Hat', brim)).notices()).toEqual([
+      `warning ${notice} Only the cluster’s definition has spec.size.`,
+    ]);
     expect(beside(crd('Hat', undefined, 'v1beta1')).notices()).toEqual([
-      `warning ${notice} Only the cluster’s has shop.example.com/v1.`,
+      `warning ${notice} Only the cluster’s definition has shop.example.com/v1.`,
     ]);
     expect(beside(crd('Hat', { size: { type: 'integer' }, ...brim })).notices()).toEqual([`information ${notice}`]);
   });

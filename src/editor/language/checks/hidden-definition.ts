@@ -36,7 +36,11 @@ export function findHiddenDefinition(
   if (lacking.length === 0) return [notice];
   const named = [...lacking.slice(0, namedMax), ...(lacking.length > namedMax ? ['…'] : [])].join(', ');
   return [
-    { ...notice, severity: 'warning', message: `${notice.message} ${translate('Only the cluster’s has {0}.', named)}` },
+    {
+      ...notice,
+      severity: 'warning',
+      message: `${notice.message} ${translate('Only the cluster’s definition has {0}.', named)}`,
+    },
   ];
 }
 
