@@ -50,21 +50,25 @@ path:
       - configuration
       - namespaces
       - wrong-address
+  - title: { en: What an app needs, ko: 앱에 필요한 것들 }
+    lessons:
+      - service-types
+      - ingress
+      - volumes
+      - statefulset
       - probes
       - half-a-release
-      - service-types
-  - title: { en: Scheduling and workloads, ko: 스케줄링과 워크로드 }
-    lessons:
+      - network-policy
       - requests
       - restless
+      - autoscaling
+  - title: { en: Scheduling and workloads, ko: 스케줄링과 워크로드 }
+    lessons:
       - scheduler
       - no-room
       - node-down
       - jobs
       - daemonset
-      - volumes
-      - statefulset
-      - autoscaling
   - title: { en: Inside the control plane, ko: 컨트롤 플레인 속으로 }
     lessons:
       - api-rest
@@ -78,7 +82,7 @@ path:
       - quorum
       - frozen-cluster
   - title: { en: Inside the network, ko: 네트워크 속으로 }
-    lessons: [pod-network, kube-proxy, ingress, network-policy]
+    lessons: [pod-network, kube-proxy]
   - title: { en: Towards production, ko: 운영 환경으로 }
     lessons: [real-clusters, web-service, gitops, monitoring]
 # Lessons that can be taken in several ways, with the name on each way's button. The lists above have the first way.
