@@ -1,4 +1,7 @@
 /** Reads learner.yaml: what the scripted learner does besides the commands of a step. docs/writing-lessons.md explains it. */
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { decodeTextFile } from '../../src/formats/index.ts';
 import { type Lesson, parsePlaces, type Place } from '../../src/editor/lessons/index.ts';
 
 /** Every `replace` in a text becomes `with`. */
@@ -23,9 +26,17 @@ export interface Command {
   readonly copies?: string | undefined;
 }
 
+/** Changes a file. Its text is `text`, or that of the lesson's file `from`, or else its own; then `edit` applies. */
+export interface FileAction {
+  readonly file: string;
+  readonly text: string | undefined;
+  readonly from: string | undefined;
+  readonly edit: Edit | undefined;
+}
+
 export type Action =
   | Command
-  | { readonly file: string; readonly edit: Edit }
+  | FileAction
   /** Waits for a check. */
   | { readonly passed: string }
   /** Lets the cluster's clock run faster until the step is done. */
@@ -46,8 +57,8 @@ export interface StepScript {
   readonly more: readonly Action[];
   /** Texts that the commands have to print. A command that prints one may fail. */
   readonly sees: readonly string[];
-  /** Other honest ways to repair a broken cluster. */
-  readonly also: readonly (readonly Action[])[];
+  /** Other right solutions. Without `undo`, the lesson starts over after each. */
+  readonly also: readonly { readonly actions: readonly Action[]; readonly undo: readonly Action[] | undefined }[];
 }
 
 /** The script of each step of a lesson, in order. Throws LessonError. */
@@ -81,10 +92,23 @@ export function parseLearnerScript(source: string, { steps }: Lesson): readonly 
       instead: step.has('instead') ? actionsAt(step.at('instead')) : undefined,
       more: actionsAt(step.at('more')),
       sees: step.at('sees').texts(),
-      also: step.at('also').items().map(actionsAt),
+      also: step.at('also').map((other) => {
+        if (Array.isArray(other.value)) return { actions: actionsAt(other), undo: undefined };
+        other.onlyHas(['do', 'undo']);
+        return { actions: actionsAt(other.at('do')), undo: actionsAt(other.at('undo')) };
+      }),
     };
   });
 }
+
+/** The text of a file after an action. source: the lesson's own folder. folder: the learner's. */
+export function textAfter({ file, text, from, edit }: FileAction, source: string, folder: string): string {
+  const origin = from === undefined ? path.join(folder, file) : path.join(source, from);
+  const before = text ?? decodeTextFile(readFileSync(origin), origin);
+  return edit === undefined ? before : before.replaceAll(edit.replace, edit.with);
+}
+
+const textAt = (place: Place): string => (place.value === '' ? '' : place.text());
 
 function actionsAt(list: Place): readonly Action[] {
   return list.items().map((action) => {
@@ -92,6 +116,8 @@ function actionsAt(list: Place): readonly Action[] {
     action.onlyHas([
       'run',
       'file',
+      'from',
+      'text',
       'replace',
       'with',
       'until',
@@ -102,14 +128,22 @@ function actionsAt(list: Place): readonly Action[] {
       'speed',
       'kill',
     ]);
-    const edit = () => ({ replace: action.at('replace').text(), with: action.at('with').text() });
+    const edit = action.has('replace')
+      ? { replace: action.at('replace').text(), with: textAt(action.at('with')) }
+      : undefined;
     if (action.has('passed')) return { passed: action.at('passed').text() };
     if (action.has('speed')) return { speed: Number(action.at('speed').value) };
     if (action.has('kill')) return { kill: true };
-    if (action.has('file')) return { file: action.at('file').text(), edit: edit() };
+    if (action.has('file'))
+      return {
+        file: action.at('file').text(),
+        text: action.has('text') ? textAt(action.at('text')) : undefined,
+        from: action.at('from').optionalText(),
+        edit,
+      };
     return {
       run: action.at('run').text(),
-      edit: action.has('replace') ? edit() : undefined,
+      edit,
       until: action.at('until').optionalText(),
       keepsRunning: action.at('keepsRunning').flag(),
       prompts: action.at('prompts').map((prompt) => {

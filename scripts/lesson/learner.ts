@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
-import { readFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fillPlaceholders } from '../../src/base/index.ts';
 import type { Client } from '../../src/kubernetes/client/index.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
-import { decodeTextFile } from '../../src/formats/index.ts';
 import { fillIn } from '../../src/editor/lessons/fill-in.ts';
 import { wordsOfFound } from '../../src/editor/lessons/found-object.ts';
 import {
@@ -18,7 +17,7 @@ import {
   type LessonState,
   rightAnswersOf,
 } from '../../src/editor/lessons/index.ts';
-import type { Action, Command, StepScript } from './learner-script.ts';
+import { type Action, type Command, type StepScript, textAfter } from './learner-script.ts';
 import type { Terminal } from './terminal.ts';
 
 const waitMsMax = 60_000;
@@ -46,6 +45,8 @@ export interface Desk {
   readonly scene: LessonScene;
   readonly client: Client;
   readonly terminal: Terminal;
+  /** The lesson's own folder, and the learner's copy. */
+  readonly source: string;
   readonly folder: string;
   /** The indexes of the open step's commands that were typed. Undefined: the script may leave out commands that a step shows. */
   readonly typed: Set<number> | undefined;
@@ -141,7 +142,7 @@ async function goWrong(desk: Desk, { actions, meets, undo }: StepScript['wrong']
 }
 
 /** A command may fail if it prints one of `expected`. */
-async function act(desk: Desk, actions: readonly Action[], expected: readonly string[]): Promise<void> {
+export async function act(desk: Desk, actions: readonly Action[], expected: readonly string[]): Promise<void> {
   for (const action of actions) {
     if ('run' in action) await run(desk, action, expected);
     else if ('speed' in action) await setSpeed(desk.client, action.speed);
@@ -152,13 +153,7 @@ async function act(desk: Desk, actions: readonly Action[], expected: readonly st
         `"${action.passed}" does not pass`,
         (state) => isDone(state) || state.results.get(action.passed)?.passed === true,
       );
-    else {
-      const file = path.join(desk.folder, action.file);
-      await writeFile(
-        file,
-        decodeTextFile(await readFile(file), action.file).replaceAll(action.edit.replace, action.edit.with),
-      );
-    }
+    else await writeFile(path.join(desk.folder, action.file), textAfter(action, desk.source, desk.folder));
   }
 }
 

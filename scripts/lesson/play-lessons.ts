@@ -32,7 +32,7 @@ import { assertNoDiagnostics, trySummary } from './check-summary.ts';
 import { lessonsFolder, readLessonAt, readSummaryAt } from './course.ts';
 import { LabTerminals } from './lab-terminals.ts';
 import { parseLearnerScript } from './learner-script.ts';
-import { type Desk, inquiryMs, takeStep, until, waitForStep } from './learner.ts';
+import { act, type Desk, inquiryMs, takeStep, until, waitForStep } from './learner.ts';
 import { addRuntimesOfLessons } from './runtimes.ts';
 import { createTerminal, type InstalledPrograms, type Terminal } from './terminal.ts';
 
@@ -65,6 +65,8 @@ export interface PlayOptions extends InstalledPrograms {
   readonly terminal?: 'lab' | 'system';
   /** Restarts the lab, the terminals and the lesson when a step has begun, as a reload of the window does. */
   readonly reloads?: boolean;
+  /** Plays as a learner who has finished and cleaned up the lesson before steps were added. */
+  readonly onlyAdded?: boolean;
   log(line: string): void;
 }
 
@@ -150,31 +152,41 @@ async function playLesson(source: string, folder: string, lab: Lab, options: Pla
   const scripts = parseLearnerScript(readLearnerScript(source), lesson);
   await copyLessonFiles(source, folder, true, lesson.repository);
   const copy = { source, folder, lesson, korean };
-  let desk = await openDesk(copy, lab, options, []);
+  const doneSteps = options.onlyAdded ? lesson.steps.filter(({ added }) => added === 0).map(({ id }) => id) : [];
+  const progress = { ...noProgress, doneSteps, isCleanedUp: doneSteps.length > 0 };
+  let desk = await openDesk(copy, lab, options, [progress, progress]);
   let { terminal } = desk;
   let stage: 'summary.yaml' | 'clean-up' | undefined;
+  const reopen = async (stored: readonly LessonProgress[]) => {
+    desk = await openDesk(copy, lab, options, stored);
+    terminal = desk.terminal;
+  };
   try {
-    for (const script of scripts) {
+    for (const script of scripts.filter((_, index) => !doneSteps.includes(lesson.steps[index]?.id ?? ''))) {
+      for (const { actions, undo } of options.reloads ? [] : script.also) {
+        const stored = await storedProgress(desk);
+        await takeStep(
+          { ...desk, typed: undefined },
+          { ...script, wrong: [], first: [], instead: actions, more: [], sees: [] },
+        );
+        assert(
+          undo !== undefined || isBrokenCluster(lesson),
+          '"also" needs "do" and "undo", except in a broken cluster',
+        );
+        await (undo === undefined ? desk.scene.clear() : act(desk, undo, []));
+        await desk.close();
+        await reopen(stored.map((one) => ({ ...one, baseline: undefined })));
+      }
       if (options.reloads) {
-        await waitForStep(desk);
-        const stored = desk.sessions.map(({ state }) => parseProgress(JSON.parse(JSON.stringify(state.progress))));
+        const stored = await storedProgress(desk);
         await desk.close();
         await lab.restart();
-        desk = await openDesk(copy, lab, options, stored);
-        terminal = desk.terminal;
+        await reopen(stored);
       }
       await takeStep(desk, script);
-      for (const instead of script.also) {
-        assert(isBrokenCluster(lesson), '"also" is only for a broken cluster');
-        await desk.sessions[0].reset();
-        await takeStep(
-          { ...desk, sessions: [desk.sessions[0]], typed: undefined },
-          { ...script, wrong: [], first: [], instead, more: [], sees: [] },
-        );
-      }
     }
     terminal.dispose();
-    if (summary !== undefined) {
+    if (summary !== undefined && !options.onlyAdded) {
       stage = 'summary.yaml';
       terminal = await desk.openTerminal();
       await trySummary(summary, { cluster: lab.session, lesson, terminal, folder: terminalFolderOf(lesson, folder) });
@@ -188,6 +200,12 @@ async function playLesson(source: string, folder: string, lab: Lab, options: Pla
   } finally {
     await desk.close();
   }
+}
+
+/** The progress in each language, as it is stored when the open step has begun. */
+async function storedProgress(desk: Desk): Promise<readonly LessonProgress[]> {
+  await waitForStep(desk);
+  return desk.sessions.map(({ state }) => parseProgress(JSON.parse(JSON.stringify(state.progress))));
 }
 
 /** Opens a lesson as a window does. stored: the progress in each language, if there is any. */
@@ -231,6 +249,7 @@ async function openDesk(
     scene,
     client,
     terminal,
+    source,
     folder,
     typed: isOfCourse ? new Set() : undefined,
     settled: () => Promise.all(told.splice(0)),

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { readCourse, readCourseFile, readLessonAt, readLessons } from '../../scripts/lesson/course.ts';
-import { type Action, parseLearnerScript } from '../../scripts/lesson/learner-script.ts';
+import { lessonsFolder, readCourse, readCourseFile, readLessonAt, readLessons } from '../../scripts/lesson/course.ts';
+import { type Action, parseLearnerScript, textAfter } from '../../scripts/lesson/learner-script.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
 import { type ClusterSession, connectSession } from '../../src/editor/extension/connection/session.ts';
 import { fillIn } from '../../src/editor/lessons/fill-in.ts';
@@ -71,7 +71,7 @@ export async function takeLesson(
       const file = path.join(lab, '..', 'lessons', id, action.file);
       await panel.locator('.link', { hasText: path.basename(file) }).click();
       await page.locator('.tab.active', { hasText: path.basename(file) }).waitFor();
-      writeFileSync(file, readFileSync(file, 'utf8').replaceAll(action.edit.replace, action.edit.with));
+      writeFileSync(file, textAfter(action, path.join(lessonsFolder, id), path.join(lab, '..', 'lessons', id)));
     }
     if (!('run' in action)) return;
     await page.locator('.terminal-wrapper.active .xterm').first().click();

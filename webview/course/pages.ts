@@ -80,7 +80,7 @@ function renderLessons(course: CourseView, lessons: readonly CourseLessonView[],
       new: time,
       skipped: translate('skipped'),
       begun: `${doneCount}/${stepCount} · ${time}`,
-      done: translate('done'),
+      done: doneCount < stepCount ? translate('done · new steps: {0}', stepCount - doneCount) : translate('done'),
       coming: translate('coming'),
     };
     return element(

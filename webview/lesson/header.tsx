@@ -4,7 +4,7 @@ import { translate } from '../shared/translate.ts';
 import { PostButton, usePost } from './post.tsx';
 
 /** The lesson's title, and a bar with a part for each step. */
-export function Header({ lesson: { title, steps, step } }: { readonly lesson: LessonView }): JSX.Element {
+export function Header({ lesson: { title, steps, step, newStep } }: { readonly lesson: LessonView }): JSX.Element {
   const post = usePost();
   const current = steps.findIndex(({ id }) => id === step.id);
   return (
@@ -34,6 +34,11 @@ export function Header({ lesson: { title, steps, step } }: { readonly lesson: Le
           </li>
         ))}
       </ol>
+      {newStep && (
+        <PostButton look="plain" message={{ type: 'openStep', stepId: newStep.id }}>
+          {translate('New since you finished: {0}', newStep.title)}
+        </PostButton>
+      )}
     </header>
   );
 }

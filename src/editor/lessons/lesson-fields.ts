@@ -40,6 +40,8 @@ export const fields = {
     'hasNoRiddle',
     'covers',
     'was',
+    'added',
+    'solution',
   ],
   questions: ['id', 'options', 'right'],
   ask: ['id', 'pattern'],

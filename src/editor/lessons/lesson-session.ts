@@ -9,10 +9,11 @@ import { createInquiry, type LessonReach, listRequests, needsInquiry } from './p
 import { withChoice, withCompared, withNextHint, withText } from './learner-input.ts';
 import type { Baseline, CheckResult, LessonCheck, LessonKind } from './lesson-check.ts';
 import { allChecksOf, isBrokenCluster, type Lesson, type LessonStep } from './lesson.ts';
+import { isFinished, newStepsOf, withNewStepsReopened } from './new-steps.ts';
 import { followCommands, requestKey, withCommands } from './own-commands.ts';
 import { type LessonProgress, noProgress } from './progress.ts';
 import { Resumption } from './resumption.ts';
-import { isLessonDone, isStepDone, keyOf, mayOpen, personalLesson, shownStepOf } from './step-goals.ts';
+import { isStepDone, keyOf, mayOpen, personalLesson, shownStepOf } from './step-goals.ts';
 import { WatchedObjects } from './watched-objects.ts';
 
 /** How often logs and other answers are asked for while a step waits for them, in ms. */
@@ -204,7 +205,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     beginStep(progress);
   }
 
-  if (!isLessonDone(lesson, progress)) void setScene();
+  if (needsScene(lesson, progress)) void setScene();
   return {
     get state() {
       return state();
@@ -223,6 +224,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     },
     open(stepId) {
       if (mayOpen(lesson, stepId, progress)) beginStep({ ...progress, shownStep: stepId });
+      if ((sceneTurn === 0 || progress.isCleanedUp) && needsScene(lesson, progress)) void setScene();
     },
     async cleanUp() {
       await options.scene.clear();
@@ -312,6 +314,11 @@ function withoutRequests({ step, progress }: LessonState, check: LessonCheck, ke
   return { ...progress, baseline: { ...baseline, value: withFailedRequests(baseline.value, check.id, keys) } };
 }
 
+/** Looking back at a finished lesson creates nothing in the cluster. */
+function needsScene(lesson: Lesson, progress: LessonProgress): boolean {
+  return !isFinished(lesson, progress) || !progress.doneSteps.includes(shownStepOf(lesson, progress).id);
+}
+
 /** What becomes of the progress when the scene with this id is set. */
 function enterScene(
   lesson: Lesson,
@@ -320,6 +327,10 @@ function enterScene(
   labStartTime: string | undefined,
 ): Pick<LessonState, 'scene' | 'progress'> {
   const isOther = (progress.sceneId ?? sceneId) !== sceneId;
+  if ((isOther || progress.isCleanedUp) && isFinished(lesson, progress)) {
+    const reopened = withNewStepsReopened(lesson, progress);
+    return { scene: 'set', progress: { ...reopened, isCleanedUp: false, sceneId, labStartTime, baseline: undefined } };
+  }
   if (isOther && isHalfBuilt(lesson, progress)) return { scene: 'lost', progress };
   if (progress.sceneId === sceneId && progress.labStartTime !== undefined) return { scene: 'set', progress };
   return {
@@ -347,6 +358,8 @@ function withFound(progress: LessonProgress, step: LessonStep, view: ClusterView
 /** The step to which *Next* leads. Undefined while the shown one is not done, and after the last one. */
 function followingStepId({ lesson, progress, step }: LessonState): string | undefined {
   if (!progress.doneSteps.includes(step.id)) return undefined;
+  const [newStep] = newStepsOf(lesson, progress);
+  if (step.added > 0 && newStep !== undefined) return newStep.id;
   // An earlier step is open if the lesson has got another order since the progress was kept.
   const at = lesson.steps.indexOf(step);
   return lesson.steps.find(({ id }, index) => index > at || !progress.doneSteps.includes(id))?.id;

@@ -86,6 +86,10 @@ export interface LessonStep {
   readonly hasNoRiddle: boolean;
   /** The id of this step in the old, long lesson `first-app`. Its progress is carried over. */
   readonly was: string | undefined;
+  /** The revision of the lesson that has brought this step. 0: it has always been there. */
+  readonly added: number;
+  /** The manifests that the last hint shows, as paths below the lesson's folder. */
+  readonly solution: readonly string[];
 }
 
 /** The tabs of the graph that a step can open. */

@@ -35,7 +35,7 @@ interface Sources {
   readonly told: ReadonlyMap<string, ReadonlySet<string>>;
 }
 
-/** The files of a lesson's folder, by path. Only pictures need their text. */
+/** The files of a lesson's folder, by path. Only pictures and solutions need their text. */
 export type LessonFiles = ReadonlyMap<string, string>;
 
 /** Reads lesson.yaml and the texts of one language. Throws LessonError, which says where the mistake is. */
@@ -146,6 +146,7 @@ function parseStep(
     place.at(`${line}s`).map((check) => parseCheck(check, namespace, (name) => textOf(check)(`${line} ${name}`)));
   const commands = place.at('commands').map(parseCommand);
   const objects = place.at('objects').map((object) => parseObject(object, namespace, told));
+  const solution = place.at('solution').map((file) => fileAt(file, 'solutions', files));
   const step: LessonStep = {
     id,
     type,
@@ -165,7 +166,11 @@ function parseStep(
     objects,
     view: parseView(place.at('view')),
     about: parseSubject(place.at('about'), namespace, [...before.flatMap((each) => each.objects), ...objects]),
-    hints: hintsOf(section, commands),
+    hints: hintsOf(
+      section,
+      commands,
+      solution.map((path) => files.get(path) ?? ''),
+    ),
     result: section.result,
     today: section.today,
     picture: parsePicture(place.at('picture'), section, files),
@@ -175,6 +180,8 @@ function parseStep(
     hasNoRiddle: place.at('hasNoRiddle').flag(),
     leavesRiddle: place.at('leavesRiddle').flag(),
     was: place.at('was').optionalText(),
+    added: parseRevision(place.at('added')),
+    solution,
   };
   for (const [name, { line }] of section.named)
     if (!used.has(name)) throw wrong(line, `lesson.yaml has no "${name}" in the step "${id}"`);
@@ -198,9 +205,21 @@ function parseGuess(place: Place, before: readonly LessonStep[]): string | undef
   return id;
 }
 
-/** The last hint is the whole answer: the solution in the texts, or else the step's commands. */
-function hintsOf({ hints, solution }: Section, commands: readonly LessonCommand[]): readonly string[] {
-  const answer = solution ?? commands.map(({ run }) => `\`${run}\``).join('\n\n');
+function parseRevision(place: Place): number {
+  const revision = place.value ?? 0;
+  return typeof revision === 'number' && Number.isInteger(revision) && revision >= 0
+    ? revision
+    : place.fail('added has to be the number of a revision, such as 1');
+}
+
+/** The last hint is the whole answer: its manifests, then the solution in the texts, or else the step's commands. */
+function hintsOf(
+  { hints, solution }: Section,
+  commands: readonly LessonCommand[],
+  manifests: readonly string[],
+): readonly string[] {
+  const blocks = manifests.map((manifest) => `~~~~yaml\n${manifest.trimEnd()}\n~~~~`);
+  const answer = blocks.concat(solution ?? commands.map(({ run }) => `\`${run}\``)).join('\n\n');
   return answer === '' ? hints : [...hints, answer];
 }
 

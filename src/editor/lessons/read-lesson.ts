@@ -16,7 +16,8 @@ export async function readLesson({ name, paths, read }: LessonFolder, language: 
   if (!paths.includes('lesson.yaml') || texts === undefined)
     throw new LessonError('lesson.yaml', 1, 'a lesson needs lesson.yaml, and its texts in en.md or ko.md');
   const files = new Map<string, string>();
-  for (const path of paths) files.set(path, /^pictures\/.*\.svg$/.test(path) ? await read(path) : '');
+  for (const path of paths)
+    files.set(path, /^(pictures\/.*\.svg|solutions\/.*\.ya?ml)$/.test(path) ? await read(path) : '');
   try {
     const lesson = parseLesson(await read('lesson.yaml'), await read(texts), files);
     if (lesson.id !== name) throw new LessonError('lesson.yaml', 1, `id has to be the name of the folder, "${name}"`);

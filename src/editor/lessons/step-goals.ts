@@ -98,8 +98,9 @@ export function shownStepOf(lesson: Lesson, progress: LessonProgress): LessonSte
     lesson.steps.at(-1)) as LessonStep; // a lesson has at least one step
 }
 
-/** True if a learner may open a step: all steps before it are done. */
+/** True if a learner may open a step: it is done, or all steps before it are. */
 export function mayOpen(lesson: Lesson, stepId: string, { doneSteps }: LessonProgress): boolean {
   const index = lesson.steps.findIndex(({ id }) => id === stepId);
-  return index !== -1 && lesson.steps.slice(0, index).every(({ id }) => doneSteps.includes(id));
+  if (index === -1) return false;
+  return doneSteps.includes(stepId) || lesson.steps.slice(0, index).every(({ id }) => doneSteps.includes(id));
 }

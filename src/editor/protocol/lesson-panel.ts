@@ -124,6 +124,8 @@ export interface LessonView {
   readonly step: LessonStepView;
   /** The lesson is done, and its objects are deleted. */
   readonly isCleanedUp: boolean;
+  /** The first step that the lesson has gained since the learner finished it. */
+  readonly newStep?: { readonly id: string; readonly title: string } | undefined;
   readonly note: string;
   /** Only with the last step, once it is done. */
   readonly summary?: LessonSummaryView | undefined;

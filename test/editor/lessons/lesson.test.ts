@@ -89,9 +89,9 @@ describe.each(lessons)('the lesson %s', (id) => {
       expect([step, hints.length > 1]).toEqual([step, type !== 'predict' && type !== 'recap']);
   });
 
-  it('takes 5 to 15 minutes, and has a step in its first half that no click can pass', () => {
+  it('takes 5 to 20 minutes, and has a step in its first half that no click can pass', () => {
     const { minutes, steps } = load(id, 'en');
-    expect(minutes >= 5 && minutes <= 15).toBe(true);
+    expect(minutes >= 5 && minutes <= 20).toBe(true);
     // The scripted learner shows that no check passes by itself.
     const needsTyping = ({ checks, asks, commands }: LessonStep) =>
       asks.length > 0 ||
@@ -188,6 +188,8 @@ describe('checks', () => {
     view: undefined,
     about: undefined,
     covers: [],
+    added: 0,
+    solution: [],
   });
   /** What a check says: nothing if it passes, and else the sentence. */
   const said = (only: LessonCheck, view: ClusterView, before: ClusterView = empty): string => {

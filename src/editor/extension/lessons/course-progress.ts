@@ -3,7 +3,7 @@ import { homedir } from 'node:os';
 import * as vscode from 'vscode';
 import {
   formatProgressFile,
-  isLessonDone,
+  isFinished,
   keyOf,
   mergeProgress,
   noProgress,
@@ -54,7 +54,7 @@ export async function printRecords(records: readonly LessonRecord[]): Promise<vo
 
 /** Saves the summaries and notes of all finished lessons in a Markdown file that the user chooses, and opens it. */
 export async function saveSummaries(library: LessonLibrary): Promise<void> {
-  const finished = (await library.lessons()).filter((lesson) => isLessonDone(lesson, library.progressOf(lesson.id)));
+  const finished = (await library.lessons()).filter((lesson) => isFinished(lesson, library.progressOf(lesson.id)));
   if (finished.length === 0) return void showWarning(t('There are no summaries to save yet. Finish a lesson first.'));
   const sections = finished.map(async (lesson) => ({
     title: lesson.title,

@@ -3,6 +3,7 @@ import { DisposableStore, messageOf, toDisposable } from '../../../base/index.ts
 import {
   type Course,
   isBrokenCluster,
+  isFinished,
   isInputFor,
   isLessonDone,
   type Lesson,
@@ -11,6 +12,7 @@ import {
   type LessonSession,
   type LessonState,
   type LessonSummary,
+  mayOpen,
   startLessonSession,
   stateWithoutCluster,
   type Term,
@@ -140,7 +142,8 @@ export class LessonHost {
     const { lesson, progress } = this.state();
     const wanted = lesson.steps.find(({ id }) => id === stepId);
     if (wanted === undefined) return;
-    const shown = lesson.steps.find((step) => step === wanted || !progress.doneSteps.includes(step.id)) ?? wanted;
+    const firstOpen = lesson.steps.find(({ id }) => !progress.doneSteps.includes(id)) ?? wanted;
+    const shown = mayOpen(lesson, stepId, progress) ? wanted : firstOpen;
     if (this.session === undefined) this.tools.library.keepProgress(lesson.id, { ...progress, shownStep: shown.id });
     else this.session.open(shown.id);
     this.show();
@@ -242,6 +245,7 @@ export class LessonHost {
         // Its terminal still points to the namespace that is now gone.
         if (progress.isCleanedUp && !kept.isCleanedUp) terminal.leaveOtherLessons(undefined);
         library.keepProgress(lesson.id, progress);
+        if (kept.isCleanedUp && !progress.isCleanedUp) this.bringTerminal().catch((error: unknown) => this.fail(error));
         kept = progress;
         this.show(); // after that, because an exam's view reads what is kept
       });
@@ -411,7 +415,7 @@ export class LessonHost {
       case 'reset':
         return this.resetAfterAsking();
       case 'openLesson':
-        if (lesson.usesWholeCluster && isLessonDone(lesson, this.state().progress)) await this.session?.cleanUp();
+        if (lesson.usesWholeCluster && isFinished(lesson, this.state().progress)) await this.session?.cleanUp();
         graph.uncover(panel.viewColumn);
         return void vscode.commands.executeCommand('drydock.openLesson', message.lessonId);
       case 'showObject': {

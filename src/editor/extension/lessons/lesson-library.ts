@@ -7,7 +7,7 @@ import {
   type Course,
   type DocumentSection,
   inPathOrder,
-  isLessonDone,
+  isFinished,
   type Lesson,
   type LessonProgress,
   type LessonScene,
@@ -157,7 +157,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     }),
   );
   const progressOf = (lessonId: string) => parseProgress(context.globalState.get(keyPrefix + lessonId));
-  const isDone = (lesson: Lesson) => isLessonDone(lesson, progressOf(lesson.id));
+  const isDone = (lesson: Lesson) => isFinished(lesson, progressOf(lesson.id));
   /** Several lessons were once one. Steps that were done there are done here. */
   const carryOverProgress = (lessons: readonly Lesson[]) => {
     const old = progressOf('first-app');

@@ -5,7 +5,8 @@ import {
   type Course,
   type CourseGroup,
   isBrokenCluster,
-  isLessonDone,
+  isFinished,
+  newStepsOf,
   type Lesson,
   type LessonProgress,
   type LessonStep,
@@ -36,7 +37,7 @@ export function createLessonTree(
   const listener = library.onDidChangeProgress(() => changed.fire(undefined));
   /** For getTreeItem, which can't wait. */
   let lessons: ReadonlyMap<string, Lesson> = new Map();
-  const isDone = (lesson: Lesson) => isLessonDone(lesson, library.progressOf(lesson.id));
+  const isDone = (lesson: Lesson) => isFinished(lesson, library.progressOf(lesson.id));
   return {
     async getChildren(entry) {
       switch (entry?.kind) {
@@ -143,13 +144,15 @@ function groupItem(
 function lessonItem(order: Order, lesson: Lesson, progress: LessonProgress): vscode.TreeItem {
   const { id, title, summary, minutes, steps } = lesson;
   const done = steps.filter((step) => progress.doneSteps.includes(step.id)).length;
+  const facts = done === 0 ? t('{0} min', minutes) : `${done}/${steps.length}`;
+  const newCount = newStepsOf(lesson, progress).length;
   return {
     id: `${order}/${id}`,
     label: title,
     collapsibleState: Collapsed,
-    description: done === 0 ? t('{0} min', minutes) : `${done}/${steps.length}`,
+    description: newCount > 0 ? t('New steps: {0}', newCount) : facts,
     tooltip: summary,
-    iconPath: isLessonDone(lesson, progress)
+    iconPath: isFinished(lesson, progress)
       ? icon('pass-filled', 'testing.iconPassed')
       : icon(isBrokenCluster(lesson) ? 'tools' : 'mortar-board'),
     contextValue: 'lesson',

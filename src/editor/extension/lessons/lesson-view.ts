@@ -18,6 +18,7 @@ import {
   type LessonSummary,
   listedIn,
   mayOpen,
+  newStepsOf,
   type StepGap,
   waysOf,
 } from '../../lessons/index.ts';
@@ -63,6 +64,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
     })),
     step: toStepView(state, options),
     isCleanedUp: progress.isCleanedUp,
+    newStep: isAtEnd ? newStepsOf(lesson, progress).map(({ id, title }) => ({ id, title }))[0] : undefined,
     note: progress.note,
     summary: isAtEnd ? options.summary : undefined,
     obstacle: obstacleOf(state, options),

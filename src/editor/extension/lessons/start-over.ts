@@ -1,4 +1,4 @@
-import { isLessonDone, type Lesson, noProgress } from '../../lessons/index.ts';
+import { isFinished, type Lesson, noProgress } from '../../lessons/index.ts';
 import { agrees } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
 import type { Workplace } from './lesson-workplace.ts';
@@ -13,7 +13,7 @@ export async function forgetLesson({ cluster, library }: Workplace, lesson: Less
 /** Removes what a lesson has in the cluster, because another one needs the room. If it is not done, it starts over. */
 export async function makeRoom({ cluster, library }: Workplace, lesson: Lesson): Promise<void> {
   const progress = library.progressOf(lesson.id);
-  if (!isLessonDone(lesson, progress)) return forgetLesson({ cluster, library }, lesson);
+  if (!isFinished(lesson, progress)) return forgetLesson({ cluster, library }, lesson);
   await library.sceneOf(lesson, await cluster.start()).clear();
   library.keepProgress(lesson.id, { ...progress, isCleanedUp: true });
 }

@@ -1,4 +1,4 @@
-import { isLessonDone, usualWayOf } from '../../lessons/index.ts';
+import { isFinished, usualWayOf } from '../../lessons/index.ts';
 import type { LessonLibrary } from '../lessons/lesson-library.ts';
 
 /** Tells if the learner has finished or skipped a lesson, in any of its ways. */
@@ -6,7 +6,7 @@ export async function readCoverage(library: LessonLibrary): Promise<(lessonId: s
   const { ways } = await library.course();
   const covered = (await library.lessons()).filter((lesson) => {
     const progress = library.progressOf(lesson.id);
-    return progress.isSkipped || isLessonDone(lesson, progress);
+    return progress.isSkipped || isFinished(lesson, progress);
   });
   const ids = new Set(covered.map(({ id }) => usualWayOf(ways, id)));
   return (lessonId) => ids.has(usualWayOf(ways, lessonId));
