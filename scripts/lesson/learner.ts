@@ -17,7 +17,7 @@ import {
   type LessonState,
   rightAnswersOf,
 } from '../../src/editor/lessons/index.ts';
-import { type Action, type Command, type StepScript, textAfter } from './learner-script.ts';
+import { type Action, type Command, type FileAction, type StepScript, textAfter } from './learner-script.ts';
 import type { Terminal } from './terminal.ts';
 
 const waitMsMax = 60_000;
@@ -53,6 +53,8 @@ export interface Desk {
   /** Resolves when the sessions have heard of all commands that have ended. */
   settled(): Promise<unknown>;
   killAndRestart(): Promise<void>;
+  /** Types a solution into the editor, and saves it. Without this, the file is written directly. */
+  typeFile?(file: string, text: string): Promise<void>;
 }
 
 /** Takes the open step: first in each wrong way, and then in the right one. Rejects with what did not hold. */
@@ -153,8 +155,14 @@ export async function act(desk: Desk, actions: readonly Action[], expected: read
         `"${action.passed}" does not pass`,
         (state) => isDone(state) || state.results.get(action.passed)?.passed === true,
       );
-    else await writeFile(path.join(desk.folder, action.file), textAfter(action, desk.source, desk.folder));
+    else await writeTo(desk, action);
   }
+}
+
+async function writeTo({ source, folder, typeFile }: Desk, action: FileAction): Promise<void> {
+  const text = textAfter(action, source, folder);
+  const isSolution = action.from !== undefined && action.edit === undefined;
+  await (isSolution && typeFile ? typeFile(action.file, text) : writeFile(path.join(folder, action.file), text));
 }
 
 /** A script types faster than pods start. So a command that needs one is tried again if it fails. */

@@ -9,6 +9,7 @@ import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
 import { type ClusterSession, connectSession } from '../../src/editor/extension/connection/session.ts';
 import { fillIn } from '../../src/editor/lessons/fill-in.ts';
 import { type Lesson, type LessonCheck, valueAt, waysOf } from '../../src/editor/lessons/index.ts';
+import { typeText } from './typist.ts';
 import { partsOf, waitMsMax } from './walk.ts';
 
 /** The time that a person needs to read the answer of a command. */
@@ -40,6 +41,24 @@ export async function goOn(panel: Frame): Promise<void> {
   await next.waitFor();
   await panel.locator('.note').scrollIntoViewIfNeeded();
   await next.click();
+}
+
+/** Opens a file of the shown step by its link, replaces its text key by key, and saves it. */
+export async function typeIntoFile(panel: Frame, file: string, text: string): Promise<void> {
+  const page = panel.page();
+  writeFileSync(file, '');
+  await panel
+    .locator('main button, main .link')
+    .filter({ hasText: path.basename(file) })
+    .first()
+    .click();
+  const tab = page.locator('.tab.active', { hasText: path.basename(file) });
+  await page
+    .locator(`.monaco-editor.focused[data-uri$="/${path.basename(file)}"] .view-lines`, { hasNotText: 'kind' })
+    .waitFor();
+  await typeText(page, text, 'fast');
+  await page.keyboard.press('Control+S');
+  await tab.and(page.locator(':not(.dirty)')).waitFor();
 }
 
 /**

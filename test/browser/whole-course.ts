@@ -17,7 +17,7 @@ import { type Lesson, type LessonSession, noProgress, startLessonSession } from 
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
 import { lockHolder, realClock } from '../../src/platform/real/index.ts';
-import { goOn, openWay } from './take-lesson.ts';
+import { goOn, openWay, typeIntoFile } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { partsOf, startVsCode, type VsCode, type Walk, waitMsMax } from './walk.ts';
 import { WindowTerminal } from './window-terminal.ts';
@@ -89,6 +89,8 @@ async function takeLesson(page: Page, lab: string, lesson: Lesson): Promise<void
   const terminal = store.add(new WindowTerminal(page, panel, tmpFolder, flush));
   const desk: Desk = {
     ...{ lesson, sessions: [session], scene, client, terminal, folder, typed: new Set() },
+    source: path.join(lessonsFolder, lesson.id),
+    typeFile: (file, text) => typeIntoFile(panel, path.join(folder, file), text),
     settled: async () => undefined,
     killAndRestart: () => killCluster(page, lab),
   };

@@ -36,6 +36,11 @@ it('resumes every step of every lesson after a reload', async () => {
   expect(await play(ids, { reloads: true })).toEqual([]);
 });
 
+it('plays the added steps of lessons that were finished without them', async () => {
+  const ids = (await readLessons('en')).filter(({ steps }) => steps.some(({ added }) => added > 0)).map(({ id }) => id);
+  expect(await play(ids, { onlyAdded: true })).toEqual([]);
+});
+
 it('plays every lesson with the real kubectl', async ({ skip }) => {
   const kubectl = findKubectls()[0]?.path ?? skip('there is no kubectl on the PATH');
   expect(

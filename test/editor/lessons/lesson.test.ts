@@ -81,7 +81,7 @@ describe.each(lessons)('the lesson %s', (id) => {
     }
     expect([steps[0]?.type, steps.at(-1)?.type]).toEqual(['predict', 'recap']);
     expect(steps.length).toBeGreaterThanOrEqual(4);
-    expect(steps.length).toBeLessThanOrEqual(7);
+    expect(steps.length).toBeLessThanOrEqual(10);
     expect(load(id, 'ko').steps[0]?.body.length).toBeLessThan(4 * charactersInLine);
     for (const { id: guess } of steps.filter((step) => step.type === 'predict'))
       expect(steps.filter((step) => step.guess === guess).length, `steps that answer ${guess}`).toBe(1);
