@@ -58,6 +58,20 @@ describe("The lab's terminal", () => {
     ]);
   });
 
+  it('reads a backslash in a script as bash does', async () => {
+    fs.writeFileSync(path.join(workspace, 's.sh'), 'f() { cat dir\\file; }; f; : C:\\a\n', { mode: 0o755 });
+    const script = `mkdir dir; echo slash > dir/file; echo bash > dirfile
+      ./s.sh; bash s.sh; . ./s.sh; f; bash < s.sh; sh -c "$(cat s.sh)"; eval "$(cat s.sh)"`;
+    expect(await run(script)).toBe('bash\n'.repeat(7));
+  });
+
+  it("goes up from the computer's own path of the workspace", async () => {
+    const real = `'${fs.realpathSync(workspace)}'`;
+    expect(await run(`cd ${real}; pwd; cd ..; pwd; pushd ${real} > /dev/null; cd ../workspace; pwd`)).toBe(
+      '/workspaces/workspace\n/workspaces\n/workspaces/workspace\n',
+    );
+  });
+
   it("takes the computer's own paths of the workspace, and no others", async () => {
     fs.writeFileSync(path.join(folder, 'outside'), '');
     const real = (...names: string[]) => `'${[fs.realpathSync(workspace), ...names].join(path.sep)}'`;

@@ -42,6 +42,8 @@ export class InteractiveShell {
   private notices = '';
   private isAtPrompt = false;
   private isPromptStale = false;
+  /** False if the owner has run the current command, as a lesson's Run button does. */
+  private isTyped = true;
 
   constructor(shell: Shell, terminal: TerminalControl, listener?: ShellListener) {
     this.shell = shell;
@@ -104,6 +106,7 @@ export class InteractiveShell {
   private async readCommand(): Promise<string | undefined> {
     const { shell, editor } = this;
     let text = '';
+    this.isTyped = true;
     try {
       while (true) {
         let outcome = await this.readLine(text === '' ? 'PS1' : 'PS2');
@@ -167,7 +170,7 @@ export class InteractiveShell {
         // It stays in the queue until it is served, so that a change can't overtake it.
         const fits = await editor.setDraft(request.text);
         const outcome = fits && request.runs ? await editor.accept() : undefined;
-        if (outcome !== undefined) this.isAtPrompt = false;
+        if (outcome !== undefined) [this.isAtPrompt, this.isTyped] = [false, false];
         requests.shift();
         if (outcome !== undefined) return outcome;
       }
@@ -198,7 +201,7 @@ export class InteractiveShell {
       this.history.add(command);
       hasStarted = true;
       listener?.onStart(command);
-      await shell.runText(script);
+      await shell.runText(script, { isTyped: this.isTyped });
       shell.throwIfInterrupted();
       exitCode = shell.status;
     } catch (error) {

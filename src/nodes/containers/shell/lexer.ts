@@ -59,6 +59,8 @@ export class Lexer {
   source: string;
   /** True if the last token came after an alias that ends with a blank, so that it may be an alias too. */
   followsAlias = false;
+  /** The script, if the user has typed it. Only its words are checked for paths of Windows. */
+  typedSource: string | undefined;
   position = 0;
   line = 1;
   depth: number;
@@ -133,9 +135,10 @@ export class Lexer {
     const { source: script, position: start } = this;
     const { parts } = this.readWord((at) => /[ \t\n|&;<>()]/.test(at) || this.isBlankReturn(at), true);
     const end = this.position;
-    const word: Word = windowsPathSign.test(script.slice(start, end))
-      ? { parts, typed: { script, start, end } }
-      : { parts };
+    const word: Word =
+      script === this.typedSource && windowsPathSign.test(script.slice(start, end))
+        ? { parts, typed: { script, start, end } }
+        : { parts };
     const only = word.parts.length === 1 ? word.parts[0] : undefined;
     return { kind: 'word', word, text: only?.kind === 'text' && !only.quoted ? only.text : undefined, line };
   }

@@ -18,8 +18,10 @@ export function* parseLines(
   source: string,
   aliases?: AliasLookup,
   lacks?: Lacks,
+  isTyped = false,
 ): Generator<{ list: List; text: string }> {
   const lexer = new Lexer(source, parseNested, 0, new AliasExpansion(aliases), lacks);
+  if (isTyped) lexer.typedSource = source;
   const parser = new Parser(lexer);
   for (let from = 0; !parser.isAtEnd(); ) {
     const list = parser.line();

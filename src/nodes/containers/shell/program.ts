@@ -49,7 +49,8 @@ export function shellProgram(flavor: ShellFlavor): Program {
       if (text === undefined) return process.complain(`${shell.name}: -c requires an argument`, 2);
       shell.name = args[index + 1] ?? shell.name;
       shell.positional = args.slice(index + 2);
-      return shell.runToEnd(() => shell.runText(text));
+      // The command of `drydock shell -c` counts as typed.
+      return shell.runToEnd(() => shell.runText(text, { isTyped: process.parent === undefined }));
     }
     shell.positional = args.slice(index);
     const path = shell.options.has('s') ? undefined : args[index];

@@ -53,8 +53,8 @@ export class Shell extends ShellState {
   }
 
   /** Parses and runs a script in this shell. Throws ShellSyntaxError. */
-  async runText(text: string): Promise<void> {
-    for (const line of parseLines(text, this.findAlias, this.lacks)) {
+  async runText(text: string, { isTyped = false } = {}): Promise<void> {
+    for (const line of parseLines(text, this.findAlias, this.lacks, isTyped)) {
       if (this.options.has('v')) await this.echoInput(line.text);
       if (!this.options.has('n') || this.isInteractive) await this.runLine(line.list);
     }

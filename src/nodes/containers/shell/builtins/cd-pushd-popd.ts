@@ -68,9 +68,10 @@ export const dirs = withBuiltinOptions('+clpv', async (shell, options) => {
 });
 
 async function changeFolder(shell: Shell, command: string, wanted: string, resolvesLinks = false): Promise<number> {
-  let path = resolvePath(shell.process.workingFolder, wanted); // removes `..` without looking at links
+  const { files } = shell.process.system;
+  // This removes `..` without looking at links.
+  let path = resolvePath(shell.process.workingFolder, files.mapPath?.(wanted) ?? wanted);
   try {
-    const { files } = shell.process.system;
     // `cd missing/..` must fail, or the commands after it would run in the wrong folder.
     const beforeDots = /^(.*?)\/\.\.(?:\/|$)/s.exec(wanted)?.[1];
     if (beforeDots !== undefined && shell.flavor === 'bash')
