@@ -20,6 +20,7 @@ import type { TerminalContext, TerminalWindow } from './context.ts';
 import { learner, mountFolders, type TerminalFolders } from './folders.ts';
 import { foreignContext } from './foreign-context.ts';
 import { searchPath, terminalPrograms } from './programs.ts';
+import { maskProxyPassword } from './proxy-password.ts';
 import { createSystem } from './system.ts';
 import { type Texts, texts } from './texts.ts';
 import { TerminalGuard } from './tools/terminal-guard.ts';
@@ -229,7 +230,7 @@ export class LabTerminal implements TerminalContext {
 function firstVariables(hasWindow: boolean): Map<string, string> {
   const ofComputer = Object.entries(process.env).filter(([name]) => inherited.test(name)) as [string, string][];
   return new Map([
-    ...ofComputer,
+    ...ofComputer.map(([name, value]) => [name, maskProxyPassword(value)] as const),
     ['HOME', learner.home],
     ['USER', learner.name],
     ['SHELL', '/bin/bash'],

@@ -24,6 +24,7 @@ import type { TerminalContext } from './context.ts';
 import { learner, mapComputerPath } from './folders.ts';
 import { missingCommandHint } from './missing-command.ts';
 import { commandsLayer, computerBin } from './programs.ts';
+import { withProxyPassword } from './proxy-password.ts';
 import { checkTypedPath } from './windows-paths.ts';
 import type { UnsavedFiles } from './unsaved-files.ts';
 
@@ -79,7 +80,8 @@ export function createSystem(
       containerId: hostname,
       kernel: new PodKernel({ hostname, hostNetwork: false }),
       network: createComputerNetwork(context, hostname, readHosts, notify),
-      findProxy: (server, variables) => findTerminalProxy(server, variables, readHosts()),
+      findProxy: (server, variables) =>
+        findTerminalProxy(server, withProxyPassword(Object.entries(variables)), readHosts()),
       user,
       privileges: undefined,
       sharedTable: undefined,

@@ -7,6 +7,7 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import { decodeText, DisposableStore, messageOf } from '../../../src/base/index.ts';
 import { createOutbound } from '../../../src/control-plane/apiserver/http/outbound/outbound.ts';
+import { proxyVariables } from '../../../src/editor/extension/connection/proxy-variables.ts';
 import { toolMachine } from '../../../src/lab/terminal/tools/tool-machine.ts';
 import { createPackages, realClock } from '../../../src/platform/real/index.ts';
 import { downloadNode } from '../../../src/platform/real/packages/download-node.ts';
@@ -113,7 +114,7 @@ it("gives npm the proxy and the system's authorities", async () => {
   expect(output).toBe('18.0.0\n');
 });
 
-it('leads curl and wget through the proxy, except to the lab and this computer', async () => {
+async function openTerminal(variables: NodeJS.ProcessEnv): Promise<TerminalProcess> {
   const terminal = new TerminalProcess(
     program.cliPath,
     {
@@ -122,7 +123,7 @@ it('leads curl and wget through the proxy, except to the lab and this computer',
       isTrusted: true,
     },
     {
-      ...school,
+      ...variables,
       PATH: '',
       HOME: folder,
       XDG_CACHE_HOME: sharedCacheFolder,
@@ -131,6 +132,21 @@ it('leads curl and wget through the proxy, except to the lab and this computer',
   );
   onTestFinished(() => terminal.close());
   await terminal.next('prompt');
+  return terminal;
+}
+
+it("logs in with the password of VS Code's http.proxy, which the terminal does not show", async () => {
+  const setting = (name: string) => (name === 'proxy' ? `http://${login}@${proxy.host}` : undefined);
+  const terminal = await openTerminal({ ...trust, ...proxyVariables(setting, {}) });
+  expect(await terminal.run('env | grep -i ^http | cut -d: -f3- | uniq')).toBe(`xxxxx@${proxy.host}\n`);
+  expect(await terminal.run('curl -s http://files.test; kubectl get --raw / -s http://files.test')).toBe(
+    'hello\nhello\n',
+  );
+});
+
+it('leads curl and wget through the proxy, except to the lab and this computer', async () => {
+  const terminal = await openTerminal(school);
+  expect(await terminal.run('echo "$http_proxy"')).toBe(`${school.http_proxy}\n`);
   const status = `curl -sw '%{http_code}\\n'`; // a request that comes directly has no login
   for (const [command, output] of Object.entries({
     'curl https://files.test files.test': 'hello\nhello\n',

@@ -18,10 +18,12 @@ export function proxyVariables(
     http_proxy: of('http_proxy') || proxy.trim(),
     no_proxy: [of('no_proxy'), setting('noProxy'), localHosts].flat().filter(Boolean).join(','),
   };
-  return Object.fromEntries(
+  const inBothCases = Object.fromEntries(
     Object.entries(variables).flatMap(([name, value]) => [
       [name, value],
       [name.toUpperCase(), value],
     ]),
   );
+  // With this marker, the lab's terminal hides the password.
+  return { ...inBothCases, DRYDOCK_PROXY_SOURCE: 'setting' };
 }

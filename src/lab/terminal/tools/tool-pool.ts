@@ -4,6 +4,7 @@ import { createDeferred, messageOf } from '../../../base/index.ts';
 import type { FromTool } from '../../../formats/messages/index.ts';
 import { type Process, serveTool } from '../../../nodes/containers/index.ts';
 import type { TerminalContext } from '../context.ts';
+import { withProxyPassword } from '../proxy-password.ts';
 import type { TerminalGuard } from './terminal-guard.ts';
 import type { GuardCall, GuardReply, GuardStart, WindowCall, WindowReply } from './window-calls.ts';
 
@@ -42,7 +43,7 @@ export class ToolPool {
     const exited = createDeferred<number>();
     const { settings, isTrusted } = this.context;
     const environment = {
-      ...Object.fromEntries(process.environment),
+      ...withProxyPassword(process.environment),
       DRYDOCK_LAB: settings.labFolder,
       DRYDOCK_LANGUAGE: settings.language,
       DRYDOCK_ETCD_USER: isTrusted ? 'admin' : 'guest',
