@@ -21,6 +21,12 @@ const en = {
     `"${shown(context)}" is not the lab, and a background job can't ask you. To change that cluster, name it with --context (helm: --kube-context).`,
   lessonOnlyInLab: (context: string) =>
     `A lesson's commands run only in the lab, and "${shown(context)}" is another cluster. To go back: ${goBack}`,
+  lessonNamesOtherServer: (url: string) =>
+    `A lesson's commands run only in the lab, and ${shown(url)} is neither the lab nor its kubectl proxy running in a Drydock terminal.`,
+  confirmSave: (name: string) => `${name} has unsaved changes in the editor. Save it first?`,
+  saved: (name: string) => `Saved ${name}.`,
+  readsUnsaved: (name: string) =>
+    `${name} is not saved, so this command reads its old content. Save it, and run the command again.`,
   help: (folders: string) => `This is Drydock's own shell. It is like bash, and the same on Windows, macOS and Linux.
 
   Tools      kubectl, docker, helm, etcdctl and drydock. They use the lab.
@@ -80,6 +86,11 @@ const ko: Texts = {
     `"${shown(context)}" 컨텍스트는 실습 환경이 아니며, 백그라운드 작업에서는 확인을 받을 수 없습니다. 그 클러스터를 변경하려면 --context(helm은 --kube-context)로 지정하세요.`,
   lessonOnlyInLab: (context) =>
     `레슨의 명령은 실습 환경에서만 실행되는데, "${shown(context)}" 컨텍스트는 다른 클러스터를 가리킵니다. 돌아가려면: ${goBack}`,
+  lessonNamesOtherServer: (url) =>
+    `레슨의 명령은 실습 환경에서만 실행됩니다. ${shown(url)} 주소는 실습 환경도 아니고, Drydock 터미널에 켜 둔 실습 환경의 kubectl proxy도 아닙니다.`,
+  confirmSave: (name) => `${name} 파일에 저장하지 않은 내용이 있습니다. 먼저 저장할까요?`,
+  saved: (name) => `${name} 파일을 저장했습니다.`,
+  readsUnsaved: (name) => `${name} 파일이 저장되지 않아 수정 전 내용을 읽습니다. 저장한 뒤 명령을 다시 실행하세요.`,
   help: (folders) => `Drydock 전용 셸입니다. bash처럼 동작하며 Windows, macOS, Linux에서 똑같습니다.
 
   도구       kubectl, docker, helm, etcdctl, drydock. 모두 실습 환경에 연결됩니다.

@@ -1,31 +1,15 @@
 import { realpathSync } from 'node:fs';
 import path from 'node:path';
-import { createDeferred, createTurns, decodeText, encodeText } from '../../base/index.ts';
+import { createDeferred, createTurns } from '../../base/index.ts';
 import { showInvisible } from '../../formats/index.ts';
 import type { UnsavedFile } from '../../formats/messages/index.ts';
 import { computerPathAt, type Process, type Terminal } from '../../nodes/containers/index.ts';
+import { askYesNo } from './ask-yes-no.ts';
 import type { TerminalContext } from './context.ts';
 
-const texts = {
-  en: {
-    question: (name: string) => `${name} has unsaved changes in the editor. Save it first? [Y/n] `,
-    saved: (name: string) => `Saved ${name}.`,
-    readsOld: (name: string) =>
-      `${name} is not saved, so this command reads its old content. Save it, and run the command again.`,
-  },
-  ko: {
-    question: (name: string) => `${name} 파일에 저장하지 않은 내용이 있습니다. 먼저 저장할까요? [Y/n] `,
-    saved: (name: string) => `${name} 파일을 저장했습니다.`,
-    readsOld: (name: string) =>
-      `${name} 파일이 저장되지 않아 수정 전 내용을 읽습니다. 저장한 뒤 명령을 다시 실행하세요.`,
-  },
-};
-
-/** ㅛ is the Y key of a Korean keyboard. */
-const yes = /^(?:y|yes|ㅛ|ㅇ|네|예|응)?$/i;
 const yellow = (text: string): string => `\x1b[33m${text}\x1b[0m`;
 
-type Context = Pick<TerminalContext, 'settings' | 'window'> & { readonly terminal: Terminal };
+type Context = Pick<TerminalContext, 'texts' | 'window'> & { readonly terminal: Terminal };
 
 /** Tells the learner when a command reads a file that has unsaved changes, and offers to save it. */
 export class UnsavedFiles {
@@ -82,27 +66,22 @@ export class UnsavedFiles {
   };
 
   private async offerToSave(process: Process, realPath: string, name: string, mayAsk: boolean): Promise<void> {
-    const { settings, terminal, window } = this.context;
-    const { question, saved, readsOld } = texts[settings.language];
+    const { texts, terminal, window } = this.context;
     const file = this.files.get(realPath);
     if (file === undefined || window === undefined || process.exitCode !== undefined) return;
     // A line that was typed ahead is not an answer, and a full-screen program has the keys.
     const asks = mayAsk && !file.isAutoSaved && terminal.mode === 'canonical' && !terminal.hasInput;
-    const saves = asks ? await this.ask(process, realPath, question(name)) : mayAsk && file.isAutoSaved;
+    const saves = asks ? await this.ask(process, realPath, texts.confirmSave(name)) : mayAsk && file.isAutoSaved;
     const outcome = saves ? await process.block(window.perform({ name: 'save', file: file.path })) : { isDone: false };
-    if ('error' in outcome || !outcome.isDone) this.notify(yellow(readsOld(name)));
-    else if (asks) this.notify(saved(name));
+    if ('error' in outcome || !outcome.isDone) this.notify(yellow(texts.readsUnsaved(name)));
+    else if (asks) this.notify(texts.saved(name));
   }
 
-  /** It uses the terminal itself, because the command's streams may be pipes. Saving in the editor is a yes. */
-  private async ask(process: Process, realPath: string, question: string): Promise<boolean> {
-    const { terminal } = this.context;
-    void terminal.write(encodeText((terminal.screen.isRowEmpty ? '' : '\n') + yellow(question)));
-    const line = terminal.read();
-    const answer = createDeferred<boolean>();
-    void line.chunk.then((bytes) => answer.resolve(bytes !== undefined && yes.test(decodeText(bytes).trim())));
-    this.onUpdate = () => this.files.has(realPath) || answer.resolve(true);
-    return process.block(answer.promise).finally(line.cancel);
+  /** Saving in the editor is a yes. */
+  private ask(process: Process, realPath: string, question: string): Promise<boolean> {
+    const { promise: otherAnswer, resolve } = createDeferred<boolean>();
+    this.onUpdate = () => this.files.has(realPath) || resolve(true);
+    return askYesNo(this.context.terminal, process, { text: yellow(question), defaultAnswer: true, otherAnswer });
   }
 }
 

@@ -51,6 +51,10 @@ export interface ClusterGuard {
   readonly authorities: readonly string[];
   /** Why a request must not be sent. Undefined: it may. It can ask the user. */
   refusalOf(request: ForeignRequest): Promise<string | undefined>;
+  /** Tells all terminals that this port of 127.0.0.1 leads to the lab with this CA, until the command ends. */
+  registerLabProxy(port: number, authority: string): Promise<void>;
+  /** True if this port of 127.0.0.1 is registered for one of the labs now. */
+  isLabProxy(port: number): Promise<boolean>;
 }
 
 /** A request to another cluster than the lab. */

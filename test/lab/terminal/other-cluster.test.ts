@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import { buildProgram, sharedCacheFolder, startCluster } from '../../tools/kubectl/cluster.ts';
 
@@ -21,11 +21,13 @@ const folder = fs.realpathSync(fs.mkdtempSync(path.join(tmpdir(), 'drydock-other
 const labFolder = path.join(folder, 'lab');
 const cluster = await startCluster(program, folder, ['--data-dir', labFolder, '--nodes', '1']);
 const place = { workspaceFolders: [folder], kubeconfig: cluster.kubeconfig };
-const terminal = new TerminalProcess(
-  program.cliPath,
-  { settings: { labFolder, ownFolder: path.join(folder, 'own'), language: 'en' }, place, isTrusted: true },
-  { PATH: '', HOME: folder, XDG_CACHE_HOME: sharedCacheFolder },
-);
+const openTerminal = () =>
+  new TerminalProcess(
+    program.cliPath,
+    { settings: { labFolder, ownFolder: path.join(folder, 'own'), language: 'en' }, place, isTrusted: true },
+    { PATH: '', HOME: folder, XDG_CACHE_HOME: sharedCacheFolder },
+  );
+const terminal = openTerminal();
 await terminal.next('prompt');
 await terminal.run(
   `kubectl config set-cluster prod --server=${server}; kubectl config set-context prod --cluster=prod; kubectl config use-context prod`,
@@ -55,10 +57,21 @@ async function type(command: string, answer = '\r'): Promise<number> {
   return questions;
 }
 
+/** Starts `kubectl proxy` in a second terminal, as a lesson does. */
+async function startProxy(context: string) {
+  const other = openTerminal();
+  onTestFinished(() => other.close());
+  other.type(`kubectl proxy --port 0 --context ${context}\r`);
+  await other.shows('Starting to serve');
+  return { other, port: Number(/127\.0\.0\.1:(\d+)/.exec(other.output())?.[1]) };
+}
+
 describe('outside lessons', () => {
   it.each([
     [remove, '\r', 1, []],
     [remove, '\x03', 1, []],
+    [remove, '네\r', 1, ['DELETE /a']],
+    [remove, 'ㅇ\r', 1, []],
     [`${remove}; ${remove}`, 'y\r', 1, ['DELETE /a', 'DELETE /a']],
     ['echo y | kubectl create --raw /a -f - &> /dev/null', 'n\r', 1, []],
     ['echo /a /b | xargs -n1 -P2 kubectl delete --raw', 'n\r', 1, []],
@@ -105,6 +118,34 @@ describe('in a lesson', () => {
   it.each([remove, 'kubectl get pods --context prod', 'helm uninstall a'])('Run sends nothing: %s', async (command) => {
     expect(await terminal.run(command)).toContain("A lesson's commands run only in the lab");
     expect(requests).toEqual([]);
+  });
+
+  it.each(['Ctrl-C', 'a crash'])("Run goes through the lab's kubectl proxy, until %s ends it", async (end) => {
+    const { other, port } = await startProxy('drydock');
+    const get = (host: string) => terminal.run(`kubectl get nodes -o name --server http://${host}:${port}`);
+    expect([await get('127.0.0.1'), await get('localhost')]).toEqual(['node/node-1\n', 'node/node-1\n']);
+    if (end === 'Ctrl-C') other.type('\x03');
+    else other.child.kill('SIGKILL');
+    await (end === 'Ctrl-C' ? other.next('ended') : once(other.child, 'close'));
+    const successor = createServer((...exchange) => production.emit('request', ...exchange));
+    onTestFinished(() => void successor.close());
+    await once(successor.listen(port, '127.0.0.1'), 'listening');
+    expect([await get('127.0.0.1'), requests]).toEqual([expect.stringContaining('run only in the lab'), []]);
+  });
+
+  it("Run does not go through another cluster's kubectl proxy", async () => {
+    const url = `http://127.0.0.1:${(await startProxy('prod')).port}`;
+    expect([await terminal.run(`${remove} --server ${url}`), requests]).toEqual([
+      expect.stringContaining(`${url} is neither the lab nor`),
+      [],
+    ]);
+  });
+
+  it('Run reads a backslash as bash does, and the same line is corrected when it is typed', async () => {
+    await terminal.run('mkdir dir; echo bash > dirfile');
+    expect(await terminal.run('cat dir\\file')).toBe('bash\n');
+    await type('cat dir\\file');
+    expect(terminal.output()).toContain('Try this instead: cat dir/file\n');
   });
 
   it('a script asks', async () => {

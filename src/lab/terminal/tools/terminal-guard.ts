@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { createTurns, decodeText, encodeText } from '../../../base/index.ts';
+import { createTurns } from '../../../base/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import type { ShellPlace } from '../../../formats/messages/index.ts';
 import { baseName, type Process, type Terminal } from '../../../nodes/containers/index.ts';
@@ -13,6 +13,7 @@ import {
   readLabAuthority,
   secondLabFolder,
 } from '../../../tools/shared/index.ts';
+import { askYesNo } from '../ask-yes-no.ts';
 import type { TerminalContext } from '../context.ts';
 
 /** Decides what the tools of an interactive terminal may send to another cluster than the lab. */
@@ -59,33 +60,16 @@ export class TerminalGuard {
     // A command may call the lab without its CA, as with --insecure-skip-tls-verify.
     const lab = writtenLab(this.context.kubeconfig);
     if (lab?.url === url && isLabServer(lab, this.authorities())) return undefined;
-    if (this.earlierJobs?.has(process.group) === false) return texts.lessonOnlyInLab(context);
+    if (this.earlierJobs?.has(process.group) === false)
+      return isExplicit ? texts.lessonNamesOtherServer(url) : texts.lessonOnlyInLab(context);
     if (!isWrite || isExplicit || (this.lesson() === undefined && isInScript(process))) return undefined;
     if (process.group !== this.terminal.foregroundGroup) return texts.cannotAsk(context);
+    const question = { text: `\x1b[1;31m${texts.confirmWrite(context, url)}\x1b[0m`, defaultAnswer: false };
     return this.mutex(async () => {
       if (!this.answers.has(url) && process.exitCode === undefined)
-        this.answers.set(url, await this.ask(process, texts.confirmWrite(context, url)));
+        this.answers.set(url, await askYesNo(this.terminal, process, question));
       return this.answers.get(url) === true ? undefined : texts.writeDeclined;
     });
-  }
-
-  /** Uses the terminal itself, because the standard streams may be a manifest or a file. */
-  private async ask(process: Process, question: string): Promise<boolean> {
-    const { terminal } = this;
-    const { mode } = terminal;
-    terminal.mode = 'canonical';
-    void terminal.write(encodeText(`\x1b[1;31m${question}\x1b[0m [y/N] `));
-    if (terminal.hasInput) {
-      // What was typed before the question is no answer to it.
-      terminal.mode = mode;
-      void terminal.write(encodeText('\n'));
-      return false;
-    }
-    const { chunk, cancel } = terminal.read();
-    const answer = await process.block(chunk, cancel);
-    terminal.mode = mode;
-    // A Korean keyboard has ㅛ on the key of y.
-    return answer !== undefined && /^(?:y|yes|ㅛ)$/i.test(decodeText(answer).trim());
   }
 }
 

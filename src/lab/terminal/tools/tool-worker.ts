@@ -12,6 +12,7 @@ import {
   type RemoteMachine,
 } from '../../../tools/shared/index.ts';
 import { runWhy } from '../../../tools/why/index.ts';
+import { isLabProxy, registerLabProxy } from './lab-proxies.ts';
 import { toolMachine } from './tool-machine.ts';
 import type { GuardCall, GuardReply, GuardStart, WindowCall, WindowReply } from './window-calls.ts';
 
@@ -35,13 +36,13 @@ const tools: Readonly<Record<string, (machine: DockerMachine, args: readonly str
 
 let current: RemoteMachine | undefined;
 let onWindowReply: ((outcome: WindowOutcome) => void) | undefined;
-let guard: ClusterGuard | undefined;
+let labAuthorities: readonly string[] | undefined;
 const guardCalls = new Map<number, (refusal: string | undefined) => void>();
 let lastGuardId = 0;
 port.on('message', (message: ToTool | WindowReply | GuardStart | GuardReply) => {
   if (message.type === 'start') void run(message.start);
   else if (message.type === 'window') onWindowReply?.(message.outcome);
-  else if (message.type === 'authorities') guard = { authorities: message.authorities, refusalOf: askGuard };
+  else if (message.type === 'authorities') labAuthorities = message.authorities;
   else if (message.type === 'guard') guardCalls.get(message.id)?.(message.refusal);
   else current?.receive(message);
 });
@@ -51,11 +52,21 @@ async function run(start: ToolStart): Promise<void> {
   const disposables = new DisposableStore();
   const remote: RemoteMachine = createRemoteMachine(start, (call) => current === remote && port.postMessage(call));
   current = remote;
+  const guard = labAuthorities && createGuard(labAuthorities, disposables);
   const machine = { ...toolMachine(remote.parts, disposables), ...(guard && { guard }) };
   const exitCode = (await ownValue(tools, name)?.(machine, args)) ?? 127;
   current = undefined;
   disposables.dispose();
   port.postMessage({ type: 'exit', exitCode } satisfies FromTool);
+}
+
+function createGuard(authorities: readonly string[], disposables: DisposableStore): ClusterGuard {
+  return {
+    authorities,
+    refusalOf: askGuard,
+    registerLabProxy: async (...args) => void disposables.add(await registerLabProxy(...args)),
+    isLabProxy: (proxyPort) => isLabProxy(proxyPort, authorities),
+  };
 }
 
 function askWindow(action: WindowAction): Promise<boolean> {

@@ -60,6 +60,9 @@ export const proxy = command({
       await warn(`Static file directory ${flags.www} is not a directory`);
     const listener = await machine.serve(socket || flags.address, flags.port, answerer(call));
     const interrupted = new Promise<void>((resolve) => machine.onInterrupt(resolve));
+    const { isLab, server } = kubectl.config;
+    if (isLab === true && listener.host === '127.0.0.1')
+      await machine.guard?.registerLabProxy(listener.port, server.certificateAuthority ?? '');
     await kubectl.print(`Starting to serve on ${socket || `${flags.address}:${listener.port}`}`);
     await interrupted;
     listener.dispose();

@@ -17,8 +17,7 @@ export function connectToServer(machine: Machine, config: ClientConfig): HttpCli
   if (config.server.url === '') return createRejectingClient(noServerError(config));
   const keyProblem = clientKeyProblem(machine, config);
   if (keyProblem !== undefined) return createRejectingClient(new LabUnreachable(keyProblem));
-  const direct = config.isLab === true ? connectToLab(machine, config.server) : machine.connect(config.server);
-  const client = machine.guard && !config.isLab ? guardedClient(direct, machine.guard, config) : direct;
+  const client = config.isLab === true ? connectToLab(machine, config.server) : guardedClient(machine, config);
   return config.tokenFile === undefined ? client : withFreshToken(machine, client, config.tokenFile);
 }
 

@@ -1,18 +1,35 @@
-import { type ClusterGuard, type HttpClient, type HttpRequest, LabUnreachable } from '../../shared/index.ts';
+import { type HttpClient, type HttpRequest, LabUnreachable, type Machine } from '../../shared/index.ts';
 import type { ClientConfig } from '../config/client-config.ts';
 
-/** A client for another cluster than the lab. It sends a request only if the guard allows it. */
-export function guardedClient(client: HttpClient, guard: ClusterGuard, config: ClientConfig): HttpClient {
+/** An address at which `kubectl proxy` may listen: its port, and its path. */
+const localUrl = /^http:\/\/(?:127\.0\.0\.1|localhost):(\d+)(\/.*)?$/;
+
+/** A client for a server that TLS does not prove to be the lab. A machine's guard must allow each request. */
+export function guardedClient(machine: Machine, config: ClientConfig): HttpClient {
+  const { guard } = machine;
+  const direct = machine.connect(config.server);
+  if (guard === undefined) return direct;
+  const [, port, basePath = ''] = localUrl.exec(config.server.url) ?? [];
+  let labProxy: HttpClient | undefined;
   const target = { context: config.contextName ?? '', url: config.server.url, isExplicit: config.isExplicit === true };
-  const check = async (isWrite: boolean): Promise<void> => {
+  const check = async (isWrite: boolean): Promise<HttpClient> => {
+    if (port !== undefined && (await guard.isLabProxy(Number(port)))) {
+      // Only this address is known: localhost may also be ::1, and a proxy-url may lead anywhere.
+      labProxy ??= machine.connect({ url: `http://127.0.0.1:${port}${basePath}` });
+      return labProxy;
+    }
     const refusal = await guard.refusalOf({ ...target, isWrite });
     if (refusal !== undefined) throw new LabUnreachable(refusal);
+    return direct;
   };
   return {
-    send: (request) => check(changesCluster(request)).then(() => client.send(request)),
+    send: (request) => check(changesCluster(request)).then((client) => client.send(request)),
     openSocket: (path, protocols, headers) =>
-      check(!/^[^?]*\/portforward(?:\?|$)/.test(path)).then(() => client.openSocket(path, protocols, headers)),
-    dispose: () => client.dispose(),
+      check(!/^[^?]*\/portforward(?:\?|$)/.test(path)).then((client) => client.openSocket(path, protocols, headers)),
+    dispose() {
+      direct.dispose();
+      labProxy?.dispose();
+    },
   };
 }
 
