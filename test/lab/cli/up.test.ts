@@ -11,8 +11,7 @@ import { startHost } from '../../../src/lab/cluster/index.ts';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { eventually, serveEtcd } from '../../control-plane/etcd/wire/served-etcd.ts';
 import { type Program, buildProgram, startCluster } from '../../tools/kubectl/cluster.ts';
-import { anyKubectl, kubectlEnvironment } from '../../tools/kubectl/kubectl.ts';
-import { runCommand } from '../../tools/kubectl/transcript.ts';
+import { anyKubectl, kubectlEnvironment, kubectlOutput } from '../../tools/kubectl/kubectl.ts';
 import { homeVariables, shownMode, tempVariables } from '../../portable.ts';
 
 const namespace = 'default';
@@ -278,13 +277,14 @@ require(${JSON.stringify(program.cliPath)});`,
     const home = await newHome();
     const args = ['--data-dir', path.join(home, 'data')];
     const first = await startCluster(program, home, args);
-    const env = kubectlEnvironment(await anyKubectl(home), home, first.kubeconfig);
-    expect(
-      await runCommand(
-        'kubectl create deployment web --image=nginx:1.25 --replicas=2 && kubectl create configmap typed --from-literal=a=b && kubectl create namespace team',
-        { cwd: home, env },
-      ),
-    ).toBe('deployment.apps/web created\nconfigmap/typed created\nnamespace/team created\n');
+    const binary = await anyKubectl(home);
+    const env = kubectlEnvironment(binary, home, first.kubeconfig);
+    const kubectl = (line: string) => kubectlOutput(binary, line.split(' '), { cwd: home, env });
+    expect(await kubectl('create deployment web --image=nginx:1.25 --replicas=2')).toBe(
+      'deployment.apps/web created\n',
+    );
+    expect(await kubectl('create configmap typed --from-literal=a=b')).toBe('configmap/typed created\n');
+    expect(await kubectl('create namespace team')).toBe('namespace/team created\n');
     const core = coreOf(first.kubeconfig);
     const acknowledged: string[] = [];
     let isKilled = false;
@@ -311,15 +311,11 @@ require(${JSON.stringify(program.cliPath)});`,
       (await again.listNamespacedConfigMap({ namespace })).items.map(({ metadata }) => metadata?.name),
     );
     expect(acknowledged.filter((name) => !names.has(name))).toEqual([]);
-    expect(
-      await runCommand(`kubectl get configmap typed -o jsonpath='{.data.a}' && kubectl get namespace team -o name`, {
-        cwd: home,
-        env,
-      }),
-    ).toBe('bnamespace/team\n');
+    expect(await kubectl('get configmap typed -o jsonpath={.data.a}')).toBe('b');
+    expect(await kubectl('get namespace team -o name')).toBe('namespace/team\n');
     // The nodes come back, and with them the pods.
-    expect(await runCommand('kubectl rollout status deployment/web --timeout=30s | tail -1', { cwd: home, env })).toBe(
-      'deployment "web" successfully rolled out\n',
+    expect(await kubectl('rollout status deployment/web --timeout=30s')).toMatch(
+      /deployment "web" successfully rolled out\n$/,
     );
     expect(await second.stop()).toBe(0);
 

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -7,7 +7,10 @@ import { buildProgram, type Program } from './cluster.ts';
 import { type InvocationServer, startInvocationServer } from './invocation-server.ts';
 import { kubectlEnvironment, ourKubectl } from './kubectl.ts';
 
-describe('bash completes what is typed', () => {
+// WSL's bash can't start a program by its Windows path.
+const hasBash = spawnSync('bash', ['-c', `'${process.execPath}' --version`]).status === 0;
+
+describe.skipIf(!hasBash)('bash completes what is typed (needs bash)', () => {
   let program: Program;
   let server: InvocationServer;
   let folder: string;

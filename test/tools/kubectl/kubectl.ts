@@ -1,7 +1,8 @@
-import { spawnSync } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { findOnPath } from '../../../src/platform/real/systems/index.ts';
+import { homeVariables } from '../../portable.ts';
 import { buildParts, type Program } from './cluster.ts';
 
 /** The versions that may stand side by side. */
@@ -48,6 +49,19 @@ export function kubectlCall(file: string, args: readonly string[]): [string, str
   return file.endsWith('.js') ? [process.execPath, [file, ...args]] : [file, [...args]];
 }
 
+/** Runs that kubectl without a shell. Resolves with stderr, then stdout, then the exit code unless it is 0. */
+export function kubectlOutput(
+  kubectl: Kubectl,
+  args: readonly string[],
+  options: { readonly cwd: string; readonly env: NodeJS.ProcessEnv; readonly input?: string },
+): Promise<string> {
+  return new Promise((resolve) => {
+    execFile(...kubectlCall(kubectl.path, args), options, (error, stdout, stderr) =>
+      resolve(stderr + stdout + (error === null ? '' : `[exit ${error.code}]\n`)),
+    ).stdin?.end(options.input);
+  });
+}
+
 /** A program that is that kubectl; where there is none yet, one is put into the folder. */
 function kubectlCommand({ path: file }: Kubectl, folder: string): string {
   if (!file.endsWith('.js')) return file;
@@ -67,7 +81,7 @@ export function kubectlEnvironment(kubectl: Kubectl, folder: string, kubeconfig:
   }
   return {
     PATH: `${bin}${path.delimiter}${process.env['PATH'] ?? ''}`,
-    HOME: folder,
+    ...homeVariables(folder),
     KUBECONFIG: kubeconfig,
     KUBECACHEDIR: path.join(folder, 'cache'),
     ...(kubectl.version === 'ours' && { NODE_COMPILE_CACHE: `${kubectl.path}.cache` }), // a test starts ours a thousand times

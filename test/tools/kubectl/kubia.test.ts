@@ -1,10 +1,13 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { get } from 'node:http';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { text } from 'node:stream/consumers';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type Program, type RunningCluster, buildProgram, startCluster } from './cluster.ts';
-import { kubectlEnvironment, ourKubectl } from './kubectl.ts';
-import { runCommand } from './transcript.ts';
+import { kubectlCall, kubectlEnvironment, kubectlOutput, ourKubectl } from './kubectl.ts';
 
 const kubia = `apiVersion: v1
 kind: ReplicationController
@@ -30,7 +33,9 @@ describe('the course, typed into our kubectl', () => {
   let program: Program;
   let cluster: RunningCluster;
   let folder: string;
-  let run: (command: string) => Promise<string>;
+  let place: { cwd: string; env: NodeJS.ProcessEnv };
+  const run = (line: string, ...more: string[]) =>
+    kubectlOutput(ourKubectl(program), [...line.split(' ').slice(1), ...more], place);
 
   beforeAll(async () => {
     program = await buildProgram();
@@ -40,7 +45,7 @@ describe('the course, typed into our kubectl', () => {
     await mkdir(cwd);
     await writeFile(path.join(cwd, 'kubia-rc.yaml'), kubia);
     const env = kubectlEnvironment(ourKubectl(program), folder, cluster.kubeconfig);
-    run = (command) => runCommand(command, { cwd, env });
+    place = { cwd, env };
   }, 60_000);
 
   afterAll(async () => {
@@ -51,10 +56,7 @@ describe('the course, typed into our kubectl', () => {
 
   /** Names of the pods that run and are ready. */
   const readyPods = async () =>
-    (await run(`kubectl get pods -l app=kubia --no-headers | awk '$2 == "1/1" && $3 == "Running" {print $1}' | sort`))
-      .trim()
-      .split('\n')
-      .filter((name) => name !== '');
+    (await run('kubectl get pods -l app=kubia --no-headers')).match(/^\S+(?= +1\/1 +Running )/gm)?.sort() ?? [];
   const whenReady = async (count: number) => {
     await expect.poll(readyPods, { interval: 100 }).toHaveLength(count);
     return readyPods();
@@ -87,35 +89,36 @@ describe('the course, typed into our kubectl', () => {
     expect(await run('kubectl expose rc kubia --type=ClusterIP --name kubia-http')).toBe(
       'service/kubia-http exposed\n',
     );
-    await expect
-      .poll(() =>
-        run(
-          `kubectl get endpointslices -l kubernetes.io/service-name=kubia-http -o jsonpath='{.items[*].endpoints[*].addresses[0]}' | wc -w`,
-        ),
-      )
-      .toBe('3\n');
+    const addresses = () =>
+      run(
+        'kubectl get endpointslices -l kubernetes.io/service-name=kubia-http -o jsonpath={.items[*].endpoints[*].addresses[0]}',
+      );
+    await expect.poll(addresses).toMatch(/^[\d.]+ [\d.]+ [\d.]+$/);
 
     // Every pod answers with its own name, as the Service spreads connections.
     const answers = (
-      await run(`kubectl exec ${second} -- bash -c 'for i in $(seq 30); do curl -s http://kubia-http:8080; done'`)
+      await run(`kubectl exec ${second} -- bash -c`, 'for i in $(seq 30); do curl -s http://kubia-http:8080; done')
     )
       .trim()
       .split('\n');
     expect(answers).toHaveLength(30);
     expect([...new Set(answers)].sort()).toEqual(names.map((name) => `You've hit ${name}`));
-    const clusterIp = await run(`kubectl get service kubia-http -o jsonpath='{.spec.clusterIP}'`);
+    const clusterIp = await run('kubectl get service kubia-http -o jsonpath={.spec.clusterIP}');
     expect(await run(`kubectl exec ${second} -- curl -s http://${clusterIp.trim()}:8080`)).toMatch(
       /^You've hit kubia-[a-z0-9]{5}\n$/,
     );
 
     // From the host, through the API server and the kubelet.
-    const forwarded = await run(`
-      kubectl port-forward ${names[0] ?? ''} :8080 > forward.txt & pid=$!
-      for i in $(seq 100); do grep -q Forwarding forward.txt && break; sleep 0.05; done
-      curl -s localhost:$(grep -oE '127.0.0.1:[0-9]+' forward.txt | cut -d: -f2)
-      kill $pid`);
+    const forward = spawn(...kubectlCall(ourKubectl(program).path, ['port-forward', names[0] ?? '', ':8080']), {
+      env: place.env,
+    });
+    onTestFinished(() => void forward.kill());
+    const address = /127\.0\.0\.1:\d+/.exec(String(await once(forward.stdout, 'data')));
+    const [response] = await once(get(`http://${address}`, { agent: false }), 'response');
+    const forwarded = await text(response);
+    forward.kill();
     expect(forwarded).toBe(`You've hit ${names[0] ?? ''}\n`);
-    expect(await run(`kubectl logs ${names[0] ?? ''} | tail -1`)).toMatch(
+    expect(await run(`kubectl logs ${names[0] ?? ''} --tail=1`)).toMatch(
       /^Received request from (::ffff:)?127\.0\.0\.1\n$/,
     );
 
@@ -127,7 +130,9 @@ describe('the course, typed into our kubectl', () => {
 
   it('warns in a dry run who installs what the lab has built in', async () => {
     const create = 'kubectl create deployment ms --image=registry.k8s.io/metrics-server/metrics-server:v0.8.0';
-    expect(await run(`${create} --dry-run=client -o yaml | kubectl apply --dry-run=server -f -`)).toMatch(
+    const input = await run(`${create} --dry-run=client -o yaml`);
+    const apply = ['apply', '--dry-run=server', '-f', '-'];
+    expect(await kubectlOutput(ourKubectl(program), apply, { ...place, input })).toMatch(
       /^Warning: STDIN installs metrics-server, which this lab can't run.\n.* built in, [^]*^deployment.apps\/ms created \(server dry run\)$/m,
     );
   });

@@ -16,6 +16,7 @@ import { readUserKubeconfig } from '../../../../src/editor/extension/other-clust
 import { createLoginClient } from '../../../../src/editor/extension/other-cluster/login-client.ts';
 import { createLogin, type LoginOptions } from '../../../../src/editor/extension/other-cluster/login.ts';
 import { createRealWorld } from '../../../../src/platform/real/index.ts';
+import { isWindows, skipWithoutLinks } from '../../../portable.ts';
 import { base64, createHome, kubeconfigOf } from './home.ts';
 
 const world = createRealWorld('/nonexistent');
@@ -67,16 +68,19 @@ describe('the contexts', () => {
       home.write('c', file('two', 'c')),
     ];
     const found = ['one a', 'two c'];
-    expect(await read([...files, '/missing'].join(':'), { platform: 'linux' })).toEqual({ found, leftOut: [] });
+    expect(await read([...files, '/missing'].join(path.delimiter))).toEqual({ found, leftOut: [] });
     expect(await read(files.join(';'), { platform: 'win32' })).toEqual({ found, leftOut: [] });
   });
 
-  it('never come from a workspace, however KUBECONFIG leads there', async () => {
+  it.for(['a path', 'a link'])('never come from a workspace, if KUBECONFIG leads there by %s', async (by, { skip }) => {
     const theirs = home.write('project/config', file('theirs', 'x'));
     const link = path.join(home.folder, 'link');
-    symlinkSync(theirs, link);
+    if (by === 'a link') {
+      skipWithoutLinks(skip);
+      symlinkSync(theirs, link);
+    }
     const own = home.write('.kube/own', file('own', 'y'));
-    const leftOut = [theirs, link, path.relative(process.cwd(), theirs)];
+    const leftOut = by === 'a link' ? [link] : [theirs, path.relative(process.cwd(), theirs)];
     const list = [...leftOut, own].join(path.delimiter);
     expect(await read(list, { workspaceFolders: [path.dirname(theirs)] })).toEqual({ found: ['own y'], leftOut });
     expect(await read(list, { workspaceFolders: [home.folder] })).toEqual({ found: ['own y'], leftOut });
@@ -152,9 +156,11 @@ describe('credentials', () => {
   });
 
   it('come from a plugin beside the kubeconfig, or from the program with its ending on Windows', async () => {
-    const program = (name: string, token: string) =>
-      chmodSync(home.write(name, `#!/bin/sh\necho '{"status":{"token":"${token}"}}'`), 0o755);
-    program('.kube/bin/login', 'beside');
+    const program = (name: string, token: string) => {
+      const json = JSON.stringify({ status: { token } });
+      chmodSync(home.write(name, isWindows ? `@echo ${json}\r\n` : `#!/bin/sh\necho '${json}'`), 0o755);
+    };
+    program(`.kube/bin/login${isWindows ? '.cmd' : ''}`, 'beside');
     expect(await (await connect({ exec: { command: './bin/login' } }))()).toBe('Bearer beside /api');
     program('tools/az', 'for Git Bash');
     program('tools/az.cmd', 'cmd');

@@ -1,14 +1,5 @@
-import { execFileSync } from 'node:child_process';
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  readlinkSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { cleanPath } from '../../../../src/base/index.ts';
@@ -17,6 +8,11 @@ import { createNodeFiles } from '../../../../src/tools/shared/node/files.ts';
 import { createTarReader, type TarEntry, writeEntry } from '../../../../src/formats/tar.ts';
 import path from 'node:path';
 import { tarEnd } from '../../../../src/formats/tar-header.ts';
+import { isWindows, skipWithoutLinks } from '../../../portable.ts';
+
+// The tar of Git for Windows copies files instead of linking them.
+const hasTar = !isWindows && String(spawnSync('tar', ['--version']).stdout).includes('GNU tar');
+const noTar = 'it compares with GNU tar on a POSIX system';
 
 let folder: string;
 beforeAll(() => {
@@ -25,38 +21,44 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const longName = `${'deep/'.repeat(30)}배.txt`;
+const longTarget = `${'../'.repeat(40)}배`;
 const big = Buffer.alloc(100_000, 'ship');
 
-it('writes archives that tar reads', () => {
+it('writes archives that tar reads', ({ skip }) => {
+  skip(!hasTar, noTar);
   const entry = { mode: 0o640, modifiedMs: 1_700_000_000_000, type: 'file' as const };
   const archive = Buffer.concat([
     writeEntry({ ...entry, name: 'one', data: Buffer.from('first') }),
     writeEntry({ ...entry, name: 'empty', type: 'folder', mode: 0o755, data: new Uint8Array() }),
     writeEntry({ ...entry, name: longName, data: big }),
+    writeEntry({ ...entry, name: 'far', type: 'link', target: longTarget, data: new Uint8Array() }),
     tarEnd,
   ]);
   const listed = execFileSync('tar', ['tf', '-'], { input: archive, env: { LC_ALL: 'C.UTF-8' } }).toString();
-  expect(listed).toBe(`one\nempty/\n${longName}\n`);
+  expect(listed).toBe(`one\nempty/\n${longName}\nfar\n`);
   execFileSync('tar', ['xf', '-', '-C', folder], { input: archive, env: { LC_ALL: 'C.UTF-8' } });
   expect(readFileSync(path.join(folder, 'one'), 'utf8')).toBe('first');
+  expect(readlinkSync(path.join(folder, 'far'))).toBe(longTarget);
   expect(readFileSync(path.join(folder, longName)).equals(big)).toBe(true);
 });
 
-it('copies links as links, so that those in circles end, too', async () => {
+it('copies links as links, so that those in circles end, too', async ({ skip }) => {
+  skipWithoutLinks(skip);
   const site = mkdtempSync(path.join(folder, 'site-'));
   writeFileSync(path.join(site, 'index.html'), 'home');
   mkdirSync(path.join(site, 'empty'));
-  const links = { again: '.', out: '/etc/hostname', nowhere: 'none', far: `${'../'.repeat(40)}배` };
+  const links = { again: '.', out: '/etc/hostname', nowhere: 'none', far: longTarget };
   for (const [name, target] of Object.entries(links)) symlinkSync(target, path.join(site, name));
-  const pieces: Uint8Array[] = [];
-  for await (const piece of archiveOf(createNodeFiles(folder), site, 'copy')) pieces.push(piece);
-  execFileSync('tar', ['xf', '-', '-C', folder], { input: Buffer.concat(pieces), env: { LC_ALL: 'C.UTF-8' } });
-  const copy = path.join(folder, 'copy');
-  expect(readdirSync(copy)).toEqual(['again', 'empty', 'far', 'index.html', 'nowhere', 'out']);
-  for (const [name, target] of Object.entries(links)) expect(readlinkSync(path.join(copy, name))).toBe(target);
+  const found = new Map<string, TarEntry>();
+  const reader = createTarReader(async (entry) => void found.set(path.posix.relative('copy', entry.name), entry));
+  for await (const piece of archiveOf(createNodeFiles(folder), site, 'copy')) await reader.write(piece);
+  expect([...found.keys()].filter(Boolean).sort()).toEqual(['again', 'empty', 'far', 'index.html', 'nowhere', 'out']);
+  for (const name of Object.keys(links))
+    expect(found.get(name)?.target?.replaceAll('/', path.sep)).toBe(readlinkSync(path.join(site, name)));
 });
 
-it.each(['gnu', 'pax', 'ustar'])('reads what tar writes, in pieces of any size (%s)', async (format) => {
+it.for(['gnu', 'pax', 'ustar'])('reads what tar writes, in pieces of any size (%s)', async (format, { skip }) => {
+  skip(!hasTar, noTar);
   const source = mkdtempSync(path.join(folder, 'source-'));
   const name = format === 'ustar' ? 'plain.txt' : longName;
   mkdirSync(path.join(source, path.dirname(name)), { recursive: true });
