@@ -18,3 +18,51 @@ missing:
     - { passed: failed }
     - { file: files/report.yaml, replace: "key: color", with: "key: colour" }
     - kubectl apply -f files/report.yaml
+complete:
+  first:
+    - { file: files/mail.yaml, replace: "name:\n                  key:", with: "name: mail-login\n                  key: password" }
+write:
+  wrong:
+    - do:
+        - { file: files/pay.yaml, from: solutions/pay.yaml, replace: "stringData", with: "data" }
+        - kubectl apply -f files/pay.yaml
+      meets: token
+      undo: [kubectl delete -f files/pay.yaml]
+    - do:
+        - { file: files/pay.yaml, from: solutions/pay.yaml, replace: "key: CURRENCY", with: "key: currency" }
+        - kubectl apply -f files/pay.yaml
+      meets: no-map
+      undo: [kubectl delete -f files/pay.yaml]
+    - do:
+        - { file: files/pay.yaml, from: solutions/pay.yaml, replace: "valueFrom:\n            secretKeyRef:\n              name: pay\n              key: TOKEN", with: "value: test1234" }
+        - kubectl apply -f files/pay.yaml
+      meets: no-secret
+      undo: [kubectl delete -f files/pay.yaml]
+  also:
+    - do:
+        - file: files/pay.yaml
+          text: |
+            apiVersion: v1
+            kind: Secret
+            metadata: { name: pay }
+            data: { TOKEN: dGVzdDEyMzQ= }
+            ---
+            apiVersion: v1
+            kind: ConfigMap
+            metadata: { name: pay }
+            data: { CURRENCY: KRW }
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: { name: pay, labels: { run: pay } }
+            spec:
+              containers:
+                - name: main
+                  image: nginx:alpine
+                  envFrom: [{ secretRef: { name: pay } }, { configMapRef: { name: pay } }]
+        - kubectl apply -f files/pay.yaml
+      undo: [kubectl delete -f files/pay.yaml]
+  first:
+    - { file: files/pay.yaml, from: solutions/pay.yaml }
+  more: [kubectl exec pay -- printenv CURRENCY TOKEN]
+  sees: [KRW, test1234]

@@ -1,5 +1,5 @@
 id: configuration
-minutes: 14
+minutes: 20
 namespace: configuration
 needsSuccess: true
 steps:
@@ -71,6 +71,66 @@ steps:
     checks:
       - { id: failed, event: Failed, about: pods/report-, contains: couldn't find key }
       - { id: ready, condition: Available, of: deployments.apps/report }
+  - id: complete
+    type: do
+    added: 1
+    view: objects
+    about: deployments.apps/mail
+    files: [files/mail.yaml]
+    commands:
+      - { run: kubectl apply -f files/mail.yaml, shown: "" }
+    checks:
+      - { id: ready, pods: app=mail, ready: 1 }
+      - { id: read, exec: 'test -n "$PASSWORD" && echo set', from: app=mail, contains: set, after: ready }
+    mistakes:
+      - id: reference
+        cel: >-
+          object.spec.template.spec.containers[0].env.exists(e,
+          e.valueFrom.secretKeyRef.name != 'mail-login' || e.valueFrom.secretKeyRef.key != 'password')
+        of: deployments.apps/mail
+  - id: write
+    type: do
+    added: 1
+    view: objects
+    about: pods/pay
+    files: [files/pay.yaml]
+    solution: [solutions/pay.yaml]
+    commands:
+      - { run: kubectl apply -f files/pay.yaml, shown: "" }
+    checks:
+      - { id: map, object: configmaps/pay, equals: { data.CURRENCY: KRW } }
+      - id: secret
+        cel: >-
+          object.data.TOKEN == 'dGVzdDEyMzQ='
+        of: secrets/pay
+      - id: variables
+        cel: >-
+          object.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'CURRENCY')
+          ? c.env.exists(e, e.name == 'CURRENCY' && e.?valueFrom.?configMapKeyRef.?name.orValue('') == 'pay' && e.valueFrom.configMapKeyRef.key == e.name)
+          : c.?envFrom.orValue([]).exists(e, e.?configMapRef.?name.orValue('') == 'pay' && !has(e.prefix)))
+          && object.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'TOKEN')
+          ? c.env.exists(e, e.name == 'TOKEN' && e.?valueFrom.?secretKeyRef.?name.orValue('') == 'pay' && e.valueFrom.secretKeyRef.key == e.name)
+          : c.?envFrom.orValue([]).exists(e, e.?secretRef.?name.orValue('') == 'pay' && !has(e.prefix)))
+        of: pods/pay
+      - { id: ready, condition: Ready, of: pods/pay, after: variables }
+    mistakes:
+      - id: token
+        cel: >-
+          object.?data.?TOKEN.orValue('') != 'dGVzdDEyMzQ='
+        of: secrets/pay
+      - id: no-map
+        cel: >-
+          !object.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'CURRENCY')
+          ? c.env.exists(e, e.name == 'CURRENCY' && e.?valueFrom.?configMapKeyRef.?name.orValue('') == 'pay' && e.valueFrom.configMapKeyRef.key == e.name)
+          : c.?envFrom.orValue([]).exists(e, e.?configMapRef.?name.orValue('') == 'pay' && !has(e.prefix)))
+        of: pods/pay
+      - id: no-secret
+        cel: >-
+          !object.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'TOKEN')
+          ? c.env.exists(e, e.name == 'TOKEN' && e.?valueFrom.?secretKeyRef.?name.orValue('') == 'pay' && e.valueFrom.secretKeyRef.key == e.name)
+          : c.?envFrom.orValue([]).exists(e, e.?secretRef.?name.orValue('') == 'pay' && !has(e.prefix)))
+        of: pods/pay
+      - { id: deployment, object: deployments.apps/pay }
   - id: recap
     type: recap
     questions:

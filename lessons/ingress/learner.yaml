@@ -30,3 +30,46 @@ tls:
     - { run: "curl -k https://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.1.port}}/pay", until: This is the shop }
     # The certificate is trusted only when the controller serves it.
     - { run: "curl --cacert keys/tls.crt https://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.1.port}}/pay", until: This is the shop }
+write:
+  wrong:
+    - do:
+        - kubectl apply -f files/class.yaml
+        - { file: files/sale.yaml, from: solutions/sale.yaml, replace: "      http:", with: "    - http:" }
+        - kubectl apply -f files/sale.yaml
+      meets: host
+    - do:
+        - { file: files/sale.yaml, from: solutions/sale.yaml, replace: "/buy\n            pathType: Prefix", with: "/buy\n            pathType: Exact" }
+        - kubectl apply -f files/sale.yaml
+      meets: exact
+    - do:
+        - { file: files/sale.yaml, from: solutions/sale.yaml, replace: "shop\n                port:\n                  number: 80", with: "shop\n                port:\n                  number: 5678" }
+        - kubectl apply -f files/sale.yaml
+      meets: port
+  also:
+    - do:
+        - kubectl apply -f files/class.yaml
+        - file: files/sale.yaml
+          text: |
+            apiVersion: networking.k8s.io/v1
+            kind: Ingress
+            metadata: { name: sale }
+            spec:
+              ingressClassName: front
+              defaultBackend: { service: { name: blog, port: { number: 80 } } }
+              rules:
+                - host: sale.localhost
+                  http:
+                    paths:
+                      - { path: /buy, pathType: ImplementationSpecific, backend: { service: { name: shop, port: { number: 80 } } } }
+        - kubectl apply -f files/sale.yaml
+        - { passed: address }
+        - { run: "curl http://sale.localhost:{{sale.status.loadBalancer.ingress.0.ports.0.port}}/news", until: This is the blog }
+        - { run: "curl http://sale.localhost:{{sale.status.loadBalancer.ingress.0.ports.0.port}}/buy/book", until: This is the shop }
+      undo: [kubectl delete ingress sale]
+  instead:
+    - kubectl apply -f files/class.yaml
+    - { file: files/sale.yaml, from: solutions/sale.yaml }
+    - kubectl apply -f files/sale.yaml
+    - { passed: address }
+    - { run: "curl http://sale.localhost:{{sale.status.loadBalancer.ingress.0.ports.0.port}}/news", until: This is the blog }
+    - { run: "curl http://sale.localhost:{{sale.status.loadBalancer.ingress.0.ports.0.port}}/buy/book", until: This is the shop }

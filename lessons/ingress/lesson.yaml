@@ -1,5 +1,5 @@
 id: ingress
-minutes: 15
+minutes: 20
 namespace: ingress
 start: [start/apps.yaml]
 resources: [ingressclasses.networking.k8s.io/front, dockercontainers.lab.drydock.dev/cert]
@@ -79,6 +79,54 @@ steps:
       - { id: secret, object: secrets/shop, equals: { type: kubernetes.io/tls } }
       - { id: named, object: ingresses.networking.k8s.io/door, equals: { spec.tls.0.secretName: shop } }
       - { id: asked, after: named, logs: app.kubernetes.io/name=lab-ingress, namespace: kube-system, contains: "https://shop.localhost", grows: true }
+  - id: write
+    type: do
+    added: 1
+    view: objects
+    about: ingresses.networking.k8s.io/sale
+    files: [files/sale.yaml]
+    solution: [solutions/sale.yaml]
+    commands:
+      - { run: kubectl apply -f files/class.yaml, hasButton: true }
+      - { run: kubectl apply -f files/sale.yaml, shown: "" }
+      - { run: "curl http://sale.localhost:{{sale.status.loadBalancer.ingress.0.ports.0.port}}/buy/book", hasButton: true }
+    objects:
+      - { id: sale, object: ingresses.networking.k8s.io/sale }
+    checks:
+      - { id: address, object: ingresses.networking.k8s.io/sale, equals: { spec.ingressClassName: front }, has: [status.loadBalancer.ingress.0.ip] }
+      - id: routes
+        cel: >-
+          object.spec.rules.exists(r, r.host == 'sale.localhost' && r.http.paths.exists(p, p.?path.orValue('/') in ['/buy', '/buy/']
+          && p.backend.service.name == 'shop' && p.backend.service.port.number == 80 && p.pathType != 'Exact'))
+          && (object.spec.rules.exists(r, r.host == 'sale.localhost' && r.http.paths.exists(p, p.?path.orValue('/') in ['/']
+          && p.backend.service.name == 'blog' && p.backend.service.port.number == 80 && p.pathType != 'Exact'))
+          || object.spec.defaultBackend.service.name == 'blog' && object.spec.defaultBackend.service.port.number == 80)
+        of: ingresses.networking.k8s.io/sale
+      - { id: asked, logs: app=shop, contains: sale.localhost, grows: true, after: routes }
+    mistakes:
+      - id: host
+        cel: >-
+          object.spec.rules.exists(r, r.?host.orValue('') != 'sale.localhost')
+        of: ingresses.networking.k8s.io/sale
+      - id: no-shop
+        cel: >-
+          !object.spec.rules.exists(r, r.http.paths.exists(p, p.?path.orValue('/') in ['/buy', '/buy/']
+          && p.backend.service.name == 'shop'))
+        of: ingresses.networking.k8s.io/sale
+      - id: no-blog
+        cel: >-
+          object.spec.?defaultBackend.?service.?name.orValue('') != 'blog'
+          && !object.spec.rules.exists(r, r.http.paths.exists(p, p.?path.orValue('/') in ['/']
+          && p.backend.service.name == 'blog'))
+        of: ingresses.networking.k8s.io/sale
+      - id: exact
+        cel: >-
+          object.spec.rules.exists(r, r.http.paths.exists(p, p.pathType == 'Exact'))
+        of: ingresses.networking.k8s.io/sale
+      - id: port
+        cel: >-
+          object.spec.rules.exists(r, r.http.paths.exists(p, p.backend.service.port.?number.orValue(0) != 80))
+        of: ingresses.networking.k8s.io/sale
   - id: recap
     type: recap
     questions:

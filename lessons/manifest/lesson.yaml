@@ -1,5 +1,5 @@
 id: manifest
-minutes: 10
+minutes: 20
 namespace: manifest
 needsSuccess: true
 steps:
@@ -54,6 +54,61 @@ steps:
       - { run: kubectl apply -f files/notes.yaml, shown: "" }
     checks:
       - { id: there, object: configmaps/notes, equals: { data.course: kubernetes } }
+  - id: complete
+    type: do
+    added: 1
+    view: objects
+    about: deployments.apps/hello
+    files: [files/hello.yaml]
+    commands:
+      - kubectl explain deployment.spec.template.spec.containers.ports
+      - { run: kubectl apply -f files/hello.yaml, shown: "" }
+    checks:
+      - { id: port, object: deployments.apps/hello, equals: { spec.template.spec.containers.0.ports.0.containerPort: 80 } }
+  - id: draft
+    type: observe
+    added: 1
+    commands:
+      - kubectl create deployment draft --image=nginx --dry-run=client -o yaml
+    options: [created, printed, paused]
+    right: printed
+  - id: write
+    type: do
+    added: 1
+    view: objects
+    about: deployments.apps/blog
+    files: [files/blog.yaml]
+    solution: [solutions/blog.yaml]
+    commands:
+      - { run: kubectl apply -f files/blog.yaml, shown: "" }
+    checks:
+      - id: image
+        cel: >-
+          object.spec.template.spec.containers.exists(c, c.image.matches('(^|/)httpd(:|$)'))
+        of: deployments.apps/blog
+      - id: port
+        cel: >-
+          object.spec.template.spec.containers.exists(c, c.?ports.orValue([]).exists(p, p.containerPort == 80))
+        of: deployments.apps/blog
+      - id: ready
+        after: image
+        cel: >-
+          object.status.observedGeneration == object.metadata.generation
+          && [object.spec.replicas, object.status.replicas, object.status.updatedReplicas, object.status.readyReplicas].all(n, n == 2)
+        of: deployments.apps/blog
+    mistakes:
+      - id: other-image
+        cel: >-
+          !object.spec.template.spec.containers.exists(c, c.image.matches('(^|/)httpd(:|$)'))
+        of: deployments.apps/blog
+      - id: count
+        cel: >-
+          object.spec.replicas != 2
+        of: deployments.apps/blog
+      - id: no-port
+        cel: >-
+          !object.spec.template.spec.containers.exists(c, c.?ports.orValue([]).exists(p, p.containerPort == 80))
+        of: deployments.apps/blog
   - id: recap
     type: recap
     questions:

@@ -1,5 +1,5 @@
 id: pods
-minutes: 12
+minutes: 20
 namespace: pods
 start: [start/client.yaml]
 steps:
@@ -63,6 +63,71 @@ steps:
     checks:
       - { id: failed, event: BackOff, about: pods/clash }
       - { id: ready, condition: Ready, of: pods/clash }
+  - id: complete
+    type: do
+    added: 1
+    view: objects
+    about: pods/cache
+    files: [files/cache.yaml]
+    commands:
+      - { run: kubectl apply -f files/cache.yaml, shown: "" }
+    checks:
+      - id: image
+        cel: >-
+          object.spec.containers.exists(c, c.image.matches('(^|/)redis(:|$)'))
+        of: pods/cache
+      - id: mounted
+        cel: >-
+          object.spec.containers.exists(c, c.volumeMounts.exists(m, m.mountPath.matches('^/data/?$')))
+        of: pods/cache
+      - { id: ready, condition: Ready, of: pods/cache, after: image }
+    mistakes:
+      - id: path
+        cel: >-
+          !object.spec.containers.exists(c, c.volumeMounts.exists(m, m.mountPath.matches('^/data/?$')))
+        of: pods/cache
+  - id: write
+    type: do
+    added: 1
+    view: objects
+    about: pods/news
+    files: [files/news.yaml]
+    solution: [solutions/news.yaml]
+    commands:
+      - { run: kubectl apply -f files/news.yaml, shown: "" }
+    objects:
+      - { id: news, object: pods/news }
+    checks:
+      - id: images
+        cel: >-
+          object.spec.containers.exists(c, c.image.matches('(^|/)httpd(:|$)'))
+          && (object.spec.containers + object.spec.?initContainers.orValue([])).exists(c, c.image.matches('(^|/)busybox(:|$)'))
+        of: pods/news
+      - { id: ready, condition: Ready, of: pods/news, after: images }
+      - { id: page, http: "http://{{news.status.podIP}}", from: run=client, contains: Hello, after: ready }
+    mistakes:
+      - id: other-images
+        cel: >-
+          !(object.spec.containers.exists(c, c.image.matches('(^|/)httpd(:|$)'))
+          && (object.spec.containers + object.spec.?initContainers.orValue([])).exists(c, c.image.matches('(^|/)busybox(:|$)')))
+        of: pods/news
+      - id: folder
+        after: images
+        cel: >-
+          !object.spec.containers.exists(c, c.image.matches('(^|/)httpd(:|$)')
+          && c.volumeMounts.exists(m, m.mountPath.matches('^/usr/local/apache2/htdocs/?$')))
+        of: pods/news
+      - id: unshared
+        after: images
+        cel: >-
+          object.spec.containers.exists(web, web.volumeMounts.exists(m, m.mountPath.matches('^/usr/local/apache2/htdocs/?$')
+          && !(object.spec.containers + object.spec.?initContainers.orValue([])).exists(c, c.name != web.name
+          && c.volumeMounts.exists(o, o.name == m.name && o.mountPath.matches('^/out/?$')))))
+        of: pods/news
+      - id: ends
+        cel: >-
+          object.status.containerStatuses.exists(s, s.image.contains('busybox') && (s.restartCount > 0 && !s.ready || has(s.state.terminated)))
+        of: pods/news
   - id: recap
     type: recap
     questions:

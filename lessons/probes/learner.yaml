@@ -13,3 +13,45 @@ deaf:
     - { run: kubectl get pod deaf, until: "Running   0" }
     - { speed: 10 }
     - kubectl delete pod deaf
+complete:
+  first:
+    - { file: files/cache.yaml, replace: "port:", with: "port: 6379" }
+    - { file: files/cache.yaml, replace: "periodSeconds:", with: "periodSeconds: 2" }
+    - { file: files/cache.yaml, replace: "failureThreshold:", with: "failureThreshold: 4" }
+write:
+  wrong:
+    - do:
+        - { file: files/docs.yaml, from: solutions/docs.yaml, replace: "path: /index.html", with: "path: /healthz" }
+        - kubectl apply -f files/docs.yaml
+      meets: page
+    - do:
+        - { file: files/docs.yaml, from: solutions/docs.yaml, replace: "tcpSocket:\n              port: 80", with: "tcpSocket:\n              port: 8080" }
+        - kubectl apply -f files/docs.yaml
+      meets: socket
+    - do:
+        - { file: files/docs.yaml, from: solutions/docs.yaml, replace: "failureThreshold: 5", with: "periodSeconds: 5" }
+        - kubectl apply -f files/docs.yaml
+      meets: failures
+  also:
+    - do:
+        - file: files/docs.yaml
+          text: |
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: docs }
+            spec:
+              replicas: 2
+              selector: { matchLabels: { site: manual } }
+              template:
+                metadata: { labels: { site: manual } }
+                spec:
+                  containers:
+                    - name: server
+                      image: nginx:alpine
+                      ports: [{ name: web, containerPort: 80 }]
+                      livenessProbe: { tcpSocket: { port: web }, failureThreshold: 5, initialDelaySeconds: 3 }
+                      readinessProbe: { httpGet: { path: /index.html, port: web }, periodSeconds: 2 }
+        - kubectl apply -f files/docs.yaml
+      undo: [kubectl delete deployment docs]
+  first:
+    - { file: files/docs.yaml, from: solutions/docs.yaml }

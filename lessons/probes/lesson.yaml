@@ -1,5 +1,5 @@
 id: probes
-minutes: 14
+minutes: 20
 namespace: probes
 start: [start/apps.yaml]
 steps:
@@ -72,6 +72,83 @@ steps:
     checks:
       - { id: asked, event: Killing, about: pods/deaf }
       - { id: gone, absent: pods/deaf, after: asked }
+  - id: complete
+    type: do
+    added: 1
+    view: objects
+    about: deployments.apps/cache
+    files: [files/cache.yaml]
+    commands:
+      - { run: kubectl apply -f files/cache.yaml, shown: "" }
+    checks:
+      - id: probe
+        object: deployments.apps/cache
+        equals:
+          spec.template.spec.containers.0.readinessProbe.tcpSocket.port: 6379
+          spec.template.spec.containers.0.readinessProbe.periodSeconds: 2
+          spec.template.spec.containers.0.readinessProbe.failureThreshold: 4
+      - { id: ready, pods: app=cache, ready: 1, after: probe }
+  - id: write
+    type: do
+    added: 1
+    view: objects
+    about: deployments.apps/docs
+    files: [files/docs.yaml]
+    solution: [solutions/docs.yaml]
+    commands:
+      - { run: kubectl apply -f files/docs.yaml, shown: "" }
+    checks:
+      - id: image
+        cel: >-
+          object.spec.template.spec.containers.exists(c, c.image.matches('(^|/)nginx(:|$)'))
+        of: deployments.apps/docs
+      - id: readiness
+        cel: >-
+          object.spec.template.spec.containers.exists(c, c.?readinessProbe.?httpGet.?path.orValue('') in ['/index.html', 'index.html']
+          && (string(c.readinessProbe.httpGet.port) == '80'
+          || c.?ports.orValue([]).exists(p, p.containerPort == 80 && p.?name.orValue('') == string(c.readinessProbe.httpGet.port)))
+          && c.readinessProbe.periodSeconds == 2)
+        of: deployments.apps/docs
+      - id: liveness
+        cel: >-
+          object.spec.template.spec.containers.exists(c, c.?livenessProbe.?tcpSocket.hasValue() && (string(c.livenessProbe.tcpSocket.port) == '80'
+          || c.?ports.orValue([]).exists(p, p.containerPort == 80 && p.?name.orValue('') == string(c.livenessProbe.tcpSocket.port)))
+          && c.livenessProbe.failureThreshold == 5)
+        of: deployments.apps/docs
+      - id: ready
+        after: image
+        cel: >-
+          object.status.observedGeneration == object.metadata.generation
+          && [object.spec.replicas, object.status.replicas, object.status.updatedReplicas, object.status.readyReplicas].all(n, n == 2)
+        of: deployments.apps/docs
+    mistakes:
+      - id: other-image
+        cel: >-
+          !object.spec.template.spec.containers.exists(c, c.image.matches('(^|/)nginx(:|$)'))
+        of: deployments.apps/docs
+      - id: count
+        cel: >-
+          object.spec.replicas != 2
+        of: deployments.apps/docs
+      - id: page
+        cel: >-
+          !object.spec.template.spec.containers.exists(c, c.?readinessProbe.?httpGet.?path.orValue('') in ['/index.html', 'index.html']
+          && (string(c.readinessProbe.httpGet.port) == '80'
+          || c.?ports.orValue([]).exists(p, p.containerPort == 80 && p.?name.orValue('') == string(c.readinessProbe.httpGet.port))))
+        of: deployments.apps/docs
+      - id: socket
+        cel: >-
+          !object.spec.template.spec.containers.exists(c, c.?livenessProbe.?tcpSocket.hasValue() && (string(c.livenessProbe.tcpSocket.port) == '80'
+          || c.?ports.orValue([]).exists(p, p.containerPort == 80 && p.?name.orValue('') == string(c.livenessProbe.tcpSocket.port))))
+        of: deployments.apps/docs
+      - id: period
+        cel: >-
+          object.spec.template.spec.containers.exists(c, has(c.readinessProbe.httpGet) && c.readinessProbe.periodSeconds != 2)
+        of: deployments.apps/docs
+      - id: failures
+        cel: >-
+          object.spec.template.spec.containers.exists(c, has(c.livenessProbe.tcpSocket) && c.livenessProbe.failureThreshold != 5)
+        of: deployments.apps/docs
   - id: recap
     type: recap
     questions:

@@ -1,5 +1,5 @@
 id: rollout
-minutes: 12
+minutes: 20
 namespace: rollout
 start: [start/kubia.yaml]
 needsSuccess: true
@@ -79,6 +79,86 @@ steps:
     mistakes:
       - { id: far, object: deployments.apps/kubia, equals: { "spec.template.spec.containers.0.image": "luksa/kubia:v1" } }
     covers: [release-rollback-image, rollout-release]
+  - id: complete
+    type: do
+    added: 1
+    view: objects
+    about: deployments.apps/shop
+    files: [files/shop.yaml]
+    commands:
+      - { run: kubectl apply -f files/shop.yaml, shown: "" }
+    checks:
+      - id: surge
+        cel: >-
+          [string(object.spec.strategy.rollingUpdate.maxSurge)].all(v,
+          (v.endsWith('%') ? (int(v.replace('%', '')) * 4 + 99) / 100 : int(v)) == 2)
+        of: deployments.apps/shop
+      - id: available
+        cel: >-
+          [string(object.spec.strategy.rollingUpdate.maxUnavailable)].all(v,
+          (v.endsWith('%') ? (int(v.replace('%', '')) * 4) / 100 : int(v)) == 0)
+        of: deployments.apps/shop
+    mistakes:
+      - id: total
+        cel: >-
+          [string(object.spec.strategy.rollingUpdate.maxSurge)].all(v,
+          (v.endsWith('%') ? (int(v.replace('%', '')) * 4 + 99) / 100 : int(v)) != 2)
+        of: deployments.apps/shop
+      - id: missing
+        cel: >-
+          [string(object.spec.strategy.rollingUpdate.maxUnavailable)].all(v,
+          (v.endsWith('%') ? (int(v.replace('%', '')) * 4) / 100 : int(v)) != 0)
+        of: deployments.apps/shop
+  - id: write
+    type: do
+    added: 1
+    view: objects
+    about: deployments.apps/tickets
+    files: [files/tickets.yaml]
+    solution: [solutions/tickets.yaml]
+    commands:
+      - { run: kubectl apply -f files/tickets.yaml, shown: "" }
+    checks:
+      - id: image
+        cel: >-
+          object.spec.template.spec.containers.exists(c, c.image.matches('(^|/)luksa/kubia:v2(:|$)'))
+        of: deployments.apps/tickets
+      - id: ready
+        after: image
+        cel: >-
+          object.status.observedGeneration == object.metadata.generation
+          && [object.spec.replicas, object.status.replicas, object.status.updatedReplicas, object.status.readyReplicas].all(n, n == 3)
+        of: deployments.apps/tickets
+      - id: surge
+        cel: >-
+          [string(object.spec.strategy.rollingUpdate.maxSurge)].all(v,
+          (v.endsWith('%') ? (int(v.replace('%', '')) * 3 + 99) / 100 : int(v)) == 0)
+        of: deployments.apps/tickets
+      - id: available
+        cel: >-
+          [string(object.spec.strategy.rollingUpdate.maxUnavailable)].all(v,
+          (v.endsWith('%') ? (int(v.replace('%', '')) * 3) / 100 : int(v)) <= 1)
+        of: deployments.apps/tickets
+    mistakes:
+      - id: other-image
+        cel: >-
+          !object.spec.template.spec.containers.exists(c, c.image.matches('(^|/)luksa/kubia:v2(:|$)'))
+        of: deployments.apps/tickets
+      - id: count
+        cel: >-
+          object.spec.replicas != 3
+        of: deployments.apps/tickets
+      - id: extra
+        cel: >-
+          [string(object.spec.strategy.rollingUpdate.maxSurge)].all(v,
+          (v.endsWith('%') ? (int(v.replace('%', '')) * 3 + 99) / 100 : int(v)) > 0)
+        of: deployments.apps/tickets
+      - id: missing
+        cel: >-
+          [string(object.spec.strategy.rollingUpdate.maxUnavailable)].all(v,
+          (v.endsWith('%') ? (int(v.replace('%', '')) * 3) / 100 : int(v)) > 1)
+        of: deployments.apps/tickets
+      - { id: recreate, object: deployments.apps/tickets, equals: { spec.strategy.type: Recreate } }
   - id: recap
     type: recap
     questions:

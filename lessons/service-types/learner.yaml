@@ -10,3 +10,41 @@ load-balancer:
 external-name:
   wrong:
     - { do: ["kubectl exec client -- curl -sS -m 1 http://front"], meets: type }
+complete:
+  first:
+    - { file: files/inner.yaml, replace: "app:", with: "app: web" }
+    - { file: files/inner.yaml, replace: "- port:", with: "- port: 3000" }
+    - { file: files/inner.yaml, replace: "targetPort:", with: "targetPort: 8080" }
+write:
+  wrong:
+    - do:
+        - kubectl apply -f files/menu.yaml
+        - { file: files/kiosk.yaml, from: solutions/kiosk.yaml, replace: "      nodePort: 30071\n", with: "" }
+        - kubectl apply -f files/kiosk.yaml
+      meets: node-port
+    - do:
+        - { file: files/kiosk.yaml, from: solutions/kiosk.yaml, replace: "app: menu", with: "app: kiosk" }
+        - kubectl apply -f files/kiosk.yaml
+      meets: selector
+    - do:
+        - { file: files/kiosk.yaml, from: solutions/kiosk.yaml, replace: "      targetPort: 5678\n", with: "" }
+        - kubectl apply -f files/kiosk.yaml
+      meets: target
+  also:
+    - do:
+        - kubectl apply -f files/menu.yaml
+        - file: files/kiosk.yaml
+          text: |
+            apiVersion: v1
+            kind: Service
+            metadata: { name: kiosk, labels: { team: store } }
+            spec:
+              type: NodePort
+              selector: { app: menu }
+              ports:
+                - { name: outside, port: 5678, nodePort: 30071 }
+                - { name: inside, port: 80, targetPort: http }
+        - kubectl apply -f files/kiosk.yaml
+      undo: [kubectl delete service kiosk, kubectl delete deployment menu --cascade=foreground]
+  first:
+    - { file: files/kiosk.yaml, from: solutions/kiosk.yaml }

@@ -1,5 +1,5 @@
 id: service-types
-minutes: 10
+minutes: 18
 namespace: service-types
 start: [start/web.yaml]
 steps:
@@ -75,6 +75,64 @@ steps:
       - { id: program, options: [service, pod, node], right: pod }
     picture: pictures/ports.svg
     covers: [nginx-deployment-line]
+  - id: complete
+    type: do
+    added: 1
+    view: objects
+    about: services/inner
+    files: [files/inner.yaml]
+    commands:
+      - { run: kubectl apply -f files/inner.yaml, shown: "" }
+    checks:
+      - { id: found, endpoints: inner, ready: 1 }
+      - { id: answers, http: "http://inner:3000", from: run=client, after: found }
+    mistakes:
+      - id: selector
+        cel: >-
+          object.spec.?selector.orValue({}) != {'app': 'web'}
+        of: services/inner
+      - id: port
+        cel: >-
+          !object.spec.ports.exists(p, p.port == 3000)
+        of: services/inner
+      - id: target
+        cel: >-
+          !object.spec.ports.exists(p, string(p.targetPort) in ['8080'])
+        of: services/inner
+  - id: write
+    type: do
+    added: 1
+    view: objects
+    about: services/kiosk
+    files: [files/kiosk.yaml]
+    solution: [solutions/kiosk.yaml]
+    commands:
+      - { run: kubectl apply -f files/menu.yaml, hasButton: true }
+      - { run: kubectl apply -f files/kiosk.yaml, shown: "" }
+    objects:
+      - { id: entry, object: nodes/node-1 }
+    checks:
+      - { id: app, pods: app=menu, ready: 1 }
+      - { id: type, object: services/kiosk, equals: { spec.type: NodePort } }
+      - { id: inside, http: "http://kiosk", from: run=client, contains: This is the menu, after: type }
+      - { id: outside, http: "http://{{entry.status.addresses.0.address}}:30071", from: run=client, contains: This is the menu, after: inside }
+    mistakes:
+      - id: selector
+        cel: >-
+          object.spec.?selector.orValue({}) != {'app': 'menu'}
+        of: services/kiosk
+      - id: port
+        cel: >-
+          !object.spec.ports.exists(p, p.port == 80)
+        of: services/kiosk
+      - id: target
+        cel: >-
+          !object.spec.ports.exists(p, string(p.targetPort) in ['5678', 'http'])
+        of: services/kiosk
+      - id: node-port
+        cel: >-
+          object.spec.ports.all(p, p.nodePort != 30071)
+        of: services/kiosk
   - id: recap
     type: recap
     questions:

@@ -1,0 +1,11 @@
+apiVersion: v1
+kind: Service
+metadata:
+  name: inner
+spec:
+  type: ClusterIP
+  selector:
+    app:
+  ports:
+    - port:
+      targetPort:
