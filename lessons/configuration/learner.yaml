@@ -20,7 +20,7 @@ missing:
     - kubectl apply -f files/report.yaml
 complete:
   first:
-    - { file: files/mail.yaml, replace: "name:\n                  key:", with: "name: mail-login\n                  key: password" }
+    - { file: files/mail.yaml, replace: "name: ___\n                  key: ___", with: "name: mail-login\n                  key: password" }
 write:
   wrong:
     - do:

@@ -16,9 +16,9 @@ clash:
     - kubectl set image pod/clash second=luksa/kubia
 complete:
   first:
-    - { file: files/cache.yaml, replace: "image:", with: "image: redis" }
-    - { file: files/cache.yaml, replace: "        - name:", with: "        - name: scratch" }
-    - { file: files/cache.yaml, replace: "mountPath:", with: "mountPath: /data" }
+    - { file: files/cache.yaml, replace: "image: ___", with: "image: redis" }
+    - { file: files/cache.yaml, replace: "        - name: ___", with: "        - name: scratch" }
+    - { file: files/cache.yaml, replace: "mountPath: ___", with: "mountPath: /data" }
 write:
   wrong:
     - do:

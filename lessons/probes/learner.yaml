@@ -15,9 +15,9 @@ deaf:
     - kubectl delete pod deaf
 complete:
   first:
-    - { file: files/cache.yaml, replace: "port:", with: "port: 6379" }
-    - { file: files/cache.yaml, replace: "periodSeconds:", with: "periodSeconds: 2" }
-    - { file: files/cache.yaml, replace: "failureThreshold:", with: "failureThreshold: 4" }
+    - { file: files/cache.yaml, replace: "port: ___", with: "port: 6379" }
+    - { file: files/cache.yaml, replace: "periodSeconds: ___", with: "periodSeconds: 2" }
+    - { file: files/cache.yaml, replace: "failureThreshold: ___", with: "failureThreshold: 4" }
 write:
   wrong:
     - do:

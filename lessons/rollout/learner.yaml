@@ -10,8 +10,8 @@ back:
     - { do: [kubectl scale deployment/kubia --replicas=2], meets: image, undo: [kubectl scale deployment/kubia --replicas=3] }
 complete:
   first:
-    - { file: files/shop.yaml, replace: "maxSurge:", with: "maxSurge: 2" }
-    - { file: files/shop.yaml, replace: "maxUnavailable:", with: "maxUnavailable: 0" }
+    - { file: files/shop.yaml, replace: "maxSurge: ___", with: "maxSurge: 2" }
+    - { file: files/shop.yaml, replace: "maxUnavailable: ___", with: "maxUnavailable: 0" }
 write:
   wrong:
     - do:

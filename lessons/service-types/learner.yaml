@@ -12,9 +12,9 @@ external-name:
     - { do: ["kubectl exec client -- curl -sS -m 1 http://front"], meets: type }
 complete:
   first:
-    - { file: files/inner.yaml, replace: "app:", with: "app: web" }
-    - { file: files/inner.yaml, replace: "- port:", with: "- port: 3000" }
-    - { file: files/inner.yaml, replace: "targetPort:", with: "targetPort: 8080" }
+    - { file: files/inner.yaml, replace: "app: ___", with: "app: web" }
+    - { file: files/inner.yaml, replace: "- port: ___", with: "- port: 3000" }
+    - { file: files/inner.yaml, replace: "targetPort: ___", with: "targetPort: 8080" }
 write:
   wrong:
     - do:

@@ -38,5 +38,5 @@ spec:
             - name: PASSWORD
               valueFrom:
                 secretKeyRef:
-                  name:
-                  key:
+                  name: ___
+                  key: ___

@@ -8,7 +8,7 @@ spec:
       emptyDir: {}
   containers:
     - name: cache
-      image:
+      image: ___
       volumeMounts:
-        - name:
-          mountPath:
+        - name: ___
+          mountPath: ___

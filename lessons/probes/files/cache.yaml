@@ -17,6 +17,6 @@ spec:
           image: redis
           readinessProbe:
             tcpSocket:
-              port:
-            periodSeconds:
-            failureThreshold:
+              port: ___
+            periodSeconds: ___
+            failureThreshold: ___

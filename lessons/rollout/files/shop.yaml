@@ -7,8 +7,8 @@ spec:
   strategy:
     type: RollingUpdate
     rollingUpdate:
-      maxSurge:
-      maxUnavailable:
+      maxSurge: ___
+      maxUnavailable: ___
   selector:
     matchLabels:
       app: shop

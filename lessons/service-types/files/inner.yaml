@@ -5,7 +5,7 @@ metadata:
 spec:
   type: ClusterIP
   selector:
-    app:
+    app: ___
   ports:
-    - port:
-      targetPort:
+    - port: ___
+      targetPort: ___
