@@ -44,9 +44,10 @@ describe('a manifest without mistakes', () => {
   });
   it('has no problems in the sample workspace', () =>
     expect(problemsIn(manifestsBelow('media/sample-workspace'))).toEqual([]));
-  it('has no problems in the lessons, except where the learner has to find one', () =>
-    expect(problemsIn(manifestsBelow('lessons'))).toEqual([
+  it('has no problems in the lessons, except where the learner has to find one or fill a gap', () =>
+    expect(problemsIn(manifestsBelow('lessons')).filter((problem) => !problem.includes('"___"'))).toEqual([
       'ingress/files/api.yaml: The Service "api" has no port "5678". Did you mean "80"?',
+      'manifest/files/hello.yaml: ports must be an object (ContainerPort), not the string "con"',
       'manifest/files/notes.yaml: YAML does not allow tabs at the start of a line. Use spaces.',
       'manifest/files/typo.yaml: DeploymentSpec has no field "replica". Did you mean "replicas"?',
       'manifest/files/web.yaml: apiVersion needs a value',
