@@ -27,3 +27,54 @@ calm:
     - kubectl patch clock cluster --type=merge --patch-file=files/fast.yaml
     - { passed: removed }
     - kubectl patch clock cluster --type=merge --patch-file=files/normal.yaml
+complete:
+  wrong:
+    - do:
+        - { file: files/search.yaml, from: solutions/search.yaml, replace: "Utilization: 70", with: "Utilization: 50" }
+        - kubectl apply -f files/search.yaml
+      meets: numbers
+  first:
+    - { file: files/search.yaml, from: solutions/search.yaml }
+write:
+  also:
+    - do:
+        - file: files/cart.yaml
+          text: |
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: cart }
+            spec:
+              replicas: 2
+              selector: { matchLabels: { tier: basket } }
+              template:
+                metadata: { labels: { tier: basket } }
+                spec:
+                  containers: [{ name: server, image: "nginx:1.27", resources: { limits: { cpu: 0.2 } } }]
+            ---
+            apiVersion: autoscaling/v1
+            kind: HorizontalPodAutoscaler
+            metadata: { name: cart }
+            spec:
+              scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: cart }
+              minReplicas: 2
+              maxReplicas: 5
+              targetCPUUtilizationPercentage: 60
+        - kubectl apply -f files/cart.yaml
+        - { speed: 20 }
+      undo: [kubectl delete -f files/cart.yaml]
+  wrong:
+    - do:
+        - { file: files/cart.yaml, from: solutions/cart.yaml, replace: "cpu: 100m", with: "memory: 64Mi" }
+        - kubectl apply -f files/cart.yaml
+      meets: request
+    - do:
+        - { file: files/cart.yaml, from: solutions/cart.yaml, replace: "name: cart\n  min", with: "name: carts\n  min" }
+        - kubectl apply -f files/cart.yaml
+      meets: target
+    - do:
+        - { file: files/cart.yaml, from: solutions/cart.yaml, replace: "name: cpu", with: "name: memory" }
+        - kubectl apply -f files/cart.yaml
+      meets: metric
+  more: [{ speed: 20 }]
+  first:
+    - { file: files/cart.yaml, from: solutions/cart.yaml }

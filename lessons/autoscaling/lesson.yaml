@@ -1,5 +1,5 @@
 id: autoscaling
-minutes: 12
+minutes: 20
 namespace: autoscaling
 usesWholeCluster: true
 start: [start/shop.yaml]
@@ -63,8 +63,8 @@ steps:
     type: observe
     commands:
       - { run: kubectl delete pod load, shown: "" }
-      - { run: kubectl patch clock cluster --type=merge --patch-file=files/fast.yaml, hasButton: true }
-      - { run: kubectl patch clock cluster --type=merge --patch-file=files/normal.yaml, hasButton: true }
+      - kubectl patch clock cluster --type=merge --patch-file=files/fast.yaml
+      - kubectl patch clock cluster --type=merge --patch-file=files/normal.yaml
     options: [once, five]
     right: five
     checks:
@@ -73,6 +73,56 @@ steps:
       - { id: speed, object: clocks.lab.drydock.dev/cluster, equals: { spec.speed: 1 }, after: removed }
     keeps:
       - { id: kept, object: horizontalpodautoscalers.autoscaling/shop }
+  - id: complete
+    type: do
+    added: 1
+    view: objects
+    about: horizontalpodautoscalers.autoscaling/search
+    files: [files/search.yaml]
+    solution: [solutions/search.yaml]
+    commands:
+      - { run: kubectl apply -f files/search.yaml, shown: "" }
+    checks:
+      - { id: target, object: horizontalpodautoscalers.autoscaling/search, equals: { spec.scaleTargetRef.name: search } }
+      - id: numbers
+        after: target
+        object: horizontalpodautoscalers.autoscaling/search
+        equals: { spec.maxReplicas: 4, spec.metrics.0.resource.target.averageUtilization: 70 }
+  - id: write
+    type: do
+    added: 1
+    view: objects
+    about: horizontalpodautoscalers.autoscaling/cart
+    files: [files/cart.yaml]
+    solution: [solutions/cart.yaml]
+    commands:
+      - { run: kubectl apply -f files/cart.yaml, shown: "" }
+    checks:
+      - { id: app, cel: "object.spec.template.spec.containers.exists(c, c.image.endsWith('nginx:1.27'))", of: deployments.apps/cart }
+      - id: range
+        object: &cart horizontalpodautoscalers.autoscaling/cart
+        equals: { spec.minReplicas: 2, spec.maxReplicas: 5 }
+      - id: share
+        after: range
+        cel: &share object.spec.metrics.exists(m, m.resource.name == 'cpu' && m.resource.target.averageUtilization == 60)
+        of: *cart
+      - { id: active, after: share, condition: ScalingActive, of: *cart }
+    keeps:
+      - id: request
+        after: app
+        # A limit without a request is also the request.
+        cel: object.spec.template.spec.containers.all(c, has(c.resources.requests.cpu) || has(c.resources.limits.cpu))
+        of: deployments.apps/cart
+      - id: target
+        after: range
+        object: *cart
+        equals: { spec.scaleTargetRef.apiVersion: apps/v1, spec.scaleTargetRef.kind: Deployment, spec.scaleTargetRef.name: cart }
+      - { id: metric, after: range, cel: *share, of: *cart }
+    mistakes:
+      - { id: image, cel: "!object.spec.template.spec.containers.exists(c, c.image.endsWith('nginx:1.27'))", of: deployments.apps/cart }
+      - id: large
+        cel: object.spec.template.spec.containers.exists(c, quantity(c.resources.requests.cpu).compareTo(quantity('4')) >= 0)
+        of: deployments.apps/cart
   - id: recap
     type: recap
     questions:

@@ -1,5 +1,5 @@
 id: daemonset
-minutes: 7
+minutes: 13
 namespace: daemonset
 # The node that it adds must be gone before another lesson begins.
 usesWholeCluster: true
@@ -56,6 +56,35 @@ steps:
       - { id: back, pods: app=agent, node: node-8, ready: 1 }
     keeps:
       - { id: tainted, object: nodes/node-8, has: [spec.taints] }
+  - id: write
+    type: do
+    added: 1
+    view: apps
+    files: [files/cache.yaml]
+    solution: [solutions/cache.yaml]
+    commands:
+      - { run: kubectl apply -f files/cache.yaml, shown: "" }
+    checks:
+      - { id: made, cel: "object.spec.template.spec.containers.exists(c, c.image.contains('redis:7'))", of: daemonsets.apps/cache }
+      - id: tolerates
+        after: made
+        cel: &tolerates >-
+          object.spec.template.spec.tolerations.exists(t, t.?key.orValue('') in ['', 'batch']
+          && t.?value.orValue('') == '' && t.?effect.orValue('') in ['', 'NoExecute'])
+        of: daemonsets.apps/cache
+      - id: ready
+        after: made
+        cel: >-
+          object.status.observedGeneration == object.metadata.generation
+          && object.status.updatedNumberScheduled == object.status.desiredNumberScheduled
+          && object.status.numberReady >= others.filter(node, !has(node.spec.taints)).size()
+        of: daemonsets.apps/cache
+        with: nodes
+    keeps:
+      - { id: taint, after: made, cel: *tolerates, of: daemonsets.apps/cache }
+    mistakes:
+      - { id: kind, object: deployments.apps/cache }
+      - { id: image, cel: "!object.spec.template.spec.containers.exists(c, c.image.contains('redis:7'))", of: daemonsets.apps/cache }
   - id: recap
     type: recap
     questions:

@@ -35,3 +35,58 @@ cron:
     - { passed: four }
     - kubectl get jobs
     - kubectl patch clock cluster --type=merge --patch-file=files/normal.yaml
+complete:
+  wrong:
+    - do:
+        - { file: files/tidy.yaml, from: solutions/tidy.yaml, replace: "15 4", with: "4 15" }
+        - kubectl apply -f files/tidy.yaml
+      meets: time
+  first:
+    - { file: files/tidy.yaml, from: solutions/tidy.yaml }
+write:
+  also:
+    - do:
+        - file: files/mail.yaml
+          text: |
+            apiVersion: batch/v1
+            kind: CronJob
+            metadata: { name: digest }
+            spec:
+              schedule: 30 09 * * *
+              jobTemplate:
+                spec:
+                  template:
+                    spec:
+                      restartPolicy: OnFailure
+                      containers: [{ name: send, image: "busybox:1.36", args: [sh, -c, echo "sent"] }]
+            ---
+            apiVersion: batch/v1
+            kind: Job
+            metadata: { name: mail }
+            spec:
+              completions: 3
+              parallelism: 3
+              template:
+                spec:
+                  restartPolicy: OnFailure
+                  containers: [{ name: send, image: "busybox:1.36", command: [echo], args: [sent] }]
+        - kubectl apply -f files/mail.yaml
+      undo: [kubectl delete -f files/mail.yaml]
+  wrong:
+    - do:
+        - { file: files/mail.yaml, from: solutions/mail.yaml, replace: "completions: 3", with: "backoffLimit: 3" }
+        - kubectl apply -f files/mail.yaml
+      meets: count
+      undo: [kubectl delete job mail]
+    - do:
+        - { file: files/mail.yaml, from: solutions/mail.yaml, replace: "echo, sent", with: "echo sent" }
+        - kubectl apply -f files/mail.yaml
+      meets: command
+      undo: [kubectl delete job mail]
+    - do:
+        - { file: files/mail.yaml, from: solutions/mail.yaml, replace: "  timeZone: Asia/Seoul\n", with: "" }
+        - kubectl apply -f files/mail.yaml
+      meets: time
+  more: [{ speed: 20 }, kubectl create job trial --from=cronjob/digest]
+  first:
+    - { file: files/mail.yaml, from: solutions/mail.yaml }

@@ -1,5 +1,5 @@
 id: jobs
-minutes: 11
+minutes: 20
 namespace: jobs
 # The lesson changes the speed of the clock.
 usesWholeCluster: true
@@ -68,9 +68,9 @@ steps:
     hasNoRiddle: true
     commands:
       - kubectl create cronjob tick --image=busybox --schedule="*/1 * * * *" -- date
-      - { run: kubectl patch clock cluster --type=merge --patch-file=files/fast.yaml, shown: kubectl ___ clock cluster --type=merge --patch-file=files/fast.yaml }
+      - { run: kubectl patch clock cluster --type=merge --patch-file=files/fast.yaml, hasButton: true }
       - { run: kubectl get jobs, shown: "" }
-      - { run: kubectl patch clock cluster --type=merge --patch-file=files/normal.yaml, shown: kubectl ___ clock cluster --type=merge --patch-file=files/normal.yaml }
+      - { run: kubectl patch clock cluster --type=merge --patch-file=files/normal.yaml, hasButton: true }
     options: [all, last, three]
     right: three
     checks:
@@ -78,6 +78,58 @@ steps:
       - { id: four, event: SuccessfulDelete, about: cronjobs/tick }
       - { id: speed, object: clocks.lab.drydock.dev/cluster, equals: { spec.speed: 1 }, after: four }
     covers: [set-times]
+  - id: complete
+    type: do
+    added: 1
+    view: objects
+    about: cronjobs.batch/tidy
+    files: [files/tidy.yaml]
+    solution: [solutions/tidy.yaml]
+    commands:
+      - { run: kubectl apply -f files/tidy.yaml, shown: "" }
+    checks:
+      - { id: made, object: cronjobs.batch/tidy }
+      - id: daily
+        after: made
+        cel: &daily object.spec.schedule.matches('^ *15 +0?4( +([*?]|[*]/1)){2} +([*?]|[*]/1|0-6) *$')
+        of: cronjobs.batch/tidy
+    keeps:
+      - { id: time, after: made, cel: *daily, of: cronjobs.batch/tidy }
+  - id: write
+    type: do
+    added: 1
+    view: objects
+    about: jobs.batch/mail
+    files: [files/mail.yaml]
+    solution: [solutions/mail.yaml]
+    commands:
+      - { run: kubectl apply -f files/mail.yaml, shown: "" }
+    checks:
+      - { id: three, cel: "object.status.succeeded == 3 && has(object.status.completionTime)", of: jobs.batch/mail }
+      - { id: sent, after: three, logs: job-name=mail, contains: sent }
+      - { id: made, object: cronjobs.batch/digest }
+      - id: evening
+        after: made
+        cel: &evening >-
+          object.spec.?timeZone.orValue('UTC') in ['UTC', 'Etc/UTC']
+          ? object.spec.schedule.matches('^ *30 +0?9( +([*?]|[*]/1)){2} +([*?]|[*]/1|0-6) *$')
+          : object.spec.timeZone == 'Asia/Seoul' && object.spec.schedule.matches('^ *30 +18( +([*?]|[*]/1)){2} +([*?]|[*]/1|0-6) *$')
+        of: cronjobs.batch/digest
+    keeps:
+      - { id: time, after: made, cel: *evening, of: cronjobs.batch/digest }
+      - id: work
+        after: made
+        cel: >-
+          object.spec.jobTemplate.spec.template.spec.containers.exists(c, c.image.matches('(^|/)busybox(:|$)')
+          && [c.?command.orValue([]) + c.?args.orValue([])].all(words, !words[0].contains(' ') && words.join(' ').matches('echo .*sent')))
+        of: cronjobs.batch/digest
+    mistakes:
+      - { id: count, cel: "object.spec.?completions.orValue(object.spec.parallelism) != 3", of: jobs.batch/mail }
+      - id: command
+        cel: >-
+          !object.spec.template.spec.containers.exists(c, c.image.matches('(^|/)busybox(:|$)')
+          && [c.?command.orValue([]) + c.?args.orValue([])].all(words, !words[0].contains(' ') && words.join(' ').matches('echo .*sent')))
+        of: jobs.batch/mail
   - id: recap
     type: recap
     questions:

@@ -36,3 +36,42 @@ names:
                 - protocol: UDP
                   port: 53
   sees: [Dropped by way-out]
+write:
+  also:
+    - do:
+        - file: files/vault.yaml
+          text: |
+            apiVersion: networking.k8s.io/v1
+            kind: NetworkPolicy
+            metadata: { name: vault, namespace: street }
+            spec:
+              podSelector: { matchExpressions: [{ key: app, operator: In, values: [vault] }] }
+              ingress:
+                - ports: [{ port: http, protocol: TCP }]
+                  from:
+                    - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: street } }
+                      podSelector: { matchExpressions: [{ key: role, operator: In, values: [teller] }] }
+        - kubectl apply -f files/vault.yaml
+        - kubectl apply -f files/bank.yaml
+      undo: [kubectl delete -f files/vault.yaml, kubectl delete pod teller -n street]
+  wrong:
+    - do:
+        - kubectl apply -f files/bank.yaml
+        - { file: files/vault.yaml, from: solutions/vault.yaml, replace: "  namespace: street\n", with: "" }
+        - kubectl apply -f files/vault.yaml
+      meets: elsewhere
+      undo: [kubectl delete networkpolicy vault -n bakery]
+    - do:
+        - { file: files/vault.yaml, from: solutions/vault.yaml, replace: "app: vault", with: "role: teller" }
+        - kubectl apply -f files/vault.yaml
+      meets: target
+    - do:
+        - { file: files/vault.yaml, from: solutions/vault.yaml, replace: "- podSelector:", with: "- namespaceSelector: {}\n        - podSelector:" }
+        - kubectl apply -f files/vault.yaml
+      meets: callers
+    - do:
+        - { file: files/vault.yaml, from: solutions/vault.yaml, replace: "      ports:\n        - port: 80\n", with: "" }
+        - kubectl apply -f files/vault.yaml
+      meets: port
+  first:
+    - { file: files/vault.yaml, from: solutions/vault.yaml }

@@ -1,5 +1,5 @@
 id: network-policy
-minutes: 13
+minutes: 20
 namespace: bakery
 resources:
   - namespaces/street
@@ -71,6 +71,63 @@ steps:
         namespace: street
         equals: { spec.podSelector.matchLabels.role: customer, spec.policyTypes.0: Egress }
         has: [spec.egress.0.to]
+  - id: write
+    type: do
+    added: 1
+    view: apps
+    files: [files/vault.yaml]
+    solution: [solutions/vault.yaml]
+    commands:
+      - { run: kubectl apply -f files/bank.yaml, hasButton: true }
+      - { run: kubectl apply -f files/vault.yaml, shown: "" }
+    checks:
+      - { id: bank, object: pods/teller, namespace: street }
+      - { id: policy, object: &policy networkpolicies.networking.k8s.io/vault, namespace: street, after: bank }
+      - { id: allowed, http: "http://vault", from: role=teller, namespace: street, contains: nginx, after: policy }
+      - id: blocked
+        after: policy
+        exec: curl -s --connect-timeout 2 http://vault; test $? = 28 && echo blocked
+        from: role=stranger
+        namespace: street
+        contains: blocked
+    keeps:
+      - id: target
+        after: policy
+        cel: >-
+          others.filter(p, object.spec.podSelector.?matchLabels.orValue({}).all(key, p.metadata.?labels[?key].orValue('') == object.spec.podSelector.matchLabels[key])
+          && object.spec.podSelector.?matchExpressions.orValue([]).all(e,
+          (e.operator in ['In', 'Exists']) == (e.key in p.metadata.?labels.orValue({}) && (!has(e.values) || p.metadata.labels[e.key] in e.values))))
+          .map(p, p.metadata.name) == ['vault']
+        of: *policy
+        with: pods
+        namespace: street
+      - { id: rule, after: target, cel: "'Ingress' in object.spec.policyTypes && size(object.spec.ingress) > 0", of: *policy, namespace: street }
+      - id: callers
+        after: rule
+        cel: >-
+          object.spec.ingress.all(r, r.from.all(f, has(f.podSelector) && others.filter(p,
+          f.podSelector.?matchLabels.orValue({}).all(key, p.metadata.?labels[?key].orValue('') == f.podSelector.matchLabels[key])
+          && f.podSelector.?matchExpressions.orValue([]).all(e,
+          (e.operator in ['In', 'Exists']) == (e.key in p.metadata.?labels.orValue({}) && (!has(e.values) || p.metadata.labels[e.key] in e.values))))
+          .map(p, p.metadata.name) == ['teller']))
+        of: *policy
+        with: pods
+        namespace: street
+      - id: origin
+        after: callers
+        cel: >-
+          object.spec.ingress.all(r, r.from.all(f, !has(f.namespaceSelector)
+          || f.namespaceSelector.matchLabels == {'kubernetes.io/metadata.name': 'street'}
+          || f.namespaceSelector.matchExpressions.exists(e, e.operator == 'In' && e.values == ['street'])))
+        of: *policy
+        namespace: street
+      - id: port
+        after: origin
+        cel: object.spec.ingress.all(r, r.ports.all(p, string(p.port) in ['80', 'http'] && p.protocol == 'TCP' && p.?endPort.orValue(80) == 80))
+        of: *policy
+        namespace: street
+    mistakes:
+      - { id: elsewhere, object: *policy }
   - id: recap
     type: recap
     questions:

@@ -22,3 +22,54 @@ least:
     - do: ["kubectl create rolebinding all --clusterrole=admin --group=system:serviceaccounts -n rbac-shop"]
       meets: secrets
       undo: [kubectl delete rolebinding all -n rbac-shop]
+complete:
+  wrong:
+    - do:
+        - { file: files/audit-bot.yaml, from: solutions/audit-bot.yaml, replace: "[batch]", with: "[batch/v1]" }
+        - kubectl apply -f files/audit-bot.yaml
+      meets: group
+  first:
+    - { file: files/audit-bot.yaml, from: solutions/audit-bot.yaml }
+write:
+  also:
+    - do:
+        - file: files/deploy-bot.yaml
+          text: |
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: Role
+            metadata: { name: deploy-bot, namespace: rbac }
+            rules:
+              - { apiGroups: [apps], resources: [deployments], verbs: [patch] }
+              - { apiGroups: [apps], resources: [deployments], verbs: [get] }
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: RoleBinding
+            metadata: { name: deploy-bot }
+            roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: deploy-bot }
+            subjects: [{ kind: User, name: "system:serviceaccount:rbac:deploy-bot" }]
+            ---
+            apiVersion: v1
+            kind: ServiceAccount
+            metadata: { name: deploy-bot }
+        - kubectl apply -f files/deploy-bot.yaml
+      undo: [kubectl delete -f files/deploy-bot.yaml]
+  wrong:
+    - do:
+        - { file: files/deploy-bot.yaml, from: solutions/deploy-bot.yaml, replace: "  kind: Role\n", with: "  kind: ClusterRole\n" }
+        - kubectl apply -f files/deploy-bot.yaml
+      meets: reference
+      undo: [kubectl delete rolebinding deploy-bot]
+    - do:
+        - { file: files/deploy-bot.yaml, from: solutions/deploy-bot.yaml, replace: "namespace: rbac", with: "namespace: default" }
+        - kubectl apply -f files/deploy-bot.yaml
+      meets: subject
+    - do:
+        - { file: files/deploy-bot.yaml, from: solutions/deploy-bot.yaml, replace: "[apps]", with: "[apps/v1]" }
+        - kubectl apply -f files/deploy-bot.yaml
+      meets: group
+    - do:
+        - { file: files/deploy-bot.yaml, from: solutions/deploy-bot.yaml, replace: "get, patch", with: "get, patch, delete" }
+        - kubectl apply -f files/deploy-bot.yaml
+      meets: verbs
+  first:
+    - { file: files/deploy-bot.yaml, from: solutions/deploy-bot.yaml }

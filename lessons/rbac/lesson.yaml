@@ -1,5 +1,5 @@
 id: rbac
-minutes: 15
+minutes: 20
 namespace: rbac
 start: [start/robot.yaml]
 resources: [namespaces/rbac-shop, clusterrolebindings.rbac.authorization.k8s.io/robot-views]
@@ -79,6 +79,54 @@ steps:
       - { id: shop, access: list pods, user: "system:serviceaccount:rbac:{{name}}", namespace: rbac-shop, after: system }
     keeps:
       - { id: secrets, access: get secrets, user: "system:serviceaccount:rbac:{{name}}", namespace: rbac-shop, allowed: false }
+  - id: complete
+    type: do
+    added: 1
+    view: objects
+    about: rolebindings.rbac.authorization.k8s.io/audit-bot
+    files: [files/audit-bot.yaml]
+    solution: [solutions/audit-bot.yaml]
+    commands:
+      - { run: kubectl apply -f files/audit-bot.yaml, shown: "" }
+    checks:
+      - { id: pods, access: list pods, user: &audit-bot "system:serviceaccount:rbac:audit-bot" }
+      - { id: jobs, access: list jobs.batch, user: *audit-bot }
+    keeps:
+      - { id: reads, access: delete jobs.batch, user: *audit-bot, allowed: false }
+    mistakes:
+      - { id: group, cel: "!object.rules.exists(r, 'batch' in r.apiGroups)", of: roles.rbac.authorization.k8s.io/audit-bot }
+      - { id: subject, cel: "!object.subjects.exists(s, s.name == 'audit-bot')", of: rolebindings.rbac.authorization.k8s.io/audit-bot }
+  - id: write
+    type: do
+    added: 1
+    view: objects
+    about: rolebindings.rbac.authorization.k8s.io/deploy-bot
+    files: [files/deploy-bot.yaml]
+    solution: [solutions/deploy-bot.yaml]
+    commands:
+      - { run: kubectl apply -f files/deploy-bot.yaml, shown: "" }
+    checks:
+      - { id: account, object: serviceaccounts/deploy-bot }
+      - { id: role, object: &role roles.rbac.authorization.k8s.io/deploy-bot }
+      - { id: get, after: role, access: get deployments.apps, user: &deploy-bot "system:serviceaccount:rbac:deploy-bot" }
+      - { id: patch, after: role, access: patch deployments.apps, user: *deploy-bot }
+    keeps:
+      - { id: group, after: role, cel: "object.rules.all(r, 'apps' in r.apiGroups)", of: *role }
+      - { id: resource, after: group, cel: "object.rules.all(r, r.resources == ['deployments'])", of: *role }
+      - id: verbs
+        after: resource
+        cel: object.rules.all(r, r.verbs.all(v, v in ['get', 'patch'])) && ['get', 'patch'].all(v, object.rules.exists(r, v in r.verbs))
+        of: *role
+      - id: subject
+        after: verbs
+        cel: >-
+          objects.exists(b, b.subjects.exists(s, s.kind == 'User' && s.name == 'system:serviceaccount:rbac:deploy-bot'
+          || s.kind == 'ServiceAccount' && s.name == 'deploy-bot' && s[?'namespace'].orValue('rbac') == 'rbac'))
+        of: rolebindings.rbac.authorization.k8s.io
+      - { id: more, after: verbs, access: list pods, user: *deploy-bot, allowed: false }
+      - { id: here, access: get deployments.apps, user: *deploy-bot, namespace: rbac-shop, allowed: false }
+    mistakes:
+      - { id: reference, cel: "object.roleRef.kind != 'Role' || object.roleRef.name != 'deploy-bot'", of: rolebindings.rbac.authorization.k8s.io/deploy-bot }
   - id: recap
     type: recap
     questions:

@@ -17,3 +17,40 @@ limit:
 enough:
   wrong:
     - { do: [kubectl set resources deployment/report --limits=memory=4Gi], meets: limit }
+  first:
+    - { file: files/report.yaml, replace: "memory: 100Mi", with: "memory: 300Mi" }
+write:
+  also:
+    - do:
+        - file: files/api.yaml
+          text: |
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: api }
+            spec:
+              replicas: 2
+              selector: { matchLabels: { tier: back } }
+              template:
+                metadata: { labels: { tier: back } }
+                spec:
+                  containers:
+                    - name: server
+                      image: docker.io/library/nginx:1.27
+                      resources: { limits: { cpu: 1, memory: 0.125Gi }, requests: { cpu: 0.25, memory: 67108864 } }
+        - kubectl apply -f files/api.yaml
+      undo: [kubectl delete -f files/api.yaml]
+  wrong:
+    - do:
+        - { file: files/api.yaml, from: solutions/api.yaml, replace: "250m", with: "250" }
+        - kubectl apply -f files/api.yaml
+      meets: cpu
+    - do:
+        - { file: files/api.yaml, from: solutions/api.yaml, replace: "64Mi", with: "64M" }
+        - kubectl apply -f files/api.yaml
+      meets: memory
+    - do:
+        - { file: files/api.yaml, from: solutions/api.yaml, replace: "            limits:\n              memory: 128Mi\n", with: "" }
+        - kubectl apply -f files/api.yaml
+      meets: limit
+  first:
+    - { file: files/api.yaml, from: solutions/api.yaml }

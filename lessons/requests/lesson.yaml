@@ -1,5 +1,5 @@
 id: requests
-minutes: 15
+minutes: 20
 namespace: requests
 usesWholeCluster: true
 start: [start/sleepy.yaml]
@@ -63,11 +63,43 @@ steps:
     type: repair
     files: [files/report.yaml]
     commands:
-      - { run: kubectl set resources deployment/report --limits=memory=300Mi, shown: "kubectl set resources deployment/report --limits=memory=___" }
+      - { run: kubectl apply -f files/report.yaml, shown: "" }
     checks:
       - { id: runs, logs: app=report, contains: 150 MB }
     keeps:
       - { id: limit, object: deployments.apps/report, atMost: { spec.template.spec.containers.0.resources.limits.memory: 512Mi } }
+  - id: write
+    type: do
+    added: 1
+    view: apps
+    files: [files/api.yaml]
+    solution: [solutions/api.yaml]
+    commands:
+      - { run: kubectl apply -f files/api.yaml, shown: "" }
+    checks:
+      - { id: made, cel: "object.spec.template.spec.containers.exists(c, c.image.endsWith('nginx:1.27'))", of: deployments.apps/api }
+      - id: requests
+        after: made
+        cel: >-
+          object.spec.template.spec.containers.all(c, quantity(c.resources.requests.cpu).compareTo(quantity('250m')) == 0
+          && quantity(c.resources.requests.memory).compareTo(quantity('64Mi')) == 0)
+        of: deployments.apps/api
+      - id: limited
+        after: made
+        cel: object.spec.template.spec.containers.all(c, quantity(c.resources.limits.memory).compareTo(quantity('128Mi')) == 0)
+        of: deployments.apps/api
+      - { id: ready, after: requests, object: deployments.apps/api, equals: { spec.replicas: 2, status.replicas: 2, status.updatedReplicas: 2, status.readyReplicas: 2 } }
+    mistakes:
+      - { id: image, cel: "!object.spec.template.spec.containers.exists(c, c.image.endsWith('nginx:1.27'))", of: deployments.apps/api }
+      - id: cpu
+        cel: object.spec.template.spec.containers.exists(c, quantity(c.?resources.requests.cpu.orValue('0')).compareTo(quantity('250m')) != 0)
+        of: deployments.apps/api
+      - id: memory
+        cel: object.spec.template.spec.containers.exists(c, quantity(c.?resources.requests.memory.orValue('0')).compareTo(quantity('64Mi')) != 0)
+        of: deployments.apps/api
+      - id: limit
+        cel: object.spec.template.spec.containers.exists(c, quantity(c.?resources.limits.memory.orValue('0')).compareTo(quantity('128Mi')) != 0)
+        of: deployments.apps/api
   - id: recap
     type: recap
     questions:

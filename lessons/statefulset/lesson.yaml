@@ -1,5 +1,5 @@
 id: statefulset
-minutes: 10
+minutes: 20
 namespace: statefulset
 steps:
   - id: guess
@@ -61,6 +61,65 @@ steps:
       - { run: kubectl scale statefulset/web --replicas=2, shown: "" }
     checks:
       - { id: found, http: "http://web-1.web", from: statefulset.kubernetes.io/pod-name=web-0, contains: "{{word}}" }
+  - id: complete
+    type: do
+    added: 1
+    view: objects
+    about: statefulsets.apps/wiki
+    files: [files/wiki.yaml]
+    solution: [solutions/wiki.yaml]
+    commands:
+      - { run: kubectl apply -f files/wiki.yaml, shown: "" }
+    checks:
+      - { id: headless, object: services/members, equals: { spec.clusterIP: None } }
+      - { id: named, cel: "object.spec.serviceName == 'members'", of: statefulsets.apps/wiki }
+      - { id: ready, pods: statefulset.kubernetes.io/pod-name=wiki-0, ready: 1, after: named }
+    keeps:
+      - id: mount
+        after: named
+        cel: object.spec.template.spec.containers[0].volumeMounts.exists(m, m.name == object.spec.volumeClaimTemplates[0].metadata.name)
+        of: statefulsets.apps/wiki
+    mistakes:
+      - { id: address, cel: "object.spec.clusterIP != 'None'", of: services/members }
+      - { id: service, cel: "object.spec.?serviceName.orValue('') != 'members'", of: statefulsets.apps/wiki }
+  - id: write
+    type: do
+    added: 1
+    view: objects
+    about: statefulsets.apps/db
+    files: [files/db.yaml]
+    solution: [solutions/db.yaml]
+    commands:
+      - { run: kubectl apply -f files/db.yaml, shown: "" }
+    checks:
+      - { id: headless, cel: "object.spec.clusterIP == 'None' && object.spec.ports.exists(p, p.port == 6379)", of: services/db }
+      - { id: ready, object: statefulsets.apps/db, equals: { spec.replicas: 2, status.readyReplicas: 2 } }
+      - id: claims
+        after: ready
+        cel: >-
+          object.spec.volumeClaimTemplates.exists(t, quantity(t.spec.resources.requests.storage).compareTo(quantity('1Gi')) == 0
+          && object.spec.template.spec.containers.exists(c, c.volumeMounts.exists(m, m.name == t.metadata.name && m.mountPath in ['/data', '/data/'])))
+        of: statefulsets.apps/db
+      - { id: reached, after: ready, exec: redis-cli -h db-1.db ping, from: statefulset.kubernetes.io/pod-name=db-0, contains: PONG }
+    keeps:
+      - { id: service, after: ready, cel: "object.spec.serviceName == 'db'", of: statefulsets.apps/db }
+    mistakes:
+      - { id: address, cel: "object.spec.clusterIP != 'None'", of: services/db }
+      - { id: port, cel: "!object.spec.?ports.orValue([]).exists(p, p.port == 6379)", of: services/db }
+      - id: selector
+        cel: "!has(object.spec.selector) || object.spec.selector.exists(key, others[0].spec.template.metadata.labels[?key].orValue('') != object.spec.selector[key])"
+        of: services/db
+        with: statefulsets.apps/db
+      - { id: image, cel: "!object.spec.template.spec.containers.exists(c, c.image.contains('redis:7'))", of: statefulsets.apps/db }
+      - { id: probe, cel: "object.spec.template.spec.containers.exists(c, c.readinessProbe.tcpSocket.port == 80)", of: statefulsets.apps/db }
+      - id: size
+        cel: "!object.spec.?volumeClaimTemplates.orValue([]).exists(t, quantity(t.spec.resources.requests.storage).compareTo(quantity('1Gi')) == 0)"
+        of: statefulsets.apps/db
+      - id: mount
+        cel: >-
+          !object.spec.volumeClaimTemplates.exists(t, object.spec.template.spec.containers.exists(c,
+          c.?volumeMounts.orValue([]).exists(m, m.name == t.metadata.name && m.mountPath in ['/data', '/data/'])))
+        of: statefulsets.apps/db
   - id: recap
     type: recap
     questions:

@@ -35,3 +35,44 @@ reclaim:
     - kubectl get pv
     - kubectl delete deployment notes
     - { run: kubectl get pv, until: No resources found }
+write:
+  also:
+    - do:
+        - file: files/gallery.yaml
+          text: |
+            apiVersion: v1
+            kind: Pod
+            metadata: { name: gallery, labels: { tier: front } }
+            spec:
+              volumes:
+                - { name: scratch, emptyDir: {} }
+                - { name: disk, persistentVolumeClaim: { claimName: photos } }
+              containers:
+                - name: server
+                  image: docker.io/library/nginx:1.27
+                  volumeMounts: [{ name: scratch, mountPath: /scratch }, { name: disk, mountPath: /photos/ }]
+            ---
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: { name: photos }
+            spec: { storageClassName: standard, accessModes: [ReadWriteOnce], resources: { requests: { storage: 3072Mi } } }
+        - kubectl apply -f files/gallery.yaml
+      undo: [kubectl delete -f files/gallery.yaml]
+  wrong:
+    - do:
+        - { file: files/gallery.yaml, from: solutions/gallery.yaml, replace: "3Gi", with: "3G" }
+        - kubectl apply -f files/gallery.yaml
+      meets: size
+      undo: [kubectl delete -f files/gallery.yaml]
+    - do:
+        - { file: files/gallery.yaml, from: solutions/gallery.yaml, replace: "claimName: photos", with: "claimName: data" }
+        - kubectl apply -f files/gallery.yaml
+      meets: volume
+      undo: [kubectl delete pod gallery]
+    - do:
+        - { file: files/gallery.yaml, from: solutions/gallery.yaml, replace: "/photos", with: "/data" }
+        - kubectl apply -f files/gallery.yaml
+      meets: path
+      undo: [kubectl delete pod gallery]
+  first:
+    - { file: files/gallery.yaml, from: solutions/gallery.yaml }

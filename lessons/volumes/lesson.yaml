@@ -1,5 +1,5 @@
 id: volumes
-minutes: 12
+minutes: 18
 namespace: volumes
 start: [start/notes.yaml]
 needsSuccess: true
@@ -78,6 +78,39 @@ steps:
     mistakes:
       - { id: held, object: persistentvolumeclaims/data, has: [metadata.deletionTimestamp] }
     covers: [volumes-made-removed]
+  - id: write
+    type: do
+    added: 1
+    view: objects
+    about: persistentvolumeclaims/photos
+    files: [files/gallery.yaml]
+    solution: [solutions/gallery.yaml]
+    commands:
+      - { run: kubectl apply -f files/gallery.yaml, shown: "" }
+    checks:
+      - id: claim
+        cel: quantity(object.spec.resources.requests.storage).compareTo(quantity('3Gi')) == 0 && 'ReadWriteOnce' in object.spec.accessModes
+        of: persistentvolumeclaims/photos
+      - { id: pod, cel: "object.spec.containers.exists(c, c.image.endsWith('nginx:1.27'))", of: pods/gallery }
+      - id: mounted
+        after: pod
+        cel: >-
+          object.spec.volumes.exists(v, v.persistentVolumeClaim.claimName == 'photos' && !v.persistentVolumeClaim.?readOnly.orValue(false)
+          && object.spec.containers.exists(c, c.volumeMounts.exists(m, m.name == v.name && m.mountPath in ['/photos', '/photos/'] && !m.?readOnly.orValue(false))))
+        of: pods/gallery
+      - { id: ready, condition: Ready, of: pods/gallery, after: mounted }
+    mistakes:
+      - { id: size, cel: "quantity(object.spec.resources.requests.storage).compareTo(quantity('3Gi')) != 0", of: persistentvolumeclaims/photos }
+      - { id: mode, cel: "!('ReadWriteOnce' in object.spec.accessModes)", of: persistentvolumeclaims/photos }
+      - { id: class, cel: "object.spec.storageClassName != 'standard' && object.status.phase == 'Pending'", of: persistentvolumeclaims/photos }
+      - { id: image, cel: "!object.spec.containers.exists(c, c.image.endsWith('nginx:1.27'))", of: pods/gallery }
+      - { id: volume, cel: "!object.spec.volumes.exists(v, v.?persistentVolumeClaim.claimName.orValue('') == 'photos')", of: pods/gallery }
+      - id: path
+        cel: >-
+          object.spec.volumes.exists(v, v.persistentVolumeClaim.claimName == 'photos' && !object.spec.containers.exists(c,
+          c.volumeMounts.exists(m, m.name == v.name && m.mountPath in ['/photos', '/photos/'] && !m.?readOnly.orValue(false))))
+        of: pods/gallery
+      - { id: kind, object: deployments.apps/gallery }
   - id: recap
     type: recap
     questions:
