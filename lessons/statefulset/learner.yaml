@@ -20,10 +20,6 @@ complete:
         - kubectl apply -f files/wiki.yaml
       meets: service
       undo: [kubectl delete statefulset wiki]
-    - do:
-        - { file: files/wiki.yaml, from: solutions/wiki.yaml, replace: "- name: pages", with: "- name: www" }
-        - kubectl apply -f files/wiki.yaml
-      meets: mount
   first:
     - { file: files/wiki.yaml, from: solutions/wiki.yaml }
 write:

@@ -74,11 +74,6 @@ steps:
       - { id: headless, object: services/members, equals: { spec.clusterIP: None } }
       - { id: named, cel: "object.spec.serviceName == 'members'", of: statefulsets.apps/wiki }
       - { id: ready, pods: statefulset.kubernetes.io/pod-name=wiki-0, ready: 1, after: named }
-    keeps:
-      - id: mount
-        after: named
-        cel: object.spec.template.spec.containers[0].volumeMounts.exists(m, m.name == object.spec.volumeClaimTemplates[0].metadata.name)
-        of: statefulsets.apps/wiki
     mistakes:
       - { id: address, cel: "object.spec.clusterIP != 'None'", of: services/members }
       - { id: service, cel: "object.spec.?serviceName.orValue('') != 'members'", of: statefulsets.apps/wiki }

@@ -94,6 +94,11 @@ export const resourcesGuides: GuideTopic = {
       ko: '부하가 높을 때 늘릴 수 있는 최대 파드 수입니다. `minReplicas` 이상이어야 합니다.',
       example: '10',
     },
+    targetCPUUtilizationPercentage: {
+      en: 'The average CPU use to aim at, in percent of the requests. `autoscaling/v2` has `metrics` in its place.',
+      ko: '목표로 삼을 평균 CPU 사용률이며, 요청 대비 백분율입니다. `autoscaling/v2`에서는 대신 `metrics`를 씁니다.',
+      example: '50',
+    },
     metrics: {
       en: 'The metrics to scale by; the one that needs the most pods wins. The default is an average CPU use of 80% of the requests.',
       ko: '파드 수를 정하는 메트릭이며, 여럿이면 파드가 가장 많이 필요한 쪽을 따릅니다. 기본값은 요청 대비 평균 CPU 사용률 80%입니다.',
