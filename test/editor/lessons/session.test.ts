@@ -248,3 +248,13 @@ it('does not count a command that has failed, also after a reload', { timeout },
   await type(second, 'kubectl get pods -l app=kubia', 0);
   await expect.poll(() => second.session.state.results.get('selected')?.missing, { timeout }).toBeUndefined();
 });
+
+it('sets the scene of a finished lesson only when a new step is opened', { timeout }, async () => {
+  const doneSteps = (await readLessonAt('pods', 'en')).steps.filter(({ added }) => added === 0).map(({ id }) => id);
+  const stored = { ...noProgress, doneSteps, shownStep: 'recap', isCleanedUp: true, sceneId: 'deleted' };
+  const { session } = await open('pods', stored);
+  expect(session.state.progress).toBe(stored);
+  session.open('complete');
+  await expect.poll(() => session.state.results.size, { timeout }).toBeGreaterThan(0);
+  expect(session.state).toMatchObject({ scene: 'set', progress: { doneSteps, isCleanedUp: false } });
+});
