@@ -6,26 +6,26 @@ import { withNewStepsReopened } from '../../../src/editor/lessons/new-steps.ts';
 
 const jobs = await readLessonAt('jobs', 'en');
 const released = ['guess', 'wrong-home', 'job', 'parallel', 'failing', 'cron', 'recap'];
-const after = (...doneSteps: string[]) => ({ ...noProgress, doneSteps });
+const withDone = (...doneSteps: string[]) => ({ ...noProgress, doneSteps });
 
 describe('a lesson that has gained steps', () => {
   it('stays finished, and offers them in order', () => {
-    const progress = after(...released);
+    const progress = withDone(...released);
     expect(isFinished(jobs, progress)).toBe(true);
     expect(newStepsOf(jobs, progress).map(({ id }) => id)).toEqual(['complete', 'write']);
     expect(['complete', 'write', 'recap'].map((id) => mayOpen(jobs, id, progress))).toEqual([true, false, true]);
   });
 
   it('asks for them before the recap of a learner who was halfway', () => {
-    const progress = after(...released.slice(0, -1));
+    const progress = withDone(...released.slice(0, -1));
     expect(isFinished(jobs, progress)).toBe(false);
     expect(newStepsOf(jobs, progress)).toEqual([]);
     expect(mayOpen(jobs, 'recap', progress)).toBe(false);
   });
 
   it('repeats only them when their objects are gone', () => {
-    const progress = withNewStepsReopened(jobs, after(...released, 'complete'));
-    expect(progress).toEqual({ ...after(...released), shownStep: 'complete' });
+    const progress = withNewStepsReopened(jobs, withDone(...released, 'complete'));
+    expect(progress).toEqual({ ...withDone(...released), shownStep: 'complete' });
   });
 });
 
