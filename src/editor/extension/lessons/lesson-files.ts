@@ -1,4 +1,4 @@
-import { cp, mkdir, readdir, rm, rmdir } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, rm, rmdir } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { secondLabFolder } from '../../../tools/shared/index.ts';
@@ -6,10 +6,13 @@ import type { Lesson } from '../../lessons/index.ts';
 import { type LessonContextOptions, pinLessonContext } from './lesson-context.ts';
 import { makeLessonRepository } from './lesson-repository.ts';
 
+/** In the learner's folder. It has the last changed version of each file that a reset has replaced. */
+export const backupFolder = 'backup';
+
 /**
  * Copies the files of a lesson to the learner's folder. Files that the learner has changed stay, unless `fresh` is
- * true. The lesson's own folders always stay, because a terminal may be open in one: it would lose its folder, and
- * Windows refuses to delete it.
+ * true: then they go to `backupFolder`. The lesson's own folders always stay, because a terminal may be open in one: it
+ * would lose its folder, and Windows refuses to delete it.
  */
 export async function copyLessonFiles(
   lesson: string,
@@ -18,8 +21,9 @@ export async function copyLessonFiles(
   isRepository = false,
 ): Promise<void> {
   await mkdir(folder, { recursive: true });
-  if (fresh) await empty(folder, lesson);
   const files = path.join(lesson, 'files');
+  if (fresh && existsSync(files)) await backUpChanges(files, folder);
+  if (fresh) await empty(folder, lesson, backupFolder);
   if (existsSync(files)) await cp(files, path.join(folder, 'files'), { recursive: true, force: fresh });
   if (isRepository) await makeLessonRepository(path.join(folder, 'files'));
 }
@@ -46,10 +50,25 @@ export async function lessonKubeconfig(
 /** Where the context of a lesson's second cluster is, if it has one. */
 export const secondKubeconfigIn = (folder: string): string => path.join(secondLabFolder(folder), 'context');
 
-/** Deletes everything in a folder except the folders that `model` also has. */
-async function empty(folder: string, model: string): Promise<void> {
+/** Deletes what resets have kept of the learner's files. */
+export const deleteBackup = (folder: string): Promise<void> =>
+  rm(path.join(folder, backupFolder), { recursive: true, force: true });
+
+async function backUpChanges(originals: string, folder: string): Promise<void> {
+  for (const name of await readdir(originals, { recursive: true })) {
+    const own = path.join(folder, 'files', name);
+    const read = (file: string) => readFile(file).catch(() => undefined); // a folder, or deleted
+    const [original, content] = await Promise.all([read(path.join(originals, name)), read(own)]);
+    if (original !== undefined && content?.equals(original) === false)
+      await cp(own, path.join(folder, backupFolder, name));
+  }
+}
+
+/** Deletes everything in a folder except `spared` and the folders that `model` also has. */
+async function empty(folder: string, model: string, spared?: string): Promise<void> {
   const kept = new Set(await readdir(model).catch(() => [])); // the lesson lacks a folder that the learner made
   for (const entry of await readdir(folder, { withFileTypes: true })) {
+    if (entry.name === spared) continue;
     const place = path.join(folder, entry.name);
     if (!entry.isDirectory()) await rm(place, { force: true });
     else {

@@ -1,6 +1,7 @@
 import { isFinished, type Lesson, noProgress } from '../../lessons/index.ts';
 import { agrees } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
+import { backupFolder } from './lesson-files.ts';
 import type { Workplace } from './lesson-workplace.ts';
 
 /** Deletes the objects, files and progress of a lesson that is not open. Its notes stay. */
@@ -19,7 +20,7 @@ export async function makeRoom({ cluster, library }: Workplace, lesson: Lesson):
 }
 
 /** Asks before a lesson starts over. Says what is deleted. */
-export function mayStartOver({ title, namespace, resources, usesWholeCluster }: Lesson): Promise<boolean> {
+export function mayStartOver({ title, namespace, resources, usesWholeCluster, steps }: Lesson): Promise<boolean> {
   const names = resources.map(({ resource, name, labelSelector }) =>
     name === undefined ? `${resource} (${labelSelector ?? ''})` : `${resource}/${name}`,
   );
@@ -27,6 +28,9 @@ export function mayStartOver({ title, namespace, resources, usesWholeCluster }: 
     message: t('Start the lesson “{0}” over?', title),
     detail: [
       t('This deletes your progress in this lesson and your changes to its files.'),
+      ...(steps.some(({ files }) => files.length > 0)
+        ? [t('A copy of each lesson file that you changed stays in the lesson’s folder, in {0}.', `${backupFolder}/`)]
+        : []),
       ...(namespace === 'default' ? [] : [t('It also deletes the namespace {0} with everything in it.', namespace)]),
       ...(names.length === 0 ? [] : [t('These objects are deleted, too: {0}', names.join(', '))]),
       ...(usesWholeCluster ? [t('All faults are repaired, and all nodes are uncordoned.')] : []),

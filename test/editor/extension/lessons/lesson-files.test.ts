@@ -26,6 +26,8 @@ it('a lesson’s files are the learner’s own until the lesson is reset, and it
 
   await copyLessonFiles(source, own, true);
   expect((await readdir(own, { recursive: true })).map((name) => name.replaceAll(path.sep, '/')).sort()).toEqual([
+    'backup',
+    'backup/rc.yaml',
     'files',
     'files/app',
     'files/app/app.js',
@@ -34,4 +36,15 @@ it('a lesson’s files are the learner’s own until the lesson is reset, and it
   expect(await readFile(path.join(own, 'files', 'rc.yaml'), 'utf8')).toBe('first');
   const after = await Promise.all(terminalsAreIn.map((place) => stat(place)));
   expect(after.map(({ ino }) => ino)).toEqual(before.map(({ ino }) => ino));
+});
+
+it('adds a new empty file to an old copy, and keeps what the learner wrote in it over two resets', async () => {
+  const [source, own] = [path.join(folder, 'newer'), path.join(folder, 'older')];
+  for (const place of [source, own]) await mkdir(path.join(place, 'files'), { recursive: true });
+  await writeFile(path.join(source, 'files', 'web.yaml'), '');
+  await copyLessonFiles(source, own, false);
+  await writeFile(path.join(own, 'files', 'web.yaml'), 'kind: Pod', { flag: 'r+' });
+  for (const fresh of [false, true, true]) await copyLessonFiles(source, own, fresh);
+  const read = (place: string) => readFile(path.join(own, place, 'web.yaml'), 'utf8');
+  expect([await read('files'), await read('backup')]).toEqual(['', 'kind: Pod']);
 });
