@@ -15,20 +15,32 @@ export function Commands({ step, hasScratchFile }: CommandsProps): JSX.Element {
   return (
     <div class="commands">
       {terminalNotice !== undefined && <p class="asks-trust">{terminalNotice}</p>}
-      {commands.map(({ run, hasButton }, index) => (
+      {commands.map(({ run, hasButton, lacksValue }, index) => (
         <div class="command" key={index}>
           {run === '' ? (
             <span class="own">{translate('One command is left out here. Work it out and type it.')}</span>
           ) : (
             <CommandLine command={run} />
           )}
-          {hasButton && (
+          {hasButton && lacksValue && (
+            <button type="button" class="button" aria-disabled="true" aria-describedby="lacks-value">
+              {translate('Run')}
+            </button>
+          )}
+          {hasButton && !lacksValue && (
             <PostButton message={{ type: 'runCommand', command: run }} label={translate('Run {0}', run)}>
               {translate('Run')}
             </PostButton>
           )}
         </div>
       ))}
+      {commands.some(({ lacksValue }) => lacksValue) && (
+        <p class="muted" id="lacks-value">
+          {step.asks.some(({ value }) => value === undefined)
+            ? translate('Fill in the box above. Your value replaces the “…”.')
+            : translate('The “…” is filled in when the work before it is done.')}
+        </p>
+      )}
       {needsTerminal && (
         <div class="row">
           <PostButton message={{ type: 'openTerminal' }}>{translate('Open the terminal')}</PostButton>

@@ -1,6 +1,6 @@
 /** Where the learner types. The browser owns the text, so a message of the extension never changes what is being typed. */
 import type { JSX } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { compileRegex } from '../../src/base/index.ts';
 import type { LessonAskView, LessonStepView } from '../../src/editor/protocol/index.ts';
 import { InlineMarkdown, Markdown, toPlainText } from '../shared/markdown.tsx';
@@ -17,6 +17,15 @@ export function AskField({ id, text, pattern, value = '' }: LessonAskView): JSX.
   const post = usePost();
   const [isWrong, setWrong] = useState(false);
   const timer = useRef(0);
+  const input = useRef<HTMLInputElement>(null);
+  // The value may also come from what the learner does in the terminal or in a file.
+  useEffect(() => {
+    const field = input.current;
+    if (field === null || (document.hasFocus() && document.activeElement === field && field.value !== '')) return;
+    field.value = value;
+    clearTimeout(timer.current);
+    setWrong(false);
+  }, [value]);
   const isInvalid = (typed: string) => typed !== '' && !compileRegex(pattern).test(typed);
   const write = (typed: string) => {
     post({ type: 'write', part: id, text: typed });
@@ -32,7 +41,9 @@ export function AskField({ id, text, pattern, value = '' }: LessonAskView): JSX.
         </span>
         <input
           {...plainInput}
+          ref={input}
           defaultValue={value}
+          placeholder={translate('Type here')}
           aria-invalid={isWrong}
           aria-describedby={`error-${id}`}
           onInput={({ currentTarget }) => write(currentTarget.value.trim())}

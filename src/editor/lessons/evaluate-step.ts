@@ -10,7 +10,7 @@ import {
   podStatusText,
 } from '../../kubernetes/api/index.ts';
 import { etcdRequestMark } from '../../base/index.ts';
-import { evaluateExpression } from './cel-expression.ts';
+import { evaluateExpression, explainExpression } from './cel-expression.ts';
 import { type ClusterView, eventsAbout, objectsOf, packetsOf, podsOf, sliceKind, valueAt } from './cluster-view.ts';
 import { describeField } from './field-words.ts';
 import { namesBefore, objectKey } from './found-object.ts';
@@ -69,6 +69,13 @@ export function evaluateStep(
   for (const check of step.checks.filter(({ id }) => results.get(id)?.missing !== undefined)) {
     const nearMiss = describeNearMiss(check, step.checks, view, baseline.seen[check.id] ?? []);
     if (nearMiss !== undefined) results.set(check.id, { passed: false, missing: nearMiss });
+  }
+  // In other steps and in exercises, finding the field is the learner's job.
+  for (const check of step.type === 'do' ? step.checks : []) {
+    const result = results.get(check.id);
+    if (check.kind !== 'cel' || !isDue(check, results) || result?.passed || result?.missing) continue;
+    const difference = explainCel(check, view);
+    if (difference !== undefined) results.set(check.id, { passed: false, missing: difference });
   }
   return results;
 }
@@ -203,6 +210,16 @@ function evaluateCel({ expression, resource, others, namespace }: CheckOf<'cel'>
   return typeof outcome === 'boolean' ? { passed: outcome } : missing('This check has a mistake: {0}', outcome);
 }
 
+/** A learner does not write the lab's own kinds, so their fields are no help. */
+function explainCel(
+  { expression, resource, others, namespace }: CheckOf<'cel'>,
+  view: ClusterView,
+): Missing | undefined {
+  const objects = objectsOf(view, resource, namespace);
+  if (objects.length === 0 || resource.group === 'lab.drydock.dev') return undefined;
+  return explainExpression(expression, objects, others && objectsOf(view, others, namespace));
+}
+
 function evaluateObject(check: CheckOf<'object'>, view: ClusterView): CheckResult {
   const [object] = objectsOf(view, check.resource, check.namespace);
   if (object === undefined) return notThere(check.resource, check.namespace);
@@ -257,6 +274,9 @@ function otherContainer(object: KubernetesObject, path: string, wanted: string):
   const { name } = object.metadata;
   const awaitsEnd = path === 'status.exitCode' || wanted === 'exited';
   if (awaitsEnd && valueAt(object, 'status.state') === 'running') return missing('“{0}” is still running.', name);
+  const value = valueAt(object, path);
+  if (typeof value === 'string' && (path === 'status.command' || path === 'status.image'))
+    return missing('“{0}” was started with “{1}”, not “{2}”. Before you retry: docker rm -f {0}', name, value, wanted);
   return path === 'status.state' || path === 'status.exitCode'
     ? missing('“{0}” has stopped or failed. docker logs {0} may say why. Before you retry: docker rm {0}', name)
     : missing('“{0}” was started with other options. Before you retry: docker rm -f {0}', name);

@@ -8,6 +8,11 @@ export function fillIn<T>(value: T, values: Readonly<Record<string, string>>): T
   return replaceIn(value, values) as T; // texts stay texts, so the form of the value is the same
 }
 
+/** True if fillIn would put a `…` into a text. */
+export function hasUnknownName(text: string, values: Readonly<Record<string, string>>): boolean {
+  return [...text.matchAll(placeholder)].some(([, name = '']) => (ownValue(values, name) ?? '…') === '…');
+}
+
 function replaceIn(value: unknown, values: Readonly<Record<string, string>>): unknown {
   if (typeof value === 'string')
     return withParticles(value.replace(placeholder, (_, name: string) => ownValue(values, name) ?? '…'));

@@ -55,6 +55,8 @@ export {
   mayOpen,
   type StepGap,
 } from './step-goals.ts';
+export { findMark } from './file-mark.ts';
+export { fileButtonsOf } from './shown-text.ts';
 export { hasOwnWords } from './own-words.ts';
 export { sayMissing } from './field-words.ts';
 export { NewerLessonError } from './format-version.ts';

@@ -1,4 +1,5 @@
 // What the learner does in the panel, as changes of the progress. Input that does not count returns the same progress.
+import { withEnteredValue } from './infer-values.ts';
 import type { LessonStep } from './lesson.ts';
 import { hasOwnWords } from './own-words.ts';
 import type { LessonProgress } from './progress.ts';
@@ -20,7 +21,7 @@ export function withChoice(
 export function withText(progress: LessonProgress, step: LessonStep, part: string, text: string): LessonProgress {
   const ask = step.asks.find(({ id }) => id === part);
   if (ask === undefined) return { ...progress, texts: { ...progress.texts, [keyOf(step, part)]: text } };
-  return fitsAsk(ask, text) ? { ...progress, values: { ...progress.values, [ask.id]: text } } : progress;
+  return fitsAsk(ask, text) ? withEnteredValue(progress, ask, text) : progress;
 }
 
 /** Compares the learner's sentence with the lesson's, once it has a few words. */

@@ -5,19 +5,18 @@ import type { ClusterView } from './cluster-view.ts';
 import { evaluateStep, isDue, renewBaseline, takeBaseline, withFailedRequests } from './evaluate-step.ts';
 import { createExitCodeTracker, type ExitCodeTracker, needsSuccess } from './exit-codes.ts';
 import { findObject, type FoundObject, objectKey } from './found-object.ts';
+import { withClusterValues, withEmptyBoxes, withTypedValues } from './infer-values.ts';
 import { createInquiry, type LessonReach, listRequests, needsInquiry } from './poll-checks.ts';
 import { withChoice, withCompared, withNextHint, withText } from './learner-input.ts';
 import type { Baseline, CheckResult, LessonCheck, LessonKind } from './lesson-check.ts';
 import { allChecksOf, isBrokenCluster, type Lesson, type LessonStep } from './lesson.ts';
 import { isFinished, newStepsOf, withNewStepsReopened } from './new-steps.ts';
 import { followCommands, requestKey, withCommands } from './own-commands.ts';
+import { Poller } from './poller.ts';
 import { type LessonProgress, noProgress } from './progress.ts';
 import { Resumption } from './resumption.ts';
 import { isStepDone, keyOf, mayOpen, personalLesson, shownStepOf } from './step-goals.ts';
 import { WatchedObjects } from './watched-objects.ts';
-
-/** How often logs and other answers are asked for while a step waits for them, in ms. */
-const inquiryPeriodMs = 700;
 
 /** What a lesson has in the cluster. */
 export interface LessonScene {
@@ -97,9 +96,12 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
   const changed = store.add(new Emitter<LessonState>());
   const watched = store.add(new WatchedObjects());
   const resumption = store.add(new Resumption(options.client, options.schedule, evaluateSoon));
-  let inquiry = createInquiry(options.client, options.reach);
-  /** True when the shown step's inquiry has asked for everything at least once. */
-  let hasAsked = false;
+  const poller: Poller = new Poller({
+    create: () => createInquiry(options.client, options.reach),
+    ask: (inquiry) => Promise.all([inquiry.ask(checksToAsk(state()), view), noteCommands()]),
+    onDue: evaluateSoon,
+    schedule: options.schedule,
+  });
   let newCommands: (() => Promise<readonly string[]>) | undefined;
   let progress = options.progress;
   let lesson = personalLesson(options.lesson, progress);
@@ -108,19 +110,19 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
   /** Counts the calls of setScene. Only the latest one decides. */
   let sceneTurn = 0;
   let scheduled: Disposable | undefined;
-  let inquiryTimer: Disposable | undefined;
 
   const view: ClusterView = {
     awaitsExitCode: (check) => exitCodes.isAwaited(check),
     list: (kind, namespace) => watched.list(kind, namespace),
-    logLines: (uid) => inquiry.logLines(uid),
-    isLogUnreadable: (uid) => inquiry.isLogUnreadable(uid),
-    requests: (checkId) => inquiry.requests(checkId),
-    answer: (checkId) => inquiry.answer(checkId),
+    logLines: (uid) => poller.inquiry.logLines(uid),
+    isLogUnreadable: (uid) => poller.inquiry.isLogUnreadable(uid),
+    requests: (checkId) => poller.inquiry.requests(checkId),
+    answer: (checkId) => poller.inquiry.answer(checkId),
     written: (checkId) => progress.texts[keyOf(shownStepOf(lesson, progress), checkId)],
   };
   const state = () => withResumption({ lesson, progress, results, scene }, resumption);
   const change = (next: LessonProgress): void => (next === progress ? undefined : keep(next));
+  const infer = (next: LessonProgress) => (scene === 'set' ? withClusterValues(options.lesson, next, view) : next);
   const exitCodes = store.add(trackExitCodes(options, state, (next) => store.isDisposed || change(next), evaluateSoon));
 
   function evaluateSoon(): void {
@@ -135,30 +137,18 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     if (store.isDisposed || shown === 'restarted' || progress.doneSteps.includes(step.id)) return;
     const checks = allChecksOf(step);
     if (scene !== 'set' && checks.length + step.objects.length > 0) return;
-    if (needsInquiry(checks) || newCommands !== undefined) {
-      inquiryTimer ??= options.schedule(0, () => void inquire());
-      if (!hasAsked) return;
-    }
+    if ((needsInquiry(checks) || newCommands !== undefined) && !poller.poll()) return;
     if (scene === 'set' && shown === 'setting') return change(resumption.tryFinish(lesson, step, view, progress));
     const known = progress.baseline?.stepId === step.id ? progress.baseline.value : undefined;
-    if (known === undefined && !inquiry.hasLogs(checks, view)) return;
+    if (known === undefined && !poller.inquiry.hasLogs(checks, view)) return;
+    const inferred = infer(progress); // first, so that the step does not end with an earlier try's value
+    if (inferred !== progress) return keep(inferred);
     const outcome = advance(step, view, progress, known);
-    results = outcome.results;
+    results = withEmptyBoxes(options.lesson, progress, outcome.results);
     if (outcome.progress.doneSteps.includes(step.id)) void noteCommands(); // the one that has solved it
-    if (outcome.progress === progress) changed.fire(state());
-    else keep(outcome.progress);
-  }
-
-  async function inquire(): Promise<void> {
-    const asking = inquiry;
-    await Promise.all([asking.ask(checksToAsk(state()), view), noteCommands()]);
-    if (store.isDisposed || asking !== inquiry) return;
-    hasAsked = true;
-    inquiryTimer = options.schedule(inquiryPeriodMs, () => {
-      inquiryTimer = undefined;
-      evaluateSoon();
-    });
-    evaluateSoon();
+    const next = infer(outcome.progress);
+    if (next === progress) changed.fire(state());
+    else keep(next);
   }
 
   async function noteCommands(): Promise<void> {
@@ -168,6 +158,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
 
   /** Keeps new progress, and looks at the step again. */
   function keep(next: LessonProgress): void {
+    if (next.values !== progress.values) poller.reset(); // logs were searched for the old value
     progress = next;
     lesson = personalLesson(options.lesson, progress);
     changed.fire(state());
@@ -176,10 +167,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
 
   /** Forgets what was asked for the step before. */
   function beginStep(next: LessonProgress): void {
-    inquiry = createInquiry(options.client, options.reach);
-    inquiryTimer?.dispose();
-    inquiryTimer = undefined;
-    hasAsked = false;
+    poller.reset();
     results = new Map();
     keep(next);
   }
@@ -211,8 +199,11 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
       return state();
     },
     onChange: changed.event,
-    ...inputMethods(state, change),
-    commandStarted: exitCodes.start,
+    ...inputMethods(state, (next) => change(infer(next))),
+    commandStarted(command) {
+      exitCodes.start(command);
+      change(withTypedValues(options.lesson, progress, results, command));
+    },
     commandEnded: exitCodes.end,
     resume() {
       resumption.isAccepted = true;
@@ -237,7 +228,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
       }),
     dispose() {
       scheduled?.dispose();
-      inquiryTimer?.dispose();
+      poller.dispose();
       store.dispose();
     },
   };

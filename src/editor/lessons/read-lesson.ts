@@ -2,6 +2,7 @@ import { NewerLessonError } from './format-version.ts';
 import type { Lesson } from './lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { LessonError } from './place.ts';
+import { toShownText } from './shown-text.ts';
 
 /** The folder of a lesson. Paths are relative to it, and have `/` on every system. */
 export interface LessonFolder {
@@ -19,9 +20,11 @@ export async function readLesson({ name, paths, read }: LessonFolder, language: 
   for (const path of paths)
     files.set(path, /^(pictures\/.*\.svg|solutions\/.*\.ya?ml)$/.test(path) ? await read(path) : '');
   try {
-    const lesson = parseLesson(await read('lesson.yaml'), await read(texts), files);
+    const [structure, words] = [await read('lesson.yaml'), await read(texts)];
+    const parse = (repository: boolean) => parseLesson(structure, toShownText(words, { repository }), files);
+    const lesson = parse(false);
     if (lesson.id !== name) throw new LessonError('lesson.yaml', 1, `id has to be the name of the folder, "${name}"`);
-    return lesson;
+    return lesson.repository ? parse(true) : lesson;
   } catch (error) {
     if (!(error instanceof LessonError) || error instanceof NewerLessonError) throw error;
     // The parser does not know which file has the texts.

@@ -1,5 +1,5 @@
 import { isDue } from './evaluate-step.ts';
-import { fillIn } from './fill-in.ts';
+import { fillIn, hasUnknownName } from './fill-in.ts';
 import { wordsOfFound } from './found-object.ts';
 import type { Lesson, LessonAsk, LessonQuestion, LessonStep } from './lesson.ts';
 import type { CheckResult, LessonCheck } from './lesson-check.ts';
@@ -77,6 +77,17 @@ export function isLessonDone({ steps }: Lesson, { doneSteps }: LessonProgress): 
 /** The lesson as this learner sees it: with their own values and objects in its texts, commands and checks. */
 export function personalLesson(lesson: Lesson, progress: LessonProgress): Lesson {
   const isPersonal = lesson.steps.some(({ asks, objects }) => asks.length + objects.length > 0);
+  if (!isPersonal) return withRepeats(lesson, progress);
+  const words = personalWords(lesson, progress);
+  const steps = lesson.steps.map((step) => ({
+    ...step,
+    commands: step.commands.map((one) => (hasUnknownName(one.run, words) ? { ...one, lacksValue: true } : one)),
+  }));
+  return withRepeats(fillIn({ ...lesson, steps }, words), progress);
+}
+
+/** What stands for each `{{name}}` that is known so far. */
+export function personalWords(lesson: Lesson, progress: LessonProgress): Readonly<Record<string, string>> {
   // Progress may come from a file, and values become a part of commands. So they are checked again.
   const values = lesson.steps
     .flatMap(({ asks }) => asks)
@@ -84,10 +95,7 @@ export function personalLesson(lesson: Lesson, progress: LessonProgress): Lesson
     .map(({ id }) => [id, progress.values[id]]);
   const named = lesson.steps.flatMap(({ objects }) => objects.map(({ id }) => id));
   const found = Object.entries(progress.found).filter(([id]) => named.includes(id));
-  const filled = isPersonal
-    ? fillIn(lesson, { ...Object.fromEntries(values), ...wordsOfFound(Object.fromEntries(found)) })
-    : lesson;
-  return withRepeats(filled, progress);
+  return { ...Object.fromEntries(values), ...wordsOfFound(Object.fromEntries(found)) };
 }
 
 /** The step that the learner sees. */

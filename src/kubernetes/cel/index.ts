@@ -9,6 +9,7 @@ export {
   type RequestResource,
   requestResourceValue,
 } from './functions/authorizer.ts';
+export type { Expression } from './syntax/expression.ts';
 export * from './types.ts';
 export { fromJson } from './values/json-value.ts';
 export * from './values/value.ts';

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import type { Lesson, LessonSummary } from '../../lessons/index.ts';
+import { findMark, type Lesson, type LessonSummary } from '../../lessons/index.ts';
 import { ProtocolError } from '../../../formats/messages/index.ts';
 import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import type { TerminalPlace } from '../terminal/terminal-tab.ts';
@@ -69,7 +69,11 @@ export async function openLessonFile(
   const folder = await library.folderOf(lesson);
   const document = await vscode.workspace.openTextDocument(vscode.Uri.file(path.join(folder, file.path)));
   const selection = file.lineWith === undefined ? undefined : rangeOf(file.lineWith, document);
-  await vscode.window.showTextDocument(document, { viewColumn, preview: false, ...(selection && { selection }) });
+  const editor = await vscode.window.showTextDocument(document, { viewColumn, preview: false });
+  if (selection === undefined) return;
+  editor.selection = new vscode.Selection(selection.start, selection.end);
+  // Scrolling without need would hide the Apply link above the first line.
+  editor.revealRange(selection, vscode.TextEditorRevealType.InCenterIfOutsideViewport);
 }
 
 /** Opens a file for the learner's own manifests, in the terminal's folder. At first it is empty. */
@@ -122,6 +126,6 @@ async function urisOf(library: LessonLibrary, lesson: Lesson): Promise<readonly 
 const filesOf = ({ steps }: Lesson) => steps.flatMap(({ files }) => files);
 
 function rangeOf(text: string, document: vscode.TextDocument): vscode.Range | undefined {
-  const start = document.getText().indexOf(text);
-  return start < 0 ? undefined : new vscode.Range(document.positionAt(start), document.positionAt(start + text.length));
+  const span = findMark(document.uri.path, document.getText(), text);
+  return span && new vscode.Range(document.positionAt(span.start), document.positionAt(span.end));
 }

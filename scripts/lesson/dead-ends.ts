@@ -1,0 +1,75 @@
+// Finds the places where a learner who knows only the screen gets stuck, and the scripted learner would not.
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { unescape as unescapeMark } from 'node:querystring';
+import { placeholder } from '../../src/editor/lessons/fill-in.ts';
+import { allChecksOf, findMark, type Lesson, type LessonStep } from '../../src/editor/lessons/index.ts';
+import { isInferable } from '../../src/editor/lessons/infer-values.ts';
+import { fileButtonsOf, hiddenPathsOf, terminalPathOf } from '../../src/editor/lessons/shown-text.ts';
+import { decodeTextFile } from '../../src/formats/index.ts';
+import { lessonsFolder } from './course.ts';
+
+type Rule = (step: LessonStep, lesson: Lesson, read: (file: string) => string) => readonly string[];
+
+/** Throws for the dead ends of a lesson of the course. Those of any other lesson are logged as warnings. */
+export function reportDeadEnds(source: string, translations: readonly Lesson[], log: (line: string) => void): void {
+  const read = (file: string) => decodeTextFile(readFileSync(path.join(source, file)), file);
+  const found = [...new Set(translations.flatMap((lesson) => findDeadEnds(lesson, read)))];
+  if (found.length > 0 && path.dirname(source) === lessonsFolder) throw new Error(found.join('\n'));
+  for (const line of found) log(`  ⚠ ${path.basename(source)}: ${line}`);
+}
+
+/** One line for each dead end. `read` gives the text of a file in `files/`. */
+export function findDeadEnds(lesson: Lesson, read: (file: string) => string): readonly string[] {
+  const rules = [hiddenPaths, bareNames, brokenLinks, unknownValues, unmentionedBoxes];
+  return lesson.steps.flatMap((step) =>
+    rules.flatMap((rule) => rule(step, lesson, read)).map((line) => `step ${step.id}: ${line}`),
+  );
+}
+
+const hiddenPaths: Rule = (step, lesson) => {
+  if (step.type === 'repair' && step.files.length === 0) return []; // its commands are only one of the solutions
+  return hiddenPathsOf(step)
+    .filter((file) => !fileButtonsOf(lesson, step).some(({ shown }) => shown.startsWith(file)))
+    .map((file) => `a hidden command needs "${file}", but the step does not show this path`);
+};
+
+const bareNames: Rule = (step, lesson) => {
+  const paths = filesOf(lesson).map((file) => terminalPathOf(lesson, file));
+  return [...textsOf(step).matchAll(/ (?:-f|--filename)[ =]([\w.-]+)/g)].flatMap(([, name = '']) => {
+    const meant = paths.includes(name) ? undefined : paths.find((file) => file.endsWith(`/${name}`));
+    return meant === undefined ? [] : `a command in the text has "${name}", but a system's shell needs "${meant}"`;
+  });
+};
+
+const brokenLinks: Rule = (step, lesson, read) =>
+  [...textsOf(step).matchAll(/\]\((files\/[^#()]+)(?:#([^()]+))?\)/g)].flatMap(([, file = '', mark]) => {
+    if (!filesOf(lesson).includes(file))
+      return `the link to "${file}" opens nothing, because no step has it in "files"`;
+    if (mark === undefined || read(file) === '') return []; // the learner writes an empty file
+    return findMark(file, read(file), unescapeMark(mark)) ? [] : `"${file}" has no "${mark}" for its link to select`;
+  });
+
+const unknownValues: Rule = (step, { steps }) => {
+  const known = steps.slice(0, steps.indexOf(step) + 1).flatMap(({ asks, objects }) => [...asks, ...objects]);
+  return [...step.commands, ...step.afterRestart].flatMap(({ run }) => {
+    const names = [...run.matchAll(placeholder)].map(([, name = '']) => name.split('.')[0]);
+    const isKnown = names.every((name) => known.some(({ id }) => id === name));
+    return isKnown && !run.includes('…') ? [] : `"${run}" has a "…" that nothing has filled in by this step`;
+  });
+};
+
+/** A label that is a question, or a step of the type `observe`, says by itself that the box takes the answer. */
+const unmentionedBoxes: Rule = (step) =>
+  step.asks
+    .filter((ask) => !isInferable(step, ask) && step.type !== 'observe' && !ask.text.endsWith('?'))
+    .filter(() => !/\bbox\b|입력란|칸/.test(step.body))
+    .map(
+      ({ id }) =>
+        `no command or object tells the value of "${id}", so the text has to point at its box ("box", "입력란")`,
+    );
+
+const filesOf = ({ steps }: Lesson): readonly string[] => steps.flatMap(({ files }) => files);
+
+const textsOf = (step: LessonStep): string =>
+  [step.body, ...step.hints, step.result, ...allChecksOf(step).map(({ text }) => text)].join('\n');

@@ -1,0 +1,157 @@
+// Takes the value of an `ask` from what the learner does, so that right work counts whatever its input box holds.
+// Each function takes the lesson as it is written, with its {{names}}, and returns the same progress if nothing is new.
+import { type ClusterView, objectsOf, podsOf, valueAt } from './cluster-view.ts';
+import { evaluateCheck } from './evaluate-step.ts';
+import { fillIn } from './fill-in.ts';
+import type { CheckResult, LessonCheck } from './lesson-check.ts';
+import type { Lesson, LessonAsk, LessonStep } from './lesson.ts';
+import { matchCommand, matchText, slot } from './match-command.ts';
+import { serviceNamed } from './missing-object.ts';
+import type { LessonProgress } from './progress.ts';
+import { fitsAsk, personalWords, shownStepOf } from './step-goals.ts';
+
+/** At most so many values are tried at each change of the cluster. */
+const candidatesMax = 10;
+
+/** True if a step's commands or checks can tell the value. If not, the learner has to enter it. */
+export function isInferable(step: LessonStep, ask: LessonAsk): boolean {
+  return (
+    commandWith(step, ask) !== undefined || step.checks.some((check) => readerOf(fillIn(check, { [ask.id]: slot })))
+  );
+}
+
+/** Takes values from a command line. A value that already passes a check stays, because the command may yet fail. */
+export function withTypedValues(
+  lesson: Lesson,
+  progress: LessonProgress,
+  results: ReadonlyMap<string, CheckResult>,
+  line: string,
+): LessonProgress {
+  return updateAsks(lesson, progress, (now, step, ask) => {
+    const template = fillIn(commandWith(step, ask) ?? '', { ...personalWords(lesson, now), [ask.id]: slot });
+    const value = matchCommand(template, line);
+    const isProven = checksWith(step, ask).some(({ id }) => results.get(id)?.passed);
+    return isUsable(ask, value) && !isProven ? withValue(now, ask, value) : now;
+  });
+}
+
+/** Takes values that have appeared in the cluster during the step, if the box is empty or they pass more checks. */
+export function withClusterValues(lesson: Lesson, progress: LessonProgress, view: ClusterView): LessonProgress {
+  return updateAsks(lesson, progress, (now, step, ask) => {
+    if (now.baseline?.stepId !== step.id) return now;
+    const baseline = now.baseline.value;
+    const checksFor = (value: string) =>
+      fillIn(checksWith(step, ask), { ...personalWords(lesson, now), [ask.id]: value });
+    // As with commands, the first check chooses the value. In a later one, another value is a typo.
+    const found = checksFor(slot).map(readerOf).find(Boolean)?.(view) ?? [];
+    const values = [...new Set(found)].filter((value) => isUsable(ask, value));
+    const old = baseline.seen[baselineKey(ask)];
+    if (old === undefined) return withSeen(now, { ...baseline.seen, [baselineKey(ask)]: values });
+    const score = (value: string | undefined) =>
+      value === undefined || !ask.fits(value)
+        ? -1
+        : checksFor(value).filter((check) => evaluateCheck(check, view, baseline).passed).length;
+    const isOld = new Set(old);
+    const added = values.filter((value) => !isOld.has(value)).slice(-candidatesMax);
+    let best = now.values[ask.id];
+    for (const value of added) {
+      const isLaterTry = best !== undefined && added.includes(best);
+      if (score(value) > score(best) || (isLaterTry && score(value) === score(best))) best = value;
+    }
+    return best === undefined ? now : withValue(now, ask, best);
+  });
+}
+
+/** Keeps a value that the learner has entered. What the cluster has by now is an earlier try, and does not replace it. */
+export function withEnteredValue(progress: LessonProgress, ask: LessonAsk, value: string): LessonProgress {
+  const { [baselineKey(ask)]: _, ...seen } = progress.baseline?.value.seen ?? {};
+  return withSeen(withValue(progress, ask, value), seen);
+}
+
+/** The results in which each check that lacks a value points at its input box. */
+export function withEmptyBoxes(
+  lesson: Lesson,
+  progress: LessonProgress,
+  results: ReadonlyMap<string, CheckResult>,
+): ReadonlyMap<string, CheckResult> {
+  const step = shownStepOf(lesson, progress);
+  const pointed = new Map(results);
+  for (const ask of step.asks.filter((one) => !fitsAsk(one, progress.values[one.id]))) {
+    const label = fillIn(ask.text, personalWords(lesson, progress)).replaceAll('`', '');
+    for (const { id } of checksWith(step, ask)) pointed.set(id, missing('Fill in the box above: {0}', label));
+  }
+  return pointed;
+}
+
+const missing = (text: string, ...values: readonly string[]): CheckResult => ({
+  passed: false,
+  missing: { text, values },
+});
+
+function updateAsks(
+  lesson: Lesson,
+  progress: LessonProgress,
+  update: (progress: LessonProgress, step: LessonStep, ask: LessonAsk) => LessonProgress,
+): LessonProgress {
+  const step = shownStepOf(lesson, progress);
+  return progress.doneSteps.includes(step.id)
+    ? progress
+    : step.asks.reduce((now, ask) => update(now, step, ask), progress);
+}
+
+/** Reads what the cluster has in place of a check's slot. Undefined if the check has none that can be read. */
+function readerOf(check: LessonCheck): ((view: ClusterView) => readonly (string | undefined)[]) | undefined {
+  const { namespace } = check;
+  if (check.kind === 'pods' && check.ready === slot && !check.labelSelector.includes(slot))
+    return (view) => [
+      String(podsOf(view, namespace, check.labelSelector).filter(({ metadata }) => !metadata.deletionTimestamp).length),
+    ];
+  const resource =
+    check.kind === 'object' || check.kind === 'condition' || check.kind === 'answer' || check.kind === 'cel'
+      ? check.resource
+      : check.kind === 'endpoints' && serviceNamed(check.service);
+  if (!resource || resource.labelSelector?.includes(slot)) return undefined;
+  const { name = '' } = resource;
+  if (name.includes(slot))
+    return (view) =>
+      view
+        .list(resource, namespace)
+        .toSorted((a, b) => Date.parse(a.metadata.creationTimestamp) - Date.parse(b.metadata.creationTimestamp))
+        .map(({ metadata }) => matchText(name, metadata.name));
+  const field = check.kind === 'object' && [...check.equals].find(([, wanted]) => String(wanted).includes(slot));
+  if (!field) return undefined;
+  // The status passes through other numbers on its way to the one that the learner has chosen.
+  const path = field[0].replace(/^status\.\w*replicas$/i, 'spec.replicas');
+  return (view) =>
+    objectsOf(view, resource, namespace).map((object) =>
+      matchText(String(field[1]), String(valueAt(object, path) ?? '')),
+    );
+}
+
+/** The first command with the value chooses it. Later ones only use it, and may be tried on other objects. */
+const commandWith = ({ commands }: LessonStep, { id }: LessonAsk): string | undefined =>
+  commands.find(({ run }) => run.includes(`{{${id}}}`))?.run;
+
+const checksWith = ({ checks }: LessonStep, { id }: LessonAsk): readonly LessonCheck[] =>
+  checks.filter((check) =>
+    JSON.stringify({ ...check, text: '' }, (_, value) => (value instanceof Map ? [...value] : value)).includes(
+      `{{${id}}}`,
+    ),
+  );
+
+/** Values get into Markdown and commands, so only plain words are taken, whatever the pattern allows. */
+const isUsable = (ask: LessonAsk, value: string | undefined): value is string =>
+  value !== undefined && /^[\p{L}\p{N}][\p{L}\p{N}._:-]{0,199}$/u.test(value) && ask.fits(value);
+
+/** No check has an id like this. */
+const baselineKey = ({ id }: LessonAsk): string => `?${id}`;
+
+const withValue = (progress: LessonProgress, { id }: LessonAsk, value: string): LessonProgress =>
+  progress.values[id] === value ? progress : { ...progress, values: { ...progress.values, [id]: value } };
+
+function withSeen(progress: LessonProgress, seen: Readonly<Record<string, readonly string[]>>): LessonProgress {
+  const { baseline } = progress;
+  return baseline === undefined
+    ? progress
+    : { ...progress, baseline: { ...baseline, value: { ...baseline.value, seen } } };
+}

@@ -1,0 +1,200 @@
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { lessonsFolder, readLessons } from '../../../scripts/lesson/course.ts';
+import { findDeadEnds, reportDeadEnds } from '../../../scripts/lesson/dead-ends.ts';
+import { fillPlaceholders } from '../../../src/base/index.ts';
+import { evaluateStep } from '../../../src/editor/lessons/evaluate-step.ts';
+import { fillIn } from '../../../src/editor/lessons/fill-in.ts';
+import {
+  type ClusterView,
+  findMark,
+  type LessonProgress,
+  type LessonStep,
+  loadCel,
+  noProgress,
+  parseLesson,
+  personalLesson,
+  sayMissing,
+} from '../../../src/editor/lessons/index.ts';
+import {
+  isInferable,
+  withClusterValues,
+  withEmptyBoxes,
+  withTypedValues,
+} from '../../../src/editor/lessons/infer-values.ts';
+import { withText } from '../../../src/editor/lessons/learner-input.ts';
+import { matchCommand, slot } from '../../../src/editor/lessons/match-command.ts';
+import { toShownText } from '../../../src/editor/lessons/shown-text.ts';
+
+const course = await readLessons('en');
+const korean = await readLessons('ko');
+const baseline = { seen: {}, logLines: {} };
+const viewOf = (...objects: readonly object[]) => ({ list: () => objects }) as unknown as ClusterView;
+
+function lessonWith(fields: string, text = '', check = 'absent: pods/none', type = 'do') {
+  const structure = `{ id: a, minutes: 5, steps: [{ id: s, type: ${type}, checks: [{ id: c, ${check} }], ${fields} }] }`;
+  const lesson = parseLesson(structure, `# A\n## s: S\n${text}\n- check c: C`, new Map([['files/a.yaml', '']]));
+  return { lesson, step: lesson.steps[0] as LessonStep };
+}
+
+describe('the rules against dead ends', () => {
+  it('hold for the whole course', () => {
+    for (const lesson of [...course, ...korean])
+      expect
+        .soft(() => reportDeadEnds(path.join(lessonsFolder, lesson.id), [lesson], expect.fail), lesson.id)
+        .not.toThrow();
+  });
+
+  it.each([
+    ['commands: [{ run: kubectl apply -f files/a.yaml, shown: "" }]', 'Apply `a.yaml`.', 'does not show this path'],
+    ['files: [files/a.yaml]', 'Run `kubectl apply -f a.yaml`.', 'needs "files/a.yaml"'],
+    ['', '[a](files/a.yaml)', 'opens nothing'],
+    ['files: [files/a.yaml]', '[a](files/a.yaml#image)', 'has no "image"'],
+    ['commands: [curl …]', '', 'nothing has filled in'],
+    ['ask: [{ id: n, pattern: a }]', '- ask n: A name', 'point at its box'],
+  ])('refuse %s %s', (fields, text, problem) => {
+    expect(findDeadEnds(lessonWith(fields, text).lesson, () => 'kind: Pod')).toEqual([
+      expect.stringContaining(problem),
+    ]);
+  });
+
+  it('only warn of a teacher’s lesson', () => {
+    const lines: string[] = [];
+    const report = (folder: string) =>
+      reportDeadEnds(path.join(folder, 'a'), [lessonWith('commands: [curl …]').lesson], (line) => lines.push(line));
+    expect(() => report(lessonsFolder)).toThrow('curl …');
+    report('class');
+    expect(lines).toEqual(['  ⚠ a: step s: "curl …" has a "…" that nothing has filled in by this step']);
+  });
+});
+
+describe('the value of an input box', () => {
+  it('is inferred throughout the course, unless it is an answer or only in a source file', () => {
+    const entered: string[] = [];
+    for (const lesson of course)
+      for (const step of lesson.steps)
+        for (const ask of step.asks) {
+          if (!isInferable(step, ask)) entered.push(`${lesson.id}/${ask.id}`);
+          const command = step.commands.find(({ run }) => run.includes(`{{${ask.id}}}`));
+          if (command === undefined) continue;
+          const values = { [ask.id]: ['orange', '2', '4', '7', '50', '1200', '0123456789abcdef'].find(ask.fits) ?? '' };
+          const progress = { ...noProgress, shownStep: step.id };
+          expect
+            .soft(withTypedValues(lesson, progress, new Map(), fillIn(command.run, values)).values, command.run)
+            .toEqual(values);
+        }
+    expect(entered).toEqual([
+      'docker-build/greeting',
+      'docker-build-python/greeting',
+      'gitops/word',
+      'monitoring/code',
+      'monitoring/sick',
+    ]);
+  });
+
+  it.each([
+    ['kubectl scale rc/kubia --replicas=?', 'k -n a scale --replicas 4 replicationcontrollers kubia', '4'],
+    ['kubectl scale rc/kubia --replicas=?', 'kubectl scale rc/other --replicas=4', undefined],
+    ['kubectl run ? --image=nginx', 'kubectl run --image nginx -n shop mine', 'mine'],
+    ['kubectl run ? --image=nginx', 'kubectl run nginx --image=nginx', 'nginx'],
+    ['kubectl run ? --image=nginx', 'kubectl run a --image=nginx --dry-run=client', undefined],
+    ['kubectl get pods --as=?', 'kubectl get po -o wide', undefined],
+    ['docker build -t ?/visits files/app', 'docker build ./files/app --tag ann/visits:latest', 'ann'],
+    ['kubectl exec a -- sh -c "echo ? > /note"', "kubectl exec -it a -- bash -c 'echo hi>/note'", 'hi'],
+  ])('in %s is read from %s', (template, line, value) => {
+    expect(matchCommand(template.replace('?', slot), line)).toBe(value);
+  });
+
+  const { lesson, step } = lessonWith(
+    'ask: [{ id: n, pattern: ".+" }], commands: ["set {{n}}"]',
+    '- ask n: A `colour`',
+    'object: configmaps/a, equals: { data.colour: "{{n}}" }',
+  );
+  const see = (progress: LessonProgress, colour: string) =>
+    withClusterValues(lesson, progress, viewOf({ metadata: { name: 'a' }, data: { colour } }));
+  const begun = see({ ...noProgress, baseline: { stepId: 's', value: baseline } }, 'grey');
+
+  it('is a plain word that is new in the cluster', () => {
+    expect(['grey', 'two words', 'red'].map((colour) => see(begun, colour).values)).toEqual([{}, {}, { n: 'red' }]);
+  });
+
+  it('follows what came last: the entry or the work', () => {
+    const entered = see(withText(see(begun, 'red'), step, 'n', 'blue'), 'red');
+    expect([see(entered, 'red').values, see(entered, 'green').values]).toEqual([{ n: 'blue' }, { n: 'green' }]);
+  });
+
+  it('is the name of the latest try', () => {
+    const named = lessonWith('ask: [{ id: n, pattern: ".+" }]', '- ask n: N', 'object: "pods/{{n}}"').lesson;
+    const pod = (name: string, creationTimestamp: string) => ({ metadata: { name, creationTimestamp } });
+    const view = viewOf(pod('second', '2026-01-02'), pod('first', '2026-01-01'));
+    const progress = withClusterValues(named, { ...begun, values: { n: 'first' } }, view);
+    expect(progress.values).toEqual({ n: 'second' });
+    expect(withClusterValues(named, progress, view)).toBe(progress);
+  });
+
+  it('follows a command only until a check has passed with it', () => {
+    const valuesIf = (passed: boolean) =>
+      withTypedValues(lesson, see(begun, 'red'), new Map([['c', { passed }]]), 'set blue').values;
+    expect([valuesIf(false), valuesIf(true)]).toEqual([{ n: 'blue' }, { n: 'red' }]);
+  });
+
+  it('is asked for by the check and the button that need it', () => {
+    expect(withEmptyBoxes(lesson, begun, new Map()).get('c')?.missing?.values).toEqual(['A colour']);
+    const lacks = (progress: LessonProgress) => personalLesson(lesson, progress).steps[0]?.commands[0]?.lacksValue;
+    expect([lacks(begun), lacks(see(begun, 'red'))]).toEqual([true, undefined]);
+  });
+});
+
+it.each([
+  [
+    '[a.yaml](files/k8s/a.yaml#x) [size](files/a.yaml)',
+    false,
+    '[files/k8s/a.yaml](files/k8s/a.yaml#x) [size](files/a.yaml)',
+  ],
+  ['[`a.yaml`](files/k8s/a.yaml)', true, '[`k8s/a.yaml`](files/k8s/a.yaml)'],
+  ['`a` or `# `, ` b ` and `[a](files/a)`', false, '`a` or `#␣`, ` b ` and `[a](files/a)`'],
+])('shows the text %s as it has to be typed', (text, repository, shown) => {
+  expect(toShownText(text, { repository })).toBe(shown);
+});
+
+it.each([
+  ['replicas', '# replicas matter\r\nreplicas: «3» # few\r\n'],
+  ['host', '#  - hosts: [a]\n- host: «shop.localhost»'],
+  ['cpu', 'requests: { cpu: «1», memory: 1Gi }'],
+  ['via', '{"via":"«curl»"}'],
+  ['for: 0s', 'for: 1m\nfor: «0s»'],
+  ['containers', 'containers:«»\n- name: a'],
+  ['tls', 'spec:\n  «# »tls:\n'],
+  ['nginx', 'image: «nginx»:1.27'],
+])('a link to #%s selects what the learner replaces', (mark, marked) => {
+  expect(findMark('a.yaml', marked.replaceAll(/[«»]/g, ''), mark)).toEqual({
+    start: marked.indexOf('«'),
+    end: marked.indexOf('»') - 1,
+  });
+});
+
+it.each([
+  ["object.spec.size == 2 && object.spec.type == 'B'", 'spec.type is A. It should be B.'],
+  ["object.spec.ports.exists(p, p.name == 'b' && p.port == 81)", 'port is 443. It should be 81.'],
+  ['object.spec.ports.all(p, p.port <= 100)', 'port is 443. It should be at most 100.'],
+  ['object.spec.ports[0].probe.port == 80', 'ports.probe.port is missing. It should be 80.'],
+  ['object.spec.rules.exists(r, r.a == 1)', 'The field spec.rules is missing.'],
+  ["object.spec.?type.orValue('') in ['B', 'C']", 'spec.type is A. It should be one of [B, C].'],
+  ["quantity(object.spec.disk).compareTo(quantity('2Gi')) == 0", 'spec.disk is 1Gi. It should be 2Gi.'],
+  ["object.spec.size == '2'", 'spec.size is 2. It should be "2".'],
+  ["'c' in object.spec.ports[0]", 'spec.ports should contain c.'],
+  ['object.status.ready == 1', undefined],
+])('tells a near miss of %s what differs, but not in a repair', async (expression, said) => {
+  await loadCel();
+  const ports = [
+    { name: 'a', port: 80 },
+    { name: 'b', port: 443 },
+  ];
+  const view = viewOf({ metadata: { name: 'a' }, spec: { size: 2, type: 'A', disk: '1Gi', ports } });
+  const say = (type: string) => {
+    const { step } = lessonWith('', '', `cel: "${expression}", of: services/a`, type);
+    const missing = evaluateStep(step, view, baseline).get('c')?.missing;
+    return missing && sayMissing(missing, (text, ...values) => fillPlaceholders(text, values));
+  };
+  expect([say('do'), say('repair')]).toEqual([said, undefined]);
+});
