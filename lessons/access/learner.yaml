@@ -3,7 +3,7 @@ who:
 as-another:
   values: { name: intern }
   wrong:
-    - { do: [kubectl get pods --as=other], meets: refused }
+    - { do: [kubectl get pods], meets: refused }
   sees: ['pods is forbidden: User "intern" cannot list resource "pods" in API group "" in the namespace "access"']
 why:
   wrong:

@@ -30,7 +30,7 @@ steps:
     type: do
     guess: guess
     commands:
-      - kubectl patch clock cluster --type=merge --patch-file=files/fast.yaml
+      - { run: kubectl patch clock cluster --type=merge --patch-file=files/fast.yaml, shown: kubectl ___ clock cluster --type=merge --patch-file=files/fast.yaml }
     objects:
       - { id: fresh, object: pods -l app=web }
     checks:

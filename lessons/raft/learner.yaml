@@ -5,7 +5,7 @@ election:
 replicate:
   values: { word: anchor }
   wrong:
-    - do: [kubectl create configmap note --from-literal=word=other]
+    - do: [kubectl create configmap note --from-literal=other=anchor]
       meets: written
       undo: [kubectl delete configmap note]
   sees: [configmaps/note]
