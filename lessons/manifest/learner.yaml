@@ -1,6 +1,6 @@
 four-fields:
   wrong:
-    - { do: [kubectl create deployment other --image=nginx], meets: there }
+    - { do: [kubectl create deployment other --image=nginx], meets: ready }
   values: { name: shop }
   first:
     - { file: files/web.yaml, replace: "apiVersion:", with: "apiVersion: apps/v1" }

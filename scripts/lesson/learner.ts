@@ -17,6 +17,7 @@ import {
   type LessonState,
   rightAnswersOf,
 } from '../../src/editor/lessons/index.ts';
+import { isInferable } from '../../src/editor/lessons/infer-values.ts';
 import { type Action, type Command, type FileAction, type StepScript, textAfter } from './learner-script.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -50,6 +51,8 @@ export interface Desk {
   readonly folder: string;
   /** The indexes of the open step's commands that were typed. Undefined: the script may leave out commands that a step shows. */
   readonly typed: Set<number> | undefined;
+  /** The values that the learner uses without entering them. Undefined: every input box is filled in. */
+  readonly unwritten?: Map<string, string> | undefined;
   /** Resolves when the sessions have heard of all commands that have ended. */
   settled(): Promise<unknown>;
   killAndRestart(): Promise<void>;
@@ -67,8 +70,9 @@ export async function takeStep(desk: Desk, script: StepScript): Promise<void> {
   for (const { id } of step.checks) assert(!state.results.get(id)?.passed, `the check "${id}" passes from the start`);
   for (const { id } of adviceOf(step, state.results)) assert.fail(`the text of "${id}" shows from the start`);
 
+  desk.unwritten?.clear();
+  for (const [id, value] of script.values) chooseValue(desk, id, value);
   for (const session of sessions) {
-    for (const [id, value] of script.values) session.write(id, value);
     // Every guess counts. All other answers are right, so that only the checks can refuse a wrong turn.
     for (const { id, options } of step.questions)
       session.choose(id, options.find(({ isRight }) => isRight === (step.type !== 'predict'))?.id ?? '');
@@ -167,15 +171,15 @@ async function writeTo({ source, folder, typeFile }: Desk, action: FileAction): 
 
 /** A script types faster than pods start. So a command that needs one is tried again if it fails. */
 async function run(desk: Desk, command: Command, expected: readonly string[]): Promise<void> {
-  const filled = ({ progress }: LessonState) =>
-    fillIn(command.run, { ...progress.values, ...wordsOfFound(progress.found) });
+  const filled = ({ progress }: LessonState, line = command.run) =>
+    fillIn(line, { ...progress.values, ...Object.fromEntries(desk.unwritten ?? []), ...wordsOfFound(progress.found) });
   await waitFor(desk, `"${command.run}" names something that is not found`, (state) => !filled(state).includes('…'));
   const problem = () =>
     `"${command.run}" ${command.until === undefined ? 'fails' : `does not print "${command.until}"`}`;
   const attempt = async () => {
     const line = filled(desk.sessions[0].state);
-    for (const [index, shown] of desk.sessions[0].state.step.commands.entries())
-      if (shown.run === line) desk.typed?.add(index);
+    for (const [index, shown] of writtenStep(desk).commands.entries())
+      if (filled(desk.sessions[0].state, shown.run) === line) desk.typed?.add(index);
     const { output, hasFailed } = await desk.terminal.run({ ...command, ...inputRoleOf(desk, line), run: line });
     await desk.settled();
     if (command.until !== undefined && !output.includes(command.until)) return false;
@@ -201,11 +205,22 @@ function inputRoleOf({ sessions, terminal }: Desk, line: string): Pick<Command, 
   };
 }
 
-function copyValue({ sessions }: Desk, id: string, output: string): void {
-  const ask = sessions[0].state.step.asks.find((other) => other.id === id);
+/** The open step with its {{names}}. */
+const writtenStep = ({ lesson, sessions: [{ state }] }: Desk) =>
+  lesson.steps.find(({ id }) => id === state.step.id) ?? state.step;
+
+/** Leaves the input box empty if the lesson can tell the value from the work. */
+function chooseValue(desk: Desk, id: string, value: string): void {
+  const step = writtenStep(desk);
+  if (desk.unwritten && step.asks.some((ask) => ask.id === id && isInferable(step, ask))) desk.unwritten.set(id, value);
+  else for (const session of desk.sessions) session.write(id, value);
+}
+
+function copyValue(desk: Desk, id: string, output: string): void {
+  const ask = desk.sessions[0].state.step.asks.find((other) => other.id === id);
   const word = output.split(/[\s"]+/).find((other) => ask?.fits(other));
   assert(word !== undefined, `no printed word fits "${id}"`);
-  for (const session of sessions) session.write(id, word);
+  chooseValue(desk, id, word);
 }
 
 async function lookUntilSeen(desk: Desk, actions: readonly Action[], sees: readonly string[]): Promise<void> {

@@ -30,6 +30,7 @@ import { realClock } from '../../src/platform/real/index.ts';
 import { buildParts, type Program, sharedCacheFolder, startCluster } from '../../test/tools/kubectl/cluster.ts';
 import { assertNoDiagnostics, trySummary } from './check-summary.ts';
 import { lessonsFolder, readLessonAt, readSummaryAt } from './course.ts';
+import { reportDeadEnds } from './dead-ends.ts';
 import { LabTerminals } from './lab-terminals.ts';
 import { parseLearnerScript } from './learner-script.ts';
 import { act, type Desk, inquiryMs, takeStep, until, waitForStep } from './learner.ts';
@@ -147,6 +148,7 @@ export async function playLessons(folders: readonly string[], options: PlayOptio
 async function playLesson(source: string, folder: string, lab: Lab, options: PlayOptions): Promise<void> {
   const lesson = await readLessonAt(source, 'en');
   const korean = await readLessonAt(source, 'ko');
+  reportDeadEnds(source, [lesson, korean], options.log);
   const [summary] = await Promise.all([readSummaryAt(source, 'en'), readSummaryAt(source, 'ko')]);
   if (summary !== undefined) assertNoDiagnostics(summary);
   const scripts = parseLearnerScript(readLearnerScript(source), lesson);
@@ -252,6 +254,7 @@ async function openDesk(
     source,
     folder,
     typed: isOfCourse ? new Set() : undefined,
+    unwritten: isOfCourse && terminals !== undefined ? new Map() : undefined,
     settled: () => Promise.all(told.splice(0)),
     killAndRestart,
   };

@@ -61,9 +61,9 @@ export function Step({ step, kind }: StepProps): JSX.Element {
 
 const Files = ({ files }: Pick<LessonStepView, 'files'>) => (
   <div class="row">
-    {files.map((path) => (
+    {files.map(({ path, shown }) => (
       <PostButton key={path} message={{ type: 'openFile', path, lineWith: undefined }}>
-        {translate('Open {0}', path.split('/').at(-1) ?? path)}
+        {translate('Open {0}', shown)}
       </PostButton>
     ))}
   </div>

@@ -1,9 +1,9 @@
-apiVersion:
-kind:
+apiVersion: 
+kind: 
 metadata:
-  name:
+  name: 
 spec:
-  replicas:
+  replicas: 
   selector:
     matchLabels:
       app: web

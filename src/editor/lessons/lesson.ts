@@ -155,6 +155,8 @@ export interface LessonCommand {
   readonly keepsRunning: boolean;
   /** True: it is a line for the program that an earlier command has started. Undefined: see isInputFor. */
   readonly isInput?: boolean;
+  /** It has a `…` for a value that is not known yet, so it must not be run. */
+  readonly lacksValue?: boolean;
 }
 
 /** Everything that a step asks the cluster. */

@@ -155,7 +155,7 @@ export async function listRequests(client: Client, check: CheckOf<'request'>): P
     resource,
     namespace,
     name,
-    command,
+    command: command === 'kubectl apply' ? undefined : command,
   })
     .flatMap(([field, value]) => (value === undefined ? [] : `spec.${field}=${value}`))
     .join();
@@ -164,7 +164,10 @@ export async function listRequests(client: Client, check: CheckOf<'request'>): P
   const sent = items.filter(
     ({ spec }) => spec.dryRun !== true || (spec.command !== undefined && spec.command !== ownersCheck),
   );
-  return verb === 'patch' ? sent.filter(countsAsPatch) : sent;
+  // Apply in the editor adds the file's name to the command.
+  const named =
+    command === 'kubectl apply' ? sent.filter(({ spec }) => spec.command?.split(' -f ')[0] === command) : sent;
+  return verb === 'patch' ? named.filter(countsAsPatch) : named;
 }
 
 /** Lessons for 0.3.0 expect a patch from each Apply in the editor. Only the editor names the file in the command. */

@@ -70,7 +70,7 @@ export interface LessonStepView {
    * Shell commands. The panel offers to run those with a button. The extension refuses to run others. An empty one marks
    * the place of a hidden command.
    */
-  readonly commands: readonly { readonly run: string; readonly hasButton: boolean }[];
+  readonly commands: readonly { readonly run: string; readonly hasButton: boolean; readonly lacksValue?: boolean }[];
   /** The learner has something to type, perhaps without seeing a command. */
   readonly needsTerminal: boolean;
   /** Stands above the commands if VS Code will ask something before it opens a terminal. */
@@ -78,7 +78,7 @@ export interface LessonStepView {
   /** A command that the learner types keeps its terminal busy, so another one is needed. */
   readonly needsSecondTerminal: boolean;
   /** Files that the panel offers to open with a button, because the text has no link to them. */
-  readonly files: readonly string[];
+  readonly files: readonly { readonly path: string; readonly shown: string }[];
   readonly checks: readonly LessonCheckView[];
   /** Only if the learner writes a sentence. `other` is there after both have been compared. */
   readonly sentence?: { readonly text: string; readonly isTooShort: boolean; readonly other?: string };

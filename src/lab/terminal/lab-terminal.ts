@@ -54,6 +54,8 @@ export class LabTerminal implements TerminalContext {
   readonly window: TerminalWindow | undefined;
   readonly variables: Map<string, string>;
   readonly terminal: Terminal;
+  /** The latest command line of a window's terminal. */
+  commandLine = '';
   readonly unsavedFiles: UnsavedFiles;
   isTrusted: boolean;
   private readonly system: System;
@@ -84,7 +86,14 @@ export class LabTerminal implements TerminalContext {
         ? void this.terminal.write(encodeText(`${text}\n`))
         : this.interactive.printAbove(text);
     this.unsavedFiles = new UnsavedFiles(this, notify);
-    this.system = createSystem(this, this.mounts, terminalPrograms(this, this.tools), notify, this.unsavedFiles);
+    this.system = createSystem(
+      this,
+      this.mounts,
+      terminalPrograms(this, this.tools),
+      notify,
+      this.unsavedFiles,
+      () => this.commandLine,
+    );
     this.terminal = new Terminal(this.system, screen);
     this.guard = new TerminalGuard(this, this.terminal, () => this.place.lesson);
     this.mount(place);

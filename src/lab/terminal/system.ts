@@ -23,6 +23,7 @@ import { findTerminalProxy } from './computer/proxy.ts';
 import type { TerminalContext } from './context.ts';
 import { learner, mapComputerPath } from './folders.ts';
 import { missingCommandHint } from './missing-command.ts';
+import { mapLessonFile } from './lesson-file-names.ts';
 import { commandsLayer, computerBin } from './programs.ts';
 import { withProxyPassword } from './proxy-password.ts';
 import { checkTypedPath } from './windows-paths.ts';
@@ -49,6 +50,7 @@ export function createSystem(
   programs: ReadonlyMap<string, Program>,
   notify: (text: string) => void,
   { beforeRead }: UnsavedFiles,
+  commandLine: () => string,
 ): System {
   const { clock, random, tls, processes } = createRealWorld(context.settings.ownFolder);
   const rootOf = (layer: Layer): FolderNode => buildImage({ config: {}, layers: [layer] }).root;
@@ -59,7 +61,7 @@ export function createSystem(
   const files = new FileSystem(new Volume(imageRoot, { namesLimits: true }), mounts, () => clock.nowMs());
   const user = { uid: learner.id, gid: learner.id, groups: [learner.id], home: learner.home, capabilities: [] };
   files.user = user;
-  files.mapPath = (file) => mapComputerPath(mounts, file);
+  files.mapPath = (file) => mapLessonFile(mounts, commandLine(), mapComputerPath(mounts, file));
   const readHosts = () => decodeText(unlessFileError(() => files.readFile('/etc/hosts')) ?? new Uint8Array());
   const bootedAtMs = clock.nowMs();
   const used = { cpuMs: 0, memoryBytes: 0 };

@@ -53,6 +53,7 @@ export async function serveWindow(): Promise<number> {
   const ended = lab.runInteractive(lab.terminal.openStreams(), {
     onPrompt: () => send({ type: 'prompt' }),
     onStart: (command) => {
+      lab.commandLine = command;
       lab.unsavedFiles.startCommand();
       send({ type: 'started', command });
     },

@@ -68,6 +68,7 @@ describe.each(lessons)('the lesson %s', (id) => {
       for (const sentence of text
         .replaceAll(/`[^`]*`/g, 'x')
         .replaceAll(/\]\([^)]*\)/g, ']')
+        .replaceAll(/\[[\w./-]+\//g, '[') // the engine adds a file's folders
         .split(/(?<=[.?]"?)\s/))
         expect(sentence.length, sentence).toBeLessThanOrEqual(64);
   });

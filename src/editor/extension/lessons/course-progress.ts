@@ -22,6 +22,7 @@ import { showWarning } from '../ui/notifications.ts';
 import { escapeHtml } from '../ui/panel.ts';
 import { tell } from '../ui/short-notices.ts';
 import { readUserText, sayReadError } from '../ui/user-text.ts';
+import { deleteBackup } from './lesson-files.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 import type { LessonPanel } from './lesson-panel.ts';
 import { formatSummaries } from './summary-markdown.ts';
@@ -117,7 +118,7 @@ export async function resetProgress(
     .toSorted((a, b) => Number(b.usesWholeCluster) - Number(a.usesWholeCluster));
   for (const lesson of lessons) {
     await library.sceneOf(lesson, await cluster.start()).clear();
-    await library.folderOf(lesson, true);
+    await deleteBackup(await library.folderOf(lesson, true));
     library.keepProgress(lesson.id, noProgress);
   }
   await practice.reset();

@@ -471,7 +471,7 @@ export class LessonHost {
   private async type(text: string): Promise<void> {
     const { lesson, step } = this.state();
     const { terminal } = this.tools;
-    const command = step.commands.find(({ run }) => run === text);
+    const command = step.commands.find(({ run, lacksValue }) => run === text && !lacksValue);
     if (command === undefined) throw new ProtocolError('the step has no such command');
     await saveLessonFiles(this.tools, this.lesson);
     if (terminal.sendInput(text, lesson.id, (running) => isInputFor(lesson, command, running))) return;

@@ -4,6 +4,7 @@ import {
   type Course,
   isBrokenCluster,
   type Term,
+  fileButtonsOf,
   termsIn,
   choiceOf,
   gapOf,
@@ -133,7 +134,9 @@ function toStepView(state: LessonState, { allButtons, glossary, terminalNotice }
   const isTyped = ({ hasButton, shown }: LessonCommand) =>
     !hasButton && (!allButtons || (step.type === 'repair' && shown === ''));
   const commands = step.commands.map((command) =>
-    isTyped(command) ? { run: command.shown, hasButton: false } : { run: command.run, hasButton: true },
+    isTyped(command)
+      ? { run: command.shown, hasButton: false }
+      : { run: command.run, hasButton: true, ...(command.lacksValue && { lacksValue: true }) },
   );
   const { body, question } = splitQuestion(step);
   const sentence = progress.texts[keyOf(step, '')] ?? '';
@@ -153,7 +156,7 @@ function toStepView(state: LessonState, { allButtons, glossary, terminalNotice }
     needsTerminal: step.commands.some(isTyped),
     terminalNotice,
     needsSecondTerminal: step.commands.some((command) => command.keepsRunning && isTyped(command)),
-    files: step.files.filter((file) => !step.body.includes(`](${file}`)),
+    files: fileButtonsOf(lesson, step),
     checks: looksComplete && remaining ? [...checks, { id: '', text: remaining, isPassed: false }] : checks,
     ...(step.compare === undefined
       ? {}
@@ -198,7 +201,7 @@ function splitQuestion({ body, commands, files, questions }: LessonStep): {
 
 function checkViews({ step, progress, results }: LessonState, isDone: boolean): readonly LessonCheckView[] {
   return step.checks.map((check): LessonCheckView => {
-    const result = gapOf(step, progress) === 'value' ? undefined : results.get(check.id); // it would speak of “…”
+    const result = results.get(check.id);
     const isPassed = isDone || result?.passed === true;
     return {
       id: check.id,
