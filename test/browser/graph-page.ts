@@ -10,17 +10,17 @@ const themes = {
   dark: {
     class: 'vscode-dark',
     colours:
-      'editor-background:#1f1f1f;foreground:#cccccc;descriptionForeground:#9d9d9d;focusBorder:#0078d4;button-background:#0078d4;button-foreground:#ffffff;button-hoverBackground:#026ec1;button-secondaryBackground:#313131;button-secondaryForeground:#cccccc;editorWidget-background:#252526;widget-border:#3c3c3c;charts-blue:#3794ff;charts-green:#89d185;charts-purple:#b180d7;terminal-ansiCyan:#11a8cd;terminal-ansiMagenta:#bc3fbc;charts-red:#f14c4c;charts-yellow:#cca700;textLink-foreground:#4daafc;list-hoverBackground:#2a2d2e;menu-selectionBackground:#0078d4;menu-selectionForeground:#ffffff',
+      'editor-background:#1f1f1f;foreground:#cccccc;descriptionForeground:#9d9d9d;focusBorder:#0078d4;button-background:#0078d4;button-foreground:#ffffff;button-hoverBackground:#026ec1;button-secondaryBackground:#313131;button-secondaryForeground:#cccccc;editorWidget-background:#252526;widget-border:#3c3c3c;charts-blue:#3794ff;charts-green:#89d185;charts-purple:#b180d7;terminal-ansiCyan:#11a8cd;terminal-ansiMagenta:#bc3fbc;charts-red:#f14c4c;charts-yellow:#cca700;symbolIcon-classForeground:#ee9d28;textLink-foreground:#4daafc;list-hoverBackground:#2a2d2e;menu-selectionBackground:#0078d4;menu-selectionForeground:#ffffff',
   },
   light: {
     class: 'vscode-light',
     colours:
-      'editor-background:#ffffff;foreground:#3b3b3b;descriptionForeground:#616161;focusBorder:#005fb8;button-background:#005fb8;button-foreground:#ffffff;button-hoverBackground:#0258a8;button-secondaryBackground:#e5e5e5;button-secondaryForeground:#3b3b3b;editorWidget-background:#f8f8f8;widget-border:#e0e0e0;charts-blue:#1a85ff;charts-green:#388a34;charts-purple:#652d90;terminal-ansiCyan:#0598bc;terminal-ansiMagenta:#bc05bc;charts-red:#e51400;charts-yellow:#bf8803;textLink-foreground:#005fb8;list-hoverBackground:#f2f2f2;menu-selectionBackground:#005fb8;menu-selectionForeground:#ffffff',
+      'editor-background:#ffffff;foreground:#3b3b3b;descriptionForeground:#616161;focusBorder:#005fb8;button-background:#005fb8;button-foreground:#ffffff;button-hoverBackground:#0258a8;button-secondaryBackground:#e5e5e5;button-secondaryForeground:#3b3b3b;editorWidget-background:#f8f8f8;widget-border:#e0e0e0;charts-blue:#1a85ff;charts-green:#388a34;charts-purple:#652d90;terminal-ansiCyan:#0598bc;terminal-ansiMagenta:#bc05bc;charts-red:#e51400;charts-yellow:#bf8803;symbolIcon-classForeground:#d67e00;textLink-foreground:#005fb8;list-hoverBackground:#f2f2f2;menu-selectionBackground:#005fb8;menu-selectionForeground:#ffffff',
   },
   'high-contrast': {
     class: 'vscode-high-contrast',
     colours:
-      'editor-background:#000000;foreground:#ffffff;descriptionForeground:#ffffff;focusBorder:#f38518;contrastBorder:#6fc3df;contrastActiveBorder:#f38518;button-background:#000000;button-foreground:#ffffff;button-secondaryBackground:#000000;button-secondaryForeground:#ffffff;editorWidget-background:#000000;charts-blue:#75beff;charts-green:#89d185;charts-purple:#c8a6ff;terminal-ansiCyan:#5fe3f0;terminal-ansiMagenta:#ff9df5;charts-red:#ff8a85;charts-yellow:#ffd84d;textLink-foreground:#7ab8ff',
+      'editor-background:#000000;foreground:#ffffff;descriptionForeground:#ffffff;focusBorder:#f38518;contrastBorder:#6fc3df;contrastActiveBorder:#f38518;button-background:#000000;button-foreground:#ffffff;button-secondaryBackground:#000000;button-secondaryForeground:#ffffff;editorWidget-background:#000000;charts-blue:#75beff;charts-green:#89d185;charts-purple:#c8a6ff;terminal-ansiCyan:#5fe3f0;terminal-ansiMagenta:#ff9df5;charts-red:#ff8a85;charts-yellow:#ffd84d;symbolIcon-classForeground:#ee9d28;textLink-foreground:#7ab8ff',
   },
 } as const;
 

@@ -3,6 +3,7 @@ import type { LessonCheckView } from '../../src/editor/protocol/index.ts';
 import { InlineMarkdown } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
 import { AnswerField } from './fields.tsx';
+import { StatusIcon } from './status-icon.tsx';
 
 interface ChecklistProps {
   readonly checks: readonly LessonCheckView[];
@@ -18,7 +19,10 @@ export function Checklist({ checks, isHeldUp }: ChecklistProps): JSX.Element {
   return (
     <section class={`checklist ${state}`}>
       <p class="caption" aria-hidden="true">
-        <span>{state === 'held-up' ? translate('Before you go on:') : translate('Done when')}</span>
+        <span>
+          {state === 'held-up' && <StatusIcon status="warning" />}
+          {state === 'held-up' ? translate('Before you go on:') : translate('Done when')}
+        </span>
         <span>{`${passed} / ${checks.length}`}</span>
       </p>
       <ul class="checks" aria-label={translate('Done when')}>

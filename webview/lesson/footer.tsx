@@ -5,6 +5,7 @@ import { toPlainText } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
 import { PostButton } from './post.tsx';
 import type { ReadOn } from './scrolling.ts';
+import { StatusIcon } from './status-icon.tsx';
 
 /** What has to happen before the next step. What the checklist shows already is only read aloud. */
 export function Gaps({ step, isHeldUp }: { readonly step: LessonStepView; readonly isHeldUp: boolean }): JSX.Element {
@@ -13,10 +14,11 @@ export function Gaps({ step, isHeldUp }: { readonly step: LessonStepView; readon
     <div class="gaps" role="status">
       {isHeldUp && step.missing.length > 0 && (
         <div class={step.missing.every(isListed) ? 'sr-only' : undefined}>
-          <h2>{translate('Before you go on:')}</h2>
+          <h2 class="sr-only">{translate('Before you go on:')}</h2>
           <ul>
             {step.missing.map((gap, index) => (
               <li key={index} class={isListed(gap) ? 'sr-only' : undefined}>
+                <StatusIcon status="warning" />
                 {toPlainText(gap)}
               </li>
             ))}
@@ -50,15 +52,20 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
   const isLast = current === steps.length - 1;
   const isFinished = isLast && step.isDone;
   const isSummaryNext = lesson.summary !== undefined && !showsSummary;
-  const onward = isFinished && nextLesson ? translate('Next lesson · {0}', nextLesson.title) : translate('Next');
+  const onward =
+    isFinished && nextLesson ? onwardLabel(nextLesson.title, lesson.chapter?.nextTitle) : translate('Next');
   const label = isSummaryNext ? translate('Show summary') : onward;
   const row = useRef<HTMLDivElement>(null);
   // The row must not lose a line by a shorter text. More would come into sight, and the longer text would return.
   useLayoutEffect(() => row.current?.style.setProperty('min-height', `${row.current.offsetHeight}px`));
   return (
-    <div class="row" ref={row}>
+    <div class={isFinished && !isSummaryNext ? 'row at-end' : 'row'} ref={row}>
       {before && (
-        <PostButton name="back" message={{ type: 'openStep', stepId: before.id }}>
+        <PostButton
+          name="back"
+          look={isFinished ? 'quiet-action' : 'button'}
+          message={{ type: 'openStep', stepId: before.id }}
+        >
           {translate('Back')}
         </PostButton>
       )}
@@ -108,11 +115,14 @@ export function HintButton({
   );
 }
 
+const onwardLabel = (lesson: string, chapter: string | undefined): string =>
+  chapter === undefined ? translate('Next lesson · {0}', lesson) : translate('Next chapter · {0}', chapter);
+
 const CleanUp = ({ isCleanedUp }: Pick<LessonView, 'isCleanedUp'>) =>
   isCleanedUp ? (
     <span class="muted">{translate('Cleaned up')}</span>
   ) : (
-    <PostButton name="clean" message={{ type: 'cleanUp' }}>
+    <PostButton name="clean" look="quiet-action" message={{ type: 'cleanUp' }}>
       {translate('Clean up')}
     </PostButton>
   );

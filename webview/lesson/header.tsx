@@ -35,7 +35,7 @@ export function Header({ lesson: { title, steps, step, newStep } }: { readonly l
         ))}
       </ol>
       {newStep && (
-        <PostButton look="plain" message={{ type: 'openStep', stepId: newStep.id }}>
+        <PostButton look="link" message={{ type: 'openStep', stepId: newStep.id }}>
           {translate('New since you finished: {0}', newStep.title)}
         </PostButton>
       )}

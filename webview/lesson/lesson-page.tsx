@@ -11,6 +11,7 @@ import { useFocusRecovery } from './focus.ts';
 import { Buttons, Gaps, type Toggle } from './footer.tsx';
 import { Header } from './header.tsx';
 import { Notice, type Surroundings } from './notice.tsx';
+import { Outcome } from './outcome.tsx';
 import { type Post, PostContext } from './post.tsx';
 import { useReadOn, useRepliesInSight } from './scrolling.ts';
 import { Step } from './step.tsx';
@@ -91,6 +92,7 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
     else if (lesson.summary !== undefined && !showsSummary) setSummaryOpen(true);
     else if (nextLesson !== undefined) post({ type: 'openLesson', lessonId: nextLesson.id });
   };
+  const isLastPage = step.id === steps.at(-1)?.id && (showsSummary || lesson.summary === undefined);
   const isHeldUp = tries > 0 && !step.isDone;
   const offersHint = (isStuck || tries >= triesMax) && step.type !== 'predict';
   return (
@@ -109,6 +111,7 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
         {obstacle === undefined && !showsSummary && step.checks.length > 0 && (
           <Checklist checks={step.checks} isHeldUp={isHeldUp} />
         )}
+        {obstacle === undefined && kind === undefined && isLastPage && step.isDone && <Outcome lesson={lesson} />}
         <footer>
           <Gaps step={step} isHeldUp={isHeldUp} />
           {exam && <ExamButtons exam={exam} lessonId={lesson.id} />}

@@ -3,6 +3,7 @@ import type { LessonQuestionView, LessonStepView } from '../../src/editor/protoc
 import { InlineMarkdown } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
 import { usePost } from './post.tsx';
+import { StatusIcon } from './status-icon.tsx';
 
 interface QuestionProps {
   readonly step: LessonStepView;
@@ -13,13 +14,14 @@ interface QuestionProps {
 export function Question({ step, question }: QuestionProps): JSX.Element {
   const post = usePost();
   const { text, options, choice, reply } = question;
+  const verdict = reply && (reply.isRight ? 'right' : 'wrong');
   return (
     <fieldset>
       <legend class={text === '' ? 'sr-only' : undefined}>
         <InlineMarkdown text={text || step.title} />
       </legend>
       {options.map((option) => (
-        <label class="option" key={option.id}>
+        <label class={verdict && option.id === choice ? `option ${verdict}` : 'option'} key={option.id}>
           <input
             type="radio"
             name={`${step.id} ${question.id}`}
@@ -27,6 +29,7 @@ export function Question({ step, question }: QuestionProps): JSX.Element {
             onKeyDown={(event) => handleOptionKey(event, event.currentTarget)}
             onChange={() => post({ type: 'choose', question: question.id, option: option.id })}
           />
+          {verdict && option.id === choice && <StatusIcon status={verdict} />}
           <span>
             <InlineMarkdown text={option.text} />
           </span>
@@ -36,7 +39,7 @@ export function Question({ step, question }: QuestionProps): JSX.Element {
         <p class="muted">{translate('A wrong guess is worth as much as a right one. You will see.')}</p>
       )}
       {reply && (
-        <p class="reply" role="status" key={choice}>
+        <p class={`reply ${verdict}`} role="status" key={choice}>
           <strong>{reply.isRight ? translate('Yes.') : translate('Not quite.')}</strong>{' '}
           <InlineMarkdown text={reply.text} />
         </p>

@@ -3,6 +3,7 @@ import type { LessonStepView } from '../../src/editor/protocol/index.ts';
 import { InlineMarkdown, Markdown } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
 import { CommandLine } from './commands.tsx';
+import { StatusIcon } from './status-icon.tsx';
 
 type Guess = NonNullable<LessonStepView['guess']>;
 
@@ -29,7 +30,10 @@ export function Result({ step: { guess, result = '', ownCommands } }: { readonly
     <div class="result">
       {guess && (
         <>
-          <h2>{guess.isRight ? translate('As you expected') : translate('Not quite what you expected')}</h2>
+          <h2>
+            <StatusIcon status={guess.isRight ? 'right' : 'info'} />
+            {guess.isRight ? translate('As you expected') : translate('Not quite what you expected')}
+          </h2>
           <Expectation guess={guess} />
           <Markdown text={guess.reply} />
         </>

@@ -8,6 +8,7 @@ import { Picture } from './picture.tsx';
 import { PostButton } from './post.tsx';
 import { Question } from './question.tsx';
 import { Expectation, Result } from './result.tsx';
+import { StatusIcon } from './status-icon.tsx';
 
 const typeNames = {
   predict: () => translate('Predict'),
@@ -75,6 +76,7 @@ const Help = ({ advice, hints }: Pick<LessonStepView, 'advice' | 'hints'>) => (
     <div role="status">
       {advice.map((text) => (
         <div class="hint advice" key={text}>
+          <StatusIcon status="warning" />
           <Markdown text={text} />
         </div>
       ))}

@@ -1,8 +1,19 @@
+/** Amber. The warning colours and the yellow of VS Code's default light theme are olive. */
+const warningColour = 'var(--vscode-symbolIcon-classForeground)';
+
 /** The lesson panel's style sheet; all colours are VS Code's. */
 export const lessonStyles = `
 body { --side: max(20px, (100vw - 560px) / 2); --gap: 8px; line-height: 1.5; }
 body:lang(ko) { line-height: 1.6; }
 p, ul, ol, blockquote, pre, .row { margin-bottom: var(--gap); }
+.right, .complete { --status: var(--vscode-charts-green); }
+.wrong { --status: var(--vscode-charts-red); }
+.warning, .advice, .held-up, .gaps { --status: ${warningColour}; }
+.info { --status: var(--vscode-charts-blue); }
+.right, .complete, .wrong, .advice, .held-up, .gaps { --tint: color-mix(in srgb, var(--status) var(--tint-share, 11%), var(--vscode-editor-background)); }
+.vscode-high-contrast { --tint-share: 0%; }
+.status-icon { flex: none; width: 1.15em; height: 1.15em; margin-right: 6px; vertical-align: -0.2em; fill: var(--status); }
+.status-icon .sign { fill: none; stroke: var(--vscode-editor-background); stroke-width: 1.8; stroke-linecap: round; stroke-linejoin: round; }
 header { flex: none; padding: 4px var(--side) 0; }
 .facts { display: flex; gap: 14px; color: var(--vscode-descriptionForeground); font-size: 12px; line-height: 24px; }
 .facts span:first-child { flex: 1; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
@@ -13,8 +24,8 @@ header { flex: none; padding: 4px var(--side) 0; }
 .bar li { flex: 1; }
 .bar button { display: block; width: 100%; height: 24px; }
 .bar button::after { content: ""; display: block; height: 4px; border-radius: 1px; background: var(--line); }
-.bar .done::after { background: var(--vscode-foreground); opacity: 0.55; }
-.bar [aria-current]::after { background: var(--vscode-focusBorder); opacity: 1; height: 6px; }
+.bar .done::after { background: var(--vscode-charts-green); }
+.bar [aria-current]::after { background: var(--vscode-focusBorder); height: 6px; }
 .bar :disabled { cursor: default; }
 main { position: relative; flex: 1; overflow: auto; padding: 4px var(--side) 0; }
 .way-choice { display: flex; flex-wrap: wrap; align-items: center; gap: 4px; margin: 2px 0 12px; font-size: 13px; }
@@ -29,6 +40,10 @@ main { position: relative; flex: 1; overflow: auto; padding: 4px var(--side) 0; 
 .title .type { flex: none; margin-top: 3px; padding: 0 9px; border: 1px solid var(--line); border-radius: 10px; color: var(--vscode-descriptionForeground); font-size: 12px; line-height: 18px; }
 code { font-family: var(--vscode-editor-font-family); font-size: 0.92em; color: inherit; background: var(--vscode-textCodeBlock-background); padding: 1px 3px; border-radius: 3px; }
 pre code { display: block; padding: 8px 12px; overflow: auto; white-space: pre; }
+.yaml code { padding: 6px 10px; border: 1px solid var(--line); background: var(--vscode-editor-background); font-size: 12px; line-height: 16px; }
+.yaml .key { color: color-mix(in srgb, var(--vscode-charts-blue) 65%, var(--vscode-foreground)); }
+.yaml .comment { color: var(--vscode-descriptionForeground); }
+.yaml .indent { padding: 1px 0; background: linear-gradient(to right, color-mix(in srgb, currentColor 20%, transparent) 1px, transparent 0) 0 0 / 2ch; }
 blockquote { border-left: 2px solid var(--line); padding-left: 12px; }
 .notice { border-left: 3px solid var(--vscode-editorInfo-foreground); padding: 8px 14px; margin: 0 0 14px; background: var(--vscode-textBlockQuote-background); }
 .notice:empty { display: none; }
@@ -45,6 +60,10 @@ legend { padding: 0; margin: 0 0 6px; font-weight: 600; }
 .option:has(:checked) { border-color: var(--vscode-focusBorder); background: color-mix(in srgb, var(--vscode-focusBorder) 10%, var(--vscode-editor-background)); }
 .option:has(:focus-visible) { outline: 1px solid var(--vscode-focusBorder); outline-offset: 2px; }
 .option input { flex: none; width: 15px; height: 15px; margin: 0; accent-color: var(--vscode-focusBorder); outline: none; }
+.option:is(.right, .wrong) { position: relative; border-color: var(--status); box-shadow: inset 0 0 0 1px var(--status); background: var(--tint); }
+.option:is(.right, .wrong) input { opacity: 0; }
+.option .status-icon { position: absolute; left: 9px; pointer-events: none; }
+.reply > strong:first-child { color: color-mix(in srgb, var(--status) 80%, var(--vscode-foreground)); }
 .field { display: block; margin: 0 0 var(--gap); }
 .field > span { display: block; margin-bottom: 4px; }
 .loading { display: flex; align-items: center; gap: 10px; }
@@ -66,8 +85,7 @@ main .button { min-height: 26px; padding: 0 12px; font-size: 13px; }
 :is(.command, .lesson-summary) .command-line { display: block; padding: 0 0 0 2ch; text-indent: -2ch; }
 .field .row, .field .hint { margin: 6px 0 0; }
 .checklist { flex: none; max-height: 45vh; overflow: auto; position: relative; padding: 6px var(--side); border-top: 1px solid var(--line); background: var(--vscode-editorWidget-background); }
-.checklist.held-up { box-shadow: inset 3px 0 var(--vscode-charts-yellow); }
-.checklist.complete { box-shadow: inset 3px 0 var(--vscode-charts-green); }
+.checklist:is(.held-up, .complete) { box-shadow: inset 3px 0 var(--status); background: var(--tint); }
 .caption { display: flex; justify-content: space-between; margin: 0; color: var(--vscode-descriptionForeground); font-size: 12px; }
 .held-up .caption { color: var(--vscode-foreground); font-weight: 600; }
 .checks { list-style: none; padding: 0; margin: 0; }
@@ -79,11 +97,14 @@ main .button { min-height: 26px; padding: 0 12px; font-size: 13px; }
 .answer { display: flex; align-items: center; gap: 8px; margin: 2px 0; }
 .answer span { flex: none; font-size: 13px; }
 .hint { margin: 0 0 12px; padding: 8px 12px; border-left: 3px solid var(--vscode-focusBorder); background: var(--vscode-textBlockQuote-background); font-size: 13px; }
-.hint p:last-child { margin: 0; }
-.advice { border-color: var(--vscode-charts-yellow); }
+.hint :is(p, pre):last-child { margin: 0; }
+.hint pre:not(.yaml) code { white-space: pre-wrap; }
+.advice { border-color: var(--status); background: var(--tint); }
+.advice > .status-icon { float: left; margin-top: 2px; }
 .today { margin: 14px 0; padding: 10px 14px 0; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-editorWidget-background); font-size: 13px; }
 .ways { display: grid; grid-template-columns: repeat(auto-fit, minmax(215px, 1fr)); gap: 4px 20px; font-size: 13px; }
 .ways ol { padding-left: 22px; }
+.lesson-summary :is(.title, .row) .link { margin-left: 6px; font-size: 13px; line-height: 26px; }
 .lesson-summary h2 { margin: 0 0 2px; }
 .lesson-summary ul { padding: 4px 10px; border-radius: 3px; background: var(--vscode-textCodeBlock-background); list-style: none; }
 .lesson-summary li { padding: 3px 0; line-height: 1.4; }
@@ -95,8 +116,8 @@ main .button { min-height: 26px; padding: 0 12px; font-size: 13px; }
 .lesson-summary pre code { padding: 6px 10px; font-size: 12px; line-height: 1.35; }
 .note { min-height: 1px; }
 .note textarea { margin-bottom: var(--gap); }
-.notes { padding: 0 4px; color: var(--vscode-descriptionForeground); font-size: 12px; line-height: 24px; }
-.notes:hover { color: var(--vscode-foreground); text-decoration: underline; }
+.notes, .quiet-action { padding: 0 4px; color: var(--vscode-descriptionForeground); font-size: 12px; line-height: 24px; }
+:is(.notes, .quiet-action):hover { color: var(--vscode-foreground); text-decoration: underline; }
 .more { font-size: 13px; }
 .term { text-decoration: underline dotted var(--vscode-descriptionForeground); text-underline-offset: 4px; cursor: help; }
 .meaning { position: fixed; z-index: 1; width: max-content; max-width: min(320px, 100vw - 16px); padding: 6px 10px; border: 1px solid var(--vscode-editorHoverWidget-border, var(--line)); border-radius: 3px; background: var(--vscode-editorHoverWidget-background, var(--vscode-editorWidget-background)); font-size: 13px; font-weight: 400; }
@@ -114,12 +135,24 @@ figure .broken { stroke: var(--vscode-charts-red); }
 figure .gone { stroke-dasharray: 4 3; }
 .result { border-top: 1px solid var(--line); margin-top: 12px; padding-top: 10px; }
 .vscode-high-contrast .bar button:not(.done, [aria-current])::after { height: 1px; }
+.outcome { flex: none; display: flex; align-items: center; gap: 6px; padding: 8px var(--side); border-top: 2px solid var(--status); background: var(--tint); }
+.outcome .status-icon { font-size: 26px; }
+.outcome div { flex: 1; }
+.outcome h2 { margin: 0; font-size: 17px; line-height: 1.3; }
+.outcome p { margin: 0; font-size: 13px; }
+.outcome ol { display: flex; flex-wrap: wrap; gap: 3px; max-width: 35%; margin: 0; padding: 0; list-style: none; }
+.outcome li { width: 10px; height: 10px; border: 1px solid var(--vscode-descriptionForeground); border-radius: 50%; }
+.outcome .done { border: 5px solid var(--status); }
+.outcome.chapter { padding-block: 16px; }
+.outcome.chapter h2 { font-size: 21px; }
 footer { flex: none; border-top: 1px solid var(--line); padding: 7px var(--side); }
 footer .row { margin: 0; align-items: center; }
 footer .space { flex: 1; }
 footer .primary { margin-left: auto; }
-.gaps > :not(.sr-only) { position: relative; max-height: 30vh; overflow: auto; margin: 0 0 8px; }
-.gaps ul { margin: 0; padding-left: 18px; }
+footer .at-end { row-gap: 4px; }
+.at-end .primary { flex-basis: 100%; min-height: 34px; font-weight: 600; text-align: center; }
+.gaps > :not(.sr-only) { position: relative; max-height: 30vh; overflow: auto; margin: 0 0 8px; padding: 3px 10px; border: 1px solid var(--status); border-radius: 3px; background: var(--tint); }
+.gaps ul { margin: 0; padding: 0; list-style: none; }
 .number { display: inline-grid; place-items: center; width: 18px; height: 18px; margin: 0 1px; border-radius: 50%; color: var(--vscode-editor-background); background: var(--vscode-foreground); font-size: 11px; font-weight: 700; line-height: 1; vertical-align: 1px; }
 header .code { color: var(--vscode-foreground); font-family: var(--vscode-editor-font-family); user-select: all; }
 .facts .clock { color: var(--vscode-foreground); font-weight: 600; }

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { LessonSummaryView } from '../../src/editor/protocol/index.ts';
+import { CodeBlock } from '../shared/code-block.tsx';
 import { Markdown } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
 import { CommandLine } from './commands.tsx';
@@ -12,7 +13,7 @@ export function Summary({ definition, atWork, file, commands, page }: LessonSumm
     <article class="lesson-summary">
       <div class="title">
         <h1 tabIndex={-1}>{translate('Summary')}</h1>
-        <PostButton name="save-summaries" message={{ type: 'saveSummaries' }}>
+        <PostButton name="save-summaries" look="link" message={{ type: 'saveSummaries' }}>
           {translate('Save all summaries…')}
         </PostButton>
       </div>
@@ -39,16 +40,14 @@ function ExampleFile({ name, content }: NonNullable<LessonSummaryView['file']>):
     <>
       <div class="row">
         <h2>{name}</h2>
-        <PostButton name="open-example" message={{ type: 'openSummaryFile' }}>
+        <PostButton name="open-example" look="link" message={{ type: 'openSummaryFile' }}>
           {translate('Open {0}', name)}
         </PostButton>
-        <PostButton name="copy-example" message={{ type: 'copySummaryFile' }}>
+        <PostButton name="copy-example" look="link" message={{ type: 'copySummaryFile' }}>
           {translate('Copy')}
         </PostButton>
       </div>
-      <pre>
-        <code>{content}</code>
-      </pre>
+      <CodeBlock text={content} isYaml={/\.ya?ml$/.test(name)} />
     </>
   );
 }

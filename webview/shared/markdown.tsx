@@ -2,6 +2,7 @@ import { Lexer, lexer, type Token, type Tokens } from 'marked';
 import { type ComponentChild, createContext, type JSX } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { TermView } from '../../src/editor/protocol/index.ts';
+import { CodeBlock } from './code-block.tsx';
 import { Term } from './term.tsx';
 import { translate } from './translate.ts';
 
@@ -50,12 +51,10 @@ function renderBlock(token: Token): ComponentChild {
       return <p>{wordsOf(token)}</p>;
     case 'heading':
       return <h4>{wordsOf(token)}</h4>;
-    case 'code':
-      return (
-        <pre>
-          <code>{(token as Tokens.Code).text}</code>
-        </pre>
-      );
+    case 'code': {
+      const { text, lang } = token as Tokens.Code;
+      return <CodeBlock text={text} isYaml={lang === 'yaml' || lang === 'yml'} />;
+    }
     case 'blockquote':
       return <blockquote>{(token as Tokens.Blockquote).tokens.map(renderBlock)}</blockquote>;
     case 'list': {

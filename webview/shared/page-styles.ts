@@ -16,7 +16,8 @@ h2, h4 { margin: 0 0 4px; font-size: 14px; font-weight: 600; }
 p, ul, ol, blockquote, pre { margin: 0 0 12px; }
 p { text-wrap: pretty; }
 .muted { color: var(--vscode-descriptionForeground); font-size: 13px; }
-input[type=text], textarea { display: block; width: 100%; font: inherit; color: var(--vscode-input-foreground, inherit); background: var(--vscode-input-background, var(--vscode-editor-background)); border: 1px solid var(--vscode-input-border, var(--line)); border-radius: 3px; padding: 6px 11px; }
+input[type=text], textarea { display: block; width: 100%; font: inherit; color: var(--vscode-input-foreground, inherit); background: var(--vscode-input-background, var(--vscode-editor-background)); border: 1px solid var(--vscode-contrastBorder, var(--vscode-descriptionForeground)); border-radius: 3px; padding: 6px 11px; }
+:is(input[type=text], textarea):focus { outline: 2px solid var(--vscode-focusBorder); outline-offset: -1px; }
 .row { display: flex; flex-wrap: wrap; gap: 8px; margin: 0 0 14px; }
 .button { min-height: 30px; padding: 3px 14px; border: 1px solid ${secondaryBorder}; border-radius: 2px; color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); line-height: 22px; }
 .button:hover { background: var(--vscode-button-secondaryHoverBackground, var(--vscode-button-secondaryBackground)); }

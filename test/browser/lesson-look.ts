@@ -1,0 +1,124 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { root } from '../../scripts/root.ts';
+import type { LessonStepView, LessonView } from '../../src/editor/protocol/index.ts';
+import { openPage } from './graph-page.ts';
+import { laptopPage } from './lesson-fit.ts';
+
+const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
+const manifest = read('lessons/first-app/files/hello-app.yaml').split('\n').slice(1, 26).join('\n');
+const step: LessonStepView = {
+  id: 'write',
+  type: 'do',
+  title: 'Write a Deployment',
+  body: 'Run two pods of your app.',
+  isDone: false,
+  questions: [],
+  asks: [],
+  commands: [],
+  needsTerminal: false,
+  needsSecondTerminal: false,
+  advice: [],
+  terms: [],
+  files: [],
+  checks: [{ id: 'ready', text: 'Two pods are ready', isPassed: false }],
+  hints: [],
+  hintCount: 1,
+  missing: ['Choose an answer.'],
+};
+
+/** Checks answers, a long hint and the end of a lesson in each theme, and saves their pictures in a folder. */
+export async function checkLessonLook(browser: Browser, folder: string): Promise<void> {
+  for (const theme of ['light', 'dark', 'high-contrast'] as const) {
+    const page = await openPage(browser, { ...laptopPage, theme });
+    await page.addScriptTag({ content: read('dist/webview/lesson.js') });
+    await post(page, { type: 'init', language: 'en', strings: {}, cluster: 'running' });
+    for (const [name, check] of Object.entries({ answers: checkAnswers, hint: checkHint, end: checkEnd })) {
+      await check(page);
+      await page.screenshot({ path: path.join(folder, `22-lesson-${name}-${theme}.png`) });
+    }
+    await page.context().close();
+  }
+}
+
+const post = (page: Page, message: object) =>
+  page.evaluate(`dispatchEvent(new MessageEvent('message', { data: ${JSON.stringify(message)} }))`);
+
+function show(page: Page, changes: Partial<LessonStepView>, more: Partial<LessonView> = {}): Promise<unknown> {
+  const shown = { ...step, ...changes };
+  const steps = ['first', shown.id].map((id) => ({
+    id,
+    title: id,
+    isDone: id === 'first' || shown.isDone,
+    isOpen: true,
+  }));
+  return post(page, {
+    type: 'lesson',
+    lesson: { id: 'a', title: 'Deployments', steps, step: shown, isCleanedUp: false, note: '', ...more },
+  });
+}
+
+async function checkAnswers(page: Page): Promise<void> {
+  const options = ['The kubelet', 'etcd'].map((text) => ({ id: text, text }));
+  const questions = options.map(({ id }, index) => ({
+    id,
+    text: 'Who starts a container?',
+    options,
+    choice: id,
+    reply: { isRight: index === 0, text: 'It runs on a node.' },
+  }));
+  await show(page, {
+    questions,
+    asks: [{ id: 'name', text: 'Its name', pattern: '.' }],
+    advice: ['The labels differ.'],
+  });
+  await page.locator('[data-focus=next]').press('Enter');
+  await page.locator('.gaps .status-icon').waitFor();
+  const countDistinct = (selector: string, value: string) =>
+    page.evaluate(`new Set([...document.querySelectorAll('${selector}')].map((node) => ${value})).size`);
+  assert.equal(await countDistinct('.option:has(:checked), .advice', 'getComputedStyle(node).borderLeftColor'), 3);
+  assert.equal(await countDistinct('main .status-icon', 'node.innerHTML'), 3, 'colour is not the only sign');
+  assert.equal(await countDistinct('.option', 'node.offsetHeight'), 1, 'an icon makes no option taller');
+  assert.equal(await page.locator('.outcome').count(), 0);
+}
+
+async function checkHint(page: Page): Promise<void> {
+  await show(page, { id: 'hint' });
+  await page.locator('[data-focus=hint]').click();
+  await show(page, { id: 'hint', hints: [`~~~~yaml\n${manifest}\n~~~~\n\n\`kubectl apply -f web.yaml\``] });
+  assert.equal(await page.locator('.hint pre').innerText(), manifest);
+  assert.deepEqual((await page.locator('.hint .key').allTextContents()).slice(0, 2), ['apiVersion', 'kind']);
+  const fits = 'document.querySelector(".hint").offsetHeight <= document.querySelector("main").clientHeight';
+  assert.ok(await page.evaluate(fits), '25 lines and their command can be seen at once');
+}
+
+async function checkEnd(page: Page): Promise<void> {
+  const summary = {
+    definition: 'A Deployment keeps pods running.',
+    atWork: 'Most apps have one.',
+    file: { name: 'web.yaml', content: manifest },
+    commands: [],
+    page: undefined,
+  };
+  const finish = (isLast: boolean) => {
+    const lessons = [true, true, isLast].map((isDone) => ({ title: '', isDone }));
+    const chapter = { title: 'Basics', lessons, nextTitle: isLast ? 'Storage' : undefined };
+    return show(page, { id: 'end', isDone: true }, { summary, chapter, nextLesson: { id: 'b', title: 'Volumes' } });
+  };
+  const resultAndButtons = () => page.locator('.outcome :is(h2, p), .button').allTextContents();
+  await finish(false);
+  await page.getByRole('button', { name: 'Show summary' }).click();
+  assert.deepEqual(await resultAndButtons(), [
+    'Lesson complete',
+    'Basics · 2 of 3 lessons done',
+    'Next lesson · Volumes',
+  ]);
+  await finish(true);
+  assert.deepEqual(await resultAndButtons(), [
+    'Chapter complete',
+    'Basics · 3 of 3 lessons done',
+    'Next chapter · Storage',
+  ]);
+}
