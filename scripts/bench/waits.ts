@@ -78,7 +78,7 @@ async function timeFirstApp(page: Page, welcome: Frame): Promise<number> {
   const button = welcome.locator('button.start').first();
   const { app } = await timeClick(button, 'app');
   const [site, clickMs] = await Promise.all([page.context().waitForEvent('page'), click(button)]);
-  await site.getByText("You've hit hello-").waitFor();
+  await site.locator('li.now').waitFor();
   const answerMs = await site.evaluate<number>(
     "performance.timeOrigin + performance.getEntriesByType('navigation')[0].responseEnd",
   );

@@ -50,7 +50,7 @@ export async function backupWalk(walk: Walk): Promise<void> {
       await graph.locator('.summary', { hasText: '3개 중 3개' }).waitFor();
       await picture('62-restored');
       await toast('클러스터를 복구했습니다').locator('.monaco-button', { hasText: '되돌리기' }).click();
-      await agree('사라지는 것', '63-undo-question');
+      await agree('삭제 ', '63-undo-question');
       await graph.locator('.summary', { hasText: '3개 중' }).waitFor({ state: 'detached' });
     });
     await step('the cluster is saved to a file, and restored from it in the explorer', async () => {

@@ -31,11 +31,17 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
       await page.keyboard.press('Enter'); // the button has the focus
       await welcome.locator('h1', { hasText: 'This is your first app.' }).waitFor();
       await graph.locator('.summary', { hasText: '2 of 2 pods ready' }).waitFor();
+      await graph.locator('.pod:visible').nth(1).waitFor();
+      assert.equal(await graph.locator('.diagram').count(), 0);
+      await picture('41-first-pods');
     });
-    await step('its start plays in the tab Inside, and its page names the pod that answers', async () => {
+    await step('a click shows its start in the tab Inside', async () => {
+      await (await webviewWith(page, 'button.start')).getByText('See what happened inside').click();
       const graph = await webviewWith(page, '.diagram');
       const back = graph.locator('[data-do=back][aria-disabled=false]');
-      await back.waitFor(); // it plays by itself, and may be at any step by now
+      // A recent start plays by itself, and may be at any step by now. An older one waits.
+      await graph.locator('[data-do=forth]').waitFor();
+      while (!(await back.isVisible())) await graph.locator('[data-do=forth]').click();
       while (await back.isVisible()) await back.click();
       await graph.locator('[data-do=forth]').click();
       await graph.locator('.sentence', { hasText: 'The API server runs authentication' }).waitFor();
@@ -43,12 +49,6 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
       for (let count = 0; count < 4; count++) await graph.locator('[data-do=forth]').click();
       await graph.locator('.sentence', { hasText: 'The scheduler chooses a node for each of the 2 pods' }).waitFor();
       await picture('41-first-app');
-      const opened = page.context().waitForEvent('page');
-      await (await webviewWith(page, 'button.start')).locator('button', { hasText: 'Open my app' }).click();
-      const site = await opened;
-      const answer = await site.locator('body', { hasText: "You've hit hello-" }).innerText();
-      await site.close();
-      await graph.locator('.inside-pod', { hasText: answer.replace("You've hit", '').trim() }).waitFor();
     });
     await step('the whole diagram is in sight on a laptop, and the side bar stays', async () => {
       const graph = await webviewWith(page, '.diagram');
@@ -58,6 +58,7 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
       assert.ok(cutOffPx <= 0, `${cutOffPx} px are cut off`);
       assert.ok(await page.locator('.part.sidebar').isVisible());
     });
+    await step('the app’s page shows both pods, and a new one after a pod is deleted', () => deletePodOfApp(page));
     await step('a secondary button has a border, also in a theme that gives it none', async () => {
       const welcome = await webviewWith(page, 'button.secondary');
       const border = await welcome.evaluate<string>(`
@@ -68,7 +69,7 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
     await step('the page and the graph change to Korean at once', async () => {
       const welcome = await webviewWith(page, 'button.start');
       await welcome.locator('button', { hasText: '한국어' }).click();
-      await welcome.locator('h1', { hasText: '이것이 첫 번째 앱입니다.' }).waitFor();
+      await welcome.locator('h1', { hasText: '첫 번째 앱이 실행 중입니다.' }).waitFor();
       await (await webviewWith(page, '.summary')).locator('.summary', { hasText: '파드 2개 중 2개 준비됨' }).waitFor();
       await page.locator('.statusbar-item', { hasText: '노드 3개' }).waitFor();
       await picture('42-first-app-korean');
@@ -94,6 +95,27 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
   } finally {
     await code.stop();
   }
+}
+
+/** Opens the app's page, and does what it says. */
+async function deletePodOfApp(page: Page): Promise<void> {
+  const opened = page.context().waitForEvent('page');
+  await (await webviewWith(page, 'button.start')).locator('button', { hasText: 'Open my app' }).click();
+  const site = await opened;
+  const names = site.locator('li code b');
+  const graph = await webviewWith(page, '.pod:visible');
+  const pod = graph.locator('.pod', { hasText: await names.first().innerText() });
+  await page.bringToFront();
+  await pod.click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Delete' }).hover();
+  await page.keyboard.press('Enter');
+  await page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Delete' }).click();
+  await site.bringToFront();
+  await names.nth(2).waitFor();
+  await site.getByRole('button', { name: '한국어' }).click();
+  await site.getByText('파드를 하나 지워 보세요.').waitFor();
+  await partsOf(site).picture('41-first-app-page');
+  await site.close();
 }
 
 /** Does every step of the first lesson: chooses, presses Run, writes, and goes on when the cluster has ticked. */
@@ -144,6 +166,7 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await lesson.locator('button', { hasText: 'Show summary' }).click();
   await lesson.locator('.lesson-summary pre', { hasText: 'kind: Pod' }).waitFor();
   await lesson.locator('button', { hasText: 'Next lesson · ReplicationControllers: healing and scaling' }).waitFor();
+  await lesson.locator('.outcome', { hasText: 'First deployment · 1 of' }).waitFor();
   await picture('44-lesson-finished');
   await lesson.getByRole('button', { name: 'Open files/pod.yaml' }).click();
   await page.locator('.view-line', { hasText: 'kind: Pod' }).waitFor();

@@ -27,8 +27,10 @@ const text = element('p', {});
 const start = element('button', { class: 'start', onclick: press });
 const next = element('button', { class: 'start next', onclick: () => post({ type: 'next' }) });
 const skip = element('button', { class: 'link', onclick: beginDockerTest });
+const inside = element('button', { class: 'link', onclick: () => post({ type: 'showInside' }) });
+const more = element('div', { class: 'more' }, inside, skip);
 const ring = progressRing();
-const buttons = element('div', { class: 'begin' }, start, next, ring, skip);
+const buttons = element('div', { class: 'begin' }, start, next, ring, more);
 const news = element('p', { class: 'small', role: 'status' });
 const english = languageButton('en', 'English');
 const korean = languageButton('ko', '한국어');
@@ -63,7 +65,7 @@ function beginDockerTest(): void {
   dockerTest = new DockerTest(show, (skipsDocker) => {
     post({ type: skipsDocker ? 'skipDocker' : 'next' });
     dockerTest = undefined;
-    buttons.replaceChildren(start, next, ring, skip);
+    buttons.replaceChildren(start, next, ring, more);
     render();
   });
   show();
@@ -84,8 +86,7 @@ function render(): void {
     : translate('There is a whole cluster in this window.');
   text.textContent = runs
     ? translate(
-        'Your app, hello, is running. Kubernetes started copies of it on {0}. Each copy is called a pod. The picture shows in slow motion who did what. Open your app: its page names the pod that answers.',
-        app.nodes ?? '',
+        'Each box on the right is a running copy of your app, called a pod. Open your app to see which pod answers.',
       )
     : [
         ...(app.isClusterEmpty
@@ -105,7 +106,8 @@ function render(): void {
   next.hidden = !runs;
   next.classList.toggle('secondary', !wasOpened);
   skip.textContent = translate('I know Docker: ask me three questions');
-  skip.hidden = !runs;
+  inside.textContent = translate('See what happened inside the cluster');
+  more.hidden = !runs;
   ring.hidden = !isBusy;
   news.classList.toggle('trouble', app.state === 'trouble');
   news.replaceChildren(...newsNow(isBusy));

@@ -11,6 +11,8 @@ code { display: block; width: fit-content; margin: 6px 0; padding: 2px 8px; bord
 .missed, .missed strong { display: block; }
 .missed + .missed { margin-top: 14px; }
 .begin { flex-wrap: wrap; display: flex; align-items: center; gap: 14px; margin: 24px 0 18px; }
+.more { flex-basis: 100%; font-size: 14px; }
+.more .link { display: block; min-height: 26px; text-align: start; }
 .ring { width: 24px; height: 24px; }
 .ring[hidden] { display: none; }
 .start { height: 40px; padding: 0 22px; border: 1px solid var(--vscode-button-border, transparent); border-radius: 2px; font: inherit; line-height: 1; color: var(--vscode-button-foreground); background: var(--vscode-button-background); cursor: pointer; }

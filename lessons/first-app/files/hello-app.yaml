@@ -1,4 +1,4 @@
-# The first app: a Deployment keeps two pods with the image luksa/kubia alive.
+# The first app: a Deployment keeps two pods with a small web server alive.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -15,7 +15,7 @@ spec:
     spec:
       containers:
         - name: hello
-          image: luksa/kubia
+          image: lab.drydock.dev/hello # only the lab has this image
           ports:
             - containerPort: 8080
 ---

@@ -38,6 +38,11 @@ describe('the images of courses', () => {
       `mkdir -p /cache; echo hi > /cache/a; curl -s localhost/cache/a; curl -s localhost/cache/ | grep -c '"a"'`,
       'hi\n1\n',
     ],
+    [
+      'lab.drydock.dev/hello',
+      `curl -s localhost:8080; curl -siH 'Accept: text/html' localhost:8080 | grep -oE 'Connection: [a-z-]+|<main.*'; curl -s localhost:8080/hostname`,
+      `You've hit pod-x\nConnection: close\n<main data-pod="pod-x">\npod-x`,
+    ],
     ['registry.k8s.io/goproxy:0.1', 'nc -z localhost 8080; echo $?', '0\n'],
     ['wbitt/network-multitool', 'curl -s localhost; which dig', 'Network MultiTool - pod-x - HTTP: 80\n/usr/bin/dig\n'],
     ['bmuschko/nodejs-hello-world:1.0.0', 'curl -s localhost:3000', 'Hello World\n'],

@@ -69,10 +69,15 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
         return retell();
       case 'startApp':
         graph.showBeside(panel.viewColumn);
-        graph.showView('inside');
+        graph.showView('apps');
         makeRoomForGraph().catch(complain);
         return startFirstApp(await cluster.start(), await manifestFile());
+      case 'showInside':
+        graph.showBeside(panel.viewColumn);
+        graph.showView('inside');
+        return makeRoomForGraph();
       case 'openApp':
+        graph.showView('apps'); // the app's page asks the learner to delete a pod there
         await tools.objects.openInBrowser(await cluster.start(), firstAppService);
         return library.lessons(); // parsed while the learner looks at the app, because a lesson comes next
       case 'openManifest':

@@ -99,6 +99,7 @@ export const courseImages: readonly ImageSpec[] = [
   standIn('registry.k8s.io/test-webserver', server(80, 'root /', 'autoindex on')),
   placeholder('registry.k8s.io/goproxy:0.1', 'goproxy', 'It only answers on its port.', 8080),
   page('registry.k8s.io/serve_hostname', 9376, '{hostname}\n'),
+  app('lab.drydock.dev/hello', 'welcome', 8080),
   app('registry.k8s.io/hpa-example', 'hpa-example', 80),
   app('lab.drydock.dev/shop', 'shop', 8080),
   image(

@@ -7,6 +7,7 @@ import { countVotes, storingApps } from './storing-apps.ts';
 import { askServer, templatePage as page } from './template-page.ts';
 import { todoApp } from './todo-app.ts';
 import { type App, escapeHtml, flag, formOf, htmlPage, readText, serve, text } from './web-app.ts';
+import { welcomeApp } from './welcome-app.ts';
 
 const petFile = '/var/data/kubia.txt';
 const colors = new Map(
@@ -116,6 +117,7 @@ const apps = new Map(
         );
       };
     },
+    welcome: welcomeApp,
     // For the example on liveness probes: after five answers it fails.
     unhealthy: (process) => {
       let left = 5;

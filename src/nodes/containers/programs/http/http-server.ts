@@ -54,6 +54,8 @@ export interface HttpResponse {
   readonly statusText?: string | undefined;
   /** With the status 101: after the head, the client talks to this connection. */
   readonly tunnel?: ByteDuplex | undefined;
+  /** Closes the connection after this response, even if the client wants to keep it. */
+  readonly endsConnection?: boolean;
   /** Called when the response is over, however it ends. */
   readonly close?: (() => void) | undefined;
 }
@@ -153,7 +155,7 @@ async function serveConnection(process: Process, plain: PodConnection, options: 
       }
       // HTTP/1.0 has no chunks: the end of the connection is the end of the body.
       if (response.stream !== undefined && request?.version === '1.0') keepAlive = false;
-      if (response.tunnel !== undefined) keepAlive = false;
+      if (response.tunnel !== undefined || response.endsConnection === true) keepAlive = false;
       let bodyBytes: number;
       try {
         bodyBytes = await sendResponse(connection, request, response, keepAlive, options);
