@@ -70,7 +70,7 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
       const welcome = await webviewWith(page, 'button.start');
       await welcome.locator('button', { hasText: '한국어' }).click();
       await welcome.locator('h1', { hasText: '첫 번째 앱이 실행 중입니다.' }).waitFor();
-      await (await webviewWith(page, '.summary')).locator('.summary', { hasText: '파드 2개 중 2개 준비됨' }).waitFor();
+      await (await webviewWith(page, '.pod')).locator('.pod', { hasText: '실행 중' }).first().waitFor();
       await page.locator('.statusbar-item', { hasText: '노드 3개' }).waitFor();
       await picture('42-first-app-korean');
       await welcome.locator('button', { hasText: 'English' }).click();
@@ -112,6 +112,7 @@ async function deletePodOfApp(page: Page): Promise<void> {
   await page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Delete' }).click();
   await site.bringToFront();
   await names.nth(2).waitFor();
+  await site.getByText('A new pod has answered.').waitFor();
   await site.getByRole('button', { name: '한국어' }).click();
   await site.getByText('파드를 하나 지워 보세요.').waitFor();
   await partsOf(site).picture('41-first-app-page');

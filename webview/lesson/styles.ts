@@ -150,7 +150,7 @@ footer .row { margin: 0; align-items: center; }
 footer .space { flex: 1; }
 footer .primary { margin-left: auto; }
 footer .at-end { row-gap: 4px; }
-.at-end .primary { flex-basis: 100%; min-height: 34px; font-weight: 600; text-align: center; }
+.at-end .primary { flex-basis: 100%; min-height: 34px; text-align: center; }
 .gaps > :not(.sr-only) { position: relative; max-height: 30vh; overflow: auto; margin: 0 0 8px; padding: 3px 10px; border: 1px solid var(--status); border-radius: 3px; background: var(--tint); }
 .gaps ul { margin: 0; padding: 0; list-style: none; }
 .number { display: inline-grid; place-items: center; width: 18px; height: 18px; margin: 0 1px; border-radius: 50%; color: var(--vscode-editor-background); background: var(--vscode-foreground); font-size: 11px; font-weight: 700; line-height: 1; vertical-align: 1px; }

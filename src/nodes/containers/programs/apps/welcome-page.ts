@@ -13,6 +13,7 @@ export const welcomePage = (hostname: string): string => `<!DOCTYPE html>
   <h1>${inBoth('Hello from your first app!', '안녕하세요, 첫 번째 앱입니다!')}</h1>
   <p>${inBoth('This page calls your app every second. The pod that answers lights up.', '이 페이지는 1초마다 앱에 요청을 보냅니다. 응답한 파드에 불이 들어옵니다.')}</p>
   <ul></ul>
+  <p id="news" role="status" hidden>✓ ${inBoth('A new pod has answered. When a pod is missing, Kubernetes starts another.', '새 파드가 응답했습니다. 파드가 모자라면 쿠버네티스가 알아서 새로 만듭니다.')}</p>
   <p id="trouble" role="status" hidden>${inBoth('No pod answers. Is the cluster still running?', '응답하는 파드가 없습니다. 클러스터가 실행 중인지 확인하세요.')}</p>
   <section>
     <h2>${inBoth('Now delete a pod. Will the app survive?', '파드를 하나 지워 보세요. 앱은 어떻게 될까요?')}</h2>
@@ -55,7 +56,8 @@ li.gone { border-style: dashed; background: none; }
 code { display: block; margin: 8px 0; overflow-wrap: anywhere; }
 code b { display: block; font-size: 34px; line-height: 1.2; }
 li.idle b { color: var(--text); }
-#trouble { padding-left: 12px; border-left: 4px solid #d67e00; color: var(--text); font-weight: 600; }
+#trouble, #news { padding-left: 12px; border-left: 4px solid #d67e00; color: var(--text); font-weight: 600; }
+#news { border-color: #2da44e; }
 section { padding: 20px 24px; border-radius: 14px; background: #3b82f61c; }
 ol { margin: 0; padding-left: 22px; line-height: 1.9; }
 ::marker { color: var(--accent); font-weight: 700; }
@@ -70,6 +72,7 @@ find('button').onclick = () => (root.lang = root.lang === 'ko' ? 'en' : 'ko');
 // The Service chooses at random, so a living pod may miss several requests in a row.
 const missesUntilSilent = 8;
 const missesUntilRemoved = 60;
+const replicas = 2; // as in hello-app.yaml
 const pods = new Map();
 
 function addPod(name) {
@@ -84,6 +87,7 @@ function addPod(name) {
 function showAnswer(answered) {
   find('#trouble').hidden = answered !== undefined;
   if (answered !== undefined && !pods.has(answered)) addPod(answered);
+  find('#news').hidden = answered === undefined || pods.size <= replicas;
   for (const [name, pod] of pods) {
     pod.misses = name === answered ? 0 : pod.misses + 1;
     if (pod.misses === 0) find('data', pod.card).textContent = ++pod.answers;
