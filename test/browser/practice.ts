@@ -110,7 +110,7 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
     await enter('ABC');
     await map.getByRole('alert').getByText('8자').waitFor();
     await enter(formatCode({ task: 255, seed: 1 }));
-    await map.getByRole('alert').getByText('더 새로운 Drydock').waitFor();
+    await map.getByRole('alert').getByText('상위 버전의 Drydock').waitFor();
     await picture('practice-4-code');
     await enter(code.toLowerCase().replace('-', ' '));
     await (await shown()).locator('.checks').waitFor();

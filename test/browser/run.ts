@@ -34,6 +34,7 @@ import { layoutWalk } from './layout.ts';
 import { checkLessonBehaviour } from './lesson-behaviour.ts';
 import { checkLessonFit } from './lesson-fit.ts';
 import { lessonLinksWalk } from './lesson-links.ts';
+import { checkLessonLook } from './lesson-look.ts';
 import { minikubeWalk } from './minikube.ts';
 import { monitoringWalk } from './monitoring.ts';
 import { nodeShellWalk } from './node-shell.ts';
@@ -161,6 +162,7 @@ async function panelsWalk(): Promise<void> {
   await step('replies and results of a lesson come into sight', () =>
     checkLessonBehaviour(browser, path.join(screens, '21-lesson-result.png')),
   );
+  await step('answers, hints and the end of a lesson are clear in each theme', () => checkLessonLook(browser, screens));
   await step('the steps of the course fit on a laptop’s screen', () => checkLessonFit(browser));
 }
 

@@ -54,6 +54,7 @@ const banned: readonly { readonly call: RegExp; readonly allowed: readonly strin
       'webview/',
       'src/nodes/containers/nodejs/',
       'src/nodes/containers/python/child/',
+      'src/nodes/containers/programs/apps/welcome-page.ts', // its script runs in the learner's browser
       'src/editor/language/server.ts',
     ],
     instead: 'world.clock.schedule()',

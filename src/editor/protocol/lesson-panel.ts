@@ -109,6 +109,14 @@ export interface LessonSummaryView {
   readonly page: string | undefined;
 }
 
+/** How far the learner is in a chapter. */
+export interface LessonChapterView {
+  readonly title: string;
+  readonly lessons: readonly { readonly title: string; readonly isDone: boolean }[];
+  /** The chapter that the next lesson begins, if it begins one. */
+  readonly nextTitle: string | undefined;
+}
+
 /** A lesson as the panel shows it. */
 export interface LessonView {
   readonly id: string;
@@ -132,6 +140,8 @@ export interface LessonView {
   /** Why the lesson can't check the cluster yet. Its button sends `setScene`. Without one, the learner only waits. */
   readonly obstacle?: { readonly text: string; readonly button?: string } | undefined;
   readonly nextLesson?: { readonly id: string; readonly title: string };
+  /** The lesson's part of the course's path. Only with the last step, once it is done. */
+  readonly chapter?: LessonChapterView | undefined;
   /** Only for a puzzle or a task. One of a running exam has `exam` instead. */
   readonly exercise?: ExerciseView;
   readonly exam?: ExamView;

@@ -24,6 +24,8 @@ const fromPanel = {
   startApp: {},
   /** Show the first app's page in the browser. */
   openApp: {},
+  /** Open the graph's tab Inside. */
+  showInside: {},
   openManifest: {},
   /** Begin the course. */
   next: {},

@@ -288,6 +288,7 @@ export class LessonHost {
       course,
       glossary,
       allButtons,
+      progressOf: (id) => this.tools.library.progressOf(id),
       summary: this.summaries.get(this.lesson),
       terminalNotice: trustQuestionNotice(),
       missingPackages: this.missingPackages.get(this.lesson.id),

@@ -13,6 +13,7 @@ import {
   keyOf,
   type Lesson,
   type LessonCommand,
+  type LessonProgress,
   type LessonQuestion,
   type LessonState,
   type LessonStep,
@@ -26,6 +27,7 @@ import {
 import type { LessonCheckView, LessonQuestionView, LessonStepView, LessonView } from '../../protocol/index.ts';
 import { t } from '../ui/l10n.ts';
 import { sayReadError } from '../ui/user-text.ts';
+import { toChapterView } from './chapter-view.ts';
 import { SceneError } from './lesson-scene.ts';
 
 /** The question with which a text ends. */
@@ -40,6 +42,7 @@ export interface LessonViewOptions {
   readonly course: Course | undefined;
   readonly glossary: readonly Term[];
   readonly terminalNotice: string | undefined;
+  readonly progressOf?: (lessonId: string) => LessonProgress;
   readonly summary?: LessonSummary | undefined;
   /** The Python packages that the lesson needs and this build lacks. */
   readonly missingPackages?: readonly string[] | undefined;
@@ -48,7 +51,7 @@ export interface LessonViewOptions {
 /** Converts a lesson's state for its panel. Includes hints and answers only after the learner has opened them. */
 export function toLessonView(state: LessonState, options: LessonViewOptions): LessonView {
   const { lesson, progress } = state;
-  const { course, lessons } = options;
+  const { course, lessons, progressOf } = options;
   const ways = waysOf(course?.ways ?? [], lesson.id);
   const later = lessons.slice(lessons.findIndex(({ id }) => id === (ways.at(-1) ?? lesson).id) + 1);
   const [next] = course === undefined ? [] : listedIn(course, later);
@@ -68,6 +71,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
     newStep: isAtEnd ? newStepsOf(lesson, progress).map(({ id, title }) => ({ id, title }))[0] : undefined,
     note: progress.note,
     summary: isAtEnd ? options.summary : undefined,
+    chapter: isAtEnd && course && progressOf ? toChapterView(lesson.id, course, lessons, progressOf) : undefined,
     obstacle: obstacleOf(state, options),
     ...(next === undefined ? {} : { nextLesson: { id: next.id, title: next.title } }),
   };
