@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
@@ -48,4 +49,17 @@ async function walk(page: Page, { step }: Walk): Promise<void> {
         () => webviewWith(page, part),
       ),
     );
+  await step('a graph that was hidden during a reload gets no second tab', async () => {
+    await comesBack(
+      async () => {
+        await runCommand(page, 'Drydock: Open Graph');
+        await webviewWith(page, '.summary');
+        await runCommand(page, 'Drydock: Open Dashboard');
+      },
+      () => webviewWith(page, '.offer button'),
+    );
+    await runCommand(page, 'Drydock: Open Graph');
+    await webviewWith(page, '.summary');
+    assert.equal(await page.locator('.tab', { hasText: 'Cluster Graph' }).count(), 1);
+  });
 }

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import type { ObjectRef, PacketTrace } from '../../../kubernetes/api/index.ts';
 import { type Disposable, Emitter, type Listen } from '../../../base/index.ts';
 import type { GraphPoint, GraphView } from '../../protocol/index.ts';
-import { columnBeside } from '../ui/editor-column.ts';
+import { columnBeside, columnOfPanel } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import { createPanel, restorePanel, uncoverPanel } from '../ui/panel.ts';
 import { reach } from '../welcome/walkthrough.ts';
@@ -55,13 +55,13 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
       if (host?.panel === panel) host = undefined;
     });
   };
-  const reveal = (column = vscode.ViewColumn.Beside, preserveFocus = false) => {
+  const reveal = (column = columnOfPanel('graph') ?? vscode.ViewColumn.Beside, preserveFocus = false) => {
     if (host === undefined) adopt(createPanel(tools, 'graph', t('Cluster Graph'), column, preserveFocus));
     else host.panel.reveal(undefined, preserveFocus);
   };
   return {
     show(ref, preserveFocus) {
-      reveal(vscode.ViewColumn.Beside, preserveFocus);
+      reveal(undefined, preserveFocus);
       if (ref !== undefined) host?.postWhenReady({ type: 'select', ref });
     },
     showBeside(column) {
@@ -88,7 +88,11 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
     },
     onDidPoint: points.event,
     showView: (view) => host?.postWhenReady({ type: 'showView', view }),
-    uncover: (besides) => uncoverPanel(host?.panel, besides),
+    uncover(besides) {
+      const column = columnOfPanel('graph'); // after a reload, a hidden tab has no host
+      if (host === undefined && column !== undefined && column !== besides) reveal(column, true);
+      else uncoverPanel(host?.panel, besides);
+    },
     follow(revision) {
       reveal();
       host?.postWhenReady({ type: 'showStory', revision });
@@ -99,7 +103,7 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
     },
     retell: () => host?.retell(),
     restore(panel) {
-      host?.panel.dispose();
+      if (host !== undefined) return void panel.dispose();
       adopt(restorePanel(tools, panel));
     },
     dispose: () => host?.panel.dispose(),

@@ -59,7 +59,7 @@ export function createDashboards(tools: DashboardTools): Dashboards {
     isOpen: () => host !== undefined,
     uncover: (besides) => uncoverPanel(host?.panel, besides),
     restore(panel) {
-      host?.panel.dispose();
+      if (host !== undefined) return void panel.dispose();
       host = hostOf(restorePanel(tools, panel));
     },
     dispose: () => host?.panel.dispose(),

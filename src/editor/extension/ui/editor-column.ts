@@ -36,6 +36,10 @@ export function dashboardColumn(): vscode.ViewColumn {
 export const columnOfPanel = (name: string): vscode.ViewColumn | undefined =>
   vscode.window.tabGroups.all.find(({ tabs }) => tabs.some((tab) => isPanelTab(tab, name)))?.viewColumn;
 
+/** The tabs of one of our panels. */
+export const tabsOfPanel = (name: string): readonly vscode.Tab[] =>
+  vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs).filter((tab) => isPanelTab(tab, name));
+
 /** True for the tab of our panel with this name. Without a name, any webview counts. VS Code adds a prefix to its type. */
 export const isPanelTab = (tab: vscode.Tab | undefined, name?: string): boolean =>
   tab?.input instanceof vscode.TabInputWebview &&

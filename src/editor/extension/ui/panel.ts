@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../../base/index.ts';
 import { ProtocolError } from '../../../formats/messages/index.ts';
+import { tabsOfPanel } from './editor-column.ts';
 import { currentLanguage } from './l10n.ts';
 
 /** A panel's folder in webview/. Its script and its view type have this name too. */
@@ -16,7 +17,10 @@ export interface PanelTools {
   readonly log: vscode.LogOutputChannel;
 }
 
-/** Opens a panel that has no page yet. */
+/**
+ * Opens a panel that has no page yet. It replaces a tab of its kind from before a reload: VS Code restores the panel of
+ * a hidden tab only when the user shows it.
+ */
 export function createPanel(
   { context }: PanelTools,
   name: PanelName,
@@ -25,7 +29,10 @@ export function createPanel(
   preserveFocus = false,
 ): vscode.WebviewPanel {
   const options = { ...webviewOptions(context), retainContextWhenHidden: name !== 'welcome' };
-  return vscode.window.createWebviewPanel(`drydock.${name}`, title, { viewColumn, preserveFocus }, options);
+  const stale = name === 'preview' ? [] : tabsOfPanel(name); // previews are not restored
+  const panel = vscode.window.createWebviewPanel(`drydock.${name}`, title, { viewColumn, preserveFocus }, options);
+  if (stale.length > 0) void vscode.window.tabGroups.close(stale, true);
+  return panel;
 }
 
 /** Prepares a panel that VS Code has kept during a reload. */
