@@ -28,7 +28,7 @@ async function checkReplay(panel: GraphPage, scene: GraphScene): Promise<void> {
   const looks = () => page.locator('.inside-pod').evaluateAll((pods) => pods.map((pod) => pod.classList[1]));
   assert.equal(await lastSent(panel, 'watchReplay'), undefined);
   await showInside(panel, scene);
-  await says('Press Play to see what “kubectl apply -f web.yaml” triggered.');
+  await says('Press Play to see what kubectl apply (Deployment web) triggered.');
   assert.deepEqual(await looks(), ['is-ready', 'is-ready', 'is-ready']);
 
   const { replay } = scene.more?.find(({ type }) => type === 'replay') as GraphReplay;

@@ -8,7 +8,7 @@ import { deployments, startSmallCluster, webDeployment } from '../editor/traces/
 import type { GraphScene } from './graph-scenes.ts';
 
 const kinds = ['Node', 'Deployment', 'ReplicaSet', 'Service', 'Pod', 'Fault'] as const;
-const command = 'kubectl apply -f web.yaml';
+const command = 'kubectl apply';
 
 const applyWeb = (replicas: number): readonly ApiRequest[] => [
   { verb: 'create', ...deployments, body: webDeployment(replicas), command },

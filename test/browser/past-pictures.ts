@@ -82,7 +82,7 @@ async function recordStory(): Promise<(strings: Readonly<Record<string, string>>
       type: 'story',
       revision: '150',
       story: {
-        command: told.command,
+        command: say(told.origin),
         summary: say({ text: told.summary.text, values: ['1.24 s', '10 ms'] }),
         phases: [
           { ...phase('control plane {0}', 0, 10), isControlPlane: true },

@@ -49,8 +49,10 @@ export interface Phase {
 
 /** What one request set off. */
 export interface Story {
-  /** As the user typed it, as far as it is known. */
-  readonly command: string;
+  /** The request's header Kubectl-Command. */
+  readonly command: string | undefined;
+  /** Where the request came from. */
+  readonly origin: Message;
   /** The revision of the write. */
   readonly revision: string;
   readonly summary: Message;

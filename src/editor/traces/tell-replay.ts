@@ -1,11 +1,11 @@
 import type { Pod } from '../../kubernetes/api/index.ts';
-import { message } from '../../kubernetes/health/index.ts';
+import { type Message, message } from '../../kubernetes/health/index.ts';
 import { type PodPhase, podKeyOf, type Replay, type ReplayPod } from '../graph/index.ts';
 import { contentOf, type EffectGroup, type NodeOf, proxyContentOf } from './effect-steps.ts';
 import type { Effect } from './gather-effects.ts';
 import { type Burst, isRefused, startMsOf } from './request-log.ts';
-import { acceptedSteps, type KindOf, refusedSteps, type TimedStep } from './request-steps.ts';
-import { commandOf } from './tell-story.ts';
+import { isFromKubectl, originOf } from './request-origin.ts';
+import { acceptedSteps, type KindOf, objectOf, refusedSteps, type TimedStep } from './request-steps.ts';
 
 /** A rolling update goes up and down by turns. The rounds after these are told in one step. */
 const roundsTold = 2;
@@ -35,8 +35,8 @@ export function tellReplay(burst: Burst, effects: readonly Effect[], kindOf: Kin
   const indexes = new Map(steps.map(({ id }, index) => [id, index]));
   return {
     id: `${first.metadata.name} ${first.status.startTime}`,
-    command: commandsOf(burst),
-    isKubectl: burst.some(({ spec }) => spec.command?.startsWith('kubectl') === true),
+    origins: originsOf(burst, kindOf),
+    isKubectl: burst.some(isFromKubectl),
     startedAt: first.metadata.creationTimestamp,
     steps: steps.map(({ timeMs, ...step }) => ({ ...step, atMs: Math.max(0, timeMs - startMsOf(first)) })),
     pods: podsOf(effects, (effect) => indexes.get(stepIdOf(effect)) ?? 0, nodeOf),
@@ -129,7 +129,7 @@ function podsOf(effects: readonly Effect[], indexOf: (effect: Effect) => number,
 }
 
 /** Each command once, with the first object that it named. */
-function commandsOf(burst: Burst): string {
+function originsOf(burst: Burst, kindOf: KindOf): readonly Message[] {
   const firsts = burst.filter(({ spec }, index) => spec.command !== burst[index - 1]?.spec.command || index === 0);
-  return firsts.slice(0, commandsMax).map(commandOf).join('; ');
+  return firsts.slice(0, commandsMax).map((request) => originOf(request.spec, objectOf(request, kindOf)));
 }

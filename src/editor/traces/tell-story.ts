@@ -12,6 +12,7 @@ import { shortDuration } from '../../base/index.ts';
 import { type Message, message } from '../../kubernetes/health/index.ts';
 import { changedLines } from './changed-lines.ts';
 import type { Records } from './records.ts';
+import { isFromKubectl, originOf } from './request-origin.ts';
 import type { Phase, Stop, Story } from './story.ts';
 
 /** Tells what a request set off. */
@@ -24,7 +25,8 @@ export function tellStory(records: Records): Story {
   const inOrder = stops.sort((a, b) => a.atMs - b.atMs);
   const phases = phasesOf(records, inOrder, answeredMs);
   return {
-    command: commandOf(request),
+    command: request.spec.command,
+    origin: originOf(request.spec, request.spec.name ?? request.spec.resource),
     revision: request.status.revision ?? '',
     summary: summaryOf(inOrder, phases),
     phases,
@@ -34,12 +36,6 @@ export function tellStory(records: Records): Story {
 }
 
 const verbs: Readonly<Record<string, string>> = { create: 'POST', update: 'PUT', patch: 'PATCH', delete: 'DELETE' };
-
-/** The command of a request, as the user typed it, as far as it is known. */
-export function commandOf({ spec }: RequestTrace): string {
-  const command = spec.command ?? `${spec.verb} ${spec.resource}`.trim();
-  return command.includes(' -f ') || spec.name === undefined ? command : `${command} ${spec.name}`;
-}
 
 /** Kubernetes: user.SystemPrivilegedGroup. */
 const masters = 'system:masters';
@@ -65,7 +61,7 @@ function stopsInside(records: Records): readonly Stop[] {
   }[];
   const changed = before === undefined || object === undefined ? [] : changedLines(before, object);
   const added = filled.filter(({ path: field }) => !field.startsWith('/metadata/managedFields'));
-  const sender = (spec.command ?? '').startsWith('kubectl') ? 'kubectl' : user;
+  const sender = isFromKubectl(request) ? 'kubectl' : user;
   const isRoot = groups.includes(masters);
   return [
     {

@@ -252,9 +252,24 @@ describe('the replay of a command', () => {
       command: 'lesson: kubectl apply',
     };
     expect((await run(createWeb(1), setUp))?.pods).toHaveLength(1);
-    expect((await run({ ...createService, command: 'lesson: kubectl apply' }))?.command).toBe(
-      'kubectl create deployment web',
-    );
+    expect((await run({ ...createService, command: 'lesson: kubectl apply' }))?.origins).toEqual([
+      { text: '{0}', values: ['kubectl create deployment (Deployment web)'] },
+    ]);
+  });
+
+  it('quotes no command line that nobody typed', async () => {
+    const { run } = await openView();
+    const originOf = async (request: ApiRequest) => {
+      const { origins = [], isKubectl } = (await run(request)) ?? {};
+      return [origins.map(({ text, values = [] }) => fillPlaceholders(text, values)).join(), isKubectl];
+    };
+    const byButton = { ...createWeb(0), command: `kubectl apply -f ${encodeURI('웹.yaml')}` };
+    expect(await originOf(byButton)).toEqual(['applying 웹.yaml in the editor', false]);
+    expect(await originOf({ ...createService, command: 'kubectl apply' })).toEqual([
+      'kubectl apply (Service web)',
+      true,
+    ]);
+    expect(await originOf(patchWeb({ spec: { paused: true } }))).toEqual(['a request (patch: Deployment web)', false]);
   });
 
   it('plays by itself in a view that takes five seconds to load', async () => {

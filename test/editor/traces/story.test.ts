@@ -59,7 +59,7 @@ describe('the story of a request', () => {
       body: webDeployment(2),
       command: 'kubectl create deployment',
     });
-    expect(story.command).toBe('kubectl create deployment web');
+    expect(story.origin.values).toEqual(['kubectl create deployment (web)']);
     expect(
       story.stops.filter(({ isOutside }) => !isOutside).map(({ title, line }) => [title, line].map(textOf)),
     ).toEqual([

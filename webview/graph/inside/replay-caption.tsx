@@ -97,7 +97,7 @@ export function ReplayCaption({ scene, offered, explainChoice }: CaptionProps): 
   // The user has seen the answer to their own request. That to a controller's request may be a lesson's riddle.
   const error = hasRiddle && step.id !== 'refusal' ? undefined : step.error;
   const where = translate('Step {0} of {1}', steps.length, frame.replay.steps.length);
-  const when = translate('{0} after {1}', shortDuration(step.atMs), commandOf(frame.replay));
+  const when = translate('{0} after {1}', shortDuration(step.atMs), sayOrigins(frame.replay));
   return (
     <>
       <p class={classes('sentence', step.isTrouble === true && 'trouble')}>
@@ -122,14 +122,7 @@ function offerOf(offered: Replay | undefined, isOtherCluster: boolean): string {
     );
   return offered === undefined
     ? translate('Apply, scale or delete something, and watch the requests travel here.')
-    : translate('Press Play to see what “{0}” triggered.', commandOf(offered));
+    : translate('Press Play to see what {0} triggered.', sayOrigins(offered));
 }
 
-/** A command from the editor has its file's name encoded. */
-function commandOf({ command }: Replay): string {
-  try {
-    return decodeURI(command);
-  } catch {
-    return command;
-  }
-}
+const sayOrigins = ({ origins }: Replay): string => origins.map((origin) => say(origin)).join(', ');

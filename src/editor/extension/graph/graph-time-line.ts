@@ -87,8 +87,7 @@ export function toGraphMoment({ spec }: Moment): GraphMoment {
 }
 
 function textOf({ type, command, verb = '', reason, object }: Moment['spec']): string {
-  if (command === lessonCleanUp) return t('the lesson cleaned up');
-  if (command?.startsWith(byLesson)) return t('the lesson set up its objects');
+  if (command?.startsWith(byLesson)) return sayLessonChange(command);
   const name = object?.name ?? '';
   if (type === 'Change') {
     const [action = '', file = name] = readable(command ?? verb)
@@ -109,6 +108,9 @@ function textOf({ type, command, verb = '', reason, object }: Moment['spec']): s
       return '';
   }
 }
+
+const sayLessonChange = (command: string): string =>
+  command === lessonCleanUp ? t('the lesson cleaned up') : t('the lesson set up its objects');
 
 /** What a person did, from kubectl's command or the request's verb. Without a command, a patch comes from Apply. */
 function sayChange(action: string, name: string): string {
@@ -193,9 +195,16 @@ export async function readStory({ transport }: ClusterSession, revision: string)
   return { type: 'story', revision, story: toGraphStory(tellStory(records)) };
 }
 
-function toGraphStory({ command, summary, phases, stops, answeredMs }: Story): NonNullable<GraphStory['story']> {
+function toGraphStory({
+  command,
+  origin,
+  summary,
+  phases,
+  stops,
+  answeredMs,
+}: Story): NonNullable<GraphStory['story']> {
   return {
-    command: readable(command).replace(byLesson, ''),
+    command: command?.startsWith(byLesson) ? sayLessonChange(command) : say(origin, t),
     summary: say(summary, t),
     phases: phases.map((phase) => ({ ...phase, label: say(phase.label, t) })),
     stops: stops.map((stop) => ({

@@ -49,8 +49,8 @@ export interface ReplayStep {
 export interface Replay {
   /** Names the first request. Stays the same while the replay grows. */
   readonly id: string;
-  /** As the user typed it, as far as it is known. */
-  readonly command: string;
+  /** The commands or buttons that sent its requests. */
+  readonly origins: readonly Message[];
   readonly isKubectl: boolean;
   /** When the first request arrived, in RFC 3339 and whole seconds, like the `createdAt` of a pod. */
   readonly startedAt: string;
