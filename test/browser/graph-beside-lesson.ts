@@ -10,7 +10,7 @@ const size = { width: 802, height: 400 };
 
 /** Checks that what a learner needs is in sight in a small panel. */
 export async function checkGraphBesideLesson(browser: Browser): Promise<void> {
-  for (const check of [checkNamespaces, checkProblems, checkForgottenRequest]) {
+  for (const check of [checkNamespaces, checkLeftovers, checkProblems, checkForgottenRequest]) {
     const panel = await openGraphPage(browser, size);
     await check(panel);
     assert.deepEqual(panel.problems, []);
@@ -26,6 +26,21 @@ async function checkNamespaces({ page, show, post }: GraphPage): Promise<void> {
     .locator('.row:not(.folded)')
     .evaluateAll((rows) => rows.map((row) => row.dataset['heading']));
   assert.deepEqual(headings.sort(), ['team-a', 'team-b']);
+}
+
+async function checkLeftovers({ page, show, post }: GraphPage): Promise<void> {
+  await show(graphScenes['namespaces']?.() ?? { items: [] });
+  await post({ type: 'point', marks: [], apps: [], lesson: 'shop', namespace: 'team-a' });
+  await page.locator('.summary', { hasText: '2 of 2 pods ready' }).waitFor();
+  assert.equal(await page.locator('.row[data-app]').count(), 1);
+  await post({ type: 'showView', view: 'inside' });
+  const inside = page.locator('.inside-view');
+  await inside.getByText(/shop-/).first().waitFor({ state: 'attached' });
+  assert.equal(await inside.getByText(/db-/).count(), 0);
+  await page.getByRole('button', { name: 'Show all' }).click();
+  await inside.getByText(/db-/).first().waitFor({ state: 'attached' });
+  await post({ type: 'showView', view: 'apps' });
+  await page.locator('.row.folded').first().waitFor();
 }
 
 async function checkProblems({ page, show }: GraphPage): Promise<void> {

@@ -63,6 +63,7 @@ function build(): void {
   showFirstSteps(stage.empty, isGuided, post);
   const context: ViewContext = {
     post,
+    lessonFilter: stage.lessonFilter,
     show: showView,
     showPast,
     showPacket: (packet) => stage.showPacket(packet),
@@ -121,6 +122,7 @@ function onMessage(message: GraphHostMessage): void {
       live.update(message.upserted, message.deleted, Date.now());
       stage.isLoaded = !message.more;
       if (!stage.isLoaded) break;
+      stage.lessonFilter.follow(live, Date.now());
       showFaults(faults, live.faults, post);
       if (message.upserted.some((item) => item.kind === 'Pod' && item.state === 'ready')) foldDocker(docker);
       showDocker(docker, live.docker);
@@ -152,6 +154,7 @@ function onMessage(message: GraphHostMessage): void {
       }
       break;
     case 'point':
+      stage.lessonFilter.follow(stage.isLoaded ? live : undefined, Date.now(), message);
       stage.point(message);
       if (lessonPlace !== message.namespace) foldDocker(docker); // the next lesson may need the room
       lessonPlace = message.namespace;

@@ -1,5 +1,6 @@
 import type { Census, GraphItem } from '../../src/editor/graph/index.ts';
 import type { GraphHostMessage, GraphPanelMessage, GraphView } from '../../src/editor/protocol/index.ts';
+import type { LessonFilter } from './lesson-filter.ts';
 import type { ShownPacket } from './scene.ts';
 
 /** What a part of the panel gets. */
@@ -42,6 +43,7 @@ export interface PanelPart {
 
 /** What the views *Objects* and *Inside* get. */
 export interface ViewContext extends PanelContext {
+  readonly lessonFilter: LessonFilter;
   /** The objects of the moment that the time line shows. Messages of the type `objects` have changed it already. */
   census(): Census;
   /** The revision that the time line shows. Undefined: now. */

@@ -4,6 +4,7 @@ import {
   type Census,
   type CpuUse,
   countApp,
+  isLeftover,
   isSystemNamespace,
   labelHelper,
   type Level,
@@ -29,6 +30,7 @@ import { createCheckedRow } from './checked-row.ts';
 import { prepareContextMenu } from './context-menu.ts';
 import { countAll, podsByNode, speakOfChanges } from './counts.ts';
 import { keepTabStop, listenToKeys, type Place } from './grid-keys.ts';
+import { LessonFilter } from './lesson-filter.ts';
 import { createListView, type ListView } from './list-view.ts';
 import { createHeads, type Heads } from './nodes/heads.ts';
 import { objectKey } from './object-key.ts';
@@ -54,6 +56,7 @@ export class Stage {
   readonly empty = element('div', { class: 'empty', hidden: true });
   readonly announcer = createAnnouncer();
   readonly reasons = new Reasons();
+  readonly lessonFilter = new LessonFilter();
   tools!: Tools;
   list!: ListView;
   /** False until the first objects are complete. */
@@ -76,6 +79,8 @@ export class Stage {
   private readonly unfolded = new Set<string>();
   private heads!: Heads;
   private filter: Filter = { hidden: new Set(), showsSystem: false };
+  /** The ids of the rows that do not belong to the open lesson. */
+  private leftovers: ReadonlySet<string> = new Set();
   private level: Level | undefined;
   private marks: Scene['marks'] = new Map();
   private lit: Scene['lit'] = new Set();
@@ -101,6 +106,7 @@ export class Stage {
     this.showView = showView;
     this.live = this.census = live;
     this.post = post;
+    this.lessonFilter.onToggle('apps', () => this.change());
     this.listen();
   }
 
@@ -118,11 +124,12 @@ export class Stage {
           this.showView('apps');
           this.draw();
         }
-        const next = this.boxes.next(this.reasons.troubles);
+        const next = this.boxes.next(this.reasons.troubles.filter(({ app }) => !this.isHiddenByLesson(app)));
         if (next === undefined) return;
         if (next.app === undefined) this.showObject(next.reason.object);
         else this.reveal(next.app);
       },
+      toggleLeftovers: () => this.lessonFilter.toggle(),
       hurry: (speed) => this.post({ type: 'hurry', speed }),
       slowDown: (isSlow) => (this.requests.isSlow = isSlow),
       followPacket: () => this.post({ type: 'askPacket', ref: undefined }),
@@ -194,6 +201,8 @@ export class Stage {
     if (!this.isLoaded || this.tools === undefined) return;
     const { census } = this;
     const isBusy = census.settle(Date.now());
+    this.reasons.follow(census);
+    this.leftovers = this.findLeftovers();
     if (this.grid.hidden && this.list.root.hidden) this.showSummary(this.pageWidth >= wideMin);
     else this.drawTab();
     clearTimeout(this.timer);
@@ -208,9 +217,12 @@ export class Stage {
       rows ??
       census.apps.filter((app) => this.isShown(app)).map((app) => ({ app, count: countApp(app, census.isLost) }));
     document.body.classList.toggle('narrow', !isWide);
+    const { own, showsAll } = this.lessonFilter;
+    const hiddenProblems = this.reasons.troubles.filter(({ app }) => this.isHiddenByLesson(app)).length;
     this.tools.showSummary({
       ...countAll(counted),
-      problems: census === this.live ? this.reasons.count : 0,
+      problems: census === this.live ? Math.max(0, this.reasons.count - hiddenProblems) : 0,
+      lesson: own && { showsAll, hasLeftoverApps: this.leftovers.size > 0 },
       speed: census.all('Clock')[0]?.speed ?? 1,
     });
     speakOfChanges(counted, this.readyByApp, this.announcer);
@@ -244,7 +256,6 @@ export class Stage {
     // Who talks with an app of the lesson belongs to the lesson.
     const partners = new Set(calls.flatMap(([from, to]) => (isOfLesson(from) || isOfLesson(to) ? [from, to] : [])));
     const isNow = census === this.live;
-    reasons.follow(census);
     const nodeRows = this.nodeRow !== undefined && boxes.abouts.has(this.nodeRow.id) ? [this.nodeRow] : [];
     const plan = planRows(census, {
       width: view.width,
@@ -320,10 +331,22 @@ export class Stage {
   }
 
   private isShown(app: App): boolean {
-    const { namespace, name, kind } = app;
-    // This Service leads to the API server, and every cluster has it.
-    const isOwn = isSystem(app) || (kind === '' && namespace === 'default' && name === 'kubernetes');
-    return (this.filter.showsSystem || !isOwn) && !this.filter.hidden.has(namespace);
+    const { showsSystem, hidden } = this.filter;
+    return (showsSystem || !isBuiltIn(app)) && !hidden.has(app.namespace) && !this.isHiddenByLesson(app);
+  }
+
+  private isHiddenByLesson(app: App | undefined): boolean {
+    return app !== undefined && !this.lessonFilter.showsAll && this.leftovers.has(app.id);
+  }
+
+  private findLeftovers(): ReadonlySet<string> {
+    const { own } = this.lessonFilter;
+    if (own === undefined) return new Set();
+    const ids = this.lessonFilter.leftoversIn(this.census);
+    const apps = this.census.apps.filter((app) => ids.has(app.id) && !isBuiltIn(app));
+    // The row of a problem has no age.
+    const rows = this.reasons.ownRows.filter((row) => row.namespace !== this.lessonNamespace && isLeftover(row, own));
+    return new Set([...apps, ...rows].map(({ id }) => id));
   }
 
   private switchCpu(isOn: boolean): void {
@@ -404,6 +427,7 @@ export class Stage {
   /** Scrolls to an app, also if the user has hidden it. */
   private reveal(app: App): void {
     const { showsSystem } = this.filter;
+    if (this.isHiddenByLesson(app)) this.lessonFilter.toggle();
     if (!this.isShown(app)) this.filter = { hidden: new Set(), showsSystem: showsSystem || isSystem(app) };
     this.change();
     requestAnimationFrame(() => {
@@ -517,3 +541,7 @@ const appsOfPacket = (census: Census, { from, to, destination }: ShownPacket['wa
 /** True for the cluster's own apps, and for Drydock's helper pods. */
 const isSystem = ({ namespace, workloads }: App): boolean =>
   isSystemNamespace(namespace) || (workloads.length === 1 && workloads[0]?.labels[labelHelper] !== undefined);
+
+/** Also true for the Service that leads to the API server, which every cluster has. */
+const isBuiltIn = (app: App): boolean =>
+  isSystem(app) || (app.kind === '' && app.namespace === 'default' && app.name === 'kubernetes');

@@ -34,7 +34,10 @@ button[disabled] { opacity: .45; cursor: default; }
 /* Requests, etcd and packets can be followed only in the lab. */
 .other-cluster [data-view=request], .other-cluster [data-view=etcd], .other-cluster .follow-packet { display: none; }
 .view { display: flex; flex-direction: column; flex: 1; min-height: 0; }
-body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space), .docker, .applications) { display: none; }
+body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space, .show-all), .docker, .applications) { display: none; }
+body:not([data-shows=objects]) .show-all.no-apps, :is([data-shows=request], [data-shows=etcd]) .show-all { display: none; }
+/* Above a tall terminal, the picture needs the room of the time line. */
+@media (max-height: 280px) { body:is([data-shows=apps], [data-shows=objects]) > .time { display: none; } }
 .narrow .tools { gap: 2px; padding: 0 8px; }
 .narrow .tools .tab { padding: 0 6px; }
 .narrow .tools:has(.problems:not([hidden])) .summary, .narrow[data-shows=apps] .tools:has(.slow:not([hidden])) .summary { display: none; }

@@ -31,6 +31,8 @@ export interface Summary {
   readonly problems: number;
   /** How fast the cluster's time runs. */
   readonly speed: number;
+  /** Undefined: no lesson is open. */
+  readonly lesson: { readonly hasLeftoverApps: boolean; readonly showsAll: boolean } | undefined;
 }
 
 /** What the tools of the tab *Apps* depend on. */
@@ -51,6 +53,7 @@ export interface ToolsActions {
   switchCpu(isOn: boolean): void;
   setLevel(level: Level): void;
   nextProblem(): void;
+  toggleLeftovers(): void;
   /** Shows the list of pods instead of the picture, or the picture again. */
   toggleList(): void;
   followPacket(): void;
@@ -77,6 +80,13 @@ export function createTools(actions: ToolsActions): Tools {
   const slow = toggle(translate('Slow motion'), translate('Shows requests in slow motion'), toggleSlow);
   slow.classList.add('slow');
   const list = toggle(translate('List'), translate('All pods by name'), actions.toggleList);
+  const showAll = toggle(
+    translate('Show all'),
+    translate('Also show what does not belong to this lesson'),
+    actions.toggleLeftovers,
+  );
+  showAll.classList.add('show-all');
+  showAll.hidden = true;
   const packet = button('tab follow-packet', translate('Follow a packet…'), actions.followPacket);
   const caption = element('div', { class: 'corner', role: 'columnheader' });
   const title = translate('Choose what to show');
@@ -96,6 +106,7 @@ export function createTools(actions: ToolsActions): Tools {
     slow,
     list,
     view,
+    showAll,
   );
   return {
     root,
@@ -117,6 +128,9 @@ export function createTools(actions: ToolsActions): Tools {
             : translate('{0} problems', state.problems);
       if (problems.textContent !== trouble) problems.textContent = trouble;
       problems.hidden = trouble === '';
+      showAll.hidden = state.lesson === undefined;
+      showAll.classList.toggle('no-apps', state.lesson?.hasLeftoverApps !== true);
+      showAll.setAttribute('aria-pressed', String(state.lesson?.showsAll === true));
       fast.hidden = state.speed === 1;
       if (!fast.hidden) speed.textContent = translate('Time runs {0} times as fast. Back to normal', state.speed);
     },

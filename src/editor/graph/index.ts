@@ -7,6 +7,7 @@ export * from './node-columns.ts';
 export * from './count-app.ts';
 export * from './cpu-use.ts';
 export type * from './graph-item.ts';
+export { isLeftover, type LessonObjects, leftoverApps } from './leftovers.ts';
 export { limits } from './network-policies.ts';
 export * from './place-packet.ts';
 export * from './place-pods.ts';

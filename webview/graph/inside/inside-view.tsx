@@ -40,6 +40,7 @@ class InsideView implements ViewPart {
 
   constructor(root: HTMLElement, context: ViewContext) {
     this.context = context;
+    context.lessonFilter.onToggle('inside', () => this.draw());
     root.append(this.canvas, this.bar);
     new ResizeObserver(() => {
       // With the scroll bars, so that their coming and going changes nothing.
@@ -195,6 +196,7 @@ class InsideView implements ViewPart {
       hidesFaults,
       nodesMax,
       pinnedNode,
+      hiddenApps: context.lessonFilter.hiddenIn(context.census()),
     });
     // Nobody knows how the members were in the past.
     const members = isNow ? this.members : [];

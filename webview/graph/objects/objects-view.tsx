@@ -48,6 +48,7 @@ class ObjectsView implements ViewPart {
   constructor(root: HTMLElement, context: ViewContext) {
     this.context = context;
     this.pane = new DiagramPane(root);
+    context.lessonFilter.onToggle('objects', () => this.show());
   }
 
   setOpen(isOpen: boolean): void {
@@ -131,6 +132,7 @@ class ObjectsView implements ViewPart {
     return {
       set,
       point: this.pointing,
+      lesson: this.context.lessonFilter.limit,
       isPreview: false,
       canChange: !isPast,
       notices: limits === undefined ? [] : noticesOf(limits),

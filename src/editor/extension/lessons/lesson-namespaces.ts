@@ -12,6 +12,15 @@ export function lessonNamespaces({
   return [first, ...others];
 }
 
+/** The names of a lesson's objects in `default`. Undefined if it works there, and does not list them by name. */
+export function namesInDefault({
+  namespace,
+  resources,
+}: Pick<Lesson, 'namespace' | 'resources'>): readonly string[] | undefined {
+  const names = resources.flatMap(({ name }) => name ?? []);
+  return namespace === 'default' && (names.length === 0 || names.length < resources.length) ? undefined : names;
+}
+
 function looksIntoDefault(check: LessonCheck): boolean {
   const isAboutNamespace = check.kind === 'object' && check.resource.resource === 'namespaces';
   return check.namespace === 'default' && check.kind !== 'request' && !isAboutNamespace;

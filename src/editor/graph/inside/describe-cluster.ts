@@ -47,6 +47,8 @@ export interface InsideOptions {
   readonly nodesMax: number;
   /** The node that the user has asked for. */
   readonly pinnedNode: string | undefined;
+  /** The ids of apps that are left out. */
+  readonly hiddenApps?: ReadonlySet<string>;
 }
 
 const partsByComponent: ReadonlyMap<string, PartId> = new Map([
@@ -58,9 +60,10 @@ const partsByComponent: ReadonlyMap<string, PartId> = new Map([
 
 /** Describes a cluster for the diagram. Takes one pass over its pods. */
 export function describeCluster(census: Census, options: InsideOptions): InsideCluster {
-  const { frame, about, hidesFaults } = options;
+  const { frame, about, hidesFaults, hiddenApps } = options;
+  const apps = census.apps.filter(({ id }) => !hiddenApps?.has(id));
   const chosen = new Set([...(frame?.replay.pods ?? []), ...(about?.kind === 'Pod' ? [about] : [])].map(podKeyOf));
-  const { own, system } = podsByNode(census, { frame: options.showsLivePods ? undefined : frame, chosen });
+  const { own, system } = podsByNode(census, { frame: options.showsLivePods ? undefined : frame, chosen, hiddenApps });
   const faults = hidesFaults ? [] : census.faults;
   const all = census.nodes.map((item) => describeNode(item, own.get(item.name) ?? [], faults));
   const stopped = new Set(
@@ -76,8 +79,8 @@ export function describeCluster(census: Census, options: InsideOptions): InsideC
     stopped,
     componentPods: podsByPart(system),
     aboutPart,
-    ...countWorkloads(census),
-    serviceCount: census.apps.flatMap(({ services }) => services).filter(isUsersService).length,
+    ...countWorkloads(apps),
+    serviceCount: apps.flatMap(({ services }) => services).filter(isUsersService).length,
   };
 }
 
@@ -152,9 +155,9 @@ function chooseNodes(
 export const isInTrouble = ({ item, isSilent, fault }: InsideNode): boolean =>
   isSilent || fault !== undefined || item.state !== 'ready';
 
-function countWorkloads(census: Census): Pick<InsideCluster, 'wanted' | 'owned'> {
+function countWorkloads(apps: Census['apps']): Pick<InsideCluster, 'wanted' | 'owned'> {
   let [wanted, owned] = [0, 0];
-  for (const app of census.apps) {
+  for (const app of apps) {
     if (app.wanted === undefined || isSystemNamespace(app.namespace)) continue;
     wanted += app.wanted;
     for (const { pods, workload } of app.sets)

@@ -32,6 +32,8 @@ export interface PodOptions {
   readonly frame: ReplayFrame | undefined;
   /** The pods that the replay or the lesson is about, as namespace/name. */
   readonly chosen: ReadonlySet<string>;
+  /** The ids of apps that are left out. */
+  readonly hiddenApps?: ReadonlySet<string> | undefined;
 }
 
 /** `default/web-x6rvd` */
@@ -39,7 +41,7 @@ export const podKeyOf = ({ namespace = '', name }: Pick<ObjectRef, 'namespace' |
   `${namespace}/${name}`;
 
 /** Sorts all pods by their nodes, in one pass. */
-export function podsByNode(census: Census, { frame, chosen }: PodOptions): PodsByNode {
+export function podsByNode(census: Census, { frame, chosen, hiddenApps }: PodOptions): PodsByNode {
   const own = new Map<string, InsidePod[]>();
   const system: PodItem[] = [];
   const add = (node: string, pod: InsidePod): void => {
@@ -47,7 +49,8 @@ export function podsByNode(census: Census, { frame, chosen }: PodOptions): PodsB
     own.get(node)?.push(pod);
   };
   const replayed = new Set(frame?.replay.pods.map(podKeyOf));
-  for (const { sets, namespace } of census.apps) {
+  for (const { id, sets, namespace } of census.apps) {
+    if (hiddenApps?.has(id)) continue;
     const isSystem = isSystemNamespace(namespace);
     for (const { pods } of sets)
       for (const [node, { slots }] of pods.cells)

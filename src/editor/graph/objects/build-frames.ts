@@ -1,5 +1,6 @@
 import { addTo } from '../../../base/index.ts';
 import { isSystemNamespace } from '../../../kubernetes/api/index.ts';
+import { isLeftoverItem } from '../leftovers.ts';
 import { type Box, boxOfItem, type DiagramOptions, type Frame, stackOf } from './diagram.ts';
 import { foldPods } from './fold-pods.ts';
 import { FrameBuilder } from './frame-builder.ts';
@@ -22,7 +23,7 @@ export function buildFrames(
 ): readonly Frame[] {
   const outside = [...(set.spaces.get('')?.objects.values() ?? [])];
   const declared = outside.filter(({ item }) => item.kind === 'Namespace').map(({ item }) => item.name);
-  const own = outside.filter(({ item }) => item.kind !== 'Namespace' && isShown(item, options));
+  const own = outside.filter(({ item }) => item.kind !== 'Namespace' && isShown(item, set, options));
   const top = first ?? 'default';
   const isWanted = (name: string): boolean => options.isPreview || name === first || wanted.includes(name);
   const names = [...new Set([...declared, ...set.spaces.keys()])]
@@ -41,25 +42,47 @@ export function buildFrames(
       .filter(({ item }) => item.references.some(({ to }) => isSystemNamespace(to.namespace)))
       .flatMap(({ item }) => [item.key, ...item.references.map(({ to }) => to.key)]),
   );
+  const ofLeftovers = namedByLeftovers(set, options);
   for (const entry of own) {
     const { key } = entry.item;
-    if (!drawn.has(key) && (!ofSystem.has(key) || options.isPreview || options.pinned.has(key))) rest.add(boxOf(entry));
+    const isOfOthers = ofSystem.has(key) || ofLeftovers.has(key);
+    if (!drawn.has(key) && (!isOfOthers || options.isPreview || options.pinned.has(key))) rest.add(boxOf(entry));
   }
+  const leftover = new Set(
+    outside
+      .filter(({ item }) => item.kind === 'Namespace' && isHiddenByLesson(item, set, options))
+      .map(({ item }) => item.name),
+  );
   return [...frames, rest.finish()].filter(
     ({ namespace, boxes }) =>
-      boxes.length > 0 || (namespace !== '' && (namespace !== 'default' || namespace === first)),
+      boxes.length > 0 ||
+      namespace === first ||
+      (namespace !== '' && namespace !== 'default' && !leftover.has(namespace)),
   );
 }
 
-const isShown = ({ isBuiltIn, key }: ObjectItem, { pinned }: DiagramOptions): boolean => !isBuiltIn || pinned.has(key);
+/** The keys of what hidden objects refer to, such as the volume of a claim. */
+function namedByLeftovers(set: ObjectSet, options: DiagramOptions): ReadonlySet<string> {
+  if (options.lesson === undefined) return new Set();
+  const entries = [...set.spaces.values()].flatMap(({ objects }) => [...objects.values()]);
+  const hidden = entries.filter(({ item }) => isHiddenByLesson(item, set, options));
+  return new Set(hidden.flatMap(({ item }) => item.references.map(({ to }) => to.key)));
+}
+
+const isHiddenByLesson = (item: ObjectItem, set: ObjectSet, { lesson, pinned }: DiagramOptions): boolean =>
+  lesson !== undefined && !pinned.has(item.key) && isLeftoverItem(item, set, lesson);
+const isShown = (item: ObjectItem, set: ObjectSet, options: DiagramOptions): boolean =>
+  (!item.isBuiltIn || options.pinned.has(item.key)) && !isHiddenByLesson(item, set, options);
 const boxOf = ({ item, order, goneAtMs }: Entry): Box => boxOfItem(item, order, goneAtMs !== undefined);
 
 /** outside: the objects without a namespace. Those that name an object of this one are drawn in it. */
 function buildFrame(namespace: string, set: ObjectSet, options: DiagramOptions, outside: readonly Entry[]): Frame {
   const { objects, families } = set.spaces.get(namespace) ?? {};
   const builder = new FrameBuilder(namespace, set, options);
-  const entries = [...(objects?.values() ?? [])].filter(({ item }) => isShown(item, options));
-  const pods = [...(families?.values() ?? [])].flatMap((family) => foldPods(family, set, options));
+  const entries = [...(objects?.values() ?? [])].filter(({ item }) => isShown(item, set, options));
+  const pods = [...(families?.values() ?? [])]
+    .flatMap((family) => foldPods(family, set, options))
+    .filter(({ items }) => items.some((item) => !isHiddenByLesson(item, set, options)));
   const workloads = entries.filter(({ item }) => familyOf(item) === 'workload').map(boxOf);
   const planned = plannedBoxes([...workloads, ...pods], options);
   const owners = new Set([...pods, ...planned].map(({ items }) => items[0]?.owner?.key));

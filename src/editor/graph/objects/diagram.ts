@@ -1,3 +1,4 @@
+import type { LessonObjects } from '../leftovers.ts';
 import type { PodState } from '../graph-item.ts';
 import type { ObjectItem, ObjectName, Relation } from './object-item.ts';
 
@@ -52,6 +53,8 @@ export interface Frame {
 export interface DiagramOptions {
   /** The keys of objects that never go into a stack. */
   readonly pinned: ReadonlySet<string>;
+  /** Only the objects of this lesson are drawn, with what they refer to. */
+  readonly lesson?: LessonObjects | undefined;
   /** The stacks that the user has unfolded. */
   readonly unfolded: ReadonlySet<string>;
   /** The objects are those of a file, and do not exist yet. */

@@ -284,3 +284,12 @@ describe('the layout', () => {
     fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 500 });
   });
 });
+
+it('leaves out the objects of earlier work beside a lesson, with their volumes and their namespace', () => {
+  const beside = (namespace: string) =>
+    framesOf(shop, { lesson: { namespaces: new Set([namespace]), names: new Set(), openedAt: '2999' } });
+  expect(beside('shop')).toEqual(framesOf(shop));
+  expect(beside('other').map(({ namespace, boxes }) => [namespace, boxes.map(({ key }) => key)])).toEqual([
+    ['', ['ClusterRole//node-reader']], // nothing ties it to a namespace, so it may be the lesson's
+  ]);
+});
