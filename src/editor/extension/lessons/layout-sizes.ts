@@ -16,6 +16,10 @@ export interface Area {
   readonly height: number;
 }
 
+/** What can get most of the height beside a lesson. The graph and the editor share the upper group. */
+export type Pane = (typeof panes)[number];
+const panes = ['graph', 'editor', 'terminal'] as const;
+
 /** In a narrower editor area, the side bars give way to a lesson. */
 export const areaWidthMin = 1280;
 
@@ -27,6 +31,12 @@ const terminalShare = 0.32;
 const terminalRowsMin = 12;
 /** The terminal's tab and margins. */
 const terminalFramePx = 38;
+const tallTerminalShare = 0.6;
+const lowTerminalRows = 7;
+/** A manifest of 25 lines, with the tab, the breadcrumbs and the links above it. */
+const manifestPx = 550;
+/** VS Code rounds sizes. */
+const tolerancePx = 3;
 
 /** Any layout that shows both the width and the height of the editor area to `areaOf`. */
 export const probeLayout: EditorLayout = {
@@ -49,13 +59,50 @@ const lessonWidthIn = (width: number): number =>
   Math.round(Math.min(Math.max(width * lessonShare, lessonWidthMin), lessonWidthMax, width / 2));
 
 /** The lesson on the left, and the graph above the terminal on the right. rowPx: the height of a terminal's row. */
-export function lessonLayout({ width, height }: Area, rowPx: number, lesson = lessonWidthIn(width)): EditorLayout {
-  const wanted = Math.max(height * terminalShare, terminalRowsMin * rowPx + terminalFramePx);
-  const terminal = Math.round(Math.min(wanted, height / 2));
+export function lessonLayout(
+  { width, height }: Area,
+  rowPx: number,
+  lesson = lessonWidthIn(width),
+  pane: Pane = 'graph',
+): EditorLayout {
+  const terminal = terminalHeight(height, rowPx, pane);
   return {
     orientation: 0,
     groups: [{ size: lesson }, { size: width - lesson, groups: [{ size: height - terminal }, { size: terminal }] }],
   };
+}
+
+function terminalHeight(height: number, rowPx: number, pane: Pane): number {
+  if (pane === 'terminal') return Math.round(height * tallTerminalShare);
+  const usual = Math.min(Math.max(height * terminalShare, terminalRowsMin * rowPx + terminalFramePx), height / 2);
+  const low = Math.max(height - manifestPx, lowTerminalRows * rowPx + terminalFramePx);
+  return Math.round(pane === 'editor' ? Math.min(usual, low) : usual);
+}
+
+/** The terminals' share of the height in a lesson's layout. */
+export const terminalShareOf = (layout: EditorLayout): number =>
+  (layout.groups[1]?.groups?.[1]?.size ?? 0) / areaOf(layout).height;
+
+/**
+ * A lesson's layout with the height for a pane. Undefined if it has that already, or if the learner has dragged or
+ * rearranged the rows. lastShare: what the terminals were last given. A resized window keeps that share.
+ */
+export function withHeightFor(
+  layout: EditorLayout,
+  pane: Pane,
+  rowPx: number,
+  lastShare: number,
+): EditorLayout | undefined {
+  const [lesson, right] = layout.groups;
+  const [, terminals] = right?.groups ?? [];
+  if (layout.orientation !== 0 || !lesson || !terminals) return undefined;
+  if (countGroups(layout) !== 2 + countGroups(terminals)) return undefined;
+  const { height } = areaOf(layout);
+  const isNow = (px: number): boolean => Math.abs(px - (terminals.size ?? 0)) <= tolerancePx;
+  const isOurs = isNow(lastShare * height) || panes.some((each) => isNow(terminalHeight(height, rowPx, each)));
+  const size = terminalHeight(height, rowPx, pane);
+  if (!isOurs || isNow(size)) return undefined;
+  return { ...layout, groups: [lesson, { ...right, groups: [{ size: height - size }, { ...terminals, size }] }] };
 }
 
 /** The same columns without their rows. */

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { createTurns, type Disposable, DisposableStore, messageOf } from '../../../base/index.ts';
 import type { GraphPanel } from '../graph/graph-panel.ts';
 import { dockTerminalsIn, undockTerminals } from '../terminal/terminal-dock.ts';
-import { columnOfPanel, isPanelTab, isTerminalTab, untilTabs } from '../ui/editor-column.ts';
+import { columnOfPanel, isPanelTab, isTerminalTab, tabsOfPanel, untilTabs } from '../ui/editor-column.ts';
 import type { PanelTools } from '../ui/panel.ts';
 import { ownLayoutKey } from './layout-key.ts';
 import {
@@ -12,7 +12,10 @@ import {
   countGroups,
   type EditorLayout,
   lessonLayout,
+  type Pane,
   probeLayout,
+  terminalShareOf,
+  withHeightFor,
   withoutRows,
   withTerminalGroups,
 } from './layout-sizes.ts';
@@ -49,11 +52,16 @@ export class WindowLayout implements Disposable {
   /** The terminal that the user's panel showed. */
   private ownTerminal: vscode.Terminal | undefined;
   private splitsTerminals = false;
+  private stepPane: Pane = 'graph';
+  /** The pane for which the rows were last sized, and the share that the terminals then got. */
+  private sizedFor: Pane | undefined;
+  private terminalShare = 0;
 
   constructor(tools: WindowLayout['tools']) {
     this.tools = tools;
     this.disposables.add(dockTerminalsIn((use) => this.mutex(async () => use(await this.makeRoomForTerminal()))));
     this.disposables.add(vscode.window.tabGroups.onDidChangeTabs(({ closed }) => closed.length > 0 && this.check()));
+    this.disposables.add(vscode.window.tabGroups.onDidChangeTabs(() => this.resizeRows()));
     this.check();
   }
 
@@ -83,6 +91,7 @@ export class WindowLayout implements Disposable {
       if (graphColumn !== Two) await closeTabs('graph');
       await untilTabs(() => columnOfPanel('lesson') === One && (columnOfPanel('graph') ?? Two) === Two);
       const layout = lessonLayout(area, terminalRowPx());
+      [this.sizedFor, this.terminalShare] = ['graph', terminalShareOf(layout)];
       await setLayout(vscode.window.tabGroups.all[2]?.tabs.length ? layout : withoutRows(layout));
       // VS Code opens no file in a locked group, so none covers the lesson.
       await run('workbench.action.focusFirstEditorGroup');
@@ -115,6 +124,12 @@ export class WindowLayout implements Disposable {
     });
   }
 
+  /** Call this with the main pane of the shown step. A height that the learner has dragged stays. */
+  giveHeightTo(pane: Pane): void {
+    this.stepPane = pane;
+    this.resizeRows();
+  }
+
   /** Until `joinTerminals`, a second terminal opens beside the first one. */
   splitNewTerminals(): void {
     this.splitsTerminals = true;
@@ -141,6 +156,12 @@ export class WindowLayout implements Disposable {
     return this.mutex(() => this.giveBack());
   }
 
+  /** Call this when the lesson's panel has closed. Resolves when its terminals are in the panel. */
+  async untilGivenBack(): Promise<void> {
+    await untilTabs(() => columnOfPanel('lesson') === undefined);
+    await this.mutex(async () => undefined);
+  }
+
   dispose(): void {
     this.disposables.dispose();
   }
@@ -152,6 +173,30 @@ export class WindowLayout implements Disposable {
   /** False if the learner has dragged the lesson elsewhere. Then the groups are theirs to arrange. */
   private get isInPlace(): boolean {
     return this.isArranged && columnOfPanel('lesson') === One;
+  }
+
+  /** The editor gets the height only while a file is in front, and the terminal takes it only from the graph. */
+  private get mainPane(): Pane {
+    const tab = vscode.window.tabGroups.all.find(({ viewColumn }) => viewColumn === Two)?.activeTab;
+    const applies = this.stepPane === 'editor' ? tab?.input instanceof vscode.TabInputText : isPanelTab(tab, 'graph');
+    return applies ? this.stepPane : 'graph';
+  }
+
+  private resizeRows(): void {
+    const isDue = (): boolean =>
+      this.isInPlace &&
+      this.mainPane !== this.sizedFor &&
+      vscode.window.tabGroups.all.some(({ viewColumn, tabs }) => viewColumn === Three && tabs.some(isTerminalTab));
+    if (!isDue()) return;
+    this.mutex(async () => {
+      const before = await getLayout();
+      if (!isDue()) return;
+      this.sizedFor = this.mainPane;
+      const layout = withHeightFor(before, this.sizedFor, terminalRowPx(), this.terminalShare);
+      if (layout === undefined) return;
+      this.terminalShare = terminalShareOf(layout);
+      await setLayout(layout);
+    }).catch((error: unknown) => this.tools.log.error(messageOf(error)));
   }
 
   private async keep(own: OwnLayout | undefined): Promise<void> {
@@ -183,7 +228,9 @@ export class WindowLayout implements Disposable {
         ? { orientation, groups: [{ ...groups[0] }, { ...probeLayout.groups[1], size: groups[1]?.size ?? 0 }] }
         : probeLayout,
     );
-    await setLayout(lessonLayout(areaOf(await getLayout()), terminalRowPx(), lesson));
+    const layout = lessonLayout(areaOf(await getLayout()), terminalRowPx(), lesson, this.mainPane);
+    [this.sizedFor, this.terminalShare] = [this.mainPane, terminalShareOf(layout)];
+    await setLayout(layout);
   }
 
   /** Watches the tab and not the panel: after a reload, a tab that was never shown closes without an event of its own. */
@@ -243,9 +290,7 @@ async function setTerminalGroups(count: 1 | 2): Promise<boolean> {
 
 /** Closes a panel by its tab. After a reload, a hidden tab has no panel yet. */
 async function closeTabs(name: 'graph' | 'lesson'): Promise<void> {
-  const { tabGroups } = vscode.window;
-  const tabs = tabGroups.all.flatMap((group) => group.tabs).filter((tab) => isPanelTab(tab, name));
-  await tabGroups.close(tabs, true);
+  await vscode.window.tabGroups.close(tabsOfPanel(name), true);
 }
 
 /** An estimate: fonts for code are about 1.16 times as high as their size. */
