@@ -125,7 +125,14 @@ async function onLaptop(page: Page, own: Layout, step: Step): Promise<void> {
     await expectLayout(page, (layout) => layout, own);
     await terminal.enter('still here');
     await terminal.shows(/\nstill here\nstill here$/);
+  });
+  await step('after its program, the terminal is back in the user’s folder and namespace, and has k', async () => {
     await page.keyboard.press('Control+C');
+    await terminal.shows(/at-work \$$/);
+    await page.keyboard.type('k get servicea\t');
+    await terminal.shows(/k get serviceaccounts$/);
+    await terminal.enter(' default -o jsonpath=in:{.metadata.namespace}');
+    await terminal.shows('in:default');
   });
 }
 

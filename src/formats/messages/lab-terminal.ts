@@ -10,6 +10,8 @@ export interface ShellPlace {
   readonly workspaceFolders: readonly string[];
   /** It is shown as /lessons/ID. */
   readonly lesson?: { readonly id: string; readonly folder: string };
+  /** The lesson whose tab was closed. Its jobs go on until another lesson, so its folder and kubeconfig stay mounted. */
+  readonly closedLesson?: ShellPlace['lesson'];
   /** In one of these folders. Default: the first workspace folder, or else the terminal's home. */
   readonly workingFolder?: string;
   /** A file, or a list of files as in KUBECONFIG. They need not exist yet. */

@@ -51,6 +51,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPan
     panel.onDidDispose(() => {
       graph.guide('lesson', false);
       host = undefined;
+      terminal.leaveClosedLesson(() => host === undefined, layout.untilGivenBack());
     });
   };
   const find = async (lessonId: string | undefined) => (lessonId === undefined ? undefined : library.find(lessonId));

@@ -9,6 +9,9 @@ export class CommandQueue {
   private readonly send: (command: QueuedCommand) => void;
   private readonly waiting: QueuedCommand[] = [];
   private isAtPrompt = false;
+  private onIdle: (() => void) | undefined;
+  /** True once a command has had a single `&`. Its job may still run. */
+  mayHaveJobs = false;
   private current: { readonly command: string; readonly isQueued: boolean } | undefined;
 
   /** Nothing is sent before the first call of `onPrompt`. */
@@ -42,8 +45,16 @@ export class CommandQueue {
     return this.has(command) && this.waiting.splice(this.waiting.indexOf(command), 1).length > 0;
   }
 
+  /** Calls `run` once, as soon as no command runs or waits. It replaces an earlier callback. */
+  whenIdle(run: () => void): void {
+    const isIdle = this.current === undefined && this.waiting.length === 0;
+    this.onIdle = isIdle ? undefined : run;
+    if (isIdle) run();
+  }
+
   /** The shell has started a command. */
   onStart(command: string): void {
+    this.mayHaveJobs ||= /(?<![&>|])&(?![&>])/.test(command);
     this.isAtPrompt = false;
     this.current = { command, isQueued: this.current?.isQueued === true };
   }
@@ -53,6 +64,7 @@ export class CommandQueue {
     this.isAtPrompt = true;
     this.current = undefined;
     this.sendNext();
+    if (this.onIdle !== undefined) this.whenIdle(this.onIdle);
   }
 
   /** The shell is gone. Drops the commands that waited for it. */

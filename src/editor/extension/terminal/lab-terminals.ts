@@ -41,11 +41,12 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
   const disposables = new DisposableStore();
   const places = new Map<LabPseudoterminal, TerminalPlace>();
 
-  const toShellPlace = ({ lesson, folder, kubeconfig }: TerminalPlace): ShellPlace => ({
+  const toShellPlace = ({ lesson, closedLesson, folder, kubeconfig }: TerminalPlace): ShellPlace => ({
     workspaceFolders: (vscode.workspace.workspaceFolders ?? []).flatMap(({ uri }) =>
       uri.scheme === 'file' ? uri.fsPath : [],
     ),
     ...(lesson === undefined ? {} : { lesson }),
+    ...(closedLesson === undefined ? {} : { closedLesson }),
     ...(folder === undefined ? {} : { workingFolder: folder }),
     kubeconfig:
       kubeconfig ?? cluster.session?.kubeconfigPath ?? windowKubeconfigPath(findPlaces(context, log).kubeconfigPath),

@@ -6,6 +6,8 @@ export interface TerminalPlace {
   readonly name: string;
   /** Only the terminal of a lesson has it. The folder is the learner's copy of the lesson. */
   readonly lesson?: { readonly id: string; readonly folder: string };
+  /** The lesson that the terminal has left when its tab was closed. Its background jobs go on. */
+  readonly closedLesson?: TerminalPlace['lesson'];
   /** The working folder. Default: the first folder of the workspace. */
   readonly folder?: string;
   /** The value of KUBECONFIG there. Default: the lab's kubeconfig. */

@@ -142,6 +142,22 @@ export class Terminals implements Disposable {
     }
   }
 
+  /**
+   * Takes the terminals of a closed lesson back to the user's folder and namespace, and ends no command. A busy one
+   * moves after its command, if `isClosed` still holds. A system shell can't move: it closes if it is certainly idle.
+   * Closing waits for `undocked`, because the layout moves each terminal to the panel first.
+   */
+  leaveClosedLesson(isClosed: () => boolean, undocked: Promise<void>): void {
+    for (const tab of this.tabs) {
+      const { place, queue, terminal } = tab;
+      if (place.lesson === undefined) continue;
+      const reportsCommands = tab.kind === 'lab' || terminal.shellIntegration !== undefined;
+      const isIdle = (): boolean => reportsCommands && tab.lastCommand() === undefined && !queue.mayHaveJobs;
+      if (isIdle() && tab !== this.companion) void undocked.then(() => isClosed() && isIdle() && this.close(tab));
+      else queue.whenIdle(() => isClosed() && tab.moveTo?.({ ...workspacePlace, closedLesson: place.lesson }));
+    }
+  }
+
   /** True if there is a terminal that `follow` would move. */
   get canFollow(): boolean {
     return this.follower !== undefined;
@@ -172,7 +188,10 @@ export class Terminals implements Disposable {
   private get follower(): TerminalTab | undefined {
     const isIdle = ({ kind, place, queue }: TerminalTab) =>
       kind === 'lab' && place.lesson === undefined && place.role === undefined && queue.running === undefined;
-    return this.companion ?? this.tabs.find(isIdle);
+    const { companion } = this;
+    // Outside of a lesson, its program is the user's own.
+    const mayMove = companion !== undefined && (companion.place.lesson !== undefined || isIdle(companion));
+    return mayMove ? companion : this.tabs.find(isIdle);
   }
 
   /** Shows a terminal at a place that `isFree` accepts: one that is there, one that can move there, or a new one. */

@@ -96,6 +96,21 @@ it('closes the terminal of a lesson with a repository only when another lesson i
   expect(opened[0]?.isClosed).toBe(true);
 });
 
+it.each([
+  ['ls 2>&1 && pwd', 'has ended', true],
+  ['kubectl get pods -w', 'runs', false],
+  ['kubectl proxy &', 'has ended', false],
+])('when a lesson is closed and “%s” %s, its system shell closes: %s', async (command, state, isClosed) => {
+  const { terminals, place } = await setUp();
+  await terminals.openChecked(place);
+  tell('start', command);
+  if (state === 'has ended') tell('end', command, 0);
+  const undocked = Promise.resolve();
+  terminals.leaveClosedLesson(() => true, undocked);
+  await undocked;
+  expect(opened[0]?.isClosed).toBe(isClosed);
+});
+
 it('keeps a button’s command from the password prompt of the one before it, and tells each exit code', async () => {
   const { terminals, place } = await setUp();
   const events: unknown[] = [];
