@@ -256,7 +256,7 @@ async function walk(page: Page): Promise<void> {
   await step('a change can be followed from the line above its manifest, and the past can be looked at', async () => {
     await page.locator('.codelens-decoration a', { hasText: 'Follow' }).first().click();
     const graph = await webviewWith(page, '.stop');
-    await graph.locator('h1', { hasText: 'kubectl apply -f nginx-deployment.yaml' }).waitFor();
+    await graph.locator('h1', { hasText: 'applying nginx-deployment.yaml in the editor' }).waitFor();
     await graph.locator('.stop', { hasText: 'The scheduler picks' }).waitFor();
     await graph.locator('.stop', { hasText: 'Ready' }).waitFor();
     await picture('07-request');

@@ -133,6 +133,8 @@ export interface GraphPoint {
   readonly namespace?: string;
   /** Further namespaces of the lesson, which are not folded either. */
   readonly moreNamespaces?: readonly string[];
+  /** The names of the lesson's objects in `default`. Undefined: any object there may be the lesson's. */
+  readonly namesInDefault?: readonly string[] | undefined;
 }
 
 /** What the pods use now. Empty if nobody knows. */

@@ -30,7 +30,8 @@ export function mountFolders(place: ShellPlace, ownFolder: string, isTrusted: ()
     return folder;
   };
   const sources = new Map<string, string>();
-  if (place.lesson !== undefined) sources.set(`/lessons/${safeName(place.lesson.id)}`, place.lesson.folder);
+  const lesson = place.lesson ?? place.closedLesson;
+  if (lesson !== undefined) sources.set(`/lessons/${safeName(lesson.id)}`, lesson.folder);
   for (const folder of place.workspaceFolders)
     sources.set(unusedName(sources, `/workspaces/${safeName(path.basename(folder))}`), folder);
   const inKube = new Map<string, string>();

@@ -67,6 +67,8 @@ export class LabTerminal implements TerminalContext {
   private folders: TerminalFolders | undefined;
   /** The process groups that were started outside of lessons. */
   private ownGroups: ReadonlySet<number> = new Set();
+  /** The process groups that a closed lesson has left running. */
+  private lessonGroups: ReadonlySet<number> = new Set();
   private main: Process | undefined;
   private shell: Shell | undefined;
   private interactive: InteractiveShell | undefined;
@@ -145,7 +147,7 @@ export class LabTerminal implements TerminalContext {
     this.interactive?.changeAtPrompt(() => {
       const { process } = shell;
       const isOther = place.lesson?.id !== this.place.lesson?.id || place.kubeconfig !== this.place.kubeconfig;
-      if (isOther) this.endJobsOfLesson(shell);
+      if (isOther) this.endJobsOfLesson(shell, place);
       const before = this.folders?.workingFolder;
       const { workingFolder } = this.mount(place);
       if (isOther) this.resetKubeconfig();
@@ -208,10 +210,14 @@ export class LabTerminal implements TerminalContext {
   }
 
   /** They would keep their ports, and use the wrong namespace. Jobs from before the lesson go on. */
-  private endJobsOfLesson(shell: Shell): void {
+  private endJobsOfLesson(shell: Shell, next: ShellPlace): void {
     const { processes } = this.system;
-    if (this.place.lesson === undefined) this.ownGroups = new Set(processes.map(({ group }) => group));
+    const { lesson, closedLesson } = this.place;
+    if (lesson === undefined)
+      this.ownGroups = new Set(processes.map(({ group }) => group).filter((group) => !this.lessonGroups.has(group)));
     const ended = processes.filter((other) => other !== shell.process && !this.ownGroups.has(other.group));
+    this.lessonGroups = new Set(ended.map(({ group }) => group));
+    if (next.closedLesson !== undefined || (closedLesson !== undefined && closedLesson.id === next.lesson?.id)) return;
     shell.jobs = shell.jobs.filter(({ process }) => !ended.includes(process));
     for (const other of ended) other.signal('KILL');
   }

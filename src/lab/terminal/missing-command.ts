@@ -9,7 +9,6 @@ const sameJob: ReadonlyMap<string, string> = new Map([
   ['del', 'rm'],
   ['copy', 'cp'],
   ['curl.exe', 'curl'],
-  ['k', 'alias k=kubectl'],
 ]);
 
 /** Says what a learner has probably meant by a command that does not exist. Undefined if nothing fits. */

@@ -38,6 +38,7 @@ export function terminalPrograms(context: TerminalContext, tools: ToolPool): Rea
     ...shared.map((name) => [name, labPrograms.get(name) as Program] as const),
     ['sh', labPrograms.get('bash') as Program], // as on macOS, where scripts for sh may use what bash has
     ...toolNames.map((name) => [name, tool(name)] as const),
+    ['k', tool('kubectl')],
     ['docker-compose', tool('docker', 'compose')],
     ['minikube', substitute(tool('minikube'), context.texts.translated('minikube'))],
     ['kind', substitute(tool('kind'), context.texts.translated('kind'))],

@@ -29,7 +29,7 @@ const en = {
     `${name} is not saved, so this command reads its old content. Save it, and run the command again.`,
   help: (folders: string) => `This is Drydock's own shell. It is like bash, and the same on Windows, macOS and Linux.
 
-  Tools      kubectl, docker, helm, etcdctl and drydock. They use the lab.
+  Tools      kubectl (k), docker, helm, etcdctl and drydock. They use the lab.
              minikube, kind and podman are translated to the lab, unless you have installed them.
   Commands   cat, curl, grep, jq, sed, vi, watch and more: ls /usr/bin
              Others, such as git, are this computer's own programs.
@@ -93,7 +93,7 @@ const ko: Texts = {
   readsUnsaved: (name) => `${name} 파일이 저장되지 않아 수정 전 내용을 읽습니다. 저장한 뒤 명령을 다시 실행하세요.`,
   help: (folders) => `Drydock 전용 셸입니다. bash처럼 동작하며 Windows, macOS, Linux에서 똑같습니다.
 
-  도구       kubectl, docker, helm, etcdctl, drydock. 모두 실습 환경에 연결됩니다.
+  도구       kubectl(k), docker, helm, etcdctl, drydock. 모두 실습 환경에 연결됩니다.
              minikube, kind, podman은 설치되어 있지 않으면 실습 환경이 대신 처리합니다.
   명령       cat, curl, grep, jq, sed, vi, watch 등. 전체 목록: ls /usr/bin
              git 같은 그 밖의 명령은 이 컴퓨터에 설치된 프로그램이 실행합니다.

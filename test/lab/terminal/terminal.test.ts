@@ -236,6 +236,27 @@ describe("The lab's terminal", () => {
       expect(await terminal.run(`docker run --rm ${flag} busybox ls /d`)).toMatch(/^docker: can't mount \//);
   });
 
+  it('has k for kubectl, also in scripts', async () =>
+    expect(await terminal.run("bash -c 'k get ns default -o name'")).toBe('namespace/default\n'));
+
+  it("keeps a closed lesson's jobs and files until another lesson opens", async () => {
+    const lesson = { id: 'pods', folder: fs.mkdtempSync(path.join(folder, 'lesson-')) };
+    const jobsAt = (more: object) => {
+      terminal.send({ type: 'enter', place: { ...place, ...more } });
+      return terminal.run("ls /lessons; ps aux | grep -o 'sleep [34]000$' | cat");
+    };
+    await jobsAt({ lesson });
+    await terminal.run('sleep 3000 &');
+    expect(await jobsAt({ closedLesson: lesson })).toBe('pods\nsleep 3000\n');
+    await terminal.run('sleep 4000 &');
+    expect(await jobsAt({ lesson })).toBe('pods\nsleep 3000\nsleep 4000\n');
+    await jobsAt({ closedLesson: lesson });
+    expect(await jobsAt({ lesson: { ...lesson, id: 'jobs' } })).toBe('jobs\nsleep 4000\n');
+    fs.rmdirSync(lesson.folder); // as after an exam
+    expect(await jobsAt({ closedLesson: lesson })).toMatch(/sleep 4000\n$/);
+    await jobsAt({});
+  });
+
   it("moves to a lesson at the prompt, and ends the lesson's jobs when it leaves", async () => {
     const lesson = { id: 'pods', folder: fs.mkdtempSync(path.join(folder, 'lesson-')) };
     const kubeconfig = [path.join(lesson.folder, '.own'), cluster.kubeconfig].join(path.delimiter);
@@ -525,10 +546,10 @@ describe('A second terminal', () => {
   });
 
   it('runs ~/.bashrc, and says in Korean that its lab is stopped', async () => {
-    await terminal.run('echo "alias k=kubectl; exit" > ~/.bashrc');
+    await terminal.run('echo "alias kc=kubectl; exit" > ~/.bashrc');
     const second = await open({ settings: { ...settings, labFolder: bin, language: 'ko' } });
     await second.shows('실습 환경이 꺼져 있습니다.');
-    expect(await second.run('k get ns default -o name')).toBe('namespace/default\n');
+    expect(await second.run('kc get ns default -o name')).toBe('namespace/default\n');
   });
 });
 

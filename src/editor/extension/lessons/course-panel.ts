@@ -142,7 +142,7 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
     open,
     openClass,
     restore(panel) {
-      current?.panel.dispose();
+      if (current !== undefined) return void panel.dispose();
       adopt(restorePanel(tools, panel));
     },
     dispose: () => current?.panel.dispose(),

@@ -41,7 +41,7 @@ import { tell } from '../ui/short-notices.ts';
 import { sayReadError } from '../ui/user-text.ts';
 import type { Reasons } from '../why/reasons.ts';
 import { checkedObjects, pointAt, pointNowhere, refOfFound, stageOf } from './lesson-pointer.ts';
-import { lessonNamespaces } from './lesson-namespaces.ts';
+import { lessonNamespaces, namesInDefault } from './lesson-namespaces.ts';
 import { createLessonReach } from './lesson-reach.ts';
 import { SceneError } from './lesson-scene.ts';
 import { toLessonView } from './lesson-view.ts';
@@ -55,6 +55,7 @@ import {
   terminalPlaceOf,
   type Workplace,
 } from './lesson-workplace.ts';
+import { mainPaneOf } from './main-pane.ts';
 import { keptDownBy, type LessonScope, type Riddle, riddleOf, scopeOf } from './riddle.ts';
 import { makeRoom, mayStartOver } from './start-over.ts';
 import type { WindowLayout } from './window-layout.ts';
@@ -309,6 +310,7 @@ export class LessonHost {
   /** A step whose command keeps running shows two terminals. Other steps need the full width for kubectl's tables. */
   private async arrangeTerminals(): Promise<void> {
     const { layout, terminal } = this.tools;
+    layout.giveHeightTo(mainPaneOf(this.lesson, this.state().step.id));
     if (this.state().step.commands.some(({ keepsRunning }) => keepsRunning)) layout.splitNewTerminals();
     else if (await layout.joinTerminals()) terminal.revealIdle(this.lesson.id);
   }
@@ -333,6 +335,7 @@ export class LessonHost {
       ...point,
       ...staged,
       moreNamespaces,
+      namesInDefault: namesInDefault(lesson),
       checked,
       hidesFaults,
       showsCpu: this.usesMetrics(),

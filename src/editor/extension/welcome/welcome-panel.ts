@@ -120,7 +120,7 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
       makeRoomForGraph().catch(complain);
     },
     restore(panel) {
-      page?.panel.dispose();
+      if (page !== undefined) return void panel.dispose();
       adopt(restorePanel(tools, panel));
     },
     retell,
