@@ -1,5 +1,6 @@
 - id: claim-name
   number: 45
+  title: { en: Wrong claim name, ko: 잘못된 클레임 이름 }
   lesson: volumes
   reason: claim-missing
   stage: 2
@@ -18,6 +19,7 @@
 
 - id: claim-class
   number: 46
+  title: { en: Unknown StorageClass, ko: 없는 스토리지클래스 }
   lesson: volumes
   reason: claim-class
   kind: PersistentVolumeClaim
@@ -40,6 +42,7 @@
 
 - id: claim-volume
   number: 47
+  title: { en: Claim for a missing volume, ko: 없는 볼륨을 지정한 클레임 }
   lesson: volumes
   reason: claim-no-volume
   kind: PersistentVolumeClaim
@@ -63,6 +66,7 @@
 
 - id: claim-subpath
   number: 48
+  title: { en: Wrong subPath of a volume, ko: 볼륨의 잘못된 subPath }
   symptoms: { refused: forbidden }
   lesson: volumes
   reason: log-repeats

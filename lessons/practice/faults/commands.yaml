@@ -1,5 +1,6 @@
 - id: command-path
   number: 5
+  title: { en: Wrong path of a command, ko: 잘못된 명령 경로 }
   lesson: pods
   reason: crash-no-start
   stage: 6
@@ -16,6 +17,7 @@
 
 - id: script-typo
   number: 6
+  title: { en: Typo in a script, ko: 스크립트 오타 }
   lesson: pods
   reason: crash-no-command
   stage: 6
@@ -33,6 +35,7 @@
 
 - id: left-asleep
   number: 7
+  title: { en: Leftover sleep command, ko: 지우지 않은 대기 명령 }
   lesson: probes
   reason: not-ready
   stage: 7
@@ -51,6 +54,7 @@
 
 - id: ends-at-once
   number: 8
+  title: { en: Container exits at once, ko: 바로 종료되는 컨테이너 }
   lesson: jobs
   reason: crash-done
   stage: 6
@@ -69,6 +73,7 @@
 
 - id: init-fails
   number: 9
+  title: { en: Failing init container, ko: 초기화 컨테이너 실패 }
   lesson: pods
   reason: crash-no-command
   stage: 3
@@ -87,6 +92,7 @@
 
 - id: nginx-daemon
   number: 87
+  title: { en: nginx in the background, ko: 백그라운드로 실행한 nginx }
   lesson: pods
   reason: nginx-daemon
   stage: 6
@@ -106,6 +112,7 @@
 
 - id: one-string
   number: 88
+  title: { en: Command and arguments in one string, ko: 한 문자열로 쓴 명령과 인자 }
   lesson: pods
   reason: command-one-string
   stage: 6

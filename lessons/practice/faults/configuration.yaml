@@ -1,5 +1,6 @@
 - id: configmap-name
   number: 16
+  title: { en: Wrong ConfigMap name, ko: 잘못된 컨피그맵 이름 }
   lesson: configuration
   reason: config-missing
   stage: 5
@@ -16,6 +17,7 @@
 
 - id: configmap-key
   number: 17
+  title: { en: Wrong ConfigMap key, ko: 잘못된 컨피그맵 키 }
   lesson: configuration
   reason: config-key
   stage: 5
@@ -32,6 +34,7 @@
 
 - id: secret-name
   number: 18
+  title: { en: Wrong Secret name, ko: 잘못된 시크릿 이름 }
   lesson: configuration
   reason: config-missing
   stage: 5
@@ -48,6 +51,7 @@
 
 - id: secret-key
   number: 19
+  title: { en: Wrong Secret key, ko: 잘못된 시크릿 키 }
   lesson: configuration
   reason: config-key
   stage: 5
@@ -64,6 +68,7 @@
 
 - id: volume-configmap
   number: 20
+  title: { en: Volume of a missing ConfigMap, ko: 없는 컨피그맵을 쓰는 볼륨 }
   lesson: configuration
   reason: config-missing
   stage: 3
@@ -80,6 +85,7 @@
 
 - id: mount-path
   number: 21
+  title: { en: Wrong mount path, ko: 잘못된 마운트 경로 }
   lesson: configuration
   reason: not-ready
   stage: 7
@@ -98,6 +104,7 @@
 
 - id: nginx-syntax
   number: 22
+  title: { en: Typo in the nginx configuration, ko: nginx 설정 오타 }
   lesson: configuration
   reason: nginx-config
   apps: [shop]
@@ -116,6 +123,7 @@
 
 - id: variable-name
   number: 23
+  title: { en: Wrong name of a variable, ko: 잘못된 환경 변수 이름 }
   lesson: configuration
   reason: crash
   stage: 6
@@ -133,6 +141,7 @@
 
 - id: wrong-password
   number: 24
+  title: { en: Password from the wrong key, ko: 다른 키에서 읽은 비밀번호 }
   symptoms: { refused: noData }
   lesson: configuration
   reason: log-repeats
@@ -151,6 +160,7 @@
 
 - id: server-as-main
   number: 83
+  title: { en: Server block as the main configuration, ko: 서버 블록만 있는 기본 설정 파일 }
   lesson: configuration
   reason: nginx-context
   stage: 6
@@ -169,6 +179,7 @@
 
 - id: no-events
   number: 84
+  title: { en: Missing events block, ko: 이벤트 블록 누락 }
   lesson: pods
   reason: nginx-events
   stage: 6
@@ -187,6 +198,7 @@
 
 - id: nginx-variable
   number: 85
+  title: { en: Variable in a configuration file, ko: 설정 파일에 쓴 환경 변수 }
   lesson: configuration
   reason: nginx-variable
   apps: [shop]
@@ -205,6 +217,7 @@
 
 - id: missing-include
   number: 86
+  title: { en: Missing included file, ko: 없는 파일을 불러오는 설정 }
   lesson: configuration
   reason: nginx-config
   apps: [shop]

@@ -1,5 +1,6 @@
 - id: host-typo
   number: 32
+  title: { en: Typo in a host name, ko: 호스트 이름 오타 }
   symptoms: { refused: noData }
   lesson: expose
   reason: name-unknown
@@ -20,6 +21,7 @@
 
 - id: host-namespace
   number: 33
+  title: { en: Host in another namespace, ko: 다른 네임스페이스의 호스트 }
   symptoms: { refused: noData }
   lesson: namespaces
   reason: name-elsewhere
@@ -41,6 +43,7 @@
 
 - id: dns-policy
   number: 34
+  title: { en: Wrong DNS policy, ko: 잘못된 DNS 정책 }
   symptoms: { refused: noData }
   lesson: pod-network
   reason: name-dns-policy
@@ -61,6 +64,7 @@
 
 - id: upstream-typo
   number: 35
+  title: { en: Wrong upstream name, ko: 잘못된 업스트림 이름 }
   lesson: expose
   reason: nginx-upstream
   apps: [shop]

@@ -1,5 +1,6 @@
 - id: image-name
   number: 1
+  title: { en: Wrong image name, ko: 잘못된 이미지 이름 }
   lesson: first-app
   reason: image-name
   stage: 4
@@ -25,6 +26,7 @@
 
 - id: image-tag
   number: 2
+  title: { en: Unknown image tag, ko: 없는 이미지 태그 }
   lesson: rollout
   reason: image-tag
   stage: 4
@@ -43,6 +45,7 @@
 
 - id: image-capital
   number: 3
+  title: { en: Capital letter in an image name, ko: 이미지 이름의 대문자 }
   lesson: first-app
   reason: image-invalid
   stage: 4
@@ -62,6 +65,7 @@
 
 - id: image-registry
   number: 4
+  title: { en: Wrong registry, ko: 잘못된 레지스트리 }
   lesson: docker-push
   reason: image-name
   stage: 4

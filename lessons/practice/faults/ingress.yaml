@@ -1,5 +1,6 @@
 - id: ingress-service
   number: 40
+  title: { en: Ingress to a missing Service, ko: 없는 서비스를 가리키는 인그레스 }
   symptoms: { notFound: unavailable }
   lesson: ingress
   reason: ingress-service
@@ -16,6 +17,7 @@
 
 - id: ingress-port
   number: 41
+  title: { en: Wrong Ingress port, ko: 잘못된 인그레스 포트 }
   symptoms: { notFound: unavailable }
   lesson: ingress
   reason: ingress-port
@@ -32,6 +34,7 @@
 
 - id: ingress-class
   number: 42
+  title: { en: Unknown Ingress class, ko: 없는 인그레스 클래스 }
   lesson: ingress
   reason: ingress-class
   kind: Ingress
@@ -47,6 +50,7 @@
 
 - id: ingress-host
   number: 43
+  title: { en: Wrong Ingress host, ko: 잘못된 인그레스 호스트 }
   lesson: ingress
   reason: ingress-no-rule
   kind: Ingress
@@ -62,6 +66,7 @@
 
 - id: ingress-path
   number: 44
+  title: { en: Wrong Ingress path, ko: 잘못된 인그레스 경로 }
   lesson: ingress
   reason: ingress-no-rule
   kind: Ingress
@@ -77,6 +82,7 @@
 
 - id: ingress-pattern
   number: 93
+  title: { en: Pattern as an Ingress path, ko: 정규식으로 쓴 인그레스 경로 }
   lesson: ingress
   reason: ingress-pattern
   kind: Ingress

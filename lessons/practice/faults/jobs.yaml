@@ -1,5 +1,6 @@
 - id: job-suspended
   number: 72
+  title: { en: Suspended Job, ko: 일시 중지된 잡 }
   lesson: jobs
   reason: job-suspended
   kind: Job
@@ -18,6 +19,7 @@
 
 - id: job-parallelism
   number: 73
+  title: { en: Job with parallelism 0, ko: 병렬 실행 수가 0인 잡 }
   lesson: jobs
   reason: job-no-parallelism
   kind: Job
@@ -36,6 +38,7 @@
 
 - id: job-input
   number: 74
+  title: { en: Missing input of a Job, ko: 잡의 입력 누락 }
   lesson: jobs
   reason: config-key
   apps: [report]

@@ -1,5 +1,6 @@
 - id: cache-mount
   number: 78
+  title: { en: Writable volume in the wrong place, ko: 엉뚱한 곳에 마운트한 쓰기용 볼륨 }
   lesson: volumes
   reason: write-read-only
   stage: 6
@@ -17,6 +18,7 @@
 
 - id: mount-on-file
   number: 79
+  title: { en: Folder mounted on a file, ko: 파일 위에 마운트한 폴더 }
   lesson: configuration
   reason: mount-on-file
   stage: 6
@@ -36,6 +38,7 @@
 
 - id: sub-path-typo
   number: 80
+  title: { en: Typo in a subPath, ko: subPath 오타 }
   lesson: configuration
   reason: mount-sub-path
   stage: 6
@@ -55,6 +58,7 @@
 
 - id: mount-hides
   number: 81
+  title: { en: Mount hides the image's files, ko: 이미지의 파일을 가리는 마운트 }
   lesson: configuration
   reason: mount-hides
   stage: 6
@@ -73,6 +77,7 @@
 
 - id: file-mode
   number: 82
+  title: { en: File mode too strict, ko: 너무 엄격한 파일 권한 }
   lesson: configuration
   reason: nginx-page-mode
   stage: 7

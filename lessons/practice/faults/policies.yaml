@@ -1,5 +1,6 @@
 - id: policy-sender
   number: 36
+  title: { en: Policy allows the wrong caller, ko: 출발지가 잘못된 네트워크폴리시 }
   lesson: network-policy
   reason: policy-drops
   kind: NetworkPolicy
@@ -16,6 +17,7 @@
 
 - id: policy-port
   number: 37
+  title: { en: Policy allows the wrong port, ko: 포트가 잘못된 네트워크폴리시 }
   lesson: network-policy
   reason: policy-drops
   kind: NetworkPolicy
@@ -32,6 +34,7 @@
 
 - id: policy-receiver
   number: 38
+  title: { en: Policy allows the wrong target, ko: 목적지가 잘못된 네트워크폴리시 }
   lesson: network-policy
   reason: policy-drops
   kind: NetworkPolicy
@@ -48,6 +51,7 @@
 
 - id: policy-dns
   number: 39
+  title: { en: Policy blocks DNS, ko: DNS를 막는 네트워크폴리시 }
   lesson: network-policy
   reason: policy-dns
   kind: NetworkPolicy

@@ -1,5 +1,6 @@
 - id: target-port
   number: 28
+  title: { en: Wrong target port, ko: 잘못된 대상 포트 }
   symptoms: { unavailable: badGateway }
   lesson: service-types
   reason: service-port or call-refused
@@ -17,6 +18,7 @@
 
 - id: target-port-name
   number: 29
+  title: { en: Wrong name of a target port, ko: 잘못된 대상 포트 이름 }
   lesson: service-types
   reason: service-port-name
   kind: Service
@@ -33,6 +35,7 @@
 
 - id: service-port
   number: 30
+  title: { en: Wrong Service port, ko: 잘못된 서비스 포트 }
   symptoms: { refused: hangs, badGateway: hangs }
   lesson: service-types
   reason: call-wrong-port
@@ -50,6 +53,7 @@
 
 - id: service-protocol
   number: 31
+  title: { en: Wrong Service protocol, ko: 잘못된 서비스 프로토콜 }
   symptoms: { refused: hangs, badGateway: hangs }
   lesson: service-types
   reason: call-wrong-port
@@ -67,6 +71,7 @@
 
 - id: listens-locally
   number: 89
+  title: { en: Server listens only on loopback, ko: 루프백에서만 수신하는 서버 }
   lesson: expose
   reason: listens-locally
   kind: Deployment

@@ -1,5 +1,6 @@
 - id: readiness-path
   number: 10
+  title: { en: Wrong path of a readiness probe, ko: 준비성 프로브의 잘못된 경로 }
   lesson: probes
   reason: not-ready
   stage: 7
@@ -17,6 +18,7 @@
 
 - id: readiness-port
   number: 11
+  title: { en: Wrong port of a readiness probe, ko: 준비성 프로브의 잘못된 포트 }
   lesson: probes
   reason: probe-port or not-ready
   stage: 7
@@ -34,6 +36,7 @@
 
 - id: readiness-delay
   number: 12
+  title: { en: Readiness probe starts too late, ko: 너무 늦게 시작하는 준비성 프로브 }
   lesson: probes
   reason: probe-delay
   stage: 7
@@ -53,6 +56,7 @@
 
 - id: readiness-scheme
   number: 13
+  title: { en: HTTPS probe on an HTTP port, ko: HTTP 포트에 보낸 HTTPS 프로브 }
   lesson: probes
   reason: probe-scheme
   stage: 7
@@ -72,6 +76,7 @@
 
 - id: readiness-file
   number: 14
+  title: { en: Wrong file of a readiness probe, ko: 준비성 프로브의 잘못된 파일 }
   lesson: probes
   reason: not-ready
   stage: 7
@@ -89,6 +94,7 @@
 
 - id: liveness-port
   number: 15
+  title: { en: Wrong port of a liveness probe, ko: 활성 프로브의 잘못된 포트 }
   lesson: probes
   reason: probe-port or probe-restart
   kind: Deployment
@@ -109,6 +115,7 @@
 
 - id: probe-redirect
   number: 90
+  title: { en: Probe redirected to a login, ko: 로그인으로 리다이렉트되는 프로브 }
   lesson: probes
   reason: probe-status
   apps: [shop]
@@ -127,6 +134,7 @@
 
 - id: probe-port-name
   number: 91
+  title: { en: Wrong port name in a probe, ko: 프로브의 잘못된 포트 이름 }
   lesson: probes
   reason: probe-port-name
   stage: 7
@@ -143,6 +151,7 @@
 
 - id: slow-start
   number: 92
+  title: { en: Probe gives up during the start, ko: 시작을 기다리지 않는 프로브 }
   lesson: probes
   reason: probe-restart
   apps: [portal]

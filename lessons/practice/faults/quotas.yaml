@@ -1,5 +1,6 @@
 - id: quota-pods
   number: 55
+  title: { en: Pod quota used up, ko: 파드 수 쿼터 초과 }
   lesson: namespaces
   reason: refused-quota
   kind: ResourceQuota
@@ -17,6 +18,7 @@
 
 - id: quota-request
   number: 56
+  title: { en: Request above the quota, ko: 쿼터를 넘는 리소스 요청 }
   lesson: requests
   reason: refused-quota
   stage: 1
@@ -36,6 +38,7 @@
 
 - id: quota-no-request
   number: 57
+  title: { en: No request under a quota, ko: 쿼터에 필요한 리소스 요청 누락 }
   lesson: requests
   reason: refused
   stage: 1
@@ -55,6 +58,7 @@
 
 - id: limit-range
   number: 58
+  title: { en: Limit above the LimitRange, ko: 허용 범위를 넘는 리소스 한도 }
   lesson: requests
   reason: refused
   stage: 1

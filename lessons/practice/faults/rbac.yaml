@@ -1,5 +1,6 @@
 - id: role-verb
   number: 59
+  title: { en: Wrong verb in a Role, ko: 롤의 잘못된 동사 }
   lesson: rbac
   reason: request-forbidden
   kind: Role
@@ -17,6 +18,7 @@
 
 - id: role-resource
   number: 60
+  title: { en: Wrong resource in a Role, ko: 롤의 잘못된 리소스 }
   lesson: rbac
   reason: request-forbidden
   kind: Role
@@ -33,6 +35,7 @@
 
 - id: role-group
   number: 61
+  title: { en: Wrong API group in a Role, ko: 롤의 잘못된 API 그룹 }
   lesson: rbac
   reason: request-forbidden
   kind: Role
@@ -49,6 +52,7 @@
 
 - id: binding-namespace
   number: 62
+  title: { en: Wrong namespace in a RoleBinding, ko: 롤바인딩의 잘못된 네임스페이스 }
   lesson: rbac
   reason: request-forbidden
   kind: RoleBinding
@@ -65,6 +69,7 @@
 
 - id: account-forgotten
   number: 63
+  title: { en: ServiceAccount not set, ko: 서비스어카운트 지정 누락 }
   symptoms: { refused: noData }
   lesson: rbac
   reason: request-forbidden
@@ -84,6 +89,7 @@
 
 - id: account-name
   number: 64
+  title: { en: Unknown ServiceAccount, ko: 없는 서비스어카운트 }
   lesson: rbac
   reason: refused
   stage: 1
@@ -101,6 +107,7 @@
 
 - id: token-off
   number: 65
+  title: { en: Token not mounted, ko: 마운트되지 않은 토큰 }
   lesson: rbac
   reason: crash
   stage: 6

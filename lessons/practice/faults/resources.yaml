@@ -1,5 +1,6 @@
 - id: cpu-request
   number: 49
+  title: { en: CPU request too large, ko: 너무 큰 CPU 요청 }
   lesson: requests
   reason: pending-cpu
   stage: 2
@@ -19,6 +20,7 @@
 
 - id: memory-request
   number: 50
+  title: { en: Memory request too large, ko: 너무 큰 메모리 요청 }
   lesson: requests
   reason: pending-memory
   stage: 2
@@ -38,6 +40,7 @@
 
 - id: out-of-memory
   number: 94
+  title: { en: Memory limit too small, ko: 너무 작은 메모리 한도 }
   lesson: requests
   reason: crash-memory
   stage: 3

@@ -1,5 +1,6 @@
 - id: rollout-paused
   number: 69
+  title: { en: Paused rollout, ko: 일시 중지된 롤아웃 }
   lesson: rollout
   reason: rollout-paused
   apps: [shop, bank]
@@ -20,6 +21,7 @@
 
 - id: rollout-image
   number: 70
+  title: { en: Rollout of a missing image, ko: 없는 이미지로 롤아웃 }
   lesson: rollout
   reason: image-tag
   apps: [shop, bank]
@@ -46,6 +48,7 @@
 
 - id: rollout-gate
   number: 71
+  title: { en: Rollout held by a scheduling gate, ko: 스케줄링 게이트에 막힌 롤아웃 }
   lesson: rollout
   reason: pending-gate
   apps: [shop, bank]

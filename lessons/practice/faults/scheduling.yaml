@@ -1,5 +1,6 @@
 - id: node-selector
   number: 51
+  title: { en: Node selector matches no node, ko: 맞는 노드가 없는 노드 셀렉터 }
   lesson: scheduler
   reason: pending-selector
   stage: 2
@@ -19,6 +20,7 @@
 
 - id: node-affinity
   number: 52
+  title: { en: Inverted node affinity, ko: 조건이 반대인 노드 어피니티 }
   lesson: scheduler
   reason: pending-selector
   stage: 2
@@ -39,6 +41,7 @@
 
 - id: pod-affinity
   number: 53
+  title: { en: Affinity to a missing pod, ko: 없는 파드를 찾는 어피니티 }
   lesson: scheduler
   reason: pending-affinity
   stage: 2
@@ -59,6 +62,7 @@
 
 - id: scheduler-name
   number: 54
+  title: { en: Unknown scheduler, ko: 없는 스케줄러 }
   lesson: scheduler
   reason: pending-scheduler
   stage: 2

@@ -1,5 +1,6 @@
 - id: no-user
   number: 66
+  title: { en: runAsNonRoot without a user, ko: 사용자를 지정하지 않은 runAsNonRoot }
   lesson: admission
   reason: runs-as-root
   stage: 5
@@ -17,6 +18,7 @@
 
 - id: container-root
   number: 67
+  title: { en: Container set to run as root, ko: root로 지정된 컨테이너 }
   lesson: admission
   reason: runs-as-root
   stage: 5
@@ -36,6 +38,7 @@
 
 - id: read-only-mount
   number: 68
+  title: { en: Read-only mount, ko: 읽기 전용 마운트 }
   lesson: volumes
   reason: write-read-only
   stage: 6
@@ -54,6 +57,7 @@
 
 - id: nginx-user
   number: 75
+  title: { en: nginx as a user who can't write, ko: 쓰기 권한 없이 실행한 nginx }
   lesson: volumes
   reason: write-denied
   stage: 6
@@ -88,6 +92,7 @@
 
 - id: nginx-read-only
   number: 76
+  title: { en: nginx on a read-only root, ko: 읽기 전용 파일 시스템의 nginx }
   lesson: volumes
   reason: write-read-only
   stage: 6
@@ -116,6 +121,7 @@
 
 - id: nginx-capabilities
   number: 77
+  title: { en: nginx without its capabilities, ko: capability가 부족한 nginx }
   lesson: admission
   reason: capability-missing
   stage: 6

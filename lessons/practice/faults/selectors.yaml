@@ -1,5 +1,6 @@
 - id: selector-value
   number: 25
+  title: { en: Wrong label in a selector, ko: 셀렉터의 잘못된 레이블 }
   lesson: expose
   reason: service-label
   kind: Service
@@ -16,6 +17,7 @@
 
 - id: selector-extra
   number: 26
+  title: { en: Extra label in a selector, ko: 셀렉터의 불필요한 레이블 }
   lesson: labels
   reason: service-no-pods
   kind: Service
@@ -34,6 +36,7 @@
 
 - id: scaled-to-zero
   number: 27
+  title: { en: Scaled to zero, ko: 레플리카 0개 }
   lesson: heal-and-scale
   reason: service-scaled-down
   stage: 1
