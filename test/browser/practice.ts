@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { readPracticeCatalog } from '../../scripts/lesson/course.ts';
+import { readLessons, readPracticeCatalog } from '../../scripts/lesson/course.ts';
 import { until } from '../../scripts/lesson/learner.ts';
 import { formatProgressFile, noProgress } from '../../src/editor/lessons/index.ts';
 import { parsePath } from '../../src/editor/practice/fields.ts';
@@ -16,6 +16,7 @@ import {
   parseCode,
 } from '../../src/editor/practice/index.ts';
 import { toYaml } from '../../src/formats/index.ts';
+import { exportOfPupil } from './sample-class.ts';
 import { inKorean } from './korean.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { partsOf, setTheme, startVsCode, type Step, type Walk } from './walk.ts';
@@ -44,7 +45,7 @@ export async function practiceWalk(walk: Walk): Promise<void> {
     await page.setViewportSize({ width: 1366, height: 768 });
     await closeWelcome(page);
     const window = { page, step: walk.step, workspace, storage: path.dirname(code.lab) };
-    for (const part of [beginner, byCode, exam, teacher]) await part(window);
+    for (const part of [beginner, byCode, exam, examByCode, teacher]) await part(window);
   } finally {
     await code.stop();
   }
@@ -157,7 +158,7 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
     const { number } =
       catalog.tasks.find(({ solution }) => JSON.stringify(solution).includes('NetworkPolicy')) ?? assert.fail();
     await runCommand(page, 'Drydock: Open Puzzle or Task by Code');
-    await page.locator('.quick-input-title', { hasText: inKorean('Code of a puzzle or a task') }).waitFor();
+    await page.locator('.quick-input-title', { hasText: inKorean('Code of a puzzle, a task or an exam') }).waitFor();
     await page.keyboard.insertText(formatCode({ task: number, seed: 1 }));
     await page.keyboard.press('Enter');
     const panel = await webviewWith(page, `.type:text("${inKorean('Task')}")`);
@@ -182,6 +183,8 @@ async function exam({ page, step, storage }: Window): Promise<void> {
   let solvedCount = 0;
   await step('an exam has no hints, its tasks come in any order, and its clock survives a reload', async () => {
     await press(await openPractice(page), '{0} tasks in {1} minutes', 5, 30);
+    await page.locator('.monaco-dialog-box', { hasText: '삭제됩니다' }).waitFor(); // the task before it is not solved
+    await agree(page, 'Start the exam');
     await (await webviewWith(page, '.exam-tasks')).locator('.checks').waitFor();
     await reload(page);
     const panel = await webviewWith(page, '.clock:text-matches("(29|30)분")');
@@ -211,6 +214,8 @@ async function exam({ page, step, storage }: Window): Promise<void> {
     const map = await webviewWith(page, '.score');
     assert.equal(await map.locator('summary', { hasText: '✓' }).count(), solvedCount);
     assert.equal(await page.locator('.tab', { hasText: inKorean('Course Map') }).count(), 1);
+    await map.locator('.score:first-child .verdict.bad .primary').waitFor();
+    assert.equal(await map.locator('.primary').count(), 1);
     await picture('practice-10-score');
     await map.locator('summary', { hasText: '✗' }).first().press('Enter');
     await map.locator('details[open] .link').scrollIntoViewIfNeeded();
@@ -223,24 +228,57 @@ async function exam({ page, step, storage }: Window): Promise<void> {
   });
 }
 
+async function answer(page: Page, title: string, text: string): Promise<void> {
+  await page.locator('.quick-input-title', { hasText: inKorean(title) }).waitFor();
+  await page.locator('.quick-input-widget input[type=text]').fill(text);
+  await page.keyboard.press('Enter');
+}
+
+async function examByCode({ page, step }: Window): Promise<void> {
+  const { picture } = partsOf(page);
+  await step('tasks from the list give one code, which starts their exam', async () => {
+    const map = await openPractice(page);
+    await press(map, 'Pick tasks…');
+    const tasks = catalog.tasks.filter(({ domain }) => domain === 'design').slice(0, 2);
+    for (const { title } of tasks) await page.locator('.quick-input-list').getByText(title.ko, { exact: true }).click();
+    await picture('practice-11-list');
+    await page.locator('.quick-input-widget .monaco-button', { hasText: 'OK' }).click();
+    await answer(page, 'Time limit in minutes', '45');
+    const code = await map.locator('.assignment code').innerText();
+    await picture('practice-11-code');
+    await map.locator('.practice [type=text]').fill(code);
+    await press(map, 'Open the code');
+    await agree(page, 'Start the exam');
+    const panel = await webviewWith(page, '.clock:text-matches("4[45]분")');
+    assert.equal(await panel.locator('.exam-tasks button').count(), 2);
+    await press(panel, 'End the exam');
+    await agree(page, 'End the exam');
+    await webviewWith(page, `.verdict:has-text("${code}") .primary`);
+  });
+}
+
 async function teacher({ page, step, workspace }: Window): Promise<void> {
-  const choose = async (name: string) => {
+  const choose = async (name?: string) => {
     const input = page.locator('.quick-input-widget input[type=text]');
     await page.locator('.quick-input-list .monaco-list-row', { hasText: '..' }).first().waitFor();
-    await input.fill(path.join(workspace, name));
+    if (name !== undefined) await input.fill(path.join(workspace, name));
     await page.locator('.quick-input-widget .monaco-button', { hasText: 'OK' }).click();
   };
   await step('a teacher sees who is stuck where, and which files are no exports', async () => {
     const map = await openPractice(page);
     await press(map, 'What I have done');
     await press(map, 'Export…');
-    await choose('학생 1.json');
-    await page.locator('.statusbar-item', { hasText: '학생 1.json' }).waitFor();
+    await answer(page, 'Your name', '학생 1');
+    await choose();
+    await page.locator('.statusbar-item', { hasText: '학생 1-drydock.json' }).waitFor();
     const stuck = formatProgressFile(new Map([['quiet-shop', { ...noProgress, commands: ['kubectl get pods'] }]]));
     const files = {
       '<img src=x>.json': stuck,
       ['학생 2.json'.normalize('NFD')]: Buffer.from(`\ufeff${stuck}`, 'utf16le'),
-      'newer.json': readFileSync(path.join(workspace, '학생 1.json'), 'utf8').replace('Version": 1', 'Version": 2'),
+      'newer.json': readFileSync(path.join(workspace, '학생 1-drydock.json'), 'utf8').replace(
+        'Version": 1',
+        'Version": 2',
+      ),
       'large.json': ' '.repeat(3_000_000),
       'notes.txt': 'no export',
     };
@@ -249,10 +287,35 @@ async function teacher({ page, step, workspace }: Window): Promise<void> {
     await choose('');
     await map.getByText(inKorean('Pupils: {0} · Files not read: {1}', 3, 3)).waitFor();
     assert.deepEqual(await map.locator('tbody th bdi').allTextContents(), ['<img src=x>', '학생 1', '학생 2']);
-    assert.match(await map.locator('tbody tr').nth(1).innerText(), /×1[\s\S]*힌트 \d개[\s\S]*\d+%/);
     await map.getByText(inKorean('Where several have stopped')).waitFor();
-    await setTheme(page, 'Dark High Contrast');
+    await map.locator('tbody th').nth(1).click();
+    assert.match(await map.locator('dialog').innerText(), /셀렉터의 잘못된 레이블 ×[\s\S]*힌트 \d개[\s\S]*\d+%/);
+    await partsOf(page).picture('practice-12-pupil');
+    await press(map, 'Close');
+  });
+  await step('30 pupils and all lessons fit the screen, keys reach the answers, and a CSV has them', async () => {
+    const lessons = await readLessons('ko');
+    for (let number = 3; number < 30; number++)
+      writeFileSync(path.join(workspace, `학생 ${number}.json`), exportOfPupil(lessons, number));
+    const map = await webviewWith(page, '.class-grid');
+    await press(map, 'Read again');
+    await map.locator('tbody tr').nth(29).waitFor();
     await partsOf(page).picture('practice-12-class');
+    const hidden = await map
+      .locator('.class-grid')
+      .evaluate((grid) => [grid.scrollWidth - grid.clientWidth, grid.scrollHeight - grid.clientHeight]);
+    assert.deepEqual(hidden, [0, 0]);
+    await map.locator('thead th').first().click();
+    for (const key of ['PageDown', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+    await map.locator('dialog dd', { hasText: '=1+1 <b>9</b>' }).first().waitFor();
+    await page.keyboard.press('Escape');
+    await map.locator('tbody tr:nth-child(10) td:focus').waitFor();
+    await press(map, 'Save as CSV…');
+    await choose();
+    await page.locator('.statusbar-item', { hasText: 'practice-class.csv' }).waitFor();
+    assert.match(readFileSync(path.join(workspace, 'practice-class.csv'), 'utf8'), /^\ufeff"학생",.*"'=1\+1 <b>9/s);
+    await setTheme(page, 'Dark High Contrast');
+    await partsOf(page).picture('practice-12-contrast');
   });
   await step('starting the course over forgets the score, and an import brings it back', async () => {
     const map = await openPractice(page);
@@ -264,7 +327,7 @@ async function teacher({ page, step, workspace }: Window): Promise<void> {
     assert.equal(await map.locator('.score').count(), 0);
     await press(map, 'What I have done');
     await press(map, 'Import…');
-    await choose('학생 1.json');
+    await choose('학생 1-drydock.json');
     await press(map, 'Practise');
     await map.locator('.score').waitFor();
   });

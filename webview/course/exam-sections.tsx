@@ -53,24 +53,38 @@ interface ScoreProps extends Posting {
   readonly earlier: readonly string[];
 }
 
-/** The latest exam by domain. When it has just ended, it comes into sight and takes the focus. */
-export function Score({ score: { percent, time, domains, isNew }, earlier, post }: ScoreProps): JSX.Element {
+/** The latest exam by domain. When it has just ended, it takes the focus. */
+export function Score({ score, earlier, post }: ScoreProps): JSX.Element {
+  const { percent, targetPercent, code, time, domains, isNew } = score;
+  const isReached = percent >= targetPercent;
+  const total = (count: 'solvedCount' | 'taskCount') => domains.reduce((sum, domain) => sum + domain[count], 0);
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
     if (!isNew) return;
     // The page is turned after this.
-    const frame = requestAnimationFrame(() => {
-      heading.current?.focus({ preventScroll: true });
-      heading.current?.closest('main')?.scrollTo({ top: heading.current.offsetTop - 12 });
-    });
+    const frame = requestAnimationFrame(() => heading.current?.focus());
     return () => cancelAnimationFrame(frame);
   }, [isNew, time]);
   return (
     <section class="score">
-      <h2 ref={heading} tabIndex={-1}>
-        {translate('Score of the mock exam: {0}%', percent)}
-        <span class="muted">{time}</span>
-      </h2>
+      <div class={isReached ? 'verdict good' : 'verdict bad'}>
+        <span class="sign" aria-hidden="true">
+          {isReached ? '✓' : '✗'}
+        </span>
+        <div>
+          <h2 ref={heading} tabIndex={-1} aria-describedby="verdict">
+            {translate('Score of the mock exam: {0}%', percent)}
+            <span class="muted">{code === undefined ? time : `${time} · ${code}`}</span>
+          </h2>
+          <p id="verdict">
+            {translate('You solved {0} of {1} tasks.', total('solvedCount'), total('taskCount'))}{' '}
+            {isReached
+              ? translate('That reaches the target of {0}%.', targetPercent)
+              : translate('That is below the target of {0}%.', targetPercent)}
+          </p>
+          {isNew && <NextAction score={score} post={post} />}
+        </div>
+      </div>
       {domains.map(({ name, weight, solvedCount, taskCount, tasks }) => (
         <Fragment key={name}>
           <h3>
@@ -88,10 +102,25 @@ export function Score({ score: { percent, time, domains, isNew }, earlier, post 
   );
 }
 
+/** An exam with a code was set by somebody who waits for the result. */
+function NextAction({ score, post }: Omit<ScoreProps, 'earlier'>): JSX.Element {
+  const missed = score.domains.flatMap(({ tasks }) => tasks).find(({ isSolved }) => !isSolved);
+  const button = (message: Parameters<Post>[0], label: string) => (
+    <SendButton post={post} look="button primary" message={message}>
+      {label}
+    </SendButton>
+  );
+  if (score.code !== undefined) return button({ type: 'export' }, translate('Export for your teacher…'));
+  if (missed === undefined) return button({ type: 'newPuzzle', level: 3 }, translate('Go on with a hard puzzle'));
+  return button({ type: 'openCode', code: missed.code }, translate('Try again with hints · {0}', missed.title));
+}
+
 const Solution = ({ task, post }: Posting & { readonly task: ScoredTask }) => (
   <details>
     <summary>
-      <span aria-hidden="true">{task.isSolved ? '✓ ' : '✗ '}</span>
+      <span class={task.isSolved ? 'sign good' : 'sign bad'} aria-hidden="true">
+        {task.isSolved ? '✓ ' : '✗ '}
+      </span>
       {task.title} <span class="muted">{task.isSolved ? translate('solved') : translate('not solved')}</span>
     </summary>
     <div>

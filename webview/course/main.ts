@@ -64,6 +64,7 @@ document.body.replaceChildren(
 
 function turnTo(page: CoursePage): void {
   shown = page;
+  classRoot.querySelector('dialog')?.close(); // it would come back without being modal
   if (page === 'practice') post({ type: 'showPractice' });
   search.value = '';
   render();
@@ -73,7 +74,10 @@ function turnTo(page: CoursePage): void {
 /** These pages change in place, so that the focus and a typed code stay. */
 function renderComponents(): void {
   renderInto(course && h(DocumentsPage, { documents: course.documents, post }), documentsRoot);
-  renderInto(h(PracticePage, { view: latest?.practice, codeProblem: latest?.codeProblem, post }), practiceRoot);
+  renderInto(
+    h(PracticePage, { view: latest?.practice, codeProblem: latest?.codeProblem, assignment: latest?.assignment, post }),
+    practiceRoot,
+  );
   renderInto(latest?.class && h(ClassPage, { view: latest.class, post }), classRoot);
 }
 

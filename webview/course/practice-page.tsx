@@ -1,7 +1,8 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { PracticeView } from '../../src/editor/protocol/index.ts';
+import type { Assignment, PracticeView } from '../../src/editor/protocol/index.ts';
 import { translate } from '../shared/translate.ts';
+import { AssignmentSection } from './assignment-section.tsx';
 import { ExamOffer, RunningExam, Score } from './exam-sections.tsx';
 import type { Post } from './pages.ts';
 import { SendButton } from './send-button.tsx';
@@ -14,28 +15,32 @@ interface Props {
 interface PageProps {
   /** Undefined while the catalog is read. */
   readonly view: PracticeView | undefined;
+  readonly assignment: Assignment | undefined;
   readonly codeProblem: string | undefined;
   readonly post: Post;
 }
 
 /** The page *Practise*: what waits, new puzzles and tasks, a code, and the mock exam. */
-export function PracticePage({ view, codeProblem, post }: PageProps): JSX.Element {
+export function PracticePage({ view, codeProblem, assignment, post }: PageProps): JSX.Element {
   if (view === undefined) return <p class="muted">{translate('Loading')}</p>;
   if (view.exam !== undefined) return <RunningExam exam={view.exam} post={post} />;
+  const score = view.score && <Score score={view.score} earlier={view.earlierScores} post={post} />;
   return (
     <>
+      {view.score?.isNew && score}
       <Waiting view={view} post={post} />
       <Coverage view={view} post={post} />
       <Puzzles view={view} post={post} />
       <Tasks view={view} post={post} />
       <CodeField problem={codeProblem} post={post} />
       <ExamOffer sizes={view.examSizes} post={post} />
-      {view.score && <Score score={view.score} earlier={view.earlierScores} post={post} />}
+      <AssignmentSection assignment={assignment} sizes={view.examSizes} post={post} />
+      {!view.score?.isNew && score}
     </>
   );
 }
 
-function Waiting({ view: { open, dueCount, nextDue }, post }: Props): JSX.Element | null {
+function Waiting({ view: { open, dueCount, nextDue, score }, post }: Props): JSX.Element | null {
   if (open === undefined && dueCount === 0 && nextDue === undefined) return null;
   return (
     <section class="row">
@@ -45,7 +50,7 @@ function Waiting({ view: { open, dueCount, nextDue }, post }: Props): JSX.Elemen
         </SendButton>
       )}
       {dueCount > 0 ? (
-        <SendButton post={post} look={open ? 'button' : 'button primary'} message={{ type: 'review' }}>
+        <SendButton post={post} look={open || score?.isNew ? 'button' : 'button primary'} message={{ type: 'review' }}>
           {translate('Review what needed help ({0})', dueCount)}
         </SendButton>
       ) : (
@@ -143,7 +148,7 @@ function CodeField({ problem, post }: { readonly problem: string | undefined; re
     <section>
       <h2>
         {translate('Code')}
-        <span class="muted">{translate('The same code gives everybody the same puzzle or task.')}</span>
+        <span class="muted">{translate('The same code gives everybody the same puzzle, task or exam.')}</span>
       </h2>
       <div class="row">
         <input
@@ -152,7 +157,7 @@ function CodeField({ problem, post }: { readonly problem: string | undefined; re
           maxLength={100}
           spellcheck={false}
           placeholder="XXXX-XXXX"
-          aria-label={translate('Code of a puzzle or a task')}
+          aria-label={translate('Code of a puzzle, a task or an exam')}
           aria-invalid={shown !== undefined}
           aria-describedby="code-problem"
           onKeyDown={({ key, isComposing }) => key === 'Enter' && !isComposing && submit()}

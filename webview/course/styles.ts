@@ -51,7 +51,7 @@ dd .link { min-height: 24px; margin-right: 14px; font-size: 13px; }
 .practice .row, .class .row { align-items: center; }
 .practice label { display: inline-flex; align-items: center; gap: 6px; min-height: 24px; }
 .practice input[type=checkbox] { flex: none; width: 15px; height: 15px; margin: 0; accent-color: var(--vscode-focusBorder); }
-.practice input[type=text] { width: 150px; padding: 2px 10px; font-family: var(--vscode-editor-font-family); }
+.practice input[type=text] { width: 250px; max-width: 100%; padding: 2px 10px; font-family: var(--vscode-editor-font-family); }
 .practice [aria-invalid=true] { border-color: var(--vscode-errorForeground); }
 .practice select { max-width: 100%; min-height: 30px; padding: 0 6px; border: 1px solid var(--vscode-dropdown-border, var(--line)); border-radius: 2px; color: var(--vscode-dropdown-foreground); background: var(--vscode-dropdown-background); font: inherit; }
 .error { color: var(--vscode-errorForeground); }
@@ -62,12 +62,43 @@ summary { cursor: pointer; }
 .score details > div { margin: 4px 0 10px 5px; padding-left: 14px; border-left: 1px solid var(--line); font-size: 13px; }
 code { padding: 1px 3px; border-radius: 3px; color: inherit; background: var(--vscode-textCodeBlock-background); font-family: var(--vscode-editor-font-family); font-size: 0.92em; }
 pre code { display: block; padding: 8px 12px; white-space: pre-wrap; }
-main > div:has(> .class) { max-width: 1000px; }
-.class table { width: 100%; margin-bottom: 14px; border-collapse: collapse; table-layout: fixed; font-size: 13px; line-height: 1.5; }
-.class th, .class td { padding: 6px 10px 6px 0; border-top: 1px solid var(--line); text-align: left; vertical-align: top; }
-.class thead th { border: 0; color: var(--vscode-descriptionForeground); font-weight: 400; }
-.class thead th:first-child { width: 14%; }
-.class thead th:nth-child(2) { width: 26%; }
-.class th .muted { display: block; }
-.class ul { margin: 0; padding-left: 16px; }
+.score .good, .class [data-state=done] { --tone: var(--vscode-charts-green); }
+.score .bad, .class [data-state=stuck] { --tone: var(--vscode-errorForeground); }
+.score .sign { color: var(--tone); font-weight: 700; }
+.score:first-child { padding-bottom: 14px; border-bottom: 1px solid var(--line); }
+.score .verdict { display: flex; gap: 14px; padding: 12px 16px; border: 1px solid var(--tone); border-radius: 4px; background: color-mix(in srgb, var(--tone) 8%, transparent); }
+.score .verdict .sign { flex: none; width: 36px; height: 36px; border: 1px solid transparent; border-radius: 50%; color: var(--vscode-editor-background); background: var(--tone); font-size: 22px; line-height: 34px; text-align: center; }
+.score .verdict h2 { margin: 0; outline: none; font-size: 20px; }
+.assignment code { padding: 0 8px 0 0; background: none; font-size: 24px; font-weight: 600; user-select: all; }
+body:has(.class) header { padding-top: 0; }
+body:has(.class) header > div { display: none; }
+main:has(.class) { padding: 4px 12px; }
+main > div:has(> .class) { max-width: none; }
+.class .row { margin-bottom: 2px; }
+.class h2 { flex: 1; margin: 0; }
+.class h3 { margin: 8px 0 2px; font-size: 14px; }
+.class .button { min-height: 24px; padding: 0 10px; font-size: 13px; }
+.class dl { display: grid; grid-template-columns: fit-content(40%) 1fr; font-size: 13px; white-space: pre-wrap; }
+.class dt, .class dd { margin: 0; padding: 3px 14px 3px 0; border-top: 1px solid var(--line); }
+.class dialog { width: 820px; padding: 0 20px 6px; border: 1px solid var(--vscode-focusBorder); border-radius: 4px; color: inherit; background: var(--vscode-editor-background); }
+.class dialog::backdrop { background: rgb(0 0 0 / 40%); }
+.class dialog .row { position: sticky; top: 0; padding: 12px 0 6px; background: inherit; }
+.class-grid { max-height: max(200px, 100vh - 96px); overflow: auto; scroll-padding: 80px 0 0 130px; }
+.class-grid table { border-spacing: 0; font-size: 12px; line-height: 15px; white-space: nowrap; cursor: pointer; }
+.class-grid :is(th, td) { min-width: 17px; padding: 0; border: solid var(--vscode-editor-background); border-width: 0 0 1px 1px; font-weight: 400; text-align: center; }
+.class-grid :is(thead, th:first-child) { position: sticky; background: var(--vscode-editor-background); }
+.class-grid thead { top: 0; z-index: 1; vertical-align: bottom; }
+.class-grid thead span { display: block; max-height: 76px; margin: 0 auto 2px; overflow: hidden; font-size: 11px; text-overflow: ellipsis; writing-mode: vertical-rl; }
+.class-grid th:first-child { left: 0; max-width: 130px; padding: 0 4px; overflow: hidden; text-align: left; text-overflow: ellipsis; }
+.class-grid .count { padding: 0 4px; text-align: right; }
+.class-grid .part { border-left-color: var(--vscode-descriptionForeground); }
+.class-grid tbody tr:is(:hover, :focus-within) > * { border-bottom-color: var(--vscode-focusBorder); }
+.class-grid :is(th, td):is(:hover, :focus-visible) { outline: 2px solid var(--vscode-focusBorder); outline-offset: -1px; }
+.class [data-state] { background: color-mix(in srgb, var(--tone, transparent) 26%, transparent); }
+.class [data-state=begun] { --tone: var(--vscode-charts-blue); }
+.class [data-state=skipped] { --tone: var(--vscode-descriptionForeground); }
+.class [data-state=stuck] { color: var(--vscode-editor-background); background: var(--tone); font-weight: 700; }
+.legend { display: flex; flex-wrap: wrap; gap: 0 12px; margin: 2px 0 8px; font-size: 12px; white-space: nowrap; }
+.legend b { display: inline-block; width: 16px; line-height: 15px; text-align: center; }
+.legend bdi { flex: 1 1 400px; overflow: hidden; text-overflow: ellipsis; }
 `;

@@ -54,6 +54,8 @@ export interface App extends Numbered {
 export interface Fault extends Numbered {
   /** The name of its file. */
   readonly topic: string;
+  /** For teachers only, because it gives the puzzle away. */
+  readonly title: Text;
   readonly lesson: string;
   readonly reason: string;
   readonly symptoms?: Readonly<Record<string, string>>;

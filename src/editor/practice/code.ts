@@ -1,9 +1,10 @@
 import { hashOf } from './values.ts';
 
 /** What a code names, by the numbers of the catalog. */
-export type Recipe =
-  | { readonly app: number; readonly faults: readonly number[]; readonly seed: number }
-  | { readonly task: number; readonly seed: number };
+export type Recipe = { readonly app: number; readonly faults: readonly number[]; readonly seed: number } | TaskRecipe;
+
+/** What the code of a task names. */
+export type TaskRecipe = { readonly task: number; readonly seed: number };
 
 /** Seeds are whole numbers below this. */
 export const seedCount = 2 ** 12;
@@ -16,6 +17,8 @@ const contentCount = 2 ** 21;
 const checksumCount = 2 ** 7;
 /** Crockford's base 32, which has no letters that look like digits. */
 const digits = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
+/** The longest code of an exam. */
+const digitCountMax = 28;
 const lessonPrefix = 'practice-';
 
 const mix = (content: number, seed: number) => content ^ (hashOf(`mix ${seed}`) % contentCount);
@@ -25,13 +28,17 @@ const checksumOf = (payload: number) => hashOf(`sum ${payload}`) % checksumCount
 export function formatCode(recipe: Recipe): string {
   const [app, first = 0, second = 0] = 'task' in recipe ? [0, recipe.task] : [recipe.app, ...recipe.faults];
   const payload = mix((app << 16) | (first << 8) | second, recipe.seed) * seedCount + recipe.seed;
-  const bits = (payload * checksumCount + checksumOf(payload)).toString(32).padStart(8, '0');
-  const code = [...bits].map((digit) => digits[Number.parseInt(digit, 32)]).join('');
-  return `${code.slice(0, 4)}-${code.slice(4)}`;
+  return encodeDigits(BigInt(payload * checksumCount + checksumOf(payload)), 8);
 }
 
-/** Reads a code as people copy it: in any case and width, with or without spaces and dashes. Undefined if it is none. */
-export function parseCode(text: string): Recipe | undefined {
+/** Writes a number in whole groups of four digits. */
+export function encodeDigits(bits: bigint, digitCountMin: number): string {
+  const code = [...bits.toString(32)].map((digit) => digits[Number.parseInt(digit, 32)]).join('');
+  return code.padStart(Math.max(digitCountMin, 4 * Math.ceil(code.length / 4)), '0').replace(/.{4}(?!$)/g, '$&-');
+}
+
+/** Reads groups of four digits as people copy them: in any case and width, with or without spaces and dashes. */
+export function decodeDigits(text: string): { readonly bits: bigint; readonly digitCount: number } | undefined {
   const plain = text.normalize('NFKC').toUpperCase();
   const letters = [
     ...plain
@@ -39,8 +46,17 @@ export function parseCode(text: string): Recipe | undefined {
       .replaceAll('O', '0')
       .replace(/[IL]/g, '1'),
   ];
-  if (letters.length !== 8 || letters.some((letter) => !digits.includes(letter))) return undefined;
-  const bits = letters.reduce((sum, letter) => sum * 32 + digits.indexOf(letter), 0);
+  const digitCount = letters.length;
+  if (digitCount % 4 !== 0 || digitCount > digitCountMax) return undefined;
+  if (letters.some((letter) => !digits.includes(letter))) return undefined;
+  return { bits: letters.reduce((sum, letter) => sum * 32n + BigInt(digits.indexOf(letter)), 0n), digitCount };
+}
+
+/** Undefined if the text is not the code of a puzzle or a task. */
+export function parseCode(text: string): Recipe | undefined {
+  const decoded = decodeDigits(text);
+  if (decoded?.digitCount !== 8) return undefined;
+  const bits = Number(decoded.bits);
   const payload = Math.floor(bits / checksumCount);
   if (checksumOf(payload) !== bits % checksumCount) return undefined;
   const seed = payload % seedCount;

@@ -1,7 +1,7 @@
 import type { Task } from './catalog.ts';
-import { type Recipe, seedCount } from './code.ts';
+import { seedCount, type TaskRecipe } from './code.ts';
 import type { ExamResult } from './record.ts';
-import { countOf, fieldsOf, listOf, stringOf } from './stored.ts';
+import { countOf, examCodeOf, fieldsOf, listOf, stringOf } from './stored.ts';
 
 /** The domains of the CKAD curriculum, with their weights in percent. */
 export const examWeights: ReadonlyMap<string, number> = new Map([
@@ -16,8 +16,13 @@ export const examWeights: ReadonlyMap<string, number> = new Map([
 export const examSizes = { full: { taskCount: 20, minutes: 120 }, short: { taskCount: 5, minutes: 30 } } as const;
 export type ExamSize = keyof typeof examSizes;
 
+/** From this score on, an exam's result is shown as a success. */
+export const examTargetPercent = 66;
+
 /** A mock exam that runs. Plain JSON. */
 export interface Exam {
+  /** Only for an exam that was opened by its code. */
+  readonly code?: string | undefined;
   readonly startedAtMs: number;
   readonly endsAtMs: number;
   readonly tasks: readonly { readonly lessonId: string; readonly domain: string; readonly namespace: string }[];
@@ -28,7 +33,7 @@ export function drawExam(
   tasks: readonly Task[],
   taskCount: number,
   random: () => number,
-): readonly { readonly recipe: Recipe; readonly domain: string }[] {
+): readonly { readonly recipe: TaskRecipe; readonly domain: string }[] {
   const takeFrom = (list: Task[]) => list.splice(Math.floor(random() * list.length), 1);
   const pools = [...examWeights].map(([domain, weight]) => ({
     weight,
@@ -64,10 +69,13 @@ export interface Score {
   }[];
 }
 
-/** A task counts whole or not at all. */
+/** A task counts whole or not at all. An exam with a code can have any tasks, so there each counts the same. */
 export function scoreOf(result: ExamResult): Score {
-  const domains = [...examWeights].flatMap(([domain, weight]) => {
+  const named = result.code === undefined ? [] : result.tasks.map(({ domain }) => domain);
+  const domains = [...new Set([...examWeights.keys(), ...named])].flatMap((domain) => {
     const tasks = result.tasks.filter((task) => task.domain === domain);
+    const weight =
+      result.code === undefined ? (examWeights.get(domain) ?? 0) : (100 * tasks.length) / result.tasks.length;
     const solvedCount = tasks.filter(({ isSolved }) => isSolved).length;
     return tasks.length === 0 ? [] : { domain, weight, solvedCount, tasks };
   });
@@ -88,5 +96,10 @@ export function parseExam(value: unknown): Exam | undefined {
     namespace: stringOf(namespace),
   }));
   if (tasks.length === 0) return undefined;
-  return { startedAtMs: countOf(fields['startedAtMs']), endsAtMs: countOf(fields['endsAtMs']), tasks };
+  return {
+    ...examCodeOf(fields['code']),
+    startedAtMs: countOf(fields['startedAtMs']),
+    endsAtMs: countOf(fields['endsAtMs']),
+    tasks,
+  };
 }

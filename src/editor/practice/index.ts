@@ -10,13 +10,24 @@ export {
   type Exam,
   type ExamSize,
   examSizes,
+  examTargetPercent,
   examWeights,
   minutesLeftOf,
   parseExam,
   scoreOf,
 } from './exam.ts';
+export {
+  examMinutesMax,
+  type ExamPlan,
+  formatExamCode,
+  parseExamCode,
+  recipesOfExam,
+  taskInExam,
+} from './exam-code.ts';
+export { exportFileName, pupilNameOf } from './export-name.ts';
+export { taskTextOf } from './task.ts';
 export { nextUnlock, type Offer, offerOf } from './offer.ts';
-export { type Pupil, readPupil } from './pupil.ts';
+export { type Pupil, readPupil, type Standing } from './pupil.ts';
 export {
   type ExamResult,
   mergeRecords,

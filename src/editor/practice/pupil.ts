@@ -1,62 +1,82 @@
-import { isLessonDone, type Lesson, type LessonProgress, parseProgressFile, practiceInFile } from '../lessons/index.ts';
-import { scoreOf } from './exam.ts';
-import { type Attempt, parseRecord, type Skill } from './record.ts';
+import {
+  type Course,
+  isFinished,
+  keyOf,
+  type Lesson,
+  type LessonProgress,
+  type LessonStep,
+  noProgress,
+  parseProgressFile,
+  practiceInFile,
+  usualWayOf,
+} from '../lessons/index.ts';
+import { type PracticeRecord, parseRecord } from './record.ts';
 
-/** Where a pupil has stopped in a lesson. */
-export interface Stop {
-  /** Its title. For a lesson that the teacher's Drydock does not have, its id. */
-  readonly lesson: string;
-  /** The first step that is not done, counted from 1. Undefined for such a lesson. */
-  readonly step: { readonly number: number; readonly title: string; readonly hintCount: number } | undefined;
+/** How far a pupil is in one lesson. */
+export interface Standing {
+  /** Of a lesson with several ways, the one in which the pupil has come farthest. */
+  readonly lesson: Lesson;
+  readonly state: 'new' | 'skipped' | 'begun' | 'done';
+  /** The share of the steps that are done. A finished lesson has 100, even if it has gained steps since. */
+  readonly percent: number;
+  /** In a begun lesson: the first step that is not done, counted from 1. */
+  readonly stop: { readonly number: number; readonly title: string; readonly hintCount: number } | undefined;
+  /** The pupil's own sentences, from all ways. */
+  readonly answers: readonly { readonly step: LessonStep; readonly text: string }[];
 }
 
-/** What a teacher reads from one export. */
+/** What a teacher reads from one export. The pupil's notes are left out. */
 export interface Pupil {
-  readonly doneCount: number;
-  /** Those with most hints first. */
-  readonly stops: readonly Stop[];
-  /** What needed help and still comes back, the hardest first. */
-  readonly skills: readonly Skill[];
-  /** The latest first, as are the exams. */
-  readonly attempts: readonly Attempt[];
-  readonly exams: readonly { readonly startedAtMs: number; readonly percent: number; readonly taskCount: number }[];
+  /** For every lesson, by the id of its usual way. */
+  readonly standings: ReadonlyMap<string, Standing>;
+  /** The ids of begun lessons that the teacher's Drydock does not have. */
+  readonly unknownLessons: readonly string[];
+  readonly record: PracticeRecord;
 }
 
-const stopsMax = 100;
+const unknownLessonsMax = 100;
 const idLengthMax = 100;
+const answerLengthMax = 4000;
 
 /** Reads the text of an export. Returns 'newer' for one of a newer Drydock, and undefined for every other text. */
-export function readPupil(text: string, lessons: readonly Lesson[]): Pupil | 'newer' | undefined {
+export function readPupil(text: string, lessons: readonly Lesson[], ways: Course['ways']): Pupil | 'newer' | undefined {
   const progress = parseProgressFile(text);
   if (progress === undefined || progress === 'newer') return progress;
-  const { skills, attempts, exams } = parseRecord(practiceInFile(text));
-  const byId = new Map(lessons.map((lesson) => [lesson.id, lesson]));
-  const isDone = (lesson: Lesson) => {
-    const own = progress.get(lesson.id);
-    return own !== undefined && isLessonDone(lesson, own);
-  };
+  const standings = new Map<string, Standing>();
+  for (const lesson of lessons) {
+    const id = usualWayOf(ways, lesson.id);
+    const [own, other] = [standingIn(lesson, progress.get(lesson.id) ?? noProgress), standings.get(id)];
+    const farthest = other === undefined || other.state === 'new' || own.percent > other.percent ? own : other;
+    standings.set(id, { ...farthest, answers: [...(other?.answers ?? []), ...own.answers] });
+  }
+  const known = new Set(lessons.map(({ id }) => id));
   return {
-    doneCount: lessons.filter(isDone).length,
-    stops: [...progress]
-      .flatMap(([id, own]) => stopOf(id, byId.get(id), own) ?? [])
-      .sort((a, b) => (b.step?.hintCount ?? -1) - (a.step?.hintCount ?? -1))
-      .slice(0, stopsMax),
-    skills: skills.filter(({ dueAtMs }) => dueAtMs !== undefined).sort((a, b) => b.helpCount - a.helpCount),
-    attempts: attempts.toReversed(),
-    exams: exams
-      .map((exam) => ({ startedAtMs: exam.startedAtMs, percent: scoreOf(exam).percent, taskCount: exam.tasks.length }))
-      .reverse(),
+    standings,
+    unknownLessons: [...progress]
+      .filter(([id, own]) => !known.has(id) && isBegun(own))
+      .slice(0, unknownLessonsMax)
+      .map(([id]) => id.slice(0, idLengthMax)),
+    record: parseRecord(practiceInFile(text)),
   };
 }
 
 /** A broken cluster has only one step, so commands and hints also show that a lesson was begun. */
-function stopOf(id: string, lesson: Lesson | undefined, progress: LessonProgress): Stop | undefined {
-  const { doneSteps, hints, commands, isSkipped } = progress;
-  if (isSkipped || doneSteps.length + commands.length + Object.keys(hints).length === 0) return undefined;
-  if (lesson === undefined) return { lesson: id.slice(0, idLengthMax), step: undefined };
-  const index = lesson.steps.findIndex((step) => !doneSteps.includes(step.id));
-  const step = lesson.steps[index];
-  if (step === undefined) return undefined;
-  const hintCount = Math.max(0, Math.min(step.hints.length, Math.floor(hints[step.id] ?? 0)));
-  return { lesson: lesson.title, step: { number: index + 1, title: step.title, hintCount } };
+const isBegun = ({ doneSteps, hints, commands }: LessonProgress): boolean =>
+  doneSteps.length + commands.length + Object.keys(hints).length > 0;
+
+function standingIn(lesson: Lesson, progress: LessonProgress): Standing {
+  const { steps } = lesson;
+  const answers = steps.flatMap((step) => {
+    const text = progress.texts[keyOf(step, '')]?.trim() ?? '';
+    if (text === '') return [];
+    return { step, text: text.length > answerLengthMax ? `${text.slice(0, answerLengthMax)}…` : text };
+  });
+  const open = steps.filter(({ id }) => !progress.doneSteps.includes(id));
+  const [step] = open;
+  const standing = { lesson, answers, percent: Math.floor(100 - (100 * open.length) / steps.length), stop: undefined };
+  if (step === undefined || isFinished(lesson, progress)) return { ...standing, state: 'done', percent: 100 };
+  if (progress.isSkipped) return { ...standing, state: 'skipped' };
+  if (!isBegun(progress)) return { ...standing, state: 'new' };
+  const hintCount = Math.max(0, Math.min(step.hints.length, Math.floor(progress.hints[step.id] ?? 0)));
+  return { ...standing, state: 'begun', stop: { number: steps.indexOf(step) + 1, title: step.title, hintCount } };
 }

@@ -1,5 +1,5 @@
 import type { Exercise } from './exercise.ts';
-import { countOf, fieldsOf, listOf, stringOf } from './stored.ts';
+import { countOf, examCodeOf, fieldsOf, listOf, stringOf } from './stored.ts';
 
 /** How a learner has fared with one fault or task. */
 export interface Skill {
@@ -24,6 +24,8 @@ export interface Attempt {
 
 /** A mock exam that has ended. */
 export interface ExamResult {
+  /** Only for an exam that was opened by its code. */
+  readonly code?: string | undefined;
   readonly startedAtMs: number;
   readonly tasks: readonly { readonly code: string; readonly domain: string; readonly isSolved: boolean }[];
 }
@@ -155,7 +157,8 @@ export function parseRecord(value: unknown): PracticeRecord {
       isSolved: isSolved === true,
       atMs: countOf(atMs),
     })),
-    exams: listOf(exams, examsMax).map(({ startedAtMs, tasks }) => ({
+    exams: listOf(exams, examsMax).map(({ code: examCode, startedAtMs, tasks }) => ({
+      ...examCodeOf(examCode),
       startedAtMs: countOf(startedAtMs),
       tasks: listOf(tasks, examTasksMax).map(({ code, domain, isSolved }) => ({
         code: stringOf(code),

@@ -18,6 +18,10 @@ export const listOf = (value: unknown, lengthMax: number): readonly Fields[] =>
 /** An id or a code. */
 export const stringOf = (value: unknown): string => (typeof value === 'string' ? value.slice(0, stringLengthMax) : '');
 
+/** The field `code` of an exam, if it has one. */
+export const examCodeOf = (value: unknown): { readonly code?: string } =>
+  stringOf(value) === '' ? {} : { code: stringOf(value) };
+
 /** A count, or a time in ms. */
 export const countOf = (value: unknown): number =>
   typeof value === 'number' && value >= 0 && value <= countMax ? Math.floor(value) : 0;

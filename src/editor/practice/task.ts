@@ -9,6 +9,10 @@ const toSceneObject = (source: object) => fromSketch(source, { terminationGraceP
 const withWholeManifest = (action: Action): Action =>
   typeof action !== 'string' && 'apply' in action ? { apply: fromSketch(action.apply) } : action;
 
+/** What a task asks, in Markdown. Much cheaper than its whole exercise. */
+export const taskTextOf = (task: Task, recipe: Recipe, language: Language): string =>
+  draftTask(task, recipe, language).body;
+
 /** The scene, checks and texts of a task, with the values of a seed. */
 export function draftTask(template: Task, recipe: Recipe, language: Language): Draft {
   const suffix = suffixOf(recipe);

@@ -31,6 +31,11 @@ it('scores each domain by its weight', () => {
   expect(scoreOf({ startedAtMs: 0, tasks: [] }).percent).toBe(0);
 });
 
+it('counts each task the same in an exam with a code, also those of CKA', () => {
+  const solved = ['design', 'design', 'cka-storage'].map((domain, at) => ({ code: '', domain, isSolved: at > 0 }));
+  expect(scoreOf({ code: 'A', startedAtMs: 0, tasks: solved }).percent).toBe(67);
+});
+
 it('has the same clock after it was stored', () => {
   const exam = { startedAtMs: 0, endsAtMs: 120_000, tasks: [{ lessonId: 'a', domain: 'design', namespace: 'b' }] };
   const stored = parseExam(JSON.parse(JSON.stringify(exam))) ?? expect.fail();

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import type { Disposable } from '../../../base/index.ts';
 import {
+  type Assignment,
   type ClassView,
   type CourseHostMessage,
   type CoursePage,
@@ -8,7 +9,6 @@ import {
   parseCoursePanelMessage,
 } from '../../protocol/index.ts';
 import { refreshMs } from '../connection/object-store.ts';
-import { readClassFolder } from '../practice/class-folder.ts';
 import type { Practice } from '../practice/practice.ts';
 import type { PracticeStore } from '../practice/practice-store.ts';
 import { toPracticeView } from '../practice/practice-view.ts';
@@ -16,7 +16,8 @@ import { afterPause } from '../ui/after-pause.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { type Asked, connectPage, createPanel, type Page, type PanelTools, restorePanel } from '../ui/panel.ts';
 import type { Reporter } from '../ui/report-errors.ts';
-import { exportProgress, importProgress, printRecords, resetProgress, usualFolder } from './course-progress.ts';
+import { tell } from '../ui/short-notices.ts';
+import { exportProgress, importProgress, printRecords, resetProgress, saveAs, usualFolder } from './course-progress.ts';
 import { toCourseView } from './course-view.ts';
 import type { LessonPanel } from './lesson-panel.ts';
 import type { Workplace } from './lesson-workplace.ts';
@@ -45,6 +46,7 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
   let showsPractice = false;
   let hasNewScore = false;
   let codeProblem: string | undefined;
+  let assignment: Assignment | undefined;
   let shownClass: { readonly folder: vscode.Uri; readonly view: ClassView } | undefined;
 
   const view = async () => {
@@ -62,7 +64,15 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
     const practiceView = showsPractice ? await toPracticeView(library, practiceStore.get(), hasNewScore) : undefined;
     if (current === undefined) return;
     current.panel.title = t('Course Map');
-    current.post({ ...currentLanguage(), course, page, practice: practiceView, codeProblem, class: shownClass?.view });
+    current.post({
+      ...currentLanguage(),
+      course,
+      page,
+      practice: practiceView,
+      codeProblem,
+      assignment,
+      class: shownClass?.view,
+    });
   };
   const open = (page?: CoursePage, atScore = false) => {
     hasNewScore = atScore;
@@ -79,8 +89,19 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
     const folder =
       given ?? (await vscode.window.showOpenDialog({ ...question, title: t('Folder with the pupils’ exports') }))?.[0];
     if (folder === undefined) return;
+    const { readClassFolder } = await import('../practice/class-folder.ts');
+    const isReload = folder === shownClass?.folder;
     shownClass = { folder, view: await readClassFolder(folder, library) };
     open('class');
+    // The grid needs the window's width. The other groups come back when one of them gets the focus.
+    if (!isReload) await vscode.commands.executeCommand('workbench.action.maximizeEditorHideSidebar');
+  };
+  const saveClass = async (shown: ClassView) =>
+    saveAs(`${shown.folder}.csv`, (await import('../practice/class-csv.ts')).formatClassCsv(shown));
+  const pickTasks = async (drawCount: number) => {
+    const { pickAssignment } = await import('../practice/task-picker.ts');
+    assignment = (await pickAssignment(library, drawCount, Math.random)) ?? assignment;
+    await show();
   };
   const answer = async (message: Asked<CoursePanelMessage>) => {
     switch (message.type) {
@@ -119,6 +140,13 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
         return practice.exam.open();
       case 'endExam':
         return practice.exam.end();
+      case 'pickTasks':
+        return pickTasks(message.drawCount);
+      case 'copyCode':
+        await vscode.env.clipboard.writeText(message.code);
+        return tell(t('Copied: {0}', message.code));
+      case 'saveClass':
+        return shownClass && saveClass(shownClass.view);
       case 'chooseClass':
         return openClass();
       case 'reloadClass':

@@ -10,12 +10,12 @@ import {
   parseProgressFile,
   practiceInFile,
 } from '../../lessons/index.ts';
-import { mergeRecords, parseRecord } from '../../practice/index.ts';
+import { exportFileName, mergeRecords, parseRecord } from '../../practice/index.ts';
 import type { LessonRecord } from '../../protocol/index.ts';
 import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import type { Practice } from '../practice/practice.ts';
 import type { PracticeStore } from '../practice/practice-store.ts';
-import { agrees } from '../ui/ask.ts';
+import { agrees, askText } from '../ui/ask.ts';
 import { editorColumn } from '../ui/editor-column.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { showWarning } from '../ui/notifications.ts';
@@ -68,9 +68,17 @@ export async function saveSummaries(library: LessonLibrary): Promise<void> {
   if (uri !== undefined) await vscode.window.showTextDocument(uri, { viewColumn: editorColumn(), preview: false });
 }
 
-/** Saves progress, answers and notes in a file that the user chooses. */
+/** Saves progress, answers and notes in a file that is named after the learner. */
 export async function exportProgress(library: LessonLibrary, store: PracticeStore): Promise<void> {
-  await saveAs('drydock-progress.json', formatProgressFile(library.allProgress(), store.get().record));
+  const pupilName = await askText({
+    title: t('Your name'),
+    prompt: t('The file gets this name, so a teacher sees whose it is. You can leave it empty.'),
+    value: store.get().pupilName,
+    ignoreFocusOut: true,
+  });
+  if (pupilName === undefined) return;
+  store.update({ pupilName });
+  await saveAs(exportFileName(pupilName), formatProgressFile(library.allProgress(), store.get().record));
 }
 
 /** Adds the progress of a file that the user chooses. See mergeProgress. */
@@ -124,7 +132,8 @@ export async function resetProgress(
   await practice.reset();
 }
 
-async function saveAs(name: string, text: string): Promise<vscode.Uri | undefined> {
+/** Asks where to save a text, and suggests a name. Undefined if the user cancels. */
+export async function saveAs(name: string, text: string): Promise<vscode.Uri | undefined> {
   const uri = await vscode.window.showSaveDialog({ defaultUri: vscode.Uri.joinPath(usualFolder(), name) });
   if (uri === undefined) return undefined;
   await vscode.workspace.fs.writeFile(uri, Buffer.from(text));

@@ -131,4 +131,5 @@ function recordOf(lesson: Lesson, progress: LessonProgress, text: Translate): Le
 }
 
 /** A text without Markdown's signs. */
-const plain = (markdown: string) => markdown.replaceAll(/\[([^\][]*)\]\([^()]*\)/g, '$1').replaceAll(/[`*]/g, '');
+export const plain = (markdown: string): string =>
+  markdown.replaceAll(/\[([^\][]*)\]\([^()]*\)/g, '$1').replaceAll(/[`*]/g, '');

@@ -4,10 +4,13 @@ import { realClock } from '../../../platform/real/index.ts';
 import {
   drawExam,
   type Exam,
+  type ExamPlan,
   type ExamSize,
   examSizes,
+  formatExamCode,
   lessonIdOf,
   makeExercise,
+  recipesOfExam,
   withExam,
 } from '../../practice/index.ts';
 import type { LessonPanel } from '../lessons/lesson-panel.ts';
@@ -35,8 +38,8 @@ export interface PracticeTools extends Workplace, Reporter {
 
 /** The mock exam. Its end is a stored time of day, so its clock also runs while VS Code is closed. */
 export interface MockExam extends Disposable {
-  /** If one runs already, it goes on with that. */
-  start(size: ExamSize): Promise<void>;
+  /** If one runs already, it goes on with that, or throws if the plan is another. Asks before it deletes work. */
+  start(wanted: ExamSize | ExamPlan): Promise<void>;
   /** Opens a task. Default: the first that is not solved. */
   open(lessonId?: string): Promise<void>;
   /** Asks first, if a task is not solved. */
@@ -73,14 +76,29 @@ export function createMockExam(tools: PracticeTools, cleaner: ExerciseCleaner): 
     tools.showPractice(true);
     if (cluster.session !== undefined) void cleaner.sweep(); // otherwise the next exercise does it
   };
+  const begin = async (wanted: ExamSize | ExamPlan) => {
+    await cluster.start(); // not on the learner's time
+    const { tasks, minutes } = await composeExam(tools, wanted);
+    const stored = await library.exercises.stored();
+    store.update({ latest: undefined });
+    // A code brings the same tasks again, and earlier work on them must not count.
+    if (tasks.some(({ lessonId }) => stored.includes(lessonId))) {
+      if (stored.includes(lessonPanel.lessonId ?? '')) await lessonPanel.close();
+      await cleaner.sweep();
+    }
+    const startedAtMs = Date.now();
+    store.update({ exam: { code: codeOf(wanted), startedAtMs, endsAtMs: startedAtMs + minutes * 60_000, tasks } });
+  };
   disposables.add(followExamClock(store, realClock, () => void tools.report(() => mutex(finish))));
   return {
-    start: (size) =>
+    start: (wanted) =>
       mutex(async () => {
-        if (store.get().exam === undefined) {
-          await cluster.start(); // not on the learner's time
-          store.update({ exam: await newExam(tools, size), latest: undefined });
-        }
+        const { exam } = store.get();
+        if (exam === undefined) {
+          if (!(await confirmStart(tools, wanted))) return;
+          await begin(wanted);
+        } else if (typeof wanted !== 'string' && exam.code !== codeOf(wanted))
+          throw new Error(t('Another exam is running. End it first.'));
         await open();
         void cleaner.sweep();
       }),
@@ -96,17 +114,47 @@ export function createMockExam(tools: PracticeTools, cleaner: ExerciseCleaner): 
   };
 }
 
-async function newExam({ library }: PracticeTools, size: ExamSize): Promise<Exam> {
+const codeOf = (wanted: ExamSize | ExamPlan): string | undefined =>
+  typeof wanted === 'string' ? undefined : formatExamCode(wanted);
+const sizeOf = (wanted: ExamSize | ExamPlan): { readonly taskCount: number; readonly minutes: number } =>
+  typeof wanted === 'string' ? examSizes[wanted] : { taskCount: wanted.tasks.length, minutes: wanted.minutes };
+
+/** Asks if an unsolved exercise would be lost. Also for a code, which does not show that it starts a clock. */
+async function confirmStart(
+  { library, practiceStore: store }: PracticeTools,
+  wanted: ExamSize | ExamPlan,
+): Promise<boolean> {
+  const { latest } = store.get();
+  const unsolved =
+    latest && !isSolved(library, latest.lessonId) ? await library.exercises.open(latest.lessonId) : undefined;
+  if (unsolved === undefined && typeof wanted === 'string') return true;
+  const { taskCount, minutes } = sizeOf(wanted);
+  const loss =
+    unsolved && t('You have not solved “{0}” yet. The exam deletes its objects and files.', unsolved.lesson.title);
+  return agrees({
+    message: t('Start the exam now?'),
+    detail: [t('{0} tasks in {1} minutes', taskCount, minutes), loss].filter(Boolean).join('\n\n'),
+    yes: t('Start the exam'),
+  });
+}
+
+async function composeExam(
+  { library }: PracticeTools,
+  wanted: ExamSize | ExamPlan,
+): Promise<Pick<Exam, 'tasks'> & { readonly minutes: number }> {
   const catalog = await library.exercises.catalog();
-  const { taskCount, minutes } = examSizes[size];
-  const tasks = drawExam(catalog.tasks, taskCount, Math.random).map(({ recipe, domain }) => ({
+  const { taskCount, minutes } = sizeOf(wanted);
+  const recipes =
+    typeof wanted === 'string'
+      ? drawExam(catalog.tasks, taskCount, Math.random).map(({ recipe }) => recipe)
+      : recipesOfExam(wanted);
+  const tasks = recipes.map((recipe) => ({
     lessonId: lessonIdOf(recipe),
-    domain,
+    domain: catalog.tasks.find(({ number }) => number === recipe.task)?.domain ?? '',
     namespace: makeExercise(catalog, recipe, 'en')?.lesson.namespace ?? '',
   }));
   if (tasks.length === 0) throw new Error(t('There is no such exercise.'));
-  const startedAtMs = Date.now();
-  return { startedAtMs, endsAtMs: startedAtMs + minutes * 60_000, tasks };
+  return { tasks, minutes };
 }
 
 async function noteResult({ library, practiceStore: store }: PracticeTools, exam: Exam): Promise<void> {
@@ -119,6 +167,6 @@ async function noteResult({ library, practiceStore: store }: PracticeTools, exam
   const failed = exercises
     .flatMap((exercise) => exercise ?? [])
     .filter(({ lesson: { id } }) => !isSolved(library, id) && library.progressOf(id).sceneId !== undefined);
-  const result = { startedAtMs: exam.startedAtMs, tasks };
+  const result = { code: exam.code, startedAtMs: exam.startedAtMs, tasks };
   store.update({ exam: undefined, record: withExam(store.get().record, result, failed, Date.now()) });
 }

@@ -34,7 +34,7 @@ export function practiceCommands({ practice, practiceStore, library, course }: P
       const code =
         typeof given === 'string'
           ? given
-          : await askText({ title: t('Code of a puzzle or a task'), validateInput: practice.checkCode });
+          : await askText({ title: t('Code of a puzzle, a task or an exam'), validateInput: practice.checkCode });
       if (code !== undefined) await practice.openCode(code);
     },
     // While an exam runs, the argument names one of its tasks.

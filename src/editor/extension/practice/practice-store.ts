@@ -13,6 +13,8 @@ export interface PracticeState {
     | undefined;
   /** The learner wants exercises of lessons that are not done, too. */
   readonly includesAll: boolean;
+  /** The name of the latest export. */
+  readonly pupilName: string;
 }
 
 /** Keeps the state in the extension's global state, which all windows share. */
@@ -35,6 +37,7 @@ export function createPracticeStore(memento: vscode.Memento): PracticeStore {
       exam: parseExam(read('exam')),
       latest: read('latest') as PracticeState['latest'],
       includesAll: read('includesAll') === true,
+      pupilName: String(read('pupilName') ?? ''),
     }),
     update(change) {
       for (const [name, value] of Object.entries(change)) void memento.update(keyPrefix + name, value);

@@ -3,6 +3,7 @@ import {
   type Catalog,
   type ExamResult,
   examSizes,
+  examTargetPercent,
   examWeights,
   makeExercise,
   nextUnlock,
@@ -102,10 +103,12 @@ function toScoreView(result: ExamResult, catalog: Catalog, lessons: readonly Les
   };
   return {
     percent,
+    targetPercent: examTargetPercent,
+    code: result.code,
     time: sayTime(result.startedAtMs),
     domains: domains.map(({ domain, weight, solvedCount, tasks }) => ({
       name: sayDomain(domain),
-      weight,
+      weight: Math.round(weight),
       solvedCount,
       taskCount: tasks.length,
       tasks: tasks.flatMap(taskOf),

@@ -2,13 +2,16 @@ import { type Disposable, DisposableStore } from '../../../base/index.ts';
 import { isLessonDone } from '../../lessons/index.ts';
 import {
   chooseNext,
+  type ExamPlan,
   formatCode,
   lessonIdOf,
   makeExercise,
   noRecord,
   offerOf,
   parseCode,
+  parseExamCode,
   type Recipe,
+  recipesOfExam,
   type Wish,
   wishLike,
   withAttempt,
@@ -81,11 +84,13 @@ export function createPractice(tools: PracticeTools): Practice {
     isDrawing = true;
     await draw(wish).finally(() => (isDrawing = false));
   };
-  const readCode = async (text: string): Promise<Recipe | string> => {
-    const recipe = parseCode(text);
-    if (recipe === undefined)
-      return t('This is not a valid code. A code has 8 letters and digits: check each of them.');
-    if (makeExercise(await library.exercises.catalog(), recipe, 'en') !== undefined) return recipe;
+  const readCode = async (text: string): Promise<Recipe | ExamPlan | string> => {
+    const named = parseCode(text) ?? parseExamCode(text);
+    if (named === undefined)
+      return t('This is not a valid code. A code has 8 letters and digits, an exam’s 12 or more: check each of them.');
+    const catalog = await library.exercises.catalog();
+    const recipes = 'tasks' in named ? recipesOfExam(named) : [named];
+    if (recipes.every((recipe) => makeExercise(catalog, recipe, 'en') !== undefined)) return named;
     return t(
       'This Drydock has no exercise with this code. Check the code: if it is right, a newer Drydock may have made it.',
     );
@@ -101,10 +106,11 @@ export function createPractice(tools: PracticeTools): Practice {
     async openCode(text) {
       const read = await readCode(text);
       if (typeof read === 'string') throw new Error(read);
+      if ('tasks' in read) return exam.start(read);
       await open(read, wishLike(await library.exercises.catalog(), read));
     },
     reset() {
-      store.update({ record: noRecord, exam: undefined, latest: undefined, includesAll: false });
+      store.update({ record: noRecord, exam: undefined, latest: undefined, includesAll: false, pupilName: '' });
       return cleaner.sweep();
     },
     dispose: () => disposables.dispose(),
