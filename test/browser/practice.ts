@@ -331,6 +331,13 @@ async function teacher({ page, step, workspace }: Window): Promise<void> {
     await press(map, 'Practise');
     await map.locator('.score').waitFor();
   });
+  await step('after the wide page of a class, an exercise has its graph and terminal again', async () => {
+    await press(await openPractice(page), 'One fault');
+    await agree(page, 'Include everything');
+    await terminalOf(page).prompt();
+    await page.locator('.tab.active', { hasText: inKorean('Cluster Graph') }).waitFor();
+    await partsOf(page).picture('practice-13-after-class');
+  });
 }
 
 /** The walk reads no answers from the terminal, and opens no editor. */

@@ -72,7 +72,10 @@ function LessonDetails({ lesson, column, pupils }: LessonProps): JSX.Element {
 
 function PupilDetails({ pupil, lessons }: Pick<ClassView, 'lessons'> & { readonly pupil: PupilView }): JSX.Element {
   const answers = lessons.flatMap(({ title, questions }, column) =>
-    questions.map((question, index): Pair => [`${title} · ${question.title}`, pupil.standings[column]?.answers[index]]),
+    questions.map(({ text }, index): Pair => {
+      const answer = pupil.standings[column]?.answers[index];
+      return [title, answer && `${text}\n→ ${answer}`];
+    }),
   );
   const exams = pupil.exams.map(
     ({ code = '', percent, time, tasks }): Pair => [

@@ -33,8 +33,8 @@ export function PracticePage({ view, codeProblem, assignment, post }: PageProps)
       <Puzzles view={view} post={post} />
       <Tasks view={view} post={post} />
       <CodeField problem={codeProblem} post={post} />
-      <ExamOffer sizes={view.examSizes} post={post} />
       <AssignmentSection assignment={assignment} sizes={view.examSizes} post={post} />
+      <ExamOffer sizes={view.examSizes} post={post} />
       {!view.score?.isNew && score}
     </>
   );

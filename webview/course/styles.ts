@@ -70,7 +70,7 @@ pre code { display: block; padding: 8px 12px; white-space: pre-wrap; }
 .score .verdict .sign { flex: none; width: 36px; height: 36px; border: 1px solid transparent; border-radius: 50%; color: var(--vscode-editor-background); background: var(--tone); font-size: 22px; line-height: 34px; text-align: center; }
 .score .verdict h2 { margin: 0; outline: none; font-size: 20px; }
 .assignment code { padding: 0 8px 0 0; background: none; font-size: 24px; font-weight: 600; user-select: all; }
-body:has(.class) header { padding-top: 0; }
+body:has(.class) :is(header, nav) { padding-top: 0; }
 body:has(.class) header > div { display: none; }
 main:has(.class) { padding: 4px 12px; }
 main > div:has(> .class) { max-width: none; }
@@ -83,12 +83,12 @@ main > div:has(> .class) { max-width: none; }
 .class dialog { width: 820px; padding: 0 20px 6px; border: 1px solid var(--vscode-focusBorder); border-radius: 4px; color: inherit; background: var(--vscode-editor-background); }
 .class dialog::backdrop { background: rgb(0 0 0 / 40%); }
 .class dialog .row { position: sticky; top: 0; padding: 12px 0 6px; background: inherit; }
-.class-grid { max-height: max(200px, 100vh - 96px); overflow: auto; scroll-padding: 80px 0 0 130px; }
+.class-grid { max-height: max(200px, 100vh - 96px); overflow: auto; scroll-padding: 86px 0 0 130px; }
 .class-grid table { border-spacing: 0; font-size: 12px; line-height: 15px; white-space: nowrap; cursor: pointer; }
-.class-grid :is(th, td) { min-width: 17px; padding: 0; border: solid var(--vscode-editor-background); border-width: 0 0 1px 1px; font-weight: 400; text-align: center; }
+.class-grid :is(th, td) { min-width: 18px; padding: 0; border: solid var(--vscode-editor-background); border-width: 0 0 1px 1px; font-weight: 400; text-align: center; }
 .class-grid :is(thead, th:first-child) { position: sticky; background: var(--vscode-editor-background); }
 .class-grid thead { top: 0; z-index: 1; vertical-align: bottom; }
-.class-grid thead span { display: block; max-height: 76px; margin: 0 auto 2px; overflow: hidden; font-size: 11px; text-overflow: ellipsis; writing-mode: vertical-rl; }
+.class-grid thead span { display: block; max-height: 82px; margin: 0 auto 2px; overflow: hidden; font-size: 11px; text-overflow: ellipsis; writing-mode: vertical-rl; }
 .class-grid th:first-child { left: 0; max-width: 130px; padding: 0 4px; overflow: hidden; text-align: left; text-overflow: ellipsis; }
 .class-grid .count { padding: 0 4px; text-align: right; }
 .class-grid .part { border-left-color: var(--vscode-descriptionForeground); }

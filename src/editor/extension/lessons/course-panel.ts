@@ -93,8 +93,10 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
     const isReload = folder === shownClass?.folder;
     shownClass = { folder, view: await readClassFolder(folder, library) };
     open('class');
-    // The grid needs the window's width. The other groups come back when one of them gets the focus.
-    if (!isReload) await vscode.commands.executeCommand('workbench.action.maximizeEditorHideSidebar');
+    if (isReload) return;
+    // The grid needs the whole window. The other groups come back when one of them gets the focus.
+    await vscode.commands.executeCommand('workbench.action.closePanel');
+    await vscode.commands.executeCommand('workbench.action.maximizeEditorHideSidebar');
   };
   const saveClass = async (shown: ClassView) =>
     saveAs(`${shown.folder}.csv`, (await import('../practice/class-csv.ts')).formatClassCsv(shown));

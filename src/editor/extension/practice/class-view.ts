@@ -29,14 +29,15 @@ export function toClassView(
   pupils: readonly NamedPupil[],
   { course, lessons, catalog }: Sources,
 ): Omit<ClassView, 'folder' | 'skipped'> {
-  const columns = listedIn(course, lessons).map((lesson) => {
+  const listed = listedIn(course, lessons);
+  const columns = listed.map((lesson) => {
     const answered = new Set(
       pupils.flatMap(({ standings }) => standings.get(lesson.id)?.answers ?? []).map(({ step }) => step),
     );
     return { lesson, asked: lessons.flatMap(({ steps }) => steps.filter((step) => answered.has(step))) };
   });
   return {
-    lessons: columns.map(({ lesson, asked }) => toClassLesson(lesson, asked, course)),
+    lessons: columns.map(({ lesson, asked }) => toClassLesson(lesson, asked, listed, course)),
     commonStops: commonStopsOf(pupils),
     pupils: pupils.map((pupil) => ({
       name: pupil.name,
@@ -59,12 +60,23 @@ const withHints = (text: string, count: number): string => (count === 0 ? text :
 const sayStop = (lesson: Lesson, { number, title }: NonNullable<Standing['stop']>): string =>
   isBrokenCluster(lesson) ? lesson.title : t('{0}, step {1} · {2}', lesson.title, number, forEveryone(title));
 
-const toClassLesson = (lesson: Lesson, asked: readonly LessonStep[], { path }: Course): ClassLesson => ({
+const toClassLesson = (
+  lesson: Lesson,
+  asked: readonly LessonStep[],
+  listed: readonly Lesson[],
+  { path }: Course,
+): ClassLesson => ({
   title: lesson.title,
-  shortTitle: lesson.title.split(': ').at(isBrokenCluster(lesson) ? -1 : 0) ?? '',
+  shortTitle: shortTitleOf(lesson, listed),
   startsPart: path.some(({ lessons }) => lessons[0] === lesson.id),
   questions: asked.map(({ title, body }) => ({ title: forEveryone(title), text: forEveryone(body) })),
 });
+
+/** The topic before the colon. In a series, such as the broken clusters, the words after it. */
+function shortTitleOf({ title }: Lesson, listed: readonly Lesson[]): string {
+  const [topic = title, rest = title] = title.split(': ');
+  return listed.filter((other) => other.title.startsWith(`${topic}: `)).length > 2 ? rest : topic;
+}
 
 function toStandingView(standing: Standing | undefined, asked: readonly LessonStep[]): StandingView {
   const { state = 'new', percent = 0, stop, answers = [] } = standing ?? {};
