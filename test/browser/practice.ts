@@ -324,7 +324,7 @@ async function teacher({ page, step, workspace }: Window): Promise<void> {
     await agree(page, 'Start over');
     await press(map, 'Practise');
     await map.locator('.callout .link').waitFor();
-    assert.equal(await map.locator('.score').count(), 0);
+    await map.locator('.score').waitFor({ state: 'detached' });
     await press(map, 'What I have done');
     await press(map, 'Import…');
     await choose('학생 1-drydock.json');
