@@ -71,6 +71,8 @@ async function walk(page: Page, workspace: string, step: Step): Promise<void> {
     await chooseFile('record.html', 'record.html');
     assert.match(readFileSync(path.join(workspace, 'record.html'), 'utf8'), /<li>401 &#60;&#62; 403<\/li>/);
     await map.getByText('Export…').click();
+    await page.locator('.quick-input-title', { hasText: 'Your name' }).waitFor();
+    await page.keyboard.press('Enter');
     await chooseFile('progress.json', 'progress.json');
     await map.getByText('Start the course over…').click();
     await page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Start over' }).click();

@@ -1,6 +1,6 @@
 import type { TermView } from './lesson-panel.ts';
 import { fromEveryPanel, type Strings } from './panel.ts';
-import type { ClassView, PracticeView } from './practice.ts';
+import type { Assignment, ClassView, PracticeView } from './practice.ts';
 import {
   type MessageOf,
   oneOf,
@@ -83,6 +83,8 @@ export interface CourseHostMessage {
   readonly practice?: PracticeView | undefined;
   /** Why the code of the latest `openCode` does not open. */
   readonly codeProblem?: string | undefined;
+  /** The result of the latest `pickTasks`. */
+  readonly assignment?: Assignment | undefined;
   /** Only after a teacher has chosen a folder. */
   readonly class?: ClassView | undefined;
   /** Turn to this page. */
@@ -108,9 +110,12 @@ const fromPanel = {
   startExam: { size: oneOf('full', 'short') },
   resumeExam: {},
   endExam: {},
+  pickTasks: { drawCount: parseCount },
+  copyCode: { code: parseText },
   // A folder of exports:
   chooseClass: {},
   reloadClass: {},
+  saveClass: {},
 };
 
 /** Course map → extension. */

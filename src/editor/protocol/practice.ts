@@ -30,6 +30,8 @@ export interface ScoredTask {
 
 export interface ScoreView {
   readonly percent: number;
+  readonly targetPercent: number;
+  readonly code: string | undefined;
   readonly time: string;
   /** The page was opened to show it. */
   readonly isNew: boolean;
@@ -69,19 +71,56 @@ export interface PracticeView {
   readonly earlierScores: readonly string[];
 }
 
+/** Tasks that were picked from the list, and the code that opens them. */
+export interface Assignment {
+  readonly code: string;
+  readonly titles: readonly string[];
+  /** Undefined for a single task, which is not an exam. */
+  readonly minutes: number | undefined;
+}
+
+/** A column of the class's grid. */
+export interface ClassLesson {
+  readonly title: string;
+  readonly shortTitle: string;
+  /** It is the first of a part of the recommended path. */
+  readonly startsPart: boolean;
+  /** The steps in which any pupil has written an answer. */
+  readonly questions: readonly { readonly title: string; readonly text: string }[];
+}
+
+/** A cell of the class's grid. */
+export interface StandingView {
+  /** stuck: begun, with a hint opened in the first step that is not done. */
+  readonly state: 'new' | 'skipped' | 'begun' | 'stuck' | 'done';
+  readonly percent: number;
+  readonly stop: string | undefined;
+  /** One for each of the lesson's questions. It may be empty. */
+  readonly answers: readonly string[];
+}
+
 /** One export, as a teacher sees it. All texts are plain. */
 export interface PupilView {
   readonly name: string;
   readonly doneCount: number;
+  /** One for each of the class's lessons. */
+  readonly standings: readonly StandingView[];
   readonly stops: readonly string[];
   readonly skills: readonly string[];
   readonly codes: readonly string[];
-  readonly exams: readonly string[];
+  /** The latest first. */
+  readonly exams: readonly {
+    readonly code: string | undefined;
+    readonly percent: number;
+    readonly time: string;
+    readonly tasks: readonly string[];
+  }[];
 }
 
 /** A folder of exports. */
 export interface ClassView {
   readonly folder: string;
+  readonly lessons: readonly ClassLesson[];
   readonly commonStops: readonly { readonly place: string; readonly names: readonly string[] }[];
   readonly pupils: readonly PupilView[];
   /** The files that could not be read. */

@@ -22,7 +22,7 @@ const english = new Set(
   UTF-8 UTF-16 UTF-32 CP949 EUC-KR Windows-1252 PowerShell yaml yml json
   subPath containerPort etc mountPath readOnlyRootFilesystem runAsUser runAsNonRoot fsGroup root capability enableServiceLinks
   httpGet tcpSocket pathType ingress-nginx CRLF CR LF
-  CKAD CKA CNCF Foundation HPA
+  CKAD CKA CNCF Foundation HPA CSV
   CPython Flask gunicorn PostgreSQL
   GitHub AWS GCP Enter Ctrl-C A B MB KiB Gi Mi m
   `
