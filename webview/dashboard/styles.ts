@@ -1,4 +1,5 @@
 import { pageStyles } from '../shared/page-styles.ts';
+import { warningColour } from '../shared/warning-colour.ts';
 
 /** What uPlot needs of its own style sheet. */
 const chartStyles = `
@@ -37,7 +38,7 @@ main > .note { margin: 8px 0 0; }
 [role=tablist] { display: flex; margin-right: 8px; }
 [role=tab] { padding: 2px 10px; white-space: nowrap; color: var(--vscode-descriptionForeground); border-bottom: 2px solid transparent; }
 [role=tab][aria-selected=true] { color: var(--vscode-foreground); border-color: var(--vscode-focusBorder); }
-.badge:not(:empty) { margin-left: 6px; color: var(--vscode-charts-yellow); font-size: 12px; font-weight: 600; }
+.badge:not(:empty) { margin-left: 6px; color: ${warningColour}; font-size: 12px; font-weight: 600; }
 .badge.firing { color: var(--vscode-charts-red); }
 select, .variable summary, .variable input[type=text] { height: 26px; max-width: 240px; padding: 0 6px; font: inherit; line-height: 24px; color: var(--vscode-dropdown-foreground, inherit); background: var(--vscode-dropdown-background, var(--vscode-editor-background)); border: 1px solid var(--vscode-dropdown-border, var(--line)); border-radius: 2px; }
 .variables:not(:empty) { gap: 4px 16px; margin-bottom: 10px; }
@@ -104,7 +105,7 @@ th.value, td.value { text-align: right; }
 .result .series { flex: none; height: 250px; }
 .result .timeseries-panel:has(.error, .empty) { display: none; }
 .rule { margin-bottom: 8px; padding: 8px 12px; border: 1px solid var(--line); border-left: 3px solid var(--state, var(--line)); border-radius: 3px; }
-.rule.pending { --state: var(--vscode-charts-yellow); }
+.rule.pending { --state: ${warningColour}; }
 .rule.firing { --state: var(--vscode-charts-red); }
 .rule .state { margin-bottom: 6px; color: var(--state, inherit); }
 .rule pre { color: var(--vscode-descriptionForeground); }

@@ -1,11 +1,12 @@
 import { secondaryBorder } from '../shared/button-border.ts';
+import { warningColour } from '../shared/warning-colour.ts';
 
 /**
  * The graph panel's style sheet. All colours are VS Code's. An app's colour is only a help: its row and name say the
  * same. Each state of a pod has a shape of its own, so that colour is never needed.
  */
 export const graphStyles = `
-:root { --line: var(--vscode-contrastBorder, var(--vscode-widget-border, var(--vscode-editorWidget-border, #8884))); --muted: var(--vscode-descriptionForeground); --page: var(--vscode-editor-background); --red: var(--vscode-charts-red); --yellow: var(--vscode-charts-yellow); --app: var(--vscode-charts-blue); }
+:root { --line: var(--vscode-contrastBorder, var(--vscode-widget-border, var(--vscode-editorWidget-border, #8884))); --muted: var(--vscode-descriptionForeground); --page: var(--vscode-editor-background); --red: var(--vscode-charts-red); --yellow: ${warningColour}; --app: var(--vscode-charts-blue); }
 * { box-sizing: border-box; }
 html, body { height: 100%; margin: 0; padding: 0; }
 body { display: flex; flex-direction: column; overflow: hidden; color: var(--vscode-foreground); background: var(--page); font: 13px/1.5 var(--vscode-font-family); word-break: keep-all; overflow-wrap: anywhere; }

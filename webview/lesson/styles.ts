@@ -1,5 +1,4 @@
-/** Amber. The warning colours and the yellow of VS Code's default light theme are olive. */
-const warningColour = 'var(--vscode-symbolIcon-classForeground)';
+import { warningColour } from '../shared/warning-colour.ts';
 
 /** The lesson panel's style sheet; all colours are VS Code's. */
 export const lessonStyles = `
