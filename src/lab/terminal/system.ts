@@ -61,7 +61,7 @@ export function createSystem(
   const files = new FileSystem(new Volume(imageRoot, { namesLimits: true }), mounts, () => clock.nowMs());
   const user = { uid: learner.id, gid: learner.id, groups: [learner.id], home: learner.home, capabilities: [] };
   files.user = user;
-  files.mapPath = (file) => mapLessonFile(mounts, commandLine(), mapComputerPath(mounts, file));
+  files.mapPath = (file) => mapComputerPath(mounts, file);
   const readHosts = () => decodeText(unlessFileError(() => files.readFile('/etc/hosts')) ?? new Uint8Array());
   const bootedAtMs = clock.nowMs();
   const used = { cpuMs: 0, memoryBytes: 0 };
@@ -94,6 +94,7 @@ export function createSystem(
       mountPaths: [''],
       isLabTerminal: true,
       beforeRead,
+      mapReadPath: (file) => mapLessonFile(mounts, commandLine(), file),
       missingCommandHint: (name) => missingCommandHint(context.texts, name, files.list('/usr/bin')),
       checkTypedPath: (word, workingFolder) => checkTypedPath(context.texts, files, word, workingFolder),
       nativeProgram: (file, firstLine) => nativeProgram(context, file, firstLine),

@@ -6,12 +6,13 @@ import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import { buildProgram, sharedCacheFolder } from '../../tools/kubectl/cluster.ts';
 
 const program = await buildProgram();
+const manifest = 'apiVersion: v1\nkind: Pod\nmetadata: { name: one }\n';
 
-it('reads and writes a lesson’s file by its bare name, until the learner makes one with that name', async () => {
+it('reads a lesson’s file by its bare name, and never changes it by that name', async () => {
   const home = fs.mkdtempSync(path.join(tmpdir(), 'drydock-names-'));
   const folder = path.join(home, 'lesson');
   fs.mkdirSync(path.join(folder, 'files'), { recursive: true });
-  fs.writeFileSync(path.join(folder, 'files', 'a.yaml'), '');
+  fs.writeFileSync(path.join(folder, 'files', 'a.yaml'), manifest);
   const terminal = new TerminalProcess(
     program.cliPath,
     {
@@ -32,7 +33,18 @@ it('reads and writes a lesson’s file by its bare name, until the learner makes
     fs.rmSync(home, { recursive: true, maxRetries: 3 });
   });
   await terminal.next('prompt');
-  expect(await terminal.run('echo one > a.yaml; sed -i s/one/two/ a.yaml; cat ./a.yaml; ls')).toBe('two\nfiles\n');
-  await terminal.run('sed s/two/own/ files/a.yaml > a.yaml');
-  expect([await terminal.run('cat a.yaml'), await terminal.run('cat files/a.yaml')]).toEqual(['own\n', 'two\n']);
+  for (const [line, output] of [
+    ['cat ./a.yaml', manifest],
+    ['grep kind <a.yaml', 'kind: Pod\n'],
+    ['kubectl label --local -f a.yaml a=b -o name', 'pod/one\n'],
+    ['echo own > a.yaml; cat a.yaml; ls -1; rm a.yaml', 'own\na.yaml\nfiles\n'],
+    ['cp files/a.yaml a.yaml; ls -1; rm a.yaml', 'a.yaml\nfiles\n'],
+    ['rm a.yaml', 'No such file'],
+    ['mv a.yaml b.yaml', 'No such file'],
+    ['sed -i s/one/two/ a.yaml', 'No such file'],
+    ['n=a; cat $n.yaml # data.yaml', 'No such file'],
+  ] as const) {
+    expect(await terminal.run(line), line).toContain(output);
+    expect(fs.readFileSync(path.join(folder, 'files', 'a.yaml'), 'utf8'), line).toBe(manifest);
+  }
 }, 60_000);

@@ -5,5 +5,8 @@ import type { Process } from './process.ts';
  * it. In a container it does nothing.
  */
 export function beforeRead(process: Process, path: string, isScript = false): Promise<void> | undefined {
-  return process.system.spec.beforeRead?.(process, process.path(path), isScript);
+  return process.system.spec.beforeRead?.(process, pathToRead(process, process.path(path)), isScript);
 }
+
+/** The file that is read for an absolute path. The lab's terminal may have another one for a file that is missing. */
+export const pathToRead = ({ system }: Process, path: string): string => system.spec.mapReadPath?.(path) ?? path;

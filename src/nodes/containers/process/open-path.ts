@@ -1,3 +1,4 @@
+import { pathToRead } from './before-read.ts';
 import { type DeviceName, FileError, type OpenMode, specialFileError } from '../files/inodes.ts';
 import { DeviceFile, FileHandle, type OpenFile } from './open-file.ts';
 import type { Process } from './process.ts';
@@ -16,7 +17,8 @@ export function openPath(process: Process, path: string, mode: OpenMode, createM
   const absolute = process.path(path);
   const descriptor = descriptorAt(absolute);
   if (descriptor !== undefined) return openDescriptor(process, descriptor);
-  const { node, volume } = system.files.hold(absolute, mode, createMode & ~process.umask);
+  const file = mode === 'read' ? pathToRead(process, absolute) : absolute;
+  const { node, volume } = system.files.hold(file, mode, createMode & ~process.umask);
   if (node.kind === 'device') return openDevice(process, node.device);
   if (node.kind !== 'file') throw new FileError('EISDIR');
   const options = { appends: mode === 'append', nowMs: () => system.nowMs() };

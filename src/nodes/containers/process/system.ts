@@ -106,6 +106,8 @@ export interface SystemSpec {
   readonly findProxy?: (server: URL, variables: Record<string, string>) => Promise<ProxyRoute | undefined>;
   /** A process is about to read the file at an absolute path. It waits for the promise. */
   readonly beforeRead?: (process: Process, path: string, isScript: boolean) => Promise<void> | undefined;
+  /** See pathToRead. */
+  readonly mapReadPath?: (path: string) => string;
   /** True for a RUN of a Dockerfile. Someone waits for it, so it is never throttled. */
   readonly isBuildStep?: boolean | undefined;
   /** As in Image. */

@@ -9,7 +9,7 @@ import type {
 } from '../../../formats/messages/index.ts';
 import { computerPathAt } from '../files/direct-volume.ts';
 import { limitError, unlessFileError } from '../files/inodes.ts';
-import { beforeRead } from '../process/before-read.ts';
+import { beforeRead, pathToRead } from '../process/before-read.ts';
 import { FunctionOutput, StreamInput } from '../process/open-file.ts';
 import { descriptorAt } from '../process/open-path.ts';
 import { type Process, readAllBytesMax } from '../process/process.ts';
@@ -133,7 +133,7 @@ function fileCalls(process: Process): Omit<ToolCalls, keyof StreamCalls> {
     async readFile(path) {
       await beforeRead(process, path);
       const descriptor = descriptorAt(path);
-      return descriptor === undefined ? files.readFile(path) : process.readAll(descriptor);
+      return descriptor === undefined ? files.readFile(pathToRead(process, path)) : process.readAll(descriptor);
     },
     async writeFile(path, data, mode, replaces) {
       const descriptor = descriptorAt(path);
@@ -148,7 +148,7 @@ function fileCalls(process: Process): Omit<ToolCalls, keyof StreamCalls> {
     async stat(path) {
       const stream = { isFolder: false, sizeBytes: 0, mode: 0o666, modifiedMs: 0 };
       if (descriptorAt(path) !== undefined) return stream;
-      const node = unlessFileError(() => files.find(path))?.node;
+      const node = unlessFileError(() => files.find(pathToRead(process, path)))?.node;
       if (node?.kind !== 'file' && node?.kind !== 'folder') return node && stream;
       if (node.kind === 'file' && node.lengthBytes === 0) await beforeRead(process, path); // docker skips its read
       const sizeBytes = node.kind === 'file' ? node.lengthBytes : 0;
@@ -159,7 +159,7 @@ function fileCalls(process: Process): Omit<ToolCalls, keyof StreamCalls> {
     async remove(path) {
       if (files.find(path, false) !== undefined) await removeTree(process, path);
     },
-    realPath: async (path) => (descriptorAt(path) === undefined ? files.get(path).path : path),
+    realPath: async (path) => (descriptorAt(path) === undefined ? files.get(pathToRead(process, path)).path : path),
     async linkTarget(path) {
       const node = unlessFileError(() => files.find(path, false))?.node;
       return node?.kind === 'link' ? node.target : undefined;
