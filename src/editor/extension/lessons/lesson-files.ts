@@ -1,4 +1,4 @@
-import { cp, mkdir, readdir, readFile, rm, rmdir } from 'node:fs/promises';
+import { cp, lstat, mkdir, readdir, readFile, rm, rmdir } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { secondLabFolder } from '../../../tools/shared/index.ts';
@@ -6,8 +6,11 @@ import type { Lesson } from '../../lessons/index.ts';
 import { type LessonContextOptions, pinLessonContext } from './lesson-context.ts';
 import { makeLessonRepository } from './lesson-repository.ts';
 
-/** In the learner's folder. It has the last changed version of each file that a reset has replaced. */
-export const backupFolder = 'backup';
+/** In the learner's folder. It has the last version of each file that the learner made or changed before a reset. */
+export const backupFolder = 'drydock-backup';
+
+/** Not the learner's own writing. */
+const generated = /^(?:\.git|\.kubeconfig-.*|\.?venv|node_modules|__pycache__)$/;
 
 /**
  * Copies the files of a lesson to the learner's folder. Files that the learner has changed stay, unless `fresh` is
@@ -22,7 +25,7 @@ export async function copyLessonFiles(
 ): Promise<void> {
   await mkdir(folder, { recursive: true });
   const files = path.join(lesson, 'files');
-  if (fresh && existsSync(files)) await backUpChanges(files, folder);
+  if (fresh) await backUpChanges(lesson, folder);
   if (fresh) await empty(folder, lesson, backupFolder);
   if (existsSync(files)) await cp(files, path.join(folder, 'files'), { recursive: true, force: fresh });
   if (isRepository) await makeLessonRepository(path.join(folder, 'files'));
@@ -54,14 +57,25 @@ export const secondKubeconfigIn = (folder: string): string => path.join(secondLa
 export const deleteBackup = (folder: string): Promise<void> =>
   rm(path.join(folder, backupFolder), { recursive: true, force: true });
 
-async function backUpChanges(originals: string, folder: string): Promise<void> {
-  for (const name of await readdir(originals, { recursive: true })) {
-    const own = path.join(folder, 'files', name);
-    const read = (file: string) => readFile(file).catch(() => undefined); // a folder, or deleted
-    const [original, content] = await Promise.all([read(path.join(originals, name)), read(own)]);
-    if (original !== undefined && content?.equals(original) === false)
-      await cp(own, path.join(folder, backupFolder, name));
+async function backUpChanges(lesson: string, folder: string, below = ''): Promise<void> {
+  for (const entry of await readdir(path.join(folder, below), { withFileTypes: true })) {
+    const name = path.join(below, entry.name);
+    if (name === backupFolder || generated.test(entry.name)) continue;
+    const [own, copy] = [path.join(folder, name), path.join(folder, backupFolder, name)];
+    if (entry.isDirectory()) {
+      if (existsSync(copy) && !(await lstat(copy)).isDirectory()) await rm(copy);
+      await backUpChanges(lesson, folder, name);
+    } else if (entry.isFile() && (await hasOwnContent(own, path.join(lesson, name)))) {
+      await rm(copy, { recursive: true, force: true });
+      await cp(own, copy);
+    }
   }
+}
+
+/** An empty file has none, so that it never replaces an earlier backup. Neither has one that can't be read. */
+async function hasOwnContent(file: string, original: string): Promise<boolean> {
+  const [content, shipped] = await Promise.all([file, original].map((one) => readFile(one).catch(() => undefined)));
+  return content !== undefined && content.length > 0 && shipped?.equals(content) !== true;
 }
 
 /** Deletes everything in a folder except `spared` and the folders that `model` also has. */

@@ -21,13 +21,20 @@ it('a lesson’s files are the learner’s own until the lesson is reset, and it
   await writeFile(path.join(own, 'files', 'rc.yaml'), 'changed');
   await mkdir(path.join(own, 'mine', 'deep'), { recursive: true });
   await writeFile(path.join(own, 'mine', 'deep', 'note'), '');
+  for (const made of ['backup', 'files/.git']) await mkdir(path.join(own, made));
+  for (const made of ['mine.yaml', 'backup/etcd.db', 'files/.git/HEAD', '.kubeconfig-a'])
+    await writeFile(path.join(own, made), 'own');
   await copyLessonFiles(source, own, false);
   expect(await readFile(path.join(own, 'files', 'rc.yaml'), 'utf8')).toBe('changed');
 
   await copyLessonFiles(source, own, true);
   expect((await readdir(own, { recursive: true })).map((name) => name.replaceAll(path.sep, '/')).sort()).toEqual([
-    'backup',
-    'backup/rc.yaml',
+    'drydock-backup',
+    'drydock-backup/backup',
+    'drydock-backup/backup/etcd.db',
+    'drydock-backup/files',
+    'drydock-backup/files/rc.yaml',
+    'drydock-backup/mine.yaml',
     'files',
     'files/app',
     'files/app/app.js',
@@ -46,5 +53,15 @@ it('adds a new empty file to an old copy, and keeps what the learner wrote in it
   await writeFile(path.join(own, 'files', 'web.yaml'), 'kind: Pod', { flag: 'r+' });
   for (const fresh of [false, true, true]) await copyLessonFiles(source, own, fresh);
   const read = (place: string) => readFile(path.join(own, place, 'web.yaml'), 'utf8');
-  expect([await read('files'), await read('backup')]).toEqual(['', 'kind: Pod']);
+  expect([await read('files'), await read('drydock-backup/files')]).toEqual(['', 'kind: Pod']);
+});
+
+it('backs up a name that is a file at one reset and a folder at the next', async () => {
+  const own = path.join(folder, 'changing');
+  for (const name of ['a', 'a/b/c', 'a']) {
+    await mkdir(path.dirname(path.join(own, name)), { recursive: true });
+    await writeFile(path.join(own, name), name);
+    await copyLessonFiles(path.join(folder, 'no-files'), own, true);
+    expect(await readFile(path.join(own, 'drydock-backup', name), 'utf8')).toBe(name);
+  }
 });
