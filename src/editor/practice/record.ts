@@ -46,7 +46,9 @@ const intervalsMs = [10 * minuteMs, dayMs, 3 * dayMs, 7 * dayMs, 21 * dayMs];
 /** Codes can name 255 faults and 255 tasks. */
 const skillsMax = 510;
 const attemptsMax = 50;
-const examsMax = 10;
+const latestExamsMax = 10;
+/** With the first results of exam codes. */
+const examsMax = 200;
 const examTasksMax = 50;
 
 type Practised = Pick<Exercise, 'code' | 'kind' | 'skills'>;
@@ -89,8 +91,15 @@ export function withExam(
   if (record.exams.some(({ startedAtMs }) => startedAtMs === result.startedAtMs)) return record;
   return failed.reduce((sum, task) => withSkills(sum, task, atMs, (skill) => helped(skill, atMs, true)), {
     ...record,
-    exams: [...record.exams, result].slice(-examsMax),
+    exams: keptExams([...record.exams, result]),
   } as PracticeRecord);
+}
+
+/** The latest exams, and the first of each code, which is the one that counts for a teacher. */
+function keptExams(exams: readonly ExamResult[]): readonly ExamResult[] {
+  const firstOf = new Map(exams.toReversed().map((exam) => [exam.code, exam]));
+  const isFirst = (exam: ExamResult) => exam.code !== undefined && firstOf.get(exam.code) === exam;
+  return exams.filter((exam, at) => at >= exams.length - latestExamsMax || isFirst(exam)).slice(-examsMax);
 }
 
 const helped = (skill: Skill, atMs: number, isFirstHelp: boolean): Skill => ({
@@ -136,7 +145,7 @@ export function mergeRecords(here: PracticeRecord, imported: PracticeRecord): Pr
       ({ atMs }) => atMs,
       attemptsMax,
     ),
-    exams: latest([...imported.exams, ...here.exams], startOf, startOf, examsMax),
+    exams: keptExams(latest([...imported.exams, ...here.exams], startOf, startOf, Infinity)),
   };
 }
 
@@ -157,14 +166,16 @@ export function parseRecord(value: unknown): PracticeRecord {
       isSolved: isSolved === true,
       atMs: countOf(atMs),
     })),
-    exams: listOf(exams, examsMax).map(({ code: examCode, startedAtMs, tasks }) => ({
-      ...examCodeOf(examCode),
-      startedAtMs: countOf(startedAtMs),
-      tasks: listOf(tasks, examTasksMax).map(({ code, domain, isSolved }) => ({
-        code: stringOf(code),
-        domain: stringOf(domain),
-        isSolved: isSolved === true,
+    exams: keptExams(
+      listOf(exams, examsMax).map(({ code: examCode, startedAtMs, tasks }) => ({
+        ...examCodeOf(examCode),
+        startedAtMs: countOf(startedAtMs),
+        tasks: listOf(tasks, examTasksMax).map(({ code, domain, isSolved }) => ({
+          code: stringOf(code),
+          domain: stringOf(domain),
+          isSolved: isSolved === true,
+        })),
       })),
-    })),
+    ),
   };
 }

@@ -85,6 +85,9 @@ export function createMockExam(tools: PracticeTools, cleaner: ExerciseCleaner): 
     if (tasks.some(({ lessonId }) => stored.includes(lessonId))) {
       if (stored.includes(lessonPanel.lessonId ?? '')) await lessonPanel.close();
       await cleaner.sweep();
+      const left = await library.exercises.stored();
+      if (tasks.some(({ lessonId }) => left.includes(lessonId)))
+        throw new Error(t('Earlier work on a task of this exam is not cleaned up yet. Try again in a moment.'));
     }
     const startedAtMs = Date.now();
     store.update({ exam: { code: codeOf(wanted), startedAtMs, endsAtMs: startedAtMs + minutes * 60_000, tasks } });

@@ -49,6 +49,7 @@ function startPractice() {
     lessonPanel: { open: async (id: string) => progress.set(id, progress.get(id) ?? noProgress) },
     cluster: { async start() {} },
     chosen: { chooseLab() {} },
+    log: { warn() {} },
     showPractice() {},
   } as unknown as PracticeTools);
   onTestFinished(() => practice.dispose());
@@ -94,4 +95,17 @@ it('refuses an exam with a task of a later release, and one while another runs',
   await expect(practice.openCode(formatExamCode({ tasks: [1, 255], minutes: 9, seed: 0 }))).rejects.toThrow('newer');
   await practice.exam.start('short');
   await expect(practice.openCode(examCode)).rejects.toThrow('Another exam is running');
+});
+
+it('does not start while earlier work on one of its tasks can’t be deleted', async () => {
+  const { practice, store, progress, solve } = startPractice();
+  await practice.openCode(taskCode);
+  solve();
+  vi.spyOn(progress, 'delete').mockImplementationOnce(() => {
+    throw new Error('busy');
+  });
+  await expect(practice.openCode(examCode)).rejects.toThrow('not cleaned up');
+  expect(store.get().exam).toBeUndefined();
+  await practice.openCode(examCode);
+  expect(store.get().exam?.code).toBe(examCode);
 });
