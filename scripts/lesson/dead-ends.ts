@@ -2,12 +2,13 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { unescape as unescapeMark } from 'node:querystring';
-import { placeholder } from '../../src/editor/lessons/fill-in.ts';
-import { allChecksOf, findMark, type Lesson, type LessonStep } from '../../src/editor/lessons/index.ts';
-import { isInferable } from '../../src/editor/lessons/infer-values.ts';
+import { fillIn, placeholder } from '../../src/editor/lessons/fill-in.ts';
+import { allChecksOf, findMark, type Lesson, type LessonStep, noProgress } from '../../src/editor/lessons/index.ts';
+import { isInferable, withTypedValues } from '../../src/editor/lessons/infer-values.ts';
 import { fileButtonsOf, hiddenPathsOf, terminalPathOf } from '../../src/editor/lessons/shown-text.ts';
 import { decodeTextFile } from '../../src/formats/index.ts';
 import { lessonsFolder } from './course.ts';
+import type { StepScript } from './learner-script.ts';
 
 type Rule = (step: LessonStep, lesson: Lesson, read: (file: string) => string) => readonly string[];
 
@@ -25,6 +26,20 @@ export function findDeadEnds(lesson: Lesson, read: (file: string) => string): re
   return lesson.steps.flatMap((step) =>
     rules.flatMap((rule) => rule(step, lesson, read)).map((line) => `step ${step.id}: ${line}`),
   );
+}
+
+/** One line for each command of a wrong turn from which the lesson would take another value than the script's. */
+export function findOtherValues(lesson: Lesson, scripts: readonly StepScript[]): readonly string[] {
+  const values = Object.fromEntries(scripts.flatMap((script) => [...script.values]));
+  return lesson.steps.flatMap(({ id }, index) => {
+    const progress = { ...noProgress, shownStep: id, values };
+    return (scripts[index]?.wrong ?? [])
+      .flatMap(({ actions }) => actions.flatMap((action) => ('run' in action ? fillIn(action.run, values) : [])))
+      .filter((line) => withTypedValues(lesson, progress, new Map(), line) !== progress)
+      .map(
+        (line) => `step ${id}: a learner may pass with the wrong turn "${line}": its value replaces the entered one`,
+      );
+  });
 }
 
 const hiddenPaths: Rule = (step, lesson) => {

@@ -9,7 +9,7 @@ import { createLessonReach } from '../../src/editor/extension/lessons/lesson-rea
 import { createLessonScene } from '../../src/editor/extension/lessons/lesson-scene.ts';
 import {
   adviceOf,
-  isLessonDone,
+  hasNoOpenStep,
   type LessonScene,
   type LessonSession,
   noProgress,
@@ -93,7 +93,7 @@ interface Terminal {
 }
 
 function createAttempt(session: LessonSession, scene: LessonScene, terminal: Terminal): Attempt {
-  const isSolved = () => isLessonDone(session.state.lesson, session.state.progress);
+  const isSolved = () => hasNoOpenStep(session.state.lesson, session.state.progress);
   const advice = () => adviceOf(session.state.step, session.state.results);
   const gaps = () => {
     const { step, results } = session.state;

@@ -30,7 +30,7 @@ import { realClock } from '../../src/platform/real/index.ts';
 import { buildParts, type Program, sharedCacheFolder, startCluster } from '../../test/tools/kubectl/cluster.ts';
 import { assertNoDiagnostics, trySummary } from './check-summary.ts';
 import { lessonsFolder, readLessonAt, readSummaryAt } from './course.ts';
-import { reportDeadEnds } from './dead-ends.ts';
+import { findOtherValues, reportDeadEnds } from './dead-ends.ts';
 import { LabTerminals } from './lab-terminals.ts';
 import { parseLearnerScript } from './learner-script.ts';
 import { act, type Desk, inquiryMs, takeStep, until, waitForStep } from './learner.ts';
@@ -152,6 +152,8 @@ async function playLesson(source: string, folder: string, lab: Lab, options: Pla
   const [summary] = await Promise.all([readSummaryAt(source, 'en'), readSummaryAt(source, 'ko')]);
   if (summary !== undefined) assertNoDiagnostics(summary);
   const scripts = parseLearnerScript(readLearnerScript(source), lesson);
+  if (path.dirname(source) !== lessonsFolder)
+    for (const line of findOtherValues(lesson, scripts)) options.log(`  ⚠ ${lesson.id}: ${line}`);
   await copyLessonFiles(source, folder, true, lesson.repository);
   const copy = { source, folder, lesson, korean };
   const doneSteps = options.onlyAdded ? lesson.steps.filter(({ added }) => added === 0).map(({ id }) => id) : [];
@@ -242,6 +244,7 @@ async function openDesk(
         client,
         scene,
         reach: createLessonReach(cluster),
+        keepsValues: !isOfCourse, // a teacher's wrong turn may differ only in its value
         schedule: (delayMs, run) => realClock.schedule(Math.min(delayMs, inquiryMs), run),
       }),
     );

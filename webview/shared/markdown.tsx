@@ -40,6 +40,18 @@ const unbrokenLengthMax = 24;
 const renderCodeWord = (word: string): ComponentChild =>
   word.includes('-') && word.length <= unbrokenLengthMax ? <span class="unbroken">{word}</span> : word;
 
+/** A space at either end has to be typed, too. Its mark is drawn by CSS, so that it is not copied. */
+function renderCode(text: string): JSX.Element {
+  const words = text.split(/( )/).filter((word) => word !== '');
+  const render = (word: string, at: number) =>
+    word === ' ' && (at === 0 || at === words.length - 1) ? (
+      <span class="end-space">{word}</span>
+    ) : (
+      renderCodeWord(word)
+    );
+  return <code>{words.map(render)}</code>;
+}
+
 const wordsOf = (token: Token) => ((token as Tokens.Text).tokens ?? [token]).map(renderInline);
 
 function renderBlock(token: Token): ComponentChild {
@@ -76,7 +88,7 @@ function renderInline(token: Token): ComponentChild {
     case 'em':
       return <em>{wordsOf(token)}</em>;
     case 'codespan':
-      return <code>{(token as Tokens.Codespan).text.split(/( )/).map(renderCodeWord)}</code>;
+      return renderCode((token as Tokens.Codespan).text);
     case 'br':
       return <br />;
     case 'link':

@@ -28,5 +28,7 @@ input[type=text], textarea { display: block; width: 100%; font: inherit; color: 
 .link { display: inline; color: var(--vscode-textLink-foreground); overflow-wrap: anywhere; }
 .link:hover { text-decoration: underline; }
 .unbroken { white-space: nowrap; }
+.end-space { white-space: pre; }
+.end-space::before { content: '␣'; margin-right: -1ch; }
 .sr-only { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap; }
 `;

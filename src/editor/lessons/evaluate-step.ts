@@ -63,15 +63,19 @@ export function evaluateStep(
   view: ClusterView,
   baseline: Baseline,
 ): ReadonlyMap<string, CheckResult> {
+  // In other steps and in exercises, finding the field is the learner's job.
+  const tellsAnswer = step.type === 'do';
   const results = new Map<string, CheckResult>();
   for (const check of allChecksOf(step))
-    results.set(check.id, isDue(check, results) ? evaluateCheck(check, view, baseline) : { passed: false });
+    results.set(
+      check.id,
+      isDue(check, results) ? evaluateCheck(check, view, baseline, tellsAnswer) : { passed: false },
+    );
   for (const check of step.checks.filter(({ id }) => results.get(id)?.missing !== undefined)) {
     const nearMiss = describeNearMiss(check, step.checks, view, baseline.seen[check.id] ?? []);
     if (nearMiss !== undefined) results.set(check.id, { passed: false, missing: nearMiss });
   }
-  // In other steps and in exercises, finding the field is the learner's job.
-  for (const check of step.type === 'do' ? step.checks : []) {
+  for (const check of tellsAnswer ? step.checks : []) {
     const result = results.get(check.id);
     if (check.kind !== 'cel' || !isDue(check, results) || result?.passed || result?.missing) continue;
     const difference = explainCel(check, view);
@@ -117,12 +121,17 @@ export function isDue({ after }: LessonCheck, results: ReadonlyMap<string, Check
 }
 
 /** Finds out if a check passes now, and if not, what is missing. */
-export function evaluateCheck(check: LessonCheck, view: ClusterView, baseline: Baseline): CheckResult {
+export function evaluateCheck(
+  check: LessonCheck,
+  view: ClusterView,
+  baseline: Baseline,
+  tellsAnswer = false,
+): CheckResult {
   if (baseline.carriedOver?.includes(check.id)) return passed;
   const seen = baseline.seen[check.id] ?? [];
   switch (check.kind) {
     case 'object':
-      return evaluateObject(check, view);
+      return evaluateObject(check, view, tellsAnswer);
     case 'absent': {
       const [object] = objectsOf(view, check.resource, check.namespace);
       return object === undefined ? passed : missing('{0} is still there.', object.metadata.name);
@@ -220,7 +229,7 @@ function explainCel(
   return explainExpression(expression, objects, others && objectsOf(view, others, namespace));
 }
 
-function evaluateObject(check: CheckOf<'object'>, view: ClusterView): CheckResult {
+function evaluateObject(check: CheckOf<'object'>, view: ClusterView, tellsAnswer: boolean): CheckResult {
   const [object] = objectsOf(view, check.resource, check.namespace);
   if (object === undefined) return notThere(check.resource, check.namespace);
   const isStatusOld = Number(valueAt(object, 'status.observedGeneration')) < Number(object.metadata.generation);
@@ -228,7 +237,7 @@ function evaluateObject(check: CheckOf<'object'>, view: ClusterView): CheckResul
     const value = valueAt(object, path);
     if (path.startsWith('status.') && isStatusOld) return { passed: false };
     if (String(value ?? false) === String(wanted)) continue; // Kubernetes leaves out what is false
-    if (object.kind === 'DockerContainer') return otherContainer(object, path, String(wanted));
+    if (object.kind === 'DockerContainer') return otherContainer(object, path, String(wanted), tellsAnswer);
     if (object.kind === 'ControlPlane') return otherControlPlanes(object, path, String(wanted));
     if (object.kind === 'RaftMember') return otherMember(object, path, String(wanted));
     if (isWholeFile(String(wanted))) return missing('{0} does not have the new content yet.', object.metadata.name);
@@ -270,12 +279,12 @@ function evaluateObject(check: CheckOf<'object'>, view: ClusterView): CheckResul
 const isWholeFile = (value: string) => /^\{|\n/.test(value);
 
 /** A container of Docker can't be changed, so the way out is always a new one. */
-function otherContainer(object: KubernetesObject, path: string, wanted: string): CheckResult {
+function otherContainer(object: KubernetesObject, path: string, wanted: string, tellsAnswer: boolean): CheckResult {
   const { name } = object.metadata;
   const awaitsEnd = path === 'status.exitCode' || wanted === 'exited';
   if (awaitsEnd && valueAt(object, 'status.state') === 'running') return missing('“{0}” is still running.', name);
   const value = valueAt(object, path);
-  if (typeof value === 'string' && (path === 'status.command' || path === 'status.image'))
+  if (tellsAnswer && typeof value === 'string' && (path === 'status.command' || path === 'status.image'))
     return missing('“{0}” was started with “{1}”, not “{2}”. Before you retry: docker rm -f {0}', name, value, wanted);
   return path === 'status.state' || path === 'status.exitCode'
     ? missing('“{0}” has stopped or failed. docker logs {0} may say why. Before you retry: docker rm {0}', name)

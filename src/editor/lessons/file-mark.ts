@@ -2,6 +2,8 @@
 export interface TextSpan {
   readonly start: number;
   readonly end: number;
+  /** The cursor is right after the colon of a key without a value, and YAML needs a space there. */
+  readonly lacksSpace?: true;
 }
 
 /** A line is read only so far to each side of a mark. */
@@ -30,11 +32,19 @@ export function findMark(file: string, text: string, mark: string): TextSpan | u
         .at(-1) ?? '';
     const hash = before.indexOf('#');
     const isFlow = file.endsWith('.json') || before.includes('{');
+    if (hash < 0 && rest === ':' && !startsBlock(text.slice(keyEnd + 1, keyEnd + contextLengthMax), before.length))
+      return { start: keyEnd + 1, end: keyEnd + 1, lacksSpace: true };
     if (hash < 0) return valueSpan(rest.slice(colon.length), keyEnd + colon.length, isFlow);
     const start = at - before.length + hash;
     if (/^ *# [ -]*$/.test(before)) commentSign ??= { start, end: start + 2 };
   }
   return commentSign ?? itself;
+}
+
+/** True if the lines below a key in this column begin with its map or list. */
+function startsBlock(below: string, column: number): boolean {
+  const [, indent = '', first] = /^( *)([^\s#])/m.exec(below) ?? [];
+  return indent.length > column || (indent.length === column && first === '-');
 }
 
 /** The scalar with which the rest of a line begins, without its quotes. A list or a map gets only the cursor. */

@@ -34,7 +34,7 @@ export { isInputFor } from './program-input.ts';
 export { readSceneManifests, type SceneManifest } from './scene-manifests.ts';
 export { listedIn, usualWayOf, waysOf, withOwnWays } from './ways.ts';
 export { type LessonSummary, readSummary } from './summary.ts';
-export { isFinished, newStepsOf } from './new-steps.ts';
+export { isFinished, isLookingBack, newStepsOf } from './new-steps.ts';
 export { withRecall } from './recap.ts';
 export {
   type LessonScene,
@@ -47,7 +47,7 @@ export {
 export {
   adviceOf,
   isHeldByKeep,
-  isLessonDone,
+  hasNoOpenStep,
   personalLesson,
   choiceOf,
   gapOf,

@@ -29,6 +29,9 @@ export function withTypedValues(
 ): LessonProgress {
   return updateAsks(lesson, progress, (now, step, ask) => {
     const template = fillIn(commandWith(step, ask) ?? '', { ...personalWords(lesson, now), [ask.id]: slot });
+    const entered = now.values[ask.id] ?? '';
+    // Of a value that is not a plain word, only a part could be read.
+    if (entered !== '' && ask.fits(entered) && line.includes(entered) && !isUsable(ask, entered)) return now;
     const value = matchCommand(template, line);
     const isProven = checksWith(step, ask).some(({ id }) => results.get(id)?.passed);
     return isUsable(ask, value) && !isProven ? withValue(now, ask, value) : now;
@@ -68,7 +71,7 @@ export function withEnteredValue(progress: LessonProgress, ask: LessonAsk, value
   return withSeen(withValue(progress, ask, value), seen);
 }
 
-/** The results in which each check that lacks a value points at its input box. */
+/** Fails each check whose value is still unknown, with a message that names the input box to fill in. */
 export function withEmptyBoxes(
   lesson: Lesson,
   progress: LessonProgress,

@@ -10,7 +10,7 @@ import { createInquiry, type LessonReach, listRequests, needsInquiry } from './p
 import { withChoice, withCompared, withNextHint, withText } from './learner-input.ts';
 import type { Baseline, CheckResult, LessonCheck, LessonKind } from './lesson-check.ts';
 import { allChecksOf, isBrokenCluster, type Lesson, type LessonStep } from './lesson.ts';
-import { isFinished, newStepsOf, withNewStepsReopened } from './new-steps.ts';
+import { isFinished, isHalfBuilt, newStepsOf, withNewStepsReopened } from './new-steps.ts';
 import { followCommands, requestKey, withCommands } from './own-commands.ts';
 import { Poller } from './poller.ts';
 import { type LessonProgress, noProgress } from './progress.ts';
@@ -37,6 +37,8 @@ export interface LessonSessionOptions {
   readonly client: Client;
   readonly scene: LessonScene;
   readonly reach: LessonReach;
+  /** Takes the value of an `ask` only from its box, not from commands and objects. */
+  readonly keepsValues?: boolean;
   /** Calls run after a delay, like Clock.schedule. */
   readonly schedule: (delayMs: number, run: () => void) => Disposable;
 }
@@ -56,6 +58,8 @@ export interface LessonState {
    * restarted: the lab has restarted, and the step waits for its `afterRestart` commands.
    */
   readonly scene: 'setting' | 'set' | 'lost' | 'restarted' | Error;
+  /** The first added step that has lost its tick, because its objects are gone. */
+  readonly reopenedStep?: string | undefined;
 }
 
 /** A running lesson. It watches the cluster. A step that is done stays done, and stays in sight until `next`. */
@@ -76,7 +80,7 @@ export interface LessonSession extends Disposable {
   resume(): void;
   /** Goes to the next step. Does nothing if this one is not done. */
   next(): void;
-  /** Opens a step. All steps before it have to be done. */
+  /** Opens a step if it is done, or all steps before it are. */
   open(stepId: string): void;
   /** Deletes the lesson's objects in the cluster. The progress stays. Rejects with StatusError. */
   cleanUp(): Promise<void>;
@@ -107,6 +111,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
   let lesson = personalLesson(options.lesson, progress);
   let results: ReadonlyMap<string, CheckResult> = new Map();
   let scene: LessonState['scene'] = 'set';
+  let reopenedStep: string | undefined;
   /** Counts the calls of setScene. Only the latest one decides. */
   let sceneTurn = 0;
   let scheduled: Disposable | undefined;
@@ -120,9 +125,10 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     answer: (checkId) => poller.inquiry.answer(checkId),
     written: (checkId) => progress.texts[keyOf(shownStepOf(lesson, progress), checkId)],
   };
-  const state = () => withResumption({ lesson, progress, results, scene }, resumption);
+  const state = () => withResumption({ lesson, progress, results, scene, reopenedStep }, resumption);
   const change = (next: LessonProgress): void => (next === progress ? undefined : keep(next));
-  const infer = (next: LessonProgress) => (scene === 'set' ? withClusterValues(options.lesson, next, view) : next);
+  const infer = (next: LessonProgress) =>
+    scene === 'set' && !options.keepsValues ? withClusterValues(options.lesson, next, view) : next;
   const exitCodes = store.add(trackExitCodes(options, state, (next) => store.isDisposed || change(next), evaluateSoon));
 
   function evaluateSoon(): void {
@@ -185,7 +191,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
       const labStartTime = await resumption.begin(lesson, progress);
       if (turn !== sceneTurn) return;
       newCommands = isBrokenCluster(lesson) ? followCommands(options.client) : undefined;
-      ({ scene, progress } = enterScene(lesson, progress, sceneId, labStartTime));
+      ({ scene, progress, reopenedStep } = enterScene(lesson, progress, sceneId, labStartTime));
     } catch (error) {
       if (turn !== sceneTurn) return;
       scene = error instanceof Error ? error : new Error(String(error));
@@ -202,7 +208,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     ...inputMethods(state, (next) => change(infer(next))),
     commandStarted(command) {
       exitCodes.start(command);
-      change(withTypedValues(options.lesson, progress, results, command));
+      if (!options.keepsValues) change(withTypedValues(options.lesson, progress, results, command));
     },
     commandEnded: exitCodes.end,
     resume() {
@@ -316,23 +322,19 @@ function enterScene(
   progress: LessonProgress,
   sceneId: string,
   labStartTime: string | undefined,
-): Pick<LessonState, 'scene' | 'progress'> {
+): Pick<LessonState, 'scene' | 'progress' | 'reopenedStep'> {
   const isOther = (progress.sceneId ?? sceneId) !== sceneId;
-  if ((isOther || progress.isCleanedUp) && isFinished(lesson, progress)) {
+  if (isOther && isHalfBuilt(lesson, progress, 0)) return { scene: 'lost', progress };
+  if (isOther || (progress.isCleanedUp && isFinished(lesson, progress))) {
     const reopened = withNewStepsReopened(lesson, progress);
-    return { scene: 'set', progress: { ...reopened, isCleanedUp: false, sceneId, labStartTime, baseline: undefined } };
+    return {
+      scene: 'set',
+      progress: { ...reopened, isCleanedUp: false, sceneId, labStartTime, baseline: undefined },
+      reopenedStep: reopened === progress ? undefined : reopened.shownStep,
+    };
   }
-  if (isOther && isHalfBuilt(lesson, progress)) return { scene: 'lost', progress };
   if (progress.sceneId === sceneId && progress.labStartTime !== undefined) return { scene: 'set', progress };
-  return {
-    scene: 'set',
-    progress: { ...progress, sceneId, labStartTime, baseline: isOther ? undefined : progress.baseline },
-  };
-}
-
-/** True if some steps that use the cluster are done, and others are not. */
-function isHalfBuilt({ steps }: Lesson, { doneSteps }: LessonProgress): boolean {
-  return new Set(steps.filter(({ checks }) => checks.length > 0).map(({ id }) => doneSteps.includes(id))).size === 2;
+  return { scene: 'set', progress: { ...progress, sceneId, labStartTime } };
 }
 
 /** Keeps the live objects that the texts name from this step on. */

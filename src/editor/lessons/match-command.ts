@@ -32,31 +32,77 @@ export function matchText(template: string, text: string): string | undefined {
 
 /**
  * What a typed line has in place of a command's slot. The order of flags, further flags, quotes, `=` and the short names
- * of kinds make no difference. Undefined if the line is another command.
+ * of kinds make no difference. Undefined if the line is another command, or has more than one word in that place.
  */
 export function matchCommand(template: string, line: string): string | undefined {
-  if (line.length > lineLengthMax || /--(?:help|dry-run)\b/.test(line) !== /--(?:help|dry-run)\b/.test(template))
-    return undefined;
-  const wanted = splitWords(template);
-  const typed = splitWords(line);
+  if (line.length > lineLengthMax || onlyShows(line) !== onlyShows(template)) return undefined;
+  if (extraWords(splitWords(template), splitWords(line)) === undefined) return undefined;
+  const wanted = splitWords(splitCommands(template).find((command) => command.includes(slot)) ?? '');
+  return splitCommands(line)
+    .map((command) => matchWords(wanted, splitWords(command)))
+    .findLast((value) => value !== undefined);
+}
+
+/** A shell word, or a part of one between `=` and `/`. */
+interface Word {
+  readonly text: string;
+  /** The next one is a part of the same shell word. */
+  readonly isJoined: boolean;
+  /** It is the first of several in quotes. */
+  readonly opensPhrase: boolean;
+}
+
+function matchWords(wanted: readonly Word[], typed: readonly Word[]): string | undefined {
+  const extra = extraWords(wanted, typed);
+  const slotAt = wanted.findIndex(({ text }) => text.includes(slot));
+  const place = wanted[slotAt];
+  if (extra === undefined || place === undefined) return undefined;
+  const anchor = wanted[slotAt - 1]?.text ?? '';
+  const followsAnchor = (at: number) =>
+    isFlag(anchor) ? isSameFlag(textAt(typed, at - 1), anchor) : normalize(textAt(typed, at - 1)) === normalize(anchor);
+  const matches = typed.flatMap(({ text, isJoined, opensPhrase }, at) => {
+    const value = isFlag(text) ? undefined : matchText(place.text, text);
+    const next = textAt(typed, at + 1);
+    const goesOn = isJoined
+      ? !place.isJoined || normalize(next) !== normalize(textAt(wanted, slotAt + 1))
+      : !isFlag(anchor) && extra.has(at + 1) && !isFlag(next);
+    const isFragment =
+      (goesOn && !textAt(wanted, slotAt + 1).includes('…')) ||
+      (opensPhrase && !place.opensPhrase) ||
+      (typed[at - 1]?.isJoined === true && !followsAnchor(at));
+    return value === undefined ? [] : { value: isFragment ? undefined : value, at };
+  });
+  if (isFlag(anchor)) return matches.findLast(({ at }) => followsAnchor(at))?.value;
+  const isOtherFlag = (word: string) => isFlag(word) && !wanted.some(({ text }) => text === word);
+  const free = matches.filter(({ at }) => extra.has(at) && !isOtherFlag(textAt(typed, at - 1)));
+  return (free.length === 1 ? free[0] : free.find(({ at }) => followsAnchor(at)))?.value;
+}
+
+/** The indexes of the typed words that are not fixed words of the template. Undefined if one of those is missing. */
+function extraWords(wanted: readonly Word[], typed: readonly Word[]): ReadonlySet<number> | undefined {
   const extra = new Set(typed.keys());
-  for (const word of wanted.filter((one) => !isFlag(one) && !one.includes(slot) && !one.includes('…'))) {
-    const at = [...extra].find((index) => normalize(typed[index] ?? '') === normalize(word));
+  for (const [place, { text }] of wanted.entries()) {
+    if (isFlag(text) || text.includes(slot) || text.includes('…')) continue;
+    const same = [...extra].filter((index) => normalize(textAt(typed, index)) === normalize(text));
+    const at = same.find((index) => textAt(typed, index - 1) === textAt(wanted, place - 1)) ?? same[0];
     if (at === undefined) return undefined;
     extra.delete(at);
   }
-  const slotAt = wanted.findIndex((word) => word.includes(slot));
-  const anchor = wanted[slotAt - 1] ?? '';
-  const matches = typed.flatMap((word, index) => {
-    const value = isFlag(word) ? undefined : matchText(wanted[slotAt] ?? '', word);
-    return value === undefined ? [] : { value, previous: typed[index - 1] ?? '', isExtra: extra.has(index) };
-  });
-  if (isFlag(anchor)) return matches.findLast(({ previous }) => isSameFlag(previous, anchor))?.value;
-  const free = matches.filter(({ previous, isExtra }) => isExtra && (!isFlag(previous) || wanted.includes(previous)));
-  return (free.length === 1 ? free[0] : free.find(({ previous }) => normalize(previous) === normalize(anchor)))?.value;
+  return extra;
 }
 
-const splitWords = (line: string): readonly string[] => line.match(/[^\s="'/>;&|]+/g) ?? [];
+const onlyShows = (line: string): boolean => /--(?:help|dry-run)\b| -h(?!\S)/.test(line);
+
+const splitCommands = (line: string): readonly string[] => line.split(/[|;&\n]/);
+
+const splitWords = (line: string): readonly Word[] =>
+  [...line.matchAll(/(["']?)([^\s="'/>;&|]+)(["']?)([=/]?)/g)].map(([, opening, text = '', closing, joint]) => ({
+    text,
+    isJoined: joint !== '',
+    opensPhrase: opening !== '' && closing === '' && joint === '',
+  }));
+
+const textAt = (words: readonly Word[], index: number): string => words[index]?.text ?? '';
 
 const isFlag = (word: string): boolean => word.startsWith('-');
 

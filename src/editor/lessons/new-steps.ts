@@ -1,12 +1,11 @@
 /** A lesson can gain steps after a learner has finished it. It stays finished, and offers them as new. */
 import type { Lesson, LessonStep } from './lesson.ts';
 import type { LessonProgress } from './progress.ts';
+import { hasNoOpenStep, shownStepOf } from './step-goals.ts';
 
 /** True if the learner has done all steps that the lesson had at that time. */
 export function isFinished({ steps }: Lesson, { doneSteps }: LessonProgress): boolean {
-  const lastOriginal = steps.findLastIndex(({ added }) => added === 0);
-  // After the last original step, an open step may just be the next one of a first run.
-  return steps.every(({ id, added }, index) => doneSteps.includes(id) || (added > 0 && index < lastOriginal));
+  return steps.every(({ id, added }) => added > 0 || doneSteps.includes(id)); // the last step is never an added one
 }
 
 /** The open steps of a finished lesson. */
@@ -14,9 +13,23 @@ export function newStepsOf(lesson: Lesson, progress: LessonProgress): readonly L
   return isFinished(lesson, progress) ? lesson.steps.filter(({ id }) => !progress.doneSteps.includes(id)) : [];
 }
 
-/** Opens the steps again that were added together with a new one. Call it when their objects are gone. */
+/** True if a lesson is finished, and the learner is not taking its new steps. */
+export function isLookingBack(lesson: Lesson, progress: LessonProgress): boolean {
+  if (hasNoOpenStep(lesson, progress)) return true;
+  return isFinished(lesson, progress) && (progress.isCleanedUp || shownStepOf(lesson, progress).added === 0);
+}
+
+/** True if, of a revision's steps that use the cluster, some are done and others are not. The original one is 0. */
+export function isHalfBuilt({ steps }: Lesson, { doneSteps }: LessonProgress, revision: number): boolean {
+  const building = steps.filter(({ added, checks }) => added === revision && checks.length > 0);
+  return new Set(building.map(({ id }) => doneSteps.includes(id))).size === 2;
+}
+
+/** Opens added steps again if their revision is half built. Call it when their objects are gone. */
 export function withNewStepsReopened(lesson: Lesson, progress: LessonProgress): LessonProgress {
-  const revisions = new Set(newStepsOf(lesson, progress).map(({ added }) => added));
-  const reopened = lesson.steps.filter(({ added }) => revisions.has(added)).map(({ id }) => id);
+  const revisions = [...new Set(lesson.steps.map(({ added }) => added))];
+  const halfBuilt = revisions.filter((revision) => revision > 0 && isHalfBuilt(lesson, progress, revision));
+  const reopened = lesson.steps.filter(({ added }) => halfBuilt.includes(added)).map(({ id }) => id);
+  if (reopened.length === 0) return progress;
   return { ...progress, doneSteps: progress.doneSteps.filter((id) => !reopened.includes(id)), shownStep: reopened[0] };
 }

@@ -57,6 +57,9 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
   for (const place of structure.at('steps').items())
     steps.push(parseStep(place, steps, { words, namespace, files, told, isFirstForm }));
   if (steps.length === 0) structure.fail('the lesson has no steps');
+  // Progress could not tell one who had finished from one who has only this step left.
+  if (steps.at(-1)?.added !== 0)
+    structure.at('steps').items().at(-1)?.at('added').fail('put added steps before the last step');
   for (const section of words.sections.values())
     if (!steps.some((step) => step.id === section.id))
       throw wrong(section.line, `lesson.yaml has no step "${section.id}"`);

@@ -1,7 +1,8 @@
 import type { Lesson, LessonStep } from './lesson.ts';
 
-/** A code span or block with its backticks and content, or a link to a file with its label and path. */
-const codeOrFileLink = /(?<!`)(`+)([^`]+)\1|\[([^\][\n]+)\](?=\((files\/[^#()\s]+))/g;
+/** A fenced block, a code span, or a link to a file with its label and path. */
+const codeOrFileLink =
+  /^ *(```|~~~)[^`\n]*\n.*?(?:^ *\1|(?!.))|(?<!`)(`+)(?:[^`\n]|\n(?![\r\n#-]))+\2|\[([^\][\n]+)\](?=\((files\/[^#()\s]+))/gms;
 
 /** The path that leads from the folder of a lesson's terminal to a file such as `files/web.yaml`. */
 export function terminalPathOf({ repository }: Pick<Lesson, 'repository'>, file: string): string {
@@ -29,16 +30,12 @@ export function fileButtonsOf(
 
 /**
  * Rewrites a lesson's Markdown so that a learner can take it literally. A link that names its file shows the path that
- * works in the terminal, and a space at one end of a code span becomes visible. Line numbers stay the same.
+ * works in the terminal. Line numbers stay the same.
  */
 export function toShownText(markdown: string, lesson: Pick<Lesson, 'repository'>): string {
-  return markdown.replace(codeOrFileLink, (whole, ticks?: string, code = '', label = '', file = '') => {
-    if (ticks !== undefined) return ticks === '`' ? `\`${withVisibleSpace(code)}\`` : whole;
+  return markdown.replace(codeOrFileLink, (whole, _fence, _ticks, label?: string, file = '') => {
+    if (label === undefined) return whole;
     const name = label.replaceAll('`', '');
     return `/${file}`.endsWith(`/${name}`) ? whole.replace(name, () => terminalPathOf(lesson, file)) : whole;
   });
 }
-
-/** A space at both ends is Markdown's padding. */
-const withVisibleSpace = (code: string): string =>
-  code.startsWith(' ') === code.endsWith(' ') || code.includes('\n') ? code : code.replace(/^ | $/, '␣');

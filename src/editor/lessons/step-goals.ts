@@ -70,7 +70,7 @@ export function isHeldByKeep({ checks, keeps }: LessonStep, results: ReadonlyMap
 const isBroken = (result: CheckResult | undefined) => result?.passed === false && result.isPending !== true;
 
 /** True if all steps of a lesson are done. */
-export function isLessonDone({ steps }: Lesson, { doneSteps }: LessonProgress): boolean {
+export function hasNoOpenStep({ steps }: Lesson, { doneSteps }: LessonProgress): boolean {
   return steps.every(({ id }) => doneSteps.includes(id));
 }
 

@@ -1,7 +1,8 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { lessonsFolder, readLessons } from '../../../scripts/lesson/course.ts';
-import { findDeadEnds, reportDeadEnds } from '../../../scripts/lesson/dead-ends.ts';
+import { findDeadEnds, findOtherValues, reportDeadEnds } from '../../../scripts/lesson/dead-ends.ts';
+import { parseLearnerScript } from '../../../scripts/lesson/learner-script.ts';
 import { fillPlaceholders } from '../../../src/base/index.ts';
 import { evaluateStep } from '../../../src/editor/lessons/evaluate-step.ts';
 import { fillIn } from '../../../src/editor/lessons/fill-in.ts';
@@ -101,6 +102,15 @@ describe('the value of an input box', () => {
     ['kubectl get pods --as=?', 'kubectl get po -o wide', undefined],
     ['docker build -t ?/visits files/app', 'docker build ./files/app --tag ann/visits:latest', 'ann'],
     ['kubectl exec a -- sh -c "echo ? > /note"', "kubectl exec -it a -- bash -c 'echo hi>/note'", 'hi'],
+    ['kubectl taint node a ?:NoExecute', 'kubectl taint node a repair=yes:NoExecute', undefined],
+    ['kubectl create cm a --from-literal=key=?', 'kubectl create cm a --from-literal=key=abcd/def', undefined],
+    ['kubectl describe pod ?', 'kubectl describe pod | less', undefined],
+    ['kubectl describe pod ?', 'clear; kubectl describe pod/web | less', 'web'],
+    ['kubectl logs ?', 'kubectl logs deploy/web', undefined],
+    ['kubectl delete pod ?', 'kubectl delete pod -l app=web', undefined],
+    ['kubectl create ns ?', 'kubectl create ns foo -h', undefined],
+    ['echo ?', 'echo hello world', undefined],
+    ['git commit -m "?"', 'git commit -m "hello world"', undefined],
   ])('in %s is read from %s', (template, line, value) => {
     expect(matchCommand(template.replace('?', slot), line)).toBe(value);
   });
@@ -138,6 +148,23 @@ describe('the value of an input box', () => {
     expect([valuesIf(false), valuesIf(true)]).toEqual([{ n: 'blue' }, { n: 'red' }]);
   });
 
+  it.each(['hello world', 'ls -l', 'a;b'])('stays %s if the command has that', (n) => {
+    expect(withTypedValues(lesson, { ...begun, values: { n } }, new Map(), `set ${n}`).values).toEqual({ n });
+  });
+
+  it('gets a warning if a wrong turn only has another one', () => {
+    const warningsOf = (line: string) =>
+      findOtherValues(
+        lesson,
+        parseLearnerScript(`s: { values: { n: red }, wrong: [{ do: ["${line}"], meets: c }] }`, lesson),
+      );
+    expect(['set blue', 'set {{n}}', 'get blue'].map(warningsOf)).toEqual([
+      [expect.stringContaining('"set blue"')],
+      [],
+      [],
+    ]);
+  });
+
   it('is asked for by the check and the button that need it', () => {
     expect(withEmptyBoxes(lesson, begun, new Map()).get('c')?.missing?.values).toEqual(['A colour']);
     const lacks = (progress: LessonProgress) => personalLesson(lesson, progress).steps[0]?.commands[0]?.lacksValue;
@@ -152,7 +179,9 @@ it.each([
     '[files/k8s/a.yaml](files/k8s/a.yaml#x) [size](files/a.yaml)',
   ],
   ['[`a.yaml`](files/k8s/a.yaml)', true, '[`k8s/a.yaml`](files/k8s/a.yaml)'],
-  ['`a` or `# `, ` b ` and `[a](files/a)`', false, '`a` or `#␣`, ` b ` and `[a](files/a)`'],
+  ['`a` or `# `, ` b ` and `[a](files/a)`', false, '`a` or `# `, ` b ` and `[a](files/a)`'],
+  ['Ctrl+`\n\n[a](files/a) `a`, then `c`', false, 'Ctrl+`\n\n[files/a](files/a) `a`, then `c`'],
+  ['~~~\n`a ` [a](files/a)\n~~~\n[a](files/a)', false, '~~~\n`a ` [a](files/a)\n~~~\n[files/a](files/a)'],
 ])('shows the text %s as it has to be typed', (text, repository, shown) => {
   expect(toShownText(text, { repository })).toBe(shown);
 });
@@ -197,4 +226,26 @@ it.each([
     return missing && sayMissing(missing, (text, ...values) => fillPlaceholders(text, values));
   };
   expect([say('do'), say('repair')]).toEqual([said, undefined]);
+});
+
+it.each([
+  ['a:\r\nb:', true],
+  ['- a:\n- b:', true],
+  ['a:', true],
+  ['a: \nb:', undefined],
+  ['a:\n\n  b: 1', undefined],
+])('knows if a value typed into %j needs a space first', (text, lacksSpace) => {
+  expect(findMark('a.yaml', text, 'a')?.lacksSpace).toBe(lacksSpace);
+});
+
+it('tells the wanted image of a container, but not in a repair', () => {
+  const view = viewOf({ kind: 'DockerContainer', metadata: { name: 'a' }, status: { image: 'httpd' } });
+  const check = 'object: dockercontainers.lab.drydock.dev/a, equals: { status.image: nginx }';
+  const told = (type: string) =>
+    evaluateStep(lessonWith('', '', check, type).step, view, baseline).get('c')?.missing?.values;
+  expect([told('do'), told('repair')]).toEqual([['a', 'httpd', 'nginx'], ['a']]);
+});
+
+it('refuses an added last step, which would take a finished lesson away', () => {
+  expect(() => lessonWith('added: 1')).toThrow('before the last step');
 });

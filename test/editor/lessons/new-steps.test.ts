@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readCourseFile, readLessonAt, readLessons } from '../../../scripts/lesson/course.ts';
 import { parseLearnerScript } from '../../../scripts/lesson/learner-script.ts';
 import { isFinished, mayOpen, newStepsOf, noProgress } from '../../../src/editor/lessons/index.ts';
-import { withNewStepsReopened } from '../../../src/editor/lessons/new-steps.ts';
+import { isLookingBack, withNewStepsReopened } from '../../../src/editor/lessons/new-steps.ts';
 
 const jobs = await readLessonAt('jobs', 'en');
 const released = ['guess', 'wrong-home', 'job', 'parallel', 'failing', 'cron', 'recap'];
@@ -21,6 +21,11 @@ describe('a lesson that has gained steps', () => {
     expect(isFinished(jobs, progress)).toBe(false);
     expect(newStepsOf(jobs, progress)).toEqual([]);
     expect(mayOpen(jobs, 'recap', progress)).toBe(false);
+  });
+
+  it('is looked back at, except during the new steps', () => {
+    const at = (shownStep: string) => isLookingBack(jobs, { ...withDone(...released, 'complete'), shownStep });
+    expect(['job', 'complete', 'write', 'recap'].map(at)).toEqual([true, false, false, true]);
   });
 
   it('repeats only them when their objects are gone', () => {

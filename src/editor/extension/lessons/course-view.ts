@@ -132,4 +132,4 @@ function recordOf(lesson: Lesson, progress: LessonProgress, text: Translate): Le
 
 /** A text without Markdown's signs. */
 export const plain = (markdown: string): string =>
-  markdown.replaceAll(/\[([^\][]*)\]\([^()]*\)/g, '$1').replaceAll(/[`*]/g, '');
+  markdown.replaceAll(/\[([^\][]*)\]\([^()]*\)/g, '$1').replaceAll(/(?<!`)(`+)([^`]+)\1|[`*]/g, '$2');

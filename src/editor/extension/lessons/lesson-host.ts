@@ -5,7 +5,7 @@ import {
   isBrokenCluster,
   isFinished,
   isInputFor,
-  isLessonDone,
+  isLookingBack,
   type Lesson,
   type LessonCommand,
   type LessonProgress,
@@ -302,7 +302,7 @@ export class LessonHost {
     this.point(view.step);
     this.arrangeTerminals().catch((error: unknown) => this.fail(error));
     const { step, progress } = this.state();
-    const scope = isLessonDone(this.lesson, progress) ? undefined : scopeOf(this.lesson);
+    const scope = isLookingBack(this.lesson, progress) ? undefined : scopeOf(this.lesson);
     if (view.obstacle?.button === undefined) this.hide(riddleOf(this.lesson, view.step, step), keptDownBy(step), scope);
     else this.hide(undefined, []);
   }

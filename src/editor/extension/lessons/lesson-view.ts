@@ -148,7 +148,7 @@ function toStepView(state: LessonState, { allButtons, glossary, terminalNotice }
     id: step.id,
     type: step.type,
     title: step.title,
-    body,
+    body: state.reopenedStep === step.id && !isDone ? `> ${reopenedNotice()}\n\n${body}` : body,
     isDone,
     ...(guess === undefined ? {} : { guess }),
     questions: step.questions.map((one) => toQuestionView(state, one, question)),
@@ -188,6 +188,9 @@ function toStepView(state: LessonState, { allButtons, glossary, terminalNotice }
         ],
   };
 }
+
+const reopenedNotice = (): string =>
+  t('This step is open again: the next one needs its objects, and they were deleted.');
 
 /**
  * If the learner has something to do before the answer, the text's last question moves to its options, so that it is

@@ -68,8 +68,8 @@ export async function openLessonFile(
   if (!filesOf(lesson).includes(file.path)) throw new ProtocolError('the lesson has no such file');
   const folder = await library.folderOf(lesson);
   const document = await vscode.workspace.openTextDocument(vscode.Uri.file(path.join(folder, file.path)));
-  const selection = file.lineWith === undefined ? undefined : rangeOf(file.lineWith, document);
   const editor = await vscode.window.showTextDocument(document, { viewColumn, preview: false });
+  const selection = file.lineWith === undefined ? undefined : await prepareMark(file.lineWith, editor);
   if (selection === undefined) return;
   editor.selection = new vscode.Selection(selection.start, selection.end);
   // Scrolling without need would hide the Apply link above the first line.
@@ -125,7 +125,11 @@ async function urisOf(library: LessonLibrary, lesson: Lesson): Promise<readonly 
 
 const filesOf = ({ steps }: Lesson) => steps.flatMap(({ files }) => files);
 
-function rangeOf(text: string, document: vscode.TextDocument): vscode.Range | undefined {
+/** The range to select. Adds the space that a value needs after its key. */
+async function prepareMark(text: string, editor: vscode.TextEditor): Promise<vscode.Range | undefined> {
+  const { document } = editor;
+  const found = findMark(document.uri.path, document.getText(), text);
+  if (found?.lacksSpace) await editor.edit((edit) => edit.insert(document.positionAt(found.start), ' '));
   const span = findMark(document.uri.path, document.getText(), text);
   return span && new vscode.Range(document.positionAt(span.start), document.positionAt(span.end));
 }

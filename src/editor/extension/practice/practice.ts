@@ -1,5 +1,5 @@
 import { type Disposable, DisposableStore } from '../../../base/index.ts';
-import { isLessonDone } from '../../lessons/index.ts';
+import { hasNoOpenStep } from '../../lessons/index.ts';
 import {
   chooseNext,
   type ExamPlan,
@@ -126,7 +126,7 @@ function noteAttempt({ library, practiceStore: store }: PracticeTools, lessonId:
   const progress = library.progressOf(lessonId);
   const state = {
     hintCount: Math.max(0, ...Object.values(progress.hints)),
-    isSolved: isLessonDone(exercise.lesson, progress),
+    isSolved: hasNoOpenStep(exercise.lesson, progress),
   };
   const next = withAttempt(record, exercise, state, Date.now());
   if (next !== record) store.update({ record: next });

@@ -1,0 +1,47 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { readLessonAt } from '../../../../scripts/lesson/course.ts';
+import { toLessonView } from '../../../../src/editor/extension/lessons/lesson-view.ts';
+import { type LessonProgress, type LessonSession, noProgress } from '../../../../src/editor/lessons/index.ts';
+import { type LessonSessionOptions, startLessonSession } from '../../../../src/editor/lessons/lesson-session.ts';
+
+vi.mock('vscode', () => import('../real-cluster/fake-vscode.ts'));
+
+const beforeRecap = ['guess', 'wrong-home', 'job', 'parallel', 'failing', 'cron'];
+
+/** Opens a lesson in an empty cluster that is not the one of its progress. */
+async function open(id: string, progress: Partial<LessonProgress>, keepsValues = false): Promise<LessonSession> {
+  const idle = () => ({ dispose() {} });
+  const session = startLessonSession({
+    lesson: await readLessonAt(id, 'en'),
+    progress: { ...noProgress, sceneId: 'old', ...progress },
+    client: { resource: () => ({ get: async () => ({ metadata: {} }) }) },
+    scene: { set: async () => 'new', informerOf: () => ({ addEventHandler: idle, waitForSync() {} }) },
+    schedule: idle,
+    keepsValues,
+  } as unknown as LessonSessionOptions);
+  onTestFinished(() => session.dispose());
+  while (session.state.scene === 'setting') await new Promise((resolve) => session.onChange(resolve));
+  return session;
+}
+
+it.each([
+  [beforeRecap, 'recap', 'set', 'recap'],
+  [[...beforeRecap, 'complete'], 'write', 'set', 'complete'],
+  [[...beforeRecap, 'recap', 'complete'], 'write', 'set', 'complete'],
+  [beforeRecap.slice(0, -1), 'cron', 'lost', 'cron'],
+])('after %j, at %s, a new scene is %s and shows %s', async (doneSteps, shownStep, scene, stepId) => {
+  const { state } = await open('jobs', { doneSteps, shownStep });
+  expect([state.scene, state.step.id]).toEqual([scene, stepId]);
+  expect(state.progress.doneSteps).toEqual(doneSteps.filter((id) => id !== stepId));
+  const options = { allButtons: false, lessons: [], course: undefined, glossary: [], terminalNotice: undefined };
+  expect(toLessonView(state, options).step.body.includes('open again')).toBe(stepId !== shownStep);
+});
+
+it.each([
+  [false, '70'],
+  [true, '50'],
+])('with keepsValues %s, a typed command leaves the value %s', async (keepsValues, digits) => {
+  const session = await open('jobs', { shownStep: 'job', values: { digits: '50' } }, keepsValues);
+  session.commandStarted('kubectl create job pi --image=perl:5.34.0 -- perl -Mbignum=bpi -wle "print bpi(70)"');
+  expect(session.state.progress.values).toEqual({ digits });
+});
