@@ -1,3 +1,5 @@
+import type { TrialName } from './trial-names.ts';
+
 /** Selects objects in the cluster by name or by label. */
 export interface LessonResource {
   readonly group: string;
@@ -51,6 +53,8 @@ export type LessonCheck = {
   | AnswerCheck
   | ExecCheck
   | CelCheck
+  /** The latest run of this trial of the project has passed. */
+  | { readonly kind: 'trial'; readonly trial: TrialName }
 );
 
 /** A check of one kind. */

@@ -3,6 +3,7 @@ import { etcdRequestMark, messageOf } from '../../base/index.ts';
 import { placeholder } from './fill-in.ts';
 import type { LessonCheck, LessonNumber, LessonResource } from './lesson-check.ts';
 import type { Place } from './place.ts';
+import { parseTrialName } from './trial-names.ts';
 
 /** `etcd` is a short way to write a check of etcd's logs. */
 type Kind = LessonCheck['kind'] | 'etcd';
@@ -167,6 +168,7 @@ const kinds: { readonly [K in Kind]: { readonly fields: readonly string[]; read(
       contains: check.at('contains').text(),
     }),
   },
+  trial: { fields: [], read: (check) => ({ kind: 'trial', trial: parseTrialName(check.at('trial')) }) },
   cel: {
     fields: ['of', 'with'],
     read: (check) => ({

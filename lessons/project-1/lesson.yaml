@@ -1,0 +1,23 @@
+id: project-1
+milestone: 1
+minutes: 10
+namespace: guestbook
+steps:
+  - id: pods
+    type: do
+    files: [files/web.yaml]
+    solution: [solutions/web.yaml]
+    commands:
+      - { run: kubectl apply -f web.yaml, shown: "" }
+    checks:
+      - { id: image, object: deployments.apps/web, equals: { spec.template.spec.containers.0.image: "guestbook-web:1", spec.template.metadata.labels.app: web } }
+      - { id: ready, pods: app=web, ready: 2 }
+  - id: service
+    type: do
+    files: [files/web-service.yaml]
+    solution: [solutions/web-service.yaml]
+    commands:
+      - { run: kubectl apply -f web-service.yaml, shown: "" }
+    checks:
+      - { id: endpoints, endpoints: web, ready: 2 }
+      - { id: trial, trial: page }

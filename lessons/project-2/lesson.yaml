@@ -1,0 +1,50 @@
+id: project-2
+milestone: 2
+minutes: 15
+namespace: guestbook
+steps:
+  - id: settings
+    type: do
+    files: [files/config.yaml]
+    solution: [solutions/config.yaml]
+    commands:
+      - { run: kubectl apply -f config.yaml, shown: "" }
+    checks:
+      - { id: map, object: configmaps/api, has: [data.TITLE, data.DB_HOST] }
+      - { id: secret, object: secrets/db, has: [data.DB_PASSWORD] }
+  - id: database
+    type: do
+    files: [files/db.yaml]
+    solution: [solutions/db.yaml]
+    commands:
+      - { run: kubectl apply -f db.yaml, shown: "" }
+    checks:
+      - { id: endpoints, endpoints: db, ready: 1 }
+      - id: secret
+        of: pods -l app=db
+        cel: >-
+          objects.exists(p, p.spec.containers.exists(c,
+          c.envFrom.exists(e, e.secretRef.name == 'db') || c.env.exists(e, e.valueFrom.secretKeyRef.name == 'db')))
+      - id: password
+        from: app=db
+        exec: redis-cli ping 2>&1 | grep -q NOAUTH && redis-cli -a "$DB_PASSWORD" config get appendonly
+        contains: "yes"
+  - id: api
+    type: do
+    files: [files/api.yaml]
+    solution: [solutions/api.yaml]
+    commands:
+      - { run: kubectl apply -f api.yaml, shown: "" }
+    checks:
+      - { id: endpoints, endpoints: api, ready: 2 }
+      - id: map
+        of: pods -l app=api
+        cel: >-
+          objects.exists(p, p.spec.containers.exists(c,
+          c.envFrom.exists(e, e.configMapRef.name == 'api') || c.env.exists(e, e.valueFrom.configMapKeyRef.name == 'api')))
+      - id: secret
+        of: pods -l app=api
+        cel: >-
+          objects.exists(p, p.spec.containers.exists(c,
+          c.envFrom.exists(e, e.secretRef.name == 'db') || c.env.exists(e, e.valueFrom.secretKeyRef.name == 'db')))
+      - { id: trial, trial: entry }

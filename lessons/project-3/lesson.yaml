@@ -1,0 +1,16 @@
+id: project-3
+milestone: 3
+minutes: 8
+namespace: guestbook
+steps:
+  - id: route
+    type: do
+    files: [files/ingress.yaml]
+    solution: [solutions/ingress.yaml]
+    commands:
+      - { run: kubectl apply -f ingress.yaml, shown: "" }
+    checks:
+      - { id: address, object: ingresses.networking.k8s.io, has: [status.loadBalancer.ingress.0.ip] }
+      - { id: trial, trial: ingress }
+    objects:
+      - { id: ingress, object: ingresses.networking.k8s.io }

@@ -1,0 +1,13 @@
+id: project-4
+milestone: 4
+minutes: 10
+namespace: guestbook
+steps:
+  - id: keep
+    type: do
+    files: [files/db.yaml]
+    solution: [solutions/db.yaml]
+    commands:
+      - { run: kubectl apply -f db.yaml, shown: "" }
+    checks:
+      - { id: trial, trial: data }

@@ -1,0 +1,15 @@
+id: project-5
+milestone: 5
+minutes: 10
+namespace: guestbook
+steps:
+  - id: release
+    type: do
+    files: [files/api.yaml]
+    solution: [solutions/api.yaml]
+    commands:
+      - { run: kubectl apply -f api.yaml, shown: "" }
+    checks:
+      - { id: trial, trial: release }
+    objects:
+      - { id: ingress, object: ingresses.networking.k8s.io }

@@ -1,0 +1,32 @@
+scale:
+  also:
+    - do:
+        - { file: files/hpa.yaml, from: solutions/hpa.yaml, replace: "Utilization\n          averageUtilization: 50", with: "AverageValue\n          averageValue: 50m" }
+        - kubectl apply -f hpa.yaml
+        - { trial: load }
+      undo:
+        - kubectl delete -f hpa.yaml --cascade=foreground
+        - kubectl scale deployment api --replicas=2
+  wrong:
+    - meets: trial
+      do:
+        - { file: files/hpa.yaml, from: solutions/hpa.yaml }
+        - kubectl apply -f hpa.yaml
+        - { trial: load, fails: "request no CPU" }
+    - meets: trial
+      do:
+        - { file: files/hpa.yaml, from: solutions/hpa.yaml, replace: "    name: api", with: "    name: web" }
+        - kubectl apply -f hpa.yaml
+        - { trial: load, fails: "No HPA" }
+    - meets: range
+      do:
+        - { file: files/hpa.yaml, from: solutions/hpa.yaml, replace: "maxReplicas: 4", with: "maxReplicas: 2" }
+        - kubectl apply -f hpa.yaml
+        - { trial: load, fails: "No HPA" }
+  instead:
+    - { file: files/api.yaml, from: solutions/api.yaml }
+    - kubectl apply -f api.yaml
+    - { file: files/hpa.yaml, from: solutions/hpa.yaml }
+    - kubectl apply -f hpa.yaml
+    - { speed: 3 }
+    - { trial: load }

@@ -1,0 +1,120 @@
+import { isPodReady, type Pod, podStatusText, resourceRefs } from '../../../kubernetes/api/index.ts';
+import type { Client } from '../../../kubernetes/client/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
+import { byLesson, type Missing, type TrialReport } from '../../lessons/index.ts';
+import type { LabSession } from '../connection/session.ts';
+import { createLessonReach } from '../lessons/lesson-reach.ts';
+import { clientWithCommand } from '../lessons/lesson-scene.ts';
+import { trialLabel } from './trial-leftovers.ts';
+
+export interface TrialOptions {
+  readonly session: LabSession;
+  readonly namespace: string;
+  readonly signal: AbortSignal;
+  onReport(report: TrialReport): void;
+}
+
+const pollMs = 200;
+/** A wait ends as soon as its condition holds, so the limit is generous for slow computers. */
+const waitMsMax = 90_000;
+
+/** A sentence that the lesson's panel translates. */
+export const message = (text: string, ...values: Missing['values']): Missing => ({ text, values });
+
+/** Ends a trial: the app does not meet a requirement. */
+export class TrialFailure extends Error {
+  readonly sentences: readonly Missing[];
+
+  constructor(...sentences: readonly Missing[]) {
+    super(sentences[0]?.text);
+    this.sentences = sentences;
+  }
+}
+
+/** One run of a trial: its access to the cluster, and its progress report. Its waits reject once it is stopped. */
+export class TrialRun {
+  readonly client: Client;
+  readonly namespace: string;
+  private readonly options: TrialOptions;
+  private activity: Missing = message('Waiting until the app is ready …');
+  /** The count of requests so far. */
+  tally: readonly Missing[] = [];
+
+  constructor(options: TrialOptions) {
+    this.options = options;
+    this.namespace = options.namespace;
+    this.client = clientWithCommand(options.session, `${byLesson}trial`);
+  }
+
+  report(activity: Missing = this.activity): void {
+    this.options.signal.throwIfAborted();
+    this.activity = activity;
+    this.options.onReport({ phase: 'running', sentences: [activity, ...this.tally] });
+  }
+
+  /** Polls until `findProblem` finds none. Fails with the last problem when the time is over. */
+  async waitOut(findProblem: () => Promise<Missing | undefined>, msMax: number = waitMsMax): Promise<void> {
+    for (const endMs = realClock.nowMs() + msMax; ; await realClock.sleep(pollMs)) {
+      this.report();
+      const isLast = realClock.nowMs() > endMs;
+      const problem = await findProblem();
+      if (problem === undefined) return;
+      if (isLast) throw new TrialFailure(problem);
+    }
+  }
+
+  /** Includes terminating pods. */
+  async listPods(app: string): Promise<readonly Pod[]> {
+    const query = { namespace: this.namespace, labelSelector: `app=${app}` };
+    const { items } = await this.client.resource(resourceRefs.Pod).list(query);
+    return items.filter(({ status }) => status?.phase !== 'Failed' && status?.phase !== 'Succeeded');
+  }
+
+  /** Waits until all pods of these parts are ready, and no old one is left. */
+  async settle(...apps: readonly string[]): Promise<void> {
+    for (const app of apps) {
+      const absent = message('No pod has the label app={0}. Apply its Deployment.', app);
+      await this.waitOut(async () => ((await this.listPods(app)).length === 0 ? absent : undefined), 10_000);
+      let calmPolls = 0; // a rollout looks complete for a moment between its rounds
+      await this.waitOut(async () => {
+        const pods = await this.listPods(app);
+        const waiting = pods.find((pod) => !isServing(pod));
+        calmPolls = pods.length > 0 && waiting === undefined ? calmPolls + 1 : 0;
+        if (waiting === undefined) return calmPolls > 1 ? undefined : absent;
+        if (/BackOff|InvalidImageName/.test(podStatusText(waiting))) throw new TrialFailure(describeUnready(waiting));
+        return describeUnready(waiting);
+      });
+    }
+  }
+
+  /** Starts a pod that sends requests on command. By itself it is idle, so no load outlasts the extension. */
+  async startVisitor(namespace: string = this.namespace): Promise<Pod> {
+    const pods = this.client.resource(resourceRefs.Pod);
+    const visitor = await pods.create({
+      metadata: { namespace, generateName: 'visitor-', labels: { [trialLabel]: 'visitor' } },
+      spec: {
+        terminationGracePeriodSeconds: 0,
+        containers: [{ name: 'visitor', image: 'curlimages/curl:8.10.1', command: ['sleep', '86400'] }],
+      },
+    });
+    await this.waitOut(async () => {
+      const pod = await pods.get(visitor.metadata);
+      return isPodReady(pod) ? undefined : describeUnready(pod);
+    });
+    return visitor;
+  }
+
+  /** Resolves with the output of a shell script, which gets `args` as "$@". */
+  exec({ metadata, spec }: Pod, script: string, args: readonly string[] = []): Promise<string> {
+    this.options.signal.throwIfAborted();
+    const command = ['sh', '-c', script, 'sh', ...args];
+    const { runInPod } = createLessonReach(this.options.session);
+    return runInPod(metadata.namespace ?? '', metadata.name, command, spec.containers[0]?.name);
+  }
+}
+
+/** True if a pod is ready and not terminating. */
+export const isServing = (pod: Pod): boolean => isPodReady(pod) && pod.metadata.deletionTimestamp === undefined;
+
+const describeUnready = (pod: Pod): Missing =>
+  message('The pod {0} is not ready ({1}). Look at: kubectl describe pod {0}', pod.metadata.name, podStatusText(pod));

@@ -1,0 +1,179 @@
+import { messageOf } from '../../../base/index.ts';
+import { type Pod, resourceRefs } from '../../../kubernetes/api/index.ts';
+import type { Missing, TrialName, TrialReport } from '../../lessons/index.ts';
+import { drainNodes } from './drain-nodes.ts';
+import { isServing, message, TrialFailure, type TrialOptions, TrialRun } from './trial-run.ts';
+import { type Reply, Visitor } from './visitor.ts';
+
+/** Resolves with what it has shown. Rejects with TrialFailure. */
+type Trial = (run: TrialRun, visitor: Visitor) => Promise<Missing>;
+
+const trials: Readonly<Record<TrialName, Trial>> = { page, entry, ingress, data, release, isolation, load, drain };
+const webPath = '/whoami';
+const apiPath = '/api/entries';
+const apiUrl = `http://api:8080${apiPath}`;
+const sampleSize = 20;
+/** The limit for a rollout or a scale-up. */
+const changeMsMax = 150_000;
+const apiAdvice = message(
+  'Check the ports of the Services api and db, DB_HOST, DB_PASSWORD, and any NetworkPolicy. Pods read changed variables only after kubectl rollout restart.',
+);
+const ingressAdvice = message('Check the host, paths, pathType and Service ports: kubectl describe ingress');
+
+/** Runs a trial, and resolves with its verdict. Never rejects. The caller then removes its leftovers. */
+export async function runTrial(name: TrialName, options: TrialOptions): Promise<TrialReport> {
+  const run = new TrialRun(options);
+  try {
+    await run.settle(...(name === 'page' ? ['web'] : ['web', 'db', 'api']));
+    const finding = await trials[name](run, new Visitor(run, await run.startVisitor()));
+    return { phase: 'passed', sentences: [...run.tally, finding] };
+  } catch (error) {
+    if (options.signal.aborted) return { phase: 'stopped', sentences: [] };
+    if (error instanceof TrialFailure) return { phase: 'failed', sentences: [...run.tally, ...error.sentences] };
+    return { phase: 'failed', sentences: [message('The trial could not finish: {0}', messageOf(error))] };
+  }
+}
+
+async function page(run: TrialRun, visitor: Visitor): Promise<Missing> {
+  const advice = message('Check the selector, port and targetPort: kubectl describe service web');
+  await visitor.expect(`http://web${webPath}`, advice);
+  return sample(run, visitor, [`http://web${webPath}`], advice);
+}
+
+async function entry(run: TrialRun, visitor: Visitor): Promise<Missing> {
+  await reachApi(run, visitor);
+  const { title } = await sign(visitor);
+  if (!title) throw new TrialFailure(message('The API has no variable TITLE. Take it from the ConfigMap.'));
+  const finding = await sample(run, visitor, [apiUrl], apiAdvice);
+  if (await isSigned(visitor)) return finding;
+  throw new TrialFailure(message('The new entry can’t be read back. The Service db has to lead to exactly one pod.'));
+}
+
+async function ingress(run: TrialRun, visitor: Visitor): Promise<Missing> {
+  await reachApp(run, visitor);
+  return sample(run, visitor, [webPath, apiPath], ingressAdvice);
+}
+
+async function data(run: TrialRun, visitor: Visitor): Promise<Missing> {
+  await reachApi(run, visitor);
+  const before = countEntries(await sign(visitor));
+  const pods = await run.listPods('db');
+  run.report(message('Wrote an entry. Deleting the database’s pod …'));
+  await visitor.browseDuring([apiUrl], async () => {
+    for (const { metadata } of pods) await run.client.resource(resourceRefs.Pod).delete(metadata);
+    await run.settle('db');
+  });
+  const after = countEntries(await visitor.expect(apiUrl, apiAdvice));
+  const finding = message('Entries before the pod was deleted: {0}. After: {1}.', before, after);
+  const hasClaim = pods.every(({ spec }) => spec.volumes?.some((volume) => volume.persistentVolumeClaim));
+  if (hasClaim && (await isSigned(visitor))) return finding;
+  throw new TrialFailure(finding, message('Redis writes to /data. Is a PersistentVolumeClaim mounted there?'));
+}
+
+async function release(run: TrialRun, visitor: Visitor): Promise<Missing> {
+  await reachApp(run, visitor);
+  const deployments = run.client.resource(resourceRefs.Deployment);
+  const api = { namespace: run.namespace, name: 'api' };
+  const { containers } = (await deployments.get(api)).spec.template.spec;
+  const container = containers.find(({ image }) => image?.includes('guestbook-api')) ?? containers[0];
+  const version = container?.image?.endsWith(':2') ? '1' : '2';
+  const image = `guestbook-api:${version}`;
+  const advice = message('A ready pod has to answer at all times. Check the API’s readinessProbe and strategy.');
+  run.report(message('Rolling out {0} …', image));
+  await visitor.browseDuring([apiPath], async () => {
+    const patch = { spec: { template: { spec: { containers: [{ name: container?.name, image }] } } } };
+    await deployments.patch(api, patch, { type: 'application/strategic-merge-patch+json' });
+    await run.waitOut(async () => {
+      const isNew = (pod: Pod): boolean => isServing(pod) && pod.spec.containers.some((one) => one.image === image);
+      const isDone = (await run.listPods('api')).every(isNew) && visitor.replies.at(-1)?.version === version;
+      return isDone ? undefined : message('The rollout does not finish. Look at: kubectl describe deployment api');
+    }, changeMsMax);
+  });
+  visitor.expectNoLoss(advice);
+  return message('All API pods now run {0}.', image);
+}
+
+async function isolation(run: TrialRun, visitor: Visitor): Promise<Missing> {
+  await reachApp(run, visitor);
+  run.report(message('Connecting to the database from other pods …'));
+  const others = [...(await run.listPods('web')), visitor.pod, await run.startVisitor('default')];
+  const connects = async (pod: Pod): Promise<readonly string[]> => {
+    const exitCode = await run.exec(pod, 'nc -z -w 3 "$1" 6379; echo $?', [`db.${run.namespace}.svc.cluster.local`]);
+    return exitCode.trim() === '0' ? [`${pod.metadata.namespace}/${pod.metadata.name}`] : [];
+  };
+  const admitted = (await Promise.all(others.map(connects))).flat();
+  const finding = message('The API reaches the database. Of {0} other pods, {1} did.', others.length, admitted.length);
+  if (admitted[0] === undefined) return finding;
+  throw new TrialFailure(finding, message('One is {0}. Check the policy’s podSelector and from.', admitted[0]));
+}
+
+async function load(run: TrialRun, visitor: Visitor): Promise<Missing> {
+  await reachApp(run, visitor);
+  const before = (await run.listPods('api')).length;
+  const advice = message('Check the HPA’s target and maxReplicas, and the API’s CPU request: kubectl describe hpa');
+  let ready = before;
+  const findProblem = async (): Promise<Missing | undefined> => {
+    const { items } = await run.client
+      .resource(resourceRefs.HorizontalPodAutoscaler)
+      .list({ namespace: run.namespace });
+    const { spec, status } = items.find((one) => one.spec.scaleTargetRef.name === 'api') ?? {};
+    if (spec === undefined || spec.maxReplicas <= (spec.minReplicas ?? 1))
+      throw new TrialFailure(message('No HPA can add pods to the Deployment api.'), advice);
+    const pods = await run.listPods('api');
+    const isRelative = spec.metrics?.some(({ resource }) => resource?.target.type === 'Utilization');
+    if (isRelative && pods.some((pod) => pod.spec.containers.some(({ resources }) => !resources?.requests?.['cpu'])))
+      throw new TrialFailure(message('The API’s pods request no CPU, so the HPA can’t compute a percentage.'));
+    ready = pods.filter(isServing).length;
+    run.report(message('Sending load. API pods: {0} → {1}. This can take two minutes …', before, ready));
+    // After an earlier trial, the HPA stays at its maximum for some minutes.
+    const isAtMax = ready >= spec.maxReplicas && status?.conditions?.some(({ reason }) => reason === 'TooManyReplicas');
+    const hasGrown = Math.min(ready, status?.desiredReplicas ?? 0) > Math.max(before, spec.minReplicas ?? 1);
+    return (hasGrown || isAtMax) && visitor.countPods() >= ready ? undefined : advice;
+  };
+  await visitor.browseDuring(['/api/work', '/api/work'], () => run.waitOut(findProblem, changeMsMax));
+  return message('API pods under load: {0} → {1}. All of them answered.', before, ready);
+}
+
+async function drain(run: TrialRun, visitor: Visitor): Promise<Missing> {
+  await reachApp(run, visitor);
+  let evicted = 0;
+  await visitor.browseDuring([webPath, apiPath], async () => {
+    evicted = await drainNodes(run, ['web', 'api']);
+  });
+  visitor.expectNoLoss(message('Check the readinessProbes of web and api, and the preStop hook of web.'));
+  return message('Evicted pods: {0}. The nodes are uncordoned again.', evicted);
+}
+
+/** Waits for each API pod, because one without a probe is ready before it works. */
+async function reachApi(run: TrialRun, visitor: Visitor): Promise<void> {
+  await visitor.expect(apiUrl, apiAdvice);
+  for (const { status } of (await run.listPods('api')).filter(isServing))
+    await visitor.expect(`http://${status?.podIP}:8080/healthz`, apiAdvice);
+}
+
+async function reachApp(run: TrialRun, visitor: Visitor): Promise<void> {
+  await reachApi(run, visitor);
+  await run.waitOut(async () => {
+    const { items } = await run.client.resource(resourceRefs.Ingress).list({ namespace: run.namespace });
+    const hasAddress = items.some(({ status }) => status?.loadBalancer?.ingress?.length);
+    return hasAddress ? undefined : message('No Ingress has an address. Apply one with the class nginx.');
+  }, 30_000);
+  for (const path of [webPath, apiPath]) await visitor.expect(path, ingressAdvice);
+}
+
+async function sample(run: TrialRun, visitor: Visitor, targets: readonly string[], advice: Missing): Promise<Missing> {
+  run.report(message('Sending requests …'));
+  await visitor.browseDuring(targets, () =>
+    run.waitOut(async () => (visitor.replies.length < sampleSize ? advice : undefined)),
+  );
+  visitor.expectNoLoss(advice);
+  return message('Pods that answered: {0}.', visitor.countPods());
+}
+
+const sign = (visitor: Visitor): Promise<Reply> =>
+  visitor.expect(apiUrl, apiAdvice, { author: visitor.pod.metadata.name, text: 'I was here! 다녀갑니다!' });
+
+const isSigned = async (visitor: Visitor): Promise<boolean> =>
+  (await visitor.expect(apiUrl, apiAdvice)).body.includes(visitor.pod.metadata.name);
+
+const countEntries = ({ body }: Reply): number => body.split('"author":').length - 1;

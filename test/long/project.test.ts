@@ -1,0 +1,91 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { lessonsFolder, readLessonAt } from '../../scripts/lesson/course.ts';
+import { playLessons } from '../../scripts/lesson/play-lessons.ts';
+import { connectSession } from '../../src/editor/extension/connection/session.ts';
+import { copyProjectFiles, readReference } from '../../src/editor/extension/project/project-files.ts';
+import { createScene } from '../../src/editor/extension/project/project-scene.ts';
+import { setCordon, trialLabel } from '../../src/editor/extension/project/trial-leftovers.ts';
+import { milestoneId, readSceneManifests } from '../../src/editor/lessons/index.ts';
+import { resourceRefs } from '../../src/kubernetes/api/index.ts';
+import { open } from '../editor/extension/other-cluster/any-server.ts';
+import { createHome } from '../editor/extension/other-cluster/home.ts';
+import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { hasKubernetes, startKubernetes } from './kube-apiserver.ts';
+
+const program = await buildProgram();
+afterAll(program.remove);
+const milestones = [1, 2, 3, 4, 5, 6, 7, 8];
+const sourceOf = (milestone: number): string => path.join(lessonsFolder, milestoneId(milestone));
+
+it('fails the trial of each near miss, and passes other solutions', async () => {
+  expect(await playLessons(milestones.map(sourceOf), { program, withAllTrials: true, log: console.log })).toEqual([]);
+});
+
+it('has manifests that Kubernetes’ own API server accepts with strict validation', async ({ skip }) => {
+  if (!hasKubernetes) skip('Kubernetes’ control plane and etcd are not on the PATH');
+  const kubernetes = await startKubernetes();
+  onTestFinished(kubernetes.stop);
+  const home = createHome();
+  onTestFinished(home.remove);
+  const { session } = await open({ home, admin: kubernetes.admin }, 'admin');
+  const validate = async (text: string): Promise<void> => {
+    for (const { body } of readSceneManifests(text, 'manifest')) {
+      const resource = await session.resourceOf({ apiVersion: body.apiVersion ?? '', kind: body.kind ?? '' });
+      const object = { ...body, metadata: { ...body.metadata, namespace: 'default' } };
+      await session.client.resource(resource).create(object, { fieldValidation: 'Strict', dryRun: 'All' });
+    }
+  };
+  for (const milestone of milestones)
+    for (const text of (await readReference(lessonsFolder, milestone)).values()) await validate(text);
+  const web = (await readReference(lessonsFolder, 8)).get('web.yaml') ?? '';
+  await expect(validate(web.replace('preStop', 'prestop'))).rejects.toThrow('unknown field');
+});
+
+it('builds on the learner’s files, and leaves nothing of an interrupted drain', async () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-project-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const cluster = await startCluster(program, folder);
+  onTestFinished(async () => void (await cluster.stop()));
+  const session = await connectSession(cluster.kubeconfig, 60_000, () => undefined);
+  onTestFinished(() => session.dispose());
+  const { client } = session;
+  const namespace = 'guestbook';
+  const options = { cliPath: program.cliPath, folder, isTrusted: () => true, onLog: console.log };
+  const openMilestone = async (milestone: number) => {
+    await copyProjectFiles(sourceOf(milestone), folder);
+    const scene = createScene(session, await readLessonAt(sourceOf(milestone), 'en'), sourceOf(milestone), options);
+    await scene.set();
+    return scene;
+  };
+  await openMilestone(1);
+  const web = (await readReference(lessonsFolder, 1)).get('web.yaml') ?? '';
+  writeFileSync(path.join(folder, 'files', 'web.yaml'), web.replace('replicas: 2', 'replicas: 3'));
+  writeFileSync(path.join(folder, 'files', 'extra.yaml'), 'apiVersion: v1\nkind: Secret\nmetadata: { name: extra }');
+  const broken = path.join(folder, 'files', 'web-service.yaml');
+  writeFileSync(broken, 'kind: [');
+  expect((await openMilestone(2)).project?.state.supplied).toEqual(['Service web']);
+  const scene = await openMilestone(8);
+  expect((await client.resource(resourceRefs.Deployment).get({ namespace, name: 'web' })).spec.replicas).toBe(3);
+  await client.resource(resourceRefs.Secret).get({ namespace, name: 'extra' });
+  expect(readFileSync(broken, 'utf8')).toBe('kind: [');
+
+  const nodes = client.resource(resourceRefs.Node);
+  const listCordoned = async () =>
+    (await nodes.list()).items.flatMap(({ metadata, spec }) => (spec.unschedulable ? metadata.name : []));
+  await nodes.patch({ name: 'node-3' }, { spec: { unschedulable: true } });
+  await client
+    .resource(resourceRefs.PodDisruptionBudget)
+    .create({ metadata: { namespace, name: 'all' }, spec: { minAvailable: 99, selector: {} } });
+  void scene.project?.runTrial('drain');
+  await expect.poll(listCordoned, { timeout: 120_000 }).toHaveLength(2);
+  await scene.dispose();
+  expect(await listCordoned()).toEqual(['node-3']);
+  expect((await client.resource(resourceRefs.Pod).list({ labelSelector: trialLabel })).items).toEqual([]);
+
+  await setCordon(client, 'node-1', true); // as a crash leaves it
+  await openMilestone(8);
+  expect(await listCordoned()).toEqual(['node-3']);
+});
