@@ -46,27 +46,35 @@ path:
       - pods
       - labels
       - one-in-four
+      - project-1
       - rollout
       - configuration
       - namespaces
       - wrong-address
+      - project-2
   - title: { en: What an app needs, ko: 앱에 필요한 것들 }
     lessons:
       - service-types
       - ingress
+      - project-3
       - volumes
       - statefulset
+      - project-4
       - probes
       - half-a-release
+      - project-5
       - network-policy
+      - project-6
       - requests
       - restless
       - autoscaling
+      - project-7
   - title: { en: Scheduling and workloads, ko: 스케줄링과 워크로드 }
     lessons:
       - scheduler
       - no-room
       - node-down
+      - project-8
       - jobs
       - daemonset
   - title: { en: Inside the control plane, ko: 컨트롤 플레인 속으로 }

@@ -24,6 +24,7 @@ else if (verb === 'check' || verb === 'resume' || verb === 'added') {
     program,
     reloads: verb === 'resume',
     onlyAdded: verb === 'added',
+    withAllTrials: names.length > 0,
     log: console.log,
   }).finally(program.remove);
   console.log(`${folders.length - failed.length} passed, ${failed.length} failed, 0 skipped`);

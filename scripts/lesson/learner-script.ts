@@ -2,7 +2,13 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { decodeTextFile } from '../../src/formats/index.ts';
-import { type Lesson, parsePlaces, type Place } from '../../src/editor/lessons/index.ts';
+import {
+  type Lesson,
+  parsePlaces,
+  parseTrialName,
+  type Place,
+  type TrialName,
+} from '../../src/editor/lessons/index.ts';
 
 /** Every `replace` in a text becomes `with`. */
 export interface Edit {
@@ -37,6 +43,8 @@ export interface FileAction {
 export type Action =
   | Command
   | FileAction
+  /** Runs a trial of the project. It has to pass, or else to fail with the text `fails` in its report. */
+  | { readonly trial: TrialName; readonly fails: string | undefined }
   /** Waits for a check. */
   | { readonly passed: string }
   /** Lets the cluster's clock run faster until the step is done. */
@@ -127,12 +135,16 @@ function actionsAt(list: Place): readonly Action[] {
       'passed',
       'speed',
       'kill',
+      'trial',
+      'fails',
     ]);
     const edit = action.has('replace')
       ? { replace: action.at('replace').text(), with: textAt(action.at('with')) }
       : undefined;
     if (action.has('passed')) return { passed: action.at('passed').text() };
     if (action.has('speed')) return { speed: Number(action.at('speed').value) };
+    if (action.has('trial'))
+      return { trial: parseTrialName(action.at('trial')), fails: action.at('fails').optionalText() };
     if (action.has('kill')) return { kill: true };
     if (action.has('file'))
       return {

@@ -148,6 +148,7 @@ export async function act(desk: Desk, actions: readonly Action[], expected: read
   for (const action of actions) {
     if ('run' in action) await run(desk, action, expected);
     else if ('speed' in action) await setSpeed(desk.client, action.speed);
+    else if ('trial' in action) await runTrial(desk, action);
     else if ('kill' in action) await desk.killAndRestart();
     else if ('passed' in action)
       await waitFor(
@@ -163,6 +164,14 @@ async function writeTo({ source, folder, typeFile }: Desk, action: FileAction): 
   const text = textAfter(action, source, folder);
   const isSolution = action.from !== undefined && action.edit === undefined;
   await (isSolution && typeFile ? typeFile(action.file, text) : writeFile(path.join(folder, action.file), text));
+}
+
+async function runTrial({ scene }: Desk, { trial, fails }: Extract<Action, { trial: string }>): Promise<void> {
+  await scene.project?.runTrial(trial);
+  const { phase, sentences = [] } = scene.project?.state.reports.get(trial) ?? {};
+  const report = sentences.map((one) => sayMissing(one, (text, ...values) => fillPlaceholders(text, values))).join(' ');
+  const isExpected = fails === undefined ? phase === 'passed' : phase === 'failed' && report.includes(fails);
+  assert(isExpected, `the trial should ${fails ? `fail with "${fails}"` : 'pass'}, but has ${phase}: ${report}`);
 }
 
 /** A script types faster than pods start. So a command that needs one is tried again if it fails. */

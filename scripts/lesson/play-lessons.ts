@@ -12,7 +12,8 @@ import {
   terminalFolderOf,
 } from '../../src/editor/extension/lessons/lesson-files.ts';
 import { createLessonReach } from '../../src/editor/extension/lessons/lesson-reach.ts';
-import { createLessonScene } from '../../src/editor/extension/lessons/lesson-scene.ts';
+import { copyProjectFiles } from '../../src/editor/extension/project/project-files.ts';
+import { createScene } from '../../src/editor/extension/project/project-scene.ts';
 import { type LabSession, connectSession } from '../../src/editor/extension/connection/session.ts';
 import { decodeTextFile } from '../../src/formats/index.ts';
 import type { ShellEvent } from '../../src/formats/messages/index.ts';
@@ -67,6 +68,8 @@ export interface PlayOptions extends InstalledPrograms {
   readonly reloads?: boolean;
   /** Plays as a learner who has finished and cleaned up the lesson before steps were added. */
   readonly onlyAdded?: boolean;
+  /** Also plays the near misses and other solutions of the project. Each of them takes a whole trial. */
+  readonly withAllTrials?: boolean;
   log(line: string): void;
 }
 
@@ -149,8 +152,12 @@ async function playLesson(source: string, folder: string, lab: Lab, options: Pla
   const korean = await readLessonAt(source, 'ko');
   const [summary] = await Promise.all([readSummaryAt(source, 'en'), readSummaryAt(source, 'ko')]);
   if (summary !== undefined) assertNoDiagnostics(summary);
-  const scripts = parseLearnerScript(readLearnerScript(source), lesson);
-  await copyLessonFiles(source, folder, true, lesson.repository);
+  const scripts = parseLearnerScript(readLearnerScript(source), lesson).map((script) =>
+    lesson.milestone && !options.withAllTrials ? { ...script, wrong: [], also: [] } : script,
+  );
+  await (lesson.milestone
+    ? copyProjectFiles(source, folder)
+    : copyLessonFiles(source, folder, true, lesson.repository));
   const copy = { source, folder, lesson, korean };
   const doneSteps = options.onlyAdded ? lesson.steps.filter(({ added }) => added === 0).map(({ id }) => id) : [];
   const progress = { ...noProgress, doneSteps, isCleanedUp: doneSteps.length > 0 };
@@ -231,7 +238,12 @@ async function openDesk(
         createTerminal(folder, cliPath, kubeconfig, installed, await labFolderIn(path.dirname(folder)), workingFolder),
     );
   const terminal = await openTerminal();
-  const scene = createLessonScene(cluster, lesson, source, { cliPath, folder, onLog: () => undefined });
+  const scene = createScene(cluster, lesson, source, {
+    isTrusted: () => true,
+    cliPath,
+    folder,
+    onLog: () => undefined,
+  });
   const open = (inLanguage: Lesson, progress = noProgress) =>
     store.add(
       startLessonSession({

@@ -13,10 +13,17 @@ import { secondKubeconfigIn } from '../../src/editor/extension/lessons/lesson-fi
 import { createLessonReach } from '../../src/editor/extension/lessons/lesson-reach.ts';
 import { createLessonScene } from '../../src/editor/extension/lessons/lesson-scene.ts';
 import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
-import { type Lesson, type LessonSession, noProgress, startLessonSession } from '../../src/editor/lessons/index.ts';
+import {
+  type Lesson,
+  type LessonSession,
+  milestoneId,
+  noProgress,
+  startLessonSession,
+} from '../../src/editor/lessons/index.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
 import { lockHolder, realClock } from '../../src/platform/real/index.ts';
+import { trialsInPanel } from './panel-trials.ts';
 import { goOn, openWay, typeIntoFile } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { partsOf, startVsCode, type VsCode, type Walk, waitMsMax } from './walk.ts';
@@ -57,7 +64,7 @@ async function takeLessons({ scratch, step }: Walk, code: VsCode, waiting: strin
   for (let id = waiting.shift(); id !== undefined; id = waiting.shift()) {
     const lesson = (await readLessons('ko', (other) => done.includes(other.id))).find((other) => other.id === id);
     await step(id, async () => {
-      await takeLesson(page, code.lab, lesson ?? assert.fail('there is no such lesson'));
+      await takeLesson(page, code.lab, scratch, lesson ?? assert.fail('there is no such lesson'));
       if (done.length === 0) await assertOnlyGit(page);
       done.push(id);
     });
@@ -71,15 +78,19 @@ async function assertOnlyGit(page: Page): Promise<void> {
   await terminal.shows('\n<git>\n');
 }
 
-async function takeLesson(page: Page, lab: string, lesson: Lesson): Promise<void> {
+async function takeLesson(page: Page, lab: string, home: string, lesson: Lesson): Promise<void> {
   const store = new DisposableStore();
-  const folder = path.join(lab, '..', 'lessons', lesson.id);
+  const folder = lesson.milestone ? path.join(home, 'drydock-guestbook') : path.join(lab, '..', 'lessons', lesson.id);
   const panel = await openWay(page, lesson, 'ko');
   const cluster = store.add(await connectSession(path.join(lab, 'kubeconfig'), waitMsMax, () => undefined));
   await waitForScene(cluster, lesson, folder);
   // The learner reads values and checks in a session of its own, which the page has to agree with.
   const places = { cliPath: path.join(root, 'dist', 'cli.js'), folder, onLog: () => undefined };
-  const scene = store.add(createLessonScene(cluster, lesson, path.join(lessonsFolder, lesson.id), places));
+  const owner = lesson.milestone ? { ...lesson, id: milestoneId(1) } : lesson;
+  const scene = {
+    ...store.add(createLessonScene(cluster, owner, path.join(lessonsFolder, lesson.id), places)),
+    ...(lesson.milestone && { project: await trialsInPanel(panel) }),
+  };
   const { client } = cluster;
   const schedule = (delayMs: number, run: () => void) => realClock.schedule(Math.min(delayMs, inquiryMs), run);
   const reach = createLessonReach(cluster);
@@ -98,7 +109,7 @@ async function takeLesson(page: Page, lab: string, lesson: Lesson): Promise<void
     for (const [index, script] of parseLearnerScript(readCourseFile(lesson.id, 'learner.yaml'), lesson).entries()) {
       await panel.locator('h1', { hasText: own.state.step.title }).waitFor();
       if (own.state.step.checks.length > 0) await page.waitForTimeout(baselineMs);
-      await takeStep(desk, script);
+      await takeStep(desk, lesson.milestone ? { ...script, wrong: [] } : script);
       await flush();
       await panel.locator('[data-focus=next]:not([aria-disabled])').waitFor();
       if (index === Math.max(0, lesson.steps.length - 2)) await partsOf(page).picture(`course-${lesson.id}`);

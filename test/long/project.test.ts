@@ -1,22 +1,25 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { lessonsFolder, readLessonAt } from '../../scripts/lesson/course.ts';
 import { playLessons } from '../../scripts/lesson/play-lessons.ts';
 import { connectSession } from '../../src/editor/extension/connection/session.ts';
+import { runDrydock } from '../../src/editor/extension/lab/cluster-process.ts';
 import { copyProjectFiles, readReference } from '../../src/editor/extension/project/project-files.ts';
 import { createScene } from '../../src/editor/extension/project/project-scene.ts';
 import { setCordon, trialLabel } from '../../src/editor/extension/project/trial-leftovers.ts';
-import { milestoneId, readSceneManifests } from '../../src/editor/lessons/index.ts';
+import { milestoneId } from '../../src/editor/lessons/index.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
-import { open } from '../editor/extension/other-cluster/any-server.ts';
-import { createHome } from '../editor/extension/other-cluster/home.ts';
+import { createHome, kubeconfigOf } from '../editor/extension/other-cluster/home.ts';
 import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { findKubectls } from '../tools/kubectl/kubectl.ts';
 import { hasKubernetes, startKubernetes } from './kube-apiserver.ts';
 
 const program = await buildProgram();
 afterAll(program.remove);
+const namespace = 'guestbook';
 const milestones = [1, 2, 3, 4, 5, 6, 7, 8];
 const sourceOf = (milestone: number): string => path.join(lessonsFolder, milestoneId(milestone));
 
@@ -26,33 +29,29 @@ it('fails the trial of each near miss, and passes other solutions', async () => 
 
 it('has manifests that Kubernetes’ own API server accepts with strict validation', async ({ skip }) => {
   if (!hasKubernetes) skip('Kubernetes’ control plane and etcd are not on the PATH');
+  const kubectl = findKubectls()[0]?.path ?? skip('there is no kubectl on the PATH');
   const kubernetes = await startKubernetes();
   onTestFinished(kubernetes.stop);
   const home = createHome();
   onTestFinished(home.remove);
-  const { session } = await open({ home, admin: kubernetes.admin }, 'admin');
-  const validate = async (text: string): Promise<void> => {
-    for (const { body } of readSceneManifests(text, 'manifest')) {
-      const resource = await session.resourceOf({ apiVersion: body.apiVersion ?? '', kind: body.kind ?? '' });
-      const object = { ...body, metadata: { ...body.metadata, namespace: 'default' } };
-      await session.client.resource(resource).create(object, { fieldValidation: 'Strict', dryRun: 'All' });
-    }
-  };
+  const kubeconfig = home.write('kubeconfig', kubeconfigOf({ admin: kubernetes.admin }));
+  const flags = [`--kubeconfig=${kubeconfig}`, '--context=admin', '--validate=strict', '--warnings-as-errors'];
+  const validate = (input: string) =>
+    execFileSync(kubectl, ['apply', ...flags, '-f', '-'], { input, stdio: 'pipe', env: { HOME: home.folder } });
   for (const milestone of milestones)
-    for (const text of (await readReference(lessonsFolder, milestone)).values()) await validate(text);
+    validate([...(await readReference(lessonsFolder, milestone)).values()].join('---\n'));
   const web = (await readReference(lessonsFolder, 8)).get('web.yaml') ?? '';
-  await expect(validate(web.replace('preStop', 'prestop'))).rejects.toThrow('unknown field');
+  expect(() => validate(web.replace('preStop', 'prestop'))).toThrow('unknown field');
 });
 
-it('builds on the learner’s files, and leaves nothing of an interrupted drain', async () => {
+/** A new lab and an empty folder for the project. */
+async function startProject() {
   const folder = mkdtempSync(path.join(tmpdir(), 'drydock-project-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const cluster = await startCluster(program, folder);
   onTestFinished(async () => void (await cluster.stop()));
   const session = await connectSession(cluster.kubeconfig, 60_000, () => undefined);
   onTestFinished(() => session.dispose());
-  const { client } = session;
-  const namespace = 'guestbook';
   const options = { cliPath: program.cliPath, folder, isTrusted: () => true, onLog: console.log };
   const openMilestone = async (milestone: number) => {
     await copyProjectFiles(sourceOf(milestone), folder);
@@ -60,6 +59,30 @@ it('builds on the learner’s files, and leaves nothing of an interrupted drain'
     await scene.set();
     return scene;
   };
+  const lab = { cliPath: program.cliPath, dataDir: folder, kubeconfigPath: cluster.kubeconfig };
+  return { folder, lab, client: session.client, openMilestone };
+}
+
+it('grows through all milestones in one namespace, and repeats their trials', async () => {
+  const { folder, lab, openMilestone } = await startProject();
+  for (const milestone of milestones) {
+    const { project } = await openMilestone(milestone);
+    expect(project?.state.supplied).toEqual([]);
+    const solutions = path.join(sourceOf(milestone), 'solutions');
+    cpSync(solutions, path.join(folder, 'files'), { recursive: true });
+    await runDrydock(lab, ['kubectl', 'apply', '-n', namespace, '-f', solutions]);
+    const { steps } = await readLessonAt(sourceOf(milestone), 'en');
+    const trials = steps.flatMap(({ checks }) => checks).filter((check) => check.kind === 'trial');
+    for (const { trial } of [...trials, ...trials]) {
+      await project?.runTrial(trial);
+      const report = project?.state.reports.get(trial);
+      expect(report?.phase, `${trial}: ${JSON.stringify(report)}`).toBe('passed');
+    }
+  }
+});
+
+it('builds on the learner’s files, and leaves nothing of an interrupted drain', async () => {
+  const { folder, client, openMilestone } = await startProject();
   await openMilestone(1);
   const web = (await readReference(lessonsFolder, 1)).get('web.yaml') ?? '';
   writeFileSync(path.join(folder, 'files', 'web.yaml'), web.replace('replicas: 2', 'replicas: 3'));

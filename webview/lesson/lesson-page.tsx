@@ -164,7 +164,7 @@ function linksOf({ terms }: LessonStepView, post: Post): Links {
     point: (object) => post({ type: 'point', object }),
     open(target) {
       if (target.startsWith('#')) return post({ type: 'showObject', object: target.slice(1) });
-      if (target.startsWith('https:')) return post({ type: 'openLink', url: target });
+      if (/^https?:/.test(target)) return post({ type: 'openLink', url: target });
       const [path = '', lineWith] = target.split('#');
       post({ type: 'openFile', path, lineWith: lineWith && decodeURIComponent(lineWith) });
     },

@@ -28,7 +28,9 @@ export function Project({ folder, supplied, trial }: NonNullable<LessonStepView[
       <div role="status" aria-busy={isRunning}>
         {trial?.text && (
           <p ref={report} class={`trial ${trial.phase}`}>
-            {marks[trial.phase] + trial.text}
+            {marks[trial.phase]}
+            {/* Not Markdown, because it quotes the app's responses. */}
+            {trial.text.split('`').map((part, index) => (index % 2 === 1 ? <code key={index}>{part}</code> : part))}
           </p>
         )}
       </div>

@@ -6,6 +6,7 @@ import { Commands } from './commands.tsx';
 import { AskField, Sentence } from './fields.tsx';
 import { Picture } from './picture.tsx';
 import { PostButton } from './post.tsx';
+import { Project } from './project.tsx';
 import { Question } from './question.tsx';
 import { Expectation, Result } from './result.tsx';
 
@@ -42,6 +43,7 @@ export function Step({ step, kind }: StepProps): JSX.Element {
       ))}
       {step.files.length > 0 && <Files files={step.files} />}
       {(step.commands.length > 0 || step.needsTerminal) && <Commands step={step} hasScratchFile={kind !== undefined} />}
+      {step.project && <Project {...step.project} />}
       {sentence && <Sentence {...sentence} />}
       {step.questions.map((question) => (
         <Question key={question.id} step={step} question={question} />

@@ -70,6 +70,11 @@ main .button { min-height: 26px; padding: 0 12px; font-size: 13px; }
 .checklist.complete { box-shadow: inset 3px 0 var(--vscode-charts-green); }
 .caption { display: flex; justify-content: space-between; margin: 0; color: var(--vscode-descriptionForeground); font-size: 12px; }
 .held-up .caption { color: var(--vscode-foreground); font-weight: 600; }
+.project .row { align-items: center; }
+.project .supplied { color: var(--vscode-descriptionForeground); font-size: 12px; margin: 4px 0; }
+.trial { --tone: var(--vscode-charts-blue); margin: 6px 0; padding: 6px 10px; border-left: 3px solid var(--tone); background: color-mix(in srgb, var(--tone) 12%, transparent); overflow-wrap: anywhere; }
+.trial.passed { --tone: var(--vscode-charts-green); }
+.trial.failed { --tone: var(--vscode-charts-red); }
 .checks { list-style: none; padding: 0; margin: 0; }
 .checks li { display: flex; gap: 9px; padding: 1px 0; }
 .checks li > div { flex: 1; min-width: 0; }

@@ -6,6 +6,7 @@ import {
   type RequestTrace,
 } from '../../kubernetes/api/index.ts';
 import type { LessonCheck, LessonKind, LessonResource } from './lesson-check.ts';
+import type { Project } from './project.ts';
 
 /** What checks can ask about the cluster. All answers are known already, so that checks send no requests. */
 export interface ClusterView {
@@ -21,6 +22,7 @@ export interface ClusterView {
   awaitsExitCode?(check: LessonCheck): boolean;
   /** What was answered to the question of a check: a page, a number of series, or `yes` and `no`. */
   answer(checkId: string): string | undefined;
+  readonly project?: Pick<Project, 'state'> | undefined;
   /** What the learner has written for a check. */
   written(checkId: string): string | undefined;
 }

@@ -18,6 +18,7 @@ import type { Baseline, CheckOf, CheckResult, LessonCheck, LessonResource, Missi
 import { allChecksOf, type LessonStep } from './lesson.ts';
 import { describeAbsence, describeNearMiss, findNearMisses, serviceNamed } from './missing-object.ts';
 import { requestKey } from './own-commands.ts';
+import { evaluateTrial } from './project.ts';
 
 const passed: CheckResult = { passed: true };
 
@@ -184,6 +185,8 @@ export function evaluateCheck(check: LessonCheck, view: ClusterView, baseline: B
     case 'exec':
       if (view.answer(check.id) === undefined) return { passed: false, isPending: true };
       return { passed: view.answer(check.id)?.includes(check.contains) === true };
+    case 'trial':
+      return evaluateTrial(view.project?.state.reports.get(check.trial));
     case 'cel':
       return evaluateCel(check, view);
   }

@@ -14,6 +14,7 @@ export const fields = {
     'nodeLabels',
     'secondCluster',
     'repository',
+    'milestone',
     'needsSuccess',
     'steps',
     'formatVersion',

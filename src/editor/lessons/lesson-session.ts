@@ -12,6 +12,7 @@ import { allChecksOf, isBrokenCluster, type Lesson, type LessonStep } from './le
 import { isFinished, newStepsOf, withNewStepsReopened } from './new-steps.ts';
 import { followCommands, requestKey, withCommands } from './own-commands.ts';
 import { type LessonProgress, noProgress } from './progress.ts';
+import type { Project, ProjectState } from './project.ts';
 import { Resumption } from './resumption.ts';
 import { isStepDone, keyOf, mayOpen, personalLesson, shownStepOf } from './step-goals.ts';
 import { WatchedObjects } from './watched-objects.ts';
@@ -30,6 +31,8 @@ export interface LessonScene {
   clear(): Promise<void>;
   /** A running informer. Call it after `set`. Throws if the cluster does not have the kind. */
   informerOf(kind: LessonKind): Informer<KubernetesObject>;
+  /** Only for a milestone. */
+  readonly project?: Project;
 }
 
 export interface LessonSessionOptions {
@@ -57,6 +60,7 @@ export interface LessonState {
    * restarted: the lab has restarted, and the step waits for its `afterRestart` commands.
    */
   readonly scene: 'setting' | 'set' | 'lost' | 'restarted' | Error;
+  readonly project?: ProjectState | undefined;
 }
 
 /** A running lesson. It watches the cluster. A step that is done stays done, and stays in sight until `next`. */
@@ -110,7 +114,10 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
   let scheduled: Disposable | undefined;
   let inquiryTimer: Disposable | undefined;
 
+  const { project } = options.scene;
+  if (project !== undefined) store.add(project.onChange(() => keep(progress)));
   const view: ClusterView = {
+    project,
     awaitsExitCode: (check) => exitCodes.isAwaited(check),
     list: (kind, namespace) => watched.list(kind, namespace),
     logLines: (uid) => inquiry.logLines(uid),
@@ -119,7 +126,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     answer: (checkId) => inquiry.answer(checkId),
     written: (checkId) => progress.texts[keyOf(shownStepOf(lesson, progress), checkId)],
   };
-  const state = () => withResumption({ lesson, progress, results, scene }, resumption);
+  const state = () => withResumption({ lesson, progress, results, scene, project: project?.state }, resumption);
   const change = (next: LessonProgress): void => (next === progress ? undefined : keep(next));
   const exitCodes = store.add(trackExitCodes(options, state, (next) => store.isDisposed || change(next), evaluateSoon));
 

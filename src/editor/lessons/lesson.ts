@@ -22,6 +22,8 @@ export interface Lesson {
   readonly secondCluster: string | undefined;
   /** The folder `files` is a git repository, terminals open in it, and the cluster has the kind Application. */
   readonly repository: boolean;
+  /** Its number in the course's project. All milestones share one namespace, and one folder that no reset empties. */
+  readonly milestone?: number | undefined;
   /** A kubectl command that fails in the terminal passes no `request` check. */
   readonly needsSuccess: boolean;
   readonly steps: readonly LessonStep[];

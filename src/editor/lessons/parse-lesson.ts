@@ -20,6 +20,7 @@ import { parseCheck, resourceAt } from './parse-check.ts';
 import { parseWords, type Section, type Words, wrong } from './parse-markdown.ts';
 import { parseSubject, parseView } from './parse-stage.ts';
 import { parsePlaces, type Place } from './place.ts';
+import { parseMilestone } from './project.ts';
 
 /** A name that can be a folder and a namespace. */
 const plainName = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
@@ -77,6 +78,7 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
       ? structure.at('secondCluster').like(plainName, 'harbour')
       : undefined,
     repository: structure.at('repository').flag(),
+    milestone: parseMilestone(structure, steps),
     needsSuccess: structure.at('needsSuccess').flag(),
     resources: structure.at('resources').map(parseOwnResource),
     steps,

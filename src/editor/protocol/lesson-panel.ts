@@ -20,6 +20,13 @@ export interface LessonCheckView {
   readonly answer?: string;
 }
 
+/** The project's folder, what the lab has supplied of earlier milestones, and the step's trial if it can run. */
+interface ProjectView {
+  readonly folder: string;
+  readonly supplied: readonly string[];
+  readonly trial: { readonly phase: 'running' | 'passed' | 'failed' | 'stopped'; readonly text: string } | undefined;
+}
+
 /** A question with its options. */
 export interface LessonQuestionView {
   readonly id: string;
@@ -94,6 +101,8 @@ export interface LessonStepView {
   readonly ownCommands?: readonly string[] | undefined;
   /** The answers to wrong turns and short cuts that the cluster shows now. */
   readonly advice: readonly string[];
+  /** Only in a milestone of the project. */
+  readonly project?: ProjectView | undefined;
   /** The terms that the texts link to. */
   readonly terms: readonly TermView[];
   /** What has to happen before the next step. Empty if the step is done. */
@@ -161,6 +170,9 @@ const fromPanel = {
   write: { part: parseText, text: parseText },
   compare: {},
   revealHint: {},
+  runTrial: {},
+  stopTrial: {},
+  showProjectFolder: {},
   /** Keep the learner's notes on the lesson. */
   note: { text: parseText },
   next: {},
@@ -205,6 +217,7 @@ export const parseLessonPanelMessage = (message: unknown): LessonPanelMessage =>
 
 function parseHttpsUrl(fields: Fields, name: string): string {
   const url = parseText(fields, name);
-  if (!url.startsWith('https://')) throw new ProtocolError(`${name} must begin with https://`);
+  const isIngressOfLab = /^http:\/\/[a-z-]+\.localhost:\d+$/.test(url);
+  if (!url.startsWith('https://') && !isIngressOfLab) throw new ProtocolError(`${name} must begin with https://`);
   return url;
 }

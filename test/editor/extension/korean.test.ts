@@ -23,7 +23,7 @@ const english = new Set(
   subPath containerPort etc mountPath readOnlyRootFilesystem runAsUser runAsNonRoot fsGroup root capability enableServiceLinks
   httpGet tcpSocket pathType ingress-nginx CRLF CR LF
   CKAD CKA CNCF Foundation HPA
-  CPython Flask gunicorn PostgreSQL
+  CPython Flask gunicorn PostgreSQL Redis preStop PodDisruptionBudget PDB
   GitHub AWS GCP Enter Ctrl-C A B MB KiB Gi Mi m
   `
     .split(/\s+/)
@@ -64,7 +64,7 @@ describe('in Korean, no English is left', () => {
         readText(path.join('lessons', file))
           .split('\n')
           // the part before the colon names a step or a check
-          .map((line, index) => [`${file}:${index + 1}`, line.replace(/^(## |- )[^:]*:/, '')] as const),
+          .map((line, index) => [`${file}:${index + 1}`, line.replace(/^(## |- )[^:`]*:/, '')] as const),
       );
     const course = [...readText('lessons/course.yaml').matchAll(/ko: (.*?) \}/g)].map(
       ([, text = '']) => ['course.yaml', text] as const,

@@ -61,7 +61,7 @@ describe('the course', () => {
     const inChapters = chapters.flatMap(({ lessons }) => lessons);
     expect(new Set(inChapters).size).toBe(inChapters.length);
     const broken = inPath.filter((id) => !inChapters.includes(id));
-    expect(broken.length).toBe(8); // the broken clusters belong to no document
+    expect(broken.length).toBe(16); // the broken clusters and the milestones belong to no document
   });
 
   it.each(['en', 'ko'] as const)('begins each title with its topic, broken clusters aside (%s)', async (language) => {
@@ -75,15 +75,18 @@ describe('the course', () => {
       for (const name of names[language]) expect(titles.get(id), id).toContain(name);
   });
 
-  it.each(allWays.map(({ id }) => id))('has a complete summary of %s in both languages', async (id) => {
-    for (const language of ['en', 'ko'] as const) {
-      const { definition = '', atWork = '', commands = [], page } = (await readSummaryAt(id, language)) ?? {};
-      const texts = [definition, atWork, ...commands.map(({ purpose }) => purpose)];
-      expect(texts.filter((text) => text === '' || /[가-힣]/.test(text) !== (language === 'ko'))).toEqual([]);
-      expect(commands).not.toEqual([]);
-      expect(page).toBeDefined();
-    }
-  });
+  it.each(allWays.filter(({ milestone }) => !milestone).map(({ id }) => id))(
+    'has a complete summary of %s in both languages',
+    async (id) => {
+      for (const language of ['en', 'ko'] as const) {
+        const { definition = '', atWork = '', commands = [], page } = (await readSummaryAt(id, language)) ?? {};
+        const texts = [definition, atWork, ...commands.map(({ purpose }) => purpose)];
+        expect(texts.filter((text) => text === '' || /[가-힣]/.test(text) !== (language === 'ko'))).toEqual([]);
+        expect(commands).not.toEqual([]);
+        expect(page).toBeDefined();
+      }
+    },
+  );
 
   it('gives no summary’s file the name of a file in the terminal’s folder', async () => {
     for (const { id, repository } of allWays) {
@@ -206,7 +209,7 @@ describe('the course', () => {
   });
 
   it('has a recap with two quick questions, one of them from five lessons back', async () => {
-    const lessons = course.filter(({ steps }) => steps.length > 1); // broken clusters have no recap
+    const lessons = course.filter(({ steps, milestone }) => steps.length > 1 && !milestone); // broken clusters have no recap
     for (const [index, { id, steps }] of lessons.entries()) {
       const own = (await readLessonAt(id, 'en')).steps.at(-1)?.questions;
       expect([id, own?.length]).toEqual([id, index < 5 ? 2 : 1]); // a second one would never be shown

@@ -68,12 +68,14 @@ describe.each(lessons)('the lesson %s', (id) => {
       for (const sentence of text
         .replaceAll(/`[^`]*`/g, 'x')
         .replaceAll(/\]\([^)]*\)/g, ']')
-        .split(/(?<=[.?]"?)\s/))
+        .split(/(?<=[.?]"?)\s|\n- /))
         expect(sentence.length, sentence).toBeLessThanOrEqual(64);
   });
 
   it('asks before it tells, and ends with a look back', () => {
-    const { steps } = load(id, 'en');
+    const { steps, milestone } = load(id, 'en');
+    // A milestone has only requirements, and ends with a trial.
+    if (milestone) return expect(steps.at(-1)?.checks.at(-1)?.kind).toBe('trial');
     if (steps.length === 1) {
       // A broken cluster: a symptom, no visible commands, and three hints.
       expect([steps[0]?.type, steps[0]?.hints.length]).toEqual(['repair', 3]);
@@ -345,7 +347,7 @@ describe('reading a lesson', () => {
       'lesson.yaml, line 7: the texts of the step "one" have no line "- check b: …"',
     );
     expect(refused(structure('{ id: a, objekt: services/web }'))).toBe(
-      'lesson.yaml, line 7: a check needs one of object, absent, pods, endpoints, logs, etcd, condition, event, order, restarts, packet, request, http, promql, access, answer, exec, cel',
+      'lesson.yaml, line 7: a check needs one of object, absent, pods, endpoints, logs, etcd, condition, event, order, restarts, packet, request, http, promql, access, answer, exec, trial, cel',
     );
     expect(refused(structure('{ id: a, pods: app=web, redy: 1 }'))).toBe(
       'lesson.yaml, line 7: unknown field "redy". Known are id, namespace, after, pods, ready, replaced, none, node',

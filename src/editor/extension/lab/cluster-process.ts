@@ -158,8 +158,9 @@ export async function readFolderKubeconfig(cliPath: string, dataDir: string, fol
 export function runDrydock(
   { cliPath, dataDir, kubeconfigPath }: Pick<ClusterProcessOptions, 'cliPath' | 'dataDir' | 'kubeconfigPath'>,
   args: readonly string[],
+  variables: Readonly<Record<string, string>> = {},
 ): Promise<string> {
-  const env = { ...childEnvironment(), DRYDOCK_LAB: dataDir, DRYDOCK_KUBECONFIG: kubeconfigPath };
+  const env = { ...childEnvironment(), ...variables, DRYDOCK_LAB: dataDir, DRYDOCK_KUBECONFIG: kubeconfigPath };
   return new Promise((resolve, reject) => {
     execFile(process.execPath, [cliPath, ...args], { env, windowsHide: true }, (error, output, errors) => {
       if (error === null) resolve(output);

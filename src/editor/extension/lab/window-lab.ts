@@ -5,6 +5,7 @@ import { isAlive } from '../../../platform/real/index.ts';
 import { type LabSession, connectSession } from '../connection/session.ts';
 import { readProxyVariables, readSettings } from '../settings.ts';
 import { agrees } from '../ui/ask.ts';
+import { removeTrialLeftovers } from '../project/trial-leftovers.ts';
 import { t } from '../ui/l10n.ts';
 import { type ClusterProcess, type DamagedLabError, NewerLabError, readFolderKubeconfig } from './cluster-process.ts';
 import { windowKubeconfig } from './folder-trust.ts';
@@ -53,7 +54,10 @@ export async function openWindowLab(
     askToSalvage,
   ).catch(translateNewer);
   try {
-    return { ...lab, session: await withWindowRights(lab.session, places) };
+    const session = await withWindowRights(lab.session, places);
+    // The window may have closed during a trial. If this fails, the next milestone tries again.
+    if (lab.owned !== undefined) void removeTrialLeftovers(session.client).catch(() => undefined);
+    return { ...lab, session };
   } catch (error) {
     if (lab.owned !== undefined || isAlive(lab.pid)) throw error;
     return openWindowLab(places, onStart); // the window that ran the cluster was closed meanwhile

@@ -25,8 +25,10 @@ export async function copyLessonFiles(
 }
 
 /** The folder in which the terminals of a lesson open. */
-export const terminalFolderOf = ({ repository }: Pick<Lesson, 'repository'>, folder: string): string =>
-  repository ? path.join(folder, 'files') : folder;
+export const terminalFolderOf = (
+  { repository, milestone }: Pick<Lesson, 'repository' | 'milestone'>,
+  folder: string,
+): string => (repository || milestone !== undefined ? path.join(folder, 'files') : folder);
 
 /**
  * The value of KUBECONFIG in a lesson's terminal. Its first file names the lesson's namespace, and keeps what the learner

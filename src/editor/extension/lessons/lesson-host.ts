@@ -9,6 +9,7 @@ import {
   type Lesson,
   type LessonCommand,
   type LessonProgress,
+  type LessonScene,
   type LessonSession,
   type LessonState,
   type LessonSummary,
@@ -30,6 +31,7 @@ import type { MissingTrust } from '../lab/folder-trust.ts';
 import type { Dashboards } from '../monitoring/dashboard-panel.ts';
 import { asExercise } from '../practice/exercise-view.ts';
 import type { PracticeStore } from '../practice/practice-store.ts';
+import { revealProjectFolder } from '../project/project-folder.ts';
 import { readSettings } from '../settings.ts';
 import { trustQuestionNotice } from '../terminal/trust-question.ts';
 import type { CommandEvent } from '../terminal/terminal-tab.ts';
@@ -90,6 +92,7 @@ export class LessonHost {
   /** The session and its scene. */
   private running = new DisposableStore();
   private session: LessonSession | undefined;
+  private project: LessonScene['project'];
   /** What the panel shows, as JSON. Most changes of the cluster do not change it. */
   private shown = '';
 
@@ -110,7 +113,7 @@ export class LessonHost {
         this.startSession();
       }),
       trust.onDidChange(() => this.page.post({ type: 'cluster', state: cluster.state, trust: trust.notice })),
-      vscode.workspace.onDidGrantWorkspaceTrust(() => this.show()),
+      vscode.workspace.onDidGrantWorkspaceTrust(() => (this.project ? this.startSession() : this.show())),
       vscode.window.onDidOpenTerminal(() => this.show()),
       vscode.window.onDidCloseTerminal(() => this.show()),
       tools.practiceStore.onDidChange(() => this.show()),
@@ -221,6 +224,7 @@ export class LessonHost {
     this.running.dispose();
     this.running = new DisposableStore();
     this.session = undefined;
+    this.project = undefined;
     const { lesson } = this;
     const { cluster, library, terminal } = this.tools;
     if (cluster.session !== undefined && !this.page.disposables.isDisposed) {
@@ -230,12 +234,14 @@ export class LessonHost {
       this.running.add(
         vscode.window.onDidChangeWindowState(({ focused }) => focused && isBehind() && this.startSession()),
       );
+      const scene = this.running.add(library.sceneOf(lesson, cluster.session));
+      this.project = scene.project;
       this.session = this.running.add(
         startLessonSession({
           lesson,
           progress: kept,
           client: cluster.session.client,
-          scene: this.running.add(library.sceneOf(lesson, cluster.session)),
+          scene,
           reach: createLessonReach(cluster.session),
           schedule: realClock.schedule,
         }),
@@ -259,6 +265,8 @@ export class LessonHost {
     const { scene } = this.state();
     if (scene === 'lost') return this.resetAfterAsking();
     if (scene === 'restarted') return this.resumeStep();
+    if (scene instanceof SceneError && scene.reason === 'not trusted')
+      return void vscode.commands.executeCommand('drydock.trustFolder');
     const other = this.lessons.find(
       ({ id }) => scene instanceof SceneError && scene.reason === 'taken' && scene.subject === id,
     );
@@ -403,6 +411,12 @@ export class LessonHost {
         return this.session?.write(message.part, message.text);
       case 'compare':
         return this.session?.compare();
+      case 'runTrial':
+        return this.runTrial();
+      case 'stopTrial':
+        return this.project?.stopTrial();
+      case 'showProjectFolder':
+        return revealProjectFolder();
       case 'revealHint':
         return this.session?.revealHint();
       case 'next':
@@ -446,6 +460,13 @@ export class LessonHost {
     if (this.state().progress.isCleanedUp) await tools.terminal.open(await terminalPlaceOf(tools, lesson));
     await tools.layout.makeRoomAboveTerminal();
     await vscode.window.showTextDocument(uri, { viewColumn: columnBeside(panel.viewColumn), preview: false });
+  }
+
+  private runTrial(): void {
+    const check = this.state().step.checks.find((one) => one.kind === 'trial');
+    if (check === undefined) return;
+    this.tools.graph.showBeside(this.panel.viewColumn);
+    void this.project?.runTrial(check.trial);
   }
 
   private async copyCode(): Promise<void> {

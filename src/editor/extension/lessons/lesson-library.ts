@@ -1,6 +1,6 @@
 import { readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
-import type * as vscode from 'vscode';
+import * as vscode from 'vscode';
 import { createTurns, type Disposable, DisposableStore, Emitter, type Listen, messageOf } from '../../../base/index.ts';
 import {
   carryOver,
@@ -29,14 +29,16 @@ import {
 import { practiceFolder } from '../../practice/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import { openTextFolder } from '../../../platform/real/index.ts';
-import type { ClusterSession } from '../connection/session.ts';
+import type { LabSession } from '../connection/session.ts';
 import { setFolderNamespace } from '../manifests/file-namespace.ts';
 import { createExerciseShelf, type ExerciseShelf, isExercise } from '../practice/exercise-shelf.ts';
+import { copyProjectFiles } from '../project/project-files.ts';
+import { projectFolder } from '../project/project-folder.ts';
+import { createScene } from '../project/project-scene.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { sayReadError } from '../ui/user-text.ts';
 import { copyLessonFiles } from './lesson-files.ts';
 import { packagesMissingFor } from './lesson-packages.ts';
-import { createLessonScene } from './lesson-scene.ts';
 import { watchWorkspaceLessons, workspaceLessonFolders } from './workspace-lessons.ts';
 
 /** The lessons of the extension and of the workspace, and the learner's progress in each. */
@@ -66,13 +68,13 @@ export interface LessonLibrary extends Disposable {
   allProgress(): ReadonlyMap<string, LessonProgress>;
   keepProgress(lessonId: string, progress: LessonProgress): void;
   readonly onDidChangeProgress: Listen<string>;
-  sceneOf(lesson: Lesson, session: ClusterSession): LessonScene & Disposable;
+  sceneOf(lesson: Lesson, session: LabSession): LessonScene & Disposable;
   /** Reads a lesson's summary from disk. Undefined if it has none. */
   summaryOf(lesson: Lesson): Promise<LessonSummary | undefined>;
   /** The Python packages that a lesson needs and this build lacks. */
   missingPackagesOf(lesson: Lesson): Promise<readonly string[]>;
   /** The folder with the learner's copy of the lesson's files. Created at the first call. fresh: replaces all files. */
-  folderOf(lesson: Pick<Lesson, 'id' | 'repository'>, fresh?: boolean): Promise<string>;
+  folderOf(lesson: Pick<Lesson, 'id' | 'repository' | 'milestone'>, fresh?: boolean): Promise<string>;
 }
 
 /** The lessons of some folders, and why the others could not be read, by name. */
@@ -169,10 +171,13 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   };
   const sourceOf = ({ id }: Pick<Lesson, 'id'>) =>
     sources.get(id) ?? (isExercise(id) ? exercises.sourceOf(id) : path.join(builtIn, id));
-  const copyOf = ({ id }: Pick<Lesson, 'id'>) => path.join(context.globalStorageUri.fsPath, 'lessons', id);
+  const copyOf = ({ id, milestone }: Pick<Lesson, 'id' | 'milestone'>) =>
+    milestone === undefined ? path.join(context.globalStorageUri.fsPath, 'lessons', id) : projectFolder();
   // The clean-up deletes the lesson's namespace, but the summary's manifest can still be applied.
-  const registerFolder = ({ id, namespace }: Lesson) =>
-    setFolderNamespace(copyOf({ id }), () => (progressOf(id).isCleanedUp ? 'default' : namespace));
+  const registerFolder = ({ id, namespace, milestone }: Lesson) =>
+    setFolderNamespace(copyOf({ id, milestone }), () =>
+      progressOf(id).isCleanedUp && !milestone ? 'default' : namespace,
+    );
   const builtInLessons = () => (read.lessons ??= readBuiltIn());
   const wholeCourse = async () => withWorkspace(await course(), await workspace());
   const allLessons = async () => [
@@ -216,7 +221,8 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     },
     onDidChangeProgress: progressChanged.event,
     sceneOf: (lesson, session) =>
-      createLessonScene(session, lesson, sourceOf(lesson), {
+      createScene(session, lesson, sourceOf(lesson), {
+        isTrusted: () => vscode.workspace.isTrusted,
         cliPath: path.join(context.extensionPath, 'dist', 'cli.js'),
         folder: copyOf(lesson),
         onLog: (line) => log.info(line),
@@ -227,7 +233,11 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     },
     missingPackagesOf: (lesson) => packagesMissingFor(sourceOf(lesson), path.dirname(builtIn)),
     async folderOf(lesson, fresh = false) {
-      await inTurn(() => copyLessonFiles(sourceOf(lesson), copyOf(lesson), fresh, lesson.repository));
+      await inTurn(() =>
+        lesson.milestone
+          ? copyProjectFiles(sourceOf(lesson), copyOf(lesson))
+          : copyLessonFiles(sourceOf(lesson), copyOf(lesson), fresh, lesson.repository),
+      );
       return copyOf(lesson);
     },
     dispose: () => disposables.dispose(),

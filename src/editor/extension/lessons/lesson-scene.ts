@@ -44,7 +44,7 @@ const waitMsMax = 40_000;
 /** Why a scene could not be set or cleared. */
 export class SceneError extends Error {
   /** taken: another lesson uses the whole cluster. in use: the user has a namespace of this name. */
-  readonly reason: 'taken' | 'in use' | 'not ready' | 'not gone';
+  readonly reason: 'taken' | 'in use' | 'not ready' | 'not gone' | 'not trusted';
   /** The id of that lesson, or the object. */
   readonly subject: string;
 
@@ -201,7 +201,8 @@ async function isReady(
 /** A client whose changes are not shown as the user's own. */
 const cleanerOf = (session: ClusterSession): Client => clientWithCommand(session, lessonCleanUp);
 
-const clientWithCommand = ({ transport }: ClusterSession, command: string): Client =>
+/** A client whose requests are traced with this command. */
+export const clientWithCommand = ({ transport }: ClusterSession, command: string): Client =>
   createClient({
     request: (request) => transport.request({ ...request, command }),
     watch: (request, sink) => transport.watch(request, sink),

@@ -23,6 +23,7 @@ import {
   waysOf,
 } from '../../lessons/index.ts';
 import type { LessonCheckView, LessonQuestionView, LessonStepView, LessonView } from '../../protocol/index.ts';
+import { toProjectView } from '../project/project-view.ts';
 import { t } from '../ui/l10n.ts';
 import { sayReadError } from '../ui/user-text.ts';
 import { SceneError } from './lesson-scene.ts';
@@ -99,6 +100,8 @@ function obstacleOf(
   const button = t('Try again');
   if (!(scene instanceof SceneError)) return { text: sayReadError(scene), button };
   const { reason, subject } = scene;
+  if (reason === 'not trusted')
+    return { text: t('Your own programs run once you trust this folder'), button: t('Trust this folder') };
   if (reason === 'not ready')
     return { text: t('This lesson needs {0}, which does not start. The graph shows why.', subject), button };
   if (reason === 'in use')
@@ -171,6 +174,7 @@ function toStepView(state: LessonState, { allButtons, glossary, terminalNotice }
     picture: isDone || step.type === 'predict' ? step.picture : undefined,
     ownCommands: isDone && isBrokenCluster(lesson) ? progress.commands : undefined,
     advice,
+    project: toProjectView(state),
     terms: termsIn(step, glossary),
     missing: isDone
       ? []

@@ -19,14 +19,16 @@ export async function makeRoom({ cluster, library }: Workplace, lesson: Lesson):
 }
 
 /** Asks before a lesson starts over. Says what is deleted. */
-export function mayStartOver({ title, namespace, resources, usesWholeCluster }: Lesson): Promise<boolean> {
+export function mayStartOver({ title, namespace, resources, usesWholeCluster, milestone }: Lesson): Promise<boolean> {
   const names = resources.map(({ resource, name, labelSelector }) =>
     name === undefined ? `${resource} (${labelSelector ?? ''})` : `${resource}/${name}`,
   );
   return agrees({
     message: t('Start the lesson “{0}” over?', title),
     detail: [
-      t('This deletes your progress in this lesson and your changes to its files.'),
+      milestone
+        ? t('This deletes your progress in this milestone. The project’s files stay.')
+        : t('This deletes your progress in this lesson and your changes to its files.'),
       ...(namespace === 'default' ? [] : [t('It also deletes the namespace {0} with everything in it.', namespace)]),
       ...(names.length === 0 ? [] : [t('These objects are deleted, too: {0}', names.join(', '))]),
       ...(usesWholeCluster ? [t('All faults are repaired, and all nodes are uncordoned.')] : []),

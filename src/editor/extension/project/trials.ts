@@ -74,7 +74,7 @@ async function release(run: TrialRun, visitor: Visitor): Promise<Missing> {
   await reachApp(run, visitor);
   const deployments = run.client.resource(resourceRefs.Deployment);
   const api = { namespace: run.namespace, name: 'api' };
-  const { containers } = (await deployments.get(api)).spec.template.spec;
+  const containers = (await deployments.get(api)).spec.template.spec?.containers ?? [];
   const container = containers.find(({ image }) => image?.includes('guestbook-api')) ?? containers[0];
   const version = container?.image?.endsWith(':2') ? '1' : '2';
   const image = `guestbook-api:${version}`;
