@@ -75,6 +75,7 @@ async function beginner({ page, step, workspace }: Window): Promise<void> {
     await agree(page, 'Include everything');
     const panel = await webviewWith(page, '.exercise h1');
     await terminalOf(page).prompt();
+    await page.locator('.terminal-wrapper .xterm-rows > div').nth(20).waitFor({ state: 'attached' }); // it has the height
     await picture('practice-2-puzzle');
     for (const count of [1, 2, 3]) {
       await panel.locator('[data-focus=hint]').click();
@@ -110,7 +111,7 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
     await enter('ABC');
     await map.getByRole('alert').getByText('8자').waitFor();
     await enter(formatCode({ task: 255, seed: 1 }));
-    await map.getByRole('alert').getByText('더 새로운 Drydock').waitFor();
+    await map.getByRole('alert').getByText('상위 버전의 Drydock').waitFor();
     await picture('practice-4-code');
     await enter(code.toLowerCase().replace('-', ' '));
     await (await shown()).locator('.checks').waitFor();

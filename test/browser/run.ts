@@ -34,6 +34,7 @@ import { layoutWalk } from './layout.ts';
 import { checkLessonBehaviour } from './lesson-behaviour.ts';
 import { checkLessonFit } from './lesson-fit.ts';
 import { lessonLinksWalk } from './lesson-links.ts';
+import { checkLessonLook } from './lesson-look.ts';
 import { minikubeWalk } from './minikube.ts';
 import { monitoringWalk } from './monitoring.ts';
 import { nodeShellWalk } from './node-shell.ts';
@@ -161,6 +162,7 @@ async function panelsWalk(): Promise<void> {
   await step('replies and results of a lesson come into sight', () =>
     checkLessonBehaviour(browser, path.join(screens, '21-lesson-result.png')),
   );
+  await step('answers, hints and the end of a lesson are clear in each theme', () => checkLessonLook(browser, screens));
   await step('the steps of the course fit on a laptop’s screen', () => checkLessonFit(browser));
 }
 
@@ -254,7 +256,7 @@ async function walk(page: Page): Promise<void> {
   await step('a change can be followed from the line above its manifest, and the past can be looked at', async () => {
     await page.locator('.codelens-decoration a', { hasText: 'Follow' }).first().click();
     const graph = await webviewWith(page, '.stop');
-    await graph.locator('h1', { hasText: 'kubectl apply -f nginx-deployment.yaml' }).waitFor();
+    await graph.locator('h1', { hasText: 'applying nginx-deployment.yaml in the editor' }).waitFor();
     await graph.locator('.stop', { hasText: 'The scheduler picks' }).waitFor();
     await graph.locator('.stop', { hasText: 'Ready' }).waitFor();
     await picture('07-request');

@@ -9,6 +9,7 @@ import { PostButton } from './post.tsx';
 import { Project } from './project.tsx';
 import { Question } from './question.tsx';
 import { Expectation, Result } from './result.tsx';
+import { StatusIcon } from './status-icon.tsx';
 
 const typeNames = {
   predict: () => translate('Predict'),
@@ -63,9 +64,9 @@ export function Step({ step, kind }: StepProps): JSX.Element {
 
 const Files = ({ files }: Pick<LessonStepView, 'files'>) => (
   <div class="row">
-    {files.map((path) => (
+    {files.map(({ path, shown }) => (
       <PostButton key={path} message={{ type: 'openFile', path, lineWith: undefined }}>
-        {translate('Open {0}', path.split('/').at(-1) ?? path)}
+        {translate('Open {0}', shown)}
       </PostButton>
     ))}
   </div>
@@ -77,6 +78,7 @@ const Help = ({ advice, hints }: Pick<LessonStepView, 'advice' | 'hints'>) => (
     <div role="status">
       {advice.map((text) => (
         <div class="hint advice" key={text}>
+          <StatusIcon status="warning" />
           <Markdown text={text} />
         </div>
       ))}

@@ -77,7 +77,7 @@ export interface LessonStepView {
    * Shell commands. The panel offers to run those with a button. The extension refuses to run others. An empty one marks
    * the place of a hidden command.
    */
-  readonly commands: readonly { readonly run: string; readonly hasButton: boolean }[];
+  readonly commands: readonly { readonly run: string; readonly hasButton: boolean; readonly lacksValue?: boolean }[];
   /** The learner has something to type, perhaps without seeing a command. */
   readonly needsTerminal: boolean;
   /** Stands above the commands if VS Code will ask something before it opens a terminal. */
@@ -85,7 +85,7 @@ export interface LessonStepView {
   /** A command that the learner types keeps its terminal busy, so another one is needed. */
   readonly needsSecondTerminal: boolean;
   /** Files that the panel offers to open with a button, because the text has no link to them. */
-  readonly files: readonly string[];
+  readonly files: readonly { readonly path: string; readonly shown: string }[];
   readonly checks: readonly LessonCheckView[];
   /** Only if the learner writes a sentence. `other` is there after both have been compared. */
   readonly sentence?: { readonly text: string; readonly isTooShort: boolean; readonly other?: string };
@@ -118,6 +118,14 @@ export interface LessonSummaryView {
   readonly page: string | undefined;
 }
 
+/** How far the learner is in a chapter. */
+export interface LessonChapterView {
+  readonly title: string;
+  readonly lessons: readonly { readonly title: string; readonly isDone: boolean }[];
+  /** The chapter that the next lesson begins, if it begins one. */
+  readonly nextTitle: string | undefined;
+}
+
 /** A lesson as the panel shows it. */
 export interface LessonView {
   readonly id: string;
@@ -141,6 +149,8 @@ export interface LessonView {
   /** Why the lesson can't check the cluster yet. Its button sends `setScene`. Without one, the learner only waits. */
   readonly obstacle?: { readonly text: string; readonly button?: string } | undefined;
   readonly nextLesson?: { readonly id: string; readonly title: string };
+  /** The lesson's part of the course's path. Only with the last step, once it is done. */
+  readonly chapter?: LessonChapterView | undefined;
   /** Only for a puzzle or a task. One of a running exam has `exam` instead. */
   readonly exercise?: ExerciseView;
   readonly exam?: ExamView;

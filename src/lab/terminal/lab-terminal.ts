@@ -20,6 +20,7 @@ import type { TerminalContext, TerminalWindow } from './context.ts';
 import { learner, mountFolders, type TerminalFolders } from './folders.ts';
 import { foreignContext } from './foreign-context.ts';
 import { searchPath, terminalPrograms } from './programs.ts';
+import { maskProxyPassword } from './proxy-password.ts';
 import { createSystem } from './system.ts';
 import { type Texts, texts } from './texts.ts';
 import { TerminalGuard } from './tools/terminal-guard.ts';
@@ -53,6 +54,8 @@ export class LabTerminal implements TerminalContext {
   readonly window: TerminalWindow | undefined;
   readonly variables: Map<string, string>;
   readonly terminal: Terminal;
+  /** The latest command line of a window's terminal. */
+  commandLine = '';
   readonly unsavedFiles: UnsavedFiles;
   isTrusted: boolean;
   private readonly system: System;
@@ -64,6 +67,8 @@ export class LabTerminal implements TerminalContext {
   private folders: TerminalFolders | undefined;
   /** The process groups that were started outside of lessons. */
   private ownGroups: ReadonlySet<number> = new Set();
+  /** The process groups that a closed lesson has left running. */
+  private lessonGroups: ReadonlySet<number> = new Set();
   private main: Process | undefined;
   private shell: Shell | undefined;
   private interactive: InteractiveShell | undefined;
@@ -83,7 +88,14 @@ export class LabTerminal implements TerminalContext {
         ? void this.terminal.write(encodeText(`${text}\n`))
         : this.interactive.printAbove(text);
     this.unsavedFiles = new UnsavedFiles(this, notify);
-    this.system = createSystem(this, this.mounts, terminalPrograms(this, this.tools), notify, this.unsavedFiles);
+    this.system = createSystem(
+      this,
+      this.mounts,
+      terminalPrograms(this, this.tools),
+      notify,
+      this.unsavedFiles,
+      () => this.commandLine,
+    );
     this.terminal = new Terminal(this.system, screen);
     this.guard = new TerminalGuard(this, this.terminal, () => this.place.lesson);
     this.mount(place);
@@ -135,7 +147,7 @@ export class LabTerminal implements TerminalContext {
     this.interactive?.changeAtPrompt(() => {
       const { process } = shell;
       const isOther = place.lesson?.id !== this.place.lesson?.id || place.kubeconfig !== this.place.kubeconfig;
-      if (isOther) this.endJobsOfLesson(shell);
+      if (isOther) this.endJobsOfLesson(shell, place);
       const before = this.folders?.workingFolder;
       const { workingFolder } = this.mount(place);
       if (isOther) this.resetKubeconfig();
@@ -198,10 +210,14 @@ export class LabTerminal implements TerminalContext {
   }
 
   /** They would keep their ports, and use the wrong namespace. Jobs from before the lesson go on. */
-  private endJobsOfLesson(shell: Shell): void {
+  private endJobsOfLesson(shell: Shell, next: ShellPlace): void {
     const { processes } = this.system;
-    if (this.place.lesson === undefined) this.ownGroups = new Set(processes.map(({ group }) => group));
+    const { lesson, closedLesson } = this.place;
+    if (lesson === undefined)
+      this.ownGroups = new Set(processes.map(({ group }) => group).filter((group) => !this.lessonGroups.has(group)));
     const ended = processes.filter((other) => other !== shell.process && !this.ownGroups.has(other.group));
+    this.lessonGroups = new Set(ended.map(({ group }) => group));
+    if (next.closedLesson !== undefined || (closedLesson !== undefined && closedLesson.id === next.lesson?.id)) return;
     shell.jobs = shell.jobs.filter(({ process }) => !ended.includes(process));
     for (const other of ended) other.signal('KILL');
   }
@@ -229,7 +245,7 @@ export class LabTerminal implements TerminalContext {
 function firstVariables(hasWindow: boolean): Map<string, string> {
   const ofComputer = Object.entries(process.env).filter(([name]) => inherited.test(name)) as [string, string][];
   return new Map([
-    ...ofComputer,
+    ...ofComputer.map(([name, value]) => [name, maskProxyPassword(value)] as const),
     ['HOME', learner.home],
     ['USER', learner.name],
     ['SHELL', '/bin/bash'],

@@ -43,7 +43,7 @@ import { tell } from '../ui/short-notices.ts';
 import { sayReadError } from '../ui/user-text.ts';
 import type { Reasons } from '../why/reasons.ts';
 import { checkedObjects, pointAt, pointNowhere, refOfFound, stageOf } from './lesson-pointer.ts';
-import { lessonNamespaces } from './lesson-namespaces.ts';
+import { lessonNamespaces, namesInDefault } from './lesson-namespaces.ts';
 import { createLessonReach } from './lesson-reach.ts';
 import { SceneError } from './lesson-scene.ts';
 import { toLessonView } from './lesson-view.ts';
@@ -57,6 +57,7 @@ import {
   terminalPlaceOf,
   type Workplace,
 } from './lesson-workplace.ts';
+import { mainPaneOf } from './main-pane.ts';
 import { keptDownBy, type LessonScope, type Riddle, riddleOf, scopeOf } from './riddle.ts';
 import { makeRoom, mayStartOver } from './start-over.ts';
 import type { WindowLayout } from './window-layout.ts';
@@ -296,6 +297,7 @@ export class LessonHost {
       course,
       glossary,
       allButtons,
+      progressOf: (id) => this.tools.library.progressOf(id),
       summary: this.summaries.get(this.lesson),
       terminalNotice: trustQuestionNotice(),
       missingPackages: this.missingPackages.get(this.lesson.id),
@@ -316,6 +318,7 @@ export class LessonHost {
   /** A step whose command keeps running shows two terminals. Other steps need the full width for kubectl's tables. */
   private async arrangeTerminals(): Promise<void> {
     const { layout, terminal } = this.tools;
+    layout.giveHeightTo(mainPaneOf(this.lesson, this.state().step.id));
     if (this.state().step.commands.some(({ keepsRunning }) => keepsRunning)) layout.splitNewTerminals();
     else if (await layout.joinTerminals()) terminal.revealIdle(this.lesson.id);
   }
@@ -340,6 +343,7 @@ export class LessonHost {
       ...point,
       ...staged,
       moreNamespaces,
+      namesInDefault: namesInDefault(lesson),
       checked,
       hidesFaults,
       showsCpu: this.usesMetrics(),
@@ -492,7 +496,7 @@ export class LessonHost {
   private async type(text: string): Promise<void> {
     const { lesson, step } = this.state();
     const { terminal } = this.tools;
-    const command = step.commands.find(({ run }) => run === text);
+    const command = step.commands.find(({ run, lacksValue }) => run === text && !lacksValue);
     if (command === undefined) throw new ProtocolError('the step has no such command');
     await saveLessonFiles(this.tools, this.lesson);
     if (terminal.sendInput(text, lesson.id, (running) => isInputFor(lesson, command, running))) return;

@@ -4,6 +4,7 @@ import {
   type Course,
   isBrokenCluster,
   type Term,
+  fileButtonsOf,
   termsIn,
   choiceOf,
   gapOf,
@@ -12,6 +13,7 @@ import {
   keyOf,
   type Lesson,
   type LessonCommand,
+  type LessonProgress,
   type LessonQuestion,
   type LessonState,
   type LessonStep,
@@ -26,6 +28,7 @@ import type { LessonCheckView, LessonQuestionView, LessonStepView, LessonView } 
 import { toProjectView } from '../project/project-view.ts';
 import { t } from '../ui/l10n.ts';
 import { sayReadError } from '../ui/user-text.ts';
+import { toChapterView } from './chapter-view.ts';
 import { SceneError } from './lesson-scene.ts';
 
 /** The question with which a text ends. */
@@ -40,6 +43,7 @@ export interface LessonViewOptions {
   readonly course: Course | undefined;
   readonly glossary: readonly Term[];
   readonly terminalNotice: string | undefined;
+  readonly progressOf?: (lessonId: string) => LessonProgress;
   readonly summary?: LessonSummary | undefined;
   /** The Python packages that the lesson needs and this build lacks. */
   readonly missingPackages?: readonly string[] | undefined;
@@ -48,7 +52,7 @@ export interface LessonViewOptions {
 /** Converts a lesson's state for its panel. Includes hints and answers only after the learner has opened them. */
 export function toLessonView(state: LessonState, options: LessonViewOptions): LessonView {
   const { lesson, progress } = state;
-  const { course, lessons } = options;
+  const { course, lessons, progressOf } = options;
   const ways = waysOf(course?.ways ?? [], lesson.id);
   const later = lessons.slice(lessons.findIndex(({ id }) => id === (ways.at(-1) ?? lesson).id) + 1);
   const [next] = course === undefined ? [] : listedIn(course, later);
@@ -68,6 +72,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
     newStep: isAtEnd ? newStepsOf(lesson, progress).map(({ id, title }) => ({ id, title }))[0] : undefined,
     note: progress.note,
     summary: isAtEnd ? options.summary : undefined,
+    chapter: isAtEnd && course && progressOf ? toChapterView(lesson.id, course, lessons, progressOf) : undefined,
     obstacle: obstacleOf(state, options),
     ...(next === undefined ? {} : { nextLesson: { id: next.id, title: next.title } }),
   };
@@ -136,7 +141,9 @@ function toStepView(state: LessonState, { allButtons, glossary, terminalNotice }
   const isTyped = ({ hasButton, shown }: LessonCommand) =>
     !hasButton && (!allButtons || (step.type === 'repair' && shown === ''));
   const commands = step.commands.map((command) =>
-    isTyped(command) ? { run: command.shown, hasButton: false } : { run: command.run, hasButton: true },
+    isTyped(command)
+      ? { run: command.shown, hasButton: false }
+      : { run: command.run, hasButton: true, ...(command.lacksValue && { lacksValue: true }) },
   );
   const { body, question } = splitQuestion(step);
   const sentence = progress.texts[keyOf(step, '')] ?? '';
@@ -156,7 +163,7 @@ function toStepView(state: LessonState, { allButtons, glossary, terminalNotice }
     needsTerminal: step.commands.some(isTyped),
     terminalNotice,
     needsSecondTerminal: step.commands.some((command) => command.keepsRunning && isTyped(command)),
-    files: step.files.filter((file) => !step.body.includes(`](${file}`)),
+    files: fileButtonsOf(lesson, step),
     checks: looksComplete && remaining ? [...checks, { id: '', text: remaining, isPassed: false }] : checks,
     ...(step.compare === undefined
       ? {}
@@ -202,7 +209,7 @@ function splitQuestion({ body, commands, files, questions }: LessonStep): {
 
 function checkViews({ step, progress, results }: LessonState, isDone: boolean): readonly LessonCheckView[] {
   return step.checks.map((check): LessonCheckView => {
-    const result = gapOf(step, progress) === 'value' ? undefined : results.get(check.id); // it would speak of “…”
+    const result = results.get(check.id);
     const isPassed = isDone || result?.passed === true;
     return {
       id: check.id,
