@@ -24,7 +24,7 @@ export async function readLesson({ name, paths, read }: LessonFolder, language: 
     const parse = (repository: boolean) => parseLesson(structure, toShownText(words, { repository }), files);
     const lesson = parse(false);
     if (lesson.id !== name) throw new LessonError('lesson.yaml', 1, `id has to be the name of the folder, "${name}"`);
-    return lesson.repository ? parse(true) : lesson;
+    return lesson.repository || lesson.milestone ? parse(true) : lesson;
   } catch (error) {
     if (!(error instanceof LessonError) || error instanceof NewerLessonError) throw error;
     // The parser does not know which file has the texts.

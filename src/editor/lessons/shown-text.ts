@@ -4,8 +4,11 @@ import type { Lesson, LessonStep } from './lesson.ts';
 const codeOrFileLink = /(?<!`)(`+)([^`]+)\1|\[([^\][\n]+)\](?=\((files\/[^#()\s]+))/g;
 
 /** The path that leads from the folder of a lesson's terminal to a file such as `files/web.yaml`. */
-export function terminalPathOf({ repository }: Pick<Lesson, 'repository'>, file: string): string {
-  return repository ? file.replace(/^files\//, '') : file;
+export function terminalPathOf(
+  { repository, milestone }: Pick<Lesson, 'repository' | 'milestone'>,
+  file: string,
+): string {
+  return repository || milestone ? file.replace(/^files\//, '') : file;
 }
 
 /** The paths in `files/` that a step's commands need, and that neither its text nor a visible command shows. */

@@ -142,7 +142,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   };
   const readBuiltIn = async () => {
     const { lessons } = await readShelf([builtIn], new Set());
-    carryOverProgress(lessons);
+    carryOverProgress(context.globalState, lessons);
     return inPathOrder(await course(), lessons);
   };
   const workspace = () =>
@@ -160,15 +160,6 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   );
   const progressOf = (lessonId: string) => parseProgress(context.globalState.get(keyPrefix + lessonId));
   const isDone = (lesson: Lesson) => isFinished(lesson, progressOf(lesson.id));
-  /** Several lessons were once one. Steps that were done there are done here. */
-  const carryOverProgress = (lessons: readonly Lesson[]) => {
-    const old = progressOf('first-app');
-    for (const lesson of lessons) {
-      const progress =
-        context.globalState.get(keyPrefix + lesson.id) === undefined ? carryOver(lesson, old) : undefined;
-      if (progress !== undefined) void context.globalState.update(keyPrefix + lesson.id, progress);
-    }
-  };
   const sourceOf = ({ id }: Pick<Lesson, 'id'>) =>
     sources.get(id) ?? (isExercise(id) ? exercises.sourceOf(id) : path.join(builtIn, id));
   const copyOf = ({ id, milestone }: Pick<Lesson, 'id' | 'milestone'>) =>
@@ -242,6 +233,15 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     },
     dispose: () => disposables.dispose(),
   };
+}
+
+/** Several lessons were once one. Steps that were done there are done here. */
+function carryOverProgress(state: vscode.Memento, lessons: readonly Lesson[]): void {
+  const old = parseProgress(state.get(`${keyPrefix}first-app`));
+  for (const lesson of lessons) {
+    const progress = state.get(keyPrefix + lesson.id) === undefined ? carryOver(lesson, old) : undefined;
+    if (progress !== undefined) void state.update(keyPrefix + lesson.id, progress);
+  }
 }
 
 function sayLessonError(error: unknown): string {

@@ -16,7 +16,7 @@ export function mainPaneOf(lesson: Lesson, stepId: string): Pane {
   const view = steps.findLast((step) => step.view !== undefined)?.view ?? 'apps';
   const pane = steps.map((step) => paneNeededBy(step, lesson)).findLast((needed) => needed !== undefined) ?? 'graph';
   // The other tabs, and the buttons of an Application, do not fit a low panel.
-  const canShrinkGraph = (view === 'apps' || view === 'objects') && !lesson.repository;
+  const canShrinkGraph = (view === 'apps' || view === 'objects') && !lesson.repository && !lesson.milestone;
   return pane === 'terminal' && !canShrinkGraph ? 'graph' : pane;
 }
 
