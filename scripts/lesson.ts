@@ -17,7 +17,10 @@ if (verb === 'coverage')
 else if (verb === 'check' || verb === 'resume' || verb === 'added') {
   const folders =
     names.length === 0
-      ? listedIn(readCourse('en'), await readLessons('en')).map(({ id }) => path.join(lessonsFolder, id))
+      ? listedIn(readCourse('en'), await readLessons('en'))
+          // The last milestone runs the manifests of all others. The long tests play each one.
+          .filter((lesson, _, all) => !lesson.milestone || lesson === all.findLast(({ milestone }) => milestone))
+          .map(({ id }) => path.join(lessonsFolder, id))
       : names.map((name) => path.resolve(process.env['INIT_CWD'] ?? '.', name)); // where npm was called
   const program = await buildProgram();
   const failed = await playLessons(folders, {

@@ -108,6 +108,8 @@ export async function takeStep(desk: Desk, script: StepScript): Promise<void> {
 
 /** Waits until the scene is set, and the open step has its first results. */
 export async function waitForStep(desk: Desk): Promise<void> {
+  // Building the project's images can take longer than any other wait.
+  if (desk.lesson.milestone && desk.sessions[0].state.scene === 'setting') await desk.scene.set();
   await waitFor(desk, 'the scene is not set', ({ scene }) => scene !== 'setting');
   const { scene, step } = desk.sessions[0].state;
   if (scene === 'restarted') {

@@ -19,6 +19,9 @@ interface ProjectOptions extends SecondClusterPlaces {
   isTrusted(): boolean;
 }
 
+/** The learner may open another milestone while one is being set up. */
+const mutexes = new WeakMap<LabSession, ReturnType<typeof createTurns>>();
+
 /** The scene of any lesson. All milestones share the namespace of the first one. Disposing stops a running trial. */
 export function createScene(
   session: LabSession,
@@ -31,7 +34,8 @@ export function createScene(
   const scene = createLessonScene(session, { ...lesson, id: milestoneId(1) }, source, options);
   const cleaner = clientWithCommand(session, `${byLesson}trial`);
   const changed = new Emitter<void>();
-  const inTurn = createTurns();
+  const inTurn = mutexes.get(session) ?? createTurns();
+  mutexes.set(session, inTurn);
   const folder = path.join(options.folder, 'files');
   let state: ProjectState = { folder, supplied: [], reports: new Map() };
   let running: { readonly abort: AbortController; readonly ended: Promise<void> } | undefined;
