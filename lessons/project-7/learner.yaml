@@ -1,7 +1,7 @@
 scale:
   also:
     - do:
-        - { file: files/hpa.yaml, from: solutions/hpa.yaml, replace: "Utilization\n          averageUtilization: 50", with: "AverageValue\n          averageValue: 50m" }
+        - { file: files/hpa.yaml, from: solutions/hpa.yaml, replace: "Utilization\n          averageUtilization: 50", with: "AverageValue\n          averageValue: 25m" }
         - kubectl apply -f hpa.yaml
         - { trial: load }
       undo:

@@ -27,7 +27,7 @@ spec:
             timeoutSeconds: 5
           resources:
             requests:
-              cpu: 100m
+              cpu: 50m
 ---
 apiVersion: v1
 kind: Service

@@ -130,7 +130,7 @@ async function load(run: TrialRun, visitor: Visitor): Promise<Missing> {
     const hasGrown = Math.min(ready, status?.desiredReplicas ?? 0) > Math.max(before, spec.minReplicas ?? 1);
     return (hasGrown || isAtMax) && visitor.countPods() >= ready ? undefined : advice;
   };
-  await visitor.browseDuring(['/api/work', '/api/work'], () => run.waitOut(findProblem, changeMsMax));
+  await visitor.browseDuring(['/api/work'], () => run.waitOut(findProblem, changeMsMax));
   return message('API pods under load: {0} → {1}. All of them answered.', before, ready);
 }
 

@@ -16,6 +16,8 @@ export interface Reply {
 const ingressUrl = 'http://lab-ingress.kube-system';
 const curl = `curl -sS -m 15 -H 'Host: guestbook.localhost' -w '\\n%{http_code}' "$@" 2>&1; true`;
 const pauseMs = 100;
+/** Together they send one request per `pauseMs`. Several keep that rate up when responses are slow. */
+const streamCount = 6;
 /** A ready pod may still be starting if it has no probe, and new routes take a moment. */
 const firstReplyMsMax = 12_000;
 const problemLengthMax = 140;
@@ -52,15 +54,19 @@ export class Visitor {
   async browseDuring(targets: readonly string[], action: () => Promise<void>): Promise<void> {
     let isOver = false;
     let failed = 0;
-    const browse = async (target: string): Promise<void> => {
-      for (; !isOver; await realClock.sleep(pauseMs)) {
-        const reply = await this.request(target);
+    const browse = async (target: string, index: number): Promise<void> => {
+      await realClock.sleep(index * pauseMs);
+      while (!isOver) {
+        const [reply] = await Promise.all([this.request(target), realClock.sleep(streamCount * pauseMs)]);
         this.replies.push({ ...reply, body: '' });
         if (reply.problem !== undefined) failed++;
         this.run.tally = [message('Requests: {0}. Failed: {1}.', this.replies.length, failed)];
       }
     };
-    const outcomes = await Promise.allSettled([...targets.map(browse), action().finally(() => (isOver = true))]);
+    const streams = Array.from({ length: streamCount }, (_, index) =>
+      browse(targets[index % targets.length] ?? '', index),
+    );
+    const outcomes = await Promise.allSettled([...streams, action().finally(() => (isOver = true))]);
     for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
   }
 
