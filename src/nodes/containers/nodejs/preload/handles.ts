@@ -8,12 +8,21 @@ interface Handle {
 
 /** What Node.js gets from the system if a connection is not allowed: EACCES. */
 const notAllowed = -13;
-const allowed = new Set<string>();
+/** The number of unused permits for each address. Several connections to one may be opening at a time. */
+const allowed = new Map<string, number>();
 const guarded = new WeakSet<object>();
 
 /** Allows one connection to a real address of the machine. */
 export function allowConnection(address: string, port?: number): void {
-  allowed.add(`${address} ${port ?? ''}`);
+  const key = `${address} ${port ?? ''}`;
+  allowed.set(key, (allowed.get(key) ?? 0) + 1);
+}
+
+function takePermit(key: string): boolean {
+  const count = allowed.get(key) ?? 0;
+  if (count > 1) allowed.set(key, count - 1);
+  else allowed.delete(key);
+  return count > 0;
 }
 
 /**
@@ -31,7 +40,7 @@ export function guardHandles(owner: net.Socket | net.Server): void {
     const real = (type as Record<string, unknown>)[name] as Connect | undefined;
     if (real === undefined) continue;
     const connect: Connect = function (request, address, ...more) {
-      return allowed.delete(`${address} ${String(more[0] ?? '')}`)
+      return takePermit(`${address} ${String(more[0] ?? '')}`)
         ? real.call(this, request, address, ...more)
         : notAllowed;
     };
