@@ -14,7 +14,7 @@ exports.query = (...commands) =>
       reject(new Error(`database at ${DB_HOST}:6379: ${reason}`));
       socket.destroy();
     };
-    const timer = setTimeout(fail, 4000, 'timed out');
+    const timer = setTimeout(fail, 12000, 'timed out');
     const values = [];
     socket.on('error', (error) => fail(error.code));
     socket.on('close', () => {
