@@ -14,6 +14,7 @@ import { isFinished, isHalfBuilt, newStepsOf, withNewStepsReopened } from './new
 import { followCommands, requestKey, withCommands } from './own-commands.ts';
 import { Poller } from './poller.ts';
 import { type LessonProgress, noProgress } from './progress.ts';
+import type { Project, ProjectState } from './project.ts';
 import { Resumption } from './resumption.ts';
 import { isStepDone, keyOf, mayOpen, personalLesson, shownStepOf } from './step-goals.ts';
 import { WatchedObjects } from './watched-objects.ts';
@@ -29,6 +30,8 @@ export interface LessonScene {
   clear(): Promise<void>;
   /** A running informer. Call it after `set`. Throws if the cluster does not have the kind. */
   informerOf(kind: LessonKind): Informer<KubernetesObject>;
+  /** Only for a milestone. */
+  readonly project?: Project;
 }
 
 export interface LessonSessionOptions {
@@ -60,6 +63,7 @@ export interface LessonState {
   readonly scene: 'setting' | 'set' | 'lost' | 'restarted' | Error;
   /** The first added step that has lost its tick, because its objects are gone. */
   readonly reopenedStep?: string | undefined;
+  readonly project?: ProjectState | undefined;
 }
 
 /** A running lesson. It watches the cluster. A step that is done stays done, and stays in sight until `next`. */
@@ -116,7 +120,10 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
   let sceneTurn = 0;
   let scheduled: Disposable | undefined;
 
+  const { project } = options.scene;
+  if (project !== undefined) store.add(project.onChange(() => keep(progress)));
   const view: ClusterView = {
+    project,
     awaitsExitCode: (check) => exitCodes.isAwaited(check),
     list: (kind, namespace) => watched.list(kind, namespace),
     logLines: (uid) => poller.inquiry.logLines(uid),
@@ -125,7 +132,8 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     answer: (checkId) => poller.inquiry.answer(checkId),
     written: (checkId) => progress.texts[keyOf(shownStepOf(lesson, progress), checkId)],
   };
-  const state = () => withResumption({ lesson, progress, results, scene, reopenedStep }, resumption);
+  const state = () =>
+    withResumption({ lesson, progress, results, scene, reopenedStep, project: project?.state }, resumption);
   const change = (next: LessonProgress): void => (next === progress ? undefined : keep(next));
   const infer = (next: LessonProgress) =>
     scene === 'set' && !options.keepsValues ? withClusterValues(options.lesson, next, view) : next;

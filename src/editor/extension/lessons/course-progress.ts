@@ -126,7 +126,7 @@ export async function resetProgress(
     .toSorted((a, b) => Number(b.usesWholeCluster) - Number(a.usesWholeCluster));
   for (const lesson of lessons) {
     await library.sceneOf(lesson, await cluster.start()).clear();
-    await deleteBackup(await library.folderOf(lesson, true));
+    if (lesson.milestone === undefined) await deleteBackup(await library.folderOf(lesson, true));
     library.keepProgress(lesson.id, noProgress);
   }
   await practice.reset();

@@ -20,15 +20,24 @@ export async function makeRoom({ cluster, library }: Workplace, lesson: Lesson):
 }
 
 /** Asks before a lesson starts over. Says what is deleted. */
-export function mayStartOver({ title, namespace, resources, usesWholeCluster, steps }: Lesson): Promise<boolean> {
+export function mayStartOver({
+  title,
+  namespace,
+  resources,
+  usesWholeCluster,
+  steps,
+  milestone,
+}: Lesson): Promise<boolean> {
   const names = resources.map(({ resource, name, labelSelector }) =>
     name === undefined ? `${resource} (${labelSelector ?? ''})` : `${resource}/${name}`,
   );
   return agrees({
     message: t('Start the lesson “{0}” over?', title),
     detail: [
-      t('This deletes your progress in this lesson and your changes to its files.'),
-      ...(steps.some(({ files }) => files.length > 0)
+      milestone
+        ? t('This deletes your progress in this milestone. The project’s files stay.')
+        : t('This deletes your progress in this lesson and your changes to its files.'),
+      ...(!milestone && steps.some(({ files }) => files.length > 0)
         ? [t('A copy of each lesson file that you changed stays in the lesson’s folder, in {0}.', `${backupFolder}/`)]
         : []),
       ...(namespace === 'default' ? [] : [t('It also deletes the namespace {0} with everything in it.', namespace)]),
