@@ -17,6 +17,7 @@ export async function drainNodes(run: TrialRun, apps: readonly string[]): Promis
     throw new TrialFailure(
       message('A drain needs two nodes that accept pods. Uncordon one, or run: minikube node add'),
     );
+  await waitForMinReplicas(run, apps);
   let evicted = 0;
   const listPods = async (): Promise<readonly Pod[]> =>
     (await Promise.all(apps.map((app) => run.listPods(app)))).flat().filter((pod) => !pod.metadata.deletionTimestamp);
@@ -45,6 +46,21 @@ export async function drainNodes(run: TrialRun, apps: readonly string[]): Promis
   throw new TrialFailure(
     message('The drain evicted the last ready pod of {0}. Check its PodDisruptionBudget.', [...unprotected].join(', ')),
   );
+}
+
+/** A Deployment without `replicas` has one pod until its autoscaler first runs, and its budget would block the drain. */
+async function waitForMinReplicas(run: TrialRun, apps: readonly string[]): Promise<void> {
+  const { items } = await run.client.resource(resourceRefs.HorizontalPodAutoscaler).list({ namespace: run.namespace });
+  for (const { spec } of items.filter((one) => apps.includes(one.spec.scaleTargetRef.name)))
+    await run.waitOut(async () => {
+      const ready = (await run.listPods(spec.scaleTargetRef.name)).filter(isServing);
+      return ready.length < (spec.minReplicas ?? 1)
+        ? message(
+            'Fewer pods of {0} are ready than its minReplicas. Look at: kubectl describe hpa',
+            spec.scaleTargetRef.name,
+          )
+        : undefined;
+    });
 }
 
 /** Resolves with false if a budget refuses. */
