@@ -55,10 +55,7 @@ async function waitForMinReplicas(run: TrialRun, apps: readonly string[]): Promi
     await run.waitOut(async () => {
       const ready = (await run.listPods(spec.scaleTargetRef.name)).filter(isServing);
       return ready.length < (spec.minReplicas ?? 1)
-        ? message(
-            'Fewer pods of {0} are ready than its minReplicas. Look at: kubectl describe hpa',
-            spec.scaleTargetRef.name,
-          )
+        ? message('Fewer pods of {0} are ready than the minimum of its autoscaler.', spec.scaleTargetRef.name)
         : undefined;
     });
 }
