@@ -30,12 +30,7 @@ export async function grantAccess(
     // The user may have applied this namespace, and an apply would remove their labels.
     if (body?.kind === 'Namespace' && (await unlessGone(session.get({ ...body, name: namespace })))) continue;
     if (body !== null && [namespace, name].includes(body.metadata.name))
-      await sendManifest(
-        session,
-        targetIn(session, await session.resourceOf(body), body),
-        {},
-        'kubectl apply -f outside.yaml',
-      );
+      await sendManifest(session, targetIn(session, await session.resourceOf(body), body), {}, 'kubectl apply');
   }
   const spec = { expirationSeconds: tokenDays * 86_400 };
   const { status } = (await session.transport.request({
