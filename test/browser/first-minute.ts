@@ -169,7 +169,7 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await lesson.locator('button', { hasText: 'Next lesson · ReplicationControllers: healing and scaling' }).waitFor();
   await lesson.locator('.outcome', { hasText: 'First deployment · 1 of' }).waitFor();
   await picture('44-lesson-finished');
-  await lesson.getByRole('button', { name: 'Open files/pod.yaml' }).click();
+  await lesson.getByRole('button', { name: 'Open pod.yaml' }).click();
   await page.locator('.view-line', { hasText: 'kind: Pod' }).waitFor();
   await lesson.locator('[data-focus=clean]').click();
   await page.locator('.tab', { hasText: 'kubectl port-forward' }).waitFor({ state: 'detached' });
