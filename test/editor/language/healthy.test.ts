@@ -44,8 +44,20 @@ describe('a manifest without mistakes', () => {
   });
   it('has no problems in the sample workspace', () =>
     expect(problemsIn(manifestsBelow('media/sample-workspace'))).toEqual([]));
+  const lessonFiles = [...manifestsBelow('lessons')];
+  it('has no problems in the project’s folder after each milestone', () => {
+    const own = new Map<string, string>();
+    for (let milestone = 1; milestone <= 8; milestone++) {
+      for (const [file, text] of manifestsBelow(`lessons/project-${milestone}/solutions`)) own.set(file, text);
+      expect(problemsIn(own)).toEqual([]);
+    }
+  });
   it('has no problems in the lessons, except where the learner has to find one or fill a gap', () =>
-    expect(problemsIn(manifestsBelow('lessons')).filter((problem) => !problem.includes('"___"'))).toEqual([
+    expect(
+      problemsIn(new Map(lessonFiles.filter(([file]) => !file.startsWith('project-')))).filter(
+        (problem) => !problem.includes('"___"'),
+      ),
+    ).toEqual([
       'ingress/files/api.yaml: The Service "api" has no port "5678". Did you mean "80"?',
       'manifest/files/hello.yaml: ports must be an object (ContainerPort), not the string "con"',
       'manifest/files/notes.yaml: YAML does not allow tabs at the start of a line. Use spaces.',

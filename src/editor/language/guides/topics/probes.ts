@@ -2,7 +2,26 @@ import type { GuideTopic } from '../guide.ts';
 
 /** Guides for probes, and the actions that they share with lifecycle hooks. */
 export const probesGuides: GuideTopic = {
+  'core.Lifecycle': {
+    preStop: {
+      en: 'Runs before the container gets its stop signal. A short wait here lets Services stop sending requests first.',
+      ko: '컨테이너가 종료 신호를 받기 전에 실행됩니다. 여기서 잠깐 기다리면 그동안 파드가 서비스의 대상에서 빠집니다.',
+      example: '{exec: {command: [sleep, "3"]}}',
+    },
+  },
+  'core.LifecycleHandler': {
+    exec: {
+      en: 'Runs a command in the container, without a shell.',
+      ko: '셸을 거치지 않고 컨테이너 안에서 명령을 실행합니다.',
+      example: '{command: [sleep, "3"]}',
+    },
+  },
   'core.Container': {
+    lifecycle: {
+      en: 'Hooks that run right after the container starts, or before it is stopped.',
+      ko: '컨테이너가 시작된 직후나 종료되기 직전에 실행할 훅입니다.',
+      example: '{preStop: {exec: {command: [sleep, "3"]}}}',
+    },
     readinessProbe: {
       en: 'Checks whether the container can take requests; while it fails, Services send none to the pod, but nothing restarts. Without it, a started container counts as ready.',
       ko: '요청을 받을 준비가 되었는지 검사하며, 실패하는 동안에는 재시작 없이 파드가 서비스의 대상에서 빠집니다. 생략하면 컨테이너가 시작되자마자 준비된 것으로 봅니다.',

@@ -66,6 +66,11 @@ export const servicesGuides: GuideTopic = {
     },
   },
   'networking.IngressSpec': {
+    defaultBackend: {
+      en: 'The Service for requests that match no rule.',
+      ko: '어느 규칙에도 맞지 않는 요청을 받을 서비스입니다.',
+      example: '{service: {name: web, port: {number: 80}}}',
+    },
     ingressClassName: {
       en: 'Chooses the ingress controller, by a name from `kubectl get ingressclass`. Without it the default class is used, if there is one.',
       ko: '이 인그레스를 처리할 컨트롤러를 `kubectl get ingressclass`에 나오는 이름으로 지정합니다. 생략하면 기본 클래스가 있는 경우 그 클래스를 씁니다.',
