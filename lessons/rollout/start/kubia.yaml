@@ -22,6 +22,11 @@ spec:
             tcpSocket:
               port: 8080
             periodSeconds: 1
+          # An old pod answers until every node has removed it from the Service.
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 1
 ---
 apiVersion: v1
 kind: Service
