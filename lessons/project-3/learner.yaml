@@ -21,6 +21,11 @@ route:
         - { file: files/ingress.yaml, from: solutions/ingress.yaml, replace: "path: /api", with: "path: /v1" }
         - kubectl apply -f ingress.yaml
         - { trial: ingress, fails: "/api/entries" }
+    - meets: trial
+      do:
+        - { file: files/ingress.yaml, from: solutions/ingress.yaml, replace: "path: /api", with: "path: /api/entries" }
+        - kubectl apply -f ingress.yaml
+        - { trial: ingress, fails: "/api/work" }
   instead:
     - { file: files/ingress.yaml, from: solutions/ingress.yaml }
     - kubectl apply -f ingress.yaml

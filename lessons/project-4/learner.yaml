@@ -56,6 +56,11 @@ keep:
         - { file: files/db.yaml, from: solutions/db.yaml, replace: "persistentVolumeClaim:\n            claimName: db", with: "emptyDir: {}" }
         - kubectl apply -f db.yaml
         - { trial: data, fails: "After: 0" }
+    - meets: trial
+      do:
+        - { file: files/db.yaml, from: solutions/db.yaml, replace: "replicas: 1", with: "replicas: 2" }
+        - kubectl apply -f db.yaml
+        - { trial: data, fails: "has 2 pods" }
   instead:
     - { file: files/db.yaml, from: solutions/db.yaml }
     - kubectl apply -f db.yaml

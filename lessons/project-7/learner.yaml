@@ -23,6 +23,11 @@ scale:
         - { file: files/hpa.yaml, from: solutions/hpa.yaml, replace: "maxReplicas: 4", with: "maxReplicas: 2" }
         - kubectl apply -f hpa.yaml
         - { trial: load, fails: "No HPA" }
+    - meets: trial
+      do:
+        - { file: files/hpa.yaml, from: solutions/hpa.yaml, replace: "name: cpu", with: "name: memory" }
+        - kubectl apply -f hpa.yaml
+        - { trial: load, fails: "CPU alone" }
   instead:
     - { file: files/api.yaml, from: solutions/api.yaml }
     - kubectl apply -f api.yaml

@@ -11,7 +11,7 @@ import { copyProjectFiles, readReference } from '../../src/editor/extension/proj
 import { createScene } from '../../src/editor/extension/project/project-scene.ts';
 import { setCordon, trialLabel } from '../../src/editor/extension/project/trial-leftovers.ts';
 import { milestoneId } from '../../src/editor/lessons/index.ts';
-import { resourceRefs } from '../../src/kubernetes/api/index.ts';
+import { type KubernetesObject, resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { createHome, kubeconfigOf } from '../editor/extension/other-cluster/home.ts';
 import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
 import { findKubectls } from '../tools/kubectl/kubectl.ts';
@@ -111,4 +111,37 @@ it('builds on the learner’s files, and leaves nothing of an interrupted drain'
   await setCordon(client, 'node-1', true); // as a crash leaves it
   await openMilestone(8);
   expect(await listCordoned()).toEqual(['node-3']);
+});
+
+it('takes back the answers that a look at a later milestone has supplied', async () => {
+  const { folder, client, openMilestone } = await startProject();
+  const read = (name: string) => readFileSync(path.join(folder, 'files', name), 'utf8');
+  await openMilestone(8);
+  const edited = `${read('hpa.yaml')}# mine\n`;
+  writeFileSync(path.join(folder, 'files', 'hpa.yaml'), edited);
+  await openMilestone(3);
+  expect([read('ingress.yaml'), read('hpa.yaml')]).toEqual(['', edited]);
+  expect(read('api.yaml')).toContain((await readReference(lessonsFolder, 2)).get('api.yaml'));
+  expect((await client.resource(resourceRefs.Ingress).list({ namespace })).items).toEqual([]);
+  expect(JSON.stringify(await client.resource(resourceRefs.Deployment).get({ namespace, name: 'api' }))).not.toContain(
+    'Probe',
+  );
+  expect((await client.resource(resourceRefs.PersistentVolumeClaim).list({ namespace })).items).toHaveLength(1);
+});
+
+it('restores the learner’s newest work from files with other names', async () => {
+  const { folder, client, openMilestone } = await startProject();
+  await (await openMilestone(3)).clear();
+  const database = (await readReference(lessonsFolder, 2)).get('db.yaml') ?? '';
+  const ingress = (await readReference(lessonsFolder, 3)).get('ingress.yaml') ?? '';
+  writeFileSync(path.join(folder, 'files', 'set.yaml'), database.replace('Deployment', 'StatefulSet'));
+  writeFileSync(path.join(folder, 'files', 'mine.yaml'), ingress.replace(/name: .*/, 'name: mine'));
+  expect((await openMilestone(5)).project?.state.supplied).toEqual([]);
+  const namesOf = async (kind: 'Deployment' | 'StatefulSet' | 'Ingress') =>
+    (await client.resource<KubernetesObject>(resourceRefs[kind]).list({ namespace })).items.map(
+      ({ metadata }) => metadata.name,
+    );
+  expect(await namesOf('Deployment')).toEqual(['api', 'web']);
+  expect(await namesOf('StatefulSet')).toEqual(['db']);
+  expect(await namesOf('Ingress')).toEqual(['mine']);
 });

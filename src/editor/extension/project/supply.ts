@@ -1,4 +1,4 @@
-import { mkdir, readdir, readFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { decodeTextFile } from '../../../formats/index.ts';
 import type { KubernetesObject, ResourceRef } from '../../../kubernetes/api/index.ts';
@@ -7,7 +7,7 @@ import { byLesson, milestoneId, readSceneManifests } from '../../lessons/index.t
 import type { LabSession } from '../connection/session.ts';
 import { runDrydock } from '../lab/cluster-process.ts';
 import { sendManifest } from '../manifests/send-manifest.ts';
-import { readReference, supplyFile } from './project-files.ts';
+import { readReference, supplyFile, withdrawFiles } from './project-files.ts';
 
 interface SupplyOptions {
   readonly lessonsFolder: string;
@@ -35,8 +35,11 @@ const images = [
   { tag: 'guestbook-api:1', context: 'api', flags: [] },
   { tag: 'guestbook-api:2', context: 'api', flags: ['--build-arg', 'VERSION=2'] },
 ] as const;
+const workloadKinds: readonly string[] = ['Deployment', 'StatefulSet'];
+/** What the learner's pods may need from other files, such as a claim in pvc.yaml. */
+const dependencyKinds: readonly string[] = ['PersistentVolumeClaim', 'ConfigMap', 'Secret'];
 /** The requirements give the names of these kinds. For the others, the learner chooses them. */
-const namedKinds: readonly string[] = ['Deployment', 'Service', 'ConfigMap', 'Secret'];
+const namedKinds: readonly string[] = [...workloadKinds, 'Service', 'ConfigMap', 'Secret'];
 
 /** Builds the app's missing images from the course's own source, and loads them into the nodes. */
 export async function buildImages(session: LabSession, cliPath: string, lessonsFolder: string): Promise<void> {
@@ -50,31 +53,42 @@ export async function buildImages(session: LabSession, cliPath: string, lessonsF
 }
 
 /**
- * Creates what the cluster lacks of earlier milestones: from the learner's files, or else from the reference. Changes no
- * existing object. Resolves with the names of the files and objects that came from the reference.
+ * Creates what the cluster lacks of earlier milestones: from the learner's files, or else from the reference. Takes back
+ * what a visit to a later milestone has supplied. Resolves with the names of the files and objects from the reference.
  */
 export async function supplyEarlierWork(session: LabSession, options: SupplyOptions): Promise<readonly string[]> {
   const { lessonsFolder, milestone, folder, namespace } = options;
   const supplied: string[] = [];
-  const own: Manifest[] = [];
   const reference: Manifest[] = [];
+  const neededFiles = new Set<string>();
   await mkdir(folder, { recursive: true });
+  const withdrawn = await withdrawFiles(lessonsFolder, milestone, folder);
+  const written = await readFolder(folder);
+  const writtenAs = ({ body }: Manifest): readonly Manifest[] => written.filter((own) => isEquivalent(own.body, body));
+  for (const manifest of [...withdrawn].flatMap(([file, text]) => parseManifests(text, file)))
+    if (!isClaim(manifest) && writtenAs(manifest).length === 0) await remove(session, namespace, manifest);
   for (const [file, text] of await readReference(lessonsFolder, milestone - 1)) {
     const wanted = parseManifests(text, file);
-    if (await supplyFile(path.join(folder, file), text)) supplied.push(file);
     // A claim is useful only together with a new workload that mounts it.
-    const needed = wanted.filter(({ body }) => body.kind !== 'PersistentVolumeClaim');
-    if ((await Promise.all(needed.map(({ body }) => hasEquivalent(session, namespace, body)))).every(Boolean)) continue;
+    const needed = wanted.filter((manifest) => !isClaim(manifest));
+    const equivalents = needed.flatMap(writtenAs);
+    const exists = (await Promise.all(needed.map(({ body }) => hasEquivalent(session, namespace, body)))).every(
+      Boolean,
+    );
+    const wouldDuplicate = equivalents.length > 0 || (exists && !needed.some(({ body }) => isNamed(body)));
+    if (!wouldDuplicate && (await supplyFile(path.join(folder, file), text))) supplied.push(file);
+    if (exists) continue;
     reference.push(...wanted);
-    if (!supplied.includes(file)) own.push(...(await readManifests(folder, file).catch(() => [])));
+    for (const own of equivalents) neededFiles.add(own.file);
   }
-  if (own.length > 0) own.push(...(await readDependencies(folder)));
+  const isNeeded = ({ file, body }: Manifest): boolean =>
+    neededFiles.has(file) || (neededFiles.size > 0 && dependencyKinds.includes(body.kind ?? ''));
   // The reference stands in for what can't be read or is refused.
-  for (const manifest of settingsFirst(own)) await create(session, namespace, manifest).catch(() => undefined);
+  for (const manifest of settingsFirst(written.filter(isNeeded)))
+    await create(session, namespace, manifest).catch(() => undefined);
   const hasOwnDatabase = await hasEquivalent(session, namespace, database);
   for (const { file, body } of settingsFirst(reference)) {
-    const isClaim = body.kind === 'PersistentVolumeClaim';
-    if (isClaim ? hasOwnDatabase : await hasEquivalent(session, namespace, body)) continue;
+    if (isClaim({ file, body }) ? hasOwnDatabase : await hasEquivalent(session, namespace, body)) continue;
     await create(session, namespace, { file, body });
     if (!supplied.includes(file)) supplied.push(`${body.kind} ${body.metadata.name}`);
   }
@@ -86,28 +100,32 @@ const database = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 
 const parseManifests = (text: string, file: string): readonly Manifest[] =>
   readSceneManifests(text, file).map(({ body }) => ({ file, body }));
 
-const readManifests = async (folder: string, file: string): Promise<readonly Manifest[]> =>
-  parseManifests(decodeTextFile(await readFile(path.join(folder, file)), file), file);
-
-/** What the learner's pods may need from files with other names, such as a claim in pvc.yaml. */
-async function readDependencies(folder: string): Promise<readonly Manifest[]> {
-  const files = (await readdir(folder)).filter((file) => /\.ya?ml$/.test(file));
-  const manifests = await Promise.all(files.map((file) => readManifests(folder, file).catch(() => [])));
-  return manifests
-    .flat()
-    .filter(({ body }) => ['PersistentVolumeClaim', 'ConfigMap', 'Secret'].includes(body.kind ?? ''));
+/** The objects in all readable files. Newer files come first, so their version of an object is the one that is created. */
+async function readFolder(folder: string): Promise<readonly Manifest[]> {
+  const read = async (file: string) => ({
+    changedMs: (await stat(path.join(folder, file))).mtimeMs,
+    manifests: parseManifests(decodeTextFile(await readFile(path.join(folder, file)), file), file),
+  });
+  const names = (await readdir(folder)).filter((file) => /\.ya?ml$/.test(file));
+  const files = (await Promise.all(names.map((file) => read(file).catch(() => [])))).flat();
+  return files.sort((a, b) => b.changedMs - a.changedMs).flatMap(({ manifests }) => manifests);
 }
+
+const isClaim = ({ body }: Manifest): boolean => body.kind === 'PersistentVolumeClaim';
+const isNamed = ({ kind = '' }: KubernetesObject): boolean => namedKinds.includes(kind);
+const kindsLike = (kind = ''): readonly string[] => (workloadKinds.includes(kind) ? workloadKinds : [kind]);
+const isEquivalent = (own: KubernetesObject, wanted: KubernetesObject): boolean =>
+  kindsLike(wanted.kind).includes(own.kind ?? '') && (!isNamed(wanted) || own.metadata.name === wanted.metadata.name);
 
 /** A pod that starts before its ConfigMap or Secret exists has to wait for a retry. */
 const settingsFirst = (manifests: readonly Manifest[]): readonly Manifest[] =>
   manifests.toSorted((a, b) => Number('spec' in a.body) - Number('spec' in b.body));
 
 async function hasEquivalent(session: LabSession, namespace: string, body: KubernetesObject): Promise<boolean> {
-  const { apiVersion = '', kind = '', metadata } = body;
-  for (const other of kind === 'Deployment' ? [kind, 'StatefulSet'] : [kind]) {
-    const resource = await session.resourceOf({ apiVersion, kind: other });
+  for (const kind of kindsLike(body.kind)) {
+    const resource = await session.resourceOf({ apiVersion: body.apiVersion ?? '', kind });
     const { items } = await session.client.resource(resource).list({ namespace });
-    if (items.some((item) => !namedKinds.includes(kind) || item.metadata.name === metadata.name)) return true;
+    if (items.some((item) => isEquivalent({ ...item, kind }, body))) return true;
   }
   return false;
 }
@@ -117,5 +135,11 @@ async function create(session: LabSession, namespace: string, { file, body }: Ma
   const resource = await session.resourceOf({ apiVersion: body.apiVersion ?? '', kind: body.kind ?? '' });
   if (!resource.namespaced || (body.metadata.namespace ?? namespace) !== namespace) return;
   if (await unlessGone(session.client.resource(resource).get({ namespace, name: body.metadata.name }))) return;
+  if (isNamed(body) && (await hasEquivalent(session, namespace, body))) return;
   await sendManifest(session, { resource, namespace, body }, { force: true }, `${byLesson}kubectl apply -f ${file}`);
+}
+
+async function remove(session: LabSession, namespace: string, { body }: Manifest): Promise<void> {
+  const resource = await session.resourceOf({ apiVersion: body.apiVersion ?? '', kind: body.kind ?? '' });
+  await unlessGone(session.client.resource(resource).delete({ namespace, name: body.metadata.name }));
 }

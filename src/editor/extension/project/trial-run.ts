@@ -15,6 +15,7 @@ export interface TrialOptions {
 }
 
 const pollMs = 200;
+const hopelessPollsMax = 10;
 /** A wait ends as soon as its condition holds, so the limit is generous for slow computers. */
 const waitMsMax = 90_000;
 
@@ -75,13 +76,17 @@ export class TrialRun {
     for (const app of apps) {
       const absent = message('No pod has the label app={0}. Apply its Deployment.', app);
       await this.waitOut(async () => ((await this.listPods(app)).length === 0 ? absent : undefined), 10_000);
+      let hopelessPolls = 0;
       let calmPolls = 0; // a rollout looks complete for a moment between its rounds
       await this.waitOut(async () => {
         const pods = await this.listPods(app);
         const waiting = pods.find((pod) => !isServing(pod));
         calmPolls = pods.length > 0 && waiting === undefined ? calmPolls + 1 : 0;
         if (waiting === undefined) return calmPolls > 1 ? undefined : absent;
-        if (/BackOff|InvalidImageName/.test(podStatusText(waiting))) throw new TrialFailure(describeUnready(waiting));
+        // Broken pods of an older revision stay until those of a fix are ready.
+        const isHopeless = pods.every((pod) => isServing(pod) || /BackOff|InvalidImageName/.test(podStatusText(pod)));
+        hopelessPolls = isHopeless ? hopelessPolls + 1 : 0;
+        if (hopelessPolls > hopelessPollsMax) throw new TrialFailure(describeUnready(waiting));
         return describeUnready(waiting);
       });
     }

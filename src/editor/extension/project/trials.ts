@@ -11,6 +11,7 @@ type Trial = (run: TrialRun, visitor: Visitor) => Promise<Missing>;
 const trials: Readonly<Record<TrialName, Trial>> = { page, entry, ingress, data, release, isolation, load, drain };
 const webPath = '/whoami';
 const apiPath = '/api/entries';
+const workPath = '/api/work';
 const apiUrl = `http://api:8080${apiPath}`;
 const sampleSize = 20;
 /** The limit for a rollout or a scale-up. */
@@ -56,8 +57,9 @@ async function ingress(run: TrialRun, visitor: Visitor): Promise<Missing> {
 
 async function data(run: TrialRun, visitor: Visitor): Promise<Missing> {
   await reachApi(run, visitor);
-  const before = countEntries(await sign(visitor));
   const pods = await run.listPods('db');
+  if (pods.length > 1) throw new TrialFailure(message('The database has {0} pods. It must have one.', pods.length));
+  const before = countEntries(await sign(visitor));
   run.report(message('Wrote an entry. Deleting the database’s pod …'));
   await visitor.browseDuring([apiUrl], async () => {
     for (const { metadata } of pods) await run.client.resource(resourceRefs.Pod).delete(metadata);
@@ -96,9 +98,11 @@ async function release(run: TrialRun, visitor: Visitor): Promise<Missing> {
 async function isolation(run: TrialRun, visitor: Visitor): Promise<Missing> {
   await reachApp(run, visitor);
   run.report(message('Connecting to the database from other pods …'));
+  const [database] = await run.listPods('db');
   const others = [...(await run.listPods('web')), visitor.pod, await run.startVisitor('default')];
   const connects = async (pod: Pod): Promise<readonly string[]> => {
-    const exitCode = await run.exec(pod, 'nc -z -w 3 "$1" 6379; echo $?', [`db.${run.namespace}.svc.cluster.local`]);
+    const exitCode = await run.exec(pod, 'nc -z -w 3 "$1" 6379; echo $?', [database?.status?.podIP ?? '']);
+    if (exitCode.trim().endsWith('127')) throw new Error(`${pod.metadata.name}: nc: not found`);
     return exitCode.trim() === '0' ? [`${pod.metadata.namespace}/${pod.metadata.name}`] : [];
   };
   const admitted = (await Promise.all(others.map(connects))).flat();
@@ -119,6 +123,8 @@ async function load(run: TrialRun, visitor: Visitor): Promise<Missing> {
     const { spec, status } = items.find((one) => one.spec.scaleTargetRef.name === 'api') ?? {};
     if (spec === undefined || spec.maxReplicas <= (spec.minReplicas ?? 1))
       throw new TrialFailure(message('No HPA can add pods to the Deployment api.'), advice);
+    if (!spec.metrics?.every(({ resource, containerResource }) => (resource ?? containerResource)?.name === 'cpu'))
+      throw new TrialFailure(message('The HPA has to scale on CPU alone.'));
     const pods = await run.listPods('api');
     const isRelative = spec.metrics?.some(({ resource }) => resource?.target.type === 'Utilization');
     if (isRelative && pods.some((pod) => pod.spec.containers.some(({ resources }) => !resources?.requests?.['cpu'])))
@@ -130,7 +136,7 @@ async function load(run: TrialRun, visitor: Visitor): Promise<Missing> {
     const hasGrown = Math.min(ready, status?.desiredReplicas ?? 0) > Math.max(before, spec.minReplicas ?? 1);
     return (hasGrown || isAtMax) && visitor.countPods() >= ready ? undefined : advice;
   };
-  await visitor.browseDuring(['/api/work'], () => run.waitOut(findProblem, changeMsMax));
+  await visitor.browseDuring([workPath], () => run.waitOut(findProblem, changeMsMax));
   return message('API pods under load: {0} → {1}. All of them answered.', before, ready);
 }
 
@@ -158,7 +164,7 @@ async function reachApp(run: TrialRun, visitor: Visitor): Promise<void> {
     const hasAddress = items.some(({ status }) => status?.loadBalancer?.ingress?.length);
     return hasAddress ? undefined : message('No Ingress has an address. Apply one with the class nginx.');
   }, 30_000);
-  for (const path of [webPath, apiPath]) await visitor.expect(path, ingressAdvice);
+  for (const path of [webPath, apiPath, workPath]) await visitor.expect(path, ingressAdvice);
 }
 
 async function sample(run: TrialRun, visitor: Visitor, targets: readonly string[], advice: Missing): Promise<Missing> {
