@@ -5,14 +5,12 @@ atWork:
   en: Knowing each component's job narrows down an outage. Without the scheduler, for example, running pods carry on but new ones stay `Pending`.
   ko: 컴포넌트의 역할을 알면 장애 원인을 빨리 좁힐 수 있습니다. 예를 들어 스케줄러가 멈추면 기존 파드는 계속 실행되고 새 파드만 `Pending`에 머뭅니다.
 commands:
-  - run: kubectl cluster-info
-    purpose: { en: The API server's address, ko: API 서버 주소 확인 }
   - run: kubectl get nodes
     purpose: { en: List nodes, ko: 노드 조회 }
   - run: kubectl get pods -n kube-system -o wide
     purpose: { en: List components, ko: 컴포넌트 조회 }
-  - run: drydock ssh node-1 crictl ps
-    purpose: { en: List a node's containers, ko: 노드의 컨테이너 조회 }
+  - run: drydock ssh node-2 ps -e
+    purpose: { en: List a node's processes, ko: 노드의 프로세스 조회 }
 page:
   en: https://kubernetes.io/docs/concepts/overview/components/
   ko: https://kubernetes.io/ko/docs/concepts/overview/components/

@@ -9,5 +9,7 @@ balance:
 replace:
   wrong:
     - { do: ["kubectl delete pod {{pod}}"], meets: replaced }
-    - { do: [kubectl delete pod -l app=kubia], meets: answers }
+    - do: [kubectl delete pod -l app=kubia, kubectl delete pod client]
+      meets: answers
+      undo: [kubectl run client --image=curlimages/curl --command -- sleep infinity]
   instead: ["kubectl exec client -- curl -sS http://kubia-http:8080"]

@@ -3,4 +3,7 @@ shop:
     - { do: [kubectl rollout restart deployment/shop], meets: restarted }
     - { do: [kubectl label pod -l app=shop app=shopp --overwrite], meets: relabelled, undo: [kubectl delete pod -l app=shopp] }
   also:
-    - [kubectl delete service shop, kubectl expose deployment shop --port=80 --target-port=8080]
+    - - kubectl delete service shop
+      - kubectl expose deployment shop --port=80
+      - kubectl delete service shop
+      - kubectl expose deployment shop --port=80 --target-port=8080

@@ -7,8 +7,9 @@ data:
   pods.sh: |
     cd /var/run/secrets/kubernetes.io/serviceaccount
     curl -sS --cacert ca.crt -H "Authorization: Bearer $(cat token)" -o /tmp/answer -w 'HTTP %{http_code}\n' \
-      https://kubernetes.default.svc/api/v1/namespaces/rbac/pods
+      https://kubernetes.default.svc/api/v1/namespaces/rbac/pods > /tmp/code
     head -n 12 /tmp/answer
+    cat /tmp/code
 ---
 apiVersion: apps/v1
 kind: Deployment
