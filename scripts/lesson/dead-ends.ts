@@ -15,14 +15,23 @@ type Rule = (step: LessonStep, lesson: Lesson, read: (file: string) => string) =
 /** Throws for the dead ends of a lesson of the course. Those of any other lesson are logged as warnings. */
 export function reportDeadEnds(source: string, translations: readonly Lesson[], log: (line: string) => void): void {
   const read = (file: string) => decodeTextFile(readFileSync(path.join(source, file)), file);
-  const found = [...new Set(translations.flatMap((lesson) => findDeadEnds(lesson, read)))];
+  reportFindings(
+    source,
+    translations.flatMap((lesson) => findDeadEnds(lesson, read)),
+    log,
+  );
+}
+
+/** Throws these lines for a lesson of the course, and logs them as warnings for any other. */
+export function reportFindings(source: string, lines: readonly string[], log: (line: string) => void): void {
+  const found = [...new Set(lines)];
   if (found.length > 0 && path.dirname(source) === lessonsFolder) throw new Error(found.join('\n'));
   for (const line of found) log(`  ⚠ ${path.basename(source)}: ${line}`);
 }
 
 /** One line for each dead end. `read` gives the text of a file in `files/`. */
 export function findDeadEnds(lesson: Lesson, read: (file: string) => string): readonly string[] {
-  const rules = [hiddenPaths, bareNames, brokenLinks, unknownValues, unmentionedBoxes];
+  const rules = [hiddenPaths, bareNames, brokenLinks, unknownValues, unmentionedBoxes, leftRunning];
   return lesson.steps.flatMap((step) =>
     rules.flatMap((rule) => rule(step, lesson, read)).map((line) => `step ${step.id}: ${line}`),
   );
@@ -83,6 +92,19 @@ const unmentionedBoxes: Rule = (step) =>
       ({ id }) =>
         `no command or object tells the value of "${id}", so the text has to point at its box ("box", "입력란")`,
     );
+
+/** Commands that run until they are stopped, also where a lesson does not mark them. */
+const endless = /^kubectl (?:get\b.* (?:-w|--watch)|logs\b.* (?:-f|--follow)|port-forward|proxy)(?: |$)/;
+
+/** A later step that has the command in `afterRestart` still needs it. The last of them has to end it. */
+const leftRunning: Rule = (step, { steps }) => {
+  const later = steps.slice(steps.indexOf(step) + 1);
+  if (/Ctrl[-+]C/i.test(`${step.body}${step.result}`)) return [];
+  return [...step.commands, ...step.afterRestart]
+    .filter(({ run, keepsRunning }) => keepsRunning || endless.test(run))
+    .filter(({ run }) => !later.some(({ afterRestart }) => afterRestart.some((needed) => needed.run === run)))
+    .map(({ run }) => `"${run}" keeps running, but neither the text nor the result mentions Ctrl-C`);
+};
 
 const filesOf = ({ steps }: Lesson): readonly string[] => steps.flatMap(({ files }) => files);
 

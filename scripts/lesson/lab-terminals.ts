@@ -40,6 +40,9 @@ export class LabTerminals {
       get output() {
         return runs.map(textOf).join('');
       },
+      get printed() {
+        return runs.map((run) => ({ command: run.command, output: textOf(run) }));
+      },
       get program() {
         return busy()?.run?.command.run;
       },

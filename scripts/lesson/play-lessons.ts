@@ -19,6 +19,7 @@ import { decodeTextFile } from '../../src/formats/index.ts';
 import type { ShellEvent } from '../../src/formats/messages/index.ts';
 import {
   isBrokenCluster,
+  keyOf,
   type Lesson,
   type LessonProgress,
   type LessonSession,
@@ -31,7 +32,8 @@ import { realClock } from '../../src/platform/real/index.ts';
 import { buildParts, type Program, sharedCacheFolder, startCluster } from '../../test/tools/kubectl/cluster.ts';
 import { assertNoDiagnostics, trySummary } from './check-summary.ts';
 import { lessonsFolder, readLessonAt, readSummaryAt } from './course.ts';
-import { findOtherValues, reportDeadEnds } from './dead-ends.ts';
+import { findOtherValues, reportDeadEnds, reportFindings } from './dead-ends.ts';
+import { findHiddenOutput } from './hidden-output.ts';
 import { LabTerminals } from './lab-terminals.ts';
 import { parseLearnerScript } from './learner-script.ts';
 import { act, type Desk, inquiryMs, takeStep, until, waitForStep } from './learner.ts';
@@ -168,6 +170,7 @@ async function playLesson(source: string, folder: string, lab: Lab, options: Pla
   let desk = await openDesk(copy, lab, options, [progress, progress]);
   let { terminal } = desk;
   let stage: 'summary.yaml' | 'clean-up' | undefined;
+  const hidden: string[] = [];
   const reopen = async (stored: readonly LessonProgress[]) => {
     desk = await openDesk(copy, lab, options, stored);
     terminal = desk.terminal;
@@ -195,6 +198,7 @@ async function playLesson(source: string, folder: string, lab: Lab, options: Pla
         await reopen(stored);
       }
       await takeStep(desk, script);
+      hidden.push(...hiddenOutputOf(desk, scripts.indexOf(script)));
     }
     terminal.dispose();
     if (summary !== undefined && !options.onlyAdded) {
@@ -211,6 +215,17 @@ async function playLesson(source: string, folder: string, lab: Lab, options: Pla
   } finally {
     await desk.close();
   }
+  reportFindings(source, hidden, options.log);
+}
+
+/** What has scrolled out of sight in the step that was just taken, in each language. */
+function hiddenOutputOf({ sessions, terminal: { printed = [] } }: Desk, index: number): readonly string[] {
+  return sessions.flatMap(({ state: { lesson, progress } }) => {
+    const step = lesson.steps[index];
+    if (step === undefined) return [];
+    const answers = step.checks.flatMap(({ id }) => progress.texts[keyOf(step, id)] ?? []);
+    return findHiddenOutput(lesson, step, { printed, answers });
+  });
 }
 
 /** The progress in each language, as it is stored when the open step has begun. */

@@ -11,12 +11,20 @@ const commandMsMax = 60_000;
 const editor = `const fs = require('fs'), file = process.argv[2], edit = JSON.parse(process.env.LEARNER_EDIT);
 fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replaceAll(edit.replace, edit.with));`;
 
+/** A command with what it has printed. */
+export interface PrintedOutput {
+  readonly command: Command;
+  readonly output: string;
+}
+
 /** The scripted learner's terminals. */
 export interface Terminal {
   /** All commands and their output since the last `clear`. */
   readonly transcript: string;
   /** The output alone. */
   readonly output: string;
+  /** The output of each command since the last `clear`. Only the lab's terminals keep it apart. */
+  readonly printed?: readonly PrintedOutput[];
   /** The command that waits for lines of input, if there is one. */
   readonly program?: string | undefined;
   clear(): void;

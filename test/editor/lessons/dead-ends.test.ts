@@ -2,6 +2,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { lessonsFolder, readLessons } from '../../../scripts/lesson/course.ts';
 import { findDeadEnds, findOtherValues, reportDeadEnds } from '../../../scripts/lesson/dead-ends.ts';
+import { findHiddenOutput } from '../../../scripts/lesson/hidden-output.ts';
 import { parseLearnerScript } from '../../../scripts/lesson/learner-script.ts';
 import { fillPlaceholders } from '../../../src/base/index.ts';
 import { evaluateStep } from '../../../src/editor/lessons/evaluate-step.ts';
@@ -53,6 +54,8 @@ describe('the rules against dead ends', () => {
     ['files: [files/a.yaml]', '[a](files/a.yaml#image)', 'has no "image"'],
     ['commands: [curl …]', '', 'nothing has filled in'],
     ['ask: [{ id: n, pattern: a }]', '- ask n: A name', 'point at its box'],
+    ['commands: [kubectl get pods -w]', '- hint: Ctrl-C', 'keeps running'],
+    ['commands: [{ run: etcdctl watch a, keepsRunning: true }]', '', 'keeps running'],
   ])('refuse %s %s', (fields, text, problem) => {
     expect(findDeadEnds(lessonWith(fields, text).lesson, () => 'kind: Pod')).toEqual([
       expect.stringContaining(problem),
@@ -66,6 +69,32 @@ describe('the rules against dead ends', () => {
     expect(() => report(lessonsFolder)).toThrow('curl …');
     report('class');
     expect(lines).toEqual(['  ⚠ a: step s: "curl …" has a "…" that nothing has filled in by this step']);
+  });
+});
+
+describe('output that a step depends on', () => {
+  const print = (run: string, output: string, keepsRunning = false) => ({ command: { run, keepsRunning }, output });
+  const rows = (count: number): string => `Reason\n${'x\n'.repeat(count - 1)}`;
+  const longLine = `Reason ${'x'.repeat(600)}\n`;
+  const twoCommands = [print('a', rows(1)), print('b', 'x\n'.repeat(10))];
+
+  it.each([
+    ['fits above the prompt', 'Read `Reason`.', [print('a', rows(11))], [], false],
+    ['is one row too high', 'Read `Reason`.', [print('a', rows(12))], [], true],
+    ['is only part of a word', 'Read `Reas`.', [print('a', rows(12))], [], false],
+    ['is pointed at', 'Scroll up to `Reason`.', [print('a', rows(12))], [], false],
+    ['is pointed at in Korean', '위로 올려 `Reason`을 보세요.', [print('a', rows(12))], [], false],
+    ['is pointed at only by a hint', '- hint: Scroll up to `Reason`.', [print('a', rows(12))], [], true],
+    ['fits a tall terminal', 'Read `Reason`.', [print('kubectl describe pod', rows(21))], [], false],
+    ['wraps', 'Read `Reason`.', [print('a', longLine)], [], false],
+    ['wraps in a split terminal', 'Read `Reason`.', [print('a', longLine, true)], [], true],
+    ['was seen before the next command', 'Read `Reason`.', twoCommands, [], false],
+    ['is an answer that the next command pushes out', '', twoCommands, ['Reason'], true],
+  ])('%s', (_, text, printed, answers, isHidden) => {
+    const { lesson, step } = lessonWith(`commands: ${JSON.stringify(printed.map(({ command }) => command))}`, text);
+    expect(findHiddenOutput(lesson, step, { printed, answers })).toEqual(
+      isHidden ? [expect.stringContaining('step s: "Reason" is above')] : [],
+    );
   });
 });
 
