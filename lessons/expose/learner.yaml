@@ -9,7 +9,5 @@ balance:
 replace:
   wrong:
     - { do: ["kubectl delete pod {{pod}}"], meets: replaced }
-    - do: [kubectl delete pod -l app=kubia, kubectl delete pod client]
-      meets: answers
-      undo: [kubectl run client --image=curlimages/curl --command -- sleep infinity]
+    - { do: [kubectl delete pod -l app=kubia], meets: answers }
   instead: ["kubectl exec client -- curl -sS http://kubia-http:8080"]
