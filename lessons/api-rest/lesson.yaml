@@ -69,7 +69,7 @@ steps:
     view: inside
     about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     commands:
-      - { run: 'curl -N "localhost:8001/api/v1/namespaces/api-rest/pods?watch=1&labelSelector=via"', keepsRunning: true, hasButton: true }
+      - { run: 'curl -N "localhost:8001/api/v1/namespaces/api-rest/pods?watch=1&labelSelector=via&includeObject=None" -H "Accept: application/json;as=Table;g=meta.k8s.io;v=v1"', keepsRunning: true, hasButton: true }
       - { run: "curl -X DELETE localhost:8001/api/v1/namespaces/api-rest/pods/{{name}}", shown: "curl -X DELETE ___" }
     options: [again, told]
     right: told

@@ -61,7 +61,7 @@ steps:
     type: repair
     files: [files/way-out.yaml]
     commands:
-      - { run: kubectl get packettraces -l from=customer, shown: "" }
+      - kubectl get packettraces -l from=customer
       - { run: kubectl apply -f files/way-out.yaml, hasButton: true }
     checks:
       - { id: answers, http: "http://web.bakery", from: role=customer, namespace: street, contains: nginx }
