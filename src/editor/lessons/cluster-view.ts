@@ -22,6 +22,8 @@ export interface ClusterView {
   awaitsExitCode?(check: LessonCheck): boolean;
   /** What was answered to the question of a check: a page, a number of series, or `yes` and `no`. */
   answer(checkId: string): string | undefined;
+  /** The saved text of a file of the lesson. See LessonReach. */
+  fileText?(path: string): string | undefined;
   readonly project?: Pick<Project, 'state'> | undefined;
   /** What the learner has written for a check. */
   written(checkId: string): string | undefined;

@@ -12,6 +12,7 @@ import {
 import { etcdRequestMark } from '../../base/index.ts';
 import { evaluateExpression, explainExpression } from './cel-expression.ts';
 import { type ClusterView, eventsAbout, objectsOf, packetsOf, podsOf, sliceKind, valueAt } from './cluster-view.ts';
+import { isSameAnswer, isSameSelector, isSameValue } from './equivalence.ts';
 import { describeField } from './field-words.ts';
 import { namesBefore, objectKey } from './found-object.ts';
 import type { Baseline, CheckOf, CheckResult, LessonCheck, LessonResource, Missing } from './lesson-check.ts';
@@ -19,6 +20,7 @@ import { allChecksOf, type LessonStep } from './lesson.ts';
 import { describeAbsence, describeNearMiss, findNearMisses, serviceNamed } from './missing-object.ts';
 import { requestKey } from './own-commands.ts';
 import { evaluateTrial } from './project.ts';
+import { wasEarly, withVerdict } from './work-order.ts';
 
 const passed: CheckResult = { passed: true };
 
@@ -68,10 +70,7 @@ export function evaluateStep(
   const tellsAnswer = step.type === 'do';
   const results = new Map<string, CheckResult>();
   for (const check of allChecksOf(step))
-    results.set(
-      check.id,
-      isDue(check, results) ? evaluateCheck(check, view, baseline, tellsAnswer) : { passed: false },
-    );
+    results.set(check.id, evaluateInTurn(check, isDue(check, results), view, baseline, tellsAnswer));
   for (const check of step.checks.filter(({ id }) => results.get(id)?.missing !== undefined)) {
     const nearMiss = describeNearMiss(check, step.checks, view, baseline.seen[check.id] ?? []);
     if (nearMiss !== undefined) results.set(check.id, { passed: false, missing: nearMiss });
@@ -82,10 +81,29 @@ export function evaluateStep(
     const difference = explainCel(check, view);
     if (difference !== undefined) results.set(check.id, { passed: false, missing: difference });
   }
+  for (const { id, unmet } of step.checks) {
+    const result = results.get(id);
+    if (unmet !== undefined && result?.missing && !result.order) results.set(id, missing('{0}', unmet));
+  }
   return results;
 }
 
-/** Lines that are logged while a check waits for an earlier one are old when its turn comes. */
+function evaluateInTurn(
+  check: LessonCheck,
+  due: boolean,
+  view: ClusterView,
+  baseline: Baseline,
+  tellsAnswer: boolean,
+): CheckResult {
+  if (!due && check.ifEarly === undefined) return { passed: false };
+  const result = evaluateCheck(check, view, baseline, tellsAnswer);
+  if (check.ifEarly === undefined || !result.passed) return due ? result : { passed: false };
+  return wasEarly(check, view, baseline, due)
+    ? { ...missing('This came too early. The note above says what to do.'), order: 'early' }
+    : { passed: due, order: 'right' };
+}
+
+/** Lines that are logged while a check waits for an earlier one are old when its turn comes. So is work with `inOrder`. */
 export function renewBaseline(
   step: LessonStep,
   view: ClusterView,
@@ -104,9 +122,11 @@ export function renewBaseline(
       return [[check.id, Math.max(countMin, Math.min(countLines(view, check), countMax))] as const];
     })
     .filter(([id, count]) => count !== baseline.logLines[id]);
-  return counts.length === 0
-    ? baseline
-    : { ...baseline, logLines: { ...baseline.logLines, ...Object.fromEntries(counts) } };
+  const judged = step.checks.reduce(
+    (now, check) => withVerdict(now, check, view, results.get(check.id)?.order),
+    baseline,
+  );
+  return counts.length === 0 ? judged : { ...judged, logLines: { ...judged.logLines, ...Object.fromEntries(counts) } };
 }
 
 /** Adds requests that a `request` check must not count, because their command has failed. */
@@ -188,16 +208,10 @@ export function evaluateCheck(
         ? missing('{0} may not {1} {2} yet.', check.user, check.verb, check.resource.resource)
         : missing('{0} may still {1} {2}.', check.user, check.verb, check.resource.resource);
     }
-    case 'answer': {
-      const written = view.written(check.id)?.trim() ?? '';
-      if (written === '') return missing('Your answer is missing.');
-      // kubectl prints names such as pod/web.
-      const [, kind = '', name = written] = /^([a-z]+)\/(.+)$/.exec(written) ?? [];
-      const readings = [kind, `${kind}s`].includes(check.resource.resource) ? [written, name] : [written];
-      return rightAnswersOf(check, view).some((answer) => readings.includes(answer))
-        ? passed
-        : missing('“{0}” is not the value. Look again, and copy all of it.', written);
-    }
+    case 'answer':
+      return evaluateAnswer(check, view);
+    case 'file':
+      return evaluateFile(check, view);
     case 'exec':
       if (view.answer(check.id) === undefined) return { passed: false, isPending: true };
       return { passed: view.answer(check.id)?.includes(check.contains) === true };
@@ -206,6 +220,30 @@ export function evaluateCheck(
     case 'cel':
       return evaluateCel(check, view);
   }
+}
+
+function evaluateAnswer(check: CheckOf<'answer'>, view: ClusterView): CheckResult {
+  const written = view.written(check.id)?.trim() ?? '';
+  if (written === '') return missing('Your answer is missing.');
+  // kubectl prints names such as pod/web.
+  const [, kind = '', name = written] = /^([a-z]+)\/(.+)$/.exec(written) ?? [];
+  const readings = [kind, `${kind}s`].includes(check.resource.resource) ? [written, name] : [written];
+  const answers = rightAnswersOf(check, view);
+  const isRight = (text: string) => answers.some((answer) => isSameAnswer(check.path, text, answer));
+  if (readings.some(isRight)) return passed;
+  return written.split(/[\s:/=,]+/).some(isRight)
+    ? missing('“{0}” has more than the value. Enter only the part that is asked for.', written)
+    : missing('“{0}” is not the value. Look again.', written);
+}
+
+function evaluateFile({ path, contains, lacks }: CheckOf<'file'>, view: ClusterView): CheckResult {
+  const text = view.fileText?.(path) ?? '';
+  if (lacks !== undefined && text.includes(lacks))
+    return missing('{0} still has “{1}”. Change it, and save the file.', path, lacks);
+  // An empty input box holds the step anyway. Who fills it in last has not worked in the wrong order.
+  return contains === '…' || text.includes(contains)
+    ? passed
+    : missing('{0} does not have “{1}” yet. Change it, and save the file.', path, contains);
 }
 
 /** What the learner may write for a check. */
@@ -239,12 +277,16 @@ function evaluateObject(check: CheckOf<'object'>, view: ClusterView, tellsAnswer
   for (const [path, wanted] of check.equals) {
     const value = valueAt(object, path);
     if (path.startsWith('status.') && isStatusOld) return { passed: false };
-    if (String(value ?? false) === String(wanted)) continue; // Kubernetes leaves out what is false
+    if (isSameValue(path, String(value ?? false), String(wanted))) continue; // Kubernetes leaves out what is false
     if (object.kind === 'DockerContainer') return otherContainer(object, path, String(wanted), tellsAnswer);
     if (object.kind === 'ControlPlane') return otherControlPlanes(object, path, String(wanted));
     if (object.kind === 'RaftMember') return otherMember(object, path, String(wanted));
     if (isWholeFile(String(wanted))) return missing('{0} does not have the new content yet.', object.metadata.name);
-    return value === undefined
+    const isCount = /^status\.(?:\w*replicas|succeeded)$/i.test(path); // Kubernetes leaves out a count of 0
+    if (isCount && String(value ?? 0) === String(wanted)) continue;
+    if (value === undefined && !isCount && path.startsWith('status.'))
+      return missing('The status of {0} does not show this yet.', object.metadata.name);
+    return value === undefined && !isCount
       ? missing(
           '{0}: {1} is not there yet. It should be {2}.',
           object.metadata.name,
@@ -255,7 +297,7 @@ function evaluateObject(check: CheckOf<'object'>, view: ClusterView, tellsAnswer
           '{0}: {1} is {2}. It should be {3}.',
           object.metadata.name,
           describeField(path),
-          String(value),
+          String(value ?? 0),
           String(wanted),
         );
   }
@@ -390,22 +432,25 @@ function evaluateOrder(check: CheckOf<'order'>, view: ClusterView, seen: readonl
 function evaluateRequest(check: CheckOf<'request'>, view: ClusterView, seen: readonly string[]): CheckResult {
   const [latest = '', ...failed] = seen;
   const requests = view.requests(check.id);
-  const selector = (text: string | undefined) => text?.replaceAll(' ', '');
-  const found = requests
+  const sent = requests
     .slice(requests.findLastIndex((request) => requestKey(request) === latest) + 1)
-    .filter(
-      ({ spec, status }) =>
-        (check.labelSelector === undefined || selector(check.labelSelector) === selector(spec.labelSelector)) &&
-        (check.code === undefined || check.code === status.code),
-    );
-  const wanted = [check.command || check.verb, check.resource, check.labelSelector].filter(
-    (part) => part !== undefined,
+    .filter(({ status }) => check.code === undefined || check.code === status.code);
+  const { inNamespace, labelSelector } = check;
+  // A request without a namespace has listed all of them.
+  const here = sent.filter(({ spec }) => inNamespace === undefined || (spec.namespace ?? inNamespace) === inNamespace);
+  const found = here.filter(
+    ({ spec }) => labelSelector === undefined || isSameSelector(labelSelector, spec.labelSelector ?? ''),
   );
   const counts = found.some((request) => !failed.includes(requestKey(request)));
   if (counts && view.awaitsExitCode?.(check) !== true) return passed;
-  return found.length > 0 && !counts
-    ? missing('The command has failed. Read its message in the terminal, and try again.')
-    : missing('The cluster has seen no such request yet: {0}', wanted.join(' '));
+  if (found.length > 0 && !counts)
+    return missing('The command has failed. Read its message in the terminal, and try again.');
+  if (found.length === 0 && here.length > 0) return missing('No command has used this goal’s label selector yet.');
+  const elsewhere = here.length === 0 ? sent.at(-1)?.spec.namespace : undefined;
+  // The check's fields are not quoted: they would look like a command, and are only a part of one.
+  return elsewhere === undefined
+    ? missing('No command has done this yet.')
+    : missing('Your command looked in the namespace {0}. This goal is about {1}.', elsewhere, inNamespace ?? '');
 }
 
 function evaluateEndpoints({ namespace, service, ready }: CheckOf<'endpoints'>, view: ClusterView): CheckResult {

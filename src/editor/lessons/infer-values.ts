@@ -8,7 +8,7 @@ import type { Lesson, LessonAsk, LessonStep } from './lesson.ts';
 import { matchCommand, matchText, slot } from './match-command.ts';
 import { serviceNamed } from './missing-object.ts';
 import type { LessonProgress } from './progress.ts';
-import { fitsAsk, personalWords, shownStepOf } from './step-goals.ts';
+import { fitsAsk, isExcepted, personalWords, shownStepOf } from './step-goals.ts';
 
 /** At most so many values are tried at each change of the cluster. */
 const candidatesMax = 10;
@@ -51,7 +51,7 @@ export function withClusterValues(lesson: Lesson, progress: LessonProgress, view
     const old = baseline.seen[baselineKey(ask)];
     if (old === undefined) return withSeen(now, { ...baseline.seen, [baselineKey(ask)]: values });
     const score = (value: string | undefined) =>
-      value === undefined || !ask.fits(value)
+      value === undefined || !ask.fits(value) || isExcepted(ask, now, value)
         ? -1
         : checksFor(value).filter((check) => evaluateCheck(check, view, baseline).passed).length;
     const isOld = new Set(old);
@@ -71,7 +71,7 @@ export function withEnteredValue(progress: LessonProgress, ask: LessonAsk, value
   return withSeen(withValue(progress, ask, value), seen);
 }
 
-/** Fails each check whose value is still unknown, with a message that names the input box to fill in. */
+/** Fails each check whose value is unknown or ruled out, with a message that points to the input box. */
 export function withEmptyBoxes(
   lesson: Lesson,
   progress: LessonProgress,
@@ -83,6 +83,12 @@ export function withEmptyBoxes(
     const label = fillIn(ask.text, personalWords(lesson, progress)).replaceAll('`', '');
     for (const { id } of checksWith(step, ask)) pointed.set(id, missing('Fill in the box above: {0}', label));
   }
+  for (const ask of step.asks.filter((one) => isExcepted(one, progress)))
+    for (const { id } of checksWith(step, ask))
+      pointed.set(
+        id,
+        missing('“{0}” is already in use. Enter another value in the box above.', progress.values[ask.id] ?? ''),
+      );
   return pointed;
 }
 
@@ -137,9 +143,9 @@ const commandWith = ({ commands }: LessonStep, { id }: LessonAsk): string | unde
 
 const checksWith = ({ checks }: LessonStep, { id }: LessonAsk): readonly LessonCheck[] =>
   checks.filter((check) =>
-    JSON.stringify({ ...check, text: '' }, (_, value) => (value instanceof Map ? [...value] : value)).includes(
-      `{{${id}}}`,
-    ),
+    JSON.stringify({ ...check, text: '', ifEarly: '', unmet: '' }, (_, value) =>
+      value instanceof Map ? [...value] : value,
+    ).includes(`{{${id}}}`),
   );
 
 /** Values get into Markdown and commands, so only plain words are taken, whatever the pattern allows. */

@@ -24,6 +24,10 @@ export type LessonCheck = {
   readonly namespace: string;
   /** The id of an earlier check of the step. This one counts only while that one passes. */
   readonly after: string | undefined;
+  /** With `inOrder`: the way out for work that was done before `after` passed. Such work does not count. */
+  readonly ifEarly?: string;
+  /** Plain text that replaces the check's own sentence about what is missing. */
+  readonly unmet?: string;
 } & (
   | ObjectCheck
   | { readonly kind: 'absent'; readonly resource: LessonResource }
@@ -53,6 +57,8 @@ export type LessonCheck = {
   | AnswerCheck
   | ExecCheck
   | CelCheck
+  /** A saved file of the step has one text, and no longer another. */
+  | { readonly kind: 'file'; readonly path: string; readonly contains: string; readonly lacks: string | undefined }
   /** The latest run of this trial of the project has passed. */
   | { readonly kind: 'trial'; readonly trial: TrialName }
 );
@@ -120,6 +126,8 @@ export interface RequestCheck {
   readonly code: number | undefined;
   /** The request counts even if its command fails. */
   readonly mayFail: boolean;
+  /** Listing the namespace's events with kubectl counts too. */
+  readonly orEvents?: boolean;
 }
 
 /** An address answers. from: a pod with this label asks. Default: this machine asks. */
@@ -185,6 +193,8 @@ export interface CheckResult {
   readonly passed: boolean;
   /** The cluster has not been asked yet, so a keep is not known to be broken. */
   readonly isPending?: true;
+  /** For a check with `inOrder` whose work is done: if that came before its turn. */
+  readonly order?: 'early' | 'right';
   /** Why the check has not passed. The session's host translates it. */
   readonly missing?: Missing;
 }

@@ -45,7 +45,7 @@ export const fields = {
     'solution',
   ],
   questions: ['id', 'options', 'right'],
-  ask: ['id', 'pattern'],
+  ask: ['id', 'pattern', 'except'],
   afterRestart: ['run', 'keepsRunning'],
   commands: ['run', 'shown', 'hasButton', 'keepsRunning', 'isInput'],
   objects: ['id', 'namespace', 'object', 'new', 'gone'],

@@ -11,7 +11,7 @@ import { withChoice, withCompared, withNextHint, withText } from './learner-inpu
 import type { Baseline, CheckResult, LessonCheck, LessonKind } from './lesson-check.ts';
 import { allChecksOf, isBrokenCluster, type Lesson, type LessonStep } from './lesson.ts';
 import { isFinished, isHalfBuilt, newStepsOf, withNewStepsReopened } from './new-steps.ts';
-import { followCommands, requestKey, withCommands } from './own-commands.ts';
+import { followCommands, requestKey, untracedCommandsOf, withCommands } from './own-commands.ts';
 import { Poller } from './poller.ts';
 import { type LessonProgress, noProgress } from './progress.ts';
 import type { Project, ProjectState } from './project.ts';
@@ -124,6 +124,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
   if (project !== undefined) store.add(project.onChange(() => keep(progress)));
   const view: ClusterView = {
     project,
+    fileText: (path) => options.reach.readFile?.(path),
     awaitsExitCode: (check) => exitCodes.isAwaited(check),
     list: (kind, namespace) => watched.list(kind, namespace),
     logLines: (uid) => poller.inquiry.logLines(uid),
@@ -165,8 +166,8 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     else keep(next);
   }
 
-  async function noteCommands(): Promise<void> {
-    const added = (await newCommands?.()) ?? [];
+  async function noteCommands(typed: readonly string[] = []): Promise<void> {
+    const added = newCommands === undefined ? [] : [...(await newCommands()), ...typed];
     if (added.length > 0 && scene === 'set') keep({ ...progress, commands: withCommands(progress.commands, added) });
   }
 
@@ -216,6 +217,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     ...inputMethods(state, (next) => change(infer(next))),
     commandStarted(command) {
       exitCodes.start(command);
+      if (!isFinished(lesson, progress)) void noteCommands(untracedCommandsOf(command));
       if (!options.keepsValues) change(withTypedValues(options.lesson, progress, results, command));
     },
     commandEnded: exitCodes.end,

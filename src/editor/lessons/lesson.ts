@@ -144,6 +144,8 @@ export interface LessonAsk {
   readonly text: string;
   /** A regular expression. The whole value has to match it. */
   readonly pattern: string;
+  /** A value that is in use, such as `{{old}}`. With it, the step would pass without any work. */
+  readonly except?: string | undefined;
   fits(value: string): boolean;
 }
 

@@ -9,7 +9,8 @@ const message = (text: string, ...values: readonly string[]): Missing => ({ text
 export function describeAbsence({ resource, name, labelSelector }: LessonResource, namespace: string): Missing {
   if (resource === 'dockercontainers') return message('There is no container called “{0}” yet.', name ?? '');
   if (resource === 'dockerimages') return message('The image is not there yet.');
-  const object = `${resource}/${name ?? labelSelector ?? ''}`;
+  if (labelSelector !== undefined) return message('There are no {0} with the label {1} yet.', resource, labelSelector);
+  const object = name === undefined ? resource : `${resource}/${name}`;
   return Object.values(resourceRefs).some((ref) => ref.resource === resource && ref.namespaced)
     ? message('There is no {0} in the namespace {1} yet.', object, namespace)
     : message('There is no {0} yet.', object);
@@ -54,7 +55,8 @@ function asksFor(check: LessonCheck, { metadata }: KubernetesObject): boolean {
   return targetOf(check)?.name === metadata.name && (metadata.namespace ?? check.namespace) === check.namespace;
 }
 
-function targetOf(check: LessonCheck): LessonResource | undefined {
+/** The objects that a check is about, if it names any. */
+export function targetOf(check: LessonCheck): LessonResource | undefined {
   if (check.kind === 'endpoints') return serviceNamed(check.service);
   return check.kind === 'object' || check.kind === 'condition' || check.kind === 'cel' ? check.resource : undefined;
 }

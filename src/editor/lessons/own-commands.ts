@@ -33,6 +33,20 @@ export function followCommands(client: Client): () => Promise<readonly string[]>
   };
 }
 
+/** The commands of a typed line that are about the lab's own kinds, which leave no trace. Of their flags, only --all stays. */
+export function untracedCommandsOf(line: string): readonly string[] {
+  const names = Object.values(resourceRefs).flatMap(({ group, kind, resource }) =>
+    group === resourceRefs.Fault.group ? [resource, kind.toLowerCase()] : [],
+  );
+  return line.split(/[;&|\n]/).flatMap((command) => {
+    const [program = '', ...words] = command.trim().split(/\s+/);
+    const end = words.findIndex((word) => !/^(?:\w[\w./-]*|--all)$/.test(word));
+    const kept = end === -1 ? words : words.slice(0, end);
+    const [kind = ''] = kept.filter((word) => word !== '--all')[1]?.split(/[./]/) ?? [];
+    return ['kubectl', 'k'].includes(program) && names.includes(kind) ? `kubectl ${kept.join(' ')}` : [];
+  });
+}
+
 /** Adds commands to a list. A command that is repeated at once stands there once. */
 export function withCommands(known: readonly string[], added: readonly string[]): readonly string[] {
   return [...known, ...added].filter((command, index, all) => command !== all[index - 1]).slice(-commandsMax);

@@ -4,6 +4,7 @@ import { placeholder } from './fill-in.ts';
 import type { LessonCheck, LessonNumber, LessonResource } from './lesson-check.ts';
 import type { Place } from './place.ts';
 import { parseTrialName } from './trial-names.ts';
+import { orderedKinds } from './work-order.ts';
 
 /** `etcd` is a short way to write a check of etcd's logs. */
 type Kind = LessonCheck['kind'] | 'etcd';
@@ -25,6 +26,7 @@ export const requestFields = [
   'command',
   'code',
   'mayFail',
+  'orEvents',
 ];
 /** A check may ask for a page so many times in a row. */
 const timesMax = 50;
@@ -122,6 +124,7 @@ const kinds: { readonly [K in Kind]: { readonly fields: readonly string[]; read(
         command: request.at('command').value === '' ? '' : request.at('command').optionalText(),
         code: request.has('code') ? Number(numberAt(request.at('code'))) : undefined,
         mayFail: request.at('mayFail').flag(),
+        ...(request.at('orEvents').flag() && { orEvents: true }),
       };
     },
   },
@@ -168,6 +171,15 @@ const kinds: { readonly [K in Kind]: { readonly fields: readonly string[]; read(
       contains: check.at('contains').text(),
     }),
   },
+  file: {
+    fields: ['contains', 'lacks'],
+    read: (check) => ({
+      kind: 'file',
+      path: check.at('file').text(),
+      contains: check.at('contains').text(),
+      lacks: check.at('lacks').optionalText(),
+    }),
+  },
   trial: { fields: [], read: (check) => ({ kind: 'trial', trial: parseTrialName(check.at('trial')) }) },
   cel: {
     fields: ['of', 'with'],
@@ -183,14 +195,16 @@ const kinds: { readonly [K in Kind]: { readonly fields: readonly string[]; read(
 /** The fields that a check with these fields may have. Until it has a kind, these are the kinds. */
 export function checkFields(written: readonly string[]): readonly string[] {
   const kind = (Object.keys(kinds) as Kind[]).find((name) => written.includes(name));
-  return kind === undefined ? ['id', ...Object.keys(kinds)] : ['id', 'namespace', 'after', kind, ...kinds[kind].fields];
+  if (kind === undefined) return ['id', ...Object.keys(kinds)];
+  const order = kind !== 'etcd' && orderedKinds.includes(kind) && written.includes('after') ? ['inOrder'] : [];
+  return ['id', 'namespace', 'after', ...order, kind, ...kinds[kind].fields];
 }
 
 /** Reads a check. `text` finds its text in the learner's language. Throws LessonError. */
 export function parseCheck(check: Place, namespace: string, text: (id: string) => string): LessonCheck {
   const kind = (Object.keys(kinds) as Kind[]).find((name) => check.has(name));
   if (kind === undefined) return check.fail(`a check needs one of ${Object.keys(kinds).join(', ')}`);
-  check.onlyHas(checkFields([kind]));
+  check.onlyHas(checkFields(check.keys()));
   const id = check.at('id').text();
   return {
     id,

@@ -148,7 +148,17 @@ function parseStep(
     return section.named.get(name)?.text ?? at.fail(`the texts of the step "${id}" have no line "- ${name}: …"`);
   };
   const checksAt = (line: 'check' | 'keep' | 'mistake') =>
-    place.at(`${line}s`).map((check) => parseCheck(check, namespace, (name) => textOf(check)(`${line} ${name}`)));
+    place.at(`${line}s`).map((at) => {
+      const check = parseCheck(at, namespace, (name) => textOf(at)(`${line} ${name}`));
+      if (check.kind === 'file' && !place.at('files').texts().includes(check.path))
+        at.fail(`"${check.path}" has to be in the step’s files`);
+      if (line !== 'check') return at.has('inOrder') ? at.fail('inOrder is only for checks') : check;
+      return {
+        ...check,
+        ...(at.at('inOrder').flag() && { ifEarly: textOf(at)(`mistake ${check.id}`) }),
+        ...(section.named.has(`unmet ${check.id}`) && { unmet: textOf(at)(`unmet ${check.id}`) }),
+      };
+    });
   const commands = place.at('commands').map(parseCommand);
   const objects = place.at('objects').map((object) => parseObject(object, namespace, told));
   const solution = place.at('solution').map((file) => fileAt(file, 'solutions', files));
@@ -288,10 +298,11 @@ function parseAsk(place: Place, textOf: (name: string) => string): LessonAsk {
   const id = place.at('id').like(/^[a-z]+$/, 'name');
   const text = textOf(`ask ${id}`);
   const pattern = `^(?:${place.at('pattern').text()})$`;
+  const except = place.at('except').optionalText();
   try {
     // Not a RegExp, whose time can explode.
     const compiled = compileRegex(pattern);
-    return { id, text, pattern, fits: (value) => compiled.test(value) };
+    return { id, text, pattern, except, fits: (value) => compiled.test(value) };
   } catch (error) {
     return place.at('pattern').fail(messageOf(error));
   }

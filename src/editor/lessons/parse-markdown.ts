@@ -25,7 +25,7 @@ export interface Section {
   readonly compare: string | undefined;
 }
 
-const namedLine = /^- (check|keep|mistake|option|reply|question|ask) ([a-z0-9.-]+): (.+)$/;
+const namedLine = /^- (check|unmet|keep|mistake|option|reply|question|ask) ([a-z0-9.-]+): (.+)$/;
 const plainLine = /^- (hint|solution|result|today|picture|compare): (.+)$/;
 /** A line that looks like one of these, but has a mistake. */
 const almost = /^- (?:check|keep|mistake|option|reply|question|ask|hint|solution|result|today|picture|compare)\b/;

@@ -14,6 +14,11 @@ import type { CheckOf, LessonCheck } from './lesson-check.ts';
 export interface LessonReach {
   /** Reads a pod's log from a time on, with the time before each line. Rejects if there is none yet. */
   readLog(namespace: string, pod: string, sinceTime: string | undefined, container: string): Promise<string>;
+  /**
+   * The saved text of a file in the learner's folder, or undefined. It is not awaited: with an older text, a build
+   * that follows a save would seem to have come first.
+   */
+  readFile?(path: string): string | undefined;
   /** Reads a page from this machine. Rejects if nothing answers. */
   readPage(url: string): Promise<string>;
   /** Asks the Prometheus of a namespace how many series a query finds now. Rejects if it does not answer. */
@@ -48,7 +53,7 @@ const emptyLog: LogSoFar = { lines: [], unfinished: [], lastTime: undefined, las
 /** The line of an `exec` check is ended after this time. */
 const lineSecondsMax = 5;
 
-const asked: readonly LessonCheck['kind'][] = ['logs', 'request', 'http', 'promql', 'access', 'exec'];
+const asked: readonly LessonCheck['kind'][] = ['logs', 'request', 'http', 'promql', 'access', 'exec', 'file'];
 
 /** True if a step needs an inquiry. */
 export function needsInquiry(checks: readonly LessonCheck[]): boolean {
@@ -146,8 +151,24 @@ async function runLine(check: CheckOf<'exec'>, view: ClusterView, reach: LessonR
 /** The command of the dry run with which Apply finds the fields of other managers. */
 export const ownersCheck = 'check field managers';
 
-/** The requests that the API server remembers and that have the fields of a check, oldest first. */
+/**
+ * The requests that the API server remembers and that have the fields of a check, oldest first. For a check that only
+ * looks, they are of all namespaces.
+ */
 export async function listRequests(client: Client, check: CheckOf<'request'>): Promise<readonly RequestTrace[]> {
+  const own = await listMatching(client, onlyLooks(check) ? { ...check, inNamespace: undefined } : check);
+  if (!check.orEvents) return own;
+  const events = (await listMatching(client, { user: check.user, resource: 'events', verb: 'list' })).filter(
+    ({ spec: { command = '', namespace } }) =>
+      /^kubectl (get|events)$/.test(command) && [undefined, check.inNamespace ?? check.namespace].includes(namespace),
+  );
+  return [...own, ...events].toSorted((a, b) => Number(a.metadata.name) - Number(b.metadata.name));
+}
+
+const onlyLooks = ({ command = '', resource }: CheckOf<'request'>): boolean =>
+  resource !== undefined && /^kubectl (get|describe)$/.test(command);
+
+async function listMatching(client: Client, check: Partial<CheckOf<'request'>>): Promise<readonly RequestTrace[]> {
   const { user, verb, resource, inNamespace: namespace, name, command } = check;
   const fieldSelector = Object.entries({
     user,

@@ -21,7 +21,7 @@ export function choiceOf(step: LessonStep, question: LessonQuestion, { choices }
 
 /** What the learner still has to choose or write in a step. */
 export function gapOf(step: LessonStep, progress: LessonProgress): StepGap {
-  if (step.asks.some((ask) => !fitsAsk(ask, progress.values[ask.id]))) return 'value';
+  if (step.asks.some((ask) => !fitsAsk(ask, progress.values[ask.id]) || isExcepted(ask, progress))) return 'value';
   const isAnswered = (question: LessonQuestion) => {
     const choice = choiceOf(step, question, progress);
     return step.type === 'predict'
@@ -35,6 +35,11 @@ export function gapOf(step: LessonStep, progress: LessonProgress): StepGap {
 /** True if a value has the form that the lesson asks for. */
 export function fitsAsk(ask: LessonAsk, value: string | undefined): boolean {
   return value !== undefined && ask.fits(value);
+}
+
+/** True for the value that an ask rules out. Default: the value in its box. */
+export function isExcepted({ id, except }: LessonAsk, { values }: LessonProgress, value = values[id]): boolean {
+  return except !== undefined && fillIn(except, values) === value;
 }
 
 /** True if a step has reached all its goals. */
@@ -51,10 +56,13 @@ export function isStepDone(
 
 /** What the learner should hear now: what had to stay and is broken, and wrong turns. */
 export function adviceOf(
-  { keeps, mistakes }: LessonStep,
+  { checks, keeps, mistakes }: LessonStep,
   results: ReadonlyMap<string, CheckResult>,
 ): readonly LessonCheck[] {
   return [
+    ...checks.flatMap((check) =>
+      results.get(check.id)?.order === 'early' ? { ...check, text: check.ifEarly ?? '' } : [],
+    ),
     ...keeps.filter((keep) => isDue(keep, results) && isBroken(results.get(keep.id))),
     ...mistakes.filter(({ id }) => results.get(id)?.passed === true),
   ];

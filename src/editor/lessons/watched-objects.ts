@@ -66,6 +66,7 @@ function kindOf(check: LessonCheck): LessonKind | undefined {
       return packetKind;
     case 'request':
     case 'access':
+    case 'file':
       return undefined;
     default:
       return podKind;

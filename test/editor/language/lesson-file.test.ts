@@ -6,7 +6,7 @@ describe('lesson.yaml', () => {
     ['steps:\n  - type: |', 'predict do observe explain repair recap'],
     ['steps:\n  - view: |', 'apps objects inside request etcd'],
     ['steps:\n  - about: { | }', 'object namespace'],
-    ['steps:\n  - ask:\n      - id: a\n        pa|', 'pattern'],
+    ['steps:\n  - ask:\n      - id: a\n        pa|', 'pattern except'],
     ['steps:\n  - keeps:\n      - { id: a, pods: app=web, | }', 'namespace after ready replaced none node'],
     [
       'id: a\nminutes: 5\nnamespace: a\n|\nsteps: []',

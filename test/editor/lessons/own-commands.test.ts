@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { followCommands } from '../../../src/editor/lessons/own-commands.ts';
+import { followCommands, untracedCommandsOf } from '../../../src/editor/lessons/own-commands.ts';
 import type { Client } from '../../../src/kubernetes/client/index.ts';
 
 it("does not take a lesson's clean-up for a command of the learner", async () => {
@@ -10,3 +10,13 @@ it("does not take a lesson's clean-up for a command of the learner", async () =>
     items.push({ metadata: { name: `r${index}` }, spec: { command, resource: 'pods' }, status: { startTime: '' } });
   expect(await newCommands()).toEqual(['kubectl get pods']);
 });
+
+it.each([
+  ['kubectl delete faults --all', ['kubectl delete faults --all']],
+  ['k get fault && k delete fault/stop --token=secret', ['kubectl get fault', 'kubectl delete fault/stop']],
+  ['kubectl delete fault stop', ['kubectl delete fault stop']],
+  ['kubectl delete pod faults', []],
+  ['echo delete faults', []],
+])('reads from “%s” the commands that leave no trace', (line, commands) =>
+  expect(untracedCommandsOf(line)).toEqual(commands),
+);

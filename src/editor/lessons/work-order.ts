@@ -1,0 +1,42 @@
+// Checks with `inOrder`. Work is judged once, when it is first seen, and again only after it is undone or recreated.
+import { type ClusterView, objectsOf, podsOf } from './cluster-view.ts';
+import type { Baseline, CheckResult, LessonCheck } from './lesson-check.ts';
+import { targetOf } from './missing-object.ts';
+
+/** The kinds of checks whose work is a set of objects. */
+export const orderedKinds: readonly LessonCheck['kind'][] = ['object', 'condition', 'cel', 'endpoints', 'pods'];
+
+/** For a check whose goal is reached: true if that happened before its turn. */
+export function wasEarly(check: LessonCheck, view: ClusterView, { seen }: Baseline, isDue: boolean): boolean {
+  const [uids, verdict] = seen[baselineKey(check)] ?? [];
+  return uids === uidsOf(check, view) ? verdict === 'early' : !isDue;
+}
+
+/** Records a check's verdict with the objects that it is about. Returns the same baseline if nothing is new. */
+export function withVerdict(
+  baseline: Baseline,
+  check: LessonCheck,
+  view: ClusterView,
+  order: CheckResult['order'],
+): Baseline {
+  const key = baselineKey(check);
+  const entry = order === undefined ? [] : [uidsOf(check, view), order];
+  return entry.join() === (baseline.seen[key] ?? []).join()
+    ? baseline
+    : { ...baseline, seen: { ...baseline.seen, [key]: entry } };
+}
+
+function uidsOf(check: LessonCheck, view: ClusterView): string {
+  const target = targetOf(check);
+  const objects =
+    check.kind === 'pods'
+      ? podsOf(view, check.namespace, check.labelSelector)
+      : target && objectsOf(view, target, check.namespace);
+  return (objects ?? [])
+    .flatMap(({ metadata }) => (metadata.deletionTimestamp === undefined ? metadata.uid : []))
+    .toSorted()
+    .join();
+}
+
+/** No check has an id like this. */
+const baselineKey = ({ id }: LessonCheck): string => `<${id}`;

@@ -1,0 +1,146 @@
+import { describe, expect, it } from 'vitest';
+import { fillPlaceholders } from '../../../src/base/index.ts';
+import { evaluateStep, renewBaseline } from '../../../src/editor/lessons/evaluate-step.ts';
+import {
+  adviceOf,
+  type ClusterView,
+  gapOf,
+  type Lesson,
+  type LessonStep,
+  noProgress,
+  parseLesson,
+  sayMissing,
+} from '../../../src/editor/lessons/index.ts';
+import { withEmptyBoxes } from '../../../src/editor/lessons/infer-values.ts';
+import type { Baseline, CheckOf, CheckResult } from '../../../src/editor/lessons/lesson-check.ts';
+import { listRequests } from '../../../src/editor/lessons/poll-checks.ts';
+import type { Client } from '../../../src/kubernetes/client/index.ts';
+
+const empty: Baseline = { seen: {}, logLines: {} };
+
+const lessonOf = (fields: string, lines = ''): Lesson =>
+  parseLesson(
+    `{ id: a, minutes: 5, steps: [{ id: s, type: do, files: [files/a.js], ${fields} }] }`,
+    `# A\n## s: S\n- check c: C\n${lines}`,
+    new Map([['files/a.js', '']]),
+  );
+const stepOf = (check: string, lines = ''): LessonStep =>
+  lessonOf(`checks: [{ id: c, ${check} }]`, lines).steps[0] as LessonStep;
+const say = (result: CheckResult | undefined): string | boolean | undefined =>
+  result?.missing ? sayMissing(result.missing, (text, ...values) => fillPlaceholders(text, values)) : result?.passed;
+const verdictOf = (check: string, view: object, lines = ''): ReturnType<typeof say> =>
+  say(evaluateStep(stepOf(check, lines), { list: () => [], ...view } as unknown as ClusterView, empty).get('c'));
+
+describe('a request check', () => {
+  const notYet = 'No command has done this yet.';
+  const get = 'command: kubectl get, resource: pods, namespace: a';
+  const read = 'command: kubectl describe, resource: pods';
+
+  it.each([
+    [get, {}, true],
+    [get, { namespace: undefined }, true],
+    [get, { namespace: 'b' }, 'Your command looked in the namespace b. This goal is about a.'],
+    ['command: kubectl delete, namespace: a', { command: 'kubectl delete', namespace: undefined }, notYet],
+    ['command: kubectl get, namespace: a', { resource: 'nodes', namespace: undefined }, notYet],
+    ['resource: selfsubjectreviews', {}, notYet],
+    [`${get}, labelSelector: "a=1,env in (x,y)"`, { labelSelector: 'env in (y, x), a==1' }, true],
+    [`${get}, labelSelector: a=1`, { labelSelector: 'a=2' }, 'No command has used this goal’s label selector yet.'],
+    [`${get}, labelSelector: a=1`, { labelSelector: 'a in (' }, 'No command has used this goal’s label selector yet.'],
+    [read, { resource: 'events', namespace: 'default' }, notYet],
+    [`${read}, orEvents: true`, { resource: 'events', namespace: 'default' }, true],
+    [`${read}, orEvents: true`, { resource: 'events', namespace: 'default', command: 'kubectl events' }, true],
+    [`${read}, orEvents: true`, { resource: 'events', namespace: 'default', command: 'kubectl describe' }, notYet],
+    [`${read}, orEvents: true`, { resource: 'events' }, notYet],
+  ])('{ %s } judges %j', async (fields, sent, verdict) => {
+    const spec = { command: 'kubectl get', verb: 'list', resource: 'pods', namespace: 'a', ...sent };
+    const terms = Object.entries(spec).map(([key, value]) => `spec.${key}=${value}`);
+    const list = async ({ fieldSelector }: { fieldSelector: string }) => ({
+      items: fieldSelector.split(',').every((term) => terms.includes(term))
+        ? [{ metadata: { name: '1' }, spec, status: {} }]
+        : [],
+    });
+    const check = `request: { ${fields} }`;
+    const client = { resource: () => ({ list }) } as unknown as Client;
+    const requests = await listRequests(client, stepOf(check).checks[0] as CheckOf<'request'>);
+    expect(verdictOf(check, { requests: () => requests })).toBe(verdict);
+  });
+});
+
+it.each([
+  ['10.0.0.2', '"10.0.0.2",', true],
+  ['Always', 'always', true],
+  ['web', 'pod/web', true],
+  ['dGVzdA', 'dgvzda', '“dgvzda” is not the value. Look again.'],
+  ['10.0.0.2', '10.0.0.2:80', '“10.0.0.2:80” has more than the value. Enter only the part that is asked for.'],
+  ['10.0.0.2', '10.0.0.23', '“10.0.0.23” is not the value. Look again.'],
+])('an answer check for %s judges %s', (is, written, verdict) =>
+  expect(verdictOf(`answer: pods/web, is: ${is}`, { written: () => written })).toBe(verdict),
+);
+
+it.each([
+  ['pods/a, equals: { spec.requests.cpu: 1000m }', true],
+  ['pods/a, equals: { spec.requests.cpu: 100m }', 'a: the request for cpu is 1. It should be 100m.'],
+  ['pods/a, equals: { data.version: "1.0" }', 'a: the key “version” is 1. It should be 1.0.'],
+  ['pods/a, equals: { status.availableReplicas: 2 }', 'a: the number of available pods is 0. It should be 2.'],
+  ['pods/a, equals: { status.differences.0.path: x }', 'The status of a does not show this yet.'],
+  ['pods -l app=report', 'There are no pods with the label app=report yet.'],
+])('an object check judges %s', (check, verdict) => {
+  const object = { metadata: { name: 'a' }, spec: { requests: { cpu: '1' } }, data: { version: '1' } };
+  expect(verdictOf(`object: ${check}`, { list: () => [object] })).toBe(verdict);
+});
+
+it('says what is missing in the words of the lesson', () =>
+  expect(verdictOf('object: secrets/x', {}, '- unmet c: No release yet.')).toBe('No release yet.'));
+
+describe('a file check', () => {
+  it.each([
+    ['new', true],
+    ['old new', 'files/a.js still has “old”. Change it, and save the file.'],
+    [undefined, 'files/a.js does not have “new” yet. Change it, and save the file.'],
+  ])('judges %s', (text, verdict) =>
+    expect(verdictOf('file: files/a.js, contains: new, lacks: old', { fileText: () => text })).toBe(verdict),
+  );
+
+  it('reads only the files of its step', () =>
+    expect(() => stepOf('file: files/../b, contains: x')).toThrow('"files/../b" has to be in the step’s files'));
+});
+
+it('refuses the value that an ask excepts', () => {
+  const ask = 'ask: [{ id: b, pattern: ".+", except: "{{a}}" }]';
+  const lesson = lessonOf(`${ask}, checks: [{ id: c, object: "pods/{{b}}" }]`, '- ask b: B');
+  const judge = (b: string) => {
+    const progress = { ...noProgress, values: { a: 'red', b } };
+    const results = withEmptyBoxes(lesson, progress, new Map([['c', { passed: true }]]));
+    return [gapOf(lesson.steps[0] as LessonStep, progress), say(results.get('c'))];
+  };
+  expect(judge('red')).toEqual(['value', '“red” is already in use. Enter another value in the box above.']);
+  expect(judge('blue')).toEqual([undefined, true]);
+});
+
+describe('a check with inOrder', () => {
+  const checks = 'checks: [{ id: a, object: pods/a }, { id: c, object: pods/c, after: a, inOrder: true }]';
+
+  // Each entry lists the uids of the pods at one moment. The first letter of a uid is the pod's name.
+  it.each([
+    [['a', 'a c'], true],
+    [['a c'], true],
+    [['c'], 'Again'],
+    [['c', 'a c', 'a c'], 'Again'],
+    [['c', 'a c', 'a c2'], true],
+    [['c', 'a', 'a c'], true],
+    [['a c', 'c', 'a c'], true],
+  ])('judges %j', (moments, verdict) => {
+    const step = lessonOf(checks, '- check a: A\n- mistake c: Again').steps[0] as LessonStep;
+    let baseline = empty;
+    let results: ReadonlyMap<string, CheckResult> = new Map();
+    for (const moment of moments) {
+      const pods = moment.split(' ').map((uid) => ({ metadata: { name: uid[0], uid } }));
+      const view = { list: () => pods } as unknown as ClusterView;
+      results = evaluateStep(step, view, baseline);
+      baseline = renewBaseline(step, view, baseline, results);
+    }
+    expect(results.get('c')?.passed || adviceOf(step, results)[0]?.text).toBe(verdict);
+  });
+
+  it('needs a text with the way out', () => expect(() => lessonOf(checks, '- check a: A')).toThrow('- mistake c'));
+});
