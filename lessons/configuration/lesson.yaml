@@ -27,7 +27,7 @@ steps:
     about: configmaps/settings
     guess: guess
     ask:
-      - { id: other, pattern: "[a-z]{3,12}" }
+      - { id: other, pattern: "[a-z]{3,12}", except: "{{colour}}" }
     commands:
       - { run: kubectl edit configmap settings, shown: kubectl edit ___ }
       - { run: kubectl logs deployment/shop --tail=3, shown: kubectl logs deployment/shop --tail=3 }
@@ -69,7 +69,6 @@ steps:
       - { run: kubectl apply -f files/report.yaml, shown: "" }
       - { run: kubectl describe pod -l app=report, shown: "" }
     checks:
-      - { id: failed, event: Failed, about: pods/report-, contains: couldn't find key }
       - { id: ready, condition: Available, of: deployments.apps/report }
   - id: complete
     type: do

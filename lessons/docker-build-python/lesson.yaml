@@ -18,7 +18,8 @@ steps:
     commands:
       - docker build -t hello files
     checks:
-      - { id: image, object: "dockerimages.lab.drydock.dev/machine:hello:latest" }
+      - { id: edited, file: files/app.py, contains: "{{greeting}}", lacks: "You've hit" }
+      - { id: image, after: edited, inOrder: true, object: "dockerimages.lab.drydock.dev/machine:hello:latest" }
     covers: [developer-code-build, dockerfile]
   - id: run
     type: do

@@ -18,7 +18,8 @@ steps:
     commands:
       - docker build -t kubia files
     checks:
-      - { id: image, object: "dockerimages.lab.drydock.dev/machine:kubia:latest" }
+      - { id: edited, file: files/app.js, contains: "{{greeting}}", lacks: "You've hit" }
+      - { id: image, after: edited, inOrder: true, object: "dockerimages.lab.drydock.dev/machine:kubia:latest" }
     covers: [developer-code-build, dockerfile, app-js-port, dockerfile-from-add]
   - id: run
     type: do

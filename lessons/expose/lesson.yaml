@@ -66,6 +66,8 @@ steps:
       - { id: replaced, pods: app=kubia, ready: 3, replaced: true }
       - { id: endpoints, endpoints: kubia-http, ready: 3, after: replaced }
       - { id: answers, logs: app=kubia, contains: "Received request from ::ffff:10.244.", grows: true, after: endpoints }
+    mistakes:
+      - { id: client, absent: pods/client }
   - id: recap
     type: recap
     questions:

@@ -58,7 +58,7 @@ steps:
       - kubectl describe pod typo
     checks:
       - { id: failed, event: Failed, about: pods/typo, contains: luksa/kubai }
-      - { id: ready, condition: Ready, of: pods/typo }
+      - { id: ready, condition: Ready, of: pods/typo, after: failed, inOrder: true }
   - id: recap
     type: recap
     questions:

@@ -34,7 +34,10 @@ steps:
     options: [apply, order, early]
     right: order
     checks:
+      - { id: edited, file: files/index.html, contains: "{{word}}", lacks: NOTHING }
+      - { id: pushed, after: edited, inOrder: true, object: "dockerimages.lab.drydock.dev -l name=notice-board,place=registry" }
       - id: released
+        after: pushed
         object: applications.argoproj.io/board
         equals: { status.resources.0.differences.0.path: "spec.template.spec.containers[0].image" }
     covers: [github-actions]
@@ -73,8 +76,8 @@ steps:
         equals: { status.subject: 'Revert "Release the new image"' }
       - id: old
         after: committed
-        object: deployments.apps/board
-        equals: { spec.template.spec.containers.0.image: "nginx:1.28" }
+        object: applications.argoproj.io/board
+        equals: { status.sync.status: Synced }
       - id: synced
         after: old
         object: applications.argoproj.io/board

@@ -11,7 +11,7 @@ steps:
     objects:
       - { id: shop, object: deployments.apps/shop }
     checks:
-      - { id: done, object: deployments.apps/shop, equals: { status.updatedReplicas: 3, status.availableReplicas: 3, status.replicas: 3 } }
+      - { id: done, object: deployments.apps/shop, equals: { spec.template.spec.containers.0.image: "luksa/kubia:v2", status.updatedReplicas: 3, status.availableReplicas: 3, status.replicas: 3 } }
       - { id: answers, http: "http://shop", from: run=client, contains: This is v2, after: done }
     keeps:
       - { id: image, object: deployments.apps/shop, equals: { spec.template.spec.containers.0.image: "luksa/kubia:v2" } }

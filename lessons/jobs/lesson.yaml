@@ -91,7 +91,7 @@ steps:
       - { id: made, object: cronjobs.batch/tidy }
       - id: daily
         after: made
-        cel: &daily object.spec.schedule.matches('^ *15 +0?4( +([*?]|[*]/1)){2} +([*?]|[*]/1|0-6) *$')
+        cel: &daily object.spec.schedule.matches('^ *15 +0?4 +([*?]|1-31)(/1)? +(?i:[*?]|1-12|jan-dec)(/1)? +(?i:[*?]|0-6|sun-sat|0,1,2,3,4,5,6)(/1)? *$')
         of: cronjobs.batch/tidy
     keeps:
       - { id: time, after: made, cel: *daily, of: cronjobs.batch/tidy }
@@ -112,23 +112,23 @@ steps:
         after: made
         cel: &evening >-
           object.spec.?timeZone.orValue('UTC') in ['UTC', 'Etc/UTC']
-          ? object.spec.schedule.matches('^ *30 +0?9( +([*?]|[*]/1)){2} +([*?]|[*]/1|0-6) *$')
-          : object.spec.timeZone == 'Asia/Seoul' && object.spec.schedule.matches('^ *30 +18( +([*?]|[*]/1)){2} +([*?]|[*]/1|0-6) *$')
+          ? object.spec.schedule.matches('^ *30 +0?9 +([*?]|1-31)(/1)? +(?i:[*?]|1-12|jan-dec)(/1)? +(?i:[*?]|0-6|sun-sat|0,1,2,3,4,5,6)(/1)? *$')
+          : object.spec.timeZone == 'Asia/Seoul' && object.spec.schedule.matches('^ *30 +18 +([*?]|1-31)(/1)? +(?i:[*?]|1-12|jan-dec)(/1)? +(?i:[*?]|0-6|sun-sat|0,1,2,3,4,5,6)(/1)? *$')
         of: cronjobs.batch/digest
     keeps:
       - { id: time, after: made, cel: *evening, of: cronjobs.batch/digest }
       - id: work
         after: made
         cel: >-
-          object.spec.jobTemplate.spec.template.spec.containers.exists(c, c.image.matches('(^|/)busybox(:|$)')
-          && [c.?command.orValue([]) + c.?args.orValue([])].all(words, !words[0].contains(' ') && words.join(' ').matches('echo .*sent')))
+          object.spec.jobTemplate.spec.template.spec.containers.exists(c, c.image.matches('(^|/)busybox([:@]|$)')
+          && [c.?command.orValue([]) + c.?args.orValue([])].all(words, !words[0].contains(' ') && (words + c.?env.orValue([]).map(e, e.?value.orValue(''))).join(' ').matches('(?s)(echo|printf) .*sent')))
         of: cronjobs.batch/digest
     mistakes:
       - { id: count, cel: "object.spec.?completions.orValue(object.spec.parallelism) != 3", of: jobs.batch/mail }
       - id: command
         cel: >-
-          !object.spec.template.spec.containers.exists(c, c.image.matches('(^|/)busybox(:|$)')
-          && [c.?command.orValue([]) + c.?args.orValue([])].all(words, !words[0].contains(' ') && words.join(' ').matches('echo .*sent')))
+          !object.spec.template.spec.containers.exists(c, c.image.matches('(^|/)busybox([:@]|$)')
+          && [c.?command.orValue([]) + c.?args.orValue([])].all(words, !words[0].contains(' ') && (words + c.?env.orValue([]).map(e, e.?value.orValue(''))).join(' ').matches('(?s)(echo|printf) .*sent')))
         of: jobs.batch/mail
   - id: recap
     type: recap

@@ -52,7 +52,7 @@ steps:
     about: { object: pods/kube-proxy-node-2, namespace: kube-system }
     files: [files/stop-proxy.yaml]
     ask:
-      - { id: name, pattern: "[a-z][a-z0-9]{1,11}" }
+      - { id: name, pattern: "[a-z][a-z0-9]{1,11}", except: shop }
     commands:
       - { run: kubectl apply -f files/stop-proxy.yaml, shown: "" }
       - "kubectl expose svc shop --name={{name}} --target-port=8080"
@@ -62,7 +62,7 @@ steps:
     right: rule
     checks:
       - { id: stopped, absent: pods/kube-proxy-node-2, namespace: kube-system }
-      - { id: service, endpoints: "{{name}}", ready: 3, after: stopped }
+      - { id: service, endpoints: "{{name}}", ready: 3, after: stopped, inOrder: true }
       - { id: asked, packet: "to={{name}},sent=true,verdict=Delivered", after: service }
     covers: [rules-node-watches]
   - id: modes

@@ -14,3 +14,4 @@ steps:
       - { id: elsewhere, access: list pods, user: intern, namespace: kube-system, allowed: false }
       - { id: others, access: list pods, user: somebody-else, allowed: false }
       - { id: delete, access: delete pods, user: intern, allowed: false, after: secrets }
+      - { id: more, access: list configmaps, user: intern, allowed: false, after: secrets }

@@ -33,7 +33,7 @@ steps:
       - kubectl diff -f files/web.yaml
     checks:
       - { id: compared, request: { command: kubectl diff, resource: deployments, namespace: manifest } }
-      - { id: changed, object: "deployments.apps/{{name}}", equals: { spec.replicas: 3 } }
+      - { id: changed, object: "deployments.apps/{{name}}", equals: { spec.replicas: 3 }, after: compared, inOrder: true }
       - { id: ready, pods: app=web, ready: 3 }
   - id: typo
     type: observe

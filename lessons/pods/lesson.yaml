@@ -61,8 +61,13 @@ steps:
       - { run: kubectl apply -f files/clash.yaml, shown: "" }
       - { run: kubectl logs clash -c second, shown: "" }
     checks:
-      - { id: failed, event: BackOff, about: pods/clash }
-      - { id: ready, condition: Ready, of: pods/clash }
+      # The broken pod is ready for a moment after each start, so Ready alone proves nothing.
+      - id: apart
+        cel: >-
+          object.spec.containers.filter(c, c.image.matches('(^|/)(nginx|httpd)(:|$)')
+          && !has(c.command) && !has(c.args) && !c.?volumeMounts.orValue([]).exists(m, m.mountPath.matches('nginx|apache'))).size() < 2
+        of: pods/clash
+      - { id: ready, condition: Ready, of: pods/clash, after: apart }
   - id: complete
     type: do
     added: 1

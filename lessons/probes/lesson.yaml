@@ -61,6 +61,15 @@ steps:
       - { id: endpoints, endpoints: shop, ready: 3 }
     keeps:
       - { id: three, object: deployments.apps/shop, equals: { spec.replicas: 3 } }
+      # If the pod is gone, another one counts that has failed its probe after its start, and has recovered.
+      - id: same
+        cel: >-
+          objects.exists(p, !has(p.metadata.deletionTimestamp) && (p.metadata.name == '{{shop}}'
+          || others.exists(e, e.reason == 'Unhealthy' && e.involvedObject.uid == p.metadata.uid
+          && timestamp(e.lastTimestamp) > timestamp(p.status.containerStatuses[0].state.running.startedAt) + duration('2s')
+          && p.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' && c.lastTransitionTime >= e.lastTimestamp))))
+        of: pods -l app=shop
+        with: events
   - id: deaf
     type: do
     files: [files/deaf.yaml]

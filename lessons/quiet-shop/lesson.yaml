@@ -18,3 +18,4 @@ steps:
       - { id: relabelled, pods: app=shopp, none: true }
     mistakes:
       - { id: restarted, event: Killing, about: pods/shop- }
+      - { id: ports, cel: "!object.spec.ports.exists(p, p.port == 80 && p.targetPort == 8080)", of: services/shop }

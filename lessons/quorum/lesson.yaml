@@ -37,7 +37,7 @@ steps:
       - { id: member, object: raftmembers.lab.drydock.dev/etcd-3 }
     checks:
       - { id: stopped, object: raftmembers.lab.drydock.dev/etcd-3, equals: { spec.state: Stopped } }
-      - { id: written, object: configmaps/order, equals: { data.item: "{{word}}" }, after: stopped }
+      - { id: written, object: configmaps/order, equals: { data.item: "{{word}}" }, after: stopped, inOrder: true }
     keeps:
       - { id: second, object: raftmembers.lab.drydock.dev/etcd-2, equals: { spec.state: Running } }
     covers: [distributed-highly-available]

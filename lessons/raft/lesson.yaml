@@ -71,7 +71,7 @@ steps:
     right: quick
     checks:
       - { id: slow, object: "raftmembers.lab.drydock.dev/{{first}}", has: [spec.links.0.delay] }
-      - { id: written, object: configmaps/note, equals: { metadata.labels.checked: "yes" }, after: slow }
+      - { id: written, object: configmaps/note, equals: { metadata.labels.checked: "yes" }, after: slow, inOrder: true }
     covers: [rsm-consensus-safety]
   - id: recap
     type: recap

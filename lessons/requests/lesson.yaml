@@ -33,6 +33,11 @@ steps:
     checks:
       - { id: wanted, object: deployments.apps/sleepy, equals: { spec.replicas: 9, "spec.template.spec.containers.0.resources.requests.cpu": "{{cpu}}m" } }
       - { id: ready, object: deployments.apps/sleepy, equals: { status.updatedReplicas: 9, status.readyReplicas: 9 } }
+    keeps:
+      - id: largest
+        after: wanted
+        cel: quantity(object.spec.template.spec.containers[0].resources.requests.cpu).compareTo(quantity('1300m')) >= 0
+        of: deployments.apps/sleepy
     covers: [smallest-resource-request, requests-pack]
   - id: strategy
     type: do

@@ -35,7 +35,7 @@ steps:
     options: [scheduled, pulled, started]
     right: scheduled
     checks:
-      - { id: looked, request: { command: kubectl describe, resource: pods, namespace: scheduler } }
+      - { id: looked, request: { command: kubectl describe, resource: pods, namespace: scheduler, orEvents: true } }
     covers: [sees-new-pods, node-new-pod, node-does-not]
   - id: score
     type: observe
@@ -76,6 +76,7 @@ steps:
       - { id: runs, condition: Ready, of: pods/picky }
     keeps:
       - { id: wish, object: pods/picky, equals: { spec.nodeSelector.disk: ssd } }
+      - { id: place, after: wish, cel: "object.spec.?nodeName.orValue('node-3') == 'node-3'", of: pods/picky }
     mistakes:
       - { id: pod, object: pods -l disk }
   - id: recap

@@ -35,7 +35,7 @@ steps:
     right: consumer
     checks:
       - { id: made, object: persistentvolumeclaims/data }
-      - { id: read, request: { command: kubectl describe, resource: persistentvolumeclaims } }
+      - { id: read, request: { command: kubectl describe, resource: persistentvolumeclaims, orEvents: true } }
     covers: [volumes-claim]
   - id: survive
     type: do
