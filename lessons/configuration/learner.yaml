@@ -15,9 +15,16 @@ secret:
   sees: [abc123]
 missing:
   more:
-    - { passed: failed }
+    - { run: kubectl describe pod -l app=report, until: "couldn't find key" }
     - { file: files/report.yaml, replace: "key: color", with: "key: colour" }
     - kubectl apply -f files/report.yaml
+  also:
+    - do:
+        - { file: files/report.yaml, replace: "key: color", with: "key: colour" }
+        - kubectl apply -f files/report.yaml
+      undo:
+        - kubectl delete -f files/report.yaml
+        - { file: files/report.yaml, from: files/report.yaml }
 complete:
   first:
     - { file: files/mail.yaml, replace: "name: ___\n                  key: ___", with: "name: mail-login\n                  key: password" }

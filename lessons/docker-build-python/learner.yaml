@@ -2,6 +2,16 @@ build:
   values: { greeting: Ahoy }
   first: [{ file: files/app.py, replace: "You've hit", with: Ahoy }]
   sees: [Step 2/3]
+  wrong:
+    - do:
+        - docker build -t hello files
+      meets: image
+    - do:
+        - { file: files/app.py, replace: "You've hit", with: Ahoy }
+        - { passed: edited }
+      meets: image
+      undo:
+        - docker rmi hello
 run:
   instead:
     - docker run --name hello-container -p 4300:8080 -d hello

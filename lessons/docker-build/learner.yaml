@@ -2,6 +2,14 @@ build:
   values: { greeting: Ahoy }
   first: [{ file: files/app.js, replace: "You've hit", with: Ahoy }]
   sees: [Step 2/3]
+  wrong:
+    - do:
+        - docker build -t kubia files
+      meets: image
+    - do:
+        - { file: files/app.js, replace: "You've hit", with: Ahoy }
+        - { passed: edited }
+      meets: image
 run:
   wrong:
     - { do: [docker run --name kubia-container -d kubia], meets: port, undo: [docker rm -f kubia-container] }

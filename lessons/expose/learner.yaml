@@ -10,4 +10,9 @@ replace:
   wrong:
     - { do: ["kubectl delete pod {{pod}}"], meets: replaced }
     - { do: [kubectl delete pod -l app=kubia], meets: answers }
+    - do:
+        - kubectl delete pod client --now
+      meets: client
+      undo:
+        - kubectl run client --image=curlimages/curl --command -- sleep infinity
   instead: ["kubectl exec client -- curl -sS http://kubia-http:8080"]

@@ -9,5 +9,5 @@ old-command:
   sees: ["unknown flag: --generator"]
 typo:
   wrong:
-    - { do: [kubectl run typo --image=luksa/kubia], meets: failed, undo: [kubectl delete pod typo] }
+    - { do: [kubectl run typo --image=luksa/kubia, kubectl wait --for=condition=Ready pod/typo], meets: ready, undo: [kubectl delete pod typo] }
   more: [{ passed: failed }, kubectl set image pod/typo typo=luksa/kubia]

@@ -14,6 +14,10 @@ pipeline:
   values: { word: lunch }
   first: [{ file: files/index.html, replace: NOTHING, with: lunch }]
   sees: [Release]
+  wrong:
+    - do:
+        - drydock workflow run
+      meets: pushed
 sync:
   wrong:
     - { do: [kubectl apply -f application.yaml], meets: automated }

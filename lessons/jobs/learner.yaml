@@ -72,6 +72,12 @@ write:
                   containers: [{ name: send, image: "busybox:1.36", command: [echo], args: [sent] }]
         - kubectl apply -f files/mail.yaml
       undo: [kubectl delete -f files/mail.yaml]
+    - do:
+        - { file: files/mail.yaml, from: solutions/mail.yaml, replace: "* * *", with: "1-31 1-12 SUN-SAT" }
+        - { file: files/mail.yaml, replace: "echo, sent", with: "sh, -c, printf sent" }
+        - kubectl apply -f files/mail.yaml
+      undo:
+        - kubectl delete -f files/mail.yaml
   wrong:
     - do:
         - { file: files/mail.yaml, from: solutions/mail.yaml, replace: "completions: 3", with: "backoffLimit: 3" }

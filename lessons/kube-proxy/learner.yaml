@@ -13,6 +13,15 @@ stopped:
   values: { name: second }
   wrong:
     - { do: [kubectl exec on-two -- curl -sS shop], meets: stopped }
+    - do:
+        - kubectl expose svc shop --name=second --target-port=8080
+      meets: service
+    - do:
+        - kubectl apply -f files/stop-proxy.yaml
+        - { passed: stopped }
+      meets: service
+      undo:
+        - kubectl delete service second
   instead:
     - kubectl apply -f files/stop-proxy.yaml
     - { passed: stopped }

@@ -9,6 +9,10 @@ intern:
     - do: ["kubectl create rolebinding all --role=reader --group=system:authenticated"]
       meets: others
       undo: [kubectl delete rolebinding all]
+    - do:
+        - kubectl create rolebinding views --clusterrole=view --user=intern
+      meets: more
+      undo:
+        - kubectl delete rolebinding views
   also:
     - [{ run: kubectl edit rolebinding reader, replace: Intern, with: intern }]
-    - [kubectl create rolebinding views --clusterrole=view --user=intern]

@@ -9,8 +9,16 @@ four-fields:
     - { file: files/web.yaml, replace: "replicas:", with: "replicas: 2" }
 twice:
   wrong:
-    - { do: [kubectl apply -f files/web.yaml], meets: changed }
+    - { do: [kubectl apply -f files/web.yaml], meets: compared }
+    - do:
+        - kubectl scale deployment {{name}} --replicas=3
+        - { passed: ready }
+        - kubectl diff -f files/web.yaml
+      meets: changed
+      undo:
+        - kubectl scale deployment {{name}} --replicas=2
   more:
+    - { passed: compared }
     - { file: files/web.yaml, replace: "replicas: 2", with: "replicas: 3" }
     - kubectl apply -f files/web.yaml
   sees: [unchanged, configured]

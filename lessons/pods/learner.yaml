@@ -12,8 +12,14 @@ clash:
   more:
     - { run: kubectl logs clash -c second, until: Address already in use }
     - { speed: 10 }
-    - { passed: failed }
     - kubectl set image pod/clash second=luksa/kubia
+  also:
+    - do:
+        - { file: files/clash.yaml, replace: "second\n      image: nginx", with: "second\n      image: luksa/kubia" }
+        - kubectl apply -f files/clash.yaml
+      undo:
+        - kubectl delete pod clash --now
+        - { file: files/clash.yaml, from: files/clash.yaml }
 complete:
   first:
     - { file: files/cache.yaml, replace: "image: ___", with: "image: redis" }

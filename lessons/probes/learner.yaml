@@ -5,6 +5,18 @@ blind:
 back:
   wrong:
     - { do: [kubectl exec client -- touch /tmp/ready], meets: endpoints }
+    - do:
+        - kubectl delete pod {{shop}} --now
+        - { passed: endpoints }
+      meets: same
+  also:
+    - do:
+        - kubectl exec {{shop}} -- touch /tmp/ready
+      undo:
+        - kubectl exec {{shop}} -- rm /tmp/ready
+        - kubectl wait --for=condition=Ready=false pod/{{shop}}
+  sees: [not found]
+  more: [{ speed: 3 }, 'kubectl exec deploy/shop -- sh -c "sleep 3; rm /tmp/ready; sleep 3; touch /tmp/ready"']
 deaf:
   instead:
     - kubectl apply -f files/deaf.yaml

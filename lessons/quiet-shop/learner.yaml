@@ -2,6 +2,13 @@ shop:
   wrong:
     - { do: [kubectl rollout restart deployment/shop], meets: restarted }
     - { do: [kubectl label pod -l app=shop app=shopp --overwrite], meets: relabelled, undo: [kubectl delete pod -l app=shopp] }
+    - do:
+        - kubectl delete service shop
+        - kubectl expose deployment shop --port=80
+      meets: ports
+      undo:
+        - kubectl delete service shop
+        - kubectl expose deployment shop --port=80 --target-port=8080 --selector=app=shopp
   also:
     - - kubectl delete service shop
       - kubectl expose deployment shop --port=80

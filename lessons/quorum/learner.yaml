@@ -8,7 +8,7 @@ one-down:
   values: { word: anchor }
   wrong:
     - do: [kubectl create configmap order --from-literal=item=anchor]
-      meets: stopped
+      meets: written
       undo: [kubectl delete configmap order]
 two-down:
   wrong:

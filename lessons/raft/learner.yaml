@@ -18,4 +18,4 @@ four-properties:
     - { run: 'kubectl get raftmember {{first}} -o "jsonpath={.status.serving}"', until: "false" }
     - kubectl label configmap note checked=yes
   wrong:
-    - { do: [kubectl label configmap note checked=yes], meets: slow, undo: [kubectl label configmap note checked-] }
+    - { do: [kubectl label configmap note checked=yes], meets: written, undo: [kubectl label configmap note checked-] }

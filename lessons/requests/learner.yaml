@@ -5,7 +5,12 @@ fill:
 pack:
   wrong:
     - { do: [kubectl scale deployment/sleepy --replicas=9], meets: wanted }
-  values: { cpu: "1300" }
+    - do:
+        - kubectl set resources deployment/sleepy --requests=cpu=1000m
+        - { passed: wanted }
+        - { passed: ready }
+      meets: largest
+  values: { cpu: "1333" }
 strategy:
   wrong:
     - { do: [kubectl scale deployment/sleepy --replicas=3], meets: chosen }

@@ -14,3 +14,11 @@ picky:
 pending:
   wrong:
     - { do: [kubectl label pod picky disk=ssd], meets: pod }
+    - do:
+        - kubectl label node node-2 disk=ssd
+        - { passed: runs }
+      meets: place
+      undo:
+        - kubectl label nodes --all disk-
+        - kubectl delete pod picky
+        - kubectl apply -f files/picky.yaml

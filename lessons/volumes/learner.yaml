@@ -10,6 +10,12 @@ claim:
   sees: [Pending]
   more:
     - { run: kubectl describe pvc data, until: waiting for first consumer }
+  also:
+    - do:
+        - kubectl apply -f files/claim.yaml
+        - kubectl get events
+      undo:
+        - kubectl delete pvc data
 survive:
   wrong:
     # Writes the word before the pod has the claim.

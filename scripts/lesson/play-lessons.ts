@@ -270,7 +270,7 @@ async function openDesk(
         progress,
         client,
         scene,
-        reach: createLessonReach(cluster),
+        reach: createLessonReach(cluster, folder),
         keepsValues: !isOfCourse, // a teacher's wrong turn may differ only in its value
         schedule: (delayMs, run) => realClock.schedule(Math.min(delayMs, inquiryMs), run),
       }),

@@ -243,7 +243,7 @@ export class LessonHost {
           progress: kept,
           client: cluster.session.client,
           scene,
-          reach: createLessonReach(cluster.session),
+          reach: createLessonReach(cluster.session, library.folderPathOf(lesson)),
           schedule: realClock.schedule,
         }),
       );

@@ -75,6 +75,8 @@ export interface LessonLibrary extends Disposable {
   missingPackagesOf(lesson: Lesson): Promise<readonly string[]>;
   /** The folder with the learner's copy of the lesson's files. Created at the first call. fresh: replaces all files. */
   folderOf(lesson: Pick<Lesson, 'id' | 'repository' | 'milestone'>, fresh?: boolean): Promise<string>;
+  /** The path of that folder. It copies no files. */
+  folderPathOf(lesson: Pick<Lesson, 'id' | 'milestone'>): string;
 }
 
 /** The lessons of some folders, and why the others could not be read, by name. */
@@ -223,6 +225,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
       return readSummary(await openTextFolder(sourceOf(lesson), decodeTextFile), currentLanguage().language);
     },
     missingPackagesOf: (lesson) => packagesMissingFor(sourceOf(lesson), path.dirname(builtIn)),
+    folderPathOf: copyOf,
     async folderOf(lesson, fresh = false) {
       await inTurn(() =>
         lesson.milestone

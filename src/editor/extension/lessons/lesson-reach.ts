@@ -1,3 +1,6 @@
+import { readFileSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { decodeTextFile } from '../../../formats/index.ts';
 import type { LessonReach } from '../../lessons/index.ts';
 import { openExec } from '../connection/exec-channel.ts';
 import { type ClusterSession, podPath } from '../connection/session.ts';
@@ -8,9 +11,19 @@ const pageMsMax = 2000;
 /** Checks read only the start of an answer, in bytes: a server may send without end. */
 const answerBytesMax = 64 * 1024;
 
-/** How the checks of a lesson reach logs, pages on this machine, Prometheus, and programs in pods. */
-export function createLessonReach({ transport }: Pick<ClusterSession, 'transport'>): LessonReach {
+/** How the checks of a lesson reach logs, pages on this machine, Prometheus, programs in pods, and the files of `folder`. */
+export function createLessonReach({ transport }: Pick<ClusterSession, 'transport'>, folder?: string): LessonReach {
   return {
+    readFile(name) {
+      if (folder === undefined) return undefined;
+      try {
+        const file = path.join(folder, name);
+        const stats = statSync(file);
+        return stats.isFile() && stats.size <= answerBytesMax ? decodeTextFile(readFileSync(file), name) : undefined;
+      } catch {
+        return undefined; // deleted, or in another encoding
+      }
+    },
     async readLog(namespace, pod, sinceTime, container) {
       const since = sinceTime === undefined ? '' : `&sinceTime=${encodeURIComponent(sinceTime)}`;
       return String(
