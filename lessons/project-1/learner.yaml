@@ -1,5 +1,12 @@
 pods:
   wrong:
+    - meets: pull
+      do:
+        - { file: files/web.yaml, from: solutions/web.yaml, replace: "guestbook-web:1", with: "guestbook-web" }
+        - kubectl apply -f web.yaml
+        - kubectl set image deployment/web web=guestbook-web:1
+      undo:
+        - kubectl delete -f web.yaml --cascade=foreground
     - meets: image
       do:
         - { file: files/web.yaml, from: solutions/web.yaml, replace: "guestbook-web:1", with: "nginx" }

@@ -12,6 +12,8 @@ steps:
     checks:
       - { id: image, object: deployments.apps/web, equals: { spec.template.spec.containers.0.image: "guestbook-web:1", spec.template.metadata.labels.app: web } }
       - { id: ready, pods: app=web, ready: 2 }
+    mistakes:
+      - { id: pull, object: deployments.apps/web, equals: { spec.template.spec.containers.0.image: "guestbook-web:1", spec.template.spec.containers.0.imagePullPolicy: Always } }
   - id: service
     type: do
     files: [files/web-service.yaml]

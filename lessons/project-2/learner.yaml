@@ -20,6 +20,13 @@ api:
       undo:
         - kubectl delete -f api.yaml --cascade=foreground
   wrong:
+    - meets: pull
+      do:
+        - { file: files/api.yaml, from: solutions/api.yaml, replace: "guestbook-api:1", with: "guestbook-api" }
+        - kubectl apply -f api.yaml
+        - kubectl set image deployment/api api=guestbook-api:1
+      undo:
+        - kubectl delete -f api.yaml --cascade=foreground
     - meets: trial
       do:
         - { file: files/api.yaml, from: solutions/api.yaml, replace: "            - secretRef:\n                name: db\n", with: "" }

@@ -48,3 +48,5 @@ steps:
           objects.exists(p, p.spec.containers.exists(c,
           c.envFrom.exists(e, e.secretRef.name == 'db') || c.env.exists(e, e.valueFrom.secretKeyRef.name == 'db')))
       - { id: trial, trial: entry }
+    mistakes:
+      - { id: pull, object: deployments.apps/api, equals: { spec.template.spec.containers.0.image: "guestbook-api:1", spec.template.spec.containers.0.imagePullPolicy: Always } }

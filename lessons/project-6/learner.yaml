@@ -11,12 +11,12 @@ isolate:
       do:
         - { file: files/policy.yaml, from: solutions/policy.yaml, replace: "app: db", with: "app: redis" }
         - kubectl apply -f policy.yaml
-        - { trial: isolation, fails: "4 did" }
+        - { trial: isolation, fails: "4 reached" }
     - meets: trial
       do:
         - { file: files/policy.yaml, from: solutions/policy.yaml, replace: "      ports:", with: "    - ports:" }
         - kubectl apply -f policy.yaml
-        - { trial: isolation, fails: "4 did" }
+        - { trial: isolation, fails: "4 reached" }
     - meets: trial
       do:
         - { file: files/policy.yaml, from: solutions/policy.yaml, replace: "app: api", with: "app: web" }

@@ -4,6 +4,10 @@ stop:
       do:
         - { file: files/web.yaml, from: solutions/web.yaml, replace: "preStop", with: "postStart" }
         - kubectl apply -f web.yaml
+    - meets: hook
+      do:
+        - { file: files/web.yaml, from: solutions/web.yaml, replace: '[sleep, "3"]', with: "[sleep 3]" }
+        - kubectl apply -f web.yaml
   instead:
     - { file: files/web.yaml, from: solutions/web.yaml }
     - kubectl apply -f web.yaml

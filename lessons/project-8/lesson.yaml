@@ -11,7 +11,12 @@ steps:
       - { run: kubectl apply -f web.yaml, shown: "" }
     checks:
       - { id: probe, object: deployments.apps/web, has: [spec.template.spec.containers.0.readinessProbe] }
-      - { id: hook, object: deployments.apps/web, has: [spec.template.spec.containers.0.lifecycle.preStop] }
+      - id: hook
+        of: deployments.apps/web
+        cel: >-
+          objects.exists(d, d.spec.template.spec.containers.exists(c, has(c.lifecycle) && has(c.lifecycle.preStop) &&
+          (has(c.lifecycle.preStop.sleep) || has(c.lifecycle.preStop.exec) &&
+          !c.lifecycle.preStop.exec.command[0].contains(' ') && c.lifecycle.preStop.exec.command.join(' ').matches('sleep [1-9]'))))
   - id: drain
     type: do
     files: [files/budgets.yaml, files/api.yaml]

@@ -27,10 +27,10 @@ export async function runTrial(name: TrialName, options: TrialOptions): Promise<
   try {
     await run.settle(...(name === 'page' ? ['web'] : ['web', 'db', 'api']));
     const finding = await trials[name](run, new Visitor(run, await run.startVisitor()));
-    return { phase: 'passed', sentences: [...run.tally, finding] };
+    return { phase: 'passed', sentences: [finding, ...run.tally] };
   } catch (error) {
     if (options.signal.aborted) return { phase: 'stopped', sentences: [] };
-    if (error instanceof TrialFailure) return { phase: 'failed', sentences: [...run.tally, ...error.sentences] };
+    if (error instanceof TrialFailure) return { phase: 'failed', sentences: [...error.sentences, ...run.tally] };
     return { phase: 'failed', sentences: [message('The trial could not finish: {0}', messageOf(error))] };
   }
 }
@@ -58,7 +58,13 @@ async function ingress(run: TrialRun, visitor: Visitor): Promise<Missing> {
 async function data(run: TrialRun, visitor: Visitor): Promise<Missing> {
   await reachApi(run, visitor);
   const pods = await run.listPods('db');
-  if (pods.length > 1) throw new TrialFailure(message('The database has {0} pods. It must have one.', pods.length));
+  if (pods.length > 1)
+    throw new TrialFailure(
+      message(
+        'The database has {0} pods, and must have one. Check replicas. If you now use a StatefulSet, delete the Deployment db.',
+        pods.length,
+      ),
+    );
   const before = countEntries(await sign(visitor));
   run.report(message('Wrote an entry. Deleting the database’s pod …'));
   await visitor.browseDuring([apiUrl], async () => {
@@ -106,8 +112,13 @@ async function isolation(run: TrialRun, visitor: Visitor): Promise<Missing> {
     return exitCode.trim() === '0' ? [`${pod.metadata.namespace}/${pod.metadata.name}`] : [];
   };
   const admitted = (await Promise.all(others.map(connects))).flat();
-  const finding = message('The API reaches the database. Of {0} other pods, {1} did.', others.length, admitted.length);
-  if (admitted[0] === undefined) return finding;
+  if (admitted[0] === undefined)
+    return message('The API reaches the database. All {0} other pods were blocked.', others.length);
+  const finding = message(
+    'Of {0} pods that should be blocked, {1} reached the database.',
+    others.length,
+    admitted.length,
+  );
   throw new TrialFailure(finding, message('One is {0}. Check the policy’s podSelector and from.', admitted[0]));
 }
 
