@@ -143,7 +143,7 @@ function imagesOf({ images, hub, collectGarbage }: Engine): readonly Shown[] {
     ...[...images.byId.values()].flatMap(({ id, names, created, isOfLab }) =>
       names.map((name) => ({
         object: objectOf('machine', name, id, created, isOfLab ? 'catalog' : 'user'),
-        remove: () => images.remove(name, true).finally(collectGarbage),
+        remove: () => images.removeWithEarlierBuilds(name).finally(collectGarbage),
       })),
     ),
     ...[...hub.pushed].map(([name, { id, created }]) => ({

@@ -13,7 +13,7 @@ import { connect } from 'node:net';
 import path from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
-import { dockerContainers, folderGroup, folders, pods } from '../../../src/kubernetes/api/index.ts';
+import { dockerContainers, dockerImages, folderGroup, folders, pods } from '../../../src/kubernetes/api/index.ts';
 import { untrustedText } from '../../../src/nodes/containers/index.ts';
 import { asCp949, savedForms } from '../../saved-forms.ts';
 import { startEngineLab, tarOf } from './engine-lab.ts';
@@ -36,6 +36,18 @@ it('lets in only the administrator, and no web page', async () => {
   expect((await (await lab.docker(['developers'])).send('GET /_ping')).status).toBe(403);
   expect((await docker.send('GET /_ping', undefined, { origin: 'https://example.com' })).status).toBe(403);
   expect(await docker.send('GET /_ping')).toEqual({ status: 200, text: 'OK' });
+});
+
+it('deletes the earlier builds of a DockerImage with it, and no other image without a name', async () => {
+  const ids = async () => JSON.parse((await docker.send('GET /images/json')).text).map(({ Id }: { Id: string }) => Id);
+  const buildTwice = async (name: string) => {
+    for (const turn of [1, 2]) await docker.build(name, { Dockerfile: `FROM alpine\nCMD ["${name}", "${turn}"]` });
+  };
+  await buildTwice('mine');
+  const before = await ids();
+  await buildTwice('lesson');
+  await lab.api().resource(dockerImages).delete({ name: 'machine:lesson:latest' });
+  expect(await ids()).toEqual(before);
 });
 
 it('takes no push under the address of a mirror, but serves pushed images there', async () => {

@@ -230,7 +230,10 @@ async function clearScene(
     for (const { metadata } of (await nodes.list({ labelSelector: key })).items)
       await nodes.patch({ name: metadata.name }, { metadata: { labels: { [key]: null } } });
   if (isOurs) await remove(session, { group: '', resource: 'namespaces', name: namespace, labelSelector: undefined });
-  await Promise.all(resources.map((resource) => remove(session, resource)));
+  // An image that a container still uses would lose only its name.
+  const isImage = ({ resource }: LessonResource): boolean => resource === 'dockerimages';
+  for (const batch of [resources.filter((resource) => !isImage(resource)), resources.filter(isImage)])
+    await Promise.all(batch.map((resource) => remove(session, resource)));
 }
 
 /** Deletes objects outside of the lesson's namespace, and waits until they are gone. */

@@ -14,6 +14,8 @@ export interface LocalImage extends OciImage {
   readonly names: readonly string[];
   /** The long names under which it is loaded into the nodes. They keep it after `docker rmi`. */
   readonly namesOnNodes?: readonly string[];
+  /** Its names before a newer image last took one of them. */
+  readonly formerNames?: readonly string[];
   /** The folders that it came from, if they were not trusted then. */
   readonly folders: readonly string[];
   /** True for an unchanged image of the lab. */
@@ -75,7 +77,7 @@ export class LocalImages {
     const count = [...this.byId.values()].reduce((sum, { names }) => sum + (names.length || 1), moved.length);
     if (count >= imagesMax)
       refuse(507, `the lab keeps ${imagesMax} images and steps of builds. Make room with: docker image prune -a`);
-    for (const other of this.byId.values()) this.untag(other, moved);
+    for (const other of this.byId.values()) this.untag({ ...other, formerNames: other.names }, moved);
     const known = this.byId.get(image.id) ?? { ...image, names: [], namesOnNodes: [] };
     const added = { ...known, names: [...new Set([...known.names, ...moved])] };
     await this.byId.set(image.id, added).save();
@@ -99,6 +101,12 @@ export class LocalImages {
     await this.byId.save();
     this.around.tell('image', this.byId.has(image.id) ? 'untag' : 'delete', image.id);
     return removals;
+  }
+
+  /** Removes a long name, and the unused images that were left without a name when it moved on. */
+  async removeWithEarlierBuilds(name: string): Promise<void> {
+    for (const { id, formerNames } of this.byId.values()) if (formerNames?.includes(name)) this.deleteUnused(id);
+    await this.remove(name, true);
   }
 
   /** The image that is loaded into the nodes under a long name. */
