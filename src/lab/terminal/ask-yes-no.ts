@@ -3,6 +3,8 @@ import type { Process, Terminal } from '../../nodes/containers/index.ts';
 
 /** ㅛ is the Y key of a Korean keyboard. */
 const yes = /^(?:y|yes|ㅛ|네|예|응)$/i;
+/** ㅜ is its N key. */
+const no = /^(?:n|no|ㅜ|ㄴ|아니[요오]?)$/i;
 /** Enter alone, or the Korean shorthand for "okay", which is too easy to hit for a risky yes. */
 const acceptsDefault = /^ㅇ?$/;
 
@@ -16,7 +18,8 @@ export interface YesNoQuestion {
 
 /**
  * Asks on the terminal, because the streams of the process may be pipes or files. Input that was typed ahead is left
- * for the shell, and the answer is then no. Rejects if the process is killed.
+ * for the shell, and the answer is then no. An unclear answer is a no only where that is the default: otherwise the
+ * question comes again. Rejects if the process is killed.
  */
 export async function askYesNo(terminal: Terminal, process: Process, question: YesNoQuestion): Promise<boolean> {
   const { text, defaultAnswer, otherAnswer } = question;
@@ -34,10 +37,12 @@ export async function askYesNo(terminal: Terminal, process: Process, question: Y
   const typed = chunk.then((bytes) => {
     if (bytes === undefined) return false;
     const line = decodeText(bytes).trim();
-    return acceptsDefault.test(line) ? defaultAnswer : yes.test(line);
+    if (acceptsDefault.test(line)) return defaultAnswer;
+    if (yes.test(line)) return true;
+    return defaultAnswer && !no.test(line) ? undefined : false;
   });
   const answer = await process.block(Promise.race([typed, otherAnswer ?? typed]), cancel);
   cancel();
   terminal.mode = mode;
-  return answer;
+  return answer ?? askYesNo(terminal, process, question);
 }

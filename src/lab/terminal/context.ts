@@ -1,4 +1,5 @@
 import type { ShellSettings, WindowAction, WindowOutcome } from '../../formats/messages/index.ts';
+import type { Process } from '../../nodes/containers/index.ts';
 import type { Texts } from './texts.ts';
 
 /** What the terminal can ask of VS Code. Paths are the computer's own. */
@@ -22,6 +23,7 @@ export interface TerminalContext {
   readonly isTrusted: boolean;
   /** Undefined in `drydock shell`. */
   readonly window: TerminalWindow | undefined;
+  readonly unsavedFiles: { beforeReadingFolder(process: Process): Promise<void> };
   /** The variables that the shell starts with. */
   readonly variables: ReadonlyMap<string, string>;
 }

@@ -109,6 +109,10 @@ export class LabTerminal implements TerminalContext {
     return this.place.kubeconfig;
   }
 
+  get isInLesson(): boolean {
+    return this.place.lesson !== undefined;
+  }
+
   /** Runs bash with these arguments. Resolves with its exit code. */
   run(args: readonly string[], files: readonly OpenFile[]): Promise<number> {
     return this.start(this.system.host.programs.get('bash') as Program, args, files);

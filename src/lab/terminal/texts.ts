@@ -23,6 +23,8 @@ const en = {
     `A lesson's commands run only in the lab, and "${shown(context)}" is another cluster. To go back: ${goBack}`,
   lessonNamesOtherServer: (url: string) =>
     `A lesson's commands run only in the lab, and ${shown(url)} is neither the lab nor its kubectl proxy running in a Drydock terminal.`,
+  linesAbove: (count: number) => `↑ ${count} more ${count === 1 ? 'line' : 'lines'}: scroll up with the wheel`,
+  stillRunning: 'A command still runs. To end it, press Ctrl-C. Then type your line again.',
   confirmSave: (name: string) => `${name} has unsaved changes in the editor. Save it first?`,
   saved: (name: string) => `Saved ${name}.`,
   readsUnsaved: (name: string) =>
@@ -88,6 +90,8 @@ const ko: Texts = {
     `레슨의 명령은 실습 환경에서만 실행되는데, "${shown(context)}" 컨텍스트는 다른 클러스터를 가리킵니다. 돌아가려면: ${goBack}`,
   lessonNamesOtherServer: (url) =>
     `레슨의 명령은 실습 환경에서만 실행됩니다. ${shown(url)} 주소는 실습 환경도 아니고, Drydock 터미널에 켜 둔 실습 환경의 kubectl proxy도 아닙니다.`,
+  linesAbove: (count) => `↑ 위에 ${count}줄 더 있음: 휠로 스크롤하세요`,
+  stillRunning: '앞의 명령이 실행 중입니다. 끝내려면 Ctrl-C를 누른 뒤 다시 입력하세요.',
   confirmSave: (name) => `${name} 파일에 저장하지 않은 내용이 있습니다. 먼저 저장할까요?`,
   saved: (name) => `${name} 파일을 저장했습니다.`,
   readsUnsaved: (name) => `${name} 파일이 저장되지 않아 수정 전 내용을 읽습니다. 저장한 뒤 명령을 다시 실행하세요.`,

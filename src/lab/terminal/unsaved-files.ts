@@ -65,6 +65,16 @@ export class UnsavedFiles {
     return process.block(mayAsk ? this.mutex(offer) : offer());
   };
 
+  /** For a program of the computer, whose reads we can't see: treats each file below its working folder as read. */
+  async beforeReadingFolder(process: Process): Promise<void> {
+    const folder = computerPathAt(process.system.files, process.workingFolder);
+    if (folder === undefined) return;
+    const prefix = path.join(realPathOf(folder), path.sep);
+    for (const file of this.files.keys())
+      if (file.startsWith(prefix))
+        await this.beforeRead(process, process.path(file.slice(prefix.length).replaceAll(path.sep, '/')), false);
+  }
+
   private async offerToSave(process: Process, realPath: string, name: string, mayAsk: boolean): Promise<void> {
     const { texts, terminal, window } = this.context;
     const file = this.files.get(realPath);

@@ -3,6 +3,7 @@ import { createBytePipe, encodeText } from '../../base/index.ts';
 import type { ShellEvent, ShellRequest, WindowOutcome } from '../../formats/messages/index.ts';
 import { realClock } from '../../platform/real/index.ts';
 import { LabTerminal } from './lab-terminal.ts';
+import { LessonHints } from './lesson-hints.ts';
 import { PacedScreen } from './paced-screen.ts';
 
 /** Runs the lab's terminal for the window that has started this process. Resolves with the shell's exit code. */
@@ -48,6 +49,7 @@ export async function serveWindow(): Promise<number> {
     },
   });
   lab.terminal.resize(start.size);
+  const hints = new LessonHints(lab.terminal, lab.texts, realClock);
   const keys = createBytePipe();
   void lab.terminal.feedFrom(keys.reader);
   const ended = lab.runInteractive(lab.terminal.openStreams(), {
@@ -55,13 +57,19 @@ export async function serveWindow(): Promise<number> {
     onStart: (command) => {
       lab.commandLine = command;
       lab.unsavedFiles.startCommand();
+      if (lab.isInLesson) hints.startCommand();
       send({ type: 'started', command });
     },
-    onEnd: (command, exitCode) => send({ type: 'ended', command, exitCode }),
+    onEnd: (command, exitCode) => {
+      send({ type: 'ended', command, exitCode });
+      hints.endCommand();
+    },
   });
   onRequest = (request) => {
-    if (request.type === 'keys') void keys.writer.write(encodeText(request.text));
-    else if (request.type === 'resize') lab.terminal.resize(request.size);
+    if (request.type === 'keys') {
+      hints.noteKeys(request.text);
+      void keys.writer.write(encodeText(request.text));
+    } else if (request.type === 'resize') lab.terminal.resize(request.size);
     else if (request.type === 'enter') lab.enter(request.place);
     else if (request.type === 'command') lab.typeAtPrompt(request.text, request.runs);
     else if (request.type === 'trust') lab.isTrusted = request.isTrusted;

@@ -15,7 +15,7 @@ const terminal = new TerminalProcess(
     place: { workspaceFolders: [folder], kubeconfig: path.join(folder, 'kubeconfig') },
     isTrusted: true,
   },
-  { HOME: folder, XDG_CACHE_HOME: sharedCacheFolder },
+  { PATH: process.env['PATH'], HOME: folder, XDG_CACHE_HOME: sharedCacheFolder },
 );
 const question = 'a has unsaved changes in the editor. Save it first? [Y/n] ';
 const notice = 'a is not saved, so this command reads its old content. Save it, and run the command again.\n';
@@ -67,6 +67,18 @@ it.each([
 
 it('asks once for a command line, and reads the old file after a no', async () => {
   expect(await answer('cat a; cat a', () => terminal.type('n\r'))).toBe(`${question}n\n${notice}old\nold\n`);
+});
+
+it('asks again after a line that is neither yes nor no', async () => {
+  const output = answer('cat a', () => terminal.type('\x1b[A\r'));
+  await Promise.race([terminal.shows(`\n${question}`), output]);
+  terminal.type('\r');
+  expect(await output).toBe(`${question}^[[A\n${question}\nSaved a.\nnewer\n`);
+});
+
+it('saves the files of the folder before git reads them', async () => {
+  expect(await answer('git init -q -b main', () => terminal.type('\x03'))).toBe('');
+  expect(await answer('git add a; git show :a', () => terminal.type('\r'))).toBe(`${question}\nSaved a.\nnewer\n`);
 });
 
 it('ends the command at Ctrl-C', async () => {

@@ -48,6 +48,8 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   private readonly window: LabTerminalWindow;
   private readonly notice: string | undefined;
   private place: ShellPlace;
+  /** The lesson whose output may be on the screen. */
+  private lessonOnScreen: string | undefined;
   private size = defaultSize;
   private shell: ShellProcess | undefined;
   /** `new`: VS Code has not opened it yet. `dead`: its process has crashed. */
@@ -57,6 +59,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   constructor(window: LabTerminalWindow, place: ShellPlace, notice?: string) {
     this.window = window;
     this.place = place;
+    this.lessonOnScreen = place.lesson?.id;
     this.notice = notice;
   }
 
@@ -92,11 +95,15 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   enter(place: ShellPlace, endsProgram: boolean): void {
     if (JSON.stringify(place) === JSON.stringify(this.place)) return;
     this.place = place;
-    if (!endsProgram || this.queue.running === undefined) return this.shell?.send({ type: 'enter', place });
     // Ctrl-C would not end vi, or a shell in a container.
-    this.stopShell();
-    this.written.fire(`${resetModes}\r\n`);
-    this.startShell();
+    const replacesShell = endsProgram && this.queue.running !== undefined;
+    if (replacesShell) {
+      this.stopShell();
+      this.written.fire(`${resetModes}\r\n`);
+    }
+    this.scrollOffOtherLesson();
+    if (replacesShell) this.startShell();
+    else this.shell?.send({ type: 'enter', place });
   }
 
   rename(name: string): void {
@@ -111,6 +118,15 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   /** Tells the shell which files have unsaved changes. */
   sendUnsavedFiles(): void {
     this.shell?.send({ type: 'unsaved', files: this.window.unsavedFiles() });
+  }
+
+  /** Its output would look like a clue for this lesson. It stays in the scrollback. */
+  private scrollOffOtherLesson(): void {
+    const before = this.lessonOnScreen;
+    this.lessonOnScreen = this.place.lesson?.id ?? before;
+    if (before === undefined || before === this.lessonOnScreen) return;
+    this.written.fire(`${'\n'.repeat(this.size.rows)}\x1b[H`);
+    this.shell?.send({ type: 'keys', text: '\f' }); // Ctrl-L draws the prompt again
   }
 
   private startShell(): void {

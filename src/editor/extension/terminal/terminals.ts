@@ -110,7 +110,9 @@ export class Terminals implements Disposable {
         isProgram ? [undefined, text].includes(queue.running) : !queue.isTaken,
       ),
     );
-    if (tab === undefined || (isProgram && tab.queue.running === text)) return;
+    if (tab === undefined) return;
+    scrollToBottom();
+    if (isProgram && tab.queue.running === text) return;
     const command = { text, runs: true };
     tab.queue.add(command);
     if (tab.queue.has(command)) await this.offerOtherTerminal(tab, command);
@@ -122,9 +124,11 @@ export class Terminals implements Disposable {
       const running = lastCommand();
       return place.lesson?.id === lessonId && running !== undefined && isFor(running);
     });
-    tab?.terminal.show();
-    tab?.sendInput(line);
-    return tab !== undefined;
+    if (tab === undefined) return false;
+    tab.terminal.show();
+    scrollToBottom();
+    tab.sendInput(line);
+    return true;
   }
 
   /** Brings a lesson's terminal that is at its prompt to the front, and leaves the focus where it is. */
@@ -156,6 +160,11 @@ export class Terminals implements Disposable {
       if (isIdle() && tab !== this.companion) void undocked.then(() => isClosed() && isIdle() && this.close(tab));
       else queue.whenIdle(() => isClosed() && tab.moveTo?.({ ...workspacePlace, closedLesson: place.lesson }));
     }
+  }
+
+  /** False if `onCommand` may miss the commands of buttons, as in a system shell without shell integration. */
+  get reportsAllCommands(): boolean {
+    return chosenKind() === 'lab';
   }
 
   /** True if there is a terminal that `follow` would move. */
@@ -275,6 +284,11 @@ export class Terminals implements Disposable {
     this.tabs = this.tabs.filter((tab) => tab.terminal !== terminal);
     if (this.companion?.terminal === terminal) this.companion = undefined;
   }
+}
+
+/** Scrolls the terminal that was just shown. VS Code does that by itself only for the user's keys. */
+function scrollToBottom(): void {
+  void vscode.commands.executeCommand('workbench.action.terminal.scrollToBottom');
 }
 
 /** The lab's terminal has only the built-in tools, so who has asked for their own gets the system's shell. */

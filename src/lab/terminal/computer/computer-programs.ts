@@ -22,6 +22,8 @@ export const computerProgramName = 'computer-program';
 const alwaysNeedConsole = /^(?:ssh|sftp|su|doas|nano|pico|emacs|nvim|top|htop|btop|k9s|tmux|screen|man|lazygit|tig)$/;
 /** Without arguments, these read commands from a console. */
 const promptsWhenAlone = /^(?:python[\d.]*|py|node|irb|zsh|fish|pwsh|powershell|cmd|wsl)(?:\.exe)?$/;
+/** With these, git reads the working tree. */
+const gitReadingVerbs = ['add', 'commit', 'status', 'diff', 'stash'];
 /** What `drydock` may do in an untrusted folder. A workflow would start git. */
 const harmlessVerbs = ['files', 'doctor', 'help', '--help'];
 /** These describe the terminal's own files and commands, so they would mislead a program of the computer. */
@@ -38,11 +40,13 @@ export function computerFolder(): FolderNode {
 
 /** Runs the computer's program that has the name of the process. */
 export function computerProgram(context: TerminalContext): (process: Process) => Promise<number> {
-  return (process) => {
+  return async (process) => {
     const name = baseName(process.args[0] ?? '');
     const hasTerminal = process.file(0)?.terminal !== undefined && process.file(1)?.terminal !== undefined;
     if (hasTerminal && (alwaysNeedConsole.test(name) || (process.args.length === 1 && promptsWhenAlone.test(name))))
       return sendToConsole(context, process);
+    if (name === 'git' && context.isTrusted && process.args.some((arg) => gitReadingVerbs.includes(arg)))
+      await context.unsavedFiles.beforeReadingFolder(process);
     return runFile(context, process, findOnPath(name));
   };
 }

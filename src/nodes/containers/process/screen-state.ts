@@ -11,6 +11,8 @@ const parametersLengthMax = 64;
 export class ScreenState {
   /** Counts from 0. It equals the terminal's width after a row was filled. */
   column = 0;
+  /** How far the cursor has gone down since this was set to 0, or since a program has placed the cursor. */
+  row = 0;
   /** False if the cursor's row shows text. */
   isRowEmpty = true;
   /** How many writes there were. A reader can tell by it that somebody else has written. */
@@ -21,7 +23,7 @@ export class ScreenState {
   private bytesMissing = 0;
   private hasStyle = false;
   private readonly changedModes = new Set<number>();
-  private mainScreen = { column: 0, isRowEmpty: true };
+  private mainScreen = { column: 0, row: 0, isRowEmpty: true };
 
   /** Takes note of output. A line feed also returns the carriage. */
   follow(chunk: Uint8Array, columns: number): void {
@@ -50,6 +52,7 @@ export class ScreenState {
       if (--this.bytesMissing === 0) this.advance(displayWidth(String.fromCodePoint(this.codePoint)), columns);
     } else if (byte >= 32 && byte !== 127) this.advance(1, columns);
     else if (byte === 10) {
+      this.row++;
       this.column = 0;
       this.isRowEmpty = true;
     } else if (byte === 13) this.column = 0;
@@ -58,6 +61,7 @@ export class ScreenState {
   }
 
   private advance(width: number, columns: number): void {
+    if (this.column + width > columns) this.row++;
     this.column = this.column + width > columns ? width : this.column + width;
     this.isRowEmpty = false;
   }
@@ -84,17 +88,19 @@ export class ScreenState {
     if (this.parameters.startsWith('?')) {
       if (final === 'h' || final === 'l') for (const mode of numbers) this.setMode(mode, final === 'h');
     } else if (final === 'm') this.hasStyle = numbers.some((number) => number !== 0);
+    else if (final === 'A') this.row -= count;
+    else if (final === 'B') this.row += count;
     else if (final === 'C') this.column += count;
     else if (final === 'D') this.column = Math.max(0, this.column - count);
     else if (final === 'G') this.column = count - 1;
-    else if (final === 'H') this.column = (numbers[1] || 1) - 1;
+    else if (final === 'H') [this.row, this.column] = [count - 1, (numbers[1] || 1) - 1];
     else if (final === 'J' || final === 'K') this.isRowEmpty ||= this.column === 0 || numbers[0] === 2;
     return this;
   }
 
   private setMode(mode: number, isOn: boolean): void {
     if (mode === alternateScreenMode && isOn !== this.changedModes.has(mode)) {
-      if (isOn) this.mainScreen = { column: this.column, isRowEmpty: this.isRowEmpty };
+      if (isOn) this.mainScreen = { column: this.column, row: this.row, isRowEmpty: this.isRowEmpty };
       else Object.assign(this, this.mainScreen);
     }
     if ((isOn ? modesOff : modesOn).includes(mode)) this.changedModes.add(mode);

@@ -68,6 +68,11 @@ export class Terminal implements TerminalControl {
     return this.discipline.hasInput;
   }
 
+  /** True while a program waits for input. */
+  get hasReader(): boolean {
+    return this.readers.length > 0;
+  }
+
   /** Standard input, output and error for the terminal's first process. */
   openStreams(): OpenFile[] {
     return [this.inputFile, this.openOutput(), this.openOutput()];

@@ -1,0 +1,55 @@
+import { type Disposable, displayWidth, encodeText } from '../../base/index.ts';
+import type { Terminal } from '../../nodes/containers/index.ts';
+import type { Clock } from '../../platform/index.ts';
+import type { Texts } from './texts.ts';
+
+/** A line that waits for less time was only typed ahead. */
+const unreadMs = 3000;
+
+/** Dim lines for beginners: that output ran off the top, and that a typed line waits for a command to end. */
+export class LessonHints {
+  private readonly terminal: Terminal;
+  private readonly texts: Texts;
+  private readonly clock: Clock;
+  private state: 'idle' | 'running' | 'hinted' = 'idle';
+  private timer: Disposable | undefined;
+
+  constructor(terminal: Terminal, texts: Texts, clock: Clock) {
+    this.terminal = terminal;
+    this.texts = texts;
+    this.clock = clock;
+  }
+
+  /** Call this when a command of a lesson starts. Other commands get no hints. */
+  startCommand(): void {
+    this.state = 'running';
+    this.terminal.screen.row = 0;
+  }
+
+  /** Call this with the keys that the terminal gets. It takes none of them away. */
+  noteKeys(keys: string): void {
+    if (this.state !== 'running' || !keys.includes('\r')) return;
+    this.timer ??= this.clock.schedule(unreadMs, () => {
+      this.timer = undefined;
+      if (this.terminal.mode !== 'canonical' || !this.terminal.hasInput || this.terminal.hasReader) return;
+      this.state = 'hinted';
+      this.print(this.texts.stillRunning);
+    });
+  }
+
+  /** Call this when any command has ended, before the prompt. */
+  endCommand(): void {
+    if (this.state === 'idle') return;
+    this.timer?.dispose();
+    [this.state, this.timer] = ['idle', undefined];
+    const { screen, rows, columns } = this.terminal;
+    const hiddenRows = screen.row + Number(!screen.isRowEmpty) - (rows - 1); // the prompt takes a row
+    if (hiddenRows <= 0) return;
+    const ownRows = Math.ceil(displayWidth(this.texts.linesAbove(hiddenRows + 1)) / columns);
+    this.print(this.texts.linesAbove(hiddenRows + ownRows));
+  }
+
+  private print(line: string): void {
+    void this.terminal.write(encodeText(`${this.terminal.screen.isRowEmpty ? '' : '\n'}\x1b[2m${line}\x1b[0m\n`));
+  }
+}
