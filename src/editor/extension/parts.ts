@@ -16,6 +16,7 @@ import { createLessonPanel } from './lessons/lesson-panel.ts';
 import { createLessonTree, type LessonEntry } from './lessons/lesson-tree.ts';
 import { createLiveFiles } from './live-files/live-files.ts';
 import { createApplyProblems } from './manifests/apply-problems.ts';
+import { isClosedLessonFile, onDidChangeLessonTab } from './manifests/closed-lesson-files.ts';
 import { createManifestActions } from './manifests/manifest-actions.ts';
 import { createRefusedManifests } from './manifests/refused-manifests.ts';
 import { createDashboards } from './monitoring/dashboard-panel.ts';
@@ -122,6 +123,13 @@ function createActions(core: Core) {
     createRefusedManifests((uri, index) => {
       problems.clear(uri, index);
       language.clusterChanged();
+    }),
+  );
+  keep(
+    onDidChangeLessonTab((uri) => {
+      if (!isClosedLessonFile(uri)) return;
+      problems.clear(uri);
+      refused.removeOfFile(uri);
     }),
   );
   const manifests = createManifestActions(language, problems, refused, texts, warnOfOutage);

@@ -1,6 +1,7 @@
 import type * as vscode from 'vscode';
 import type { Middleware } from 'vscode-languageclient/node';
 import type { Disposable } from '../../../base/index.ts';
+import { isClosedLessonFile, onDidChangeLessonTab } from '../manifests/closed-lesson-files.ts';
 import { onSettingChange, readSettings } from '../settings.ts';
 import { problemsWhileTyping } from '../typing/held-problems.ts';
 import { suggestForTyping } from '../typing/suggestions.ts';
@@ -22,17 +23,21 @@ export function createEditorHelp(isShown: (uri: vscode.Uri, diagnostic: vscode.D
   const listener = onSettingChange('editorHelp', () => {
     for (const { publish } of files.values()) publish();
   });
-  const typing = trackTyping((uri) => files.get(uri.toString())?.publish());
+  const publishAgain = (uri: vscode.Uri): void => files.get(uri.toString())?.publish();
+  const typing = trackTyping(publishAgain);
+  const tabs = onDidChangeLessonTab(publishAgain);
   return {
     middleware: {
       handleDiagnostics(uri, all, show) {
         const publish = (): void => {
-          const found = isOn() ? all.filter((diagnostic) => isShown(uri, diagnostic)) : [];
+          const found = isOn() && !isClosedLessonFile(uri) ? all.filter((diagnostic) => isShown(uri, diagnostic)) : [];
           const typed = typing.lineOf(uri);
-          const shown = typed ? problemsWhileTyping(found, files.get(uri.toString())?.shown ?? [], typed) : found;
+          const before = files.get(uri.toString())?.shown ?? [];
+          const shown = typed ? problemsWhileTyping(found, before, typed) : found;
           if (all.length === 0) files.delete(uri.toString());
           else files.set(uri.toString(), { shown, publish });
-          show(uri, [...shown]);
+          // The server answers each key, and each `show` is a message to the window.
+          if (shown.length + before.length > 0) show(uri, [...shown]);
         };
         publish();
       },
@@ -43,6 +48,7 @@ export function createEditorHelp(isShown: (uri: vscode.Uri, diagnostic: vscode.D
     dispose() {
       listener.dispose();
       typing.dispose();
+      tabs.dispose();
     },
   };
 }

@@ -37,8 +37,8 @@ export function createApplyProblems(language: LanguageService): ApplyProblems {
     );
   };
   const set = (uri: vscode.Uri, problems: ByDocument) => {
-    if (problems.size === 0) known.delete(uri.toString());
-    else known.set(uri.toString(), problems);
+    if (problems.size > 0) known.set(uri.toString(), problems);
+    else if (!known.delete(uri.toString())) return; // or each key in any file would send a message to the window
     collection.set(uri, visible(uri));
   };
   disposables.add(

@@ -28,7 +28,7 @@ import {
   type Target,
   targetIn,
 } from './send-manifest.ts';
-import { showError } from '../ui/notifications.ts';
+import { hideErrorToasts, showError } from '../ui/notifications.ts';
 
 /** How long an apply waits for a new kind, if a CustomResourceDefinition before it has created that kind. */
 const newKindMsMax = 5000;
@@ -133,7 +133,11 @@ export function createManifestActions(
         manifests.length === 1 ? t('Apply {0}?', titleOf(manifests[0])) : t('Apply {0} objects?', manifests.length);
       const outcomes: ApplyOutcome[] = [];
       await session.asOneAction({ message, detail: listOf(session, manifests), yes: t('Apply') }, async (allowed) => {
-        for (const { uri, manifest } of manifests) problems.clear(uri, manifest.index);
+        hideErrorToasts();
+        for (const { uri, manifest } of manifests) {
+          problems.clear(uri, manifest.index);
+          refused.removeOfFile(uri, manifest.index);
+        }
         for (const file of manifests) outcomes.push(await applyOne(allowed, file, options));
       });
       tellOutcomes(outcomes, async (kind) => {

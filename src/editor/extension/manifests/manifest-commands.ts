@@ -1,6 +1,9 @@
 import * as vscode from 'vscode';
 import type { Commands } from '../command-ids.ts';
 import type { Parts } from '../parts.ts';
+import { openDocumentOf } from '../ui/documents.ts';
+import { saveUnlessMisread } from '../ui/user-text.ts';
+import { isOfLesson } from './file-namespace.ts';
 import { fixAll } from './fix-all.ts';
 import { pickManifests, pickOneManifest } from './pick-manifests.ts';
 
@@ -9,6 +12,9 @@ export function manifestCommands({ language, manifests, withSession }: Parts) {
   return {
     'drydock.apply': async (args) => {
       const picked = await pickManifests(language, args);
+      // A lesson's next command reads the file from the disk.
+      for (const document of new Set(picked.filter(({ uri }) => isOfLesson(uri)).map(({ uri }) => openDocumentOf(uri))))
+        if (document?.isDirty) await saveUnlessMisread(document);
       return picked.length === 0 ? undefined : withSession((session) => manifests.apply(session, picked));
     },
     // With the file's URI, Apply ignores the selection.

@@ -17,6 +17,8 @@ export interface RefusedManifests extends Disposable {
   readonly onDidChange: Listen<void>;
   add(session: ClusterSession, ref: ObjectRef, file: ManifestInFile, problems: readonly ExplainedProblem[]): void;
   remove(ref: ObjectRef): void;
+  /** Forgets those of a file, or of one document in it. A repair may have changed the object's name or kind. */
+  removeOfFile(uri: vscode.Uri, index?: number): void;
   find(ref: ObjectRef): Refused | undefined;
   /** Forgets all. */
   clear(): void;
@@ -80,6 +82,11 @@ export function createRefusedManifests(onApplied: (uri: vscode.Uri, index: numbe
       changes.fire();
     },
     remove,
+    removeOfFile(file, index) {
+      for (const { uri, manifest, reason } of all.values())
+        if (uri.toString() === file.toString() && (index === undefined || index === manifest.index))
+          remove(reason.object);
+    },
     find: (ref) => all.get(refKey(ref)),
     clear() {
       if (all.size === 0) return;

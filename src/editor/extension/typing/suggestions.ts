@@ -6,6 +6,8 @@ type Suggestions = vscode.CompletionItem[] | vscode.CompletionList | null | unde
 
 /** What Enter does in the last list of suggestions. */
 let enterAccepts = false;
+/** `stale`: an edit has come since the reset that the window has not answered yet. */
+let reset: 'answered' | 'sent' | 'stale' = 'answered';
 
 /**
  * Asks for suggestions, and decides what Enter does while they show. It accepts a field, because no line ends in a bare
@@ -33,14 +35,27 @@ export async function suggestForTyping(
   }
   const hasNames = items.some(({ kind }) => kind === Reference);
   enterAccepts = items.length > 0 && (!hasNames || isValueEmpty);
-  resetEnter();
+  void sendEnter();
   // Without any item, VS Code would list all words of the file. It does not show one without a label.
   if (isValueEmpty && items.length === 0) return new vscode.CompletionList([{ label: '' }], true);
   // VS Code asks for an incomplete list again at the next key.
   return isValueEmpty && hasNames ? new vscode.CompletionList(items, true) : suggestions;
 }
 
-/** An arrow key makes Enter accept any suggestion. Call this after an edit, which takes that choice back. */
+/**
+ * An arrow key makes Enter accept any suggestion. Call this after an edit, which takes that choice back. Only one reset
+ * is under way at a time: in a busy window they would pile up, and the terminal's output would wait behind them.
+ */
 export function resetEnter(): void {
-  void vscode.commands.executeCommand('setContext', 'drydock.enterAccepts', enterAccepts);
+  reset = reset === 'answered' ? 'sent' : 'stale';
+  if (reset === 'stale') return;
+  const onAnswer = (): void => {
+    const isStale = reset === 'stale';
+    reset = 'answered';
+    if (isStale) resetEnter();
+  };
+  sendEnter().then(onAnswer, onAnswer);
 }
+
+const sendEnter = (): Thenable<unknown> =>
+  vscode.commands.executeCommand('setContext', 'drydock.enterAccepts', enterAccepts);
