@@ -9,16 +9,22 @@ interface CommandsProps {
   readonly hasScratchFile: boolean;
 }
 
+type CommandRow = LessonStepView['commands'][number] & { count: number };
+
 /** The commands of a step, and the buttons that lead to a terminal. */
 export function Commands({ step, hasScratchFile }: CommandsProps): JSX.Element {
   const { commands, needsTerminal, needsSecondTerminal, terminalNotice } = step;
   return (
     <div class="commands">
       {terminalNotice !== undefined && <p class="asks-trust">{terminalNotice}</p>}
-      {commands.map(({ run, hasButton, lacksValue }, index) => (
+      {joinHidden(commands).map(({ run, hasButton, lacksValue, count }, index) => (
         <div class="command" key={index}>
           {run === '' ? (
-            <span class="own">{translate('One command is left out here. Work it out and type it.')}</span>
+            <span class="own">
+              {count === 1
+                ? translate('One command is left out here. Work it out and type it.')
+                : translate('{0} commands are left out here. Work them out and type them.', count)}
+            </span>
           ) : (
             <CommandLine command={run} />
           )}
@@ -56,6 +62,17 @@ export function Commands({ step, hasScratchFile }: CommandsProps): JSX.Element {
       )}
     </div>
   );
+}
+
+/** Hidden commands that follow each other share one row. */
+function joinHidden(commands: LessonStepView['commands']): readonly CommandRow[] {
+  const rows: CommandRow[] = [];
+  for (const command of commands) {
+    const last = rows.at(-1);
+    if (command.run === '' && last?.run === '') last.count++;
+    else rows.push({ ...command, count: 1 });
+  }
+  return rows;
 }
 
 /** A line may break only between words: after a hyphen, the rest of a flag would look like another word. */

@@ -77,7 +77,7 @@ textarea { height: 60px; resize: vertical; }
 .commands { margin: 0 0 var(--gap); }
 main .button { min-height: 26px; padding: 0 12px; font-size: 13px; }
 .command code { flex: 1; min-width: 0; background: none; font-size: 13px; line-height: 1.4; }
-.command:has(.own) { min-height: 24px; border: 0; background: none; color: var(--vscode-descriptionForeground); font-size: 13px; }
+.command:has(.own) { min-height: 24px; border: 1px dashed currentColor; background: none; color: var(--vscode-descriptionForeground); font-size: 13px; }
 .command .button { flex: none; min-height: 24px; padding: 0 10px; background: var(--vscode-editor-background); }
 .command + .row { margin-top: 6px; }
 .command-line span { display: inline-block; max-width: 100%; text-indent: 0; }
