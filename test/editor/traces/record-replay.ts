@@ -10,6 +10,7 @@ export function recordReplays(
   { world, cluster }: SmallCluster,
   post: (message: GraphReplay) => void,
   revision?: string,
+  sinceMs = 0,
 ): Disposable {
   const { apiServer } = cluster;
   return new ReplayFeed(
@@ -19,6 +20,7 @@ export function recordReplays(
       kindOf: ({ group = '', version, resource }) =>
         apiServer.resources.find(group, version, resource)?.definition.kind,
       revision,
+      sinceMs,
     },
     post,
   );

@@ -282,6 +282,16 @@ describe('the replay of a command', () => {
     expect(messages[0]?.isFresh).toBe(true);
   });
 
+  it('leaves out what came before the lesson', async () => {
+    const { lab, run } = await openView();
+    await run(createWeb(1));
+    const messages: GraphReplay[] = [];
+    recordReplays(lab, (message) => messages.push(message), undefined, lab.world.clock.nowMs());
+    await lab.world.clock.advance(1000);
+    expect(messages.map(({ replay }) => replay)).toEqual([undefined]);
+    expect(await run(createService)).toEqual(messages.at(-1)?.replay);
+  });
+
   it('is only offered to a view that is opened later, also for a moment of the past', async () => {
     const { lab, run } = await openView();
     const { metadata } = await lab.send(createWeb(1));

@@ -62,8 +62,10 @@ export class GraphHost {
   private readonly guidance: () => readonly GraphHostMessage[];
   /** The latest message of each type that waits until the page is ready. */
   private readonly waiting = new Map<string, GraphHostMessage>();
-  /** Sends objects and moments. */
+  /** Sends objects. */
   private feed: Disposable | undefined;
+  private moments: Disposable | undefined;
+  private lessonStartMs = 0;
   /** Sends entries and messages while the Raft view is open and in sight. */
   private raft: RaftFeed | undefined;
   private isRaftOpen = false;
@@ -130,6 +132,13 @@ export class GraphHost {
     this.postWhenReady({ ...toGraphPacket(trace, t), keepsFocus });
   }
 
+  /** See `GraphPanel`. */
+  setLessonStart(timeMs: number): void {
+    if (timeMs === this.lessonStartMs) return;
+    this.lessonStartMs = timeMs;
+    this.followHistory();
+  }
+
   /** Sends all texts and objects again. */
   retell(): void {
     this.panel.title = titleOf(this.tools.chosen);
@@ -156,6 +165,7 @@ export class GraphHost {
     this.followCpu(false);
     this.followReplay({ isOn: false });
     this.feed?.dispose();
+    this.moments?.dispose();
   }
 
   private answer(message: Asked<GraphPanelMessage>): unknown {
@@ -316,7 +326,9 @@ export class GraphHost {
     this.replay?.dispose();
     // This also runs when the panel closes, and VS Code throws if a closed panel is asked whether it is visible.
     const isVisible = !this.page.disposables.isDisposed && this.panel.visible;
-    this.replay = isVisible ? session && sendReplay(session, wish, (message) => this.post(message)) : undefined;
+    this.replay = isVisible
+      ? session && sendReplay(session, wish, (message) => this.post(message), this.lessonStartMs)
+      : undefined;
   }
 
   private followRaft(isOpen = this.isRaftOpen): void {
@@ -358,8 +370,15 @@ export class GraphHost {
     objects.setVisible(panel.visible);
     disposables.add(panel.onDidChangeViewState(() => objects.setVisible(panel.visible)));
     this.post(abilitiesOf(session));
-    disposables.add(sendMoments(session, (message) => this.post(message)));
     disposables.add(feedFromWatches(session, objects));
+    this.followHistory();
+  }
+
+  private followHistory(): void {
+    const { session } = this.tools.chosen;
+    this.moments?.dispose();
+    if (session === undefined || !this.page.isReady || this.page.disposables.isDisposed) return;
+    this.moments = sendMoments(session, (message) => this.post(message), this.lessonStartMs);
     this.followReplay();
   }
 }

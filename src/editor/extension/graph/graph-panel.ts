@@ -25,6 +25,8 @@ export interface GraphPanel extends Disposable {
   point(point: GraphPoint): void;
   /** Fires for each `point`, also while the panel is closed. */
   readonly onDidPoint: Listen<GraphPoint>;
+  /** The time line marks, and *Inside* replays, only what came after this time of the lab. 0: everything. */
+  setLessonStart(timeMs: number): void;
   /** Opens a tab of the panel, if the panel is open. */
   showView(view: GraphView): void;
   /** Brings an open panel to the front, unless it would cover this column. */
@@ -44,12 +46,14 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
   let host: GraphHost | undefined;
   const guides = new Set<string>();
   let pointed: GraphPoint | undefined;
+  let lessonStartMs = 0;
   const points = new Emitter<GraphPoint>();
   const guided = () => ({ type: 'guided', isGuided: guides.size > 0 }) as const;
   /** An open lesson points at objects of the lab, which another cluster does not have. */
   const showsLab = () => tools.chosen.other === undefined;
   const adopt = (panel: vscode.WebviewPanel) => {
     host = new GraphHost(tools, panel, () => (pointed === undefined || !showsLab() ? [guided()] : [guided(), pointed]));
+    host.setLessonStart(lessonStartMs);
     reach('hasGraph');
     panel.onDidDispose(() => {
       if (host?.panel === panel) host = undefined;
@@ -87,6 +91,10 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
       points.fire(point);
     },
     onDidPoint: points.event,
+    setLessonStart(timeMs) {
+      lessonStartMs = timeMs;
+      host?.setLessonStart(timeMs);
+    },
     showView: (view) => host?.postWhenReady({ type: 'showView', view }),
     uncover(besides) {
       const column = columnOfPanel('graph'); // after a reload, a hidden tab has no host

@@ -35,10 +35,11 @@ export function sendReplay(
   { transport, discovery }: ClusterSession,
   { isOn, revision }: ReplayWish,
   post: (message: GraphReplay) => void,
+  sinceMs: number,
 ): Disposable | undefined {
   if (!isOn || findResource(discovery, resourceRefs.RequestTrace) === undefined) return undefined;
   const kindOf: KindOf = ({ group = '', resource }) => findResource(discovery, { group, resource })?.kind;
-  return new ReplayFeed({ transport, clock: realClock, kindOf, revision }, post);
+  return new ReplayFeed({ transport, clock: realClock, kindOf, revision, sinceMs }, post);
 }
 
 /** What the feed needs. */
@@ -48,6 +49,8 @@ export interface ReplaySource {
   readonly kindOf: KindOf;
   /** The revision that the time line shows. Undefined: now. */
   readonly revision: string | undefined;
+  /** Earlier requests are left out. */
+  readonly sinceMs?: number;
 }
 
 /** Sends the replay of the user's latest command to the graph, and again when it grows, until it is disposed. */
@@ -94,7 +97,7 @@ export class ReplayFeed implements Disposable {
           let hasNews = false;
           for (const { type, object } of events) {
             if (type === 'BOOKMARK') this.isListed = true;
-            else if (this.log.add(object as RequestTrace)) hasNews = true;
+            else if (this.addTrace(object as RequestTrace)) hasNews = true;
           }
           if (this.isListed && (hasNews || !wasListed)) this.update(wasListed);
         },
@@ -104,6 +107,10 @@ export class ReplayFeed implements Disposable {
         },
       },
     );
+  }
+
+  private addTrace(trace: RequestTrace): boolean {
+    return startMsOf(trace) >= (this.source.sinceMs ?? 0) && this.log.add(trace);
   }
 
   private update(isLive: boolean): void {

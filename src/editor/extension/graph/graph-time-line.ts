@@ -37,6 +37,7 @@ const moments = resourceRefs.Moment;
 export function sendMoments(
   { transport, discovery }: ClusterSession,
   post: (message: GraphHostMessage) => void,
+  sinceMs = 0,
 ): Disposable {
   if (findResource(discovery, moments) === undefined) return { dispose: () => undefined };
   let waiting: GraphMoment[] = [];
@@ -51,7 +52,7 @@ export function sendMoments(
   const listen = (): Disposable =>
     transport.watch(moments, {
       onEvents(events) {
-        for (const { object } of events) waiting.push(toGraphMoment(object as Moment));
+        for (const { object } of events) waiting.push(toGraphMoment(object as Moment, sinceMs));
         timer ??= setTimeout(flush, refreshMs);
       },
       onClose() {
@@ -75,14 +76,16 @@ export function sendMoments(
 
 const isByLesson = ({ command = '' }: Moment['spec']) => command.startsWith(byLesson);
 
-/** A moment for the time line. Only the user's own changes get the mark of a change. */
-export function toGraphMoment({ spec }: Moment): GraphMoment {
+/** A moment for the time line. Only the user's own changes get the mark of a change, and nothing before sinceMs gets any. */
+export function toGraphMoment({ spec }: Moment, sinceMs = 0): GraphMoment {
+  const timeMs = parseTime(spec.time);
+  const isOld = timeMs < sinceMs;
   return {
     revision: spec.revision,
-    timeMs: parseTime(spec.time),
-    type: isByLesson(spec) ? 'progress' : (spec.type.toLowerCase() as GraphMoment['type']),
+    timeMs,
+    type: isOld || isByLesson(spec) ? 'progress' : (spec.type.toLowerCase() as GraphMoment['type']),
     readyPods: spec.readyPods,
-    text: textOf(spec),
+    text: isOld ? '' : textOf(spec),
   };
 }
 

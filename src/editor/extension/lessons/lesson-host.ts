@@ -2,12 +2,9 @@ import * as vscode from 'vscode';
 import { DisposableStore, messageOf, toDisposable } from '../../../base/index.ts';
 import {
   type Course,
-  isBrokenCluster,
   isFinished,
-  isInputFor,
   isLookingBack,
   type Lesson,
-  type LessonCommand,
   type LessonProgress,
   type LessonScene,
   type LessonSession,
@@ -18,61 +15,27 @@ import {
   stateWithoutCluster,
   type Term,
 } from '../../lessons/index.ts';
-import { ProtocolError } from '../../../formats/messages/index.ts';
-import {
-  type LessonHostMessage,
-  type LessonPanelMessage,
-  type LessonStepView,
-  parseLessonPanelMessage,
-} from '../../protocol/index.ts';
+import { type LessonHostMessage, type LessonPanelMessage, parseLessonPanelMessage } from '../../protocol/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
-import type { GraphPanel } from '../graph/graph-panel.ts';
-import type { MissingTrust } from '../lab/folder-trust.ts';
-import type { Dashboards } from '../monitoring/dashboard-panel.ts';
 import { asExercise } from '../practice/exercise-view.ts';
-import type { PracticeStore } from '../practice/practice-store.ts';
-import { revealProjectFolder } from '../project/project-folder.ts';
 import { readSettings } from '../settings.ts';
 import { trustQuestionNotice } from '../terminal/trust-question.ts';
 import type { CommandEvent } from '../terminal/terminal-tab.ts';
-import type { Terminals } from '../terminal/terminals.ts';
-import { columnBeside } from '../ui/editor-column.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
-import { type Asked, connectPage, type Page, type PanelTools } from '../ui/panel.ts';
-import { tell } from '../ui/short-notices.ts';
+import { type Asked, connectPage, type Page } from '../ui/panel.ts';
 import { sayReadError } from '../ui/user-text.ts';
-import type { Reasons } from '../why/reasons.ts';
-import { checkedObjects, pointAt, pointNowhere, refOfFound, stageOf } from './lesson-pointer.ts';
-import { lessonNamespaces, namesInDefault } from './lesson-namespaces.ts';
+import { pointNowhere } from './lesson-pointer.ts';
 import { createLessonReach } from './lesson-reach.ts';
 import { SceneError } from './lesson-scene.ts';
 import { toLessonView } from './lesson-view.ts';
-import {
-  createSummaryFile,
-  isDoneWithFile,
-  openLessonFile,
-  openScratchFile,
-  saveLessonFiles,
-  showsOneOf,
-  terminalPlaceOf,
-  type Workplace,
-} from './lesson-workplace.ts';
-import { mainPaneOf } from './main-pane.ts';
-import { keptDownBy, type LessonScope, type Riddle, riddleOf, scopeOf } from './riddle.ts';
+import { closeLessonFiles, showsOneOf, terminalPlaceOf } from './lesson-workplace.ts';
+import { keptDownBy, riddleOf, scopeOf } from './riddle.ts';
 import { makeRoom, mayStartOver } from './start-over.ts';
-import type { WindowLayout } from './window-layout.ts';
-import { showInformation, showWarning } from '../ui/notifications.ts';
-
-/** The parts of the extension that a lesson uses. */
-export interface LessonTools extends PanelTools, Workplace {
-  readonly trust: MissingTrust;
-  readonly terminal: Terminals;
-  readonly graph: GraphPanel;
-  readonly dashboards: Dashboards;
-  readonly reasons: Reasons;
-  readonly practiceStore: PracticeStore;
-  readonly layout: WindowLayout;
-}
+import { hideErrorToasts, showInformation, showWarning } from '../ui/notifications.ts';
+import { pointGraph, readLessonStartMs, showsInGraph, uncoverGraph } from './lesson-graph.ts';
+import { answerWindowRequest } from './lesson-requests.ts';
+import { arrangeTerminals, runInTerminal } from './lesson-terminal.ts';
+import type { LessonTools } from './lesson-tools.ts';
 
 /** What the learner has done and written, as a text to compare. */
 const workOf = ({ doneSteps, choices, texts, note }: LessonProgress) =>
@@ -121,7 +84,8 @@ export class LessonHost {
       tools.terminal.onCommand((event) => this.noteCommand(event)),
       toDisposable(() => {
         graph.point(pointNowhere);
-        this.hide(undefined, []);
+        graph.setLessonStart(0);
+        this.tools.reasons.hide(undefined, []);
         this.running.dispose();
       }),
     ])
@@ -136,7 +100,8 @@ export class LessonHost {
   change(lesson: Lesson): void {
     this.lesson = lesson;
     this.panel.title = lesson.title;
-    this.begin();
+    hideErrorToasts();
+    this.initPage();
     void this.readCourse();
     this.startSession();
   }
@@ -193,7 +158,8 @@ export class LessonHost {
   private noteCommand(event: CommandEvent): void {
     if (event.type === 'started') return this.session?.commandStarted(event.command);
     void this.session?.commandEnded(event.command, event.exitCode);
-    if (event.exitCode === 0 && this.panel.visible && isDoneWithFile(event.command)) this.uncover();
+    if (event.exitCode === 0 && this.panel.visible && showsInGraph(this.lesson, event.command))
+      uncoverGraph(this.tools, this.lesson, this.panel.viewColumn);
   }
 
   private fail(error: unknown): void {
@@ -227,7 +193,7 @@ export class LessonHost {
     this.session = undefined;
     this.project = undefined;
     const { lesson } = this;
-    const { cluster, library, terminal } = this.tools;
+    const { cluster, library } = this.tools;
     if (cluster.session !== undefined && !this.page.disposables.isDisposed) {
       let kept = library.progressOf(lesson.id);
       const isBehind = () => workOf(library.progressOf(lesson.id)) !== workOf(kept);
@@ -247,10 +213,12 @@ export class LessonHost {
           schedule: realClock.schedule,
         }),
       );
-      this.session.onChange(({ progress }) => {
+      let wasSet = false;
+      this.session.onChange(({ progress, scene: phase }) => {
+        if (phase === 'set' && !wasSet) void this.tellGraphOfStart();
+        wasSet = phase === 'set';
         if (progress === kept || (!vscode.window.state.focused && isBehind())) return this.show();
-        // Its terminal still points to the namespace that is now gone.
-        if (progress.isCleanedUp && !kept.isCleanedUp) terminal.leaveOtherLessons(undefined);
+        if (progress.isCleanedUp && !kept.isCleanedUp) this.leaveNamespace();
         library.keepProgress(lesson.id, progress);
         if (kept.isCleanedUp && !progress.isCleanedUp) this.bringTerminal().catch((error: unknown) => this.fail(error));
         kept = progress;
@@ -259,6 +227,18 @@ export class LessonHost {
       this.bringTerminal().catch((error: unknown) => this.fail(error));
     }
     this.show();
+  }
+
+  private async tellGraphOfStart(): Promise<void> {
+    const { running, tools } = this;
+    const startMs = await readLessonStartMs(tools, this.lesson);
+    if (!running.isDisposed) tools.graph.setLessonStart(startMs);
+  }
+
+  /** After the clean-up, the lesson's terminal and files refer to a namespace that is gone. */
+  private leaveNamespace(): void {
+    this.tools.terminal.leaveOtherLessons(undefined);
+    closeLessonFiles(this.tools, this.lesson).catch((error: unknown) => this.fail(error));
   }
 
   /** Cleans up the lesson that still uses the whole cluster, if there is one, and sets the scene again. */
@@ -277,7 +257,7 @@ export class LessonHost {
 
   private async resumeStep(): Promise<void> {
     const { session } = this;
-    for (const command of this.state().step.afterRestart) await this.runInTerminal(command);
+    for (const command of this.state().step.afterRestart) await runInTerminal(this.tools, this.lesson, command);
     session?.resume();
   }
 
@@ -307,51 +287,17 @@ export class LessonHost {
     if (shown === this.shown) return;
     this.shown = shown;
     this.page.post({ type: 'lesson', lesson: view });
-    this.point(view.step);
-    this.arrangeTerminals().catch((error: unknown) => this.fail(error));
+    pointGraph(this.tools, this.state(), view.step, this.pointed);
+    arrangeTerminals(this.tools, this.state()).catch((error: unknown) => this.fail(error));
     const { step, progress } = this.state();
+    // The open step's answer stays out of all views and the editor.
     const scope = isLookingBack(this.lesson, progress) ? undefined : scopeOf(this.lesson);
-    if (view.obstacle?.button === undefined) this.hide(riddleOf(this.lesson, view.step, step), keptDownBy(step), scope);
-    else this.hide(undefined, []);
+    if (view.obstacle?.button === undefined)
+      this.tools.reasons.hide(riddleOf(this.lesson, view.step, step), keptDownBy(step), scope);
+    else this.tools.reasons.hide(undefined, []);
   }
 
-  /** A step whose command keeps running shows two terminals. Other steps need the full width for kubectl's tables. */
-  private async arrangeTerminals(): Promise<void> {
-    const { layout, terminal } = this.tools;
-    layout.giveHeightTo(mainPaneOf(this.lesson, this.state().step.id));
-    if (this.state().step.commands.some(({ keepsRunning }) => keepsRunning)) layout.splitNewTerminals();
-    else if (await layout.joinTerminals()) terminal.revealIdle(this.lesson.id);
-  }
-
-  /** Keeps the open step's answer out of all views and the editor. Hides the repairs of the nodes in keptDown. */
-  private hide(riddle: Riddle | undefined, keptDown: readonly string[], scope?: LessonScope): void {
-    this.tools.reasons.hide(riddle, keptDown, scope);
-  }
-
-  /** Tells the graph what the visible texts speak of. */
-  private point(step: LessonStepView): void {
-    const { session } = this.tools.cluster;
-    const { lesson, progress } = this.state();
-    if (progress.isCleanedUp) return this.tools.graph.point(pointNowhere);
-    const refOf = (id: string) => refOfFound(progress.found[id], session?.discovery);
-    const hidesFaults = isBrokenCluster(lesson) && riddleOf(lesson, step, this.state().step) !== undefined;
-    const [namespace, ...moreNamespaces] = lessonNamespaces(lesson);
-    const point = pointAt(step, namespace, this.pointed, refOf);
-    const checked = checkedObjects(this.state().step.checks, session?.discovery);
-    const staged = stageOf(this.state(), this.pointed, session?.discovery);
-    this.tools.graph.point({
-      ...point,
-      ...staged,
-      moreNamespaces,
-      namesInDefault: namesInDefault(lesson),
-      checked,
-      hidesFaults,
-      showsCpu: this.usesMetrics(),
-      lesson: lesson.id,
-    });
-  }
-
-  private begin(): void {
+  private initPage(): void {
     const { cluster, trust, graph } = this.tools;
     this.shown = '';
     if (this.lesson.repository) graph.showBeside(this.panel.viewColumn); // such a lesson needs the graph's buttons
@@ -359,56 +305,17 @@ export class LessonHost {
   }
 
   private async answer(message: Asked<LessonPanelMessage>): Promise<void> {
-    const { cluster, library, terminal, graph } = this.tools;
+    const { library, graph } = this.tools;
     const { lesson, panel } = this;
     switch (message.type) {
       case 'ready':
-        this.begin();
+        this.initPage();
         return this.show();
-      case 'startCluster':
-        return void vscode.commands.executeCommand('drydock.startCluster');
-      case 'trustFolder':
-        return void vscode.commands.executeCommand('drydock.trustFolder');
-      case 'runCommand':
-        return this.type(message.command);
-      case 'openTerminal':
-        return terminal.openChecked(await terminalPlaceOf(this.tools, lesson));
-      case 'openSecondTerminal':
-        return terminal.openChecked(
-          await terminalPlaceOf(this.tools, lesson, { name: `${lesson.title} 2`, role: 'second' }),
-        );
-      case 'openCourse':
-        return void vscode.commands.executeCommand('drydock.openCourse');
-      case 'openRecord':
-        return void vscode.commands.executeCommand('drydock.openCourse', 'record');
-      case 'saveSummaries':
-        return void vscode.commands.executeCommand('drydock.saveSummaries');
-      case 'createSummaryFile':
-      case 'openSummaryFile':
-      case 'copySummaryFile':
-        return this.handleSummaryFile(message.type);
-      case 'openPractice':
-        return void vscode.commands.executeCommand('drydock.practise');
-      case 'nextExercise':
-        graph.uncover(panel.viewColumn);
-        return void vscode.commands.executeCommand('drydock.nextExercise');
-      case 'copyCode':
-        return this.copyCode();
-      case 'openScratchFile':
-        await this.tools.layout.makeRoomAboveTerminal();
-        return openScratchFile(this.tools, lesson, columnBeside(panel.viewColumn));
-      case 'openExamTask':
-        return void vscode.commands.executeCommand('drydock.mockExam', message.lessonId);
-      case 'endExam':
-        return void vscode.commands.executeCommand('drydock.endExam');
       case 'setScene':
         return this.setSceneAgain();
       case 'note':
         if (this.session !== undefined) return this.session.writeNote(message.text);
         return library.keepProgress(lesson.id, { ...library.progressOf(lesson.id), note: message.text });
-      case 'openFile':
-        await this.tools.layout.makeRoomAboveTerminal();
-        return openLessonFile(this.tools, lesson, message, columnBeside(panel.viewColumn));
       case 'choose':
         return this.session?.choose(message.question, message.option);
       case 'write':
@@ -419,13 +326,14 @@ export class LessonHost {
         return this.runTrial();
       case 'stopTrial':
         return this.project?.stopTrial();
-      case 'showProjectFolder':
-        return revealProjectFolder();
       case 'revealHint':
         return this.session?.revealHint();
       case 'next':
+        hideErrorToasts();
         this.session?.next();
-        return showsOneOf(this.state().step.files) ? undefined : this.uncover();
+        return showsOneOf(this.state().step.files)
+          ? undefined
+          : uncoverGraph(this.tools, this.lesson, this.panel.viewColumn);
       case 'openStep':
         return this.session?.open(message.stepId);
       case 'cleanUp':
@@ -436,34 +344,14 @@ export class LessonHost {
         if (lesson.usesWholeCluster && isFinished(lesson, this.state().progress)) await this.session?.cleanUp();
         graph.uncover(panel.viewColumn);
         return void vscode.commands.executeCommand('drydock.openLesson', message.lessonId);
-      case 'showObject': {
-        const ref = refOfFound(this.state().progress.found[message.object], cluster.session?.discovery);
-        if (ref === undefined) return;
-        await this.tools.layout.makeRoomAboveTerminal();
-        return graph.show(ref);
-      }
       case 'point':
         this.pointed = message.object;
         return this.show();
-      case 'openLink':
-        return void vscode.env.openExternal(vscode.Uri.parse(message.url, true));
+      default: {
+        const shown = { state: this.state(), summary: this.summaries.get(lesson), column: panel.viewColumn };
+        return answerWindowRequest(this.tools, shown, message);
+      }
     }
-  }
-
-  private async handleSummaryFile(action: `${'create' | 'open' | 'copy'}SummaryFile`): Promise<void> {
-    const { tools, lesson, panel } = this;
-    const file = this.summaries.get(lesson)?.file;
-    if (file === undefined) return;
-    if (action === 'copySummaryFile') {
-      await vscode.env.clipboard.writeText(`${file.content}\n`);
-      return tell(t('Copied: {0}', file.name));
-    }
-    const uri = await createSummaryFile(tools, lesson, file);
-    if (action === 'createSummaryFile') return;
-    // The clean-up has moved the terminal out of the file's folder.
-    if (this.state().progress.isCleanedUp) await tools.terminal.open(await terminalPlaceOf(tools, lesson));
-    await tools.layout.makeRoomAboveTerminal();
-    await vscode.window.showTextDocument(uri, { viewColumn: columnBeside(panel.viewColumn), preview: false });
   }
 
   private runTrial(): void {
@@ -471,45 +359,5 @@ export class LessonHost {
     if (check === undefined) return;
     this.tools.graph.showBeside(this.panel.viewColumn);
     void this.project?.runTrial(check.trial);
-  }
-
-  private async copyCode(): Promise<void> {
-    const code = this.tools.library.exercises.opened(this.lesson.id)?.code ?? '';
-    await vscode.env.clipboard.writeText(code);
-    tell(t('Copied: {0}', code));
-  }
-
-  /** Brings the graph to the front. In a lesson that uses metrics, an open dashboard comes instead. */
-  private uncover(): void {
-    const { graph, dashboards } = this.tools;
-    const { viewColumn } = this.panel;
-    if (this.lesson.repository) graph.showBeside(viewColumn);
-    else if (this.usesMetrics() && dashboards.isOpen()) dashboards.uncover(viewColumn);
-    else graph.uncover(viewColumn);
-  }
-
-  private usesMetrics(): boolean {
-    return this.lesson.steps.some(({ checks }) => checks.some(({ kind }) => kind === 'promql'));
-  }
-
-  /** Runs a command in a terminal. Accepts only commands that the shown step offers to run. */
-  private async type(text: string): Promise<void> {
-    const { lesson, step } = this.state();
-    const { terminal } = this.tools;
-    const command = step.commands.find(({ run, lacksValue }) => run === text && !lacksValue);
-    if (command === undefined) throw new ProtocolError('the step has no such command');
-    await saveLessonFiles(this.tools, this.lesson);
-    if (terminal.sendInput(text, lesson.id, (running) => isInputFor(lesson, command, running))) return;
-    if (command.isInput === true)
-      return void showWarning(
-        t('Not run: this line is for a program that does not run. Run the lesson’s earlier command first.'),
-      );
-    if (isDoneWithFile(text)) this.uncover(); // not every shell reports the end of a command
-    await this.runInTerminal(command);
-  }
-
-  private async runInTerminal({ run: text, keepsRunning }: LessonCommand): Promise<void> {
-    const own = { name: text.split(' ').slice(0, 2).join(' '), role: 'program' } as const;
-    await this.tools.terminal.run(text, await terminalPlaceOf(this.tools, this.lesson, keepsRunning ? own : undefined));
   }
 }

@@ -12,6 +12,7 @@ import { saveUnlessMisread } from '../ui/user-text.ts';
 import { lessonKubeconfig, terminalFolderOf } from './lesson-files.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 import { withRepositoryPath } from './lesson-repository.ts';
+import type { WindowLayout } from './window-layout.ts';
 
 /** The solutions of exercises use this name. */
 const scratchFile = 'task.yaml';
@@ -60,7 +61,7 @@ export async function saveLessonFiles({ library }: Workplace, lesson: Lesson): P
 
 /** Opens a file of the lesson, and marks a text in it. Refuses all other files. */
 export async function openLessonFile(
-  { library }: Workplace,
+  { library, layout }: Workplace & { readonly layout: WindowLayout },
   lesson: Lesson,
   file: { readonly path: string; readonly lineWith: string | undefined },
   viewColumn: vscode.ViewColumn,
@@ -72,8 +73,9 @@ export async function openLessonFile(
   const selection = file.lineWith === undefined ? undefined : await prepareMark(file.lineWith, editor);
   if (selection === undefined) return;
   editor.selection = new vscode.Selection(selection.start, selection.end);
-  // Scrolling without need would hide the Apply link above the first line.
-  editor.revealRange(selection, vscode.TextEditorRevealType.InCenterIfOutsideViewport);
+  await layout.untilResized();
+  // Scrolls as little as it can: the lines above explain the mark, and the Apply link is above the first one.
+  if (!editor.visibleRanges.some((range) => range.contains(selection))) editor.revealRange(selection);
 }
 
 /** Opens a file for the learner's own manifests, in the terminal's folder. At first it is empty. */
@@ -101,11 +103,12 @@ export async function createSummaryFile(
 /** Closes the saved files of a lesson. Once its namespace is gone, the editor would mark them as wrong. */
 export async function closeLessonFiles({ library }: Pick<Workplace, 'library'>, lesson: Lesson): Promise<void> {
   const own = await urisOf(library, lesson);
+  const folder = vscode.Uri.file(path.join(await library.folderOf(lesson), path.sep)).toString();
+  // The project's folder outlives its milestones.
+  const isOwn = (uri: string): boolean => (lesson.milestone ? own.includes(uri) : uri.startsWith(folder));
   const tabs = vscode.window.tabGroups.all
     .flatMap((group) => group.tabs)
-    .filter(
-      ({ input, isDirty }) => !isDirty && input instanceof vscode.TabInputText && own.includes(input.uri.toString()),
-    );
+    .filter(({ input, isDirty }) => !isDirty && input instanceof vscode.TabInputText && isOwn(input.uri.toString()));
   await vscode.window.tabGroups.close(tabs, true);
 }
 

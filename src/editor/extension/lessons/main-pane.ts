@@ -12,13 +12,25 @@ const mentionOfGraph = /\bgraph\b|time ?line|그래프|타임라인|[①-⑨]\]\
  * the window does not jump.
  */
 export function mainPaneOf(lesson: Lesson, stepId: string): Pane {
-  const steps = lesson.steps.slice(0, lesson.steps.findIndex(({ id }) => id === stepId) + 1);
-  const view = steps.findLast((step) => step.view !== undefined)?.view ?? 'apps';
+  const steps = stepsUpTo(lesson, stepId);
+  const view = viewAfter(steps);
   const pane = steps.map((step) => paneNeededBy(step, lesson)).findLast((needed) => needed !== undefined) ?? 'graph';
   // The other tabs, and the buttons of an Application, do not fit a low panel.
   const canShrinkGraph = (view === 'apps' || view === 'objects') && !lesson.repository && !lesson.milestone;
   return pane === 'terminal' && !canShrinkGraph ? 'graph' : pane;
 }
+
+/** True if the step has no file to edit, and its commands have something to show in the graph. */
+export function isAboutGraph(lesson: Lesson, step: LessonStep): boolean {
+  const isStaged = step.about !== undefined || viewAfter(stepsUpTo(lesson, step.id)) !== 'apps';
+  return step.solution.length === 0 && (isStaged || mentionOfGraph.test(step.body));
+}
+
+const stepsUpTo = ({ steps }: Lesson, stepId: string): readonly LessonStep[] =>
+  steps.slice(0, steps.findIndex(({ id }) => id === stepId) + 1);
+
+const viewAfter = (steps: readonly LessonStep[]): LessonStep['view'] =>
+  steps.findLast((step) => step.view !== undefined)?.view ?? 'apps';
 
 function paneNeededBy(step: LessonStep, lesson: Lesson): Pane | undefined {
   const printsPages = step.commands.some(({ run }) => longOutput.test(run) && !/[|>]/.test(run));

@@ -130,6 +130,11 @@ export class WindowLayout implements Disposable {
     this.resizeRows();
   }
 
+  /** Resolves when the rows have the heights for what they show now. */
+  untilResized(): Promise<void> {
+    return this.mutex(async () => undefined);
+  }
+
   /** Until `joinTerminals`, a second terminal opens beside the first one. */
   splitNewTerminals(): void {
     this.splitsTerminals = true;

@@ -91,3 +91,11 @@ it('marks the changes of the user, and not those of a lesson', () => {
   expect(told('kubectl apply -f a.yaml')).toEqual(['change', '{0} applied']);
   expect(told(`${byLesson}kubectl apply -f a.yaml`)).toEqual(['progress', 'the lesson set up its objects']);
 });
+
+it('marks nothing from before the lesson', () => {
+  const moment = { spec: { type: 'Change', time: '1970-01-01T00:00:01Z', command: 'kubectl scale' } } as Moment;
+  expect([1000, 2000].map((sinceMs) => toGraphMoment(moment, sinceMs))).toMatchObject([
+    { type: 'change', text: '{0} scaled' },
+    { type: 'progress', text: '' },
+  ]);
+});

@@ -40,12 +40,18 @@ it('leaving a lesson closes its saved files, and nothing else', async () => {
     isDirty,
     input: Object.assign(new vscode.TabInputText(vscode.Uri.file('')), { uri: path.join(file) }),
   });
-  const tabs = [tab('/jobs/a.yaml'), tab('/jobs/b.yaml', true), tab('/mine/a.yaml'), { isDirty: false, input: {} }];
+  const tabs = [
+    tab('/jobs/a.yaml'),
+    tab('/jobs/draft.yaml'),
+    tab('/jobs/b.yaml', true),
+    tab('/jobs-2/a.yaml'),
+    { isDirty: false, input: {} },
+  ];
   const close = vi.fn();
   Object.assign(vscode.window, { tabGroups: { all: [{ tabs }], close } });
   const library = { folderOf: async () => '/jobs' } as unknown as LessonLibrary;
   await closeLessonFiles({ library }, { steps: [{ files: ['a.yaml', 'b.yaml'] }] } as unknown as Lesson);
-  expect(close.mock.calls).toEqual([[[tabs[0]], true]]);
+  expect(close.mock.calls).toEqual([[tabs.slice(0, 2), true]]);
 });
 
 it('after the clean-up, a terminal no longer gets the kubeconfig of the deleted namespace', async () => {

@@ -1,0 +1,32 @@
+import { expect, it, vi } from 'vitest';
+import { runStepCommand } from '../../../../src/editor/extension/lessons/lesson-terminal.ts';
+
+vi.mock('vscode', () => ({ window: { visibleTextEditors: [] } }));
+vi.mock('../../../../src/editor/extension/lessons/lesson-workplace.ts', async (original) => ({
+  ...(await original<object>()),
+  saveLessonFiles: vi.fn(),
+  terminalPlaceOf: vi.fn(),
+}));
+
+const apply = 'kubectl apply -f a.yaml';
+
+it.each([
+  { name: 'a step about the graph', view: 'etcd', uncovers: true },
+  { name: 'a step about the terminal', uncovers: false },
+  { name: 'a step with a file to edit', view: 'etcd', solution: ['a.yaml'], uncovers: false },
+  { name: 'an apply that may still fail', view: 'etcd', run: apply, uncovers: false },
+  { name: 'an apply whose end nobody reports', run: apply, isSilent: true, uncovers: true },
+  { name: 'an apply to a second cluster', run: apply, isSilent: true, secondCluster: 'harbour', uncovers: false },
+])('Run brings the graph to the front for $name: $uncovers', async (given) => {
+  const { run = 'kubectl patch', view, solution = [], isSilent, secondCluster } = given;
+  const step = { id: 'one', body: '', commands: [{ run }], checks: [], view, solution };
+  const graph = { uncover: vi.fn() };
+  const terminal = { sendInput: () => false, run: vi.fn(), reportsAllCommands: !isSilent };
+  await runStepCommand(
+    { graph, terminal } as never,
+    { lesson: { steps: [step], secondCluster }, step } as never,
+    run,
+    1,
+  );
+  expect(graph.uncover).toHaveBeenCalledTimes(Number(given.uncovers));
+});
