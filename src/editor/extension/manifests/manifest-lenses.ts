@@ -38,13 +38,16 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
   const changed = disposables.add(new vscode.EventEmitter<void>());
   /** What the lenses of each document showed last. They are drawn again only if this changes. */
   const said = new Map<string, Shown>();
+  /** The manifest files for which VS Code has cancelled a request for lenses. They may have no row at all. */
+  const cancelled = new WeakSet<vscode.TextDocument>();
 
   const button = disposables.add(createApplyAllButton((uri) => said.get(uri.toString())?.manifestCount ?? 0));
 
   const isStale = ({ document }: vscode.TextEditor) => {
     const shown = said.get(document.uri.toString());
+    if (shown === undefined) return cancelled.has(document);
     return (
-      shown?.isForManifests === true &&
+      shown.isForManifests &&
       (shown.version !== document.version ||
         fingerprint(shown.readStates(cluster.session, shown.rows)) !== fingerprint(shown.states))
     );
@@ -96,7 +99,11 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
           const [manifests, errorLines] = isEmpty
             ? [[], []]
             : await Promise.all([language.headers(document), fixableLines(uri)]);
-          if (token.isCancellationRequested) return [];
+          if (token.isCancellationRequested) {
+            if (manifests.length > 0 || isEmpty) cancelled.add(document);
+            edited.soon();
+            return [];
+          }
           // The user may have typed meanwhile, and VS Code puts the rows into the text as it is now.
           const text = editorText(document);
           const before = said.get(uri.toString());

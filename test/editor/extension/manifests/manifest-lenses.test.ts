@@ -27,7 +27,7 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** An editor with the manifest of a ConfigMap, which has just been applied. */
-async function applied() {
+async function applied(token = {}) {
   let object: object | undefined;
   const changes = new Emitter<void>();
   const session = {
@@ -44,7 +44,7 @@ async function applied() {
   );
   onTestFinished(() => lenses.dispose());
   const provider = vi.mocked(vscode.languages.registerCodeLensProvider).mock.lastCall![1];
-  const draw = () => provider.provideCodeLenses(vscode.window.visibleTextEditors[0]!.document, {} as never);
+  const draw = () => provider.provideCodeLenses(vscode.window.visibleTextEditors[0]!.document, token as never);
   await draw();
   const asked = vi.fn();
   provider.onDidChangeCodeLenses?.(asked);
@@ -60,6 +60,11 @@ it('asks for new lenses again until VS Code has drawn them, since it forgets whe
   await draw();
   await vi.advanceTimersByTimeAsync(5000);
   expect(asked).toHaveBeenCalledTimes(2);
+});
+
+it('asks again if VS Code has cancelled its first request', async () => {
+  const { asked } = await applied({ isCancellationRequested: true });
+  expect(asked).toHaveBeenCalledTimes(1);
 });
 
 it('does not ask again at each change of the cluster, since VS Code would begin to wait anew each time', async () => {
