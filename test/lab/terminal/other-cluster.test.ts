@@ -89,6 +89,13 @@ describe('outside lessons', () => {
     expect([await type('./a.sh'), requests]).toEqual([0, ['DELETE /a']]);
   });
 
+  it.each(['bash -lc', 'sh -e -c', 'bash -eo pipefail -c', 'bash -l <<<', 'bash -s a <<<'])(
+    '%s is no script, and asks',
+    async (shell) => {
+      expect([await type(`${shell} '${remove}'`), requests]).toEqual([1, []]);
+    },
+  );
+
   it('takes no line that was typed ahead as the answer', async () => {
     let commands = 0;
     terminal.on('ended', () => commands++).type(`${remove}\ry\r`);

@@ -88,5 +88,13 @@ function writtenLab(file: string): ServerAddress | undefined {
 function isInScript({ parent }: Process): boolean {
   if (parent === undefined) return false;
   const [name = '', ...args] = parent.args;
-  return (/^(?:ba)?sh$/.test(baseName(name)) && args.length > 0 && args[0] !== '-c') || isInScript(parent);
+  return (/^(?:ba)?sh$/.test(baseName(name)) && namesScript(args)) || isInScript(parent);
+}
+
+/** True if a shell's first operand is a file. It is none after -c or -s. */
+function namesScript(args: readonly string[]): boolean {
+  const operand = args.findIndex(
+    (arg, at) => !/^[-+]/.test(arg) && !/^(?:[-+]\w*[oO]|--rcfile|--init-file)$/.test(args[at - 1] ?? ''),
+  );
+  return operand >= 0 && !args.slice(0, operand).some((option) => /^-\w*[cs]/.test(option));
 }
