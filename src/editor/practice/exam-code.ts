@@ -19,7 +19,8 @@ export const examMinutesMax = 240;
  */
 const digitCountMin = 12;
 const taskNumberMax = 255;
-const checksumOf = (payload: bigint): bigint => BigInt(hashOf(`exam ${payload}`) % 2 ** 11);
+/** Makes the code a multiple of the largest prime of 11 bits, so that one wrong digit never gives another code. */
+const checksumOf = (payload: bigint): bigint => 2039n - ((payload << 11n) % 2039n);
 
 /** Groups of four characters: at least three, so it is never the code of one exercise. */
 export function formatExamCode({ tasks, minutes, seed }: ExamPlan): string {

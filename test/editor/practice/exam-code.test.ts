@@ -27,7 +27,7 @@ it('reads every exam as it was written, and never as one exercise', () => {
 
 it('names the same tasks, values and order in every release', () =>
   expect([formatExamCode(plan), ...recipesOfExam(plan).map(formatCode)].join(' ')).toBe(
-    'QCWN-8ABB-YM8D WS9P-21KE J1N4-5NMP CG53-PXKR Q1QM-WS40 C934-D950',
+    'QCWN-8ABB-YNK8 WS9P-21KE J1N4-5NMP CG53-PXKR Q1QM-WS40 C934-D950',
   ));
 
 it('refuses typos, and plans that no exam can have', () => {
@@ -37,4 +37,16 @@ it('refuses typos, and plans that no exam can have', () => {
     formatExamCode({ ...plan, ...wrong }),
   );
   expect([...typos, ...impossible, '', '1E35-2HNK', code.slice(0, -1)].filter(parseExamCode)).toEqual([]);
+});
+
+it('refuses every code with one wrong digit', () => {
+  const typos = Array.from({ length: 30 }, (_, seed) => formatExamCode({ ...plan, seed }).replaceAll('-', '')).flatMap(
+    (code) =>
+      [...code].flatMap((right, at) =>
+        [...'0123456789ABCDEFGHJKMNPQRSTVWXYZ'.replace(right, '')].map(
+          (wrong) => code.slice(0, at) + wrong + code.slice(at + 1),
+        ),
+      ),
+  );
+  expect(typos.filter(parseExamCode)).toEqual([]);
 });
