@@ -43,6 +43,7 @@ async function walk(page: Page, workspace: string, step: Step): Promise<void> {
     await map.getByRole('searchbox').fill('축출');
     assert.deepEqual(await map.locator('dt, .lesson strong').allTextContents(), [
       'Nodes: failure and eviction',
+      'Project 8: a drain without downtime',
       'eviction',
     ]);
     await picture('61-course-search');

@@ -11,7 +11,7 @@ export async function trialsInPanel(panel: Frame): Promise<NonNullable<LessonSce
   const reports = new Map<TrialName, TrialReport>();
   const press = (): Promise<void> => panel.locator('[data-focus=trial]').click();
   return {
-    state: { folder: '', supplied: [], reports },
+    state: { folder: '', supplied: [], fileErrors: [], reports },
     onChange: changed.event,
     async runTrial(name) {
       await press();

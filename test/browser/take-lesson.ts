@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
 import { lessonsFolder, readCourse, readCourseFile, readLessonAt, readLessons } from '../../scripts/lesson/course.ts';
 import { type Action, parseLearnerScript, textAfter } from '../../scripts/lesson/learner-script.ts';
+import { until } from '../../scripts/lesson/learner.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
 import { type ClusterSession, connectSession } from '../../src/editor/extension/connection/session.ts';
 import { fillIn } from '../../src/editor/lessons/fill-in.ts';
@@ -59,6 +60,11 @@ export async function typeIntoFile(panel: Frame, file: string, text: string): Pr
   await typeText(page, text, 'fast');
   await page.keyboard.press('Control+S');
   await tab.and(page.locator(':not(.dirty)')).waitFor();
+  // The tab loses its dot when the save begins.
+  await until(
+    () => `${file} stays empty`,
+    () => statSync(file).size > 0,
+  );
 }
 
 /**

@@ -89,7 +89,10 @@ it('builds on the learner’s files, and leaves nothing of an interrupted drain'
   writeFileSync(path.join(folder, 'files', 'extra.yaml'), 'apiVersion: v1\nkind: Secret\nmetadata: { name: extra }');
   const broken = path.join(folder, 'files', 'web-service.yaml');
   writeFileSync(broken, 'kind: [');
-  expect((await openMilestone(2)).project?.state.supplied).toEqual(['Service web']);
+  expect((await openMilestone(2)).project?.state).toMatchObject({
+    supplied: ['Service web'],
+    fileErrors: [{ message: expect.stringContaining('web-service.yaml') }],
+  });
   const scene = await openMilestone(8);
   expect((await client.resource(resourceRefs.Deployment).get({ namespace, name: 'web' })).spec.replicas).toBe(3);
   await client.resource(resourceRefs.Secret).get({ namespace, name: 'extra' });

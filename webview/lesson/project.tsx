@@ -7,7 +7,7 @@ import { PostButton } from './post.tsx';
 const marks = { running: '', stopped: '', passed: '✓ ', failed: '✕ ' } as const;
 
 /** A milestone's trial with its report, and the project's folder. */
-export function Project({ folder, supplied, trial }: NonNullable<LessonStepView['project']>): JSX.Element {
+export function Project({ folder, supplied, fileErrors, trial }: NonNullable<LessonStepView['project']>): JSX.Element {
   const report = useRef<HTMLParagraphElement>(null);
   const isRunning = trial?.phase === 'running';
   useEffect(() => void report.current?.scrollIntoView({ block: 'nearest' }), [trial?.phase]);
@@ -39,6 +39,11 @@ export function Project({ folder, supplied, trial }: NonNullable<LessonStepView[
           {translate('Drydock supplied what was missing from earlier milestones: {0}', supplied.join(', '))}
         </p>
       )}
+      {fileErrors.map((error) => (
+        <p key={error} class="trial failed">
+          {translate('Not used: {0}', error)}
+        </p>
+      ))}
     </section>
   );
 }

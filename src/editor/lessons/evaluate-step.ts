@@ -237,11 +237,13 @@ function evaluateAnswer(check: CheckOf<'answer'>, view: ClusterView): CheckResul
 }
 
 function evaluateFile({ path, contains, lacks }: CheckOf<'file'>, view: ClusterView): CheckResult {
-  const text = view.fileText?.(path) ?? '';
-  if (lacks !== undefined && text.includes(lacks))
+  const text = view.fileText?.(path)?.normalize();
+  if (text === undefined)
+    return missing('{0} can’t be read. It must exist, be saved as UTF-8, and have at most 64 KiB.', path);
+  if (lacks !== undefined && text.includes(lacks.normalize()))
     return missing('{0} still has “{1}”. Change it, and save the file.', path, lacks);
   // An empty input box holds the step anyway. Who fills it in last has not worked in the wrong order.
-  return contains === '…' || text.includes(contains)
+  return contains === '…' || text.includes(contains.normalize())
     ? passed
     : missing('{0} does not have “{1}” yet. Change it, and save the file.', path, contains);
 }

@@ -16,6 +16,8 @@ export interface ProjectState {
   readonly folder: string;
   /** The files and objects of earlier milestones that the lab has just supplied. */
   readonly supplied: readonly string[];
+  /** Why files of the learner's could not be used for that. */
+  readonly fileErrors: readonly unknown[];
   readonly reports: ReadonlyMap<TrialName, TrialReport>;
 }
 

@@ -24,6 +24,7 @@ export interface LessonCheckView {
 interface ProjectView {
   readonly folder: string;
   readonly supplied: readonly string[];
+  readonly fileErrors: readonly string[];
   readonly trial: { readonly phase: 'running' | 'passed' | 'failed' | 'stopped'; readonly text: string } | undefined;
 }
 

@@ -96,7 +96,8 @@ describe('a file check', () => {
   it.each([
     ['new', true],
     ['old new', 'files/a.js still has “old”. Change it, and save the file.'],
-    [undefined, 'files/a.js does not have “new” yet. Change it, and save the file.'],
+    [undefined, 'files/a.js can’t be read. It must exist, be saved as UTF-8, and have at most 64 KiB.'],
+    ['', 'files/a.js does not have “new” yet. Change it, and save the file.'],
   ])('judges %s', (text, verdict) =>
     expect(verdictOf('file: files/a.js, contains: new, lacks: old', { fileText: () => text })).toBe(verdict),
   );

@@ -37,7 +37,7 @@ export function createScene(
   const inTurn = mutexes.get(session) ?? createTurns();
   mutexes.set(session, inTurn);
   const folder = path.join(options.folder, 'files');
-  let state: ProjectState = { folder, supplied: [], reports: new Map() };
+  let state: ProjectState = { folder, supplied: [], fileErrors: [], reports: new Map() };
   let running: { readonly abort: AbortController; readonly ended: Promise<void> } | undefined;
 
   async function run(name: TrialName, signal: AbortSignal): Promise<void> {
@@ -65,14 +65,16 @@ export function createScene(
         const { buildImages, supplyEarlierWork } = await import('./supply.ts');
         const lessonsFolder = path.dirname(source);
         await buildImages(session, options.cliPath, lessonsFolder);
-        const supplied = await supplyEarlierWork(session, { lessonsFolder, milestone, folder, namespace });
-        state = { ...state, supplied: [...new Set([...state.supplied, ...supplied])] };
+        const fileErrors: unknown[] = [];
+        const onUnusable = (error: unknown): void => void fileErrors.push(error);
+        const supplied = await supplyEarlierWork(session, { lessonsFolder, milestone, folder, namespace, onUnusable });
+        state = { ...state, fileErrors, supplied: [...new Set([...state.supplied, ...supplied])] };
         return sceneId;
       }),
     clear: () =>
       inTurn(async () => {
         await stopTrial();
-        state = { folder, supplied: [], reports: new Map() };
+        state = { folder, supplied: [], fileErrors: [], reports: new Map() };
         await removeTrialLeftovers(cleaner);
         await scene.clear();
       }),

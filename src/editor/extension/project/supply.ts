@@ -1,5 +1,6 @@
 import { mkdir, readdir, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
+import { messageOf } from '../../../base/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import type { KubernetesObject, ResourceRef } from '../../../kubernetes/api/index.ts';
 import { unlessGone } from '../../../kubernetes/client/index.ts';
@@ -15,6 +16,8 @@ interface SupplyOptions {
   /** Where the learner's manifests are. */
   readonly folder: string;
   readonly namespace: string;
+  /** A file of the learner's can't be read, or the API server refuses it. The error names the file. */
+  onUnusable(error: unknown): void;
 }
 
 /** A manifest's object, and the name of its file. */
@@ -63,7 +66,7 @@ export async function supplyEarlierWork(session: LabSession, options: SupplyOpti
   const neededFiles = new Set<string>();
   await mkdir(folder, { recursive: true });
   const withdrawn = await withdrawFiles(lessonsFolder, milestone, folder);
-  const written = await readFolder(folder);
+  const written = await readFolder(options);
   const writtenAs = ({ body }: Manifest): readonly Manifest[] => written.filter((own) => isEquivalent(own.body, body));
   for (const manifest of [...withdrawn].flatMap(([file, text]) => parseManifests(text, file)))
     if (!isClaim(manifest) && writtenAs(manifest).length === 0) await remove(session, namespace, manifest);
@@ -85,7 +88,9 @@ export async function supplyEarlierWork(session: LabSession, options: SupplyOpti
     neededFiles.has(file) || (neededFiles.size > 0 && dependencyKinds.includes(body.kind ?? ''));
   // The reference stands in for what can't be read or is refused.
   for (const manifest of settingsFirst(written.filter(isNeeded)))
-    await create(session, namespace, manifest).catch(() => undefined);
+    await create(session, namespace, manifest).catch((error: unknown) =>
+      options.onUnusable(new Error(`${manifest.file}: ${messageOf(error)}`)),
+    );
   const hasOwnDatabase = await hasEquivalent(session, namespace, database);
   for (const { file, body } of settingsFirst(reference)) {
     if (isClaim({ file, body }) ? hasOwnDatabase : await hasEquivalent(session, namespace, body)) continue;
@@ -101,13 +106,13 @@ const parseManifests = (text: string, file: string): readonly Manifest[] =>
   readSceneManifests(text, file).map(({ body }) => ({ file, body }));
 
 /** The objects in all readable files. Newer files come first, so their version of an object is the one that is created. */
-async function readFolder(folder: string): Promise<readonly Manifest[]> {
+async function readFolder({ folder, onUnusable }: SupplyOptions): Promise<readonly Manifest[]> {
   const read = async (file: string) => ({
     changedMs: (await stat(path.join(folder, file))).mtimeMs,
     manifests: parseManifests(decodeTextFile(await readFile(path.join(folder, file)), file), file),
   });
   const names = (await readdir(folder)).filter((file) => /\.ya?ml$/.test(file));
-  const files = (await Promise.all(names.map((file) => read(file).catch(() => [])))).flat();
+  const files = (await Promise.all(names.map((file) => read(file).catch(onUnusable)))).flatMap((file) => file ?? []);
   return files.sort((a, b) => b.changedMs - a.changedMs).flatMap(({ manifests }) => manifests);
 }
 
