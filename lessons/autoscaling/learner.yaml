@@ -62,6 +62,14 @@ write:
         - kubectl apply -f files/cart.yaml
         - { speed: 20 }
       undo: [kubectl delete -f files/cart.yaml]
+    - do:
+        - file: files/cart.yaml
+          from: solutions/cart.yaml
+          replace: "type: Resource\n      resource:"
+          with: "type: ContainerResource\n      containerResource:\n        container: cart"
+        - kubectl apply -f files/cart.yaml
+        - { speed: 20 }
+      undo: [kubectl delete -f files/cart.yaml]
   wrong:
     - do:
         - { file: files/cart.yaml, from: solutions/cart.yaml, replace: "cpu: 100m", with: "memory: 64Mi" }

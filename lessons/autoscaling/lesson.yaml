@@ -104,7 +104,9 @@ steps:
         equals: { spec.minReplicas: 2, spec.maxReplicas: 5 }
       - id: share
         after: range
-        cel: &share object.spec.metrics.exists(m, m.resource.name == 'cpu' && m.resource.target.averageUtilization == 60)
+        cel: &share >-
+          object.spec.metrics.exists(m, m.resource.name == 'cpu' && m.resource.target.averageUtilization == 60
+          || m.containerResource.name == 'cpu' && m.containerResource.target.averageUtilization == 60)
         of: *cart
       - { id: active, after: share, condition: ScalingActive, of: *cart }
     keeps:

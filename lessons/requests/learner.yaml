@@ -44,6 +44,11 @@ write:
                       resources: { limits: { cpu: 1, memory: 0.125Gi }, requests: { cpu: 0.25, memory: 67108864 } }
         - kubectl apply -f files/api.yaml
       undo: [kubectl delete -f files/api.yaml]
+    - do:
+        - { file: files/api.yaml, from: solutions/api.yaml, replace: "              cpu: 250m\n", with: "" }
+        - { file: files/api.yaml, replace: "limits:", with: "limits:\n              cpu: 250m" }
+        - kubectl apply -f files/api.yaml
+      undo: [kubectl delete -f files/api.yaml]
   wrong:
     - do:
         - { file: files/api.yaml, from: solutions/api.yaml, replace: "250m", with: "250" }

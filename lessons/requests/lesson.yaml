@@ -85,8 +85,10 @@ steps:
       - { id: made, cel: "object.spec.template.spec.containers.exists(c, c.image.endsWith('nginx:1.27'))", of: deployments.apps/api }
       - id: requests
         after: made
+        # A limit without a request is also the request.
         cel: >-
-          object.spec.template.spec.containers.all(c, quantity(c.resources.requests.cpu).compareTo(quantity('250m')) == 0
+          object.spec.template.spec.containers.all(c, (quantity(c.resources.requests.cpu).compareTo(quantity('250m')) == 0
+          || !has(c.resources.requests.cpu) && quantity(c.resources.limits.cpu).compareTo(quantity('250m')) == 0)
           && quantity(c.resources.requests.memory).compareTo(quantity('64Mi')) == 0)
         of: deployments.apps/api
       - id: limited
@@ -97,7 +99,9 @@ steps:
     mistakes:
       - { id: image, cel: "!object.spec.template.spec.containers.exists(c, c.image.endsWith('nginx:1.27'))", of: deployments.apps/api }
       - id: cpu
-        cel: object.spec.template.spec.containers.exists(c, quantity(c.?resources.requests.cpu.orValue('0')).compareTo(quantity('250m')) != 0)
+        cel: >-
+          object.spec.template.spec.containers.exists(c,
+          quantity(c.?resources.requests.cpu.orValue(c.?resources.limits.cpu.orValue('0'))).compareTo(quantity('250m')) != 0)
         of: deployments.apps/api
       - id: memory
         cel: object.spec.template.spec.containers.exists(c, quantity(c.?resources.requests.memory.orValue('0')).compareTo(quantity('64Mi')) != 0)
