@@ -4,6 +4,8 @@ env:
   values: { colour: blue }
 change:
   values: { other: red }
+  wrong:
+    - { do: [kubectl rollout restart deployment/shop, kubectl rollout status deployment/shop], meets: replaced }
   instead:
     - { run: kubectl edit configmap settings, replace: "colour: blue", with: "colour: red" }
     - kubectl logs deployment/shop --tail=3

@@ -34,6 +34,8 @@ steps:
     checks:
       - { id: map, object: configmaps/settings, equals: { data.colour: "{{other}}" } }
       - { id: half, logs: app=shop, contains: "variable: {{colour}}, file: {{other}}" }
+    mistakes:
+      - { id: replaced, event: Scheduled, about: pods/shop- }
     covers: [settings-files-port]
   - id: restart
     type: do

@@ -39,6 +39,8 @@ steps:
       - curl http://localhost:4300
     options: [new, none, old]
     right: old
+    checks:
+      - { id: edited, file: files/app.py, contains: v2 }
   - id: again
     type: do
     commands:

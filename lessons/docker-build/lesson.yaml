@@ -39,6 +39,8 @@ steps:
       - curl http://localhost:4100
     options: [new, none, old]
     right: old
+    checks:
+      - { id: edited, file: files/app.js, contains: v2 }
   - id: again
     type: do
     commands:
