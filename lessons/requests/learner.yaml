@@ -7,7 +7,6 @@ pack:
     - { do: [kubectl scale deployment/sleepy --replicas=9], meets: wanted }
     - do:
         - kubectl set resources deployment/sleepy --requests=cpu=1000m
-        - { passed: wanted }
         - { passed: ready }
       meets: largest
   values: { cpu: "1333" }

@@ -35,7 +35,7 @@ steps:
       - { id: ready, object: deployments.apps/sleepy, equals: { status.updatedReplicas: 9, status.readyReplicas: 9 } }
     keeps:
       - id: largest
-        after: wanted
+        after: ready
         cel: quantity(object.spec.template.spec.containers[0].resources.requests.cpu).compareTo(quantity('1300m')) >= 0
         of: deployments.apps/sleepy
     covers: [smallest-resource-request, requests-pack]

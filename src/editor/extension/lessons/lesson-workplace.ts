@@ -71,9 +71,12 @@ export async function openLessonFile(
   const document = await vscode.workspace.openTextDocument(vscode.Uri.file(path.join(folder, file.path)));
   const editor = await vscode.window.showTextDocument(document, { viewColumn, preview: false });
   const selection = file.lineWith === undefined ? undefined : await prepareMark(file.lineWith, editor);
-  if (selection === undefined) return;
-  editor.selection = new vscode.Selection(selection.start, selection.end);
+  if (selection !== undefined) editor.selection = new vscode.Selection(selection.start, selection.end);
   await layout.untilResized();
+  // VS Code rebuilds its groups to resize them, and the editor can lose the focus.
+  if (vscode.window.activeTextEditor === editor)
+    await vscode.commands.executeCommand('workbench.action.focusActiveEditorGroup');
+  if (selection === undefined) return;
   // Scrolls as little as it can: the lines above explain the mark, and the Apply link is above the first one.
   if (!editor.visibleRanges.some((range) => range.contains(selection))) editor.revealRange(selection);
 }
