@@ -15,8 +15,8 @@ import { RequestLife } from './request-life.ts';
 
 /** The maximum length of a request's path, in bytes. */
 const targetBytesMax = 8 * 1024;
-/** The maximum size of a request's body, in bytes. nginx: client_max_body_size 1m. */
-const requestBodyBytesMax = 1024 * 1024;
+/** Most real servers take a body of any size. The lab's servers keep it in memory, so they need a limit. */
+const requestBodyBytesMax = 32 * 1024 * 1024;
 /** How long an idle connection stays open. nginx: keepalive_timeout is 75s by default and 65s in its image's config. */
 const keepAliveMs = 65_000;
 /** The first byte of a TLS handshake. */
@@ -66,7 +66,7 @@ export interface HttpServerOptions {
   /** May look at a new connection first. Its promise gives the connection back, or undefined if it has served it. */
   readonly divert?: (connection: PodConnection) => Promise<PodConnection | undefined> | undefined;
   readonly address?: string | undefined;
-  /** Default: 1 MiB. */
+  /** Default: 32 MiB. */
   readonly bodyBytesMax?: () => number;
   /** The headers that every response has. */
   readonly commonHeaders: (response: HttpResponse) => readonly (readonly [string, string])[];
