@@ -198,8 +198,7 @@ class Decoder {
         return value;
       case 'bytes':
         if (typeof value !== 'string') this.fail(value, schema);
-        checkBase64(value);
-        return value;
+        return canonicalBase64(value);
     }
   }
 
@@ -284,10 +283,10 @@ function decodeQuantity(value: unknown): string {
   }
 }
 
-function checkBase64(text: string): void {
-  if (text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text)) return;
+function canonicalBase64(text: string): string {
+  if (text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text)) return text;
   const plain = text.replace(/[\r\n]/g, '');
-  if (plain.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(plain)) return;
+  if (plain.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(plain)) return plain;
   const wrong = text.search(/[^A-Za-z0-9+/\r\n]/);
   throw new DecodeError(`illegal base64 data at input byte ${wrong >= 0 ? wrong : Math.floor(text.length / 4) * 4}`);
 }

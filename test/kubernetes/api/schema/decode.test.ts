@@ -104,6 +104,10 @@ describe('decoding a body', () => {
       '400 Secret in version "v1" cannot be handled as a Secret: illegal base64 data at input byte 1',
     );
   });
+  it('removes the line breaks of base64', () => {
+    const secret = { apiVersion: 'v1', kind: 'Secret', data: { a: 'YW\nJj\n' } };
+    expect(decodeBody(secret, schema('', 'v1', 'Secret'), 'Strict').object).toMatchObject({ data: { a: 'YWJj' } });
+  });
   it('names unknown fields, in Strict as an error, in Warn as warnings, and drops them', () => {
     const body = deployment(
       {
