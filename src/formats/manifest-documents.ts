@@ -4,13 +4,18 @@ import { readYaml } from './yaml/read-yaml.ts';
 import type { YamlValue } from './yaml/values.ts';
 import { type Mark, YamlError } from './yaml/yaml-error.ts';
 
+interface ManifestOptions extends ReadOptions {
+  /** Adds no line break to a text that ends without one, as in kustomize. This shows in a final `|` block. */
+  readonly keepsEnd?: boolean;
+}
+
 /**
  * Reads the documents of a file of manifests one by one, as kubectl does: JSON objects in a row, or YAML that is split
  * at its `---` lines. An empty document is null. Throws a YamlError at the first document with a mistake. Its message
  * counts lines from the start of that document, as Go's does, while all marks count from the start of the text.
  * Kubernetes: apimachinery/pkg/util/yaml, YAMLOrJSONDecoder.
  */
-export function* readManifestDocuments(text: string, options: ReadOptions = {}): Generator<YamlValue> {
+export function* readManifestDocuments(text: string, options: ManifestOptions = {}): Generator<YamlValue> {
   if (!/^[ \t\r\n]*\{/.test(text)) return yield* readYamlDocuments(text, 0, options);
   let [end, count] = [0, 0];
   for (const object of jsonObjects(text)) {
@@ -33,7 +38,7 @@ export function* readManifestDocuments(text: string, options: ReadOptions = {}):
   }
 }
 
-function* readYamlDocuments(text: string, firstLine: number, options: ReadOptions): Generator<YamlValue> {
+function* readYamlDocuments(text: string, firstLine: number, options: ManifestOptions): Generator<YamlValue> {
   const lines = text.split('\n');
   let start = 0;
   for (let at = 0; at <= lines.length; at++) {
@@ -45,7 +50,7 @@ function* readYamlDocuments(text: string, firstLine: number, options: ReadOption
     // Upstream keeps a separator that has no document before it.
     if (at === start && line !== undefined) continue;
     const document = lines.slice(start, at).join('\n');
-    const isEnded = line === undefined && /^[\n\u2028\u2029]?$/.test(document.slice(-1));
+    const isEnded = line === undefined && (options.keepsEnd || /^[\n\u2028\u2029]?$/.test(document.slice(-1)));
     if (at > start && !(isEnded && document === ''))
       yield readPart(isEnded ? document : `${document}\n`, firstLine + start, options);
     start = at + 1;

@@ -1,15 +1,19 @@
 import { messageOf } from '../../../base/index.ts';
-import { splitApiVersion, type KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { withHash } from '../resources/name-hash.ts';
 import { TextEncodingError, toYaml, YamlError } from '../../../formats/index.ts';
-import { generate } from './generators.ts';
+import { mergeFieldConfigs, readFieldConfig } from './configurations.ts';
+import { defaultFields, type FieldConfig } from './default-fields.ts';
+import { generate, type Generated } from './generators.ts';
+import { setImages } from './images.ts';
 import { type Kustomization, readKustomization } from './kustomization.ts';
 import { applyJsonPatches, applyPatches } from './patches.ts';
 import { readResources } from './read-resources.ts';
 import { fixReferences } from './references.ts';
-import { renamed, type Resource } from './resource.ts';
+import { applyReplacements } from './replacements.ts';
+import { formatId, formatObjectId, rememberId, type Resource, resourceIdOf, withMetadata } from './resource.ts';
 import { type BuildMachine, openRoot, type Root } from './root.ts';
-import { isScaled, transform } from './transform.ts';
+import { sortOutput } from './sort.ts';
+import { setReplicas, transformMetadata } from './transform.ts';
 
 /**
  * Builds the kustomization of a folder. Resolves with its objects as YAML, in the order of `kubectl kustomize`. Throws
@@ -17,40 +21,44 @@ import { isScaled, transform } from './transform.ts';
  */
 export async function buildKustomization(machine: BuildMachine, folder: string): Promise<string> {
   const root = await openRoot(machine, folder);
-  const built = await build(machine, root, await readKustomization(machine, root), []);
-  const named = built.map((resource) => {
-    if (!resource.isHashed) return resource;
-    const { kind, metadata, data = {}, binaryData, type } = resource.object as KubernetesObject & Contents;
-    const contents = kind === 'Secret' ? { kind, data, type } : { kind, data, ...(binaryData ? { binaryData } : {}) };
-    // The hash does not include the name.
-    return renamed(resource, metadata.name + withHash('', contents));
-  });
-  return fixReferences(built, named)
+  const kustomization = await readKustomization(machine, root);
+  const { resources, config } = await build(machine, root, kustomization, emptyBuild());
+  const named = fixReferences(expectUnique(resources.map(withHashedName)), config.nameReference);
+  const objects = named
     .map(({ object }) => object)
-    .sort((a, b) => rankOf(a) - rankOf(b) || (keyOf(a) < keyOf(b) ? -1 : 1))
+    .filter(({ metadata }) => (metadata.annotations?.['config.kubernetes.io/local-config'] ?? 'false') === 'false');
+  return sortOutput(objects, kustomization.sortOptions)
     .map((object) => toYaml(object))
     .join('---\n');
+}
+
+function withHashedName(resource: Resource): Resource {
+  if (!resource.isHashed) return resource;
+  const { kind, metadata, data = '', binaryData, type = '' } = resource.object as Generated;
+  const contents = kind === 'Secret' ? { kind, data, type } : { kind, data, ...(binaryData ? { binaryData } : {}) };
+  // The hash does not include the name.
+  return withMetadata(rememberId(resource), { name: metadata.name + withHash('', contents) });
 }
 
 /** A path names a file that can't be read as YAML, so it need not be tried as a folder. */
 class MalformedFile extends Error {}
 
-interface Contents {
-  readonly data?: object;
-  readonly binaryData?: object;
-  readonly type?: string;
+/** What a folder hands to the kustomization that names it. */
+interface Built {
+  readonly resources: readonly Resource[];
+  readonly config: FieldConfig;
 }
 
+let defaults: FieldConfig | undefined;
+const emptyBuild = (): Built => ({ resources: [], config: (defaults ??= defaultFields()) });
+
 /** before: for a component, the resources that the outer kustomization has so far. */
-async function build(
-  machine: BuildMachine,
-  root: Root,
-  kustomization: Kustomization,
-  before: readonly Resource[],
-): Promise<readonly Resource[]> {
-  let resources = before;
+async function build(machine: BuildMachine, root: Root, kustomization: Kustomization, before: Built): Promise<Built> {
+  let { resources, config } = before;
   for (const path of [...(kustomization.resources ?? []), ...(kustomization.bases ?? [])])
-    resources = await addResource(machine, root, path, resources);
+    ({ resources, config } = await addResource(machine, root, path, { resources, config }));
+  for (const path of kustomization.configurations ?? [])
+    config = mergeFieldConfigs(config, await readFieldConfig(root, path));
   const { generatorOptions = {}, configMapGenerator = [], secretGenerator = [] } = kustomization;
   for (const generator of configMapGenerator)
     resources = await generate(root, 'ConfigMap', generator, generatorOptions, resources);
@@ -59,19 +67,15 @@ async function build(
   for (const path of kustomization.components ?? []) {
     const failed = (step: string) => (problem: string) => `accumulating components: ${step} ${JSON.stringify(problem)}`;
     const folder = await explained(root.enter(path), failed('loader.New'));
-    resources = await explained(buildInner(machine, folder, 'Component', resources), failed('accumulateDirectory:'));
+    const component = buildInner(machine, folder, 'Component', { resources, config });
+    ({ resources, config } = await explained(component, failed('accumulateDirectory:')));
   }
   resources = await applyPatches(root, kustomization, resources);
-  const unmatched = kustomization.replicas?.find(({ name }) => !resources.some((each) => isScaled(each, name)));
-  if (unmatched !== undefined)
-    throw new Error(
-      `resource with name ${unmatched.name ?? ''} does not match a config with the following GVK [Deployment.[noVer].[noGrp] StatefulSet.[noVer].[noGrp] ReplicaSet.[noVer].[noGrp] ReplicationController.[noVer].[noGrp]]`,
-    );
-  const changed = fixReferences(
-    resources,
-    resources.map((resource) => transform(resource, kustomization)),
-  );
-  return applyJsonPatches(root, kustomization, changed);
+  resources = resources.map((resource) => transformMetadata(resource, kustomization, config));
+  resources = await applyJsonPatches(root, kustomization, resources);
+  resources = setReplicas(resources, kustomization, config.replicas);
+  resources = resources.map((resource) => setImages(resource, kustomization.images ?? [], config.images));
+  return { resources: await applyReplacements(root, kustomization, resources), config };
 }
 
 /** Builds a folder that another kustomization names. */
@@ -79,8 +83,8 @@ async function buildInner(
   machine: BuildMachine,
   root: Root,
   wanted: 'Component' | 'Kustomization',
-  before: readonly Resource[],
-): Promise<readonly Resource[]> {
+  before: Built,
+): Promise<Built> {
   const { folder } = root;
   const kustomization = await explained(
     readKustomization(machine, root),
@@ -101,33 +105,39 @@ async function buildInner(
  * Adds the resources of a file. If the path can't be read as a file, builds it as a folder. Kubernetes: kustomize's
  * accumulateResources.
  */
-async function addResource(
-  machine: BuildMachine,
-  root: Root,
-  path: string,
-  before: readonly Resource[],
-): Promise<readonly Resource[]> {
+async function addResource(machine: BuildMachine, root: Root, path: string, before: Built): Promise<Built> {
   let fileProblem: string;
   try {
-    return join(before, await readResource(root, path), `merging resources from '${path}'`);
+    const resources = [...before.resources, ...(await readResource(root, path))];
+    return { ...before, resources: expectUnique(resources, `merging resources from '${path}': `) };
   } catch (error) {
     fileProblem = messageOf(error);
     if (error instanceof MalformedFile) throw new Error(`accumulating resources: ${fileProblem}`);
   }
   try {
     const inner = await root.enter(path);
-    const found = await buildInner(machine, inner, 'Kustomization', []);
-    return join(before, found, `recursed merging from path '${inner.folder}'`);
+    const found = await buildInner(machine, inner, 'Kustomization', emptyBuild());
+    return {
+      resources: expectUnique(
+        [...before.resources, ...found.resources],
+        `recursed merging from path '${inner.folder}': `,
+      ),
+      config: mergeFieldConfigs(before.config, found.config),
+    };
   } catch (error) {
     throw new Error(`accumulating resources: accumulation err='${fileProblem}': ${messageOf(error)}`);
   }
 }
 
-function join(before: readonly Resource[], found: readonly Resource[], doing: string): readonly Resource[] {
-  const known = new Set(before.map(({ object }) => idOf(object)));
-  const twice = found.map(({ object }) => idOf(object)).find((id) => known.has(id));
-  if (twice !== undefined) throw new Error(`${doing}: may not add resource with an already registered id: ${twice}`);
-  return [...before, ...found];
+function expectUnique(resources: readonly Resource[], doing = ''): readonly Resource[] {
+  const known = new Set<string>();
+  for (const { object } of resources) {
+    const id = formatId(resourceIdOf(object));
+    if (known.has(id))
+      throw new Error(`${doing}may not add resource with an already registered id: ${formatObjectId(object)}`);
+    known.add(id);
+  }
+  return resources;
 }
 
 async function explained<T>(work: Promise<T>, explain: (problem: string) => string): Promise<T> {
@@ -139,33 +149,11 @@ async function explained<T>(work: Promise<T>, explain: (problem: string) => stri
 async function readResource(root: Root, path: string): Promise<readonly Resource[]> {
   const doing = `accumulating resources from '${path}'`;
   try {
-    return readResources(await root.readText(path)).map((object) => ({ object, names: [], isHashed: false }));
+    return readResources(await root.readText(path));
   } catch (error) {
     if (error instanceof TextEncodingError) throw new MalformedFile(error.message);
     if (error instanceof YamlError)
       throw new MalformedFile(`${doing}: MalformedYAMLError: ${error.message} in File: ${path}`);
     throw new Error(`${doing}: ${messageOf(error)}`);
   }
-}
-
-/** `Deployment.v1.apps/web.[noNs]`: how kustomize names an object. */
-function idOf({ apiVersion = '', kind = '', metadata }: KubernetesObject): string {
-  const { group, version } = splitApiVersion(apiVersion);
-  return `${kind}.${version}.${group || '[noGrp]'}/${metadata?.name}.${metadata?.namespace ?? '[noNs]'}`;
-}
-
-const first =
-  'Namespace ResourceQuota StorageClass CustomResourceDefinition ServiceAccount PodSecurityPolicy Role ClusterRole RoleBinding ClusterRoleBinding ConfigMap Secret Endpoints Service LimitRange PriorityClass PersistentVolume PersistentVolumeClaim Deployment StatefulSet CronJob PodDisruptionBudget'.split(
-    ' ',
-  );
-
-/** Sorts kinds for the output: those that others need first, webhooks last. Kubernetes: kustomize's legacy order. */
-function rankOf({ kind = '' }: KubernetesObject): number {
-  const index = first.indexOf(kind);
-  return index >= 0 ? index : kind.endsWith('WebhookConfiguration') ? first.length + 1 : first.length;
-}
-
-function keyOf({ apiVersion = '', kind = '', metadata }: KubernetesObject): string {
-  const { group, version } = splitApiVersion(apiVersion);
-  return [group || '~G', version, kind, metadata.namespace ?? '~X', metadata.name].join('_');
 }

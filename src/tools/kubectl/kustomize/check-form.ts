@@ -12,23 +12,6 @@ export function expectKind(value: unknown, wanted: NodeKind): void {
   throw new Error(`wrong node kind: expected ${wanted} but got ${kindOf(value)}: node contents:\n${toYaml(value)}`);
 }
 
-/**
- * Throws if a field that is to be changed, or a map on the path to it, has another form. path: such as
- * `spec/containers[]/image`, where `[]` marks a list.
- */
-export function expectField(value: unknown, path: string, wanted: NodeKind): void {
-  const check = (at: unknown, [step, ...rest]: readonly string[]): void => {
-    expectKind(at, step === undefined ? wanted : step === '' ? 'SequenceNode' : 'MappingNode');
-    if (step === '' && Array.isArray(at)) for (const item of at) check(item, rest);
-    else if (step !== undefined && isJsonObject(at)) check(at[step], rest);
-  };
-  try {
-    check(value, path.replaceAll('[]', '/').split('/'));
-  } catch (error) {
-    throw new Error(`considering field '${path}': ${(error as Error).message}`);
-  }
-}
-
 /** Throws if a strategic merge patch and its object don't have the same form, or a merged list has no maps. */
 export function expectSameForm(value: unknown, patch: unknown, schema: Schema | undefined): void {
   if (value !== null && value !== undefined) expectKind(patch, kindOf(value));

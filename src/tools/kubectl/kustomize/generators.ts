@@ -1,8 +1,15 @@
 import { decodeExactText, encodeBase64, encodeText, messageOf } from '../../../base/index.ts';
 import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 import type { Generator, GeneratorOptions } from './kustomization.ts';
-import { isNamed, type Resource } from './resource.ts';
+import { findById, type Resource, toResource } from './resource.ts';
 import type { Root } from './root.ts';
+
+/** A ConfigMap or Secret. */
+export type Generated = KubernetesObject & {
+  readonly data?: object;
+  readonly binaryData?: object;
+  readonly type?: string;
+};
 
 /**
  * Makes a ConfigMap or Secret, or changes one that a base has made. Kubernetes: kustomize's ConfigMapGenerator and
@@ -22,9 +29,9 @@ export async function generate(
   const bytesByKey = new Map<string, string>();
   for (const [key, bytes] of values) {
     const text = decodeExactText(bytes);
-    if (kind === 'Secret') texts.set(key, encodeBase64(bytes));
+    if (kind === 'Secret') texts.set(key, wrappedBase64(bytes));
     else if (text !== undefined) texts.set(key, text);
-    else bytesByKey.set(key, encodeBase64(bytes));
+    else bytesByKey.set(key, wrappedBase64(bytes));
   }
   const labels = { ...shared.labels, ...options.labels };
   const annotations = { ...shared.annotations, ...options.annotations };
@@ -37,32 +44,41 @@ export async function generate(
       ...(Object.keys(labels).length === 0 ? {} : { labels }),
       ...(Object.keys(annotations).length === 0 ? {} : { annotations }),
     },
-    ...(texts.size === 0 ? {} : { data: Object.fromEntries(texts) }),
+    ...(texts.size === 0 && kind === 'ConfigMap' ? {} : { data: Object.fromEntries(texts) }),
     ...(bytesByKey.size === 0 ? {} : { binaryData: Object.fromEntries(bytesByKey) }),
     ...(kind === 'Secret' ? { type: type ?? 'Opaque' } : {}),
     ...((options.immutable ?? shared.immutable) ? { immutable: true } : {}),
-  } as KubernetesObject & { readonly data?: object };
-  const isHashed = !(options.disableNameSuffixHash ?? shared.disableNameSuffixHash ?? false);
-  if (behavior === 'create') return [...resources, { object: made, names: [], isHashed }];
-  const index = resources.findIndex((resource) => resource.object.kind === kind && isNamed(resource, name));
-  const base = resources[index];
-  if (base === undefined)
-    throw new Error(
-      `merging from generator: id resid.ResId{Gvk:resid.Gvk{Group:"", Version:"v1", Kind:"${kind}", isClusterScoped:false}, Name:"${name}", Namespace:"${namespace ?? ''}"} does not exist; cannot merge or replace`,
-    );
-  const before = base.object as typeof made;
+  } as Generated;
+  const isHashed = !options.disableNameSuffixHash && !shared.disableNameSuffixHash;
+  const [base, second] = findById(resources, made);
+  const id = `id resid.ResId{Gvk:resid.Gvk{Group:"", Version:"v1", Kind:"${kind}", isClusterScoped:false}, Name:"${name}", Namespace:"${namespace ?? ''}"}`;
+  if (second !== undefined)
+    throw new Error(`merging from generator: found multiple objects that could accept merge of ${id}`);
+  if (behavior !== 'merge' && behavior !== 'replace') {
+    if (base !== undefined) throw new Error(`merging from generator: ${id} exists; behavior must be merge or replace`);
+    return [...resources, toResource(made, isHashed)];
+  }
+  if (base === undefined) throw new Error(`merging from generator: ${id} does not exist; cannot merge or replace`);
+  const before: Generated = base.object;
+  const metadata = { ...before.metadata, ...mergeMaps(before.metadata, made.metadata, ['labels', 'annotations']) };
   const object = {
-    ...before,
     ...made,
-    metadata: {
-      ...before.metadata,
-      ...made.metadata,
-      name: before.metadata.name,
-      ...(before.metadata.labels === undefined ? {} : { labels: { ...before.metadata.labels, ...labels } }),
-    },
-    ...(behavior === 'merge' ? { data: { ...before.data, ...made.data } } : {}),
+    metadata,
+    ...(behavior === 'merge' ? mergeMaps(before, made, ['data', 'binaryData']) : {}),
   };
-  return resources.with(index, { ...base, object });
+  return resources.with(resources.indexOf(base), { ...base, object, isHashed: isHashed && base.isHashed });
+}
+
+/** kustomize breaks long values into lines, and the hash in the name includes the breaks. */
+function wrappedBase64(bytes: Uint8Array): string {
+  const encoded = encodeBase64(bytes);
+  return encoded.length < 70 ? encoded : encoded.replace(/.{1,70}/g, '$&\n');
+}
+
+/** Merges the maps under these keys. Leaves out the empty ones. */
+function mergeMaps<T>(before: T, after: T, keys: readonly (keyof T)[]): object {
+  const merged = keys.map((key) => [key, { ...before[key], ...after[key] } as object] as const);
+  return Object.fromEntries(merged.filter(([, map]) => Object.keys(map).length > 0));
 }
 
 async function readValues(
@@ -92,7 +108,7 @@ async function readValues(
   for (const literal of literals) {
     const equals = literal.indexOf('=');
     if (equals < 1) throw new Error(`invalid literal source ${literal}, expected key=value`);
-    set(literal.slice(0, equals), encodeText(literal.slice(equals + 1).replace(/^["']+|["']+$/g, '')));
+    set(literal.slice(0, equals), encodeText(literal.slice(equals + 1).replace(/^(["'])(.*)\1$/s, '$2')));
   }
   return values;
 }

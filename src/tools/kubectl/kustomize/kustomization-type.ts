@@ -16,14 +16,58 @@ const generator = {
   options,
 };
 
+const selector: GoStruct = {
+  name: 'types.Selector',
+  fields: strings('group version kind name namespace labelSelector annotationSelector'),
+};
+
+const fieldSpecs = goSlice({
+  name: 'types.FieldSpec',
+  fields: { ...strings('group version kind path'), create: 'bool' },
+});
+
+const fieldOptions: GoStruct = {
+  name: 'types.FieldOptions',
+  fields: { ...strings('delimiter encoding'), index: 'int64', create: 'bool' },
+};
+
+/** The form of an entry of `replacements`. */
+export const replacementType: GoStruct = {
+  name: 'types.ReplacementField',
+  fields: {
+    ...strings('path sourceValue'),
+    source: {
+      name: 'types.SourceSelector',
+      fields: { ...strings('group version kind name namespace fieldPath'), options: fieldOptions },
+    },
+    targets: goSlice({
+      name: 'types.TargetSelector',
+      fields: { select: selector, reject: goSlice(selector), fieldPaths: goStrings, options: fieldOptions },
+    }),
+  },
+};
+
+/** The form of a file under `configurations`. */
+export const fieldConfigType: GoStruct = {
+  name: 'builtinconfig.TransformerConfig',
+  fields: {
+    ...Object.fromEntries(
+      'namespace namePrefix nameSuffix commonLabels labels templateLabels commonAnnotations replicas images varReference'
+        .split(' ')
+        .map((name) => [name, fieldSpecs]),
+    ),
+    nameReference: goSlice({
+      name: 'builtinconfig.NameBackReferences',
+      fields: { ...strings('group version kind'), fieldSpecs },
+    }),
+  },
+};
+
 const patches = goSlice({
   name: 'types.Patch',
   fields: {
     ...strings('path patch'),
-    target: {
-      name: 'types.Selector',
-      fields: strings('group version kind name namespace labelSelector annotationSelector'),
-    },
+    target: selector,
     options: { name: 'map[string]bool', values: 'bool' },
   },
 });
@@ -43,17 +87,25 @@ export const kustomizationType: GoStruct = {
     commonLabels: goStringMap,
     labels: goSlice({
       name: 'types.Label',
-      fields: { pairs: goStringMap, includeSelectors: 'bool', includeTemplates: 'bool', fields: 'any' },
+      fields: { pairs: goStringMap, includeSelectors: 'bool', includeTemplates: 'bool', fields: fieldSpecs },
     }),
     commonAnnotations: goStringMap,
     images: goSlice({ name: 'types.Image', fields: strings('name newName newTag tagSuffix digest') }),
     replicas: goSlice({ name: 'types.Replica', fields: { name: 'string', count: 'int64' } }),
+    replacements: goSlice(replacementType),
+    configurations: goStrings,
     patches,
     patchesStrategicMerge: { name: '[]types.PatchStrategicMerge', items: 'string' },
     patchesJson6902: patches,
     configMapGenerator: goSlice({ name: 'types.ConfigMapArgs', fields: generator }),
     secretGenerator: goSlice({ name: 'types.SecretArgs', fields: { ...generator, type: 'string' } }),
     generatorOptions: options,
-    sortOptions: { name: 'types.SortOptions', fields: { order: 'string', legacySortOptions: 'any' } },
+    sortOptions: {
+      name: 'types.SortOptions',
+      fields: {
+        order: 'string',
+        legacySortOptions: { name: 'types.LegacySortOptions', fields: { orderFirst: goStrings, orderLast: goStrings } },
+      },
+    },
   },
 };

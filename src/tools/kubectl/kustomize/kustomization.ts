@@ -1,5 +1,7 @@
 import { messageOf } from '../../../base/index.ts';
 import { decodeGo, isYamlMap, readYaml, TextEncodingError } from '../../../formats/index.ts';
+import type { FieldSpec } from './field-specs.ts';
+import type { ResourceId } from './resource.ts';
 import { kustomizationType } from './kustomization-type.ts';
 import type { BuildMachine, Root } from './root.ts';
 
@@ -18,6 +20,7 @@ export interface Kustomization {
     readonly pairs: Readonly<Record<string, string>>;
     readonly includeSelectors?: boolean;
     readonly includeTemplates?: boolean;
+    readonly fields?: readonly FieldSpec[];
   }[];
   readonly commonAnnotations?: Readonly<Record<string, string>>;
   readonly images?: readonly Image[];
@@ -28,6 +31,9 @@ export interface Kustomization {
   readonly configMapGenerator?: readonly Generator[];
   readonly secretGenerator?: readonly Generator[];
   readonly generatorOptions?: GeneratorOptions;
+  readonly replacements?: readonly Replacement[];
+  readonly configurations?: readonly string[];
+  readonly sortOptions?: SortOptions;
 }
 
 export interface Image {
@@ -35,21 +41,48 @@ export interface Image {
   readonly newName?: string;
   readonly newTag?: string;
   readonly digest?: string;
+  readonly tagSuffix?: string;
 }
 
 /** A patch, as text or file, and the objects that it changes. */
 export interface PatchEntry {
   readonly path?: string;
   readonly patch?: string;
-  readonly target?: {
-    readonly group?: string;
-    readonly version?: string;
-    readonly kind?: string;
-    readonly name?: string;
-    readonly namespace?: string;
-    readonly labelSelector?: string;
-    readonly annotationSelector?: string;
-  };
+  readonly target?: Selector;
+  readonly options?: { readonly allowNameChange?: boolean; readonly allowKindChange?: boolean };
+}
+
+/** Chooses resources. An empty field matches all. */
+export interface Selector extends Partial<ResourceId> {
+  readonly labelSelector?: string;
+  readonly annotationSelector?: string;
+}
+
+/** A value and the fields that get it, or the path of a file with such entries. */
+export interface Replacement {
+  readonly path?: string;
+  readonly source?: Partial<ResourceId> & { readonly fieldPath?: string; readonly options?: FieldOptions };
+  readonly sourceValue?: string;
+  readonly targets?: readonly ReplacementTarget[];
+}
+
+export interface ReplacementTarget {
+  readonly select?: Selector;
+  readonly reject?: readonly Selector[];
+  readonly fieldPaths?: readonly string[];
+  readonly options?: FieldOptions;
+}
+
+/** With a delimiter, a replacement reads or writes only one part of a string. */
+export interface FieldOptions {
+  readonly delimiter?: string;
+  readonly index?: number;
+  readonly create?: boolean;
+}
+
+export interface SortOptions {
+  readonly order?: string;
+  readonly legacySortOptions?: { readonly orderFirst?: readonly string[]; readonly orderLast?: readonly string[] };
 }
 
 export interface GeneratorOptions {
@@ -75,7 +108,7 @@ export interface Generator {
 const names = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
 const unsupported =
-  /^(replacements|vars|helm(Charts|Globals|ChartInflationGenerator)|generators|transformers|validators|configurations|openapi|crds|buildMetadata|imageTags)$/;
+  /^(vars|helm(Charts|Globals|ChartInflationGenerator)|generators|transformers|validators|openapi|crds|buildMetadata|imageTags)$/;
 
 const deprecated = {
   bases: 'resources',

@@ -1,22 +1,22 @@
 import { messageOf } from '../../../base/index.ts';
 import {
-  splitApiVersion,
   applyMergePatch,
   applyStrategicMergePatch,
   childSchema,
   isJsonObject,
   type JsonObject,
   type KubernetesObject,
-  parseLabelSelector,
   type Schema,
 } from '../../../kubernetes/api/index.ts';
 import { toYaml } from '../../../formats/index.ts';
 import { patchSchemaOf } from '../resources/patch-schema.ts';
 import { applyJsonSteps } from '../resources/json-steps.ts';
+import { dropBlanks } from './blank-fields.ts';
 import { expectSameForm } from './check-form.ts';
 import type { Kustomization, PatchEntry } from './kustomization.ts';
-import { readPatches } from './read-resources.ts';
-import { isNamed, type Resource } from './resource.ts';
+import { checkChangedObject, readPatches } from './read-resources.ts';
+import { isPatchTarget } from './selectors.ts';
+import { findById, formatObjectId, rememberId, type Resource, withMetadata } from './resource.ts';
 import type { Root } from './root.ts';
 
 /**
@@ -43,7 +43,7 @@ export async function applyPatches(
   return patched;
 }
 
-/** Applies `patchesJson6902`, which come last. Throws with upstream's texts. Kustomize: PatchJson6902Transformer. */
+/** Applies `patchesJson6902`, which follow names and labels. Throws with upstream's texts. Kustomize: PatchJson6902Transformer. */
 export async function applyJsonPatches(
   root: Root,
   { patchesJson6902 = [] }: Kustomization,
@@ -53,7 +53,7 @@ export async function applyJsonPatches(
   for (const entry of patchesJson6902) {
     const { path, patch = '' } = entry;
     const text = path === undefined ? patch : await readPatch(root, path, 'PatchJson6902Transformer', entry);
-    patched = await applyPatch(text, entry, patched);
+    patched = await applyPatch(text, entry, patched, false);
   }
   return patched;
 }
@@ -68,8 +68,9 @@ const readPatch = (root: Root, path: string, plugin: string, configuration: obje
 /** Changes the resources that a patch selects. Throws if a patch without a target matches no resource. */
 async function applyPatch(
   text: string,
-  { path, target }: PatchEntry,
+  { path, target, options = {} }: PatchEntry,
   resources: readonly Resource[],
+  remembersIds = true,
 ): Promise<readonly Resource[]> {
   let patched = resources;
   if (path === undefined && text === '') throw new Error('must specify one of patch and path');
@@ -78,60 +79,49 @@ async function applyPatch(
     if (Array.isArray(document) && target === undefined)
       throw new Error(`must specify a target for JSON patch [${name}]`);
     const change = document as JsonObject;
-    const { apiVersion, kind, metadata } = change as unknown as KubernetesObject;
-    const isMeant =
-      target === undefined
-        ? (resource: Resource) =>
-            resource.object.kind === kind &&
-            (apiVersion === undefined || groupOf(resource.object) === splitApiVersion(apiVersion).group) &&
-            isNamed(resource, metadata?.name) &&
-            (metadata?.namespace === undefined || resource.object.metadata.namespace === metadata.namespace)
-        : (resource: Resource) => isTarget(resource, target);
-    if (target === undefined && !patched.some(isMeant)) {
-      const { group, version } = splitApiVersion(apiVersion ?? '');
-      const id = `${kind}.${version || '[noVer]'}.${group || '[noGrp]'}/${metadata?.name}.${metadata?.namespace ?? '[noNs]'}`;
-      throw new Error(
-        `no resource matches strategic merge patch "${id}": no matches for Id ${id}; failed to find unique target for patch ${id}`,
-      );
-    }
+    const chosen = new Set(
+      target ? patched.filter((each) => isPatchTarget(each, target)) : [findPatched(patched, change)],
+    );
+    const mayRename = Array.isArray(document) || options.allowNameChange || options.allowKindChange;
     patched = patched.flatMap((resource) => {
-      if (!isMeant(resource)) return [resource];
+      if (!chosen.has(resource)) return [resource];
+      const before = mayRename && remembersIds ? rememberId(resource) : resource;
+      // kustomize keeps its own notes in annotations, so a JSON patch always finds that map.
+      const annotated = withMetadata(resource, { annotations: { ...resource.object.metadata.annotations } });
       const object = Array.isArray(document)
-        ? applyJsonSteps(resource.object, document)
-        : merge(resource.object, change);
-      return object === undefined ? [] : [{ ...resource, object }];
+        ? applyJsonSteps(annotated.object, document)
+        : merge(resource, change, options);
+      return object === undefined ? [] : [{ ...before, object: checkChangedObject(object), blankFields: [] }];
     });
   }
   return patched;
 }
 
-const groupOf = ({ apiVersion = '' }: KubernetesObject): string => splitApiVersion(apiVersion).group;
-
-function isTarget(resource: Resource, target: NonNullable<PatchEntry['target']>): boolean {
-  const { metadata, apiVersion = '', kind = '' } = resource.object;
-  const { group, version } = splitApiVersion(apiVersion);
-  const fits = (pattern: string | undefined, value: string) =>
-    pattern === undefined || pattern === '' || new RegExp(`^(?:${pattern})$`).test(value);
-  return (
-    fits(target.group, group) &&
-    fits(target.version, version) &&
-    fits(target.kind, kind) &&
-    [metadata.name, ...resource.names].some((name) => fits(target.name, name)) &&
-    fits(target.namespace, metadata.namespace ?? 'default') &&
-    (!target.labelSelector || parseLabelSelector(target.labelSelector).matches(metadata.labels ?? {})) &&
-    (!target.annotationSelector || parseLabelSelector(target.annotationSelector).matches(metadata.annotations ?? {}))
+/** A patch without a target means the one resource that has had its id. */
+function findPatched(resources: readonly Resource[], patch: object): Resource {
+  const [found, second] = findById(resources, patch as KubernetesObject);
+  if (found !== undefined && second === undefined) return found;
+  const id = formatObjectId(patch as KubernetesObject);
+  throw new Error(
+    `no resource matches strategic merge patch "${id}": ${found ? 'multiple' : 'no'} matches for Id ${id}; failed to find unique target for patch ${id}`,
   );
 }
 
-/** Merges the patch into the object. Returns undefined if the patch deletes the object. The object keeps its name. */
-function merge(object: KubernetesObject, patch: JsonObject): KubernetesObject | undefined {
+/** Merges the patch into the object. Returns undefined if the patch deletes the object. */
+function merge(resource: Resource, patch: JsonObject, options: PatchEntry['options']): KubernetesObject | undefined {
   if (patch['$patch'] === 'delete') return undefined;
-  const { apiVersion, kind, metadata } = object;
-  const { name: _, ...changed } = (patch['metadata'] as JsonObject | undefined) ?? {};
-  const change = { ...patch, apiVersion, kind, metadata: changed };
+  const { apiVersion, kind, metadata } = resource.object;
+  const { name, namespace: _, ...changed } = patch['metadata'] as JsonObject;
+  const change = {
+    ...patch,
+    apiVersion,
+    kind: options?.allowKindChange ? patch['kind'] : kind,
+    metadata: { ...changed, name: options?.allowNameChange ? name : metadata.name },
+  };
   const schema = patchSchemaOf(apiVersion ?? '', kind ?? '');
+  const object = dropBlanks(resource.object, new Set(resource.blankFields), schema) as KubernetesObject;
   expectSameForm(object, change, schema);
-  if (schema === undefined) return applyMergePatch({ ...object, metadata }, change);
+  if (schema === undefined) return applyMergePatch(object, change);
   return inOrderOf(applyStrategicMergePatch(object, change, schema), change, schema) as KubernetesObject;
 }
 

@@ -1,7 +1,9 @@
 import { isJsonObject, type JsonObject, type KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../base/index.ts';
 import { goTimeOf, readManifestDocuments, readYaml, type YamlScalar } from '../../../formats/index.ts';
+import { nullPaths } from './blank-fields.ts';
 import { expectKind } from './check-form.ts';
+import { type Resource, toResource } from './resource.ts';
 
 /*
  * kustomize reads resources and patches with version 3 of Go's library, in which `on` and `yes` are strings, and a date
@@ -9,40 +11,57 @@ import { expectKind } from './check-form.ts';
  */
 
 /** The objects in a file of resources, also those inside a List. Throws with upstream's texts. */
-export function readResources(text: string): readonly KubernetesObject[] {
-  const written = documentsOf(text, (source, value) => (value === null ? null : source));
+export function readResources(text: string): readonly Resource[] {
+  const written = documentsOf(text, (source) => source || null);
   return documentsOf(text, withTimes).flatMap((document, index) => unpack(document, written[index]));
 }
 
 /** The strategic merge patches of a text, or one list with the steps of a JSON patch. name: for errors. */
 export function readPatches(text: string, name: string): readonly (JsonObject | readonly unknown[])[] {
   try {
-    const [first = [], ...others] = documentsOf(text, withTimes);
-    if (!Array.isArray(first) || others.length > 0) return readResources(text) as unknown as JsonObject[];
+    const [first = [], ...others] = documentsOf(text, withTimes).filter((document) => document !== null);
+    if (!Array.isArray(first) || others.length > 0)
+      return readResources(text).map(({ object }) => object) as unknown as JsonObject[];
     return [(readYaml(text) ?? []) as readonly unknown[]]; // only here, `yes` is true
   } catch (error) {
     throw new Error(`unable to parse SM or JSON patch from [${name}]: ${messageOf(error)}`);
   }
 }
 
+/** Checks that an object still has a kind and a name after a change, and makes its annotations strings. */
+export function checkChangedObject(object: unknown): KubernetesObject {
+  const asWritten = (value: unknown, depth: number): unknown => {
+    if (typeof value !== 'object') return value === undefined ? value : String(value);
+    if (depth === 0 || !isJsonObject(value)) return value;
+    return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, asWritten(field, depth - 1)]));
+  };
+  if (!isJsonObject(object)) throw new Error('missing Resource metadata');
+  return toObject(object, asWritten(object, 3) as JsonObject);
+}
+
 const withTimes = (source: string, value: YamlScalar): YamlScalar => goTimeOf(source) ?? value;
 
 function documentsOf(text: string, onPlain: typeof withTimes): readonly unknown[] {
-  return [...readManifestDocuments(text, { version: 3, onPlain })].filter((document) => document !== null);
+  return [...readManifestDocuments(text, { version: 3, onPlain, keepsEnd: true })];
 }
 
 /** written: the same document with the source of each scalar. */
-function unpack(document: unknown, written: unknown): readonly KubernetesObject[] {
+function unpack(document: unknown, written: unknown): readonly Resource[] {
+  if (document === null || (isJsonObject(document) && Object.keys(document).length === 0)) return [];
   if (!isJsonObject(document) || !isJsonObject(written)) throw new Error('missing Resource metadata');
-  const { apiVersion, kind, items } = written;
+  const { kind, items } = written;
   if (typeof kind === 'string' && kind.endsWith('List') && items !== undefined) {
-    expectKind(items, 'SequenceNode');
+    expectKind(document['items'], 'SequenceNode');
     const values = (document['items'] ?? []) as readonly unknown[];
-    return values.flatMap((item, index) => (item === null ? [] : unpack(item, (items as readonly unknown[])[index])));
+    return values.flatMap((item, index) => unpack(item, (items as readonly unknown[])[index]));
   }
-  const { metadata } = written;
+  return [{ ...toResource(toObject(document, written)), blankFields: nullPaths(written) }];
+}
+
+function toObject(document: JsonObject, written: JsonObject): KubernetesObject {
+  const { apiVersion, kind, metadata } = withoutNulls(written, document);
   if (!isJsonObject(metadata)) throw new Error('missing Resource metadata');
-  const { name, namespace, annotations } = metadata;
+  const { name, namespace, annotations } = withoutNulls(metadata, document['metadata'] as JsonObject);
   for (const value of [apiVersion, kind, name, namespace]) expectKind(value, 'ScalarNode');
   if (!kind || !name) throw new Error(`missing ${kind ? 'metadata.name' : 'kind'} in object`);
   expectKind(annotations, 'MappingNode');
@@ -58,5 +77,8 @@ function unpack(document: unknown, written: unknown): readonly KubernetesObject[
   };
   const present = Object.fromEntries(Object.entries(own).filter(([, value]) => value !== undefined));
   const object = { ...document, apiVersion: apiVersion ?? undefined, kind, metadata: present };
-  return [object as unknown as KubernetesObject];
+  return object as unknown as KubernetesObject;
 }
+
+const withoutNulls = (written: JsonObject, values: JsonObject): JsonObject =>
+  Object.fromEntries(Object.entries(written).filter(([key]) => values[key] !== null));

@@ -1,59 +1,95 @@
-import type { JsonObject, KubernetesObject } from '../../../kubernetes/api/index.ts';
-import { mapObjects, type Resource } from './resource.ts';
+import { isJsonObject } from '../../../kubernetes/api/index.ts';
+import type { NameReference } from './default-fields.ts';
+import { ownField, updateFields } from './field-specs.ts';
+import { formatObjectId, type Gvk, matchesGvk, originalIdOf, type Resource, resourceIdOf } from './resource.ts';
+
+/** The resources of a build, indexed for references. */
+interface Targets {
+  readonly byFormerName: ReadonlyMap<unknown, ReadonlySet<Resource>>;
+  /** For each namespace in the files, the namespaces that its objects are in now. */
+  readonly movedTo: ReadonlyMap<unknown, ReadonlySet<string>>;
+}
 
 /**
- * For each kind, the fields that refer to objects of this kind by name, as `object.field`. Kubernetes: kustomize's
- * namereference config.
+ * Updates references to objects that were renamed or moved. It runs once, at the end of a build. Throws if a reference
+ * is ambiguous. Kubernetes: kustomize's nameref filter.
  */
-const references: Readonly<Record<string, string>> = {
-  'configMap.name': 'ConfigMap',
-  'configMapRef.name': 'ConfigMap',
-  'configMapKeyRef.name': 'ConfigMap',
-  'secret.name': 'Secret',
-  'secret.secretName': 'Secret',
-  'secretRef.name': 'Secret',
-  'secretKeyRef.name': 'Secret',
-  'imagePullSecrets.name': 'Secret',
-  'tls.secretName': 'Secret',
-  'persistentVolumeClaim.claimName': 'PersistentVolumeClaim',
-  'spec.serviceAccountName': 'ServiceAccount',
-  'spec.serviceAccount': 'ServiceAccount',
-  'service.name': 'Service',
-  'spec.serviceName': 'Service',
-};
+export function fixReferences(
+  resources: readonly Resource[],
+  references: readonly NameReference[],
+): readonly Resource[] {
+  const byFormerName = new Map<string, Set<Resource>>();
+  const movedTo = new Map<string, Set<string>>();
+  for (const resource of resources) {
+    for (const { name } of resource.formerIds)
+      byFormerName.set(name, (byFormerName.get(name) ?? new Set<Resource>()).add(resource));
+    const { namespace } = originalIdOf(resource);
+    movedTo.set(namespace, (movedTo.get(namespace) ?? new Set<string>()).add(resourceIdOf(resource.object).namespace));
+  }
+  return resources.map((referrer) => fixReferrer(referrer, references, { byFormerName, movedTo }));
+}
 
-/** Updates references to renamed objects. before: the same resources before they were renamed. */
-export function fixReferences(before: readonly Resource[], after: readonly Resource[]): readonly Resource[] {
-  const isRenamed = after.some(
-    (resource, index) => resource.object.metadata.name !== before[index]?.object.metadata.name,
-  );
-  if (!isRenamed && after.every(({ names }) => names.length === 0)) return after;
-  const newName = (kind: string, name: unknown): unknown => {
-    const sameKind = after
-      .map((resource, index) => ({ resource, index }))
-      .filter(({ resource }) => resource.object.kind === kind);
-    const found =
-      sameKind.find(({ index }) => before[index]?.object.metadata.name === name) ??
-      sameKind.find(({ resource }) => resource.names.includes(String(name)));
-    return found?.resource.object.metadata.name ?? name;
-  };
-  const visit = (object: JsonObject, path: readonly string[]): JsonObject => {
-    const parent = path.at(-1) ?? '';
-    if (path[0] === 'metadata' || path[0] === 'data') return object;
-    if (parent === 'subjects' && object['kind'] === 'ServiceAccount') {
-      const name = newName('ServiceAccount', object['name']);
-      const account = after.find((item) => item.object.kind === 'ServiceAccount' && item.object.metadata.name === name);
-      const namespace = account?.object.metadata.namespace;
-      return { ...object, name, ...(namespace === undefined ? {} : { namespace }) };
-    }
-    if (/^(roleRef|scaleTargetRef)$/.test(parent))
-      return { ...object, name: newName(String(object['kind']), object['name']) };
-    return Object.fromEntries(
-      Object.entries(object).map(([key, value]) => {
-        const kind = typeof value === 'string' ? references[`${parent}.${key}`] : undefined;
-        return [key, kind === undefined ? value : newName(kind, value)];
-      }),
+function fixReferrer(referrer: Resource, references: readonly NameReference[], targets: Targets): Resource {
+  const isVisible = visibleNamespaces(referrer);
+  const named = (name: unknown, gvk: Gvk): readonly Resource[] =>
+    [...(targets.byFormerName.get(name) ?? [])].filter(
+      ({ formerIds, object }) =>
+        formerIds.some((id) => matchesGvk(id, gvk)) && isVisible(resourceIdOf(object).namespace, object.kind),
     );
+  const fix = (value: unknown, gvk: Gvk): unknown => {
+    if (Array.isArray(value)) return value.map((item) => fix(item, gvk));
+    if (!isJsonObject(value)) return chooseTarget(referrer, named(value, gvk), false)?.object.metadata.name ?? value;
+    // A written namespace means the one in the target's file. If no file has it, it means the current one.
+    const written = value['namespace'];
+    const isOriginal = [...(targets.movedTo.get(written) ?? [])].some((now) => isVisible(now, gvk.kind));
+    const candidates = named(value['name'], gvk).filter(
+      (target) =>
+        written === undefined ||
+        written === (isOriginal ? originalIdOf(target) : resourceIdOf(target.object)).namespace,
+    );
+    const { name, namespace } = chooseTarget(referrer, candidates, true)?.object.metadata ?? {};
+    return { ...value, ...(name ? { name } : {}), ...(namespace ? { namespace } : {}) };
   };
-  return after.map((resource) => ({ ...resource, object: mapObjects(resource.object, visit) as KubernetesObject }));
+  const roleRef = ownField(referrer.object, 'roleRef');
+  const roleKind = ownField(roleRef, 'apiGroup') === undefined ? undefined : ownField(roleRef, 'kind');
+  return references.reduce((resource, { fieldSpecs = [], ...gvk }) => {
+    const specs =
+      roleKind && roleKind !== gvk.kind ? fieldSpecs.filter(({ path }) => path !== 'roleRef/name') : fieldSpecs;
+    return updateFields(resource, specs, (value) => fix(value, gvk), 'updating name reference');
+  }, referrer);
+}
+
+/** An object refers to its own namespace and to cluster-scoped objects. A RoleBinding's subjects may name others. */
+function visibleNamespaces({ object }: Resource): (namespace: string, kind: string | undefined) => boolean {
+  const own = resourceIdOf(object).namespace;
+  const subjects = object.kind === 'RoleBinding' ? [ownField(object, 'subjects')].flat() : [];
+  const others = new Set(subjects.map((subject) => ownField(subject, 'namespace')));
+  return (namespace, kind) =>
+    own === '' || namespace === '' || namespace === own || (kind === 'ServiceAccount' && others.has(namespace));
+}
+
+/** Among copies of one object, finds the copy that went through the same overlays as the referrer. */
+function chooseTarget(
+  referrer: Resource,
+  candidates: readonly Resource[],
+  needsNamespace: boolean,
+): Resource | undefined {
+  let left = candidates;
+  for (const allowsNone of [true, false]) {
+    if (left.length <= 1) return left[0];
+    left = left.filter(
+      ({ prefixes, suffixes }) =>
+        affixesAgree(prefixes, referrer.prefixes, allowsNone) && affixesAgree(suffixes, referrer.suffixes, allowsNone),
+    );
+  }
+  const results = left.map(
+    ({ object: { metadata } }) => `${needsNamespace ? metadata.namespace : ''}/${metadata.name}`,
+  );
+  if (new Set(results).size <= 1) return left[0];
+  throw new Error(`found multiple possible referrals: ${left.map(({ object }) => formatObjectId(object)).join(', ')}`);
+}
+
+function affixesAgree(a: readonly string[], b: readonly string[], allowsNone: boolean): boolean {
+  if (a.length === 0 || b.length === 0) return allowsNone || a.length === b.length;
+  return a.every((affix, index) => affix === (b[index] ?? affix));
 }

@@ -24,15 +24,20 @@ export interface Root {
    * Opens another folder, at any place. Throws with upstream's text, also if it contains a folder that is being built.
    */
   enter(path: string): Promise<Root>;
+  /** Counts the characters that a replacement copies. Throws if the whole build has copied too many. */
+  countCopy(length: number): void;
 }
 
 /** Limit against endless builds: if many folders include the same folders twice, the work doubles at each level. */
 const foldersMax = 2000;
+/** A replacement that copies a field into itself doubles it. */
+const copiedLengthMax = 8_000_000;
 
 /** Opens the folder that a build starts from. Throws with upstream's text if it does not exist. */
 export async function openRoot(machine: BuildMachine, folder: string): Promise<Root> {
   const { files } = machine;
   let entered = 0;
+  let copiedLength = 0;
   return toRoot(await realFolder(files, folder), []);
 
   /** outer: the folders whose kustomizations include this one. */
@@ -49,6 +54,11 @@ export async function openRoot(machine: BuildMachine, folder: string): Promise<R
       },
       async readText(path) {
         return decodeUserText(machine, await this.read(path), files.resolve(root, path));
+      },
+      countCopy(length) {
+        copiedLength += length;
+        if (copiedLength > copiedLengthMax)
+          throw new Error(`the replacements copy more than ${copiedLengthMax} characters`);
       },
       async enter(path) {
         if (files.isAbsolute(path)) throw new Error(`new root '${path}' cannot be absolute`);

@@ -1,68 +1,74 @@
-import type { JsonObject, KubernetesObject } from '../../../kubernetes/api/index.ts';
-import { patchSchemaOf } from '../resources/patch-schema.ts';
-import { expectField } from './check-form.ts';
-import type { Image, Kustomization } from './kustomization.ts';
-import { addAnnotations, addLabels } from './labels.ts';
-import { isNamed, mapObjects, renamed, type Resource, withMetadata } from './resource.ts';
-
-const clusterKinds =
-  /^(Namespace|Node|PersistentVolume|ClusterRole|ClusterRoleBinding|CustomResourceDefinition|StorageClass|PriorityClass|IngressClass|RuntimeClass|CSIDriver|CSINode|VolumeAttachment|APIService|\w+WebhookConfiguration|\w+AdmissionPolicy(Binding)?|FlowSchema|PriorityLevelConfiguration|CertificateSigningRequest|DeviceClass|IPAddress|ServiceCIDR)$/;
+import { isJsonObject } from '../../../kubernetes/api/index.ts';
+import { expectKind } from './check-form.ts';
+import type { FieldConfig } from './default-fields.ts';
+import { type FieldSpec, updateFields } from './field-specs.ts';
+import type { Kustomization } from './kustomization.ts';
+import { allIdsOf, formatId, matchesGvk, rememberId, type Resource, resourceIdOf, withMetadata } from './resource.ts';
 
 /** Kinds whose names stay as they are. */
 const fixedNames = /^(CustomResourceDefinition|APIService|Namespace)$/;
 
-/** What the simple fields of a kustomization do to one resource, in kustomize's order. */
-export function transform(resource: Resource, kustomization: Kustomization): Resource {
-  const { namespace = '', namePrefix = '', nameSuffix = '', labels = [], images = [], replicas = [] } = kustomization;
-  let result = namespace === '' ? resource : withNamespace(resource, namespace);
-  if (!fixedNames.test(result.object.kind ?? ''))
-    result = renamed(result, `${namePrefix}${result.object.metadata.name}${nameSuffix}`);
-  for (const { pairs, includeSelectors = false, includeTemplates = false } of labels)
-    result = addLabels(result, pairs, includeTemplates || includeSelectors, includeSelectors);
-  if (kustomization.commonLabels !== undefined) result = addLabels(result, kustomization.commonLabels, true, true);
-  if (kustomization.commonAnnotations !== undefined) result = addAnnotations(result, kustomization.commonAnnotations);
-  for (const { name, count = 0 } of replicas) {
-    if (!isScaled(result, name)) continue;
-    expectField(result.object, 'spec/replicas', 'ScalarNode');
-    result = { ...result, object: withSpec(result.object, { replicas: count }) };
+/** Sets the namespace, name, labels and annotations of one resource, in kustomize's order. */
+export function transformMetadata(resource: Resource, kustomization: Kustomization, config: FieldConfig): Resource {
+  const { namespace, namePrefix, nameSuffix, labels = [], commonLabels, commonAnnotations } = kustomization;
+  let result = namespace ? withNamespace(rememberId(resource), namespace, config.namespace) : resource;
+  const isRenamed = !fixedNames.test(result.object.kind ?? '');
+  if (namePrefix && isRenamed) {
+    result = { ...rememberId(result), prefixes: [namePrefix, ...result.prefixes] };
+    result = updateScalars(result, config.namePrefix, (name) => namePrefix + name);
   }
-  if (images.length === 0) return result;
-  // Custom kinds may have other things under these names.
-  const isBuiltIn = patchSchemaOf(result.object.apiVersion ?? '', result.object.kind ?? '') !== undefined;
-  for (const spec of isBuiltIn ? ['spec', 'spec/template/spec'] : [])
-    for (const list of ['containers', 'initContainers'])
-      expectField(result.object, `${spec}/${list}[]/image`, 'ScalarNode');
-  const object = mapObjects(result.object, (inner, path) => withImage(inner, path, images)) as KubernetesObject;
-  return { ...result, object };
+  if (nameSuffix && isRenamed) {
+    result = { ...rememberId(result), suffixes: [nameSuffix, ...result.suffixes] };
+    result = updateScalars(result, config.nameSuffix, (name) => name + nameSuffix);
+  }
+  for (const { pairs, includeSelectors, includeTemplates, fields = [] } of labels) {
+    const metadata = includeTemplates ? config.templateLabels : [{ path: 'metadata/labels', create: true }];
+    result = addPairs(result, [...fields, ...(includeSelectors ? config.commonLabels : metadata)], pairs);
+  }
+  return addPairs(addPairs(result, config.commonLabels, commonLabels), config.commonAnnotations, commonAnnotations);
 }
 
-/** True if an entry of `replicas` with this name means the resource. */
-export const isScaled = (resource: Resource, name: string): boolean =>
-  isNamed(resource, name) &&
-  /^(Deployment|ReplicationController|ReplicaSet|StatefulSet)$/.test(resource.object.kind ?? '');
-
-const withSpec = (object: KubernetesObject, fields: JsonObject): KubernetesObject =>
-  ({ ...object, spec: { ...(object as { readonly spec?: object }).spec, ...fields } }) as KubernetesObject;
-
-function withNamespace(resource: Resource, namespace: string): Resource {
-  const { kind = '' } = resource.object;
-  if (kind === 'Namespace') return renamed(resource, namespace);
-  const placed = clusterKinds.test(kind) ? resource : withMetadata(resource, { namespace });
-  if (!/^(Cluster)?RoleBinding$/.test(kind)) return placed;
-  const visit = (object: JsonObject, path: readonly string[]): JsonObject =>
-    path.at(-1) === 'subjects' && object['kind'] === 'ServiceAccount' && object['name'] === 'default'
-      ? { ...object, namespace }
-      : object;
-  return { ...placed, object: mapObjects(placed.object, visit) as KubernetesObject };
+/** Applies `replicas`. Throws with upstream's text if an entry matches no resource. */
+export function setReplicas(
+  resources: readonly Resource[],
+  { replicas = [] }: Kustomization,
+  specs: readonly FieldSpec[],
+): readonly Resource[] {
+  return replicas.reduce((before, { name = '', count = 0 }) => {
+    const isScaled = (resource: Resource): boolean =>
+      allIdsOf(resource).some((id) => id.name === name && specs.some((spec) => matchesGvk(id, spec)));
+    if (before.some(isScaled))
+      return before.map((each) => (isScaled(each) ? updateScalars(each, specs, () => count) : each));
+    const kinds = specs.map((spec) => formatId(spec).split('/')[0]).join(' ');
+    throw new Error(`resource with name ${name} does not match a config with the following GVK [${kinds}]`);
+  }, resources);
 }
 
-function withImage(object: JsonObject, path: readonly string[], images: readonly Image[]): JsonObject {
-  const { image } = object;
-  if (typeof image !== 'string' || !/^(initC|c)ontainers$/.test(path.at(-1) ?? '')) return object;
-  const [, name = '', rest = ''] = /^(.+?)((?::[^:/@]+)?(?:@.+)?)$/.exec(image) ?? [];
-  const change = images.find((item) => item.name === name);
-  if (change === undefined) return object;
-  const { newName = name, newTag, digest } = change;
-  const tag = newTag === undefined || newTag === '' ? '' : `:${newTag}`;
-  return { ...object, image: newName + (digest ? `${tag}@${digest}` : tag || rest) };
+function withNamespace(resource: Resource, namespace: string, specs: readonly FieldSpec[]): Resource {
+  const placed = resourceIdOf(resource.object).namespace === '' ? resource : withMetadata(resource, { namespace });
+  const subjects = ['RoleBinding', 'ClusterRoleBinding'].map((kind) => ({ kind, path: 'subjects' }));
+  // Other subjects follow their ServiceAccount, when references are fixed.
+  const move = (subject: unknown): unknown =>
+    isJsonObject(subject) && subject['name'] === 'default' ? { ...subject, namespace } : subject;
+  const bound = updateFields(placed, subjects, (list) => (Array.isArray(list) ? list.map(move) : list));
+  return updateScalars(
+    bound,
+    specs.filter(({ path }) => path !== 'metadata/namespace'),
+    () => namespace,
+  );
+}
+
+function updateScalars(resource: Resource, specs: readonly FieldSpec[], change: (old: string) => unknown): Resource {
+  return updateFields(resource, specs, (value) => {
+    expectKind(value, 'ScalarNode');
+    return change(String(value ?? ''));
+  });
+}
+
+function addPairs(resource: Resource, specs: readonly FieldSpec[], pairs: object = {}): Resource {
+  if (Object.keys(pairs).length === 0) return resource;
+  return updateFields(resource, specs, (map) => {
+    expectKind(map, 'MappingNode');
+    return { ...(map as object | undefined), ...pairs };
+  });
 }

@@ -24,8 +24,6 @@ const realKubectl = process.env['KUBECTL'];
 const knownDifferences = [
   /^apply-web metadata.finalizers.0=null$/, // it can't compute the patch; the server would take it
   /^apply-list .*\.a=null$/, // it checks a List by itself, and more strictly than the server does
-  /^kustomize-web metadata.namespace=/, // its patch without a namespace only finds objects in default
-  /^kustomize-merge apiVersion=null$/, // its patch must name an apiVersion
   /^patch-.*merge .*\.name=(list|map)$/, // it panics
 ];
 

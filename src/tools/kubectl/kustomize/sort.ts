@@ -1,0 +1,39 @@
+import { type KubernetesObject, splitApiVersion } from '../../../kubernetes/api/index.ts';
+import type { SortOptions } from './kustomization.ts';
+
+/** Kinds that others need come first, webhooks last. */
+const defaultOrder = {
+  orderFirst:
+    'Namespace ResourceQuota StorageClass CustomResourceDefinition ServiceAccount PodSecurityPolicy Role ClusterRole RoleBinding ClusterRoleBinding ConfigMap Secret Endpoints Service LimitRange PriorityClass PersistentVolume PersistentVolumeClaim Deployment StatefulSet CronJob PodDisruptionBudget'.split(
+      ' ',
+    ),
+  orderLast: ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'],
+};
+
+/** Orders the output of a build. Throws with upstream's texts. Kubernetes: kustomize's SortOrderTransformer. */
+export function sortOutput(
+  objects: readonly KubernetesObject[],
+  { order, legacySortOptions }: SortOptions = { order: 'legacy' },
+): readonly KubernetesObject[] {
+  if (order !== 'fifo' && order !== 'legacy')
+    throw new Error("the field 'sortOptions.order' must be one of [fifo, legacy]");
+  if (order === 'fifo' && legacySortOptions !== undefined)
+    throw new Error(
+      "the field 'sortOptions.legacySortOptions' is set but the selected sort order is 'fifo', not 'legacy'",
+    );
+  if (order === 'fifo') return objects;
+  const { orderFirst = [], orderLast = [] } = legacySortOptions ?? defaultOrder;
+  const ranks = new Map(orderFirst.map((kind, index) => [kind, index - orderFirst.length]));
+  for (const [index, kind] of orderLast.entries()) ranks.set(kind, index + 1);
+  return objects
+    .map((object) => ({ object, rank: ranks.get(object.kind ?? '') ?? 0, key: sortKeyOf(object) }))
+    .sort((a, b) => a.rank - b.rank || (a.key < b.key ? -1 : 1))
+    .map(({ object }) => object);
+}
+
+/** The separators matter: `Pod` comes before `PodTemplate`, but the namespace `a` after `a-b`. */
+function sortKeyOf({ apiVersion = '', kind, metadata }: KubernetesObject): string {
+  const { group, version } = splitApiVersion(apiVersion);
+  const coreGroup = kind === 'Namespace' ? ' ' : '~G';
+  return `${group || coreGroup}_${version || '~V'}_${kind} ${metadata.namespace || '~X'}|${metadata.name}`;
+}

@@ -1,0 +1,53 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { buildKustomization } from '../../../../src/tools/kubectl/kustomize/build.ts';
+import { createFakeMachine } from '../fake-machine.ts';
+import { type Scenario, scenarios, single } from './scenarios.ts';
+
+// testdata has the output of the real kubectl 1.34. KUBECTL=/path/to/kubectl records it again.
+const realKubectl = process.env['KUBECTL'];
+const recording = path.join(import.meta.dirname, 'testdata', 'builds.txt');
+
+const filesOf = (scenario: Scenario, folder: string): [string, string][] =>
+  Object.entries(scenario).map(([name, text]) => [
+    path.posix.join(folder, name.replace(/\/$/, '/kustomization.yaml')),
+    text,
+  ]);
+
+function buildOurs(scenario: Scenario): Promise<string> {
+  const machine = createFakeMachine({ files: Object.fromEntries(filesOf(scenario, '/work')) });
+  return buildKustomization(machine, '.').catch((error: Error) => `error: ${error.message}\n`);
+}
+
+function buildReal(program: string, scenario: Scenario): string {
+  const cwd = mkdtempSync(path.join(tmpdir(), 'drydock-kustomize-'));
+  for (const [file, text] of filesOf({ ...scenario, kubeconfig: '' }, cwd)) {
+    mkdirSync(path.dirname(file), { recursive: true });
+    writeFileSync(file, text);
+  }
+  const env = { HOME: cwd, KUBECONFIG: path.join(cwd, 'kubeconfig') };
+  const { status, stdout, stderr } = spawnSync(program, ['kustomize'], { cwd, env, encoding: 'utf8' });
+  rmSync(cwd, { recursive: true });
+  // Some errors go on to print whole objects. Ours don't.
+  return status === 0 ? stdout : `${stderr.split('\n')[0]}\n`;
+}
+
+const cases = Object.entries(scenarios);
+if (realKubectl)
+  writeFileSync(recording, cases.map(([name, files]) => `## ${name}\n${buildReal(realKubectl, files)}`).join(''));
+const recorded = readFileSync(recording, 'utf8').split(/^## /m);
+
+it.for(cases)('as in the real kustomize, %s', async ([name, files]) => {
+  expect(`${name}\n${await buildOurs(files)}`).toBe(recorded.find((entry) => entry.startsWith(`${name}\n`)));
+});
+
+it('replacements that multiply a field again and again end with an error', async () => {
+  const copy = '{source: {fieldPath: spec}, targets: [{select: {}, fieldPaths: [spec.a, spec.b, spec.c]}]},';
+  const object = `kind: A\nmetadata: {name: a}\nspec: {a: {}, b: {}, c: {}, d: ${'x'.repeat(100_000)}}`;
+  expect(await buildOurs(single(`replacements: [${copy.repeat(40)}]`, object))).toBe(
+    'error: the replacements copy more than 8000000 characters\n',
+  );
+});
