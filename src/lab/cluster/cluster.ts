@@ -116,7 +116,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
       ['restores.lab.drydock.dev', restores],
       ['trafficflows.lab.drydock.dev', trafficFlows],
       ['failedcalls.lab.drydock.dev', failedCalls],
-      ['packettraces.lab.drydock.dev', new PacketTraces(network, clock, () => labClient)],
+      ['packettraces.lab.drydock.dev', new PacketTraces(network, clock, () => labClient, machineWorld, loadBalancers)],
       ...dockerResourcesOf(spec),
     ]),
     kubelets: { connect: (name) => machines.kubelets.connect(name) },

@@ -1,11 +1,12 @@
 import { type Disposable, DisposableStore, shortText, toDisposable } from '../../base/index.ts';
 import type { AuthorizationAttributes, ComputedResource, UserInfo } from '../../control-plane/apiserver/index.ts';
-import { type FailedCall, formatTime } from '../../kubernetes/api/index.ts';
+import { type ConnectionAttempt, type FailedCall, formatTime } from '../../kubernetes/api/index.ts';
 import type { WatchEvent } from '../../kubernetes/client/index.ts';
-import type { Flow, Network, PodCall } from '../../nodes/network/index.ts';
+import { type Flow, isLoopback, type Network, type PodCall } from '../../nodes/network/index.ts';
 import type { Clock } from '../../platform/index.ts';
+import { attemptOf, identityOf, translatedPacketOf } from './connection-attempt.ts';
 
-/** At most this many calls are remembered, and so many of one pod. The oldest one is forgotten first. */
+/** At most this many calls are remembered, and so many of one pod in each group. The oldest one is forgotten first. */
 const callsMax = 200;
 const callsOfPodMax = 5;
 /** A call is forgotten so long after its last try, in ms of the cluster's time. */
@@ -14,7 +15,6 @@ const keptMs = 60_000;
 const updateMs = 500;
 /** Longer names and paths are cut. */
 const lengthMax = 253;
-const openPortsMax = 8;
 
 interface Entry {
   readonly object: FailedCall;
@@ -26,11 +26,14 @@ interface Entry {
 /** Remembers what pods have tried in vain, and shows it as FailedCall objects. A repeated call changes no object. */
 export class FailedCalls implements ComputedResource, Disposable {
   revision = 0;
-  private readonly network: Pick<Network, 'onFailedFlow' | 'onPodCall' | 'ownerOf' | 'openPortsOf'>;
+  private readonly network: Pick<
+    Network,
+    'onFailedFlow' | 'onPodCall' | 'ownerOf' | 'openPortsOf' | 'denialOf' | 'accepts'
+  >;
   private readonly clock: Clock;
   private readonly machineClock: Clock;
   private readonly store = new DisposableStore();
-  /** By their spec as JSON. */
+  /** By `keyOf` their spec. */
   private readonly entries = new Map<string, Entry>();
   private readonly listeners = new Set<(events: readonly WatchEvent[]) => void>();
   /** What watchers know. */
@@ -91,24 +94,41 @@ export class FailedCalls implements ComputedResource, Disposable {
     this.listeners.clear();
   }
 
-  private noteFlow({ sourceIp, ip: address, port, isUdp, servicePortName, endpoint, outcome }: Flow): void {
+  private noteFlow(flow: Flow): void {
     const { network } = this;
-    const source = network.ownerOf(sourceIp)?.pod;
-    if (source === undefined || network.ownerOf(address) !== undefined) return;
-    const pod = identityOf(source);
-    if (servicePortName === undefined)
-      this.note({ pod, connection: { address, port, protocol: isUdp ? 'UDP' : 'TCP' } });
-    if (endpoint === undefined || outcome !== 'refused' || isUdp) return;
-    const target = network.ownerOf(endpoint.ip)?.pod;
-    if (target && this.entries.has(JSON.stringify({ pod: identityOf(target), loopback: { port: endpoint.port } })))
-      return;
-    const openPorts = network.openPortsOf(endpoint.ip).slice(0, openPortsMax);
-    // A program that listens nowhere may still be starting.
-    const isOver = () => {
-      const now = network.openPortsOf(endpoint.ip);
-      return now.length === 0 || now.includes(endpoint.port);
-    };
-    if (!isOver()) this.note({ pod, refusal: { address, targetPort: endpoint.port, openPorts } }, isOver);
+    const source = network.ownerOf(flow.sourceIp)?.pod;
+    if (source === undefined) return;
+    const attempt = attemptOf(flow, network);
+    const { address, port, protocol, outcome, service, target, deniedBy } = attempt;
+    const spec = { pod: identityOf(source), attempt };
+    const packet = translatedPacketOf(flow);
+    const isOver = (): boolean =>
+      network.ownerOf(packet.destinationIp)?.pod?.uid !== target?.pod.uid ||
+      (deniedBy !== undefined && network.denialOf(packet) === undefined) ||
+      (outcome === 'refused' && network.accepts(packet, isLoopback(address)));
+    if (service === undefined && network.ownerOf(address) === undefined)
+      this.note({ ...spec, connection: { address, port, protocol } }, isOver);
+    else if (service && target && outcome === 'refused' && protocol === 'TCP' && this.listensElsewhere(target))
+      this.note(
+        { ...spec, refusal: { address, targetPort: target.port, openPorts: target.openPorts } },
+        () => isOver() || network.openPortsOf(packet.destinationIp).length === 0,
+      );
+    else this.note(spec, isOver);
+  }
+
+  /** A program that listens nowhere may still be starting. */
+  private listensElsewhere({ pod, port, openPorts }: NonNullable<ConnectionAttempt['target']>): boolean {
+    return openPorts.length > 0 && !this.entries.has(keyOf({ pod, loopback: { port } }));
+  }
+
+  private noteResponse({ pod, response, clientIp }: Extract<PodCall, { type: 'errorResponse' }>): void {
+    const client = this.network.ownerOf(clientIp)?.pod;
+    const ends = { pod: identityOf(pod), ...(client && { client: identityOf(client) }) };
+    const { host, path, status, backendPath } = response;
+    const route = { host: shortText(host, lengthMax), path: shortText(path, lengthMax) };
+    const backend = backendPath === undefined ? undefined : { backendPath: shortText(backendPath, lengthMax) };
+    if (status === 404 && backend === undefined) this.note({ ...ends, route });
+    else this.note({ ...ends, response: { ...response, ...route, ...backend } });
   }
 
   private noteCall(call: PodCall): void {
@@ -120,19 +140,19 @@ export class FailedCalls implements ComputedResource, Disposable {
         { pod, loopback: { port: call.port } },
         () => network.ownerOf(call.ip)?.pod?.uid !== pod.uid || network.openPortsOf(call.ip).includes(call.port),
       );
-    else if (call.type === 'unrouted')
-      this.note({ pod, route: { host: shortText(call.host, lengthMax), path: shortText(call.path, lengthMax) } });
+    else if (call.type === 'errorResponse') this.noteResponse(call);
     else this.note({ pod, lookup: { name: shortText(call.name, lengthMax) } }, call.isKnownNow);
   }
 
   private note(spec: FailedCall['spec'], isOver?: () => boolean): void {
-    const key = JSON.stringify(spec);
+    const key = keyOf(spec);
     const lastMs = this.clock.nowMs();
     const known = this.entries.get(key);
-    if (known !== undefined) {
+    if (known !== undefined && !known.isOver?.()) {
       known.lastMs = lastMs;
       return;
     }
+    this.entries.delete(key);
     this.makeRoom(spec);
     const name = `call-${++this.revision}`;
     const metadata = { name, uid: name, resourceVersion: String(this.revision), creationTimestamp: formatTime(lastMs) };
@@ -142,16 +162,19 @@ export class FailedCalls implements ComputedResource, Disposable {
   }
 
   /** One pod that scans ports or names must not push out the calls of all others. */
-  private makeRoom({ pod: { namespace, name }, loopback }: FailedCall['spec']): void {
+  private makeRoom(spec: FailedCall['spec']): void {
+    const { namespace, name } = spec.pod;
     const own: string[] = [];
-    for (const [key, { object }] of this.entries)
-      if (
-        object.spec.pod.name === name &&
-        object.spec.pod.namespace === namespace &&
-        !object.spec.loopback === !loopback
-      )
+    // When a Service is down, all its clients fail. Their attempts go first, because the Service has its own reason.
+    let attempt: string | undefined;
+    for (const [key, { object }] of this.entries) {
+      const group = groupOf(object.spec);
+      if (group === 'attempt') attempt ??= key;
+      if (object.spec.pod.name === name && object.spec.pod.namespace === namespace && group === groupOf(spec))
         own.push(key);
-    const [oldest = ''] = own.length >= callsOfPodMax ? own : this.entries.size >= callsMax ? this.entries.keys() : [];
+    }
+    const ofAll = attempt === undefined ? this.entries.keys() : [attempt];
+    const [oldest = ''] = own.length >= callsOfPodMax ? own : this.entries.size >= callsMax ? ofAll : [];
     this.entries.delete(oldest);
   }
 
@@ -174,4 +197,15 @@ export class FailedCalls implements ComputedResource, Disposable {
   }
 }
 
-const identityOf = ({ namespace, name, uid }: PodCall['pod']): FailedCall['spec']['pod'] => ({ namespace, name, uid });
+/** Calls that differ only in the pod which a Service has chosen are one call. */
+const keyOf = (spec: FailedCall['spec']): string =>
+  JSON.stringify(
+    spec.attempt === undefined ? spec : { ...spec, attempt: { ...spec.attempt, target: spec.attempt.target?.port } },
+  );
+
+/** Calls of a pod push out only those of the same group, so that many missing pages do not hide one upload. */
+function groupOf({ loopback, response, attempt, connection, refusal }: FailedCall['spec']): string {
+  if (loopback !== undefined) return 'loopback';
+  if (response !== undefined) return response.status >= 500 ? '5xx' : String(response.status);
+  return attempt && !connection && !refusal ? 'attempt' : 'other';
+}

@@ -3,11 +3,14 @@ import {
   newInvalidError,
   type PacketEnd,
   type PacketTrace,
+  parseRequestUrl,
   pods,
+  type RequestUrl,
   services,
 } from '../../kubernetes/api/index.ts';
 import type { Client } from '../../kubernetes/client/index.ts';
 import type { Network, Packet, PacketRecord } from '../../nodes/network/index.ts';
+import type { RequestTools } from './try-request.ts';
 
 interface Found {
   readonly end: PacketEnd & { readonly address: string };
@@ -67,4 +70,35 @@ export async function askAbout(
     network.tracePacket(from.end.address, protocol, to.end.address, port) ??
     refuse('spec.from.address', from.end.address, 'from outside of the cluster, only a node or a pod can be reached');
   return { to: to.end, record };
+}
+
+const verdicts = {
+  connected: 'Delivered',
+  refused: 'Refused',
+  dropped: 'Dropped',
+  unreachable: 'Unreachable',
+} as const;
+
+/** Sends the request of a new PacketTrace with a URL. Rejects with NotFound or Invalid if its pod does not run. */
+export async function askAboutUrl(
+  { metadata, spec }: PacketTrace,
+  client: Client,
+  network: Network,
+  tools: RequestTools,
+): Promise<NonNullable<PacketTrace['status']>> {
+  const { tryRequest } = await import('./try-request.ts');
+  const [name, namespace] = [spec.from.pod, spec.from.namespace || 'default'];
+  const pod = name ? await client.resource(pods).get({ namespace, name }) : undefined;
+  const uid = pod?.metadata.uid ?? '';
+  const podNetwork = network.node(pod?.spec.nodeName ?? '')?.podNetworkOf(uid);
+  if (name && podNetwork === undefined)
+    throw newInvalidError('lab.drydock.dev', 'PacketTrace', metadata.name ?? '', [
+      invalid('spec.from.pod', name, 'it does not run, so it has no address'),
+    ]);
+  const url = parseRequestUrl(spec.url ?? '') as RequestUrl; // it is validated
+  const sender = name && podNetwork ? { pod: { namespace, name, uid }, network: podNetwork } : undefined;
+  const request = await tryRequest(url, sender, network, tools);
+  const { outcome = 'unreachable', target } = request.calls[0]?.attempt ?? {};
+  const destination = target === undefined ? {} : { pod: target.pod.name, namespace: target.pod.namespace };
+  return { sent: true, verdict: verdicts[outcome], destination, hops: [], request };
 }

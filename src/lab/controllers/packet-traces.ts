@@ -4,7 +4,8 @@ import { type Disposable, toDisposable } from '../../base/index.ts';
 import type { Client, WatchEvent } from '../../kubernetes/client/index.ts';
 import type { AddressOwner, Hop, Network, Packet, PacketRecord } from '../../nodes/network/index.ts';
 import type { Clock } from '../../platform/index.ts';
-import { askAbout } from './packet-question.ts';
+import { askAbout, askAboutUrl } from './packet-question.ts';
+import type { RequestTools } from './try-request.ts';
 
 /** So many traces of real connections are kept, and so many of questions. */
 const sentMax = 500;
@@ -37,6 +38,7 @@ export class PacketTraces implements ComputedResource {
   private readonly network: Network;
   private readonly clock: Clock;
   private readonly client: () => Client;
+  private readonly tools: RequestTools;
   private readonly sent = new Map<string, Entry>();
   private readonly asked = new Map<string, Entry>();
   private readonly listeners = new Set<(events: readonly WatchEvent[]) => void>();
@@ -46,7 +48,14 @@ export class PacketTraces implements ComputedResource {
   private readonly alikeInSecond = new Map<string, number>();
 
   /** client finds the pods and Services that a question names. */
-  constructor(network: Network, clock: Clock, client: () => Client) {
+  constructor(
+    network: Network,
+    clock: Clock,
+    client: () => Client,
+    machine: Pick<RequestTools, 'clock' | 'tls'>,
+    loadBalancers: RequestTools['loadBalancers'],
+  ) {
+    this.tools = { clock: machine.clock, tls: machine.tls, loadBalancers };
     this.network = network;
     this.clock = clock;
     this.client = client;
@@ -64,6 +73,11 @@ export class PacketTraces implements ComputedResource {
 
   /** Answers a question. It replaces an older trace of its name, so that the same file can ask again. */
   async create(question: KubernetesObject, isDryRun: boolean): Promise<PacketTrace> {
+    const { url, from = {} } = (question as PacketTrace).spec;
+    if (url !== undefined) {
+      const trace = { ...question, spec: { from, to: {}, url } };
+      return isDryRun ? trace : { ...trace, status: await askAboutUrl(trace, this.client(), this.network, this.tools) };
+    }
     const { to, record } = await askAbout(question as PacketTrace, this.client(), this.network);
     const { name: given, generateName = 'question-' } = question.metadata;
     if (given && !isDryRun) await this.delete(given);

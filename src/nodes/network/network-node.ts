@@ -35,6 +35,8 @@ export class NetworkNode implements Router {
   readonly cni: Cni = { add: (sandbox) => this.addSandbox(sandbox), remove: (id) => this.removeSandbox(id) };
   /** The network namespaces of its pods, by sandbox. */
   private readonly sandboxes = new Map<string, NetNamespace>();
+  /** What the programs of its pods see, by sandbox. */
+  private readonly views = new Map<string, { readonly uid: string | undefined; readonly view: PodNetwork }>();
   /** By sandbox, for those that have host ports. */
   private readonly hostPorts = new Map<string, { readonly ip: string; readonly mappings: readonly PortMapping[] }>();
   private readonly ipam: Ipam;
@@ -107,6 +109,11 @@ export class NetworkNode implements Router {
     return this.namespace.accepts('TCP', port, false) || this.hostPortFor(target) !== undefined;
   }
 
+  /** The network as a pod's programs see it, with the pod's resolver. Undefined if the pod has no sandbox here. */
+  podNetworkOf(uid: string): PodNetwork | undefined {
+    return [...this.views.values()].findLast((each) => each.uid === uid)?.view;
+  }
+
   /** Takes the node and its pods off the network, and resets their connections. */
   unplug(): void {
     this.parts.topology.remove(this);
@@ -124,13 +131,15 @@ export class NetworkNode implements Router {
       sandbox.hostAliases.flatMap(({ ip, hostnames }) => hostnames.map((name) => [name.toLowerCase(), ip] as const)),
     );
     if (!sandbox.hostNetwork && sandbox.fullName !== undefined) aliases.set(sandbox.fullName, namespace.ip);
-    return new PodView(
+    const view = new PodView(
       parts,
       { node: this, namespace, owner: sandbox.sandboxId },
       sandbox.hostNetwork ? this.name : sandbox.hostname,
       resolverConfig(sandbox.dnsSearches, sandbox.namespace, parts),
       aliases.size === 0 ? undefined : aliases,
     );
+    this.views.set(sandbox.sandboxId, { uid: sandbox.uid, view });
+    return view;
   }
 
   private newNamespace(pod: PodIdentity): NetNamespace {
@@ -150,6 +159,7 @@ export class NetworkNode implements Router {
     const namespace = this.sandboxes.get(sandboxId);
     if (namespace === undefined) return;
     this.sandboxes.delete(sandboxId);
+    this.views.delete(sandboxId);
     this.hostPorts.delete(sandboxId);
     namespace.end(sandboxId);
     if (namespace === this.namespace) return;

@@ -44,7 +44,7 @@ export class Network implements ClusterDialer, Disposable {
   readonly onFlow: Listen<Flow>;
   /** Reports only the attempts that fail. To listen here costs a healthy cluster nothing. */
   readonly onFailedFlow: Listen<Flow>;
-  /** Reports names that pods do not find, ports that they open only on loopback, and requests that an ingress controller has no rule for. */
+  /** Reports names that pods do not find, ports that they open only on loopback, and the errors that an ingress controller sends. */
   readonly onPodCall: Listen<PodCall>;
   /** Reports each node port that could not be opened on the real machine. */
   readonly onNodePortProblem: Listen<NodePortProblem>;
@@ -228,6 +228,11 @@ export class Network implements ClusterDialer, Disposable {
   /** The TCP ports on which programs listen at this address. */
   openPortsOf(ip: string): readonly number[] {
     return this.topology.namespaces.get(ip)?.openPorts ?? [];
+  }
+
+  /** True if a program at this address would accept a packet. isLocal: it comes over the loopback interface. */
+  accepts({ destinationIp, protocol, destinationPort }: Packet, isLocal: boolean): boolean {
+    return this.topology.namespaces.get(destinationIp)?.accepts(protocol, destinationPort, isLocal) === true;
   }
 
   dispose(): void {

@@ -1,4 +1,5 @@
 import type { ByteDuplex } from '../../base/index.ts';
+import type { ErrorResponse } from '../../kubernetes/api/index.ts';
 import type { DnsMessage, DnsType } from './dns/dns-message.ts';
 import type { Interfaces } from './interfaces.ts';
 import type { ShownRules } from './proxy/node-rules.ts';
@@ -36,8 +37,8 @@ export interface PodNetwork {
   bindUdp(port: number, handlers: DatagramHandlers): DatagramSocket;
   /** Sends an ICMP echo request. Says how long the answer takes and how many routers it passes; undefined: none comes. */
   ping(ip: string): { readonly delayMs: number; readonly routerCount: number } | undefined;
-  /** The lab's ingress controller and gateways tell here of a request that fits none of their rules. */
-  reportUnrouted?(host: string, path: string): void;
+  /** The lab's ingress controller and gateways tell here of a request that has failed. */
+  reportResponse?(response: ErrorResponse, clientIp: string): void;
   /** What `ip` shows. */
   interfaces(): Interfaces;
   /** What `ss` shows. */

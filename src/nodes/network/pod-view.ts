@@ -1,4 +1,5 @@
 import type { ByteDuplex } from '../../base/index.ts';
+import type { ErrorResponse } from '../../kubernetes/api/index.ts';
 import type { World } from '../../platform/index.ts';
 import { parseIpv4 } from '../../formats/index.ts';
 import { isLoopback } from './address.ts';
@@ -125,9 +126,9 @@ export class PodView implements PodNetwork {
     }
   }
 
-  reportUnrouted(host: string, path: string): void {
+  reportResponse(response: ErrorResponse, clientIp: string): void {
     const { pod } = this.sender.namespace;
-    if (pod !== undefined) this.parts.wire.podCalls.fire({ type: 'unrouted', pod, host, path });
+    if (pod !== undefined) this.parts.wire.podCalls.fire({ type: 'errorResponse', pod, response, clientIp });
   }
 
   interfaces(): Interfaces {

@@ -1,4 +1,5 @@
 import { type ByteDuplex, Emitter } from '../../base/index.ts';
+import type { ErrorResponse } from '../../kubernetes/api/index.ts';
 import type { World } from '../../platform/index.ts';
 import { isLoopback } from './address.ts';
 import { establish } from './connection.ts';
@@ -43,7 +44,7 @@ export type PodCall = { readonly pod: PodIdentity } & (
       readonly isKnownNow: () => boolean;
     }
   | { readonly type: 'loopbackListener'; readonly ip: string; readonly port: number }
-  | { readonly type: 'unrouted'; readonly host: string; readonly path: string }
+  | { readonly type: 'errorResponse'; readonly response: ErrorResponse; readonly clientIp: string }
 );
 
 type Place = Pick<NetNamespace, 'nodeName'>;

@@ -2,12 +2,25 @@ import { computedStrategy } from '../define-resource.ts';
 import type { KubernetesObject } from '../meta.ts';
 import { column, nameColumn } from '../printers/columns.ts';
 import { int64, listOf, objectOf, text } from '../schema/open-api-parts.ts';
+import {
+  type CallPod,
+  callPodSchema,
+  type ConnectionAttempt,
+  type ErrorResponse,
+  observedCallFields,
+} from './call-parts.ts';
 import { defineLabResource } from './define-lab-resource.ts';
 
-/** Something that a pod has just tried in vain. The spec has `pod` and one other field. */
+/** Something that a pod has just tried in vain. `attempt` and `client` can come with another field. */
 export interface FailedCall extends KubernetesObject {
   readonly spec: {
-    readonly pod: { readonly namespace: string; readonly name: string; readonly uid?: string | undefined };
+    readonly pod: CallPod;
+    /** How far a connection got. */
+    readonly attempt?: ConnectionAttempt;
+    /** An error status for a request that has matched a rule of the pod, an ingress controller or a gateway. */
+    readonly response?: ErrorResponse;
+    /** The pod that has sent the request of `route` or `response`. */
+    readonly client?: CallPod;
     /** A name that has no address with any of the pod's search domains. */
     readonly lookup?: { readonly name: string };
     /** A connection for which there is neither a Service rule, nor a pod or node. */
@@ -33,9 +46,9 @@ export interface FailedCall extends KubernetesObject {
 const schema = objectOf(
   'FailedCall is something that a pod has tried in vain within the last minute. The latest 200 are kept in memory.',
   {
-    spec: objectOf('The pod, and one of the other fields.', {
-      pod: objectOf('Who has tried it.', { namespace: text(), name: text(), uid: text() }),
-      lookup: objectOf("A name that has no address with any of the pod's search domains.", { name: text() }),
+    spec: objectOf('The pod, and what has failed.', {
+      ...observedCallFields,
+      client: callPodSchema('The pod that has sent the request of route or response.'),
       connection: objectOf('A connection for which there is neither a Service rule, nor a pod or node.', {
         address: text(),
         port: int64('The port that the pod asked for.'),
@@ -80,10 +93,15 @@ export const failedCalls = defineLabResource<FailedCall>({
   strategy: computedStrategy(),
 });
 
-function callText({ spec: { lookup, connection, refusal, request, route, loopback } }: FailedCall): string {
+function callText({
+  spec: { lookup, connection, refusal, request, route, loopback, attempt, response },
+}: FailedCall): string {
   if (loopback !== undefined) return `listen only on 127.0.0.1:${loopback.port}`;
   if (lookup !== undefined) return `look up ${lookup.name}`;
   if (connection !== undefined) return `connect to ${connection.address}:${connection.port}/${connection.protocol}`;
   if (refusal !== undefined) return `connect through ${refusal.address} to port ${refusal.targetPort}`;
+  if (attempt !== undefined)
+    return `connect to ${attempt.address}:${attempt.port}/${attempt.protocol}: ${attempt.outcome}`;
+  if (response !== undefined) return `serve ${response.host}${response.path}: ${response.status}`;
   return request === undefined ? `route ${route?.host}${route?.path}` : `${request.verb} ${request.resource}`;
 }

@@ -1,4 +1,5 @@
 export * from './access-explanation.ts';
+export * from './call-parts.ts';
 export * from './clock.ts';
 export * from './cluster-autoscaler.ts';
 export * from './control-plane.ts';

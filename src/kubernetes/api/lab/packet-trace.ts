@@ -5,6 +5,7 @@ import { parseIp } from '../ip.ts';
 import type { KubernetesObject } from '../meta.ts';
 import { ageColumn, column, nameColumn, wideColumn } from '../printers/columns.ts';
 import { flag, int32, listOf, objectOf, plainObject, text, texts } from '../schema/open-api-parts.ts';
+import { observedCallFields, parseRequestUrl, type RequestResult } from './call-parts.ts';
 import { defineLabResource } from './define-lab-resource.ts';
 import { type PacketEnd, packetEndText, type PacketHop } from './packet-parts.ts';
 
@@ -15,6 +16,8 @@ export interface PacketTrace extends KubernetesObject {
     readonly to: PacketEnd;
     readonly port?: number;
     readonly protocol?: string;
+    /** In place of `to`, `port` and `protocol`: a request that the lab really sends. */
+    readonly url?: string;
   };
   /** The server fills it in. */
   readonly status?: {
@@ -26,6 +29,8 @@ export interface PacketTrace extends KubernetesObject {
     /** Whom the packet was for at the end, after a Service has chosen. */
     readonly destination: PacketEnd;
     readonly hops: readonly PacketHop[];
+    /** For a question with a URL, in place of the hops. */
+    readonly request?: RequestResult;
   };
 }
 
@@ -55,7 +60,7 @@ const hop = {
   }),
 } as const;
 const schema = objectOf(
-  "PacketTrace follows one packet through the cluster's network, hop by hop. The latest real connections are kept in memory. Create one to ask which way a packet would take now: nothing is sent.",
+  "PacketTrace follows one packet through the cluster's network, hop by hop. The latest real connections are kept in memory. Create one to ask which way a packet would take now: nothing is sent, unless it has a url.",
   {
     spec: objectOf('The packet.', {
       from: objectOf('The sender: a pod, a node or an address.', end),
@@ -65,6 +70,9 @@ const schema = objectOf(
       }),
       port: int32('Default: the first port of the Service or the pod, or one that the pod listens on, or else 80.'),
       protocol: text('TCP, UDP or ICMP. Default: that of the port, or else TCP.'),
+      url: text(
+        'In place of to, port and protocol: sends one GET inside the lab, or only connects for tcp://HOST:PORT. Without from.pod, it enters at a load balancer or a node port. Such a trace is not kept.',
+      ),
     }),
     status: objectOf('What became of it.', {
       sent: flag('True for a real connection, false for a question.'),
@@ -72,6 +80,15 @@ const schema = objectOf(
       service: text('Name of the Service whose rules matched, or whose rules only other nodes have.'),
       destination: objectOf('Whom the packet was for at the end.', end),
       hops: listOf('Its way.', plainObject(hop)),
+      request: objectOf('What became of the request to the url.', {
+        calls: listOf(
+          "The sender's call, and those that the pods it reached have made meanwhile.",
+          plainObject(observedCallFields),
+        ),
+        status: int32('The HTTP status.'),
+        location: text('Where a redirect leads.'),
+        error: text('NoConnection, Timeout, NotTLS or NotHTTP.'),
+      }),
     }),
   },
 );
@@ -109,8 +126,14 @@ export const packetTraces = defineLabResource<PacketTrace>({
 });
 
 function validateQuestion({ spec }: PacketTrace): readonly FieldError[] {
-  const { from = {}, to = {} }: Partial<PacketTrace['spec']> = spec ?? {};
+  const { from = {}, to = {}, url }: Partial<PacketTrace['spec']> = spec ?? {};
   const errors: FieldError[] = [];
+  if (url !== undefined) {
+    if (parseRequestUrl(url) === undefined)
+      errors.push(required('spec.url', 'give an http or https URL or tcp://HOST:PORT, without credentials'));
+    if (from.node || from.address) errors.push(required('spec.from.pod', 'a url is tried from a pod or from outside'));
+    return errors;
+  }
   if (!(from.pod || from.node || from.address)) errors.push(required('spec.from', 'give a pod, node or address'));
   if (!(to.service || to.pod || to.node || to.address))
     errors.push(required('spec.to', 'give a service, pod, node or address'));

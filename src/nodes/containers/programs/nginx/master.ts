@@ -16,6 +16,7 @@ import { parseConfig } from './parse.ts';
 import { passThrough } from './passthrough.ts';
 import { resolveNames } from './resolve-names.ts';
 import { warnOfIpv6Localhost } from './ipv6-localhost.ts';
+import { reportLargeBody } from './report-failure.ts';
 import { respond } from './respond.ts';
 import { createRuntimeFiles, removePidFile, writePidFile } from './runtime-files.ts';
 import { certificateChooser, pickServer } from './servers.ts';
@@ -109,6 +110,7 @@ function createListeners(process: Process, current: () => Config): (config: Conf
           : undefined,
       tls: () => certificateChooser(current(), port),
       bodyBytesMax: () => current().bodyBytesMax,
+      onBodyTooLarge: (head, remoteIp) => reportLargeBody(process, current().http, head, remoteIp),
       commonHeaders: () => [
         ['Server', setting(current().http, 'server_tokens') === 'off' ? 'nginx' : `nginx/${version(process)}`],
         ['Date', httpDate(process.system.nowMs())],

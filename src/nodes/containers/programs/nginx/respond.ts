@@ -10,6 +10,7 @@ import { logRequestError } from './logs.ts';
 import { errorPage, type Outcome, redirect, withHeaders } from './error-pages.ts';
 import { checkPassword } from './auth-basic.ts';
 import { proxy } from './proxy.ts';
+import { reportFailure } from './report-failure.ts';
 import { runScript } from './rewrite.ts';
 import { fill } from './variables.ts';
 
@@ -24,6 +25,7 @@ const goodStatuses = [200, 201, 204, 206, 301, 302, 303, 304, 307, 308];
 export async function respond(exchange: Exchange): Promise<HttpResponse> {
   const answer = refusal(exchange) ?? (await follow(exchange));
   const response = 'response' in answer ? answer.response : await pageFor(exchange, answer);
+  reportFailure(exchange, response.status);
   const added: (readonly [string, string])[] = [];
   for (const { args } of inherited(exchange.block, 'add_header')) {
     const [name = '', text = '', always] = args;
@@ -85,14 +87,7 @@ async function enterLocation(exchange: Exchange, named?: Block): Promise<Outcome
     return { status: 413 };
   }
   const scripted = location && (await runScript(exchange, location));
-  if (typeof scripted === 'object' && 'status' in scripted && scripted.status === 404) await reportUnrouted(exchange);
   return scripted ?? (await checkAccess(exchange)) ?? content(exchange);
-}
-
-/** The lab's ingress controller and gateways have `return 404` where no rule fits. */
-async function reportUnrouted(exchange: Exchange): Promise<void> {
-  if (setting(exchange.block, 'lab_check_endpoints') !== 'on') return;
-  exchange.process.system.network.reportUnrouted?.(await fill(exchange, '$host'), exchange.path);
 }
 
 /** nginx's order: exact, longest prefix with ^~, first regular expression, longest prefix. */

@@ -1,0 +1,102 @@
+// Sends the request of a PacketTrace with a URL. It uses the simulated network alone, and never a socket of the computer.
+import { type ByteDuplex, createDeferred, DisposableStore, shortText, toDisposable } from '../../base/index.ts';
+import type { CallPod, ObservedCall, RequestResult, RequestUrl } from '../../kubernetes/api/index.ts';
+import { httpGet } from '../../nodes/kubelet/index.ts';
+import type { Flow, LoadBalancers, Network, PodNetwork } from '../../nodes/network/index.ts';
+import { TlsError, type World } from '../../platform/index.ts';
+import { attemptOf, identityOf } from './connection-attempt.ts';
+
+/** What a request needs besides the network. The clock shows real time, because real programs answer. */
+export interface RequestTools extends Pick<World, 'clock' | 'tls'> {
+  readonly loadBalancers: Pick<LoadBalancers, 'dial'>;
+}
+
+type Answer = Omit<RequestResult, 'calls'>;
+
+/** Longer than a resolver and the ingress controller wait, so that their failures are seen. */
+const timeoutMs = 8_000;
+const callsMax = 64;
+const locationLengthMax = 253;
+
+/** Sends one GET, or only connects for tcp. Without a client, it enters where the computer's requests do. Never rejects. */
+export async function tryRequest(
+  url: RequestUrl,
+  client: { readonly pod: CallPod; readonly network: PodNetwork } | undefined,
+  network: Network,
+  tools: RequestTools,
+): Promise<RequestResult> {
+  const store = new DisposableStore();
+  const stopped = createDeferred<Answer>();
+  const calls = new Map<string, ObservedCall>();
+  const reached = new Set<string | undefined>();
+  const note = (call: ObservedCall): void => {
+    if (calls.size < callsMax) calls.set(JSON.stringify(call), call);
+    const { outcome, target } = call.attempt ?? {};
+    if (outcome === 'connected' && target !== undefined) reached.add(target.pod.uid);
+  };
+  let address: string | undefined;
+  const isOwn = ({ sourceIp, ip, port, servicePortName }: Flow): boolean =>
+    client === undefined
+      ? network.ownerOf(sourceIp)?.pod === undefined && (servicePortName !== undefined || ip === address)
+      : sourceIp === client.network.ip && ip === address && port === url.port;
+  const noteFlow = (flow: Flow): void => {
+    const pod = network.ownerOf(flow.sourceIp)?.pod;
+    if (pod !== undefined && reached.has(pod.uid)) note({ pod: identityOf(pod), attempt: attemptOf(flow, network) });
+    if (calls.size > 0 || !isOwn(flow)) return;
+    note({ ...(client && { pod: client.pod }), attempt: attemptOf(flow, network) });
+    // The client of a dropped packet would wait for minutes.
+    if (flow.outcome !== 'connected') stopped.resolve({ error: 'NoConnection' });
+  };
+  const send = async (): Promise<Answer> => {
+    [address] = client === undefined ? [url.host] : await client.network.lookup(url.host);
+    if (address === undefined || store.isDisposed) return { error: 'NoConnection' };
+    const connection = await (client?.network.connect(address, url.port) ?? dialFromOutside(url, network, tools));
+    const close = (): void => {
+      connection.reader.cancel();
+      connection.writer.end();
+    };
+    if (store.isDisposed) close();
+    else store.add(toDisposable(close));
+    return url.scheme === 'tcp' || store.isDisposed ? {} : get(url, connection, tools);
+  };
+  store.add(network.onFlow(noteFlow));
+  store.add(
+    network.onPodCall((call) => {
+      if (!reached.has(call.pod.uid)) return;
+      if (call.type === 'unknownName') note({ pod: identityOf(call.pod), lookup: { name: call.name } });
+      if (call.type === 'errorResponse') note({ pod: identityOf(call.pod), response: call.response });
+    }),
+  );
+  store.add(tools.clock.schedule(timeoutMs, () => stopped.resolve({ error: 'Timeout' })));
+  const answer = await Promise.race([send().catch((): Answer => ({ error: 'NoConnection' })), stopped.promise]);
+  store.dispose();
+  if (client !== undefined && address === undefined) note({ pod: client.pod, lookup: { name: url.host } });
+  return { calls: [...calls.values()], ...answer };
+}
+
+function dialFromOutside(
+  { host, port }: RequestUrl,
+  network: Network,
+  { loadBalancers }: RequestTools,
+): Promise<ByteDuplex> {
+  const node = network.nodes.find(({ internalIp }) => internalIp === host);
+  return node === undefined ? (loadBalancers.dial(port) ?? network.dialNodePort(port)) : network.dialNode(node, port);
+}
+
+async function get(url: RequestUrl, plain: ByteDuplex, { tls }: RequestTools): Promise<Answer> {
+  const { scheme, host, port, authority, path, query } = url;
+  const headers = [
+    { name: 'Host', value: authority },
+    { name: 'User-Agent', value: 'drydock-why' },
+  ];
+  try {
+    const connection = scheme === 'https' ? await tls.connect(plain, { serverName: host }) : plain;
+    const { statusCode, location } = await httpGet(connection, { host, port, path: path + query, headers });
+    return {
+      status: statusCode,
+      ...(location && { location: shortText(location.replace(/[?#].*/s, ''), locationLengthMax) }),
+    };
+  } catch (error) {
+    return { error: error instanceof TlsError ? 'NotTLS' : 'NotHTTP' };
+  }
+}
