@@ -110,7 +110,7 @@ drydock kubeconfig --folder NAME [--data-dir DIR]
 It prints a kubeconfig for a folder that is not trusted: an administrator's, but
 Node.js programs that come with it wait until the Folder NAME is trusted.
 
-drydock why [KIND/NAME] [-n NAMESPACE]
+drydock why [KIND/NAME | URL] [-n NAMESPACE]
                       says why objects are not well (see drydock why --help)
 drydock restore FILE | FOLDER | --revision N
                       puts the running cluster back (see drydock restore --help)

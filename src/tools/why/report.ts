@@ -1,6 +1,14 @@
 import { withoutControls } from '../../base/index.ts';
 import type { ObjectRef } from '../../kubernetes/api/index.ts';
-import { isProblem, type Message, message, type Proof, type Reason } from '../../kubernetes/health/index.ts';
+import {
+  isProblem,
+  type Message,
+  message,
+  type Proof,
+  type Reason,
+  type RequestHop,
+} from '../../kubernetes/health/index.ts';
+import type { FollowedRequest } from './follow-url.ts';
 import { type Gap, objectsMax } from './snapshot.ts';
 
 /** What `drydock why` has found. */
@@ -13,6 +21,10 @@ export interface Findings {
   readonly namespace: string | undefined;
   /** The object that the user has asked about. */
   readonly subject: ObjectRef | undefined;
+  /** The request that the user has asked about. */
+  readonly request?: FollowedRequest;
+  /** What was checked, if nothing was found. */
+  readonly coverage?: readonly Message[];
 }
 
 /** Puts a message into the user's language. */
@@ -24,20 +36,43 @@ const unexplainedMax = 5;
 export function formatReport(findings: Findings, say: Say): string {
   const nameOf = ({ kind, name, namespace }: ObjectRef) =>
     `${kind.toLowerCase()}/${name}${namespace === undefined || namespace === findings.namespace ? '' : ` -n ${namespace}`}`;
-  const { reasons, unexplained } = findings;
+  const { reasons, unexplained, request, coverage = [] } = findings;
   const waiting = unexplained
     .slice(0, unexplainedMax)
     .map(({ object, state }) => say(message('{0} is not ready ({1}). No reason is known yet.', nameOf(object), state)));
   const blocks = [
+    request?.path.flatMap((hop) => hopLines(hop, nameOf, say)) ?? [],
+    coverage.map(say),
     ...reasons.map((reason) => reasonLines(reason, nameOf, say)),
     reasons.some(({ fixes }) => fixes.some(({ kind }) => kind === 'realCluster')) ? realClusterLines(say) : [],
     [...waiting, ...(unexplained.length > unexplainedMax ? ['…'] : [])],
-    [...gapMessages(findings.gaps), summaryOf(findings, nameOf)].map(say),
+    [...gapMessages(findings.gaps), ...(request ? requestSummary(request) : [summaryOf(findings, nameOf)])].map(say),
   ];
   return blocks
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.map((line) => `${withoutControls(line)}\n`).join(''))
     .join('\n');
+}
+
+function hopLines(hop: RequestHop, nameOf: (object: ObjectRef) => string, say: Say): readonly string[] {
+  const { type, writtenAs, object = writtenAs, detail, failure } = hop;
+  const label = type === 'Client' ? say(message('your computer')) : type === 'Port' ? say(message('port')) : type;
+  const line = `${object === undefined ? label : nameOf(object)}${detail === undefined ? '' : `  ${detail}`}`;
+  if (failure !== undefined) return [`✗ ${line}`, `  ${say(failure)}`];
+  return [`${type === 'Client' ? ' ' : '→'} ${line}`];
+}
+
+function requestSummary({ path, reasons, assumedHost }: FollowedRequest): readonly Message[] {
+  const failed =
+    reasons.length > 0
+      ? message('The request has failed.')
+      : message('The request has failed. No more is known about the cause.');
+  return [
+    ...(assumedHost === undefined
+      ? []
+      : [message('It was not checked whether {0} leads to the lab on your computer.', assumedHost)]),
+    path.at(-1)?.failure === undefined ? message('The request has succeeded.') : failed,
+  ];
 }
 
 function reasonLines(reason: Reason, nameOf: (object: ObjectRef) => string, say: Say): readonly string[] {

@@ -1,6 +1,7 @@
 import { withoutControls } from '../../base/index.ts';
 import { apiVersionOf, type ObjectRef, type Pod, resourceRefs } from '../../kubernetes/api/index.ts';
 import {
+  causesOnPathsOf,
   explainedKinds,
   isProblem,
   memberStates,
@@ -8,7 +9,7 @@ import {
   type Reason,
   stateOf,
 } from '../../kubernetes/health/index.ts';
-import { findReasons } from '../../kubernetes/health/keeper/index.ts';
+import { findReasons, lookOnce } from '../../kubernetes/health/keeper/index.ts';
 import {
   CommandError,
   createKubectl,
@@ -19,6 +20,8 @@ import {
   pathOf,
 } from '../kubectl/index.ts';
 import { boolean, type FlagValues, type Machine, parseFlags, text } from '../shared/index.ts';
+import { coverageOf } from './coverage.ts';
+import { createTrace, followUrl, looksLikeUrl } from './follow-url.ts';
 import { defaultLanguage, loadLanguage } from './language.ts';
 import { type Findings, formatReport } from './report.ts';
 import { createSnapshot, type Snapshot } from './snapshot.ts';
@@ -29,16 +32,21 @@ const flags = {
   context: globalFlags.context,
   'request-timeout': text('How long one request may take', { default: '30s' }),
   'all-namespaces': boolean('Look at all namespaces', { short: 'A' }),
+  from: text('The pod or workload that sends the request'),
   language: text('en or ko'),
   help: boolean('Show this help', { short: 'h' }),
 };
 type Values = FlagValues<typeof flags>;
 
 const usage = `drydock why [KIND/NAME] [-n NAMESPACE | -A]
+drydock why URL [--from KIND/NAME] [-n NAMESPACE]
 
 Says why objects are not as they should be, as the editor does. It only reads.
+With a URL, it sends a GET inside the lab, and shows each hop up to the first that fails.
 
-  KIND/NAME               only this object and its pods, such as deploy/web
+  KIND/NAME               only this object, its pods and their failed requests, such as deploy/web
+  URL                     such as shop.localhost/api, or tcp://db:5432 to only connect
+  --from KIND/NAME        the pod or workload that sends it (default: your computer)
   -n, --namespace NAME    default: the namespace of the context
   -A, --all-namespaces    all namespaces
   --kubeconfig FILE       another cluster than the lab
@@ -46,7 +54,7 @@ Says why objects are not as they should be, as the editor does. It only reads.
   --request-timeout TIME  how long one request may take (default: 30s)
   --language en|ko        default: the language of the terminal
 
-The exit code is 0 without a problem, 1 with one, and 2 if it could not look.
+The exit code is 0 without a problem, 1 with one or if the request fails, and 2 if it could not look.
 `;
 
 /** Runs `drydock why`. Resolves with the exit code. Never rejects. */
@@ -57,9 +65,9 @@ export async function runWhy(machine: Machine, args: readonly string[]): Promise
     if (values.help) return await machine.output.write(usage).then(() => 0);
     const language = values.language || defaultLanguage(machine);
     if (language !== 'en' && language !== 'ko') throw new CommandError(`--language takes en or ko, not "${language}"`);
-    const findings = await connectAndFind(machine, values, parseTarget(parsed.positional, values));
+    const findings = await connectAndFind(machine, values, parseQuestion(parsed.positional, values));
     await machine.output.write(formatReport(findings, await loadLanguage(language)));
-    if (findings.reasons.some(isProblem)) return 1;
+    if (findings.reasons.some(isProblem) || findings.request?.path.at(-1)?.failure !== undefined) return 1;
     return findings.gaps.get('pods') === 'forbidden' ? 2 : 0;
   } catch (error) {
     await machine.errors.write(`${linesWithoutControls(describeError(error).text)}\n`);
@@ -74,6 +82,19 @@ interface Target {
   readonly name: string;
 }
 
+/** With a URL, the target is who sends the request. */
+interface Question {
+  readonly url?: string;
+  readonly target: Target | undefined;
+}
+
+function parseQuestion(words: readonly string[], values: Values): Question {
+  const [url = ''] = words;
+  if (values.from === '' && !looksLikeUrl(url)) return { target: parseTarget(words, values) };
+  if (words.length !== 1) throw new CommandError('give one URL, such as: drydock why http://api --from deploy/web');
+  return { url, target: parseTarget(values.from === '' ? [] : [values.from], values) };
+}
+
 /** Takes `KIND/NAME` and `KIND NAME`. */
 function parseTarget(words: readonly string[], values: Values): Target | undefined {
   if (words.length === 0) return undefined;
@@ -84,7 +105,7 @@ function parseTarget(words: readonly string[], values: Values): Target | undefin
   return { kind, name };
 }
 
-async function connectAndFind(machine: Machine, values: Values, target: Target | undefined): Promise<Findings> {
+async function connectAndFind(machine: Machine, values: Values, { url, target }: Question): Promise<Findings> {
   // kubectl prints the warnings of a server as they come.
   const write = (data: string | Uint8Array) => machine.errors.write(linesWithoutControls(String(data)));
   const errors = { isTerminal: false, columns: 0, rows: 0, onResize: machine.errors.onResize, write };
@@ -94,11 +115,27 @@ async function connectAndFind(machine: Machine, values: Values, target: Target |
     throw new CommandError(`${values.kubeconfig} names no server for this context. Choose another with --context`);
   const snapshot = createSnapshot(kubectl, values['all-namespaces'] ? undefined : kubectl.namespace);
   try {
-    return await find(kubectl, snapshot, target);
+    if (url !== undefined) return await follow(kubectl, snapshot, url, target);
+    const findings = await find(kubectl, snapshot, target);
+    const isEmpty = findings.reasons.every(({ advice }) => advice === 'forecast') && findings.unexplained.length === 0;
+    return isEmpty ? { ...findings, coverage: coverageOf(snapshot, findings.subject) } : findings;
   } finally {
     snapshot.dispose();
     kubectl.end();
   }
+}
+
+async function follow(kubectl: Kubectl, snapshot: Snapshot, url: string, from: Target | undefined): Promise<Findings> {
+  if (snapshot.isOtherCluster) throw new CommandError('a URL can be tried only in the lab, not in another cluster');
+  const sender = from && (await readSubject(kubectl, from)).object;
+  // A list that has failed looks empty, so its error comes before any other.
+  const request = await followUrl(
+    { objects: snapshot, createTrace: (spec) => createTrace(kubectl, spec) },
+    url,
+    sender,
+  ).finally(snapshot.throwIfFailed);
+  const { gaps, namespace } = snapshot;
+  return { request, reasons: request.reasons, unexplained: [], gaps, namespace, subject: undefined };
 }
 
 async function find(kubectl: Kubectl, snapshot: Snapshot, target: Target | undefined): Promise<Findings> {
@@ -111,14 +148,18 @@ async function find(kubectl: Kubectl, snapshot: Snapshot, target: Target | undef
   const wantsLogOf = (source: ObjectRef, { metadata }: Pod) =>
     subject === undefined || [source, { ...metadata, kind: 'Pod' }].some((ref) => isSame(ref, subject.object));
   const all = [...etcd, ...(await findReasons({ ...snapshot, wantsLogOf }))];
+  const isChosen = (ref: ObjectRef): boolean =>
+    subject === undefined ? ref.namespace === namespace : isSame(ref, subject.object);
+  const causes = await lookOnce(snapshot, (view) => causesOnPathsOf(isChosen, view));
   snapshot.throwIfFailed();
   if (subject !== undefined) {
-    const reasons = reasonsAbout(subject.object, all);
+    const reasons = withCauses(reasonsAbout(subject.object, all), causes);
     const isUnexplained = reasons.length === 0 && subject.health !== 'ok' && subject.health !== 'none';
     return { reasons, unexplained: isUnexplained ? [subject] : [], gaps, namespace, subject: subject.object };
   }
   checkNamespace(snapshot);
-  const reasons = all.filter(({ object }) => object.kind !== 'Namespace' || (namespace ?? object.name) === object.name);
+  const inside = all.filter(({ object }) => object.kind !== 'Namespace' || (namespace ?? object.name) === object.name);
+  const reasons = withCauses(inside, causes);
   return { reasons, unexplained: unexplainedPods(snapshot, reasons), gaps, namespace, subject };
 }
 
@@ -150,6 +191,14 @@ function reasonsAbout(subject: ObjectRef, all: readonly Reason[]): readonly Reas
   const isFixedIn = ({ fixes }: Reason) => fixes.some((fix) => fix.kind === 'change' && isSame(fix.object, subject));
   const own = all.filter((reason) => isAbout(reason, subject) || isFixedIn(reason));
   return all.filter((reason) => own.includes(reason) || own.some(({ cause }) => cause && isAbout(reason, cause)));
+}
+
+/** Adds the causes that are not told yet. Many failed requests have the same one. */
+function withCauses(reasons: readonly Reason[], causes: readonly Reason[]): readonly Reason[] {
+  const keyOf = ({ id, object, writtenAs = object }: Reason): string => `${id} ${writtenAs.uid}`;
+  const added = new Map(causes.map((cause) => [keyOf(cause), cause]));
+  for (const reason of reasons) added.delete(keyOf(reason));
+  return [...reasons, ...added.values()];
 }
 
 const isSame = (a: Omit<ObjectRef, 'apiVersion'>, b: ObjectRef): boolean =>

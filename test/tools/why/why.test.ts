@@ -80,7 +80,14 @@ it('prints the reasons of a namespace, without the control characters of a log',
     Problems found in the namespace default: 2
     [exit 1]"
   `);
-  expect(await why('-n kube-public')).toBe('Problems found in the namespace kube-public: 0\n[exit 0]');
+  expect(await why('-n kube-public')).toMatchInlineSnapshot(`
+    "Checked the status and settings of: Node (3)
+    Also checked the lookups, connections and Ingress requests that failed in the last minute.
+    If something still does not work, try a request: drydock why URL [--from KIND/NAME]
+
+    Problems found in the namespace kube-public: 0
+    [exit 0]"
+  `);
 });
 
 it('tells advice about an object, which is no problem', async () => {
@@ -103,7 +110,14 @@ it('is started by the launcher, and speaks Korean', async () => {
   const { stdout } = await promisify(execFile)(process.execPath, [program.cliPath, 'why', '-n', 'kube-public'], {
     env: variables,
   });
-  expect(stdout).toBe('네임스페이스 kube-public에서 찾은 문제: 0개\n');
+  expect(stdout).toMatchInlineSnapshot(`
+    "상태와 설정을 확인한 대상: Node (3)
+    최근 1분 동안 실패한 DNS 조회, 연결, 인그레스 요청도 확인했습니다.
+    그래도 동작하지 않으면 요청을 보내 보세요: drydock why URL [--from KIND/NAME]
+
+    네임스페이스 kube-public에서 찾은 문제: 0개
+    "
+  `);
 });
 
 it('only reads another cluster, and says what it may not list', async () => {
@@ -161,6 +175,31 @@ it('says what is wrong with its arguments, and dials nothing without a server', 
     [exit 2]"
   `);
   expect(requests).toEqual([]);
+});
+
+it('tries a URL only in the lab, and says what another cluster hides', async () => {
+  const elsewhere = `--kubeconfig ${other} --context work`;
+  const lines = ['localhost:1', 'web --from pod/loud', '--from deploy/web', 'ftp://web', `localhost ${elsewhere}`];
+  expect((await Promise.all(lines.map((line) => why(line)))).join('\n')).toMatchInlineSnapshot(`
+    "  your computer
+    ✗ port  1
+      No load balancer or node port accepts this connection. Port-forwards and Docker’s ports are not tried.
+
+    The request has failed. No more is known about the cause.
+    [exit 1]
+    error: pod/loud has no running pod to send from. --from takes a pod or a workload
+    [exit 2]
+    error: give one URL, such as: drydock why http://api --from deploy/web
+    [exit 2]
+    error: give a URL such as http://web:8080/path or tcp://db:5432, without a user or a password
+    [exit 2]
+    error: a URL can be tried only in the lab, not in another cluster
+    [exit 2]"
+  `);
+  expect((await why(`svc/kubernetes ${elsewhere}`)).split('\n\n')[0]).toMatchInlineSnapshot(`
+    "Checked the status and settings of: service/kubernetes
+    Only the lab records failed lookups, connections and requests. In this cluster they could not be seen."
+  `);
 });
 
 it('fails instead of finding nothing if its credentials are refused', async () => {

@@ -106,17 +106,29 @@ export const callsLocalhost: MistakeRule = (setup, symptom) => {
   const called = new RegExp(`(?:${loopback}|::1)['")]*(?::|,? port[ =])(\\d+)`);
   const port = Number((called.exec(symptom.error) ?? called.exec(symptom.log.split('\n').at(-2) ?? ''))?.[1]);
   if (Number.isNaN(port) || container.ports?.some(({ containerPort }) => containerPort === port)) return undefined;
-  const services = setup
+  return localhostMistake(setup, port);
+};
+
+/** The Services of other pods that have a port. */
+export const otherServicesOn = (setup: Setup, port: number): readonly Service[] =>
+  setup
     .services()
     .filter((service) => !selects(service, setup) && service.spec.ports?.some((each) => each.port === port));
+
+/** Explains a call to a port of localhost that is known to be refused. */
+export function localhostMistake(setup: Setup, port: number): Mistake {
+  const services = otherServicesOn(setup, port);
   const name = services.length === 1 ? services[0]?.metadata.name : undefined;
   const withPort = new RegExp(`${loopback}(?=:${port}\\b)`);
   const alone = new RegExp(`(?<=_HOST=| -h )${loopback}`);
+  // Of several such variables, only one that is named after the Service is known to be meant.
+  const hosts = setup.container.env?.filter((variable) => alone.test(`${variable.name}=${variable.value}`)) ?? [];
+  const named = new RegExp(`(?<=${name?.replaceAll('-', '_')}_HOST=)${loopback}`, 'i');
   const written =
     findInVariables(setup, withPort) ??
     findInCommand(setup, withPort) ??
     findInFiles(setup, withPort) ??
-    findInVariables(setup, alone) ??
+    findInVariables(setup, hosts.length > 1 ? named : alone) ??
     findInCommand(setup, alone);
   return {
     id: 'calls-localhost',
@@ -129,7 +141,7 @@ export const callsLocalhost: MistakeRule = (setup, symptom) => {
     field: setup.path,
     repair: name === undefined ? undefined : written?.replace(message('Change to {0}', name), name),
   };
-};
+}
 
 /** A variable NAME_PORT where code expects a number: with a default, in a conversion, or after a host. */
 const usedAsNumber =

@@ -1,11 +1,14 @@
 // What the lab has seen fail. The caller may try such things on purpose, so a failed call is only advice.
 import type { FailedCall, Pod } from '../../api/index.ts';
 import { openManifest, openSource } from '../fixes.ts';
+import { isIngressController } from '../ingress-rule.ts';
 import { message } from '../message.ts';
 import { sourceOf } from '../pod-source.ts';
 import { quote, wrongField } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
+import { responseAdvice } from './ingress-response.ts';
+import { localhostAdvice } from './localhost-call.ts';
 import { loopbackReason } from './pod-mistake.ts';
 import { serviceReason } from './service.ts';
 import { explainName } from './unknown-name.ts';
@@ -14,13 +17,16 @@ import { unroutedAdvice } from './unrouted-request.ts';
 type Spec = Required<FailedCall['spec']>;
 
 /** Why a call has failed, if its pod is still there and the cause still holds. */
-export function failedCallAdvice({ spec }: FailedCall, view: HealthView): Reason | undefined {
-  const { lookup, connection, refusal, request, route, loopback } = spec;
+export function failedCallAdvice({ spec }: Pick<FailedCall, 'spec'>, view: HealthView): Reason | undefined {
+  const { lookup, connection, refusal, request, route, loopback, attempt, response } = spec;
   const pod = view.get('Pod', spec.pod.namespace, spec.pod.name);
   if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return undefined;
   if (spec.pod.uid !== undefined && spec.pod.uid !== pod.metadata.uid) return undefined;
   if (loopback !== undefined) return loopbackReason(pod, loopback.port, view);
-  if (route !== undefined) return unroutedAdvice(pod, route, view);
+  if (route !== undefined) return unroutedAdvice(spec.pod, route, view);
+  if (response !== undefined) return isIngressController(spec.pod) ? responseAdvice(response, view) : undefined;
+  if (attempt?.protocol === 'TCP' && /^(127\.|::1$)/.test(attempt.address))
+    return localhostAdvice(pod, attempt.port, view);
   if (connection !== undefined) return portAdvice(pod, connection, view);
   if (refusal !== undefined) return targetPortAdvice(refusal, view);
   const said = lookup === undefined ? request && explainRequest(request) : explainName(pod, lookup.name, view);
@@ -85,7 +91,10 @@ function portAdvice(pod: Pod, { address, port, protocol }: Spec['connection'], v
 }
 
 /** A Service whose pod has refused a call, because it listens on other ports than the targetPort. */
-function targetPortAdvice({ address, targetPort, openPorts }: Spec['refusal'], view: HealthView): Reason | undefined {
+export function targetPortAdvice(
+  { address, targetPort, openPorts }: Spec['refusal'],
+  view: HealthView,
+): Reason | undefined {
   const [service] = view.servicesBy(address);
   const isUnchanged = service?.spec.ports?.some((port) => port.targetPort === targetPort) === true;
   if (service === undefined || !isUnchanged || serviceReason(service, view) !== undefined) return undefined;

@@ -3,11 +3,8 @@ import {
   judgeConnection,
   type NetworkPolicy,
   type Pod,
-  type PolicyEnd,
-  policyPodOf,
   selectorOf,
   selectsPod,
-  type TrafficEnd,
   type TrafficFlow,
 } from '../../api/index.ts';
 import { changeField, openManifest } from '../fixes.ts';
@@ -17,6 +14,7 @@ import { quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { type HealthView, isOlderThan, refOf } from '../viewed-objects.ts';
 import { isWanted } from '../wanted-pods.ts';
+import { droppedCallReason, policyEndOf } from './dropped-call.ts';
 
 /** So long after it was made, a policy may be without pods: they are often applied after it. */
 const quietMs = 5_000;
@@ -38,6 +36,14 @@ export function policyReason(policy: NetworkPolicy, view: HealthView): Reason | 
     .filter(({ metadata }) => selectsPod(policy.spec, metadata.labels));
   if (pods.length === 0) return selectsNothing(policy, view);
   return blocksNames(policy, pods, view) ?? dropsCalls(policy, view);
+}
+
+/** The reason of the policy that keeps a pod from asking the DNS. */
+export function blockedDnsReason(pod: Pod, view: HealthView): Reason | undefined {
+  const first = [...(view.list('NetworkPolicy', pod.metadata.namespace) ?? [])].find(
+    ({ spec }) => spec.policyTypes?.includes('Egress') && selectsPod(spec, pod.metadata.labels),
+  );
+  return first && blocksNames(first, [pod], view);
 }
 
 function selectsNothing(policy: NetworkPolicy, view: HealthView): Reason | undefined {
@@ -75,14 +81,10 @@ function blocksNames(policy: NetworkPolicy, pods: readonly Pod[], view: HealthVi
     ({ metadata }) => metadata.labels?.['k8s-app'] === 'kube-dns',
   );
   if (dns === undefined || view.list('Namespace') === undefined) return undefined;
-  const endOf = (pod: Pod): PolicyEnd => ({
-    ip: pod.status?.podIP ?? '',
-    pod: policyPodOf(pod, view.get('Namespace', undefined, pod.metadata.namespace ?? '')?.metadata.labels),
-  });
   const policies = [...(view.list('NetworkPolicy', policy.metadata.namespace) ?? [])];
   const blocked = pods.find((pod) => {
     if (pod.spec.dnsPolicy === 'Default' || pod.spec.dnsPolicy === 'None') return false;
-    const connection = { from: endOf(pod), to: endOf(dns), protocol: 'UDP', port: dnsPort };
+    const connection = { from: policyEndOf(pod, view), to: policyEndOf(dns, view), protocol: 'UDP', port: dnsPort };
     const { isAllowed, isolatedBy } = judgeConnection(policies, 'Egress', connection);
     return !isAllowed && isolatedBy[0] === policy;
   });
@@ -111,26 +113,5 @@ function dropsCalls(policy: NetworkPolicy, view: HealthView): Reason | undefined
     .filter(({ status: { deniedBy } }) => deniedBy?.namespace === namespace && deniedBy?.policies[0] === name)
     .filter((one) => one.status.lastDropTime !== undefined && !view.isPast(timeOf(one) + droppedMs))
     .sort((a, b) => timeOf(b) - timeOf(a));
-  if (flow === undefined) return undefined;
-  const { source, service, destination, address, port } = flow.spec;
-  const from = source.name ?? source.kind;
-  const to = service?.name ?? destination?.name ?? address;
-  const object = refOf(policy, 'NetworkPolicy');
-  const isEgress = flow.status.deniedBy?.direction === 'Egress';
-  return {
-    id: 'policy-drops',
-    health: 'none',
-    object,
-    sentence: message('The NetworkPolicy “{0}” drops traffic from {1} to {2}.', name, from, to),
-    more: message('The client gets no response, and times out. If you want this, nothing is wrong.'),
-    short: message('drops traffic'),
-    proof: {
-      label: isEgress ? message('No egress rule allows') : message('No ingress rule allows'),
-      parts: [{ text: `${fullName(source) ?? from} → ${fullName(destination) ?? address}:${port}` }],
-    },
-    fixes: [openManifest(object)],
-  };
+  return flow?.status.deniedBy && droppedCallReason(flow.spec, flow.status.deniedBy, view);
 }
-
-const fullName = (end: TrafficEnd | undefined) =>
-  end?.namespace === undefined ? undefined : `${end.namespace}/${end.name}`;

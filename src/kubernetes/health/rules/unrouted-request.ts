@@ -1,11 +1,12 @@
-import { ingressAddon } from '../../../base/index.ts';
 import { closestName } from '../../../base/index.ts';
-import type { Ingress, Pod } from '../../api/index.ts';
+import type { CallPod, Ingress } from '../../api/index.ts';
 import { openManifest } from '../fixes.ts';
+import { isIngressController, matchIngressRule } from '../ingress-rule.ts';
 import { message } from '../message.ts';
 import { quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
+import { ingressReason } from './ingress.ts';
 
 /** Browsers ask for these by themselves. */
 const unasked = /^\/(favicon\.ico$|robots\.txt$|apple-touch-icon|\.well-known\/)/;
@@ -15,22 +16,19 @@ const unasked = /^\/(favicon\.ico$|robots\.txt$|apple-touch-icon|\.well-known\/)
  * has the request's host, or nearly that host.
  */
 export function unroutedAdvice(
-  { metadata: controller }: Pod,
+  controller: CallPod,
   { host, path }: { readonly host: string; readonly path: string },
   view: HealthView,
 ): Reason | undefined {
-  const isController = [{ namespace: 'kube-system', name: 'lab-ingress' }, ingressAddon].some(
-    ({ namespace, name }) => controller.namespace === namespace && controller.name.startsWith(name),
-  );
-  if (!isController || unasked.test(path)) return undefined;
-  const ingresses = [...(view.list('Ingress') ?? [])];
+  if (!isIngressController(controller) || unasked.test(path)) return undefined;
   // The rule may have come since, or its Ingress has a reason of its own.
-  if (ingresses.some((ingress) => mayFit(ingress, host, path))) return undefined;
+  if (matchIngressRule(host, path, view) !== undefined) return undefined;
+  const ingresses = [...(view.list('Ingress') ?? [])];
   const hosts = ingresses.flatMap(({ spec }) => spec?.rules?.flatMap((rule) => rule.host ?? []) ?? []);
   const meant = hosts.includes(host) ? host : (closestName(host, hosts) ?? '');
   const rulesOf = ({ spec }: Ingress) => spec?.rules?.filter((rule) => (rule.host ?? '') === meant) ?? [];
   const ingress = ingresses.find((each) => rulesOf(each).length > 0);
-  if (ingress === undefined) return undefined;
+  if (ingress === undefined || ingressReason(ingress, view)?.id === 'ingress-pattern') return undefined;
   const object = refOf(ingress, 'Ingress');
   const places = rulesOf(ingress).flatMap(({ http }) => http?.paths.map((rule) => `${meant}${rule.path ?? ''}`) ?? []);
   return {
@@ -47,17 +45,4 @@ export function unroutedAdvice(
     },
     fixes: [openManifest(object)],
   };
-}
-
-/** True also for a regular expression, which only the controller can judge. */
-function mayFit({ spec }: Ingress, host: string, path: string): boolean {
-  if (spec?.defaultBackend !== undefined) return true;
-  return (spec?.rules ?? [])
-    .filter((rule) => !rule.host || rule.host === host || rule.host === host.replace(/^[^.]*/, '*'))
-    .flatMap(({ http }) => http?.paths ?? [])
-    .some(({ path: own = '/', pathType }) => {
-      if (pathType === 'Exact') return own === path;
-      if (/[^\w/.-]/.test(own)) return true;
-      return pathType === 'Prefix' ? `${path}/`.startsWith(`${own.replace(/\/$/, '')}/`) : path.startsWith(own);
-    });
 }

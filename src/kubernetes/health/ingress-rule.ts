@@ -1,0 +1,83 @@
+import { compileRegex, ingressAddon } from '../../base/index.ts';
+import type { CallPod, Ingress, IngressBackend } from '../api/index.ts';
+import type { FieldPath } from './reason.ts';
+import type { HealthView } from './viewed-objects.ts';
+
+/** One path of an Ingress, or its default backend. */
+export interface IngressRule {
+  readonly ingress: Ingress;
+  readonly host: string;
+  /** Empty for the default backend. */
+  readonly path: string;
+  readonly pathType?: string;
+  readonly backend: IngressBackend;
+  readonly field: FieldPath;
+}
+
+/** What the annotations of ingress-nginx begin with. */
+export const nginxPrefix: string = 'nginx.ingress.kubernetes.io/';
+/** In instructions. The controller serves no larger pattern. */
+const patternSizeMax = 4096;
+
+/** An annotation of ingress-nginx, by its short name. */
+export const nginxAnnotation = ({ metadata }: Ingress, name: string): string | undefined =>
+  metadata.annotations?.[nginxPrefix + name];
+
+/** True for a pod of the lab's ingress controller. */
+export const isIngressController = (pod: CallPod): boolean =>
+  [{ namespace: 'kube-system', name: 'lab-ingress' }, ingressAddon].some(
+    ({ namespace, name }) => pod.namespace === namespace && pod.name.startsWith(name),
+  );
+
+/** The rule that gets a request, chosen as by ingress-nginx: the closest host, an exact path, the longest, the oldest. */
+export function matchIngressRule(host: string, path: string, view: HealthView): IngressRule | undefined {
+  const all = view.list('Ingress') ?? [];
+  const wildcards = host.split('.').map((_, index, labels) => ['*', ...labels.slice(index + 1)].join('.'));
+  const served = [host, ...wildcards].find((each) => view.ingressesOf(each).length > 0) ?? '';
+  const ageOf = ({ metadata }: Ingress): string =>
+    `${metadata.creationTimestamp} ${metadata.namespace}/${metadata.name}`;
+  const rules = (served === '' ? [...all] : view.ingressesOf(served))
+    .filter((ingress) => nginxAnnotation(ingress, 'canary') !== 'true')
+    .sort((a, b) => (ageOf(a) < ageOf(b) ? -1 : 1))
+    .flatMap(ingressRulesOf)
+    .filter((rule) => rule.host === served || rule.path === '');
+  const hostHasPatterns = rules.some(isPattern);
+  const rankOf = (rule: IngressRule): number =>
+    rule.pathType === 'Exact' && !isPattern(rule) ? Number.MAX_SAFE_INTEGER : rule.path.length;
+  return rules.sort((a, b) => rankOf(b) - rankOf(a)).find((rule) => matches(rule, path, hostHasPatterns));
+}
+
+/** All paths of an Ingress, and its default backend. */
+export function ingressRulesOf(ingress: Ingress): readonly IngressRule[] {
+  const { rules = [], defaultBackend } = ingress.spec ?? {};
+  const paths = rules.flatMap(({ host = '', http }, rule) =>
+    (http?.paths ?? []).map((each, index) => ({
+      ...each,
+      ingress,
+      host,
+      path: each.path || '/',
+      field: ['spec', 'rules', rule, 'http', 'paths', index],
+    })),
+  );
+  if (defaultBackend === undefined) return paths;
+  return [...paths, { ingress, host: '', path: '', backend: defaultBackend, field: ['spec', 'defaultBackend'] }];
+}
+
+const isPattern = ({ ingress, path }: IngressRule): boolean =>
+  path !== '' &&
+  (nginxAnnotation(ingress, 'rewrite-target') !== undefined || nginxAnnotation(ingress, 'use-regex') === 'true');
+
+function matches(rule: IngressRule, path: string, hostHasPatterns: boolean): boolean {
+  if (isPattern(rule)) {
+    try {
+      return compileRegex(`(?i:^${rule.path})`, { sizeMax: patternSizeMax }).test(path);
+    } catch {
+      return false;
+    }
+  }
+  if (rule.pathType === 'Exact') return rule.path === path;
+  if (hostHasPatterns) return path.toLowerCase().startsWith(rule.path.toLowerCase());
+  return rule.pathType === 'Prefix'
+    ? `${path}/`.startsWith(`${rule.path.replace(/\/$/, '')}/`)
+    : path.startsWith(rule.path);
+}

@@ -1,0 +1,127 @@
+// Turns what the lab has observed into paths: of the requests that have failed lately, and of one that was tried.
+import type { CallPod, ErrorResponse, FailedCall, ObjectRef, RequestResult, RequestUrl } from '../../api/index.ts';
+import { isIngressController, matchIngressRule } from '../ingress-rule.ts';
+import { type Message, message } from '../message.ts';
+import { podReason } from '../pod-reason.ts';
+import type { Reason } from '../reason.ts';
+import { ingressReason } from '../rules/ingress.ts';
+import { alternativePathOf } from '../rules/ingress-response.ts';
+import type { HealthView } from '../viewed-objects.ts';
+import { callHops } from './call-hops.ts';
+import { livePod, podHop, type RequestHop, type RequestPath } from './hop.ts';
+import { appHops, hasFailed, ingressHops } from './http-hops.ts';
+
+/** A request that the lab was asked to send. */
+export interface TriedRequest {
+  readonly url: RequestUrl;
+  /** Undefined: the user's computer. */
+  readonly client: CallPod | undefined;
+  readonly result: RequestResult;
+  /** Whether `alternativeRequestOf` it has succeeded, if that was tried. */
+  readonly servesAlternative?: boolean | undefined;
+}
+
+/** The causes of the recorded failures that have a chosen object on their path, or were meant for it. */
+export function causesOnPathsOf(isChosen: (object: ObjectRef) => boolean, view: HealthView): readonly Reason[] {
+  const calls = Array.from(view.list('FailedCall') ?? [], ({ spec }) => spec).filter(({ pod }) => {
+    const live = livePod(pod, view);
+    return live !== undefined && live.metadata.deletionTimestamp === undefined;
+  });
+  return calls.flatMap((call) => {
+    const path = recordedPath(call, calls, view);
+    const hops = [...path, podHop('Pod', call.attempt?.target?.pod, view)];
+    return hops.some(({ object, writtenAs }) => [object, writtenAs].some((ref) => ref && isChosen(ref)))
+      ? causesOf(path, view)
+      : [];
+  });
+}
+
+/** The cause of a path's failure, and the reason of the pod that it follows from. */
+export function causesOf(path: RequestPath, view: HealthView): readonly Reason[] {
+  const reason = path.at(-1)?.cause;
+  const pod = reason?.cause?.kind === 'Pod' ? view.get('Pod', reason.cause.namespace, reason.cause.name) : undefined;
+  return [pod && podReason(pod, view), reason].filter((each) => each !== undefined);
+}
+
+/** The path of a request that was tried. */
+export function triedPath(tried: TriedRequest, view: HealthView): RequestPath {
+  const { url, client, result, servesAlternative } = tried;
+  const [first] = result.calls;
+  const start = [podHop('Client', client, view)];
+  const closed = client === undefined ? closedPortMessage(tried, view) : undefined;
+  if (first === undefined || closed !== undefined) {
+    const rule =
+      client === undefined && [80, 443].includes(url.port) ? matchIngressRule(url.host, url.path, view) : undefined;
+    // The controller runs only while an Ingress has its class.
+    const reason = rule && ingressReason(rule.ingress, view);
+    const cause = reason?.id === 'ingress-class' ? reason : undefined;
+    return [
+      ...start,
+      { type: 'Port', detail: String(url.port), failure: closed ?? message('The packets do not arrive.'), cause },
+    ];
+  }
+  const { address = url.host, target } = first.attempt ?? {};
+  const lookup: RequestHop = { type: 'DNS', detail: `${url.host} → ${address}` };
+  if (client !== undefined && address !== url.host && url.host !== 'localhost') start.push(lookup);
+  if (hasFailed(first) || url.scheme === 'tcp') return [...start, ...callHops(first, view)];
+  if (target === undefined || !isIngressController(target.pod))
+    return [...start, ...callHops(first, view), ...appHops(target?.pod, result, view)];
+  const request = { ...result, host: url.host, path: decodedPath(url), response: responseOf(tried), servesAlternative };
+  return [...start, ...ingressHops(target.pod, request, view)];
+}
+
+/** After a 404 behind an Ingress: the request that shows whether the Ingress gives the app the wrong path. */
+export function alternativeRequestOf(
+  tried: TriedRequest,
+  view: HealthView,
+): { readonly url: string; readonly client: CallPod } | undefined {
+  const response = responseOf(tried);
+  const client = tried.result.calls[0]?.attempt?.target?.pod;
+  if (response === undefined || client === undefined || !isIngressController(client)) return undefined;
+  const rule = matchIngressRule(response.host, response.path, view);
+  const path = rule && alternativePathOf(rule, response);
+  const hops = triedPath(tried, view);
+  const pod = hops.find(({ type }) => type === 'Pod')?.object;
+  const address = pod && view.get('Pod', pod.namespace, pod.name)?.status?.podIP;
+  const port = hops.find(({ type }) => type === 'Port')?.detail;
+  if (path === undefined || address === undefined || port === undefined) return undefined;
+  return { url: `http://${address}:${port}${path.replace(/[%?#\\]/g, encodeURIComponent)}${tried.url.query}`, client };
+}
+
+function recordedPath(call: FailedCall['spec'], calls: RequestResult['calls'], view: HealthView): RequestPath {
+  const response = call.response ?? (call.route && { ...call.route, status: 404 });
+  if (response === undefined) return [podHop('Client', call.pod, view), ...callHops(call, view)];
+  const request = { ...response, response, calls };
+  return isIngressController(call.pod)
+    ? [podHop('Client', call.client, view), ...ingressHops(call.pod, request, view)]
+    : [];
+}
+
+/** Why the computer cannot enter the lab at the URL's port. The lab itself also reaches a load balancer whose port is closed. */
+function closedPortMessage({ url, result }: TriedRequest, view: HealthView): Message | undefined {
+  if (result.calls.length === 0 && result.error === 'NoConnection')
+    return message(
+      'No load balancer or node port accepts this connection. Port-forwards and Docker’s ports are not tried.',
+    );
+  const entry = result.calls[0]?.attempt?.service;
+  const { spec, status } = (entry && view.get('Service', entry.namespace, entry.name)) ?? {};
+  const isClosed = status?.loadBalancer?.ingress?.[0]?.ports?.some(({ port, error }) => port === url.port && error);
+  const nodePort = spec?.ports?.find(({ port }) => port === url.port)?.nodePort;
+  return isClosed && nodePort
+    ? message('The lab could not open this port on your computer. Use port {0}.', nodePort)
+    : undefined;
+}
+
+const responseOf = ({ url, result }: TriedRequest): ErrorResponse | undefined =>
+  result.calls.find(
+    ({ response }) =>
+      response?.host === url.host && response.path === decodedPath(url) && response.status === result.status,
+  )?.response;
+
+function decodedPath({ path }: RequestUrl): string {
+  try {
+    return decodeURIComponent(path);
+  } catch {
+    return path;
+  }
+}

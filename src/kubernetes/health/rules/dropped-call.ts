@@ -1,0 +1,122 @@
+import {
+  judgeConnection,
+  type NetworkPolicy,
+  type NetworkPolicyPort,
+  type Pod,
+  type PolicyDecision,
+  type PolicyEnd,
+  policyPodOf,
+  type TrafficEnd,
+  type TrafficFlow,
+} from '../../api/index.ts';
+import { changeField, openManifest } from '../fixes.ts';
+import { message } from '../message.ts';
+import { quote } from '../proofs.ts';
+import { endOfList, type FieldPath, type Reason } from '../reason.ts';
+import { type HealthView, refOf } from '../viewed-objects.ts';
+
+type Call = TrafficFlow['spec'];
+
+/** A rule that allows both ends of a call, but only on other ports. */
+interface PortRule {
+  readonly policy: NetworkPolicy;
+  readonly ports: readonly NetworkPolicyPort[];
+  readonly field: FieldPath;
+}
+
+/** Explains a call that policies drop. If only its port is in the way, it is told of the policy with that rule. */
+export function droppedCallReason(call: Call, deniedBy: PolicyDecision, view: HealthView): Reason | undefined {
+  const { source, service, destination, address, port } = call;
+  const policies = deniedBy.policies.flatMap((name) => view.get('NetworkPolicy', deniedBy.namespace, name) ?? []);
+  const rules = policies.flatMap((policy) => portRulesOf(policy, call, deniedBy, view));
+  const servicePort = servicePortOf(call, view);
+  const confused =
+    servicePort &&
+    rules.find(({ ports }) =>
+      ports.some((each) => each.port === servicePort.port && each.protocol === servicePort.protocol),
+    );
+  const rule = confused ?? rules[0];
+  const policy = rule?.policy ?? policies[0];
+  if (policy === undefined) return undefined;
+  const object = refOf(policy, 'NetworkPolicy');
+  const from = source.name ?? source.kind;
+  const to = service?.name ?? destination?.name ?? address;
+  const proof = quote(
+    deniedBy.direction === 'Egress' ? message('No egress rule allows') : message('No ingress rule allows'),
+    `${fullName(source) ?? from} → ${fullName(destination) ?? address}:${port}`,
+  );
+  const reason: Reason = {
+    id: 'policy-drops',
+    health: 'none',
+    object,
+    sentence: message('The NetworkPolicy “{0}” drops traffic from {1} to {2}.', object.name, from, to),
+    more: message('The client gets no response, and times out. If you want this, nothing is wrong.'),
+    short: message('drops traffic'),
+    proof,
+    fixes: [openManifest(object)],
+  };
+  if (rule === undefined) return reason;
+  // As advice, it is hidden where a lesson asks for the cause.
+  const but = quote(message('the rule for this traffic has only'), rule.ports.map(portText).join(', '));
+  const advice: Reason = { ...reason, advice: 'observation', proof: { ...proof, but } };
+  if (servicePort === undefined || confused === undefined) return advice;
+  const allowed = { protocol: servicePort.protocol, port };
+  return {
+    ...advice,
+    more: message(
+      'It allows port {0} of the Service, but a policy sees the targetPort, which is {1}.',
+      servicePort.port,
+      port,
+    ),
+    // The old port stays, because other pods of the rule may listen on it.
+    fixes: [
+      ...changeField(message('Allow port {0}', port), object, [...rule.field, endOfList], allowed),
+      ...reason.fixes,
+    ],
+  };
+}
+
+/** A pod as one end of a connection. */
+export const policyEndOf = (pod: Pod | undefined, view: HealthView): PolicyEnd => ({
+  ip: pod?.status?.podIP ?? '',
+  pod: pod && policyPodOf(pod, view.get('Namespace', undefined, pod.metadata.namespace ?? '')?.metadata.labels),
+});
+
+/** Judges the call by each rule alone, without that rule's ports. */
+function portRulesOf(
+  policy: NetworkPolicy,
+  call: Call,
+  { direction }: PolicyDecision,
+  view: HealthView,
+): readonly PortRule[] {
+  const list = direction === 'Egress' ? 'egress' : 'ingress';
+  const from = policyEndOf(podAt(call.source, view), view);
+  const to = policyEndOf(podAt(call.destination, view), view);
+  return (policy.spec[list] ?? []).flatMap(({ ports = [], ...peers }, index) => {
+    // A rule for DNS often has no peers, and is not meant for any other call.
+    if (ports.every(({ port }) => port === 53)) return [];
+    const relaxed = { ...policy, spec: { ...policy.spec, [list]: [peers] } };
+    const { allowedBy } = judgeConnection([relaxed], direction, { from, to, protocol: 'TCP', port: call.port });
+    return allowedBy === undefined ? [] : [{ policy, ports, field: ['spec', list, index, 'ports'] }];
+  });
+}
+
+/** The port of the call's Service, if the pod's port has another number. */
+function servicePortOf(
+  { service, destination, port }: Call,
+  view: HealthView,
+): { readonly port: number; readonly protocol?: string } | undefined {
+  const declared = podAt(destination, view)?.spec.containers.flatMap(({ ports }) => ports ?? []);
+  const name = declared?.find(({ containerPort }) => containerPort === port)?.name;
+  const ports = service && view.get('Service', service.namespace, service.name)?.spec.ports;
+  return ports?.find((each) => each.port !== port && (each.targetPort === port || each.targetPort === name));
+}
+
+const podAt = (end: TrafficEnd | undefined, view: HealthView): Pod | undefined =>
+  end?.kind === 'Pod' ? view.get('Pod', end.namespace, end.name ?? '') : undefined;
+
+const portText = ({ port = '*', endPort, protocol = 'TCP' }: NetworkPolicyPort): string =>
+  `${port}${endPort === undefined ? '' : `-${endPort}`}/${protocol}`;
+
+const fullName = (end: TrafficEnd | undefined): string | undefined =>
+  end?.namespace === undefined ? undefined : `${end.namespace}/${end.name}`;

@@ -1,0 +1,107 @@
+// `drydock why URL`. The lab sends the request in its own network. This process talks only to the API server.
+import {
+  apiVersionOf,
+  type CallPod,
+  controllerOf,
+  isPodReady,
+  type ObjectRef,
+  type PacketTrace,
+  parseRequestUrl,
+  type RequestResult,
+  type RequestUrl,
+  resourceRefs,
+} from '../../kubernetes/api/index.ts';
+import { requestPath } from '../../kubernetes/client/index.ts';
+import {
+  alternativeRequestOf,
+  causesOf,
+  type HealthView,
+  matchIngressRule,
+  type Reason,
+  type RequestPath,
+  sourceOf,
+  triedPath,
+} from '../../kubernetes/health/index.ts';
+import { type FindOptions, lookOnce } from '../../kubernetes/health/keeper/index.ts';
+import { CommandError, type Kubectl } from '../kubectl/index.ts';
+
+/** What became of a request. */
+export interface FollowedRequest {
+  readonly path: RequestPath;
+  readonly reasons: readonly Reason[];
+  /** A host that was taken to lead to the lab, although the computer may not resolve it so. */
+  readonly assumedHost: string | undefined;
+}
+
+/** What `followUrl` needs of the lab. */
+export interface LabAccess {
+  readonly objects: FindOptions;
+  createTrace(spec: PacketTrace['spec']): Promise<PacketTrace>;
+}
+
+const localHost = /(^|\.)localhost$|^127(\.\d+){3}$/;
+
+/** True for an argument that cannot be KIND/NAME, because it begins with a scheme, a local host, an address or a port. */
+export function looksLikeUrl(word: string): boolean {
+  const [host = ''] = word.split('/');
+  return host.includes(':') || localHost.test(host) || /^[\d.]+$/.test(host);
+}
+
+/** Creates a PacketTrace through kubectl's connection. */
+export function createTrace({ api }: Kubectl, spec: PacketTrace['spec']): Promise<PacketTrace> {
+  const ref = resourceRefs.PacketTrace;
+  const body = { apiVersion: apiVersionOf(ref), kind: ref.kind, metadata: {}, spec };
+  return api.request<PacketTrace>('POST', requestPath(ref), { body });
+}
+
+/** Lets the lab try a URL, from a pod of an object or as the computer would. Rejects with a CommandError if it cannot. */
+export async function followUrl(lab: LabAccess, word: string, from: ObjectRef | undefined): Promise<FollowedRequest> {
+  const text = /^\w+:\/\//.test(word) ? word : `http://${word}`;
+  const url = parseRequestUrl(text);
+  if (url === undefined)
+    throw new CommandError('give a URL such as http://web:8080/path or tcp://db:5432, without a user or a password');
+  const look = <T>(read: (view: HealthView) => T): Promise<T> => lookOnce(lab.objects, read);
+  const client = from && (await look((view) => runningPodOf(from, view)));
+  if (from !== undefined && client === undefined)
+    throw new CommandError(
+      `${from.kind.toLowerCase()}/${from.name} has no running pod to send from. --from takes a pod or a workload`,
+    );
+  const isAssumed = from === undefined && !localHost.test(url.host);
+  if (isAssumed && !(await look((view) => isEntrance(url, view))))
+    throw new CommandError(
+      `"${url.host}" is not localhost, a node or the host of an Ingress, and nothing outside the lab is tried. To call it from a pod, add --from KIND/NAME`,
+    );
+  const tried = { url, client, result: await send(lab, text, client) };
+  const alternative = await look((view) => alternativeRequestOf(tried, view));
+  const second = alternative && (await send(lab, alternative.url, alternative.client));
+  const servesAlternative = second?.status === undefined ? undefined : second.status < 400;
+  return look((view) => {
+    const path = triedPath({ ...tried, servesAlternative }, view);
+    return { path, reasons: causesOf(path, view), assumedHost: isAssumed ? url.host : undefined };
+  });
+}
+
+async function send(lab: LabAccess, url: string, client: CallPod | undefined): Promise<RequestResult> {
+  const from = client === undefined ? {} : { pod: client.name, namespace: client.namespace };
+  const { status } = await lab.createTrace({ from, to: {}, url });
+  if (status?.request === undefined) throw new CommandError('the lab has not sent the request');
+  return status.request;
+}
+
+/** A ready pod is preferred. */
+function runningPodOf({ kind, name, namespace = '' }: ObjectRef, view: HealthView): CallPod | undefined {
+  const pods = [...(view.list('Pod', namespace) ?? [])].filter((pod) => {
+    const { phase, podIP } = pod.status ?? {};
+    if (!podIP || phase === 'Succeeded' || phase === 'Failed' || pod.metadata.deletionTimestamp) return false;
+    const owners = [{ kind: 'Pod', name: pod.metadata.name }, controllerOf(pod), sourceOf(pod, view)?.ref];
+    return owners.some((owner) => owner?.kind === kind && owner.name === name);
+  });
+  const pod = pods.find(isPodReady) ?? pods[0];
+  return pod && { namespace, name: pod.metadata.name };
+}
+
+function isEntrance({ host, path }: RequestUrl, view: HealthView): boolean {
+  if (matchIngressRule(host, path, view)?.host || view.ingressesOf(host).length > 0) return true;
+  const addresses = [...(view.list('Node') ?? [])].flatMap(({ status }) => status?.addresses ?? []);
+  return addresses.some(({ type, address }) => type === 'InternalIP' && address === host);
+}
