@@ -129,7 +129,7 @@ explains:
   - lesson: ingress
     title: { en: "Ingress: routing by host and path", ko: "인그레스: 호스트와 경로로 라우팅" }
     reasons: [ingress-class, ingress-service, ingress-port, ingress-secret, ingress-no-rule, ingress-conflict,
-      ingress-pattern]
+      ingress-pattern, ingress-prefix, ingress-rewrite, ingress-body-size]
   - lesson: network-policy
     title: { en: "NetworkPolicies: who may connect", ko: "네트워크폴리시: 연결 허용과 차단" }
     reasons: [policy-no-pods, policy-dns, policy-drops]

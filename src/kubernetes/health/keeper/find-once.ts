@@ -39,9 +39,28 @@ const readsMax = 8;
 /** Of containers that look healthy. */
 const healthyLogsMax = 20;
 
-/** The reasons as they are now. Waits for each informer and log that a rule asks for. */
+/** The reasons as they are now. */
 export async function findReasons(options: FindOptions): Promise<readonly Reason[]> {
   const { namespace } = options;
+  const isInside = (own: string | undefined) => namespace === undefined || own === undefined || own === namespace;
+  const look = (view: HealthView) => {
+    const list = new ReasonList();
+    for (const kind of [...explainedKinds, 'Application'] satisfies ExplainedKind[]) {
+      view.list(kind); // so that the kind is waited for. The lister also has a list with gaps
+      const { lister } = options.informer<KubernetesObject>(viewedResources[kind]);
+      for (const object of lister.list(({ metadata }) => isInside(metadata.namespace))) {
+        const reason = needsLook(object, kind) ? reasonOf(object, kind, view) : undefined;
+        if (reason !== undefined && isInside(reason.object.namespace)) list.add(object, reason);
+      }
+    }
+    return { view, reasons: list.result() };
+  };
+  const { view, reasons } = await lookOnce(options, look);
+  return [...reasons, ...(await repeatedErrors(options, view, reasons))];
+}
+
+/** Calls `look` until each informer and log that it asks for is there. Resolves with its last result. */
+export async function lookOnce<R>(options: FindOptions, look: (view: HealthView) => R): Promise<R> {
   const unsynced = new Set<Pick<Informer<KubernetesObject>, 'waitForSync'>>();
   const awaited = <T extends KubernetesObject>(informer: Informer<T>): Informer<T> => {
     if (!informer.hasSynced) unsynced.add(informer);
@@ -67,22 +86,10 @@ export async function findReasons(options: FindOptions): Promise<readonly Reason
     logOf,
     isPast: (ms) => !(ms > options.nowMs()),
   });
-  const isInside = (own: string | undefined) => namespace === undefined || own === undefined || own === namespace;
-  const look = () => {
-    const list = new ReasonList();
-    for (const kind of [...explainedKinds, 'Application'] satisfies ExplainedKind[]) {
-      const { lister } = awaited(options.informer<KubernetesObject>(viewedResources[kind]));
-      for (const object of lister.list(({ metadata }) => isInside(metadata.namespace))) {
-        const reason = needsLook(object, kind) ? reasonOf(object, kind, view) : undefined;
-        if (reason !== undefined && isInside(reason.object.namespace)) list.add(object, reason);
-      }
-    }
-    return list.result();
-  };
   // What one look learns may lead a rule to ask for more. Kinds and logs are limited, so this ends.
   for (;;) {
-    const reasons = look();
-    if (unsynced.size + reads.length === 0) return [...reasons, ...(await repeatedErrors(options, view, reasons))];
+    const result = look(view);
+    if (unsynced.size + reads.length === 0) return result;
     await Promise.all(Array.from(unsynced, (informer) => informer.waitForSync()));
     unsynced.clear();
     while (reads.length > 0) await Promise.all(reads.splice(0, readsMax).map((read) => read()));

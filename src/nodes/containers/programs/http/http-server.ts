@@ -68,6 +68,8 @@ export interface HttpServerOptions {
   readonly address?: string | undefined;
   /** Default: 32 MiB. */
   readonly bodyBytesMax?: () => number;
+  /** Called before such a request is refused with 413. */
+  readonly onBodyTooLarge?: (head: HttpRequest['head'], remoteIp: string) => void;
   /** The headers that every response has. */
   readonly commonHeaders: (response: HttpResponse) => readonly (readonly [string, string])[];
   readonly handle: (request: HttpRequest) => HttpResponse | Promise<HttpResponse>;
@@ -139,7 +141,7 @@ async function serveConnection(process: Process, plain: PodConnection, options: 
       let keepAlive = false;
       life = new RequestLife(process.system, reader);
       try {
-        request = await readRequest(process, reader, connection, life, options.bodyBytesMax?.() ?? requestBodyBytesMax);
+        request = await readRequest(process, reader, connection, life, options);
         if (request === undefined) break;
         keepAlive = wantsKeepAlive(request);
         response = await handle(process, request, options);
@@ -195,7 +197,7 @@ async function readRequest(
   reader: HttpReader,
   connection: Client,
   life: RequestLife,
-  bodyBytesMax: number,
+  options: HttpServerOptions,
 ): Promise<HttpRequest | undefined> {
   const head = await unlessIdle(process, connection, reader.readHead());
   if (head === undefined) return undefined;
@@ -208,10 +210,14 @@ async function readRequest(
   if (head.headers.get('expect')?.toLowerCase() === '100-continue')
     await connection.writer.write(encodeText('HTTP/1.1 100 Continue\r\n\r\n'));
   const chunks: Uint8Array[] = [];
+  const bodyBytesMax = options.bodyBytesMax?.() ?? requestBodyBytesMax;
   let size = 0;
   for await (const chunk of reader.readBody(head, false)) {
     size += chunk.length;
-    if (size > bodyBytesMax) throw new HttpProtocolError(413);
+    if (size > bodyBytesMax) {
+      options.onBodyTooLarge?.(head, connection.remoteIp);
+      throw new HttpProtocolError(413);
+    }
     life.hold(chunk.length);
     chunks.push(chunk);
   }
