@@ -58,6 +58,7 @@ const records = [
   'restores',
   'packettraces',
   'failedcalls',
+  'staleinputs',
   'csinodes',
   'dockerimages',
 ];

@@ -11,6 +11,7 @@ import type { Store } from '../../control-plane/etcd/index.ts';
 import type { Disk, RepoServer } from '../../platform/index.ts';
 import type { MachinesSpec } from './boot-machine.ts';
 import type { DockerLists } from '../controllers/index.ts';
+import type { UserImages } from './stale-inputs.ts';
 
 /** What a cluster is made of. */
 export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encryption'> {
@@ -31,6 +32,8 @@ export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encry
   readonly binPacking?: boolean;
   /** What Docker has. Default: nothing. */
   readonly docker?: DockerLists;
+  /** The images that the user has built, pushed or loaded. Default: none. */
+  readonly userImages?: () => UserImages;
   /** Reads git repositories. Default: the cluster has no Applications. */
   readonly repoServer?: RepoServer | undefined;
   readonly tokenSigner?: TokenSigner;

@@ -197,6 +197,7 @@ async function startKubernetes(
     checkStore: storeCheck(start),
     runtime: { ...runtime, pushedImage: docker.pushedImage, loadedImage: docker.loadedImage },
     docker: docker.lists,
+    userImages: docker.userImages,
     apiPort: () => https.port,
     outbound(dialer) {
       const opened = createOutbound({ clock: world.clock, dialer, frontProxy: certificates.frontProxy.client });

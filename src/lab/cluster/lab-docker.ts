@@ -14,6 +14,7 @@ import { type Engine, type EngineOptions, loadEngine, openDoor } from '../docker
 import { openMachineFolder } from '../../platform/real/index.ts';
 import type { Cluster } from './cluster.ts';
 import { createDockerLists, type DockerLists, type Shown } from '../controllers/index.ts';
+import type { ImageDigests, UserImages } from './stale-inputs.ts';
 
 const apiVersion = 'lab.drydock.dev/v1alpha1';
 
@@ -28,6 +29,7 @@ export interface LabDockerOptions extends Omit<EngineOptions, 'isTrusted' | 'sle
 /** The lab's Docker, as far as the cluster knows it. */
 export interface LabDocker extends Disposable, Required<Pick<RuntimeOptions, 'pushedImage' | 'loadedImage'>> {
   readonly lists: DockerLists;
+  userImages(): UserImages;
   /** True if a running container has this IP address. */
   hasAddress(ip: string): Promise<boolean>;
   stopContainers(): Promise<void>;
@@ -39,6 +41,7 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
   const parts = new DisposableStore();
   const lists = createDockerLists();
   const { dockerengines: engines, dockercontainers: containers, dockerimages: images } = lists;
+  let running: Engine | undefined;
   const open = async () => {
     const { adminTransport, clock } = await options.cluster;
     const factory = parts.add(createInformerFactory({ client: createClient(adminTransport), clock: world.clock }));
@@ -56,6 +59,7 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
     opened.onEvent(({ Type }) =>
       Type === 'image' ? images.set(imagesOf(opened)) : containers.set(containersOf(opened)),
     );
+    running = opened;
     return opened;
   };
   let opening: Promise<Engine> | undefined;
@@ -86,6 +90,7 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
   engines.set([{ object }]);
   return {
     lists,
+    userImages: () => (running === undefined ? new Map() : userImagesOf(running)),
     pushedImage: async (reference) => (await ifOpen())?.hub.forNode(reference),
     hasAddress: async (ip) => (await ifOpen())?.bridges.hasAddress(ip) === true,
     async loadedImage({ name }) {
@@ -98,6 +103,18 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
     stopContainers: async () => (await ifOpen())?.containers.close(),
     dispose: () => parts.dispose(),
   };
+}
+
+function userImagesOf({ images, hub }: Engine): UserImages {
+  const found = new Map<string, ImageDigests>();
+  const note = (name: string, digests: ImageDigests) => found.set(name, { ...found.get(name), ...digests });
+  for (const [name, { manifest }] of hub.pushed) note(name, { pushed: manifest.digest });
+  for (const { names, namesOnNodes = [], manifest, isOfLab } of images.byId.values()) {
+    if (isOfLab) continue;
+    for (const name of names) note(name, { built: manifest.digest });
+    for (const name of namesOnNodes) note(name, { loaded: manifest.digest });
+  }
+  return found;
 }
 
 function containersOf({ containers }: Engine): readonly Shown[] {

@@ -2,7 +2,7 @@ import type { Disposable } from '../../base/index.ts';
 import { newStatusError, nodeNumber, type Pod } from '../../kubernetes/api/index.ts';
 import type { KubeletConnector } from '../../kubernetes/client/index.ts';
 import { createRegistry, type ImageStore, imageCatalog } from '../../nodes/containers/index.ts';
-import type { StaticPod } from '../../nodes/kubelet/index.ts';
+import type { PodInputs, StaticPod } from '../../nodes/kubelet/index.ts';
 import { type BootedMachine, bootMachine, type MachinesOptions } from './boot-machine.ts';
 import { type Damage, lost, noDamage } from '../controllers/index.ts';
 import { controlPlaneNode, nodeSettings, podRangeFor, smallNodesMax } from './node-settings.ts';
@@ -23,6 +23,8 @@ export interface Machines {
   readonly kubelets: KubeletConnector;
   /** Resolves when the nodes that are on now are Ready, except those whose Node in etcd can't be read. */
   ready(): Promise<void>;
+  /** The pods of all machines that are on. */
+  podInputs(): Iterable<PodInputs>;
   start(name: string): void;
   stop(name: string): Promise<void>;
   /** Stops all machines. None starts again. */
@@ -121,6 +123,7 @@ export function createMachines(options: MachinesOptions): Machines {
       },
     },
     ready: () => Promise.all([...machines.values()].map(({ running }) => running?.settled)).then(() => undefined),
+    podInputs: () => podInputsOf(machines),
     start: startNode,
     stop: stopNode,
     async stopAll() {
@@ -186,3 +189,7 @@ function findRunning(machines: ReadonlyMap<string, Machine>, host: string): Boot
 }
 
 const namesOf = (pods: readonly StaticPod[]) => pods.map(({ name }) => name).join();
+
+function* podInputsOf(machines: ReadonlyMap<string, Machine>): Iterable<PodInputs> {
+  for (const { running } of machines.values()) yield* running?.service.kubelet.podInputs() ?? [];
+}

@@ -44,6 +44,7 @@ export function containerFiles(
             mount.isNodeLogs ? { ...mount, volume: node.openLogs() } : mount,
             (name) => watched(sharedFolder(sandbox, name), system),
             nowMs,
+            () => isStarting(system, sandbox),
           ),
     );
   }
@@ -62,6 +63,17 @@ export function containerFiles(
   root.readOnly = config.readOnlyRootFilesystem;
   files.user = system.spec.user;
   return files;
+}
+
+/** A program without a port counts as started after this time. */
+const startMs = 30_000;
+
+function isStarting(system: System, { containers, network }: Sandbox): boolean {
+  const createdAtMs = containers.find(({ id }) => id === system.spec.containerId)?.state.createdAtMs ?? 0;
+  return (
+    system.nowMs() - createdAtMs < startMs &&
+    !network.sockets().some(({ protocol, remote }) => protocol === 'TCP' && remote === undefined)
+  );
 }
 
 /** The VOLUMEs of an image stay writable on a read-only root. containerd: volumeMounts. */

@@ -192,6 +192,11 @@ export interface Mount {
    * kubelet changes this map when a mounted object changes, so read it each time a file is opened or listed.
    */
   readonly files?: ReadonlyMap<string, Uint8Array>;
+  /**
+   * Called when a program loads one of these files. Commands that stream it, such as cat, do not count. isStarting: the
+   * container is new, and its pod listens on no port yet. The real CRI has no such call.
+   */
+  readonly onRead?: (path: string, bytes: Uint8Array, isStarting: () => boolean) => void;
   /** The permission bits of one of these files. Without it, all files have 0o644. */
   readonly fileMode?: (path: string) => number;
   /** The group that owns the folder or files, and may read them (fsGroup). Default: root's. */

@@ -1,5 +1,5 @@
 import { type Disposable, DisposableStore } from '../../base/index.ts';
-import { configMaps, type Node, nodes, pods, secrets, services } from '../../kubernetes/api/index.ts';
+import { configMaps, type Node, nodes, type Pod, pods, secrets, services } from '../../kubernetes/api/index.ts';
 import {
   type Client,
   type ClusterDialer,
@@ -26,6 +26,7 @@ import { createObjectCache } from './object-cache.ts';
 import { createPodManager } from './pod-manager.ts';
 import type { NodeContext } from './pod/node-context.ts';
 import type { PodDriver } from './pod/pod-driver.ts';
+import type { PodVolumes } from './pod/pod-volumes.ts';
 import type { DnsSettings } from './pod/sandbox-config.ts';
 import { createStatusManager } from './pod/status-manager.ts';
 import { createServiceEnvironment } from './service-environment.ts';
@@ -75,6 +76,12 @@ export interface KubeletCheckpoint {
   readonly drivers: readonly PodDriver[];
 }
 
+/** A pod, with what its containers got from ConfigMaps and Secrets. */
+export interface PodInputs {
+  readonly pod: Pod;
+  readonly volumes: Pick<PodVolumes, 'startInputs'>;
+}
+
 export interface Kubelet extends Disposable {
   readonly nodeName: string;
   readonly machineId: string;
@@ -83,6 +90,7 @@ export interface Kubelet extends Disposable {
   readonly ready: Promise<void>;
   /** The number of pods that this kubelet manages, including finished ones. */
   readonly podCount: number;
+  podInputs(): Iterable<PodInputs>;
   /** Says of which resources the node has nothing left, whatever its pods use. Then the kubelet evicts pods. */
   forcePressures(pressures: readonly Pressure[]): void;
   /** Replaces the static pods, as if manifests had been added or moved away. */
@@ -222,6 +230,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     get podCount() {
       return drivers.size;
     },
+    podInputs: () => drivers.values(),
     dispose,
     forcePressures(pressures) {
       if (!store.isDisposed) eviction.force(pressures);

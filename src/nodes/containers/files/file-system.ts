@@ -86,6 +86,7 @@ export class FileSystem {
     if (node.kind === 'folder') throw new FileError('EISDIR');
     if (node.kind === 'device' && node.device === 'special') throw specialFileError();
     checkRights(this.user, found, mayRead);
+    if (node.kind === 'file') node.onRead?.();
     return node.kind === 'file' ? fileBytes(node) : new Uint8Array(0);
   }
 

@@ -22,6 +22,8 @@ export interface FileNode {
   readonly owner: object | undefined;
   /** Makes the content when the file is read (/proc, configMap). */
   readonly generate?: () => Uint8Array;
+  /** Called when a program loads the file. */
+  onRead?: () => void;
   /** Only a file of the computer has this. It reads a part, whereas `data` reads all of it each time. */
   readAt?(position: number, bytesMax: number): Uint8Array;
   /** Set if two nodes may stand for one file. It is then the same in both. */

@@ -15,10 +15,10 @@ import { resolvePath } from './path.ts';
 import { Volume } from './volume.ts';
 import type { MountPoint } from './walk-path.ts';
 
-type MountedFiles = Pick<Mount, 'files' | 'fileMode' | 'group'>;
+type MountedFiles = Pick<Mount, 'files' | 'fileMode' | 'group' | 'onRead'>;
 
 /** Shows the files of a live map as folders. Reads the map each time, so that updates of a ConfigMap are visible. */
-function valueFolder(mount: MountedFiles, prefix: string, changedAtMs: number): FolderNode {
+function valueFolder(mount: MountedFiles, prefix: string, changedAtMs: number, isStarting: () => boolean): FolderNode {
   const { files, fileMode = () => 0o644, group = 0 } = mount;
   const pathsBelow = (folder: string) => [...(files?.keys() ?? [])].filter((path) => path.startsWith(folder));
   const names = () => [...new Set(pathsBelow(prefix).map((path) => path.slice(prefix.length).split('/', 1).join('')))];
@@ -26,10 +26,11 @@ function valueFolder(mount: MountedFiles, prefix: string, changedAtMs: number): 
     const path = prefix + name;
     const bytes = files?.get(path);
     if (bytes === undefined)
-      return pathsBelow(`${path}/`).length > 0 ? valueFolder(mount, `${path}/`, changedAtMs) : undefined;
+      return pathsBelow(`${path}/`).length > 0 ? valueFolder(mount, `${path}/`, changedAtMs, isStarting) : undefined;
     // The group of fsGroup may read every file. Kubernetes: volume_linux.go, roMask.
     const node = createFileNode(undefined, bytes, fileMode(path) | (group === 0 ? 0 : 0o440), changedAtMs);
     setOwner(node, 0, group);
+    if (mount.onRead !== undefined) node.onRead = () => mount.onRead?.(path, bytes, isStarting);
     return node;
   };
   return createGeneratedFolder(names, get, 0o755, changedAtMs);
@@ -41,7 +42,12 @@ const readOnlyVolume = new Volume(createFolderNode(undefined), { readOnly: true 
  * Makes the mount point of a CRI mount. sharedFolder returns the pod's folder with a name. A subPath that does not
  * exist becomes an empty folder. Throws FileError.
  */
-export function toMountPoint(mount: Mount, sharedFolder: (name: string) => Volume, nowMs: number): MountPoint {
+export function toMountPoint(
+  mount: Mount,
+  sharedFolder: (name: string) => Volume,
+  nowMs: number,
+  isStarting: () => boolean = () => false,
+): MountPoint {
   const volume = mount.sharedFolder === undefined ? mount.volume : sharedFolder(mount.sharedFolder);
   if (volume !== undefined) {
     volume.bytesMax = Math.min(volume.bytesMax, mount.sharedBytesMax ?? volume.bytesMax);
@@ -54,7 +60,7 @@ export function toMountPoint(mount: Mount, sharedFolder: (name: string) => Volum
   }
   // upstream: configMap, secret, downwardAPI and projected volumes are always read-only
   const node =
-    nodeBelow(valueFolder(mount, '', nowMs), resolvePath('/', mount.subPath ?? '')) ??
+    nodeBelow(valueFolder(mount, '', nowMs, isStarting), resolvePath('/', mount.subPath ?? '')) ??
     createFolderNode(undefined, 0o777, nowMs);
   return { node, volume: readOnlyVolume, readOnly: true, source: 'tmpfs' };
 }

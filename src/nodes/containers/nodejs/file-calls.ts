@@ -48,6 +48,7 @@ function descriptorCalls(system: System): Pick<FileCalls, DescriptorCall> {
       if (flags.isExclusive && files.find(path, false) !== undefined) throw new FileError('EEXIST');
       const options = { write: flags.writes, create: flags.creates, truncate: flags.truncates, mode: mode & 0o7755 };
       const { node, volume } = files.open(path, options);
+      if (node.kind === 'file') node.onRead?.();
       const standard = node.kind === 'device' ? ['stdin', 'stdout', 'stderr'].indexOf(node.device) : -1;
       if (standard >= 0) return standard;
       let descriptor = firstDescriptor;
@@ -99,6 +100,7 @@ function pathCalls({ files }: System): Omit<FileCalls, DescriptorCall> {
   return {
     readSmall(path) {
       const { node } = files.open(path, { write: false });
+      if (node.kind === 'file') node.onRead?.();
       const bytes = node.kind === 'file' ? fileBytes(node) : undefined;
       return bytes !== undefined && bytes.length <= callBytesMax ? bytes : undefined;
     },

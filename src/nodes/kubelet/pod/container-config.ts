@@ -11,6 +11,7 @@ import { placeholderCommand } from './placeholder-command.ts';
 import type { PodVolumes } from './pod-volumes.ts';
 import { limitsIn } from './resize.ts';
 import { privilegesOf, runAs, verifyRunAsNonRoot } from './security-context.ts';
+import { StartInputs } from './start-inputs.ts';
 
 /**
  * Builds the runtime's config of a container. Throws ContainerConfigError.
@@ -52,6 +53,8 @@ export async function containerConfig(
   const target = pod.spec.ephemeralContainers?.find(({ name }) => name === spec.name)?.targetContainerName;
   const targetId = target === undefined ? undefined : owner.worker.container(target)?.newestRun?.containerId;
   const placeholder = placeholderCommand(pod, spec);
+  const inputs = StartInputs.of(owner, spec);
+  if (inputs !== undefined) (volumes.startInputs ??= new Map()).set(spec.name, inputs);
   return {
     name: spec.name,
     attempt,
@@ -60,7 +63,9 @@ export async function containerConfig(
     ...(spec.args?.length ? { args: expanded(spec.args) } : {}),
     ...(placeholder === undefined ? {} : { command: placeholder, args: [] }),
     ...(spec.workingDir ? { workingDir: spec.workingDir } : {}),
-    mounts: (spec.volumeMounts ?? []).flatMap((mount) => volumes.mountsOf(mount, environment)).slice(), // without room to grow
+    mounts: (spec.volumeMounts ?? [])
+      .flatMap((mount) => volumes.mountsOf(mount, environment))
+      .map((mount) => inputs?.observe(mount) ?? mount),
     hostPathOf: (mountPath) => hostPathOf(owner.pod, spec, mountPath),
     environment: environmentRecord(environment),
     stdin: spec.stdin ?? false,

@@ -10,6 +10,7 @@ import { haveSameFiles, replaceFiles, type VolumeFiles } from '../volumes/volume
 import { ContainerConfigError } from './config-error.ts';
 import type { DrivenPod } from './node-context.ts';
 import { containersOf } from './pod-facts.ts';
+import type { StartInputs } from './start-inputs.ts';
 import { resolveSubPath } from './sub-path.ts';
 
 /** Kubernetes: the volume manager's back-off. */
@@ -18,6 +19,8 @@ const mountBackoffMsMax = 122_000;
 
 /** The volumes of one pod, and the folders that their files came from. Kubernetes: kubelet/volumemanager. */
 export class PodVolumes {
+  /** By container name. Undefined if no container uses a ConfigMap or a Secret. */
+  startInputs: Map<string, StartInputs> | undefined;
   private readonly owner: DrivenPod;
   /** The files of volumes, by volume name. The runtime reads the same maps. Undefined: a shared empty folder. */
   private readonly volumes = new Map<string, VolumeFiles | undefined>();
