@@ -107,7 +107,7 @@ explains:
   - lesson: jobs
     title: { en: "Jobs and CronJobs: work that ends", ko: "잡과 크론잡: 끝이 있는 작업" }
     reasons: [crash-done, job-failed, job-deadline, cron-missed, cron-never, job-suspended, job-no-parallelism,
-      pod-deadline]
+      pod-deadline, job-sidecar]
   - lesson: requests
     title: { en: "Requests and limits: bin packing", ko: "리소스 요청과 한도: 빈 패킹" }
     reasons: [pending-cpu, pending-memory, crash-memory, node-memory, node-disk, node-processes, evicted,
@@ -136,16 +136,17 @@ explains:
   - lesson: configuration
     title: { en: "ConfigMaps and Secrets: an app's settings", ko: "컨피그맵과 시크릿: 앱의 설정" }
     reasons: [config-missing, config-key, mount-sub-path, mount-on-file, mount-hides, database-password, config,
-      mount-nested, mount-on-folder, mount-etc, command-variable, server-config, script-mode]
+      mount-nested, mount-on-folder, mount-etc, command-variable, server-config, script-mode, stale-config,
+      secret-newline]
   - lesson: volumes
     title: { en: "Volumes: PersistentVolumeClaims and PVs", ko: "볼륨: 퍼시스턴트볼륨과 퍼시스턴트볼륨클레임" }
     reasons: [claim-missing, claim-class, claim-provisioner, claim-no-volume, claim-waits, claim-unused, pending-claim,
       volume-released, data-ephemeral, volume-taken, volume-elsewhere, volume-path, volume-unavailable, volume-failed,
       claim-mismatch, claim-new, claim-lost, claim-unbound, deletion-in-use, postgres-folder, postgres-mount,
-      postgres-version, write-denied, write-read-only]
+      postgres-version, write-denied, write-read-only, data-beside-volume]
   - lesson: rollout
     title: { en: "Deployments and ReplicaSets: rolling updates", ko: "디플로이먼트와 레플리카셋: 롤링 업데이트" }
-    reasons: [rollout-stuck, rollout-paused]
+    reasons: [rollout-stuck, rollout-paused, rollout-no-room, stale-image]
   - lesson: manifest
     title: { en: "Manifests: reading and writing YAML", ko: "매니페스트: YAML 읽고 쓰기" }
     reasons: [refused-manifest]

@@ -17,6 +17,7 @@ import {
   type Pod,
   type PodDisruptionBudget,
   type Service,
+  type StaleInput,
   type StatefulSet,
 } from '../api/index.ts';
 import { podReason } from './pod-reason.ts';
@@ -28,7 +29,7 @@ import { cronJobReason } from './rules/cron-job.ts';
 import { daemonSetReason } from './rules/daemon-set.ts';
 import { deletionReason } from './rules/deletion.ts';
 import { budgetAdvice } from './rules/disruption-budget.ts';
-import { dataAdvice, hasDataOnEmptyDir } from './rules/ephemeral-data.ts';
+import { dataAdvice, mayLoseData } from './rules/ephemeral-data.ts';
 import { failedCallAdvice } from './rules/failed-call.ts';
 import { heldJobAdvice, pausedAdvice } from './rules/held-workload.ts';
 import { idleReason } from './rules/no-controller.ts';
@@ -40,6 +41,9 @@ import { mayHaveSilentMistake, silentMistakeAdvice } from './rules/pod-mistake.t
 import { pressureReason } from './rules/pressure.ts';
 import { refusedReason } from './rules/pods-refused.ts';
 import { rolloutReason } from './rules/rollout.ts';
+import { mayBeKilledAgain } from './rules/probe.ts';
+import { hasSecretVariables, secretNewlineAdvice } from './rules/secret-newline.ts';
+import { staleInputAdvice } from './rules/stale-input.ts';
 import { serviceReason } from './rules/service.ts';
 import { blockedSetReason, missingServiceReason } from './rules/stateful-set.ts';
 import { volumeReason } from './rules/released-volume.ts';
@@ -66,6 +70,7 @@ export const explainedKinds = [
   'ReplicaSet',
   'ReplicationController',
   'Service',
+  'StaleInput',
   'StatefulSet',
 ] as const satisfies readonly (keyof ViewedKinds)[];
 export type ExplainedKind = (typeof explainedKinds)[number] | 'Application';
@@ -76,9 +81,11 @@ export function needsLook(object: KubernetesObject, kind: ExplainedKind): boolea
   if (kind === 'Service' || kind === 'Ingress' || kind === 'StatefulSet' || kind === 'HorizontalPodAutoscaler')
     return true;
   if (kind === 'NetworkPolicy' || kind === 'PersistentVolumeClaim' || kind === 'FailedCall') return true;
+  if (kind === 'StaleInput' || hasSecretVariables(object, kind)) return true;
+  if (kind === 'Pod' && mayBeKilledAgain(object as Pod)) return true;
   if (kind === 'PodDisruptionBudget') return (object as PodDisruptionBudget).status?.disruptionsAllowed === 0;
   if (kind === 'Job' && (object as Job).spec.suspend === true) return true;
-  if ((kind === 'Pod' || kind === 'Deployment') && hasDataOnEmptyDir(object, kind)) return true;
+  if ((kind === 'Pod' || kind === 'Deployment') && mayLoseData(object, kind)) return true;
   if ((kind === 'Pod' || kind === 'Deployment' || kind === 'DaemonSet') && mayHaveSilentMistake(object, kind))
     return true;
   if (kind === 'DaemonSet' && !(object as DaemonSet).status?.desiredNumberScheduled) return true;
@@ -88,8 +95,16 @@ export function needsLook(object: KubernetesObject, kind: ExplainedKind): boolea
 
 /** Why an object is not as it should be. Undefined: nothing is wrong, or it is still on its way. */
 export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: HealthView): Reason | undefined {
+  const reason = reasonByKind(object, kind, view);
+  if (reason === undefined || reason.advice === 'forecast') return secretNewlineAdvice(object, kind, view) ?? reason;
+  // An object has one reason, and these two name no cause.
+  const hint = ['crash', 'job-failed'].includes(reason.id) ? secretNewlineAdvice(object, kind, view) : undefined;
+  return hint === undefined ? reason : { ...reason, more: hint.sentence };
+}
+
+function reasonByKind(object: KubernetesObject, kind: ExplainedKind, view: HealthView): Reason | undefined {
   if (kind === 'Pod')
-    return podReason(object as Pod, view) ?? silentMistakeAdvice(object, kind, view) ?? dataAdvice(object, kind);
+    return podReason(object as Pod, view) ?? silentMistakeAdvice(object, kind, view) ?? dataAdvice(object, kind, view);
   if (object.metadata.deletionTimestamp !== undefined) return deletionReason(object, kind, view);
   switch (kind) {
     case 'ConfigMap':
@@ -112,10 +127,12 @@ export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: He
         idleReason(object, kind, view) ??
         pausedAdvice(object as Deployment) ??
         silentMistakeAdvice(object, kind, view) ??
-        dataAdvice(object, kind)
+        dataAdvice(object, kind, view)
       );
     case 'FailedCall':
       return failedCallAdvice(object as FailedCall, view);
+    case 'StaleInput':
+      return staleInputAdvice(object as StaleInput, view);
     case 'PodDisruptionBudget':
       return budgetAdvice(object as PodDisruptionBudget);
     case 'HorizontalPodAutoscaler':
@@ -150,7 +167,7 @@ export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: He
         blockedSetReason(object as StatefulSet, view) ??
         missingServiceReason(object as StatefulSet, view) ??
         silentMistakeAdvice(object, kind, view) ??
-        dataAdvice(object, kind)
+        dataAdvice(object, kind, view)
       );
     default:
       return refusedReason(object, kind, view) ?? idleReason(object, kind, view);

@@ -17,6 +17,7 @@ export type { RequestHop, RequestPath } from './paths/hop.ts';
 export * from './paths/request-path.ts';
 export { quorumReason } from './rules/quorum.ts';
 export { recentLogSeconds, repeatedErrorAdvice } from './rules/repeated-error.ts';
+export { laterWriteAdvice } from './rules/stale-input.ts';
 export { sourceOf, specPath } from './pod-source.ts';
 export { foreseeMistakes, keysOf, setupsOf } from './mistakes/find-mistakes.ts';
 export { findIngressMistakes } from './mistakes/ingress-paths.ts';

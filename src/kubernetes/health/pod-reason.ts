@@ -5,11 +5,13 @@ import { crashReason } from './rules/crash.ts';
 import { deletionReason } from './rules/deletion.ts';
 import { imageReason } from './rules/image.ts';
 import { failureOf, isHistory, jobOf } from './rules/job.ts';
+import { sidecarReason } from './rules/job-sidecar.ts';
 import { configReason } from './rules/missing-config.ts';
 import { lostReason } from './rules/node.ts';
 import { otherReason } from './rules/unknown-reason.ts';
 import { pendingReason } from './rules/pending.ts';
 import { gatedReason } from './rules/pending-placement.ts';
+import { rolloutDeadlockReason, waitsForLeavingPod } from './rules/pending-rollout.ts';
 import { podVolumeReason, waitsBrieflyForClaims } from './rules/pod-volumes.ts';
 import { evictedReason } from './rules/pressure.ts';
 import { probeReason } from './rules/probe.ts';
@@ -28,7 +30,9 @@ const rules: readonly ((pod: Pod, view: HealthView) => Reason | undefined)[] = [
   configReason,
   probeReason,
   crashReason,
+  sidecarReason,
   gatedReason,
+  rolloutDeadlockReason,
   pendingReason,
   schedulerReason,
   initReason,
@@ -43,7 +47,7 @@ export function podReason(pod: Pod, view: HealthView): Reason | undefined {
   if (job !== undefined && isHistory(job, view)) return undefined;
   // Once a Job has given up, that is the problem, and its pods only show why.
   const cause = job !== undefined && failureOf(job) !== undefined ? { cause: refOf(job, 'Job') } : {};
-  if (waitsBrieflyForClaims(pod, view)) return undefined;
+  if (waitsBrieflyForClaims(pod, view) || waitsForLeavingPod(pod, view)) return undefined;
   for (const rule of rules) {
     const reason = rule(pod, view);
     if (reason === undefined) continue;

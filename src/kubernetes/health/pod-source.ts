@@ -52,7 +52,7 @@ export function specPath(kind: string): readonly string[] {
 }
 
 /** What the source has at a path below its PodSpec. */
-export function valueInSpec({ object, path }: PodSource, below: FieldPath = []): unknown {
+export function valueInSpec({ object, path }: Pick<PodSource, 'object' | 'path'>, below: FieldPath = []): unknown {
   return [...path, ...below].reduce<unknown>(
     (value, key) => (value as Readonly<Record<string, unknown>> | undefined)?.[key],
     object,

@@ -66,6 +66,8 @@ export type Fix =
       readonly what: 'log' | 'shell' | 'manifest' | 'description';
       readonly object: ObjectRef;
       readonly container?: string;
+      /** The field at which a manifest opens. */
+      readonly field?: FieldPath;
     }
   | {
       /**

@@ -30,6 +30,7 @@ import {
   resourceRefs,
   type Secret,
   type Service,
+  type StaleInput,
   type StatefulSet,
   type StorageClass,
   type TrafficFlow,
@@ -63,6 +64,7 @@ export interface ViewedKinds {
   readonly ResourceQuota: ResourceQuota;
   readonly Secret: Secret;
   readonly Service: Service;
+  readonly StaleInput: StaleInput;
   readonly StatefulSet: StatefulSet;
   readonly StorageClass: StorageClass;
   readonly TrafficFlow: TrafficFlow;
@@ -112,6 +114,7 @@ export interface HealthView {
   ingressesOf(host: string): readonly Ingress[];
   /** The pods of a controller, by its uid. */
   podsOf(controllerUid: string): Iterable<Pod>;
+  replicaSetsOf(deployment: Deployment): readonly ReplicaSet[];
   podsOn(node: string): Iterable<Pod>;
   /** The pods that have a claim among their volumes. */
   podsUsing(claim: KubernetesObject): readonly Pod[];

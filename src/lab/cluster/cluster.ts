@@ -16,6 +16,7 @@ import {
   serverSettingsOf,
   serviceCidr,
 } from './component-settings.ts';
+import { StaleInputs } from './stale-inputs.ts';
 import { installStorage } from './storage-addon.ts';
 import type { Store } from '../../control-plane/etcd/index.ts';
 import { createNetwork, LoadBalancers, type Network, Troubles } from '../../nodes/network/index.ts';
@@ -96,6 +97,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const decisions = new Decisions();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));
   const failedCalls = components.add(new FailedCalls(network, clock, machineClock));
+  const staleInputs = components.add(new StaleInputs(machineClock, () => machines.podInputs(), spec.userImages));
   const restores = restoreObjects(world, {
     lab: labFactsOf(spec),
     labFolder: spec.folder,
@@ -117,6 +119,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
       ['trafficflows.lab.drydock.dev', trafficFlows],
       ['failedcalls.lab.drydock.dev', failedCalls],
       ['packettraces.lab.drydock.dev', new PacketTraces(network, clock, () => labClient, machineWorld, loadBalancers)],
+      ['staleinputs.lab.drydock.dev', staleInputs],
       ...dockerResourcesOf(spec),
     ]),
     kubelets: { connect: (name) => machines.kubelets.connect(name) },
@@ -146,7 +149,6 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const disks = openDisks(spec, machineClock);
   await installStorage(labClient);
   const lastingFaults = await findLastingFaults(labClient);
-
   const transportFor = (user: UserInfo) => overTransport(apiServer.transportFor(user), user);
   const transportAs = (name: string, ...groups: string[]) => transportFor({ name, groups: [...groups, authenticated] });
   const troubles = new Troubles<Damage>(clock);
@@ -165,7 +167,6 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const leading = leadingComponentsOf(spec, { world, loadBalancers, clusterCidr, disks, decisions });
   planes.run(withoutStopped(leading, new Set(lastingFaults.map((fault) => fault.spec.component))));
   components.add(toDisposable(() => planes.run({})));
-
   const machines = createMachines({
     world,
     machineClock,

@@ -16,6 +16,7 @@ const view: HealthView = {
   killsOf: () => [],
   ingressesOf: () => [],
   podsOf: () => [],
+  replicaSetsOf: () => [],
   podsOn: () => [],
   podsUsing: () => [],
   servicesBy: () => [],

@@ -1,35 +1,11 @@
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { changeFields, stringifyObject } from '../../../src/editor/language/index.ts';
-import { isPodReady, type KubernetesObject } from '../../../src/kubernetes/api/index.ts';
-import {
-  asNew,
-  type Fix,
-  needsNewObject,
-  type Reason,
-  restartChange,
-  type ViewedKinds,
-  viewedResources,
-  withChanges,
-} from '../../../src/kubernetes/health/index.ts';
-import { type Clinic, openClinic, say, tell } from './clinic.ts';
+import { isPodReady } from '../../../src/kubernetes/api/index.ts';
+import { type Reason, viewedResources, withChanges } from '../../../src/kubernetes/health/index.ts';
+import { openClinic, say, tell } from './clinic.ts';
+import { press } from './press-fix.ts';
 import { backend, documentsOf, type WrongManifest, wrongManifests } from './wrong-manifests.ts';
-
-/** Changes the live object, as the button does without a file. */
-async function press(clinic: Clinic, fix: Fix | undefined): Promise<void> {
-  if (fix?.kind !== 'change') return;
-  await change(clinic, fix);
-  if (fix.restart) await change(clinic, { ...fix, object: fix.restart, changes: [restartChange(fix.restart, 'now')] });
-}
-
-async function change({ client, lab }: Clinic, fix: Extract<Fix, { kind: 'change' }>): Promise<void> {
-  const objects = client.resource<KubernetesObject>(viewedResources[fix.object.kind as keyof ViewedKinds]);
-  const name = { name: fix.object.name, namespace: 'default' };
-  const changed = withChanges(await lab.passUntil(objects.get(name)), fix.changes);
-  if (!needsNewObject(fix.object, fix.changes)) return void (await lab.passUntil(objects.update(changed)));
-  await lab.passUntil(objects.delete(name, { gracePeriodSeconds: 0 }));
-  await lab.passUntil(objects.create(asNew(changed)));
-}
 
 const nameOf = ({ object, writtenAs = object }: Reason): string => writtenAs.name;
 

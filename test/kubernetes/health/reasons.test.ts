@@ -256,9 +256,12 @@ describe('a program', () => {
     expect(await told('crash-no-start', deployment('web', 'image: nginx\ncommand: [ngnix]'))).toMatchInlineSnapshot(`
       "error Pod web-… (cannot start)
       The program cannot start. The image has no program with this name.
-      The node says: exec: "ngnix": executable file not found in $PATH
-      (Open log) log of Pod"
+      It is set to: command: [ngnix]
+      (Open manifest) manifest of Deployment"
     `);
+    expect(clinic.keeper.current[0]?.fixes).toMatchObject([
+      { field: ['spec', 'template', 'spec', 'containers', 0, 'command', 0] },
+    ]);
   });
   it('that is killed', async () => {
     expect(await told('crash-killed', deployment('web', shell('kill -9 $$$$')))).toMatchInlineSnapshot(`

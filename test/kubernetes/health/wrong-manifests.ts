@@ -430,7 +430,8 @@ export const wrongManifests: Readonly<Record<string, WrongManifest>> = {
   },
   slow: {
     id: 'probe-restart',
-    sentence: 'The probe restarts the program before it has started.',
+    sentence: 'The program runs, but is restarted because it fails its probe.',
+    needsRun,
     container: `${shell('sleep 40; nginx -g "daemon off;"', 'nginx')}, ${ready()}, livenessProbe: {httpGet: {port: 80}, periodSeconds: 2}`,
   },
   'own-exit-code': {

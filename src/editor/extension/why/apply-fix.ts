@@ -18,6 +18,7 @@ import { t } from '../ui/l10n.ts';
 import { say } from '../ui/translate-health.ts';
 import { changeFile, editDocument, planFileChange, showDocument } from './change-file.ts';
 import { changeLive, isWritten, removeAndWait } from './change-live.ts';
+import { bracketPath } from './manifest-places.ts';
 import { tellOfOldValue } from './old-value-notice.ts';
 
 export interface FixTools {
@@ -38,7 +39,7 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
   const { language, objects } = tools;
   switch (fix.kind) {
     case 'change':
-      return changeUnlessManaged(session, tools, fix);
+      return fix.changes.length === 0 ? restart(session, fix) : changeUnlessManaged(session, tools, fix);
     case 'create':
       // The user fills in the values, and applies it with the line above it.
       return showDocument(
@@ -68,9 +69,11 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
         case 'manifest': {
           const file = await findManifest(language, fix.object, session.credentials.namespace);
           if (file === undefined) return objects.openYaml(session, fix.object);
+          const causes = fix.field === undefined ? [] : [{ field: bracketPath(fix.field), message: '' }];
+          const [found] = await language.explain(file.text, file.manifest.index, causes);
           return showDocument(
             await vscode.workspace.openTextDocument(file.uri),
-            toVsCodeRange(file.manifest.titleRange),
+            toVsCodeRange(found?.range ?? file.manifest.titleRange),
           );
         }
       }
@@ -109,6 +112,10 @@ async function changeAndRestart(
   run: (allowed: ClusterSession) => Promise<void>,
 ): Promise<void> {
   await session.asOneAction(actionOf(fix), run);
+  await restart(session, fix);
+}
+
+async function restart(session: ClusterSession, fix: Change): Promise<void> {
   const { restart: object } = fix;
   if (object === undefined) return;
   const changes = [restartChange(object, new Date().toISOString())];

@@ -2,7 +2,7 @@ import path from 'node:path';
 import * as vscode from 'vscode';
 import { type ObjectRef, refKey } from '../../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../../../base/index.ts';
-import type { Reason } from '../../../kubernetes/health/index.ts';
+import type { FieldPath, Reason } from '../../../kubernetes/health/index.ts';
 import type { LanguageService } from '../language/language-service.ts';
 import { findManifest } from '../manifests/find-manifest.ts';
 import { afterPause } from '../ui/after-pause.ts';
@@ -85,14 +85,16 @@ export function createManifestPlaces(language: LanguageService, defaultNamespace
   };
 }
 
+/** A path as the API server writes it: [spec][containers][0]. */
+export const bracketPath = (parts: FieldPath = []): string => parts.map((part) => `[${part}]`).join('');
+
 const keyOf = ({ object, field }: Wanted) => `${refKey(object)} ${field}`;
 
 /** The field that the first fix changes. If nothing can be changed, the object whose manifest a button opens. */
 function wantedOf({ fixes }: Reason): Wanted | undefined {
   for (const fix of fixes) {
-    if (fix.kind === 'change')
-      return { object: fix.object, field: (fix.changes[0]?.path ?? []).map((part) => `[${part}]`).join('') };
-    if (fix.kind === 'open' && fix.what === 'manifest') return { object: fix.object, field: '' };
+    if (fix.kind === 'change') return { object: fix.object, field: bracketPath(fix.changes[0]?.path) };
+    if (fix.kind === 'open' && fix.what === 'manifest') return { object: fix.object, field: bracketPath(fix.field) };
   }
   return undefined;
 }

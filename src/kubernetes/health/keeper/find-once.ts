@@ -3,6 +3,7 @@ import type { Informer } from '../../client/index.ts';
 import {
   type ExplainedKind,
   explainedKinds,
+  laterWriteAdvice,
   type LogFacts,
   logFacts,
   needsLook,
@@ -49,7 +50,9 @@ export async function findReasons(options: FindOptions): Promise<readonly Reason
       view.list(kind); // so that the kind is waited for. The lister also has a list with gaps
       const { lister } = options.informer<KubernetesObject>(viewedResources[kind]);
       for (const object of lister.list(({ metadata }) => isInside(metadata.namespace))) {
-        const reason = needsLook(object, kind) ? reasonOf(object, kind, view) : undefined;
+        let reason = needsLook(object, kind) ? reasonOf(object, kind, view) : undefined;
+        // The editor cannot tell this, because its watches drop managedFields.
+        if (kind === 'Pod' && view.isOtherCluster) reason ??= laterWriteAdvice(object as Pod, view);
         if (reason !== undefined && isInside(reason.object.namespace)) list.add(object, reason);
       }
     }

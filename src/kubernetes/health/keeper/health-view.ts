@@ -91,6 +91,11 @@ export function createHealthView(sources: HealthSources): HealthView {
       return ingresses.lister.byIndex(byHost, `${host}/`);
     },
     podsOf: (uid) => pods.lister.byIndex(byControllerUid, uid),
+    replicaSetsOf({ metadata }) {
+      const sets = sources.informer(viewedResources.ReplicaSet);
+      sets.addControllerIndex();
+      return sets.lister.byIndex(byControllerUid, metadata.uid);
+    },
     podsOn: (node) => pods.lister.byIndex(byNode, node),
     podsUsing({ metadata }) {
       // Most clusters have no claim, and so never pay for this index.

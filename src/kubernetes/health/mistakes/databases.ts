@@ -1,8 +1,8 @@
 import { closestName } from '../../../base/index.ts';
 import { message } from '../message.ts';
 import { hasDefaultCommand, imageNameOf } from './known-images.ts';
-import { type MistakeRule, setField } from './mistake.ts';
-import { isProjected, mountsOf } from './mounted-files.ts';
+import { type Mistake, type MistakeRule, type Setup, setField } from './mistake.ts';
+import { isProjected, isWithin, mountsOf } from './mounted-files.ts';
 import { maySetVariable, setVariable } from './written-texts.ts';
 
 /** A database image that starts for the first time, without the password of its administrator. */
@@ -100,3 +100,39 @@ export const postgresFolder: MistakeRule = (setup, symptom) => {
     repair: setVariable(setup, 'PGDATA', `${folder}/pgdata`),
   };
 };
+
+/** Folders whose names show that they are not meant for the data. */
+const otherPurpose = /^\/(etc|dev|tmp|run|var\/run)(\/|$)|initdb|backup|dump|archive|\blogs?\b/;
+
+/** A database that has a lasting volume, and keeps its data in `folder`, which is on no volume. */
+export function dataBesideVolume(setup: Setup, folder: string): Mistake | undefined {
+  const { container } = setup;
+  const mounts = mountsOf(setup);
+  if (!folder.startsWith('/') || folder.includes('$')) return undefined;
+  if (mounts.some(({ target }) => isWithin(folder, target) || isWithin(target, folder))) return undefined;
+  const isPostgres = imageNameOf(container) === 'postgres';
+  const mayBeMoved = isPostgres
+    ? !container.env?.some(({ name }) => name === 'PGDATA') && maySetVariable(setup, 'PGDATA')
+    : mounts.some(({ target }) => isWithin(target, '/etc'));
+  if (mayBeMoved || container.args?.some((arg) => /config|defaults-|^-f$/.test(arg))) return undefined;
+  const [mount, ...others] = mounts.filter(
+    ({ volume, spec, target }) =>
+      (volume === undefined || (volume.persistentVolumeClaim ?? volume.hostPath ?? volume.nfs)) &&
+      !spec.readOnly &&
+      !otherPurpose.test(target),
+  );
+  if (mount === undefined) return undefined;
+  const field = [...mount.field, 'mountPath'];
+  // PostgreSQL refuses the root of a volume that has other files or another owner.
+  const repair = isPostgres
+    ? setVariable(setup, 'PGDATA', `${mount.target}/pgdata`)
+    : setField(message('Change to {0}', folder), field, folder);
+  return {
+    id: 'data-beside-volume',
+    sentence: message('The database writes to {0}, but its volume is mounted at {1}.', folder, mount.target),
+    more: message('Its data is lost whenever its container is replaced, also by a fix. Dump what you need first.'),
+    short: message('data is not kept'),
+    field,
+    repair: others.length === 0 ? repair : undefined,
+  };
+}

@@ -17,7 +17,7 @@ import { nginxIndex, nginxPageMode, nginxResolver, nginxTemplates, nginxUnreadSi
 import { nginxContext, nginxDaemon, nginxEvents, nginxLine, nginxUpstream, nginxVariable } from './nginx-start.ts';
 import { failedInstall, installAsUser } from './packages.ts';
 import { missingCapability, rootRefused } from './privileges.ts';
-import { probeCommand, probeHost, probePortName, probeScheme, probeStatus, slowStart } from './probes.ts';
+import { probeCommand, probeHost, probePortName, probeScheme, probeStatus } from './probes.ts';
 import { redisDaemon, serverConfig, skippedEntrypoint } from './servers.ts';
 import { deniedWrite, readOnlyWrite } from './writes.ts';
 
@@ -68,7 +68,6 @@ const probeRules: readonly MistakeRule[] = [
   scriptMode,
   probeCommand,
   boundToLoopback,
-  slowStart,
   missingCapability,
   nginxIndex,
   nginxPageMode,

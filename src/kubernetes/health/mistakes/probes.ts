@@ -1,10 +1,10 @@
 import { closestName } from '../../../base/index.ts';
-import type { Probe } from '../../api/index.ts';
+import type { Container, Probe } from '../../api/index.ts';
 import { usualPortOf } from '../listening-port.ts';
 import { type Message, message } from '../message.ts';
 import type { FieldPath } from '../reason.ts';
 import { portNumberIn } from './addresses.ts';
-import { lacksProgram, wordsOf } from './known-images.ts';
+import { isBaseImage, lacksProgram, wordsOf } from './known-images.ts';
 import {
   fits,
   type Mistake,
@@ -105,15 +105,12 @@ export const probeHost: MistakeRule = probeRule(({ httpGet, tcpSocket }, probeFi
 export const probeCommand: MistakeRule = probeRule(({ exec }, field, { container }, symptom) => {
   const [first, ...rest] = exec?.command ?? [];
   if (first === undefined) return undefined;
-  const line = wordsOf(container).join(' ');
-  // Any other command may install the program.
-  const isIdle = /^(\S*sh -c )?sleep \w+$/.test(line);
   const [, direct, inShell] =
     /exec: "(.*?)": (?:executable file not found|stat )|sh: (?:.*: )?(\S+): (?:command )?not found/.exec(
       symptom?.error ?? '',
     ) ?? [];
   const isOneString = rest.length === 0 && /^[\w.-]+ \S/.test(first);
-  const isForeseen = isOneString || (isIdle && container.lifecycle === undefined && lacksProgram(container, first));
+  const isForeseen = isOneString || (lacksProgram(container, first) && !mayInstall(container, first));
   const program = symptom ? (direct ?? inShell) : isForeseen ? first : undefined;
   if (program === undefined) return undefined;
   const command = [...field, 'exec', 'command'];
@@ -135,13 +132,27 @@ export const probeCommand: MistakeRule = probeRule(({ exec }, field, { container
   return {
     ...about,
     more: message('Its command runs inside the container. A probe with httpGet or tcpSocket needs no program there.'),
-    repair: !isRequest
-      ? undefined
-      : isIdle
-        ? setField(message('Remove the probe, as no server runs'), field, undefined)
-        : replaceHandler(message('Change to {0}', 'httpGet'), field, 'exec', 'httpGet', { path, port: Number(port) }),
+    repair:
+      isRequest && mayServe(container, port)
+        ? replaceHandler(message('Change to {0}', 'httpGet'), field, 'exec', 'httpGet', { path, port: Number(port) })
+        : undefined,
   };
 });
+
+/** Package managers, downloads, and commands that come from a variable. */
+const installer = /\b(apk|apt|dpkg|wget|eval)\b|\$/;
+
+/** False if nothing in the container can add a program to those of its image. */
+function mayInstall(container: Container, program: string): boolean {
+  const mayRunMore = container.lifecycle !== undefined || (container.volumeMounts ?? []).length > 0;
+  return mayRunMore || wordsOf(container).some((word) => word.includes(program) || installer.test(word));
+}
+
+/** An image without an application has a server only if the manifest shows its port. */
+const mayServe = (container: Container, port: string): boolean =>
+  !isBaseImage(container) ||
+  container.ports?.some(({ containerPort }) => containerPort === Number(port)) === true ||
+  wordsOf(container).some((word) => word.split(/\D/).includes(port));
 
 /** A probe that is redirected to a page that fails, or that needs a login. */
 export const probeStatus: MistakeRule = probeRule(({ httpGet }, field, _setup, symptom) => {
@@ -170,12 +181,12 @@ export const probeStatus: MistakeRule = probeRule(({ httpGet }, field, _setup, s
 export const patienceOf = ({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }: Probe): number =>
   initialDelaySeconds + periodSeconds * failureThreshold;
 
-/** The repair that gives a program more time to start: five minutes, or twice what it had or is known to need. */
+/** The repair that gives a program more time to start: five minutes, or twice what it had. */
 export function allowSlowStart({ container, path }: Setup): Repair | undefined {
   const { startupProbe, livenessProbe } = container;
   const probe = startupProbe ?? livenessProbe;
   if (probe === undefined) return undefined;
-  const seconds = Math.max(300, 2 * patienceOf(probe), 2 * sleepSecondsOf(container));
+  const seconds = Math.max(300, 2 * patienceOf(probe));
   const field = [...path, 'startupProbe'];
   const title = message('Allow {0} s for the start', seconds);
   if (startupProbe)
@@ -187,30 +198,3 @@ export function allowSlowStart({ container, path }: Setup): Repair | undefined {
     failureThreshold: Math.ceil(seconds / 5),
   });
 }
-
-const sleepSecondsOf = (container: Setup['container']): number =>
-  Number(/^\S*sh -\w*c sleep (\d{1,5})s? ?(?:;|&&|\n)\s*\S/.exec(wordsOf(container).join(' '))?.[1] ?? 0);
-
-/** A command that sleeps for longer than its probe waits. */
-export const slowStart: MistakeRule = (setup, symptom) => {
-  const { pod, container, path } = setup;
-  const name = container.startupProbe ? 'startupProbe' : 'livenessProbe';
-  const probe = container[name];
-  if (probe === undefined || probe.exec || pod.containers.length > 1 || (symptom?.probe ?? name) !== name)
-    return undefined;
-  const seconds = sleepSecondsOf(container);
-  if (seconds <= patienceOf(probe)) return undefined;
-  return {
-    id: 'probe-restart',
-    sentence: message('The probe restarts the program before it has started.'),
-    more: message(
-      'The program needs at least {0} s, but {1} gives up after about {2} s.',
-      seconds,
-      name,
-      patienceOf(probe),
-    ),
-    short: message('fails its probe'),
-    field: [...path, name],
-    repair: allowSlowStart(setup),
-  };
-};

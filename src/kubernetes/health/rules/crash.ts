@@ -32,7 +32,8 @@ export function crashReason(pod: Pod, view: HealthView): Reason | undefined {
       ...explained,
       health: 'error',
       object,
-      fixes: [...fixes.slice(0, 1), log],
+      // A program that never started has written no log.
+      fixes: end.exitCode === 128 && end.message ? fixes.slice(0, 2) : [...fixes.slice(0, 1), log],
     };
   }
   return undefined;
@@ -122,14 +123,7 @@ function explain(pod: Pod, container: ContainerView, end: ContainerStateTerminat
   const { exitCode, reason } = end;
   if (reason === 'OOMKilled') return outOfMemory(pod, container, view);
   if (exitCode === 128 && end.message !== undefined && end.message !== '')
-    return {
-      id: 'crash-no-start',
-      sentence: message('The program cannot start.'),
-      ...(end.message.includes('executable file not found')
-        ? { more: message('The image has no program with this name.') }
-        : {}),
-      short: message('cannot start'),
-    };
+    return cannotStart(pod, container, end.message, view);
   if (exitCode === 126 && view.logOf(pod, container.spec.name)?.line?.includes('this lab runs at most'))
     return {
       id: 'crash-lab-full',
@@ -193,6 +187,27 @@ function explain(pod: Pod, container: ContainerView, end: ContainerStateTerminat
     short,
     ...before,
   };
+}
+
+/** The runtime could not start the program. If it names the manifest's first word, that is the line to correct. */
+function cannotStart(pod: Pod, container: ContainerView, said: string, view: HealthView): Explained {
+  const source = sourceOf(pod, view);
+  const list = container.spec.command?.length ? 'command' : 'args';
+  const program = container.spec[list]?.[0];
+  const isMissing = /exec: ".*(executable file not found|no such file)/.test(said);
+  const about = {
+    id: 'crash-no-start',
+    sentence: message('The program cannot start.'),
+    ...(isMissing ? { more: message('The image has no program with this name.') } : {}),
+    short: message('cannot start'),
+  };
+  const field = fieldIn(source, container, list, 0);
+  if (!source || !field || program === undefined || !said.includes(`exec: "${program}"`))
+    return { ...about, fixes: openSource(source) };
+  const open: Fix = { kind: 'open', title: message('Open manifest'), what: 'manifest', object: source.ref, field };
+  const undo = lastWorked(pod, view)?.fixes ?? [];
+  // The first fix gives the proof its line.
+  return { ...about, ...(isMissing ? { proof: wrongField(list, program) } : {}), fixes: [open, ...undo] };
 }
 
 function outOfMemory(pod: Pod, container: ContainerView, view: HealthView): Explained {

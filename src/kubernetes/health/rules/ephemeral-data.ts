@@ -8,10 +8,14 @@ import {
 } from '../../api/index.ts';
 import { openManifest } from '../fixes.ts';
 import { message } from '../message.ts';
+import { dataBesideVolume } from '../mistakes/databases.ts';
+import { setupsOf } from '../mistakes/find-mistakes.ts';
 import { imageNameOf } from '../mistakes/known-images.ts';
+import { specPath } from '../pod-source.ts';
 import { quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
-import { refOf } from '../viewed-objects.ts';
+import { type HealthView, refOf } from '../viewed-objects.ts';
+import { explanationOf, surroundingsOf } from './pod-mistake.ts';
 
 type Kind = 'Pod' | 'Deployment' | 'StatefulSet';
 
@@ -23,15 +27,19 @@ const dataFolders: ReadonlyMap<string, string> = new Map([
   ['mongo', '/data/db'],
 ]);
 
-/** True if `dataAdvice` has something to say. It is cheap enough for each change of each pod. */
-export function hasDataOnEmptyDir(object: KubernetesObject, kind: Kind): boolean {
-  return findData(object, kind) !== undefined;
+/** False if `dataAdvice` has nothing to say. It is cheap enough for each change of each pod. */
+export function mayLoseData(object: KubernetesObject, kind: Kind): boolean {
+  const spec = writtenSpecOf(object, kind);
+  return spec?.volumes !== undefined && spec.containers.some(isDatabaseServer);
 }
 
-/** A database whose data folder is on an emptyDir. For a controller's pods, it is said once, of the controller. */
-export function dataAdvice(workload: KubernetesObject, kind: Kind): Reason | undefined {
+/** True if the container runs the server of a well-known database. */
+export const isDatabaseServer = (container: Container): boolean => dataFolderOf(container) !== undefined;
+
+/** A database whose data folder is on no lasting volume. For a controller's pods, it is said once, of the controller. */
+export function dataAdvice(workload: KubernetesObject, kind: Kind, view: HealthView): Reason | undefined {
   const data = findData(workload, kind);
-  if (data === undefined) return undefined;
+  if (data === undefined) return besideVolumeAdvice(workload, kind, view);
   const object = refOf(workload, kind);
   return {
     id: 'data-ephemeral',
@@ -46,9 +54,25 @@ export function dataAdvice(workload: KubernetesObject, kind: Kind): Reason | und
   };
 }
 
-function findData(object: KubernetesObject, kind: Kind) {
+function besideVolumeAdvice(workload: KubernetesObject, kind: Kind, view: HealthView): Reason | undefined {
+  if (!writtenSpecOf(workload, kind)?.containers.some(isDatabaseServer)) return undefined;
+  const [object, path] = [refOf(workload, kind), specPath(kind)];
+  for (const setup of setupsOf(workload, path, surroundingsOf(workload, view))) {
+    const folder = dataFolderOf(setup.container);
+    const mistake = folder === undefined ? undefined : dataBesideVolume(setup, folder);
+    if (mistake !== undefined)
+      return { ...explanationOf(mistake, object, path), health: 'none', advice: 'forecast', object };
+  }
+  return undefined;
+}
+
+function writtenSpecOf(object: KubernetesObject, kind: Kind): PodSpec | undefined {
   if (kind === 'Pod' && (controllerOf(object) ?? object.metadata.deletionTimestamp) !== undefined) return undefined;
-  const spec: PodSpec | undefined = kind === 'Pod' ? (object as Pod).spec : (object as Deployment).spec.template.spec;
+  return kind === 'Pod' ? (object as Pod).spec : (object as Deployment).spec.template.spec;
+}
+
+function findData(object: KubernetesObject, kind: Kind) {
+  const spec = writtenSpecOf(object, kind);
   if (spec?.volumes?.some(({ emptyDir }) => emptyDir !== undefined) !== true) return undefined;
   for (const container of spec.containers) {
     const folder = dataFolderOf(container);

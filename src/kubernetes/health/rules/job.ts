@@ -30,6 +30,8 @@ export function failedJobReason(job: Job, view: HealthView): Reason | undefined 
     };
   const last = lastFailedPod(job, view);
   const crash = last && crashReason(last, view);
+  const fixes = crash?.fixes ?? [];
+  const opensManifest = fixes.some((fix) => fix.kind === 'open' && fix.what === 'manifest');
   return {
     ...about,
     id: 'job-failed',
@@ -37,7 +39,7 @@ export function failedJobReason(job: Job, view: HealthView): Reason | undefined 
     more: whyOf(job, failure, last !== undefined),
     short: message('failed'),
     ...(crash?.proof === undefined ? {} : { proof: crash.proof }),
-    fixes: [...(crash?.fixes ?? []), ...about.fixes],
+    fixes: opensManifest ? fixes : [...fixes, ...about.fixes],
   };
 }
 

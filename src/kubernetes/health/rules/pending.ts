@@ -7,6 +7,7 @@ import { markWrong, quote } from '../proofs.ts';
 import type { Fix, Proof, Reason } from '../reason.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
 import { resourceReason } from './pending-resources.ts';
+import { roomForRollout } from './pending-rollout.ts';
 import { placementReason } from './pending-placement.ts';
 
 /** A pod that the scheduler can't place. Its message counts the nodes that failed for each cause. */
@@ -20,7 +21,13 @@ export function pendingReason(pod: Pod, view: HealthView): Reason | undefined {
   const open = openSource(source);
   // These filters run late: the nodes that they refused have passed the checks of taints and labels.
   const placement = placementReason(pod, said, nodes, source);
-  if (placement !== undefined) return { ...about, ...placement, fixes: [...placement.fixes, ...open] };
+  if (placement !== undefined) {
+    const room = placement.id === 'pending-anti-affinity' ? roomForRollout(pod, view) : [];
+    const fixes = placement.fixes.map((fix) =>
+      fix.kind === 'change' ? { ...fix, changes: [...fix.changes, ...room] } : fix,
+    );
+    return { ...about, ...placement, fixes: [...fixes, ...open] };
+  }
   const tooMuch = said.includes('Insufficient ') ? resourceReason(pod, nodes, view) : undefined;
   // It does not help to tolerate or to open a node that has no room either.
   const taint = tooMuch === undefined && said.includes('untolerated taint') ? taintToTolerate(pod, nodes) : undefined;

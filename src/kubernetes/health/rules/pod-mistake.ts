@@ -78,7 +78,8 @@ function fixesOf(repair: Repair | undefined, object: ObjectRef, base: FieldPath)
   ];
 }
 
-function surroundingsOf({ metadata: { namespace } }: KubernetesObject, view: HealthView): Surroundings {
+/** The objects of a workload's namespace. */
+export function surroundingsOf({ metadata: { namespace } }: KubernetesObject, view: HealthView): Surroundings {
   return {
     dataOf(kind, name) {
       // Of another cluster's Secrets, only the names are read.

@@ -35,13 +35,38 @@ const labels: Readonly<Record<ProbeName, Message>> = {
 export function probeReason(pod: Pod, view: HealthView): Reason | undefined {
   if (pod.status?.phase !== 'Running') return undefined;
   for (const container of containersOf(pod)) {
-    if (container.status.ready) continue;
-    const failure = failureOf(pod, container, view);
+    const { ready } = container.status;
+    const failure = ready ? recurringFailureOf(pod, container, view) : failureOf(pod, container, view);
     if (failure !== undefined) return explain(pod, container, failure, view);
-    const delayed = delayReason(pod, container, view);
+    const delayed = ready ? undefined : delayReason(pod, container, view);
     if (delayed !== undefined) return delayed;
   }
   return undefined;
+}
+
+/** False if a ready pod needs no look for its liveness probes. */
+export function mayBeKilledAgain({ spec, status }: Pod): boolean {
+  const hasRestarted = status?.containerStatuses?.some(({ restartCount }) => restartCount > 0) === true;
+  return hasRestarted && spec.containers.some(({ livenessProbe }) => livenessProbe !== undefined);
+}
+
+/** A program that hangs less often than this is what a liveness probe is for. */
+const runMsMax = 600_000;
+
+/** A ready container that its liveness probe keeps killing. It has recovered once it clearly outlives its last run. */
+function recurringFailureOf(pod: Pod, container: ContainerView, view: HealthView): Failure | undefined {
+  const { state, lastState, restartCount } = container.status;
+  const { livenessProbe: probe } = container.spec;
+  const last = lastState?.terminated;
+  if (probe === undefined || last === undefined) return undefined;
+  const startedMs = Date.parse(state?.running?.startedAt ?? '');
+  const ranMs = Date.parse(last.finishedAt ?? '') - Date.parse(last.startedAt ?? '');
+  if (ranMs > runMsMax || view.isPast(startedMs + ranMs + 2_000 * (probe.periodSeconds ?? 10))) return undefined;
+  const failure = failureOf(pod, container, view, ['liveness']);
+  if (failure === undefined || restartCount >= 3) return failure;
+  const { atMs = 0, answer = '' } = lastAnswer(pod, container, 'liveness', view) ?? {};
+  const isWrongPort = answer.endsWith('connection refused') && otherPortOf(pod, container, probe, view) !== undefined;
+  return failure.isFromStart && (restartCount === 2 || atMs > startedMs || isWrongPort) ? failure : undefined;
 }
 
 /** A first readiness check that comes only after a rollout has given up, by default. It is rarely meant so. */
@@ -75,8 +100,13 @@ interface Failure {
 }
 
 /** A check that restarts the program comes before one that only keeps requests away. */
-function failureOf(pod: Pod, container: ContainerView, view: HealthView): Failure | undefined {
-  for (const name of ['startup', 'liveness', 'readiness'] as const) {
+function failureOf(
+  pod: Pod,
+  container: ContainerView,
+  view: HealthView,
+  names: readonly ProbeName[] = ['startup', 'liveness', 'readiness'],
+): Failure | undefined {
+  for (const name of names) {
     const probe = container.spec[`${name}Probe`];
     if (probe === undefined) continue;
     const { answer, atMs = 0, isError } = lastAnswer(pod, container, name, view) ?? {};

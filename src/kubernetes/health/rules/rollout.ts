@@ -1,4 +1,4 @@
-import { controllerOf, type Deployment, type ObjectRef, type ReplicaSet } from '../../api/index.ts';
+import type { Deployment, ObjectRef } from '../../api/index.ts';
 import { openManifest } from '../fixes.ts';
 import { message } from '../message.ts';
 import { firstReason } from '../pod-reason.ts';
@@ -14,7 +14,7 @@ export function rolloutReason(deployment: Deployment, view: HealthView): Reason 
   );
   if (stuck === undefined) return undefined;
   // If its pods are refused, this says more.
-  if (replicaSetsOf(deployment, view).some((set) => refusedReason(set, 'ReplicaSet', view) !== undefined))
+  if (view.replicaSetsOf(deployment).some((set) => refusedReason(set, 'ReplicaSet', view) !== undefined))
     return undefined;
   const { replicas = 1 } = deployment.spec;
   const { updatedReplicas = 0, readyReplicas = 0 } = deployment.status ?? {};
@@ -41,12 +41,9 @@ export function updateIsStuck(object: ObjectRef, updated: number, wanted: number
 
 /** The pod that explains why the update is stuck. */
 function causeOf(deployment: Deployment, view: HealthView): ObjectRef | undefined {
-  for (const replicaSet of replicaSetsOf(deployment, view)) {
+  for (const replicaSet of view.replicaSetsOf(deployment)) {
     const cause = firstReason(view.podsOf(replicaSet.metadata.uid ?? ''), view)?.object;
     if (cause !== undefined) return cause;
   }
   return undefined;
 }
-
-const replicaSetsOf = ({ metadata }: Deployment, view: HealthView): readonly ReplicaSet[] =>
-  [...(view.list('ReplicaSet', metadata.namespace) ?? [])].filter((set) => controllerOf(set)?.uid === metadata.uid);
