@@ -16,6 +16,8 @@ import type { SchedulingDecision } from './lab/scheduling-decision.ts';
 import type { TrafficFlow } from './lab/traffic-flow.ts';
 import type { KubernetesObject, ResourceRef } from './meta.ts';
 import type {
+  ClusterRole,
+  ClusterRoleBinding,
   ConfigMap,
   CronJob,
   DaemonSet,
@@ -36,8 +38,11 @@ import type {
   ReplicaSet,
   ReplicationController,
   ResourceQuota,
+  Role,
+  RoleBinding,
   Secret,
   Service,
+  ServiceAccount,
   StatefulSet,
   StorageClass,
   SubjectAccessReview,
@@ -51,6 +56,13 @@ const lab = 'lab.drydock.dev/v1alpha1';
  */
 export const resourceRefs = {
   Clock: ref<LabClock>(lab, 'Clock', 'clocks', false),
+  ClusterRole: ref<ClusterRole>('rbac.authorization.k8s.io/v1', 'ClusterRole', 'clusterroles', false),
+  ClusterRoleBinding: ref<ClusterRoleBinding>(
+    'rbac.authorization.k8s.io/v1',
+    'ClusterRoleBinding',
+    'clusterrolebindings',
+    false,
+  ),
   ConfigMap: ref<ConfigMap>('v1', 'ConfigMap', 'configmaps'),
   ControlPlane: ref<ControlPlane>(lab, 'ControlPlane', 'controlplanes', false),
   CronJob: ref<CronJob>('batch/v1', 'CronJob', 'cronjobs'),
@@ -87,9 +99,12 @@ export const resourceRefs = {
   RequestTrace: ref<RequestTrace>(lab, 'RequestTrace', 'requesttraces', false),
   ResourceQuota: ref<ResourceQuota>('v1', 'ResourceQuota', 'resourcequotas'),
   Restore: ref<Restore>(lab, 'Restore', 'restores', false),
+  Role: ref<Role>('rbac.authorization.k8s.io/v1', 'Role', 'roles'),
+  RoleBinding: ref<RoleBinding>('rbac.authorization.k8s.io/v1', 'RoleBinding', 'rolebindings'),
   SchedulingDecision: ref<SchedulingDecision>(lab, 'SchedulingDecision', 'schedulingdecisions'),
   Secret: ref<Secret>('v1', 'Secret', 'secrets'),
   Service: ref<Service>('v1', 'Service', 'services'),
+  ServiceAccount: ref<ServiceAccount>('v1', 'ServiceAccount', 'serviceaccounts'),
   StatefulSet: ref<StatefulSet>('apps/v1', 'StatefulSet', 'statefulsets'),
   StorageClass: ref<StorageClass>('storage.k8s.io/v1', 'StorageClass', 'storageclasses', false),
   SubjectAccessReview: ref<SubjectAccessReview>(

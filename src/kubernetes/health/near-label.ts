@@ -1,6 +1,6 @@
-import type { Pod } from '../api/index.ts';
 import { closestName } from '../../base/index.ts';
 import { type Message, message } from './message.ts';
+import { findLabelMisses, type LabelMiss } from './near-miss/labels.ts';
 import { markWrong } from './proofs.ts';
 import type { Proof } from './reason.ts';
 import type { PodGroup } from './viewed-objects.ts';
@@ -21,16 +21,24 @@ export function nearestLabel(
   selector: Readonly<Record<string, string>>,
   groups: readonly PodGroup[],
 ): NearLabel | undefined {
-  for (const [key, value] of Object.entries(selector)) {
-    const counts = new Map<string, number>();
-    for (const { first, count } of groups) {
-      const has = first.metadata.labels?.[key];
-      if (has !== undefined && hasAllBut(first, selector, key)) counts.set(has, (counts.get(has) ?? 0) + count);
-    }
-    const has = closestName(value, counts.keys());
-    if (has !== undefined) return { key, value, has, count: counts.get(has) ?? 0 };
-  }
-  return undefined;
+  const typos = labelMissesOf(selector, groups).filter(({ isTypo, key, has }) => isTypo && has?.key === key);
+  const { key = '', value = '' } = typos[0] ?? {};
+  const counts = new Map<string, number>();
+  for (const { has, found } of typos)
+    if (has?.key === key) counts.set(has.value, (counts.get(has.value) ?? 0) + found.count);
+  const has = closestName(value, counts.keys());
+  return has === undefined ? undefined : { key, value, has, count: counts.get(has) ?? 0 };
+}
+
+/** The pods that miss a selector by one label. */
+export function labelMissesOf(
+  selector: Readonly<Record<string, string>>,
+  groups: readonly PodGroup[],
+): readonly LabelMiss<PodGroup>[] {
+  return findLabelMisses(
+    new Map(Object.entries(selector)),
+    groups.map((group) => ({ ...group, labels: new Map(Object.entries(group.first.metadata.labels ?? {})) })),
+  );
 }
 
 /** Shows both labels, with the letters that differ. */
@@ -44,6 +52,3 @@ export function nearProof(label: Message, { key, value, has, count }: NearLabel)
     },
   };
 }
-
-const hasAllBut = (pod: Pod, selector: Readonly<Record<string, string>>, but: string) =>
-  Object.entries(selector).every(([key, value]) => key === but || pod.metadata.labels?.[key] === value);

@@ -3,6 +3,8 @@ import type { FieldChange } from './reason.ts';
 
 /** True if the object must be made anew for these changes. A pod can only change its images, and a Job not even those. */
 export function needsNewObject({ kind }: ObjectRef, changes: readonly FieldChange[]): boolean {
+  if (kind === 'StatefulSet') return changes.some(({ path }) => path[0] === 'spec' && path[1] === 'serviceName');
+  if (kind === 'RoleBinding' || kind === 'ClusterRoleBinding') return changes.some(({ path }) => path[0] === 'roleRef');
   if (kind === 'Job') return changes.some(({ path }) => path[0] === 'spec' && path[1] === 'template');
   return kind === 'Pod' && changes.some(({ path }) => path[0] === 'spec' && path.at(-1) !== 'image');
 }
@@ -13,11 +15,12 @@ export function restartChange({ kind }: ObjectRef, time: string): FieldChange {
   return { path: ['spec', 'template', 'metadata', 'annotations', 'kubectl.kubernetes.io/restartedAt'], value: time };
 }
 
-/** A pod or a Job without what the server and the scheduler have added. */
-export function asNew(object: KubernetesObject): NewObject<Pod> | NewObject<Job> {
+/** An object without what the server and the scheduler have added. */
+export function asNew(object: KubernetesObject): NewObject<KubernetesObject> & { readonly spec?: object } {
   const { status: _status, spec, ...rest } = object as Pod | Job;
   const { name, namespace = '', labels = {}, annotations = {} } = object.metadata;
   const metadata = { name, namespace, labels, annotations };
+  if ('roleRef' in object || 'serviceName' in spec) return { ...rest, metadata, ...(spec && { spec }) };
   if (!('template' in spec)) {
     const { nodeName: _nodeName, ...podSpec } = spec;
     return { ...rest, metadata, spec: podSpec };

@@ -2,6 +2,7 @@ import { closestName } from '../../../base/index.ts';
 import { message } from '../message.ts';
 import { endOfList } from '../reason.ts';
 import { hasDefaultCommand, isBaseImage, isNginx } from './known-images.ts';
+import { misplacedMount } from './misplaced-mount.ts';
 import { fits, type MistakeRule, type Repair, type Setup, type Symptom, setField } from './mistake.ts';
 import { baseName, isProjected, isWithin, type Mount, mountAt, mountsOf, pathInError } from './mounted-files.ts';
 import { findInCommand, literalPattern } from './written-texts.ts';
@@ -130,11 +131,12 @@ export const coveredEtc: MistakeRule = (setup, symptom) => {
   };
 };
 
-/** A file that is missing from a folder at which a volume is mounted. */
+/** A file that is missing from a folder at which a volume is mounted, or should be. */
 export const hiddenFile: MistakeRule = (setup, symptom) => {
   if (symptom !== undefined && !/no such file|ENOENT|Cannot find module/i.test(symptom.error)) return undefined;
   const path = symptom === undefined ? neededByNginx(setup) : pathInError(setup, symptom.error);
   const mount = path === undefined ? undefined : mountAt(setup, path);
+  if (symptom !== undefined && path !== undefined && mount === undefined) return misplacedMount(setup, path);
   if (path === undefined || mount === undefined || mount.spec.subPath || path === mount.target || coveredEtc(setup))
     return undefined;
   const wanted = path.slice(mount.target.length + 1);

@@ -6,9 +6,10 @@ import {
   metricsText,
   quantityMilliValue,
 } from '../../api/index.ts';
-import { closestName } from '../../../base/index.ts';
 import { changeField, changeTo, openManifest } from '../fixes.ts';
 import { message } from '../message.ts';
+import { nearObject } from '../near-miss/live-objects.ts';
+import { describeNearReference, meantName } from '../near-miss/references.ts';
 import { inManifest, kubernetesSays, markWrong, quote } from '../proofs.ts';
 import type { FieldChange, Reason } from '../reason.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
@@ -45,20 +46,30 @@ function noTarget(autoscaler: HorizontalPodAutoscaler, text: string, view: Healt
   const object = refOf(autoscaler, 'HorizontalPodAutoscaler');
   const { kind, name } = autoscaler.spec.scaleTargetRef;
   const known = scalableKinds.find((each) => each === kind);
-  const names = Array.from((known && view.list(known, object.namespace)) ?? [], ({ metadata }) => metadata.name);
   const isMissing = text.endsWith('" not found');
-  if (isMissing && names.includes(name)) return undefined; // the controller has not looked again yet
-  const near = isMissing ? closestName(name, names) : undefined;
+  if (isMissing && known && view.get(known, object.namespace, name)) return undefined; // the controller has not looked again yet
+  const target = { kind, name, namespace: object.namespace };
+  const miss = isMissing && known ? nearObject({ ...target, kind: known }, view) : undefined;
+  const near = meantName(miss);
+  // A ReplicationController has another apiVersion, too.
+  const meantKind =
+    miss?.differs === 'kind' && ![kind, miss.found.kind].includes('ReplicationController')
+      ? miss.found.kind
+      : undefined;
   const path = ['spec', 'scaleTargetRef', 'name'];
   return {
     id: 'autoscaler-target',
     health: 'warning',
     object,
     sentence: message('The autoscaler cannot find {0} “{1}”.', kind, name),
-    ...(near === undefined ? {} : { more: message('Did you mean {0}?', near) }),
+    ...(miss && { more: describeNearReference(target, miss) }),
     short: message('target missing'),
     proof: near === undefined ? kubernetesSays(text) : { label: inManifest, parts: markWrong(name, near) },
-    fixes: [...changeTo(near, object, path), openManifest(object)],
+    fixes: [
+      ...changeTo(near, object, path),
+      ...changeTo(meantKind, object, ['spec', 'scaleTargetRef', 'kind']),
+      openManifest(object),
+    ],
   };
 }
 

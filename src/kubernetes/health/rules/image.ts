@@ -1,9 +1,13 @@
 import type { Pod } from '../../api/index.ts';
 import { builtInAddOn, closest, otherLanguageIn, placeholderFor } from '../../../base/index.ts';
+import { familiarName } from '../../../formats/index.ts';
 import { type ContainerView, containersOf, fieldIn } from '../containers-of.ts';
 import { changeField, changeTo, openSource } from '../fixes.ts';
 import { message, type Message } from '../message.ts';
-import { type PodSource, sourceOf } from '../pod-source.ts';
+import { nearObject } from '../near-miss/live-objects.ts';
+import { describeMissing, meantName } from '../near-miss/references.ts';
+import { soleItem } from '../near-miss/search.ts';
+import { type PodSource, sourceOf, valueInSpec } from '../pod-source.ts';
 import { inManifest, nodeSays, quote, wrongField } from '../proofs.ts';
 import type { Fix, Proof, Reason } from '../reason.ts';
 import { similarImage } from '../similar-images.ts';
@@ -53,13 +57,28 @@ export function imageReason(pod: Pod, view: HealthView): Reason | undefined {
         'IfNotPresent',
       ),
     };
-  if (!/not found|does not exist|manifest unknown/.test(said))
+  const secret =
+    view.isOtherCluster && /authoriz|denied|credentials/i.test(said) ? missingPullSecret(pod, source, view) : undefined;
+  if (secret === undefined && container.spec.imagePullPolicy === 'Always' && isOnNode(image, pod, view))
+    return {
+      ...about,
+      id: 'image-always-pulled',
+      sentence: message('The image {0} is on the node, but imagePullPolicy: Always asks a registry for it.', image),
+      more: message(
+        'Always is the default for an image without a tag or with latest. It stays when you add a tag later.',
+      ),
+      short: message('image pull failed'),
+      proof: wrongField('imagePullPolicy', 'Always'),
+      fixes: [...changeTo('IfNotPresent', source?.ref, fieldIn(source, container, 'imagePullPolicy')), ...about.fixes],
+    };
+  if (secret !== undefined || !/not found|does not exist|manifest unknown/.test(said))
     return {
       ...about,
       id: 'image-unreachable',
       sentence: message('The image {0} cannot be pulled.', image),
       short: message('image pull failed'),
       proof: asItIs,
+      ...secret,
     };
   if (view.isOtherCluster)
     return {
@@ -84,6 +103,31 @@ export function imageReason(pod: Pod, view: HealthView): Reason | undefined {
       proof: quote(inManifest, `image: ${image}`),
     };
   return { ...about, ...missingImage(pod, container, source, said) };
+}
+
+function isOnNode(image: string, { spec }: Pod, view: HealthView): boolean {
+  const wanted = familiarName(splitImage(image)[0] === image ? `${image}:latest` : image);
+  const images = view.get('Node', undefined, spec.nodeName ?? '')?.status?.images ?? [];
+  return images.some(({ names }) => names?.some((name) => familiarName(name) === wanted));
+}
+
+/** The pod's only pull secret, if it does not exist. */
+function missingPullSecret(
+  { metadata: { namespace }, spec }: Pod,
+  source: PodSource | undefined,
+  view: HealthView,
+): Pick<Reason, 'more' | 'fixes'> | undefined {
+  const name = soleItem(spec.imagePullSecrets ?? [])?.name;
+  if (!name || view.list('Secret', namespace) === undefined || view.get('Secret', namespace, name)) return undefined;
+  const target = { kind: 'Secret', name, namespace } as const;
+  const near = nearObject(target, view, () => false);
+  const field = ['imagePullSecrets', 0, 'name'];
+  // The name may come from the ServiceAccount.
+  const path = source && valueInSpec(source, field) === name ? [...source.path, ...field] : undefined;
+  return {
+    more: describeMissing(target, near),
+    fixes: [...changeTo(meantName(near), source?.ref, path), ...openSource(source)],
+  };
 }
 
 /** An image that the lab's registry does not have. `said` is the node's message. */

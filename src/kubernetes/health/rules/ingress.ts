@@ -1,7 +1,9 @@
-import type { Ingress, IngressBackend } from '../../api/index.ts';
-import { closestName } from '../../../base/index.ts';
+import type { Ingress, IngressBackend, Service } from '../../api/index.ts';
 import { changeField, changeTo, openManifest } from '../fixes.ts';
 import { message } from '../message.ts';
+import { nearObject, workloadNamed } from '../near-miss/live-objects.ts';
+import { describeMissing, meantName } from '../near-miss/references.ts';
+import { soleItem } from '../near-miss/search.ts';
 import { findIngressMistakes } from '../mistakes/ingress-paths.ts';
 import { quote, wrongField } from '../proofs.ts';
 import type { FieldPath, Reason } from '../reason.ts';
@@ -74,25 +76,30 @@ function backendReason(
     object,
     sentence: message('A rule of this Ingress has no valid backend.'),
   } as const;
-  const spec = view.get('Service', namespace, service.name)?.spec;
-  if (spec === undefined) {
-    const right = closestName(
-      service.name,
-      [...services].map(({ metadata }) => metadata.name),
-    );
+  const wanted = service.port?.number ?? service.port?.name ?? '';
+  const hasPort = ({ spec }: Service): boolean =>
+    spec.type === 'ExternalName' || spec.ports?.some(({ port, name }) => port === wanted || name === wanted) === true;
+  const backend = view.get('Service', namespace, service.name);
+  if (backend === undefined) {
+    const target = { kind: 'Service', name: service.name, namespace } as const;
+    const workload = workloadNamed(service.name, namespace ?? '', view);
+    const similar = nearObject(target, view, hasPort);
+    const near =
+      workload === undefined || similar?.differs === 'typo'
+        ? similar
+        : ({ differs: 'kind', found: { ...target, kind: workload.kind } } as const);
+    const right = meantName(near) ?? soleItem(workload?.services.filter(hasPort) ?? [])?.metadata.name;
     return {
       ...about,
       id: 'ingress-service',
-      more: message('There is no {0} called “{1}”.', 'Service', service.name),
+      more: describeMissing(target, near),
       short: message('no such Service'),
       proof: wrongField('name', service.name, right),
       fixes: [...changeTo(right, object, [...path, 'name']), openManifest(object)],
     };
   }
-  const wanted = service.port?.number ?? service.port?.name ?? '';
-  const ports = spec.ports ?? [];
-  if (spec.type === 'ExternalName' || ports.some(({ port, name }) => port === wanted || name === wanted))
-    return undefined;
+  if (hasPort(backend)) return undefined;
+  const ports = backend.spec.ports ?? [];
   // The usual mistake is the port of the pods instead of the Service's.
   const right = (ports.find(({ targetPort }) => targetPort === wanted) ?? ports[0])?.port;
   return {
@@ -115,19 +122,23 @@ function backendReason(
 
 function secretReason(ingress: Ingress, view: HealthView): Reason | undefined {
   const { namespace } = ingress.metadata;
-  const name = ingress.spec?.tls?.find(
+  const tls = ingress.spec?.tls ?? [];
+  const index = tls.findIndex(
     ({ secretName }) => secretName && view.list('Secret', namespace) && !view.get('Secret', namespace, secretName),
-  )?.secretName;
+  );
+  const name = tls[index]?.secretName;
   if (name === undefined) return undefined;
+  const target = { kind: 'Secret', name, namespace } as const;
+  const near = nearObject(target, view, ({ type }) => type === 'kubernetes.io/tls');
   const object = refOf(ingress, 'Ingress');
   return {
     id: 'ingress-secret',
     health: 'warning',
     object,
     sentence: message('This Ingress has no certificate of its own.'),
-    more: message('There is no {0} called “{1}”.', 'Secret', name),
+    more: describeMissing(target, near),
     short: message('no certificate'),
-    proof: wrongField('secretName', name),
-    fixes: [openManifest(object)],
+    proof: wrongField('secretName', name, meantName(near)),
+    fixes: [...changeTo(meantName(near), object, ['spec', 'tls', index, 'secretName']), openManifest(object)],
   };
 }

@@ -2,7 +2,11 @@ import type { Pod } from '../../api/index.ts';
 import { closestName } from '../../../base/index.ts';
 import { containersOf } from '../containers-of.ts';
 import { createObject, openSource } from '../fixes.ts';
-import { message } from '../message.ts';
+import { type Message, message } from '../message.ts';
+import { keysOf } from '../mistakes/find-mistakes.ts';
+import { nearObject } from '../near-miss/live-objects.ts';
+import { describeNearReference, meantName } from '../near-miss/references.ts';
+import { soleItem } from '../near-miss/search.ts';
 import { rootRefused } from '../mistakes/privileges.ts';
 import { type PodSource, sourceOf, valueInSpec } from '../pod-source.ts';
 import { inManifest, markWrong, nodeSays } from '../proofs.ts';
@@ -73,17 +77,25 @@ function missingReason(
   view: HealthView,
 ): Reason {
   const namespace = pod.metadata.namespace;
-  const object = key === undefined ? undefined : view.get(kind, namespace, name);
-  const candidates =
-    key === undefined
-      ? [...(view.list(kind, namespace) ?? [])].map(({ metadata }) => metadata.name)
-      : Object.keys({ ...object?.data, ...(object as { readonly binaryData?: object } | undefined)?.binaryData });
   const wrong = key ?? name;
-  const near = closestName(wrong, candidates);
+  const target = { kind, name, namespace };
+  const miss =
+    key === undefined
+      ? nearObject(target, view, (other) => keysRead(kind, name, pod).every((read) => keysOf(kind, other).has(read)))
+      : undefined;
+  const object = key === undefined ? undefined : view.get(kind, namespace, name);
+  const near = object === undefined ? meantName(miss) : closestName(wrong, keysOf(kind, object).keys());
+  const more =
+    near !== undefined
+      ? message('Did you mean {0}?', near)
+      : key === undefined
+        ? miss && describeNearReference(target, miss)
+        : keyElsewhere({ kind, name, key }, namespace, view);
+  // An empty ConfigMap would hide that the real one is somewhere else.
   const fix: Fix | undefined =
     near !== undefined && source !== undefined
       ? renameFix(source, { kind, name, ...(key === undefined ? {} : { key }) }, near)
-      : key === undefined && kind === 'ConfigMap'
+      : key === undefined && kind === 'ConfigMap' && miss === undefined
         ? createFix(name, namespace, pod)
         : undefined;
   return {
@@ -93,12 +105,28 @@ function missingReason(
       key === undefined
         ? message('There is no {0} called “{1}”.', kind, name)
         : message('The {0} {1} has no key “{2}”.', kind, name, key),
-    ...(near === undefined ? {} : { more: message('Did you mean {0}?', near) }),
+    ...(more && { more }),
     short: key === undefined ? message('no such {0}', kind) : message('no such key'),
     proof: near === undefined ? about.proof : { label: inManifest, parts: markWrong(wrong, near) },
     fixes: [...(fix === undefined ? [] : [fix]), ...about.fixes].slice(0, 2),
   };
 }
+
+/** Says which other object has a key, or else which keys this one has. */
+function keyElsewhere(
+  { kind, name, key }: Required<Missing>,
+  namespace: string | undefined,
+  view: HealthView,
+): Message | undefined {
+  const owner = soleItem([...(view.list(kind, namespace) ?? [])].filter((other) => keysOf(kind, other).has(key)));
+  if (owner !== undefined)
+    return owner.metadata.name === name ? undefined : message('The {0} {1} has this key.', kind, owner.metadata.name);
+  const object = view.get(kind, namespace, name);
+  const keys = object === undefined ? [] : [...keysOf(kind, object).keys()];
+  return keys.length === 0 || keys.length > keysMax ? undefined : message('Its keys are: {0}', keys.join(', '));
+}
+
+const keysMax = 8;
 
 /** Replaces the name or key everywhere in the pod's spec. */
 function renameFix(source: PodSource, missing: Missing, near: string): Fix | undefined {
@@ -136,13 +164,18 @@ function* referencesTo(value: unknown, missing: Missing): Iterable<FieldPath> {
 
 /** A ConfigMap with the keys that the pod reads. The user fills in the values. */
 function createFix(name: string, namespace: string | undefined, pod: Pod): Fix {
-  const keys = new Set<string>();
-  for (const { env } of pod.spec.containers)
-    for (const { valueFrom } of env ?? [])
-      if (valueFrom?.configMapKeyRef?.name === name) keys.add(valueFrom.configMapKeyRef.key);
-  for (const { configMap } of pod.spec.volumes ?? [])
-    if (configMap?.name === name) for (const { key } of configMap.items ?? []) keys.add(key);
   const metadata = { name, ...(namespace === undefined ? {} : { namespace }) };
-  const data = Object.fromEntries([...keys].map((key) => [key, '']));
+  const data = Object.fromEntries(keysRead('ConfigMap', name, pod).map((key) => [key, '']));
   return createObject(name, { apiVersion: 'v1', kind: 'ConfigMap', metadata, data });
+}
+
+/** The keys of an object that a pod names. */
+function keysRead(kind: Missing['kind'], name: string, { spec }: Pod): readonly string[] {
+  const variables = spec.containers
+    .flatMap(({ env }) => env ?? [])
+    .flatMap(({ valueFrom }) => (kind === 'Secret' ? valueFrom?.secretKeyRef : valueFrom?.configMapKeyRef) ?? []);
+  const files = (spec.volumes ?? []).flatMap(({ configMap, secret }) =>
+    (kind === 'Secret' ? secret?.secretName : configMap?.name) === name ? ((configMap ?? secret)?.items ?? []) : [],
+  );
+  return [...variables.filter((variable) => variable.name === name), ...files].map(({ key }) => key);
 }

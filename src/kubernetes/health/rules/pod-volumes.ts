@@ -1,7 +1,8 @@
 import { claimNamesOf, type Pod, podCondition } from '../../api/index.ts';
-import { closestName } from '../../../base/index.ts';
 import { changeTo, createObject, openSource } from '../fixes.ts';
 import { message } from '../message.ts';
+import { nearObject } from '../near-miss/live-objects.ts';
+import { describeNearReference, meantName } from '../near-miss/references.ts';
 import { sourceOf } from '../pod-source.ts';
 import { inManifest, kubernetesSays, markWrong } from '../proofs.ts';
 import type { Fix, Reason } from '../reason.ts';
@@ -62,10 +63,9 @@ function aboutClaim(said: string, pod: Pod, view: HealthView): Finding | undefin
 
 function missingClaim(name: string, pod: Pod, view: HealthView): Finding {
   const { namespace } = pod.metadata;
-  const near = closestName(
-    name,
-    [...(view.list('PersistentVolumeClaim', namespace) ?? [])].map(({ metadata }) => metadata.name),
-  );
+  const target = { kind: 'PersistentVolumeClaim', name, namespace } as const;
+  const miss = nearObject(target, view, (claim) => view.podsUsing(claim).length === 0);
+  const near = meantName(miss);
   const source = sourceOf(pod, view);
   const index =
     pod.spec.volumes?.findIndex(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName === name) ?? 0;
@@ -78,11 +78,13 @@ function missingClaim(name: string, pod: Pod, view: HealthView): Finding {
     short: message('no such claim'),
   };
   // A StatefulSet's claims have similar names, and its pods have more volumes than its template.
-  if (near === undefined || source?.ref.kind === 'StatefulSet') return { ...about, fixes: [create] };
+  if (miss === undefined || source?.ref.kind === 'StatefulSet') return { ...about, fixes: [create] };
+  const more = describeNearReference(target, miss);
+  if (near === undefined) return { ...about, more, fixes: [create] };
   const path = source && [...source.path, 'volumes', index, 'persistentVolumeClaim', 'claimName'];
   return {
     ...about,
-    more: message('Did you mean {0}?', near),
+    more,
     proof: { label: inManifest, parts: markWrong(name, near) },
     fixes: changeTo(near, source?.ref, path),
   };

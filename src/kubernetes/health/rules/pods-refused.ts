@@ -3,12 +3,15 @@ import {
   isJobFinished,
   type Job,
   type KubernetesObject,
+  type ObjectRef,
   quantityMilliValue,
   quantityValue,
 } from '../../api/index.ts';
-import { changeField, openManifest } from '../fixes.ts';
+import { changeField, changeTo, openManifest } from '../fixes.ts';
 import { type Message, message } from '../message.ts';
-import type { WorkloadKind } from '../pod-source.ts';
+import { nearObject } from '../near-miss/live-objects.ts';
+import { describeMissing, meantName } from '../near-miss/references.ts';
+import { specPath, type WorkloadKind } from '../pod-source.ts';
 import { quote } from '../proofs.ts';
 import type { Fix, Reason } from '../reason.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
@@ -62,7 +65,7 @@ export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, vi
       id: 'refused',
       ...(text.startsWith('violates PodSecurity')
         ? { more: message('This namespace enforces a Pod Security Standard.') }
-        : {}),
+        : nearAccount(text, ref, view)),
     };
   const [, name = '', , used = '', limited = ''] = quota;
   const amounts = (list: string) => new Map(list.split(',').map((item) => item.split('=') as [string, string]));
@@ -104,6 +107,21 @@ export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, vi
     proof: quote(message('Quota “{0}”', name), `${resource} ${has} / ${limit}`),
     fixes,
   };
+}
+
+function nearAccount(said: string, workload: ObjectRef, view: HealthView): Partial<Reason> | undefined {
+  const name = /serviceaccount "([^"]+)" not found/.exec(said)?.[1];
+  // Every namespace gets its default account in a moment.
+  if (name === undefined || name === 'default') return undefined;
+  const target = { kind: 'ServiceAccount', name, namespace: workload.namespace } as const;
+  const near = nearObject(target, view);
+  const path = [...specPath(workload.kind), 'serviceAccountName'];
+  return (
+    near && {
+      more: describeMissing(target, near),
+      fixes: [...changeTo(meantName(near), workload, path), openManifest(workload)],
+    }
+  );
 }
 
 /** How many pods a set has, and how many it wants. */

@@ -1,15 +1,15 @@
-import { type Endpoint, type Pod, selectorOfMap, type Service } from '../../api/index.ts';
+import { controllerOf, type Endpoint, type Pod, selectorOfMap, type Service } from '../../api/index.ts';
 import { closest } from '../../../base/index.ts';
-import { changeField, changeTo, openManifest } from '../fixes.ts';
+import { changeTo, openManifest } from '../fixes.ts';
 import { portOf } from '../listening-port.ts';
 import { message } from '../message.ts';
-import { nearestLabel, nearProof } from '../near-label.ts';
 import { firstReason } from '../pod-reason.ts';
-import { isOneLetterOff, quote, wrongField } from '../proofs.ts';
+import { wrongField } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
-import { type HealthView, isOlderThan, type PodGroup, refOf } from '../viewed-objects.ts';
+import { type HealthView, isOlderThan, refOf } from '../viewed-objects.ts';
 import { isWanted } from '../wanted-pods.ts';
 import { scaledDownAdvice } from './held-workload.ts';
+import { selectsNothing, selectsTooMuch, serves } from './service-selector.ts';
 
 /** So long after it was made, a Service may be without pods: they are often applied after it. */
 const quietMs = 5_000;
@@ -20,10 +20,13 @@ export function serviceReason(service: Service, view: HealthView): Reason | unde
   if (selector === undefined || Object.keys(selector).length === 0 || type === 'ExternalName') return undefined;
   const slices = [...(view.slicesOf(service) ?? [])];
   const endpoints = slices.flatMap((slice) => slice.endpoints ?? []);
-  const ready = endpoints.find(({ conditions }) => conditions?.ready !== false);
+  const ready = endpoints.filter(({ conditions }) => conditions?.ready !== false);
   const namespace = service.metadata.namespace ?? '';
   const podOf = ({ targetRef }: Endpoint) => view.get('Pod', namespace, targetRef?.name ?? '');
-  if (ready !== undefined) return portReason(service, podOf(ready), view);
+  if (ready.length > 0) {
+    const pods = oneOfEachController(ready.map(podOf));
+    return selectsTooMuch(service, pods, view) ?? portReason(service, pods, view);
+  }
   if (view.slicesOf(service) === undefined) return undefined;
   if (!isOlderThan(service, quietMs, view)) return undefined;
 
@@ -36,10 +39,20 @@ export function serviceReason(service: Service, view: HealthView): Reason | unde
   }
   return isWanted(matches, namespace, view)
     ? scaledDownAdvice(service, matches, view)
-    : selectsNothing(service, selector, groups);
+    : selectsNothing(service, groups, view);
 }
 
 const podsMax = 5;
+const controllersMax = 20;
+
+function oneOfEachController(pods: readonly (Pod | undefined)[]): readonly Pod[] {
+  const byController = new Map<string | undefined, Pod>();
+  for (const pod of pods) {
+    const uid = pod && (controllerOf(pod) ?? pod.metadata).uid;
+    if (pod !== undefined && !byController.has(uid) && byController.size < controllersMax) byController.set(uid, pod);
+  }
+  return [...byController.values()];
+}
 
 /** The pods are there, but none is ready. While they start, nothing is wrong. */
 function notReady(service: Service, cause: Reason | undefined): Reason | undefined {
@@ -58,12 +71,13 @@ function notReady(service: Service, cause: Reason | undefined): Reason | undefin
 }
 
 /** A Service whose pods are ready, but do not listen where it sends its requests. */
-function portReason(service: Service, pod: Pod | undefined, view: HealthView): Reason | undefined {
+function portReason(service: Service, pods: readonly Pod[], view: HealthView): Reason | undefined {
+  const [pod, ...others] = pods;
   if (pod === undefined) return undefined;
   const declared = pod.spec.containers.flatMap(({ ports }) => ports ?? []);
   const object = refOf(service, 'Service');
   for (const [index, { port, targetPort = port, protocol = 'TCP' }] of (service.spec.ports ?? []).entries()) {
-    if (protocol !== 'TCP') continue;
+    if (protocol !== 'TCP' || others.some((other) => serves([targetPort], other, view))) continue;
     const about = {
       health: 'warning' as const,
       object,
@@ -98,43 +112,4 @@ function portReason(service: Service, pod: Pod | undefined, view: HealthView): R
     };
   }
   return undefined;
-}
-
-function selectsNothing(
-  service: Service,
-  selector: Readonly<Record<string, string>>,
-  groups: readonly PodGroup[],
-): Reason {
-  const object = refOf(service, 'Service');
-  const about = {
-    health: 'warning' as const,
-    object,
-    sentence: message('This Service reaches no pod.'),
-    short: message('no pods'),
-  };
-  const looksFor = Object.entries(selector)
-    .map(([key, value]) => `${key}=${value}`)
-    .join(',');
-  const near = nearestLabel(selector, groups);
-  if (near === undefined)
-    return {
-      ...about,
-      id: 'service-no-pods',
-      more: message('No pod matches its selector.'),
-      proof: quote(message('Service selects'), looksFor),
-      fixes: [openManifest(object)],
-    };
-  const { key, value, has } = near;
-  return {
-    ...about,
-    id: 'service-label',
-    more: isOneLetterOff(value, has)
-      ? message('No pod matches its selector. One letter is off.')
-      : message('No pod matches its selector, but one label is almost the same.'),
-    proof: nearProof(message('Service selects'), near),
-    fixes: [
-      ...changeField(message('Change to {0}', `${key}=${has}`), object, ['spec', 'selector', key], has),
-      openManifest(object),
-    ],
-  };
 }

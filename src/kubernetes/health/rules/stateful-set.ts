@@ -6,8 +6,11 @@ import {
   type Pod,
   type StatefulSet,
 } from '../../api/index.ts';
-import { createObject, openDescription, openManifest } from '../fixes.ts';
+import { changeField, createObject, openDescription, openManifest } from '../fixes.ts';
 import { message } from '../message.ts';
+import { literalPattern } from '../mistakes/written-texts.ts';
+import { servicesSelecting } from '../near-miss/live-objects.ts';
+import { soleItem } from '../near-miss/search.ts';
 import { podReason } from '../pod-reason.ts';
 import { quote } from '../proofs.ts';
 import type { Fix, Reason } from '../reason.ts';
@@ -40,7 +43,7 @@ export function missingServiceReason(set: StatefulSet, view: HealthView): Reason
   const spec = { clusterIP: 'None', selector: selector.matchLabels };
   const manifest = { apiVersion: 'v1', kind: 'Service', metadata: { name, namespace }, spec };
   const create: Fix = createObject(name, manifest);
-  return {
+  const reason: Reason = {
     id: 'set-no-service',
     health: 'warning',
     object,
@@ -52,6 +55,35 @@ export function missingServiceReason(set: StatefulSet, view: HealthView): Reason
     short: message('no Service'),
     fixes: [...(selector.matchLabels === undefined ? [] : [create]), openManifest(object)],
   };
+  const selecting = servicesSelecting({ namespace, labels: set.spec.template.metadata?.labels }, view);
+  const headless = soleItem(selecting.filter((service) => service.spec.clusterIP === 'None'))?.metadata.name;
+  if (headless === undefined) return reason;
+  return {
+    ...reason,
+    more: message(
+      'serviceName is “{0}”, but the headless Service of these pods is called {1}. The two must be equal.',
+      name,
+      headless,
+    ),
+    fixes: isCalledAs(set, name, view) ? reason.fixes : changeServiceName(set, headless),
+  };
+}
+
+/** serviceName is immutable, so the set is recreated. That is not offered if it would delete the claims. */
+export function changeServiceName(set: StatefulSet, name: string): readonly Fix[] {
+  const object = refOf(set, 'StatefulSet');
+  const keepsClaims = set.spec.persistentVolumeClaimRetentionPolicy?.whenDeleted !== 'Delete';
+  const title = message('Recreate with {0}', `serviceName: ${name}`);
+  return [...(keepsClaims ? changeField(title, object, ['spec', 'serviceName'], name) : []), openManifest(object)];
+}
+
+/** True if clients use this Service name. Then it is the Service that has the wrong one. */
+function isCalledAs({ metadata: { name, namespace = '' } }: StatefulSet, service: string, view: HealthView): boolean {
+  const calls = view.isOtherCluster ? [] : [...(view.list('FailedCall') ?? [])];
+  const lookups = calls.flatMap(({ spec }) => (spec.pod.namespace === namespace ? `//${spec.lookup?.name}` : []));
+  const written = Array.from(view.podGroups(namespace), ({ first }) => JSON.stringify(first.spec.containers));
+  const host = new RegExp(`(?://|${literalPattern(name)}-\\d+\\.)${literalPattern(service)}(?![\\w-])`);
+  return [...lookups, ...written].some((text) => host.test(text));
 }
 
 function nameTaken(set: StatefulSet, pod: Pod, view: HealthView): Reason | undefined {

@@ -1,11 +1,18 @@
 import { closestName } from '../../../base/index.ts';
-import type { Pod } from '../../api/index.ts';
+import { controllerOf, type Pod } from '../../api/index.ts';
+import { openSource } from '../fixes.ts';
+import { changeHost } from '../host-fix.ts';
 import { type Message, message } from '../message.ts';
+import { servicesSelecting, workloadNamed } from '../near-miss/live-objects.ts';
+import { describeNearReference, nearReference } from '../near-miss/references.ts';
+import { isTypo, soleItem } from '../near-miss/search.ts';
+import { sourceOf } from '../pod-source.ts';
 import { quote, wrongField } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import type { HealthView } from '../viewed-objects.ts';
+import { changeServiceName } from './stateful-set.ts';
 
-type Explanation = Pick<Reason, 'id' | 'sentence' | 'more' | 'short' | 'proof'>;
+type Explanation = Pick<Reason, 'id' | 'sentence' | 'more' | 'short' | 'proof'> & Partial<Pick<Reason, 'fixes'>>;
 
 /** `web`, `web.shop`, `web.shop.svc` or `web.shop.svc.cluster.local`. */
 const serviceName = /^([^.]+)(?:\.([^.]+)(\.svc(?:\.cluster\.local\.?)?)?)?$/;
@@ -20,10 +27,19 @@ export function explainName(pod: Pod, name: string, view: HealthView): Explanati
   const unknown = (more?: Message) => ({ ...about, id: 'name-unknown', ...(more && { more }) });
   const [, service, namespace = own, suffix] = serviceName.exec(name.toLowerCase()) ?? [];
   if (view.list('Service') === undefined || view.list('Namespace') === undefined) return undefined;
-  const misread = explainForm(name, own, view);
+  const misread = explainForm(name, own, view) ?? explainPodName(name, own, view);
   if (misread !== undefined) return { ...unknown(), ...misread };
+  const changeTo = (meant: string | undefined): Pick<Reason, 'fixes'> => ({
+    fixes: [...(meant === undefined ? [] : changeHost(pod, name, meant, view)), ...openSource(sourceOf(pod, view))],
+  });
+  const namespaces =
+    service === undefined ? [] : view.servicesBy(service).map(({ metadata }) => metadata.namespace ?? '');
+  const mistyped = namespaces.find((each) => isTypo(namespace, each));
   // example.com has the form of a Service's name, too.
-  if (service === undefined || (suffix === undefined && view.get('Namespace', undefined, namespace) === undefined))
+  if (
+    service === undefined ||
+    ((suffix ?? mistyped) === undefined && view.get('Namespace', undefined, namespace) === undefined)
+  )
     return looksInternal(name.toLowerCase(), own, view)
       ? unknown()
       : unknown(message('It is not the name of a Service, and the lab does not reach the internet.'));
@@ -39,12 +55,47 @@ export function explainName(pod: Pod, name: string, view: HealthView): Explanati
     };
   }
   const missing = message('The namespace {0} has no Service called “{1}”.', namespace, service);
-  const names = Array.from(view.list('Service', namespace) ?? [], ({ metadata }) => metadata.name);
-  const similar = closestName(service, names);
-  if (similar !== undefined) return { ...unknown(missing), proof: quote(message('A similar name'), similar) };
-  const namespaces = view.servicesBy(service).map(({ metadata }) => metadata.namespace ?? '');
-  if (namespaces.length === 0) return unknown(missing);
-  const shown = namespaces.includes(own) ? [own] : namespaces.toSorted().slice(0, namespacesMax);
+  const sidecars = pod.spec.initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always') ?? [];
+  const containers = [...pod.spec.containers, ...sidecars];
+  if (containers.length > 1 && containers.some((container) => container.name === name))
+    return {
+      ...unknown(
+        message(
+          '“{0}” is a container of this pod. Containers of one pod reach each other at localhost, not by name.',
+          name,
+        ),
+      ),
+      ...changeTo('localhost'),
+    };
+  const wanted = { kind: 'Service', name: service, namespace };
+  const near = nearReference(
+    wanted,
+    Array.from(view.list('Service', namespace) ?? [], ({ metadata }) => ({ ...wanted, name: metadata.name })),
+  );
+  const similar = near && { ...unknown(missing), proof: quote(message('A similar name'), near.found.name) };
+  const domain = name.slice(service.length);
+  if (similar && near.differs === 'typo') return { ...similar, ...changeTo(near.found.name + domain) };
+  const workload = workloadNamed(service, namespace, view);
+  if (workload !== undefined) {
+    const hosts = workload.services.map(({ metadata }) => metadata.name + domain);
+    if (hosts.length === 0)
+      return unknown(
+        message('The {0} {1} has no Service, and only a Service gives it a DNS name.', workload.kind, service),
+      );
+    return {
+      ...unknown(describeNearReference(wanted, { differs: 'kind', found: { ...wanted, kind: workload.kind } })),
+      proof: quote(message('From here, its name is'), hosts.join(', ')),
+      ...changeTo(soleItem(hosts)),
+    };
+  }
+  if (namespaces.length === 0) return similar ?? unknown(missing);
+  const shown =
+    mistyped !== undefined && domain !== ''
+      ? [mistyped]
+      : namespaces.includes(own)
+        ? [own]
+        : namespaces.toSorted().slice(0, namespacesMax);
+  const hosts = shown.map((each) => (each === own ? service : `${service}.${each}`));
   return {
     ...about,
     id: 'name-elsewhere',
@@ -54,10 +105,8 @@ export function explainName(pod: Pod, name: string, view: HealthView): Explanati
       namespace,
       shown.join(', '),
     ),
-    proof: quote(
-      message('From here, its name is'),
-      shown.map((each) => (each === own ? service : `${service}.${each}`)).join(', '),
-    ),
+    proof: quote(message('From here, its name is'), hosts.join(', ')),
+    ...changeTo(soleItem(hosts)),
   };
 }
 
@@ -84,6 +133,29 @@ function explainForm(name: string, own: string, view: HealthView): Pick<Reason, 
     more: message('A pod has a DNS name only below its headless Service.'),
     ...rightName(`${hostname}.${subdomain}`),
   };
+}
+
+/** `db-0.peers`, where the pod of a StatefulSet has its name below another Service, or below none. */
+function explainPodName(name: string, own: string, view: HealthView): Partial<Explanation> | undefined {
+  const [host = '', service, namespace = own] = name.split('.');
+  const pod = view.get('Pod', namespace, host);
+  const set = pod && view.get('StatefulSet', namespace, controllerOf(pod)?.name ?? '');
+  if (pod === undefined || set === undefined || service === undefined) return undefined;
+  const { serviceName = '' } = set.spec;
+  const headless = servicesSelecting(pod.metadata, view).flatMap(({ metadata, spec }) =>
+    spec.clusterIP === 'None' ? metadata.name : [],
+  );
+  if (service === serviceName)
+    return headless.includes(service)
+      ? undefined
+      : { more: message('A pod has a DNS name only below its headless Service.') };
+  const more =
+    serviceName === ''
+      ? message('The StatefulSet {0} has no serviceName.', set.metadata.name)
+      : message('The StatefulSet {0} has the serviceName “{1}”, not “{2}”.', set.metadata.name, serviceName, service);
+  if (headless.includes(serviceName))
+    return { more, proof: quote(message('From here, its name is'), name.split('.').with(1, serviceName).join('.')) };
+  return { more, ...(headless.includes(service) && { fixes: changeServiceName(set, service) }) };
 }
 
 /** True for `db-0.db`, a pod behind a Service, and for `db.shpo`, a Service in a mistyped namespace. */

@@ -1,0 +1,95 @@
+import { closestName } from '../../../base/index.ts';
+import { type Message, message } from '../message.ts';
+import { differsByAffix, findNearMisses, isTypo, type NearMiss, soleItem } from './search.ts';
+
+/** An object, as a reference names it. Without a namespace, it matches every namespace. */
+export interface ReferenceTarget {
+  readonly kind: string;
+  readonly name: string;
+  readonly namespace?: string | undefined;
+}
+
+/** An object that a dangling reference nearly names. hash: it has the suffix that kustomize adds. */
+export type NearReference = NearMiss<ReferenceTarget, 'typo' | 'hash' | 'kind' | 'namespace' | 'affix'>;
+
+const confusedKinds: readonly (readonly string[])[] = [
+  ['ConfigMap', 'Secret'],
+  ['Role', 'ClusterRole'],
+  ['PersistentVolumeClaim', 'PersistentVolume'],
+  ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController'],
+];
+/** kustomize writes ten hexadecimal digits, with consonants in place of 0, 1, 3, a and e. */
+const hashSuffix = /-[24-9bcdfghkmt]{10}$/;
+
+/** A kind, and those that people mistake for it. */
+export const kindsLike = (kind: string): readonly string[] =>
+  confusedKinds.find((kinds) => kinds.includes(kind)) ?? [kind];
+
+/** The likeliest object that differs from a reference only in its name, kind or namespace. */
+export function nearReference(wanted: ReferenceTarget, objects: Iterable<ReferenceTarget>): NearReference | undefined {
+  const misses = findNearMisses(objects, [
+    { name: 'name', matches: ({ name }) => name === wanted.name },
+    {
+      name: 'kind',
+      matches: ({ kind }) => kind === wanted.kind,
+      isNear: ({ kind }) => kindsLike(wanted.kind).includes(kind),
+    },
+    {
+      name: 'namespace',
+      matches: ({ namespace }) => !namespace || !wanted.namespace || namespace === wanted.namespace,
+    },
+  ]);
+  const names = [...new Set(misses.flatMap(({ differs, found }) => (differs === 'name' ? found.name : [])))];
+  const renamed = (differs: NearReference['differs'], name: string | undefined): NearReference | undefined =>
+    name === undefined ? undefined : { differs, found: { ...wanted, name } };
+  const moved = (differs: 'kind' | 'namespace'): NearReference | undefined => {
+    const miss = misses.find((each) => each.differs === differs);
+    return miss && { differs, found: miss.found };
+  };
+  const isGenerated = (name: string): boolean =>
+    kindsLike(wanted.kind).includes('ConfigMap') &&
+    hashSuffix.test(name) &&
+    `-${name.replace(hashSuffix, '')}`.endsWith(`-${wanted.name}`);
+  return (
+    renamed('hash', names.find(isGenerated)) ??
+    renamed(
+      'typo',
+      closestName(
+        wanted.name,
+        names.filter((name) => isTypo(wanted.name, name)),
+      ),
+    ) ??
+    moved('kind') ??
+    renamed('affix', soleItem(names.filter((name) => differsByAffix(name, wanted.name)))) ??
+    moved('namespace')
+  );
+}
+
+/** The name to write instead. A hash changes with the content, so it is never offered. */
+export const meantName = (near: NearReference | undefined): string | undefined =>
+  near?.differs === 'typo' || near?.differs === 'affix' ? near.found.name : undefined;
+
+/** What follows “There is no X called Y.” */
+export function describeNearReference(wanted: ReferenceTarget, { differs, found }: NearReference): Message {
+  if (differs === 'kind') return message('“{0}” is a {1}, not a {2}.', found.name, found.kind, wanted.kind);
+  if (differs === 'namespace')
+    return message(
+      'The namespace {0} has a {1} “{2}”, but this reference looks only in {3}.',
+      found.namespace ?? '',
+      found.kind,
+      found.name,
+      wanted.namespace ?? '',
+    );
+  if (differs === 'hash')
+    return message(
+      'kustomize has named it {0}, but has not updated this reference. Give both the same namespace in one kustomization, and apply it with -k.',
+      found.name,
+    );
+  return message('Did you mean {0}?', found.name);
+}
+
+/** The cause in one sentence, for a reason that shows the meant name in its fix. */
+export const describeMissing = (wanted: ReferenceTarget, near: NearReference | undefined): Message =>
+  near === undefined || meantName(near) !== undefined
+    ? message('There is no {0} called “{1}”.', wanted.kind, wanted.name)
+    : describeNearReference(wanted, near);

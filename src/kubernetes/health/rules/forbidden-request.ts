@@ -1,0 +1,358 @@
+// Follows a refused request from the pod's ServiceAccount through bindings and roles to rules.
+import type {
+  ClusterRole,
+  FailedCall,
+  KubernetesObject,
+  ObjectRef,
+  Pod,
+  PolicyRule,
+  Role,
+  RoleBinding,
+} from '../../api/index.ts';
+import { changeField, changeInSpec, changeTo, openManifest, openSource } from '../fixes.ts';
+import { message } from '../message.ts';
+import {
+  findRuleMisses,
+  grantsPermission,
+  misspellsGroup,
+  misspellsResource,
+  ruleFor,
+} from '../near-miss/policy-rules.ts';
+import { nearReference } from '../near-miss/references.ts';
+import { findNearMisses, isTypo, soleItem } from '../near-miss/search.ts';
+import { sourceOf } from '../pod-source.ts';
+import { quote } from '../proofs.ts';
+import { endOfList, type Reason } from '../reason.ts';
+import { type HealthView, refOf } from '../viewed-objects.ts';
+
+type Request = NonNullable<FailedCall['spec']['request']>;
+type Subject = NonNullable<RoleBinding['subjects']>[number];
+type Finding = Required<Pick<Reason, 'more' | 'fixes'>>;
+
+interface KnownRole {
+  readonly ref: ObjectRef;
+  readonly rules: readonly PolicyRule[];
+  readonly isBuiltIn: boolean;
+  /** True if it has the permission that the request needs. */
+  readonly allows: boolean;
+}
+
+/** One subject of a binding. */
+interface Grant {
+  readonly binding: ObjectRef;
+  readonly subject: Subject;
+  readonly index: number;
+  readonly roleRef: RoleBinding['roleRef'];
+  readonly role: KnownRole | undefined;
+}
+
+interface Denial {
+  readonly pod: Pod;
+  readonly request: Request;
+  readonly account: { readonly kind: string; readonly name: string; readonly namespace: string };
+  readonly roles: readonly KnownRole[];
+  readonly grants: readonly Grant[];
+  /** The grants to the account that apply where the request goes. */
+  readonly own: readonly Grant[];
+  readonly view: HealthView;
+}
+
+/** Why RBAC refuses a pod's request. A typo comes before a permission that may be withheld on purpose. */
+export function explainRequest(pod: Pod, request: Request, view: HealthView): Omit<Reason, 'health' | 'object'> {
+  const { user, verb, group, resource, namespace } = request;
+  const account = user.slice(user.lastIndexOf(':') + 1);
+  const [plain, subresource] = resource.split('/');
+  const qualified = `${plain}${group === '' ? '' : `.${group}`}`;
+  const flags = [
+    ...(subresource === undefined ? [] : [`--subresource ${subresource}`]),
+    namespace === '' ? '-A' : `-n ${namespace}`,
+    `--as ${user}`,
+  ];
+  const denial = readDenial(pod, request, account, view);
+  return {
+    id: 'request-forbidden',
+    sentence: message('The API server refuses this pod’s request “{0}”.', `${verb} ${resource}`),
+    more:
+      namespace === ''
+        ? message('No ClusterRoleBinding grants this permission to the ServiceAccount {0}.', account)
+        : message(
+            'No binding grants this permission to the ServiceAccount {0} in the namespace {1}.',
+            account,
+            namespace,
+          ),
+    short: message('request refused'),
+    proof: quote(message('Run'), `kubectl auth can-i ${verb} ${qualified} ${flags.join(' ')}`),
+    fixes: openSource(sourceOf(pod, view)),
+    ...(denial &&
+      (misspelledRule(denial) ??
+        missingRole(denial) ??
+        nearBinding(denial) ??
+        narrowRule(denial) ??
+        unboundRole(denial))),
+  };
+}
+
+const isBuiltIn = ({ metadata }: KubernetesObject): boolean =>
+  metadata.labels?.['kubernetes.io/bootstrapping'] !== undefined || metadata.name.startsWith('system:');
+const titleOf = ({ kind, name }: Pick<ObjectRef, 'kind' | 'name'>): string => `${kind} ${name}`;
+const appliesIn = ({ namespace }: ObjectRef, wanted: string): boolean =>
+  namespace === undefined || namespace === wanted;
+
+/** Undefined while a kind is not known. */
+function readDenial(pod: Pod, request: Request, name: string, view: HealthView): Denial | undefined {
+  const kinds = ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding', 'ServiceAccount'] as const;
+  if (kinds.map((kind) => view.list(kind)).includes(undefined)) return undefined;
+  const roles = new Map<Role | ClusterRole | undefined, KnownRole>();
+  for (const kind of ['Role', 'ClusterRole'] as const)
+    for (const role of view.list(kind) ?? []) {
+      const rules = role.rules ?? [];
+      roles.set(role, {
+        ref: refOf(role, kind),
+        rules,
+        isBuiltIn: isBuiltIn(role) || 'aggregationRule' in role,
+        allows: grantsPermission(rules, request),
+      });
+    }
+  const grants = (['RoleBinding', 'ClusterRoleBinding'] as const).flatMap((kind) =>
+    [...(view.list(kind) ?? [])].flatMap((binding): readonly Grant[] => {
+      if (isBuiltIn(binding)) return [];
+      const {
+        roleRef,
+        subjects,
+        metadata: { namespace = '' },
+      } = binding;
+      const role = roles.get(
+        roleRef.kind === 'Role'
+          ? view.get('Role', namespace, roleRef.name)
+          : view.get('ClusterRole', undefined, roleRef.name),
+      );
+      return (subjects ?? []).map((subject, index) => ({
+        binding: refOf(binding, kind),
+        subject: { ...subject, namespace: subject.namespace || namespace },
+        index,
+        roleRef,
+        role,
+      }));
+    }),
+  );
+  const account = { kind: 'ServiceAccount', name, namespace: pod.metadata.namespace ?? '' };
+  const groups = ['system:serviceaccounts', `system:serviceaccounts:${account.namespace}`];
+  const isAccount = (subject: Subject): boolean => {
+    if (subject.kind === 'Group') return groups.includes(subject.name);
+    return subject.kind === 'User'
+      ? subject.name === request.user
+      : subject.name === name && subject.namespace === account.namespace;
+  };
+  const own = grants.filter(({ subject, binding }) => isAccount(subject) && appliesIn(binding, request.namespace));
+  return { pod, request, account, roles: [...roles.values()], grants, own, view };
+}
+
+/** The rules of the account's roles that a person can edit. */
+const rulesOf = ({
+  own,
+}: Denial): readonly { readonly role: ObjectRef; readonly rule: PolicyRule; readonly index: number }[] =>
+  [...new Set(own.flatMap(({ role }) => (role?.isBuiltIn === false ? role : [])))].flatMap(({ ref, rules }) =>
+    rules.map((rule, index) => ({ role: ref, rule, index })),
+  );
+
+const misspells = { resources: misspellsResource, apiGroups: misspellsGroup, verbs: isTypo } as const;
+
+function misspelledRule(denial: Denial): Finding | undefined {
+  for (const { differs, found } of findRuleMisses(denial.request, rulesOf(denial))) {
+    if (differs === 'resourceNames') continue;
+    const [right = ''] = ruleFor(denial.request)[differs] ?? [];
+    const written = found.rule[differs] ?? [];
+    // The verbs patch and watch differ by one letter.
+    const item = written.findIndex((each) => !/^[pw]atch$/.test(each) && misspells[differs](each, right));
+    if (item < 0) continue;
+    const path = ['rules', found.index, differs, item];
+    return {
+      more: message(
+        'The {0} has “{1}” in {2}, but the request needs “{3}”.',
+        titleOf(found.role),
+        written[item] ?? '',
+        differs,
+        right,
+      ),
+      fixes: [
+        ...changeField(message('Change to {0}', right || '""'), found.role, path, right),
+        openManifest(found.role),
+      ],
+    };
+  }
+  return undefined;
+}
+
+/** The fix adds a rule, because one more item in an existing rule would grant more than the request needs. */
+function narrowRule(denial: Denial): Finding | undefined {
+  const { request } = denial;
+  const [miss] = findRuleMisses(request, rulesOf(denial));
+  if (miss === undefined) return undefined;
+  const {
+    differs,
+    found: { role, rule },
+  } = miss;
+  const written = rule[differs]?.join(', ') ?? '';
+  if (differs === 'resourceNames')
+    return {
+      more: message('The {0} allows this only for the resourceNames {1}.', titleOf(role), written),
+      fixes: [openManifest(role)],
+    };
+  const needed = ruleFor(request);
+  return {
+    more: message(
+      'The {0} has “{1}” in {2}, but the request needs “{3}”.',
+      titleOf(role),
+      written,
+      differs,
+      needed[differs]?.[0] ?? '',
+    ),
+    fixes: [
+      ...changeField(
+        message('Add a rule for “{0}”', `${request.verb} ${request.resource}`),
+        role,
+        ['rules', endOfList],
+        needed,
+      ),
+      openManifest(role),
+    ],
+  };
+}
+
+function missingRole(denial: Denial): Finding | undefined {
+  const grant = denial.own.find(({ role }) => role === undefined);
+  if (grant === undefined) return undefined;
+  const { binding, roleRef } = grant;
+  const allowing = denial.roles.filter(({ allows }) => allows).map(({ ref }) => ref);
+  const near = nearReference({ ...roleRef, namespace: binding.namespace }, allowing);
+  // “my-admin” is no typo for the ClusterRole admin.
+  const meant =
+    (near?.differs === 'typo' || near?.differs === 'kind' ? near.found : undefined) ??
+    soleItem(unusedRoles(denial)) ??
+    (near?.differs === 'namespace' ? near.found : undefined);
+  const open = openManifest(binding);
+  if (meant === undefined)
+    return {
+      more: message('The roleRef of the {0} names the {1}, which does not exist.', titleOf(binding), titleOf(roleRef)),
+      fixes: [open],
+    };
+  const isInReach = meant.kind === 'ClusterRole' || meant.namespace === binding.namespace;
+  const changes = (['kind', 'name'] as const).flatMap((field) =>
+    meant[field] === roleRef[field] ? [] : { path: ['roleRef', field], value: meant[field] },
+  );
+  return isInReach
+    ? {
+        more: message(
+          'The roleRef of the {0} names the {1}, but the permission is in the {2}.',
+          titleOf(binding),
+          titleOf(roleRef),
+          titleOf(meant),
+        ),
+        fixes: [
+          { kind: 'change', title: message('Recreate with {0}', titleOf(meant)), object: binding, changes },
+          open,
+        ],
+      }
+    : {
+        more: message(
+          'The {0} cannot use the {1}, which is in the namespace {2}.',
+          titleOf(binding),
+          titleOf(meant),
+          meant.namespace ?? '',
+        ),
+        fixes: [open],
+      };
+}
+
+/** A binding of the right role with a wrong subject or namespace. Those of other apps are no near misses. */
+function nearBinding({ pod, request, account, grants, own, view }: Denial): Finding | undefined {
+  const exists = ({ subject }: Grant): boolean =>
+    view.get('ServiceAccount', subject.namespace, subject.name) !== undefined;
+  const misses = findNearMisses(
+    grants.filter(({ role }) => role?.allows),
+    [
+      { name: 'scope', matches: ({ binding }) => appliesIn(binding, request.namespace) },
+      { name: 'kind', matches: ({ subject }) => subject.kind === account.kind },
+      {
+        name: 'namespace',
+        matches: ({ subject }) => subject.kind !== account.kind || subject.namespace === account.namespace,
+        isNear: (grant) => own.length === 0 || (!exists(grant) && account.name !== 'default'),
+      },
+      {
+        name: 'name',
+        matches: ({ subject }) => subject.name === account.name,
+        isNear: (grant) => !exists(grant) || own.length === 0,
+      },
+    ],
+  );
+  const miss = misses.find(({ found }) => !exists(found) && found.binding.namespace === request.namespace) ?? misses[0];
+  if (miss === undefined) return undefined;
+  const { differs, found } = miss;
+  const { binding, subject, index } = found;
+  const open = openManifest(binding);
+  if (differs === 'scope')
+    return {
+      more:
+        request.namespace === ''
+          ? message(
+              'The {0} grants this only in the namespace {1}. A request for the whole cluster needs a ClusterRole and a ClusterRoleBinding.',
+              titleOf(binding),
+              binding.namespace ?? '',
+            )
+          : message(
+              'The {0} grants this only in the namespace {1}, but the request is for {2}.',
+              titleOf(binding),
+              binding.namespace ?? '',
+              request.namespace,
+            ),
+      fixes: [open],
+    };
+  const nameOf = ({ kind, name, namespace }: Subject): string =>
+    `${kind} ${differs === 'namespace' ? `${namespace}/` : ''}${name}`;
+  const more = message(
+    'The {0} grants this to the subject {1}, but the pod runs as the {2}.',
+    titleOf(binding),
+    nameOf(subject),
+    nameOf(account),
+  );
+  // No button hands out the whole cluster.
+  if (found.roleRef.name === 'cluster-admin') return { more, fixes: [open] };
+  if (differs === 'kind')
+    return {
+      more,
+      fixes: [...changeField(message('Add {0}', titleOf(account)), binding, ['subjects', endOfList], account), open],
+    };
+  if (!exists(found))
+    return { more, fixes: [...changeTo(account[differs], binding, ['subjects', index, differs]), open] };
+  const isForgotten = differs === 'name' && account.name === 'default' && misses.length === 1 && own.length === 0;
+  const title = message('Set {0}', `serviceAccountName: ${subject.name}`);
+  return {
+    more,
+    fixes: [
+      ...(isForgotten ? changeInSpec(title, sourceOf(pod, view), ['serviceAccountName'], subject.name) : []),
+      open,
+    ],
+  };
+}
+
+/** The roles that have the permission, and that no binding uses. */
+function unusedRoles({ roles, grants, request }: Denial): readonly ObjectRef[] {
+  const used = new Set(grants.map(({ role }) => role));
+  return roles
+    .filter((role) => role.allows && !role.isBuiltIn && !used.has(role) && appliesIn(role.ref, request.namespace))
+    .map(({ ref }) => ref);
+}
+
+function unboundRole(denial: Denial): Finding | undefined {
+  const role = soleItem(unusedRoles(denial));
+  return (
+    role && {
+      more: message(
+        'The {0} has this permission, but no binding gives it to the {1}.',
+        titleOf(role),
+        titleOf(denial.account),
+      ),
+      fixes: [openManifest(role)],
+    }
+  );
+}

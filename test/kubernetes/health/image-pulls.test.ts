@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest';
+import type { Pod } from '../../../src/kubernetes/api/index.ts';
+import { type HealthView, reasonOf } from '../../../src/kubernetes/health/index.ts';
+import { tell } from './clinic.ts';
+
+const node = {
+  metadata: { name: 'node-1' },
+  spec: {},
+  status: {
+    conditions: [{ type: 'Ready', status: 'True' }],
+    images: [{ names: ['docker.io/library/shop:1', 'docker.io/library/shop:latest'] }],
+  },
+};
+
+function explain(id: string, image: string, secret?: string): string | undefined {
+  const view = {
+    isOtherCluster: secret !== undefined,
+    list: (kind: string) => (kind === 'Secret' ? [{ metadata: { name: 'login' } }] : []),
+    get: (kind: string) => (kind === 'Node' ? node : undefined),
+  } as unknown as HealthView;
+  const waiting = { reason: 'ErrImagePull', message: 'pull access denied, repository does not exist' };
+  const pod = {
+    metadata: { name: 'web', namespace: 'default' },
+    spec: {
+      nodeName: 'node-1',
+      imagePullSecrets: [{ name: secret }],
+      containers: [{ name: 'main', image, imagePullPolicy: 'Always' }],
+    },
+    status: { phase: 'Pending', containerStatuses: [{ name: 'main', state: { waiting } }] },
+  } as unknown as Pod;
+  const reason = reasonOf(pod, 'Pod', view);
+  expect(reason?.id).toBe(id);
+  return reason && tell(reason);
+}
+
+it('an image that the node has, but may not use', () => {
+  expect(explain('image-always-pulled', 'shop:1')).toMatchInlineSnapshot(`
+    "error Pod web (image pull failed)
+    The image shop:1 is on the node, but imagePullPolicy: Always asks a registry for it. Always is the default for an image without a tag or with latest. It stays when you add a tag later.
+    It is set to: imagePullPolicy: [Always]
+    (Change to IfNotPresent) Pod web: spec.containers.0.imagePullPolicy = "IfNotPresent"
+    (Open manifest) manifest of Pod"
+  `);
+  explain('image-always-pulled', 'shop');
+  explain('image-not-here', 'shop:2');
+});
+
+it('a mistyped pull secret', () => {
+  expect(explain('image-unreachable', 'shop:2', 'logni')).toMatchInlineSnapshot(`
+    "error Pod web (image pull failed)
+    The image shop:2 cannot be pulled. There is no Secret called “logni”.
+    The node says: pull access denied, repository does not exist
+    (Change to login) Pod web: spec.imagePullSecrets.0.name = "login"
+    (Open manifest) manifest of Pod"
+  `);
+});
