@@ -58,8 +58,11 @@ export interface RuntimeService {
 export interface ImageService {
   /** Makes sure that the image is on the node. Rejects with ImageError. */
   pullImage(image: string): Promise<ImageState>;
-  /** Updates the node's copy of an image that the user has loaded, replaced or unloaded. The real CRI has no such call. */
-  syncLoadedImage?(image: string): Promise<void>;
+  /**
+   * Updates the node's copy of an image that the user has loaded, replaced or unloaded. True if the copy has changed.
+   * The real CRI has no such call.
+   */
+  syncLoadedImage?(image: string): Promise<boolean>;
   /** Returns the image if it is already on the node. */
   imageStatus(image: string): ImageState | undefined;
   listImages(): readonly ImageState[];

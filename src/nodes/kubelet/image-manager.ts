@@ -27,8 +27,13 @@ interface Failure {
   readonly message: string;
 }
 
-/** The image manager of one node. */
-export function createImageManager(images: ImageService, clock: Clock, onUse: (imageId: string) => void): ImageManager {
+/** The image manager of one node. onLoad: the user has loaded an image, which the Node's status should list. */
+export function createImageManager(
+  images: ImageService,
+  clock: Clock,
+  onUse: (imageId: string) => void,
+  onLoad: () => void,
+): ImageManager {
   const failures = new Map<string, Map<string, Failure>>();
 
   const fail = (tell: TellEvent, reason: string, message: string, retryAtMs: number): ImageOutcome => {
@@ -72,7 +77,7 @@ export function createImageManager(images: ImageService, clock: Clock, onUse: (i
     async ensure(pod, container, tell) {
       const image = container.image ?? '';
       try {
-        if (images.syncLoadedImage !== undefined) await images.syncLoadedImage(image);
+        if (images.syncLoadedImage !== undefined && (await images.syncLoadedImage(image))) onLoad();
       } catch (error) {
         if (error instanceof ImageError && error.code === 'InvalidName') return invalidName(image, error.message, tell);
         const message = `Failed to inspect image "${image}": ${messageOf(error)}`;

@@ -147,7 +147,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     runtime,
     recorder,
     allocatable,
-    images: createImageManager(options.images, clock, imageCollector.noteUse),
+    images: createImageManager(options.images, clock, imageCollector.noteUse, () => nodeManager.reportSoon()),
     dialer: options.dialer,
     tls: world.tls,
     configMaps: store.add(createObjectCache(client, clock, configMaps)),

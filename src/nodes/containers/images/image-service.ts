@@ -51,11 +51,13 @@ export function createImageService(options: {
     },
   };
 
-  async function syncLoadedImage(name: string): Promise<void> {
+  async function syncLoadedImage(name: string): Promise<boolean> {
     const reference = parseImageReference(name);
     const image = await options.loadedImage?.(reference);
+    const before = store.get(reference.name);
     if (image !== undefined) await keep(reference, { ...toStored(reference, image, false), isLoaded: true });
     else if (store.get(reference.name)?.isLoaded) store.delete(reference.name);
+    return store.get(reference.name) !== before;
   }
 
   async function keep(reference: ImageReference, stored: StoredImage): Promise<ImageState> {
