@@ -1,6 +1,15 @@
 import { splitApiVersion } from '../../../kubernetes/api/index.ts';
 import { closestName } from '../../../base/index.ts';
+import {
+  describeNearReference,
+  findLabelMisses,
+  kindsLike,
+  meantName,
+  nearReference,
+} from '../../../kubernetes/health/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
+import { textAt } from '../documents/nodes.ts';
+import { stringifyObject } from '../documents/stringify.ts';
 import { insertField } from '../fixes/field-edits.ts';
 import { addHeadlessService } from '../fixes/headless-service.ts';
 import {
@@ -13,9 +22,10 @@ import {
   type Translate,
   withMeant,
 } from '../problem.ts';
-import type { Facts, Label, Reference, Word } from './facts.ts';
+import type { Facts, Reference, Word } from './facts.ts';
 import { declaredPortsOf } from './nearest.ts';
 import { isSameNamespace, type KnownManifest, type LiveObjects, type Neighbourhood } from './neighbourhood.ts';
+import { findMisspelledRules } from './role-rules.ts';
 import { findUndeclaredPorts } from './undeclared-ports.ts';
 
 /** Kinds whose pods a Service can select. */
@@ -36,6 +46,8 @@ const checkedKinds: ReadonlySet<string> = new Set([
   'Deployment',
   'StatefulSet',
   'ReplicaSet',
+  'Role',
+  'ClusterRole',
 ]);
 
 /** Problems between manifests, and the kinds of live objects that could show that there is none. */
@@ -67,6 +79,7 @@ export function findLinkProblems(
       selectsNothing(check, manifest),
       ...missingTargetPorts(check, facts),
       ...findUndeclaredPorts(manifest, around, translate),
+      ...findMisspelledRules(facts, translate),
       sameName(check, manifest),
       noRequests(check, manifest),
     ];
@@ -92,18 +105,48 @@ function missingObject({ around, live, translate, wantedKinds }: Check, manifest
   wantedKinds.add(kind);
   const inCluster = live.get(kind)?.filter((object) => isSameNamespace(object.namespace, namespace));
   if (inCluster?.some((object) => object.name === text) === true) return undefined;
-  const names = [
-    ...around
-      .ofKind(kind)
-      .flatMap((other) => (isSameNamespace(other.facts.namespace, namespace) ? (other.facts.name?.text ?? []) : [])),
-    ...(inCluster ?? []).map((object) => object.name),
-  ];
-  const meant = closestName(text, names);
-  if (meant === undefined && (inCluster === undefined || reference.isOptional)) return undefined;
+  const isRole = kindsLike(kind).includes('Role');
+  if (isRole) wantedKinds.add('ClusterRole');
+  const target = { kind, name: text, namespace };
+  const near = nearReference(
+    target,
+    kindsLike(kind).flatMap((like) => [
+      ...around
+        .ofKind(like)
+        .flatMap(({ facts: other }) =>
+          other.name === undefined ? [] : { kind: like, name: other.name.text, namespace: other.namespace },
+        ),
+      ...(live.get(like) ?? []).map((object) => ({ ...object, kind: like })),
+    ]),
+  );
+  if (near?.differs !== 'typo' && (inCluster === undefined || reference.isOptional)) return undefined;
+  // Clusters and their add-ons bring roles of their own.
+  if (isRole && (inCluster === undefined || near === undefined || near.differs === 'affix')) return undefined;
   const message = translate('There is no {0} {1}', kind, quote(text));
-  if (meant === undefined && facts.kind === 'StatefulSet' && kind === 'Service')
-    return warning('not-there', reference.range, message, addHeadlessService(manifest, text, translate));
-  return notThere(reference, message, meant, translate);
+  if (near?.differs !== 'typo' && facts.kind === 'StatefulSet' && kind === 'Service') {
+    const headless = headlessServiceOf(facts, around);
+    return headless === undefined
+      ? warning('not-there', reference.range, message, addHeadlessService(manifest, text, translate))
+      : notThere(reference, message, headless, translate);
+  }
+  // The kustomization that adds the hash may be in a folder that was not read.
+  if (near?.differs !== 'kind' && near?.differs !== 'namespace')
+    return notThere(reference, message, meantName(near), translate);
+  const more = describeNearReference(target, near);
+  return warning('not-there', reference.range, `${message}. ${translate(more.text, ...(more.values ?? []))}`);
+}
+
+/** The name of a headless Service that selects a workload's pods. */
+function headlessServiceOf({ namespace, pods: [pod] }: Facts, around: Neighbourhood): string | undefined {
+  return around
+    .ofKind('Service')
+    .find(
+      ({ facts }) =>
+        isSameNamespace(facts.namespace, namespace) &&
+        facts.selector.length > 0 &&
+        facts.selector.every(({ key, text }) => pod?.labels.get(key) === text) &&
+        textAt(facts.root, 'spec', 'clusterIP') === 'None',
+    )?.facts.name?.text;
 }
 
 function missingServicePort({ around, translate }: Check, facts: Facts, { kind, text, namespace, port }: Reference) {
@@ -131,9 +174,14 @@ function selectsNothing({ around, live, translate, wantedKinds }: Check, { facts
   const known = around.manifests.flatMap((other) =>
     isSameNamespace(other.facts.namespace, namespace) ? other.facts.pods.map((pod) => pod.labels) : [],
   );
-  const typo = findTypo(selector, [...known, ...inCluster]);
-  if (typo !== undefined) {
-    const { label, key, value } = typo;
+  const wanted = new Map(selector.map(({ key, text }) => [key, text]));
+  const typo = findLabelMisses(
+    wanted,
+    [...known, ...inCluster].map((labels) => ({ labels })),
+  ).find(({ isTypo }) => isTypo);
+  const label = selector.find(({ key }) => key === typo?.key);
+  if (typo?.has !== undefined && label !== undefined) {
+    const { key, value } = typo.has;
     const range = { start: label.keyRange.start, end: label.range.end };
     const message = translate(
       'This Service has no endpoints: no pod has the label {0}. Did you mean {1}?',
@@ -148,29 +196,17 @@ function selectsNothing({ around, live, translate, wantedKinds }: Check, { facts
   }
   if (!kindsWithPods.every((kind) => live.has(kind))) return undefined;
   const labels = selector.map(({ key, text }) => `${key}: ${text}`).join(', ');
-  const range = { start: first.keyRange.start, end: first.range.end };
   const beside = around.manifests.flatMap((other) => (other.file === file ? other.facts.pods.slice(0, 1) : []));
-  const meant = beside.length === 1 && selector.length === 1 ? beside[0]?.labels.get(first.key) : undefined;
+  const [miss] = beside.length === 1 ? findLabelMisses(wanted, beside) : [];
+  const wrong = selector.find(({ key }) => key === miss?.key) ?? first;
+  const range = { start: wrong.keyRange.start, end: wrong.range.end };
+  const meant = miss?.has?.key === wrong.key ? stringifyObject(miss.has.value).trimEnd() : undefined;
   return warning(
     'selects-nothing',
     range,
     translate('This Service has no endpoints yet: no pod has the label {0}.', labels),
-    changeTo(first.range, meant, translate),
+    changeTo(wrong.range, meant, translate),
   );
-}
-
-/** The one label of a selector that is almost a label of pods which have all the others. */
-function findTypo(selector: readonly Label[], pods: readonly ReadonlyMap<string, string>[]) {
-  for (const labels of pods) {
-    const wrong = selector.filter(({ key, text }) => labels.get(key) !== text);
-    const [label] = wrong;
-    if (label === undefined || wrong.length > 1) continue;
-    const value = labels.get(label.key);
-    if (value !== undefined && closestName(label.text, [value]) !== undefined) return { label, key: label.key, value };
-    const key = value === undefined ? closestName(label.key, labels.keys()) : undefined;
-    if (key !== undefined && labels.get(key) === label.text) return { label, key, value: label.text };
-  }
-  return undefined;
 }
 
 function missingTargetPorts({ around, translate }: Check, facts: Facts): readonly (Problem | undefined)[] {
