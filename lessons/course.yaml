@@ -125,7 +125,7 @@ explains:
       name-dns-policy, nginx-resolver, service-variable]
   - lesson: service-types
     title: { en: "Service types: NodePort and LoadBalancer", ko: "서비스 타입: NodePort와 LoadBalancer" }
-    reasons: [service-port, service-port-name, call-wrong-port, call-refused, listens-locally]
+    reasons: [service-other-pods, service-port, service-port-name, call-wrong-port, call-refused, listens-locally]
   - lesson: ingress
     title: { en: "Ingress: routing by host and path", ko: "인그레스: 호스트와 경로로 라우팅" }
     reasons: [ingress-class, ingress-service, ingress-port, ingress-secret, ingress-no-rule, ingress-conflict,
@@ -137,7 +137,7 @@ explains:
     title: { en: "ConfigMaps and Secrets: an app's settings", ko: "컨피그맵과 시크릿: 앱의 설정" }
     reasons: [config-missing, config-key, mount-sub-path, mount-on-file, mount-hides, database-password, config,
       mount-nested, mount-on-folder, mount-etc, command-variable, server-config, script-mode, stale-config,
-      secret-newline]
+      secret-newline, mount-elsewhere]
   - lesson: volumes
     title: { en: "Volumes: PersistentVolumeClaims and PVs", ko: "볼륨: 퍼시스턴트볼륨과 퍼시스턴트볼륨클레임" }
     reasons: [claim-missing, claim-class, claim-provisioner, claim-no-volume, claim-waits, claim-unused, pending-claim,
@@ -181,7 +181,7 @@ explains:
     reasons: [image-name, image-invalid, trust]
   - lesson: docker-push
     title: { en: "Registries: sharing an image", ko: "레지스트리: 이미지 공유하기" }
-    reasons: [image-tag, image-never-pulled, image-unreachable]
+    reasons: [image-tag, image-always-pulled, image-never-pulled, image-unreachable]
   - lesson: docker-build
     title: { en: "Images: your first build", ko: "이미지: 첫 빌드" }
     reasons: [crash-no-command, crash-not-executable, command-install, command-no-bash, command-one-string,

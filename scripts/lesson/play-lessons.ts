@@ -59,6 +59,7 @@ const records = [
   'packettraces',
   'failedcalls',
   'staleinputs',
+  'staleinputs',
   'csinodes',
   'dockerimages',
 ];

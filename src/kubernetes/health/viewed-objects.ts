@@ -2,6 +2,8 @@ import {
   apiVersionOf,
   type Application,
   applications,
+  type ClusterRole,
+  type ClusterRoleBinding,
   type ConfigMap,
   type CronJob,
   type DaemonSet,
@@ -28,8 +30,11 @@ import {
   type ResourceQuota,
   type ResourceRef,
   resourceRefs,
+  type Role,
+  type RoleBinding,
   type Secret,
   type Service,
+  type ServiceAccount,
   type StaleInput,
   type StatefulSet,
   type StorageClass,
@@ -40,6 +45,8 @@ import type { LogFacts } from './log-facts.ts';
 /** The kinds that the rules read. */
 export interface ViewedKinds {
   readonly Application: Application;
+  readonly ClusterRole: ClusterRole;
+  readonly ClusterRoleBinding: ClusterRoleBinding;
   readonly ConfigMap: ConfigMap;
   readonly CronJob: CronJob;
   readonly DaemonSet: DaemonSet;
@@ -62,8 +69,11 @@ export interface ViewedKinds {
   readonly ReplicaSet: ReplicaSet;
   readonly ReplicationController: ReplicationController;
   readonly ResourceQuota: ResourceQuota;
+  readonly Role: Role;
+  readonly RoleBinding: RoleBinding;
   readonly Secret: Secret;
   readonly Service: Service;
+  readonly ServiceAccount: ServiceAccount;
   readonly StaleInput: StaleInput;
   readonly StatefulSet: StatefulSet;
   readonly StorageClass: StorageClass;

@@ -18,6 +18,7 @@ const english = new Set(
   PersistentVolume PersistentVolumeClaim StorageClass storageClassName spec.claimRef hostPath type DirectoryOrCreate NFS
   ReadWriteOnce ReadWriteOncePod ReadWriteMany Recreate edit cp apply server-side env resolver
   Actions Argo CD CI repoURL git revert templates values.yaml upgrade
+  kustomize kustomization k serviceName resourceNames roleRef localhost Always latest
   DaemonSet StatefulSet Dockerfile Debian Alpine logs rm f Raft PromQL CRI CNI NAT REST RBAC EKS AKS GKE
   UTF-8 UTF-16 UTF-32 CP949 EUC-KR Windows-1252 PowerShell yaml yml json
   subPath containerPort etc mountPath readOnlyRootFilesystem runAsUser runAsNonRoot fsGroup root capability enableServiceLinks

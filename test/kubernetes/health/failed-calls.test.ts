@@ -70,7 +70,7 @@ it('the name of a pod behind a Service, or in a mistyped namespace, is not taken
   await run('curl -s website-0.website; curl -s website.defualt');
   expect(clinic.keeper.current.map(({ id, more }) => [id, more])).toEqual([
     ['name-unknown', undefined],
-    ['name-unknown', undefined],
+    ['name-elsewhere', expect.objectContaining({ values: ['website', 'defualt', 'default'] })],
   ]);
 });
 

@@ -7,10 +7,12 @@ import { sourceOf } from '../pod-source.ts';
 import { quote, wrongField } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
+import { explainRequest } from './forbidden-request.ts';
 import { responseAdvice } from './ingress-response.ts';
 import { localhostAdvice } from './localhost-call.ts';
 import { loopbackReason } from './pod-mistake.ts';
 import { serviceReason } from './service.ts';
+import { wasOtherApp } from './service-selector.ts';
 import { explainName } from './unknown-name.ts';
 import { unroutedAdvice } from './unrouted-request.ts';
 
@@ -29,7 +31,8 @@ export function failedCallAdvice({ spec }: Pick<FailedCall, 'spec'>, view: Healt
     return localhostAdvice(pod, attempt.port, view);
   if (connection !== undefined) return portAdvice(pod, connection, view);
   if (refusal !== undefined) return targetPortAdvice(refusal, view);
-  const said = lookup === undefined ? request && explainRequest(request) : explainName(pod, lookup.name, view);
+  const said =
+    lookup === undefined ? request && explainRequest(pod, request, view) : explainName(pod, lookup.name, view);
   if (said === undefined) return undefined;
   const source = sourceOf(pod, view);
   return {
@@ -38,32 +41,7 @@ export function failedCallAdvice({ spec }: Pick<FailedCall, 'spec'>, view: Healt
     advice: 'observation',
     object: refOf(pod, 'Pod'),
     ...(source === undefined || source.object === pod ? {} : { writtenAs: source.ref }),
-    fixes: openSource(source),
-  };
-}
-
-function explainRequest({ user, verb, group, resource, namespace }: Spec['request']) {
-  const account = user.slice(user.lastIndexOf(':') + 1);
-  const [plain, subresource] = resource.split('/');
-  const qualified = `${plain}${group === '' ? '' : `.${group}`}`;
-  const flags = [
-    ...(subresource === undefined ? [] : [`--subresource ${subresource}`]),
-    namespace === '' ? '-A' : `-n ${namespace}`,
-    `--as ${user}`,
-  ];
-  return {
-    id: 'request-forbidden',
-    sentence: message('The API server refuses this pod’s request “{0}”.', `${verb} ${resource}`),
-    more:
-      namespace === ''
-        ? message('No ClusterRoleBinding grants this permission to the ServiceAccount {0}.', account)
-        : message(
-            'No binding grants this permission to the ServiceAccount {0} in the namespace {1}.',
-            account,
-            namespace,
-          ),
-    short: message('request refused'),
-    proof: quote(message('Run'), `kubectl auth can-i ${verb} ${qualified} ${flags.join(' ')}`),
+    fixes: said.fixes ?? openSource(source),
   };
 }
 
@@ -98,6 +76,7 @@ export function targetPortAdvice(
   const [service] = view.servicesBy(address);
   const isUnchanged = service?.spec.ports?.some((port) => port.targetPort === targetPort) === true;
   if (service === undefined || !isUnchanged || serviceReason(service, view) !== undefined) return undefined;
+  if (wasOtherApp(service, openPorts, view)) return undefined;
   const object = refOf(service, 'Service');
   return {
     id: 'call-refused',
