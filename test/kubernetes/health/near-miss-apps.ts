@@ -121,6 +121,7 @@ export const nearMissApps: Readonly<Record<string, NearMissApp>> = {
     service('both', { part: 'web' }),
   ),
   'backend-namespace': app(elsewhere(service('faraway')), ingress('faraway')),
+  'backend-namespaces': app(ingress('peers')),
   'backend-workload': app(
     workload('Deployment', 'blog', { app: 'blog' }),
     service('front', { app: 'blog' }),
@@ -159,6 +160,12 @@ export const nearMissApps: Readonly<Record<string, NearMissApp>> = {
   'set-service-name': set('store-0.peers'),
   'set-service-renamed': set('store-0.store'),
   'set-owns-claims': set('peers', { persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } }),
+  'set-has-empty-dir': set('peers', {
+    template: {
+      metadata: { labels: { app: 'store' } },
+      spec: { containers: [nginx], volumes: [{ name: 'v', emptyDir: {} }] },
+    },
+  }),
   'set-without-name': set('store-0.peers', { serviceName: undefined }),
   'host-container': app(caller('server', nginx)),
   'host-pod': app(web, service('front', { app: 'shop' }), caller('web')),
@@ -182,6 +189,8 @@ export const nearMissApps: Readonly<Record<string, NearMissApp>> = {
   'role-scope': access({ rule: { resources: ['nodes'] } }, 'Node'),
   'subject-name': access({ subject: { name: 'robto' } }),
   'subject-namespace': access({ subject: { namespace: 'staging' } }),
+  'subject-of-admin': access({ subject: { name: 'gone' }, roleRef: { kind: 'ClusterRole', name: 'admin' } }),
+  'role-of-admin': access({ roleRef: { name: 'cluster-admin' } }),
   'subject-kind': access({ subject: { kind: 'User' } }),
   'subject-unused': access({ spec: { serviceAccountName: undefined } }),
 };

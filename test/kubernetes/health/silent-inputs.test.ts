@@ -66,6 +66,7 @@ describe('a database beside its volume', () => {
   });
   it.each([
     ['a volume for backups', at('postgres:16', '/backup')],
+    ['a volume for imports', at('mysql', '/var/lib/mysql-files')],
     ['variables that are not known', at('postgres:16', '/srv', 'envFrom: [{configMapRef: {name: c}}]')],
     ['a configuration file', at('mongo', '/srv', 'args: [--config, /srv/c]')],
   ])('is not told for %s', (_, pod) => expect(ask(pod)).toBeUndefined());
@@ -121,3 +122,14 @@ it.each(['[sleep, "999"]', '[tail, -f, /dev/null]', '[sh, -c, "while :; do date;
     expect(found.map(({ id, repair }) => [id, repair])).toEqual([['probe-command', undefined]]);
   },
 );
+
+it.each([
+  ['nginx', ['change', 'open']],
+  ['postgres:16', ['open']],
+])('a restart is offered for no database: %s gets %j', (image, kinds) => {
+  const stale = parse(`{metadata: {name: s}, spec: {pod: {name: web, uid: u}, container: main,
+    config: {kind: ConfigMap, name: c, key: TZ, use: variable, target: TZ}}}`);
+  expect(
+    reasonOf(stale, 'StaleInput', viewOf({ Pod: podOf(`image: "${image}"`) }))?.fixes.map(({ kind }) => kind),
+  ).toEqual(kinds);
+});

@@ -102,7 +102,8 @@ export const postgresFolder: MistakeRule = (setup, symptom) => {
 };
 
 /** Folders whose names show that they are not meant for the data. */
-const otherPurpose = /^\/(etc|dev|tmp|run|var\/run)(\/|$)|initdb|backup|dump|archive|\blogs?\b/;
+const otherPurpose =
+  /^\/(etc|dev|tmp|run|var\/run)(\/|$)|initdb|import|seed|script|cert|-files|backup|dump|archive|\blogs?\b/;
 
 /** A database that has a lasting volume, and keeps its data in `folder`, which is on no volume. */
 export function dataBesideVolume(setup: Setup, folder: string): Mistake | undefined {
@@ -133,6 +134,6 @@ export function dataBesideVolume(setup: Setup, folder: string): Mistake | undefi
     more: message('Its data is lost whenever its container is replaced, also by a fix. Dump what you need first.'),
     short: message('data is not kept'),
     field,
-    repair: others.length === 0 ? repair : undefined,
+    repair: others.length === 0 && !mount.volume?.hostPath && !mount.volume?.nfs ? repair : undefined,
   };
 }

@@ -10,7 +10,12 @@ export interface ReferenceTarget {
 }
 
 /** An object that a dangling reference nearly names. hash: it has the suffix that kustomize adds. */
-export type NearReference = NearMiss<ReferenceTarget, 'typo' | 'hash' | 'kind' | 'namespace' | 'affix'>;
+export interface NearReference extends NearMiss<ReferenceTarget, 'typo' | 'hash' | 'kind' | 'namespace' | 'affix'> {
+  /** All namespaces that have the object, if there are several. */
+  readonly namespaces?: readonly string[];
+}
+
+const namespacesShownMax = 5;
 
 const confusedKinds: readonly (readonly string[])[] = [
   ['ConfigMap', 'Secret'],
@@ -43,8 +48,9 @@ export function nearReference(wanted: ReferenceTarget, objects: Iterable<Referen
   const renamed = (differs: NearReference['differs'], name: string | undefined): NearReference | undefined =>
     name === undefined ? undefined : { differs, found: { ...wanted, name } };
   const moved = (differs: 'kind' | 'namespace'): NearReference | undefined => {
-    const miss = misses.find((each) => each.differs === differs);
-    return miss && { differs, found: miss.found };
+    const all = misses.flatMap((each) => (each.differs === differs ? each.found : []));
+    const namespaces = [...new Set(all.flatMap(({ namespace }) => namespace ?? []))];
+    return all[0] && { differs, found: all[0], ...(namespaces.length > 1 && { namespaces }) };
   };
   const isGenerated = (name: string): boolean =>
     kindsLike(wanted.kind).includes('ConfigMap') &&
@@ -70,8 +76,19 @@ export const meantName = (near: NearReference | undefined): string | undefined =
   near?.differs === 'typo' || near?.differs === 'affix' ? near.found.name : undefined;
 
 /** What follows “There is no X called Y.” */
-export function describeNearReference(wanted: ReferenceTarget, { differs, found }: NearReference): Message {
+export function describeNearReference(wanted: ReferenceTarget, { differs, found, namespaces }: NearReference): Message {
   if (differs === 'kind') return message('“{0}” is a {1}, not a {2}.', found.name, found.kind, wanted.kind);
+  if (namespaces !== undefined) {
+    const shown =
+      namespaces.slice(0, namespacesShownMax).join(', ') + (namespaces.length > namespacesShownMax ? ', …' : '');
+    return message(
+      'Several namespaces have a {0} “{1}”: {2}. This reference looks only in {3}.',
+      found.kind,
+      found.name,
+      shown,
+      wanted.namespace ?? '',
+    );
+  }
   if (differs === 'namespace')
     return message(
       'The namespace {0} has a {1} “{2}”, but this reference looks only in {3}.',

@@ -94,6 +94,10 @@ export function explainRequest(pod: Pod, request: Request, view: HealthView): Om
 
 const isBuiltIn = ({ metadata }: KubernetesObject): boolean =>
   metadata.labels?.['kubernetes.io/bootstrapping'] !== undefined || metadata.name.startsWith('system:');
+/** No button binds such a role: it gives far more than the request needs. */
+const isBroad = ({ ref, rules }: KnownRole): boolean =>
+  ['admin', 'edit'].includes(ref.name) ||
+  rules.some(({ verbs, resources }) => verbs.includes('*') || resources?.includes('*'));
 const titleOf = ({ kind, name }: Pick<ObjectRef, 'kind' | 'name'>): string => `${kind} ${name}`;
 const appliesIn = ({ namespace }: ObjectRef, wanted: string): boolean =>
   namespace === undefined || namespace === wanted;
@@ -199,6 +203,7 @@ function narrowRule(denial: Denial): Finding | undefined {
       fixes: [openManifest(role)],
     };
   const needed = ruleFor(request);
+  const isShared = denial.grants.some((grant) => grant.role?.ref === role && !denial.own.includes(grant));
   return {
     more: message(
       'The {0} has “{1}” in {2}, but the request needs “{3}”.',
@@ -210,7 +215,7 @@ function narrowRule(denial: Denial): Finding | undefined {
     fixes: [
       ...changeField(
         message('Add a rule for “{0}”', `${request.verb} ${request.resource}`),
-        role,
+        isShared ? undefined : role,
         ['rules', endOfList],
         needed,
       ),
@@ -240,6 +245,7 @@ function missingRole(denial: Denial): Finding | undefined {
   const changes = (['kind', 'name'] as const).flatMap((field) =>
     meant[field] === roleRef[field] ? [] : { path: ['roleRef', field], value: meant[field] },
   );
+  const isMeantBroad = denial.roles.some((role) => titleOf(role.ref) === titleOf(meant) && isBroad(role));
   return isInReach
     ? {
         more: message(
@@ -248,10 +254,9 @@ function missingRole(denial: Denial): Finding | undefined {
           titleOf(roleRef),
           titleOf(meant),
         ),
-        fixes: [
-          { kind: 'change', title: message('Recreate with {0}', titleOf(meant)), object: binding, changes },
-          open,
-        ],
+        fixes: isMeantBroad
+          ? [open]
+          : [{ kind: 'change', title: message('Recreate with {0}', titleOf(meant)), object: binding, changes }, open],
       }
     : {
         more: message(
@@ -315,8 +320,7 @@ function nearBinding({ pod, request, account, grants, own, view }: Denial): Find
     nameOf(subject),
     nameOf(account),
   );
-  // No button hands out the whole cluster.
-  if (found.roleRef.name === 'cluster-admin') return { more, fixes: [open] };
+  if (found.role !== undefined && isBroad(found.role)) return { more, fixes: [open] };
   if (differs === 'kind')
     return {
       more,

@@ -28,13 +28,14 @@ export function laterWriteAdvice(pod: Pod, view: HealthView): Reason | undefined
   for (const container of containersOf(pod)) {
     const startedAt = container.status.state?.running?.startedAt;
     if (startedAt === undefined) continue;
-    for (const [kind, name] of objectsReadOnce(pod, container)) {
-      const writes = name === undefined ? [] : view.get(kind, pod.metadata.namespace, name)?.metadata.managedFields;
+    for (const name of configMapsReadOnce(pod, container)) {
+      const writes =
+        name === undefined ? [] : view.get('ConfigMap', pod.metadata.namespace, name)?.metadata.managedFields;
       if (!writes?.some(({ time = '', fieldsV1 }) => time > startedAt && 'f:data' in Object(fieldsV1))) continue;
       const source = sourceOf(pod, view);
       return adviceOf(pod, source, {
         id: 'stale-config',
-        sentence: message('The {0} {1} has changed since this pod started.', kind, name ?? ''),
+        sentence: message('The {0} {1} may have changed since this pod started.', 'ConfigMap', name ?? ''),
         more: message(
           'Variables and subPath files get new values only at a restart. This cluster does not tell which keys have changed.',
         ),
@@ -46,17 +47,12 @@ export function laterWriteAdvice(pod: Pod, view: HealthView): Reason | undefined
   return undefined;
 }
 
-function* objectsReadOnce(
-  pod: Pod,
-  { spec }: ContainerView,
-): Iterable<readonly [StaleKey['kind'], string | undefined]> {
-  for (const { configMapRef, secretRef } of spec.envFrom ?? [])
-    yield configMapRef ? ['ConfigMap', configMapRef.name] : ['Secret', secretRef?.name];
-  for (const { valueFrom: { configMapKeyRef, secretKeyRef } = {} } of spec.env ?? [])
-    yield configMapKeyRef ? ['ConfigMap', configMapKeyRef.name] : ['Secret', secretKeyRef?.name];
-  for (const { name, configMap, secret } of pod.spec.volumes ?? [])
-    if (spec.volumeMounts?.some((mount) => mount.name === name && mount.subPath))
-      yield configMap ? ['ConfigMap', configMap.name] : ['Secret', secret?.secretName];
+/** Secrets are left out, because many users may not list them. */
+function* configMapsReadOnce(pod: Pod, { spec }: ContainerView): Iterable<string | undefined> {
+  for (const { configMapRef } of spec.envFrom ?? []) yield configMapRef?.name;
+  for (const { valueFrom } of spec.env ?? []) yield valueFrom?.configMapKeyRef?.name;
+  for (const { name, configMap } of pod.spec.volumes ?? [])
+    if (spec.volumeMounts?.some((mount) => mount.name === name && mount.subPath)) yield configMap?.name;
 }
 
 function adviceOf(pod: Pod, source: PodSource | undefined, explained: Explained): Reason {
@@ -66,7 +62,8 @@ function adviceOf(pod: Pod, source: PodSource | undefined, explained: Explained)
     advice: 'observation',
     object: refOf(pod, 'Pod'),
     ...(source === undefined || source.object === pod ? {} : { writtenAs: source.ref }),
-    fixes: [...explained.fixes, ...openSource(source)],
+    // Each fix replaces the pod, which can erase a database.
+    fixes: [...(pod.spec.containers.some(isDatabaseServer) ? [] : explained.fixes), ...openSource(source)],
   };
 }
 
@@ -96,7 +93,7 @@ function explainKey(
       : whyOld[use],
     short: message('old configuration'),
     proof: quote(message('The changed key'), key === target ? key : `${key} → ${target}`),
-    fixes: isStored ? [] : restart(source),
+    fixes: restart(source),
   };
 }
 

@@ -15,6 +15,7 @@ import { podReason } from '../pod-reason.ts';
 import { quote } from '../proofs.ts';
 import type { Fix, Reason } from '../reason.ts';
 import { type HealthView, isOlderThan, refOf } from '../viewed-objects.ts';
+import { isDatabaseServer } from './ephemeral-data.ts';
 
 /** The Service may be the next document of the same file, and a name may be free again in a moment. */
 const quietMs = 10_000;
@@ -69,12 +70,19 @@ export function missingServiceReason(set: StatefulSet, view: HealthView): Reason
   };
 }
 
-/** serviceName is immutable, so the set is recreated. That is not offered if it would delete the claims. */
+/** serviceName is immutable, so the set is recreated. That is not offered if it would delete claims, or data that is on none. */
 export function changeServiceName(set: StatefulSet, name: string): readonly Fix[] {
   const object = refOf(set, 'StatefulSet');
   const keepsClaims = set.spec.persistentVolumeClaimRetentionPolicy?.whenDeleted !== 'Delete';
+  const { containers = [], volumes = [] } = set.spec.template.spec ?? {};
+  const losesData =
+    !set.spec.volumeClaimTemplates?.length &&
+    (containers.some(isDatabaseServer) || volumes.some(({ emptyDir }) => emptyDir));
   const title = message('Recreate with {0}', `serviceName: ${name}`);
-  return [...(keepsClaims ? changeField(title, object, ['spec', 'serviceName'], name) : []), openManifest(object)];
+  return [
+    ...(keepsClaims && !losesData ? changeField(title, object, ['spec', 'serviceName'], name) : []),
+    openManifest(object),
+  ];
 }
 
 /** True if clients use this Service name. Then it is the Service that has the wrong one. */
