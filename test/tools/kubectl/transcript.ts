@@ -108,7 +108,7 @@ export function normalise(text: string): string {
       .replace(/(?<=\S)(?<!^[-+])(?: {2,}| *\t[ \t]*)/gm, '  ')
       .replace(/[ \t]+$/gm, '')
       .replace(/\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/g, '<uid>')
-      .replace(/\b\d+y\d+d\b/g, '<age>') // of an object with a fixed date
+      .replace(/\b\d+y\d+d\b|(?<=^| {2}|over )\d+y\b/gm, '<age>') // of an object with a fixed date
       .replace(/\b\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?(Z|\+00:00)/g, '<time>')
       .replace(/\b\d{4}-\d{2}-\d{2} \d{2}:\d{2}:\d{2} \+0000 UTC/g, '<time>')
       .replace(/\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun), \d{2} \w{3} \d{4} \d{2}:\d{2}:\d{2} ([+-]\d{4}|\w{3})/g, '<time>')

@@ -57,7 +57,7 @@ describe('kubectl with custom resources', () => {
     );
     expect(await kubectl('apply -f -', bodyOf('create'))).toBe('crontab.crd.example.com/crd-a created\n');
     expect(await kubectl('scale crontab crd-a --replicas=4')).toBe('crontab.crd.example.com/crd-a scaled\n');
-    expect((await kubectl('get crontabs -o wide')).replace(/\d+y\S*/, 'AGE')).toBe(
+    expect((await kubectl('get crontabs -o wide')).replace(/\d+y\S* */, 'AGE   ').replace(/WHEN +/, 'WHEN     ')).toBe(
       [
         'NAME    CRON   REPLICAS   RATIO   FLAG   LIST        FIRST   KEY   WHEN     BAD',
         'crd-a   abc    4          0.5     true   ["x","y"]   x       4     AGE   ',
