@@ -74,7 +74,7 @@ async function openWindow({ home, host }: Lab, admin: Entry) {
   const manifests = createManifestActions(
     language as never,
     problems as never,
-    { remove: () => undefined } as never,
+    { remove: () => undefined, removeOfFile: () => undefined } as never,
     texts,
     () => false,
   );

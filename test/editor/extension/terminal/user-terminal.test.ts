@@ -20,6 +20,7 @@ vi.mock('vscode', () => {
   };
   return {
     ThemeIcon: class {},
+    commands: { executeCommand: async () => undefined },
     env: { shell: '/bin/sh' },
     l10n: { t: (text: string) => text },
     window: {

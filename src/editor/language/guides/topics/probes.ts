@@ -15,6 +15,18 @@ export const probesGuides: GuideTopic = {
       ko: '셸을 거치지 않고 컨테이너 안에서 명령을 실행합니다.',
       example: '{command: [sleep, "3"]}',
     },
+    sleep: {
+      en: 'Only waits. The image needs no program for this.',
+      ko: '기다리기만 합니다. 이미지에 별도의 프로그램이 없어도 됩니다.',
+      example: '{seconds: 3}',
+    },
+  },
+  'core.SleepAction': {
+    seconds: {
+      en: 'How many seconds the hook waits.',
+      ko: '훅이 기다리는 시간(초)입니다.',
+      example: '3',
+    },
   },
   'core.Container': {
     lifecycle: {
