@@ -59,7 +59,6 @@ const records = [
   'packettraces',
   'failedcalls',
   'staleinputs',
-  'staleinputs',
   'csinodes',
   'dockerimages',
 ];

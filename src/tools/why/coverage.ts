@@ -3,7 +3,7 @@ import { explainedKinds, type Message, message, viewedResources } from '../../ku
 import type { Snapshot } from './snapshot.ts';
 
 /** Kinds that users seldom write, or of which only the deletion is checked. */
-const unlisted: readonly string[] = ['ConfigMap', 'FailedCall', 'Namespace', 'ReplicaSet'];
+const unlisted: readonly string[] = ['ConfigMap', 'FailedCall', 'Namespace', 'ReplicaSet', 'StaleInput'];
 /** Any other port may be a database's, which would fail a GET. */
 const httpPorts: readonly number[] = [80, 3000, 5000, 8000, 8080];
 
