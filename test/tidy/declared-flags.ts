@@ -11,8 +11,8 @@ export interface DeclaredFlag {
   readonly spellings: readonly string[];
   readonly value: 'none' | 'required' | 'optional';
   /** The reason, if it is declared to change nothing. */
-  readonly noEffect: string | undefined;
-  readonly isRead: boolean;
+  readonly noEffect?: string | undefined;
+  readonly isRead?: boolean;
 }
 
 /** One call of the option parser. */

@@ -1,6 +1,7 @@
 import { decodeText, encodeText, ownValue } from '../../base/index.ts';
 import type { Process, Program } from '../kernel/process/process.ts';
-import { optionsOf, programName } from '../lib/parse-options.ts';
+import { optionsOf } from '../lib/parse-options.ts';
+import { programName } from '../lib/error-messages.ts';
 import { tolerates } from '../kernel/process/leniency.ts';
 import { distributionOf } from '../lib/distribution.ts';
 

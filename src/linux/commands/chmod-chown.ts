@@ -8,7 +8,8 @@ import { parseMode } from '../lib/file-mode.ts';
 import { modeOf, modeText, OperandError, reportFailure } from '../lib/file-operands.ts';
 import { isAboveLearnerFolders, protectionError } from '../lib/learner-folders.ts';
 import { printText } from '../lib/output.ts';
-import { type Options, optionsOf, parseOptions, UsageError } from '../lib/parse-options.ts';
+import { UsageError } from '../lib/command/index.ts';
+import { type Options, optionsOf, parseOptions } from '../lib/parse-options.ts';
 
 const longNames = { recursive: 'R', verbose: 'v', changes: 'c', silent: 'f', quiet: 'f' };
 

@@ -3,7 +3,8 @@ import { readBytes } from '../lib/input.ts';
 import { hasBusybox } from '../lib/error-messages.ts';
 import { printText } from '../lib/output.ts';
 import { type Work, doWork } from '../lib/cpu-and-memory.ts';
-import { optionsOf, unsupported } from '../lib/parse-options.ts';
+import { unsupported } from '../lib/command/index.ts';
+import { optionsOf } from '../lib/parse-options.ts';
 
 export const cmp: Program = async (process) => {
   const options = optionsOf(process, 's', { silent: 's', quiet: 's' });

@@ -52,11 +52,12 @@ import { wc } from './wc.ts';
 import { wget } from './wget.ts';
 import { pwd, which } from './which-pwd.ts';
 import { xargs } from './xargs.ts';
-import { hasBusybox } from '../lib/error-messages.ts';
+import { hasBusybox, programName } from '../lib/error-messages.ts';
 import { lazyProgram } from '../lib/lazy-program.ts';
 import { becomeProgram } from '../lib/other-commands.ts';
 import { printResult } from '../lib/output.ts';
-import { optionsOf, programName, UsageError } from '../lib/parse-options.ts';
+import { UsageError, wrapProgram } from '../lib/command/index.ts';
+import { optionsOf } from '../lib/parse-options.ts';
 import { needingNetAdmin, needingProcps } from '../lib/requirements.ts';
 
 const netTool = (name: 'ifconfig' | 'route' | 'arp' | 'netstat' | 'ss') =>
@@ -200,7 +201,7 @@ function usageCode(process: Process): number {
 
 /** Reports getopt's error, as busybox and coreutils do. */
 export function withUsage(program: Program): Program {
-  return (process) => {
+  return wrapProgram(program, (process) => {
     const complain = (error: unknown) => {
       if (!(error instanceof UsageError)) throw error;
       const isTyped = process.file(2)?.terminal !== undefined && error.message.startsWith('unrecognized');
@@ -216,7 +217,7 @@ export function withUsage(program: Program): Program {
     } catch (error) {
       return complain(error);
     }
-  };
+  });
 }
 
 const busybox: Program = async (process) => {

@@ -3,7 +3,8 @@ import { hasBusybox } from '../lib/error-messages.ts';
 import type { Program } from '../kernel/process/process.ts';
 import { forEachLine } from '../lib/input.ts';
 import { printText } from '../lib/output.ts';
-import { optionsOf, unsupported, UsageError } from '../lib/parse-options.ts';
+import { unsupported, UsageError } from '../lib/command/index.ts';
+import { optionsOf } from '../lib/parse-options.ts';
 import { type Work, doWork, giveWay } from '../lib/cpu-and-memory.ts';
 
 /** How many ranges cut sorts before a possible pause. */

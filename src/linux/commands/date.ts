@@ -5,7 +5,8 @@ import { cannot, complainAbout, hasBusybox } from '../lib/error-messages.ts';
 import { modifiedAt } from '../lib/file-operands.ts';
 import { printText } from '../lib/output.ts';
 import { parseDate, parseRelative } from '../lib/parse-date.ts';
-import { UsageError, optionsOf } from '../lib/parse-options.ts';
+import { UsageError } from '../lib/command/index.ts';
+import { optionsOf } from '../lib/parse-options.ts';
 import { type LocalZone, localZoneOf, utcZone } from '../lib/local-zone.ts';
 
 /** The formats of `date -I`, by its precision. */

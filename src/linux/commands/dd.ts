@@ -6,7 +6,8 @@ import { giveWay } from '../lib/cpu-and-memory.ts';
 import { chunksOf } from '../lib/input.ts';
 import { partLength } from '../lib/long-bytes.ts';
 import { writeTo } from '../lib/output.ts';
-import { parseOptions, unsupported, UsageError } from '../lib/parse-options.ts';
+import { unsupported, UsageError } from '../lib/command/index.ts';
+import { parseOptions } from '../lib/parse-options.ts';
 import { isSameFile } from '../lib/same-file.ts';
 import { parseCount } from '../lib/units.ts';
 

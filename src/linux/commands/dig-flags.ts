@@ -1,6 +1,6 @@
 import { ownValue } from '../../base/index.ts';
 import type { Process } from '../kernel/process/process.ts';
-import { unsupported } from '../lib/parse-options.ts';
+import { unsupported } from '../lib/command/index.ts';
 import { parseCount } from '../lib/units.ts';
 import { warnOfFlag } from '../lib/error-messages.ts';
 import { words } from '../lib/words.ts';

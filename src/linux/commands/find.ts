@@ -7,7 +7,7 @@ import { hasBusybox } from '../lib/error-messages.ts';
 import { isAboveLearnerFolders, isProtected, protectionError } from '../lib/learner-folders.ts';
 import { runCommand } from '../lib/other-commands.ts';
 import { printText } from '../lib/output.ts';
-import { UsageError } from '../lib/parse-options.ts';
+import { UsageError } from '../lib/command/index.ts';
 import { compileExpression } from '../lib/regex/expression.ts';
 import { PatternError } from '../lib/regex/posix.ts';
 import { doWork, takeStep } from '../lib/cpu-and-memory.ts';

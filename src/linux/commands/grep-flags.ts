@@ -2,8 +2,9 @@ import { baseName } from '../kernel/files/path.ts';
 import type { Process } from '../kernel/process/process.ts';
 import { matchesPattern } from '../shell/glob-pattern.ts';
 import type { Work } from '../lib/cpu-and-memory.ts';
-import { hasBusybox } from '../lib/error-messages.ts';
-import { type Options, UsageError, parseOptions, programName } from '../lib/parse-options.ts';
+import { hasBusybox, programName } from '../lib/error-messages.ts';
+import { UsageError } from '../lib/command/index.ts';
+import { type Options, parseOptions } from '../lib/parse-options.ts';
 
 const longNames = {
   'ignore-case': 'i',

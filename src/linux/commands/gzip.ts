@@ -4,10 +4,10 @@ import { joinPath } from '../kernel/files/path.ts';
 import { isDescriptorPath } from '../kernel/process/open-path.ts';
 import type { Process, Program } from '../kernel/process/process.ts';
 import { takeStep } from '../lib/cpu-and-memory.ts';
-import { complainAbout, hasBusybox } from '../lib/error-messages.ts';
+import { complainAbout, hasBusybox, programName } from '../lib/error-messages.ts';
 import { chunksOf, inputsOf } from '../lib/input.ts';
 import { writeTo } from '../lib/output.ts';
-import { type Options, optionsOf, programName } from '../lib/parse-options.ts';
+import { type Options, optionsOf } from '../lib/parse-options.ts';
 import { replaceFile } from '../lib/replace-file.ts';
 import { GzipError, recoded, unzipped } from '../lib/zlib.ts';
 

@@ -5,7 +5,8 @@ import { MemoryLimitError, type Process, type Program, readAllBytesMax } from '.
 import { giveWay } from '../lib/cpu-and-memory.ts';
 import { chunksOf, forEachInput } from '../lib/input.ts';
 import { printText } from '../lib/output.ts';
-import { type Options, parseOptions, UsageError } from '../lib/parse-options.ts';
+import { UsageError } from '../lib/command/index.ts';
+import { type Options, parseOptions } from '../lib/parse-options.ts';
 import { isSameFile } from '../lib/same-file.ts';
 import { delayMsOf, parseCount } from '../lib/units.ts';
 

@@ -3,7 +3,8 @@ import { FileError } from '../kernel/files/inodes.ts';
 import type { Process, Program } from '../kernel/process/process.ts';
 import { askPassword } from '../lib/ask-password.ts';
 import { readBytes, scriptLinesOf } from '../lib/input.ts';
-import { type Options, optionsOf, UsageError } from '../lib/parse-options.ts';
+import { UsageError } from '../lib/command/index.ts';
+import { type Options, optionsOf } from '../lib/parse-options.ts';
 import { bcryptCostMax, hashPasswordLike, knownPasswordHashes, randomSalt } from '../lib/password-hash.ts';
 import { replaceFile } from '../lib/replace-file.ts';
 

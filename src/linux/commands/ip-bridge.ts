@@ -4,7 +4,8 @@ import { cidrContains, parseCidr } from '../kernel/net/address.ts';
 import type { Process, Program } from '../kernel/process/process.ts';
 import { hasBusybox, unapplied } from '../lib/error-messages.ts';
 import { printResult } from '../lib/output.ts';
-import { unsupported, parseWordOptions } from '../lib/parse-options.ts';
+import { unsupported } from '../lib/command/index.ts';
+import { parseWordOptions } from '../lib/parse-options.ts';
 
 /** How to print. busybox's ip says less than iproute2's. */
 interface Style {

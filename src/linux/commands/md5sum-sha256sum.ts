@@ -1,9 +1,10 @@
 import { type Digest, createMd5, createSha256 } from '../../platform/index.ts';
 import type { Process, Program } from '../kernel/process/process.ts';
-import { complainAbout, hasBusybox } from '../lib/error-messages.ts';
+import { complainAbout, hasBusybox, programName } from '../lib/error-messages.ts';
 import { chunksOf, forEachInput, linesOf } from '../lib/input.ts';
 import { printText } from '../lib/output.ts';
-import { type Options, UsageError, optionsOf, programName } from '../lib/parse-options.ts';
+import { UsageError } from '../lib/command/index.ts';
+import { type Options, optionsOf } from '../lib/parse-options.ts';
 
 export const md5sum = digestProgram(createMd5);
 

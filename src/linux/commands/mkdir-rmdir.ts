@@ -5,7 +5,8 @@ import { parseMode } from '../lib/file-mode.ts';
 import { attempt, forEachOperand } from '../lib/file-operands.ts';
 import { cannot } from '../lib/error-messages.ts';
 import { printResult } from '../lib/output.ts';
-import { optionsOf, UsageError } from '../lib/parse-options.ts';
+import { UsageError } from '../lib/command/index.ts';
+import { optionsOf } from '../lib/parse-options.ts';
 
 export const mkdir: Program = (process) => {
   const options = optionsOf(process, 'pm:v', { parents: 'p', mode: 'm', verbose: 'v' });

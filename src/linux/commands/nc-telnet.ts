@@ -8,7 +8,8 @@ import { hangUp } from '../lib/connections.ts';
 import { datagramStream } from '../lib/datagram-stream.ts';
 import { errorText, unapplied, warnOfFlag } from '../lib/error-messages.ts';
 import { printText } from '../lib/output.ts';
-import { type Options, optionsOf, parseOptions, unsupported } from '../lib/parse-options.ts';
+import { unsupported } from '../lib/command/index.ts';
+import { type Options, optionsOf, parseOptions } from '../lib/parse-options.ts';
 import { withTimeout } from '../lib/with-timeout.ts';
 
 export const nc: Program = async (process) => {

@@ -3,7 +3,8 @@ import { type Work, doWork, giveWay } from '../lib/cpu-and-memory.ts';
 import { forEachInput, forEachLine, linesOf, readLines, refuseExtraOperands } from '../lib/input.ts';
 import { printLines, printText } from '../lib/output.ts';
 import { withOutputFile } from '../lib/output-file.ts';
-import { optionsOf, unsupported, UsageError } from '../lib/parse-options.ts';
+import { unsupported, UsageError } from '../lib/command/index.ts';
+import { optionsOf } from '../lib/parse-options.ts';
 import { parseCount } from '../lib/units.ts';
 import { unapplied, warnOfFlag } from '../lib/error-messages.ts';
 

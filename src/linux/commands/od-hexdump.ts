@@ -3,7 +3,8 @@ import type { Process, Program } from '../kernel/process/process.ts';
 import { giveWay } from '../lib/cpu-and-memory.ts';
 import { chunksOf, forEachInput } from '../lib/input.ts';
 import { printText } from '../lib/output.ts';
-import { type Options, UsageError, optionsOf, unsupported } from '../lib/parse-options.ts';
+import { UsageError, unsupported } from '../lib/command/index.ts';
+import { type Options, optionsOf } from '../lib/parse-options.ts';
 import { parseCount } from '../lib/units.ts';
 
 const rowBytes = 16;

@@ -3,12 +3,12 @@ import type { ListedProcess } from '../kernel/process/node-processes.ts';
 import type { Process, Program } from '../kernel/process/process.ts';
 import { parseSignal } from '../kernel/process/signals.ts';
 import { printLines, printResult } from '../lib/output.ts';
-import { optionsOf, parseOptions, programName } from '../lib/parse-options.ts';
+import { optionsOf, parseOptions } from '../lib/parse-options.ts';
 import { compileExpression } from '../lib/regex/expression.ts';
 import { PatternError } from '../lib/regex/posix.ts';
 import { doWork } from '../lib/cpu-and-memory.ts';
 import { runKill } from './kill.ts';
-import { unapplied } from '../lib/error-messages.ts';
+import { unapplied, programName } from '../lib/error-messages.ts';
 
 const othersOf = (process: Process) => process.system.listProcesses().filter((other) => other !== process);
 

@@ -3,9 +3,10 @@ import { formatCalendar } from '../lib/strftime.ts';
 import type { ListedProcess } from '../kernel/process/node-processes.ts';
 import type { Process, Program } from '../kernel/process/process.ts';
 import { accountNames } from '../lib/account-names.ts';
-import { hasBusybox, unapplied, warnOfFlag } from '../lib/error-messages.ts';
+import { hasBusybox, unapplied, warnOfFlag, programName } from '../lib/error-messages.ts';
 import { printResult } from '../lib/output.ts';
-import { type Options, parseOptions, programName, unsupported } from '../lib/parse-options.ts';
+import { unsupported } from '../lib/command/index.ts';
+import { type Options, parseOptions } from '../lib/parse-options.ts';
 
 /** A negative width aligns to the left. */
 type Column = readonly [title: string, width: number, cell: (row: ListedProcess) => string | number];

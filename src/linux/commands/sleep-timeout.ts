@@ -3,7 +3,8 @@ import { spawnChild } from '../kernel/process/run-child.ts';
 import { parseSignal } from '../kernel/process/signals.ts';
 import { hasBusybox } from '../lib/error-messages.ts';
 import { findCommand } from '../lib/other-commands.ts';
-import { UsageError, optionsOf } from '../lib/parse-options.ts';
+import { UsageError } from '../lib/command/index.ts';
+import { optionsOf } from '../lib/parse-options.ts';
 import { durationMs } from '../lib/units.ts';
 
 export const sleep: Program = async (process) => {

@@ -6,7 +6,8 @@ import { accountNames } from '../lib/account-names.ts';
 import { forEachOperand, modeOf, modeText, modifiedAt, sizeOf } from '../lib/file-operands.ts';
 import { hasBusybox } from '../lib/error-messages.ts';
 import { printText } from '../lib/output.ts';
-import { optionsOf, unsupported } from '../lib/parse-options.ts';
+import { unsupported } from '../lib/command/index.ts';
+import { optionsOf } from '../lib/parse-options.ts';
 
 export const stat: Program = (process) => {
   const options = optionsOf(process, 'c:L', { format: 'c', dereference: 'L' });

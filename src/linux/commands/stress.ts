@@ -1,7 +1,8 @@
 import type { Program } from '../kernel/process/process.ts';
 import { warnOfFlag, unapplied } from '../lib/error-messages.ts';
 import { durationMs, parseSize } from '../lib/units.ts';
-import { UsageError, optionsOf } from '../lib/parse-options.ts';
+import { UsageError } from '../lib/command/index.ts';
+import { optionsOf } from '../lib/parse-options.ts';
 
 /**
  * polinux/stress: only pretends to use processors and memory, to demonstrate limits. Above the container's memory limit

@@ -3,9 +3,9 @@ import type { User } from '../kernel/process/capabilities.ts';
 import type { Process, Program } from '../kernel/process/process.ts';
 import { runChild } from '../kernel/process/run-child.ts';
 import { may, namedUser } from '../kernel/process/user.ts';
-import { warnOfFlag, unapplied } from '../lib/error-messages.ts';
+import { warnOfFlag, unapplied, programName } from '../lib/error-messages.ts';
 import { findCommand } from '../lib/other-commands.ts';
-import { optionsOf, programName } from '../lib/parse-options.ts';
+import { optionsOf } from '../lib/parse-options.ts';
 
 /** tini and dumb-init. */
 export const init: Program = (process) => {

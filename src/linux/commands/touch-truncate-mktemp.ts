@@ -7,7 +7,8 @@ import { hasBusybox } from '../lib/error-messages.ts';
 import { attempt, forEachOperand, modifiedAt, reportFailure } from '../lib/file-operands.ts';
 import { printResult } from '../lib/output.ts';
 import { parseDate, parseRelative } from '../lib/parse-date.ts';
-import { type Options, optionsOf, UsageError } from '../lib/parse-options.ts';
+import { UsageError } from '../lib/command/index.ts';
+import { type Options, optionsOf } from '../lib/parse-options.ts';
 
 /** touch [-achm] [-d DATE | -t STAMP | -r FILE] FILE…. The lab keeps no access times, so -a alone only creates. */
 export const touch: Program = (process) => {

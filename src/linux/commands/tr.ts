@@ -2,7 +2,8 @@ import { encodeOutput, toByteString } from '../kernel/process/byte-text.ts';
 import type { Program } from '../kernel/process/process.ts';
 import { hasBusybox } from '../lib/error-messages.ts';
 import { chunksOf, refuseExtraOperands } from '../lib/input.ts';
-import { optionsOf, UsageError } from '../lib/parse-options.ts';
+import { UsageError } from '../lib/command/index.ts';
+import { optionsOf } from '../lib/parse-options.ts';
 import { characterClasses } from '../lib/regex/posix.ts';
 
 /** The maximum number of characters in a set of tr. */

@@ -23,7 +23,8 @@ import { sizeOf } from '../lib/file-operands.ts';
 import { openDownload } from '../lib/http/download-file.ts';
 import { parseCount } from '../lib/units.ts';
 import { writeTo } from '../lib/output.ts';
-import { type LongOptions, type Options, optionsOf, unsupported } from '../lib/parse-options.ts';
+import { unsupported } from '../lib/command/index.ts';
+import { type LongOptions, type Options, optionsOf } from '../lib/parse-options.ts';
 import { withTimeout } from '../lib/with-timeout.ts';
 
 const longNames: LongOptions = {

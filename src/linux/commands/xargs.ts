@@ -3,7 +3,8 @@ import { decodeShortText } from '../shell/escapes.ts';
 import { linesOf } from '../lib/input.ts';
 import { complainAbout, hasBusybox } from '../lib/error-messages.ts';
 import { runCommand } from '../lib/other-commands.ts';
-import { type Options, UsageError, optionsOf } from '../lib/parse-options.ts';
+import { UsageError } from '../lib/command/index.ts';
+import { type Options, optionsOf } from '../lib/parse-options.ts';
 import { parseCount } from '../lib/units.ts';
 import { type Work, doWork, giveWay } from '../lib/cpu-and-memory.ts';
 

@@ -3,7 +3,7 @@ import { type FileSystemNode, unlessFileError } from '../kernel/files/inodes.ts'
 import { baseName, foldName, joinPath } from '../kernel/files/path.ts';
 import type { Process } from '../kernel/process/process.ts';
 import { OperandError } from './file-operands.ts';
-import { UsageError } from './parse-options.ts';
+import { UsageError } from './command/index.ts';
 import { isSameEntry } from './same-file.ts';
 
 /** The operands `SOURCE TARGET` or `SOURCE… FOLDER`. Paths are as the user wrote them. */

@@ -1,7 +1,12 @@
 import type { NetworkError } from '../kernel/net/errors.ts';
 import { FileError } from '../kernel/files/inodes.ts';
 import type { Process } from '../kernel/process/process.ts';
-import { programName, type Unapplied } from './parse-options.ts';
+import type { Unapplied } from './parse-options.ts';
+
+/** The name that was used to call a program. */
+export function programName(process: Pick<Process, 'args'>): string {
+  return (process.args[0] ?? '').split('/').pop() ?? '';
+}
 
 /** True if the container has busybox's commands, whose error messages are different. */
 export function hasBusybox(process: Process): boolean {

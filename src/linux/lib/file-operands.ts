@@ -1,6 +1,6 @@
 import { FileError, type FileSystemNode } from '../kernel/files/inodes.ts';
 import type { Process } from '../kernel/process/process.ts';
-import { programName } from './parse-options.ts';
+import { programName } from './error-messages.ts';
 
 /** Something failed for one file. The message is complete, except for the program's name. */
 export class OperandError extends Error {}

@@ -7,7 +7,7 @@ import { MemoryLimitError, type Process, readAllBytesMax } from '../kernel/proce
 import { allChunks, joinChunks, partLength } from './long-bytes.ts';
 import { complainAbout } from './error-messages.ts';
 import { holdOutput, releaseOutput } from './output.ts';
-import { UsageError } from './parse-options.ts';
+import { UsageError } from './command/index.ts';
 import { doWork, giveWay } from './cpu-and-memory.ts';
 
 /** The maximum length of one line, in characters. A longer one ends the program. */

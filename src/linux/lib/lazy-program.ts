@@ -1,11 +1,13 @@
 import type { Process, Program } from '../kernel/process/process.ts';
+import { commandOf, type DescribedProgram } from './command/index.ts';
 
 /** A program whose code is loaded when it first runs. Loading takes no simulated time. */
-export function lazyProgram(load: () => Promise<Program>): Program {
-  return async (process) => {
+export function lazyProgram(load: () => Promise<Program>): DescribedProgram {
+  const program: Program = async (process) => {
     const result = (await loaded(process, load()))(process);
     return result === 'resident' ? process.exited : result;
   };
+  return Object.assign(program, { describe: () => load().then(commandOf) });
 }
 
 /** Waits for code that a process needs. A simulated clock stands still meanwhile. */

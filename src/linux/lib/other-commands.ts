@@ -4,7 +4,7 @@ import { DeviceFile, type OpenFile, StreamInput, StreamOutput } from '../kernel/
 import type { Process, Program } from '../kernel/process/process.ts';
 import type { Executable, FindResult } from '../kernel/process/system.ts';
 import { takeStep } from './cpu-and-memory.ts';
-import { programName } from './parse-options.ts';
+import { programName } from './error-messages.ts';
 
 /** Finds a command in the PATH of a process. */
 export function findCommand(process: Process, args: readonly string[]): FindResult {

@@ -3,7 +3,7 @@ import { openPath } from '../kernel/process/open-path.ts';
 import type { Process } from '../kernel/process/process.ts';
 import { partLength } from './long-bytes.ts';
 import { giveWay } from './cpu-and-memory.ts';
-import { UsageError } from './parse-options.ts';
+import { UsageError } from './command/index.ts';
 
 /** Output of programs that are working on lines. It is written before the program waits for more input. */
 const heldOutput = new WeakMap<Process, string>();

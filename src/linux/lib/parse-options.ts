@@ -2,6 +2,7 @@
 // that it neither reads nor lists in `noEffect`. That test reads the source, so name options with constants.
 import { ownValue } from '../../base/index.ts';
 import type { Process } from '../kernel/process/process.ts';
+import { UsageError } from './command/usage-error.ts';
 
 /** One use of an option. The value is '' if it has none. */
 export interface GivenOption {
@@ -24,12 +25,6 @@ export interface Options {
   /** The arguments that are not options. */
   readonly operands: readonly string[];
 }
-
-/** The command line is wrong. The message is getopt's. */
-export class UsageError extends Error {}
-
-/** The error for a value or a combination of options that the original has and this lab lacks. */
-export const unsupported = (what: string): UsageError => new UsageError(`${what} is not supported in this lab`);
 
 /**
  * Maps each long name to its letter. An option without a letter maps to ':' if it needs a value, to '::' if it may
@@ -167,9 +162,4 @@ function createOptions(all: readonly GivenOption[], noEffect: NoEffect): Options
     inOrder,
     operands: found.get('') ?? [],
   };
-}
-
-/** The name that was used to call a program. */
-export function programName(process: Pick<Process, 'args'>): string {
-  return (process.args[0] ?? '').split('/').pop() ?? '';
 }

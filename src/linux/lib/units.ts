@@ -1,4 +1,4 @@
-import { UsageError } from './parse-options.ts';
+import { UsageError } from './command/index.ts';
 import { trimSpace } from './white-space.ts';
 
 /** Parses a size such as 10, 4k, 2M or 1G. Returns bytes. */

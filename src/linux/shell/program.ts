@@ -2,7 +2,7 @@ import { concatBytes, decodeEscaped } from '../../base/index.ts';
 import { cleanText } from '../../formats/index.ts';
 import { FileError } from '../kernel/files/inodes.ts';
 import type { Process, Program } from '../kernel/process/process.ts';
-import { UsageError } from '../lib/parse-options.ts';
+import { UsageError } from '../lib/command/index.ts';
 import type { List } from './ast.ts';
 import { builtins } from './builtins/builtins.ts';
 import type { ShellFlavor } from './errors.ts';

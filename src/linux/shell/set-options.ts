@@ -1,5 +1,5 @@
 /** The options of `set`, which a shell also takes when it starts. */
-import { UsageError } from '../lib/parse-options.ts';
+import { UsageError } from '../lib/command/index.ts';
 import type { ShellState } from './shell-state.ts';
 import { warnOfFlag } from '../lib/error-messages.ts';
 

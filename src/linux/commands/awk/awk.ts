@@ -1,7 +1,8 @@
 import type { Program } from '../../kernel/process/process.ts';
 import { decodeShortText } from '../../shell/escapes.ts';
 import { forEachInput, scriptLinesOf } from '../../lib/input.ts';
-import { optionsOf, UsageError } from '../../lib/parse-options.ts';
+import { UsageError } from '../../lib/command/index.ts';
+import { optionsOf } from '../../lib/parse-options.ts';
 import { PatternError } from '../../lib/regex/posix.ts';
 import { hasBusybox } from '../../lib/error-messages.ts';
 import { AwkRun } from './interpreter.ts';

@@ -1,5 +1,5 @@
 import type { Process } from '../../kernel/process/process.ts';
-import { programName } from '../../lib/parse-options.ts';
+import { programName } from '../../lib/error-messages.ts';
 
 /** Asks a question of -i, and resolves with true for yes. It reads only one line of standard input. */
 export async function ask(process: Process, question: string): Promise<boolean> {

@@ -1,44 +1,57 @@
-import type { Program } from '../../kernel/process/process.ts';
+import { defineCommand, flag } from '../../lib/command/index.ts';
 import { Destinations } from '../../lib/destinations.ts';
-import { optionsOf } from '../../lib/parse-options.ts';
 import { isSameEntry } from '../../lib/same-file.ts';
 import { Copier } from './copier.ts';
 
-const longNames = {
-  archive: 'a',
-  recursive: 'r',
-  force: 'f',
-  interactive: 'i',
-  'no-clobber': 'n',
-  update: 'u',
-  verbose: 'v',
-};
+const archive = flag.boolean('-a --archive', 'The same as -dpr');
+const keepLinks = flag.boolean('-d', 'Keep symbolic and hard links');
 
-/** cp [-adfHiLnPprRTuv] SOURCE… TARGET */
-export const cp: Program = async (process) => {
-  const options = optionsOf(process, 'rRafpdivnLPHuT', longNames);
-  const destinations = new Destinations(process, options.operands, options.has('T') ? 'none' : 'folder-or-link');
-  const isRecursive = options.has('r', 'R', 'a');
-  const links = options.last('L', 'H', 'P', 'd', 'a') ?? (isRecursive ? 'P' : 'L');
-  const prompting = options.last('i', 'n');
-  const copier = new Copier(process, {
-    isRecursive,
-    follows: links === 'L' ? 'all' : links === 'H' ? 'operands' : 'none',
-    preserves: options.has('p', 'a'),
-    keepsHardLinks: options.has('d', 'a'),
-    overwrites: prompting === 'n' ? 'never' : prompting === 'i' ? 'ask' : 'always',
-    onlyIfNewer: options.has('u'),
-    forces: options.has('f'),
-    isVerbose: options.has('v'),
-    destinations,
-  });
-  process.system.host.originalImage?.provideFiles(process, destinations.sources);
-  let status = 0;
-  for (const source of destinations.sources) {
-    const earlier = destinations.earlierSource(source);
-    if (earlier !== undefined && isSameEntry(process, earlier, source))
-      await process.complain(`cp: warning: source file '${source}' specified more than once`);
-    else if (!(await copier.copy(source, destinations.pathFor(source)))) status = 1;
-  }
-  return status;
-};
+export const cp = defineCommand({
+  summary: 'Copy files and directories',
+  usage: 'SOURCE... TARGET',
+  flags: {
+    isRecursive: flag.anyOf(flag.boolean('-r -R --recursive', 'Copy directories with their contents'), archive),
+    preserves: flag.anyOf(flag.boolean('-p', 'Keep modes, owners and times'), archive),
+    keepsHardLinks: flag.anyOf(keepLinks, archive),
+    follows: flag.lastOf({
+      all: flag.boolean('-L', 'Follow all symbolic links'),
+      operands: flag.boolean('-H', 'Follow only the links on the command line'),
+      none: flag.anyOf(flag.boolean('-P', 'Follow no symbolic links'), keepLinks, archive),
+    }),
+    overwrites: flag.lastOf({
+      ask: flag.boolean('-i --interactive', 'Ask before overwriting'),
+      never: flag.boolean('-n --no-clobber', 'Never overwrite'),
+    }),
+    onlyIfNewer: flag.boolean('-u --update', 'Overwrite only older files'),
+    forces: flag.boolean('-f --force', "Replace a file that can't be opened"),
+    isVerbose: flag.boolean('-v --verbose', 'Name each file'),
+    isExact: flag.boolean('-T', 'Copy to TARGET itself, never into it'),
+  },
+  async run(
+    process,
+    { isRecursive, preserves, keepsHardLinks, follows, overwrites, onlyIfNewer, forces, isVerbose, isExact },
+    operands,
+  ) {
+    const destinations = new Destinations(process, operands, isExact ? 'none' : 'folder-or-link');
+    const copier = new Copier(process, {
+      isRecursive,
+      follows: follows ?? (isRecursive ? 'none' : 'all'),
+      preserves,
+      keepsHardLinks,
+      overwrites: overwrites ?? 'always',
+      onlyIfNewer,
+      forces,
+      isVerbose,
+      destinations,
+    });
+    process.system.host.originalImage?.provideFiles(process, destinations.sources);
+    let status = 0;
+    for (const source of destinations.sources) {
+      const earlier = destinations.earlierSource(source);
+      if (earlier !== undefined && isSameEntry(process, earlier, source))
+        await process.complain(`cp: warning: source file '${source}' specified more than once`);
+      else if (!(await copier.copy(source, destinations.pathFor(source)))) status = 1;
+    }
+    return status;
+  },
+});

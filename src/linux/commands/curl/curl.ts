@@ -7,14 +7,8 @@ import { HttpProtocolError } from '../../lib/http/http-message.ts';
 import { allChunks, partsOfBytes } from '../../lib/long-bytes.ts';
 import { execCommand } from '../../lib/other-commands.ts';
 import { printResult } from '../../lib/output.ts';
-import {
-  type LongOptions,
-  type NoEffect,
-  type Options,
-  UsageError,
-  optionsOf,
-  unsupported,
-} from '../../lib/parse-options.ts';
+import { UsageError, unsupported } from '../../lib/command/index.ts';
+import { type LongOptions, type NoEffect, type Options, optionsOf } from '../../lib/parse-options.ts';
 import { withTimeout } from '../../lib/with-timeout.ts';
 import { GzipError, recodeBytes } from '../../lib/zlib.ts';
 import { readBody } from './body.ts';

@@ -1,4 +1,4 @@
-import { UsageError } from '../../lib/parse-options.ts';
+import { UsageError } from '../../lib/command/index.ts';
 
 /** openssl ends with this message. */
 export class OpensslError extends Error {}

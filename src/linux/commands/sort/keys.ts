@@ -1,6 +1,7 @@
 import { encodeOutput, toByteString } from '../../kernel/process/byte-text.ts';
 import { numberLengthMax } from '../../lib/long-text.ts';
-import { type Options, unsupported, UsageError } from '../../lib/parse-options.ts';
+import { unsupported, UsageError } from '../../lib/command/index.ts';
+import type { Options } from '../../lib/parse-options.ts';
 import { compareVersions } from './version-order.ts';
 
 /** A number of any length. Equal ranks are ordered by their digits, backwards if the rank is negative. */

@@ -3,7 +3,8 @@ import { doWork, type Work } from '../../lib/cpu-and-memory.ts';
 import { hasBusybox } from '../../lib/error-messages.ts';
 import { inputsOf, readLines, refuseExtraOperands } from '../../lib/input.ts';
 import { printLines } from '../../lib/output.ts';
-import { optionsOf, UsageError } from '../../lib/parse-options.ts';
+import { UsageError } from '../../lib/command/index.ts';
+import { optionsOf } from '../../lib/parse-options.ts';
 import { withOutputFile } from '../../lib/output-file.ts';
 import { compareValues, type Key, type KeyValue, readKeys } from './keys.ts';
 

@@ -10,7 +10,7 @@ import { modeOf } from '../../lib/file-operands.ts';
 import { chunksOf } from '../../lib/input.ts';
 import { partLength } from '../../lib/long-bytes.ts';
 import { writeTo } from '../../lib/output.ts';
-import { UsageError } from '../../lib/parse-options.ts';
+import { UsageError } from '../../lib/command/index.ts';
 import { replaceFile } from '../../lib/replace-file.ts';
 import { isSameFile } from '../../lib/same-file.ts';
 import { recoded } from '../../lib/zlib.ts';

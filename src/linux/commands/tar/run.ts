@@ -6,7 +6,8 @@ import { matchesPattern } from '../../shell/glob-pattern.ts';
 import { doWork, takeStep } from '../../lib/cpu-and-memory.ts';
 import { hasBusybox } from '../../lib/error-messages.ts';
 import { modeText } from '../../lib/file-operands.ts';
-import { type Options, UsageError } from '../../lib/parse-options.ts';
+import { UsageError } from '../../lib/command/index.ts';
+import type { Options } from '../../lib/parse-options.ts';
 import { parseCount } from '../../lib/units.ts';
 
 /** A name on the command line, with the absolute folder that the -C options before it lead to. */

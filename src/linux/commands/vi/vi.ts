@@ -4,7 +4,8 @@ import { giveWay } from '../../lib/cpu-and-memory.ts';
 import { keysOf, screenSize } from '../../lib/full-screen.ts';
 import { ViEditor } from './editor.ts';
 import { EditedFile } from './edited-file.ts';
-import { optionsOf, unsupported } from '../../lib/parse-options.ts';
+import { unsupported } from '../../lib/command/index.ts';
+import { optionsOf } from '../../lib/parse-options.ts';
 import { unapplied } from '../../lib/error-messages.ts';
 
 const help = 'i a o Esc | h j k l w b 0 $ gg G | x r dw cw D dd yy p J u | / n | :w :q :wq :q!';

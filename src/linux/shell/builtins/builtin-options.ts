@@ -1,4 +1,5 @@
-import { type NoEffect, type Options, UsageError, parseOptions } from '../../lib/parse-options.ts';
+import { UsageError } from '../../lib/command/index.ts';
+import { type NoEffect, type Options, parseOptions } from '../../lib/parse-options.ts';
 import type { Builtin, Shell } from '../shell.ts';
 
 /** Makes a builtin that has options as `spec` of parseOptions says. A wrong command line ends it with status 2. */

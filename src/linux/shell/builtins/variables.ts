@@ -1,5 +1,5 @@
 import { printText } from '../../lib/output.ts';
-import { UsageError } from '../../lib/parse-options.ts';
+import { UsageError } from '../../lib/command/index.ts';
 import { ShellError } from '../errors.ts';
 import { singleQuoted } from '../escapes.ts';
 import { applySetFlags } from '../set-options.ts';

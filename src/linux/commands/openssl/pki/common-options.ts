@@ -1,4 +1,5 @@
-import { type Options, UsageError, unsupported } from '../../../lib/parse-options.ts';
+import { UsageError, unsupported } from '../../../lib/command/index.ts';
+import type { Options } from '../../../lib/parse-options.ts';
 
 /** Refuses operands, which are usually a path without its flag or a subject without quotes. */
 export function refuseOperands({ operands }: Options): void {

@@ -1,4 +1,4 @@
-import { UsageError } from '../../../lib/parse-options.ts';
+import { UsageError } from '../../../lib/command/index.ts';
 
 /** The extensions that the lab knows: the name in a configuration, the object identifier, and the title in -text. */
 export const extensionTypes = [

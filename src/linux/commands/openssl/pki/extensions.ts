@@ -11,7 +11,7 @@ import {
   SubjectKeyIdentifierExtension,
 } from '@peculiar/x509';
 import { decodeHex, encodeDer } from '../../../../base/index.ts';
-import { UsageError, unsupported } from '../../../lib/parse-options.ts';
+import { UsageError, unsupported } from '../../../lib/command/index.ts';
 import { type ConfigSection, namedSection, type OpensslConfig, splitSetting } from './config.ts';
 import { alternativeNameTypes, extensionTypes, keyUsageTypes, purposeTypes, typeNamed } from './extension-names.ts';
 

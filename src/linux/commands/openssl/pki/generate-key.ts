@@ -1,6 +1,7 @@
 import { ownValue } from '../../../../base/index.ts';
 import type { KeyKind } from '../../../../platform/index.ts';
-import { parseWordOptions, UsageError, unsupported } from '../../../lib/parse-options.ts';
+import { UsageError, unsupported } from '../../../lib/command/index.ts';
+import { parseWordOptions } from '../../../lib/parse-options.ts';
 import { OpensslError } from '../errors.ts';
 import { refuseOperands } from './common-options.ts';
 import type { PkiHost } from './host.ts';

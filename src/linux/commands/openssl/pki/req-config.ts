@@ -1,4 +1,4 @@
-import { unsupported } from '../../../lib/parse-options.ts';
+import { unsupported } from '../../../lib/command/index.ts';
 import { type OpensslConfig, parseOpensslConfig } from './config.ts';
 import type { PkiHost } from './host.ts';
 

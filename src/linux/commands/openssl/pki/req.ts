@@ -7,7 +7,8 @@ import {
   type X509Certificate,
 } from '@peculiar/x509';
 import { encodeDer, encodeText } from '../../../../base/index.ts';
-import { type Options, parseWordOptions, UsageError, unsupported } from '../../../lib/parse-options.ts';
+import { UsageError, unsupported } from '../../../lib/command/index.ts';
+import { type Options, parseWordOptions } from '../../../lib/parse-options.ts';
 import { chosenDays, chosenDigest, chosenSerial, refuseOperands } from './common-options.ts';
 import { type ConfigSection, namedSection, type OpensslConfig, splitSetting } from './config.ts';
 import { describeCertificate, describeRequest } from './describe.ts';

@@ -1,5 +1,5 @@
 import { type JsonAttributeAndObjectValue, Name } from '@peculiar/x509';
-import { UsageError } from '../../../lib/parse-options.ts';
+import { UsageError } from '../../../lib/command/index.ts';
 import type { PkiHost } from './host.ts';
 
 /** One attribute of a subject, such as CN=jane. */

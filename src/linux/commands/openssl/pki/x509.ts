@@ -1,5 +1,6 @@
 import type { Extension, Pkcs10CertificateRequest, X509Certificate } from '@peculiar/x509';
-import { type GivenOption, type Options, parseWordOptions, UsageError } from '../../../lib/parse-options.ts';
+import { UsageError } from '../../../lib/command/index.ts';
+import { type GivenOption, type Options, parseWordOptions } from '../../../lib/parse-options.ts';
 import { certificateTime } from '../../../lib/http/certificate-trust.ts';
 import { OpensslError } from '../errors.ts';
 import { chosenDays, chosenDigest, chosenSerial, refuseOperands } from './common-options.ts';

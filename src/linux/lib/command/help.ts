@@ -1,0 +1,51 @@
+import { type Command, optionsBySpelling } from './command.ts';
+import type { Flags, Option } from './flag.ts';
+import { needsValue } from './getopt.ts';
+
+type Row = readonly [name: string, text: string];
+
+const columns = 80;
+/** A longer name gets a line of its own. */
+const nameColumnsMax = 28;
+
+/** The answer to `NAME --help`. */
+export function helpOf<Context>(name: string, command: Command<Flags, Context>): string {
+  const { summary, commands = {}, details, usage = command.commands ? 'COMMAND' : '' } = command;
+  const options = [...new Set(optionsBySpelling(command).values())];
+  const isUnused = ({ unused }: Option): boolean => unused !== undefined;
+  const unused = options.filter(isUnused).flatMap(({ spellings }) => spellings);
+  const paragraphs = [
+    `${`Usage: ${name} ${options.length > 1 ? '[OPTION]... ' : ''}${usage}`.trimEnd()}\n${summary}`,
+    table(
+      'Commands:',
+      Object.entries(commands).map(([word, inner]) => [word, inner.summary]),
+    ),
+    table(
+      'Options:',
+      options.filter((option) => !isUnused(option)).map((option) => [syntaxOf(option), option.help]),
+    ),
+    unused.length > 0 && wrap(`Accepted, with no effect in this lab: ${unused.join(' ')}`, columns).join('\n'),
+    details,
+    `This is the lab's own ${name}. The original may have more options.`,
+  ];
+  return `${paragraphs.filter(Boolean).join('\n\n')}\n`;
+}
+
+function syntaxOf(option: Option): string {
+  const { spellings, placeholder = '' } = option;
+  if (needsValue(option)) return `${spellings.join(', ')} ${placeholder}`;
+  return spellings.join(', ') + (spellings.at(-1)?.length === 2 ? placeholder : placeholder.replace('[', '[='));
+}
+
+function table(title: string, rows: readonly Row[]): string {
+  const width = Math.max(0, ...rows.map(([name]) => name.length).filter((length) => length <= nameColumnsMax));
+  const newLine = `\n${' '.repeat(width + 4)}`;
+  const lines = rows.map(
+    ([name, text]) =>
+      `  ${name.length > width ? name + newLine : name.padEnd(width + 2)}${wrap(text, columns - width - 4).join(newLine)}`,
+  );
+  return rows.length === 0 ? '' : [title, ...lines].join('\n');
+}
+
+const wrap = (text: string, width: number): readonly string[] =>
+  text.match(new RegExp(`\\S.{0,${width - 1}}(?= |$)|\\S+`, 'g')) ?? [];
