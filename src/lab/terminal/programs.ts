@@ -1,7 +1,7 @@
 import { labAddressKind } from '../../formats/index.ts';
 import { parseSshCommand } from '../../formats/index.ts';
 import { computerPathAt, type Process, type Program } from '../../linux/kernel/index.ts';
-import { execCommand } from '../../linux/lib/index.ts';
+import { execCommand, wrapProgram } from '../../linux/lib/index.ts';
 import { type Layer, programs as labPrograms } from '../../images/index.ts';
 import { computerProgram, computerProgramName, drydockProgram, sendToConsole } from './computer/computer-programs.ts';
 import type { TerminalContext } from './context.ts';
@@ -59,7 +59,7 @@ export function terminalPrograms(context: TerminalContext, tools: ToolPool): Rea
 
 /** Tells the window of the program's request. Its streams and its exit code stay as they are. */
 function notingRequest({ window }: TerminalContext, program: Program): Program {
-  return async (process) => {
+  return wrapProgram(program, async (process) => {
     const request = window && parseRequestCommand(process.args);
     let exitCode = 130; // a request that hangs is ended with Ctrl-C
     try {
@@ -68,7 +68,7 @@ function notingRequest({ window }: TerminalContext, program: Program): Program {
     } finally {
       if (request !== undefined) window?.noteRequest({ ...request, exitCode });
     }
-  };
+  });
 }
 
 const toolNames = ['kubectl', 'docker', 'helm', 'etcdctl'];

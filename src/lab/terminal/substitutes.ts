@@ -1,4 +1,4 @@
-import { execCommand } from '../../linux/lib/index.ts';
+import { execCommand, wrapProgram } from '../../linux/lib/index.ts';
 import type { Process, Program } from '../../linux/kernel/index.ts';
 
 /** The commands that the terminal provides only if the user has not installed them. */
@@ -7,7 +7,7 @@ const substituteNames: readonly string[] = ['minikube', 'kind', 'podman', 'htpas
 /** Runs the user's own program of this name if there is one, and else `program`, which shows `notice` at its first use. */
 export function substitute(program: Program, notice?: string): Program {
   let hasShownNotice = false;
-  return (process) => {
+  return wrapProgram(program, (process) => {
     const [name = '', ...args] = process.args;
     const installed = findInstalled(process, name);
     if (installed !== undefined) return execCommand(process, [installed, ...args], (error) => `${name}: ${error}`);
@@ -16,7 +16,7 @@ export function substitute(program: Program, notice?: string): Program {
       process.post(2, `${notice}\n`);
     }
     return program(process);
-  };
+  });
 }
 
 /** The path of the user's own program, such as minikube. Undefined for other names, and for a path such as /usr/bin/kind. */

@@ -34,6 +34,7 @@ const en = {
   Tools      kubectl (k), docker, helm, etcdctl and drydock. They use the lab.
              minikube, kind and podman are translated to the lab, unless you have installed them.
   Commands   cat, curl, grep, jq, sed, vi, watch and more: ls /usr/bin
+             NAME --help shows a command's options.
              Others, such as git, are this computer's own programs.
   Files      Your real files are in ${folders}
              ~ and /tmp belong to this shell. It sees no other file of the computer.
@@ -100,6 +101,7 @@ const ko: Texts = {
   도구       kubectl(k), docker, helm, etcdctl, drydock. 모두 실습 환경에 연결됩니다.
              minikube, kind, podman은 설치되어 있지 않으면 실습 환경이 대신 처리합니다.
   명령       cat, curl, grep, jq, sed, vi, watch 등. 전체 목록: ls /usr/bin
+             옵션은 명령 뒤에 --help를 붙이면 볼 수 있습니다.
              git 같은 그 밖의 명령은 이 컴퓨터에 설치된 프로그램이 실행합니다.
   파일       내 실제 파일이 있는 곳: ${folders}
              ~와 /tmp는 이 셸 전용입니다. 컴퓨터의 다른 파일은 보이지 않습니다.

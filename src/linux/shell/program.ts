@@ -2,7 +2,7 @@ import { concatBytes, decodeEscaped } from '../../base/index.ts';
 import { cleanText } from '../../formats/index.ts';
 import { FileError } from '../kernel/files/inodes.ts';
 import type { Process, Program } from '../kernel/process/process.ts';
-import { UsageError } from '../lib/command/index.ts';
+import { defineCommand, UsageError } from '../lib/command/index.ts';
 import type { List } from './ast.ts';
 import { builtins } from './builtins/builtins.ts';
 import type { ShellFlavor } from './errors.ts';
@@ -13,7 +13,7 @@ import { ShellSyntaxError } from './lexer.ts';
 import { commandLengthMax } from './line-editor.ts';
 import { parseScript } from './parser.ts';
 import { readScript } from './read-script.ts';
-import { applySetFlags } from './set-options.ts';
+import { applySetFlags, setOptionsHelp } from './set-options.ts';
 import { Shell } from './shell.ts';
 
 /** Long options without effect: this program reads no startup file, and has no separate POSIX mode. */
@@ -23,42 +23,48 @@ const noEffectLetters = 'li';
 
 /** The program of a shell: sh, ash, dash or bash. */
 export function shellProgram(flavor: ShellFlavor): Program {
-  return async (process) => {
-    const { args } = process;
-    process.unattended ??= 'script';
-    const shell = new Shell(process, flavor, args[0] ?? 'sh', builtins);
-    importFunctions(shell);
-    let index = 1;
-    while (noEffectWords.includes(args[index] ?? '')) index++;
-    if (args[index] === '--version' && flavor === 'bash') {
-      await process.print('GNU bash, as the lab has it: its own interpreter\n');
-      return 0;
-    }
-    let flags: ReturnType<typeof applySetFlags>;
-    try {
-      flags = applySetFlags(shell, args.slice(index), `cs${noEffectLetters}`);
-    } catch (error) {
-      if (!(error instanceof UsageError)) throw error;
-      return process.complain(`${shell.name}: ${error.message}`, 2);
-    }
-    index += flags.index;
-    if (args[index] === '--' || args[index] === '-') index++;
-    if (flags.own.includes('s')) shell.options.add('s');
-    if (flags.own.includes('c')) {
-      const text = args[index];
-      if (text === undefined) return process.complain(`${shell.name}: -c requires an argument`, 2);
-      shell.name = args[index + 1] ?? shell.name;
-      shell.positional = args.slice(index + 2);
-      // The command of `drydock shell -c` counts as typed.
-      return shell.runToEnd(() => shell.runText(text, { isTyped: process.parent === undefined }));
-    }
-    shell.positional = args.slice(index);
-    const path = shell.options.has('s') ? undefined : args[index];
-    if (path !== undefined) return shell.runToEnd(() => runFile(shell, path, args.slice(index + 1)));
-    const terminal = process.file(0)?.terminal;
-    if (terminal !== undefined) return new InteractiveShell(shell, terminal).run();
-    return shell.runToEnd(() => runInput(shell));
-  };
+  return defineCommand({
+    summary: 'Run commands from a string, a script or standard input',
+    usage: '[OPTION]... [-c COMMAND | SCRIPT | -s] [ARGUMENT]...',
+    details: setOptionsHelp,
+    syntax: 'operands',
+    async run(process) {
+      const { args } = process;
+      process.unattended ??= 'script';
+      const shell = new Shell(process, flavor, args[0] ?? 'sh', builtins);
+      importFunctions(shell);
+      let index = 1;
+      while (noEffectWords.includes(args[index] ?? '')) index++;
+      if (args[index] === '--version' && flavor === 'bash') {
+        await process.print('GNU bash, as the lab has it: its own interpreter\n');
+        return 0;
+      }
+      let flags: ReturnType<typeof applySetFlags>;
+      try {
+        flags = applySetFlags(shell, args.slice(index), `cs${noEffectLetters}`);
+      } catch (error) {
+        if (!(error instanceof UsageError)) throw error;
+        return process.complain(`${shell.name}: ${error.message}`, 2);
+      }
+      index += flags.index;
+      if (args[index] === '--' || args[index] === '-') index++;
+      if (flags.own.includes('s')) shell.options.add('s');
+      if (flags.own.includes('c')) {
+        const text = args[index];
+        if (text === undefined) return process.complain(`${shell.name}: -c requires an argument`, 2);
+        shell.name = args[index + 1] ?? shell.name;
+        shell.positional = args.slice(index + 2);
+        // The command of `drydock shell -c` counts as typed.
+        return shell.runToEnd(() => shell.runText(text, { isTyped: process.parent === undefined }));
+      }
+      shell.positional = args.slice(index);
+      const path = shell.options.has('s') ? undefined : args[index];
+      if (path !== undefined) return shell.runToEnd(() => runFile(shell, path, args.slice(index + 1)));
+      const terminal = process.file(0)?.terminal;
+      if (terminal !== undefined) return new InteractiveShell(shell, terminal).run();
+      return shell.runToEnd(() => runInput(shell));
+    },
+  });
 }
 
 async function runFile(shell: Shell, path: string, args: readonly string[]): Promise<void> {

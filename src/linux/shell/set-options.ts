@@ -22,6 +22,15 @@ const setOptionKeys: ReadonlyMap<string, string> = new Map([
   ['notify', 'b'], // it tells of ended jobs only at a prompt
 ]);
 
+/** For the help of `set` and of the shells. */
+export const setOptionsHelp = `Shell options (+ in place of - switches one off):
+  -e  End at the first failure     -u  Refuse variables that are not set
+  -x  Show each command            -v  Show each line that is read
+  -a  Export all new variables     -f  Do not expand * and ?
+  -C  Do not overwrite with >      -n  Only check the syntax
+  -E  Keep trap ERR in functions   -m  Allow fg in a script
+  -o pipefail  A pipeline fails if any of its commands does`;
+
 /** Options that the lab lacks, and accepts with a warning. */
 const unappliedNames = /^(?:emacs|vi|ignoreeof|nolog|privileged|interactive|stdin|debug)$/;
 const unappliedBashNames =

@@ -1,3 +1,4 @@
+import type { Command as Declaration, Flags } from '../lib/command/index.ts';
 import { InputDecoder } from '../kernel/process/byte-text.ts';
 import { createBytePipe } from '../../base/index.ts';
 import { FileError } from '../kernel/files/inodes.ts';
@@ -19,7 +20,9 @@ import { ShellState } from './shell-state.ts';
 import { runSimple } from './simple-commands.ts';
 
 /** A command that the shell runs itself. Resolves with its exit status. args[0] is its name. */
-export type Builtin = (shell: Shell, args: readonly string[]) => Promise<number>;
+export type Builtin = ((shell: Shell, args: readonly string[]) => Promise<number>) & {
+  readonly command?: Declaration<Flags, Shell>;
+};
 
 /** One shell: it runs commands, traps and copies of itself. POSIX: Shell Command Language. */
 export class Shell extends ShellState {

@@ -1,7 +1,7 @@
 import type { Process, Program } from '../../kernel/process/process.ts';
 import { hasBusybox, programName, warnOfFlag } from '../error-messages.ts';
 import { type Command, parseCommandLine } from './command.ts';
-import { type Flags, operands, readFlags } from './flag.ts';
+import { type Flags, notSimulatedIn, operands, readFlags } from './flag.ts';
 import { helpOf } from './help.ts';
 import { UsageError } from './usage-error.ts';
 
@@ -50,8 +50,7 @@ export const commandOf = async (program: DescribedProgram): Promise<Command | un
 function invoke(process: Process, root: Command): ReturnType<Program> {
   const { command, path, line } = parseCommandLine(root, process.args.slice(1), process);
   if (line === 'help') return process.print(helpOf([programName(process), ...path].join(' '), command)).then(() => 0);
-  const lacking = line.filter(({ option }) => option?.unused === 'warns').map(({ spelling }) => spelling);
-  for (const spelling of new Set(lacking)) warnOfFlag(process, spelling);
+  for (const spelling of notSimulatedIn(line)) warnOfFlag(process, spelling);
   return command.run(process, readFlags(command.flags ?? {}, line), operands.read(line));
 }
 

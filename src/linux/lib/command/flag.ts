@@ -104,6 +104,10 @@ export const notSimulated = (syntax: string): UnusedFlag => ({
   options: syntax.split(',').map((each) => ({ ...optionOf(each, ''), unused: 'warns' })),
 });
 
+/** The spellings on a command line that need a warning. */
+export const notSimulatedIn = (line: readonly Argument[]): ReadonlySet<string> =>
+  new Set(line.filter(({ option }) => option?.unused === 'warns').map(({ spelling }) => spelling));
+
 /** Each option once, although several flags may share it. */
 export const optionsIn = (flags: Flags): readonly Option[] => [
   ...new Set(Object.values(flags).flatMap(({ options }) => options)),

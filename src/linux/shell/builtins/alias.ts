@@ -1,36 +1,45 @@
+import { flag } from '../../lib/command/index.ts';
 import { printText } from '../../lib/output.ts';
 import { ShellError } from '../errors.ts';
 import { singleQuoted } from '../escapes.ts';
-import type { Builtin, Shell } from '../shell.ts';
+import type { Shell } from '../shell.ts';
+import { defineBuiltin } from './define-builtin.ts';
 
 /** How many aliases one shell may have, and how many characters the value of each. */
 const aliasesMax = 1000;
 const aliasLengthMax = 16 * 1024;
 
-/** alias [-p] [NAME[=VALUE]…]: defines or shows aliases. */
-export const alias: Builtin = async (shell, args) => {
-  const operands = args.slice(args[1] === '-p' || args[1] === '--' ? 2 : 1);
-  let status = 0;
-  for (const operand of operands.length > 0 ? operands : [...shell.aliases.keys()].sort()) {
-    const equals = operand.indexOf('=', 1);
-    if (equals >= 0) status = (await define(shell, operand.slice(0, equals), operand.slice(equals + 1))) || status;
-    else status = (await show(shell, operand)) || status;
-  }
-  return status;
-};
+export const alias = defineBuiltin({
+  summary: 'Define or show aliases',
+  usage: '[NAME[=VALUE]]...',
+  flags: { print: flag.noEffect('-p', 'aliases are listed if none is named') },
+  async run(shell, _flags, operands) {
+    let status = 0;
+    for (const operand of operands.length > 0 ? operands : [...shell.aliases.keys()].sort()) {
+      const equals = operand.indexOf('=', 1);
+      if (equals >= 0) status = (await define(shell, operand.slice(0, equals), operand.slice(equals + 1))) || status;
+      else status = (await show(shell, operand)) || status;
+    }
+    return status;
+  },
+});
 
-/** unalias -a, or unalias NAME…. */
-export const unalias: Builtin = async (shell, args) => {
-  if (args[1] === '-a') {
-    shell.aliases.clear();
-    return 0;
-  }
-  if (args.length === 1) return shell.process.complain('unalias: usage: unalias [-a] name [name ...]', 2);
-  let status = 0;
-  for (const name of args.slice(args[1] === '--' ? 2 : 1))
-    if (!shell.aliases.delete(name)) status = await shell.complain(`unalias: ${name}: not found`);
-  return status;
-};
+export const unalias = defineBuiltin({
+  summary: 'Remove aliases',
+  usage: 'NAME...',
+  flags: { all: flag.boolean('-a', 'Remove all') },
+  async run(shell, { all }, operands) {
+    if (all) {
+      shell.aliases.clear();
+      return 0;
+    }
+    if (operands.length === 0) return shell.process.complain('unalias: usage: unalias [-a] name [name ...]', 2);
+    let status = 0;
+    for (const name of operands)
+      if (!shell.aliases.delete(name)) status = await shell.complain(`unalias: ${name}: not found`);
+    return status;
+  },
+});
 
 async function define(shell: Shell, name: string, value: string): Promise<number> {
   if (/[ \t\n/$`'"\\|&;<>()]/.test(name)) return shell.complain(`alias: \`${name}': invalid alias name`);

@@ -1,3 +1,4 @@
+import { flag } from '../../lib/command/index.ts';
 import { echoText } from '../../commands/echo.ts';
 import { formatPrintf } from '../../commands/printf.ts';
 import { runTest } from '../../commands/test.ts';
@@ -7,7 +8,6 @@ import { ShellError } from '../errors.ts';
 import { replaceProcess } from '../external-commands.ts';
 import type { Builtin } from '../shell.ts';
 import { alias, unalias } from './alias.ts';
-import { withBuiltinOptions } from './builtin-options.ts';
 import { cd, dirs, popd, pushd, pwd } from './cd-pushd-popd.ts';
 import { complete } from './complete.ts';
 import { exit, jump, returnFrom, runWords, source } from './control-flow.ts';
@@ -21,6 +21,7 @@ import { read } from './read.ts';
 import { shopt, umask } from './shopt-umask.ts';
 import { builtin, command, type } from './type-command.ts';
 import { evaluate, exportVariables, setOptions, shift, unset } from './variables.ts';
+import { defineBuiltin } from './define-builtin.ts';
 
 const test: Builtin = (shell, args) =>
   args.slice(2, args[0] === '[' ? -2 : -1).includes('==') && shell.lacks('==')
@@ -32,60 +33,78 @@ const test: Builtin = (shell, args) =>
         (name) => shell.parameter(name) !== undefined,
       );
 
-const hash = withBuiltinOptions(
-  '+rdlt',
-  async (shell, options) => {
+const exec = defineBuiltin({
+  summary: 'Replace the shell with a program. Without one, keep the redirections',
+  usage: '[COMMAND [ARGUMENT]...]',
+  syntax: 'operands',
+  run: (shell, _flags, args) => replaceProcess(shell, args),
+});
+
+const hash: Builtin = defineBuiltin({
+  summary: 'Check that commands are in $PATH',
+  usage: '[NAME]...',
+  flags: {
+    prints: flag.boolean('-t', 'Print their paths'),
+    table: flag.noEffect('-r, -d, -l', 'the shell keeps no table of commands that it could forget or list'),
+  },
+  async run(shell, { prints }, operands) {
     let status = 0;
-    for (const name of options.operands.filter((operand) => !builtins.has(operand))) {
+    for (const name of operands.filter((operand) => !builtins.has(operand))) {
       const path = shell.findInPath(name);
       if (path === undefined) status = await shell.complain(`hash: ${name}: not found`);
-      else if (options.has('t')) await printText(shell.process, `${path}\n`);
+      else if (prints) await printText(shell.process, `${path}\n`);
     }
     return status;
   },
-  { 'r d l': 'the shell keeps no table of commands that it could forget or list' },
-);
+});
 
 const echo: Builtin = async (shell, args) => {
   await printText(shell.process, await doWork(shell.process, echoText(args.slice(1), shell.flavor)));
   return 0;
 };
 
-const printf: Builtin = async (shell, args) => {
-  const words = args.slice(1);
-  const [, variable] = shell.flavor === 'bash' && words[0] === '-v' ? words.splice(0, 2) : [];
-  if (words[0] === '--') words.shift();
-  if (words[0] === undefined) throw new ShellError('printf: usage: printf format [arguments]');
-  const { text, problem } = await doWork(shell.process, formatPrintf(words[0], words.slice(1)));
-  if (variable === undefined) await printText(shell.process, text);
-  else shell.set(variable, text);
-  return problem === undefined ? 0 : shell.complain(`printf: ${problem}`);
-};
+const printf = defineBuiltin({
+  summary: 'Print values in a format, such as "%s: %5d\\n"',
+  usage: '[-v VARIABLE] FORMAT [VALUE]...',
+  syntax: 'operands',
+  async run(shell, _flags, [...words]) {
+    const [, variable] = shell.flavor === 'bash' && words[0] === '-v' ? words.splice(0, 2) : [];
+    if (words[0] === '--') words.shift();
+    if (words[0] === undefined) throw new ShellError('printf: usage: printf format [arguments]');
+    const { text, problem } = await doWork(shell.process, formatPrintf(words[0], words.slice(1)));
+    if (variable === undefined) await printText(shell.process, text);
+    else shell.set(variable, text);
+    return problem === undefined ? 0 : shell.complain(`printf: ${problem}`);
+  },
+});
 
-/** All commands that the shell runs itself. POSIX: 2.14 Special Built-In Utilities and 1.6. */
+/**
+ * All commands that the shell runs itself. POSIX: 2.14 Special Built-In Utilities and 1.6.
+ * As in bash, `--help` is an ordinary word for :, true, false, echo, test and [.
+ */
 export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   [':', async () => 0],
   ['true', async () => 0],
   ['false', async () => 1],
-  ['.', source],
-  ['source', source],
+  ['.', source('.')],
+  ['source', source('source')],
   ['echo', echo],
   ['printf', printf],
   ['test', test],
   ['[', test],
   ['pwd', pwd],
   ['cd', cd],
-  ['export', exportVariables],
-  ['readonly', exportVariables],
+  ['export', exportVariables('export')],
+  ['readonly', exportVariables('readonly')],
   ['unset', unset],
   ['set', setOptions],
   ['shift', shift],
-  ['local', declare],
-  ['declare', declare],
-  ['typeset', declare],
+  ['local', declare('local')],
+  ['declare', declare('declare')],
+  ['typeset', declare('typeset')],
   ['let', evaluate],
   ['eval', runWords],
-  ['exec', (shell, args) => replaceProcess(shell, args.slice(1))],
+  ['exec', exec],
   ['exit', exit],
   ['return', returnFrom],
   ['break', jump('break')],

@@ -1,70 +1,97 @@
 /** The working folder, and bash's stack of folders. */
+import { flag } from '../../lib/command/index.ts';
 import { FileError } from '../../kernel/files/inodes.ts';
 import { resolvePath } from '../../kernel/files/path.ts';
 import { printResult } from '../../lib/output.ts';
 import { ShellError } from '../errors.ts';
-import type { Builtin, Shell } from '../shell.ts';
-import { withBuiltinOptions } from './builtin-options.ts';
+import type { Shell } from '../shell.ts';
+import { defineBuiltin } from './define-builtin.ts';
 
 /** How many folders `pushd` remembers. */
 const folderStackMax = 100;
 
-/** cd [-L|-P] [FOLDER|-]. */
-export const cd = withBuiltinOptions('+LP', async (shell, options) => {
-  const [target, extra] = options.operands;
-  if (extra !== undefined && shell.flavor === 'bash') return shell.complain('cd: too many arguments');
-  const wanted = target === undefined ? shell.get('HOME') : target === '-' ? shell.get('OLDPWD') : target;
-  if (wanted === undefined) return shell.complain(target === '-' ? 'cd: OLDPWD not set' : 'cd: HOME not set');
-  const status = await changeFolder(shell, 'cd', wanted, options.last('L', 'P') === 'P');
-  return status === 0 && target === '-' ? printResult(shell.process, shell.process.workingFolder) : status;
+const linkFlags = flag.lastOf({
+  keep: flag.boolean('-L', 'Keep symbolic links in the path (default)'),
+  resolve: flag.boolean('-P', 'Resolve symbolic links'),
 });
 
-/** pwd [-L|-P]. */
-export const pwd = withBuiltinOptions('+LP', async ({ process }, options) => {
-  const { workingFolder, system } = process;
-  return printResult(process, options.last('L', 'P') === 'P' ? system.files.get(workingFolder).path : workingFolder);
+export const cd = defineBuiltin({
+  summary: 'Change the working directory. - is the previous one, and the default is $HOME',
+  usage: '[DIRECTORY]',
+  flags: { links: linkFlags },
+  async run(shell, { links }, [target, extra]) {
+    if (extra !== undefined && shell.flavor === 'bash') return shell.complain('cd: too many arguments');
+    const wanted = target === undefined ? shell.get('HOME') : target === '-' ? shell.get('OLDPWD') : target;
+    if (wanted === undefined) return shell.complain(target === '-' ? 'cd: OLDPWD not set' : 'cd: HOME not set');
+    const status = await changeFolder(shell, 'cd', wanted, links === 'resolve');
+    return status === 0 && target === '-' ? printResult(shell.process, shell.process.workingFolder) : status;
+  },
 });
 
-/** pushd [FOLDER]: enters a folder and remembers the old one. Alone, it swaps with the last remembered one. */
-export const pushd: Builtin = async (shell, [, target]) => {
-  const { folderStack } = shell;
-  const wanted = target ?? folderStack[0];
-  if (wanted === undefined) return shell.complain('pushd: no other directory');
-  if (folderStack.length >= folderStackMax) throw new ShellError('out of memory: the directory stack is too large');
-  const left = shell.process.workingFolder;
-  const status = await changeFolder(shell, 'pushd', wanted);
-  if (status !== 0) return status;
-  shell.folderStack = [left, ...folderStack.slice(target === undefined ? 1 : 0)];
-  return dirs(shell, ['dirs']);
-};
+export const pwd = defineBuiltin({
+  summary: 'Print the working directory',
+  flags: { links: linkFlags },
+  async run({ process }, { links }) {
+    const { workingFolder, system } = process;
+    return printResult(process, links === 'resolve' ? system.files.get(workingFolder).path : workingFolder);
+  },
+});
 
-/** popd: returns to the folder that was remembered last. */
-export const popd: Builtin = async (shell, [, extra]) => {
-  if (extra !== undefined) return shell.complain(`popd: ${extra}: invalid argument`, 2);
-  const [wanted, ...rest] = shell.folderStack;
-  if (wanted === undefined) return shell.complain('popd: directory stack empty');
-  const status = await changeFolder(shell, 'popd', wanted);
-  if (status !== 0) return status;
-  shell.folderStack = rest;
-  return dirs(shell, ['dirs']);
-};
+export const pushd = defineBuiltin({
+  summary: 'Enter a directory and remember the old one. Alone, swap with the last one',
+  usage: '[DIRECTORY]',
+  syntax: 'operands',
+  async run(shell, _flags, [target]) {
+    const { folderStack } = shell;
+    const wanted = target ?? folderStack[0];
+    if (wanted === undefined) return shell.complain('pushd: no other directory');
+    if (folderStack.length >= folderStackMax) throw new ShellError('out of memory: the directory stack is too large');
+    const left = shell.process.workingFolder;
+    const status = await changeFolder(shell, 'pushd', wanted);
+    if (status !== 0) return status;
+    shell.folderStack = [left, ...folderStack.slice(target === undefined ? 1 : 0)];
+    return dirs(shell, ['dirs']);
+  },
+});
 
-/** dirs [-clpv]: shows or clears the stack. */
-export const dirs = withBuiltinOptions('+clpv', async (shell, options) => {
-  if (options.has('c')) {
-    shell.folderStack = [];
-    return 0;
-  }
-  const home = options.has('l') ? '' : (shell.get('HOME') ?? '');
-  const folders = [shell.process.workingFolder, ...shell.folderStack].map((folder) =>
-    home.length > 1 && `${folder}/`.startsWith(`${home}/`) ? `~${folder.slice(home.length)}` : folder,
-  );
-  if (options.has('v'))
-    return printResult(
-      shell.process,
-      folders.map((folder, index) => `${String(index).padStart(2)}  ${folder}`),
+export const popd = defineBuiltin({
+  summary: 'Return to the directory that pushd remembered last',
+  syntax: 'operands',
+  async run(shell, _flags, [extra]) {
+    if (extra !== undefined) return shell.complain(`popd: ${extra}: invalid argument`, 2);
+    const [wanted, ...rest] = shell.folderStack;
+    if (wanted === undefined) return shell.complain('popd: directory stack empty');
+    const status = await changeFolder(shell, 'popd', wanted);
+    if (status !== 0) return status;
+    shell.folderStack = rest;
+    return dirs(shell, ['dirs']);
+  },
+});
+
+export const dirs = defineBuiltin({
+  summary: 'Show the directories that pushd remembers',
+  flags: {
+    clears: flag.boolean('-c', 'Forget them'),
+    isLong: flag.boolean('-l', 'Do not shorten $HOME to ~'),
+    inLines: flag.boolean('-p', 'One on each line'),
+    numbers: flag.boolean('-v', 'One on each line, numbered'),
+  },
+  async run(shell, { clears, isLong, inLines, numbers }) {
+    if (clears) {
+      shell.folderStack = [];
+      return 0;
+    }
+    const home = isLong ? '' : (shell.get('HOME') ?? '');
+    const folders = [shell.process.workingFolder, ...shell.folderStack].map((folder) =>
+      home.length > 1 && `${folder}/`.startsWith(`${home}/`) ? `~${folder.slice(home.length)}` : folder,
     );
-  return printResult(shell.process, options.has('p') ? folders : folders.join(' '));
+    if (numbers)
+      return printResult(
+        shell.process,
+        folders.map((folder, index) => `${String(index).padStart(2)}  ${folder}`),
+      );
+    return printResult(shell.process, inLines ? folders : folders.join(' '));
+  },
 });
 
 async function changeFolder(shell: Shell, command: string, wanted: string, resolvesLinks = false): Promise<number> {

@@ -2,53 +2,64 @@ import { printText } from '../../lib/output.ts';
 import { createArray } from '../arrays.ts';
 import type { Builtin, Shell } from '../shell.ts';
 import { warnOfFlag } from '../../lib/error-messages.ts';
+import { defineBuiltin } from './define-builtin.ts';
 
-/** declare, typeset and local, with the options -a, -A, -g, -i, -r, -x, -p and -F. */
-export const declare: Builtin = async (shell, [command, ...args]) => {
-  const flags = args.filter((arg) => arg.startsWith('-')).join('');
-  const operands = args.filter((arg) => !/^[-+]/.test(arg));
-  if (/[nlu]/.test(flags)) return shell.complain(`${command}: the lab's shell has no -n, -l or -u`, 2);
-  const wrong = args.find((arg) => /^[-+]/.test(arg) && !/^(?:--|-[aAfFgiIprtx]+|\+[aAgilnrtux]+)$/.test(arg));
-  if (wrong !== undefined) return shell.complain(`${command}: ${wrong}: invalid option`, 2);
-  for (const arg of args) if (/^(?:-.*[It]|\+.*[aAr])/.test(arg)) warnOfFlag(shell.process, `${command} ${arg}`);
-  const removed = args.filter((arg) => arg.startsWith('+')).join('');
-  if (operands.length === 0 && command !== 'local' && !/[fF]/.test(flags))
-    return showVariables(shell, namesWith(shell, flags));
-  if (/[fF]/.test(flags)) return showFunctions(shell, operands, flags);
-  if (flags.includes('p')) return showVariables(shell, operands);
-  for (const operand of operands) {
-    const equals = operand.indexOf('=');
-    const name = equals < 0 ? operand : operand.slice(0, equals);
-    const isNewLocal =
-      (command === 'local' || shell.localScopes.length > 0) &&
-      !flags.includes('g') &&
-      shell.localScopes.at(-1)?.has(name) !== true;
-    if (isNewLocal) shell.makeLocal(name);
-    if (isNewLocal && shell.flavor !== 'dash')
-      shell.variables.set(name, {
-        value: undefined,
-        isExported: shell.variables.get(name)?.isExported === true,
-        isReadOnly: false,
-      });
-    if (/[aA]/.test(flags) && shell.variables.get(name)?.array === undefined)
-      shell.setArray(name, createArray(flags.includes('A'), shell.array(name).items));
-    if (flags.includes('i'))
-      shell.variables.set(name, {
-        value: undefined,
-        isExported: false,
-        isReadOnly: false,
-        ...shell.variables.get(name),
-        isInteger: true,
-      });
-    const variable = shell.variables.get(name);
-    if (variable !== undefined && removed.includes('i')) variable.isInteger = false;
-    if (removed.includes('x')) shell.mark(name, 'not exported');
-    if (equals >= 0) shell.set(name, operand.slice(equals + 1));
-    if (flags.includes('x')) shell.mark(name, 'exported');
-    if (flags.includes('r')) shell.mark(name, 'read-only');
-  }
-  return 0;
-};
+export const declare = (command: 'declare' | 'typeset' | 'local'): Builtin =>
+  defineBuiltin({
+    summary: 'Set or show variables and their attributes. In a function, they are local',
+    usage: '[ATTRIBUTE]... [NAME[=VALUE]]...',
+    details: `Attributes (+ in place of - removes i and x):
+  -a  An array             -A  An associative array
+  -i  An integer           -r  Read-only
+  -x  Exported             -g  Global, also in a function
+  -p  Show the variables   -F  Show the names of functions`,
+    syntax: 'operands',
+    async run(shell, _flags, args) {
+      const flags = args.filter((arg) => arg.startsWith('-')).join('');
+      const operands = args.filter((arg) => !/^[-+]/.test(arg));
+      if (/[nlu]/.test(flags)) return shell.complain(`${command}: the lab's shell has no -n, -l or -u`, 2);
+      const wrong = args.find((arg) => /^[-+]/.test(arg) && !/^(?:--|-[aAfFgiIprtx]+|\+[aAgilnrtux]+)$/.test(arg));
+      if (wrong !== undefined) return shell.complain(`${command}: ${wrong}: invalid option`, 2);
+      for (const arg of args) if (/^(?:-.*[It]|\+.*[aAr])/.test(arg)) warnOfFlag(shell.process, `${command} ${arg}`);
+      const removed = args.filter((arg) => arg.startsWith('+')).join('');
+      if (operands.length === 0 && command !== 'local' && !/[fF]/.test(flags))
+        return showVariables(shell, namesWith(shell, flags));
+      if (/[fF]/.test(flags)) return showFunctions(shell, operands, flags);
+      if (flags.includes('p')) return showVariables(shell, operands);
+      for (const operand of operands) {
+        const equals = operand.indexOf('=');
+        const name = equals < 0 ? operand : operand.slice(0, equals);
+        const isNewLocal =
+          (command === 'local' || shell.localScopes.length > 0) &&
+          !flags.includes('g') &&
+          shell.localScopes.at(-1)?.has(name) !== true;
+        if (isNewLocal) shell.makeLocal(name);
+        if (isNewLocal && shell.flavor !== 'dash')
+          shell.variables.set(name, {
+            value: undefined,
+            isExported: shell.variables.get(name)?.isExported === true,
+            isReadOnly: false,
+          });
+        if (/[aA]/.test(flags) && shell.variables.get(name)?.array === undefined)
+          shell.setArray(name, createArray(flags.includes('A'), shell.array(name).items));
+        if (flags.includes('i'))
+          shell.variables.set(name, {
+            value: undefined,
+            isExported: false,
+            isReadOnly: false,
+            ...shell.variables.get(name),
+            isInteger: true,
+          });
+        const variable = shell.variables.get(name);
+        if (variable !== undefined && removed.includes('i')) variable.isInteger = false;
+        if (removed.includes('x')) shell.mark(name, 'not exported');
+        if (equals >= 0) shell.set(name, operand.slice(equals + 1));
+        if (flags.includes('x')) shell.mark(name, 'exported');
+        if (flags.includes('r')) shell.mark(name, 'read-only');
+      }
+      return 0;
+    },
+  });
 
 /** Prints only names, because the shell does not keep the source of a function. */
 async function showFunctions(shell: Shell, names: readonly string[], flags: string): Promise<number> {

@@ -2,14 +2,13 @@ import { decodeEscaped, sequenceLength } from '../../../base/index.ts';
 import { FileError } from '../../kernel/files/inodes.ts';
 import { MemoryLimitError, type Process } from '../../kernel/process/process.ts';
 import { takeStep } from '../../lib/cpu-and-memory.ts';
-import { UsageError } from '../../lib/command/index.ts';
-import type { Options } from '../../lib/parse-options.ts';
+import { flag, UsageError } from '../../lib/command/index.ts';
 import { parseCount } from '../../lib/units.ts';
 import { withTimeout } from '../../lib/with-timeout.ts';
 import { indexedArray } from '../arrays.ts';
 import { wordsMax } from '../brace-expansion.ts';
 import { valueLengthMax } from '../expand.ts';
-import { withBuiltinOptions } from './builtin-options.ts';
+import { defineBuiltin } from './define-builtin.ts';
 
 /** What the options of read say. */
 interface Reading {
@@ -21,23 +20,63 @@ interface Reading {
   lettersMax: number;
 }
 
-export const read = withBuiltinOptions(
-  '+rsea:p:t:n:N:d:u:',
-  async (shell, options) => {
-    const lacking = options.inOrder(...'satnNdu').find(({ name }) => shell.lacks(`read -${name}`));
+/** The flags that not every shell has, by their letters. */
+const bashFlags = {
+  s: flag.boolean('-s', 'Hide what is typed'),
+  a: flag.text('-a NAME', 'Put the words into an array'),
+  t: flag.text('-t SECONDS', 'Give up after this time'),
+  n: flag.text('-n N', 'Read at most N characters'),
+  N: flag.text('-N N', 'Read N characters, also past the end of a line'),
+  d: flag.text('-d CHARACTER', 'What ends the line'),
+  u: flag.text('-u DESCRIPTOR', 'Read from this file descriptor'),
+};
+
+const readingFlags = flag.group(
+  {
+    isRaw: flag.boolean('-r', 'Keep backslashes'),
+    seconds: bashFlags.t,
+    counts: flag.inOrder({ atMost: bashFlags.n, exactly: bashFlags.N }),
+    end: bashFlags.d,
+    input: bashFlags.u,
+  },
+  ({ isRaw, seconds, counts, end = '\n', input = '0' }): Reading => {
+    const count = counts.at(-1)?.value;
+    if (seconds !== undefined && !(Number(seconds) >= 0))
+      throw new UsageError(`${seconds}: invalid timeout specification`);
+    return {
+      isRaw,
+      delimiter: counts.some(({ name }) => name === 'exactly') ? undefined : end.charCodeAt(0) || 0,
+      descriptor: parseCount(input, 0),
+      timeoutMs: seconds === undefined ? undefined : Number(seconds) * 1000,
+      lettersMax: count === undefined ? Infinity : parseCount(count, 0),
+    };
+  },
+);
+
+export const read = defineBuiltin({
+  summary: 'Read a line, and split it into variables',
+  usage: '[NAME]...',
+  flags: {
+    prompt: flag.text('-p TEXT', 'Show a prompt on a terminal'),
+    isSilent: bashFlags.s,
+    arrayName: bashFlags.a,
+    how: readingFlags,
+    extensions: flag.inOrder(bashFlags),
+    edit: flag.noEffect('-e', 'the terminal already lets the user edit the line'),
+  },
+  async run(shell, { prompt, isSilent, arrayName, how, extensions }, operands) {
+    const lacking = extensions.find(({ name }) => shell.lacks(`read -${name}`));
     if (lacking !== undefined) throw new UsageError(`illegal option -${lacking.name}`);
-    if (options.operands.length === 0 && shell.lacks('read without a name')) throw new UsageError('arg count');
-    const how = readingOf(options);
-    const arrayName = options.value('a');
-    const names = options.operands.length === 0 ? ['REPLY'] : options.operands;
+    if (operands.length === 0 && shell.lacks('read without a name')) throw new UsageError('arg count');
+    const names = operands.length === 0 ? ['REPLY'] : operands;
     const keyboard = shell.process.file(how.descriptor)?.terminal;
-    if (keyboard !== undefined && options.has('p')) await shell.process.write(2, options.value('p') ?? '');
-    const terminal = options.has('s') ? keyboard : undefined;
+    if (keyboard !== undefined && prompt !== undefined) await shell.process.write(2, prompt);
+    const terminal = isSilent ? keyboard : undefined;
     if (terminal !== undefined) terminal.echoes = false;
     const line = await readLine(shell.process, how).finally(() => {
       if (terminal !== undefined) terminal.echoes = true;
     });
-    const keepsBlanks = options.has('N') || (options.operands.length === 0 && arrayName === undefined);
+    const keepsBlanks = how.delimiter === undefined || (operands.length === 0 && arrayName === undefined);
     const separators = keepsBlanks ? '' : (shell.get('IFS') ?? ' \t\n');
     const fields = splitRead(line.text, separators, arrayName === undefined ? names.length : wordsMax);
     if (arrayName !== undefined)
@@ -45,21 +84,7 @@ export const read = withBuiltinOptions(
     else for (const [position, name] of names.entries()) shell.set(name, fields[position] ?? '');
     return { whole: 0, ended: 1, late: 142 }[line.outcome];
   },
-  { e: 'the terminal already lets the user edit the line' },
-);
-
-function readingOf(options: Options): Reading {
-  const [seconds, count] = [options.value('t'), options.inOrder('n', 'N').at(-1)?.value];
-  if (seconds !== undefined && !(Number(seconds) >= 0))
-    throw new UsageError(`${seconds}: invalid timeout specification`);
-  return {
-    isRaw: options.has('r'),
-    delimiter: options.has('N') ? undefined : (options.value('d') ?? '\n').charCodeAt(0) || 0,
-    descriptor: parseCount(options.value('u') ?? '0', 0),
-    timeoutMs: seconds === undefined ? undefined : Number(seconds) * 1000,
-    lettersMax: count === undefined ? Infinity : parseCount(count, 0),
-  };
-}
+});
 
 /** Reads one line from standard input, and leaves the rest for the next reader. */
 async function readLine(process: Process, options: Reading) {

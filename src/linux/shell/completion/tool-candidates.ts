@@ -4,6 +4,7 @@ import { ProcessLimitError } from '../../kernel/process/system.ts';
 import { withTimeout } from '../../lib/with-timeout.ts';
 import type { Shell } from '../shell.ts';
 import { splitCommandLine } from './command-line.ts';
+import { declaredCandidates } from './declared-candidates.ts';
 import { expandTypedWord } from './local-candidates.ts';
 
 /** The programs that answer `NAME __complete WORD…` with one candidate a line, as Cobra's do. */
@@ -14,7 +15,7 @@ const answerMs = 2000;
 const answerBytesMax = 256 * 1024;
 const aliasDepthMax = 8;
 
-/** Asks a tool what may follow some words. Undefined if the command is no such tool. Empty if it gives no answer. */
+/** Asks a tool what may follow some words. Empty if it gives no answer. Other commands offer what they declare. */
 export async function toolCandidates(
   shell: Shell,
   words: readonly string[],
@@ -22,7 +23,7 @@ export async function toolCandidates(
   signal: AbortSignal,
 ): Promise<readonly string[] | undefined> {
   const [name = '', ...rest] = expandAliases(shell, words).map((word) => expandTypedWord(shell, word));
-  if (!completingTools.has(name.slice(name.lastIndexOf('/') + 1))) return undefined;
+  if (!completingTools.has(name.slice(name.lastIndexOf('/') + 1))) return declaredCandidates(shell, name, rest, prefix);
   try {
     const lines = (await runQuietly(shell, [name, '__complete', ...rest, prefix], signal)).split(/\r?\n/);
     // Cobra adds a description after a tab, and a last line such as ":4".

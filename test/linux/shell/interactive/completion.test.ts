@@ -41,6 +41,9 @@ describe('Tab', () => {
     ['k apply -f pod-a', 'k apply -f pod-a.yaml '],
     ['k apply --filename=pod-a', 'k apply --filename=pod-a.yaml '],
     ['k describe pod ', 'k describe pod '],
+    ['cp --rec', 'cp --recursive '],
+    ['cp -- --rec', 'cp -- --rec'],
+    ['read --h', 'read --help '],
     ['# kubec', '# kubec'],
   ])('completes %s', async (typed, completed) => {
     const user = await openTerminal({ profile });

@@ -1,0 +1,24 @@
+import { type Command, flag, type Flags, helpOf, parseCommandLine, UsageError } from '../../lib/command/index.ts';
+import { warnOfFlag } from '../../lib/error-messages.ts';
+import { printText } from '../../lib/output.ts';
+import type { Builtin, Shell } from '../shell.ts';
+
+/** Makes a builtin of a command. As in bash, `--help` and a wrong command line end it with status 2. */
+export function defineBuiltin<F extends Flags>(typed: Command<F, Shell>): Builtin {
+  const command = { flagsFirst: true, ...typed } as Command<Flags, Shell>;
+  const builtin: Builtin = async (shell, [name = '', ...args]) => {
+    try {
+      const { line } = parseCommandLine(command, args, shell);
+      if (line === 'help') return await printText(shell.process, helpOf(name, command)).then(() => 2);
+      for (const spelling of flag.notSimulatedIn(line)) warnOfFlag(shell.process, `${name} ${spelling}`);
+      return (await command.run(shell, flag.readFlags(command.flags ?? {}, line), flag.operands.read(line))) as number;
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      return shell.complain(
+        `${name}: ${error.message.replace(/^unrecognized option: (.)$/, '-$1: invalid option')}`,
+        2,
+      );
+    }
+  };
+  return Object.assign(builtin, { command });
+}
