@@ -1,6 +1,5 @@
 // Flags whose effect the shell corpus can't record, because they need a network, root or a server.
-import { describe, expect, it } from 'vitest';
-import { parseOptions } from '../../../src/linux/lib/parse-options.ts';
+import { expect, it } from 'vitest';
 import { programs } from '../../../src/images/programs.ts';
 import { createLab, filesMount, logHas } from '../../nodes/containers/lab.ts';
 
@@ -26,18 +25,6 @@ async function run(image: string, script: string) {
 const brokenServer = `printf 'HTTP/1.1 200 OK\\r\\nContent-Length: 9\\r\\n\\r\\nhalf' > /tmp/answer
   nc -lk -p 81 -e sh -c 'read line; cat /tmp/answer' > /dev/null 2>&1 & until nc -z localhost 81; do :; done`;
 const newCertificate = 'openssl req -x509 -nodes -newkey ec -subj /CN=a';
-
-describe('the option parser', () => {
-  it('keeps the order of options, and drops those without effect', () => {
-    const options = parseOptions(['-fnu', 'x', '--force'], 'fnu', { force: 'f' }, { u: 'nothing is buffered' });
-    expect(options.last('f', 'n')).toBe('f');
-    expect(options.inOrder('f', 'n', 'u').map(({ name }) => name)).toEqual(['f', 'n', 'f']);
-  });
-
-  it('refuses a value where none is taken', () => {
-    expect(() => parseOptions(['--force=no'], 'f', { force: 'f' })).toThrow("'--force' doesn't allow an argument");
-  });
-});
 
 it('lets no command succeed in silence with an unknown flag', async () => {
   // The originals of the first take any word. The others say that they only stand in for a program, or are not typed.

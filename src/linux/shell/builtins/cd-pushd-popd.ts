@@ -31,7 +31,8 @@ export const cd = defineBuiltin({
 export const pwd = defineBuiltin({
   summary: 'Print the working directory',
   flags: { links: linkFlags },
-  async run({ process }, { links }) {
+  async run(shell, { links }) {
+    const { process } = shell;
     const { workingFolder, system } = process;
     return printResult(process, links === 'resolve' ? system.files.get(workingFolder).path : workingFolder);
   },
