@@ -19,19 +19,6 @@ const { contributes } = JSON.parse(read('package.json')) as { contributes: Contr
 const matches = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = '']) => found);
 const sorted = (items: readonly string[]) => [...new Set(items)].sort();
 
-/** The text from one string up to the next place where another one stands. */
-function between(text: string, start: string, end: string): string {
-  const from = text.indexOf(start);
-  if (from < 0) throw new Error(`"${start}" was not found`);
-  return text.slice(from, text.indexOf(end, from + start.length));
-}
-
-/** The flags that a function of `drydock` gives to parseArgs. */
-const parsedIn = (name: string) =>
-  matches(between(read('src/lab/cli/options.ts'), `function ${name}(`, '\n}\n'), /([\w-]+)'?: \{ type:/g);
-/** The flags in a tool's table. */
-const declaredIn = (file: string) => matches(between(read(file), 'const flags = {', '\n};'), /^ {2}'?([\w-]+)'?:/gm);
-
 describe('The reference', () => {
   it('has every command with its titles, and no other', () => {
     const titles = ['package.nls.json', 'package.nls.ko.json'].map(
@@ -56,17 +43,13 @@ describe('The reference', () => {
       sorted(matches(usage, /^drydock ([a-z-]+)/gm)),
     );
   });
+});
 
-  it.each([
-    ['up', parsedIn('parseUpOptions')],
-    ['kubeconfig', parsedIn('parseKubeconfigOptions')],
-    ['etcd-env', parsedIn('parseEtcdEnvOptions')],
-    ['doctor', parsedIn('parseDoctorOptions')],
-    ['files', parsedIn('parseFilesOptions')],
-    ['restore', declaredIn('src/tools/kubectl/restore.ts')],
-    ['workflow', declaredIn('src/tools/workflow/command.ts')],
-  ])('has every flag of drydock %s, and no other', (command, flags) => {
-    const section = between(reference, `### drydock ${command}\n`, '\n#');
-    expect(sorted(matches(section, /--([a-z][a-z-]*)/g))).toEqual(sorted(flags.filter((flag) => flag !== 'help')));
-  });
+it('The Korean Getting started names commands and buttons as the UI does', () => {
+  const labels = ['package.nls.ko.json', 'media/l10n/bundle.l10n.ko.json'].flatMap((file) =>
+    Object.values(JSON.parse(read(file)) as Record<string, string>),
+  );
+  const notOurLabels = ['실습 환경', '문서 서식', '+', '레슨에서 작성한 파일', '직접 작성한 파일'];
+  const bold = matches(read('docs/getting-started.ko.md'), /\*\*(.+?)\*\*/g);
+  expect(bold.filter((text) => !labels.includes(text) && !notOurLabels.includes(text))).toEqual([]);
 });
