@@ -1,6 +1,6 @@
 import { decodeText, encodeText, ownValue } from '../../base/index.ts';
 import type { Process, Program } from '../kernel/process/process.ts';
-import { optionsOf } from '../lib/parse-options.ts';
+import { defineCommand, flag, wrapProgram } from '../lib/command/index.ts';
 import { programName } from '../lib/error-messages.ts';
 import { tolerates } from '../kernel/process/leniency.ts';
 import { distributionOf } from '../lib/distribution.ts';
@@ -9,76 +9,102 @@ import { distributionOf } from '../lib/distribution.ts';
 const accountsBytesMax = 64 * 1024;
 
 /** addgroup and groupadd. */
-export const addGroup: Program = (process) => {
-  const ambiguous = ambiguousFlags(process);
-  if (ambiguous !== '') return process.complain(ambiguous);
-  const options = optionsOf(process, 'g:Sr', { gid: 'g', system: 'S' });
-  const [name, group] = options.operands;
-  if (group !== undefined) joinGroups(process, name ?? '', [group]);
-  else addAccount(process, 'group', name, options.value('g'), options.has('S', 'r'), () => '');
-  return 0;
-};
+export const addGroup = refusingAmbiguousFlags(
+  defineCommand({
+    summary: 'Create a group, or add a user to one',
+    usage: '[USER] GROUP',
+    flags: {
+      gid: flag.text('-g --gid ID', "The group's number"),
+      isSystem: flag.boolean('-S -r --system', 'Choose a number from 100 up, not from 1000'),
+    },
+    run(process, { gid, isSystem }, operands) {
+      const [name, group] = operands;
+      if (group !== undefined) joinGroups(process, name ?? '', [group]);
+      else addAccount(process, 'group', name, gid, isSystem, () => '');
+      return 0;
+    },
+  }),
+);
 
 /** adduser and useradd, as Dockerfiles use them. There are no passwords. */
-export const addUser: Program = (process) => {
-  const ambiguous = ambiguousFlags(process);
-  if (ambiguous !== '') return process.complain(ambiguous);
-  const isUseradd = programName(process) === 'useradd';
-  const options = optionsOf(
-    process,
-    'u:g:G:h:d:s:c:SrDHMmUl',
-    {
-      uid: 'u',
-      gid: ':',
-      ingroup: ':',
-      home: 'h',
-      'home-dir': 'h',
-      shell: 's',
-      gecos: 'c',
-      comment: 'c',
-      system: 'S',
-      group: 'U',
-      'user-group': 'U',
-      'create-home': 'm',
-      'no-create-home': 'H',
-      'no-log-init': 'l',
-      'disabled-password': 'D',
+export const addUser = refusingAmbiguousFlags(
+  defineCommand({
+    summary: 'Create a user, or add an existing one to a group',
+    usage: 'USER [GROUP]',
+    flags: {
+      wantedUid: flag.text('-u --uid ID', "The user's number"),
+      groupId: flag.text('--gid ID', 'The main group, by number'),
+      groupName: flag.text('--ingroup GROUP', 'The main group, by name'),
+      groupOrComment: flag.text('-g VALUE', 'useradd: the main group. adduser: the description'),
+      groups: flag.text('-G GROUP', 'useradd: more groups, with commas. adduser: the main group'),
+      wantedHome: flag.group(
+        {
+          ofAdduser: flag.text('-h --home --home-dir DIR', 'The home directory (default: /home/USER)'),
+          ofUseradd: flag.text('-d DIR', 'The same as -h'),
+        },
+        ({ ofAdduser, ofUseradd }) => ofAdduser ?? ofUseradd,
+      ),
+      shell: flag.text('-s --shell PATH', "The user's shell (default: /bin/sh)"),
+      description: flag.text('-c --gecos --comment TEXT', 'A description, such as the full name'),
+      isSystem: flag.boolean('-S -r --system', 'Choose a number from 100 up, not from 1000'),
+      createsHome: flag.boolean('-m --create-home', 'Create the home directory, as adduser does by default'),
+      skipsHome: flag.boolean('-H -M --no-create-home', 'Leave the home directory out'),
+      password: flag.noEffect('-D --disabled-password', 'no account has a password'),
+      lastlog: flag.noEffect('-l --no-log-init', 'there is no lastlog'),
+      ownGroup: flag.noEffect('-U --group --user-group', 'a user gets its own group unless another is named'),
     },
-    {
-      D: 'no account has a password',
-      l: 'there is no lastlog',
-      U: 'a user gets its own group unless another is named',
+    run(
+      process,
+      {
+        wantedUid,
+        groupId,
+        groupName,
+        groupOrComment,
+        groups,
+        wantedHome,
+        shell,
+        description,
+        isSystem,
+        createsHome,
+        skipsHome,
+      },
+      operands,
+    ) {
+      const isUseradd = programName(process) === 'useradd';
+      const [name, otherGroup] = operands;
+      if (otherGroup !== undefined && accountsOf(process, 'passwd').some(([known]) => known === name)) {
+        joinGroups(process, name ?? '', [otherGroup]);
+        return 0;
+      }
+      const comment = description ?? (isUseradd ? undefined : groupOrComment) ?? '';
+      if (/[:\n]/.test(comment)) throw new Error(`invalid comment '${comment}'`);
+      const moreGroups = isUseradd ? (groups?.split(',').filter(Boolean) ?? []) : [];
+      for (const other of moreGroups) findGroup(accountsOf(process, 'group'), other);
+      const wanted = groupId ?? groupName ?? (isUseradd ? groupOrComment : (groups ?? otherGroup));
+      const group = accountsOf(process, 'group').find(([known, , id]) => known === (wanted ?? name) || id === wanted);
+      if (group === undefined && wanted !== undefined) throw new Error(`unknown group ${wanted}`);
+      const home = wantedHome ?? `/home/${name}`;
+      addAccount(process, 'passwd', name, wantedUid, isSystem, (uid) => {
+        const ownId = accountsOf(process, 'group').some(([, , id]) => id === String(uid)) ? undefined : String(uid);
+        const gid = Number(group?.[2] ?? addAccount(process, 'group', name, ownId, isSystem, () => ''));
+        if (!skipsHome && (!isUseradd || createsHome)) {
+          process.system.files.makeFolders(home);
+          process.system.files.changeOwner(home, uid, gid);
+        }
+        return `${gid}:${comment}:${home}:${shell ?? '/bin/sh'}`;
+      });
+      joinGroups(process, name ?? '', moreGroups);
+      return 0;
     },
-  );
-  const [name, otherGroup] = options.operands;
-  if (otherGroup !== undefined && accountsOf(process, 'passwd').some(([known]) => known === name)) {
-    joinGroups(process, name ?? '', [otherGroup]);
-    return 0;
-  }
-  const comment = options.value('c') ?? (isUseradd ? undefined : options.value('g')) ?? '';
-  if (/[:\n]/.test(comment)) throw new Error(`invalid comment '${comment}'`);
-  const moreGroups = isUseradd ? (options.value('G')?.split(',').filter(Boolean) ?? []) : [];
-  for (const other of moreGroups) findGroup(accountsOf(process, 'group'), other);
-  const isSystem = options.has('S', 'r');
-  const wanted =
-    options.value('gid') ??
-    options.value('ingroup') ??
-    (isUseradd ? options.value('g') : (options.value('G') ?? otherGroup));
-  const group = accountsOf(process, 'group').find(([known, , id]) => known === (wanted ?? name) || id === wanted);
-  if (group === undefined && wanted !== undefined) throw new Error(`unknown group ${wanted}`);
-  const home = options.value('h') ?? options.value('d') ?? `/home/${name}`;
-  addAccount(process, 'passwd', name, options.value('u'), isSystem, (uid) => {
-    const ownId = accountsOf(process, 'group').some(([, , id]) => id === String(uid)) ? undefined : String(uid);
-    const gid = Number(group?.[2] ?? addAccount(process, 'group', name, ownId, isSystem, () => ''));
-    if (!options.has('H', 'M') && (!isUseradd || options.has('m'))) {
-      process.system.files.makeFolders(home);
-      process.system.files.changeOwner(home, uid, gid);
-    }
-    return `${gid}:${comment}:${home}:${options.value('s') ?? '/bin/sh'}`;
+  }),
+);
+
+function refusingAmbiguousFlags(program: Program): Program {
+  return wrapProgram(program, (process) => {
+    const ambiguous = ambiguousFlags(process);
+    return ambiguous === '' ? program(process) : process.complain(ambiguous);
   });
-  joinGroups(process, name ?? '', moreGroups);
-  return 0;
-};
+}
 
 /** Debian's adduser and addgroup read busybox's letters as the starts of long names. Returns their complaints. */
 function ambiguousFlags(process: Process): string {

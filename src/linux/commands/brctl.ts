@@ -1,16 +1,21 @@
-import type { Program } from '../kernel/process/process.ts';
 import { printResult } from '../lib/output.ts';
+import { defineCommand } from '../lib/command/index.ts';
 
-/** Lists the bridges with their ports. */
-export const brctl: Program = (process) => {
-  const [command, only] = process.args.slice(1);
-  if (command !== 'show') return process.complain('Usage in this lab: brctl show [BRIDGE]');
-  const { links } = process.system.network.interfaces();
-  const bridges = links.filter(({ kind, name }) => kind === 'bridge' && (only ?? name) === name);
-  if (only !== undefined && bridges.length === 0) return process.complain(`bridge ${only} does not exist!`);
-  const lines = bridges.map(({ name, mac }) => {
-    const ports = links.filter(({ master }) => master === name).map((port) => port.name);
-    return `${name}\t\t8000.${mac.replaceAll(':', '')}\tno\t\t${ports.join(`\n${'\t'.repeat(7)}`)}`;
-  });
-  return printResult(process, ['bridge name\tbridge id\t\tSTP enabled\tinterfaces', ...lines]);
-};
+export const brctl = defineCommand({
+  summary: 'List the bridges with their ports',
+  usage: 'show [BRIDGE]',
+  helpFlags: '-h',
+  syntax: 'operands',
+  run(process, _, operands) {
+    const [command, only] = operands;
+    if (command !== 'show') return process.complain('Usage in this lab: brctl show [BRIDGE]');
+    const { links } = process.system.network.interfaces();
+    const bridges = links.filter(({ kind, name }) => kind === 'bridge' && (only ?? name) === name);
+    if (only !== undefined && bridges.length === 0) return process.complain(`bridge ${only} does not exist!`);
+    const lines = bridges.map(({ name, mac }) => {
+      const ports = links.filter(({ master }) => master === name).map((port) => port.name);
+      return `${name}\t\t8000.${mac.replaceAll(':', '')}\tno\t\t${ports.join(`\n${'\t'.repeat(7)}`)}`;
+    });
+    return printResult(process, ['bridge name\tbridge id\t\tSTP enabled\tinterfaces', ...lines]);
+  },
+});

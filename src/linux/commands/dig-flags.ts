@@ -32,6 +32,18 @@ const defaults = [
   'class',
 ];
 
+/** The end of dig's help. */
+export const digDetails = `Options with a plus sign. +noNAME turns a switch off:
+  +short      Print only the values of the answer
+  +search     Try the search domains of /etc/resolv.conf
+  +tcp        Ask over TCP
+  +noedns     Ask without EDNS
+  +bufsize=N  Accept UDP answers of up to N bytes
+  +timeout=N  Wait N seconds for an answer
+  +tries=N    Ask up to N times. +retry=N leaves out the first time
+Parts of the report, as in +noall +answer:
+  +all ${parts.map((part) => `+${part}`).join(' ')}`;
+
 /** What dig's options with a plus sign ask for. */
 export interface DigSettings {
   /** The parts to show, and `short`, `search`, `edns` and `tcp`. */

@@ -5,11 +5,11 @@ import { NetworkError } from '../kernel/net/errors.ts';
 import { formatCalendar } from '../lib/strftime.ts';
 import type { Process, Program } from '../kernel/process/process.ts';
 import { warnOfLeniency } from '../kernel/process/leniency.ts';
-import { hasBusybox, unapplied } from '../lib/error-messages.ts';
+import { hasBusybox } from '../lib/error-messages.ts';
 import { fileErrorOf } from '../lib/server-start.ts';
 import { parseCount } from '../lib/units.ts';
-import { readDigSettings } from './dig-flags.ts';
-import { optionsOf, parseWordOptions } from '../lib/parse-options.ts';
+import { digDetails, readDigSettings } from './dig-flags.ts';
+import { defineCommand, flag } from '../lib/command/index.ts';
 
 const onlyIpv4 = 'the network has only IPv4';
 
@@ -29,163 +29,187 @@ interface Question extends QueryOptions {
 }
 
 /** dig. Like the original, it uses the search domains only with +search. */
-export const dig: Program = async (process) => {
-  const options = optionsOf(
-    process,
-    '4rp:t:q:c:x',
-    {},
-    { 4: onlyIpv4, r: 'no .digrc is ever read' },
-    unapplied(process, '6 b: d i m u'),
-  );
-  const args = [...options.inOrder('t', 'q', 'c').map(({ value }) => value), ...options.operands];
-  const { switches, tries, timeoutMs, udpBytes } = readDigSettings(
-    process,
-    args.filter((arg) => arg.startsWith('+')),
-  );
-  const port = parseCount(options.value('p') ?? '53', 1);
-  const words = args.filter((arg) => !/^[+@]|^IN$/i.test(arg));
-  const isReverse = options.has('x');
-  const type = words.map(typeNamed).find(Boolean) ?? (isReverse ? 'PTR' : 'A');
-  const [name, ...others] = words.filter((word) => typeNamed(word) === undefined);
-  if (name === undefined || others.length > 0)
-    return process.complain(
-      'Usage in this lab: dig [@server] [-p port] [type] name | -x address [+short] [+search] [+tcp] [+noall +answer] [+time=N] [+tries=N]',
+export const dig = defineCommand({
+  summary: 'Ask a DNS server, and show its whole answer',
+  usage: '[@SERVER] NAME [TYPE] [+OPTION]...',
+  helpFlags: '-h',
+  details: digDetails,
+  flags: {
+    query: flag.inOrder({
+      type: flag.text('-t TYPE', 'The record type, such as A or SRV'),
+      name: flag.text('-q NAME', 'The name to look up'),
+      class: flag.text('-c CLASS', 'The class, which must be IN'),
+    }),
+    isReverse: flag.boolean('-x', 'NAME is an address: find its name'),
+    serverPort: flag.text('-p PORT', "The server's port (default: 53)"),
+    ipv4: flag.noEffect('-4', onlyIpv4),
+    digrc: flag.noEffect('-r', 'no .digrc is ever read'),
+    lacking: flag.notSimulated('-6, -b ADDRESS, -d, -i, -m, -u'),
+  },
+  async run(process, { query, isReverse, serverPort }, operands) {
+    const args = [...query.map(({ value }) => value), ...operands];
+    const { switches, tries, timeoutMs, udpBytes } = readDigSettings(
+      process,
+      args.filter((arg) => arg.startsWith('+')),
     );
-  const startMs = process.system.nowMs();
-  const reply = await ask(process, {
-    name: isReverse ? reverseName(name) : name,
-    type,
-    searches: switches.has('search'),
-    tries,
-    server: args.find((arg) => arg.startsWith('@'))?.slice(1),
-    port,
-    timeoutMs,
-    overTcp: switches.has('tcp'),
-    ...(switches.has('edns') ? { udpBytes } : {}),
-  });
-  if (reply === undefined) return 9;
-  if (switches.has('short')) await process.print(reply.answers.map((record) => `${valueOf(record)}\n`).join(''));
-  else await process.print(report(process, reply, type, startMs, port, switches));
-  return 0;
-};
+    const port = parseCount(serverPort ?? '53', 1);
+    const words = args.filter((arg) => !/^[+@]|^IN$/i.test(arg));
+    const type = words.map(typeNamed).find(Boolean) ?? (isReverse ? 'PTR' : 'A');
+    const [name, ...others] = words.filter((word) => typeNamed(word) === undefined);
+    if (name === undefined || others.length > 0)
+      return process.complain(
+        'Usage in this lab: dig [@server] [-p port] [type] name | -x address [+short] [+search] [+tcp] [+noall +answer] [+time=N] [+tries=N]',
+      );
+    const startMs = process.system.nowMs();
+    const reply = await ask(process, {
+      name: isReverse ? reverseName(name) : name,
+      type,
+      searches: switches.has('search'),
+      tries,
+      server: args.find((arg) => arg.startsWith('@'))?.slice(1),
+      port,
+      timeoutMs,
+      overTcp: switches.has('tcp'),
+      ...(switches.has('edns') ? { udpBytes } : {}),
+    });
+    if (reply === undefined) return 9;
+    if (switches.has('short')) await process.print(reply.answers.map((record) => `${valueOf(record)}\n`).join(''));
+    else await process.print(report(process, reply, type, startMs, port, switches));
+    return 0;
+  },
+});
 
-export const host: Program = async (process) => {
-  const options = optionsOf(process, '4Tt:W:R:', {}, { 4: onlyIpv4 }, unapplied(process, '6 a A c: d i N: r s U v w'));
-  const [name, server] = options.operands;
-  const wanted = typeNamed(options.value('t') ?? 'A');
-  if (name === undefined || wanted === undefined)
-    return process.complain('Usage in this lab: host [-t type] name [server]');
-  const question = questionFor(name, wanted, server);
-  const reply = await ask(process, {
-    ...question,
-    tries: parseCount(options.value('R') ?? '1', 0) + 1,
-    timeoutMs: parseCount(options.value('W') ?? '5', 1) * 1000,
-    overTcp: options.has('T'),
-  });
-  if (reply === undefined) return 1;
-  if (reply.rcode !== 'NOERROR') {
-    await process.print(`Host ${question.name} not found: ${rcodes.indexOf(reply.rcode)}(${reply.rcode})\n`);
-    return 1;
-  }
-  const verbs: Partial<Record<DnsType, string>> = {
-    A: 'has address',
-    CNAME: 'is an alias for',
-    PTR: 'domain name pointer',
-    TXT: 'descriptive text',
-  };
-  for (const record of reply.answers)
-    await process.print(`${record.name} ${verbs[record.type] ?? `has ${record.type} record`} ${valueOf(record)}\n`);
-  if (reply.answers.length === 0 && options.has('t')) await process.print(`${reply.name} has no ${wanted} record\n`);
-  return 0;
-};
+export const host = defineCommand({
+  summary: 'Look up a name or an address in DNS',
+  usage: 'NAME [SERVER]',
+  flags: {
+    type: flag.text('-t TYPE', 'The record type (default: A)'),
+    overTcp: flag.boolean('-T', 'Ask over TCP'),
+    seconds: flag.text('-W SECONDS', 'How long to wait for an answer (default: 5)'),
+    retries: flag.text('-R N', 'How often to ask again (default: 1)'),
+    ipv4: flag.noEffect('-4', onlyIpv4),
+    lacking: flag.notSimulated('-6, -a, -A, -c CLASS, -d, -i, -N DOTS, -r, -s, -U, -v, -w'),
+  },
+  async run(process, { type, overTcp, seconds, retries }, operands) {
+    const [name, server] = operands;
+    const wanted = typeNamed(type ?? 'A');
+    if (name === undefined || wanted === undefined)
+      return process.complain('Usage in this lab: host [-t type] name [server]');
+    const question = questionFor(name, wanted, server);
+    const reply = await ask(process, {
+      ...question,
+      tries: parseCount(retries ?? '1', 0) + 1,
+      timeoutMs: parseCount(seconds ?? '5', 1) * 1000,
+      overTcp,
+    });
+    if (reply === undefined) return 1;
+    if (reply.rcode !== 'NOERROR') {
+      await process.print(`Host ${question.name} not found: ${rcodes.indexOf(reply.rcode)}(${reply.rcode})\n`);
+      return 1;
+    }
+    const verbs: Partial<Record<DnsType, string>> = {
+      A: 'has address',
+      CNAME: 'is an alias for',
+      PTR: 'domain name pointer',
+      TXT: 'descriptive text',
+    };
+    for (const record of reply.answers)
+      await process.print(`${record.name} ${verbs[record.type] ?? `has ${record.type} record`} ${valueOf(record)}\n`);
+    if (reply.answers.length === 0 && type !== undefined)
+      await process.print(`${reply.name} has no ${wanted} record\n`);
+    return 0;
+  },
+});
 
 /** nslookup of busybox, or else of BIND. Unlike busybox's, it does not report each search domain that has failed. */
-export const nslookup: Program = (process) => lookUp(process, hasBusybox(process) && !hasBind(process));
+export const nslookup = defineNslookup((process) => hasBusybox(process) && !hasBind(process));
 
 /** nslookup of busybox up to 1.28, which searches as other programs do. */
-export const oldNslookup: Program = (process) => lookUp(process, false);
+export const oldNslookup = defineNslookup(() => false);
 
 const hasBind = ({ system }: Process): boolean => fileErrorOf(() => system.files.get('/usr/bin/dig')) === undefined;
 
-async function lookUp(process: Process, needsFullName: boolean): Promise<number> {
-  const long = {
-    type: ':',
-    ty: ':',
-    query: ':',
-    querytype: ':',
-    q: ':',
-    timeout: ':',
-    retry: ':',
-    port: ':',
-    vc: '',
-    search: '',
-    nosearch: '',
-  };
-  const options = parseWordOptions(
-    process.args.slice(1),
-    long,
-    {},
-    unapplied(
-      process,
-      `debug deb nodebug nodeb d2 nod2 recurse rec norecurse norec novc fail nofail defname nodefname
-      class: cl: domain: ndots: t: retries: stats sil silent all`,
-    ),
-  );
-  const [name, server] = options.operands;
-  const type = typeNamed(options.inOrder('type', 'ty', 'query', 'querytype', 'q').at(-1)?.value ?? 'A');
-  if (name === undefined || type === undefined)
-    return process.complain('Usage: nslookup [-type=QUERY_TYPE] HOST [DNS_SERVER]');
-  const isSmall = hasBusybox(process);
-  const question = questionFor(name, type, server);
-  const settings = {
-    searches: question.searches && options.last('search', 'nosearch') !== 'nosearch',
-    port: parseCount(options.value('port') ?? '53', 1),
-    timeoutMs: (parseCount(options.value('timeout') ?? '0', 0) || 5) * 1000,
-    tries: parseCount(options.value('retry') ?? (isSmall ? '1' : '3'), 0),
-    overTcp: options.has('vc'),
-  };
-  const reply = await ask(process, { ...question, ...settings }, isSmall);
-  if (reply === undefined) return 1;
-  const lines = reply.answers.map((record) => {
-    if (record.type === 'A') return `Name:\t${record.name}\nAddress: ${record.address}`;
-    const labels: Partial<Record<DnsType, string>> = {
-      CNAME: 'canonical name',
-      PTR: 'name',
-      SRV: 'service',
-      TXT: 'text',
-    };
-    return `${record.name}\t${labels[record.type] ?? 'origin'} = ${isSmall ? valueOf(record).replace(/\.$/, '') : valueOf(record)}`;
+function defineNslookup(needsFullName: (process: Process) => boolean): Program {
+  return defineCommand({
+    summary: 'Look up a name or an address in DNS',
+    usage: 'NAME [SERVER]',
+    syntax: 'words',
+    flags: {
+      typeName: flag.text('-type -ty -query -querytype -q TYPE', 'The record type (default: A)'),
+      port: flag.text('-port PORT', "The server's port (default: 53)"),
+      seconds: flag.text('-timeout SECONDS', 'How long to wait for an answer (default: 5)'),
+      tries: flag.text('-retry N', 'How often to ask'),
+      overTcp: flag.boolean('-vc', 'Ask over TCP'),
+      search: flag.lastOf({
+        on: flag.boolean('-search', 'Try the search domains (default)'),
+        off: flag.boolean('-nosearch', 'Ask only for the name as it is written'),
+      }),
+      debugging: flag.notSimulated('-debug -deb, -nodebug -nodeb, -d2, -nod2, -stats, -silent -sil, -all'),
+      switches: flag.notSimulated('-recurse -rec, -norecurse -norec, -novc, -fail, -nofail, -defname, -nodefname'),
+      values: flag.notSimulated('-class -cl CLASS, -domain NAME, -ndots N, -t SECONDS, -retries N'),
+    },
+    async run(process, { typeName, port, seconds, tries, overTcp, search }, operands) {
+      const [name, server] = operands;
+      const type = typeNamed(typeName ?? 'A');
+      if (name === undefined || type === undefined)
+        return process.complain('Usage: nslookup [-type=QUERY_TYPE] HOST [DNS_SERVER]');
+      const isSmall = hasBusybox(process);
+      const question = questionFor(name, type, server);
+      const settings = {
+        searches: question.searches && search !== 'off',
+        port: parseCount(port ?? '53', 1),
+        timeoutMs: (parseCount(seconds ?? '0', 0) || 5) * 1000,
+        tries: parseCount(tries ?? (isSmall ? '1' : '3'), 0),
+        overTcp,
+      };
+      const reply = await ask(process, { ...question, ...settings }, isSmall);
+      if (reply === undefined) return 1;
+      const lines = reply.answers.map((record) => {
+        if (record.type === 'A') return `Name:\t${record.name}\nAddress: ${record.address}`;
+        const labels: Partial<Record<DnsType, string>> = {
+          CNAME: 'canonical name',
+          PTR: 'name',
+          SRV: 'service',
+          TXT: 'text',
+        };
+        return `${record.name}\t${labels[record.type] ?? 'origin'} = ${isSmall ? valueOf(record).replace(/\.$/, '') : valueOf(record)}`;
+      });
+      if (reply.rcode !== 'NOERROR') lines.push(`** server can't find ${question.name}: ${reply.rcode}`);
+      else if (lines.length === 0) lines.push(`*** Can't find ${question.name}: No answer`);
+      await process.print(
+        `Server:\t\t${reply.server}\nAddress:\t${reply.server}${isSmall ? ':' : '#'}${settings.port}\n\n${lines.join('\n')}\n\n`,
+      );
+      if (reply.rcode !== 'NOERROR') return 1;
+      // busybox searches no name with a dot. For another name it asks all domains, and fails if one of them lacks it.
+      const fullName = reply.name.replace(/\.$/, '');
+      if (needsFullName(process) && fullName.length > question.name.length && !process.system.spec.isDocker)
+        warnOfLeniency(
+          process,
+          `report NXDOMAIN and end with 1. Since busybox 1.29, nslookup needs the full name: ${fullName}`,
+        );
+      return 0;
+    },
   });
-  if (reply.rcode !== 'NOERROR') lines.push(`** server can't find ${question.name}: ${reply.rcode}`);
-  else if (lines.length === 0) lines.push(`*** Can't find ${question.name}: No answer`);
-  await process.print(
-    `Server:\t\t${reply.server}\nAddress:\t${reply.server}${isSmall ? ':' : '#'}${settings.port}\n\n${lines.join('\n')}\n\n`,
-  );
-  if (reply.rcode !== 'NOERROR') return 1;
-  // busybox searches no name with a dot. For another name it asks all domains, and fails if one of them lacks it.
-  const fullName = reply.name.replace(/\.$/, '');
-  if (needsFullName && fullName.length > question.name.length && !process.system.spec.isDocker)
-    warnOfLeniency(
-      process,
-      `report NXDOMAIN and end with 1. Since busybox 1.29, nslookup needs the full name: ${fullName}`,
-    );
-  return 0;
 }
 
-/** getent hosts: looks up a name as programs do, with /etc/hosts and the search domains. */
-export const getent: Program = async (process) => {
-  const [database = '', name] = optionsOf(process, '').operands;
-  if (!/^a?hosts(v4)?$/.test(database) || name === undefined)
-    return process.complain('Usage in this lab: getent hosts NAME');
-  try {
-    for (const ip of await process.block(process.system.network.lookup(name)))
-      await process.print(`${ip.padEnd(15)} ${name}\n`);
-    return 0;
-  } catch (error) {
-    if (error instanceof NetworkError) return 2;
-    throw error;
-  }
-};
+export const getent = defineCommand({
+  summary: 'Look up a name as programs do, in /etc/hosts and then in DNS',
+  usage: 'hosts NAME',
+  helpFlags: '-?',
+  async run(process, _, operands) {
+    const [database = '', name] = operands;
+    if (!/^a?hosts(v4)?$/.test(database) || name === undefined)
+      return process.complain('Usage in this lab: getent hosts NAME');
+    try {
+      for (const ip of await process.block(process.system.network.lookup(name)))
+        await process.print(`${ip.padEnd(15)} ${name}\n`);
+      return 0;
+    } catch (error) {
+      if (error instanceof NetworkError) return 2;
+      throw error;
+    }
+  },
+});
 
 function typeNamed(word: string): DnsType | undefined {
   return Object.hasOwn(dnsTypes, word.toUpperCase()) ? (word.toUpperCase() as DnsType) : undefined;

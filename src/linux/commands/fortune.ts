@@ -1,7 +1,5 @@
-import type { Program } from '../kernel/process/process.ts';
 import { printResult } from '../lib/output.ts';
-import { optionsOf } from '../lib/parse-options.ts';
-import { unapplied } from '../lib/error-messages.ts';
+import { defineCommand, flag } from '../lib/command/index.ts';
 
 const proverbs = [
   'A smooth sea never made a skilled sailor.',
@@ -14,13 +12,14 @@ const proverbs = [
   'It is darkest under the lamp.',
 ];
 
-export const fortune: Program = (process) => {
-  optionsOf(
-    process,
-    'sa',
-    {},
-    { 's a': 'there is one list, and all its sayings are short' },
-    unapplied(process, 'c e i l n: o u w'),
-  );
-  return printResult(process, `${proverbs[Math.floor(process.system.host.random.next() * proverbs.length)]}`);
-};
+export const fortune = defineCommand({
+  summary: 'Print a random saying',
+  helpFlags: '-h',
+  flags: {
+    choice: flag.noEffect('-s, -a', 'there is one list, and all its sayings are short'),
+    lacking: flag.notSimulated('-c, -e, -i, -l, -n LENGTH, -o, -u, -w'),
+  },
+  run(process) {
+    return printResult(process, `${proverbs[Math.floor(process.system.host.random.next() * proverbs.length)]}`);
+  },
+});

@@ -1,11 +1,10 @@
 import { formatIpv4, parseIpv4 } from '../../formats/index.ts';
 import { formatRoute, type Interfaces, type Link, type Route } from '../kernel/net/links.ts';
 import { cidrContains, parseCidr } from '../kernel/net/address.ts';
-import type { Process, Program } from '../kernel/process/process.ts';
-import { hasBusybox, unapplied } from '../lib/error-messages.ts';
+import type { Process } from '../kernel/process/process.ts';
+import { hasBusybox } from '../lib/error-messages.ts';
 import { printResult } from '../lib/output.ts';
-import { unsupported } from '../lib/command/index.ts';
-import { parseWordOptions } from '../lib/parse-options.ts';
+import { defineCommand, flag, unsupported } from '../lib/command/index.ts';
 
 /** How to print. busybox's ip says less than iproute2's. */
 interface Style {
@@ -27,113 +26,132 @@ const flagNames =
   );
 
 /** Any start of a flag's name stands for it: `-det` is `-details`. */
-const withFullFlags = ({ args }: Process): readonly string[] =>
-  args
-    .slice(1)
-    .map((arg) =>
-      arg.replace(
-        /^--?([\w-]+)/,
-        (_, start: string) => `-${flagNames.find((name) => name.startsWith(start)) ?? start}`,
-      ),
-    );
+const withFullFlags = (args: readonly string[]): readonly string[] =>
+  args.map((arg) =>
+    arg.replace(/^--?([\w-]+)/, (_, start: string) => `-${flagNames.find((name) => name.startsWith(start)) ?? start}`),
+  );
 
 /** ip addr, link, route and neigh. They show, but change nothing. */
-export const ip: Program = (process) => {
-  const long = { 4: '', 6: '', family: ':', brief: '', details: '', oneline: '', color: '::' };
-  const options = parseWordOptions(
-    withFullFlags(process),
-    long,
-    { color: noColors },
-    unapplied(process, '0 stats statistics human-readable iec resolve timestamp tshort force pretty Numeric all'),
-  );
-  const [topic = '', ...words] = options.operands;
-  const family = options.value('family') ?? options.last('4', '6') ?? '';
-  if (!/^(?:4|6|inet6?|)$/.test(family)) throw unsupported(`-f ${family}`);
-  const style = {
-    isBusybox: hasBusybox(process),
-    isBrief: options.has('brief'),
-    hasDetails: options.has('details'),
-    isOnlyIpv4: family === '4' || family === 'inet',
-    isOneLine: options.has('oneline'),
-  };
-  const object = ['address', 'route', 'link', 'neighbour', 'neighbor'].find(
-    (name) => topic !== '' && name.startsWith(topic),
-  );
-  if (object === undefined)
-    return process.complain(
-      'Usage in this lab: ip [-4] [-br] [-d] address|link|route|neigh [show] [dev NAME]\n                   ip route get ADDRESS',
+export const ip = defineCommand({
+  summary: 'Show addresses, interfaces, routes and neighbours',
+  usage: 'OBJECT [show] [dev NAME]',
+  syntax: 'words',
+  rewrite: withFullFlags,
+  details: `Objects:
+  address  The interfaces with their IP addresses
+  link     The interfaces
+  route    The routing table. "ip route get ADDRESS" finds one route
+  neigh    The MAC addresses of neighbours
+Objects and options may be shortened, as in "ip -br a".`,
+  flags: {
+    version: flag.lastOf({
+      inet: flag.boolean('-4', 'Only IPv4'),
+      inet6: flag.boolean('-6', 'Only IPv6, which the lab lacks'),
+    }),
+    familyName: flag.text('-family NAME', 'inet is -4, and inet6 is -6'),
+    isBrief: flag.boolean('-brief', 'A table with a row for each interface'),
+    hasDetails: flag.boolean('-details', 'Add the kind of each virtual interface'),
+    isOneLine: flag.boolean('-oneline', 'Join the lines of each entry'),
+    color: flag.noEffect('-color [WHEN]', noColors),
+    lacking: flag.notSimulated(
+      '-0, -stats -statistics, -human-readable, -iec, -resolve, -timestamp, -tshort, -force, -pretty, -Numeric, -all',
+    ),
+  },
+  run(process, { version, familyName, isBrief, hasDetails, isOneLine }, operands) {
+    const [topic = '', ...words] = operands;
+    const family = familyName ?? version ?? '';
+    if (!/^(?:4|6|inet6?|)$/.test(family)) throw unsupported(`-f ${family}`);
+    const style = {
+      isBusybox: hasBusybox(process),
+      isBrief,
+      hasDetails,
+      isOnlyIpv4: family === '4' || family === 'inet',
+      isOneLine,
+    };
+    const object = ['address', 'route', 'link', 'neighbour', 'neighbor'].find(
+      (name) => topic !== '' && name.startsWith(topic),
     );
-  const state = process.system.network.interfaces();
-  if (object === 'route' && words[0] === 'get') return getRoute(process, state, words[1] ?? '', style);
-  if (/^(add|del|delete|set|change|replace|flush)$/.test(words[0] ?? ''))
-    return process.complain(`RTNETLINK answers: Operation not permitted (${readOnly})`, 2);
-  const [keyword, value] = words.filter((word) => !/^(s|sh|show|list|ls|up)$/.test(word));
-  const selects = (name: string) => (keyword === name ? value : undefined);
-  const isLinks = object === 'address' || object === 'link';
-  const device = selects('dev') ?? (isLinks && value === undefined ? keyword : undefined);
-  if (device !== undefined && state.links.every(({ name }) => name !== device))
-    return process.complain(
-      style.isBusybox ? `ip: can't find device '${device}'` : `Device "${device}" does not exist.`,
-    );
-  const fits = (wanted: string | undefined, actual: string | undefined) => wanted === undefined || wanted === actual;
-  const withoutDevice = (line: string) => (device === undefined ? line : line.replace(` dev ${device}`, ''));
-  let lines: readonly string[];
-  if (isLinks) {
-    lines = state.links
-      .filter(
-        (link) => fits(device, link.name) && fits(selects('type'), link.kind) && fits(selects('master'), link.master),
-      )
-      .flatMap((link) => linkLines(link, object === 'address', style, state));
-  } else if (object === 'route') {
-    lines = state.routes
-      .filter(
-        (route) => fits(device, route.device) && fits(value === undefined ? keyword : undefined, route.destination),
-      )
-      .map((route) => withoutDevice(routeLine(route, style)));
-  } else {
-    lines = state.neighbours
-      .filter((neighbour) => fits(device, neighbour.device))
-      .map(({ ip, device, mac, tunnelTo }) => {
-        const status = tunnelTo === undefined ? 'REACHABLE' : 'PERMANENT';
-        return withoutDevice(
-          `${ip} dev ${device} lladdr ${mac} ${style.isBusybox ? `used 0/0/0 probes 0 ${status}` : `${status} `}`,
-        );
-      });
-  }
-  return printResult(process, family.endsWith('6') ? [] : lines);
-};
+    if (object === undefined)
+      return process.complain(
+        'Usage in this lab: ip [-4] [-br] [-d] address|link|route|neigh [show] [dev NAME]\n                   ip route get ADDRESS',
+      );
+    const state = process.system.network.interfaces();
+    if (object === 'route' && words[0] === 'get') return getRoute(process, state, words[1] ?? '', style);
+    if (/^(add|del|delete|set|change|replace|flush)$/.test(words[0] ?? ''))
+      return process.complain(`RTNETLINK answers: Operation not permitted (${readOnly})`, 2);
+    const [keyword, value] = words.filter((word) => !/^(s|sh|show|list|ls|up)$/.test(word));
+    const selects = (name: string) => (keyword === name ? value : undefined);
+    const isLinks = object === 'address' || object === 'link';
+    const device = selects('dev') ?? (isLinks && value === undefined ? keyword : undefined);
+    if (device !== undefined && state.links.every(({ name }) => name !== device))
+      return process.complain(
+        style.isBusybox ? `ip: can't find device '${device}'` : `Device "${device}" does not exist.`,
+      );
+    const fits = (wanted: string | undefined, actual: string | undefined) => wanted === undefined || wanted === actual;
+    const withoutDevice = (line: string) => (device === undefined ? line : line.replace(` dev ${device}`, ''));
+    let lines: readonly string[];
+    if (isLinks) {
+      lines = state.links
+        .filter(
+          (link) => fits(device, link.name) && fits(selects('type'), link.kind) && fits(selects('master'), link.master),
+        )
+        .flatMap((link) => linkLines(link, object === 'address', style, state));
+    } else if (object === 'route') {
+      lines = state.routes
+        .filter(
+          (route) => fits(device, route.device) && fits(value === undefined ? keyword : undefined, route.destination),
+        )
+        .map((route) => withoutDevice(routeLine(route, style)));
+    } else {
+      lines = state.neighbours
+        .filter((neighbour) => fits(device, neighbour.device))
+        .map(({ ip, device, mac, tunnelTo }) => {
+          const status = tunnelTo === undefined ? 'REACHABLE' : 'PERMANENT';
+          return withoutDevice(
+            `${ip} dev ${device} lladdr ${mac} ${style.isBusybox ? `used 0/0/0 probes 0 ${status}` : `${status} `}`,
+          );
+        });
+    }
+    return printResult(process, family.endsWith('6') ? [] : lines);
+  },
+});
 
 /** bridge fdb and bridge link. */
-export const bridge: Program = (process) => {
-  const [topic = '', ...words] = parseWordOptions(
-    withFullFlags(process),
-    { color: '::' },
-    { color: noColors },
-    unapplied(process, 'stats statistics details oneline timestamp pretty'),
-  ).operands;
-  const { links, neighbours } = process.system.network.interfaces();
-  const device = words.includes('dev') ? words[words.indexOf('dev') + 1] : undefined;
-  if (!/^(f|fdb|l|link)$/.test(topic) || !/^(s|sh|show|list|dev|)$/.test(words[0] ?? ''))
-    return process.complain(`Usage in this lab: bridge fdb|link [show] [dev NAME]`);
-  if (device !== undefined && links.every(({ name }) => name !== device))
-    return process.complain(`Cannot find device "${device}"`, 255);
-  const ports = links.filter(({ name, master }) => master !== undefined && (device ?? name) === name);
-  if (topic.startsWith('l'))
-    return printResult(
-      process,
-      ports.map((port) => `${headOf(port)} master ${port.master} state forwarding priority 32 cost 2 `),
-    );
-  const on = (name: string) => (device === undefined ? ` dev ${name}` : '');
-  const entries = neighbours.flatMap(({ mac, port, tunnelTo, device: own }) => {
-    if ((device ?? port ?? own) !== (port ?? own)) return [];
-    if (tunnelTo !== undefined) return [`${mac}${on(own)} dst ${tunnelTo} self permanent`];
-    return port === undefined ? [] : [`${mac}${on(port)} master ${own} `];
-  });
-  return printResult(process, [
-    ...entries,
-    ...ports.map(({ mac, name, master }) => `${mac}${on(name)} master ${master} permanent`),
-  ]);
-};
+export const bridge = defineCommand({
+  summary: "Show the bridges' MAC addresses (fdb) or ports (link)",
+  usage: 'fdb|link [show] [dev NAME]',
+  syntax: 'words',
+  rewrite: withFullFlags,
+  flags: {
+    color: flag.noEffect('-color [WHEN]', noColors),
+    lacking: flag.notSimulated('-stats -statistics, -details, -oneline, -timestamp, -pretty'),
+  },
+  run(process, _, operands) {
+    const [topic = '', ...words] = operands;
+    const { links, neighbours } = process.system.network.interfaces();
+    const device = words.includes('dev') ? words[words.indexOf('dev') + 1] : undefined;
+    if (!/^(f|fdb|l|link)$/.test(topic) || !/^(s|sh|show|list|dev|)$/.test(words[0] ?? ''))
+      return process.complain(`Usage in this lab: bridge fdb|link [show] [dev NAME]`);
+    if (device !== undefined && links.every(({ name }) => name !== device))
+      return process.complain(`Cannot find device "${device}"`, 255);
+    const ports = links.filter(({ name, master }) => master !== undefined && (device ?? name) === name);
+    if (topic.startsWith('l'))
+      return printResult(
+        process,
+        ports.map((port) => `${headOf(port)} master ${port.master} state forwarding priority 32 cost 2 `),
+      );
+    const on = (name: string) => (device === undefined ? ` dev ${name}` : '');
+    const entries = neighbours.flatMap(({ mac, port, tunnelTo, device: own }) => {
+      if ((device ?? port ?? own) !== (port ?? own)) return [];
+      if (tunnelTo !== undefined) return [`${mac}${on(own)} dst ${tunnelTo} self permanent`];
+      return port === undefined ? [] : [`${mac}${on(port)} master ${own} `];
+    });
+    return printResult(process, [
+      ...entries,
+      ...ports.map(({ mac, name, master }) => `${mac}${on(name)} master ${master} permanent`),
+    ]);
+  },
+});
 
 /** The last address of the network of an address such as 10.244.0.1/24. */
 export function broadcastOf(address: string): string {

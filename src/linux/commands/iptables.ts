@@ -1,11 +1,13 @@
 /** iptables and iptables-save. They read the chains that packets walk. */
 import { type Chain, reachableChains, type Rule } from '../kernel/net/netfilter.ts';
 import { formatIptablesRule, iptablesColumns } from '../kernel/net/iptables-text.ts';
-import type { Process, Program } from '../kernel/process/process.ts';
-import { refuseChange } from '../lib/error-messages.ts';
+import type { Process } from '../kernel/process/process.ts';
 import { printLines, printResult } from '../lib/output.ts';
-import { type Options, optionsOf, parseOptions } from '../lib/parse-options.ts';
+import { defineCommand, flag } from '../lib/command/index.ts';
+import { refusingChanges } from './refusing-changes.ts';
 
+const works = 'iptables -t nat -L [CHAIN] -n [-v], iptables -t nat -S [CHAIN], iptables-save';
+const changingFlags = /^(?:-[ADIRFXNPE]|--(?:append|delete|insert|replace|flush|new|policy).*)$/;
 const version = 'v1.8.11 (nf_tables)';
 /** Only the first packet of a connection is counted. This is the size of a SYN. */
 const packetBytes = 60;
@@ -16,56 +18,80 @@ const builtIn = new Map([
   ['raw', ['PREROUTING', 'OUTPUT']],
 ]);
 
+interface ListStyle {
+  readonly isVerbose: boolean;
+  readonly isNumeric: boolean;
+  readonly numbersLines: boolean;
+}
+
 interface ShownChain {
   readonly name: string;
   readonly isBuiltIn: boolean;
   readonly rules: readonly Rule[];
 }
 
-export const iptablesSave: Program = async (process) => {
-  const options = optionsOf(process, 'ct:', { counters: 'c', table: 't' });
-  const only = options.value('t');
-  if (only !== undefined && !builtIn.has(only))
-    return process.complain(`iptables-save ${version}: Table \`${only}' does not exist`);
-  for (const table of only === undefined ? builtIn.keys() : [only]) {
-    const chains = chainsOf(process, table);
-    if (chains.some(({ rules }) => rules.length > 0)) await printLines(process, saved(table, chains, options.has('c')));
-  }
-  return 0;
-};
+export const iptablesSave = defineCommand({
+  summary: 'Print the packet rules of all tables',
+  flags: {
+    only: flag.text('-t --table TABLE', 'Only this table'),
+    withCounters: flag.boolean('-c --counters', 'Add the packets and bytes of each rule'),
+  },
+  async run(process, { only, withCounters }) {
+    if (only !== undefined && !builtIn.has(only))
+      return process.complain(`iptables-save ${version}: Table \`${only}' does not exist`);
+    for (const table of only === undefined ? builtIn.keys() : [only]) {
+      const chains = chainsOf(process, table);
+      if (chains.some(({ rules }) => rules.length > 0)) await printLines(process, saved(table, chains, withCounters));
+    }
+    return 0;
+  },
+});
 
-export const iptables: Program = async (process) => {
-  const args = process.args.slice(1);
-  const works = 'iptables -t nat -L [CHAIN] -n [-v], iptables -t nat -S [CHAIN], iptables-save';
-  if (args.some((arg) => /^(?:-[ADIRFXNPE]|--(?:append|delete|insert|replace|flush|new|policy).*)$/.test(arg)))
-    return refuseChange(process, works);
-  const long = { table: 't', list: 'L', 'list-rules': 'S', numeric: 'n', verbose: 'v', exact: 'x', wait: 'w' };
-  const options = parseOptions(
-    args,
-    't:LSZnvxw#V',
-    {
-      ...long,
-      zero: 'Z',
-      'line-numbers': '#',
-      line: '#',
-      version: 'V',
+export const iptables = refusingChanges(
+  changingFlags,
+  works,
+  defineCommand({
+    summary: 'Show the packet rules, which only kube-proxy can change',
+    usage: '[CHAIN]',
+    helpFlags: '-h',
+    usageExitCode: 2,
+    flags: {
+      tableName: flag.text('-t --table TABLE', `One of ${[...builtIn.keys()].join(', ')} (default: filter)`),
+      listsColumns: flag.boolean('-L --list', 'List the rules in columns'),
+      listsCommands: flag.boolean('-S --list-rules', 'List the rules as the commands that add them'),
+      resetsCounters: flag.boolean('-Z --zero', 'Reset the counters'),
+      isNumeric: flag.boolean('-n --numeric', 'Print 0.0.0.0/0 in place of anywhere'),
+      isVerbose: flag.boolean('-v --verbose', 'Add counters and interfaces'),
+      numbersLines: flag.boolean('--line-numbers --line', 'Number the rules'),
+      showsVersion: flag.boolean('-V --version', 'Print the version'),
+      exact: flag.noEffect('-x --exact', 'counters are never rounded'),
+      wait: flag.noEffect('-w --wait', 'the rules have no lock to wait for'),
     },
-    { x: 'counters are never rounded', w: 'the rules have no lock to wait for' },
-  );
-  if (options.has('V')) return printResult(process, `iptables ${version}`);
-  const isListing = options.has('L', 'S');
-  if (!isListing && !options.has('Z'))
-    return process.complain(`iptables ${version}: no command specified\nTry: ${works}`, 2);
-  const table = options.value('t') ?? 'filter';
-  if (!builtIn.has(table)) return process.complain(`iptables ${version}: table '${table}' does not exist`, 3);
-  const all = chainsOf(process, table);
-  const [name] = options.operands;
-  const chains = name === undefined ? all : all.filter((chain) => chain.name === name);
-  if (chains.length === 0) return process.complain('iptables: No chain/target/match by that name.');
-  if (isListing) await printLines(process, options.has('S') ? specifications(chains) : listing(chains, all, options));
-  if (options.has('Z')) for (const { rules } of chains) for (const rule of rules) rule.packets = 0;
-  return 0;
-};
+    async run(
+      process,
+      { tableName, listsColumns, listsCommands, resetsCounters, isNumeric, isVerbose, numbersLines, showsVersion },
+      operands,
+    ) {
+      if (showsVersion) return printResult(process, `iptables ${version}`);
+      const isListing = listsColumns || listsCommands;
+      if (!isListing && !resetsCounters)
+        return process.complain(`iptables ${version}: no command specified\nTry: ${works}`, 2);
+      const table = tableName ?? 'filter';
+      if (!builtIn.has(table)) return process.complain(`iptables ${version}: table '${table}' does not exist`, 3);
+      const all = chainsOf(process, table);
+      const [name] = operands;
+      const chains = name === undefined ? all : all.filter((chain) => chain.name === name);
+      if (chains.length === 0) return process.complain('iptables: No chain/target/match by that name.');
+      if (isListing)
+        await printLines(
+          process,
+          listsCommands ? specifications(chains) : listing(chains, all, { isVerbose, isNumeric, numbersLines }),
+        );
+      if (resetsCounters) for (const { rules } of chains) for (const rule of rules) rule.packets = 0;
+      return 0;
+    },
+  }),
+);
 
 /** The built-in chains, and then the others by name. A pod has its own network namespace, where all are empty. */
 function chainsOf(process: Process, table: string): readonly ShownChain[] {
@@ -99,24 +125,27 @@ function* specifications(chains: readonly ShownChain[]): Iterable<string> {
   for (const { name, rules } of chains) for (const rule of rules) yield formatIptablesRule(name, rule);
 }
 
-function* listing(chains: readonly ShownChain[], all: readonly ShownChain[], options: Options): Iterable<string> {
+function* listing(
+  chains: readonly ShownChain[],
+  all: readonly ShownChain[],
+  { isVerbose, isNumeric, numbersLines }: ListStyle,
+): Iterable<string> {
   const references = new Map<string, number>();
   for (const { target } of all.flatMap(({ rules }) => rules))
     if (target?.kind === 'jump') references.set(target.chain.name, (references.get(target.chain.name) ?? 0) + 1);
-  const isVerbose = options.has('v');
-  const [anywhere, any] = options.has('n') ? ['0.0.0.0/0', '*'] : ['anywhere', 'any'];
+  const [anywhere, any] = isNumeric ? ['0.0.0.0/0', '*'] : ['anywhere', 'any'];
   const address = (text: string) => text.replace('0.0.0.0/0', anywhere).padEnd(21);
   for (const chain of chains) {
     if (chain !== chains[0]) yield '';
     const policy = `policy ACCEPT${isVerbose ? ' 0 packets, 0 bytes' : ''}`;
     yield `Chain ${chain.name} (${chain.isBuiltIn ? policy : `${references.get(chain.name)} references`})`;
-    yield `${options.has('#') ? 'num  ' : ''}${isVerbose ? ' pkts bytes ' : ''}target     prot opt ${
+    yield `${numbersLines ? 'num  ' : ''}${isVerbose ? ' pkts bytes ' : ''}target     prot opt ${
       isVerbose ? 'in     out     ' : ''
     }source               destination         `;
     for (const [index, rule] of chain.rules.entries()) {
       const { target, protocol, source, destination, details } = iptablesColumns(rule);
       yield [
-        options.has('#') ? `${index + 1}`.padEnd(5) : '',
+        numbersLines ? `${index + 1}`.padEnd(5) : '',
         ...(isVerbose ? countersOf(rule).map((count) => `${shortCount(count).padStart(5)} `) : []),
         `${target.padEnd(9)}  ${protocol.padEnd(5)}-- `,
         isVerbose ? ` ${any.padEnd(7)}${any.padEnd(7)}` : '',

@@ -1,29 +1,34 @@
 import { parseIpv4 } from '../../formats/index.ts';
 import type { VirtualServer } from '../kernel/net/shown-rules.ts';
-import type { Program } from '../kernel/process/process.ts';
-import { refuseChange } from '../lib/error-messages.ts';
 import { printLines } from '../lib/output.ts';
-import { parseOptions } from '../lib/parse-options.ts';
+import { defineCommand, flag } from '../lib/command/index.ts';
+import { refusingChanges } from './refusing-changes.ts';
 
-/** Lists the virtual servers of IPVS. Addresses are always numbers. */
-export const ipvsadm: Program = async (process) => {
-  const args = process.args.slice(1);
-  if (args.some((arg) => /^(?:-[AEDCRZaed]|--(?:add|edit|delete|clear|restore|zero|set).*)$/.test(arg)))
-    return refuseChange(process, 'ipvsadm -Ln [--stats] [-t ADDRESS:PORT]');
-  const long = { list: 'L', numeric: 'n', stats: '', 'tcp-service': 't', 'udp-service': 'u' };
-  const options = parseOptions(args, 'Llnt:u:', long, {
-    'L l': 'listing is the default',
-    n: 'addresses are always numbers',
-  });
-  const only = options.has('t') ? `TCP  ${options.value('t')}` : options.has('u') && `UDP  ${options.value('u')}`;
-  const servers = (process.system.network.rules?.virtualServers() ?? [])
-    .filter((server) => !only || titleOf(server) === only)
-    .sort(byAddress);
-  if (only && servers.length === 0) return process.complain('No such service');
-  if (!only) await printLines(process, ['IP Virtual Server version 1.2.1 (size=4096)']);
-  await printLines(process, options.has('stats') ? statistics(servers) : listing(servers));
-  return 0;
-};
+export const ipvsadm = refusingChanges(
+  /^(?:-[AEDCRZaed]|--(?:add|edit|delete|clear|restore|zero|set).*)$/,
+  'ipvsadm -Ln [--stats] [-t ADDRESS:PORT]',
+  defineCommand({
+    summary: 'List the virtual servers of IPVS, which only kube-proxy can change',
+    helpFlags: '-h',
+    flags: {
+      tcpService: flag.text('-t --tcp-service ADDRESS:PORT', 'Only this TCP service'),
+      udpService: flag.text('-u --udp-service ADDRESS:PORT', 'Only this UDP service'),
+      showsStatistics: flag.boolean('--stats', 'Count the connections so far'),
+      list: flag.noEffect('-L -l --list', 'listing is the default'),
+      numeric: flag.noEffect('-n --numeric', 'addresses are always numbers'),
+    },
+    async run(process, { tcpService, udpService, showsStatistics }) {
+      const only = tcpService !== undefined ? `TCP  ${tcpService}` : udpService !== undefined && `UDP  ${udpService}`;
+      const servers = (process.system.network.rules?.virtualServers() ?? [])
+        .filter((server) => !only || titleOf(server) === only)
+        .sort(byAddress);
+      if (only && servers.length === 0) return process.complain('No such service');
+      if (!only) await printLines(process, ['IP Virtual Server version 1.2.1 (size=4096)']);
+      await printLines(process, showsStatistics ? statistics(servers) : listing(servers));
+      return 0;
+    },
+  }),
+);
 
 const titleOf = ({ protocol, ip, port }: VirtualServer) => `${protocol.padEnd(4)} ${ip}:${port}`;
 

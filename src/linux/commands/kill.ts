@@ -1,11 +1,20 @@
 import type { ListedProcess } from '../kernel/process/node-processes.ts';
-import type { Process, Program } from '../kernel/process/process.ts';
+import type { Process } from '../kernel/process/process.ts';
 import { parseSignal, signalNumbers } from '../kernel/process/signals.ts';
 import { maySignal } from '../kernel/process/user.ts';
 import { printResult } from '../lib/output.ts';
+import { defineCommand } from '../lib/command/index.ts';
 
-export const kill: Program = (process) =>
-  runKill(process, process.args.slice(1), (message) => process.complain(`kill: ${message}`));
+export const kill = defineCommand({
+  summary: 'Send a signal to processes',
+  usage: '[-SIGNAL | -s SIGNAL] PID...',
+  syntax: 'operands',
+  details: `SIGNAL is a name or a number (default: TERM). 0 only checks that PID exists.
+"kill -l" lists the signals, and "kill -l SIGNAL" translates one.`,
+  run(process, _, operands) {
+    return runKill(process, operands, (message) => process.complain(`kill: ${message}`));
+  },
+});
 
 /** Sends a signal to processes of this container. `complain` reports a problem, and resolves with the exit code. */
 export async function runKill(

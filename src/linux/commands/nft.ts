@@ -1,10 +1,9 @@
 import { type BaseChain, type Chain, reachableChains } from '../kernel/net/netfilter.ts';
 import { formatNftablesEntry, formatNftablesRule } from '../kernel/net/nftables-text.ts';
-import type { Program } from '../kernel/process/process.ts';
-import { refuseChange, unapplied } from '../lib/error-messages.ts';
+import { refuseChange } from '../lib/error-messages.ts';
 import { printLines } from '../lib/output.ts';
 import { trimSpace } from '../lib/white-space.ts';
-import { optionsOf } from '../lib/parse-options.ts';
+import { defineCommand, flag } from '../lib/command/index.ts';
 
 const works = 'nft list ruleset | tables | table ip kube-proxy | chain, map or set ip kube-proxy NAME';
 const priorityNames: Readonly<Record<string, string>> = {
@@ -21,30 +20,33 @@ interface Block {
 }
 
 /** Lists the table of kube-proxy's mode nftables. */
-export const nft: Program = async (process) => {
-  const { operands } = optionsOf(
-    process,
-    'ns',
-    { numeric: 'n', stateless: 's' },
-    { n: 'addresses and ports are always numbers', s: 'the rules have no counters' },
-    unapplied(
-      process,
-      'a handle t terse y numeric-priority p numeric-protocol T numeric-time N reversedns S service u guid',
-    ),
-  );
-  const words = operands.flatMap((arg) => trimSpace(arg).split(/[ \t-\r]+/));
-  const [verb, kind = '', table, name] = words.filter((word) => word !== 'ip');
-  if (verb !== 'list') return refuseChange(process, works);
-  if (!/^(?:ruleset|tables?|chain|map|set)$/.test(kind)) return process.complain(`nft: this lab knows: ${works}`);
-  const { rules } = process.system.network;
-  const isForAll = kind === 'ruleset' || kind === 'tables';
-  const isWhole = isForAll || kind === 'table';
-  const bases = rules?.mode === 'nftables' && (isForAll || table === 'kube-proxy') ? rules.baseChains() : [];
-  const blocks = blocksOf(bases).filter((block) => isWhole || (block.kind === kind && block.name === name));
-  if (blocks.length === 0) return isForAll ? 0 : process.complain('Error: No such file or directory');
-  await printLines(process, kind === 'tables' ? ['table ip kube-proxy'] : tableLines(blocks, isWhole));
-  return 0;
-};
+export const nft = defineCommand({
+  summary: 'Show the nftables rules, which only kube-proxy can change',
+  usage: 'list WHAT',
+  helpFlags: '-h',
+  details: works,
+  flags: {
+    numeric: flag.noEffect('-n --numeric', 'addresses and ports are always numbers'),
+    stateless: flag.noEffect('-s --stateless', 'the rules have no counters'),
+    layout: flag.notSimulated('-a --handle, -t --terse'),
+    numbers: flag.notSimulated('-y --numeric-priority, -p --numeric-protocol, -T --numeric-time'),
+    names: flag.notSimulated('-N --reversedns, -S --service, -u --guid'),
+  },
+  async run(process, _, operands) {
+    const words = operands.flatMap((arg) => trimSpace(arg).split(/[ \t-\r]+/));
+    const [verb, kind = '', table, name] = words.filter((word) => word !== 'ip');
+    if (verb !== 'list') return refuseChange(process, works);
+    if (!/^(?:ruleset|tables?|chain|map|set)$/.test(kind)) return process.complain(`nft: this lab knows: ${works}`);
+    const { rules } = process.system.network;
+    const isForAll = kind === 'ruleset' || kind === 'tables';
+    const isWhole = isForAll || kind === 'table';
+    const bases = rules?.mode === 'nftables' && (isForAll || table === 'kube-proxy') ? rules.baseChains() : [];
+    const blocks = blocksOf(bases).filter((block) => isWhole || (block.kind === kind && block.name === name));
+    if (blocks.length === 0) return isForAll ? 0 : process.complain('Error: No such file or directory');
+    await printLines(process, kind === 'tables' ? ['table ip kube-proxy'] : tableLines(blocks, isWhole));
+    return 0;
+  },
+});
 
 function* tableLines(blocks: readonly Block[], isWhole: boolean): Iterable<string> {
   yield 'table ip kube-proxy {';

@@ -1,5 +1,5 @@
-import type { Program } from '../kernel/process/process.ts';
 import { doWork, type Work } from '../lib/cpu-and-memory.ts';
+import { defineCommand } from '../lib/command/index.ts';
 
 /** More digits take seconds, and printing them would hold the cluster. */
 export const digitsMax = 20_000;
@@ -7,18 +7,24 @@ export const digitsMax = 20_000;
 const spareDigits = 20;
 
 /** Not Perl: it only runs the program of Kubernetes' Job tutorial, and really computes the digits of pi for it. */
-export const perl: Program = async (process) => {
-  const match = /^(?:-w )?-Mbignum=bpi -(w?l?w?)e print bpi\((\d+)\);?$/.exec(process.args.slice(1).join(' '));
-  const digits = Number(match?.[2] ?? 0);
-  if (match === null || digits === 0)
-    return process.complain(
-      `perl: this is not Perl. The lab's stand-in can do one thing: perl -Mbignum=bpi -wle "print bpi(2000)"`,
-      2,
-    );
-  if (digits > digitsMax) return process.complain(`perl: the lab computes at most ${digitsMax} digits of pi`, 2);
-  await process.print(`${await doWork(process, pi(digits))}${match[1]?.includes('l') ? '\n' : ''}`);
-  return 0;
-};
+export const perl = defineCommand({
+  summary: 'A stand-in for Perl that only computes pi',
+  usage: '-Mbignum=bpi -wle "print bpi(DIGITS)"',
+  helpFlags: '-h',
+  syntax: 'operands',
+  async run(process, _, operands) {
+    const match = /^(?:-w )?-Mbignum=bpi -(w?l?w?)e print bpi\((\d+)\);?$/.exec(operands.join(' '));
+    const digits = Number(match?.[2] ?? 0);
+    if (match === null || digits === 0)
+      return process.complain(
+        `perl: this is not Perl. The lab's stand-in can do one thing: perl -Mbignum=bpi -wle "print bpi(2000)"`,
+        2,
+      );
+    if (digits > digitsMax) return process.complain(`perl: the lab computes at most ${digitsMax} digits of pi`, 2);
+    await process.print(`${await doWork(process, pi(digits))}${match[1]?.includes('l') ? '\n' : ''}`);
+    return 0;
+  },
+});
 
 /** The first digits of pi, the last one rounded. Machin's formula: pi = 16 arctan(1/5) - 4 arctan(1/239). */
 export function* pi(digits: number): Work<string> {

@@ -1,12 +1,11 @@
 import { ownValue } from '../../base/index.ts';
 import { formatCalendar } from '../lib/strftime.ts';
 import type { ListedProcess } from '../kernel/process/node-processes.ts';
-import type { Process, Program } from '../kernel/process/process.ts';
+import type { Process } from '../kernel/process/process.ts';
 import { accountNames } from '../lib/account-names.ts';
-import { hasBusybox, unapplied, warnOfFlag, programName } from '../lib/error-messages.ts';
+import { hasBusybox, warnOfFlag, programName } from '../lib/error-messages.ts';
 import { printResult } from '../lib/output.ts';
-import { unsupported } from '../lib/command/index.ts';
-import { type Options, parseOptions } from '../lib/parse-options.ts';
+import { defineCommand, flag, unsupported } from '../lib/command/index.ts';
 
 /** A negative width aligns to the left. */
 type Column = readonly [title: string, width: number, cell: (row: ListedProcess) => string | number];
@@ -33,68 +32,86 @@ const aliases = {
 /** Columns of the original that stay empty, with a warning. */
 const unknownColumns = /^(?:etimes?|l?start|bsdstart|pgid|pgrp|sid|sess|tid|n?lwp|thcount|psr|size|cls|rtprio|label)$/;
 
+/** The columns of procps' ps without -o. */
+const procpsFormat = flag.group(
+  {
+    isFull: flag.boolean('-f', 'Add the user, parent, start time and arguments'),
+    isExtraFull: flag.boolean('-F', 'Like -f, with the columns for memory'),
+    isLong: flag.boolean('-l', 'Add the state and priority'),
+    isForUsers: flag.boolean('--user-format', 'The columns of "ps u"'),
+  },
+  ({ isFull, isExtraFull, isLong, isForUsers }): string => {
+    if (isLong)
+      return isFull || isExtraFull
+        ? 'f,s,user=UID,pid,ppid,c,pri,ni,addr,sz,wchan,stime,tty=TTY,time,cmd'
+        : 'f,s,uid,pid,ppid,c,pri,ni,addr,sz,wchan,tty=TTY,time,comm=CMD';
+    if (isExtraFull) return 'user=UID,pid,ppid,c,sz,rss,c=PSR,stime,tty=TTY,time,cmd';
+    if (isForUsers) return 'user,pid,pcpu,pmem,vsz,rss,tty=TTY,stat,stime=START,bsdtime,args';
+    return isFull ? 'user=UID,pid,ppid,c,stime,tty=TTY,time,cmd' : 'pid,tty=TTY,time,comm=CMD';
+  },
+);
+
 /** ps. It sees all processes of the container, and shows no use of CPU or memory. */
-export const ps: Program = async (process) => {
-  const long = {
-    format: 'o',
-    pid: 'p',
-    user: 'u',
-    sort: ':',
-    'no-headers': 'h',
-    'no-header': 'h',
-    'no-heading': 'h',
-    'no-headings': 'h',
-    noheaders: 'h',
-    noheader: 'h',
-    noheading: 'h',
-    User: 'U',
-    forest: 'H',
-    'user-format': '',
-  };
-  const options = parseOptions(
-    withoutBsdStyle(process.args.slice(1)),
-    'eAaxwTlfFhHo:p:q:u:U:C:',
-    long,
-    {
-      'e A a x': 'all processes are listed',
-      w: 'lines are never cut',
-      T: 'a process has one thread',
-    },
-    unapplied(process, 'c d j L m M n P S v y Z O: cols: columns: width: rows: lines: headers cumulative context'),
-  );
-  const rows = selectProcesses(process, options);
-  const isTree = options.has('H') && !hasBusybox(process);
-  const columnNamed = createColumns(process, isTree);
-  const columns = listOf(options.has('o') ? options.values('o') : [defaultFormat(process, options)]).map(columnNamed);
-  for (const key of listOf(options.values('sort')).reverse()) {
-    const [, , cell] = columnNamed(key.replace(/^[-+]/, ''));
-    rows.sort((a, b) => (key.startsWith('-') ? -1 : 1) * compare(cell(a), cell(b)));
-  }
-  if (isTree) {
-    const paths = new Map(
-      rows.map((row) => [
-        row,
-        lineageOf(row)
-          .map((pid) => `${pid}`.padStart(9))
-          .join(''),
-      ]),
-    );
-    rows.sort((a, b) => compare(paths.get(a) ?? '', paths.get(b) ?? ''));
-  }
-  const print = (row?: ListedProcess) => {
-    const cells = columns.map(([title, width, cell]) => {
-      const text = row === undefined ? title : `${cell(row)}`;
-      return width < 0 || (row === undefined && hasBusybox(process))
-        ? text.padEnd(Math.abs(width))
-        : text.padStart(width);
-    });
-    return printResult(process, cells.join(' ').trimEnd());
-  };
-  if (!options.has('h') && columns.some(([title]) => title !== '')) await print();
-  // Line by line: meanwhile, the later commands of the same pipeline start, and show their own names.
-  for (const row of rows) await print(row);
-  return rows.length > 0 ? 0 : 1;
-};
+export const ps = defineCommand({
+  summary: 'List the processes',
+  usage: '[PID]...',
+  rewrite: withoutBsdStyle,
+  details: `Letters also work without a dash, as in "ps aux".
+In an image with busybox, only -o changes the columns, and there is no tree.`,
+  flags: {
+    formats: flag.texts('-o --format COLUMNS', 'The columns to show, such as pid,ppid,user,comm,args'),
+    procpsFormat,
+    pids: flag.texts('-p -q --pid PIDS', 'Select processes by ID'),
+    users: flag.texts('-u -U --user --User USERS', 'Select processes by user'),
+    names: flag.texts('-C NAMES', 'Select processes by name'),
+    sortKeys: flag.texts('--sort COLUMNS', 'Sort by these columns. A - before one reverses it'),
+    wantsTree: flag.boolean('-H --forest', 'Draw children under their parents'),
+    omitsHeader: flag.anyOf(
+      flag.boolean('-h --no-headers --no-header --noheaders --noheader', 'Leave out the line of titles'),
+      flag.boolean('--no-headings --no-heading --noheading', 'The same as -h'),
+    ),
+    all: flag.noEffect('-e, -A, -a, -x', 'all processes are listed'),
+    wide: flag.noEffect('-w', 'lines are never cut'),
+    threads: flag.noEffect('-T', 'a process has one thread'),
+    lacking: flag.notSimulated('-c, -d, -j, -L, -m, -M, -n, -P, -S, -v, -y, -Z, -O COLUMNS, --cumulative, --context'),
+    screen: flag.notSimulated('--cols --columns --width N, --rows --lines N, --headers'),
+  },
+  async run(process, { formats, procpsFormat, pids, users, names, sortKeys, wantsTree, omitsHeader }, operands) {
+    const rows = selectProcesses(process, listOf([...pids, ...operands]), listOf(users), listOf(names));
+    const isTree = wantsTree && !hasBusybox(process);
+    const columnNamed = createColumns(process, isTree);
+    const defaultFormat = hasBusybox(process) ? 'pid,user,time,args' : procpsFormat;
+    const columns = listOf(formats.length > 0 ? formats : [defaultFormat]).map(columnNamed);
+    for (const key of listOf(sortKeys).reverse()) {
+      const [, , cell] = columnNamed(key.replace(/^[-+]/, ''));
+      rows.sort((a, b) => (key.startsWith('-') ? -1 : 1) * compare(cell(a), cell(b)));
+    }
+    if (isTree) {
+      const paths = new Map(
+        rows.map((row) => [
+          row,
+          lineageOf(row)
+            .map((pid) => `${pid}`.padStart(9))
+            .join(''),
+        ]),
+      );
+      rows.sort((a, b) => compare(paths.get(a) ?? '', paths.get(b) ?? ''));
+    }
+    const print = (row?: ListedProcess) => {
+      const cells = columns.map(([title, width, cell]) => {
+        const text = row === undefined ? title : `${cell(row)}`;
+        return width < 0 || (row === undefined && hasBusybox(process))
+          ? text.padEnd(Math.abs(width))
+          : text.padStart(width);
+      });
+      return printResult(process, cells.join(' ').trimEnd());
+    };
+    if (!omitsHeader && columns.some(([title]) => title !== '')) await print();
+    // Line by line: meanwhile, the later commands of the same pipeline start, and show their own names.
+    for (const row of rows) await print(row);
+    return rows.length > 0 ? 0 : 1;
+  },
+});
 
 const listOf = (values: readonly string[]) => values.flatMap((value) => value.split(/[, ]+/));
 
@@ -116,25 +133,17 @@ function withoutBsdStyle(args: readonly string[]): readonly string[] {
   });
 }
 
-function defaultFormat(process: Process, options: Options): string {
-  if (hasBusybox(process)) return 'pid,user,time,args';
-  if (options.has('l'))
-    return options.has('f', 'F')
-      ? 'f,s,user=UID,pid,ppid,c,pri,ni,addr,sz,wchan,stime,tty=TTY,time,cmd'
-      : 'f,s,uid,pid,ppid,c,pri,ni,addr,sz,wchan,tty=TTY,time,comm=CMD';
-  if (options.has('F')) return 'user=UID,pid,ppid,c,sz,rss,c=PSR,stime,tty=TTY,time,cmd';
-  if (options.has('user-format')) return 'user,pid,pcpu,pmem,vsz,rss,tty=TTY,stat,stime=START,bsdtime,args';
-  return options.has('f') ? 'user=UID,pid,ppid,c,stime,tty=TTY,time,cmd' : 'pid,tty=TTY,time,comm=CMD';
-}
-
-function selectProcesses(process: Process, options: Options): ListedProcess[] {
+function selectProcesses(
+  process: Process,
+  pids: readonly string[],
+  users: readonly string[],
+  names: readonly string[],
+): ListedProcess[] {
   const all = [...process.system.listProcesses()].sort((a, b) => a.pid - b.pid);
-  if (!options.has('p', 'q', 'u', 'U', 'C') && options.operands.length === 0) return all;
-  const pids = listOf([...options.values('p'), ...options.values('q'), ...options.operands]);
+  if (pids.length + users.length + names.length === 0) return all;
   const other = pids.find((pid) => !/^\d+$/.test(pid));
   if (other !== undefined) throw unsupported(`'${other}'`);
-  const uids = listOf([...options.values('u'), ...options.values('U')]).map(accountNames(process).uid);
-  const names = listOf(options.values('C'));
+  const uids = users.map(accountNames(process).uid);
   return all.filter(
     (row) => pids.includes(`${row.pid}`) || uids.includes(row.system.spec.user.uid) || names.includes(programName(row)),
   );

@@ -1,7 +1,7 @@
-import type { Process, Program } from '../kernel/process/process.ts';
+import type { Process } from '../kernel/process/process.ts';
 import { spawnChild } from '../kernel/process/run-child.ts';
 import { findCommand, refuseCommand } from '../lib/other-commands.ts';
-import { optionsOf } from '../lib/parse-options.ts';
+import { defineCommand, flag } from '../lib/command/index.ts';
 
 const seconds = (ms: number, digits: number) => (Math.floor(ms / 10 ** (3 - digits)) / 10 ** digits).toFixed(digits);
 const formats = {
@@ -11,17 +11,24 @@ const formats = {
 };
 
 /** busybox's `time`. In bash, `time` is a word of the shell. */
-export const time: Program = async (process) => {
-  const options = optionsOf(process, '+p');
-  if (options.operands.length === 0) return process.complain('Usage: time [-p] PROG ARGS');
-  const report = startTiming(process, options.has('p') ? 'posix' : 'busybox');
-  const found = findCommand(process, options.operands);
-  const code = await ('error' in found
-    ? refuseCommand(process, "can't execute", options.operands, found.error)
-    : process.block(spawnChild(process, found).exited));
-  if (code !== 0) await process.complain(`Command exited with non-zero status ${code}`);
-  return process.complain(report(), code);
-};
+export const time = defineCommand({
+  summary: 'Run a command, and tell how long it took',
+  usage: 'COMMAND [ARG]...',
+  flagsFirst: true,
+  flags: {
+    isPosix: flag.boolean('-p', 'Print plain seconds'),
+  },
+  async run(process, { isPosix }, operands) {
+    if (operands.length === 0) return process.complain('Usage: time [-p] PROG ARGS');
+    const report = startTiming(process, isPosix ? 'posix' : 'busybox');
+    const found = findCommand(process, operands);
+    const code = await ('error' in found
+      ? refuseCommand(process, "can't execute", operands, found.error)
+      : process.block(spawnChild(process, found).exited));
+    if (code !== 0) await process.complain(`Command exited with non-zero status ${code}`);
+    return process.complain(report(), code);
+  },
+});
 
 /** Returns a function that tells the time since now, on the lab's clock. `user` is the reckoned processor time. */
 export function startTiming(process: Process, format: keyof typeof formats): () => string {

@@ -1,30 +1,35 @@
-import type { Process, Program } from '../kernel/process/process.ts';
+import type { Process } from '../kernel/process/process.ts';
 import { accountNames } from '../lib/account-names.ts';
 import { clearScreen, keysOf, screenSize } from '../lib/full-screen.ts';
 import { printText } from '../lib/output.ts';
-import { optionsOf } from '../lib/parse-options.ts';
+import { defineCommand, flag } from '../lib/command/index.ts';
 import { delayMsOf } from '../lib/units.ts';
 
-/** top [-b] [-n COUNT] [-d SECONDS]. As in procps, 100% is one processor. The key q ends it. */
-export const top: Program = async (process) => {
-  const options = optionsOf(
-    process,
-    'bn:d:cH',
-    {},
-    { c: 'whole command lines are always shown', H: 'a process has one thread' },
-  );
-  const isBatch = options.has('b') || process.file(1)?.terminal === undefined;
-  if (!isBatch) void quitOnKey(process).catch(() => undefined); // the process has ended
-  const samples = new Map<number, Sample>();
-  for (let count = 1; ; count++) {
-    const lines = topLines(process, samples);
-    const { columns, rows } = screenSize(process);
-    const shown = isBatch ? lines : lines.slice(0, rows - 1).map((line) => line.slice(0, columns - 1));
-    await printText(process, `${isBatch ? '' : clearScreen}${shown.join('\n')}\n`);
-    if (count >= Number(options.value('n'))) return 0;
-    await process.sleep(delayMsOf(options.value('d') ?? '3'));
-  }
-};
+/** As in procps, 100% is one processor. */
+export const top = defineCommand({
+  summary: 'Show which processes use the processors and memory. The key q ends it',
+  helpFlags: '-h',
+  flags: {
+    wantsBatch: flag.boolean('-b', 'Print one list after another, without clearing the screen'),
+    rounds: flag.text('-n N', 'Stop after N lists'),
+    delay: flag.text('-d SECONDS', 'The time between lists (default: 3)'),
+    commands: flag.noEffect('-c', 'whole command lines are always shown'),
+    threads: flag.noEffect('-H', 'a process has one thread'),
+  },
+  async run(process, { wantsBatch, rounds, delay }) {
+    const isBatch = wantsBatch || process.file(1)?.terminal === undefined;
+    if (!isBatch) void quitOnKey(process).catch(() => undefined); // the process has ended
+    const samples = new Map<number, Sample>();
+    for (let count = 1; ; count++) {
+      const lines = topLines(process, samples);
+      const { columns, rows } = screenSize(process);
+      const shown = isBatch ? lines : lines.slice(0, rows - 1).map((line) => line.slice(0, columns - 1));
+      await printText(process, `${isBatch ? '' : clearScreen}${shown.join('\n')}\n`);
+      if (count >= Number(rounds)) return 0;
+      await process.sleep(delayMsOf(delay ?? '3'));
+    }
+  },
+});
 
 interface Sample {
   readonly cpuMs: number;

@@ -1,29 +1,42 @@
-import type { Program } from '../kernel/process/process.ts';
 import { printText } from '../lib/output.ts';
-import { optionsOf } from '../lib/parse-options.ts';
-import { unapplied } from '../lib/error-messages.ts';
+import { defineCommand, flag } from '../lib/command/index.ts';
 
-export const tty: Program = async (process) => {
-  const isTerminal = process.file(0)?.terminal !== undefined;
-  if (!optionsOf(process, 's', { silent: 's', quiet: 's' }).has('s'))
-    await printText(process, isTerminal ? '/dev/pts/0\n' : 'not a tty\n');
-  return isTerminal ? 0 : 1;
-};
+export const tty = defineCommand({
+  summary: 'Name the terminal of standard input',
+  usageExitCode: 2,
+  flags: {
+    isSilent: flag.boolean('-s --silent --quiet', 'Answer only with the exit code'),
+  },
+  async run(process, { isSilent }) {
+    const isTerminal = process.file(0)?.terminal !== undefined;
+    if (!isSilent) await printText(process, isTerminal ? '/dev/pts/0\n' : 'not a tty\n');
+    return isTerminal ? 0 : 1;
+  },
+});
 
-export const stty: Program = async (process) => {
-  const terminal = process.file(0)?.terminal;
-  if (terminal === undefined) return process.complain('stty: standard input: Inappropriate ioctl for device');
-  if (process.args[1] === 'size') await printText(process, `${terminal.rows} ${terminal.columns}\n`);
-  else if (process.args[1] === undefined || process.args[1] === '-a')
-    await printText(process, `speed 38400 baud; rows ${terminal.rows}; columns ${terminal.columns};\n`);
-  else return process.complain(`stty: ${process.args[1]}: this lab's terminals can't be changed`);
-  return 0;
-};
+export const stty = defineCommand({
+  summary: "Show the terminal's size. Its settings can't be changed",
+  usage: '[-a | size]',
+  syntax: 'operands',
+  async run(process, _, operands) {
+    const terminal = process.file(0)?.terminal;
+    if (terminal === undefined) return process.complain('stty: standard input: Inappropriate ioctl for device');
+    if (operands[0] === 'size') await printText(process, `${terminal.rows} ${terminal.columns}\n`);
+    else if (operands[0] === undefined || operands[0] === '-a')
+      await printText(process, `speed 38400 baud; rows ${terminal.rows}; columns ${terminal.columns};\n`);
+    else return process.complain(`stty: ${operands[0]}: this lab's terminals can't be changed`);
+    return 0;
+  },
+});
 
-export const clear: Program = async (process) => {
-  await printText(
-    process,
-    `\x1b[H\x1b[2J${optionsOf(process, 'x', {}, {}, unapplied(process, 'T:')).has('x') ? '' : '\x1b[3J'}`,
-  );
-  return 0;
-};
+export const clear = defineCommand({
+  summary: 'Clear the screen',
+  flags: {
+    keepsScrollback: flag.boolean('-x', 'Keep the lines that have scrolled away'),
+    lacking: flag.notSimulated('-T TYPE'),
+  },
+  async run(process, { keepsScrollback }) {
+    await printText(process, `\x1b[H\x1b[2J${keepsScrollback ? '' : '\x1b[3J'}`);
+    return 0;
+  },
+});

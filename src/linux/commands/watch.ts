@@ -1,76 +1,95 @@
 import { concatBytes, decodeText, displayWidth } from '../../base/index.ts';
 import { DeviceFile, FunctionOutput } from '../kernel/process/open-file.ts';
-import type { Process, Program } from '../kernel/process/process.ts';
+import type { Process } from '../kernel/process/process.ts';
 import type { Executable } from '../kernel/process/system.ts';
 import { formatCalendar } from '../lib/strftime.ts';
 import { type Work, doWork } from '../lib/cpu-and-memory.ts';
 import { clearScreen, screenSize } from '../lib/full-screen.ts';
 import { findCommand, refuseCommand } from '../lib/other-commands.ts';
 import { printText } from '../lib/output.ts';
-import { optionsOf } from '../lib/parse-options.ts';
+import { defineCommand, flag } from '../lib/command/index.ts';
 import { delayMsOf } from '../lib/units.ts';
 
 /** How much of a command's output is kept. It is more than a screen shows. */
 const outputBytesMax = 256 * 1024;
 
-const longNames = {
-  interval: 'n',
-  differences: 'd',
-  beep: 'b',
-  color: 'c',
-  errexit: 'e',
-  chgexit: 'g',
-  precise: 'p',
-  'no-title': 't',
-  'no-wrap': 'w',
-  exec: 'x',
-};
-
 /** An escape sequence, or one character. */
 const cellPattern = /\x1b\[[\d;]{0,32}[A-Za-z]|[^]/gu;
 
-/**
- * watch [-n SECONDS] [-cdegtwx] COMMAND. It draws the screen only when the command has ended, so that it does not
- * flicker, and shows what fits.
- */
-export const watch: Program = async (process) => {
-  const options = optionsOf(process, '+n:d::bcegptwx', longNames);
-  const command = options.operands.join(' ');
-  if (command === '') return process.complain('Usage: watch [-n SEC] [-cdegtwx] PROG ARGS');
-  const args = options.has('x') ? options.operands : ['/bin/sh', '-c', command];
-  const executable = findCommand(process, args);
-  if ('error' in executable) return refuseCommand(process, "can't execute", args, executable.error);
-  const delayMs = delayMsOf(options.value('n') ?? '2');
-  let before: { readonly output: string; readonly rows: readonly string[][] } | undefined;
-  while (true) {
-    const startMs = process.system.nowMs();
-    const { output, code } = await capture(process, executable);
-    if (code === 130 || code === 143) return code;
-    const { columns, rows: height } = screenSize(process);
-    const title = options.has('t')
-      ? []
-      : [titleOf(process, `Every ${(delayMs / 1000).toFixed(1)}s: ${command}`, columns), ''];
-    const layout = {
-      columns,
-      rowsMax: height - title.length - 1,
-      wraps: !options.has('w'),
-      keepsColors: options.has('c'),
-    };
-    const rows = await doWork(process, layOut(output, layout));
-    const old = options.has('d') ? before?.rows : undefined;
-    const lines = rows.map((cells, row) =>
-      cells
-        .map((cell, at) => (old === undefined || old[row]?.[at] === cell ? cell : `\x1b[7m${cell}\x1b[27m`))
-        .join(''),
-    );
-    await printText(process, `${clearScreen}${[...title, ...lines].join('\n')}\n${layout.keepsColors ? '\x1b[m' : ''}`);
-    if (options.has('b') && code !== 0) await printText(process, '\x07');
-    if (options.has('e') && code !== 0) return process.complain('command exit with a non-zero status', 8);
-    if (options.has('g') && before !== undefined && before.output !== output) return 0;
-    before = { output, rows };
-    await process.sleep(options.has('p') ? Math.max(0, startMs + delayMs - process.system.nowMs()) : delayMs);
-  }
-};
+/** Draws the screen only when the command has ended, so that it does not flicker, and shows what fits. */
+export const watch = defineCommand({
+  summary: 'Run a command again and again, and show its latest output',
+  usage: 'COMMAND [ARG]...',
+  helpFlags: '-h',
+  flagsFirst: true,
+  flags: {
+    interval: flag.text('-n --interval SECONDS', 'The pause between runs (default: 2)'),
+    isPrecise: flag.boolean('-p --precise', 'Count the interval from the start of each run'),
+    marksChanges: flag.boolean('-d --differences [MODE]', 'Mark what changed since the last run, in any MODE'),
+    keepsColors: flag.boolean('-c --color', 'Keep the colours of the output'),
+    omitsTitle: flag.boolean('-t --no-title', 'Leave out the title'),
+    cutsLines: flag.boolean('-w --no-wrap', 'Cut long lines'),
+    beeps: flag.boolean('-b --beep', 'Ring the bell when the command fails'),
+    endsOnError: flag.boolean('-e --errexit', 'Stop when the command fails'),
+    endsOnChange: flag.boolean('-g --chgexit', 'Stop when the output changes'),
+    skipsShell: flag.boolean('-x --exec', 'Run the command without a shell'),
+  },
+  async run(
+    process,
+    {
+      interval,
+      isPrecise,
+      marksChanges,
+      keepsColors,
+      omitsTitle,
+      cutsLines,
+      beeps,
+      endsOnError,
+      endsOnChange,
+      skipsShell,
+    },
+    operands,
+  ) {
+    const command = operands.join(' ');
+    if (command === '') return process.complain('Usage: watch [-n SEC] [-cdegtwx] PROG ARGS');
+    const args = skipsShell ? operands : ['/bin/sh', '-c', command];
+    const executable = findCommand(process, args);
+    if ('error' in executable) return refuseCommand(process, "can't execute", args, executable.error);
+    const delayMs = delayMsOf(interval ?? '2');
+    let before: { readonly output: string; readonly rows: readonly string[][] } | undefined;
+    while (true) {
+      const startMs = process.system.nowMs();
+      const { output, code } = await capture(process, executable);
+      if (code === 130 || code === 143) return code;
+      const { columns, rows: height } = screenSize(process);
+      const title = omitsTitle
+        ? []
+        : [titleOf(process, `Every ${(delayMs / 1000).toFixed(1)}s: ${command}`, columns), ''];
+      const layout = {
+        columns,
+        rowsMax: height - title.length - 1,
+        wraps: !cutsLines,
+        keepsColors,
+      };
+      const rows = await doWork(process, layOut(output, layout));
+      const old = marksChanges ? before?.rows : undefined;
+      const lines = rows.map((cells, row) =>
+        cells
+          .map((cell, at) => (old === undefined || old[row]?.[at] === cell ? cell : `\x1b[7m${cell}\x1b[27m`))
+          .join(''),
+      );
+      await printText(
+        process,
+        `${clearScreen}${[...title, ...lines].join('\n')}\n${layout.keepsColors ? '\x1b[m' : ''}`,
+      );
+      if (beeps && code !== 0) await printText(process, '\x07');
+      if (endsOnError && code !== 0) return process.complain('command exit with a non-zero status', 8);
+      if (endsOnChange && before !== undefined && before.output !== output) return 0;
+      before = { output, rows };
+      await process.sleep(isPrecise ? Math.max(0, startMs + delayMs - process.system.nowMs()) : delayMs);
+    }
+  },
+});
 
 function titleOf(process: Process, text: string, columns: number): string {
   const time = formatCalendar('%F %T', process.system.nowMs());

@@ -2,7 +2,7 @@ import { concatBytes, encodeBase64, encodeText } from '../../base/index.ts';
 import { NetworkError } from '../kernel/net/errors.ts';
 import { ProxyError, TlsError } from '../../platform/index.ts';
 import { beforeRead } from '../kernel/process/before-read.ts';
-import type { Process, Program } from '../kernel/process/process.ts';
+import type { Process } from '../kernel/process/process.ts';
 import {
   type ClientRequest,
   type ClientResponse,
@@ -15,7 +15,7 @@ import {
   resolveLocation,
   sendRequest,
 } from '../lib/http/http-client.ts';
-import { HttpProtocolError, splitHeader } from '../lib/http/http-message.ts';
+import { HttpProtocolError } from '../lib/http/http-message.ts';
 import { readPemFile } from '../lib/http/certificate-trust.ts';
 import { errorText, hasBusybox } from '../lib/error-messages.ts';
 import { FileError } from '../kernel/files/inodes.ts';
@@ -23,30 +23,15 @@ import { sizeOf } from '../lib/file-operands.ts';
 import { openDownload } from '../lib/http/download-file.ts';
 import { parseCount } from '../lib/units.ts';
 import { writeTo } from '../lib/output.ts';
-import { unsupported } from '../lib/command/index.ts';
-import { type LongOptions, type Options, optionsOf } from '../lib/parse-options.ts';
+import { defineCommand, flag } from '../lib/command/index.ts';
 import { withTimeout } from '../lib/with-timeout.ts';
+import { type RequestSettings, requestFlags, type SaveSettings, saveFlags, turnedOff } from './wget-flags.ts';
 
-const longNames: LongOptions = {
-  continue: 'c',
-  quiet: 'q',
-  'server-response': 'S',
-  'output-document': 'O',
-  'directory-prefix': 'P',
-  proxy: 'Y',
-  'user-agent': 'U',
-  timeout: 'T',
-  tries: 't',
-  header: ':',
-  'post-data': ':',
-  'post-file': ':',
-  'no-verbose': '',
-  'no-clobber': '',
-  'no-proxy': '',
-  spider: '',
-  'no-check-certificate': '',
-  'ca-certificate': ':',
-};
+interface Settings extends SaveSettings, RequestSettings {
+  readonly isQuiet: boolean;
+  readonly isTerse: boolean;
+  readonly showsHead: boolean;
+}
 
 const redirectsMax = 5; // busybox: networking/wget.c, redir_limit
 
@@ -54,32 +39,50 @@ const redirectsMax = 5; // busybox: networking/wget.c, redir_limit
 class WgetError extends Error {}
 
 /** wget with busybox's messages. In other images and in the terminal, it treats files as GNU's does. */
-export const wget: Program = async (process) => {
-  const options = optionsOf(process, 'cqSO:P:Y:U:T:t:n:', longNames);
-  const other = options.values('n').find((letter) => letter !== 'c' && letter !== 'v');
-  if (other !== undefined) throw unsupported(`-n${other}`);
-  if (options.operands.length === 0) return process.complain('BusyBox wget: missing URL');
-  const body = await readBody(process, options);
-  let status = 0;
-  let hasSaved = false;
-  for (const url of options.operands) {
-    try {
-      await download(process, options, url, body, hasSaved && options.has('O'));
-      hasSaved = true;
-    } catch (error) {
-      const isBroken =
-        error instanceof EmptyReplyError || error instanceof TlsError || error instanceof HttpProtocolError;
-      if (!isBroken && !(error instanceof WgetError)) throw error;
-      status = await process.complain(`wget: ${isBroken ? 'error getting response' : error.message}`);
-      if (hasBusybox(process)) break;
+export const wget = defineCommand({
+  summary: 'Download files over HTTP or HTTPS',
+  usage: 'URL...',
+  helpFlags: '-h',
+  usageExitCode: { gnu: 2, busybox: 1 },
+  flags: {
+    saving: saveFlags,
+    isQuiet: flag.boolean('-q --quiet', 'Report only errors'),
+    noVerbose: flag.boolean('--no-verbose', 'Report only the result (not in busybox)'),
+    turnedOff,
+    showsHead: flag.boolean('-S --server-response', 'Show the headers of each answer'),
+    postData: flag.texts('--post-data TEXT', 'Send TEXT with POST'),
+    postFile: flag.text('--post-file FILE', 'Send a file with POST'),
+    requesting: requestFlags,
+  },
+  async run(process, { saving, isQuiet, noVerbose, turnedOff, showsHead, postData, postFile, requesting }, operands) {
+    if (operands.length === 0) return process.complain('BusyBox wget: missing URL');
+    const body = await readBody(process, postData, postFile);
+    const isTerse = !hasBusybox(process) && (noVerbose || turnedOff.includes('v'));
+    const settings = { ...saving, ...requesting, isQuiet, isTerse, showsHead };
+    let status = 0;
+    let hasSaved = false;
+    for (const url of operands) {
+      try {
+        await download(process, settings, url, body, hasSaved && settings.path !== undefined);
+        hasSaved = true;
+      } catch (error) {
+        const isBroken =
+          error instanceof EmptyReplyError || error instanceof TlsError || error instanceof HttpProtocolError;
+        if (!isBroken && !(error instanceof WgetError)) throw error;
+        status = await process.complain(`wget: ${isBroken ? 'error getting response' : error.message}`);
+        if (hasBusybox(process)) break;
+      }
     }
-  }
-  return status;
-};
+    return status;
+  },
+});
 
-async function readBody(process: Process, options: Options): Promise<Uint8Array | undefined> {
-  const file = options.value('post-file');
-  const parts = options.values('post-data').map(encodeText);
+async function readBody(
+  process: Process,
+  data: readonly string[],
+  file: string | undefined,
+): Promise<Uint8Array | undefined> {
+  const parts = data.map(encodeText);
   if (file !== undefined) {
     await beforeRead(process, file);
     parts.push(file === '-' ? await process.readAll(0) : process.system.files.readFile(process.path(file)));
@@ -95,44 +98,44 @@ interface Payload {
 
 async function download(
   process: Process,
-  options: Options,
+  settings: Settings,
   text: string,
   body: Uint8Array | undefined,
   appends: boolean,
 ): Promise<void> {
-  const isTerse = !hasBusybox(process) && (options.has('no-verbose') || options.values('n').includes('v'));
-  const report = async (line: string) => (options.has('q') ? undefined : process.write(2, `${line}\n`));
-  const say = async (line: string) => (isTerse ? undefined : report(line));
+  const report = async (line: string) => (settings.isQuiet ? undefined : process.write(2, `${line}\n`));
+  const say = async (line: string) => (settings.isTerse ? undefined : report(line));
   let url = parse(text);
-  const wanted = options.value('O') ?? inFolder(options.value('P'), remoteName(url));
+  const wanted = settings.path ?? inFolder(settings.folder, remoteName(url));
   const old =
-    wanted === '-' || appends || options.has('spider')
+    wanted === '-' || appends || settings.onlyChecks
       ? undefined
       : process.system.files.find(process.path(wanted))?.node;
-  if (old !== undefined && !hasBusybox(process) && (options.has('no-clobber') || options.values('n').includes('c'))) {
+  if (old !== undefined && !hasBusybox(process) && settings.keepsOld) {
     const notice = `File '${wanted}' already there; not retrieving.`;
-    if (options.has('O')) throw new WgetError(notice);
+    if (settings.path !== undefined) throw new WgetError(notice);
     return say(notice);
   }
-  const payload = { body, fromByte: options.has('c') && old?.kind === 'file' ? sizeOf(old) : 0 };
-  let response = await request(process, options, url, payload, say);
+  const payload = { body, fromByte: settings.continues && old?.kind === 'file' ? sizeOf(old) : 0 };
+  let response = await request(process, settings, url, payload, say);
   for (let redirects = 1; response.status >= 300 && response.status < 400; redirects++) {
     const location = response.head.headers.get('location');
     response.close();
     if (location === undefined) break;
     if (redirects >= redirectsMax) throw new WgetError('too many redirections');
     url = /^\/(?!\/)/.test(location) ? { ...url, target: location } : parse(resolveLocation(url, location));
-    response = await request(process, options, url, payload, say);
+    response = await request(process, settings, url, payload, say);
   }
-  if (options.has('spider')) {
+  if (settings.onlyChecks) {
     response.close();
     return report('remote file exists');
   }
   try {
     if (response.status === 416) return await report(`'${wanted}' is already fully retrieved`);
-    const name = old === undefined || options.has('O', 'c') ? wanted : freeName(process, wanted);
-    if (options.has('P') && !options.has('O') && !hasBusybox(process))
-      process.system.files.makeFolders(process.path(options.value('P') || '.'));
+    const name =
+      old === undefined || settings.path !== undefined || settings.continues ? wanted : freeName(process, wanted);
+    if (settings.folder !== undefined && settings.path === undefined && !hasBusybox(process))
+      process.system.files.makeFolders(process.path(settings.folder || '.'));
     await say(name === '-' ? 'writing to stdout' : `saving to '${name}'`);
     // If a server sends the whole file, GNU's wget skips what it has, and busybox's starts again.
     const continues = payload.fromByte > 0 && (response.status === 206 || !hasBusybox(process));
@@ -196,18 +199,17 @@ function inFolder(folder: string | undefined, name: string): string {
 /** Sends one request. Throws WgetError if there is no answer, or an error as the answer. */
 async function request(
   process: Process,
-  options: Options,
+  settings: Settings,
   url: HttpUrl,
   payload: Payload,
   say: (line: string) => Promise<void>,
   attempt = 1,
 ): Promise<ClientResponse> {
   const { body, fromByte } = payload;
-  const tries = hasBusybox(process) ? 1 : parseCount((options.value('t') ?? '1').replace('inf', '0'), 0) || Infinity;
+  const tries = hasBusybox(process) ? 1 : parseCount(settings.tries, 0) || Infinity;
   const place = hostOf(url);
-  const seconds = options.value('T');
   try {
-    const proxy = options.value('Y') === 'off' || options.has('no-proxy') ? undefined : await proxyFor(process, url);
+    const proxy = settings.usesProxy ? await proxyFor(process, url) : undefined;
     const isAddress = /^[\d.]+$/.test(url.host) || url.host === 'localhost';
     const addresses = isAddress || proxy ? [url.host] : await process.block(process.system.network.lookup(url.host));
     await say(
@@ -219,17 +221,17 @@ async function request(
       port: url.port,
       proxy,
       target: url.target,
-      tls: url.scheme === 'https' ? await tlsFor(process, options, url.host) : undefined,
-      headers: headers(options, url, place, payload),
+      tls: url.scheme === 'https' ? await tlsFor(process, settings, url.host) : undefined,
+      headers: headers(settings, url, place, payload),
       body,
     });
-    const response = await withTimeout(process, sending, Number.parseFloat(seconds ?? '') * 1000 || undefined);
+    const response = await withTimeout(process, sending, settings.timeoutMs);
     if (response === 'late' && attempt < tries) {
       await process.sleep(Math.min(attempt, 10) * 1000);
-      return await request(process, options, url, payload, say, attempt + 1);
+      return await request(process, settings, url, payload, say, attempt + 1);
     }
     if (response === 'late') throw new WgetError('download timed out');
-    if (options.has('S'))
+    if (settings.showsHead)
       await process.write(2, `  ${[response.head.startLine, ...response.head.rawLines].join('\n  ')}\n`);
     if (response.status >= 400 && !(response.status === 416 && fromByte > 0)) {
       response.close();
@@ -248,9 +250,9 @@ async function request(
 }
 
 /** Busybox alone checks no certificates. In Alpine, it leaves TLS to a helper that does. */
-async function tlsFor(process: Process, options: Options, serverName: string): Promise<ClientRequest['tls']> {
-  const file = options.value('ca-certificate') ?? process.variable('SSL_CERT_FILE');
-  if (options.has('no-check-certificate')) return { serverName };
+async function tlsFor(process: Process, settings: Settings, serverName: string): Promise<ClientRequest['tls']> {
+  const file = settings.authoritiesPath ?? process.variable('SSL_CERT_FILE');
+  if (settings.isInsecure) return { serverName };
   if (file === undefined && hasBusybox(process) && readPemFile(process, '/etc/alpine-release') === undefined) {
     await process.write(2, 'wget: note: TLS certificate validation not implemented\n');
     return { serverName };
@@ -268,18 +270,16 @@ async function tlsFor(process: Process, options: Options, serverName: string): P
 
 /** The request's headers. A header of the command line replaces wget's own. */
 function headers(
-  options: Options,
+  settings: Settings,
   url: HttpUrl,
   place: string,
   { body, fromByte }: Payload,
 ): readonly (readonly [string, string])[] {
-  const given = options
-    .values('header')
-    .map((line) => (line.includes(':') ? splitHeader(line) : ([line, ''] as const)));
+  const given = settings.headers;
   const names = new Set(given.map(([name]) => name.toLowerCase()));
   const own: (readonly [string, string])[] = [
     ['Host', place],
-    ['User-Agent', options.value('U') ?? 'Wget'],
+    ['User-Agent', settings.userAgent],
     ['Connection', 'close'],
   ];
   if (fromByte > 0) own.push(['Range', `bytes=${fromByte}-`]);

@@ -5,7 +5,7 @@ import { isDescriptorPath } from '../../kernel/process/open-path.ts';
 import type { Process } from '../../kernel/process/process.ts';
 import { readBytes } from '../../lib/input.ts';
 import { joinChunks, partsOfBytes } from '../../lib/long-bytes.ts';
-import type { Options } from '../../lib/parse-options.ts';
+import { flag, type Flag, type FlagUse } from '../../lib/command/index.ts';
 import { type Work, doWork } from '../../lib/cpu-and-memory.ts';
 import { CurlError } from './error.ts';
 
@@ -15,10 +15,23 @@ export interface Body {
   readonly type: string;
 }
 
+/** One use of -d or of a relative. */
+export type BodyPart = FlagUse<'form' | 'binary' | 'raw' | 'encoded' | 'json'>;
+
+export const jsonFlag = flag.texts('--json DATA', 'Like --data-binary, with the headers for JSON');
+
+export const bodyFlags: Flag<readonly BodyPart[]> = flag.inOrder({
+  form: flag.texts('-d --data DATA', 'Send DATA with POST. @FILE reads a file, without its line ends'),
+  binary: flag.texts('--data-binary DATA', 'Like -d, but a file keeps its line ends'),
+  raw: flag.texts('--data-raw DATA', 'Like -d, but @ is plain text'),
+  encoded: flag.texts('--data-urlencode DATA', 'Like -d, and percent-encode the value'),
+  json: jsonFlag,
+});
+
 /** Joins the values of -d and its relatives. Undefined if there are none. Throws CurlError. */
-export async function readBody(process: Process, options: Options): Promise<Body | undefined> {
+export async function readBody(process: Process, given: readonly BodyPart[]): Promise<Body | undefined> {
   const parts: Uint8Array[] = [];
-  const type = options.has('json') ? 'application/json' : 'application/x-www-form-urlencoded';
+  const type = given.some(({ name }) => name === 'json') ? 'application/json' : 'application/x-www-form-urlencoded';
   const load = async (value: string, keepsLines: boolean): Promise<Uint8Array> => {
     if (!value.startsWith('@')) return encodeText(value);
     const path = value.slice(1);
@@ -34,9 +47,9 @@ export async function readBody(process: Process, options: Options): Promise<Body
       throw new CurlError(26, `Failed to open ${path}`);
     }
   };
-  for (const { name, value } of options.inOrder('d', 'data-binary', 'data-raw', 'data-urlencode', 'json')) {
-    if (name === 'data-raw') parts.push(encodeText(value));
-    else if (name !== 'data-urlencode') parts.push(await load(value, name !== 'd'));
+  for (const { name, value } of given) {
+    if (name === 'raw') parts.push(encodeText(value));
+    else if (name !== 'encoded') parts.push(await load(value, name !== 'form'));
     else {
       const at = value.indexOf(value.includes('=') ? '=' : '@');
       const content = value[at] === '@' ? decodeText(await load(value.slice(at), true)) : value.slice(at + 1);

@@ -8,8 +8,11 @@ import { type ClientResponse, type HttpUrl, remoteName } from '../../lib/http/ht
 import { openDownload } from '../../lib/http/download-file.ts';
 import type { Replacement } from '../../lib/replace-file.ts';
 import { writeTo } from '../../lib/output.ts';
-import type { Options } from '../../lib/parse-options.ts';
+import type { FlagUse } from '../../lib/command/index.ts';
 import { CurlError } from './error.ts';
+
+/** One use of -o or -O. */
+export type OutputTarget = FlagUse<'file' | 'remote'>;
 
 /** What -w can tell of a transfer. */
 export interface Outcome {
@@ -28,10 +31,9 @@ export class Output {
   private readonly path: string | undefined;
   private download: Replacement | undefined;
 
-  constructor(process: Process, options: Options, index: number, url: HttpUrl) {
+  constructor(process: Process, target: OutputTarget | undefined, url: HttpUrl) {
     this.process = process;
-    const target = options.inOrder('o', 'O')[index];
-    const named = target?.name === 'O' ? remoteName(url) || 'curl_response' : target?.value;
+    const named = target?.name === 'remote' ? remoteName(url) || 'curl_response' : target?.value;
     this.path = named === '-' ? undefined : named;
   }
 
@@ -73,11 +75,10 @@ export function headText(response: ClientResponse): string {
 /** Writes the response's headers to the file of -D. */
 export async function dumpHead(
   process: Process,
-  options: Options,
+  path: string | undefined,
   response: ClientResponse,
   isFirst: boolean,
 ): Promise<void> {
-  const path = options.value('D');
   if (path === '-') return process.print(headText(response));
   if (path === undefined) return;
   let file: OpenFile | undefined;
@@ -92,8 +93,12 @@ export async function dumpHead(
 }
 
 /** Prints the format of -w. */
-export async function writeOut(process: Process, options: Options, outcome: Outcome, exitCode: number): Promise<void> {
-  const format = options.value('w');
+export async function writeOut(
+  process: Process,
+  format: string | undefined,
+  outcome: Outcome,
+  exitCode: number,
+): Promise<void> {
   if (format === undefined) return;
   const seconds = ((process.system.nowMs() - outcome.startMs) / 1000).toFixed(6);
   const values: Readonly<Record<string, string>> = {

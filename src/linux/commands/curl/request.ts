@@ -1,4 +1,4 @@
-import { StreamClosedError, createDeferred, decodeText, encodeBase64, encodeText } from '../../../base/index.ts';
+import { StreamClosedError, createDeferred, decodeText } from '../../../base/index.ts';
 import { NetworkError } from '../../kernel/net/errors.ts';
 import { ProxyError, TlsError } from '../../../platform/index.ts';
 import type { Process } from '../../kernel/process/process.ts';
@@ -7,16 +7,15 @@ import {
   type ClientResponse,
   EmptyReplyError,
   type HttpUrl,
-  hostOf,
   proxyFor,
   sendRequest,
 } from '../../lib/http/http-client.ts';
-import { HttpProtocolError, splitHeader } from '../../lib/http/http-message.ts';
-import type { Options } from '../../lib/parse-options.ts';
+import { HttpProtocolError } from '../../lib/http/http-message.ts';
 import { withTimeout } from '../../lib/with-timeout.ts';
 import type { Body } from './body.ts';
 import { CurlError, connectionReset } from './error.ts';
 import { tlsFor, toCurlError } from './tls.ts';
+import type { CurlSettings } from './flags.ts';
 
 const proxyExitCodes: Readonly<Record<ProxyError['reason'], number>> = { unresolved: 5, unreachable: 7, refused: 56 };
 
@@ -38,18 +37,17 @@ export function timedOut({ stage, sizeBytes, proxyName }: Progress, afterMs: num
 /** Sends one request. Resolves when the head of the response has arrived. Throws CurlError. */
 export async function request(
   process: Process,
-  options: Options,
+  settings: CurlSettings,
   url: HttpUrl,
   method: string,
   body: Body | undefined,
   progress: Progress,
 ): Promise<ClientResponse> {
   if (url.scheme !== 'http' && url.scheme !== 'https') throw new CurlError(1, `Protocol "${url.scheme}" not supported`);
-  const say = (line: string) => void (options.has('v') && process.post(2, `* ${line}\n`));
-  const files = { cacert: options.value('cacert'), cert: options.value('E'), key: options.value('key') };
-  const { host, port } = destination(options, url);
-  const proxy =
-    host === url.host && port === url.port ? await proxyFor(process, url, options.value('noproxy')) : undefined;
+  const say = (line: string) => void (settings.output.isVerbose && process.post(2, `* ${line}\n`));
+  const { destination, tls, source, hostsWithoutProxy, connectMs } = settings.connection;
+  const { host, port } = destination(url);
+  const proxy = host === url.host && port === url.port ? await proxyFor(process, url, hostsWithoutProxy) : undefined;
   if (proxy !== undefined) say(`Uses proxy ${proxy.name}`);
   progress.proxyName = proxy?.name;
   const outgoing: ClientRequest = {
@@ -57,24 +55,23 @@ export async function request(
     host,
     port,
     proxy,
-    tls: url.scheme === 'http' ? undefined : tlsFor(process, url.host, { ...files, isInsecure: options.has('k'), say }),
-    sourceIp: sourceIpOf(process, options.value('interface')),
+    tls: url.scheme === 'http' ? undefined : tlsFor(process, url.host, { ...tls, say }),
+    sourceIp: sourceIpOf(process, source),
     target: url.target,
-    headers: headersFor(options, url, body),
+    headers: settings.request.headersFor(url, body),
     body: body?.bytes,
     onResolved: () => {
       progress.stage = 'Connection';
     },
     onConnected: () => say(`Connected to ${url.host} port ${url.port}`),
   };
-  const connectMs = Number(options.value('connect-timeout') ?? 0) * 1000;
   const connected = createDeferred<void>();
   progress.stage = proxy === undefined ? 'Resolving' : 'Connection';
   try {
     const work = sendRequest(process, outgoing, (head) => {
       progress.stage = 'Operation';
       connected.resolve();
-      if (options.has('v')) process.post(2, verboseHead('>', decodeText(head).trimEnd().split('\r\n')));
+      if (settings.output.isVerbose) process.post(2, verboseHead('>', decodeText(head).trimEnd().split('\r\n')));
     });
     if (connectMs > 0 && (await withTimeout(process, Promise.race([work, connected.promise]), connectMs)) === 'late')
       throw timedOut(progress, connectMs);
@@ -109,45 +106,3 @@ function sourceIpOf(process: Process, wanted: string | undefined): string | unde
 /** The lines of a head as -v shows them. */
 export const verboseHead = (mark: '<' | '>', lines: readonly string[]): string =>
   [...lines, ''].map((line) => `${mark} ${line}\n`).join('');
-
-/** A header of -H replaces curl's own. Without a value, it only removes it. */
-function headersFor(options: Options, url: HttpUrl, body: Body | undefined): ClientRequest['headers'] {
-  const given = options
-    .values('H')
-    .map(splitHeader)
-    .filter(([name]) => name !== '');
-  const names = new Set(given.map(([name]) => name.toLowerCase()));
-  const user = options.value('u') ?? url.userInfo;
-  const own = Object.entries({
-    Host: hostOf(url),
-    Authorization: user === undefined ? undefined : `Basic ${encodeBase64(encodeText(user))}`,
-    'User-Agent': options.value('A') ?? 'curl/8.11.1',
-    Accept: options.has('json') ? 'application/json' : '*/*',
-    'Accept-Encoding': options.has('compressed') ? 'gzip' : undefined,
-    Cookie:
-      options
-        .values('b')
-        .filter((cookie) => cookie.includes('='))
-        .join('; ') || undefined,
-    Referer: options.value('e'),
-    'Content-Length': body && String(body.bytes.length),
-    'Content-Type': body?.type,
-  }).flatMap(([name, value]) => (value === undefined || names.has(name.toLowerCase()) ? [] : [[name, value] as const]));
-  return [...own, ...given.filter(([, value]) => value !== '')];
-}
-
-/** Where to connect for a URL: as --connect-to HOST:PORT:HOST:PORT and --resolve HOST:PORT:ADDRESS say. */
-export function destination(options: Options, url: HttpUrl): { readonly host: string; readonly port: number } {
-  const [, , otherHost, otherPort] =
-    options
-      .values('connect-to')
-      .map((entry) => entry.split(':'))
-      .find(([host, port]) => (host || url.host) === url.host && Number(port || url.port) === url.port) ?? [];
-  const wanted = { host: otherHost || url.host, port: Number(otherPort || url.port) };
-  for (const entry of options.values('resolve')) {
-    const [, host, port, address] = /^\+?([^:]+):(\d+):\[?([^,\]]+)/.exec(entry) ?? [];
-    if (address !== undefined && (host === wanted.host || host === '*') && Number(port) === wanted.port)
-      return { ...wanted, host: address };
-  }
-  return wanted;
-}

@@ -1,10 +1,9 @@
 import { ownValue } from '../../../../base/index.ts';
 import type { KeyKind } from '../../../../platform/index.ts';
-import { UsageError, unsupported } from '../../../lib/command/index.ts';
-import { parseWordOptions } from '../../../lib/parse-options.ts';
+import { unsupported } from '../../../lib/command/index.ts';
 import { OpensslError } from '../errors.ts';
-import { refuseOperands } from './common-options.ts';
 import type { PkiHost } from './host.ts';
+import type { KeySettings } from './settings.ts';
 
 const curves: Readonly<Record<string, KeyKind>> = {
   'P-256': 'P-256',
@@ -16,26 +15,10 @@ const curves: Readonly<Record<string, KeyKind>> = {
   secp521r1: 'P-521',
 };
 
-/** openssl genrsa [-out FILE] [BITS] */
-export async function genrsa(host: PkiHost, args: readonly string[]): Promise<void> {
-  const options = parseWordOptions(args, { out: ':' });
-  if (options.operands.length > 1) throw new UsageError('Give only the number of bits. A file needs -out before it');
-  const content = await generateKeyPem(host, `rsa:${options.operands.at(-1) ?? 2048}`, []);
-  await host.write([{ path: options.value('out'), content, isSecret: true }]);
-}
-
-/** openssl genpkey -algorithm RSA|EC|ED25519 [-pkeyopt NAME:VALUE] [-out FILE] */
-export async function genpkey(host: PkiHost, args: readonly string[]): Promise<void> {
-  const options = parseWordOptions(
-    args,
-    { algorithm: ':', pkeyopt: ':', out: ':', quiet: '' },
-    { quiet: 'no progress is shown' },
-  );
-  refuseOperands(options);
-  const algorithm = options.value('algorithm');
-  if (algorithm === undefined) throw new UsageError('Give -algorithm RSA, EC or ED25519');
-  const content = await generateKeyPem(host, algorithm, options.values('pkeyopt'));
-  await host.write([{ path: options.value('out'), content, isSecret: true }]);
+/** openssl genrsa and genpkey. */
+export async function writeNewKey(host: PkiHost, { algorithm, keyOptions, outPath }: KeySettings): Promise<void> {
+  const content = await generateKeyPem(host, algorithm, keyOptions);
+  await host.write([{ path: outPath, content, isSecret: true }]);
 }
 
 /** Makes a private key from an algorithm such as `rsa:2048` and the values of -pkeyopt. */

@@ -1,21 +1,25 @@
 // The commands of openssl for keys, requests and certificates. Their library takes long to load: import this lazily.
 import 'reflect-metadata'; // must be imported before @peculiar/x509
 import { describeOpensslError } from '../errors.ts';
-import { genpkey, genrsa } from './generate-key.ts';
+import { writeNewKey } from './generate-key.ts';
 import type { PkiHost } from './host.ts';
 import { req } from './req.ts';
+import type { KeySettings, ReqSettings, X509Settings } from './settings.ts';
 import { x509 } from './x509.ts';
 
-const commands = { genpkey, genrsa, req, x509 };
-
-/** The name of a command in this bundle. */
-export type PkiCommand = keyof typeof commands;
+/** A command of this bundle, with its parsed line. */
+export type PkiTask =
+  | ({ readonly command: 'genrsa' | 'genpkey' } & KeySettings)
+  | ({ readonly command: 'req' } & ReqSettings)
+  | ({ readonly command: 'x509' } & X509Settings);
 
 /** Runs a command, and reports bad input through `host.fail`. */
-export async function runPkiCommand(host: PkiHost, name: PkiCommand, args: readonly string[]): Promise<void> {
+export async function runPkiTask(host: PkiHost, task: PkiTask): Promise<void> {
   try {
-    await commands[name](host, args);
+    if (task.command === 'req') await req(host, task);
+    else if (task.command === 'x509') await x509(host, task);
+    else await writeNewKey(host, task);
   } catch (error) {
-    host.fail(describeOpensslError(name, error));
+    host.fail(describeOpensslError(task.command, error));
   }
 }
