@@ -30,7 +30,7 @@ import { md5sum, sha256sum } from './md5sum-sha256sum.ts';
 import { mkdir, rmdir } from './mkdir-rmdir.ts';
 import { nc, telnet } from './nc-telnet.ts';
 import { nl, rev, shuf, tac } from './nl-rev-tac-shuf.ts';
-import { killall, pgrep, pidof } from './pgrep-pkill-killall-pidof.ts';
+import { killall, pgrep, pidof, pkill } from './pgrep-pkill-killall-pidof.ts';
 import { ping } from './ping.ts';
 import { printf } from './printf.ts';
 import { sed } from './sed/sed.ts';
@@ -97,7 +97,7 @@ const applets: Readonly<Record<string, Program>> = {
   printf,
   kill,
   pgrep: needingProcps(pgrep),
-  pkill: needingProcps(pgrep),
+  pkill: needingProcps(pkill),
   killall,
   tar: lazyProgram(async () => (await import('./tar/tar.ts')).tar),
   gzip,

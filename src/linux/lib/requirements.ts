@@ -8,7 +8,7 @@ import { programName } from './error-messages.ts';
 /** For a program that reads the kernel's packet rules. */
 export function needingNetAdmin(program: Program): Program {
   return wrapProgram(program, (process) => {
-    if (!may(process.system.spec.user, 'NET_ADMIN') && !/^(?:-V|--version)$/.test(process.args[1] ?? ''))
+    if (!may(process.system.spec.user, 'NET_ADMIN') && !/^(?:-V|--version|-h|--help)$/.test(process.args[1] ?? ''))
       warnOfLeniency(process, `fail: ${programName(process)} needs root and the capability NET_ADMIN`);
     return program(process);
   });
