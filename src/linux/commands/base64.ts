@@ -1,37 +1,45 @@
 import { concatBytes, decodeBase64, encodeBase64 } from '../../base/index.ts';
 import { toByteString } from '../kernel/process/byte-text.ts';
-import type { Process, Program } from '../kernel/process/process.ts';
+import type { Process } from '../kernel/process/process.ts';
 import { chunksOf, refuseExtraOperands } from '../lib/input.ts';
 import { complainAbout, hasBusybox } from '../lib/error-messages.ts';
 import { printText } from '../lib/output.ts';
-import { optionsOf } from '../lib/parse-options.ts';
+import { defineCommand, flag } from '../lib/command/index.ts';
 import { parseCount } from '../lib/units.ts';
 
-export const base64: Program = async (process) => {
-  const options = optionsOf(process, 'dw:iD', { decode: 'd', wrap: 'w', 'ignore-garbage': 'i' });
-  refuseExtraOperands(options.operands, 1);
-  const width = parseCount(options.value('w') ?? '76', 0);
-  const path = options.operands[0] ?? '-';
-  try {
-    if (options.has('d', 'D')) return await decode(process, path, options.has('i'));
-    let column = 0;
-    for await (const text of encodedParts(process, path)) {
-      let shown = '';
-      for (let from = 0; from < text.length; ) {
-        const to = width === 0 ? text.length : Math.min(text.length, from + width - column);
-        shown += text.slice(from, to);
-        column = width === 0 ? 0 : (column + to - from) % width;
-        if (width > 0 && column === 0) shown += '\n';
-        from = to;
+export const base64 = defineCommand({
+  summary: 'Encode or decode base64',
+  usage: '[FILE]',
+  flags: {
+    decodes: flag.boolean('-d -D --decode', 'Decode'),
+    ignoresGarbage: flag.boolean('-i --ignore-garbage', 'With -d, skip what is not base64'),
+    wrap: flag.text('-w --wrap N', 'Break lines after N characters (default 76, 0 for never)'),
+  },
+  async run(process, { decodes, ignoresGarbage, wrap }, operands) {
+    refuseExtraOperands(operands, 1);
+    const width = parseCount(wrap ?? '76', 0);
+    const path = operands[0] ?? '-';
+    try {
+      if (decodes) return await decode(process, path, ignoresGarbage);
+      let column = 0;
+      for await (const text of encodedParts(process, path)) {
+        let shown = '';
+        for (let from = 0; from < text.length; ) {
+          const to = width === 0 ? text.length : Math.min(text.length, from + width - column);
+          shown += text.slice(from, to);
+          column = width === 0 ? 0 : (column + to - from) % width;
+          if (width > 0 && column === 0) shown += '\n';
+          from = to;
+        }
+        await printText(process, shown);
       }
-      await printText(process, shown);
+      if (column > 0) await printText(process, '\n');
+      return 0;
+    } catch (error) {
+      return complainAbout(process, path, error);
     }
-    if (column > 0) await printText(process, '\n');
-    return 0;
-  } catch (error) {
-    return complainAbout(process, path, error);
-  }
-};
+  },
+});
 
 async function* encodedParts(process: Process, path: string): AsyncGenerator<string> {
   let rest = new Uint8Array(0);

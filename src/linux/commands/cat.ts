@@ -1,43 +1,61 @@
 import { FileError } from '../kernel/files/inodes.ts';
 import { FileHandle } from '../kernel/process/open-file.ts';
 import { hasBusybox } from '../lib/error-messages.ts';
-import type { Program } from '../kernel/process/process.ts';
 import { chunksOf, forEachInput } from '../lib/input.ts';
 import { isSameFile } from '../lib/same-file.ts';
-import { type Options, optionsOf } from '../lib/parse-options.ts';
+import { defineCommand, flag } from '../lib/command/index.ts';
 
-const longNames = {
-  number: 'n',
-  'number-nonblank': 'b',
-  'show-all': 'A',
-  'show-ends': 'E',
-  'show-tabs': 'T',
-  'show-nonprinting': 'v',
-  'squeeze-blank': 's',
-};
 const [tab, newline, carriageReturn] = [9, 10, 13];
 
+type Formatter = (chunk: Uint8Array) => Uint8Array;
+type Marks = Readonly<
+  Record<'numbers' | 'skipsEmpty' | 'squeezes' | 'showsEnds' | 'showsTabs' | 'showsControls', boolean>
+>;
+
+const showAll = flag.boolean('-A --show-all', 'The same as -vET');
+const controlsAndEnds = flag.boolean('-e', 'The same as -vE');
+const controlsAndTabs = flag.boolean('-t', 'The same as -vT');
+const formatFlags = flag.group(
+  {
+    numbersAll: flag.boolean('-n --number', 'Number the lines'),
+    skipsEmpty: flag.boolean('-b --number-nonblank', 'Number the lines that are not empty'),
+    squeezes: flag.boolean('-s --squeeze-blank', 'Print one empty line in place of several'),
+    showsEnds: flag.anyOf(flag.boolean('-E --show-ends', 'Mark each line end with $'), showAll, controlsAndEnds),
+    showsTabs: flag.anyOf(flag.boolean('-T --show-tabs', 'Show tabs as ^I'), showAll, controlsAndTabs),
+    showsControls: flag.anyOf(
+      flag.boolean('-v --show-nonprinting', 'Show control and non-ASCII bytes as ^X and M-X'),
+      showAll,
+      controlsAndEnds,
+      controlsAndTabs,
+    ),
+  },
+  ({ numbersAll, skipsEmpty, squeezes, showsEnds, showsTabs, showsControls }): Formatter => {
+    const marks = { numbers: numbersAll || skipsEmpty, skipsEmpty, squeezes, showsEnds, showsTabs, showsControls };
+    return Object.values(marks).includes(true) ? createFormatter(marks) : (chunk) => chunk;
+  },
+);
+
 /** cat, and also more and less. */
-export const cat: Program = (process) => {
-  const options = optionsOf(process, 'nbeAsvtTuE', longNames, { u: 'output is never buffered' });
-  const format = options.has(...'nbeAsvtTE') ? createFormatter(options) : (chunk: Uint8Array) => chunk;
-  const output = process.file(1);
-  return forEachInput(process, options.operands, async (path) => {
-    const isOutput = output instanceof FileHandle && isSameFile(process, path === '-' ? 0 : path, output);
-    if (isOutput && output.node.lengthBytes > 0 && !hasBusybox(process))
-      throw new FileError('EINVAL', 'input file is output file');
-    for await (const chunk of chunksOf(process, path)) await process.write(1, format(chunk));
-  });
-};
+export const cat = defineCommand({
+  summary: 'Print files one after the other',
+  usage: '[FILE]...',
+  flags: {
+    format: formatFlags,
+    unbuffered: flag.noEffect('-u', 'output is never buffered'),
+  },
+  run(process, { format }, operands) {
+    const output = process.file(1);
+    return forEachInput(process, operands, async (path) => {
+      const isOutput = output instanceof FileHandle && isSameFile(process, path === '-' ? 0 : path, output);
+      if (isOutput && output.node.lengthBytes > 0 && !hasBusybox(process))
+        throw new FileError('EINVAL', 'input file is output file');
+      for await (const chunk of chunksOf(process, path)) await process.write(1, format(chunk));
+    });
+  },
+});
 
 /** Returns a function that numbers, squeezes and marks the lines of one chunk after the other. */
-function createFormatter(options: Options): (chunk: Uint8Array) => Uint8Array {
-  const [numbers, skipsEmpty, squeezes] = [options.has('n', 'b'), options.has('b'), options.has('s')];
-  const [showsEnds, showsTabs, showsControls] = [
-    options.has('A', 'e', 'E'),
-    options.has('A', 't', 'T'),
-    options.has('A', 'e', 't', 'v'),
-  ];
+function createFormatter({ numbers, skipsEmpty, squeezes, showsEnds, showsTabs, showsControls }: Marks): Formatter {
   let number = 0;
   /** How many line ends came last. The start counts as one. */
   let ends = 1;

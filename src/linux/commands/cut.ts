@@ -1,10 +1,8 @@
 import { encodeOutput, toByteString } from '../kernel/process/byte-text.ts';
 import { hasBusybox } from '../lib/error-messages.ts';
-import type { Program } from '../kernel/process/process.ts';
 import { forEachLine } from '../lib/input.ts';
 import { printText } from '../lib/output.ts';
-import { unsupported, UsageError } from '../lib/command/index.ts';
-import { optionsOf } from '../lib/parse-options.ts';
+import { defineCommand, flag, unsupported, UsageError } from '../lib/command/index.ts';
 import { type Work, doWork, giveWay } from '../lib/cpu-and-memory.ts';
 
 /** How many ranges cut sorts before a possible pause. */
@@ -15,47 +13,50 @@ interface Range {
   readonly to: number;
 }
 
-export const cut: Program = async (process) => {
-  const options = optionsOf(
-    process,
-    'f:d:c:b:sn',
-    {
-      fields: 'f',
-      delimiter: 'd',
-      characters: 'c',
-      bytes: 'b',
-      'only-delimited': 's',
-      complement: '',
-      'output-delimiter': ':',
-    },
-    { n: 'GNU and busybox ignore it too' },
-  );
-  const list = options.value('f') ?? options.value('c') ?? options.value('b');
-  if (list === undefined) return process.complain('cut: expected a list of bytes, characters, or fields');
-  if (options.inOrder('f', 'c', 'b').length > 1) throw new UsageError('only one list may be specified');
-  if (!options.has('f') && options.has('d', 's'))
-    throw new UsageError('-d and -s make sense only when operating on fields');
-  const parts = list.split(/[, ]/);
-  let ranges: readonly Range[] = [];
-  for (let from = 0; from < parts.length; from += rangesPerPart) {
-    ranges = mergeRanges([...ranges, ...parts.slice(from, from + rangesPerPart).map(parseRange)]);
-    const pause = giveWay(process);
-    if (pause !== undefined) await pause;
-  }
-  if (options.has('complement')) ranges = complementOf(ranges);
-  const given = toByteString(encodeOutput(options.value('d') ?? '\t')) || '\0';
-  if (given.length > 1 && !hasBusybox(process)) throw new UsageError('the delimiter must be a single character');
-  const delimiter = options.has('f') ? given.slice(0, 1) : '';
-  const joiner = options.has('output-delimiter') ? options.value('output-delimiter') || '\0' : delimiter;
-  if (joiner.length > 16) throw unsupported('an output delimiter of more than 16 characters');
-  const cutLine = async (line: string) => {
-    if (delimiter === '') await printText(process, `${await doWork(process, chosenBytes(line, ranges, joiner))}\n`);
-    else if (line.includes(delimiter))
-      await printText(process, `${await doWork(process, chosenFields(line, delimiter, ranges, joiner))}\n`);
-    else if (!options.has('s')) await printText(process, `${line}\n`);
-  };
-  return forEachLine(process, options.operands, cutLine, { asBytes: true });
-};
+export const cut = defineCommand({
+  summary: 'Print chosen parts of each line',
+  usage: '[FILE]...',
+  details: `LIST has numbers and ranges that count from 1, such as 1,3-5,7-.`,
+  flags: {
+    lists: flag.inOrder({
+      fields: flag.text('-f --fields LIST', 'Choose fields'),
+      bytes: flag.text('-b --bytes LIST', 'Choose bytes'),
+      characters: flag.text('-c --characters LIST', 'The same as -b'),
+    }),
+    inputDelimiter: flag.text('-d --delimiter CHAR', 'Split fields at CHAR, not at tabs'),
+    onlyDelimited: flag.boolean('-s --only-delimited', 'Skip lines without the delimiter'),
+    inverts: flag.boolean('--complement', 'Print what LIST does not choose'),
+    outputDelimiter: flag.text('--output-delimiter TEXT', 'Put TEXT between the parts'),
+    wholeCharacters: flag.noEffect('-n', 'GNU and busybox ignore it too'),
+  },
+  async run(process, { lists, inputDelimiter, onlyDelimited, inverts, outputDelimiter }, operands) {
+    const list = lists[0];
+    if (list === undefined) return process.complain('cut: expected a list of bytes, characters, or fields');
+    if (lists.length > 1) throw new UsageError('only one list may be specified');
+    if (list.name !== 'fields' && (inputDelimiter !== undefined || onlyDelimited))
+      throw new UsageError('-d and -s make sense only when operating on fields');
+    const parts = list.value.split(/[, ]/);
+    let ranges: readonly Range[] = [];
+    for (let from = 0; from < parts.length; from += rangesPerPart) {
+      ranges = mergeRanges([...ranges, ...parts.slice(from, from + rangesPerPart).map(parseRange)]);
+      const pause = giveWay(process);
+      if (pause !== undefined) await pause;
+    }
+    if (inverts) ranges = complementOf(ranges);
+    const given = toByteString(encodeOutput(inputDelimiter ?? '\t')) || '\0';
+    if (given.length > 1 && !hasBusybox(process)) throw new UsageError('the delimiter must be a single character');
+    const delimiter = list.name === 'fields' ? given.slice(0, 1) : '';
+    const joiner = outputDelimiter !== undefined ? outputDelimiter || '\0' : delimiter;
+    if (joiner.length > 16) throw unsupported('an output delimiter of more than 16 characters');
+    const cutLine = async (line: string) => {
+      if (delimiter === '') await printText(process, `${await doWork(process, chosenBytes(line, ranges, joiner))}\n`);
+      else if (line.includes(delimiter))
+        await printText(process, `${await doWork(process, chosenFields(line, delimiter, ranges, joiner))}\n`);
+      else if (!onlyDelimited) await printText(process, `${line}\n`);
+    };
+    return forEachLine(process, operands, cutLine, { asBytes: true });
+  },
+});
 
 function parseRange(text: string): Range {
   const match = /^(?=-?\d)(\d*)(?:(-)(\d*))?$/.exec(text);

@@ -1,30 +1,15 @@
 import { FileError } from '../kernel/files/inodes.ts';
 import { FileHandle } from '../kernel/process/open-file.ts';
 import { isDescriptorPath, openPath } from '../kernel/process/open-path.ts';
-import type { Process, Program } from '../kernel/process/process.ts';
+import type { Process } from '../kernel/process/process.ts';
 import { giveWay } from '../lib/cpu-and-memory.ts';
 import { chunksOf } from '../lib/input.ts';
 import { partLength } from '../lib/long-bytes.ts';
 import { writeTo } from '../lib/output.ts';
-import { unsupported, UsageError } from '../lib/command/index.ts';
-import { parseOptions } from '../lib/parse-options.ts';
+import { defineCommand, unsupported, UsageError } from '../lib/command/index.ts';
 import { isSameFile } from '../lib/same-file.ts';
 import { parseCount } from '../lib/units.ts';
-
-const operandNames = {
-  if: ':',
-  of: ':',
-  bs: ':',
-  ibs: ':',
-  obs: ':',
-  count: ':',
-  skip: ':',
-  seek: ':',
-  conv: ':',
-  iflag: ':',
-  oflag: ':',
-  status: ':',
-};
+import { helpTable } from '../lib/command/help.ts';
 
 /** They tune how the kernel opens and caches a file, which changes nothing for the lab's files. */
 const cacheFlags = ['direct', 'nocache', 'noatime', 'nonblock', 'noctty', 'binary', 'text'];
@@ -40,6 +25,20 @@ export const ddWords = {
   status: ['none', 'noxfer', 'progress'],
 } as const;
 
+/** The help for each operand that takes a file or a number. */
+const valueOperands = {
+  if: ['FILE', 'Read FILE, not standard input'],
+  of: ['FILE', 'Write FILE, not standard output'],
+  bs: ['BYTES', 'Set both block sizes, such as 4k or 1M'],
+  ibs: ['BYTES', 'Set the size of an input block (default 512)'],
+  obs: ['BYTES', 'Set the size of an output block (default 512)'],
+  count: ['N', 'Copy at most N blocks'],
+  skip: ['N', 'Begin to read after N blocks'],
+  seek: ['N', 'Begin to write after N blocks'],
+} as const;
+
+const operandNames: ReadonlySet<string> = new Set(Object.keys({ ...valueOperands, ...ddWords }));
+
 interface Job {
   readonly input: string | undefined;
   readonly output: string | undefined;
@@ -52,46 +51,54 @@ interface Job {
   has(...words: readonly string[]): boolean;
 }
 
-/** Copies a part of a file to a place in another one. */
-export const dd: Program = async (process) => {
-  const job = readOperands(process.args.slice(1));
-  const copied = { readBytes: 0, writtenBytes: 0 };
-  let opening = job.input;
-  let status = 0;
-  try {
-    if (job.input !== undefined) process.setFile(0, openPath(process, job.input, 'read'));
-    opening = job.output;
-    if (job.output !== undefined) openTarget(process, job, job.output);
-    opening = undefined;
-    await copy(process, job, copied);
-    if (job.has('conv=fsync', 'conv=fdatasync', 'oflag=sync', 'oflag=dsync'))
-      await process.block(process.system.files.sync());
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    if (opening !== undefined) return process.complain(`dd: failed to open '${opening}': ${error.message}`);
-    // The original reads no further than the block that it fails to write.
-    const blocks = Math.floor(copied.writtenBytes / job.inputBlockBytes) + 1;
-    copied.readBytes = Math.min(copied.readBytes, blocks * job.inputBlockBytes);
-    status = await process.complain(`dd: error writing '${job.output ?? 'standard output'}': ${error.message}`);
-  }
-  const records = (bytes: number, size: number): string =>
-    `${Math.floor(bytes / size)}+${Math.sign(bytes % size)} records`;
-  if (job.has('status=none')) return status;
-  return process.complain(
-    `${records(copied.readBytes, job.inputBlockBytes)} in\n${records(copied.writtenBytes, job.outputBlockBytes)} out`,
-    status,
-  );
-};
+export const dd = defineCommand({
+  summary: 'Copy a part of a file to a place in another one',
+  usage: '[NAME=VALUE]...',
+  syntax: 'operands',
+  details: helpTable('Operands:', [
+    ...Object.entries(valueOperands).map(([name, [value, help]]) => [`${name}=${value}`, help] as const),
+    ...Object.entries(ddWords).map(([name, words]) => [`${name}=WORD,...`, `Any of: ${words.join(' ')}`] as const),
+  ]),
+  async run(process, _flags, operands) {
+    const job = readOperands(operands);
+    const copied = { readBytes: 0, writtenBytes: 0 };
+    let opening = job.input;
+    let status = 0;
+    try {
+      if (job.input !== undefined) process.setFile(0, openPath(process, job.input, 'read'));
+      opening = job.output;
+      if (job.output !== undefined) openTarget(process, job, job.output);
+      opening = undefined;
+      await copy(process, job, copied);
+      if (job.has('conv=fsync', 'conv=fdatasync', 'oflag=sync', 'oflag=dsync'))
+        await process.block(process.system.files.sync());
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      if (opening !== undefined) return process.complain(`dd: failed to open '${opening}': ${error.message}`);
+      // The original reads no further than the block that it fails to write.
+      const blocks = Math.floor(copied.writtenBytes / job.inputBlockBytes) + 1;
+      copied.readBytes = Math.min(copied.readBytes, blocks * job.inputBlockBytes);
+      status = await process.complain(`dd: error writing '${job.output ?? 'standard output'}': ${error.message}`);
+    }
+    const records = (bytes: number, size: number): string =>
+      `${Math.floor(bytes / size)}+${Math.sign(bytes % size)} records`;
+    if (job.has('status=none')) return status;
+    return process.complain(
+      `${records(copied.readBytes, job.inputBlockBytes)} in\n${records(copied.writtenBytes, job.outputBlockBytes)} out`,
+      status,
+    );
+  },
+});
 
 function readOperands(args: readonly string[]): Job {
-  const unknown = args.find((arg) => !Object.hasOwn(operandNames, /^(\w+)=/.exec(arg)?.[1] ?? ''));
+  const unknown = args.find((arg) => !operandNames.has(/^(\w+)=/.exec(arg)?.[1] ?? ''));
   if (unknown !== undefined) throw new UsageError(`unrecognized operand '${unknown}'`);
-  const options = parseOptions(
-    args.map((arg) => `--${arg}`),
-    '',
-    operandNames,
-  );
-  const words = options.inOrder('conv', 'iflag', 'oflag', 'status').flatMap(({ name, value }) =>
+  const given = args.map((arg) => ({ name: arg.slice(0, arg.indexOf('=')), value: arg.slice(arg.indexOf('=') + 1) }));
+  const all = (wanted: keyof typeof valueOperands): readonly string[] =>
+    given.filter(({ name }) => name === wanted).map(({ value }) => value);
+  const last = (wanted: keyof typeof valueOperands): string | undefined => all(wanted).at(-1);
+  const lists = given.filter(({ name }) => Object.hasOwn(ddWords, name));
+  const words = lists.flatMap(({ name, value }) =>
     value.split(',').map((word) => {
       if (!ddWords[name as keyof typeof ddWords].some((known) => known === word)) throw unsupported(`${name}=${word}`);
       return `${name}=${word}`;
@@ -103,19 +110,18 @@ function readOperands(args: readonly string[]): Job {
     ['excl', 'nocreat'],
   ])
     if (has(`conv=${one}`) && has(`conv=${other}`)) throw new UsageError(`cannot combine ${one} and ${other}`);
-  const blockBytes = (own = '512'): number =>
-    [own, ...options.values('bs')].map((size) => parseProduct(size, 1)).at(-1) as number;
-  const [inputBlockBytes, outputBlockBytes] = [blockBytes(options.value('ibs')), blockBytes(options.value('obs'))];
+  const blockBytes = (own = '512'): number => [own, ...all('bs')].map((size) => parseProduct(size, 1)).at(-1) as number;
+  const [inputBlockBytes, outputBlockBytes] = [blockBytes(last('ibs')), blockBytes(last('obs'))];
   const bytesOf = (text: string | undefined, size: number, inBytes: string): number | undefined =>
     text === undefined ? undefined : parseProduct(text, 0) * (has(inBytes) || text.endsWith('B') ? 1 : size);
   return {
-    input: options.value('if'),
-    output: options.value('of'),
+    input: last('if'),
+    output: last('of'),
     inputBlockBytes,
     outputBlockBytes,
-    countBytes: bytesOf(options.value('count'), inputBlockBytes, 'iflag=count_bytes') ?? Infinity,
-    skipBytes: bytesOf(options.value('skip'), inputBlockBytes, 'iflag=skip_bytes') ?? 0,
-    seekBytes: bytesOf(options.value('seek'), outputBlockBytes, 'oflag=seek_bytes') ?? 0,
+    countBytes: bytesOf(last('count'), inputBlockBytes, 'iflag=count_bytes') ?? Infinity,
+    skipBytes: bytesOf(last('skip'), inputBlockBytes, 'iflag=skip_bytes') ?? 0,
+    seekBytes: bytesOf(last('seek'), outputBlockBytes, 'oflag=seek_bytes') ?? 0,
     has,
   };
 }

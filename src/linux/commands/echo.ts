@@ -1,8 +1,9 @@
-import type { Program } from '../kernel/process/process.ts';
 import type { ShellFlavor } from '../shell/errors.ts';
 import { decodeEscapes } from '../shell/escapes.ts';
 import { printText } from '../lib/output.ts';
 import { type Work, doWork } from '../lib/cpu-and-memory.ts';
+import { literalArguments } from '../lib/literal-arguments.ts';
+import { defineCommand } from '../lib/command/index.ts';
 
 /** Makes the text that echo prints. dash always decodes escapes, but ash and bash only with -e. */
 export function* echoText(args: readonly string[], flavor: ShellFlavor): Work<string> {
@@ -25,7 +26,16 @@ export function* echoText(args: readonly string[], flavor: ShellFlavor): Work<st
   return endsLine ? `${text}\n` : text;
 }
 
-export const echo: Program = async (process) => {
-  await printText(process, await doWork(process, echoText(process.args.slice(1), 'ash')));
-  return 0;
-};
+export const echo = defineCommand({
+  summary: 'Print words',
+  usage: '[-neE] [WORD]...',
+  details: `Before the first word:
+  -n  Don't end the line
+  -e  Decode escapes such as \\n and \\t
+  -E  Leave escapes as they are (default)`,
+  ...literalArguments,
+  async run(process) {
+    await printText(process, await doWork(process, echoText(process.args.slice(1), 'ash')));
+    return 0;
+  },
+});

@@ -1,36 +1,65 @@
 import { FileError, type FileSystemNode } from '../kernel/files/inodes.ts';
 import { baseName, isDotName, joinPath } from '../kernel/files/path.ts';
-import type { Process, Program } from '../kernel/process/process.ts';
+import type { Process } from '../kernel/process/process.ts';
 import { matchesPattern } from '../shell/glob-pattern.ts';
 import { attempt, modifiedAt, reportFailure, sizeOf, typeLetter } from '../lib/file-operands.ts';
 import { hasBusybox } from '../lib/error-messages.ts';
 import { isAboveLearnerFolders, isProtected, protectionError } from '../lib/learner-folders.ts';
 import { runCommand } from '../lib/other-commands.ts';
 import { printText } from '../lib/output.ts';
-import { UsageError } from '../lib/command/index.ts';
+import { defineCommand, UsageError } from '../lib/command/index.ts';
 import { compileExpression } from '../lib/regex/expression.ts';
 import { PatternError } from '../lib/regex/posix.ts';
 import { doWork, takeStep } from '../lib/cpu-and-memory.ts';
 import { isUtf8Locale } from '../lib/locale.ts';
+import { helpTable } from '../lib/command/help.ts';
 
 const findWordsMax = 500;
 const batchPathsMax = 500;
 
 const anything = /^/;
 
-/** The words of find that take a value, and the form of that value. */
-const findWordsWithValue: ReadonlyMap<string, RegExp> = new Map([
-  ...['-name', '-iname', '-path', '-regex', '-iregex', '-newer'].map((name) => [name, anything] as const),
-  ['-type', /^[fdlcbps](?:,[fdlcbps])*$/],
-  ['-size', /^[-+]?\d+[bcwkMG]?$/],
-  ['-mtime', /^[-+]?\d+(?:\.\d+)?$/],
-  ['-maxdepth', /^\d+$/],
-  ['-mindepth', /^\d+$/],
-  [
-    '-regextype',
-    /^(?:emacs|findutils-default|s?ed|e?grep|(?:gnu-)?awk|posix-(?:awk|basic|egrep|extended|minimal-basic))$/,
-  ],
-]);
+interface Primary {
+  readonly placeholder?: string;
+  /** The form of its value, if that is one word. */
+  readonly form?: RegExp;
+  readonly help: string;
+}
+
+/** The tests, options and actions of an expression. */
+const primaries: ReadonlyMap<string, Primary> = new Map(
+  Object.entries({
+    '-name': { placeholder: 'GLOB', form: anything, help: 'The name matches' },
+    '-iname': { placeholder: 'GLOB', form: anything, help: 'The name matches, in upper or lower case' },
+    '-path': { placeholder: 'GLOB', form: anything, help: 'The whole path matches' },
+    '-regex': { placeholder: 'REGEX', form: anything, help: 'The whole path matches' },
+    '-iregex': { placeholder: 'REGEX', form: anything, help: 'The whole path matches, in upper or lower case' },
+    '-type': {
+      placeholder: 'TYPE',
+      form: /^[fdlcbps](?:,[fdlcbps])*$/,
+      help: 'It is a file (f), directory (d) or link (l)',
+    },
+    '-size': { placeholder: 'N[ckMG]', form: /^[-+]?\d+[bcwkMG]?$/, help: 'It has this size, more (+N) or less (-N)' },
+    '-mtime': { placeholder: 'N', form: /^[-+]?\d+(?:\.\d+)?$/, help: 'It is N days old, older (+N) or newer (-N)' },
+    '-newer': { placeholder: 'FILE', form: anything, help: 'It was modified after FILE' },
+    '-empty': { help: 'It is an empty file or directory' },
+    '-maxdepth': { placeholder: 'N', form: /^\d+$/, help: 'Go at most N levels down' },
+    '-mindepth': { placeholder: 'N', form: /^\d+$/, help: 'Begin N levels down' },
+    '-regextype': {
+      placeholder: 'TYPE',
+      form: /^(?:emacs|findutils-default|s?ed|e?grep|(?:gnu-)?awk|posix-(?:awk|basic|egrep|extended|minimal-basic))$/,
+      help: 'Choose the syntax of REGEX, such as posix-extended',
+    },
+    '-print': { help: 'Print the path (default)' },
+    '-print0': { help: 'Print the path and a NUL byte' },
+    '-prune': { help: "Don't enter this directory" },
+    '-delete': { help: 'Remove it' },
+    '-exec': {
+      placeholder: 'COMMAND \\;',
+      help: 'Run COMMAND, with the path in place of {}. End with {} + to pass many paths at once',
+    },
+  }),
+);
 
 /** Commands after -exec that the guard of the learner's folders treats like -delete. */
 const destructiveCommand = /(?:^|[\s/;&|])(?:rm|rmdir|mv|truncate|chmod|gzip|shred|unlink|sed -\w*i\S*)(?:\s|$)/;
@@ -45,45 +74,58 @@ interface Visited {
 
 type Test = (file: Visited) => boolean | Promise<boolean>;
 
-export const find: Program = async (process) => {
-  const words = process.args.slice(1);
-  const start = words.findIndex((word) => /^(?:-.|[(!]$)/.test(word));
-  const roots = words.splice(0, start < 0 ? words.length : start);
-  if (words.length > findWordsMax) throw new UsageError('the expression is too long');
-  const search = new Search(process, words);
-  const test = words.length === 0 ? () => true : await search.either();
-  if (words.length > 0) throw new UsageError(`unrecognized: ${words[0]}`);
-  if (search.deletes && search.prunes && !hasBusybox(process))
-    throw new UsageError('-delete visits the content of a folder first, so -prune would not protect it');
-  if (roots.length === 0) roots.push('.');
-  // `find . -delete` is like `rm -r ./*`, but `find ~ -delete` is like `rm -r ~`.
-  const takesWhole = (root: string) => !search.selects && !/^\.[/]*$/.test(root) && isProtected(process, root);
-  const guarded = roots.find((root) => search.destroys && (isAboveLearnerFolders(process, root) || takesWhole(root)));
-  if (guarded !== undefined) throw protectionError(guarded);
-  const { files } = process.system;
-  const visit = async (path: string, depth: number): Promise<void> => {
-    await takeStep(process);
-    const fail = (error: unknown) => search.fail(path, error);
-    const enter = async () => {
-      for (const name of files.list(process.path(path))) await visit(joinPath(path, name), depth + 1);
-    };
-    try {
-      const { node } = files.get(process.path(path), false);
-      const file: Visited = { path, node, modifiedAtMs: modifiedAt(node) };
-      const check = async () => {
-        if (depth >= search.depthMin && (await test(file)) && !search.hasAction) await printText(process, `${path}\n`);
+export const find = defineCommand({
+  summary: 'Search directories for files',
+  usage: '[PATH]... [EXPRESSION]',
+  syntax: 'operands',
+  details: helpTable('Expressions:', [
+    ...Array.from(primaries, ([name, { placeholder = '', help }]) => [`${name} ${placeholder}`, help] as const),
+    ['A B', 'Both hold; also with -a or -and between them'],
+    ['A -o B', 'One of them holds; also -or'],
+    ['! A', 'A does not hold; also -not'],
+    ['\\( A \\)', 'Group expressions'],
+  ]),
+  async run(process, _flags, operands) {
+    const words = [...operands];
+    const start = words.findIndex((word) => /^(?:-.|[(!]$)/.test(word));
+    const roots = words.splice(0, start < 0 ? words.length : start);
+    if (words.length > findWordsMax) throw new UsageError('the expression is too long');
+    const search = new Search(process, words);
+    const test = words.length === 0 ? () => true : await search.either();
+    if (words.length > 0) throw new UsageError(`unrecognized: ${words[0]}`);
+    if (search.deletes && search.prunes && !hasBusybox(process))
+      throw new UsageError('-delete visits the content of a folder first, so -prune would not protect it');
+    if (roots.length === 0) roots.push('.');
+    // `find . -delete` is like `rm -r ./*`, but `find ~ -delete` is like `rm -r ~`.
+    const takesWhole = (root: string) => !search.selects && !/^\.[/]*$/.test(root) && isProtected(process, root);
+    const guarded = roots.find((root) => search.destroys && (isAboveLearnerFolders(process, root) || takesWhole(root)));
+    if (guarded !== undefined) throw protectionError(guarded);
+    const { files } = process.system;
+    const visit = async (path: string, depth: number): Promise<void> => {
+      await takeStep(process);
+      const fail = (error: unknown) => search.fail(path, error);
+      const enter = async () => {
+        for (const name of files.list(process.path(path))) await visit(joinPath(path, name), depth + 1);
       };
-      if (!search.deletes) await check();
-      if (!file.isPruned && depth < search.depthMax && file.node.kind === 'folder') await enter().catch(fail);
-      if (search.deletes) await check();
-    } catch (error) {
-      await fail(error);
-    }
-  };
-  for (const root of roots) await visit(root, 0);
-  for (const flush of search.flushes) await flush();
-  return search.hasFailed ? 1 : 0;
-};
+      try {
+        const { node } = files.get(process.path(path), false);
+        const file: Visited = { path, node, modifiedAtMs: modifiedAt(node) };
+        const check = async () => {
+          if (depth >= search.depthMin && (await test(file)) && !search.hasAction)
+            await printText(process, `${path}\n`);
+        };
+        if (!search.deletes) await check();
+        if (!file.isPruned && depth < search.depthMax && file.node.kind === 'folder') await enter().catch(fail);
+        if (search.deletes) await check();
+      } catch (error) {
+        await fail(error);
+      }
+    };
+    for (const root of roots) await visit(root, 0);
+    for (const flush of search.flushes) await flush();
+    return search.hasFailed ? 1 : 0;
+  },
+});
 
 /** Reads find's expression, and uses up its words. Throws UsageError. */
 class Search {
@@ -133,7 +175,9 @@ class Search {
     const { process, words } = this;
     const name = words.shift();
     if (name === undefined) throw new UsageError('invalid expression: an operator lacks its operand');
-    this.selects ||= !this.destroys && (name === '-empty' || (findWordsWithValue.has(name) && name !== '-maxdepth'));
+    if (!primaries.has(name) && !['!', '-not', '('].includes(name)) throw new UsageError(`unrecognized: ${name}`);
+    const form = primaries.get(name)?.form;
+    this.selects ||= !this.destroys && (name === '-empty' || (form !== undefined && name !== '-maxdepth'));
     this.hasAction ||= /^-(?:print0?|delete|exec)$/.test(name);
     switch (name) {
       case '!':
@@ -172,7 +216,7 @@ class Search {
         return async ({ path }) => (await runCommand(process, commandFor(path))) === 0;
       }
       default:
-        return this.withValue(name, words.shift());
+        return this.withValue(name, words.shift(), form);
     }
   }
 
@@ -201,12 +245,10 @@ class Search {
     };
   }
 
-  private async withValue(name: string, value: string | undefined): Promise<Test> {
+  private async withValue(name: string, value: string | undefined, form: RegExp | undefined): Promise<Test> {
     const { process } = this;
-    const form = findWordsWithValue.get(name);
-    if (form === undefined) throw new UsageError(`unrecognized: ${name}`);
     if (value === undefined) throw new UsageError(`missing argument to '${name}'`);
-    if (!form.test(value)) throw new UsageError(`invalid argument '${value}' to '${name}'`);
+    if (!form?.test(value)) throw new UsageError(`invalid argument '${value}' to '${name}'`);
     const unicodeClasses = isUtf8Locale(process.environment);
     const fits = (pattern: string, text: string) => doWork(process, matchesPattern(pattern, text, unicodeClasses));
     // +n means more than n, and -n means less.

@@ -3,28 +3,37 @@ import { joinPath } from '../kernel/files/path.ts';
 import type { Process } from '../kernel/process/process.ts';
 import { doWork, giveWay } from '../lib/cpu-and-memory.ts';
 import { hasBusybox } from '../lib/error-messages.ts';
-import type { Options } from '../lib/parse-options.ts';
-import { isExcluded } from './grep-flags.ts';
+import type { Exclusion } from './grep-flags.ts';
 
 /** The path of a file to read, or a path that could not be followed or listed. */
 type Found = string | { readonly path: string; readonly error: FileError };
+
+interface Traversal {
+  readonly followsLinks: boolean;
+  readonly hidesErrors: boolean;
+  readonly isExcluded: Exclusion;
+}
 
 /**
  * The files that -r and -R read. Below the operands, -r skips links (busybox: only those to folders) and -R follows
  * them. Links to / are always skipped, because /proc has one for each process.
  */
-export async function* filesBelow(process: Process, paths: readonly string[], options: Options): AsyncGenerator<Found> {
+export async function* filesBelow(
+  process: Process,
+  paths: readonly string[],
+  { followsLinks, hidesErrors, isExcluded }: Traversal,
+): AsyncGenerator<Found> {
   const { files } = process.system;
-  const readsLinks = options.has('R') || hasBusybox(process);
+  const readsLinks = followsLinks || hasBusybox(process);
   const ancestors = new Set<string>();
 
   async function* visit(path: string, isLink: boolean): AsyncGenerator<Found> {
     try {
       const found = files.find(process.path(path));
       const folder = found?.node.kind === 'folder' ? found.path : undefined;
-      if (path !== '.' && (await doWork(process, isExcluded(options, path, folder !== undefined)))) return;
+      if (path !== '.' && (await doWork(process, isExcluded(path, folder !== undefined)))) return;
       if (folder === undefined) yield path;
-      else if (!isLink || options.has('R')) yield* enter(path, folder);
+      else if (!isLink || followsLinks) yield* enter(path, folder);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       yield { path, error };
@@ -33,7 +42,7 @@ export async function* filesBelow(process: Process, paths: readonly string[], op
 
   async function* enter(path: string, realPath: string): AsyncGenerator<Found> {
     if (ancestors.has(realPath)) {
-      if (!options.has('s')) await process.complain(`grep: ${path}: warning: recursive directory loop`);
+      if (!hidesErrors) await process.complain(`grep: ${path}: warning: recursive directory loop`);
       return;
     }
     const children = [...files.children(realPath)];

@@ -3,72 +3,54 @@ import type { Process } from '../kernel/process/process.ts';
 import { matchesPattern } from '../shell/glob-pattern.ts';
 import type { Work } from '../lib/cpu-and-memory.ts';
 import { hasBusybox, programName } from '../lib/error-messages.ts';
-import { UsageError } from '../lib/command/index.ts';
-import { type Options, parseOptions } from '../lib/parse-options.ts';
+import { flag, type Flag, type FlagUse, UsageError } from '../lib/command/index.ts';
 
-const longNames = {
-  'ignore-case': 'i',
-  'invert-match': 'v',
-  count: 'c',
-  quiet: 'q',
-  silent: 'q',
-  'line-number': 'n',
-  'only-matching': 'o',
-  'extended-regexp': 'E',
-  'fixed-strings': 'F',
-  'perl-regexp': 'P',
-  recursive: 'r',
-  'max-count': 'm',
-  regexp: 'e',
-  file: 'f',
-  'word-regexp': 'w',
-  'line-regexp': 'x',
-  'with-filename': 'H',
-  'no-filename': 'h',
-  'files-with-matches': 'l',
-  'files-without-match': 'L',
-  'no-messages': 's',
-  text: 'a',
-  'after-context': 'A',
-  'before-context': 'B',
-  context: 'C',
-  include: ':',
-  exclude: ':',
-  'exclude-dir': ':',
-  'line-buffered': '',
-  color: '::',
-  colour: '::',
-};
+/** A syntax of patterns. */
+export type Matcher = 'extended' | 'fixed' | 'basic' | 'perl';
 
-/** Reads grep's command line. `-3` means `-C 3`. Throws UsageError. */
-export function grepOptions({ args }: Process): Options {
+/** True if a file or folder is left out. */
+export type Exclusion = (path: string, isFolder: boolean) => Work<boolean>;
+
+/** Replaces `-3` by `-C3`. */
+export function shortContext(args: readonly string[]): readonly string[] {
   const end = args.includes('--') ? args.indexOf('--') : args.length;
   const isContext = (arg: string, index: number) =>
     index < end && /^-\d+$/.test(arg) && !/^-\w*[efmABC]$/.test(args[index - 1] ?? '');
-  const words = args.map((arg, index) => (isContext(arg, index) ? `-C${arg.slice(1)}` : arg));
-  return parseOptions(words.slice(1), 'EFGPaIivnclLqhHowxsrRe:f:m:A:B:C:', longNames, {
-    'line-buffered': 'output is written before more input is awaited',
-  });
+  return args.map((arg, index) => (isContext(arg, index) ? `-C${arg.slice(1)}` : arg));
 }
 
-/** The letter of the patterns' syntax. Throws UsageError. */
-export function matcherOf(process: Process, options: Options): 'E' | 'F' | 'G' | 'P' {
-  const given = new Set(options.inOrder('E', 'F', 'G', 'P').map(({ name }) => name));
-  if (hasBusybox(process) && given.has('P')) throw new UsageError('unrecognized option: P');
+/** The flags that choose the syntax of patterns. */
+export const matcherFlags: Flag<readonly FlagUse<Matcher>[]> = flag.inOrder({
+  basic: flag.boolean('-G', 'Use basic regular expressions (default of grep)'),
+  extended: flag.boolean('-E --extended-regexp', 'Use extended ones, with + ? | ( ), as egrep does'),
+  perl: flag.boolean('-P --perl-regexp', 'Use those of Perl (not in BusyBox)'),
+  fixed: flag.boolean('-F --fixed-strings', 'Search for plain text, as fgrep does'),
+});
+
+/** The syntax of the patterns. Throws UsageError. */
+export function matcherOf(process: Process, matchers: readonly FlagUse<Matcher>[]): Matcher {
+  const given = new Set(matchers.map(({ name }) => name));
+  if (hasBusybox(process) && given.has('perl')) throw new UsageError('unrecognized option: P');
   if (!hasBusybox(process) && given.size > 1) throw new UsageError('conflicting matchers specified');
-  if (given.has('F') || programName(process) === 'fgrep') return 'F';
-  return options.last('E', 'G', 'P') ?? (programName(process) === 'egrep' ? 'E' : 'G');
+  if (given.has('fixed') || programName(process) === 'fgrep') return 'fixed';
+  return matchers.at(-1)?.name ?? (programName(process) === 'egrep' ? 'extended' : 'basic');
 }
 
-/** True if --include, --exclude or --exclude-dir leave out a file or folder. */
-export function* isExcluded(options: Options, path: string, isFolder: boolean): Work<boolean> {
-  function* matches(patterns: readonly string[]): Work<boolean> {
-    for (const pattern of patterns) if (yield* matchesPattern(pattern, baseName(path))) return true;
-    return false;
-  }
-  if (isFolder) return yield* matches(options.values('exclude-dir'));
-  return (
-    (yield* matches(options.values('exclude'))) ||
-    (options.has('include') && !(yield* matches(options.values('include'))))
-  );
+/** The flags that leave out files and folders by name. */
+export const exclusionFlags: Flag<Exclusion> = flag.group(
+  {
+    included: flag.texts('--include GLOB', 'Read only files with such a name'),
+    excluded: flag.texts('--exclude GLOB', 'Leave out files with such a name'),
+    excludedFolders: flag.texts('--exclude-dir GLOB', 'Leave out directories with such a name'),
+  },
+  ({ included, excluded, excludedFolders }) =>
+    function* (path, isFolder) {
+      if (isFolder) return yield* nameMatches(path, excludedFolders);
+      return (yield* nameMatches(path, excluded)) || (included.length > 0 && !(yield* nameMatches(path, included)));
+    },
+);
+
+function* nameMatches(path: string, patterns: readonly string[]): Work<boolean> {
+  for (const pattern of patterns) if (yield* matchesPattern(pattern, baseName(path))) return true;
+  return false;
 }

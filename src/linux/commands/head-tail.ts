@@ -1,17 +1,15 @@
 import { unlessFileError } from '../kernel/files/inodes.ts';
 import { FileHandle, type OpenFile } from '../kernel/process/open-file.ts';
 import { isDescriptorPath, openPath } from '../kernel/process/open-path.ts';
-import { MemoryLimitError, type Process, type Program, readAllBytesMax } from '../kernel/process/process.ts';
+import { MemoryLimitError, type Process, readAllBytesMax } from '../kernel/process/process.ts';
 import { giveWay } from '../lib/cpu-and-memory.ts';
 import { chunksOf, forEachInput } from '../lib/input.ts';
 import { printText } from '../lib/output.ts';
-import { UsageError } from '../lib/command/index.ts';
-import { type Options, parseOptions } from '../lib/parse-options.ts';
+import { defineCommand, flag, type FlagUse, UsageError } from '../lib/command/index.ts';
 import { isSameFile } from '../lib/same-file.ts';
 import { delayMsOf, parseCount } from '../lib/units.ts';
 
 const newline = 10;
-const longNames = { lines: 'n', bytes: 'c', quiet: 'q', verbose: 'v' };
 
 /** A number of lines or bytes, and the sign before it. */
 interface Amount {
@@ -22,70 +20,97 @@ interface Amount {
 
 type Write = (bytes: Uint8Array) => Promise<void>;
 
-export const head: Program = (process) => {
-  const options = parseOptions(shortCount(process.args.slice(1)), 'n:c:qv', longNames);
-  const amount = readAmount(options);
-  const printTitle = createTitles(process, options);
-  return forEachInput(process, options.operands, async (path) => {
-    await printTitle(path);
-    const chunks = chunksOf(process, path);
-    if (amount.sign === '-')
-      return splitAtLast(process, chunks, amount, { before: (bytes) => process.write(1, bytes) });
-    if (amount.count === 0) return;
-    const counter = new Countdown(amount.count, amount.countsBytes);
-    for await (const chunk of chunks) {
-      const end = counter.take(chunk);
-      await process.write(1, chunk.subarray(0, end));
-      if (path === '-' && end < chunk.length) process.file(0)?.unread(chunk.subarray(end));
-      if (counter.left === 0) break;
-    }
-  });
-};
+const titleFlags = flag.lastOf({
+  never: flag.boolean('-q --quiet', "Don't name the files"),
+  always: flag.boolean('-v --verbose', 'Name even a single file'),
+});
 
-export const tail: Program = async (process) => {
-  const options = parseOptions(
-    shortCount(process.args.slice(1).map((arg, index) => (index === 0 && /^\+\d+$/.test(arg) ? `-n${arg}` : arg))),
-    'n:c:fFqvs:',
-    { ...longNames, follow: '::' },
-  );
-  const amount = readAmount(options);
-  const fromStart = options.inOrder('n', 'c').some(({ value }) => value.startsWith('+'));
-  const [seconds, how] = [options.value('s') ?? '1', options.value('follow') || 'descriptor'];
-  if (!(Number(seconds) >= 0)) throw new UsageError(`invalid number of seconds: '${seconds}'`);
-  if (how !== 'name' && how !== 'descriptor') throw new UsageError(`invalid argument '${how}' for '--follow'`);
-  const follows = options.has('f', 'F', 'follow');
-  if (amount.count === 0 && !fromStart && !follows) return 0;
-  const printTitle = createTitles(process, options);
-  const write: Write = (bytes) => process.write(1, bytes);
-  const followed = new Map<string, OpenFile | undefined>();
-  process.onExit(() => followed.forEach((file) => void file?.release()));
-  const status = await forEachInput(process, options.operands, async (path) => {
-    if (follows && path !== '-' && !followed.has(path)) {
-      if (options.has('F')) followed.set(path, undefined); // it waits for a file that is missing
-      followed.set(path, openPath(process, path, 'read'));
-    }
-    await printTitle(path);
-    const chunks = chunksOf(process, followed.get(path) ?? path);
-    if (!fromStart) return splitAtLast(process, chunks, amount, { last: write });
-    const counter = new Countdown(amount.count - 1, amount.countsBytes);
-    for await (const chunk of chunks) await write(chunk.subarray(counter.take(chunk)));
-  });
-  for (let shown = options.operands.at(-1); followed.size > 0; ) {
-    await process.sleep(delayMsOf(seconds));
-    for (const [path, old] of followed) {
-      const file = options.has('F') || how === 'name' ? reopen(process, path, old) : old;
-      followed.set(path, file);
-      if (!(file instanceof FileHandle)) continue;
-      if (!file.node.generate && file.node.lengthBytes < file.position) file.position = 0; // it was emptied
-      for await (const chunk of chunksOf(process, file)) {
-        if (shown !== path) await printTitle(path, true);
-        shown = path;
-        await write(chunk);
+export const head = defineCommand({
+  summary: 'Print the beginning of files',
+  usage: '[FILE]...',
+  rewrite: shortCount,
+  flags: {
+    counts: flag.inOrder({
+      lines: flag.text('-n --lines N', 'Print N lines (default 10); with -N, all but the last N'),
+      bytes: flag.text('-c --bytes N', 'Like -n, for bytes'),
+    }),
+    titles: titleFlags,
+  },
+  run(process, { counts, titles }, operands) {
+    const amount = readAmount(counts);
+    const printTitle = createTitles(process, titles, operands);
+    return forEachInput(process, operands, async (path) => {
+      await printTitle(path);
+      const chunks = chunksOf(process, path);
+      if (amount.sign === '-')
+        return splitAtLast(process, chunks, amount, { before: (bytes) => process.write(1, bytes) });
+      if (amount.count === 0) return;
+      const counter = new Countdown(amount.count, amount.countsBytes);
+      for await (const chunk of chunks) {
+        const end = counter.take(chunk);
+        await process.write(1, chunk.subarray(0, end));
+        if (path === '-' && end < chunk.length) process.file(0)?.unread(chunk.subarray(end));
+        if (counter.left === 0) break;
+      }
+    });
+  },
+});
+
+export const tail = defineCommand({
+  summary: 'Print the end of files',
+  usage: '[FILE]...',
+  rewrite: (args) => shortCount(args.map((arg, index) => (index === 0 && /^\+\d+$/.test(arg) ? `-n${arg}` : arg))),
+  flags: {
+    counts: flag.inOrder({
+      lines: flag.text('-n --lines N', 'Print N lines (default 10); with +N, begin at line N'),
+      bytes: flag.text('-c --bytes N', 'Like -n, for bytes'),
+    }),
+    waits: flag.boolean('-f', 'Keep printing what is added'),
+    retries: flag.boolean('-F', 'Like -f, also if the file is missing or gets replaced'),
+    followBy: flag.text('--follow [HOW]', 'Like -f; HOW is descriptor (default) or name'),
+    interval: flag.text('-s SECONDS', 'With -f, look this often (default 1)'),
+    titles: titleFlags,
+  },
+  async run(process, { counts, waits, retries, followBy, interval, titles }, operands) {
+    const amount = readAmount(counts);
+    const fromStart = counts.some(({ value }) => value.startsWith('+'));
+    const [seconds, how] = [interval ?? '1', followBy || 'descriptor'];
+    if (!(Number(seconds) >= 0)) throw new UsageError(`invalid number of seconds: '${seconds}'`);
+    if (how !== 'name' && how !== 'descriptor') throw new UsageError(`invalid argument '${how}' for '--follow'`);
+    const follows = waits || retries || followBy !== undefined;
+    if (amount.count === 0 && !fromStart && !follows) return 0;
+    const printTitle = createTitles(process, titles, operands);
+    const write: Write = (bytes) => process.write(1, bytes);
+    const followed = new Map<string, OpenFile | undefined>();
+    process.onExit(() => followed.forEach((file) => void file?.release()));
+    const status = await forEachInput(process, operands, async (path) => {
+      if (follows && path !== '-' && !followed.has(path)) {
+        if (retries) followed.set(path, undefined); // it waits for a file that is missing
+        followed.set(path, openPath(process, path, 'read'));
+      }
+      await printTitle(path);
+      const chunks = chunksOf(process, followed.get(path) ?? path);
+      if (!fromStart) return splitAtLast(process, chunks, amount, { last: write });
+      const counter = new Countdown(amount.count - 1, amount.countsBytes);
+      for await (const chunk of chunks) await write(chunk.subarray(counter.take(chunk)));
+    });
+    for (let shown = operands.at(-1); followed.size > 0; ) {
+      await process.sleep(delayMsOf(seconds));
+      for (const [path, old] of followed) {
+        const file = retries || how === 'name' ? reopen(process, path, old) : old;
+        followed.set(path, file);
+        if (!(file instanceof FileHandle)) continue;
+        if (!file.node.generate && file.node.lengthBytes < file.position) file.position = 0; // it was emptied
+        for await (const chunk of chunksOf(process, file)) {
+          if (shown !== path) await printTitle(path, true);
+          shown = path;
+          await write(chunk);
+        }
       }
     }
-  }
-  return status;
-};
+    return status;
+  },
+});
 
 /** The file that has this name now. */
 function reopen(process: Process, path: string, old: OpenFile | undefined): OpenFile | undefined {
@@ -94,17 +119,21 @@ function reopen(process: Process, path: string, old: OpenFile | undefined): Open
   return file ?? old;
 }
 
-function readAmount(options: Options): Amount {
-  const amounts = options.inOrder('n', 'c').map(({ name, value }) => {
+function readAmount(counts: readonly FlagUse<'lines' | 'bytes'>[]): Amount {
+  const amounts = counts.map(({ name, value }) => {
     const [, sign = '', digits = ''] = /^([-+]?)(.*)$/s.exec(value) ?? [];
-    return { sign, count: parseCount(digits, 0), countsBytes: name === 'c' };
+    return { sign, count: parseCount(digits, 0), countsBytes: name === 'bytes' };
   });
   return amounts.at(-1) ?? { sign: '', count: 10, countsBytes: false };
 }
 
 /** Returns a function that prints the name of a file, if the options ask for it. It throws for a file that can't be opened. */
-function createTitles(process: Process, options: Options): (path: string, isOpen?: boolean) => Promise<void> {
-  const prints = (options.last('q', 'v') ?? (options.operands.length > 1 ? 'v' : 'q')) === 'v';
+function createTitles(
+  process: Process,
+  titles: 'never' | 'always' | undefined,
+  operands: readonly string[],
+): (path: string, isOpen?: boolean) => Promise<void> {
+  const prints = titles === undefined ? operands.length > 1 : titles === 'always';
   let gap = '';
   return async (path, isOpen = path === '-' || isDescriptorPath(path)) => {
     if (!isOpen && process.system.files.get(process.path(path)).node.kind === 'file')

@@ -1,13 +1,13 @@
 import { formatCalendar } from '../lib/strftime.ts';
 import { FileError, type FileSystemNode } from '../kernel/files/inodes.ts';
 import { joinPath } from '../kernel/files/path.ts';
-import type { Process, Program } from '../kernel/process/process.ts';
+import type { Process } from '../kernel/process/process.ts';
 import { accountNames } from '../lib/account-names.ts';
 import { modeText, modifiedAt, sizeOf } from '../lib/file-operands.ts';
 import { hasBusybox } from '../lib/error-messages.ts';
 import { inodeNumber } from '../lib/inode-number.ts';
 import { printText, wantsColor } from '../lib/output.ts';
-import { type Options, optionsOf } from '../lib/parse-options.ts';
+import { defineCommand, flag } from '../lib/command/index.ts';
 import { humanSize } from '../lib/units.ts';
 import { giveWay } from '../lib/cpu-and-memory.ts';
 
@@ -17,105 +17,167 @@ interface Entry {
   readonly realPath: string;
 }
 
-export const ls: Program = async (process) => {
-  const options = optionsOf(process, 'laA1hRdtrSFpnsgGoLHi', {
-    all: 'a',
-    'almost-all': 'A',
-    'human-readable': 'h',
-    recursive: 'R',
-    directory: 'd',
-    reverse: 'r',
-    classify: 'F',
-    inode: 'i',
-    color: '::',
-  });
-  const { files } = process.system;
-  let status = 0;
-  const operands = options.operands.length === 0 ? ['.'] : options.operands;
-  const plain: Entry[] = [];
-  const folders: string[] = [];
-  for (const path of operands) {
-    try {
-      const found = files.get(process.path(path), options.has('L', 'H') || !options.has('l', 'n', 'g', 'o', 'd'));
-      const isFolder =
-        found.node.kind === 'folder' ||
-        (found.node.kind === 'link' && files.find(process.path(path))?.node.kind === 'folder' && path.endsWith('/'));
-      if (isFolder && !options.has('d')) folders.push(path);
-      else plain.push({ name: path, node: found.node, realPath: found.path });
-    } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-      status = await process.complain(
-        hasBusybox(process) ? `ls: ${path}: ${error.message}` : `ls: cannot access '${path}': ${error.message}`,
-        hasBusybox(process) ? 1 : 2,
-      );
-    }
-  }
-  if (plain.length > 0) await printEntries(process, plain, options, false);
-  const showsNames = operands.length > 1 || options.has('R');
-  let isFirst = plain.length === 0;
-  const show = async (path: string): Promise<void> => {
-    const absolute = process.path(path);
-    const names = files.list(absolute).filter((name) => options.has('a', 'A') || !name.startsWith('.'));
-    const entries: Entry[] = [];
-    for (const name of [...(options.last('a', 'A') === 'a' ? ['.', '..'] : []), ...names]) {
-      const inside = joinPath(absolute, name);
-      const target = options.has('L') ? files.find(inside) : undefined; // a link without a target is shown itself
-      const found = target ?? files.find(inside, false) ?? files.get(absolute);
-      entries.push({ name, node: found.node, realPath: found.path });
-      const pause = giveWay(process);
-      if (pause !== undefined) await pause;
-    }
-    if (showsNames) await printText(process, `${isFirst ? '' : '\n'}${forScreen(process, path)}:\n`);
-    isFirst = false;
-    await printEntries(process, entries, options, true);
-    if (options.has('R'))
-      for (const { name, node } of entries)
-        if (node.kind === 'folder' && name !== '.' && name !== '..') await show(joinPath(path, name));
-  };
-  for (const path of folders) await show(path);
-  return status;
-};
+const layoutFlags = flag.group(
+  {
+    isLong: flag.boolean('-l', 'Show permissions, owner, group, size and time'),
+    isNumeric: flag.boolean('-n', 'Like -l, with IDs for the owner and the group'),
+    hidesUser: flag.boolean('-g', 'Like -l, without the owner'),
+    isLongWithoutGroup: flag.boolean('-o', 'Like -l, without the group'),
+    hidesGroup: flag.boolean('-G', 'With -l, hide the group'),
+    hasUnits: flag.boolean('-h --human-readable', 'Show sizes with units, such as 1.5M'),
+    showsUsage: flag.boolean('-s', 'Show the space that each file takes'),
+    showsInodes: flag.boolean('-i --inode', 'Show inode numbers'),
+    isOneColumn: flag.boolean('-1', 'Give each name its own line'),
+    sortsBy: flag.lastOf({
+      time: flag.boolean('-t', 'Put the newest first'),
+      size: flag.boolean('-S', 'Put the largest first'),
+    }),
+    reverses: flag.boolean('-r --reverse', 'Turn the order around'),
+    marksAll: flag.boolean('-F --classify', 'Mark directories with /, links with @ and programs with *'),
+    marksFolders: flag.boolean('-p', 'Mark directories with /'),
+    color: flag.text('--color [WHEN]', 'Use colors: always, auto or never'),
+  },
+  ({
+    isLong,
+    isNumeric,
+    hidesUser,
+    isLongWithoutGroup,
+    hidesGroup,
+    hasUnits,
+    showsUsage,
+    showsInodes,
+    isOneColumn,
+    sortsBy,
+    reverses,
+    marksAll,
+    marksFolders,
+    color,
+  }) =>
+    ({
+      isLong: isLong || isNumeric || hidesUser || isLongWithoutGroup,
+      isNumeric,
+      hidesUser,
+      hidesGroup: hidesGroup || isLongWithoutGroup,
+      hasUnits,
+      showsUsage,
+      showsInodes,
+      isOneColumn,
+      sortsBy,
+      reverses,
+      marks: marksAll ? 'all' : marksFolders ? 'folders' : 'none',
+      color,
+    }) as const,
+);
 
-async function printEntries(process: Process, entries: Entry[], options: Options, isFolder: boolean): Promise<void> {
-  if (options.last('t', 'S') === 't') entries.sort((a, b) => modifiedAt(b.node) - modifiedAt(a.node));
-  if (options.last('t', 'S') === 'S') entries.sort((a, b) => sizeOf(b.node) - sizeOf(a.node));
-  if (options.has('r')) entries.reverse();
-  const isLong = options.has('l', 'n', 'g', 'o');
-  if (isFolder && (isLong || options.has('s'))) await printText(process, `total ${diskUsage(entries, options)}\n`);
+type Layout = ReturnType<typeof layoutFlags.read>;
+
+export const ls = defineCommand({
+  summary: 'List files and the contents of directories',
+  usage: '[PATH]...',
+  usageExitCode: { gnu: 2, busybox: 1 },
+  flags: {
+    hidden: flag.lastOf({
+      all: flag.boolean('-a --all', 'Include names that begin with a dot'),
+      almostAll: flag.boolean('-A --almost-all', 'Like -a, without . and ..'),
+    }),
+    layout: layoutFlags,
+    foldersAsFiles: flag.boolean('-d --directory', 'List a directory, not what is in it'),
+    isRecursive: flag.boolean('-R --recursive', 'List subdirectories too'),
+    followsLinks: flag.boolean('-L', 'Follow all symbolic links'),
+    followsOperands: flag.boolean('-H', 'Follow the links on the command line'),
+  },
+  async run(process, { hidden, layout, foldersAsFiles, isRecursive, followsLinks, followsOperands }, paths) {
+    const { files } = process.system;
+    let status = 0;
+    const operands = paths.length === 0 ? ['.'] : paths;
+    const plain: Entry[] = [];
+    const folders: string[] = [];
+    for (const path of operands) {
+      try {
+        const found = files.get(
+          process.path(path),
+          followsLinks || followsOperands || !(layout.isLong || foldersAsFiles),
+        );
+        const isFolder =
+          found.node.kind === 'folder' ||
+          (found.node.kind === 'link' && files.find(process.path(path))?.node.kind === 'folder' && path.endsWith('/'));
+        if (isFolder && !foldersAsFiles) folders.push(path);
+        else plain.push({ name: path, node: found.node, realPath: found.path });
+      } catch (error) {
+        if (!(error instanceof FileError)) throw error;
+        status = await process.complain(
+          hasBusybox(process) ? `ls: ${path}: ${error.message}` : `ls: cannot access '${path}': ${error.message}`,
+          hasBusybox(process) ? 1 : 2,
+        );
+      }
+    }
+    if (plain.length > 0) await printEntries(process, plain, layout, false);
+    const showsNames = operands.length > 1 || isRecursive;
+    let isFirst = plain.length === 0;
+    const show = async (path: string): Promise<void> => {
+      const absolute = process.path(path);
+      const names = files.list(absolute).filter((name) => hidden !== undefined || !name.startsWith('.'));
+      const entries: Entry[] = [];
+      for (const name of [...(hidden === 'all' ? ['.', '..'] : []), ...names]) {
+        const inside = joinPath(absolute, name);
+        const target = followsLinks ? files.find(inside) : undefined; // a link without a target is shown itself
+        const found = target ?? files.find(inside, false) ?? files.get(absolute);
+        entries.push({ name, node: found.node, realPath: found.path });
+        const pause = giveWay(process);
+        if (pause !== undefined) await pause;
+      }
+      if (showsNames) await printText(process, `${isFirst ? '' : '\n'}${forScreen(process, path)}:\n`);
+      isFirst = false;
+      await printEntries(process, entries, layout, true);
+      if (isRecursive)
+        for (const { name, node } of entries)
+          if (node.kind === 'folder' && name !== '.' && name !== '..') await show(joinPath(path, name));
+    };
+    for (const path of folders) await show(path);
+    return status;
+  },
+});
+
+async function printEntries(process: Process, entries: Entry[], layout: Layout, isFolder: boolean): Promise<void> {
+  if (layout.sortsBy === 'time') entries.sort((a, b) => modifiedAt(b.node) - modifiedAt(a.node));
+  if (layout.sortsBy === 'size') entries.sort((a, b) => sizeOf(b.node) - sizeOf(a.node));
+  if (layout.reverses) entries.reverse();
+  const { isLong } = layout;
+  if (isFolder && (isLong || layout.showsUsage)) await printText(process, `total ${diskUsage(entries, layout)}\n`);
   const column = (values: readonly string[], busyboxWidth: number) => {
     const width = values.reduce((most, { length }) => Math.max(most, length), hasBusybox(process) ? busyboxWidth : 0);
     return values.map((value) => `${value.padStart(width)} `);
   };
   const inodes = column(
-    options.has('i') ? entries.map(({ node, realPath }) => `${inodeNumber(node, realPath)}`) : [],
+    layout.showsInodes ? entries.map(({ node, realPath }) => `${inodeNumber(node, realPath)}`) : [],
     7,
   );
-  const usages = column(options.has('s') ? entries.map((entry) => diskUsage([entry], options)) : [], 6);
+  const usages = column(layout.showsUsage ? entries.map((entry) => diskUsage([entry], layout)) : [], 6);
   const prefixes = entries.map((_, index) => (inodes[index] ?? '') + (usages[index] ?? ''));
-  if (isLong) return printLong(process, entries, prefixes, options);
+  if (isLong) return printLong(process, entries, prefixes, layout);
   if (entries.length === 0) return;
-  const names = entries.map((entry, index) => (prefixes[index] ?? '') + shownName(process, entry, options));
-  const terminal = options.has('1') ? undefined : process.file(1)?.terminal;
+  const names = entries.map((entry, index) => (prefixes[index] ?? '') + shownName(process, entry, layout));
+  const terminal = layout.isOneColumn ? undefined : process.file(1)?.terminal;
   await printText(process, `${(terminal === undefined ? names : inColumns(names, terminal.columns)).join('\n')}\n`);
 }
 
-function diskUsage(entries: readonly Entry[], options: Options): string {
+function diskUsage(entries: readonly Entry[], layout: Layout): string {
   const bytes = entries.reduce((sum, { node }) => sum + Math.ceil(sizeOf(node) / 4096) * 4096, 0);
-  return options.has('h') ? humanSize(bytes) : `${bytes / 1024}`;
+  return layout.hasUnits ? humanSize(bytes) : `${bytes / 1024}`;
 }
 
 async function printLong(
   process: Process,
   entries: readonly Entry[],
   prefixes: readonly string[],
-  options: Options,
+  layout: Layout,
 ): Promise<void> {
-  const accounts = options.has('n') ? undefined : accountNames(process);
+  const accounts = layout.isNumeric ? undefined : accountNames(process);
   const rows = [];
   let [gap, width, userWidth, groupWidth] = hasBusybox(process) ? ['    ', 9, 8, 8] : [' ', 1, 1, 1];
   for (const { name, node } of entries) {
     const { uid = 0, gid = 0 } = node;
-    const size = options.has('h') ? humanSize(sizeOf(node)) : String(sizeOf(node));
+    const size = layout.hasUnits ? humanSize(sizeOf(node)) : String(sizeOf(node));
     const [user, group] = [accounts?.user(uid) ?? String(uid), accounts?.group(gid) ?? String(gid)];
     width = Math.max(width, size.length);
     userWidth = Math.max(userWidth, user.length);
@@ -125,11 +187,10 @@ async function printLong(
   for (const [index, { name, node, size, user, group }] of rows.entries()) {
     const links = node.kind === 'folder' ? 2 : 1;
     const owner =
-      (options.has('g') ? '' : user.padEnd(userWidth + 1)) +
-      (options.has('o', 'G') ? '' : group.padEnd(groupWidth + 1));
+      (layout.hidesUser ? '' : user.padEnd(userWidth + 1)) + (layout.hidesGroup ? '' : group.padEnd(groupWidth + 1));
     const time = formatCalendar('%b %e %H:%M', modifiedAt(node));
     const shown =
-      shownName(process, { name, node }, options) +
+      shownName(process, { name, node }, layout) +
       (node.kind === 'link' ? ` -> ${forScreen(process, node.target)}` : '');
     await printText(
       process,
@@ -143,19 +204,19 @@ const forScreen = (process: Process, name: string): string =>
   process.file(1)?.terminal === undefined ? name : name.replace(/\p{Cc}/gu, '?');
 
 /** A name with its colour and its mark. For ls, a bare --color means always. */
-function shownName(process: Process, { name, node }: Omit<Entry, 'realPath'>, options: Options): string {
-  const when = options.value('color');
+function shownName(process: Process, { name, node }: Omit<Entry, 'realPath'>, layout: Layout): string {
+  const when = layout.color;
   const isPlain =
     !wantsColor(process, when === '' ? 'always' : when) || (node.kind === 'file' && (node.mode & 0o111) === 0);
   const color = { folder: 34, link: 36, device: 33, file: 32 }[node.kind];
   const text = forScreen(process, name);
-  return (isPlain ? text : `\x1b[01;${color}m${text}\x1b[0m`) + markOf(node, options);
+  return (isPlain ? text : `\x1b[01;${color}m${text}\x1b[0m`) + markOf(node, layout);
 }
 
 /** What -F and -p put after a name. */
-function markOf(node: FileSystemNode, options: Options): string {
-  if (node.kind === 'folder') return options.has('F', 'p') ? '/' : '';
-  if (!options.has('F')) return '';
+function markOf(node: FileSystemNode, layout: Layout): string {
+  if (node.kind === 'folder') return layout.marks !== 'none' ? '/' : '';
+  if (layout.marks !== 'all') return '';
   if (node.kind === 'link') return '@';
   return node.kind === 'file' && (node.mode & 0o111) !== 0 ? '*' : '';
 }

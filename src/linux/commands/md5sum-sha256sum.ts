@@ -1,37 +1,53 @@
 import { type Digest, createMd5, createSha256 } from '../../platform/index.ts';
-import type { Process, Program } from '../kernel/process/process.ts';
+import type { Process } from '../kernel/process/process.ts';
 import { complainAbout, hasBusybox, programName } from '../lib/error-messages.ts';
 import { chunksOf, forEachInput, linesOf } from '../lib/input.ts';
 import { printText } from '../lib/output.ts';
-import { UsageError } from '../lib/command/index.ts';
-import { type Options, optionsOf } from '../lib/parse-options.ts';
+import { type DescribedProgram, defineCommand, flag, UsageError } from '../lib/command/index.ts';
 
-export const md5sum = digestProgram(createMd5);
+export const md5sum = digestProgram('MD5', createMd5);
 
-export const sha256sum = digestProgram(createSha256);
+export const sha256sum = digestProgram('SHA-256', createSha256);
 
-function digestProgram(create: () => Digest): Program {
-  return (process) => {
-    const options = optionsOf(process, 'csbtw', { check: 'c', status: 's', quiet: '' });
-    if (options.has('c')) return checkSums(process, options, create);
-    const mark = options.last('b', 't') === 'b' && !hasBusybox(process) ? '*' : ' ';
-    return forEachInput(process, options.operands, async (path) =>
-      printText(process, `${await digestOf(process, path, create())} ${mark}${path}\n`),
-    );
-  };
+function digestProgram(algorithm: string, create: () => Digest): DescribedProgram {
+  return defineCommand({
+    summary: `Print or check the ${algorithm} checksums of files`,
+    usage: '[FILE]...',
+    flags: {
+      checks: flag.boolean('-c --check', 'Check the files that FILE lists with their sums'),
+      isSilent: flag.boolean('-s --status', 'With -c, answer only with the exit code'),
+      hidesOk: flag.boolean('--quiet', 'With -c, name only the files that fail'),
+      warns: flag.boolean('-w', 'With -c, report lines that hold no checksum'),
+      mode: flag.lastOf({
+        binary: flag.boolean('-b', 'Put * before each name (not in BusyBox)'),
+        text: flag.boolean('-t', 'Put a space before each name (default)'),
+      }),
+    },
+    run(process, { checks, isSilent, hidesOk, warns, mode }, operands) {
+      if (checks) return checkSums(process, operands, create, { isSilent, hidesOk, warns });
+      const mark = mode === 'binary' && !hasBusybox(process) ? '*' : ' ';
+      return forEachInput(process, operands, async (path) =>
+        printText(process, `${await digestOf(process, path, create())} ${mark}${path}\n`),
+      );
+    },
+  });
 }
 
-async function checkSums(process: Process, options: Options, create: () => Digest): Promise<number> {
+async function checkSums(
+  process: Process,
+  operands: readonly string[],
+  create: () => Digest,
+  { isSilent, hidesOk, warns }: Readonly<Record<'isSilent' | 'hidesOk' | 'warns', boolean>>,
+): Promise<number> {
   const name = programName(process);
-  const isSilent = options.has('s');
   let failed = 0;
-  const status = await forEachInput(process, options.operands, async (list) => {
+  const status = await forEachInput(process, operands, async (list) => {
     let checked = 0;
     let number = 0;
     for await (const line of linesOf(process, list)) {
       const [, sum, path] = /^([0-9a-fA-F]{32,64}) [ *]?(.+)$/.exec(line) ?? [];
       number++;
-      if (sum === undefined && options.has('w'))
+      if (sum === undefined && warns)
         await process.complain(`${name}: ${list}: ${number}: improperly formatted checksum line`);
       if (sum === undefined || path === undefined) continue;
       checked++;
@@ -40,7 +56,7 @@ async function checkSums(process: Process, options: Options, create: () => Diges
       );
       const isSame = found === sum.toLowerCase();
       if (!isSame) failed++;
-      if (isSilent || (isSame && options.has('quiet'))) continue;
+      if (isSilent || (isSame && hidesOk)) continue;
       await printText(
         process,
         `${path}: ${isSame ? 'OK' : typeof found === 'string' ? 'FAILED' : 'FAILED open or read'}\n`,

@@ -1,60 +1,58 @@
-import { MemoryLimitError, type Program, readAllBytesMax } from '../kernel/process/process.ts';
+import { MemoryLimitError, readAllBytesMax } from '../kernel/process/process.ts';
 import { type Work, doWork, giveWay } from '../lib/cpu-and-memory.ts';
 import { forEachInput, forEachLine, linesOf, readLines, refuseExtraOperands } from '../lib/input.ts';
 import { printLines, printText } from '../lib/output.ts';
 import { withOutputFile } from '../lib/output-file.ts';
-import { unsupported, UsageError } from '../lib/command/index.ts';
-import { optionsOf } from '../lib/parse-options.ts';
+import { defineCommand, flag, unsupported, UsageError } from '../lib/command/index.ts';
 import { parseCount } from '../lib/units.ts';
-import { unapplied, warnOfFlag } from '../lib/error-messages.ts';
+import { warnOfFlag } from '../lib/error-messages.ts';
 
-export const nl: Program = (process) => {
-  const options = optionsOf(
-    process,
-    'b:n:w:s:v:i:',
-    {
-      'body-numbering': 'b',
-      'number-format': 'n',
-      'number-width': 'w',
-      'number-separator': 's',
-      'starting-line-number': 'v',
-      'line-increment': 'i',
-    },
-    {},
-    unapplied(
-      process,
-      'p d: f: h: l: no-renumber section-delimiter: footer-numbering: header-numbering: join-blank-lines:',
+export const nl = defineCommand({
+  summary: 'Number lines',
+  usage: '[FILE]...',
+  flags: {
+    style: flag.text('-b --body-numbering STYLE', 'Number all lines (a), those with text (t, default) or none (n)'),
+    format: flag.text('-n --number-format FORMAT', 'Align left (ln), right (rn, default) or with zeros (rz)'),
+    digits: flag.text('-w --number-width N', 'Make numbers N characters wide (default 6)'),
+    separator: flag.text('-s --number-separator TEXT', 'Put TEXT after the number, not a tab'),
+    start: flag.text('-v --starting-line-number N', 'Begin with N'),
+    step: flag.text('-i --line-increment N', 'Count in steps of N'),
+    sections: flag.notSimulated(
+      '-p --no-renumber, -d --section-delimiter TEXT, -f --footer-numbering STYLE, -h --header-numbering STYLE',
     ),
-  );
-  const [style, format, separator] = [
-    options.value('b') ?? 't',
-    options.value('n') ?? 'rn',
-    options.value('s') ?? '\t',
-  ];
-  const [width, increment] = [parseCount(options.value('w') ?? '6', 1), parseCount(options.value('i') ?? '1')];
-  if (style.startsWith('p')) warnOfFlag(process, `-b${style}`);
-  else if (!['a', 't', 'n'].includes(style)) throw unsupported(`the numbering style '${style}'`);
-  if (!['ln', 'rn', 'rz'].includes(format)) throw new UsageError(`invalid line numbering format: '${format}'`);
-  if (width > 1000) throw unsupported('a width above 1000');
-  let next = parseCount(options.value('v') ?? '1');
-  const label = (): string => {
-    const number = String(next);
-    next += increment;
-    if (format === 'rz') return number.padStart(width, '0').replace(/^(0+)-/, '-$1');
-    return format === 'ln' ? number.padEnd(width) : number.padStart(width);
-  };
-  return forEachLine(process, options.operands, (line) => {
-    const isNumbered = style === 'a' || (style !== 'n' && line !== '');
-    return printText(process, `${isNumbered ? label() + separator : ' '.repeat(width + separator.length)}${line}\n`);
-  });
-};
+    blankLines: flag.notSimulated('-l --join-blank-lines N'),
+  },
+  run(process, { style = 't', format = 'rn', digits, separator = '\t', start, step }, operands) {
+    const [width, increment] = [parseCount(digits ?? '6', 1), parseCount(step ?? '1')];
+    if (style.startsWith('p')) warnOfFlag(process, `-b${style}`);
+    else if (!['a', 't', 'n'].includes(style)) throw unsupported(`the numbering style '${style}'`);
+    if (!['ln', 'rn', 'rz'].includes(format)) throw new UsageError(`invalid line numbering format: '${format}'`);
+    if (width > 1000) throw unsupported('a width above 1000');
+    let next = parseCount(start ?? '1');
+    const label = (): string => {
+      const number = String(next);
+      next += increment;
+      if (format === 'rz') return number.padStart(width, '0').replace(/^(0+)-/, '-$1');
+      return format === 'ln' ? number.padEnd(width) : number.padStart(width);
+    };
+    return forEachLine(process, operands, (line) => {
+      const isNumbered = style === 'a' || (style !== 'n' && line !== '');
+      return printText(process, `${isNumbered ? label() + separator : ' '.repeat(width + separator.length)}${line}\n`);
+    });
+  },
+});
 
-export const rev: Program = (process) =>
-  forEachInput(process, optionsOf(process, '').operands, async (path) => {
-    let end = '\n';
-    for await (const line of linesOf(process, path, '\n', () => (end = '')))
-      await printText(process, (await doWork(process, reversed(line))) + end);
-  });
+export const rev = defineCommand({
+  summary: 'Print each line backwards',
+  usage: '[FILE]...',
+  run(process, _flags, operands) {
+    return forEachInput(process, operands, async (path) => {
+      let end = '\n';
+      for await (const line of linesOf(process, path, '\n', () => (end = '')))
+        await printText(process, (await doWork(process, reversed(line))) + end);
+    });
+  },
+});
 
 function* reversed(line: string): Work<string> {
   let text = '';
@@ -68,42 +66,56 @@ function* reversed(line: string): Work<string> {
   return text;
 }
 
-export const tac: Program = (process) =>
-  forEachInput(process, optionsOf(process, '').operands, async (path) => {
-    const lines: string[] = [];
-    let [length, isOpenEnded] = [0, false];
-    for await (const line of linesOf(process, path, '\n', () => (isOpenEnded = true))) {
-      length += line.length + 1;
-      if (length > readAllBytesMax) throw new MemoryLimitError(readAllBytesMax);
-      if (isOpenEnded) await printText(process, line);
-      else lines.push(line);
-    }
-    await printLines(process, lines.reverse());
-  });
+export const tac = defineCommand({
+  summary: 'Print the lines of each file, the last one first',
+  usage: '[FILE]...',
+  run(process, _flags, operands) {
+    return forEachInput(process, operands, async (path) => {
+      const lines: string[] = [];
+      let [length, isOpenEnded] = [0, false];
+      for await (const line of linesOf(process, path, '\n', () => (isOpenEnded = true))) {
+        length += line.length + 1;
+        if (length > readAllBytesMax) throw new MemoryLimitError(readAllBytesMax);
+        if (isOpenEnded) await printText(process, line);
+        else lines.push(line);
+      }
+      await printLines(process, lines.reverse());
+    });
+  },
+});
 
-export const shuf: Program = async (process) => {
-  const options = optionsOf(process, 'ei:n:o:', { echo: 'e', 'input-range': 'i', 'head-count': 'n', output: 'o' });
-  if (options.has('e') && options.has('i')) throw new UsageError('cannot combine -e and -i options');
-  if (!options.has('e')) refuseExtraOperands(options.operands, options.has('i') ? 0 : 1);
-  const [, low = 0, high = -2] = /^(\d+)-(\d+)$/.exec(options.value('i') ?? '0-0')?.map(Number) ?? [];
-  if (high < low - 1) throw new UsageError(`invalid input range: '${options.value('i')}'`);
-  const countMax = Math.min(...options.values('n').map((count) => parseCount(count, 0)));
-  const { lines, status } =
-    options.has('e', 'i') || countMax === 0
-      ? { lines: options.operands, status: 0 }
-      : await readLines(process, options.operands);
-  if (status !== 0) return status;
-  const count = options.has('i') ? high - low + 1 : lines.length;
-  return withOutputFile(process, options.value('o'), async () => {
-    /** A range may be huge, so only the places that were swapped are kept. */
-    const swapped = new Map<number, number>();
-    for (let at = 0; at < Math.min(count, countMax); at++) {
-      const other = at + Math.floor(process.system.host.random.next() * (count - at));
-      const chosen = swapped.get(other) ?? other;
-      if (swapped.set(other, swapped.get(at) ?? at).size > 200_000) return process.complain('shuf: memory exhausted');
-      await printText(process, `${options.has('i') ? low + chosen : lines[chosen]}\n`);
-      await giveWay(process);
-    }
-    return 0;
-  });
-};
+export const shuf = defineCommand({
+  summary: 'Print lines in a random order',
+  usage: '[FILE]',
+  flags: {
+    shufflesOperands: flag.boolean('-e --echo', 'Shuffle the operands themselves'),
+    range: flag.text('-i --input-range LOW-HIGH', 'Shuffle these numbers'),
+    limits: flag.texts('-n --head-count N', 'Stop after N lines'),
+    output: flag.text('-o --output FILE', 'Write to FILE'),
+  },
+  async run(process, { shufflesOperands, range, limits, output }, operands) {
+    if (shufflesOperands && range !== undefined) throw new UsageError('cannot combine -e and -i options');
+    if (!shufflesOperands) refuseExtraOperands(operands, range !== undefined ? 0 : 1);
+    const [, low = 0, high = -2] = /^(\d+)-(\d+)$/.exec(range ?? '0-0')?.map(Number) ?? [];
+    if (high < low - 1) throw new UsageError(`invalid input range: '${range}'`);
+    const countMax = Math.min(...limits.map((count) => parseCount(count, 0)));
+    const { lines, status } =
+      shufflesOperands || range !== undefined || countMax === 0
+        ? { lines: operands, status: 0 }
+        : await readLines(process, operands);
+    if (status !== 0) return status;
+    const count = range !== undefined ? high - low + 1 : lines.length;
+    return withOutputFile(process, output, async () => {
+      /** A range may be huge, so only the places that were swapped are kept. */
+      const swapped = new Map<number, number>();
+      for (let at = 0; at < Math.min(count, countMax); at++) {
+        const other = at + Math.floor(process.system.host.random.next() * (count - at));
+        const chosen = swapped.get(other) ?? other;
+        if (swapped.set(other, swapped.get(at) ?? at).size > 200_000) return process.complain('shuf: memory exhausted');
+        await printText(process, `${range !== undefined ? low + chosen : lines[chosen]}\n`);
+        await giveWay(process);
+      }
+      return 0;
+    });
+  },
+});

@@ -1,10 +1,9 @@
 import { concatBytes, ownValue } from '../../base/index.ts';
-import type { Process, Program } from '../kernel/process/process.ts';
+import type { Process } from '../kernel/process/process.ts';
 import { giveWay } from '../lib/cpu-and-memory.ts';
 import { chunksOf, forEachInput } from '../lib/input.ts';
 import { printText } from '../lib/output.ts';
-import { UsageError, unsupported } from '../lib/command/index.ts';
-import { type Options, optionsOf } from '../lib/parse-options.ts';
+import { defineCommand, flag, unsupported, UsageError } from '../lib/command/index.ts';
 import { parseCount } from '../lib/units.ts';
 
 const rowBytes = 16;
@@ -16,51 +15,79 @@ interface CellType {
   show(bytes: Uint8Array): string;
 }
 
-/** The types of -t that single letters stand for. */
-const shortTypes = { b: 'o1', c: 'c', d: 'u2', o: 'o2', x: 'x2' };
+/** The flags that stand for a type of od's -t, by that type. */
+const shortTypes = {
+  o1: flag.boolean('-b', 'Show bytes in octal'),
+  c: flag.boolean('-c', 'Show characters'),
+  u2: flag.boolean('-d', 'Show pairs of bytes in decimal'),
+  o2: flag.boolean('-o', 'Show pairs of bytes in octal'),
+  x2: flag.boolean('-x', 'Show pairs of bytes in hexadecimal'),
+};
+const showRepeats = flag.boolean('-v', 'Print repeated rows, not *');
 const radixes = { d: 10, u: 10, o: 8, x: 16 };
 
-/** od [-bcdoxv] [-A RADIX] [-t TYPE] [-N BYTES] [FILE…] */
-export const od: Program = (process) => {
-  const options = optionsOf(process, 'bcdoxA:t:N:v');
-  const given = options.inOrder(...'bcdoxt').map(({ name, value }) => ownValue(shortTypes, name) ?? value);
-  const types = (given.length === 0 ? ['o2'] : [...new Set(given)]).map(cellType);
-  const letter = options.value('A') ?? 'o';
-  if (!/^[doxn]/.test(letter)) throw new UsageError(`invalid output address radix '${letter}'`);
-  const radix = ownValue(radixes, letter.charAt(0));
-  const address = (offset: number) => (radix ? offset.toString(radix).padStart(radix === 16 ? 6 : 7, '0') : '');
-  const byteWidth = Math.max(...types.map(({ width, size }) => (width + 1) / size));
-  return dump(process, options, options.value('N'), (offset, row) => {
-    if (row.length === 0) return radix ? [address(offset)] : [];
-    const start = address(offset);
-    return types.map((type, index) => (index === 0 ? start : ' '.repeat(start.length)) + cells(row, type, byteWidth));
-  });
-};
+export const od = defineCommand({
+  summary: 'Show the bytes of files, by default in octal',
+  usage: '[FILE]...',
+  flags: {
+    chosen: flag.inOrder({
+      ...shortTypes,
+      type: flag.text('-t TYPE', 'Show c (characters), or d, o, u or x with a size in bytes, as in x1'),
+    }),
+    addressRadix: flag.text('-A RADIX', 'Show offsets in decimal (d), octal (o), hexadecimal (x) or not (n)'),
+    limit: flag.text('-N BYTES', 'Stop after BYTES'),
+    showsRepeats: showRepeats,
+  },
+  run(process, { chosen, addressRadix, limit, showsRepeats }, operands) {
+    const given = chosen.map(({ name, value }) => (name === 'type' ? value : name));
+    const types = (given.length === 0 ? ['o2'] : [...new Set(given)]).map(cellType);
+    const letter = addressRadix ?? 'o';
+    if (!/^[doxn]/.test(letter)) throw new UsageError(`invalid output address radix '${letter}'`);
+    const radix = ownValue(radixes, letter.charAt(0));
+    const address = (offset: number) => (radix ? offset.toString(radix).padStart(radix === 16 ? 6 : 7, '0') : '');
+    const byteWidth = Math.max(...types.map(({ width, size }) => (width + 1) / size));
+    return dump(process, operands, { limit, showsRepeats }, (offset, row) => {
+      if (row.length === 0) return radix ? [address(offset)] : [];
+      const start = address(offset);
+      return types.map((type, index) => (index === 0 ? start : ' '.repeat(start.length)) + cells(row, type, byteWidth));
+    });
+  },
+});
 
-/** hexdump [-bcdoxCv] [-n BYTES] [FILE…] */
-export const hexdump: Program = (process) => {
-  const options = optionsOf(process, 'bcdoxCn:v');
-  const given = [...new Set(options.inOrder(...'bcdoxC').map(({ name }) => name))];
-  const address = (offset: number, letter = '') => offset.toString(16).padStart(letter === 'C' ? 8 : 7, '0');
-  const formats = (given.length === 0 ? [''] : given).map((letter) => {
-    const type = cellType(ownValue(shortTypes, letter) ?? 'x2');
-    const padded = letter === 'd' ? { ...type, show: (bytes: Uint8Array) => type.show(bytes).padStart(5, '0') } : type;
-    const byteWidth = letter === '' ? 2.5 : 4;
-    return (offset: number, row: Uint8Array) =>
-      address(offset, letter) +
-      (letter === 'C' ? canonicalRow(row) : cells(row, padded, byteWidth).padEnd(byteWidth * rowBytes));
-  });
-  return dump(process, options, options.value('n'), (offset, row) => {
-    if (row.length === 0) return offset === 0 ? [] : [address(offset, given.at(-1))];
-    return formats.map((format) => format(offset, row));
-  });
-};
+export const hexdump = defineCommand({
+  summary: 'Show the bytes of files, by default in hexadecimal',
+  usage: '[FILE]...',
+  flags: {
+    chosen: flag.inOrder({
+      canonical: flag.boolean('-C', 'Show bytes in hexadecimal, and as text beside them'),
+      ...shortTypes,
+    }),
+    limit: flag.text('-n BYTES', 'Stop after BYTES'),
+    showsRepeats: showRepeats,
+  },
+  run(process, { chosen, limit, showsRepeats }, operands) {
+    const given = [...new Set(chosen.map(({ name }) => name))];
+    const address = (offset: number, name = '') => offset.toString(16).padStart(name === 'canonical' ? 8 : 7, '0');
+    const formats = (given.length === 0 ? [''] : given).map((name) => {
+      const type = cellType(name === '' || name === 'canonical' ? 'x2' : name);
+      const padded = name === 'u2' ? { ...type, show: (bytes: Uint8Array) => type.show(bytes).padStart(5, '0') } : type;
+      const byteWidth = name === '' ? 2.5 : 4;
+      return (offset: number, row: Uint8Array) =>
+        address(offset, name) +
+        (name === 'canonical' ? canonicalRow(row) : cells(row, padded, byteWidth).padEnd(byteWidth * rowBytes));
+    });
+    return dump(process, operands, { limit, showsRepeats }, (offset, row) => {
+      if (row.length === 0) return offset === 0 ? [] : [address(offset, given.at(-1))];
+      return formats.map((format) => format(offset, row));
+    });
+  },
+});
 
 /** Prints the inputs in rows, and `*` for repeated ones. An empty row stands for the end. */
 async function dump(
   process: Process,
-  options: Options,
-  limit: string | undefined,
+  operands: readonly string[],
+  { limit, showsRepeats }: { readonly limit: string | undefined; readonly showsRepeats: boolean },
   format: (offset: number, row: Uint8Array) => readonly string[],
 ): Promise<number> {
   let left = limit === undefined ? Infinity : parseCount(limit, 0);
@@ -69,14 +96,14 @@ async function dump(
   let repeats = 0;
   let rest: Uint8Array = new Uint8Array(0);
   const formatRow = (row: Uint8Array) => {
-    const isSame = row.length === rowBytes && !options.has('v') && row.every((byte, at) => byte === previous?.[at]);
+    const isSame = row.length === rowBytes && !showsRepeats && row.every((byte, at) => byte === previous?.[at]);
     repeats = isSame ? repeats + 1 : 0;
     const lines = repeats === 0 ? format(offset, row) : repeats === 1 ? ['*'] : [];
     previous = row;
     offset += row.length;
     return lines.map((line) => `${line}\n`).join('');
   };
-  const status = await forEachInput(process, options.operands, async (path) => {
+  const status = await forEachInput(process, operands, async (path) => {
     for await (const chunk of chunksOf(process, path)) {
       const taken = chunk.subarray(0, left);
       left -= taken.length;

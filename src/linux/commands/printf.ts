@@ -1,8 +1,10 @@
-import { MemoryLimitError, type Program } from '../kernel/process/process.ts';
+import { MemoryLimitError } from '../kernel/process/process.ts';
 import { decodeEscapes, quoteIfNeeded } from '../shell/escapes.ts';
 import { TextBuilder } from '../lib/long-text.ts';
 import { printText } from '../lib/output.ts';
 import { type Work, doWork } from '../lib/cpu-and-memory.ts';
+import { literalArguments } from '../lib/literal-arguments.ts';
+import { defineCommand } from '../lib/command/index.ts';
 
 const widthMax = 10_000;
 /** The maximum length of one printf's output, in characters. */
@@ -132,10 +134,22 @@ function signed(value: number, flags: string, format: (absolute: number) => stri
   return value < 0 ? `-${digits}` : flags.includes('+') ? `+${digits}` : flags.includes(' ') ? ` ${digits}` : digits;
 }
 
-export const printf: Program = async (process) => {
-  const [, format, ...args] = process.args;
-  if (format === undefined) return process.complain('printf: usage: printf FORMAT [ARG]...');
-  const { text, problem } = await doWork(process, formatPrintf(format, args));
-  await printText(process, text);
-  return problem === undefined ? 0 : process.complain(`printf: ${problem}`);
-};
+export const printf = defineCommand({
+  summary: 'Print values in a format',
+  usage: 'FORMAT [VALUE]...',
+  details: `FORMAT is repeated until all values are used. It may contain:
+  %s %c     A string, or its first character
+  %b %q     A string with its escapes decoded, or quoted for the shell
+  %d %x %o  An integer in decimal, hexadecimal or octal
+  %f %e %g  A number with a fraction
+  %-8.2f    The same, aligned left in 8 columns, with 2 decimals
+  %% \\n \\t  A percent sign, a line end, a tab`,
+  ...literalArguments,
+  async run(process) {
+    const [, format, ...args] = process.args;
+    if (format === undefined) return process.complain('printf: usage: printf FORMAT [ARG]...');
+    const { text, problem } = await doWork(process, formatPrintf(format, args));
+    await printText(process, text);
+    return problem === undefined ? 0 : process.complain(`printf: ${problem}`);
+  },
+});

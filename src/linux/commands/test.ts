@@ -1,9 +1,29 @@
 import { fileBytes, type FileSystemNode, isSameNode, succeeds, unlessFileError } from '../kernel/files/inodes.ts';
-import type { Process, Program } from '../kernel/process/process.ts';
+import type { Process } from '../kernel/process/process.ts';
 import { modeOf, modifiedAt, typeLetter } from '../lib/file-operands.ts';
 import { trimSpace } from '../lib/white-space.ts';
+import { isLoneHelp } from '../lib/literal-arguments.ts';
+import { programName } from '../lib/error-messages.ts';
+import { defineCommand } from '../lib/command/index.ts';
 
-export const test: Program = (process) => runTest(process, process.args, (message) => process.complain(message, 2));
+export const test = defineCommand({
+  summary: 'Exit with 0 if an expression is true, and with 1 if it is false',
+  usage: 'EXPRESSION ]',
+  details: `Expressions:
+  -e PATH     It exists; as a file (-f), directory (-d) or symbolic link (-L)
+  -r PATH     You may read it, write it (-w) or run it (-x)
+  -s PATH     It exists and is not empty
+  A -nt B     File A is newer than B, older (-ot) or the same file (-ef)
+  -z TEXT     It is empty, or is not (-n)
+  A = B       Compare strings; also != < >
+  A -eq B     Compare integers; also -ne -lt -le -gt -ge
+  X -a Y      Both are true, or one is (-o)
+  ! X         X is false`,
+  syntax: 'operands',
+  // Only `[ --help` is no expression. `test --help` asks if a string is not empty.
+  rewrite: (args, process) => (programName(process) === '[' && isLoneHelp(args) ? args : []),
+  run: (process) => runTest(process, process.args, (message) => process.complain(message, 2)),
+});
 
 /** Runs `test` or `[`, as args[0] says. `complain` reports a wrong expression, and resolves with the exit code. */
 export async function runTest(

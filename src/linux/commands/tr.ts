@@ -1,47 +1,54 @@
 import { encodeOutput, toByteString } from '../kernel/process/byte-text.ts';
-import type { Program } from '../kernel/process/process.ts';
 import { hasBusybox } from '../lib/error-messages.ts';
 import { chunksOf, refuseExtraOperands } from '../lib/input.ts';
-import { UsageError } from '../lib/command/index.ts';
-import { optionsOf } from '../lib/parse-options.ts';
+import { defineCommand, flag, UsageError } from '../lib/command/index.ts';
 import { characterClasses } from '../lib/regex/posix.ts';
 
 /** The maximum number of characters in a set of tr. */
 const setLengthMax = 65_536;
 const allBytes = Array.from({ length: 256 }, (_, byte) => byte);
 
-/** Translates, deletes and squeezes bytes. */
-export const tr: Program = async (process) => {
-  const options = optionsOf(process, '+dscC', { delete: 'd', 'squeeze-repeats': 's', complement: 'c' });
-  const [deletes, squeezes, isBusybox] = [options.has('d'), options.has('s'), hasBusybox(process)];
-  const [first, second] = options.operands;
-  if (first === undefined) throw new UsageError('missing operand');
-  if (!isBusybox) {
-    if (second === undefined && deletes === squeezes) throw new UsageError(`missing operand after '${first}'`);
-    refuseExtraOperands(options.operands, deletes && !squeezes ? 1 : 2);
-  }
-  const named = expandSet(first, 0, isBusybox);
-  const from = options.has('c', 'C') ? allBytes.filter((byte) => !named.includes(byte)) : named;
-  const to = second === undefined ? from : expandSet(second, from.length, isBusybox);
-  if (!deletes && to.length === 0 && from.length > 0)
-    throw new UsageError('when not truncating set1, string2 must be non-empty');
-  const table = [...allBytes];
-  for (const [index, byte] of from.entries()) table[byte] = deletes ? -1 : (to[index] ?? (to.at(-1) as number));
-  const squeezed = new Set(squeezes ? to : []);
-  let previous = -1;
-  for await (const chunk of chunksOf(process, '-')) {
-    const output = new Uint8Array(chunk.length);
-    let length = 0;
-    for (const byte of chunk) {
-      const next = table[byte] as number;
-      if (next < 0 || (squeezes && next === previous && squeezed.has(next))) continue;
-      output[length++] = next;
-      previous = next;
+export const tr = defineCommand({
+  summary: 'Replace the bytes of SET1 in standard input by those of SET2',
+  usage: 'SET1 [SET2]',
+  details: `A set may have ranges (a-z), escapes (\\n) and classes ([:digit:]).`,
+  flagsFirst: true,
+  flags: {
+    deletes: flag.boolean('-d --delete', 'Remove the bytes of SET1'),
+    squeezes: flag.boolean('-s --squeeze-repeats', 'Print a repeated byte of the last set only once'),
+    inverts: flag.boolean('-c -C --complement', 'Take all bytes that are not in SET1'),
+  },
+  async run(process, { deletes, squeezes, inverts }, operands) {
+    const isBusybox = hasBusybox(process);
+    const [first, second] = operands;
+    if (first === undefined) throw new UsageError('missing operand');
+    if (!isBusybox) {
+      if (second === undefined && deletes === squeezes) throw new UsageError(`missing operand after '${first}'`);
+      refuseExtraOperands(operands, deletes && !squeezes ? 1 : 2);
     }
-    await process.write(1, output.slice(0, length));
-  }
-  return 0;
-};
+    const named = expandSet(first, 0, isBusybox);
+    const from = inverts ? allBytes.filter((byte) => !named.includes(byte)) : named;
+    const to = second === undefined ? from : expandSet(second, from.length, isBusybox);
+    if (!deletes && to.length === 0 && from.length > 0)
+      throw new UsageError('when not truncating set1, string2 must be non-empty');
+    const table = [...allBytes];
+    for (const [index, byte] of from.entries()) table[byte] = deletes ? -1 : (to[index] ?? (to.at(-1) as number));
+    const squeezed = new Set(squeezes ? to : []);
+    let previous = -1;
+    for await (const chunk of chunksOf(process, '-')) {
+      const output = new Uint8Array(chunk.length);
+      let length = 0;
+      for (const byte of chunk) {
+        const next = table[byte] as number;
+        if (next < 0 || (squeezes && next === previous && squeezed.has(next))) continue;
+        output[length++] = next;
+        previous = next;
+      }
+      await process.write(1, output.slice(0, length));
+    }
+    return 0;
+  },
+});
 
 const letter = String.raw`(\\[0-3]?[0-7]{1,2}|\\.|.)`;
 const setPart = new RegExp(String.raw`\[:(\w+):\]|\[=${letter}=\]|\[${letter}\*(\d*)\]|${letter}(?:-${letter})?`, 'gs');

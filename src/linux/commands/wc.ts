@@ -1,48 +1,55 @@
 import { FileHandle } from '../kernel/process/open-file.ts';
 import { isDescriptorPath } from '../kernel/process/open-path.ts';
-import type { Process, Program } from '../kernel/process/process.ts';
+import type { Process } from '../kernel/process/process.ts';
 import { chunksOf, forEachInput } from '../lib/input.ts';
 import { hasBusybox } from '../lib/error-messages.ts';
 import { printText } from '../lib/output.ts';
-import { optionsOf } from '../lib/parse-options.ts';
+import { defineCommand, flag } from '../lib/command/index.ts';
 
-export const wc: Program = async (process) => {
-  const options = optionsOf(process, 'lwcmL', {
-    lines: 'l',
-    words: 'w',
-    bytes: 'c',
-    chars: 'm',
-    'max-line-length': 'L',
-  });
-  const given = options.inOrder(...'lwmcL').map(({ name }) => name);
-  const asked = (['l', 'w', 'm', 'c', 'L'] as const).filter((letter) => given.includes(letter));
-  const columns = asked.length > 0 ? asked : (['l', 'w', 'c'] as const);
-  const rows: { readonly counts: readonly number[]; readonly path: string }[] = [];
-  let fileBytes = 0;
-  let hasPipe = false;
-  const status = await forEachInput(process, options.operands, async (path) => {
-    const counts = await count(process, path);
-    fileBytes += counts.c;
-    hasPipe ||= path === '-' ? !(process.file(0) instanceof FileHandle) : isDescriptorPath(path);
-    rows.push({ counts: columns.map((letter) => counts[letter]), path });
-  });
-  const totals = columns.map((letter, index) =>
-    rows.reduce(
-      (sum, { counts }) => (letter === 'L' ? Math.max(sum, counts[index] ?? 0) : sum + (counts[index] ?? 0)),
-      0,
-    ),
-  );
-  if (rows.length > 1) rows.push({ counts: totals, path: 'total' });
-  const width =
-    columns.length === 1 && rows.length === 1 ? 0 : hasBusybox(process) ? 9 : hasPipe ? 7 : String(fileBytes).length;
-  for (const { counts, path } of rows) {
-    const text = counts.map((number) => String(number).padStart(width)).join(' ');
-    await printText(process, `${text}${path === '-' ? '' : ` ${path}`}\n`);
-  }
-  return status;
-};
+export const wc = defineCommand({
+  summary: 'Count lines, words and bytes',
+  usage: '[FILE]...',
+  flags: {
+    chosen: flag.inOrder({
+      lines: flag.boolean('-l --lines', 'Count lines'),
+      words: flag.boolean('-w --words', 'Count words'),
+      letters: flag.boolean('-m --chars', 'Count characters'),
+      bytes: flag.boolean('-c --bytes', 'Count bytes'),
+      longest: flag.boolean('-L --max-line-length', 'Measure the longest line'),
+    }),
+  },
+  async run(process, { chosen }, operands) {
+    const asked = (['lines', 'words', 'letters', 'bytes', 'longest'] as const).filter((column) =>
+      chosen.some(({ name }) => name === column),
+    );
+    const columns = asked.length > 0 ? asked : (['lines', 'words', 'bytes'] as const);
+    const rows: { readonly counts: readonly number[]; readonly path: string }[] = [];
+    let fileBytes = 0;
+    let hasPipe = false;
+    const status = await forEachInput(process, operands, async (path) => {
+      const counts = await count(process, path);
+      fileBytes += counts.bytes;
+      hasPipe ||= path === '-' ? !(process.file(0) instanceof FileHandle) : isDescriptorPath(path);
+      rows.push({ counts: columns.map((column) => counts[column]), path });
+    });
+    const totals = columns.map((column, index) =>
+      rows.reduce(
+        (sum, { counts }) => (column === 'longest' ? Math.max(sum, counts[index] ?? 0) : sum + (counts[index] ?? 0)),
+        0,
+      ),
+    );
+    if (rows.length > 1) rows.push({ counts: totals, path: 'total' });
+    const width =
+      columns.length === 1 && rows.length === 1 ? 0 : hasBusybox(process) ? 9 : hasPipe ? 7 : String(fileBytes).length;
+    for (const { counts, path } of rows) {
+      const text = counts.map((number) => String(number).padStart(width)).join(' ');
+      await printText(process, `${text}${path === '-' ? '' : ` ${path}`}\n`);
+    }
+    return status;
+  },
+});
 
-/** The counts of a file, by the letters of their options. */
+/** The counts of a file. */
 async function count(process: Process, path: string) {
   let [lines, words, bytes, letters] = [0, 0, 0, 0];
   let [column, longest] = [0, 0];
@@ -60,5 +67,5 @@ async function count(process: Process, path: string) {
       inWord = !isSpace;
     }
   }
-  return { l: lines, w: words, c: bytes, m: letters, L: longest };
+  return { lines, words, bytes, letters, longest };
 }

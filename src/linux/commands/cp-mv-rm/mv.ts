@@ -1,61 +1,64 @@
 import { FileError, type FileSystemNode, isSameNode, unlessFileError } from '../../kernel/files/inodes.ts';
 import { baseName, foldName, isDotName } from '../../kernel/files/path.ts';
-import type { Process, Program } from '../../kernel/process/process.ts';
+import type { Process } from '../../kernel/process/process.ts';
 import { checkKinds, Destinations, sameFileError } from '../../lib/destinations.ts';
 import { hasBusybox } from '../../lib/error-messages.ts';
 import { attempt, forEachOperand, OperandError } from '../../lib/file-operands.ts';
 import { isProtected, protectionError } from '../../lib/learner-folders.ts';
 import { printText } from '../../lib/output.ts';
-import { optionsOf } from '../../lib/parse-options.ts';
+import { defineCommand, flag } from '../../lib/command/index.ts';
 import { isSameEntry } from '../../lib/same-file.ts';
 import { ask } from './ask.ts';
 import { isInside } from './copier.ts';
 import { moveByCopy } from './move-by-copy.ts';
 
-const longNames = { force: 'f', interactive: 'i', 'no-clobber': 'n', verbose: 'v' };
-
-/** mv [-finTv] SOURCE… TARGET */
-export const mv: Program = async (process) => {
-  const options = optionsOf(process, 'finvT', longNames);
-  const { files } = process.system;
-  const respells = isRespelling(process, options.operands);
-  const destinations = new Destinations(
-    process,
-    options.operands,
-    options.has('T') || respells ? 'none' : 'folder-or-link',
-  );
-  const guarded = destinations.sources.find((path) => !isDotName(path) && isProtected(process, path));
-  if (guarded !== undefined) throw protectionError(guarded);
-  const prompting = options.last('f', 'i', 'n');
-  const isBusybox = hasBusybox(process);
-  const moveOne = async (from: string): Promise<number> => {
-    const to = destinations.pathFor(from);
-    const { node } = attempt(isBusybox ? `can't rename '${from}'` : `cannot stat '${from}'`, () =>
-      files.get(process.path(from), false),
+export const mv = defineCommand({
+  summary: 'Move or rename files and directories',
+  usage: 'SOURCE... TARGET',
+  flags: {
+    overwrites: flag.lastOf({
+      always: flag.boolean('-f --force', 'Overwrite without asking (default)'),
+      ask: flag.boolean('-i --interactive', 'Ask before overwriting'),
+      never: flag.boolean('-n --no-clobber', 'Never overwrite'),
+    }),
+    isVerbose: flag.boolean('-v --verbose', 'Name each file'),
+    isExact: flag.boolean('-T', 'Move to TARGET itself, never into it'),
+  },
+  async run(process, { overwrites, isVerbose, isExact }, operands) {
+    const { files } = process.system;
+    const respells = isRespelling(process, operands);
+    const destinations = new Destinations(process, operands, isExact || respells ? 'none' : 'folder-or-link');
+    const guarded = destinations.sources.find((path) => !isDotName(path) && isProtected(process, path));
+    if (guarded !== undefined) throw protectionError(guarded);
+    const isBusybox = hasBusybox(process);
+    const moveOne = async (from: string): Promise<number> => {
+      const to = destinations.pathFor(from);
+      const { node } = attempt(isBusybox ? `can't rename '${from}'` : `cannot stat '${from}'`, () =>
+        files.get(process.path(from), false),
+      );
+      const old = respells ? undefined : files.find(process.path(to), false)?.node;
+      if (old !== undefined) {
+        if (overwrites === 'never') return 0;
+        if (isSameNode(node, old) && isBusybox && isSameEntry(process, from, to)) return 0;
+        if (isSameNode(node, old) || isLinkTo(process, from, node, to)) throw sameFileError(from, to);
+        if (overwrites === 'ask' && !(await ask(process, `overwrite '${to}'`))) return 0;
+        checkKinds(from, node, to, old);
+        if (old.kind !== 'folder') destinations.checkUnused(from);
+      }
+      if (isDotName(from)) throw new FileError('EBUSY');
+      if (node.kind === 'folder' && isInside(process, to, from))
+        throw isBusybox
+          ? new FileError('EINVAL')
+          : new OperandError(`cannot move '${from}' to a subdirectory of itself, '${to}'`);
+      const status = await move(process, from, to, () => destinations.add(from));
+      if (status === 0 && isVerbose) await printText(process, `${isBusybox ? '' : 'renamed '}'${from}' -> '${to}'\n`);
+      return status;
+    };
+    return forEachOperand(process, destinations.sources, moveOne, (from) =>
+      isBusybox ? `can't rename '${from}'` : `cannot move '${from}' to '${destinations.pathFor(from)}'`,
     );
-    const old = respells ? undefined : files.find(process.path(to), false)?.node;
-    if (old !== undefined) {
-      if (prompting === 'n') return 0;
-      if (isSameNode(node, old) && isBusybox && isSameEntry(process, from, to)) return 0;
-      if (isSameNode(node, old) || isLinkTo(process, from, node, to)) throw sameFileError(from, to);
-      if (prompting === 'i' && !(await ask(process, `overwrite '${to}'`))) return 0;
-      checkKinds(from, node, to, old);
-      if (old.kind !== 'folder') destinations.checkUnused(from);
-    }
-    if (isDotName(from)) throw new FileError('EBUSY');
-    if (node.kind === 'folder' && isInside(process, to, from))
-      throw isBusybox
-        ? new FileError('EINVAL')
-        : new OperandError(`cannot move '${from}' to a subdirectory of itself, '${to}'`);
-    const status = await move(process, from, to, () => destinations.add(from));
-    if (status === 0 && options.has('v'))
-      await printText(process, `${isBusybox ? '' : 'renamed '}'${from}' -> '${to}'\n`);
-    return status;
-  };
-  return forEachOperand(process, destinations.sources, moveOne, (from) =>
-    isBusybox ? `can't rename '${from}'` : `cannot move '${from}' to '${destinations.pathFor(from)}'`,
-  );
-};
+  },
+});
 
 async function move(process: Process, from: string, to: string, onArrival: () => void): Promise<number> {
   const { files, processes } = process.system;

@@ -1,7 +1,6 @@
 import { encodeOutput, toByteString } from '../../kernel/process/byte-text.ts';
 import { numberLengthMax } from '../../lib/long-text.ts';
-import { unsupported, UsageError } from '../../lib/command/index.ts';
-import type { Options } from '../../lib/parse-options.ts';
+import { flag, type Flag, unsupported, UsageError } from '../../lib/command/index.ts';
 import { compareVersions } from './version-order.ts';
 
 /** A number of any length. Equal ranks are ordered by their digits, backwards if the rank is negative. */
@@ -19,14 +18,35 @@ export interface Key {
   compare(a: KeyValue, b: KeyValue): number;
 }
 
-/** The keys of -k, or one for the whole line. Throws UsageError. */
-export function readKeys(options: Options): readonly Key[] {
-  const common = options
-    .inOrder(...'bdfghiMnrV')
-    .map(({ name }) => name)
-    .join('');
-  const separator = readSeparator(options.values('t'));
-  return (options.has('k') ? options.values('k') : ['1']).map((given) => {
+/** It also reverses the comparison of whole lines, which decides between equal keys. */
+export const reverseFlag: Flag<boolean> = flag.boolean('-r --reverse', 'Turn the order around');
+
+/** The keys of -k, or one for the whole line. */
+export const keyFlags: Flag<readonly Key[]> = flag.group(
+  {
+    keys: flag.texts('-k --key FROM[,TO]', 'Compare these fields, such as 2,2 or 3nr'),
+    separators: flag.texts('-t --field-separator CHAR', 'Split fields at CHAR, not at blanks'),
+    // Each has the name by which a key asks for it.
+    modifiers: flag.inOrder({
+      r: reverseFlag,
+      n: flag.boolean('-n --numeric-sort', 'Compare numbers'),
+      g: flag.boolean('-g --general-numeric-sort', 'Compare numbers such as 1e3'),
+      h: flag.boolean('-h --human-numeric-sort', 'Compare sizes such as 5K and 3M'),
+      V: flag.boolean('-V --version-sort', 'Compare versions, so 1.9 is before 1.10'),
+      M: flag.boolean('-M', 'Compare names of months'),
+      f: flag.boolean('-f --ignore-case', 'Treat upper and lower case alike'),
+      b: flag.boolean('-b --ignore-leading-blanks', 'Skip blanks at the start of a key'),
+      d: flag.boolean('-d', 'Compare only letters, digits and blanks'),
+      i: flag.boolean('-i', 'Compare only printable ASCII'),
+    }),
+  },
+  ({ keys, separators, modifiers }) =>
+    readKeys(keys, modifiers.map(({ name }) => name).join(''), readSeparator(separators)),
+);
+
+/** Throws UsageError. */
+function readKeys(keys: readonly string[], common: string, separator: string | undefined): readonly Key[] {
+  return (keys.length > 0 ? keys : ['1']).map((given) => {
     const match =
       /^0*([1-9]\d*)(?:\.0*([1-9]\d*))?([bdfghiMnrRV]*)(?:,0*([1-9]\d*)(?:\.(\d+))?([bdfghiMnrRV]*))?$/.exec(given);
     if (match === null) throw new UsageError(`invalid field specification '${given}'`);

@@ -1,12 +1,10 @@
-import type { Program } from '../../kernel/process/process.ts';
 import { doWork, type Work } from '../../lib/cpu-and-memory.ts';
 import { hasBusybox } from '../../lib/error-messages.ts';
 import { inputsOf, readLines, refuseExtraOperands } from '../../lib/input.ts';
 import { printLines } from '../../lib/output.ts';
-import { UsageError } from '../../lib/command/index.ts';
-import { optionsOf } from '../../lib/parse-options.ts';
+import { defineCommand, flag, UsageError } from '../../lib/command/index.ts';
 import { withOutputFile } from '../../lib/output-file.ts';
-import { compareValues, type Key, type KeyValue, readKeys } from './keys.ts';
+import { compareValues, type Key, keyFlags, type KeyValue, reverseFlag } from './keys.ts';
 
 /** A line with its sort keys, which are computed only once. */
 interface Row {
@@ -17,53 +15,51 @@ interface Row {
 type Compare = (a: Row, b: Row) => number;
 
 /** Sorts lines by their bytes, as in the C locale. It writes nothing unless it has read all inputs. */
-export const sort: Program = async (process) => {
-  const options = optionsOf(process, 'nrufk:t:o:hVsbmcgiMd', {
-    'numeric-sort': 'n',
-    reverse: 'r',
-    unique: 'u',
-    'ignore-case': 'f',
-    key: 'k',
-    'field-separator': 't',
-    output: 'o',
-    'human-numeric-sort': 'h',
-    'version-sort': 'V',
-    stable: 's',
-    'ignore-leading-blanks': 'b',
-    check: 'c',
-    'general-numeric-sort': 'g',
-  });
-  const keys = readKeys(options);
-  const [isUnique, isStable, direction] = [options.has('u'), options.has('s', 'u'), options.has('r') ? -1 : 1];
-  const compare: Compare = (a, b) => {
-    for (const [index, key] of keys.entries()) {
-      const order = key.compare(a.keys[index] as KeyValue, b.keys[index] as KeyValue);
-      if (order !== 0) return order;
+export const sort = defineCommand({
+  summary: 'Sort lines',
+  usage: '[FILE]...',
+  usageExitCode: 2,
+  flags: {
+    keys: keyFlags,
+    reverses: reverseFlag,
+    isUnique: flag.boolean('-u --unique', 'Of lines with equal keys, keep the first'),
+    isStable: flag.boolean('-s --stable', 'Leave lines with equal keys in their order'),
+    checks: flag.boolean('-c --check', 'Only report the first line that is out of order'),
+    areSorted: flag.boolean('-m', 'Merge files that are each sorted'),
+    outputs: flag.texts('-o --output FILE', 'Write to FILE, which may be an input'),
+  },
+  async run(process, { keys, reverses, isUnique, isStable, checks, areSorted, outputs }, operands) {
+    const direction = reverses ? -1 : 1;
+    const compare: Compare = (a, b) => {
+      for (const [index, key] of keys.entries()) {
+        const order = key.compare(a.keys[index] as KeyValue, b.keys[index] as KeyValue);
+        if (order !== 0) return order;
+      }
+      return isStable || isUnique ? 0 : direction * compareValues(a.line, b.line);
+    };
+    if (new Set(outputs).size > 1) throw new UsageError('multiple output files specified');
+    if (checks && outputs.length > 0) throw new UsageError("options '-co' are incompatible");
+    if (checks) refuseExtraOperands(operands, 1);
+    const paths = inputsOf(operands);
+    const merges = areSorted && !hasBusybox(process); // busybox sorts anyway
+    const inputs: (readonly Row[])[] = [];
+    for (const group of merges ? paths.map((path) => [path]) : [paths]) {
+      const { lines, status } = await readLines(process, group, { asBytes: true });
+      if (status !== 0) return 2;
+      inputs.push(await doWork(process, rowsOf(lines, keys)));
     }
-    return isStable ? 0 : direction * compareValues(a.line, b.line);
-  };
-  if (new Set(options.values('o')).size > 1) throw new UsageError('multiple output files specified');
-  if (options.has('c') && options.has('o')) throw new UsageError("options '-co' are incompatible");
-  if (options.has('c')) refuseExtraOperands(options.operands, 1);
-  const paths = inputsOf(options.operands);
-  const merges = options.has('m') && !hasBusybox(process); // busybox sorts anyway
-  const inputs: (readonly Row[])[] = [];
-  for (const group of merges ? paths.map((path) => [path]) : [paths]) {
-    const { lines, status } = await readLines(process, group, { asBytes: true });
-    if (status !== 0) return 2;
-    inputs.push(await doWork(process, rowsOf(lines, keys)));
-  }
-  const [all = []] = inputs;
-  if (options.has('c')) {
-    const at = await doWork(process, firstDisorder(all, compare, isUnique));
-    return at < 0 ? 0 : process.complain(`sort: ${paths[0]}:${at + 1}: disorder: ${all[at]?.line}`);
-  }
-  const runs = merges ? inputs : await doWork(process, sortedRuns(all, compare));
-  const rows = await doWork(process, mergeRuns(runs, compare));
-  const lines = await doWork(process, linesOfRows(rows, isUnique ? compare : undefined));
-  const status = await withOutputFile(process, options.value('o'), () => printLines(process, lines).then(() => 0));
-  return status === 0 ? 0 : 2;
-};
+    const [all = []] = inputs;
+    if (checks) {
+      const at = await doWork(process, firstDisorder(all, compare, isUnique));
+      return at < 0 ? 0 : process.complain(`sort: ${paths[0]}:${at + 1}: disorder: ${all[at]?.line}`);
+    }
+    const runs = merges ? inputs : await doWork(process, sortedRuns(all, compare));
+    const rows = await doWork(process, mergeRuns(runs, compare));
+    const lines = await doWork(process, linesOfRows(rows, isUnique ? compare : undefined));
+    const status = await withOutputFile(process, outputs[0], () => printLines(process, lines).then(() => 0));
+    return status === 0 ? 0 : 2;
+  },
+});
 
 function* rowsOf(lines: readonly string[], keys: readonly Key[]): Work<readonly Row[]> {
   const rows: Row[] = [];

@@ -25,13 +25,13 @@ interface Member {
 
 /** `tar c`. If it finds nothing to store, an existing archive stays. Throws FileError and UsageError. */
 export async function createArchive(run: TarRun): Promise<void> {
-  const { process, options, archive } = run;
+  const { process, settings, archive } = run;
   if (run.operands.length === 0) throw new UsageError('Cowardly refusing to create an empty archive');
   const members = await findMembers(run);
   if (members.length === 0 && archive !== '-' && process.system.files.find(process.path(archive))?.node.kind === 'file')
     return run.fail(`${archive}: nothing to store; not overwritten`);
   const plain = blocksOf(run, members);
-  const blocks = options.has('z') ? recoded(process, plain, 'compress') : plain;
+  const blocks = settings.isZipped ? recoded(process, plain, 'compress') : plain;
   if (archive === '-') for await (const block of blocks) await process.write(1, block);
   else
     await replaceFile(process, archive, async (file) => {
@@ -40,14 +40,14 @@ export async function createArchive(run: TarRun): Promise<void> {
 }
 
 async function findMembers(run: TarRun): Promise<readonly Member[]> {
-  const { process, options, archive } = run;
+  const { process, settings, archive } = run;
   const { files } = process.system;
-  const accounts = options.has('numeric-owner') ? undefined : accountNames(process);
+  const accounts = settings.hasNumericOwners ? undefined : accountNames(process);
   const members: Member[] = [];
   const visit = (path: string, name: string, above: readonly string[]): Promise<void> =>
     run.attempt(name, 'stat', async () => {
       if (await run.isExcluded(name)) return;
-      const { node, path: realPath } = files.get(path, options.has('h'));
+      const { node, path: realPath } = files.get(path, settings.followsLinks);
       if (node.kind === 'device') return void (await process.complain(`tar: ${name}: special file ignored`));
       if (node.kind === 'file' && isSameFile(process, path, archive === '-' ? 1 : archive))
         return void (await process.complain(`tar: ${name}: file is the archive; not dumped`));

@@ -22,23 +22,24 @@ export class Extraction {
   private readonly folders = new Map<string, TarMember>();
 
   constructor(run: TarRun) {
-    const { process, options } = run;
+    const { process, settings } = run;
     this.run = run;
     this.files = process.system.files;
-    const chosen = options.last('p', 'no-same-permissions');
-    this.umask = (chosen === undefined ? this.files.user.uid === 0 : chosen === 'p') ? 0 : process.umask | 0o7000;
+    const chosen = settings.permissions;
+    this.umask = (chosen === undefined ? this.files.user.uid === 0 : chosen === 'stored') ? 0 : process.umask | 0o7000;
   }
 
   /** Extracts one member below a folder, and reports its errors. */
   async add(member: TarMember, folder: string): Promise<void> {
     const { run } = this;
-    if (hasDotDot(member.name) && !run.options.has('P')) return run.fail(`${member.name}: Member name contains '..'`);
+    if (hasDotDot(member.name) && !run.settings.keepsAbsoluteNames)
+      return run.fail(`${member.name}: Member name contains '..'`);
     const path = await this.pathOf(member.name, folder);
     if (path === '') return;
     await run.list(member);
     if (!'01257'.includes(member.flag))
       return run.fail(`${member.name}: this lab extracts no sparse files, pipes or devices`);
-    if (run.options.has('O')) for (const part of member.parts) await run.process.write(1, part);
+    if (run.settings.toStdout) for (const part of member.parts) await run.process.write(1, part);
     else await run.attempt(member.name, 'open', () => this.create(member, path, folder));
   }
 
@@ -54,7 +55,7 @@ export class Extraction {
       await run.attempt(name, 'change mode', () => {
         if (files.find(path, false)?.node.kind !== 'folder' || this.realPath(path) !== path) return;
         // A volume's root may belong to another user. That must not fail a copy into it.
-        if (!run.options.has('m')) unlessFileError(() => files.setModified(path, modifiedMs));
+        if (!run.settings.touches) unlessFileError(() => files.setModified(path, modifiedMs));
         unlessFileError(() => files.changeMode(path, mode & 0o7777 & ~this.umask));
       });
   }
@@ -66,7 +67,7 @@ export class Extraction {
   /** Empty if --strip-components leaves nothing of the name. */
   private async pathOf(name: string, folder: string): Promise<string> {
     const relative = withoutEndSlashes(await this.run.relativeName(name));
-    const { strippedCount } = this.run;
+    const { strippedCount } = this.run.settings;
     return pathBelow(
       folder,
       strippedCount === 0 ? relative : relative.split('/').filter(Boolean).slice(strippedCount).join('/'),
@@ -75,14 +76,14 @@ export class Extraction {
 
   private async create(member: TarMember, path: string, folder: string): Promise<void> {
     const { files, run } = this;
-    const { process, options } = run;
+    const { process, settings } = run;
     const old = files.find(path, false);
     if (old === undefined) files.makeFolders(folderName(path), 0o777 & ~process.umask);
     if (member.flag === '5' || member.name.endsWith('/')) return this.makeFolder(member, path);
-    if (old !== undefined && options.has('skip-old-files')) return;
+    if (old !== undefined && settings.oldFiles === 'skip') return;
     const original = member.flag === '1' ? await this.pathOf(member.target, folder) : undefined;
     if (old?.node.kind === 'file' && isSameFile(process, original, path)) return;
-    if (old !== undefined && options.has('k')) throw new FileError('EEXIST');
+    if (old !== undefined && settings.oldFiles === 'keep') throw new FileError('EEXIST');
     this.lateLinks.delete(this.realPath(path));
     if (original !== undefined) files.replaceByLink(path, (at) => files.makeHardLink(original, at));
     else if (member.flag !== '2') await this.writeFile(member, path);
@@ -92,10 +93,10 @@ export class Extraction {
 
   private makeFolder(member: TarMember, path: string): void {
     const { files } = this;
-    const { options } = this.run;
-    const old = files.find(path, options.has('h', 'k')) ?? files.find(path, false);
-    if (old !== undefined && options.has('skip-old-files')) return;
-    if (old !== undefined && options.has('k')) {
+    const { settings } = this.run;
+    const old = files.find(path, settings.followsLinks || settings.oldFiles === 'keep') ?? files.find(path, false);
+    if (old !== undefined && settings.oldFiles === 'skip') return;
+    if (old !== undefined && settings.oldFiles === 'keep') {
       if (old.node.kind === 'folder') return;
       throw new FileError('EEXIST');
     }
@@ -109,14 +110,14 @@ export class Extraction {
   private makeLink({ target, modifiedMs }: TarMember, path: string): void {
     const { files } = this;
     files.replaceByLink(path, (at) => files.makeLink(target, at));
-    if (!this.run.options.has('m')) unlessFileError(() => files.setModified(path, modifiedMs, false));
+    if (!this.run.settings.touches) unlessFileError(() => files.setModified(path, modifiedMs, false));
   }
 
   private async writeFile({ parts, mode, modifiedMs }: TarMember, path: string): Promise<void> {
     const { files } = this;
-    const { process, options } = this.run;
+    const { process, settings } = this.run;
     const kind = files.find(path, false)?.node.kind;
-    const overwrites = options.has('overwrite') && (kind !== 'link' || options.has('h'));
+    const overwrites = settings.oldFiles === 'overwrite' && (kind !== 'link' || settings.followsLinks);
     if (kind === 'folder' && !overwrites) files.remove(path); // only if it is empty
     const write = async (file: OpenFile): Promise<void> => {
       for (const part of parts) {
@@ -127,7 +128,7 @@ export class Extraction {
     await replaceFile(process, path, write, {
       replaces: overwrites ? 'content' : 'name',
       mode: mode & 0o7777 & ~this.umask,
-      modifiedAtMs: options.has('m') ? undefined : modifiedMs,
+      modifiedAtMs: settings.touches ? undefined : modifiedMs,
     });
   }
 }

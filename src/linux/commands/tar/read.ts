@@ -8,7 +8,7 @@ import type { TarRun } from './run.ts';
 
 /** `tar x` and `tar t`. Throws FileError, TarError and GzipError for the archive itself. */
 export async function readArchive(run: TarRun): Promise<void> {
-  const { process, options, operands } = run;
+  const { process, settings, operands } = run;
   const missing = new Set(operands);
   const extraction = new Extraction(run);
   try {
@@ -17,7 +17,7 @@ export async function readArchive(run: TarRun): Promise<void> {
       const matches = operands.filter(({ name }) => `${member.name}/`.startsWith(`${withoutEndSlashes(name)}/`));
       for (const operand of matches) missing.delete(operand);
       if ((operands.length > 0 && matches.length === 0) || (await run.isExcluded(member.name))) continue;
-      if (options.has('t')) await run.list(member);
+      if (settings.mode === 'list') await run.list(member);
       else await extraction.add(member, (matches[0] ?? run).folder);
     }
   } finally {
@@ -27,10 +27,10 @@ export async function readArchive(run: TarRun): Promise<void> {
 }
 
 /** Reads to the end of the source, because the sender would fail otherwise. */
-async function* membersOf({ process, options, archive }: TarRun): AsyncGenerator<TarMember> {
+async function* membersOf({ process, settings, archive }: TarRun): AsyncGenerator<TarMember> {
   const parser = createTarParser();
   let sizeBytes = 0;
-  for await (const chunk of unzipped(process, chunksOf(process, archive), options.has('z') ? 'refuse' : 'copy')) {
+  for await (const chunk of unzipped(process, chunksOf(process, archive), settings.isZipped ? 'refuse' : 'copy')) {
     sizeBytes += chunk.length;
     yield* parser.write(chunk);
   }

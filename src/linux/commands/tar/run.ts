@@ -6,9 +6,8 @@ import { matchesPattern } from '../../shell/glob-pattern.ts';
 import { doWork, takeStep } from '../../lib/cpu-and-memory.ts';
 import { hasBusybox } from '../../lib/error-messages.ts';
 import { modeText } from '../../lib/file-operands.ts';
-import { UsageError } from '../../lib/command/index.ts';
-import type { Options } from '../../lib/parse-options.ts';
-import { parseCount } from '../../lib/units.ts';
+import { type FlagUse, UsageError } from '../../lib/command/index.ts';
+import type { TarSettings } from './settings.ts';
 
 /** A name on the command line, with the absolute folder that the -C options before it lead to. */
 export interface Operand {
@@ -19,26 +18,24 @@ export interface Operand {
 /** What creating and reading an archive share: the command line, the names of members, and the reports. */
 export class TarRun {
   readonly process: Process;
-  readonly options: Options;
+  readonly settings: TarSettings;
   readonly archive: string;
   readonly operands: readonly Operand[];
   /** Where all -C options lead. */
   readonly folder: string;
-  readonly strippedCount: number;
   hasFailed = false;
   private readonly removedPrefixes = new Set(['']);
   private ownerAndSizeWidth = 19;
 
   /** Throws UsageError. */
-  constructor(process: Process, options: Options) {
+  constructor(process: Process, settings: TarSettings, places: readonly FlagUse<'folder' | 'operand'>[]) {
     this.process = process;
-    this.options = options;
-    this.archive = options.value('f') ?? '-';
-    this.strippedCount = parseCount(options.value('strip-components') ?? '0', 0);
+    this.settings = settings;
+    this.archive = settings.archive;
     let folder = process.workingFolder;
     const operands: Operand[] = [];
-    for (const { name, value } of options.inOrder('C', '')) {
-      if (name === '') operands.push({ name: value, folder });
+    for (const { name, value } of places) {
+      if (name === 'operand') operands.push({ name: value, folder });
       else folder = this.enter(folder, value);
     }
     this.folder = folder;
@@ -64,14 +61,14 @@ export class TarRun {
 
   /** True if a pattern of --exclude matches one or more whole parts of the name. */
   async isExcluded(name: string): Promise<boolean> {
-    for (const pattern of this.options.values('exclude'))
+    for (const pattern of this.settings.excluded)
       if (await doWork(this.process, matchesPattern(`*/${pattern}/*`, `/${withoutEndSlashes(name)}/`))) return true;
     return false;
   }
 
   /** Without -P, removes the start of a name that would lead out of the folder. */
   async relativeName(name: string): Promise<string> {
-    if (this.options.has('P')) return name;
+    if (this.settings.keepsAbsoluteNames) return name;
     const [prefix = ''] = /^(?:(?:.*\/)?\.\.(?=\/|$))?\/*/s.exec(name) ?? [];
     const start = hasBusybox(this.process) ? "removing leading '" : 'Removing leading `';
     if (!this.removedPrefixes.has(prefix)) await this.process.complain(`tar: ${start}${prefix}' from member names`);
@@ -81,14 +78,14 @@ export class TarRun {
 
   /** Prints a member, as far as -t and -v ask for it. */
   async list(header: TarHeader): Promise<void> {
-    const { process, options } = this;
-    const detail = options.inOrder('t', 'v').length;
-    const usesStdout = options.has('O') || (options.has('c') && this.archive === '-');
+    const { process, settings } = this;
+    const { detail } = settings;
+    const usesStdout = settings.toStdout || (settings.mode === 'create' && this.archive === '-');
     if (detail > 0) await process.write(usesStdout ? 2 : 1, `${detail === 1 ? header.name : this.longLine(header)}\n`);
   }
 
   private longLine({ name, flag, mode, sizeBytes, modifiedMs, target, owner }: TarHeader): string {
-    const names = this.options.has('numeric-owner') ? undefined : owner;
+    const names = this.settings.hasNumericOwners ? undefined : owner;
     const who = `${names?.user || owner?.uid || 0}/${names?.group || owner?.gid || 0} `;
     this.ownerAndSizeWidth = Math.max(this.ownerAndSizeWidth, `${who}${sizeBytes}`.length);
     const rights = ('-hlcbdp'[Number(flag)] ?? '-') + modeText(createFileNode(undefined, undefined, mode)).slice(1);

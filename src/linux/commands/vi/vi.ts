@@ -1,42 +1,44 @@
 import { displayWidth } from '../../../base/index.ts';
-import type { Process, Program } from '../../kernel/process/process.ts';
+import type { Process } from '../../kernel/process/process.ts';
 import { giveWay } from '../../lib/cpu-and-memory.ts';
 import { keysOf, screenSize } from '../../lib/full-screen.ts';
 import { ViEditor } from './editor.ts';
 import { EditedFile } from './edited-file.ts';
-import { unsupported } from '../../lib/command/index.ts';
-import { optionsOf } from '../../lib/parse-options.ts';
-import { unapplied } from '../../lib/error-messages.ts';
+import { defineCommand, flag, unsupported } from '../../lib/command/index.ts';
 
 const help = 'i a o Esc | h j k l w b 0 $ gg G | x r dw cw D dd yy p J u | / n | :w :q :wq :q!';
 
-/** vi FILE: the most used keys, and no regular expressions. */
-export const vi: Program = async (process) => {
-  const options = optionsOf(
-    process,
-    'Rn',
-    {},
-    { n: 'there is never a swap file' },
-    unapplied(process, 'b C N X Z l o O p clean noplugin'),
-  );
-  const jumps = options.operands.filter((operand) => operand.startsWith('+'));
-  const [name = '', other] = options.operands.filter((operand) => !operand.startsWith('+'));
-  if (other !== undefined) await process.complain(`vi: warning: this lab's vi opens only the first file, ${name}`);
-  for (const jump of jumps) if (!/^\+(?:\d*|\/.+)$/.test(jump)) throw unsupported(jump);
-  if (process.file(0)?.terminal === undefined)
-    return process.complain('vi: this is not a terminal. Use -it, as in: kubectl exec -it POD -- vi FILE');
-  const session = new Session(process, new EditedFile(process, name, options.has('R')));
-  for (const jump of jumps)
-    for (const key of jump === '+' ? 'G' : `${jump.replace(/^\+(?=\d)/, '+:').slice(1)}\r`) await session.press(key);
-  await process.print(`\x1b[?1049h${session.screen()}`);
-  for await (const key of keysOf(process)) {
-    if (await session.press(key)) break;
-    await process.print(session.screen());
-    await giveWay(process);
-  }
-  await process.print('\x1b[?1049l');
-  return 0;
-};
+/** It has the most used keys, and no regular expressions. */
+export const vi = defineCommand({
+  summary: 'Edit a text file in the terminal',
+  usage: '[+LINE | +/TEXT] [FILE]',
+  details: `Press i to type. Press Esc, then :wq to save and quit, or :q! to quit. Keys:\n${help}`,
+  helpFlags: '-h',
+  flags: {
+    isReadOnly: flag.boolean('-R', 'Open the file read-only'),
+    noSwapFile: flag.noEffect('-n', 'there is never a swap file'),
+    lacking: flag.notSimulated('-b, -C, -N, -X, -Z, -l, -o, -O, -p, --clean, --noplugin'),
+  },
+  async run(process, { isReadOnly }, operands) {
+    const jumps = operands.filter((operand) => operand.startsWith('+'));
+    const [name = '', other] = operands.filter((operand) => !operand.startsWith('+'));
+    if (other !== undefined) await process.complain(`vi: warning: this lab's vi opens only the first file, ${name}`);
+    for (const jump of jumps) if (!/^\+(?:\d*|\/.+)$/.test(jump)) throw unsupported(jump);
+    if (process.file(0)?.terminal === undefined)
+      return process.complain('vi: this is not a terminal. Use -it, as in: kubectl exec -it POD -- vi FILE');
+    const session = new Session(process, new EditedFile(process, name, isReadOnly));
+    for (const jump of jumps)
+      for (const key of jump === '+' ? 'G' : `${jump.replace(/^\+(?=\d)/, '+:').slice(1)}\r`) await session.press(key);
+    await process.print(`\x1b[?1049h${session.screen()}`);
+    for await (const key of keysOf(process)) {
+      if (await session.press(key)) break;
+      await process.print(session.screen());
+      await giveWay(process);
+    }
+    await process.print('\x1b[?1049l');
+    return 0;
+  },
+});
 
 /** An editor with its file and its screen. */
 class Session {

@@ -6,9 +6,9 @@ import { createOrdinaryUser } from '../../../ordinary-user.ts';
 import { commands } from '../../../../src/linux/commands/index.ts';
 import { needsValue } from '../../../../src/linux/lib/command/getopt.ts';
 import { commandOf, flag } from '../../../../src/linux/lib/index.ts';
-import { acceptedFlags, type DeclaredFlag } from '../../../tidy/declared-flags.ts';
 import { contentCommands } from './content-commands.ts';
 import { fileCommands } from './file-commands.ts';
+import type { DeclaredFlag } from './generator.ts';
 import type { Report, Request } from './worker.ts';
 
 /** Each command that writes, with its generator and the flags that it declares. */
@@ -16,25 +16,30 @@ export const writingCommands = await Promise.all(
   Object.entries({ ...contentCommands, ...fileCommands }).map(async ([name, generator]) => ({
     name,
     generator,
-    flags: generator.owner === null ? [] : ((await declaredFlags(name)) ?? acceptedFlags(generator.owner ?? name)),
+    flags: await declaredFlags(name),
   })),
 );
 
-/** A flag's name is its letter, or its first long name if it has none. */
-async function declaredFlags(name: string): Promise<DeclaredFlag[] | undefined> {
+/** Without those that the lab warns of. Operands such as dd's `bs=BYTES` count as long flags. */
+async function declaredFlags(name: string): Promise<DeclaredFlag[]> {
   const program = commands.get(name);
-  const command = program && (await commandOf(program));
-  return (
-    command &&
-    flag.optionsIn(command.flags ?? {}).flatMap((option) => {
+  if (program === undefined) return []; // syntax of the shell
+  const command = await commandOf(program);
+  if (command === undefined) throw new Error(`${name} is not a typed command`);
+  const operands = command.details?.match(/(?<=^ +)\w+(?==)/gm) ?? [];
+  return [
+    ...flag.optionsIn(command.flags ?? {}),
+    ...operands.flatMap((word) => flag.text(`--${word} VALUE`, '').options),
+  ]
+    .filter(({ unused }) => unused !== 'warns')
+    .flatMap((option) => {
       const { spellings, placeholder } = option;
       const value = placeholder === undefined ? 'none' : needsValue(option) ? 'required' : 'optional';
       const long = spellings.filter((each, at) => at > 0 && each.length > 2);
       return spellings
         .filter((each) => !long.includes(each))
         .map((first) => ({ name: first.replace(/^-+/, ''), spellings: [first, ...long], value }));
-    })
-  );
+    });
 }
 
 /** Why the comparison can't run on this machine, if so. The tools change details between versions, such as `cp -n`. */

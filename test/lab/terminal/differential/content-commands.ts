@@ -37,7 +37,6 @@ const filter = (name: string, rest: Partial<Generator> = {}): Generator => ({
 });
 
 const zipper = (name: string): Generator => ({
-  owner: 'gzip',
   line(draw) {
     const operand = () =>
       draw.chance(name === 'gzip' ? 0.2 : 0.8) ? draw.pick(words('a.gz z.gz z t.tgz')) : draw.path();
@@ -97,7 +96,6 @@ export const contentCommands: Readonly<Record<string, Generator>> = {
       `uniq ${draw.flags} ${draw.file()} ${draw.pick(['>out', '>out', 'new', 'e/new', 't.tar', 'no/new', 'b new'])}`,
   },
   dd: {
-    owner: 'readOperands',
     values: {
       ...ddWords,
       ...Object.fromEntries(words('bs ibs obs').map((name) => [name, words('1 2 3c 2x2 1k 1kB 0')])),

@@ -1,5 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { find } from '../../../../src/linux/commands/find.ts';
+import { commandOf } from '../../../../src/linux/lib/index.ts';
 import { compareWithBash, missingOriginals, writingCommands } from './compare.ts';
 import { findActions, findOperators, findOptions, findTests } from './file-commands.ts';
 import { drawableFlags } from './generator.ts';
@@ -13,10 +14,10 @@ it('has values for every flag that takes one', () => {
   expect(lacking).toEqual([]);
 });
 
-it('draws every word that the source of find names', () => {
-  const source = readFileSync(new URL('../../../../src/linux/commands/find.ts', import.meta.url), 'utf8');
+it('draws every word that the help of find names', async () => {
+  const named = (await commandOf(find))?.details?.match(/(?<= )(?:-\w+|!)/g);
   const drawn = [...Object.keys({ ...findOptions, ...findTests, ...findActions }), ...findOperators];
-  expect(source.match(/(?<=')-\w+(?=')/g)?.filter((word) => !drawn.includes(word))).toEqual([]);
+  expect(new Set(named)).toEqual(new Set(drawn));
 });
 
 it('leaves the same files and exit code as bash, for 600 random lines', { timeout: 600_000 }, async ({ skip }) => {

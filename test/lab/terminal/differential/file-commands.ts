@@ -83,7 +83,6 @@ export const fileCommands: Readonly<Record<string, Generator>> = {
     line: (draw) => `TMPDIR=e mktemp ${draw.flags} ${draw.pick(['', 'tmp.XXXXXX', 'd/tmp.XXXXXX', 'new'])}`,
   },
   find: {
-    owner: null,
     line({ pick, chance, path }) {
       const from = (table: typeof findTests): string => {
         const [word, values] = pick(Object.entries(table));
@@ -96,7 +95,6 @@ export const fileCommands: Readonly<Record<string, Generator>> = {
     },
   },
   redirection: {
-    owner: null,
     line({ pick, file, target }) {
       const to = `${pick(redirections)}${target()}`;
       return pick([

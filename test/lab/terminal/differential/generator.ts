@@ -1,10 +1,16 @@
-import type { DeclaredFlag } from '../../../tidy/declared-flags.ts';
 import type { Dice } from './dice.ts';
+
+/** An option that a command accepts. */
+export interface DeclaredFlag {
+  /** Its letter, or its first long name if it has no letter. */
+  readonly name: string;
+  /** As users type it: `-f`, `--force`. */
+  readonly spellings: readonly string[];
+  readonly value: 'none' | 'required' | 'optional';
+}
 
 /** Makes the random lines of one command. All words are written as in a shell. */
 export interface Generator {
-  /** The function that declares its flags. Default: the command's name. Null: it has none. */
-  readonly owner?: string | null;
   /** The values of each flag that takes one. */
   readonly values?: Readonly<Record<string, readonly string[]>>;
   /** The flags that are not drawn at random, each with the reason. A key may have several, with spaces between. */

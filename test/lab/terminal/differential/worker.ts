@@ -1,11 +1,10 @@
 // Runs as an ordinary user, in a scratch folder. It reads a Request from standard input, and prints a Report.
 import fs from 'node:fs';
-import type { DeclaredFlag } from '../../../tidy/declared-flags.ts';
 import { contentCommands } from './content-commands.ts';
 import { createDice } from './dice.ts';
 import { takeTree, writeTree } from './disk-tree.ts';
 import { fileCommands } from './file-commands.ts';
-import { createDraw, type Generator } from './generator.ts';
+import { createDraw, type DeclaredFlag, type Generator } from './generator.ts';
 import { type Difference, knownDifferences, type Result } from './known-differences.ts';
 import { randomTree } from './random-tree.ts';
 import { openBash, openLabShell, type TestShell } from './shells.ts';
