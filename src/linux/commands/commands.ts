@@ -19,7 +19,7 @@ import { expr } from './expr.ts';
 import { find } from './find.ts';
 import { free, nproc, uptime } from './free-nproc-uptime.ts';
 import { grep } from './grep.ts';
-import { gzip } from './gzip.ts';
+import { gunzip, gzip, zcat } from './gzip.ts';
 import { head, tail } from './head-tail.ts';
 import { hostname, uname } from './hostname-uname.ts';
 import { id, whoami } from './id-whoami.ts';
@@ -101,8 +101,8 @@ const applets: Readonly<Record<string, Program>> = {
   killall,
   tar: lazyProgram(async () => (await import('./tar/tar.ts')).tar),
   gzip,
-  gunzip: gzip,
-  zcat: gzip,
+  gunzip,
+  zcat,
   ls,
   cp: lazyProgram(async () => (await import('./cp-mv-rm/cp.ts')).cp),
   mv: lazyProgram(async () => (await import('./cp-mv-rm/mv.ts')).mv),

@@ -16,11 +16,11 @@ export function helpOf<Context>(name: string, command: Command<Flags, Context>):
   const unused = options.filter(isUnused).flatMap(({ spellings }) => spellings);
   const paragraphs = [
     `${`Usage: ${name} ${options.length > 1 ? '[OPTION]... ' : ''}${usage}`.trimEnd()}\n${summary}`,
-    table(
+    helpTable(
       'Commands:',
       Object.entries(commands).map(([word, inner]) => [word, inner.summary]),
     ),
-    table(
+    helpTable(
       'Options:',
       options.filter((option) => !isUnused(option)).map((option) => [syntaxOf(option), option.help]),
     ),
@@ -37,7 +37,8 @@ function syntaxOf(option: Option): string {
   return spellings.join(', ') + (spellings.at(-1)?.length === 2 ? placeholder : placeholder.replace('[', '[='));
 }
 
-function table(title: string, rows: readonly Row[]): string {
+/** Names and their wrapped texts in two columns. Empty if there are no rows. */
+export function helpTable(title: string, rows: readonly Row[]): string {
   const width = Math.max(0, ...rows.map(([name]) => name.length).filter((length) => length <= nameColumnsMax));
   const newLine = `\n${' '.repeat(width + 4)}`;
   const lines = rows.map(
