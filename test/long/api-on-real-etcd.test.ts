@@ -45,5 +45,6 @@ describe.skipIf(!hasEtcd)('the API on a real etcd (skipped if etcd or etcdctl is
     await etcd.stop();
   });
 
-  for (const name of suites) describe(name, () => import(/* @vite-ignore */ `../control-plane/apiserver/${name}.test.ts`));
+  for (const name of suites)
+    describe(name, () => import(/* @vite-ignore */ `../control-plane/apiserver/${name}.test.ts`));
 });
