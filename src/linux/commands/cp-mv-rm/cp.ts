@@ -1,3 +1,4 @@
+import { folderName } from '../../kernel/files/path.ts';
 import { defineCommand, flag } from '../../lib/command/index.ts';
 import { Destinations } from '../../lib/destinations.ts';
 import { isSameEntry } from '../../lib/same-file.ts';
@@ -48,7 +49,12 @@ export const cp = defineCommand({
     let status = 0;
     for (const source of destinations.sources) {
       const earlier = destinations.earlierSource(source);
-      if (earlier !== undefined && isSameEntry(process, earlier, source))
+      // For GNU's cp, a link to a folder is another parent than the folder itself.
+      if (
+        earlier !== undefined &&
+        isSameEntry(process, earlier, source) &&
+        isSameEntry(process, folderName(earlier), folderName(source))
+      )
         await process.complain(`cp: warning: source file '${source}' specified more than once`);
       else if (!(await copier.copy(source, destinations.pathFor(source)))) status = 1;
     }

@@ -6,6 +6,7 @@ import type { FileHandle } from '../../kernel/process/open-file.ts';
 import { openPath } from '../../kernel/process/open-path.ts';
 import { accountNames } from '../../lib/account-names.ts';
 import { takeStep } from '../../lib/cpu-and-memory.ts';
+import { hasBusybox } from '../../lib/error-messages.ts';
 import { modeOf } from '../../lib/file-operands.ts';
 import { chunksOf } from '../../lib/input.ts';
 import { partLength } from '../../lib/long-bytes.ts';
@@ -47,6 +48,10 @@ async function findMembers(run: TarRun): Promise<readonly Member[]> {
   const visit = (path: string, name: string, above: readonly string[]): Promise<void> =>
     run.attempt(name, 'stat', async () => {
       if (await run.isExcluded(name)) return;
+      if (above.length > 0 && settings.followsLinks && !hasBusybox(process) && files.find(path) === undefined) {
+        run.hasMissedFile = true;
+        return void (await process.complain(`tar: ${name}: File removed before we read it`));
+      }
       const { node, path: realPath } = files.get(path, settings.followsLinks);
       if (node.kind === 'device') return void (await process.complain(`tar: ${name}: special file ignored`));
       if (node.kind === 'file' && isSameFile(process, path, archive === '-' ? 1 : archive))

@@ -24,6 +24,8 @@ export class TarRun {
   /** Where all -C options lead. */
   readonly folder: string;
   hasFailed = false;
+  /** True if a folder lists a file that is not there, which for GNU's tar is no error. */
+  hasMissedFile = false;
   private readonly removedPrefixes = new Set(['']);
   private ownerAndSizeWidth = 19;
 

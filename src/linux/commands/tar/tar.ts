@@ -38,7 +38,7 @@ export const tar = defineCommand({
       if (!(error instanceof FileError)) throw error;
       return fail(`${run.archive}: ${error.message}`);
     }
-    if (!run.hasFailed) return 0;
+    if (!run.hasFailed) return run.hasMissedFile ? 1 : 0;
     return fail(
       isBusybox ? 'error exit delayed from previous errors' : 'Exiting with failure status due to previous errors',
     );

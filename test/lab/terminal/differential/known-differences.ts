@@ -44,12 +44,6 @@ export const knownDifferences: Readonly<Record<string, (difference: Difference) 
   'cp copies a folder that two operands reach twice': ({ bash, before, paths }) =>
     /will not create hard link .* to directory|source directory .* more than once/.test(bash.errors) &&
     paths.every((path) => bash.tree.get(path) === before.get(path)),
-  'cp only warns of a file that it reaches again through a linked folder': ({ bash, lab, paths }) =>
-    paths.length === 0 &&
-    bash.errors.includes('will not overwrite just-created') &&
-    /^cp: warning: .* more than once/m.test(lab.errors),
-  'tar -h fails with 2, not 1, for a broken link in a folder': ({ bash, lab, paths }) =>
-    paths.length === 0 && lab.code === 2 && bash.errors.includes('File removed before we read it'),
   'a folder as standard input fails before the command starts': (difference) =>
     difference.line.includes('<') && /^bash: .*Is a directory\n$/.test(difference.lab.errors) && keepsFiles(difference),
   'of two mistakes in a line, the lab reports the other one': ({ command, bash, lab, paths }) =>
