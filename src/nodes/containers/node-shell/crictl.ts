@@ -1,11 +1,14 @@
 import { ownValue } from '../../../base/index.ts';
 import { alignRows, humanDuration, decimalSize, parseDuration } from '../../../formats/index.ts';
-import type { Process } from '../../../linux/kernel/index.ts';
+import type { Process, Program } from '../../../linux/kernel/index.ts';
 import {
+  type Command,
   compileExpression,
+  defineCommand,
+  defineSubcommand,
   doWork,
+  flag,
   parseCount,
-  parseOptions,
   printResult,
   unsupported,
   UsageError,
@@ -13,133 +16,175 @@ import {
 import { listContainers, listPods } from './cri-listing.ts';
 import type { NodeAccess } from './node-access.ts';
 
-type Subcommand = (node: NodeAccess, process: Process, args: readonly string[]) => Promise<number>;
-
-const usage = `crictl on a simulated node has these commands:
-  ps      [-a] [-q] [--name REGEXP] [--namespace REGEXP] [--id ID] [--pod ID] [--state STATE] [--no-trunc]
-  pods    [-q] [--name REGEXP] [--namespace REGEXP] [--id ID] [--state STATE] [--no-trunc]
-  images  [-q] [--no-trunc]
-  logs    [-f] [-p] [-t] [--tail LINES] [--since TIME] CONTAINER-ID`;
-
 const shortIdLength = 13;
 
 /** Asks the container runtime directly, so it works without the kubelet. Kubernetes: cri-tools. */
-export function crictl(node: NodeAccess, process: Process): Promise<number> {
-  const [, name = 'help', ...args] = process.args;
-  if (name === 'help' || process.args.some((arg) => arg === '-h' || arg === '--help'))
-    return printResult(process, usage);
-  const subcommand = ownValue({ ps, pods, logs, images, image: images, img: images }, name);
-  if (subcommand !== undefined) return subcommand(node, process, args);
-  return process.complain(`crictl: unknown ${name.startsWith('-') ? 'flag' : 'command'} '${name}'\n${usage}`);
+export function crictl(node: NodeAccess): Program {
+  const commands = { ps: ps(node), pods: pods(node), images: images(node), logs: logs(node) };
+  return defineCommand({
+    summary: "Ask the node's container runtime what it runs",
+    syntax: 'operands',
+    helpFlags: '-h',
+    commands,
+    rewrite: ([name = 'help', ...args]) => [
+      ownValue({ help: '--help', image: 'images', img: 'images' }, name) ?? name,
+      ...args,
+    ],
+    run: (process, _, [name = '']) =>
+      process.complain(
+        `crictl: unknown ${name.startsWith('-') ? 'flag' : 'command'} '${name}'\ncrictl on a simulated node has these commands: ${Object.keys(commands).join(', ')}. See crictl --help.`,
+      ),
+  });
 }
 
-const ps: Subcommand = async (node, process, args) => {
-  const long = { all: 'a', quiet: 'q', pod: 'p', state: 's', name: ':', namespace: ':', id: ':', 'no-trunc': '' };
-  const options = parseOptions(args, 'aqp:s:', long);
-  refuseOperands(options.operands);
-  const states = { created: 'Created', running: 'Running', exited: 'Exited', unknown: 'Unknown' };
-  const wanted = parseState(options.value('s'), Object.keys(states)) ?? (options.has('a') ? undefined : 'running');
-  let found = listContainers(node).filter(
-    ({ id, pod, state }) =>
-      state === (wanted ?? state) &&
-      id.startsWith(options.value('id') ?? '') &&
-      pod.id.startsWith(options.value('p') ?? ''),
-  );
-  found = await matching(process, found, options.value('name'), ({ name }) => name);
-  found = await matching(process, found, options.value('namespace'), ({ pod }) => pod.namespace);
-  if (options.has('q')) return printIds(process, found);
-  const shown = idFormat(options.has('no-trunc'));
-  return printTable(process, [
-    ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD', 'NAMESPACE'],
-    ...found.map(({ id, imageId, createdAtMs, state, name, attempt, pod }) => [
-      shown(id),
-      shown(digestOf(imageId)),
-      ago(process, createdAtMs),
-      states[state],
-      name,
-      attempt,
-      shown(pod.id),
-      pod.name,
-      pod.namespace,
-    ]),
-  ]);
+const formatFlags = {
+  isQuiet: flag.boolean('-q --quiet', 'Print only the IDs'),
+  showsFullIds: flag.boolean('--no-trunc', 'Do not shorten the IDs'),
 };
 
-const pods: Subcommand = async (node, process, args) => {
-  const options = parseOptions(args, 'qs:', {
-    quiet: 'q',
-    state: 's',
-    name: ':',
-    namespace: ':',
-    id: ':',
-    'no-trunc': '',
+const filterFlags = {
+  idPrefix: flag.text('--id ID', 'Only those whose ID begins like this'),
+  namePattern: flag.text('--name REGEXP', 'Only those whose name matches'),
+  namespacePattern: flag.text('--namespace REGEXP', 'Only those whose namespace matches'),
+};
+
+const ps = (node: NodeAccess): Command =>
+  defineSubcommand({
+    summary: 'List the running containers',
+    helpFlags: '-h',
+    flags: {
+      showsAll: flag.boolean('-a --all', 'Also those that do not run'),
+      podPrefix: flag.text('-p --pod ID', 'Only those of this pod'),
+      givenState: flag.text('-s --state STATE', 'Only created, running, exited or unknown ones'),
+      ...filterFlags,
+      ...formatFlags,
+    },
+    async run(
+      process,
+      { showsAll, podPrefix, givenState, idPrefix, namePattern, namespacePattern, isQuiet, showsFullIds },
+      operands,
+    ) {
+      refuseOperands(operands);
+      const states = { created: 'Created', running: 'Running', exited: 'Exited', unknown: 'Unknown' };
+      const wanted = parseState(givenState, Object.keys(states)) ?? (showsAll ? undefined : 'running');
+      let found = listContainers(node).filter(
+        ({ id, pod, state }) =>
+          state === (wanted ?? state) && id.startsWith(idPrefix ?? '') && pod.id.startsWith(podPrefix ?? ''),
+      );
+      found = await matching(process, found, namePattern, ({ name }) => name);
+      found = await matching(process, found, namespacePattern, ({ pod }) => pod.namespace);
+      if (isQuiet) return printIds(process, found);
+      const shown = idFormat(showsFullIds);
+      return printTable(process, [
+        ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD', 'NAMESPACE'],
+        ...found.map(({ id, imageId, createdAtMs, state, name, attempt, pod }) => [
+          shown(id),
+          shown(digestOf(imageId)),
+          ago(process, createdAtMs),
+          states[state],
+          name,
+          attempt,
+          shown(pod.id),
+          pod.name,
+          pod.namespace,
+        ]),
+      ]);
+    },
   });
-  refuseOperands(options.operands);
-  const wanted = parseState(options.value('s'), ['ready', 'notready']);
-  let found = listPods(node).filter(
-    ({ id, isReady }) =>
-      (wanted === undefined || isReady === (wanted === 'ready')) && id.startsWith(options.value('id') ?? ''),
-  );
-  found = await matching(process, found, options.value('name'), ({ name }) => name);
-  found = await matching(process, found, options.value('namespace'), ({ namespace }) => namespace);
-  if (options.has('q')) return printIds(process, found);
-  const shown = idFormat(options.has('no-trunc'));
-  return printTable(process, [
-    ['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME'],
-    ...found.map(({ id, createdAtMs, isReady, name, namespace }) => [
-      shown(id),
-      ago(process, createdAtMs),
-      isReady ? 'Ready' : 'NotReady',
-      name,
-      namespace,
-      0,
-      '(default)',
-    ]),
-  ]);
-};
 
-const images: Subcommand = (node, process, args) => {
-  const options = parseOptions(args, 'q', { quiet: 'q', 'no-trunc': '' });
-  refuseOperands(options.operands);
-  const found = node.images().map((image) => ({ ...image, id: digestOf(image.id) }));
-  if (options.has('q')) return printIds(process, found);
-  const shown = idFormat(options.has('no-trunc'));
-  const rows = found.flatMap(({ id, tags, sizeBytes }) =>
-    (tags.length > 0 ? tags : ['<none>:<none>']).map((tag) => [
-      ...tag.split(/:(?=[^:]*$)/),
-      shown(id),
-      decimalSize(sizeBytes),
-    ]),
-  );
-  return printTable(process, [['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'], ...rows.sort()]);
-};
-
-const logs: Subcommand = async (node, process, args) => {
-  const options = parseOptions(args, 'fpt', { follow: 'f', previous: 'p', timestamps: 't', tail: ':', since: ':' });
-  const [id, ...extra] = options.operands;
-  if (!id) throw new UsageError('ID cannot be empty');
-  refuseOperands(extra);
-  const [named, other] = listContainers(node).filter((container) => container.id.startsWith(id));
-  if (named === undefined)
-    return process.complain(`crictl: container "${id}" not found. Take its ID from: crictl ps -a`);
-  if (other !== undefined) return process.complain(`crictl: several container IDs begin with "${id}"`);
-  const container = options.has('p')
-    ? named.pod.containers.find(({ name, attempt }) => name === named.name && attempt === named.attempt - 1)
-    : named;
-  if (container === undefined) return process.complain(`crictl: previous terminated container ${named.name} not found`);
-  const tailLines = parseCount(options.value('tail') ?? '-1');
-  const since = options.value('since');
-  const reader = container.readLog({
-    follow: options.has('f'),
-    timestamps: options.has('t'),
-    ...(tailLines >= 0 && { tailLines }),
-    ...(since !== undefined && { sinceMs: parseSince(since, process.system.nowMs()) }),
+const pods = (node: NodeAccess): Command =>
+  defineSubcommand({
+    summary: 'List the pod sandboxes',
+    helpFlags: '-h',
+    flags: {
+      givenState: flag.text('-s --state STATE', 'Only ready or notready ones'),
+      ...filterFlags,
+      ...formatFlags,
+    },
+    async run(process, { givenState, idPrefix, namePattern, namespacePattern, isQuiet, showsFullIds }, operands) {
+      refuseOperands(operands);
+      const wanted = parseState(givenState, ['ready', 'notready']);
+      let found = listPods(node).filter(
+        ({ id, isReady }) =>
+          (wanted === undefined || isReady === (wanted === 'ready')) && id.startsWith(idPrefix ?? ''),
+      );
+      found = await matching(process, found, namePattern, ({ name }) => name);
+      found = await matching(process, found, namespacePattern, ({ namespace }) => namespace);
+      if (isQuiet) return printIds(process, found);
+      const shown = idFormat(showsFullIds);
+      return printTable(process, [
+        ['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME'],
+        ...found.map(({ id, createdAtMs, isReady, name, namespace }) => [
+          shown(id),
+          ago(process, createdAtMs),
+          isReady ? 'Ready' : 'NotReady',
+          name,
+          namespace,
+          0,
+          '(default)',
+        ]),
+      ]);
+    },
   });
-  process.onExit(() => reader.cancel());
-  const read = () => process.block(reader.read());
-  for (let chunk = await read(); chunk !== undefined; chunk = await read()) await process.write(1, chunk);
-  return 0;
-};
+
+const images = (node: NodeAccess): Command =>
+  defineSubcommand({
+    summary: 'List the images (also: image, img)',
+    helpFlags: '-h',
+    flags: formatFlags,
+    run(process, { isQuiet, showsFullIds }, operands) {
+      refuseOperands(operands);
+      const found = node.images().map((image) => ({ ...image, id: digestOf(image.id) }));
+      if (isQuiet) return printIds(process, found);
+      const shown = idFormat(showsFullIds);
+      const rows = found.flatMap(({ id, tags, sizeBytes }) =>
+        (tags.length > 0 ? tags : ['<none>:<none>']).map((tag) => [
+          ...tag.split(/:(?=[^:]*$)/),
+          shown(id),
+          decimalSize(sizeBytes),
+        ]),
+      );
+      return printTable(process, [['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'], ...rows.sort()]);
+    },
+  });
+
+const logs = (node: NodeAccess): Command =>
+  defineSubcommand({
+    summary: "Show a container's log",
+    usage: 'CONTAINER-ID',
+    helpFlags: '-h',
+    flags: {
+      follow: flag.boolean('-f --follow', 'Keep showing new lines'),
+      showsPrevious: flag.boolean('-p --previous', 'Show the log of the attempt before it'),
+      timestamps: flag.boolean('-t --timestamps', 'Begin each line with its time'),
+      tail: flag.text('--tail N', 'Only the last N lines'),
+      since: flag.text('--since TIME', 'Begin at a timestamp, or so long ago, such as 5m'),
+    },
+    async run(process, { follow, showsPrevious, timestamps, tail, since }, [id, ...extra]) {
+      if (!id) throw new UsageError('ID cannot be empty');
+      refuseOperands(extra);
+      const [named, other] = listContainers(node).filter((container) => container.id.startsWith(id));
+      if (named === undefined)
+        return process.complain(`crictl: container "${id}" not found. Take its ID from: crictl ps -a`);
+      if (other !== undefined) return process.complain(`crictl: several container IDs begin with "${id}"`);
+      const container = showsPrevious
+        ? named.pod.containers.find(({ name, attempt }) => name === named.name && attempt === named.attempt - 1)
+        : named;
+      if (container === undefined)
+        return process.complain(`crictl: previous terminated container ${named.name} not found`);
+      const tailLines = parseCount(tail ?? '-1');
+      const reader = container.readLog({
+        follow,
+        timestamps,
+        ...(tailLines >= 0 && { tailLines }),
+        ...(since !== undefined && { sinceMs: parseSince(since, process.system.nowMs()) }),
+      });
+      process.onExit(() => reader.cancel());
+      const read = () => process.block(reader.read());
+      for (let chunk = await read(); chunk !== undefined; chunk = await read()) await process.write(1, chunk);
+      return 0;
+    },
+  });
 
 function refuseOperands([operand]: readonly string[]): void {
   if (operand !== undefined) throw unsupported(`the argument '${operand}'`);

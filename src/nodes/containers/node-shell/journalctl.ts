@@ -1,73 +1,64 @@
 import { createDeferred } from '../../../base/index.ts';
 import type { JournalEntry } from '../logs/system-journal.ts';
-import type { Process } from '../../../linux/kernel/index.ts';
+import type { Process, Program } from '../../../linux/kernel/index.ts';
 import {
+  defineCommand,
   durationMs,
+  flag,
   formatCalendar,
-  type Options,
   parseDate,
-  parseOptions,
   printLines,
-  printResult,
   unsupported,
   UsageError,
 } from '../../../linux/lib/index.ts';
 import type { NodeAccess } from './node-access.ts';
 
-const usage = 'journalctl [-u UNIT] [-n LINES] [-f] [-e] [-r] [-q] [--since TIME] [--until TIME] [-o short|cat]';
-
 /** Prints the log of the node's services. */
-export async function journalctl(node: NodeAccess, process: Process): Promise<number> {
-  const options = parseOptions(
-    withDefaultCount(process.args.slice(1)),
-    'u:n:ferqS:U:o:hxlab',
-    {
-      unit: 'u',
-      lines: 'n',
-      follow: 'f',
-      'pager-end': 'e',
-      reverse: 'r',
-      quiet: 'q',
-      since: 'S',
-      until: 'U',
-      output: 'o',
-      help: 'h',
-      catalog: 'x',
-      full: 'l',
-      all: 'a',
-      boot: 'b',
-      'no-pager': '',
-      utc: '',
+export const journalctl = (node: NodeAccess): Program =>
+  defineCommand({
+    summary: "Show the log of the node's services",
+    helpFlags: '-h',
+    rewrite: withDefaultCount,
+    flags: {
+      units: flag.texts('-u --unit UNIT', 'Only this service, such as kubelet'),
+      lineCount: flag.text('-n --lines N', 'Only the last N entries (10 if N is left out)'),
+      follows: flag.boolean('-f --follow', 'Keep showing new entries'),
+      showsEnd: flag.boolean('-e --pager-end', 'Only the last 1000 entries'),
+      isReversed: flag.boolean('-r --reverse', 'Show the newest first'),
+      isQuiet: flag.boolean('-q --quiet', 'Print nothing if there are no entries'),
+      since: flag.text('-S --since TIME', "Begin at this time, such as '5 min ago' or today"),
+      until: flag.text('-U --until TIME', 'End at this time'),
+      output: flag.text('-o --output FORMAT', 'short (the default), or cat for only the messages'),
+      catalog: flag.noEffect('-x --catalog', 'the node has no message catalog'),
+      pager: flag.noEffect('-l --full, -a --all, --no-pager', 'there is no pager, and lines are never cut'),
+      boot: flag.noEffect('-b --boot', 'the journal begins at boot'),
+      utc: flag.noEffect('--utc', "the node's time zone is UTC"),
     },
-    {
-      x: 'the node has no message catalog',
-      'l a no-pager': 'there is no pager, and lines are never cut',
-      b: 'the journal begins at boot',
-      utc: "the node's time zone is UTC",
+    async run(
+      process,
+      { units, lineCount, follows, showsEnd, isReversed, isQuiet, since, until, output = 'short' },
+      operands,
+    ) {
+      if (operands.length > 0) throw unsupported(`the match '${operands[0]}'`);
+      if (follows && isReversed) throw new UsageError('--reverse and --follow exclude each other');
+      if (output !== 'short' && output !== 'cat') throw unsupported(`the output format '${output}'`);
+      const format = (entry: JournalEntry) => (output === 'cat' ? messageText(entry) : journalLine(node, entry));
+      const isSelected = entryFilter(units, since, until, process.system.nowMs());
+      const count = lineCount ?? (showsEnd ? '1000' : follows && since === undefined ? '10' : 'all');
+      const { journal } = node;
+      let position = journal.end;
+      const lines = lastEntries(journal.read().filter(isSelected), count).map(format);
+      if (lines.length === 0 && !follows && !isQuiet && output !== 'cat') lines.push('-- No entries --');
+      await printLines(process, isReversed ? lines.reverse() : lines);
+      while (follows) {
+        if (position === journal.end) await nextEntry(node, process);
+        const entries = journal.read(position);
+        position = journal.end;
+        await printLines(process, entries.filter(isSelected).map(format));
+      }
+      return 0;
     },
-  );
-  if (options.has('h')) return printResult(process, usage);
-  if (options.operands.length > 0) throw unsupported(`the match '${options.operands[0]}'`);
-  if (options.has('f') && options.has('r')) throw new UsageError('--reverse and --follow exclude each other');
-  const output = options.value('o') ?? 'short';
-  if (output !== 'short' && output !== 'cat') throw unsupported(`the output format '${output}'`);
-  const format = (entry: JournalEntry) => (output === 'cat' ? messageText(entry) : journalLine(node, entry));
-  const isSelected = entryFilter(options, process.system.nowMs());
-  const count =
-    options.value('n') ?? (options.has('e') ? '1000' : options.has('f') && !options.has('S') ? '10' : 'all');
-  const { journal } = node;
-  let position = journal.end;
-  const lines = lastEntries(journal.read().filter(isSelected), count).map(format);
-  if (lines.length === 0 && !options.has('f', 'q') && output !== 'cat') lines.push('-- No entries --');
-  await printLines(process, options.has('r') ? lines.reverse() : lines);
-  while (options.has('f')) {
-    if (position === journal.end) await nextEntry(node, process);
-    const entries = journal.read(position);
-    position = journal.end;
-    await printLines(process, entries.filter(isSelected).map(format));
-  }
-  return 0;
-}
+  });
 
 /** An entry in journalctl's default format. */
 export function journalLine({ nodeName }: NodeAccess, entry: JournalEntry): string {
@@ -96,11 +87,16 @@ function withDefaultCount(args: readonly string[]): readonly string[] {
   return args.flatMap((arg, index) => (/^(?:-n|--lines)$/.test(arg) && lacksValue(index) ? [arg, '10'] : arg));
 }
 
-function entryFilter(options: Options, nowMs: number): (entry: JournalEntry) => boolean {
-  const units = options.values('u').map((unit) => unit.replace(/\.service$/, ''));
+function entryFilter(
+  names: readonly string[],
+  since: string | undefined,
+  until: string | undefined,
+  nowMs: number,
+): (entry: JournalEntry) => boolean {
+  const units = names.map((unit) => unit.replace(/\.service$/, ''));
   if (units.some((unit) => /[*?[]/.test(unit))) throw unsupported('a pattern for --unit');
-  const sinceMs = parseTime(options.value('S'), nowMs) ?? 0;
-  const untilMs = parseTime(options.value('U'), nowMs) ?? Number.POSITIVE_INFINITY;
+  const sinceMs = parseTime(since, nowMs) ?? 0;
+  const untilMs = parseTime(until, nowMs) ?? Number.POSITIVE_INFINITY;
   return ({ unit, timeMs }) => timeMs >= sinceMs && timeMs <= untilMs && (units.length === 0 || units.includes(unit));
 }
 

@@ -1,4 +1,3 @@
-import { withUsage } from '../../../linux/commands/index.ts';
 import type { ExecStreams } from '../cri.ts';
 import { capabilityNames, PodKernel, profiles, type Program, rootUser, System } from '../../../linux/kernel/index.ts';
 import { programs } from '../../../images/index.ts';
@@ -40,14 +39,19 @@ export async function runSession(
   }
 }
 
+/** The programs that only a node has. */
+export function nodePrograms(node: NodeAccess): ReadonlyMap<string, Program> {
+  return new Map([
+    ['crictl', crictl(node)],
+    ['journalctl', journalctl(node)],
+    ['systemctl', systemctl(node)],
+    ['sudo', sudo],
+  ]);
+}
+
 function createSystem(node: NodeAccess, folders: readonly string[]): System {
   const id = node.host.random.uuid();
-  const own = new Map<string, Program>([
-    ['crictl', withUsage((process) => crictl(node, process))],
-    ['journalctl', withUsage((process) => journalctl(node, process))],
-    ['systemctl', withUsage((process) => systemctl(node, process))],
-    ['sudo', withUsage(sudo)],
-  ]);
+  const own = nodePrograms(node);
   const identity = { namespace: '', name: node.nodeName, uid: id, labels: {} };
   const network = { hostname: node.nodeName, hostNetwork: true, dnsSearches: node.resolvConf, hostAliases: [] };
   // Unlike the runtime's table, this one has no program that runs as a process of the user's computer.

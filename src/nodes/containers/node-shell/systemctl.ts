@@ -1,6 +1,15 @@
 import { alignRows } from '../../../formats/index.ts';
-import type { Process } from '../../../linux/kernel/index.ts';
-import { formatCalendar, optionsOf, printLines, printResult, UsageError } from '../../../linux/lib/index.ts';
+import type { Process, Program } from '../../../linux/kernel/index.ts';
+import {
+  type Command,
+  defineCommand,
+  defineSubcommand,
+  flag,
+  formatCalendar,
+  printLines,
+  printResult,
+  UsageError,
+} from '../../../linux/lib/index.ts';
 import { journalLine, lastEntries } from './journalctl.ts';
 import type { KubeletVerb, NodeAccess } from './node-access.ts';
 
@@ -8,56 +17,124 @@ const descriptions: ReadonlyMap<string, string> = new Map([
   ['containerd', 'container runtime (simulated)'],
   ['kubelet', 'Kubernetes node agent (simulated)'],
 ]);
-const verbs = [
-  'status',
-  'start',
-  'stop',
-  'restart',
-  'is-active',
-  'is-enabled',
-  'enable',
-  'list-units',
-  'daemon-reload',
-];
 /** From the Linux Standard Base, as in systemctl(1). */
 const exitCodes = { inactive: 3, unknownUnit: 4, notInstalled: 5 };
 
+/** Each verb accepts all flags, and replaces those that it reads. */
+const otherFlags = {
+  lineCount: flag.noEffect('-n --lines N', 'only status shows the log'),
+  isQuiet: flag.noEffect('-q --quiet', 'it only silences is-active and is-enabled'),
+  showsAll: flag.noEffect('-a --all', 'only list-units leaves units out'),
+  startsNow: flag.noEffect('--now', 'it only changes enable'),
+  pager: flag.noEffect('-l --full, --no-pager', 'there is no pager, and lines are never cut'),
+};
+const listFlags = { ...otherFlags, showsAll: flag.boolean('-a --all', 'List stopped services too') };
+const unitVerb = { usage: 'UNIT...', helpFlags: '-h', flags: otherFlags };
+
 /** Shows the node's services, and stops and starts its kubelet. */
-export async function systemctl(node: NodeAccess, process: Process): Promise<number> {
-  const options = optionsOf(
-    process,
-    'n:qahl',
-    { lines: 'n', quiet: 'q', all: 'a', help: 'h', now: '', full: 'l', 'no-pager': '' },
-    { 'l no-pager': 'there is no pager, and lines are never cut' },
-  );
-  if (options.has('h'))
-    return printResult(process, `systemctl [-n LINES] [-q] [-a] [--now] ${verbs.join('|')} [UNIT...]`);
-  const [verb = 'list-units', ...names] = options.operands;
-  const units = names.map((name) => name.replace(/\.service$/, ''));
-  if (!verbs.includes(verb))
-    return process.complain(`Unknown command verb '${verb}'. A simulated node has: ${verbs.join(', ')}.`);
-  if (verb === 'list-units' || verb === 'daemon-reload') {
-    if (units.length > 0) throw new UsageError(`${verb} takes no arguments here`);
-    // There are no unit files to reload.
-    return verb === 'list-units' ? printResult(process, unitTable(node, options.has('a'))) : 0;
-  }
-  if (units.length === 0) return process.complain(`Too few arguments. Try: systemctl ${verb} kubelet`);
-  if (verb === 'is-active' || verb === 'is-enabled') {
-    const states = units.map((unit) => (verb === 'is-active' ? activeState(node, unit) : enabledState(unit)));
-    if (!options.has('q')) await printLines(process, states);
-    if (states.includes('active') || states.includes('enabled')) return 0;
-    return units.some((unit) => descriptions.has(unit)) ? exitCodes.inactive : exitCodes.unknownUnit;
-  }
-  const action = verb === 'enable' && options.has('now') ? 'start' : (verb as KubeletVerb | 'enable' | 'status');
+export function systemctl(node: NodeAccess): Program {
+  const commands = verbsOf(node);
+  return defineCommand({
+    summary: "Show the node's services, and stop and start its kubelet",
+    usage: '[COMMAND [UNIT]...]',
+    details: `Units: ${[...descriptions.keys()].join(', ')}\nSome commands do read -n, -q or --now. See systemctl COMMAND --help.`,
+    helpFlags: '-h',
+    commands,
+    flags: listFlags,
+    // In `-ln 5 status`, the 5 must not be taken for the verb.
+    rewrite: (args) => args.flatMap((arg) => (/^-[qal]+n$/.test(arg) ? [arg.slice(0, -1), '-n'] : arg)),
+    run: (process, { showsAll }, [verb]) =>
+      verb === undefined
+        ? printResult(process, unitTable(node, showsAll))
+        : process.complain(
+            `Unknown command verb '${verb}'. A simulated node has: ${Object.keys(commands).join(', ')}.`,
+          ),
+  });
+}
+
+function verbsOf(node: NodeAccess): Readonly<Record<string, Command>> {
+  const change = (verb: KubeletVerb, summary: string): Command => ({
+    ...unitVerb,
+    summary,
+    run: (process, _, names) => forEachUnit(process, verb, names, (unit) => control(node, process, unit, verb)),
+  });
+  return {
+    status: defineSubcommand({
+      ...unitVerb,
+      summary: "Show a service's state and the end of its log",
+      flags: { ...otherFlags, lineCount: flag.text('-n --lines N', 'How many lines of the log to show (default: 10)') },
+      run: (process, { lineCount = '10' }, names) =>
+        forEachUnit(process, 'status', names, (unit) => showStatus(node, process, unit, lineCount)),
+    }),
+    start: change('start', 'Start the kubelet'),
+    stop: change('stop', 'Stop the kubelet'),
+    restart: change('restart', 'Stop the kubelet, and start it again'),
+    'is-active': stateQuery('active', 'Say if a service runs', (unit) => activeState(node, unit)),
+    'is-enabled': stateQuery('enabled', 'Say if a service starts at boot', enabledState),
+    enable: defineSubcommand({
+      ...unitVerb,
+      summary: 'Start a service at boot, as both do already',
+      flags: { ...otherFlags, startsNow: flag.boolean('--now', 'Also start it now') },
+      run: (process, { startsNow }, names) =>
+        forEachUnit(process, 'enable', names, (unit) => control(node, process, unit, startsNow ? 'start' : 'enable')),
+    }),
+    'list-units': defineSubcommand({
+      summary: 'List the running services. This is the default',
+      helpFlags: '-h',
+      flags: listFlags,
+      run(process, { showsAll }, names) {
+        if (names.length > 0) throw new UsageError('list-units takes no arguments here');
+        return printResult(process, unitTable(node, showsAll));
+      },
+    }),
+    'daemon-reload': {
+      summary: 'Do nothing, as this node has no unit files',
+      helpFlags: '-h',
+      flags: otherFlags,
+      run(_process, _flags, names) {
+        if (names.length > 0) throw new UsageError('daemon-reload takes no arguments here');
+        return 0;
+      },
+    },
+  };
+}
+
+function stateQuery(wanted: 'active' | 'enabled', summary: string, stateOf: (unit: string) => string): Command {
+  return defineSubcommand({
+    ...unitVerb,
+    summary,
+    flags: { ...otherFlags, isQuiet: flag.boolean('-q --quiet', 'Answer only with the exit code') },
+    async run(process, { isQuiet }, names) {
+      if (names.length === 0) return askForUnit(process, `is-${wanted}`);
+      const units = names.map(unitOf);
+      const states = units.map(stateOf);
+      if (!isQuiet) await printLines(process, states);
+      if (states.includes(wanted)) return 0;
+      return units.some((unit) => descriptions.has(unit)) ? exitCodes.inactive : exitCodes.unknownUnit;
+    },
+  });
+}
+
+/** Resolves with the exit code of the first unit that fails. */
+async function forEachUnit(
+  process: Process,
+  verb: string,
+  names: readonly string[],
+  act: (unit: string) => Promise<number>,
+): Promise<number> {
+  if (names.length === 0) return askForUnit(process, verb);
   let exitCode = 0;
-  for (const unit of units) {
-    const code = await (action === 'status'
-      ? showStatus(node, process, unit, options.value('n') ?? '10')
-      : control(node, process, unit, action));
+  for (const name of names) {
+    const code = await act(unitOf(name));
     exitCode ||= code;
   }
   return exitCode;
 }
+
+const unitOf = (name: string): string => name.replace(/\.service$/, '');
+
+const askForUnit = (process: Process, verb: string): Promise<number> =>
+  process.complain(`Too few arguments. Try: systemctl ${verb} kubelet`);
 
 const activeState = ({ processes }: NodeAccess, unit: string) =>
   descriptions.has(unit) && processes.daemons.has(unit) ? 'active' : 'inactive';
