@@ -1,5 +1,4 @@
-import type { Program } from '../../linux/kernel/index.ts';
-import { optionsOf } from '../../linux/lib/index.ts';
+import { defineSubcommand } from '../../linux/lib/index.ts';
 import { serveReviews, serverFlags } from './review-server.ts';
 import { jsonField } from '../apps/json-field.ts';
 
@@ -9,12 +8,19 @@ const v1 = 'stable.example.com/v1';
 const v2 = 'stable.example.com/v2';
 
 /** `agnhost crd-conversion-webhook`: converts between v1, which has `hostPort`, and v2, which has `host` and `port`. */
-export const conversionWebhook: Program = (process) =>
-  serveReviews(process, optionsOf(process, 'v:', serverFlags), {
-    group: 'apiextensions.k8s.io',
-    kind: 'ConversionReview',
-    reviewers: { '/crdconvert': convertAll },
-  });
+export const conversionWebhook = defineSubcommand({
+  summary: 'Serve a webhook that converts a custom resource',
+  flags: {
+    server: serverFlags,
+  },
+  run(process, { server }, operands) {
+    return serveReviews(process, server, operands, {
+      group: 'apiextensions.k8s.io',
+      kind: 'ConversionReview',
+      reviewers: { '/crdconvert': convertAll },
+    });
+  },
+});
 
 function convertAll(request: unknown): object {
   const objects = jsonField(request, 'objects') ?? [];

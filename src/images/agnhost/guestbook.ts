@@ -2,9 +2,10 @@ import { concatBytes, decodeText, messageOf } from '../../base/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import {
   allChunks,
+  defineSubcommand,
+  flag,
   type HttpRequest,
   type HttpResponse,
-  optionsOf,
   parseCount,
   sendRequest,
   UsageError,
@@ -19,21 +20,27 @@ const registerAttempts = 15;
 const entriesMax = 1000;
 
 /** guestbook: a key-value store over HTTP. One program plays the frontend, the primary and its replicas. */
-export async function guestbook(process: Process): Promise<number> {
-  const options = optionsOf(process, '', { 'http-port': ':', 'backend-port': ':', replicaof: ':' });
-  if (options.operands.length > 1) throw new UsageError(`unexpected argument '${options.operands[1]}'`);
-  const server = new Guestbook(process, parseCount(options.value('backend-port') ?? '6379', 1));
-  const result = listenHttp(
-    process,
-    parseCount(options.value('http-port') ?? '80', 0),
-    (request) => server.handle(request).catch((error: unknown) => text(`${messageOf(error)}\n`, 417)),
-    {},
-  );
-  if (result !== 'resident') return result;
-  const primary = options.value('replicaof');
-  if (primary && !(await server.replicate(primary))) return process.complain(`Could not register with ${primary}`);
-  return process.exited;
-}
+export const guestbook = defineSubcommand({
+  summary: 'Serve a key-value store over HTTP',
+  flags: {
+    httpPort: flag.text('--http-port PORT', 'The port (default: 80)'),
+    backendPort: flag.text('--backend-port PORT', 'The port of the primary and its replicas (default: 6379)'),
+    primary: flag.text('--replicaof HOST', 'Be a replica of this primary'),
+  },
+  async run(process, { httpPort, backendPort, primary }, [extra]) {
+    if (extra !== undefined) throw new UsageError(`unexpected argument '${extra}'`);
+    const server = new Guestbook(process, parseCount(backendPort ?? '6379', 1));
+    const result = listenHttp(
+      process,
+      parseCount(httpPort ?? '80', 0),
+      (request) => server.handle(request).catch((error: unknown) => text(`${messageOf(error)}\n`, 417)),
+      {},
+    );
+    if (result !== 'resident') return result;
+    if (primary && !(await server.replicate(primary))) return process.complain(`Could not register with ${primary}`);
+    return process.exited;
+  },
+});
 
 class Guestbook {
   private readonly process: Process;

@@ -1,7 +1,7 @@
 import { concatBytes, decodeBase64, decodeText, encodeText, messageOf, ownValue } from '../../base/index.ts';
 import type { TlsConnection } from '../../platform/index.ts';
-import type { Process, Program } from '../../linux/kernel/index.ts';
-import { hostOf, loaded, optionsOf, parseUrl, sendRequest, UsageError } from '../../linux/lib/index.ts';
+import type { Process } from '../../linux/kernel/index.ts';
+import { defineSubcommand, flag, hostOf, loaded, parseUrl, sendRequest, UsageError } from '../../linux/lib/index.ts';
 import { jsonField } from '../apps/json-field.ts';
 import { log, readText } from '../apps/web-app.ts';
 
@@ -25,25 +25,30 @@ const algorithms: Readonly<Record<string, { name: string; hash: string; namedCur
  * `agnhost test-service-account-issuer-discovery`: verifies a token as an OpenID Connect client does, with the keys
  * that its issuer publishes. It shares no code with the API server, whose work it checks.
  */
-export const issuerDiscovery: Program = async (process) => {
-  const options = optionsOf(process, '', { 'token-path': ':', audience: ':' });
-  const [path, audience] = [options.value('token-path'), options.value('audience')];
-  if (!path || !audience || options.operands.length > 1)
-    throw new UsageError('expected --token-path and --audience, and no arguments');
-  try {
-    const token = parseJwt(readFile(process, path).trim());
-    checkClaims(token.claims, audience, process.system.nowMs() / 1000);
-    const keys = await discoverKeys(process, String(jsonField(token.claims, 'iss')));
-    const matches = await loaded(process, Promise.all(keys.map((key) => isSignedWith(token, key))));
-    if (!matches.includes(true)) throw new Error("none of the issuer's keys has signed the token");
-    log(process, `OK: the token is valid: ${JSON.stringify(token.claims)}`);
-    return 0;
-  } catch (error) {
-    if (process.exitCode !== undefined) throw error;
-    log(process, messageOf(error));
-    return 1;
-  }
-};
+export const issuerDiscovery = defineSubcommand({
+  summary: "Verify a ServiceAccount token with its issuer's keys",
+  flags: {
+    path: flag.text('--token-path FILE', 'The file with the token'),
+    audience: flag.text('--audience NAME', 'The audience that the token must have'),
+  },
+  async run(process, { path, audience }, operands) {
+    if (!path || !audience || operands.length > 0)
+      throw new UsageError('expected --token-path and --audience, and no arguments');
+    try {
+      const token = parseJwt(readFile(process, path).trim());
+      checkClaims(token.claims, audience, process.system.nowMs() / 1000);
+      const keys = await discoverKeys(process, String(jsonField(token.claims, 'iss')));
+      const matches = await loaded(process, Promise.all(keys.map((key) => isSignedWith(token, key))));
+      if (!matches.includes(true)) throw new Error("none of the issuer's keys has signed the token");
+      log(process, `OK: the token is valid: ${JSON.stringify(token.claims)}`);
+      return 0;
+    } catch (error) {
+      if (process.exitCode !== undefined) throw error;
+      log(process, messageOf(error));
+      return 1;
+    }
+  },
+});
 
 function readFile(process: Process, path: string): string {
   const content = readText(process, process.path(path));

@@ -1,6 +1,6 @@
 import { decodeText, encodeText, goQuote, parseBool } from '../../base/index.ts';
 import { FileError, type FileSystemNode, fileSystemTypeAt, type Process } from '../../linux/kernel/index.ts';
-import { modeText, optionsOf, UsageError } from '../../linux/lib/index.ts';
+import { defineSubcommand, flag, modeText, UsageError } from '../../linux/lib/index.ts';
 
 /** Prints a fact about a path. Resolves with false if it printed an error instead. */
 type Check = (process: Process, path: string) => Promise<boolean>;
@@ -17,42 +17,65 @@ const magicNumbers: ReadonlyMap<string, number> = new Map([
 ]);
 
 /** agnhost mounttest: writes files, and prints their modes, owners and contents. The order of the flags is irrelevant. */
-export async function mounttest(process: Process): Promise<number> {
-  const options = optionsOf(process, '', {
-    fs_type: ':',
-    new_file_0644: ':',
-    new_file_0666: ':',
-    new_file_0660: ':',
-    new_file_0777: ':',
-    file_mode: ':',
-    file_perm: ':',
-    file_owner: ':',
-    file_content: ':',
-    file_content_in_loop: ':',
-    retry_time: ':',
-    break_on_expected_content: '::',
-  });
-  const seconds = options.value('retry_time') ?? '180';
-  const stopsOnMatch = parseBool(options.value('break_on_expected_content') || 'true');
-  if (options.operands.length > 1) throw new UsageError(`unexpected argument '${options.operands[1]}'`);
-  if (!/^[-+]?\d+$/.test(seconds)) throw new UsageError(`--retry_time needs a number of seconds, not '${seconds}'`);
-  if (stopsOnMatch === undefined) throw new UsageError('--break_on_expected_content needs true or false');
-  const checks: readonly (readonly [string | undefined, Check])[] = [
-    [options.value('fs_type'), printType],
-    [options.value('new_file_0644'), writeAndRead(0o644)],
-    [options.value('new_file_0666'), writeAndRead(0o666)],
-    [options.value('new_file_0660'), writeAndRead(0o660)],
-    [options.value('new_file_0777'), writeAndRead(0o777)],
-    [options.value('file_mode'), printMode],
-    [options.value('file_perm'), printPermissions],
-    [options.value('file_owner'), printOwner],
-    [options.value('file_content'), printContent],
-    [options.value('file_content_in_loop'), pollContent(Number(seconds) * 1000, stopsOnMatch)],
-  ];
-  let exitCode = 0;
-  for (const [path, check] of checks) if (path && !(await check(process, path))) exitCode = 1;
-  return exitCode;
-}
+export const mounttest = defineSubcommand({
+  summary: 'Write files, and print their modes, owners and contents',
+  flags: {
+    typeOf: flag.text('--fs_type PATH', 'Print the type of its file system'),
+    new0644: flag.text('--new_file_0644 PATH', 'Write a file with the mode 0644, and read it'),
+    new0666: flag.text('--new_file_0666 PATH', 'Write a file with the mode 0666, and read it'),
+    new0660: flag.text('--new_file_0660 PATH', 'Write a file with the mode 0660, and read it'),
+    new0777: flag.text('--new_file_0777 PATH', 'Write a file with the mode 0777, and read it'),
+    modeOf: flag.text('--file_mode PATH', 'Print its type and permissions'),
+    permissionsOf: flag.text('--file_perm PATH', 'Print its permissions'),
+    ownerOf: flag.text('--file_owner PATH', 'Print its user and group IDs'),
+    contentOf: flag.text('--file_content PATH', 'Print its content'),
+    polled: flag.text('--file_content_in_loop PATH', 'Print its content every two seconds'),
+    retryTime: flag.text('--retry_time SECONDS', 'How long that loop runs (default: 180)'),
+    breaks: flag.text(
+      '--break_on_expected_content [BOOL]',
+      'End the loop once the file holds what --new_file_* writes (default: true)',
+    ),
+  },
+  async run(
+    process,
+    {
+      typeOf,
+      new0644,
+      new0666,
+      new0660,
+      new0777,
+      modeOf,
+      permissionsOf,
+      ownerOf,
+      contentOf,
+      polled,
+      retryTime,
+      breaks,
+    },
+    [extra],
+  ) {
+    const seconds = retryTime ?? '180';
+    const stopsOnMatch = parseBool(breaks || 'true');
+    if (extra !== undefined) throw new UsageError(`unexpected argument '${extra}'`);
+    if (!/^[-+]?\d+$/.test(seconds)) throw new UsageError(`--retry_time needs a number of seconds, not '${seconds}'`);
+    if (stopsOnMatch === undefined) throw new UsageError('--break_on_expected_content needs true or false');
+    const checks: readonly (readonly [string | undefined, Check])[] = [
+      [typeOf, printType],
+      [new0644, writeAndRead(0o644)],
+      [new0666, writeAndRead(0o666)],
+      [new0660, writeAndRead(0o660)],
+      [new0777, writeAndRead(0o777)],
+      [modeOf, printMode],
+      [permissionsOf, printPermissions],
+      [ownerOf, printOwner],
+      [contentOf, printContent],
+      [polled, pollContent(Number(seconds) * 1000, stopsOnMatch)],
+    ];
+    let exitCode = 0;
+    for (const [path, check] of checks) if (path && !(await check(process, path))) exitCode = 1;
+    return exitCode;
+  },
+});
 
 /** Prints the result of `action`, or else the line that `describe` makes of its FileError. */
 async function report(process: Process, action: () => string, describe: (cause: string) => string): Promise<boolean> {

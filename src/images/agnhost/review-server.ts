@@ -1,13 +1,7 @@
 import { decodeText, messageOf, ownValue } from '../../base/index.ts';
 import type { TlsIdentity } from '../../platform/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
-import {
-  type HttpRequest,
-  type HttpResponse,
-  type LongOptions,
-  type Options,
-  UsageError,
-} from '../../linux/lib/index.ts';
+import { type Flag, flag, type HttpRequest, type HttpResponse, UsageError } from '../../linux/lib/index.ts';
 import { jsonField } from '../apps/json-field.ts';
 import { listenHttp, log, readText, text } from '../apps/web-app.ts';
 
@@ -31,17 +25,38 @@ const identityErrors = {
   mismatch: 'tls: private key does not match public key',
 };
 
-/** The flags that `serveReviews` reads. */
-export const serverFlags: LongOptions = { 'tls-cert-file': ':', 'tls-private-key-file': ':', port: ':', v: 'v' };
+interface ServerSettings {
+  readonly port: number;
+  readonly isVerbose: boolean;
+  /** The paths of the certificate and of its key. */
+  readonly identityPaths: readonly (string | undefined)[];
+}
 
-/** Serves the reviewers and /readyz over HTTPS. From -v=2 on, it logs each response. Throws UsageError. */
-export function serveReviews(process: Process, options: Options, api: ReviewApi): 'resident' | Promise<number> {
-  const [, extra] = options.operands;
+/** The flags of both webhooks. */
+export const serverFlags: Flag<ServerSettings> = flag.group(
+  {
+    certificate: flag.text('--tls-cert-file FILE', "The server's certificate (required)"),
+    key: flag.text('--tls-private-key-file FILE', 'Its private key (required)'),
+    port: flag.text('--port PORT', 'The HTTPS port (default: 443)'),
+    verbosity: flag.text('-v --v LEVEL', 'From 2 on, log each response'),
+  },
+  ({ certificate, key, port = '443', verbosity = '0' }) => ({
+    port: parseUint16('port', port),
+    // Go also takes -v=4, where getopt keeps the equals sign.
+    isVerbose: parseUint16('v', verbosity.replace(/^=/, '')) >= 2,
+    identityPaths: [certificate, key],
+  }),
+);
+
+/** Serves the reviewers and /readyz over HTTPS. Throws UsageError if there is an operand. */
+export function serveReviews(
+  process: Process,
+  { port, isVerbose, identityPaths }: ServerSettings,
+  [extra]: readonly string[],
+  api: ReviewApi,
+): 'resident' | Promise<number> {
   if (extra !== undefined) throw new UsageError(`unexpected argument "${extra}"`);
-  const port = parseUint16('port', options.value('port') ?? '443');
-  // Go also takes -v=4, where getopt keeps the equals sign.
-  const isVerbose = parseUint16('v', options.value('v')?.replace(/^=/, '') ?? '0') >= 2;
-  const identity = readIdentity(process, options);
+  const identity = readIdentity(process, identityPaths);
   if (typeof identity === 'string') return process.complain(identity, 255);
   const side = { identity };
   const handle = async (http: HttpRequest): Promise<HttpResponse> => {
@@ -65,8 +80,7 @@ function parseUint16(name: string, value: string): number {
 }
 
 /** The certificate and its key, or an error message. */
-function readIdentity(process: Process, options: Options): TlsIdentity | string {
-  const paths = [options.value('tls-cert-file'), options.value('tls-private-key-file')];
+function readIdentity(process: Process, paths: ServerSettings['identityPaths']): TlsIdentity | string {
   if (!paths.every((path) => path !== undefined))
     return 'agnhost: --tls-cert-file and --tls-private-key-file are required';
   const [certificatePem, keyPem] = paths.map((path) => readText(process, process.path(path)));

@@ -1,19 +1,36 @@
-import { FileError, type FileSystem, type Program, resolvePath } from '../../linux/kernel/index.ts';
-import { contentType, type HttpRequest, type HttpResponse, sniffContentType } from '../../linux/lib/index.ts';
-import { escapeHtml, flag, serve, text } from '../apps/web-app.ts';
+import { FileError, type FileSystem, resolvePath } from '../../linux/kernel/index.ts';
+import {
+  contentType,
+  defineSubcommand,
+  flag,
+  type HttpRequest,
+  type HttpResponse,
+  sniffContentType,
+} from '../../linux/lib/index.ts';
+import { escapeHtml, serve, text } from '../apps/web-app.ts';
+import { lenient } from '../apps/lenient-command.ts';
 
 const readAccess = 4;
 
 /** test-webserver: serves the container's files from its root folder. Go: http.FileServer. */
-export const testWebserver: Program = (process) =>
-  serve(process, Number(flag(process, 'port') ?? '80'), (request) => {
-    try {
-      return servePath(process.system.files, request);
-    } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-      return error.code === 'EACCES' ? text('403 Forbidden\n', 403) : text('404 page not found\n', 404);
-    }
-  });
+export const testWebserver = defineSubcommand(
+  lenient({
+    summary: "Serve the container's files over HTTP",
+    flags: {
+      port: flag.text('--port PORT', 'The port (default: 80)'),
+    },
+    run(process, { port }) {
+      return serve(process, Number(port ?? '80'), (request) => {
+        try {
+          return servePath(process.system.files, request);
+        } catch (error) {
+          if (!(error instanceof FileError)) throw error;
+          return error.code === 'EACCES' ? text('403 Forbidden\n', 403) : text('404 page not found\n', 404);
+        }
+      });
+    },
+  }),
+);
 
 function servePath(files: FileSystem, request: HttpRequest): HttpResponse {
   const path = resolvePath('/', request.path);

@@ -1,6 +1,5 @@
 import { encodeBase64, encodeText } from '../../base/index.ts';
-import type { Program } from '../../linux/kernel/index.ts';
-import { type HttpRequest, optionsOf } from '../../linux/lib/index.ts';
+import { defineSubcommand, flag, type HttpRequest } from '../../linux/lib/index.ts';
 import { type Reviewer, serveReviews, serverFlags } from './review-server.ts';
 import { jsonField } from '../apps/json-field.ts';
 
@@ -9,29 +8,35 @@ const triggerKey = 'webhook-e2e-test';
 const allowed = { allowed: true };
 
 /** `agnhost webhook`: an admission webhook with one rule on each path. Clients match the messages, so they are the original's. */
-export const admissionWebhook: Program = (process) => {
-  const options = optionsOf(process, 'v:', { ...serverFlags, 'sidecar-image': ':' });
-  return serveReviews(process, options, {
-    group: 'admission.k8s.io',
-    kind: 'AdmissionReview',
-    reviewers: {
-      '/always-allow-delay-5s': () => process.sleep(5000).then(() => allowed),
-      '/always-deny': () => deny('this webhook denies all requests'),
-      '/add-label': addLabel,
-      '/pods': onlyFor('pods', validatePod),
-      '/pods/attach': onlyFor('pods', validateAttach),
-      '/mutating-pods': onlyFor('pods', addInitContainer),
-      '/mutating-pods-sidecar': onlyFor('pods', (request) => addSidecar(request, options.value('sidecar-image'))),
-      '/configmaps': onlyFor('configmaps', (request) => validateData(request, 'configmap', 'key and value')),
-      '/mutating-configmaps': onlyFor('configmaps', addNextStage),
-      '/custom-resource': (request) => validateData(request, 'custom resource', 'data'),
-      '/mutating-custom-resource': addNextStage,
-      '/crd': onlyFor('customresourcedefinitions', (request) =>
-        labelOf(request, triggerKey) === 'webhook-disallow' ? deny('the crd contains unwanted label') : allowed,
-      ),
-    },
-  });
-};
+export const admissionWebhook = defineSubcommand({
+  summary: 'Serve an admission webhook with one rule on each path',
+  flags: {
+    server: serverFlags,
+    sidecarImage: flag.text('--sidecar-image IMAGE', 'The image that /mutating-pods-sidecar adds'),
+  },
+  run(process, { server, sidecarImage }, operands) {
+    return serveReviews(process, server, operands, {
+      group: 'admission.k8s.io',
+      kind: 'AdmissionReview',
+      reviewers: {
+        '/always-allow-delay-5s': () => process.sleep(5000).then(() => allowed),
+        '/always-deny': () => deny('this webhook denies all requests'),
+        '/add-label': addLabel,
+        '/pods': onlyFor('pods', validatePod),
+        '/pods/attach': onlyFor('pods', validateAttach),
+        '/mutating-pods': onlyFor('pods', addInitContainer),
+        '/mutating-pods-sidecar': onlyFor('pods', (request) => addSidecar(request, sidecarImage)),
+        '/configmaps': onlyFor('configmaps', (request) => validateData(request, 'configmap', 'key and value')),
+        '/mutating-configmaps': onlyFor('configmaps', addNextStage),
+        '/custom-resource': (request) => validateData(request, 'custom resource', 'data'),
+        '/mutating-custom-resource': addNextStage,
+        '/crd': onlyFor('customresourcedefinitions', (request) =>
+          labelOf(request, triggerKey) === 'webhook-disallow' ? deny('the crd contains unwanted label') : allowed,
+        ),
+      },
+    });
+  },
+});
 
 function deny(message: string, code?: number): object {
   return { allowed: false, status: { message, code } };

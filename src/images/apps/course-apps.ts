@@ -1,13 +1,14 @@
 import { messageOf } from '../../base/index.ts';
 import type { Process, Program } from '../../linux/kernel/index.ts';
 import { digitsMax, pi } from '../../linux/commands/index.ts';
-import { doWork } from '../../linux/lib/index.ts';
+import { defineCommand, defineSubcommand, doWork, flag, warnOfFlag } from '../../linux/lib/index.ts';
 import { countingShop } from './counting-shop.ts';
 import { countVotes, storingApps } from './storing-apps.ts';
 import { askServer, templatePage as page } from './template-page.ts';
 import { todoApp } from './todo-app.ts';
-import { type App, escapeHtml, flag, formOf, htmlPage, readText, serve, text } from './web-app.ts';
+import { type App, escapeHtml, formOf, htmlPage, readText, serve, text } from './web-app.ts';
 import { welcomeApp } from './welcome-app.ts';
+import { lenient } from './lenient-command.ts';
 
 const petFile = '/var/data/kubia.txt';
 const colors = new Map(
@@ -54,11 +55,6 @@ const apps = new Map(
       process.post(1, readText(process, '/pages/index') ?? '');
       return page(process);
     },
-    static: (process) => {
-      const [body = '', code] = [flag(process, 'response-text'), flag(process, 'response-code')];
-      return () => text(`${body}\n`, Number(code) || 200);
-    },
-    pi: (process) => async (request) => text(await piText(process, formOf(request).get('dp'))),
     inspector: (process) => (request) =>
       request.path === '/env'
         ? text([...process.environment].map(([name, value]) => `${name}=${value}\n`).join(''))
@@ -93,18 +89,6 @@ const apps = new Map(
         `You've hit ${process.system.hostname}\nData stored in the cluster:\n${lines || 'No peers discovered.'}`,
       );
     },
-    'webapp-color': (process) => {
-      const { host, hostname } = process.system;
-      const name =
-        flag(process, 'color') ??
-        process.variable('APP_COLOR') ??
-        [...colors.keys()][Math.floor(host.random.next() * colors.size)];
-      const color = colors.get(name ?? '');
-      if (color === undefined)
-        throw new Error(`Color not supported. Received '${name}' expected one of ${[...colors.keys()]}`);
-      return () =>
-        htmlPage(`<body style="background: ${color}; color: white">\n<h1>Hello from ${escapeHtml(hostname)}!</h1>`);
-    },
     // After /status500, its liveness probe fails.
     kubetm: (process) => {
       let status = 200;
@@ -131,27 +115,112 @@ const apps = new Map(
   }),
 );
 
-/** The port that an option or a variable of the original app names. */
-function chosenPort(process: Process): string | undefined {
-  const chosen = flag(process, 'listen-port') ?? flag(process, 'listen-address') ?? process.variable('ASPNETCORE_URLS');
-  return /(?:^|:)(\d{1,5})$/.exec(chosen ?? '')?.[1];
+const colorPage =
+  (givenColor: string | undefined): App =>
+  (process) => {
+    const { host, hostname } = process.system;
+    const name =
+      givenColor ?? process.variable('APP_COLOR') ?? [...colors.keys()][Math.floor(host.random.next() * colors.size)];
+    const color = colors.get(name ?? '');
+    if (color === undefined)
+      throw new Error(`Color not supported. Received '${name}' expected one of ${[...colors.keys()]}`);
+    return () =>
+      htmlPage(`<body style="background: ${color}; color: white">\n<h1>Hello from ${escapeHtml(hostname)}!</h1>`);
+  };
+
+/** Where the flags of the original app say to listen. */
+interface Listener {
+  readonly address: string | undefined;
+  /** A port, or an address that ends with one. */
+  readonly port: string | undefined;
 }
 
-/** `course-app NAME PORT`: the app of a book or a course. */
-export const courseApp: Program = (process) => {
-  const [, name = '', usualPort] = process.args;
-  const port = chosenPort(process) ?? usualPort;
-  if (name === 'pi' && flag(process, 'm') !== 'web')
-    return piText(process, flag(process, 'dp')).then((digits) => process.print(digits).then(() => 0));
+const listener = flag.group(
+  {
+    port: flag.text('--listen-port PORT', 'Listen on this port instead'),
+    address: flag.text('--listen-address HOST:PORT', 'Listen on this address instead'),
+  },
+  ({ port, address }): Listener => ({ port: port ?? address, address: /^(.*):/.exec(address ?? '')?.[1] }),
+);
+
+/** Logs the start. Returns the port that an option or a variable of the original app names, or else the usual one. */
+function announce(process: Process, listener: Listener, usualPort: string | undefined): number {
+  const port = /(?:^|:)(\d{1,5})$/.exec(listener.port ?? process.variable('ASPNETCORE_URLS') ?? '')?.[1] ?? usualPort;
   process.post(
     1,
     `This is the lab's own version of this image's app.${port === '0' ? '' : ` Listening on port ${port}.`}\n`,
   );
-  if (name === 'worker') return countVotes(process);
-  const app = apps.get(name);
-  return app === undefined
-    ? process.complain(`course-app: there is no app "${name}"`)
-    : serve(process, Number(port), app(process), {
-        address: /^(.*):/.exec(flag(process, 'listen-address') ?? '')?.[1],
-      });
-};
+  return Number(port);
+}
+
+const start = (process: Process, app: App, listener: Listener, usualPort: string | undefined): ReturnType<Program> =>
+  serve(process, announce(process, listener, usualPort), app(process), { address: listener.address });
+
+const staticApp = defineSubcommand(
+  lenient({
+    summary: 'Answer every request with the same text',
+    usage: 'PORT',
+    flags: {
+      listener,
+      body: flag.text('--response-text TEXT', 'The text'),
+      status: flag.text('--response-code CODE', 'The status of each response (default: 200)'),
+    },
+    run(process, { listener, body, status }, [port]) {
+      const app: App = () => () => text(`${body ?? ''}\n`, Number(status) || 200);
+      return start(process, app, listener, port);
+    },
+  }),
+);
+
+const piApp = defineSubcommand(
+  lenient({
+    summary: 'Compute pi',
+    usage: 'PORT',
+    flags: {
+      listener,
+      mode: flag.text('-m MODE', 'With web, serve /?dp=N instead of printing'),
+      places: flag.text('-dp N', 'The decimal places to print (default: 6)'),
+    },
+    run(process, { listener, mode, places }, [port]) {
+      if (mode !== 'web') return piText(process, places).then((digits) => process.print(digits).then(() => 0));
+      if (places !== undefined) warnOfFlag(process, '-dp');
+      const app: App = () => async (request) => text(await piText(process, formOf(request).get('dp')));
+      return start(process, app, listener, port);
+    },
+  }),
+);
+
+const colorApp = defineSubcommand(
+  lenient({
+    summary: 'Serve a page in one color',
+    usage: 'PORT',
+    flags: {
+      listener,
+      color: flag.text(
+        '--color NAME',
+        `One of ${[...colors.keys()].join(', ')} (default: $APP_COLOR, or a random one)`,
+      ),
+    },
+    run(process, { listener, color }, [port]) {
+      return start(process, colorPage(color), listener, port);
+    },
+  }),
+);
+
+export const courseApp = defineCommand(
+  lenient({
+    summary: 'Run the app of a book or a course',
+    usage: 'APP PORT',
+    details: 'The image names its app. Only those above have options of their own.',
+    commands: { static: staticApp, pi: piApp, 'webapp-color': colorApp },
+    flags: {
+      listener,
+    },
+    run(process, { listener }, [name = '', port]) {
+      const app = apps.get(name);
+      if (app !== undefined) return start(process, app, listener, port);
+      announce(process, listener, port);
+      return name === 'worker' ? countVotes(process) : process.complain(`course-app: there is no app "${name}"`);
+    },
+  }),
+);

@@ -10,9 +10,9 @@ import {
   http2Preface,
   readHttp2Frames,
 } from '../../base/index.ts';
-import type { Process, Program } from '../../linux/kernel/index.ts';
-import { acceptConnections } from '../../linux/lib/index.ts';
-import { flag } from './web-app.ts';
+import type { Process } from '../../linux/kernel/index.ts';
+import { acceptConnections, defineCommand, flag } from '../../linux/lib/index.ts';
+import { lenient } from './lenient-command.ts';
 
 /**
  * Serves grpc.health.v1 until the process ends. It takes every call for Check, and knows one service besides the whole
@@ -37,12 +37,21 @@ export function serveGrpcHealth(process: Process, port: number, service: string,
 }
 
 /** Stands in for etcd in the example of the Kubernetes docs on gRPC probes. */
-export const etcdHealth: Program = async (process) => {
-  const port = Number(/:(\d+)$/.exec(flag(process, 'listen-client-urls') ?? '')?.[1] ?? 2379);
-  serveGrpcHealth(process, port, '', () => true);
-  await process.print(`This is not etcd. The lab's stand-in only answers gRPC health checks, on port ${port}.\n`);
-  return process.block(process.exited);
-};
+export const etcdHealth = defineCommand(
+  lenient({
+    summary: 'Answer gRPC health checks in place of etcd. It stores nothing',
+    helpFlags: '-h',
+    flags: {
+      clientUrls: flag.text('--listen-client-urls URLS', 'Listen on the port of the last URL (default: 2379)'),
+    },
+    async run(process, { clientUrls }) {
+      const port = Number(/:(\d+)$/.exec(clientUrls ?? '')?.[1] ?? 2379);
+      serveGrpcHealth(process, port, '', () => true);
+      await process.print(`This is not etcd. The lab's stand-in only answers gRPC health checks, on port ${port}.\n`);
+      return process.block(process.exited);
+    },
+  }),
+);
 
 function answer(stream: number, isServing: boolean | undefined): Uint8Array {
   const headers = (flags: number, fields: Readonly<Record<string, string>>) =>

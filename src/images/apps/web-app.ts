@@ -38,7 +38,7 @@ export function listenHttp(
   process: Process,
   port: number,
   handle: HttpServerOptions['handle'],
-  options: ServeOptions,
+  options: ServeOptions = {},
 ): 'resident' | Promise<number> {
   try {
     serveHttp(process, port, {
@@ -64,26 +64,29 @@ export function text(body: string, status = 200): HttpResponse {
 
 const flagsRead = new WeakMap<Process, Set<string>>();
 
-const flagPattern = /^--?([a-z][^=\s]*)(?:=(.*))?$/is;
+/** The name of a flag, and its value if that is attached. */
+export const flagPattern = /^--?([a-z][^=\s]*)(?:=(.*))?$/is;
 
 /** The value of a flag, written as -text=x or --text x. The last one counts. */
 export function flag(process: Process, name: string): string | undefined {
   const { args } = process;
   const index = args.findLastIndex((arg) => flagPattern.exec(arg)?.[1] === name);
   if (index < 0) return undefined;
-  flagsRead.set(process, (flagsRead.get(process) ?? new Set<string>()).add(name));
+  markAsRead(process, name);
   return flagPattern.exec(args[index] ?? '')?.[2] ?? args[index + 1] ?? '';
 }
 
-/** True if a flag without a value is given, and not as --name=false. */
-export const isSwitchedOn = (process: Process, name: string): boolean => (flag(process, name) ?? 'false') !== 'false';
+/** Keeps `warnOfUnreadFlags` from naming a flag. */
+export function markAsRead(process: Process, name: string): void {
+  flagsRead.set(process, (flagsRead.get(process) ?? new Set<string>()).add(name));
+}
 
 /** Names each flag in the log, once, that the app has not asked for. */
 export function warnOfUnreadFlags(process: Process): void {
   for (const arg of process.args) {
     const name = flagPattern.exec(arg)?.[1];
     if (name === undefined || flagsRead.get(process)?.has(name)) continue;
-    flagsRead.set(process, (flagsRead.get(process) ?? new Set<string>()).add(name));
+    markAsRead(process, name);
     warnOfFlag(process, arg.split('=', 1).join(''));
   }
 }

@@ -1,5 +1,4 @@
-import type { Process } from '../../linux/kernel/index.ts';
-import { type LongOptions, optionsOf, parseOptions, unapplied } from '../../linux/lib/index.ts';
+import { type Flag, flag } from '../../linux/lib/index.ts';
 
 /** What the command line of a package manager asks for. */
 export interface PackageRequest {
@@ -25,20 +24,68 @@ const noDependencies = 'a package has one version, and no dependencies, scripts 
 const noProgress = 'no progress is shown';
 const removesAll = 'removing a package always removes its configuration';
 
-const otherAptFlags = `a c: P: config-file: host-architecture: build-profiles: solver: planner: snapshot: with-source:
-  error-on: comment: cli-version: silent show-progress show-upgraded verbose-versions list-columns color audit
-  remove no-remove download no-download upgrade list-cleanup no-list-cleanup install-suggests ignore-hold fix-policy
-  trivial-only mark-auto arch-only strict-pinning no-strict-pinning new-pkgs installed manual-installed upgradeable
-  all-versions names-only full allow-weak-repositories allow-releaseinfo-change-origin allow-releaseinfo-change-label
-  allow-releaseinfo-change-suite allow-releaseinfo-change-codename allow-releaseinfo-change-version
-  allow-releaseinfo-change-defaultpin`;
+/** The flags of apt and apt-get. */
+export const aptFlags: Flag<Omit<PackageRequest, 'words'>> = flag.group(
+  {
+    saysYes: flag.boolean('-y --yes --assume-yes', 'Answer yes to each question'),
+    saysNo: flag.boolean('--assume-no', 'Answer no to each question'),
+    quiet: flag.inOrder({
+      more: flag.boolean('-q', 'Twice, the same as -y'),
+      level: flag.text('--quiet [LEVEL]', 'From level 2 on, the same as -y'),
+    }),
+    isDryRun: flag.boolean('-s --simulate --dry-run --just-print --recon --no-act', 'Only say what would change'),
+    updates: flag.boolean('-U --update', 'Update the lists of packages first'),
+    onlyUpgrades: flag.boolean('--only-upgrade', 'Install no new packages'),
+    settings: flag.texts('-o --option NAME=VALUE', 'A setting. Only APT::Get::Assume-Yes has an effect'),
+    noQuestions: flag.noEffect(
+      '--force-yes, --allow-downgrades, --allow-remove-essential, --allow-change-held-packages',
+      noQuestions,
+    ),
+    noDownloads: flag.noEffect(
+      `-t --default-release --target-release VALUE, -m --fix-missing --ignore-missing, --allow-unauthenticated,
+      --allow-insecure-repositories, --allow-releaseinfo-change`,
+      noDownloads,
+    ),
+    noDependencies: flag.noEffect(
+      `-f --fix-broken, --no-install-recommends, --no-install-suggests, --install-recommends, --auto-remove,
+      --autoremove, --reinstall, --no-upgrade, --with-new-pkgs, --upgradable`,
+      noDependencies,
+    ),
+    noProgress: flag.noEffect('-u, -V', noProgress),
+    removesAll: flag.noEffect('--purge', removesAll),
+    lacking:
+      flag.notSimulated(`-a, -c VALUE, -P VALUE, --config-file VALUE, --host-architecture VALUE, --build-profiles VALUE,
+      --solver VALUE, --planner VALUE, --snapshot VALUE, --with-source VALUE, --error-on VALUE,
+      --comment VALUE, --cli-version VALUE, --silent, --show-progress, --show-upgraded, --verbose-versions,
+      --list-columns, --color, --audit, --remove, --no-remove, --download, --no-download, --upgrade,
+      --list-cleanup, --no-list-cleanup, --install-suggests, --ignore-hold, --fix-policy, --trivial-only,
+      --mark-auto, --arch-only, --strict-pinning, --no-strict-pinning, --new-pkgs, --installed,
+      --manual-installed, --upgradeable, --all-versions, --names-only, --full, --allow-weak-repositories,
+      --allow-releaseinfo-change-origin, --allow-releaseinfo-change-label, --allow-releaseinfo-change-suite,
+      --allow-releaseinfo-change-codename, --allow-releaseinfo-change-version,
+      --allow-releaseinfo-change-defaultpin`),
+  },
+  ({ saysYes, saysNo, quiet, isDryRun, updates, onlyUpgrades, settings }) => {
+    const quietness = quiet.reduce((level, { value }) => Number(value) || level + 1, 0);
+    return {
+      answer: saysNo ? false : saysYes || quietness > 1 || undefined,
+      updates,
+      settings,
+      isDryRun,
+      onlyUpgrades,
+    };
+  },
+);
+
+const aptSwitches: ReadonlySet<string> = new Set(
+  aptFlags.options.flatMap(({ spellings, placeholder }) => (placeholder === undefined ? spellings : [])),
+);
 
 /** apt also takes each switch as `--yes=true`, `--yes=false` and `--no-yes`. One that is off by default is left out. */
-function plainAptFlag(arg: string, long: LongOptions): readonly string[] {
+export function plainAptFlag(arg: string): readonly string[] {
   if (/^-\w*q=?\d$/.test(arg)) return [arg.replace(/=?(\d)$/, (_, level) => (Number(level) > 1 ? 'q' : ''))];
   if (/^-[ymfuVs]=(?:true|yes|on|1)$/.test(arg)) return [arg.slice(0, 2)];
-  const isSwitch = (name: string) =>
-    (Object.hasOwn(long, name) && name !== 'quiet') || otherAptFlags.split(/\s+/).includes(name);
+  const isSwitch = (name: string) => aptSwitches.has(`--${name}`);
   const [, no, name = '', off] =
     /^--(no-)?([a-z-]+)(?:=(?:true|yes|on|with|enable|1|(false|no|off|without|disable|0)))?$/.exec(arg.toLowerCase()) ??
     [];
@@ -47,162 +94,56 @@ function plainAptFlag(arg: string, long: LongOptions): readonly string[] {
   return isSwitch(name) ? [] : [arg];
 }
 
-/** The command line of apt and apt-get. Throws UsageError. */
-export function readAptRequest(process: Process): PackageRequest {
-  const long = {
-    simulate: 's',
-    'dry-run': 's',
-    'just-print': 's',
-    recon: 's',
-    'no-act': 's',
-    'default-release': 't',
-    'only-upgrade': '',
-    yes: 'y',
-    'assume-yes': 'y',
-    'assume-no': '',
-    'force-yes': '',
-    'allow-downgrades': '',
-    'allow-remove-essential': '',
-    'allow-change-held-packages': '',
-    option: 'o',
-    'target-release': 't',
-    'fix-missing': 'm',
-    'ignore-missing': 'm',
-    update: 'U',
-    'allow-unauthenticated': '',
-    'allow-insecure-repositories': '',
-    'allow-releaseinfo-change': '',
-    'fix-broken': 'f',
-    'no-install-recommends': '',
-    'no-install-suggests': '',
-    'install-recommends': '',
-    'auto-remove': '',
-    autoremove: '',
-    reinstall: '',
-    'no-upgrade': '',
-    'with-new-pkgs': '',
-    upgradable: '',
-    quiet: '::',
-    purge: '',
-  };
-  const noEffect = {
-    'force-yes allow-downgrades allow-remove-essential allow-change-held-packages': noQuestions,
-    't m allow-unauthenticated allow-insecure-repositories allow-releaseinfo-change': noDownloads,
-    'f no-install-recommends no-install-suggests install-recommends auto-remove autoremove reinstall no-upgrade with-new-pkgs upgradable':
-      noDependencies,
-    'u V': noProgress,
-    purge: removesAll,
-  };
-  const args = process.args.slice(1).flatMap((arg) => plainAptFlag(arg, long));
-  const options = parseOptions(args, 'yo:t:mUfquVs', long, noEffect, unapplied(process, otherAptFlags));
-  const quietness = options.inOrder('q', 'quiet').reduce((level, { value }) => Number(value) || level + 1, 0);
-  const answer = options.has('assume-no') ? false : options.has('y') || quietness > 1 || undefined;
-  return {
-    words: options.operands,
-    answer,
-    updates: options.has('U'),
-    settings: options.values('o'),
-    isDryRun: options.has('s'),
-    onlyUpgrades: options.has('only-upgrade'),
-  };
-}
+/** The flags of apk. */
+export const apkFlags = {
+  isDryRun: flag.boolean('-s --simulate', 'Only say what would change'),
+  isQuiet: flag.boolean('-q --quiet', 'Print only errors and warnings'),
+  group: flag.text('-t --virtual NAME', 'Name these packages as a group. Here, del NAME keeps them'),
+  noDownloads: flag.noEffect(
+    `-U --update-cache --update, -X --repository VALUE, --no-cache, --no-network, --cache-dir VALUE,
+      --allow-untrusted, --force-refresh`,
+    noDownloads,
+  ),
+  noDependencies: flag.noEffect(
+    '-u --upgrade, -a --available, -l --latest, -r --rdepends, -f --force, --force-overwrite, --no-scripts',
+    noDependencies,
+  ),
+  noProgress: flag.noEffect('-v --verbose, --progress, --no-progress', noProgress),
+  noQuestions: flag.noEffect('--no-interactive', noQuestions),
+  removesAll: flag.noEffect('--purge', removesAll),
+  lacking: flag.notSimulated(`-i, --interactive [VALUE], --no-check-certificate, --check-certificate [VALUE], --initdb,
+      --clean-protected, --force-broken-world, --force-binary-stdout, --force-missing-repositories,
+      --force-no-chroot, --force-non-repository, --force-old-apk, --arch VALUE, --cache [VALUE],
+      --cache-max-age VALUE, --cache-packages, --cache-predownload, --keys-dir VALUE,
+      --repositories-file VALUE, --progress-fd VALUE, --timeout VALUE, --wait VALUE, --no-logfile,
+      --logfile [VALUE], --no-commit-hooks, --no-chown, --usermode, --initramfs-diskless-boot, --preserve-env,
+      --no-self-upgrade, --self-upgrade-only, --ignore, --prune, -I, --installed, --upgradable, -e, -x,
+      --exact, -d, --description, --all`),
+};
 
-/** The command line of apk. Throws UsageError. */
-export function readApkRequest(process: Process): PackageRequest {
-  const long = {
-    simulate: 's',
-    quiet: 'q',
-    virtual: 't',
-    'update-cache': 'U',
-    update: 'U',
-    repository: 'X',
-    'no-cache': '',
-    'no-network': '',
-    'cache-dir': ':',
-    'allow-untrusted': '',
-    'force-refresh': '',
-    upgrade: 'u',
-    available: 'a',
-    latest: 'l',
-    rdepends: 'r',
-    force: 'f',
-    'force-overwrite': '',
-    'no-scripts': '',
-    verbose: 'v',
-    progress: '',
-    'no-progress': '',
-    'no-interactive': '',
-    purge: '',
-  };
-  const noEffect = {
-    'U X no-cache no-network cache-dir allow-untrusted force-refresh': noDownloads,
-    'u a l r f force-overwrite no-scripts': noDependencies,
-    'v progress no-progress': noProgress,
-    'no-interactive': noQuestions,
-    purge: removesAll,
-  };
-  const options = optionsOf(
-    process,
-    'UX:ualrfvsqt:',
-    long,
-    noEffect,
-    unapplied(
-      process,
-      `i interactive:: no-check-certificate check-certificate:: initdb clean-protected force-broken-world force-binary-stdout
-      force-missing-repositories force-no-chroot force-non-repository force-old-apk arch: cache:: cache-max-age: cache-packages
-      cache-predownload keys-dir: repositories-file: progress-fd: timeout: wait: no-logfile logfile:: no-commit-hooks no-chown usermode
-      initramfs-diskless-boot preserve-env no-self-upgrade self-upgrade-only ignore prune I installed upgradable e x exact d description all`,
-    ),
-  );
-  return { words: options.operands, isDryRun: options.has('s'), isQuiet: options.has('q'), group: options.value('t') };
-}
-
-/** The command line of yum and dnf. Throws UsageError. */
-export function readYumRequest(process: Process): PackageRequest {
-  const long = {
-    quiet: 'q',
-    assumeno: '',
-    assumeyes: 'y',
-    setopt: ':',
-    enablerepo: ':',
-    disablerepo: ':',
-    disableplugin: ':',
-    disableexcludes: ':',
-    releasever: ':',
-    noplugins: '',
-    nogpgcheck: '',
-    refresh: '',
-    nodocs: '',
-    allowerasing: '',
-    best: '',
-    nobest: '',
-    'skip-broken': '',
-    security: '',
-    verbose: 'v',
-  };
-  const noEffect = {
-    'enablerepo disablerepo disableplugin disableexcludes releasever noplugins nogpgcheck refresh': noDownloads,
-    'nodocs allowerasing best nobest skip-broken security': noDependencies,
-    'v d e': noProgress,
-  };
-  const options = optionsOf(
-    process,
-    'yvqd:e:',
-    long,
-    noEffect,
-    unapplied(
-      process,
-      `x: exclude: excludepkgs: disableexcludepkgs: noautoremove b C cacheonly c: config: R: randomwait: debuglevel: errorlevel:
-      rpmverbosity: debugsolver color: comment: t tolerant 4 6 obsoletes showduplicates enableplugin: repo: repoid: repofrompath:
-      disableincludes: forcearch: bugfix enhancement newpackage advisory: advisories: bz: bzs: cve: cves: sec-severity: secseverity:
-      skip-unavailable no-docs no-best no-gpgchecks minimal timer all installed available updates upgrades`,
-    ),
-  );
-  return {
-    words: options.operands,
-    answer: options.has('y') || undefined,
-    settings: options.values('setopt'),
-    isDryRun: options.has('assumeno'),
-    isQuiet: options.has('q'),
-  };
-}
+/** The flags of yum and dnf. */
+export const yumFlags = {
+  saysYes: flag.boolean('-y --assumeyes', 'Answer yes to each question'),
+  isDryRun: flag.boolean('--assumeno', 'Only say what would change'),
+  isQuiet: flag.boolean('-q --quiet', 'Print only questions, errors and warnings'),
+  settings: flag.texts('--setopt NAME=VALUE', 'A setting. Only assumeyes has an effect'),
+  noDownloads: flag.noEffect(
+    `--enablerepo VALUE, --disablerepo VALUE, --disableplugin VALUE, --disableexcludes VALUE,
+      --releasever VALUE, --noplugins, --nogpgcheck, --refresh`,
+    noDownloads,
+  ),
+  noDependencies: flag.noEffect(
+    '--nodocs, --allowerasing, --best, --nobest, --skip-broken, --security',
+    noDependencies,
+  ),
+  noProgress: flag.noEffect('-v --verbose, -d VALUE, -e VALUE', noProgress),
+  lacking:
+    flag.notSimulated(`-x VALUE, --exclude VALUE, --excludepkgs VALUE, --disableexcludepkgs VALUE, --noautoremove, -b, -C,
+      --cacheonly, -c VALUE, --config VALUE, -R VALUE, --randomwait VALUE, --debuglevel VALUE,
+      --errorlevel VALUE, --rpmverbosity VALUE, --debugsolver, --color VALUE, --comment VALUE, -t, --tolerant,
+      -4, -6, --obsoletes, --showduplicates, --enableplugin VALUE, --repo VALUE, --repoid VALUE,
+      --repofrompath VALUE, --disableincludes VALUE, --forcearch VALUE, --bugfix, --enhancement, --newpackage,
+      --advisory VALUE, --advisories VALUE, --bz VALUE, --bzs VALUE, --cve VALUE, --cves VALUE,
+      --sec-severity VALUE, --secseverity VALUE, --skip-unavailable, --no-docs, --no-best, --no-gpgchecks,
+      --minimal, --timer, --all, --installed, --available, --updates, --upgrades`),
+};

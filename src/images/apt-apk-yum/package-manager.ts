@@ -4,26 +4,66 @@ import {
   type FileSystem,
   folderName,
   type Process,
-  type Program,
   tolerates,
   warnOfLeniency,
 } from '../../linux/kernel/index.ts';
 import { type LayerEntry, toNode } from '../image.ts';
-import { printResult, programName, takeStep } from '../../linux/lib/index.ts';
-import { readApkRequest, readAptRequest, readYumRequest } from './package-flags.ts';
+import { defineCommand, printResult, programName, takeStep } from '../../linux/lib/index.ts';
+import { apkFlags, aptFlags, type PackageRequest, plainAptFlag, yumFlags } from './package-flags.ts';
 import { type Manager, findPackage, workingPackages, type SystemPackage, foreignNames } from './packages.ts';
 import { confirm } from './confirm.ts';
 import { hasLists, isInstalled, setInstalled, setLists } from './package-state.ts';
+import { refuseAsCalled } from '../refuse-as-called.ts';
 
-/** apt-get, apt, apk, yum and dnf. They download nothing: they add what the lab has. */
-export const packageManager: Program = async (process) => {
+const shared = {
+  summary: 'Install and remove the packages that this lab has. Nothing is downloaded',
+  usage: 'COMMAND [PACKAGE]...',
+  helpFlags: '-h',
+  refuse: refuseAsCalled,
+};
+
+/** apt and apt-get. */
+export const apt = defineCommand({
+  ...shared,
+  details: `Commands:
+  update         Get the lists of packages, which install needs
+  install        Install packages
+  remove, purge  Remove packages
+  list, search   Name all packages that work here`,
+  flags: { request: aptFlags },
+  rewrite: (args) => args.flatMap(plainAptFlag),
+  run: (process, { request }, words) => runRequest(process, 'apt', { ...request, words }),
+});
+
+export const apk = defineCommand({
+  ...shared,
+  details: `Commands:
+  add           Install packages
+  del           Remove packages
+  list, search  Name all packages that work here`,
+  flags: apkFlags,
+  run: (process, { isDryRun, isQuiet, group }, words) =>
+    runRequest(process, 'apk', { words, isDryRun, isQuiet, group }),
+});
+
+/** yum and dnf. */
+export const yum = defineCommand({
+  ...shared,
+  details: `Commands:
+  install       Install packages
+  remove        Remove packages
+  list, search  Name all packages that work here`,
+  flags: yumFlags,
+  run: (process, { saysYes, isDryRun, isQuiet, settings }, words) =>
+    runRequest(process, 'yum', { words, answer: saysYes || undefined, isDryRun, isQuiet, settings }),
+});
+
+async function runRequest(process: Process, manager: Manager, request: PackageRequest): Promise<number> {
   const own = programName(process);
   const { files, spec } = process.system;
   const fail = (text: string) =>
     own.startsWith('apt') ? process.complain(`E: ${text}`, 100) : process.complain(`ERROR: ${text}`);
-  const manager: Manager = own.startsWith('apt') ? 'apt' : own === 'apk' ? 'apk' : 'yum';
   const offer = `This lab's ${own} downloads nothing. It can install: ${workingPackages(manager).join(', ')}.`;
-  const request = { apt: readAptRequest, apk: readApkRequest, yum: readYumRequest }[manager](process);
   const say = (line: string) => (request.isQuiet ? 0 : printResult(process, line));
   const [action = '', ...names] = request.words.map((arg) => arg.split('=', 1).join(''));
   if (spec.user.uid !== 0) return refuseUser(process, manager, action);
@@ -74,7 +114,7 @@ export const packageManager: Program = async (process) => {
   }
   if (request.group !== undefined) await say(`Setting up ${request.group} (only a name: apk del keeps its packages)`);
   return 0;
-};
+}
 
 /** Why the original would not find packages that the lab has. `added` are those that are not installed yet. */
 function refusalOf(

@@ -1,9 +1,12 @@
 import { NetworkError } from '../../linux/kernel/net/index.ts';
-import { FileError, type FileSystem, type Process, type Program, resolvePath } from '../../linux/kernel/index.ts';
+import { FileError, type FileSystem, type Process, resolvePath } from '../../linux/kernel/index.ts';
 import {
   bindErrno,
   contentType,
+  defineCommand,
   errorText,
+  flag,
+  type FlagUse,
   formatCalendar,
   type HttpRequest,
   type HttpResponse,
@@ -11,36 +14,55 @@ import {
   reportStartFailure,
   StartFailure,
   unsupported,
+  warnOfFlag,
   writeErrorIn,
 } from '../../linux/lib/index.ts';
 import { defaultHttpdConfig, type HttpdConfig, noSocketsText, readHttpdConfig, writePidFile } from './httpd-config.ts';
-import { flag, serve } from '../apps/web-app.ts';
+import { serve } from '../apps/web-app.ts';
+import { refuseAsCalled } from '../refuse-as-called.ts';
+import { lenient } from '../apps/lenient-command.ts';
 
 /** httpd: serves files, with Apache's messages and a few of its directives. */
-export const httpd: Program = async (process) => {
-  const action = process.args.find((arg) => /^(?:-[tvVlLMS]|stop|restart|graceful.*|configtest|status)$/.test(arg));
-  if (action !== undefined) throw unsupported(action);
-  for (const name of ['k', 'D', 'DFOREGROUND']) flag(process, name);
-  if (!process.args.some((arg) => /foreground$|NO_DETACH$|^-X$/i.test(arg)))
-    process.post(
-      2,
-      "The lab's httpd stays in the foreground. On a real cluster this would go to the background, and a container ends with its main process. Add -DFOREGROUND.\n",
-    );
-  try {
-    start(
-      process,
-      await (process.variable('HTTPD_PREFIX') === undefined ? fixedConfig(process) : imageConfig(process)),
-    );
-  } catch (error) {
-    return reportStartFailure(process, error);
-  }
-  return process.exited;
-};
+export const httpd = defineCommand({
+  ...lenient({
+    summary: 'Serve files over HTTP, always in the foreground',
+    details:
+      'Only the httpd image reads a configuration. The package of a distribution\nserves /var/www/html on port 80.',
+    helpFlags: '-h',
+    flags: {
+      configuration: flag.inOrder({
+        '-f': flag.text('-f FILE', 'Read this file instead of conf/httpd.conf'),
+        '-c': flag.text('-c DIRECTIVE', 'Add a directive to the configuration'),
+        '-C': flag.text('-C DIRECTIVE', 'The same as -c'),
+      }),
+      mode: flag.noEffect('-DFOREGROUND, -D NAME, -k start', 'it always starts in the foreground'),
+    },
+    async run(process, { configuration }) {
+      const action = process.args.find((arg) => /^(?:-[tvVlLMS]|stop|restart|graceful.*|configtest|status)$/.test(arg));
+      if (action !== undefined) throw unsupported(action);
+      if (!process.args.some((arg) => /foreground$|NO_DETACH$|^-X$/i.test(arg)))
+        process.post(
+          2,
+          "The lab's httpd stays in the foreground. On a real cluster this would go to the background, and a container ends with its main process. Add -DFOREGROUND.\n",
+        );
+      try {
+        start(
+          process,
+          await (process.variable('HTTPD_PREFIX') === undefined ? fixedConfig : imageConfig)(process, configuration),
+        );
+      } catch (error) {
+        return reportStartFailure(process, error);
+      }
+      return process.exited;
+    },
+  }),
+  refuse: refuseAsCalled,
+});
 
-async function imageConfig(process: Process): Promise<HttpdConfig> {
-  for (const name of ['c', 'C']) flag(process, name);
-  const directives = process.args.filter((_, index) => /^-c$/i.test(process.args[index - 1] ?? ''));
-  const config = await readHttpdConfig(process, flag(process, 'f') ?? 'conf/httpd.conf', directives);
+async function imageConfig(process: Process, flags: readonly FlagUse<string>[]): Promise<HttpdConfig> {
+  const directives = flags.filter(({ name }) => name !== '-f').map(({ value }) => value);
+  const path = flags.findLast(({ name }) => name === '-f')?.value ?? 'conf/httpd.conf';
+  const config = await readHttpdConfig(process, path, directives);
   if (config.ignored.size > 0)
     process.post(
       2,
@@ -51,13 +73,14 @@ async function imageConfig(process: Process): Promise<HttpdConfig> {
 }
 
 /** For a distribution's package, and for images that were built on an httpd without httpd.conf. */
-function fixedConfig(process: Process): HttpdConfig {
+function fixedConfig(process: Process, flags: readonly FlagUse<string>[]): HttpdConfig {
   const error = writeErrorIn(process, '/var/log');
   if (error)
     process.post(
       2,
       `On a real cluster this would fail unless Apache may write its logs and its pid file (/var/log: ${error.message}).\n`,
     );
+  for (const name of new Set(flags.map(({ name }) => name))) warnOfFlag(process, name);
   return defaultHttpdConfig(
     process.variable('HTTPD_VERSION') === undefined ? '/var/www/html' : '/usr/local/apache2/htdocs',
   );

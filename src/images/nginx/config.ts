@@ -141,10 +141,7 @@ export function* loadConfig(process: Process, top: readonly Directive[]): Work<C
         main('user'),
       ),
     );
-  const errorLog = logPath(
-    process,
-    main('error_log')?.args[0] ?? nginxOptions(process).value('e') ?? standardLogs.error,
-  );
+  const errorLog = logPath(process, main('error_log')?.args[0] ?? nginxOptions(process).errorLog ?? standardLogs.error);
   const pathsOf = (logs: readonly Directive[]) => [...new Set(logs.map(({ args }) => logPath(process, args[0] ?? '')))];
   const usesDefaultLog = servers.some((server) => setting(server.block, 'access_log') === undefined);
   const logs = [

@@ -1,9 +1,23 @@
 import { folderName, type Process } from '../../linux/kernel/index.ts';
-import { type Options, optionsOf } from '../../linux/lib/index.ts';
+
+/** What the command line changes in the configuration. */
+interface NginxOptions {
+  readonly configFile?: string | undefined;
+  readonly prefix?: string | undefined;
+  readonly errorLog?: string | undefined;
+  readonly directives?: string | undefined;
+}
+
+const optionsByProcess = new WeakMap<Process, NginxOptions>();
+
+/** Keeps the options of an nginx process, which reads them again at each reload. */
+export function setNginxOptions(process: Process, options: NginxOptions): void {
+  optionsByProcess.set(process, options);
+}
 
 /** The flags of an nginx process. */
-export function nginxOptions(process: Process): Options {
-  return optionsOf(process, 'vVtTqs:c:g:e:p:');
+export function nginxOptions(process: Process): NginxOptions {
+  return optionsByProcess.get(process) ?? {};
 }
 
 /** True for the nginx of apt, apk or yum. It has other default paths than that of nginx's image. */
@@ -15,13 +29,13 @@ export function isPackaged({ system }: Process): boolean {
 /** Makes the path of a page, log or temporary folder absolute. It starts at `-p`. */
 export function fromPrefix(process: Process, path: string): string {
   if (path.startsWith('/')) return path;
-  const prefix = nginxOptions(process).value('p') ?? (isPackaged(process) ? '/usr/share/nginx' : '/etc/nginx');
+  const prefix = nginxOptions(process).prefix ?? (isPackaged(process) ? '/usr/share/nginx' : '/etc/nginx');
   return `${process.path(prefix).replace(/\/$/, '')}/${path}`;
 }
 
 /** The path of the main configuration file. */
 export function configPath(process: Process): string {
-  return fromPrefix(process, nginxOptions(process).value('c') ?? '/etc/nginx/nginx.conf');
+  return fromPrefix(process, nginxOptions(process).configFile ?? '/etc/nginx/nginx.conf');
 }
 
 /** Makes the path of an included file, a certificate or a password file absolute. */

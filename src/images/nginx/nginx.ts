@@ -1,34 +1,52 @@
 import { messageOf, ownValue } from '../../base/index.ts';
-import { DeviceFile, maySignal, type Process, type Program, unlessFileError } from '../../linux/kernel/index.ts';
-import { doWork, type Options, printText } from '../../linux/lib/index.ts';
+import { DeviceFile, maySignal, type Process, unlessFileError } from '../../linux/kernel/index.ts';
+import { defineCommand, doWork, flag, printText } from '../../linux/lib/index.ts';
 import { type Config, defaultConfig, runsAsInImage } from './config.ts';
 import { NginxConfigError } from './config-error.ts';
-import { configPath, fromPrefix, nginxOptions, version } from './invocation.ts';
+import { configPath, fromPrefix, nginxOptions, setNginxOptions, version } from './invocation.ts';
 import { logError } from './logs.ts';
 import { readConfig, runMaster } from './master.ts';
 import { parseConfig } from './parse.ts';
 import { createRuntimeFiles, readPidFile, writePidFile } from './runtime-files.ts';
+import { refuseAsCalled } from '../refuse-as-called.ts';
 
 /** The lab's HTTP server with nginx's configuration, pages and log format. */
-export const nginx: Program = (process) => {
-  const options = nginxOptions(process);
-  if (options.has('v', 'V')) return process.complain(`nginx version: nginx/${version(process)}`, 0);
-  const fail = (error: unknown) => reportFailure(process, options, error);
-  if (options.has('t', 'T')) return testConfig(process, options).catch(fail);
-  if (options.has('s')) return sendToMaster(process, options.value('s') ?? '').catch(fail);
-  try {
-    return runsAsInImage(process) ? runMaster(process, defaultConfig) : start(process).catch(fail);
-  } catch (error) {
-    return fail(error);
-  }
-};
+export const nginx = defineCommand({
+  summary: 'Serve files and proxy requests, as nginx.conf says',
+  helpFlags: '-h -?',
+  refuse: refuseAsCalled,
+  flags: {
+    showsVersion: flag.boolean('-v -V', 'Show the version'),
+    tests: flag.boolean('-t', 'Only check the configuration'),
+    dumps: flag.boolean('-T', 'Check the configuration, and print its files'),
+    isQuiet: flag.boolean('-q', 'Do not say that a check has passed'),
+    signal: flag.text('-s SIGNAL', 'Tell the running server to reload, reopen, quit or stop'),
+    configFile: flag.text('-c FILE', 'Read this file instead of /etc/nginx/nginx.conf'),
+    directives: flag.text('-g DIRECTIVES', "Add top-level directives, such as 'daemon off;'"),
+    errorLog: flag.text('-e FILE', 'The error log, unless the configuration names one'),
+    prefix: flag.text('-p DIRECTORY', 'Where relative paths start'),
+  },
+  run(process, { showsVersion, tests, dumps, isQuiet, signal, configFile, directives, errorLog, prefix }) {
+    setNginxOptions(process, { configFile, directives, errorLog, prefix });
+    const isTest = tests || dumps;
+    if (showsVersion) return process.complain(`nginx version: nginx/${version(process)}`, 0);
+    const fail = (error: unknown) => reportFailure(process, isTest, error);
+    if (isTest) return testConfig(process, isQuiet, dumps).catch(fail);
+    if (signal !== undefined) return sendToMaster(process, signal).catch(fail);
+    try {
+      return runsAsInImage(process) ? runMaster(process, defaultConfig) : start(process).catch(fail);
+    } catch (error) {
+      return fail(error);
+    }
+  },
+});
 
-async function reportFailure(process: Process, options: Options, error: unknown): Promise<number> {
+async function reportFailure(process: Process, isTest: boolean, error: unknown): Promise<number> {
   if (!(error instanceof NginxConfigError)) throw error;
-  const log = options.value('e') ?? 'stderr';
+  const log = nginxOptions(process).errorLog ?? 'stderr';
   if (log !== 'stderr') logError(process, { errorLog: fromPrefix(process, log) }, error.level, error.message);
   await process.complain(`nginx: [${error.level}] ${error.message}`);
-  return options.has('t', 'T') ? process.complain(`nginx: configuration file ${configPath(process)} test failed`) : 1;
+  return isTest ? process.complain(`nginx: configuration file ${configPath(process)} test failed`) : 1;
 }
 
 async function readAndWarn(process: Process): Promise<Config> {
@@ -48,6 +66,7 @@ async function start(process: Process): Promise<number> {
 function startDaemon(process: Process, config: Config): number {
   const { system, args, environment, workingFolder, trust } = process;
   const master = system.createProcess({ args, environment, workingFolder, trust, files: process.inheritFiles() });
+  setNginxOptions(master, nginxOptions(process));
   const devices = [config.errorLog, ...config.runtime.logs].map((path) => {
     const node = unlessFileError(() => system.files.find(path))?.node;
     return node?.kind === 'device' ? node.device : path;
@@ -84,15 +103,15 @@ async function sendToMaster(process: Process, command: string): Promise<number> 
   return 0;
 }
 
-async function testConfig(process: Process, options: Options): Promise<number> {
+async function testConfig(process: Process, isQuiet: boolean, dumps: boolean): Promise<number> {
   const { runtime } = await readAndWarn(process);
   const path = configPath(process);
-  if (!options.has('q')) await process.complain(`nginx: the configuration file ${path} syntax is ok`);
+  if (!isQuiet) await process.complain(`nginx: the configuration file ${path} syntax is ok`);
   writePidFile(process, runtime);
   createRuntimeFiles(process, runtime);
-  if (!options.has('q')) await process.complain(`nginx: configuration file ${path} test is successful`);
+  if (!isQuiet) await process.complain(`nginx: configuration file ${path} test is successful`);
   const texts = new Map<string, string>();
-  if (options.has('T')) await doWork(process, parseConfig(process, texts));
+  if (dumps) await doWork(process, parseConfig(process, texts));
   for (const [file, text] of texts) await printText(process, `# configuration file ${file}:\n${text}\n`);
   return 0;
 }

@@ -51,7 +51,7 @@ const blockDepthMax = 50;
 export function* parseConfig(process: Process, texts?: Map<string, string>): Work<readonly Directive[]> {
   const reading = { process, texts, includedLength: 0, includeDepth: 0, blockDepth: 0, isIngress: false };
   const main: OpenBlock = { context: 'main', args: [], seen: new Set(), directives: [] };
-  yield* parseBlock(reading, { file: '', text: nginxOptions(process).value('g') ?? '', index: 0, line: 1 }, main, '');
+  yield* parseBlock(reading, { file: '', text: nginxOptions(process).directives ?? '', index: 0, line: 1 }, main, '');
   yield* parseFile(reading, configPath(process), main);
   return main.directives;
 }

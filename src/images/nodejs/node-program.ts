@@ -1,7 +1,7 @@
 import { messageOf } from '../../base/index.ts';
 import type { World } from '../../platform/index.ts';
 import { type Process, type Program, refuseUntrusted } from '../../linux/kernel/index.ts';
-import { doWork } from '../../linux/lib/index.ts';
+import { defineCommand, doWork } from '../../linux/lib/index.ts';
 import { ChildRun, type ProcessFiles } from './child-run.ts';
 import { type CodeFolder, CodeFolders, findCode } from './code-folders.ts';
 import { copyingLateModules } from './late-modules.ts';
@@ -23,25 +23,38 @@ const nodeProcesses = new WeakMap<Process, CodeFolder | undefined>();
 
 /** The `node` program. It runs as a child process of this machine, but uses the pod's network. */
 export function createNodeProgram(world: World, files: ProcessFiles | undefined): Program {
-  return (process) => {
-    if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'node');
-    if (files === undefined)
-      return process.complain(
-        "node: no folder is set for Node.js programs (processFiles), so they can't run here",
-        126,
-      );
-    if (needsNextCompiler(process)) return process.complain(nextAdvice);
-    const launcher = launcherFor(process.args);
-    if (launcher !== undefined) return launcher(process);
-    if (process.system.processes.filter((other) => nodeProcesses.has(other)).length >= programsMax)
-      return process.complain(`node: a container of this lab can run ${programsMax} Node.js programs at a time`, 126);
-    const running = labPrograms.get(files) ?? new Set();
-    if (running.size >= labProgramsMax) return process.complain(labIsFullText, 126);
-    labPrograms.set(files, running.add(process));
-    process.onExit(() => running.delete(process));
-    nodeProcesses.set(process, undefined);
-    return runNode(world, files, process);
-  };
+  return defineCommand({
+    summary: 'Run JavaScript from a file, the input or a prompt',
+    usage: '[OPTION]... [FILE | -] [ARGUMENT]...',
+    details: `Before FILE:
+  -e, --eval CODE       Run this code
+  -p, --print CODE      Run this code, and print its value
+  -r, --require MODULE  Load a module first
+  --env-file FILE       Read variables from a file
+  --watch               Restart when the code changes. It must come first
+  -v, --version         Show the version`,
+    syntax: 'operands',
+    helpFlags: '-h',
+    run(process) {
+      if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'node');
+      if (files === undefined)
+        return process.complain(
+          "node: no folder is set for Node.js programs (processFiles), so they can't run here",
+          126,
+        );
+      if (needsNextCompiler(process)) return process.complain(nextAdvice);
+      const launcher = launcherFor(process.args);
+      if (launcher !== undefined) return launcher(process);
+      if (process.system.processes.filter((other) => nodeProcesses.has(other)).length >= programsMax)
+        return process.complain(`node: a container of this lab can run ${programsMax} Node.js programs at a time`, 126);
+      const running = labPrograms.get(files) ?? new Set();
+      if (running.size >= labProgramsMax) return process.complain(labIsFullText, 126);
+      labPrograms.set(files, running.add(process));
+      process.onExit(() => running.delete(process));
+      nodeProcesses.set(process, undefined);
+      return runNode(world, files, process);
+    },
+  });
 }
 
 /** All runtimes of a lab share the copies of code. */

@@ -1,8 +1,8 @@
 import { ownValue } from '../../base/index.ts';
 import type { Packages } from '../../platform/index.ts';
-import { baseName, joinPath, type Process, resolvePath } from '../../linux/kernel/index.ts';
+import { baseName, joinPath, type Process, type Program, resolvePath } from '../../linux/kernel/index.ts';
 import { majorOf } from '../nodejs/node-versions.ts';
-import { takeStep } from '../../linux/lib/index.ts';
+import { defineCommand, takeStep } from '../../linux/lib/index.ts';
 import { checkFlags } from './npm-flags.ts';
 import { install, installTools, omittedOf } from './npm-install.ts';
 import { type NpmCall, NpmError, fieldsOf, readJson, readManifest, upwards, writeJson } from './npm-project.ts';
@@ -86,12 +86,41 @@ const commands: Readonly<Record<string, (call: NpmCall) => Promise<number>>> = {
   help: ({ process }) => process.print(`${usage}\n`).then(() => 0),
 };
 
-/** Runs npm, npx, yarn or pnpm. */
-export async function runManager(
-  name: 'npm' | 'npx' | 'yarn' | 'pnpm',
-  process: Process,
-  packages: Packages | undefined,
-): Promise<number> {
+type ManagerName = 'npm' | 'npx' | 'yarn' | 'pnpm';
+
+const managerHelp = {
+  summary: "Install a project's packages, and run its scripts",
+  usage: 'COMMAND [ARGUMENT]...',
+  details: `Commands:
+  install            Install what package.json lists
+  add PACKAGE...     Install packages, and list them in package.json
+  remove PACKAGE...  Remove packages
+  run SCRIPT         Run a script of package.json
+  start, stop, test  Run the script of that name
+  exec COMMAND       Run a command of a package
+  init               Write a package.json
+Also: ci, update, prune, ls. An option that the lab lacks is reported.`,
+};
+const npxHelp = {
+  summary: 'Run a command of a package, and install it first if necessary',
+  usage: 'COMMAND [ARGUMENT]...',
+};
+
+/** Makes npm, npx, yarn or pnpm. */
+export function createManager(name: ManagerName, packages: Packages | undefined): Program {
+  return defineCommand({
+    ...(name === 'npx' ? npxHelp : managerHelp),
+    syntax: 'operands',
+    helpFlags: '-h',
+    rewrite(args) {
+      const { options } = parseArguments(args, name);
+      return options.has('help') || options.has('h') ? ['--help'] : args;
+    },
+    run: (process) => runManager(name, process, packages),
+  });
+}
+
+async function runManager(name: ManagerName, process: Process, packages: Packages | undefined): Promise<number> {
   const { words, options } = parseArguments(process.args.slice(1), name);
   if (options.has('version')) {
     const major = majorOf(process.variable('NODE_VERSION') ?? '');

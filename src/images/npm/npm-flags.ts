@@ -1,10 +1,9 @@
-import type { NoEffect } from '../../linux/lib/index.ts';
 import { type NpmCall, NpmError } from './npm-project.ts';
 
 const applied = `global silent force prefix production omit include only dev if-present ignore-scripts legacy-peer-deps save-dev
   save-exact save-optional save-prod no-save no-package-lock no-dev no-optional no-peer package-lock-only`;
 
-const noEffect: NoEffect = {
+const noEffect: Readonly<Record<string, string>> = {
   'save S package-lock': 'it is the default',
   'y yes non-interactive': 'nothing is asked',
   'no-audit no-fund no-update-notifier no-progress no-color q quiet': 'these are never shown',

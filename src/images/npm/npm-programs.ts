@@ -1,17 +1,17 @@
 import type { Packages } from '../../platform/index.ts';
 import type { Program } from '../../linux/kernel/index.ts';
-import { becomeProgram, loaded } from '../../linux/lib/index.ts';
+import { becomeProgram, lazyProgram } from '../../linux/lib/index.ts';
 
 /** The programs of the node image besides `node`, by their names. */
 export function createNpmPrograms(packages: Packages | undefined): readonly (readonly [string, Program])[] {
   const managers = (['npm', 'npx', 'yarn', 'pnpm'] as const).map((name): [string, Program] => [
     name,
-    async (process) => (await loaded(process, import('./npm-commands.ts'))).runManager(name, process, packages),
+    lazyProgram(async () => (await import('./npm-commands.ts')).createManager(name, packages)),
   ]);
   return [
     ...managers,
     ['node-entrypoint', nodeEntrypoint],
-    ['corepack', async (process) => (await loaded(process, import('./corepack.ts'))).corepack(process)],
+    ['corepack', lazyProgram(async () => (await import('./corepack.ts')).corepack)],
   ];
 }
 

@@ -3,3 +3,4 @@ export { nodeExporter } from './exporters/node-exporter.ts';
 export type { ClientTls, GetRequest, GetResponse, Host } from './program/host.ts';
 export { prometheus } from './program/prometheus.ts';
 export { promtool } from './program/promtool.ts';
+export type { MonitoringCommand } from './program/run-program.ts';

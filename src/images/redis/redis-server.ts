@@ -1,12 +1,20 @@
 import { type Disposable, createDeferred } from '../../base/index.ts';
 import { FileError, type Program } from '../../linux/kernel/index.ts';
-import { type Connection, printResult, reportStartFailure, type Work, writeErrorIn } from '../../linux/lib/index.ts';
+import {
+  type Connection,
+  defineCommand,
+  flag,
+  printResult,
+  reportStartFailure,
+  type Work,
+  writeErrorIn,
+} from '../../linux/lib/index.ts';
 import { hashCommands } from './hash-commands.ts';
 import { keyCommands } from './key-commands.ts';
 import { listCommands } from './list-commands.ts';
 import { refuse } from './redis-command.ts';
 import { followMaster, replicationCommands } from './redis-replication.ts';
-import { readRedisSettings } from './redis-settings.ts';
+import { readRedisSettings, settingNames } from './redis-settings.ts';
 import { RedisSession, RedisState } from './redis-state.ts';
 import { RedisError } from './resp.ts';
 import { RespReader } from './resp-reader.ts';
@@ -34,40 +42,50 @@ const commands = new Map(
 );
 
 /** redis-server: the lab's own server, with Redis' protocol and its most used commands. */
-export const redisServer: Program = async (process) => {
-  if (['-v', '--version'].includes(process.args[1] ?? ''))
-    return printResult(
-      process,
-      `Redis server v=${process.variable('REDIS_VERSION') ?? '7.0.15'}, as simulated by Drydock`,
-    );
-  let server: RedisState;
-  try {
-    await becomeRedisUser(process);
-    server = new RedisState(process, await readRedisSettings(process), commands);
-  } catch (error) {
-    if (error instanceof FileError)
-      return process.complain(`Fatal error, can't open config file '${process.args[1]}': ${error.message}`);
-    if (!(error instanceof RedisError)) return reportStartFailure(process, error);
-    return process.complain(`*** FATAL CONFIG FILE ERROR ***\n${error.message.replace('ERR ', '')}`);
-  }
-  const port = Number(server.settings.get('port'));
-  server.log(`Redis is starting. This is the lab's own server in the place of Redis ${server.version}.`);
-  if (daemonize(server, redisServer)) return 0;
-  server.log(`Running mode=standalone, port=${port}.`);
-  const error = server.files.appends ? writeErrorIn(process, server.settings.get('dir')) : undefined;
-  if (error !== undefined) {
-    server.log(`Can't open or create append-only dir appendonlydir: ${error.message}`, '#');
-    return 1;
-  }
-  await server.files.load(new RedisSession());
-  let lastId = 0;
-  if (!listen(server, (connection, ip) => serve(server, connection, ip, ++lastId))) return 1;
-  for (const signal of ['TERM', 'INT'] as const)
-    process.handle(signal, () => void server.alone(server.execute(new RedisSession(), ['shutdown'])));
-  server.log('Ready to accept connections tcp');
-  followMaster(server);
-  return process.exited;
-};
+export const redisServer: Program = defineCommand({
+  summary: "Serve a key-value store with Redis' protocol",
+  usage: '[FILE] [--SETTING VALUE...]...',
+  details: ['Settings, which override those of FILE:', ...settingNames].join('\n  --'),
+  syntax: 'operands',
+  helpFlags: '-h',
+  flags: {
+    showsVersion: flag.boolean('-v --version', 'Show the version'),
+  },
+  async run(process, { showsVersion }) {
+    if (showsVersion)
+      return printResult(
+        process,
+        `Redis server v=${process.variable('REDIS_VERSION') ?? '7.0.15'}, as simulated by Drydock`,
+      );
+    let server: RedisState;
+    try {
+      await becomeRedisUser(process);
+      server = new RedisState(process, await readRedisSettings(process), commands);
+    } catch (error) {
+      if (error instanceof FileError)
+        return process.complain(`Fatal error, can't open config file '${process.args[1]}': ${error.message}`);
+      if (!(error instanceof RedisError)) return reportStartFailure(process, error);
+      return process.complain(`*** FATAL CONFIG FILE ERROR ***\n${error.message.replace('ERR ', '')}`);
+    }
+    const port = Number(server.settings.get('port'));
+    server.log(`Redis is starting. This is the lab's own server in the place of Redis ${server.version}.`);
+    if (daemonize(server, redisServer)) return 0;
+    server.log(`Running mode=standalone, port=${port}.`);
+    const error = server.files.appends ? writeErrorIn(process, server.settings.get('dir')) : undefined;
+    if (error !== undefined) {
+      server.log(`Can't open or create append-only dir appendonlydir: ${error.message}`, '#');
+      return 1;
+    }
+    await server.files.load(new RedisSession());
+    let lastId = 0;
+    if (!listen(server, (connection, ip) => serve(server, connection, ip, ++lastId))) return 1;
+    for (const signal of ['TERM', 'INT'] as const)
+      process.handle(signal, () => void server.alone(server.execute(new RedisSession(), ['shutdown'])));
+    server.log('Ready to accept connections tcp');
+    followMaster(server);
+    return process.exited;
+  },
+});
 
 async function serve(server: RedisState, connection: Connection, ip: string, id: number): Promise<void> {
   const isLoggedIn = server.settings.get('requirepass') === '';

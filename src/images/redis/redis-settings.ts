@@ -49,6 +49,9 @@ export class RedisSettings {
   }
 }
 
+/** The settings that the command line may name without a warning. */
+export const settingNames: readonly string[] = Object.keys(defaults);
+
 /** Reads `redis-server [file] [--name value…]…`. Throws RedisError, FileError or StartFailure. */
 export async function readRedisSettings(process: Process): Promise<RedisSettings> {
   const settings = new RedisSettings();

@@ -1,22 +1,57 @@
-import { askPassword, type Options, optionsOf, parseUrl, withTimeout } from '../../../linux/lib/index.ts';
-import type { Process, Program } from '../../../linux/kernel/index.ts';
+import { askPassword, defineCommand, type Flag, flag, parseUrl, withTimeout } from '../../../linux/lib/index.ts';
+import type { Process } from '../../../linux/kernel/index.ts';
 import { passwordIn, readPasswordFile } from './password-file.ts';
 import { PostgresError, type PostgresTarget, connectToPostgres } from './postgres-client.ts';
+import { refuseAsCalled } from '../../refuse-as-called.ts';
 
-export const targetOptions = { host: 'h', port: 'p', username: 'U', user: 'U', dbname: 'd', quiet: 'q' };
+/** When a client asks for a password. */
+interface Prompting {
+  readonly always: boolean;
+  readonly ifMissing: boolean;
+}
+
+/** What a command line says of the connection. */
+export interface GivenTarget {
+  readonly host: string | undefined;
+  readonly port: string | undefined;
+  readonly user: string | undefined;
+  readonly database?: string | undefined;
+  readonly prompting?: Prompting;
+  /** The database and the user, where no flag names them. */
+  readonly operands?: readonly string[];
+}
+
+/** The flags that say where to connect. */
+export const targetFlags = {
+  host: flag.text('-h --host HOST', 'The server (default: $PGHOST, or this pod)'),
+  port: flag.text('-p --port PORT', 'Its port (default: $PGPORT, or 5432)'),
+  user: flag.text('-U --username --user NAME', 'The user to log in as (default: $PGUSER)'),
+  database: flag.text('-d --dbname NAME', 'The database, or a postgresql:// URL'),
+};
+
+const never = flag.boolean('-w --no-password', 'Never ask for a password');
+
+/** -w and -W. */
+export const promptFlags: Flag<Prompting> = flag.group(
+  {
+    never,
+    last: flag.lastOf({ never, always: flag.boolean('-W --password', 'Ask for the password, even if one is set') }),
+  },
+  ({ never, last }) => ({ always: last === 'always', ifMissing: !never }),
+);
 
 /** Where to connect: from options, a URL and the PG… variables. The local socket is the loopback address here. */
-export function readTarget(process: Process, options: Options, fixedDatabase?: string): PostgresTarget {
-  const operands = fixedDatabase === undefined ? [...options.operands] : [];
-  const named = options.value('d') ?? operands.shift() ?? process.variable('PGDATABASE');
+export function readTarget(process: Process, given: GivenTarget, fixedDatabase?: string): PostgresTarget {
+  const operands = fixedDatabase === undefined ? [...(given.operands ?? [])] : [];
+  const named = given.database ?? operands.shift() ?? process.variable('PGDATABASE');
   const url = named?.includes('://') === true ? parseUrl(named) : undefined;
   const [urlUser, urlPassword] = url?.userInfo?.split(':').map(decodeURIComponent) ?? [];
-  const user = urlUser ?? options.value('U') ?? operands[0] ?? process.variable('PGUSER') ?? ownUserName(process);
+  const user = urlUser ?? given.user ?? operands[0] ?? process.variable('PGUSER') ?? ownUserName(process);
   let password = urlPassword ?? process.variable('PGPASSWORD');
-  let prompts = options.last('w', 'W') === 'W';
-  const host = (url?.host ?? options.value('h') ?? process.variable('PGHOST') ?? '/').replace(/^\/.*/, 'localhost');
+  let prompts = given.prompting?.always;
+  const host = (url?.host ?? given.host ?? process.variable('PGHOST') ?? '/').replace(/^\/.*/, 'localhost');
   const port =
-    url !== undefined && url.port !== 80 ? url.port : Number(options.value('p') ?? process.variable('PGPORT') ?? 5432);
+    url !== undefined && url.port !== 80 ? url.port : Number(given.port ?? process.variable('PGPORT') ?? 5432);
   const database = fixedDatabase ?? ((url === undefined ? named : url.target.slice(1).split('?')[0]) || user);
   return {
     host,
@@ -27,25 +62,38 @@ export function readTarget(process: Process, options: Options, fixedDatabase?: s
       if (prompts) password = (await askPassword(process, 'Password: ')) ?? password;
       prompts = false;
       password ??= passwordIn(await readPasswordFile(process), [host, `${port}`, database, user]);
-      password ??= options.has('w') ? undefined : await askPassword(process, `Password for user ${user}: `);
+      password ??=
+        given.prompting?.ifMissing === false ? undefined : await askPassword(process, `Password for user ${user}: `);
       return password;
     },
   };
 }
 
 /** pg_isready. A server that refuses the login is ready too. */
-export const pgIsReady: Program = async (process) => {
-  const options = optionsOf(process, 'h:p:U:d:qt:', { ...targetOptions, timeout: 't' });
-  const target = { ...readTarget(process, options), password: async () => undefined };
-  const answer = connectToPostgres(process, target).then(
-    () => true,
-    (error) => error instanceof PostgresError,
-  );
-  const isReady = (await withTimeout(process, answer, Number(options.value('t') ?? 3) * 1000 || undefined)) === true;
-  const place = `${options.value('h') ?? process.variable('PGHOST') ?? '/var/run/postgresql'}:${target.port}`;
-  if (!options.has('q')) await process.print(`${place} - ${isReady ? 'accepting connections' : 'no response'}\n`);
-  return isReady ? 0 : 2;
-};
+export const pgIsReady = defineCommand({
+  summary: 'Check if a PostgreSQL server accepts connections',
+  helpFlags: '-?',
+  refuse: refuseAsCalled,
+  flags: {
+    ...targetFlags,
+    seconds: flag.text('-t --timeout SECONDS', 'How long to wait, or 0 for no limit (default: 3)'),
+    isQuiet: flag.boolean('-q --quiet', 'Answer only with the exit code'),
+  },
+  async run(process, { host, port, user, database, seconds, isQuiet }, operands) {
+    const target = {
+      ...readTarget(process, { host, port, user, database, operands }),
+      password: async () => undefined,
+    };
+    const answer = connectToPostgres(process, target).then(
+      () => true,
+      (error) => error instanceof PostgresError,
+    );
+    const isReady = (await withTimeout(process, answer, Number(seconds ?? 3) * 1000 || undefined)) === true;
+    const place = `${host ?? process.variable('PGHOST') ?? '/var/run/postgresql'}:${target.port}`;
+    if (!isQuiet) await process.print(`${place} - ${isReady ? 'accepting connections' : 'no response'}\n`);
+    return isReady ? 0 : 2;
+  },
+});
 
 /** The user that a client takes if none is named. */
 export const ownUserName = (process: Process): string => (process.system.spec.user.uid === 0 ? 'root' : 'postgres');

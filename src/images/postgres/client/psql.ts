@@ -1,13 +1,13 @@
 import { encodeText } from '../../../base/index.ts';
 import { NetworkError } from '../../../linux/kernel/net/index.ts';
-import { FileError, type Process, type Program } from '../../../linux/kernel/index.ts';
+import { FileError, type Process } from '../../../linux/kernel/index.ts';
 import {
+  defineCommand,
   doWork,
   errorText,
+  flag,
   giveWay,
   linesOf,
-  type Options,
-  optionsOf,
   printResult,
   printText,
   programName,
@@ -24,53 +24,89 @@ import {
 } from './postgres-client.ts';
 import { packMessage } from './postgres-messages.ts';
 import { type TableStyle, psqlLists, tableQueries, tableText } from './psql-tables.ts';
-import { readTarget, targetOptions } from './psql-target.ts';
+import { promptFlags, readTarget, targetFlags } from './psql-target.ts';
 import { SqlStatements } from './sql-statements.ts';
+import { refuseAsCalled } from '../../refuse-as-called.ts';
 
-const longOptions = {
-  ...targetOptions,
-  command: 'c',
-  file: 'f',
-  list: 'l',
-  set: 'v',
-  version: 'V',
-  'tuples-only': 't',
-  'no-align': 'A',
-  'no-password': 'w',
-  password: 'W',
-  'no-psqlrc': 'X',
-  'single-transaction': '1',
-};
-const help =
-  "This is the lab's own psql. It runs SQL, and has \\c \\d \\di \\ds \\dt \\du \\dv \\echo \\gexec \\i \\l \\q \\x.";
+const backslashCommands = '\\c \\d \\di \\ds \\dt \\du \\dv \\echo \\gexec \\i \\l \\q \\x';
+const help = `This is the lab's own psql. It runs SQL, and has ${backslashCommands}.`;
 const filesOpenMax = 16;
 
 type Lines = AsyncGenerator<string | undefined>;
 
 /** psql: runs commands, files, or what is typed. */
-export const psql: Program = async (process) => {
-  const options = optionsOf(process, 'h:p:U:d:c:f:v:qtAxlwWXV1', longOptions, { X: 'no .psqlrc is ever read' });
-  for (const [name] of options.values('v').map((variable) => variable.split('=')))
-    if (name !== 'ON_ERROR_STOP') warnOfFlag(process, `-v ${name}`);
-  if (options.has('V')) return printResult(process, help);
-  const target = readTarget(process, options, options.has('l') ? 'postgres' : undefined);
-  const client = await connect(process, target);
-  if (client === undefined) return 2;
-  const session = new Psql(process, options, target, client);
-  const commands = options.has('l') ? [{ name: 'c', value: '\\l' }] : options.inOrder('c', 'f');
-  // If psql stops at an error, the connection ends, and the server rolls back.
-  if (options.has('1')) await client.select('BEGIN');
-  let isGood = true;
-  for (const { name, value: text } of commands) {
-    if (name === 'f') isGood = await session.file(text);
-    else
-      isGood = await (text.startsWith('\\') ? session.backslash(text) : session.statement(text, linesOf(process, '-')));
-    if (!isGood && session.stopsAtError) return 1;
-  }
-  if (commands.length === 0) await session.input();
-  if (options.has('1') && !(await session.commit()) && session.stopsAtError) return 3;
-  return isGood ? 0 : 1;
-};
+export const psql = defineCommand({
+  summary: 'Run SQL on a PostgreSQL server',
+  usage: '[DATABASE [USER]]',
+  details: `Backslash commands: ${backslashCommands}`,
+  helpFlags: '-?',
+  refuse: refuseAsCalled,
+  flags: {
+    ...targetFlags,
+    prompting: promptFlags,
+    scripts: flag.inOrder({
+      command: flag.text('-c --command SQL', 'Run SQL or one backslash command'),
+      file: flag.text('-f --file FILE', 'Run a file'),
+    }),
+    lists: flag.boolean('-l --list', 'List the databases'),
+    variables: flag.texts('-v --set NAME=VALUE', 'With ON_ERROR_STOP=1, stop at the first error'),
+    isAtomic: flag.boolean('-1 --single-transaction', 'Run everything in one transaction'),
+    isQuiet: flag.boolean('-q --quiet', 'Leave out messages such as CREATE TABLE'),
+    isRowsOnly: flag.boolean('-t --tuples-only', 'Leave out headers and row counts'),
+    isUnaligned: flag.boolean('-A --no-align', 'Do not pad the columns'),
+    isExpanded: flag.boolean('-x', 'Print each column on its own line'),
+    showsVersion: flag.boolean('-V --version', 'Say which psql this is'),
+    startupFile: flag.noEffect('-X --no-psqlrc', 'no .psqlrc is ever read'),
+  },
+  async run(
+    process,
+    {
+      host,
+      port,
+      user,
+      database,
+      prompting,
+      scripts,
+      lists,
+      variables,
+      isAtomic,
+      isQuiet,
+      isRowsOnly,
+      isUnaligned,
+      isExpanded,
+      showsVersion,
+    },
+    operands,
+  ) {
+    for (const [name] of variables.map((variable) => variable.split('=')))
+      if (name !== 'ON_ERROR_STOP') warnOfFlag(process, `-v ${name}`);
+    if (showsVersion) return printResult(process, help);
+    const target = readTarget(
+      process,
+      { host, port, user, database, prompting, operands },
+      lists ? 'postgres' : undefined,
+    );
+    const client = await connect(process, target);
+    if (client === undefined) return 2;
+    const style = { isUnaligned, isRowsOnly, isExpanded };
+    const session = new Psql(process, { isQuiet, variables, style }, target, client);
+    const commands = lists ? [{ name: 'command', value: '\\l' }] : scripts;
+    // If psql stops at an error, the connection ends, and the server rolls back.
+    if (isAtomic) await client.select('BEGIN');
+    let isGood = true;
+    for (const { name, value: text } of commands) {
+      if (name === 'file') isGood = await session.file(text);
+      else
+        isGood = await (text.startsWith('\\')
+          ? session.backslash(text)
+          : session.statement(text, linesOf(process, '-')));
+      if (!isGood && session.stopsAtError) return 1;
+    }
+    if (commands.length === 0) await session.input();
+    if (isAtomic && !(await session.commit()) && session.stopsAtError) return 3;
+    return isGood ? 0 : 1;
+  },
+});
 
 /** Undefined if the login fails. Then it has said why. */
 export async function connect(process: Process, target: PostgresTarget): Promise<PostgresClient | undefined> {
@@ -86,6 +122,12 @@ export async function connect(process: Process, target: PostgresTarget): Promise
   }
 }
 
+interface PsqlSettings {
+  readonly isQuiet: boolean;
+  readonly variables: readonly string[];
+  readonly style: TableStyle;
+}
+
 class Psql {
   stopsAtError: boolean;
   private readonly process: Process;
@@ -97,13 +139,18 @@ class Psql {
   private previousQuery = '';
   private filesOpen = 0;
 
-  constructor(process: Process, options: Options, target: PostgresTarget, client: PostgresClient) {
+  constructor(
+    process: Process,
+    { isQuiet, variables, style }: PsqlSettings,
+    target: PostgresTarget,
+    client: PostgresClient,
+  ) {
     this.process = process;
     this.target = target;
     this.client = client;
-    this.isQuiet = options.has('q');
-    this.stopsAtError = options.values('v').some((variable) => /^ON_ERROR_STOP=(?:1|on|true|yes|)$/i.test(variable));
-    this.style = { isUnaligned: options.has('A'), isRowsOnly: options.has('t'), isExpanded: options.has('x') };
+    this.isQuiet = isQuiet;
+    this.stopsAtError = variables.some((variable) => /^ON_ERROR_STOP=(?:1|on|true|yes|)$/i.test(variable));
+    this.style = style;
   }
 
   async input(): Promise<void> {

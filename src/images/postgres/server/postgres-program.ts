@@ -3,6 +3,8 @@ import type { ChildProcess, World } from '../../../platform/index.ts';
 import {
   acceptConnections,
   type Connection,
+  defineCommand,
+  flag,
   formatCalendar,
   giveWay,
   reportStartFailure,
@@ -27,32 +29,46 @@ const locked = new Set<object>();
 
 /** `postgres`: PostgreSQL itself runs in a child process. Its connections and its files are the container's. */
 export function createPostgresProgram(world: World, processFiles: ProcessFiles | undefined): Program {
-  return async (process) => {
-    if (['-V', '--version'].includes(process.args[1] ?? ''))
-      return process
-        .print('postgres (PostgreSQL) 18, from PGlite. All tags run this version in the lab.\n')
-        .then(() => 0);
-    const plan = await prepareServer(process).catch((error: unknown) => reportStartFailure(process, error));
-    if (typeof plan === 'number') return plan;
-    const { files } = process.system;
-    const { data } = plan;
-    // A superuser's SQL can load code.
-    if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'postgres');
-    if (processFiles === undefined) return process.complain("postgres: this lab can't start child processes", 126);
-    if (locked.size >= postgresServersMax)
-      return process.complain(`postgres: this lab runs at most ${postgresServersMax} PostgreSQL servers at once`);
-    files.makeFolders(`${data}/global`);
-    files.writeFile(`${data}/postmaster.opts`, new Uint8Array(0)); // now the folder is no longer shared with the image
-    const { node } = files.get(data);
-    if (locked.has(node))
-      return process.complain(`FATAL:  lock file "postmaster.pid" already exists: another server uses "${data}"`);
-    locked.add(node);
-    process.onExit(() => locked.delete(node));
-    const spec = { file: 'postgres-engine.js', memoryBytesMax: postgresMemoryBytesMax };
-    const child = await startChild(world, processFiles, process, spec);
-    const run = new PostgresRun(process, child, data);
-    return Promise.race([run.receive(), run.start(plan)]);
-  };
+  return defineCommand({
+    summary: 'Run the PostgreSQL server on the data in $PGDATA',
+    usage: '[SETTING]...',
+    details: `Settings:
+  -p PORT                      The port (default: 5432)
+  -h ADDRESSES                 The addresses to listen on
+  -c NAME=VALUE, --NAME=VALUE  port, listen_addresses or config_file
+Other settings get a warning.`,
+    syntax: 'operands',
+    helpFlags: '-?',
+    flags: {
+      showsVersion: flag.boolean('-V --version', 'Show the version'),
+    },
+    async run(process, { showsVersion }) {
+      if (showsVersion)
+        return process
+          .print('postgres (PostgreSQL) 18, from PGlite. All tags run this version in the lab.\n')
+          .then(() => 0);
+      const plan = await prepareServer(process).catch((error: unknown) => reportStartFailure(process, error));
+      if (typeof plan === 'number') return plan;
+      const { files } = process.system;
+      const { data } = plan;
+      // A superuser's SQL can load code.
+      if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'postgres');
+      if (processFiles === undefined) return process.complain("postgres: this lab can't start child processes", 126);
+      if (locked.size >= postgresServersMax)
+        return process.complain(`postgres: this lab runs at most ${postgresServersMax} PostgreSQL servers at once`);
+      files.makeFolders(`${data}/global`);
+      files.writeFile(`${data}/postmaster.opts`, new Uint8Array(0)); // now the folder is no longer shared with the image
+      const { node } = files.get(data);
+      if (locked.has(node))
+        return process.complain(`FATAL:  lock file "postmaster.pid" already exists: another server uses "${data}"`);
+      locked.add(node);
+      process.onExit(() => locked.delete(node));
+      const spec = { file: 'postgres-engine.js', memoryBytesMax: postgresMemoryBytesMax };
+      const child = await startChild(world, processFiles, process, spec);
+      const run = new PostgresRun(process, child, data);
+      return Promise.race([run.receive(), run.start(plan)]);
+    },
+  });
 }
 
 class PostgresRun {

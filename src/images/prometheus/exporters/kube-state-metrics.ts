@@ -2,7 +2,7 @@ import { metricsResponse, textResponse } from '../api/index.ts';
 import { inClusterAccess, watchCluster } from '../discovery/cluster-watch.ts';
 import type { Host } from '../program/host.ts';
 import type { Log } from '../program/log.ts';
-import { runProgram } from '../program/run-program.ts';
+import { defineServer } from '../program/run-program.ts';
 import { clusterStates } from './kube-state-cluster.ts';
 import { podStates } from './kube-state-pods.ts';
 import type { States } from './kube-state-shared.ts';
@@ -12,27 +12,26 @@ const notice = "This is the lab's own kube-state-metrics. It has the main metric
 const known = new Map([podStates, ...workloadStates, ...clusterStates].map((states) => [states.plural, states]));
 const namespacesMax = 20;
 
-/** The image kube-state-metrics: turns objects into metrics. Resolves with its exit code. */
-export function kubeStateMetrics(host: Host): Promise<number> {
-  return runProgram(host, {
-    name: 'kube-state-metrics',
-    notice,
-    flags: {
-      defaults: {
-        port: '8080',
-        'telemetry-port': '8081',
-        host: '',
-        'telemetry-host': '',
-        resources: [...known.keys()].sort().join(','),
-        namespaces: '',
-        'metric-labels-allowlist': '',
-      },
-      withoutEffect:
-        /^(v|metric-(annotations-allowlist|allowlist|denylist|opt-in-list)|enable-gzip-encoding|use-apiserver-cache|auto-gomemlimit.*)$/,
+/** The image kube-state-metrics: turns objects into metrics. */
+export const kubeStateMetrics = defineServer({
+  name: 'kube-state-metrics',
+  summary: 'Serve metrics of pods, nodes and workloads',
+  notice,
+  flags: {
+    defaults: {
+      port: '8080',
+      'telemetry-port': '8081',
+      host: '',
+      'telemetry-host': '',
+      resources: [...known.keys()].sort().join(','),
+      namespaces: '',
+      'metric-labels-allowlist': '',
     },
-    start: (flags, log) => start(host, flags, log),
-  });
-}
+    withoutEffect:
+      /^(v|metric-(annotations-allowlist|allowlist|denylist|opt-in-list)|enable-gzip-encoding|use-apiserver-cache|auto-gomemlimit.*)$/,
+  },
+  start,
+});
 
 function start(host: Host, flags: Readonly<Record<string, string>>, log: Log): undefined {
   const listOf = (name: string) => [...new Set(flags[name]?.split(','))].filter((word) => word !== '');

@@ -1,38 +1,37 @@
 import { type MetricTable, tableParts } from '../../../base/index.ts';
 import { metricsResponse, textResponse } from '../api/index.ts';
-import type { Host, MachineFacts } from '../program/host.ts';
-import { runProgram } from '../program/run-program.ts';
+import type { MachineFacts } from '../program/host.ts';
+import { defineServer } from '../program/run-program.ts';
 
 const notice =
   "This is the lab's own node_exporter. A node of the lab uses what its containers use. It has no disks and no load to show";
 
-/** The image prom/node-exporter. Resolves with its exit code. */
-export function nodeExporter(host: Host): Promise<number> {
-  return runProgram(host, {
-    name: 'node_exporter',
-    notice,
-    flags: {
-      defaults: {
-        'web.listen-address': ':9100',
-        'web.telemetry-path': '/metrics',
-        'log.level': 'info',
-        'log.format': 'logfmt',
-      },
-      withoutEffect:
-        /^(collector\.|path\.(procfs|sysfs|rootfs|udev\.data)$|web\.(disable-exporter-metrics|max-requests)$|runtime\.gomaxprocs$)/,
+/** The image prom/node-exporter. */
+export const nodeExporter = defineServer({
+  name: 'node_exporter',
+  summary: "Serve metrics of the node's CPU, memory and network",
+  notice,
+  flags: {
+    defaults: {
+      'web.listen-address': ':9100',
+      'web.telemetry-path': '/metrics',
+      'log.level': 'info',
+      'log.format': 'logfmt',
     },
-    start({ 'web.listen-address': address = '', 'web.telemetry-path': path }, log) {
-      host.serve(address, async (request, run) => {
-        if (request.path !== path) return textResponse(`${notice}. See ${path}\n`);
-        return run(
-          metricsResponse(tableParts(table, [{ ...host.machine(), nowMs: host.clock.nowMs(), version: host.version }])),
-        );
-      });
-      log('info', 'Listening on', { address });
-      return undefined;
-    },
-  });
-}
+    withoutEffect:
+      /^(collector\.|path\.(procfs|sysfs|rootfs|udev\.data)$|web\.(disable-exporter-metrics|max-requests)$|runtime\.gomaxprocs$)/,
+  },
+  start(host, { 'web.listen-address': address = '', 'web.telemetry-path': path }, log) {
+    host.serve(address, async (request, run) => {
+      if (request.path !== path) return textResponse(`${notice}. See ${path}\n`);
+      return run(
+        metricsResponse(tableParts(table, [{ ...host.machine(), nowMs: host.clock.nowMs(), version: host.version }])),
+      );
+    });
+    log('info', 'Listening on', { address });
+    return undefined;
+  },
+});
 
 type Facts = MachineFacts & { readonly nowMs: number; readonly version: string };
 

@@ -9,7 +9,7 @@ import type { FlagTable } from './read-flags.ts';
 import type { Host } from './host.ts';
 import { type Loaded, ConfigLoader } from './config-loader.ts';
 import type { Log } from './log.ts';
-import { runProgram } from './run-program.ts';
+import { defineServer } from './run-program.ts';
 
 const notice =
   "This is the lab's own Prometheus. It keeps its samples in memory, not on a disk, and sends nothing to an Alertmanager or to remote storage";
@@ -34,15 +34,14 @@ const flagTable: FlagTable = {
 
 const trimMs = 60_000;
 
-/** The image prom/prometheus. Resolves with its exit code. */
-export function prometheus(host: Host): Promise<number> {
-  return runProgram(host, {
-    name: 'prometheus',
-    notice,
-    flags: flagTable,
-    start: (flags, log) => new Server(host, flags, log).start(),
-  });
-}
+/** The image prom/prometheus. */
+export const prometheus = defineServer({
+  name: 'prometheus',
+  summary: 'Scrape metrics, keep them in memory, and answer PromQL queries',
+  notice,
+  flags: flagTable,
+  start: (host, flags, log) => new Server(host, flags, log).start(),
+});
 
 /** Joins scrapes, storage, rules and the API. Prometheus: cmd/prometheus. */
 class Server {

@@ -5,16 +5,15 @@ import { readRuleFile } from '../rules/index.ts';
 import { readFlags } from './read-flags.ts';
 import type { Host } from './host.ts';
 import { queryInstant } from './promtool-query.ts';
+import type { MonitoringCommand } from './run-program.ts';
 
-const usage = `This is the lab's own promtool. It has these commands of the real one:
-
+const details = `Commands:
   promtool query instant [--time=TIME] [-o promql|json] SERVER EXPR
   promtool check config [--syntax-only] FILE...
   promtool check rules FILE...
 
 For example: promtool query instant http://localhost:9090 'sum by (job) (up)'
-For other commands, such as "test rules", run the real promtool on your machine.
-`;
+For other commands, such as "test rules", run the real promtool on your machine.`;
 
 /** The flags of each command, with their defaults. */
 const commands: ReadonlyMap<string, Readonly<Record<string, string>>> = new Map([
@@ -23,8 +22,16 @@ const commands: ReadonlyMap<string, Readonly<Record<string, string>>> = new Map(
   ['check rules', {}],
 ]);
 
-/** `promtool` in the image prom/prometheus. Resolves with its exit code. */
-export async function promtool(host: Host): Promise<number> {
+/** `promtool` in the image prom/prometheus. */
+export const promtool: MonitoringCommand = {
+  summary: 'Query a Prometheus server, and check its files',
+  usage: 'COMMAND',
+  details,
+  asksForHelp: ([first = 'help']) => first === 'help',
+  run,
+};
+
+async function run(host: Host): Promise<number> {
   const refuse = (problem: string): number => {
     host.write(2, `promtool: error: ${problem}, try --help\n`);
     return 1;
@@ -35,9 +42,9 @@ export async function promtool(host: Host): Promise<number> {
   const flags = readFlags(flagWords, { defaults: commands.get(command) ?? {}, withoutEffect: /^$/ });
   if (group !== 'help' && !commands.has(command)) return refuse(`the lab's promtool does not have "${command}"`);
   if (typeof flags === 'string') return refuse(flags);
-  const { help, version, time = '', format = '', 'syntax-only': syntaxOnly } = flags.values;
-  if (group === 'help' || help === 'true') {
-    host.write(1, version === 'true' ? `promtool, version ${host.version} (the lab's own)\n` : usage);
+  const { version, time = '', format = '', 'syntax-only': syntaxOnly } = flags.values;
+  if (group === 'help') {
+    host.write(1, version === 'true' ? `promtool, version ${host.version} (the lab's own)\n` : `${details}\n`);
     return 0;
   }
   if (group === 'query') {
