@@ -69,7 +69,7 @@ promtool: error: path 'no.yml' does not exist, try --help
 exit 1
 promtool: error: the lab's promtool does not have "test rules", try --help
 exit 1
-This is the lab's own promtool. It has these commands of the real one:
+Usage: promtool COMMAND
 `);
   });
 });
