@@ -9,7 +9,8 @@ import { monitoringProgram } from './prometheus/container/monitoring.ts';
 import { nginxEntrypoint } from './nginx/entrypoint.ts';
 import { nginx } from './nginx/nginx.ts';
 
-const packageManager = lazyProgram(async () => (await import('./apt-apk-yum/package-manager.ts')).packageManager);
+const packageManager = (name: 'apt' | 'apk' | 'yum') =>
+  lazyProgram(async () => (await import('./apt-apk-yum/package-manager.ts'))[name]);
 
 /** All programs of the lab except Node.js and PostgreSQL, by the name in the first line of their executable. */
 export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
@@ -45,5 +46,9 @@ export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['hello-world', lazyProgram(async () => (await import('./apps/hello-world.ts')).helloWorld)],
   ['named-placeholder', lazyProgram(async () => (await import('./apps/named-placeholder.ts')).namedPlaceholder)],
   ['placeholder-server', lazyProgram(async () => (await import('./apps/placeholder-server.ts')).placeholderServer)],
-  ...['apt', 'apt-get', 'apk', 'yum', 'dnf'].map((name) => [name, packageManager] as const),
+  ['apt', packageManager('apt')],
+  ['apt-get', packageManager('apt')],
+  ['apk', packageManager('apk')],
+  ['yum', packageManager('yum')],
+  ['dnf', packageManager('yum')],
 ]);

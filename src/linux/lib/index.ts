@@ -43,6 +43,7 @@ export {
   type Flags,
   type FlagUse,
   type FlagValues,
+  optionsBySpelling,
   unsupported,
   UsageError,
   wrapProgram,
