@@ -98,10 +98,11 @@ async function toolSurface(checkout: string): Promise<readonly Entry[]> {
   };
   const kubectl = await load('kubectl/root-command.ts');
   if (kubectl === undefined) return []; // the first release has no tools
-  const listed = async (commands: string, flags: string) => ({
-    commands: (await load(commands)).allCommands,
-    flags: (await load(flags)).globalFlags,
-  });
+  const listed = async (commands: string, flags: string) =>
+    (await load(commands)).root ?? {
+      commands: (await load(commands)).allCommands,
+      flags: (await load(flags)).globalFlags,
+    };
   const { globalFlags } = await load('kubectl/command-line/global-flags.ts');
   return [
     ...commandSurface('kubectl', { ...kubectl.root, flags: globalFlags }),
@@ -116,11 +117,9 @@ function commandSurface(words: string, { flags = {}, commands = {} }: any): read
     `--${name}`,
     ...(short ? [`-${short}`] : []),
   ]);
-  const children: [string, unknown][] = Array.isArray(commands)
-    ? commands.flatMap((child) =>
-        [child.name, ...(child.aliases ?? [])].map((name): [string, unknown] => [name, child]),
-      )
-    : Object.entries(commands);
+  const children = Object.entries<any>(commands).flatMap(([key, child]) =>
+    [child.name ?? key, ...(child.aliases ?? [])].map((name): [string, unknown] => [name, child]),
+  );
   return [[words, names], ...children.flatMap(([name, child]) => commandSurface(`${words} ${name}`, child))];
 }
 

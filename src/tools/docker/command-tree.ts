@@ -1,4 +1,4 @@
-import { flag } from '../shared/index.ts';
+import { flag, type Tool } from '../shared/index.ts';
 import { buildCommand } from './commands/build-command.ts';
 import { buildxCommands } from './commands/buildx-commands.ts';
 import { containerActions } from './commands/container-actions.ts';
@@ -15,7 +15,7 @@ import { pruneCommands } from './commands/prune-unused.ts';
 import { loginCommand, logoutCommand } from './commands/registry-login.ts';
 import { createCommand, runCommand, startCommand } from './commands/run-container.ts';
 import { composeCommands } from './compose/compose-commands.ts';
-import type { CommandGroup } from './docker-command.ts';
+import type { DockerCommand } from './docker-command.ts';
 
 /** These work with and without the word `container`. */
 const forContainers = {
@@ -37,7 +37,7 @@ const forContainers = {
 /** These work with and without the word `image`. */
 const forImages = { ...imageActions, build: buildCommand, history: historyCommand, rmi: rmiCommand };
 
-const container: CommandGroup = {
+const container: DockerCommand = {
   summary: 'Manage containers',
   commands: {
     ls: psCommand,
@@ -50,7 +50,7 @@ const container: CommandGroup = {
   lacks: 'export pause unpause update',
 };
 
-const image: CommandGroup = {
+const image: DockerCommand = {
   summary: 'Manage images',
   commands: {
     ls: imagesCommand,
@@ -65,7 +65,8 @@ const image: CommandGroup = {
 };
 
 /** All commands of docker. */
-export const allCommands: CommandGroup = {
+export const allCommands: Tool<DockerCommand> = {
+  name: 'docker',
   summary: "Drydock's built-in docker. It uses the engine and the registry of the lab, never your own Docker.",
   version: clientVersionLine,
   flags: { version: flag.boolean('Print version information and quit', { short: 'v' }) },

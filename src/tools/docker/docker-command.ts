@@ -1,5 +1,5 @@
 import { messageOf } from '../../base/index.ts';
-import { FlagError, type Flags, type FlagValues, type UserFiles } from '../shared/index.ts';
+import { type Command, defineCommand, FlagError, type Flags, type UserFiles } from '../shared/index.ts';
 import type { DockerMachine, EngineClient } from './engine-client.ts';
 
 /** What a command works with. */
@@ -19,28 +19,10 @@ export interface Docker {
   warn(...lines: readonly string[]): Promise<void>;
 }
 
-export interface DockerCommand<F extends Flags = Flags> {
-  readonly summary: string;
-  /** The arguments as help shows them. A word in brackets is optional, and one with dots may be repeated. */
-  readonly usage?: string;
-  /** How many arguments it takes, if the words of `usage` don't tell. */
-  readonly count?: readonly [min: number, max: number];
-  readonly flags?: F;
-  /** True if everything after the first argument belongs to the container's command. */
-  readonly flagsFirst?: true;
-  /** An error ends docker with its message and exit code 1. */
-  run(docker: Docker, flags: FlagValues<F>, args: readonly string[]): Promise<void>;
-}
-
-export interface CommandGroup {
-  readonly summary: string;
-  readonly flags?: Flags;
-  /** What its flag --version prints. */
+/** A command or a group. An error ends docker with its message and exit code 1. Help lists only its first name. */
+export interface DockerCommand<F extends Flags = Flags> extends Command<Docker, F> {
+  /** What the flag --version of a group prints. */
   readonly version?: string;
-  /** Help lists a command only under its first name. */
-  readonly commands: Readonly<Record<string, DockerCommand | CommandGroup>>;
-  /** Commands of the real docker that this one lacks, with spaces between them. */
-  readonly lacks?: string;
 }
 
 /** Ends docker with an exit code, and with a message and a hint if it has them. */
@@ -55,9 +37,7 @@ export class DockerExit extends Error {
 }
 
 /** Gives the values of a command's flags their types. */
-export function dockerCommand<F extends Flags>(command: DockerCommand<F>): DockerCommand {
-  return command as DockerCommand;
-}
+export const dockerCommand: <F extends Flags>(command: DockerCommand<F>) => DockerCommand = defineCommand;
 
 /** Reads the value of a flag such as `-m, --memory`. Reports an error as a wrong command line. */
 export function flagValue<T>(shownName: string, value: string, read: (value: string) => T): T {

@@ -1,22 +1,17 @@
-import type { CompletedCommand } from '../shared/index.ts';
-import type { CommandGroup, DockerCommand } from './docker-command.ts';
+import { completeWords, type Tool } from '../shared/index.ts';
 import type { EngineClient } from './engine-client.ts';
 
 type Named = readonly { readonly Name: string }[];
 
-/** A command for Tab completion. Its usage line says which operands are containers, images, networks or volumes. */
-export function completedCommand(engine: EngineClient, command: DockerCommand | CommandGroup): CompletedCommand {
-  const flags = command.flags ?? {};
-  if ('commands' in command) {
-    const commands = Object.entries(command.commands).map(([name, next]) => [
-      name,
-      () => completedCommand(engine, next),
-    ]);
-    return { flags, commands: Object.fromEntries(commands) };
-  }
-  const operands = (command.usage ?? '').split(' ');
-  const repeated = operands.at(-1)?.includes('...') ? operands.at(-1) : undefined;
-  return { flags, operands: (count) => namesFor(engine, operands[count] ?? repeated ?? '') };
+/** The answer to `docker __complete`. A usage line says which operands are containers, images, networks or volumes. */
+export function completeDocker(engine: EngineClient, tool: Tool, words: readonly string[]): Promise<string> {
+  return completeWords(tool, words, {
+    operands({ command, operands }) {
+      const kinds = (command.usage ?? '').split(' ');
+      const repeated = kinds.at(-1)?.includes('...') ? kinds.at(-1) : undefined;
+      return namesFor(engine, kinds[operands.length] ?? repeated ?? '');
+    },
+  });
 }
 
 async function namesFor(engine: EngineClient, operand: string): Promise<readonly string[]> {

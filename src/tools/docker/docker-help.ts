@@ -1,6 +1,6 @@
-import type { Flag } from '../shared/index.ts';
+import type { Flag, Invocation, OperandCount } from '../shared/index.ts';
 import { TabWriter } from '../../formats/index.ts';
-import type { CommandGroup, DockerCommand } from './docker-command.ts';
+import type { DockerCommand } from './docker-command.ts';
 
 const typeNames: Readonly<Record<Flag['kind'], string>> = {
   boolean: '',
@@ -12,12 +12,12 @@ const typeNames: Readonly<Record<Flag['kind'], string>> = {
 };
 
 /** The text of --help. It lists only what this docker has. */
-export function dockerHelp(path: string, command: DockerCommand | CommandGroup): string {
+export function dockerHelp(path: string, command: DockerCommand): string {
   const flags = Object.entries(command.flags ?? {})
     .filter(([, { hidden }]) => !hidden)
     .sort(byName);
   const options = section('Options', flags.map(flagLine));
-  if (!('commands' in command))
+  if (command.commands === undefined)
     return [`Usage:  ${usageLine(path, command)}`, command.summary, ...options].join('\n\n');
   const entries = Object.entries(command.commands)
     .filter(([, inner], index, all) => all.findIndex(([, other]) => other === inner) === index)
@@ -37,29 +37,22 @@ export function dockerHelp(path: string, command: DockerCommand | CommandGroup):
 }
 
 /** A problem of a command line, and how the command is used. */
-export function withUsage(problem: string, path: string, command: DockerCommand | CommandGroup, verb = 'Run'): string {
+export function withUsage(problem: string, path: string, command: DockerCommand, verb = 'Run'): string {
   return `${problem}\n\nUsage:  ${usageLine(path, command)}\n\n${verb} '${path} --help' for more information`;
 }
 
-/** The error for a wrong number of arguments, or undefined. Docker: cli/required.go. */
-export function countProblem(path: string, command: DockerCommand, count: number): string | undefined {
-  const [min, max] = command.count ?? countIn(command.usage);
-  if (count >= min && count <= max) return undefined;
+/** The error for a wrong number of arguments. Docker: cli/required.go. */
+export function countError({ path, command }: Invocation<DockerCommand>, [min, max]: OperandCount): Error {
   const counted = (number: number) => `${number} argument${number === 1 ? '' : 's'}`;
-  const problem = (rule: string, verb?: string) => withUsage(`docker: '${path}' ${rule}`, path, command, verb);
+  const problem = (rule: string, verb?: string) =>
+    new Error(withUsage(`docker: '${path}' ${rule}`, path, command, verb));
   if (max === 0) return problem('accepts no arguments');
   if (max === min) return problem(`requires ${counted(min)}`);
   if (max === Infinity) return problem(`requires at least ${counted(min)}`, 'See');
   return problem(`requires ${min === 0 ? '' : `at least ${min} and `}at most ${counted(max)}`);
 }
 
-/** How many arguments a usage line allows. */
-export function countIn(usage = ''): readonly [min: number, max: number] {
-  const words = usage.match(/\S+/g) ?? [];
-  return [words.filter((word) => !word.startsWith('[')).length, usage.includes('...') ? Infinity : words.length];
-}
-
-function usageLine(path: string, command: DockerCommand | CommandGroup): string {
+function usageLine(path: string, command: DockerCommand): string {
   if ('commands' in command) return path === 'docker' ? 'docker [OPTIONS] COMMAND [ARG...]' : path;
   return [path, command.flags && '[OPTIONS]', command.usage].filter(Boolean).join(' ');
 }

@@ -1,10 +1,23 @@
-import { messageOf, ownValue } from '../../base/index.ts';
+import { messageOf } from '../../base/index.ts';
 import { showInvisible } from '../../formats/index.ts';
-import { completeWords, flag, FlagError, type Flags, parseFlags, UserFiles } from '../shared/index.ts';
+import {
+  type Dialect,
+  dispatch,
+  flag,
+  type Invocation,
+  lackingCommands,
+  type ParsedArguments,
+  parseFlags,
+  rootOf,
+  subcommandOf,
+  type Tool,
+  UserFiles,
+  withHelpAsFlag,
+} from '../shared/index.ts';
 import { allCommands } from './command-tree.ts';
-import { type CommandGroup, type Docker, type DockerCommand, DockerExit } from './docker-command.ts';
-import { completedCommand } from './docker-completion.ts';
-import { countProblem, dockerHelp, withUsage } from './docker-help.ts';
+import { type Docker, type DockerCommand, DockerExit } from './docker-command.ts';
+import { completeDocker } from './docker-completion.ts';
+import { countError, dockerHelp, withUsage } from './docker-help.ts';
 import { type DockerMachine, EngineClient } from './engine-client.ts';
 import { runInstalledDocker } from './installed-docker.ts';
 import { findEngine } from './lab-engine.ts';
@@ -14,14 +27,13 @@ const alwaysOurs = ['env', 'login'];
 
 /** Runs one command line. Never rejects; returns the exit code. */
 export function runDocker(machine: DockerMachine, args: readonly string[]): Promise<number> {
-  return runCommandLine(machine, 'docker', allCommands, args);
+  return runCommandLine(machine, allCommands, args);
 }
 
-/** Runs one command line of the program with this name and these commands. Never rejects; returns the exit code. */
+/** Runs one command line of docker or podman. Never rejects; returns the exit code. */
 export async function runCommandLine(
   machine: DockerMachine,
-  name: string,
-  commands: CommandGroup,
+  tool: Tool<DockerCommand>,
   args: readonly string[],
 ): Promise<number> {
   const textOf = (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('');
@@ -36,11 +48,10 @@ export async function runCommandLine(
   };
   try {
     const installed = machine.environment['DRYDOCK_DOCKER'];
-    if (installed && name === 'docker' && !alwaysOurs.includes(args[0] ?? ''))
+    if (installed && tool.name === 'docker' && !alwaysOurs.includes(args[0] ?? ''))
       return await runInstalledDocker(machine, installed, args);
-    if (args[0] === '__complete')
-      await machine.output.write(await completeWords(completedCommand(docker.engine, commands), args.slice(1)));
-    else await dispatch(docker, name, commands, args[0] === 'help' ? [...args.slice(1), '--help'] : args);
+    if (args[0] === '__complete') await machine.output.write(await completeDocker(docker.engine, tool, args.slice(1)));
+    else await dispatch(dialectFor(docker), { ...rootOf(tool), args: withHelpAsFlag(args), unmatched: [] });
     return 0;
   } catch (error) {
     const { exitCode, message, hint } = error instanceof DockerExit ? error : new DockerExit(1, messageOf(error));
@@ -50,42 +61,41 @@ export async function runCommandLine(
   }
 }
 
-async function dispatch(
-  docker: Docker,
-  path: string,
-  command: DockerCommand | CommandGroup,
-  args: readonly string[],
-): Promise<void> {
-  try {
-    const isGroup = 'commands' in command;
-    const flags: Flags = { help: flag.boolean('Print usage', { short: 'h' }), ...command.flags };
-    const { values, given, positional, warnings } = parseFlags(flags, args, isGroup || command.flagsFirst);
-    if (isGroup && command.version && values['version'] === true) return await docker.print(command.version);
-    if (values['help'] === true || (isGroup && positional.length === 0))
-      return await docker.print(dockerHelp(path, command));
-    for (const warning of warnings) await docker.warn(warning);
-    if (isGroup) {
-      const [name = '', ...rest] = positional;
-      const next = ownValue(command.commands, name);
-      if (next === undefined) throw new Error(unknownCommand(path, command, name));
-      return await dispatch({ ...docker, groupFlags: values }, `${path} ${name}`, next, rest);
-    }
-    const problem = countProblem(path, command, positional.length);
-    if (problem !== undefined) throw new Error(problem);
-    await command.run({ ...docker, given }, values, positional);
-  } catch (error) {
-    if (!(error instanceof FlagError)) throw error;
-    const hint = error.message.startsWith('unknown ')
+const dialectFor = (docker: Docker): Dialect<DockerCommand> => ({
+  parse,
+  printHelp: ({ path, command }) => docker.print(dockerHelp(path, command)),
+  warn: ({ warnings }) => docker.warn(...warnings),
+  flagError({ path, command }, message) {
+    const hint = message.startsWith('unknown ')
       ? `The built-in docker has only the flags that '${path} --help' lists.`
       : '';
-    throw path.split(' ')[1] === 'compose'
-      ? new DockerExit(1, error.message, hint)
-      : new DockerExit(125, withUsage(error.message, path, command), hint);
-  }
+    return path.split(' ')[1] === 'compose'
+      ? new DockerExit(1, message, hint)
+      : new DockerExit(125, withUsage(message, path, command), hint);
+  },
+  countError,
+  // Each group parses its own flags: -f means two things in `compose -f x logs -f`. Cobra: TraverseChildren.
+  async runGroup(group) {
+    const { path, command } = group;
+    const parsed = parse(group);
+    const [name, ...args] = parsed.positional;
+    if (command.version && parsed.values['version'] === true) return docker.print(command.version);
+    if (parsed.values['help'] === true || name === undefined) return this.printHelp(group);
+    if (parsed.warnings.length > 0) await this.warn(parsed);
+    const next = subcommandOf(group, name);
+    if (next === undefined) throw new Error(unknownCommand(path, command, name));
+    return dispatch(dialectFor({ ...docker, groupFlags: parsed.values }), { ...group, ...next, args });
+  },
+  run: async ({ command }, { given, values, positional }) => command.run?.({ ...docker, given }, values, positional),
+});
+
+function parse({ command, flags, args }: Invocation): ParsedArguments {
+  const help = flag.boolean('Print usage', { short: 'h' });
+  return parseFlags({ help, ...flags }, args, command.run === undefined || command.flagsFirst);
 }
 
-function unknownCommand(path: string, group: CommandGroup, name: string): string {
-  if (group.lacks?.split(' ').includes(name))
+function unknownCommand(path: string, group: DockerCommand, name: string): string {
+  if (lackingCommands(group).includes(name))
     return `docker: Drydock's built-in docker does not have '${path} ${name}'\n\nRun '${path} --help' to see what it has`;
   const problem = `docker: unknown command: ${path} ${name}`;
   return path === 'docker' ? `${problem}\n\nRun 'docker --help' for more information` : withUsage(problem, path, group);

@@ -1,4 +1,4 @@
-import type { Flags } from '../shared/index.ts';
+import type { Flags, Tool } from '../shared/index.ts';
 import { type Command, command } from './command.ts';
 import { alarmDisarm, alarmList } from './commands/alarm.ts';
 import { defrag, endpointHashKv, endpointHealth, endpointStatus } from './commands/endpoint.ts';
@@ -10,32 +10,36 @@ import { txn } from './commands/txn.ts';
 import { watch } from './commands/watch.ts';
 import { globalFlags } from './global-flags.ts';
 
-/** All commands by their names. The first of two words names a group. */
-export const allCommands: Readonly<Record<string, Command>> = {
-  'alarm disarm': alarmDisarm,
-  'alarm list': alarmList,
+const commands: Readonly<Record<string, Command>> = {
+  alarm: { summary: 'Manages alarms', commands: { disarm: alarmDisarm, list: alarmList } },
   compaction,
   defrag,
   del,
-  'endpoint hashkv': endpointHashKv,
-  'endpoint health': endpointHealth,
-  'endpoint status': endpointStatus,
+  endpoint: {
+    summary: 'Checks members',
+    commands: { hashkv: endpointHashKv, health: endpointHealth, status: endpointStatus },
+  },
   get,
-  'lease grant': leaseGrant,
-  'lease keep-alive': leaseKeepAlive,
-  'lease list': leaseList,
-  'lease revoke': leaseRevoke,
-  'lease timetolive': leaseTimeToLive,
-  'member add': memberAdd,
-  'member list': memberList,
-  'member promote': memberPromote,
-  'member remove': memberRemove,
-  'member update': memberUpdate,
+  lease: {
+    summary: 'Manages leases',
+    commands: {
+      grant: leaseGrant,
+      'keep-alive': leaseKeepAlive,
+      list: leaseList,
+      revoke: leaseRevoke,
+      timetolive: leaseTimeToLive,
+    },
+  },
+  member: {
+    summary: 'Manages members',
+    commands: { add: memberAdd, list: memberList, promote: memberPromote, remove: memberRemove, update: memberUpdate },
+  },
   'move-leader': moveLeader,
   put,
-  'snapshot restore': snapshotRestore,
-  'snapshot save': snapshotSave,
-  'snapshot status': snapshotStatus,
+  snapshot: {
+    summary: 'Manages snapshots',
+    commands: { restore: snapshotRestore, save: snapshotSave, status: snapshotStatus },
+  },
   txn,
   version: command({
     summary: 'Prints the version of etcdctl',
@@ -45,19 +49,23 @@ export const allCommands: Readonly<Record<string, Command>> = {
   watch,
 };
 
-/** The real etcdctl has these too. */
-export const lackingCommands = 'auth check completion elect lock make-mirror migrate role user'.split(' ');
+const flagsIn = ({ flags, commands = {} }: Command): Flags =>
+  Object.assign({}, flags, ...Object.values(commands).map(flagsIn));
 
-/** And these flags, for all commands. */
+/** `etcdctl` itself. */
+export const root: Tool<Command> = {
+  name: 'etcdctl',
+  summary: "Drydock's built-in client for etcd. Without --endpoints, it asks the lab's etcd",
+  flags: globalFlags,
+  sharesFlags: true,
+  matchesPrefixes: true,
+  earlyFlags: flagsIn({ summary: '', commands }),
+  commands,
+  lacks: 'auth check completion elect lock make-mirror migrate role user',
+};
+
+/** The real etcdctl has these flags too, for all commands. */
 export const lackingFlags =
   'debug discovery-srv discovery-srv-name insecure-discovery insecure-skip-tls-verify insecure-transport keepalive-time keepalive-timeout password user'.split(
     ' ',
   );
-
-/** Where the words stand that are neither flags nor their values. The first ones name the command. */
-export function wordPlaces(args: readonly string[]): readonly number[] {
-  const withValue = [globalFlags, ...Object.values(allCommands).map(({ flags }) => flags ?? {})]
-    .flatMap((flags: Flags) => Object.entries(flags))
-    .flatMap(([name, { short, bare }]) => (bare ? [] : [`--${name}`, `-${short}`]));
-  return [...args.keys()].filter((at) => !args[at]?.startsWith('-') && !withValue.includes(args[at - 1] ?? ''));
-}

@@ -1,4 +1,10 @@
-import type { Flags, FlagValues, Machine } from '../shared/index.ts';
+import {
+  type Command as TreeCommand,
+  defineCommand,
+  type Flags,
+  type FlagValues,
+  type Machine,
+} from '../shared/index.ts';
 import type { Connection } from './connection.ts';
 import { badArguments } from './exit.ts';
 import type { GlobalValues } from './global-flags.ts';
@@ -19,18 +25,11 @@ export interface Call<F extends Flags = Flags> {
   warn(lines: Lines): Promise<void>;
 }
 
-export interface Command<F extends Flags = Flags> {
-  /** What follows the command's name in the usage line. */
-  readonly usage?: string;
-  readonly summary: string;
-  readonly flags?: F;
-  run(call: Call<F>): Promise<void>;
-}
+/** A command of etcdctl. */
+export type Command<F extends Flags = Flags> = TreeCommand<Call<F>, F>;
 
 /** Makes a command whose run knows the types of its flags. */
-export function command<F extends Flags>(definition: Command<F>): Command {
-  return definition as unknown as Command; // run is only ever called with the values of these flags
-}
+export const command: <F extends Flags>(definition: Command<F>) => Command = defineCommand;
 
 /** The only argument. Throws `problem` if there are more or fewer. */
 export function onlyArgument(args: readonly string[], problem: string): string {

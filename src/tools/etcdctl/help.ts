@@ -1,21 +1,19 @@
 import { formatDuration } from '../../formats/index.ts';
-import { ownValue } from '../../base/index.ts';
-import type { Flags } from '../shared/index.ts';
-import { allCommands, lackingCommands } from './command-list.ts';
+import { commandsBelow, type Flags, type FoundCommand, lackingCommands } from '../shared/index.ts';
+import { root } from './command-list.ts';
 import { globalFlags } from './global-flags.ts';
 
-/** The help of a command, of a group, or of etcdctl itself (''). The form is etcdctl's, the words are ours. */
-export function helpLines(name: string): readonly string[] {
-  const command = ownValue(allCommands, name);
-  const members = Object.entries(allCommands).filter(([other]) => name === '' || other.startsWith(`${name} `));
-  const summary = command?.summary ?? "Drydock's built-in client for etcd. Without --endpoints, it asks the lab's etcd";
-  const usage = command === undefined ? '<command>' : command.usage;
+/** The help of a command, of a group, or of etcdctl itself. The form is etcdctl's, the words are ours. */
+export function helpLines(found: FoundCommand): readonly string[] {
+  const { name, command } = found;
+  const members = commandsBelow(found).filter((member) => member.command.run);
+  const { summary, usage, flags = {} } = command.run ? command : { summary: root.summary, usage: '<command>' };
   return [
     ...section('NAME', [`${name || 'etcdctl'} - ${summary}`]),
     ...section('USAGE', [['etcdctl', name, usage, '[flags]'].filter(Boolean).join(' ')]),
-    ...section('COMMANDS', columns(members.map(([other, { summary: text }]) => [other, text]))),
-    ...section('ONLY IN THE REAL ETCDCTL', name === '' ? [lackingCommands.join(', ')] : []),
-    ...section('OPTIONS', flagLines(command?.flags ?? {})),
+    ...section('COMMANDS', columns(members.map((member) => [member.name, member.command.summary]))),
+    ...section('ONLY IN THE REAL ETCDCTL', name === '' ? [lackingCommands(root).join(', ')] : []),
+    ...section('OPTIONS', flagLines(flags)),
     ...section('GLOBAL OPTIONS', flagLines(globalFlags)),
   ];
 }

@@ -1,5 +1,5 @@
-import { type Machine, parseFlags } from '../shared/index.ts';
-import { wordPlaces } from './command-list.ts';
+import { asksForHelp, findCommand, type Machine, parseFlags } from '../shared/index.ts';
+import { root } from './command-list.ts';
 import { howToRestore } from './commands/snapshot.ts';
 import { createConnection } from './connection.ts';
 import { globalFlags, type GlobalValues } from './global-flags.ts';
@@ -11,9 +11,8 @@ const offline = /^(version|help|completion|snapshot (status|restore))( |$)|^$/;
 /** Runs the user's own etcdctl against the lab. Returns its exit code. */
 export async function runInstalledEtcdctl(machine: Machine, command: string, args: readonly string[]): Promise<number> {
   const line = args.join(' ');
-  const words = wordPlaces(args)
-    .map((at) => args[at])
-    .join(' ');
+  const { name: commandName, unmatched } = findCommand(root, args);
+  const words = commandName || (unmatched[0] ?? '');
   const given = Object.fromEntries(targetFlags.map((name) => [name, valueIn(args, `--${name}`)])) as TargetValues;
   const found = await withLab(machine, given).catch((error: unknown) => {
     if (!offline.test(words) && !asksForHelp(args)) throw error;
@@ -33,12 +32,6 @@ export async function runInstalledEtcdctl(machine: Machine, command: string, arg
   if (exitCode === 0 && words.startsWith('snapshot restore')) await machine.errors.write(`${howToRestore('FILE')}\n`);
   if (exitCode !== 0 && /\/etc\/kubernetes|:2379\b/.test(line)) await machine.errors.write(`${labHint}\n`);
   return exitCode;
-}
-
-/** After `--`, nothing is a flag. */
-function asksForHelp(args: readonly string[]): boolean {
-  const first = args.find((word) => ['--help', '-h', '--'].includes(word));
-  return first !== undefined && first !== '--';
 }
 
 /** The address of one of the lab's members. */

@@ -1,4 +1,4 @@
-import type { Command } from './command-line/command.ts';
+import { byName, type Command } from './command-line/command.ts';
 import { apiResources, apiVersions } from './commands/api-resources.ts';
 import { apply } from './commands/apply/apply.ts';
 import { attach } from './commands/attach.ts';
@@ -41,6 +41,7 @@ import { taint } from './commands/taint.ts';
 import { top } from './commands/top.ts';
 import { version } from './commands/version.ts';
 import { wait } from './commands/wait/wait.ts';
+import { globalFlags } from './command-line/global-flags.ts';
 
 /** All commands, with the headings and in the order of the help. */
 const groups: Readonly<Record<string, readonly Command[]>> = {
@@ -63,7 +64,8 @@ export const root: Command = {
   summary: 'Control a Kubernetes cluster',
   usage: '[flags]',
   description: 'kubectl controls a Kubernetes cluster.',
-  flags: {},
+  flags: globalFlags,
+  sharesFlags: true,
   groups,
-  commands: [...Object.values(groups).flat(), options, complete(() => root)],
+  commands: byName([...Object.values(groups).flat(), options, complete(() => root)]),
 };

@@ -32,6 +32,7 @@ const createCluster = defineCommand({
 const load = defineCommand({
   summary: 'Load images into the nodes',
   flags: { name, nodes: flag.notSimulated(flag.list('all nodes get the image')) },
+  sharesFlags: true,
   commands: {
     'docker-image': {
       summary: "Load images from the lab's Docker",
@@ -65,7 +66,8 @@ const get = defineCommand({
   },
 });
 
-const kind: Tool = {
+/** All commands of kind. */
+export const kind: Tool = {
   name: 'kind',
   summary: "This is not the real kind. Drydock translates these commands to the lab's cluster.",
   usageExitCode: 1,

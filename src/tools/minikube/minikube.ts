@@ -43,7 +43,8 @@ const version = defineCommand({
   run: (session, { short }) => session.print([`${short ? '' : 'minikube version: '}drydock-${drydockVersion}`]),
 });
 
-const minikube: Tool = {
+/** All commands of minikube. */
+export const minikube: Tool = {
   name: 'minikube',
   summary: "This is not the real minikube. Drydock translates these commands to the lab's cluster.",
   usageExitCode: 14,

@@ -32,6 +32,7 @@ export const service: Command = defineCommand({
     wait: flag.integer('How many seconds to wait for a ready pod', { default: 10 }),
     interval: flag.noEffect(flag.integer('it checks several times a second')),
   },
+  sharesFlags: true,
   commands: { list },
   complete: async (session, { namespace = 'default' }) => [
     'list',

@@ -1,52 +1,74 @@
-import type { Flags } from './flag.ts';
+import { type Command, type FoundCommand, rootOf, subcommandOf, type Tool } from './command.ts';
+import type { Flag } from './flag.ts';
 import { findFlag } from './parse-flags.ts';
 
-/** A command or a group of commands, as Tab completion sees it. */
-export interface CompletedCommand {
-  readonly flags: Flags;
-  /** Undefined if it is no group. */
-  readonly commands?: Readonly<Record<string, () => CompletedCommand>>;
-  /** The names that may follow so many operands. `values` has the flags before them that have a value. */
-  operands?(count: number, values: Readonly<Record<string, string>>): Promise<readonly string[]>;
+/** A command line up to the cursor. */
+export interface TypedLine<C extends Command = Command> extends FoundCommand<C> {
+  readonly operands: readonly string[];
+  /** The flags that have a value. */
+  readonly values: Readonly<Record<string, string>>;
+  /** The word to complete. */
+  readonly last: string;
+}
+
+/** The names that only a tool knows. */
+export interface Completer<C extends Command> {
+  operands(line: TypedLine<C>): Promise<readonly string[]>;
+  /** With this, a flag that needs a value is offered with its `=`. */
+  flagValues?(line: TypedLine<C>, flag: Flag): Promise<readonly string[]>;
 }
 
 /**
  * The answer to `TOOL __complete WORD…`: the commands, flags or names that fit the last word, one a line. It is empty
  * where a file or any text may follow. Cobra: ShellCompRequestCmd.
  */
-export async function completeWords(root: CompletedCommand, words: readonly string[]): Promise<string> {
+export async function completeWords<C extends Command>(
+  tool: Tool<C>,
+  words: readonly string[],
+  completer: Completer<C>,
+): Promise<string> {
   const last = words.at(-1) ?? '';
-  const fitting = (await candidatesAfter(root, words.slice(0, -1), last)).filter((word) => word.startsWith(last));
-  return [...new Set(fitting)]
-    .sort()
-    .map((word) => `${word}\n`)
-    .join('');
+  const candidates = await candidatesAfter(rootOf<C>(tool), words.slice(0, -1), last, completer);
+  const fitting = [...new Set(candidates)].filter((word) => word.startsWith(last)).sort();
+  return fitting.map((word) => `${word}\n`).join('');
 }
 
-async function candidatesAfter(
-  root: CompletedCommand,
+async function candidatesAfter<C extends Command>(
+  root: FoundCommand<C>,
   before: readonly string[],
   last: string,
+  completer: Completer<C>,
 ): Promise<readonly string[]> {
-  let current = root;
-  let count = 0;
+  let found = root;
+  const operands: string[] = [];
   const values: Record<string, string> = {};
+  const valuesOf = async (flag?: Flag) =>
+    (flag && completer.flagValues?.({ ...found, operands, values, last }, flag)) ?? [];
   for (let at = 0; at < before.length; at++) {
     const word = before[at] as string;
-    if (word.startsWith('-')) {
-      const [name = '', value] = word.split(/=(.*)/s);
-      // Of `-dp`, only the last letter can have a value.
-      const found = findFlag(current.flags, /^-\w+$/.test(name) ? `-${name.at(-1)}` : name);
-      if (found === undefined || found[1].bare !== undefined) continue;
-      if (value === undefined && ++at === before.length) return [];
-      values[found[0]] = value ?? (before[at] as string);
-    } else if (current.commands === undefined) count++;
-    else if (Object.hasOwn(current.commands, word)) current = current.commands[word]?.() ?? current;
-    else return [];
+    const next = subcommandOf(found, word);
+    if (next !== undefined) found = next;
+    else if (word.startsWith('-')) {
+      const [spelling = '', value] = word.split(/=(.*)/s);
+      // Of `-dp`, only the last letter can have a value. In `-nweb`, the first has it.
+      const isCluster = /^-\w+$/.test(spelling) && findFlag(found.flags, spelling.slice(0, 2))?.[1].bare !== undefined;
+      const [name = '', flag] = findFlag(found.flags, isCluster ? `-${spelling.at(-1)}` : spelling) ?? [];
+      if (flag === undefined || flag.bare !== undefined) continue;
+      if (value === undefined && ++at === before.length) return valuesOf(flag);
+      values[name] = value ?? (before[at] as string);
+    } else if (found.command.run === undefined) return [];
+    else operands.push(word);
   }
-  if (last.startsWith('-'))
-    return Object.entries(current.flags).flatMap(([name, { hidden }]) => (hidden ? [] : `--${name}`));
-  return current.commands === undefined
-    ? ((await current.operands?.(count, values)) ?? [])
-    : Object.keys(current.commands);
+  if (last.startsWith('-')) {
+    const [spelling = '', value] = last.split('=');
+    if (value !== undefined)
+      return (await valuesOf(findFlag(found.flags, spelling)?.[1])).map((each) => `${spelling}=${each}`);
+    return listed(found.flags).map(([name, { bare }]) => `--${name}${completer.flagValues && !bare ? '=' : ''}`);
+  }
+  const { commands, complete } = found.command;
+  if (commands && !complete && operands.length === 0) return listed(commands).map(([name]) => name);
+  return completer.operands({ ...found, operands, values, last });
 }
+
+const listed = <T extends { readonly hidden?: true }>(all: Readonly<Record<string, T>>): readonly [string, T][] =>
+  Object.entries(all).filter(([, { hidden }]) => !hidden);

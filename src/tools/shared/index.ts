@@ -1,4 +1,6 @@
+export * from './command.ts';
 export * from './complete-words.ts';
+export * from './dispatch.ts';
 export * from './download.ts';
 export * from './flag.ts';
 export * as flag from './flag.ts';

@@ -15,6 +15,8 @@ export interface ParsedArguments {
   readonly beforeDashes: number | undefined;
   /** Lines for stderr about flags that are deprecated or not simulated. Print them before the command runs. */
   readonly warnings: readonly string[];
+  /** The flags that these lines are about. */
+  readonly warnedFlags: readonly string[];
 }
 
 /** The arguments do not fit the flags. The message is upstream's, without its last line about `--help`. */
@@ -85,8 +87,10 @@ export function parseFlags(flags: Flags, args: readonly string[], flagsFirst = f
       }
     }
   }
-  const warnings = [...given].flatMap((name) => warningFor(name, flags[name] as Flag, values[name]) ?? []);
-  return { values, given, written, positional, beforeDashes, warnings };
+  const warningOf = (name: string) => warningFor(name, flags[name] as Flag, values[name]);
+  const warnedFlags = [...given].filter(warningOf);
+  const warnings = warnedFlags.flatMap((name) => warningOf(name) ?? []);
+  return { values, given, written, positional, beforeDashes, warnings, warnedFlags };
 }
 
 function warningFor(name: string, flag: Flag, value: unknown): string | undefined {

@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { allCommands } from '../../../src/tools/docker/command-tree.ts';
-import { completedCommand } from '../../../src/tools/docker/docker-completion.ts';
+import { completeDocker } from '../../../src/tools/docker/docker-completion.ts';
 import type { EngineClient } from '../../../src/tools/docker/engine-client.ts';
-import { completeWords } from '../../../src/tools/shared/index.ts';
 
 const answers: Readonly<Record<string, unknown>> = {
   '/images/json': [{ RepoTags: ['nginx:latest'] }, { RepoTags: null }],
@@ -25,6 +24,5 @@ it.each([
   ['volume rm ', 'data\n'],
   ['constructor ', ''],
 ])('completes "docker %s"', async (line, answer) => {
-  const root = completedCommand(engine as unknown as EngineClient, allCommands);
-  expect(await completeWords(root, line.split(' '))).toBe(answer);
+  expect(await completeDocker(engine as unknown as EngineClient, allCommands, line.split(' '))).toBe(answer);
 });

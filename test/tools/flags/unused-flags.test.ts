@@ -3,11 +3,9 @@ import { describe, expect, it } from 'vitest';
 import * as drydockOptions from '../../../src/lab/cli/options.ts';
 import { allCommands as dockerRoot } from '../../../src/tools/docker/command-tree.ts';
 import { runDocker } from '../../../src/tools/docker/run-docker.ts';
-import { allCommands as etcdctlCommands } from '../../../src/tools/etcdctl/command-list.ts';
-import { globalFlags as etcdctlFlags } from '../../../src/tools/etcdctl/global-flags.ts';
+import { root as etcdctlRoot } from '../../../src/tools/etcdctl/command-list.ts';
 import { runEtcdctl } from '../../../src/tools/etcdctl/run-etcdctl.ts';
-import { globalFlags as helmFlags } from '../../../src/tools/helm/commands/command.ts';
-import { allCommands as helmCommands } from '../../../src/tools/helm/commands/command-list.ts';
+import { root as helmRoot } from '../../../src/tools/helm/commands/command-list.ts';
 import { runHelm } from '../../../src/tools/helm/commands/run-helm.ts';
 import { globalFlags as kubectlFlags } from '../../../src/tools/kubectl/command-line/global-flags.ts';
 import { createKubectl } from '../../../src/tools/kubectl/kubectl.ts';
@@ -39,11 +37,11 @@ const call = [objectWith({ flags: flagValues })];
 /** `own` and `ofGroup` are the arguments in which a command gets its own flags, and those of its group. */
 const tools = [
   { name: 'kubectl', main: runKubectl, root: { ...kubectlRoot, flags: kubectlFlags }, own: call, ofGroup: call },
-  { name: 'helm', main: runHelm, root: { commands: helmCommands, flags: helmFlags }, own: call, ofGroup: call },
+  { name: 'helm', main: runHelm, root: helmRoot, own: call, ofGroup: call },
   {
     name: 'etcdctl',
     main: runEtcdctl,
-    root: { commands: etcdctlCommands, flags: etcdctlFlags },
+    root: etcdctlRoot,
     own: call,
     ofGroup: call,
   },

@@ -1,5 +1,5 @@
 import { flag } from '../../shared/index.ts';
-import { type CommandGroup, type DockerCommand, dockerCommand } from '../docker-command.ts';
+import { type DockerCommand, dockerCommand } from '../docker-command.ts';
 import { buildCommand } from './build-command.ts';
 
 const oneBuilder = 'the lab has one builder, "default", which builds for linux/amd64';
@@ -17,7 +17,7 @@ function builderSetup(name: string, flags: DockerCommand['flags'] = {}): DockerC
 }
 
 /** `docker buildx`, on the same builder as `docker build`. */
-export const buildxCommands: CommandGroup = {
+export const buildxCommands: DockerCommand = {
   summary: "Build images with the lab's builder",
   commands: {
     build: buildCommand,

@@ -1,6 +1,6 @@
 import { flag } from '../../shared/index.ts';
 import { shortId } from '../../../formats/index.ts';
-import { type CommandGroup, dockerCommand, forEachName } from '../docker-command.ts';
+import { type DockerCommand, dockerCommand, forEachName } from '../docker-command.ts';
 import type { TextMap } from '../engine-answers.ts';
 import { ifFound } from '../engine-client.ts';
 import { pairsToMap } from '../input/parse-flag-values.ts';
@@ -52,7 +52,7 @@ const removeNetworks = dockerCommand({
     ),
 });
 
-export const networkCommands: CommandGroup = {
+export const networkCommands: DockerCommand = {
   summary: 'Manage networks',
   commands: {
     connect: dockerCommand({
@@ -133,7 +133,7 @@ const removeVolumes = dockerCommand({
     forEachName(names, (name) => docker.engine.delete(`/volumes/${name}`, { force }).then(() => docker.print(name))),
 });
 
-export const volumeCommands: CommandGroup = {
+export const volumeCommands: DockerCommand = {
   summary: 'Manage volumes',
   commands: {
     create: dockerCommand({

@@ -1,6 +1,6 @@
 import { flag } from '../../shared/index.ts';
 import { readBuildArguments } from '../commands/build-command.ts';
-import { type CommandGroup, type Docker, dockerCommand } from '../docker-command.ts';
+import { type DockerCommand, type Docker, dockerCommand } from '../docker-command.ts';
 import { DaemonError, ifFound } from '../engine-client.ts';
 import { readImageName } from '../input/parse-flag-values.ts';
 import { composeExec, composeRun } from './compose-exec-run.ts';
@@ -79,7 +79,7 @@ const build = dockerCommand({
 });
 
 /** `docker compose`. */
-export const composeCommands: CommandGroup = {
+export const composeCommands: DockerCommand = {
   summary: 'Define and run multi-container applications',
   version: versionLine,
   flags: { ...projectFlags, version: flag.boolean('Show the version', { short: 'v', hidden: true }) },

@@ -1,4 +1,4 @@
-import { flag, FlagError } from '../../shared/index.ts';
+import { flag, FlagError, operandCount, type Tool } from '../../shared/index.ts';
 import { allCommands } from '../command-tree.ts';
 import { buildCommand } from '../commands/build-command.ts';
 import { containerActions } from '../commands/container-actions.ts';
@@ -8,23 +8,22 @@ import { imageActions, rmiCommand } from '../commands/image-actions.ts';
 import { historyCommand } from '../commands/image-lists.ts';
 import { inspectCommand } from '../commands/inspect-objects.ts';
 import { createCommand, runCommand, startCommand } from '../commands/run-container.ts';
-import type { CommandGroup, DockerCommand } from '../docker-command.ts';
-import { countIn } from '../docker-help.ts';
+import type { DockerCommand } from '../docker-command.ts';
 import type { DockerMachine } from '../engine-client.ts';
 import { runCommandLine } from '../run-docker.ts';
 import { nameForId, newNames, resolveName, withAliases } from './local-names.ts';
 
 /** Runs one command line of `podman`: docker's commands with Podman's conventions. Resolves with the exit code. */
 export function runPodman(machine: DockerMachine, args: readonly string[]): Promise<number> {
-  return runCommandLine(machine, 'podman', podmanCommands, args);
+  return runCommandLine(machine, podmanCommands, args);
 }
 
 const build: DockerCommand = {
   ...buildCommand,
   summary: 'Build an image from a Containerfile or Dockerfile',
-  run(docker, flags, args) {
+  async run(docker, flags, args) {
     const tag = (flags['tag'] as readonly string[]).flatMap((name) => (flags['push'] ? name : newNames(name)));
-    return buildCommand.run({ ...docker, prefersContainerfile: true }, { ...flags, tag }, args);
+    return buildCommand.run?.({ ...docker, prefersContainerfile: true }, { ...flags, tag }, args);
   },
 };
 
@@ -32,17 +31,17 @@ const tag: DockerCommand = {
   ...imageActions.tag,
   async run(docker, flags, [typed = '', target = '']) {
     const source = await resolveName(docker, typed);
-    for (const name of newNames(target)) await imageActions.tag.run(docker, flags, [source, name]);
+    for (const name of newNames(target)) await imageActions.tag.run?.(docker, flags, [source, name]);
   },
 };
 
 const commit: DockerCommand = {
   ...containerActions.commit,
   async run(docker, flags, args) {
-    await containerActions.commit.run(docker, flags, args);
+    await containerActions.commit.run?.(docker, flags, args);
     const [, name] = args;
     if (name === undefined) return;
-    for (const alias of newNames(name).slice(1)) await imageActions.tag.run(docker, {}, [name, alias]);
+    for (const alias of newNames(name).slice(1)) await imageActions.tag.run?.(docker, {}, [name, alias]);
   },
 };
 
@@ -51,7 +50,7 @@ const save: DockerCommand = {
   flags: { ...imageActions.save.flags, format: flag.text('The archive format', { default: 'docker-archive' }) },
   async run(docker, flags, names) {
     if (flags['format'] !== 'docker-archive') throw new FlagError('only --format docker-archive is supported');
-    await imageActions.save.run(docker, flags, await withAliases(docker, names));
+    await imageActions.save.run?.(docker, flags, await withAliases(docker, names));
   },
 };
 
@@ -59,7 +58,7 @@ const rmi: DockerCommand = {
   ...rmiCommand,
   async run(docker, flags, args) {
     const names = await Promise.all(args.map((typed) => nameForId(docker, typed)));
-    await rmiCommand.run(docker, flags, await withAliases(docker, names));
+    await rmiCommand.run?.(docker, flags, await withAliases(docker, names));
   },
 };
 
@@ -73,7 +72,7 @@ function withResolvedImage(command: DockerCommand): DockerCommand {
   return {
     ...command,
     run: async (docker, flags, [image = '', ...rest]) =>
-      command.run(docker, flags, [await resolveName(docker, image), ...rest]),
+      command.run?.(docker, flags, [await resolveName(docker, image), ...rest]),
   };
 }
 
@@ -81,17 +80,17 @@ function withResolvedImage(command: DockerCommand): DockerCommand {
 function withLatestFlag(command: DockerCommand): DockerCommand {
   return {
     ...command,
-    count: [0, (command.count ?? countIn(command.usage))[1]],
+    count: [0, operandCount(command)[1]],
     flags: { ...command.flags, latest: flag.boolean('Use the container that was created last', { short: 'l' }) },
     async run(docker, flags, names) {
       if (!flags['latest']) {
         if (names.length === 0) throw new FlagError('this command requires a container, or --latest');
-        return command.run(docker, flags, names);
+        return command.run?.(docker, flags, names);
       }
       if (names.length > 0) throw new FlagError('--latest and containers cannot be used together');
       const [latest] = await docker.engine.containers({ all: true, limit: 1 });
       if (latest === undefined) throw new Error('Error: no such container');
-      return command.run(docker, flags, [latest.Id]);
+      return command.run?.(docker, flags, [latest.Id]);
     },
   };
 }
@@ -111,17 +110,19 @@ const replacements = new Map<DockerCommand, DockerCommand>([
   ),
 ]);
 
-function replaceCommands({ commands }: CommandGroup): CommandGroup['commands'] {
+function replaceCommands({ commands = {} }: DockerCommand): Record<string, DockerCommand> {
   return Object.fromEntries(
     Object.entries(commands).map(([name, each]) => [
       name,
-      'commands' in each ? { ...each, commands: replaceCommands(each) } : (replacements.get(each) ?? each),
+      each.commands ? { ...each, commands: replaceCommands(each) } : (replacements.get(each) ?? each),
     ]),
   );
 }
 
-const podmanCommands: CommandGroup = {
+/** All commands of podman. */
+export const podmanCommands: Tool<DockerCommand> = {
   ...allCommands,
+  name: 'podman',
   commands: {
     ...replaceCommands(allCommands),
     machine: {

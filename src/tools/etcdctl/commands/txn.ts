@@ -1,4 +1,4 @@
-import { concatBytes, encodeText } from '../../../base/index.ts';
+import { concatBytes, encodeText, messageOf } from '../../../base/index.ts';
 import { enums, type Received, type Sent } from '../../../control-plane/etcd/wire/index.ts';
 import { decodeTextFile, fileHint } from '../../../formats/index.ts';
 import { flag, type Flags, type FlagValues, type Input, parseFlags } from '../../shared/index.ts';
@@ -128,8 +128,12 @@ function parseRequest(line: string): Sent<'RequestOp'> {
   );
   if (words.length === 0) throw invalid(`invalid txn compare request: ${line}`);
   const parse = <F extends Flags>(flags: F) => {
-    const { positional, values } = parseFlags(flags, words);
-    return [positional, values as FlagValues<F>] as const;
+    try {
+      const { positional, values } = parseFlags(flags, words);
+      return [positional, values as FlagValues<F>] as const;
+    } catch (error) {
+      throw new Error(messageOf(error)); // a FlagError would blame the flags of txn itself
+    }
   };
   if (name === 'put') return { put: putRequest(...parse(putFlags)) };
   if (name === 'get') return { range: getRequest(...parse(getFlags)) };

@@ -1,12 +1,19 @@
 /** The lab's checks of a chart, for the user's own helm. */
-import { type Machine, type ParsedArguments, parseFlags, type ProgramCall } from '../../shared/index.ts';
+import {
+  findCommand,
+  type Flags,
+  type Machine,
+  type ParsedArguments,
+  parseFlags,
+  type ProgramCall,
+} from '../../shared/index.ts';
 import { sortManifests } from '../chart/manifests.ts';
 import type { Cluster } from '../release/release.ts';
 import { historyOf } from '../release/secret-storage.ts';
 import { mannerOf } from './change-flags.ts';
 import { checkForLab, type RenderedObjects } from './check-for-lab.ts';
-import { globalFlags, type GlobalValues } from './command.ts';
-import { allCommands, findName } from './command-list.ts';
+import type { GlobalValues } from './command.ts';
+import { root } from './command-list.ts';
 import { createConnection } from './connect.ts';
 import { renderFlags } from './render-chart.ts';
 
@@ -20,8 +27,8 @@ const readsPipe = /[=,](?:-|\/dev\/[^,]*)(?:,|$)/;
  * anything else fails, the real command goes on, and says what is wrong.
  */
 export async function checkBeforeInstalledHelm(machine: Machine, call: ProgramCall): Promise<void> {
-  const { name, rest } = findName(call.args);
-  const parsed = name === 'install' || name === 'upgrade' ? readArguments(name, rest) : undefined;
+  const { name, flags, args } = findCommand(root, call.args);
+  const parsed = name === 'install' || name === 'upgrade' ? readArguments(flags, args) : undefined;
   if (parsed === undefined) return;
   const connection = createConnection(machine, parsed.values as GlobalValues, `helm ${name}`);
   try {
@@ -34,9 +41,9 @@ export async function checkBeforeInstalledHelm(machine: Machine, call: ProgramCa
 }
 
 /** Undefined if the check does not apply, or if only the real helm knows a flag. */
-function readArguments(name: string, args: readonly string[]): ParsedArguments | undefined {
+function readArguments(flags: Flags, args: readonly string[]): ParsedArguments | undefined {
   try {
-    const parsed = parseFlags({ ...globalFlags, ...allCommands[name]?.flags }, args);
+    const parsed = parseFlags(flags, args);
     const skips = [...parsed.given].some((flag) => skippingFlag.test(flag));
     return skips || parsed.written.some((word) => readsPipe.test(word)) ? undefined : parsed;
   } catch {

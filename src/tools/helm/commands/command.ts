@@ -1,4 +1,11 @@
-import { flag, type Flags, type FlagValues, type Machine } from '../../shared/index.ts';
+import {
+  type Command as TreeCommand,
+  defineCommand,
+  flag,
+  type Flags,
+  type FlagValues,
+  type Machine,
+} from '../../shared/index.ts';
 import type { Cluster } from '../release/release.ts';
 
 /** The flags of every command. */
@@ -31,17 +38,8 @@ export interface Call<F extends Flags = Flags> {
   tell(line: string): Promise<void>;
 }
 
-export interface Command<F extends Flags = Flags> {
-  /** What follows the command's name in the usage line. */
-  readonly usage: string;
-  readonly summary: string;
-  /** The least and the most number of arguments. */
-  readonly takes: readonly [number, number];
-  readonly flags?: F;
-  run(call: Call<F>): Promise<void>;
-}
+/** A command of helm. */
+export type Command<F extends Flags = Flags> = TreeCommand<Call<F>, F>;
 
 /** Makes a command whose run knows the types of its flags. */
-export function command<F extends Flags>(definition: Command<F>): Command {
-  return definition as unknown as Command; // run is only ever called with the values of these flags
-}
+export const command: <F extends Flags>(definition: Command<F>) => Command = defineCommand;

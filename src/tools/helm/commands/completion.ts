@@ -1,25 +1,17 @@
-import { type CompletedCommand, type Machine, parseFlags } from '../../shared/index.ts';
+import { completeWords, type Machine, parseFlags } from '../../shared/index.ts';
 import { allRevisions } from '../release/secret-storage.ts';
 import { globalFlags, type GlobalValues } from './command.ts';
-import { allCommands } from './command-list.ts';
+import { root } from './command-list.ts';
 import { createConnection } from './connect.ts';
 
-/** A command for Tab completion, by its name. The name of a group, or '', stands for the commands in it. */
-export function completedCommand(machine: Machine, name: string): CompletedCommand {
-  const command = allCommands[name];
-  if (command !== undefined) {
-    const namesRelease = (count: number) => command.usage.includes('RELEASE') && (count === 0 || name === 'uninstall');
-    return {
-      flags: { ...globalFlags, ...command.flags },
-      operands: async (count, values) => (namesRelease(count) ? releaseNames(machine, values) : []),
-    };
-  }
-  const prefix = name === '' ? '' : `${name} `;
-  const words = Object.keys(allCommands).flatMap((other) =>
-    other.startsWith(prefix) ? other.slice(prefix.length).split(' ', 1) : [],
-  );
-  const commands = words.map((word) => [word, () => completedCommand(machine, prefix + word)]);
-  return { flags: globalFlags, commands: Object.fromEntries(commands) };
+/** The answer to `helm __complete`. A usage line says whether the first operand is a release. */
+export function completeHelm(machine: Machine, words: readonly string[]): Promise<string> {
+  return completeWords(root, words, {
+    async operands({ command, name, operands, values }) {
+      const namesRelease = command.usage?.includes('RELEASE') && (operands.length === 0 || name === 'uninstall');
+      return namesRelease ? releaseNames(machine, values) : [];
+    },
+  });
 }
 
 async function releaseNames(machine: Machine, values: Readonly<Record<string, string>>): Promise<readonly string[]> {

@@ -6,7 +6,6 @@ import { command } from './command.ts';
 export const create = command({
   usage: 'NAME',
   summary: 'start a chart: a folder with a Deployment, a Service and more',
-  takes: [1, 1],
   async run({ args: [folder = ''], machine: { files }, print, tell }) {
     await print(`Creating ${folder}`);
     const name = files.resolve(folder).split(/[\\/]/).at(-1) ?? '';

@@ -29,9 +29,10 @@ const flags = {
 };
 
 export const dependencyUpdate = command({
+  aliases: ['up'],
   usage: 'CHART',
   summary: 'put the dependencies of Chart.yaml into charts/, and write Chart.lock',
-  takes: [0, 1],
+  count: [0, 1],
   flags,
   run: (call) => updateDependencies(call, call.args[0] ?? '.'),
 });
@@ -39,7 +40,7 @@ export const dependencyUpdate = command({
 export const dependencyBuild = command({
   usage: 'CHART',
   summary: 'put the versions of Chart.lock into charts/',
-  takes: [0, 1],
+  count: [0, 1],
   flags,
   async run(call) {
     const [folder = '.'] = call.args;
@@ -55,9 +56,10 @@ export const dependencyBuild = command({
 });
 
 export const dependencyList = command({
+  aliases: ['ls'],
   usage: 'CHART',
   summary: 'list the dependencies, and whether they are in charts/',
-  takes: [0, 1],
+  count: [0, 1],
   async run({ args: [folder = '.'], machine: { files }, print }) {
     const { metadata, subcharts } = await loadChartAt(files, folder);
     if (metadata.dependencies === undefined)

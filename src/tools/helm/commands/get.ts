@@ -12,7 +12,6 @@ const getter = <F extends Flags>(summary: string, flags: F, show: (release: Rele
   command({
     usage: 'RELEASE_NAME',
     summary,
-    takes: [1, 1],
     flags: { ...revisionFlag, ...flags },
     async run(call) {
       const release = await revisionOf(await call.cluster(), call.args[0] ?? '', call.flags.revision as number);

@@ -1,34 +1,37 @@
 import { formatDuration, TabWriter } from '../../../formats/index.ts';
-import { ownValue } from '../../../base/index.ts';
-import type { Flags } from '../../shared/index.ts';
+import { commandsBelow, type Flags, type FoundCommand, lackingCommands } from '../../shared/index.ts';
 import { globalFlags } from './command.ts';
-import { allCommands, lackingCommands } from './command-list.ts';
+import { root } from './command-list.ts';
 
-const introduction = `Drydock's built-in helm. It installs charts into the lab, and stores releases as the real Helm does.
+const introduction = `${root.summary}
 
   helm create mine            start a chart
   helm template mine ./mine   see what it would apply
   helm install mine ./mine    install it`;
 
-/** The help of a command, of a group, or of helm itself (''). The form is Helm's, the words are ours. */
-export function helpText(name: string): string {
-  const command = ownValue(allCommands, name);
-  const members = Object.entries(allCommands).filter(([other]) => name === '' || other.startsWith(`${name} `));
-  const usage = ['helm', name, command?.usage ?? '[command]', '[flags]'].filter(Boolean).join(' ');
+/** The help of a command, of a group, or of helm itself. The form is Helm's, the words are ours. */
+export function helpText(found: FoundCommand): string {
+  const command = found.command.run && found.command;
+  const below = commandsBelow(found);
+  const members = below.flatMap(({ name, command: { run, summary } }) => (run ? `${name}\t${summary}` : []));
+  const lacking = [found, ...below].flatMap((group) =>
+    lackingCommands(group.command).map((word) => `${group.name} ${word}`.trimStart()),
+  );
   return [
-    name === '' ? introduction : command?.summary.replace(/^./, (letter) => letter.toUpperCase()),
-    section('Usage', [usage]),
-    section(
-      'Available Commands',
-      members.map(([other, { summary }]) => `${other}\t${summary}`),
-    ),
-    section('Only in the real helm', name === '' ? [lackingCommands.join(', ')] : []),
+    found.command === root ? introduction : command?.summary.replace(/^./, (letter) => letter.toUpperCase()),
+    section('Usage', [usageLine(found)]),
+    section('Available Commands', members),
+    section('Only in the real helm', found.command === root ? [lacking.sort().join(', ')] : []),
     section('Flags', flagLines(command?.flags ?? {})),
     section('Global Flags', flagLines(globalFlags)),
   ]
     .filter(Boolean)
     .join('\n\n');
 }
+
+/** How a command is typed. */
+export const usageLine = ({ path, command }: FoundCommand): string =>
+  [path, command.run ? command.usage : '[command]', '[flags]'].filter(Boolean).join(' ');
 
 function section(title: string, lines: readonly string[]): string {
   const writer = new TabWriter({ minWidth: 0, padding: 3 });

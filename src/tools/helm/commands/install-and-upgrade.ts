@@ -34,7 +34,7 @@ type SharedCall = Call<typeof sharedFlags>;
 export const install = command({
   usage: '[NAME] [CHART]',
   summary: 'install a chart under a name',
-  takes: [1, Infinity],
+  count: [1, Infinity],
   flags: {
     ...sharedFlags,
     'generate-name': flag.boolean('make up a name', { short: 'g' }),
@@ -60,7 +60,7 @@ const upgradeFlags = {
 export const upgrade = command({
   usage: '[RELEASE] [CHART]',
   summary: 'change a release: other values, or another version of its chart',
-  takes: [2, 2],
+  count: [2, 2],
   flags: upgradeFlags,
   async run(call) {
     const { args, flags } = call;

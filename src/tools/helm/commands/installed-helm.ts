@@ -1,11 +1,11 @@
 import { dockerVariables, findLabAccess } from '../../docker/index.ts';
 import { noServerError } from '../../kubectl/index.ts';
-import { loadKubeconfig, type Machine } from '../../shared/index.ts';
+import { findCommand, loadKubeconfig, type Machine } from '../../shared/index.ts';
 import { parseReference, tagsOf } from '../registry/registry.ts';
 import { labHelmFolders } from '../repository/saved-repositories.ts';
 import { loadChartAt } from './chart-files.ts';
 import { checkBeforeInstalledHelm } from './check-installed-helm.ts';
-import { findName } from './command-list.ts';
+import { root } from './command-list.ts';
 
 /** Runs the user's own helm against the lab. Returns its exit code. */
 export async function runInstalledHelm(machine: Machine, command: string, args: readonly string[]): Promise<number> {
@@ -30,7 +30,7 @@ export async function runInstalledHelm(machine: Machine, command: string, args: 
 /** Rejects if the command needs a cluster and the kubeconfig has no server. The real helm would dial localhost:8080. */
 async function checkServer(machine: Machine, args: readonly string[]): Promise<void> {
   const needsCluster =
-    /^(install|upgrade|uninstall|rollback|list|status|history|test|get \w+)$/.test(findName(args).name) ||
+    /^(install|upgrade|uninstall|rollback|list|status|history|test|get \w+)$/.test(findCommand(root, args).name) ||
     args.some((word) => /^--(validate|dry-run=server)$/.test(word));
   if (!needsCluster || args.some((word) => /^(-h$|--help$|--kube(config|-context|-apiserver))/.test(word))) return;
   const loaded = await loadKubeconfig(machine, '');
@@ -41,7 +41,7 @@ async function checkServer(machine: Machine, args: readonly string[]): Promise<v
 
 /** True for commands that name the lab's registry where the real helm can't be led to it. Ours writes the same files. */
 export async function needsOurs(machine: Machine, args: readonly string[]): Promise<boolean> {
-  const { name, rest } = findName(args);
+  const { name, args: rest } = findCommand(root, args);
   if (name.startsWith('registry log')) return true;
   if (name !== 'dependency update' && name !== 'dependency build') return false;
   const folder = rest.findLast((word) => !word.startsWith('-')) ?? '.';
@@ -61,7 +61,7 @@ async function isInLab(machine: Machine, address: string): Promise<boolean> {
 async function withLabRegistry(machine: Machine, args: readonly string[]): Promise<readonly string[]> {
   const address = args.find((word) => word.startsWith('oci://'));
   if (address === undefined) return args;
-  if (findName(args).name !== 'push' && !(await isInLab(machine, address))) return args;
+  if (findCommand(root, args).name !== 'push' && !(await isInLab(machine, address))) return args;
   const { DOCKER_HOST: host = '' } = await dockerVariables(machine);
   const { configFolder } = await findLabAccess(machine);
   const inLab = address.replace(/^oci:\/\/([^/:]*)(:\d+)?/, `${host.replace('tcp:', 'oci:')}/$1`);

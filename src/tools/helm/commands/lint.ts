@@ -12,7 +12,7 @@ import { givenValues, valueFlags } from './value-flags.ts';
 export const lint = command({
   usage: 'PATH',
   summary: 'look for mistakes in a chart',
-  takes: [0, Infinity],
+  count: [0, Infinity],
   flags: {
     ...valueFlags,
     'kube-version': flag.text('the version for .Capabilities.KubeVersion'),

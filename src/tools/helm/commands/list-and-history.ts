@@ -30,9 +30,8 @@ const listFlags = {
 };
 
 export const list = command({
-  usage: '',
+  aliases: ['ls'],
   summary: 'list the releases',
-  takes: [0, 0],
   flags: listFlags,
   async run(call) {
     const { flags, machine } = call;
@@ -71,9 +70,9 @@ function chosen(revisions: readonly Release[], flags: FlagValues<typeof listFlag
 }
 
 export const history = command({
+  aliases: ['hist'],
   usage: 'RELEASE_NAME',
   summary: 'list the revisions of a release',
-  takes: [1, 1],
   flags: { ...outputFlag, max: flag.integer('show at most so many', { default: 256 }) },
   async run(call) {
     const revisions = await historyOf(await call.cluster(), call.args[0] ?? '');

@@ -19,7 +19,7 @@ const destinationFlag = { destination: flag.text('the folder to write to', { sho
 export const packageChart = command({
   usage: '[CHART_PATH] [...]',
   summary: "pack a chart's folder into a .tgz",
-  takes: [1, Infinity],
+  count: [1, Infinity],
   flags: {
     ...destinationFlag,
     ...registryFlags,
@@ -49,7 +49,7 @@ export const packageChart = command({
 export const push = command({
   usage: '[chart] [remote]',
   summary: "put a .tgz into the lab's registry, e.g. to oci://localhost:5000/charts",
-  takes: [2, Infinity],
+  count: [2, Infinity],
   flags: {
     ...flag.allWithoutEffect(registryFlags, "the lab's registry takes any login, and has its own certificates"),
   },
@@ -65,9 +65,10 @@ export const push = command({
 });
 
 export const pull = command({
+  aliases: ['fetch'],
   usage: '[chart URL | repo/chartname] [...]',
   summary: "get a chart from a repository, or from the lab's registry",
-  takes: [1, Infinity],
+  count: [1, Infinity],
   flags: {
     ...destinationFlag,
     ...sourceFlags,
@@ -96,7 +97,7 @@ export const pull = command({
 export const registryLogin = command({
   usage: '[host]',
   summary: "log in to the lab's registry. It stands for all hosts, and takes any password",
-  takes: [1, Infinity],
+  count: [1, Infinity],
   flags: {
     insecure: flag.noEffect(flag.boolean("the lab's registry has its own certificates")),
     password: flag.text('any text; do not use a real password', { short: 'p' }),
@@ -120,7 +121,7 @@ export const registryLogin = command({
 export const registryLogout = command({
   usage: '[host]',
   summary: 'forget a login',
-  takes: [1, Infinity],
+  count: [1, Infinity],
   async run({ args: [host], machine, tell }) {
     const entry = { [loginKey(host)]: undefined };
     await changeClientSettings(machine, (settings) => ({ ...settings, auths: { ...settings.auths, ...entry } }));

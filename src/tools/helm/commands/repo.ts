@@ -24,7 +24,7 @@ const timeoutFlag = { timeout: flag.duration('how long a download may take', { d
 export const repoAdd = command({
   usage: '[NAME] [URL]',
   summary: 'give a chart repository a name, and download its index',
-  takes: [2, 2],
+  count: [2, 2],
   flags: {
     ...accessFlags,
     ...timeoutFlag,
@@ -52,9 +52,8 @@ export const repoAdd = command({
 });
 
 export const repoList = command({
-  usage: '',
+  aliases: ['ls'],
   summary: 'list the repositories that you have added',
-  takes: [0, 0],
   flags: { ...outputFlag, 'no-headers': flag.boolean('print no first line') },
   async run(call) {
     const all = (await readRepositories(call.machine)).map(({ name, url }) => ({ name, url }));
@@ -65,9 +64,9 @@ export const repoList = command({
 });
 
 export const repoRemove = command({
+  aliases: ['rm'],
   usage: '[REPO1 [REPO2 ...]]',
   summary: 'forget repositories',
-  takes: [1, Infinity],
   async run({ args, machine, print }) {
     let all = await readRepositories(machine);
     if (all.length === 0) fail('no repositories configured');
@@ -82,9 +81,10 @@ export const repoRemove = command({
 });
 
 export const repoUpdate = command({
+  aliases: ['up'],
   usage: '[REPO1 [REPO2 ...]]',
   summary: 'download the indexes of your repositories again',
-  takes: [0, Infinity],
+  count: [0, Infinity],
   flags: timeoutFlag,
   async run(call) {
     const all = await readRepositories(call.machine);
@@ -128,7 +128,7 @@ export async function updateRepositories(
 export const searchRepo = command({
   usage: '[keyword]',
   summary: 'search the repositories that you have added',
-  takes: [0, Infinity],
+  count: [0, Infinity],
   flags: {
     ...outputFlag,
     devel: flag.boolean('also find prereleases'),

@@ -10,7 +10,7 @@ import { applyFlags, commonFlags, descriptionFlag, mannerOf, revisionFlags } fro
 export const rollback = command({
   usage: '<RELEASE> [REVISION]',
   summary: 'apply an earlier revision again; without a number, the one before the last',
-  takes: [1, Infinity],
+  count: [1, Infinity],
   flags: { ...applyFlags, ...revisionFlags },
   async run({ args: [name = '', revision = '0'], flags, cluster, print }) {
     if (!/^\d+$/.test(revision))
@@ -23,9 +23,9 @@ export const rollback = command({
 const propagations = { background: 'Background', foreground: 'Foreground', orphan: 'Orphan' } as const;
 
 export const uninstall = command({
+  aliases: ['del', 'delete', 'un'],
   usage: 'RELEASE_NAME [...]',
   summary: 'delete a release and its objects',
-  takes: [1, Infinity],
   flags: {
     ...commonFlags,
     ...descriptionFlag,

@@ -1,21 +1,24 @@
-import { closest, ownValue } from '../../../base/index.ts';
 import { showInvisible } from '../../../formats/index.ts';
 import {
-  completeWords,
-  FlagError,
-  type Flags,
+  type Dialect,
+  dispatch,
+  findCommand,
+  type Invocation,
+  lackingCommands,
   type Machine,
-  parseFlags,
+  type OperandCount,
   realToolHint,
+  unknownCommandMessage,
   UserFiles,
+  withHelpAsFlag,
 } from '../../shared/index.ts';
 import { textInside } from '../../kubectl/index.ts';
 import { fail, hintOf, lacking, MissingFeatureError } from '../errors.ts';
-import { type Call, type Command, globalFlags } from './command.ts';
-import { allCommands, findName, lackingCommands, lackingFlags } from './command-list.ts';
-import { completedCommand } from './completion.ts';
+import type { Call, Command } from './command.ts';
+import { lackingFlags, root } from './command-list.ts';
+import { completeHelm } from './completion.ts';
 import { createConnection } from './connect.ts';
-import { helpText } from './help.ts';
+import { helpText, usageLine } from './help.ts';
 import { needsOurs, runInstalledHelm } from './installed-helm.ts';
 
 /** Runs one command line. Never rejects; returns the exit code. */
@@ -24,7 +27,8 @@ export async function runHelm(machine: Machine, args: readonly string[]): Promis
   try {
     const installed = machine.environment['DRYDOCK_HELM'];
     if (installed && !(await needsOurs(machine, args))) return await runInstalledHelm(machine, installed, args);
-    await dispatch(rememberingReads(machine, userFiles), args[0] === 'help' ? [...args.slice(1), '--help'] : args);
+    if (args[0] === '__complete') await machine.output.write(await completeHelm(machine, args.slice(1)));
+    else await dispatch(dialectFor(rememberingReads(machine, userFiles)), findCommand(root, withHelpAsFlag(args)));
     return 0;
   } catch (error) {
     const message = textInside(error);
@@ -46,52 +50,39 @@ function rememberingReads(machine: Machine, userFiles: UserFiles): Machine {
   return { ...machine, files: { ...files, read }, input: Object.assign(Object.create(input), { readAll }) };
 }
 
-async function dispatch(machine: Machine, args: readonly string[]): Promise<void> {
-  if (args[0] === '__complete')
-    return machine.output.write(await completeWords(completedCommand(machine, ''), args.slice(1)));
+function dialectFor(machine: Machine): Dialect<Command> {
   const print = (line: string) => machine.output.write(`${line}\n`);
   const tell = (line: string) => machine.errors.write(`${line}\n`);
-  const { name, rest } = findName(args);
-  const command = ownValue(allCommands, name);
-  if (command === undefined) return print(helpText(groupOf(name)));
-  const known: Flags = { ...globalFlags, ...command.flags };
-  const { values, positional, warnings } = readFlags(known, rest);
-  const flags = values as Call['flags'];
-  if (flags.help) return print(helpText(name));
-  for (const warning of warnings) await tell(warning);
-  checkCount(name, command, positional.length);
-  const { dispose, ...connection } = createConnection(machine, flags, `helm ${name}`);
-  try {
-    await command.run({ machine, flags, args: positional, print, tell, ...connection });
-  } finally {
-    dispose();
-  }
+  return {
+    printHelp: (invocation) => print(helpText(invocation)),
+    warn: ({ warnings }) => tell(warnings.join('\n')),
+    flagError(_invocation, message) {
+      const missing = lackingFlags.find((flag) => message === `unknown flag: --${flag}`);
+      return missing ? lacking(`--${missing}`) : new Error(message);
+    },
+    countError,
+    runGroup(invocation) {
+      const { command, path, unmatched } = invocation;
+      const [word = ''] = unmatched;
+      if (lackingCommands(command).includes(word)) lacking(`'${path} ${word}'`);
+      if (word !== '' && command === root) fail(`${unknownCommandMessage(root, word)}\nRun 'helm --help' for usage.`);
+      return this.printHelp(invocation);
+    },
+    async run({ command, path }, { values, positional: args }) {
+      const flags = values as Call['flags'];
+      const { dispose, ...connection } = createConnection(machine, flags, path);
+      try {
+        await command.run?.({ machine, flags, args, print, tell, ...connection }, flags, args);
+      } finally {
+        dispose();
+      }
+    },
+  };
 }
 
-/** Returns the name if it is '' or that of a group, such as `get`. */
-function groupOf(name: string): string {
-  if (lackingCommands.includes(name)) lacking(`'helm ${name}'`);
-  const words = new Set(Object.keys(allCommands).map((other) => other.replace(/ .*/, '')));
-  if (name === '' || words.has(name)) return name;
-  const meant = closest(name, words);
-  const suggestion = meant === undefined ? '' : `\n\nDid you mean this?\n\t${meant}\n`;
-  return fail(`unknown command "${name}" for "helm"${suggestion}\nRun 'helm --help' for usage.`);
-}
-
-function readFlags(flags: Flags, args: readonly string[]) {
-  try {
-    return parseFlags(flags, args);
-  } catch (error) {
-    const missing = lackingFlags.find((flag) => textInside(error) === `unknown flag: --${flag}`);
-    if (error instanceof FlagError && missing !== undefined) lacking(`--${missing}`);
-    throw error;
-  }
-}
-
-function checkCount(name: string, { takes: [least, most], usage }: Command, count: number): void {
-  if (count >= least && count <= most) return;
+function countError(invocation: Invocation, [least, most]: OperandCount, count: number): Error {
   const counted = (number: number) => `${number} argument${number === 1 ? '' : 's'}`;
   const bound = count < least ? `requires at least ${counted(least)}` : `accepts at most ${counted(most)}`;
   const problem = most === 0 ? 'accepts no arguments' : least === most ? `requires ${counted(least)}` : bound;
-  fail(`"helm ${name}" ${problem}\n\nUsage:  ${['helm', name, usage, '[flags]'].filter(Boolean).join(' ')}`);
+  return new Error(`"${invocation.path}" ${problem}\n\nUsage:  ${usageLine(invocation)}`);
 }

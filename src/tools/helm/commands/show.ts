@@ -10,7 +10,7 @@ const shower = (summary: string, ...parts: readonly ((chart: Chart) => string)[]
   command({
     usage: '[CHART]',
     summary,
-    takes: [1, 1],
+    count: [1, 1],
     flags: sourceFlags,
     async run(call) {
       const chart = await findChart(call, call.args[0] ?? '');

@@ -16,7 +16,6 @@ export const revisionFlag = { revision: flag.integer('the revision to show (defa
 export const status = command({
   usage: 'RELEASE_NAME',
   summary: 'show the state of a release and of its objects',
-  takes: [1, 1],
   flags: {
     ...outputFlag,
     ...revisionFlag,

@@ -34,7 +34,7 @@ type Document = { readonly source: string; readonly text: string };
 export const template = command({
   usage: '[NAME] [CHART]',
   summary: 'print the manifests of a chart, and change nothing',
-  takes: [1, Infinity],
+  count: [1, Infinity],
   flags: templateFlags,
   async run(call) {
     const { flags, machine } = call;

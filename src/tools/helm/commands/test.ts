@@ -10,7 +10,7 @@ import { statusText } from './status.ts';
 export const test = command({
   usage: '[RELEASE]',
   summary: "run the chart's tests on a release",
-  takes: [1, 1],
+  count: [1, 1],
   flags: {
     ...timeoutFlag,
     filter: flag.list('name=TEST runs only this test; !name=TEST all others'),

@@ -1,24 +1,23 @@
 import type { CommandError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
-import type { Flag, Flags, FlagValues } from '../../shared/index.ts';
+import {
+  type Command as TreeCommand,
+  defineCommand,
+  type Flag,
+  type Flags,
+  type FlagValues,
+} from '../../shared/index.ts';
 import type { GlobalFlags } from './global-flags.ts';
 
-/** One command: its names, its flags and what it does. */
-export interface Command {
+/** A command, with what only kubectl needs for its help and its errors. */
+export interface Command<F extends Flags = Flags> extends TreeCommand<Call<F>, F> {
   readonly name: string;
-  readonly aliases?: readonly string[];
   /** Words that people type when they mean this command. */
   readonly meantBy?: readonly string[];
-  /** One line of help. */
-  readonly summary: string;
-  readonly hidden?: true;
-  /** What follows the command's name in the usage line, e.g. `TYPE/NAME [flags]`. */
-  readonly usage: string;
   /** Further paragraphs of help, after the summary. */
   readonly description?: string;
   readonly examples?: readonly Example[];
-  readonly flags: Flags;
-  readonly commands?: readonly Command[];
+  readonly commands?: Readonly<Record<string, Command>>;
   /** The same commands, grouped under the headings that help shows. */
   readonly groups?: Readonly<Record<string, readonly Command[]>>;
   /** Names of the flags that the user must give. */
@@ -33,8 +32,6 @@ export interface Command {
   readonly changesConfig?: true;
   /** What a shell offers as arguments when the user presses Tab. */
   readonly completes?: ArgumentCompletion;
-  /** Resolves with the exit code, or with nothing for 0. */
-  run?(call: Call): Promise<number | void>;
 }
 
 /** An example in the help: what it is good for, and the command line. */
@@ -59,15 +56,8 @@ export interface Call<F extends Flags = Flags> {
 }
 
 /** Makes a command whose run knows the types of its flags. */
-export function command<F extends Flags = Record<never, Flag>>(
-  definition: Omit<Command, 'flags' | 'run'> & {
-    readonly flags?: F;
-    run?(call: Call<F>): Promise<number | void>;
-  },
-): Command {
-  return { flags: {}, ...definition } as Command; // run is only ever called with the values of these flags
-}
+export const command: <F extends Flags = Record<never, Flag>>(definition: Command<F>) => Command = defineCommand;
 
-/** The command below another one that has this name or alias. */
-export const subcommandOf = ({ commands }: Command, word: string): Command | undefined =>
-  commands?.find(({ name, aliases }) => name === word || aliases?.includes(word));
+/** The subcommands of a group. */
+export const byName = (commands: readonly Command[]): Readonly<Record<string, Command>> =>
+  Object.fromEntries(commands.map((each) => [each.name, each]));

@@ -3,7 +3,8 @@ import type { Flag, Flags } from '../../shared/index.ts';
 
 /** What `--help` prints: the form is kubectl's, the words are ours. */
 export function helpText(command: Command, path: string): string {
-  const { summary, aliases = [], examples = [], commands = [], flags, usage } = command;
+  const { summary, aliases = [], examples = [], flags = {}, usage = '' } = command;
+  const commands = Object.values(command.commands ?? {});
   const { description = `${summary}.`, groups = { 'Available Commands:': commands } } = command;
   const width = Math.max(11, ...commands.map(({ name }) => name.length)) + 3;
   return [
@@ -22,7 +23,7 @@ export function helpText(command: Command, path: string): string {
       const lines = shown.map((entry) => `  ${entry.name.padEnd(width)}${entry.summary}`);
       return lines.length === 0 ? [] : [heading, ...lines, ''];
     }),
-    ...flagLines(flags, 'Options:'),
+    ...flagLines(command.sharesFlags ? {} : flags, 'Options:'),
     'Usage:',
     `  ${path}${usage === '' ? '' : ` ${usage}`} [options]`,
     '',

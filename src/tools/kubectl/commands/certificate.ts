@@ -1,5 +1,5 @@
 import { type CertificateSigningRequest, formatTime, hasReason } from '../../../kubernetes/api/index.ts';
-import { type Command, command } from '../command-line/command.ts';
+import { byName, type Command, command } from '../command-line/command.ts';
 import { boolean } from '../../shared/index.ts';
 import { fileFlags, hasFiles } from '../command-line/object-flags.ts';
 import { printFlags, resultPrinter } from '../command-line/print-flags.ts';
@@ -42,10 +42,10 @@ export const certificate = command({
   name: 'certificate',
   summary: 'Approve or deny certificate requests',
   usage: 'SUBCOMMAND',
-  commands: [
+  commands: byName([
     decide('approve', 'Approved', 'Approve a request for a certificate'),
     decide('deny', 'Denied', 'Deny a request for a certificate'),
-  ],
+  ]),
 });
 
 /** Kubernetes: certificates.addConditionIfNeeded. */

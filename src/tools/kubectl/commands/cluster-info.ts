@@ -1,5 +1,5 @@
 import type { KubernetesList, Pod, Service } from '../../../kubernetes/api/index.ts';
-import { command } from '../command-line/command.ts';
+import { byName, command } from '../command-line/command.ts';
 import { boolean, duration, list, noEffect, text } from '../../shared/index.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { toJson, toYaml } from '../../../formats/index.ts';
@@ -72,7 +72,7 @@ export const clusterInfo = command({
   name: 'cluster-info',
   summary: 'Show where the control plane and its services are',
   usage: '',
-  commands: [dump],
+  commands: byName([dump]),
   async run({ kubectl }) {
     const { url } = kubectl.config.server;
     const namespace = kubectl.isNamespaceGiven ? kubectl.namespace : 'kube-system';

@@ -1,4 +1,4 @@
-import { command } from '../command-line/command.ts';
+import { byName, command } from '../command-line/command.ts';
 import { boolean } from '../../shared/index.ts';
 import { fail } from '../errors.ts';
 
@@ -26,5 +26,5 @@ export const plugin = command({
   name: 'plugin',
   summary: 'Work with plugins: programs named kubectl-… on the PATH',
   usage: '[flags]',
-  commands: [pluginList],
+  commands: byName([pluginList]),
 });

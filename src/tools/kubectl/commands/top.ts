@@ -11,7 +11,7 @@ import {
   type ResourceUsage,
   totalUsage,
 } from '../../../kubernetes/api/index.ts';
-import { command } from '../command-line/command.ts';
+import { byName, command } from '../command-line/command.ts';
 import { boolean, noEffect, text } from '../../shared/index.ts';
 import { selectorFlag } from '../command-line/object-flags.ts';
 import { fail, usageError } from '../errors.ts';
@@ -141,7 +141,7 @@ export const top = command({
   summary: 'Show the CPU and memory that nodes or pods use',
   usage: '[flags]',
   description: 'Show the CPU and memory that nodes or pods use. The cluster needs a metrics server.',
-  commands: [topNode, topPod],
+  commands: byName([topNode, topPod]),
 });
 
 function checkOrder(value: string): void {

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
-import { type Call, command } from '../../command-line/command.ts';
+import { byName, type Call, command } from '../../command-line/command.ts';
 import { boolean, noEffect, text, texts } from '../../../shared/index.ts';
 import {
   allAndSelector,
@@ -59,7 +59,7 @@ export const apply = command({
     ['Delete what is no longer in the files', 'kubectl apply -f manifests/ --prune -l app=web'],
   ],
   flags: applyFlags,
-  commands: [editLastApplied, setLastApplied, viewLastApplied],
+  commands: byName([editLastApplied, setLastApplied, viewLastApplied]),
   async run(call) {
     const { kubectl, flags, args } = call;
     if (args.length > 0) throw usageError(call.path, `Unexpected args: [${args.join(' ')}]`);

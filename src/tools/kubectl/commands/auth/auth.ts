@@ -1,4 +1,4 @@
-import { command } from '../../command-line/command.ts';
+import { byName, command } from '../../command-line/command.ts';
 import { canI } from './can-i.ts';
 import { reconcile } from './reconcile.ts';
 import { whoami } from './whoami.ts';
@@ -7,5 +7,5 @@ export const auth = command({
   name: 'auth',
   summary: 'Show who you are and what you may do',
   usage: '[flags]',
-  commands: [canI, reconcile, whoami],
+  commands: byName([canI, reconcile, whoami]),
 });

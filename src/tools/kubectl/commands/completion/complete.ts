@@ -1,7 +1,6 @@
 import type { KubernetesList } from '../../../../kubernetes/api/index.ts';
-import { type Call, type Command, command, subcommandOf } from '../../command-line/command.ts';
-import { findFlag, type Flag } from '../../../shared/index.ts';
-import { globalFlags } from '../../command-line/global-flags.ts';
+import { type Call, type Command, command } from '../../command-line/command.ts';
+import { completeWords, type Flag, type TypedLine } from '../../../shared/index.ts';
 import { createKubectl, type Kubectl } from '../../kubectl.ts';
 import { getFormats } from '../../printers/output-formats.ts';
 import { groupResource, pathOf } from '../../server/mapping.ts';
@@ -17,73 +16,23 @@ export const complete = (findRoot: () => Command): Command =>
     changesConfig: true,
     async run(call) {
       const words = call.args.map((word) => (word === '""' ? '' : word));
-      const last = words.at(-1) ?? '';
-      const candidates = await candidatesFor(call, findRoot(), words.slice(0, -1), last);
-      const fitting = [...new Set(candidates)].filter((candidate) => candidate.startsWith(last)).sort();
-      await call.kubectl.write(fitting.map((candidate) => `${candidate}\n`).join(''));
+      const answer = await completeWords(findRoot(), words, {
+        operands: (line) => argumentsOf(line, () => connect(call, line)),
+        flagValues: (line, flag) => flagValues(call, flag, () => connect(call, line)),
+      });
+      await call.kubectl.write(answer);
     },
   });
 
-async function candidatesFor(
-  call: Call,
-  root: Command,
-  before: readonly string[],
-  last: string,
-): Promise<readonly string[]> {
-  let current = root;
-  const positional: string[] = [];
-  const values: Record<string, string> = {};
-  let waiting: string | undefined;
-  const flagsOf = (): Readonly<Record<string, Flag>> => ({ ...globalFlags, ...current.flags });
-  for (const word of before) {
-    if (waiting !== undefined) {
-      values[waiting] = word;
-      waiting = undefined;
-    } else if (word.startsWith('-')) {
-      const [name, value] = word.split('=', 2) as [string, string?];
-      const flag = findFlag(flagsOf(), name);
-      if (flag === undefined) continue;
-      if (value !== undefined) values[flag[0]] = value;
-      else if (flag[1].bare === undefined) waiting = flag[0];
-    } else {
-      const next = subcommandOf(current, word);
-      if (next === undefined) positional.push(word);
-      else current = next;
-    }
-  }
-  const online = () =>
-    createKubectl(
-      call.kubectl.machine,
-      {
-        ...call.flags,
-        namespace: values['namespace'] ?? '',
-        context: values['context'] ?? '',
-        kubeconfig: values['kubeconfig'] ?? '',
-      },
-      'kubectl __complete',
-    );
-  if (waiting !== undefined) return flagValues(call, flagsOf()[waiting], online);
-  if (last.startsWith('-')) {
-    const [name, value] = last.split('=', 2) as [string, string?];
-    if (value !== undefined)
-      return (await flagValues(call, findFlag(flagsOf(), name)?.[1], online)).map((item) => `${name}=${item}`);
-    return Object.entries(flagsOf())
-      .filter(([, flag]) => flag.hidden !== true)
-      .map(([flagName, { bare }]) => `--${flagName}${bare === undefined ? '=' : ''}`);
-  }
-  if (current.commands !== undefined && positional.length === 0)
-    return current.commands.filter(({ hidden }) => hidden !== true).map(({ name }) => name);
-  return argumentsOf(current, positional, last, online);
+function connect({ kubectl, flags, path }: Call, { values }: TypedLine): Promise<Kubectl> {
+  const { namespace = '', context = '', kubeconfig = '' } = values;
+  return createKubectl(kubectl.machine, { ...flags, namespace, context, kubeconfig }, path);
 }
 
-async function flagValues(
-  call: Call,
-  flag: Flag | undefined,
-  online: () => Promise<Kubectl>,
-): Promise<readonly string[]> {
+async function flagValues(call: Call, flag: Flag, online: () => Promise<Kubectl>): Promise<readonly string[]> {
   const { merged } = call.kubectl.config.loaded;
   const names = (items: readonly { readonly name: string }[]) => items.map(({ name }) => name);
-  switch (flag?.completes) {
+  switch (flag.completes) {
     case 'namespace':
       return namesOf(await online(), 'namespaces');
     case 'context':
@@ -100,9 +49,7 @@ async function flagValues(
 }
 
 async function argumentsOf(
-  { completes }: Command,
-  positional: readonly string[],
-  last: string,
+  { command: { completes }, operands, last }: TypedLine<Command>,
   online: () => Promise<Kubectl>,
 ): Promise<readonly string[]> {
   if (completes === undefined) return [];
@@ -113,7 +60,7 @@ async function argumentsOf(
     const type = last.slice(0, slash);
     return (await namesOf(kubectl, type)).map((name) => `${type}/${name}`);
   }
-  const [type] = positional;
+  const [type] = operands;
   if (typeof completes === 'object' && completes.types.length === 1)
     return namesOf(kubectl, completes.types[0] as string);
   if (type !== undefined) return type.includes('/') ? [] : namesOf(kubectl, type);

@@ -1,4 +1,4 @@
-import { type Call, command } from '../../command-line/command.ts';
+import { byName, type Call, command } from '../../command-line/command.ts';
 import { boolean, text } from '../../../shared/index.ts';
 import {
   checkRawFile,
@@ -85,7 +85,7 @@ export const create = command({
     ['A deployment without a file', 'kubectl create deployment web --image=nginx'],
   ],
   flags: createFlags,
-  commands: [
+  commands: byName([
     clusterrolebinding,
     clusterrole,
     configmap,
@@ -103,7 +103,7 @@ export const create = command({
     service,
     serviceaccount,
     token,
-  ],
+  ]),
   run: createFromFiles,
 });
 

@@ -1,6 +1,6 @@
 import { decodeText, encodeBase64, encodeText } from '../../../../base/index.ts';
 import { toCompactJson } from '../../../../formats/index.ts';
-import { command } from '../../command-line/command.ts';
+import { byName, command } from '../../command-line/command.ts';
 import { boolean, list, type Machine, text } from '../../../shared/index.ts';
 import { fail } from '../../errors.ts';
 import { withHash } from '../../resources/name-hash.ts';
@@ -115,5 +115,5 @@ export const secret = command({
   name: 'secret',
   summary: 'Create a secret: passwords, keys, certificates',
   usage: '(docker-registry | generic | tls)',
-  commands: [dockerRegistry, generic, tls],
+  commands: byName([dockerRegistry, generic, tls]),
 });

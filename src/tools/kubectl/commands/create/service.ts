@@ -1,5 +1,5 @@
 import { dns1123SubdomainErrors, portNameErrors, portNumberErrors } from '../../../../kubernetes/api/index.ts';
-import { command } from '../../command-line/command.ts';
+import { byName, command } from '../../command-line/command.ts';
 import { integer, list, text } from '../../../shared/index.ts';
 import { parseInteger } from '../../command-line/go-numbers.ts';
 import { fail } from '../../errors.ts';
@@ -118,5 +118,5 @@ export const service = command({
   aliases: ['svc'],
   summary: 'Create a service: one address for many pods',
   usage: '[flags]',
-  commands: [clusterIp, externalName, loadBalancer, nodePort],
+  commands: byName([clusterIp, externalName, loadBalancer, nodePort]),
 });

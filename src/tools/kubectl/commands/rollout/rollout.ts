@@ -1,4 +1,4 @@
-import { type Command, command } from '../../command-line/command.ts';
+import { byName, type Command, command } from '../../command-line/command.ts';
 import { helpText } from '../../command-line/help.ts';
 import { usageError } from '../../errors.ts';
 import { changes } from './pause-resume-restart.ts';
@@ -14,7 +14,7 @@ export const rollout: Command = command({
     ['Wait until the new version runs', 'kubectl rollout status deployment/web'],
     ['Back to the version before', 'kubectl rollout undo deployment/web'],
   ],
-  commands: [history, ...changes, status, undo],
+  commands: byName([history, ...changes, status, undo]),
   async run({ kubectl, args, path }) {
     if (args.length > 0) throw usageError(path, `unknown command ${JSON.stringify(args.join(' '))}`);
     await kubectl.write(helpText(rollout, path));

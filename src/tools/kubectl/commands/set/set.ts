@@ -1,4 +1,4 @@
-import { command } from '../../command-line/command.ts';
+import { byName, command } from '../../command-line/command.ts';
 import { env } from './env.ts';
 import { image } from './image.ts';
 import { resources } from './resources.ts';
@@ -10,5 +10,5 @@ export const set = command({
   name: 'set',
   summary: 'Change a feature of objects: images, variables, resources',
   usage: 'SUBCOMMAND',
-  commands: [env, image, resources, selector, serviceaccount, subject],
+  commands: byName([env, image, resources, selector, serviceaccount, subject]),
 });
