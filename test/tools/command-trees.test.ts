@@ -35,3 +35,7 @@ it.each([
 ])('"%s" names the command "%s"', async (line, path) => {
   expect(await run(`${line} --help`)).toEqual(await run(`${path} --help`));
 });
+
+it.each(['docker', 'docker compose'])('%s answers --version', async (path) => {
+  expect((await run(`${path} --version`)).output).toMatch(/^Docker (Compose )?version .*\n$/);
+});

@@ -26,7 +26,7 @@ export interface Call<F extends Flags = Flags> {
 }
 
 /** A command of etcdctl. */
-export type Command<F extends Flags = Flags> = TreeCommand<Call<F>, F>;
+export type Command<F extends Flags = Flags> = TreeCommand<Call<F>, F, GlobalValues>;
 
 /** Makes a command whose run knows the types of its flags. */
 export const command: <F extends Flags>(definition: Command<F>) => Command = defineCommand;

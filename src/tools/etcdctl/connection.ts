@@ -39,11 +39,14 @@ export interface Connection extends Disposable {
 }
 
 /** Creates the connection that the flags describe. */
-export function createConnection(machine: Machine, flags: GlobalValues): Connection {
+export function createConnection(
+  machine: Machine,
+  { endpoints: addresses, cacert, cert, key, 'command-timeout': timeoutMs }: GlobalValues,
+): Connection {
   const { clock } = machine;
   const clients = new Map<string, EtcdClient>();
   let target: Promise<Target> | undefined;
-  const given = { ...flags, endpoints: flags.endpoints.join() };
+  const given = { endpoints: addresses.join(), cacert, cert, key };
   const find = () => (target ??= findTarget(machine, given));
   const close = () => {
     for (const client of clients.values()) client.close();
@@ -76,7 +79,7 @@ export function createConnection(machine: Machine, flags: GlobalValues): Connect
     await find();
     const deadline = new AbortController();
     const { signal } = deadline;
-    const timer = clock.schedule(flags['command-timeout'], () => deadline.abort());
+    const timer = clock.schedule(timeoutMs, () => deadline.abort());
     let hints: readonly string[] = [];
     try {
       while (!signal.aborted) {

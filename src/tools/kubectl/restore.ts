@@ -5,7 +5,8 @@ import { labFlags } from './config/lab-flags.ts';
 import { describeError, fail } from './errors.ts';
 import { createKubectl } from './kubectl.ts';
 
-const flags = {
+/** The flags of `drydock restore`. */
+export const flags = {
   revision: text('A revision of this cluster'),
   'dry-run': boolean('Only say what would change'),
   json: boolean('Print the Restore object'),
@@ -31,20 +32,28 @@ A real cluster has no such command: there you stop the API servers, and start et
 export async function runRestore(machine: Machine, args: readonly string[]): Promise<number> {
   try {
     const parsed = parseFlags(flags, args);
-    const values = parsed.values as FlagValues<typeof flags>;
-    const [place, ...more] = parsed.positional;
-    if (values.help || more.length > 0 || (place === undefined) === (values.revision === '')) {
-      await (values.help ? machine.output : machine.errors).write(usage);
-      return values.help ? 0 : 2;
-    }
-    const spec = place === undefined ? { revision: values.revision } : { snapshot: await snapshotAt(machine, place) };
-    const restore = await send(machine, spec, values['dry-run']);
-    await machine.output.write(`${values.json ? JSON.stringify(restore) : reportOf(restore)}\n`);
-    return 0;
+    return await restoreWith(parsed.values as FlagValues<typeof flags>, machine, parsed.positional);
   } catch (error) {
     await machine.errors.write(`${describeError(error).text}\n`);
     return 1;
   }
+}
+
+/** Runs the parsed command line. Resolves with the exit code. */
+export async function restoreWith(
+  { revision, 'dry-run': isDryRun, json, help }: FlagValues<typeof flags>,
+  machine: Machine,
+  operands: readonly string[],
+): Promise<number> {
+  const [place, ...more] = operands;
+  if (help || more.length > 0 || (place === undefined) === (revision === '')) {
+    await (help ? machine.output : machine.errors).write(usage);
+    return help ? 0 : 2;
+  }
+  const spec = place === undefined ? { revision } : { snapshot: await snapshotAt(machine, place) };
+  const restore = await send(machine, spec, isDryRun);
+  await machine.output.write(`${json ? JSON.stringify(restore) : reportOf(restore)}\n`);
+  return 0;
 }
 
 async function snapshotAt({ files, environment }: Machine, place: string): Promise<string> {

@@ -27,12 +27,12 @@ export const start: Command = defineCommand({
     ),
     ...flag.named('force vm mount no-vtx-check ha embed-certs', flag.notSimulated(flag.boolean(simulated))),
   },
-  async run(session, flags) {
-    const wanted = flags.nodes === '' ? undefined : parseNodeCount(flags.nodes);
-    const addons = flags.addons.map((name) => findAddon(session, name));
+  async run(session, { nodes, addons: addonNames, profile, 'remove-nodes': removeNodes }) {
+    const wanted = nodes === '' ? undefined : parseNodeCount(nodes);
+    const addons = addonNames.map((name) => findAddon(session, name));
     await ensureRunning(session);
-    if (wanted !== undefined && wanted < (await listNodes(session)).length) refuseOtherProfile(session, flags);
-    if (wanted !== undefined) await setNodeCount(session, wanted, flags['remove-nodes']);
+    if (wanted !== undefined && wanted < (await listNodes(session)).length) refuseOtherProfile(session, profile);
+    if (wanted !== undefined) await setNodeCount(session, wanted, removeNodes);
     for (const addon of addons) await enableAddon(session, addon);
     const count = (await listNodes(session)).length;
     await session.note(session.texts.running(count));
@@ -69,8 +69,8 @@ const all = flag.noEffect(flag.boolean('the lab is the only cluster'));
 export const stop: Command = {
   summary: 'Stop the lab. It keeps its objects and files',
   flags: { all },
-  async run(session, flags) {
-    refuseOtherProfile(session, flags);
+  async run(session, { profile }) {
+    refuseOtherProfile(session, profile);
     if (!(await session.askWindow({ name: 'stop' }))) throw new Error(session.texts.stopNeedsWindow);
     await session.note(session.texts.stopped);
   },
@@ -100,7 +100,7 @@ export async function ensureRunning(session: Session): Promise<void> {
 }
 
 /** Whoever names another cluster does not expect the lab to stop or to lose nodes. */
-export function refuseOtherProfile({ texts }: Session, { profile }: Readonly<Record<string, unknown>>): void {
+export function refuseOtherProfile({ texts }: Session, profile: unknown): void {
   if (profile !== 'minikube' && profile !== 'drydock')
     throw new Error(`${texts.noProfile(String(profile))} ${texts.omitProfile}`);
 }

@@ -31,11 +31,11 @@ const remove = defineCommand({
   usage: 'NODE',
   flags: { 'remove-nodes': flag.boolean('Do not ask, even if the node has pods or files') },
   complete: nodeNames,
-  async run(session, flags, [typed = '']) {
-    refuseOtherProfile(session, flags);
+  async run(session, { profile, 'remove-nodes': isConfirmed }, [typed = '']) {
+    refuseOtherProfile(session, profile);
     const { name, labels = {} } = (await findNode(session, typed)).metadata;
     if ('node-role.kubernetes.io/control-plane' in labels) throw new Error(session.texts.isControlPlane(name));
-    await removeNodes(session, [name], flags['remove-nodes']);
+    await removeNodes(session, [name], isConfirmed);
     // Otherwise the next node of this name would be stopped from the start.
     await deleteStopFaults(session, name);
   },
@@ -45,8 +45,8 @@ const stop: Command = {
   summary: 'Turn a node off, with a Fault',
   usage: 'NODE',
   complete: nodeNames,
-  async run(session, flags, [typed = '']) {
-    refuseOtherProfile(session, flags);
+  async run(session, { profile }, [typed = '']) {
+    refuseOtherProfile(session, profile);
     const { name } = (await findNode(session, typed)).metadata;
     if ((await stopFaults(session, name)).length === 0)
       await session.request('POST', faultsPath, {

@@ -9,7 +9,7 @@ const nodeFlag = flag.text('The node, such as node-2 or minikube-m02. Default: t
 export const ip: Command = defineCommand({
   summary: "Print a node's IP address. It is reachable from this terminal, but not from a browser",
   flags: { node: nodeFlag },
-  run: async (session, flags) => session.print([internalIp(await findNode(session, flags.node))]),
+  run: async (session, { node }) => session.print([internalIp(await findNode(session, node))]),
 });
 
 /** `minikube ssh`. */
@@ -18,12 +18,12 @@ export const ssh: Command = defineCommand({
   usage: '[--] [COMMAND...]',
   flags: { node: nodeFlag, 'native-ssh': flag.noEffect(flag.boolean('the terminal has one ssh')) },
   flagsFirst: true,
-  async run(session, flags, words) {
+  async run(session, { node }, words) {
     // The command keeps its own flags, as in `df -h`. Only a node at its end is minikube's.
     const lastNode = /^(?:-n|--node) (node-\d+|(?:minikube-)?m\d+|minikube)$/.exec(words.slice(-2).join(' '))?.[1];
     const command = lastNode === undefined ? words : words.slice(0, -2);
-    const args = [(await findNode(session, lastNode ?? flags.node)).metadata.name, ...command];
-    const isPlain = flags.node === '' && words.length === 0;
+    const args = [(await findNode(session, lastNode ?? node)).metadata.name, ...command];
+    const isPlain = node === '' && words.length === 0;
     if (isPlain && (await listNodes(session)).length > 1) await session.note(session.texts.oneNodeHint);
     checkExitCode((await session.machine.run({ command: '/usr/bin/ssh', args })).exitCode);
   },

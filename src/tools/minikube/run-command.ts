@@ -19,7 +19,7 @@ import {
 import { ExitError, type Session } from './session.ts';
 
 /** A command of minikube or kind. */
-export type Command<F extends Flags = Flags> = TreeCommand<Session, F>;
+export type Command<F extends Flags = Flags> = TreeCommand<Session, F, { readonly profile?: unknown }>;
 
 /** minikube or kind. */
 export interface Tool extends TreeTool<Command> {

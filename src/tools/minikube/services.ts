@@ -16,8 +16,8 @@ const list = defineCommand({
     ...flag.named('url all', flag.notSimulated(flag.boolean('it always lists all URLs'))),
     wait: flag.notSimulated(flag.integer('it does not wait')),
   },
-  run: async (session, flags) =>
-    printTable(session, await listServices(session, flags.namespace), flags.https ? 'https' : 'http'),
+  run: async (session, { namespace, https }) =>
+    printTable(session, await listServices(session, namespace), https ? 'https' : 'http'),
 });
 
 /** `minikube service`. */
@@ -38,16 +38,16 @@ export const service: Command = defineCommand({
     'list',
     ...(await listServices(session, namespace)).map(({ metadata }) => metadata.name),
   ],
-  async run(session, flags, names) {
-    if (flags.all === names.length > 0) throw new FlagError('specify either the name of a Service or --all');
-    const scheme = flags.https ? 'https' : 'http';
-    const services = await selectServices(session, flags.namespace, names);
+  async run(session, { all, https, namespace, wait, url }, names) {
+    if (all === names.length > 0) throw new FlagError('specify either the name of a Service or --all');
+    const scheme = https ? 'https' : 'http';
+    const services = await selectServices(session, namespace, names);
     for (const each of services)
-      if (!(await session.waitUntil(() => hasReadyEndpoint(session, each), flags.wait * 1000)))
-        await session.note(session.texts.noReadyPod(each.metadata.name, flags.namespace));
+      if (!(await session.waitUntil(() => hasReadyEndpoint(session, each), wait * 1000)))
+        await session.note(session.texts.noReadyPod(each.metadata.name, namespace));
     const ports = services.flatMap(nodePorts);
     await warnOfTakenPorts(session, ports);
-    if (flags.url) return session.print(ports.map((port) => urlOf(scheme, port)));
+    if (url) return session.print(ports.map((port) => urlOf(scheme, port)));
     await printTable(session, services, scheme);
     for (const port of ports) {
       const isOpened = await session.askWindow({ name: 'browser', scheme, port });

@@ -2,8 +2,11 @@ import { closest, ownValue } from '../../base/index.ts';
 import type { Flags, FlagValues } from './flag.ts';
 import { findFlag } from './parse-flags.ts';
 
-/** A command, a group of commands, or both. `Context` is what its tool gives it to work with. Cobra: Command. */
-export interface Command<Context = never, F extends Flags = Flags> {
+/**
+ * A command, a group of commands, or both. `Context` is what its tool gives it to work with, and `Inherited` the values
+ * of the tool's global flags. Cobra: Command.
+ */
+export interface Command<Context = never, F extends Flags = Flags, Inherited = unknown> {
   /** One line of help. */
   readonly summary: string;
   /** The operands as help shows them. A word in brackets is optional, and one with dots may be repeated. */
@@ -18,13 +21,16 @@ export interface Command<Context = never, F extends Flags = Flags> {
   readonly sharesFlags?: true;
   /** True if the first operand ends the flags, because it starts another command line. */
   readonly flagsFirst?: true;
-  readonly commands?: Readonly<Record<string, Command<Context>>>;
+  readonly commands?: Readonly<Record<string, Command<Context, Flags, Inherited>>>;
   /** Subcommands of the real program that this one lacks, separated by whitespace. */
   readonly lacks?: string;
   /** The operands that Tab offers. */
   complete?(context: Context, flags: Readonly<Record<string, string>>): Promise<readonly string[]>;
-  /** Resolves with the exit code, or with nothing for 0. */
-  run?(context: Context, flags: FlagValues<F>, operands: readonly string[]): Promise<number | void>;
+  /**
+   * Resolves with the exit code, or with nothing for 0. Destructure `flags` in the parameter list, so that the compiler
+   * finds those that are not used.
+   */
+  run?(context: Context, flags: FlagValues<F> & Inherited, operands: readonly string[]): Promise<number | void>;
 }
 
 export type OperandCount = readonly [min: number, max: number];

@@ -25,7 +25,7 @@ export type FlagCompletion = 'namespace' | 'context' | 'cluster' | 'user' | 'con
 export type Flags = Readonly<Record<string, Flag>>;
 
 /** The values of flags, typed. */
-export type FlagValues<F extends Flags> = { readonly [K in keyof F]: F[K] extends Flag<infer T> ? T : never };
+export type FlagValues<F extends Flags> = { readonly [K in keyof F]: F[K]['default'] };
 
 type Extras = Omit<Partial<Flag>, 'kind' | 'default' | 'help' | 'unused'>;
 
@@ -77,6 +77,30 @@ export const texts = (help: string, extras: Extras = {}): Flag<readonly string[]
   default: [],
   help,
 });
+
+/** A function that destructures flags in its first parameter. */
+export type FlagReader = (flags: never, ...rest: never[]) => unknown;
+
+/** A reader with its first argument bound. An interface is resolved late, so a reader may name its own set of flags. */
+interface BoundReader<Reader> extends Flag {
+  readonly default: Reader extends (flags: never, ...rest: infer A) => infer T ? (...rest: A) => T : never;
+}
+
+type BoundReaders<R> = { readonly [K in keyof R]: BoundReader<R[K]> };
+
+/**
+ * Spread into a set of flags, names the functions that read them. Each function arrives among the flags' values, under
+ * its own name and bound to them. So a command uses the whole set by destructuring and calling one value.
+ */
+export function readBy<R>(readers: R): BoundReaders<R> {
+  // A symbol survives `...flags`, but help and the parser do not take it for a flag.
+  return { [Symbol('readers')]: readers } as BoundReaders<R>;
+}
+
+/** All functions that `readBy` has added to a set of flags. */
+export function readersOf(flags: Flags): Readonly<Record<string, FlagReader>> {
+  return Object.assign({}, ...Object.getOwnPropertySymbols(flags).map((key) => Reflect.get(flags, key)));
+}
 
 /** Declares that the result is right with and without a flag. The flag's help string is the reason. */
 export const noEffect = (flag: Flag): Flag => unused(flag, false);

@@ -1,10 +1,10 @@
 import { messageOf } from '../../base/index.ts';
 import { durationProblem, parseDuration } from '../../formats/index.ts';
-import type { Flag, Flags } from './flag.ts';
+import { type Flag, type Flags, readersOf } from './flag.ts';
 
 /** The arguments of a command after parsing. */
 export interface ParsedArguments {
-  /** Values by long name; flags that were not given have their defaults. */
+  /** Values by long name; flags that were not given have their defaults. Also the bound functions of `readBy`. */
   readonly values: Readonly<Record<string, unknown>>;
   /** The flags that were given. */
   readonly given: ReadonlySet<string>;
@@ -29,6 +29,7 @@ export class FlagError extends Error {}
 export function parseFlags(flags: Flags, args: readonly string[], flagsFirst = false): ParsedArguments {
   const values: Record<string, unknown> = {};
   for (const [name, flag] of Object.entries(flags)) values[name] = flag.default;
+  for (const [name, read] of Object.entries(readersOf(flags))) values[name] = read.bind(undefined, values as never);
   const byLetter = new Map(
     Object.entries(flags).flatMap(([name, flag]) => (flag.short ? [[flag.short, name]] : [])) as [string, string][],
   );

@@ -21,7 +21,7 @@ import {
   type Kubectl,
   pathOf,
 } from '../kubectl/index.ts';
-import { boolean, type FlagValues, type Machine, parseFlags, text } from '../shared/index.ts';
+import { boolean, type FlagValues, type Machine, parseFlags, readBy, text } from '../shared/index.ts';
 import { coverageOf } from './coverage.ts';
 import { createTrace, followUrl, looksLikeUrl, RequestRefusal } from './follow-url.ts';
 import { hiddenPathMessage } from './hidden-paths.ts';
@@ -29,7 +29,8 @@ import { defaultLanguage, loadLanguage } from './language.ts';
 import { type Findings, formatReport } from './report.ts';
 import { createSnapshot, type Snapshot } from './snapshot.ts';
 
-const flags = {
+/** The flags of `drydock why`. */
+export const flags = {
   namespace: globalFlags.namespace,
   kubeconfig: globalFlags.kubeconfig,
   context: globalFlags.context,
@@ -38,6 +39,7 @@ const flags = {
   from: text('The pod or workload that sends the request'),
   language: text('en or ko'),
   help: boolean('Show this help', { short: 'h' }),
+  ...readBy({ parseQuestion, parseTarget, connectAndFind }),
 };
 type Values = FlagValues<typeof flags>;
 
@@ -64,24 +66,30 @@ The exit code is 0 without a problem, 1 with one or if the request fails, and 2 
 export async function runWhy(machine: Machine, args: readonly string[]): Promise<number> {
   try {
     const parsed = parseFlags(flags, args);
-    const values = parsed.values as Values;
-    if (values.help) return await machine.output.write(usage).then(() => 0);
-    const language = values.language || defaultLanguage(machine);
-    if (language !== 'en' && language !== 'ko') throw new CommandError(`--language takes en or ko, not "${language}"`);
-    const say = await loadLanguage(language);
-    const findings = await connectAndFind(machine, values, parseQuestion(parsed.positional, values)).catch(
-      (error: unknown) => {
-        const isHidden = error instanceof RequestRefusal && error.explanation === hiddenPathMessage;
-        throw isHidden ? new CommandError(say(hiddenPathMessage)) : error;
-      },
-    );
-    await machine.output.write(formatReport(findings, say));
-    if (findings.reasons.some(isProblem) || findings.request?.path.at(-1)?.failure !== undefined) return 1;
-    return findings.gaps.get('pods') === 'forbidden' ? 2 : 0;
+    return await explain(parsed.values as Values, machine, parsed.positional);
   } catch (error) {
     await machine.errors.write(`${linesWithoutControls(describeError(error).text)}\n`);
     return 2;
   }
+}
+
+/** Runs the parsed command line. Resolves with the exit code. */
+export async function explain(
+  { help, language: chosenLanguage, parseQuestion, connectAndFind }: Values,
+  machine: Machine,
+  words: readonly string[],
+): Promise<number> {
+  if (help) return await machine.output.write(usage).then(() => 0);
+  const language = chosenLanguage || defaultLanguage(machine);
+  if (language !== 'en' && language !== 'ko') throw new CommandError(`--language takes en or ko, not "${language}"`);
+  const say = await loadLanguage(language);
+  const findings = await connectAndFind(machine, parseQuestion(words)).catch((error: unknown) => {
+    const isHidden = error instanceof RequestRefusal && error.explanation === hiddenPathMessage;
+    throw isHidden ? new CommandError(say(hiddenPathMessage)) : error;
+  });
+  await machine.output.write(formatReport(findings, say));
+  if (findings.reasons.some(isProblem) || findings.request?.path.at(-1)?.failure !== undefined) return 1;
+  return findings.gaps.get('pods') === 'forbidden' ? 2 : 0;
 }
 
 const linesWithoutControls = (lines: string): string => lines.split('\n').map(withoutControls).join('\n');
@@ -97,32 +105,42 @@ interface Question {
   readonly target: Target | undefined;
 }
 
-function parseQuestion(words: readonly string[], values: Values): Question {
+function parseQuestion({ from, parseTarget }: Values, words: readonly string[]): Question {
   const [url = ''] = words;
-  if (values.from === '' && !looksLikeUrl(url)) return { target: parseTarget(words, values) };
+  if (from === '' && !looksLikeUrl(url)) return { target: parseTarget(words) };
   if (words.length !== 1) throw new CommandError('give one URL, such as: drydock why http://api --from deploy/web');
-  return { url, target: parseTarget(values.from === '' ? [] : [values.from], values) };
+  return { url, target: parseTarget(from === '' ? [] : [from]) };
 }
 
 /** Takes `KIND/NAME` and `KIND NAME`. */
-function parseTarget(words: readonly string[], values: Values): Target | undefined {
+function parseTarget({ 'all-namespaces': allNamespaces }: Values, words: readonly string[]): Target | undefined {
   if (words.length === 0) return undefined;
   const [kind, name, ...more] = words.flatMap((word) => word.split('/'));
   if (!kind || !name || more.length > 0)
     throw new CommandError(`name one object as KIND/NAME, such as deploy/web, not "${words.join(' ')}"`);
-  if (values['all-namespaces']) throw new CommandError('an object is in one namespace: use -n, not -A');
+  if (allNamespaces) throw new CommandError('an object is in one namespace: use -n, not -A');
   return { kind, name };
 }
 
-async function connectAndFind(machine: Machine, values: Values, { url, target }: Question): Promise<Findings> {
+async function connectAndFind(
+  { namespace, kubeconfig, context, 'request-timeout': requestTimeout, 'all-namespaces': allNamespaces }: Values,
+  machine: Machine,
+  { url, target }: Question,
+): Promise<Findings> {
   // kubectl prints the warnings of a server as they come.
   const write = (data: string | Uint8Array) => machine.errors.write(linesWithoutControls(String(data)));
   const errors = { isTerminal: false, columns: 0, rows: 0, onResize: machine.errors.onResize, write };
-  const global = { ...parseFlags(globalFlags, []).values, ...values } as unknown as GlobalValues;
+  const global = {
+    ...parseFlags(globalFlags, []).values,
+    namespace,
+    kubeconfig,
+    context,
+    'request-timeout': requestTimeout,
+  } as unknown as GlobalValues;
   const kubectl = await createKubectl(Object.create(machine, { errors: { value: errors } }), global, 'drydock why');
-  if (values.kubeconfig !== '' && kubectl.config.server.url === '')
-    throw new CommandError(`${values.kubeconfig} names no server for this context. Choose another with --context`);
-  const snapshot = createSnapshot(kubectl, values['all-namespaces'] ? undefined : kubectl.namespace);
+  if (kubeconfig !== '' && kubectl.config.server.url === '')
+    throw new CommandError(`${kubeconfig} names no server for this context. Choose another with --context`);
+  const snapshot = createSnapshot(kubectl, allNamespaces ? undefined : kubectl.namespace);
   try {
     if (url !== undefined) return await follow(kubectl, snapshot, url, target);
     const findings = await find(kubectl, snapshot, target);

@@ -12,7 +12,8 @@ import type { Run, Texts } from './run/run.ts';
 import { runWorkflow } from './run/run-workflow.ts';
 import { RunLog } from './run/run-log.ts';
 
-const flags = {
+/** The flags of `drydock workflow`. */
+export const flags = {
   secret: flag.texts('NAME=VALUE for secrets.NAME. Without it, the lab makes one up'),
   var: flag.texts('NAME=VALUE for vars.NAME'),
   input: flag.texts('NAME=VALUE for inputs.NAME'),
@@ -57,20 +58,19 @@ async function dispatch(machine: DockerMachine, args: readonly string[], userFil
   return result === 'success' ? 0 : result === 'cancelled' ? 130 : 1;
 }
 
-async function runFile(
+/** Runs the workflow in a file, and prints its log. */
+export async function runFile(
   machine: DockerMachine,
   path: string,
   text: string,
-  options: FlagValues<typeof flags>,
+  { secret, var: variables, input, event: eventName, json }: FlagValues<typeof flags>,
 ): Promise<WorkflowResult> {
   const { files, clock, output } = machine;
-  const given = { secrets: pairsOf(options.secret), vars: pairsOf(options.var), inputs: pairsOf(options.input) };
+  const given = { secrets: pairsOf(secret), vars: pairsOf(variables), inputs: pairsOf(input) };
   const file = /\.github[\\/]workflows[\\/][^\\/]+$/.exec(path)?.[0].replaceAll('\\', '/');
   const folder = file === undefined ? machine.workingFolder : files.resolve(path, '../../..');
   const look = { file: file ?? path, hasColors: output.isTerminal && !machine.environment['NO_COLOR'] };
-  const log = new RunLog(
-    (event) => void output.write(options.json ? `${JSON.stringify(event)}\n` : eventText(event, look)),
-  );
+  const log = new RunLog((event) => void output.write(json ? `${JSON.stringify(event)}\n` : eventText(event, look)));
   const cancel = new AbortController();
   // A second Ctrl-C ends this program at once.
   const interrupts = machine.onInterrupt(() => {
@@ -86,7 +86,7 @@ async function runFile(
     if ('problems' in read)
       for (const { line, message } of read.problems) log.of({}, line).annotate('error', showInvisible(message));
     else {
-      const request = { ...given, text, file: look.file, folder, event: options.event };
+      const request = { ...given, text, file: look.file, folder, event: eventName };
       result = await runWorkflow(await prepareRun(machine, read.workflow, request, log, cancel.signal));
     }
   } catch (error) {

@@ -53,3 +53,10 @@ it('kubectl apply --overwrite=false refuses to undo a change of someone else', (
   expect(applyOver([sidecar, { ...web, tty: true }])).not.toThrow();
   expect(applyOver([{ ...web, image: 'redis' }], true)).not.toThrow();
 });
+
+it('kubectl --match-server-version refuses a server of another version', async () => {
+  const machine = createFakeMachine({ answers: { 'GET /version': { gitVersion: 'v1.0.0' } } });
+  expect(await runKubectl(machine, ['options'])).toBe(0);
+  expect(await runKubectl(machine, ['options', '--match-server-version'])).toBe(1);
+  expect(machine.printed.errors).toMatch(/v1\.0\.0/);
+});

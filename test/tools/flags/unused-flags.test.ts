@@ -1,107 +1,132 @@
-import { parseArgs } from 'node:util';
-import { describe, expect, it } from 'vitest';
+/** Finds the flags that nothing destructures. The compiler finds those that are destructured and not used. */
+import { syncBuiltinESMExports } from 'node:module';
+import util from 'node:util';
+import { describe, expect, it, vi } from 'vitest';
 import * as drydockOptions from '../../../src/lab/cli/options.ts';
-import { allCommands as dockerRoot } from '../../../src/tools/docker/command-tree.ts';
-import { runDocker } from '../../../src/tools/docker/run-docker.ts';
-import { root as etcdctlRoot } from '../../../src/tools/etcdctl/command-list.ts';
-import { runEtcdctl } from '../../../src/tools/etcdctl/run-etcdctl.ts';
-import { root as helmRoot } from '../../../src/tools/helm/commands/command-list.ts';
-import { runHelm } from '../../../src/tools/helm/commands/run-helm.ts';
-import { globalFlags as kubectlFlags } from '../../../src/tools/kubectl/command-line/global-flags.ts';
+import { loadModel } from '../../../src/tools/docker/compose/compose-model.ts';
+import { createConnection as connectEtcdctl } from '../../../src/tools/etcdctl/connection.ts';
+import { createConnection as connectHelm } from '../../../src/tools/helm/commands/connect.ts';
 import { createKubectl } from '../../../src/tools/kubectl/kubectl.ts';
-import { runRestore } from '../../../src/tools/kubectl/restore.ts';
-import { root as kubectlRoot } from '../../../src/tools/kubectl/root-command.ts';
-import { runKubectl } from '../../../src/tools/kubectl/run-kubectl.ts';
-import type { Flags } from '../../../src/tools/shared/index.ts';
-import { runWhy } from '../../../src/tools/why/run-why.ts';
-import { runWorkflowCommand } from '../../../src/tools/workflow/command.ts';
-import { commandLine, flagValues, objectWith, traceFlags, type Values } from './trace-flags.ts';
+import { flags as restoreFlags, restoreWith } from '../../../src/tools/kubectl/restore.ts';
+import {
+  type Command,
+  commandsBelow,
+  flag,
+  type Flags,
+  type FoundCommand,
+  parseFlags,
+  readersOf,
+} from '../../../src/tools/shared/index.ts';
+import { explain, flags as whyFlags } from '../../../src/tools/why/run-why.ts';
+import { runFile, flags as workflowFlags } from '../../../src/tools/workflow/command.ts';
+import { flagsNotDestructured } from '../../unread-flags.ts';
+import { commandTrees } from '../command-trees.ts';
+import { createFakeMachine } from '../kubectl/fake-machine.ts';
 
-interface Command {
-  readonly name?: string;
-  readonly flags?: Flags;
-  readonly run?: unknown;
-  readonly commands?: Readonly<Record<string, Command>> | readonly Command[];
+type Reader = (values: never, unusable: never) => unknown;
+
+/** The flags that none of these functions destructures, and none of the readers that they destructure. */
+async function unreadFlags(flags: Flags, ...entries: readonly Reader[]): Promise<string[]> {
+  const readers = readersOf(flags);
+  expect(Object.keys(readers).filter((name) => name in flags)).toEqual([]);
+  let left = [...Object.keys(flags).filter((name) => !flags[name]?.unused?.reason), ...Object.keys(readers)];
+  const reached = new Set<Reader>(entries);
+  for (const read of reached) {
+    left = await flagsNotDestructured(left, read);
+    for (const [name, reader] of Object.entries(readers)) if (!left.includes(name)) reached.add(reader);
+  }
+  return left.filter((name) => name in flags);
 }
 
-const commandsIn = (path: string, command: Command): readonly (readonly [string, Command])[] => [
-  [path, command],
-  ...Object.entries(command.commands ?? {}).flatMap(([key, inner]) =>
-    commandsIn(`${path} ${inner.name ?? key}`, inner),
-  ),
-];
+/** The context can be destructured, but has nothing to work with. */
+const runOf =
+  ({ run }: Command): Reader =>
+  (values) =>
+    run?.({ args: [] } as never, values, []);
 
-const usedBy = (entry: unknown, ...args: readonly Values[]) => [...traceFlags(entry, ...args).used];
-const call = [objectWith({ flags: flagValues })];
+/** Reads through the recording proxy, and answers with real values. */
+const withValues = (recorder: never, values: object): never =>
+  new Proxy(values, { get: (_, name) => recorder[name] ?? Reflect.get(values, name) }) as never;
 
-/** `own` and `ofGroup` are the arguments in which a command gets its own flags, and those of its group. */
-const tools = [
-  { name: 'kubectl', main: runKubectl, root: { ...kubectlRoot, flags: kubectlFlags }, own: call, ofGroup: call },
-  { name: 'helm', main: runHelm, root: helmRoot, own: call, ofGroup: call },
-  {
-    name: 'etcdctl',
-    main: runEtcdctl,
-    root: etcdctlRoot,
-    own: call,
-    ofGroup: call,
-  },
-  {
-    name: 'docker',
-    main: runDocker,
-    root: dockerRoot,
-    own: [[], flagValues],
-    ofGroup: [objectWith({ groupFlags: flagValues })],
-  },
-];
+/** What makes the context of a group's commands from the group's flags. */
+const contextReaders: Readonly<Record<string, (values: never, flags: Flags) => unknown>> = {
+  kubectl: (values, flags) =>
+    createKubectl(createFakeMachine(), withValues(values, parseFlags(flags, ['--username=ann']).values), ''),
+  helm: (values) => connectHelm(createFakeMachine(), values, '').namespace(),
+  etcdctl: (values) => connectEtcdctl(createFakeMachine(), values),
+  'docker compose': (groupFlags) => loadModel({ groupFlags } as never, []),
+};
 
-describe('a flag is used, or declared with noEffect or notSimulated', { timeout: 120_000 }, () => {
-  it.each(tools)('by each command of $name', ({ name: tool, main, root, own, ofGroup }) => {
-    const usedByTool = [
-      ...usedBy(main, [], commandLine),
-      ...(main === runKubectl ? usedBy(createKubectl, [], flagValues) : []),
-    ];
-    const problems = commandsIn(tool, root).flatMap(([path, command]) => {
-      const flags = Object.entries(command.flags ?? {});
-      if (flags.length === 0) return [];
-      // A flag of a group, such as --namespace, must matter to the tool or to one of the group's commands.
-      const used = command.run
-        ? usedBy(command.run, ...own)
-        : [...usedByTool, ...commandsIn(path, command).flatMap(([, { run }]) => usedBy(run, ...ofGroup))];
-      return flags.flatMap(([name, { unused }]) => (unused?.reason || used.includes(name) ? [] : `${path} --${name}`));
-    });
+/** These act before any command runs. flag-effects.test.ts and command-trees.test.ts check their effects. */
+const readByDispatch = ['help', 'version', 'match-server-version'];
+
+/** A flag of a group, such as --namespace, must matter to the context or to one of the group's commands. */
+async function unreadByGroup(group: FoundCommand): Promise<string[]> {
+  const { flags = {}, sharesFlags } = group.command;
+  const heirs = sharesFlags ? commandsBelow(group) : [];
+  let left = await unreadFlags(flags, (values) => contextReaders[group.path]?.(values, flags));
+  for (const { command } of heirs) {
+    const unread = await flagsNotDestructured(left, runOf(command));
+    left = left.filter((name) => unread.includes(name) || command.flags?.[name]);
+  }
+  return left.filter((name) => !readByDispatch.includes(name));
+}
+
+describe('a flag is used, or declared with noEffect or notSimulated', () => {
+  // podman passes its flags on to the commands of docker.
+  it.each(commandTrees.filter(({ name }) => name !== 'podman'))('by each command of $name', async ({ commands }) => {
+    const problems: string[] = [];
+    for (const found of commands) {
+      const { command, path } = found;
+      const unread = await (command.run ? unreadFlags(command.flags ?? {}, runOf(command)) : unreadByGroup(found));
+      problems.push(...unread.map((name) => `${path} --${name}`));
+    }
     expect(problems).toEqual([]);
   });
 
-  const parsers = Object.entries(drydockOptions).filter(([name]) => name.startsWith('parse'));
-  it.each([...parsers, ...Object.entries({ runRestore, runWhy, runWorkflowCommand })])(
+  it.each<readonly [string, Flags, Reader]>([
+    ['restore', restoreFlags, (values, unusable) => restoreWith(values, unusable, unusable)],
+    ['why', whyFlags, (values, unusable) => explain(values, unusable, unusable)],
+    ['workflow', workflowFlags, (values, unusable) => runFile(unusable, '', '', values)],
+  ])('by drydock %s', async (_, { help: _help, ...flags }, read) => {
+    expect(await unreadFlags(flags, read)).toEqual([]);
+  });
+
+  it.each(Object.entries<any>(drydockOptions).filter(([name]) => name.startsWith('parse')))(
     "by drydock's %s",
-    (_, entry) => {
-      const { declared, used } = traceFlags(entry, commandLine, commandLine);
-      expect(declared).not.toEqual([]);
-      expect(declared.filter((name) => !used.has(name))).toEqual([]);
+    async (_, parse) => {
+      const parseArgs = vi.spyOn(util, 'parseArgs');
+      const read: Reader = (values) => {
+        parseArgs.mockReturnValue({ values, positionals: [] });
+        parse([]);
+      };
+      try {
+        syncBuiltinESMExports();
+        await flagsNotDestructured([''], read); // the first call only shows which flags it declares
+        const declared = Object.keys(parseArgs.mock.calls[0]?.[0]?.options ?? {});
+        expect(declared).not.toEqual([]);
+        expect(await flagsNotDestructured(declared, read)).toEqual([]);
+      } finally {
+        parseArgs.mockRestore();
+        syncBuiltinESMExports();
+      }
     },
   );
 });
 
-describe('the analysis', () => {
-  type Options = Readonly<Record<'a' | 'b', unknown>>;
-  const printA = ({ a }: Options) => String(a);
-  const printerOf = (name: keyof Options) => (flags: Options) => String(flags[name]);
+describe('the readers of a set of flags', () => {
+  const inner = ({ b }: any, suffix: string) => b + suffix;
+  const outer = ({ a, inner }: any) => a + inner('!');
+  const flags = { a: flag.text(''), b: flag.text(''), c: flag.text(''), ...flag.readBy({ inner, outer }) };
 
-  it.each<readonly [string, (flags: Options) => unknown]>([
-    ['a helper that reads part of a group', (flags) => printA(flags)],
-    ['a value that is only copied', ({ a, b }) => printA({ a, b })],
-    ['a value that is overwritten', (flags) => [printA(flags), printerOf('b')({ ...flags, b: 1 })]],
-    ['the same name on another object', (flags) => [printA(flags), { b: 1 }.b, 'b']],
-    ['flags that go to code which it cannot follow', (flags) => [printA(flags), Object.keys(flags)]],
-    ['a command from a factory', printerOf('a')],
-  ])('is not misled by %s', (_, run) => {
-    expect(usedBy(run, flagValues)).toEqual(['a']);
+  it('arrive bound to the values, and are no flags', () => {
+    expect((parseFlags(flags, ['--a=1', '--b=2']).values as any).outer()).toBe('12!');
+    expect(() => parseFlags(flags, ['--outer'])).toThrow('unknown flag: --outer');
   });
 
-  it('finds the flags that a function parses itself', () => {
-    const run = (args: string[]) =>
-      parseArgs({ args, options: { a: { type: 'string' }, b: { type: 'string' } } }).values.a;
-    expect(traceFlags(run, commandLine)).toEqual({ declared: ['a', 'b'], used: new Set(['a']) });
+  it('count only if the command reaches them', async () => {
+    expect(await unreadFlags(flags, ({ outer }) => outer)).toEqual(['c']);
+    expect(await unreadFlags(flags, ({ inner }) => inner)).toEqual(['a', 'c']);
+    expect(await unreadFlags(flags, ({ c }) => c)).toEqual(['a', 'b']);
   });
 });

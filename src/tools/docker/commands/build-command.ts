@@ -45,26 +45,43 @@ export const buildCommand = dockerCommand({
     tag: flag.texts('Name and optionally a tag in the "name:tag" format', { short: 't' }),
     target: flag.text('Set the target build stage to build.'),
   },
-  async run(docker, flags, [folder = '']) {
-    const outputs = flags.output.map((text) => flagValue('-o, --output', text, readBuildOutput));
-    const tags = [...flags.tag, ...outputs.flatMap(({ names }) => names)];
+  async run(
+    docker,
+    {
+      output: outputSpecs,
+      tag: givenTags,
+      push,
+      iidfile,
+      secret,
+      file,
+      'build-arg': buildArg,
+      label,
+      'no-cache': noCache,
+      pull,
+      target,
+      quiet,
+    },
+    [folder = ''],
+  ) {
+    const outputs = outputSpecs.map((text) => flagValue('-o, --output', text, readBuildOutput));
+    const tags = [...givenTags, ...outputs.flatMap(({ names }) => names)];
     const references = tags.map((tag) => flagValue('-t, --tag', tag, readImageName));
-    const pushes = flags.push || outputs.some((output) => output.pushes);
+    const pushes = push || outputs.some((output) => output.pushes);
     if (pushes && tags.length === 0) throw new Error('ERROR: tag is needed when pushing to registry');
-    if (flags.iidfile !== '') await checkOutputFolder(docker.machine.files, flags.iidfile);
-    const secrets = await readBuildSecrets(docker, flags.secret);
-    const context = await packContext(docker, folder, flags.file);
+    if (iidfile !== '') await checkOutputFolder(docker.machine.files, iidfile);
+    const secrets = await readBuildSecrets(docker, secret);
+    const context = await packContext(docker, folder, file);
     const query = {
       t: tags,
-      buildargs: JSON.stringify(await readBuildArguments(docker, flags['build-arg'])),
-      labels: JSON.stringify(pairsToMap(flags.label)),
-      nocache: flags['no-cache'],
-      pull: flags.pull,
-      target: flags.target,
+      buildargs: JSON.stringify(await readBuildArguments(docker, buildArg)),
+      labels: JSON.stringify(pairsToMap(label)),
+      nocache: noCache,
+      pull,
+      target,
     };
     let heldBack = '';
     const holding: ProgressOutput = { ...noProgress, write: async (text) => void (heldBack += text) };
-    const id = await sendBuild(docker, context, query, flags.quiet ? holding : docker.machine.output, secrets).catch(
+    const id = await sendBuild(docker, context, query, quiet ? holding : docker.machine.output, secrets).catch(
       async (error: unknown) => {
         await docker.machine.errors.write(heldBack);
         throw error;
@@ -72,9 +89,9 @@ export const buildCommand = dockerCommand({
     );
     if (pushes)
       for (const { repository, tag = 'latest' } of references)
-        await requestPush(docker, repository, tag, flags.quiet ? noProgress : docker.machine.output);
-    if (flags.quiet) await docker.print(id);
-    if (flags.iidfile !== '') await docker.machine.files.write(flags.iidfile, id, undefined, 'name');
+        await requestPush(docker, repository, tag, quiet ? noProgress : docker.machine.output);
+    if (quiet) await docker.print(id);
+    if (iidfile !== '') await docker.machine.files.write(iidfile, id, undefined, 'name');
   },
 });
 

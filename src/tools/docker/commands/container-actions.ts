@@ -15,7 +15,7 @@ export const containerActions = {
     summary: 'Kill one or more running containers',
     usage: several,
     flags: { signal },
-    run: (docker, flags, names) => postToAll(docker, names, 'kill', { signal: flags.signal }),
+    run: (docker, { signal }, names) => postToAll(docker, names, 'kill', { signal }),
   }),
   rm: dockerCommand({
     summary: 'Remove one or more containers',
@@ -79,11 +79,11 @@ function stopping(action: string, summary: string) {
       timeout: flag.integer('Seconds to wait before killing the container', { short: 't' }),
       time: flag.integer('The former name of --timeout', { hidden: true }),
     },
-    run(docker, flags, names) {
+    run(docker, { signal, timeout, time }, names) {
       const hasTimeout = docker.given.has('timeout') || docker.given.has('time');
       return postToAll(docker, names, action, {
-        signal: flags.signal,
-        t: hasTimeout ? String(flags.timeout || flags.time) : '',
+        signal,
+        t: hasTimeout ? String(timeout || time) : '',
       });
     },
   });

@@ -22,19 +22,19 @@ export const psCommand = dockerCommand({
     latest: flag.boolean('Show the latest created container (includes all states)', { short: 'l' }),
     size: flag.boolean('Display total file sizes', { short: 's' }),
   },
-  async run(docker, flags) {
+  async run(docker, { all, last, latest, size, format, filter, 'no-trunc': noTrunc, quiet }) {
     const containers = await docker.engine.containers({
-      all: flags.all,
-      limit: flags.last > 0 ? flags.last : flags.latest,
-      size: flags.size || flags.format.includes('.Size'),
-      filters: filtersQuery(flags.filter),
+      all,
+      limit: last > 0 ? last : latest,
+      size: size || format.includes('.Size'),
+      filters: filtersQuery(filter),
     });
     const rows = containers.map((container) => ({
-      fields: containerFields(docker, container, flags['no-trunc']),
+      fields: containerFields(docker, container, noTrunc),
       labels: container.Labels,
     }));
-    const layout = { ...containerLayout, columns: containerLayout.columns + (flags.size ? ' Size' : '') };
-    await printRows(docker, layout, flags, rows);
+    const layout = { ...containerLayout, columns: containerLayout.columns + (size ? ' Size' : '') };
+    await printRows(docker, layout, { format, quiet }, rows);
   },
 });
 

@@ -46,20 +46,20 @@ export const statsCommand = dockerCommand({
     'no-stream': flag.boolean('Disable streaming stats and only pull the first result'),
     'no-trunc': listFlags['no-trunc'],
   },
-  async run(docker, flags, names) {
-    const measure = (name: string) => rowOf(docker, name, flags['no-trunc']);
+  async run(docker, { 'no-trunc': noTrunc, all, 'no-stream': noStream, format }, names) {
+    const measure = (name: string) => rowOf(docker, name, noTrunc);
     const measureAll = async () => {
-      const containers = await docker.engine.containers({ all: flags.all });
+      const containers = await docker.engine.containers({ all });
       const rows = await Promise.all(containers.map(({ Id }) => ifFound(measure(shortId(Id)))));
       return rows.filter((row) => row !== undefined);
     };
     for (;;) {
       const rows = await (names.length === 0 ? measureAll() : Promise.all(names.map(measure)));
-      if (!flags['no-stream']) await docker.machine.output.write('\x1b[H\x1b[J');
-      await printRows(docker, layout, flags, rows);
-      if (flags.format === '' && rows.some(({ fields }) => Object.values(fields).includes('--')))
+      if (!noStream) await docker.machine.output.write('\x1b[H\x1b[J');
+      await printRows(docker, layout, { format }, rows);
+      if (format === '' && rows.some(({ fields }) => Object.values(fields).includes('--')))
         await docker.warn('-- means that the lab does not measure this.');
-      if (flags['no-stream']) return;
+      if (noStream) return;
       await docker.machine.clock.sleep(refreshMs);
     }
   },

@@ -18,7 +18,7 @@ export const cpCommand = dockerCommand({
   usage: 'CONTAINER:SRC_PATH DEST_PATH|-\n\tdocker cp [OPTIONS] SRC_PATH|- CONTAINER:DEST_PATH',
   count: [2, 2],
   flags: { quiet: flag.boolean('Suppress progress output during copy', { short: 'q' }) },
-  async run(docker, flags, args) {
+  async run(docker, { quiet }, args) {
     const { files, output } = docker.machine;
     if (args.includes('')) throw new Error(`${args[0] === '' ? 'source' : 'destination'} can not be empty`);
     const [from, to] = args.map((text): Place => {
@@ -30,7 +30,7 @@ export const cpCommand = dockerCommand({
     if (from.container !== '' && to.container !== '') throw new Error('copying between containers is not supported');
     if (from.container === '' && to.container === '') throw new Error('must specify at least one container source');
     const bytes = await (to.container === '' ? copyOut(docker, from, to.path) : copyIn(docker, from.path, to));
-    if (output.isTerminal && !flags.quiet && to.path !== '-')
+    if (output.isTerminal && !quiet && to.path !== '-')
       await docker.warn(
         `Successfully copied ${decimalSize(bytes)} to ${to.container === '' ? files.resolve(to.path) : args[1]}`,
       );

@@ -10,6 +10,7 @@ import { followContainer } from './run-container.ts';
 export const execFlags = {
   ...processFlags,
   detach: flag.boolean('Detached mode: run command in the background', { short: 'd' }),
+  ...flag.readBy({ execInContainer }),
 };
 
 /** The flags of logs, also in Compose. */
@@ -19,6 +20,7 @@ export const logFlags = {
   tail: flag.text('Number of lines to show from the end of the logs', { short: 'n', default: 'all' }),
   timestamps: flag.boolean('Show timestamps', { short: 't' }),
   until: flag.text('Show logs before a timestamp (e.g. "2013-01-02T13:23:37Z") or relative (e.g. "42m")'),
+  ...flag.readBy({ logQuery }),
 };
 
 export const execCommand = dockerCommand({
@@ -26,9 +28,9 @@ export const execCommand = dockerCommand({
   usage: 'CONTAINER COMMAND [ARG...]',
   flagsFirst: true,
   flags: execFlags,
-  async run(docker, flags, [name = '', ...command]) {
+  async run(docker, { execInContainer }, [name = '', ...command]) {
     const { Id } = await docker.engine.inspect(name);
-    await execInContainer(docker, Id, command, flags);
+    await execInContainer(docker, Id, command);
   },
 });
 
@@ -36,10 +38,10 @@ export const attachCommand = dockerCommand({
   summary: 'Attach local standard input, output, and error streams to a running container',
   usage: 'CONTAINER',
   flags: { 'no-stdin': flag.boolean('Do not attach STDIN') },
-  async run(docker, flags, [name = '']) {
+  async run(docker, { 'no-stdin': noStdin }, [name = '']) {
     const { Id, Config, State } = await docker.engine.inspect(name);
     if (!State.Running) throw new Error('You cannot attach to a stopped container, start it first');
-    const mode = { tty: Config.Tty, interactive: Config.OpenStdin && !flags['no-stdin'], rm: false };
+    const mode = { tty: Config.Tty, interactive: Config.OpenStdin && !noStdin, rm: false };
     requireTerminal(docker, mode);
     await followContainer(docker, Id, mode);
   },
@@ -49,28 +51,29 @@ export const logsCommand = dockerCommand({
   summary: 'Fetch the logs of a container',
   usage: 'CONTAINER',
   flags: logFlags,
-  async run(docker, flags, [name = '']) {
+  async run(docker, { logQuery }, [name = '']) {
     const { Id, Config } = await docker.engine.inspect(name);
-    const { body } = await docker.engine.open('GET', `/containers/${Id}/logs`, { query: logQuery(docker, flags) });
+    const { body } = await docker.engine.open('GET', `/containers/${Id}/logs`, { query: logQuery(docker) });
     await copyOutput(docker, body, Config.Tty);
   },
 });
 
 /** Runs a command in a container, and ends docker with its exit code. */
-export async function execInContainer(
+async function execInContainer(
+  { detach, tty: wantsTerminal, interactive, env, 'env-file': envFile, user, workdir }: FlagValues<typeof execFlags>,
   docker: Docker,
   id: string,
   command: readonly string[],
-  flags: FlagValues<typeof execFlags>,
+  allowsTerminal = true,
 ): Promise<void> {
   const { engine } = docker;
-  const { detach, tty, interactive } = flags;
-  if (!detach) requireTerminal(docker, flags);
+  const tty = wantsTerminal && allowsTerminal;
+  if (!detach) requireTerminal(docker, { tty, interactive });
   const body = {
     Cmd: command,
-    Env: await readVariables(docker, flags.env, flags['env-file']),
-    User: flags.user,
-    WorkingDir: flags.workdir,
+    Env: await readVariables(docker, env, envFile),
+    User: user,
+    WorkingDir: workdir,
     Tty: tty,
     AttachStdin: interactive && !detach,
     AttachStdout: !detach,
@@ -79,20 +82,27 @@ export async function execInContainer(
   const path = `/exec/${(await engine.post<{ Id: string }>(`/containers/${id}/exec`, {}, body)).Id}`;
   if (detach) return engine.post(`${path}/start`, {}, { Detach: true, Tty: tty });
   const stream = await engine.hijack(`${path}/start`, {}, { Detach: false, Tty: tty });
-  if ((await joinTerminal(docker, path, stream, flags)) === 'detached') throw new Error('read escape sequence');
+  if ((await joinTerminal(docker, path, stream, { tty, interactive })) === 'detached')
+    throw new Error('read escape sequence');
   throw new DockerExit((await engine.get<{ ExitCode: number | null }>(`${path}/json`)).ExitCode ?? 0);
 }
 
 /** The parameters of GET /containers/ID/logs. */
-export function logQuery({ machine }: Docker, flags: FlagValues<typeof logFlags>): Query {
-  const secondsOf = (name: 'since' | 'until') => {
-    const text = flags[name];
+function logQuery({ follow, tail, timestamps, since, until }: FlagValues<typeof logFlags>, { machine }: Docker): Query {
+  const secondsOf = (name: 'since' | 'until', text: string) => {
     if (/^[\d.]*$/.test(text)) return text;
     const ms = /^\d{4}-/.test(text) ? Date.parse(text) : machine.clock.nowMs() - parseDuration(text);
     if (Number.isNaN(ms))
       throw new Error(`invalid value for "${name}": failed to parse value as time or duration: "${text}"`);
     return (ms / 1000).toFixed(3);
   };
-  const { follow, tail, timestamps } = flags;
-  return { stdout: true, stderr: true, follow, tail, timestamps, since: secondsOf('since'), until: secondsOf('until') };
+  return {
+    stdout: true,
+    stderr: true,
+    follow,
+    tail,
+    timestamps,
+    since: secondsOf('since', since),
+    until: secondsOf('until', until),
+  };
 }

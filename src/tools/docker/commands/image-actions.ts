@@ -18,10 +18,10 @@ export const imageActions = {
     summary: 'Download an image from a registry',
     usage: 'NAME[:TAG|@DIGEST]',
     flags: { quiet, platform: platformFlag },
-    async run(docker, flags, [image = '']) {
+    async run(docker, { quiet }, [image = '']) {
       const { name, hasDefaultTag } = readImageName(image);
-      if (hasDefaultTag && !flags.quiet) await docker.print('Using default tag: latest');
-      await requestPull(docker, image, flags.quiet ? noProgress : docker.machine.output);
+      if (hasDefaultTag && !quiet) await docker.print('Using default tag: latest');
+      await requestPull(docker, image, quiet ? noProgress : docker.machine.output);
       await docker.print(name);
     },
   }),

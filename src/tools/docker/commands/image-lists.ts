@@ -38,23 +38,23 @@ export const imagesCommand = dockerCommand({
     all: flag.boolean('Show all images (default hides intermediate images)', { short: 'a' }),
     digests: flag.boolean('Show digests'),
   },
-  async run(docker, flags, names) {
-    const filters = filtersQuery([...flags.filter, ...names.map((name) => `reference=${name}`)]);
-    const images = await docker.engine.get<readonly ListedImage[]>('/images/json', { all: flags.all, filters });
+  async run(docker, { filter, all, 'no-trunc': noTrunc, digests, format, quiet }, names) {
+    const filters = filtersQuery([...filter, ...names.map((name) => `reference=${name}`)]);
+    const images = await docker.engine.get<readonly ListedImage[]>('/images/json', { all, filters });
     const rows = images.flatMap((image) =>
       namesOf(image).map((name) => ({
         fields: {
           ...name,
-          ID: flags['no-trunc'] ? image.Id : shortId(image.Id),
+          ID: noTrunc ? image.Id : shortId(image.Id),
           CreatedSince: ageOf(docker, image.Created),
           CreatedAt: utcTime(image.Created),
           Size: decimalSize(image.Size),
         },
       })),
     );
-    const columns = `Repository Tag${flags.digests ? ' Digest' : ''} ID CreatedSince Size`;
+    const columns = `Repository Tag${digests ? ' Digest' : ''} ID CreatedSince Size`;
     const layout = { type: 'formatter.imageContext', columns, headings: { ID: 'IMAGE ID', CreatedSince: 'CREATED' } };
-    await printRows(docker, layout, flags, rows);
+    await printRows(docker, layout, { format, quiet }, rows);
   },
 });
 
@@ -62,20 +62,20 @@ export const historyCommand = dockerCommand({
   summary: 'Show the history of an image',
   usage: 'IMAGE',
   flags: { ...formatFlags, quiet },
-  async run(docker, flags, [name]) {
+  async run(docker, { 'no-trunc': noTrunc, format, quiet }, [name]) {
     const rows = (await docker.engine.get<readonly HistoryStep[]>(`/images/${name}/history`)).map((step) => ({
       fields: {
-        ID: flags['no-trunc'] ? step.Id : shortId(step.Id),
+        ID: noTrunc ? step.Id : shortId(step.Id),
         CreatedSince: ageOf(docker, step.Created),
         CreatedAt: new Date(step.Created * 1000).toISOString().replace('.000', ''),
-        CreatedBy: cut(step.CreatedBy.replaceAll('\t', ' '), flags['no-trunc']),
+        CreatedBy: cut(step.CreatedBy.replaceAll('\t', ' '), noTrunc),
         Size: decimalSize(step.Size),
         Comment: step.Comment ?? '',
       },
     }));
     const columns = 'ID CreatedSince CreatedBy Size Comment';
     const layout = { type: 'image.historyContext', columns, headings: { ID: 'IMAGE', CreatedSince: 'CREATED' } };
-    await printRows(docker, layout, flags, rows);
+    await printRows(docker, layout, { format, quiet }, rows);
   },
 });
 
@@ -83,12 +83,12 @@ export const searchCommand = dockerCommand({
   summary: "Search the lab's registry for images",
   usage: 'TERM',
   flags: { ...formatFlags, filter, limit: flag.integer('Max number of search results') },
-  async run(docker, flags, [term]) {
-    const query = { term, limit: flags.limit || undefined, filters: filtersQuery(flags.filter) };
+  async run(docker, { limit, filter, 'no-trunc': noTrunc, format }, [term]) {
+    const query = { term, limit: limit || undefined, filters: filtersQuery(filter) };
     const rows = (await docker.engine.get<readonly SearchResult[]>('/images/search', query)).map((result) => ({
       fields: {
         Name: result.name,
-        Description: cut(result.description.replace(/[\r\n]/g, ' '), flags['no-trunc']),
+        Description: cut(result.description.replace(/[\r\n]/g, ' '), noTrunc),
         StarCount: String(result.star_count),
         IsOfficial: result.is_official ? '[OK]' : '',
       },
@@ -99,7 +99,7 @@ export const searchCommand = dockerCommand({
       columns,
       headings: { StarCount: 'STARS', IsOfficial: 'OFFICIAL' },
     };
-    await printRows(docker, layout, flags, rows);
+    await printRows(docker, layout, { format }, rows);
   },
 });
 

@@ -24,16 +24,16 @@ const creatingFlags = {
 const listNetworks = dockerCommand({
   summary: 'List networks',
   flags: listFlags,
-  async run(docker, flags) {
+  async run(docker, { filter, 'no-trunc': noTrunc, format, quiet }) {
     const networks = await docker.engine.get<(Listed & { Id: string; Internal?: boolean })[]>('/networks', {
-      filters: filtersQuery(flags.filter),
+      filters: filtersQuery(filter),
     });
     const rows = rowsOf(networks, ({ Id, Internal = false }) => ({
-      ID: flags['no-trunc'] ? Id : shortId(Id),
+      ID: noTrunc ? Id : shortId(Id),
       Internal: String(Internal),
     }));
     const layout = { type: 'network.networkContext', columns: 'ID Name Driver Scope', headings: { ID: 'NETWORK ID' } };
-    await printRows(docker, layout, flags, rows);
+    await printRows(docker, layout, { format, quiet }, rows);
   },
 });
 
@@ -71,19 +71,19 @@ export const networkCommands: DockerCommand = {
         internal: flag.boolean('Restrict external access to the network'),
         subnet: flag.list('Subnet in CIDR format that represents a network segment'),
       },
-      async run(docker, flags, [name]) {
+      async run(docker, { driver, internal, subnet: subnets, label }, [name]) {
         const body = {
           Name: name,
           CheckDuplicate: true,
-          Driver: flags.driver,
-          Internal: flags.internal,
-          IPAM: { Driver: 'default', Config: flags.subnet.map((subnet) => ({ Subnet: subnet })) },
-          Labels: pairsToMap(flags.label),
+          Driver: driver,
+          Internal: internal,
+          IPAM: { Driver: 'default', Config: subnets.map((subnet) => ({ Subnet: subnet })) },
+          Labels: pairsToMap(label),
         };
         const { Id, Warning } = await docker.engine.post<{ Id: string; Warning: string }>('/networks/create', {}, body);
         if (Warning) await docker.warn(`WARNING: ${Warning}`);
         await docker.print(Id);
-        if (flags.internal)
+        if (internal)
           await docker.warn('hint: Packages can still be installed in this network. With real Docker this would fail.');
       },
     }),
@@ -110,16 +110,16 @@ const listVolumes = dockerCommand({
     format: listFlags.format,
     quiet: flag.boolean('Only display volume names', { short: 'q' }),
   },
-  async run(docker, flags) {
+  async run(docker, { filter, format, quiet }) {
     const { Volumes } = await docker.engine.get<{ Volumes: (Listed & { Mountpoint: string })[] | null }>('/volumes', {
-      filters: filtersQuery(flags.filter),
+      filters: filtersQuery(filter),
     });
     const rows = rowsOf(Volumes ?? [], ({ Mountpoint }) => ({ Mountpoint }));
     const headings = { Name: 'VOLUME NAME' };
     await printRows(
       docker,
       { type: 'formatter.volumeContext', columns: 'Driver Name', headings, key: 'Name' },
-      flags,
+      { format, quiet },
       rows,
     );
   },
@@ -144,15 +144,15 @@ export const volumeCommands: DockerCommand = {
         driver: flag.text('Specify volume driver name', { short: 'd', default: 'local' }),
         name: flag.text('Specify volume name', { hidden: true }),
       },
-      async run(docker, flags, [name = flags.name]) {
-        if (flags.name !== '' && name !== flags.name)
+      async run(docker, { name: givenName, driver, label }, [name = givenName]) {
+        if (givenName !== '' && name !== givenName)
           throw new Error(
             'conflicting options: cannot specify a volume-name through both --name and as a positional arg',
           );
         const body = {
           Name: name,
-          Driver: flags.driver,
-          Labels: pairsToMap(flags.label),
+          Driver: driver,
+          Labels: pairsToMap(label),
         };
         await docker.print((await docker.engine.post<Listed>('/volumes/create', {}, body)).Name);
       },

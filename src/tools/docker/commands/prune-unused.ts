@@ -20,6 +20,7 @@ interface Sweep {
 const common = {
   filter: flag.texts('Provide filter values (e.g. "label=<key>=<value>")'),
   force: flag.boolean('Do not prompt for confirmation', { short: 'f' }),
+  ...flag.readBy({ prune }),
 };
 const allImages = flag.boolean('Remove all unused images, not just dangling ones', { short: 'a' });
 const unused = 'not used by at least one container';
@@ -35,49 +36,49 @@ export const pruneCommands = {
   container: dockerCommand({
     summary: 'Remove all stopped containers',
     flags: common,
-    run: (docker, flags) => prune(docker, flags, [containers]),
+    run: (docker, { prune }) => prune(docker, [containers]),
   }),
   image: dockerCommand({
     summary: 'Remove unused images',
     flags: { ...common, all: allImages },
-    run: (docker, flags) => prune(docker, flags, [images(flags.all)]),
+    run: (docker, { all, prune }) => prune(docker, [images(all)]),
   }),
   network: dockerCommand({
     summary: 'Remove all unused networks',
     flags: common,
-    run: (docker, flags) => prune(docker, flags, [{ kind: 'Networks', what: `all custom networks ${unused}` }]),
+    run: (docker, { prune }) => prune(docker, [{ kind: 'Networks', what: `all custom networks ${unused}` }]),
   }),
   volume: dockerCommand({
     summary: 'Remove unused local volumes',
     flags: { ...common, all: flag.boolean('Remove all unused volumes, not just anonymous ones', { short: 'a' }) },
-    run: (docker, flags) =>
-      prune(docker, flags, [
+    run: (docker, { all, prune }) =>
+      prune(docker, [
         {
           kind: 'Volumes',
-          what: `${flags.all ? 'all' : 'anonymous'} local volumes ${unused}`,
-          filters: flags.all ? ['all=true'] : [],
+          what: `${all ? 'all' : 'anonymous'} local volumes ${unused}`,
+          filters: all ? ['all=true'] : [],
         },
       ]),
   }),
   system: dockerCommand({
     summary: 'Remove unused data',
     flags: { ...common, all: allImages, volumes: flag.boolean('Prune anonymous volumes') },
-    run: (docker, flags) =>
-      prune(docker, flags, [
+    run: (docker, { volumes, all, prune }) =>
+      prune(docker, [
         containers,
         { kind: 'Networks', what: `all networks ${unused}` },
-        ...(flags.volumes ? [{ kind: 'Volumes', what: `all anonymous volumes ${unused}` } as const] : []),
-        images(flags.all),
+        ...(volumes ? [{ kind: 'Volumes', what: `all anonymous volumes ${unused}` } as const] : []),
+        images(all),
       ]),
   }),
 };
 
 async function prune(
+  { force, filter }: { readonly force: boolean; readonly filter: readonly string[] },
   docker: Docker,
-  flags: { readonly force: boolean; readonly filter: readonly string[] },
   sweeps: readonly Sweep[],
 ): Promise<void> {
-  if (!flags.force) {
+  if (!force) {
     const list =
       sweeps.length === 1 ? ` ${sweeps[0]?.what}.` : `:\n${sweeps.map(({ what }) => `  - ${what}\n`).join('')}`;
     const answer = await createAsker(docker)(
@@ -88,7 +89,7 @@ async function prune(
   let bytes = 0;
   for (const { kind, filters = [] } of sweeps) {
     const report = await docker.engine.post<Report>(`/${kind.toLowerCase()}/prune`, {
-      filters: filtersQuery([...flags.filter, ...filters]),
+      filters: filtersQuery([...filter, ...filters]),
     });
     const lines = (report[`${kind}Deleted`] ?? []).map((item) => {
       if (typeof item === 'string') return item;

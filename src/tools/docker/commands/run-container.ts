@@ -4,12 +4,14 @@ import { flag, FlagError } from '../../shared/index.ts';
 import { type Docker, dockerCommand, DockerExit, forEachName } from '../docker-command.ts';
 import type { CreatedContainer } from '../engine-answers.ts';
 import { ifFound, readJsonAnswer } from '../engine-client.ts';
-import { type ContainerFlags, containerFlags, createBodyOf } from '../input/container-flags.ts';
+import { type ContainerFlags, containerFlags } from '../input/container-flags.ts';
 import { readImageName } from '../input/parse-flag-values.ts';
 import { joinTerminal, requireTerminal, type StreamMode } from '../output/container-streams.ts';
 import { checkOutputFolder } from '../output/output-folder.ts';
 import { noProgress } from '../output/show-progress.ts';
 import { requestPull } from './image-actions.ts';
+
+const createFlags = { ...containerFlags, ...flag.readBy({ createContainer }) };
 
 /** After so many times Ctrl-C, docker ends even if the container does not. */
 const interruptsMax = 3;
@@ -19,15 +21,15 @@ export const runCommand = dockerCommand({
   usage: 'IMAGE [COMMAND] [ARG...]',
   flagsFirst: true,
   flags: {
-    ...containerFlags,
+    ...createFlags,
     detach: flag.boolean('Run container in background and print container ID', { short: 'd' }),
   },
-  async run(docker, flags, args) {
-    const body = await createBodyOf(docker, flags, args).catch(refuse('run'));
-    if (!flags.detach) requireTerminal(docker, flags);
-    const id = await createContainer(docker, flags, args[0] as string, body).catch(refuse('run'));
+  async run(docker, { detach, tty, interactive, rm, createBodyOf, createContainer }, args) {
+    const body = await createBodyOf(docker, args).catch(refuse('run'));
+    if (!detach) requireTerminal(docker, { tty, interactive });
+    const id = await createContainer(docker, args[0] as string, body).catch(refuse('run'));
     const start = () => docker.engine.post(`/containers/${id}/start`).catch(refuse('run', startExitCode));
-    if (!flags.detach) return followContainer(docker, id, flags, start);
+    if (!detach) return followContainer(docker, id, { tty, interactive, rm }, start);
     await docker.print(id);
     await start();
   },
@@ -37,10 +39,10 @@ export const createCommand = dockerCommand({
   summary: 'Create a new container',
   usage: 'IMAGE [COMMAND] [ARG...]',
   flagsFirst: true,
-  flags: containerFlags,
-  async run(docker, flags, args) {
-    const body = await createBodyOf(docker, flags, args).catch(refuse('create'));
-    await docker.print(await createContainer(docker, flags, args[0] as string, body));
+  flags: createFlags,
+  async run(docker, { createBodyOf, createContainer }, args) {
+    const body = await createBodyOf(docker, args).catch(refuse('create'));
+    await docker.print(await createContainer(docker, args[0] as string, body));
   },
 });
 
@@ -51,9 +53,9 @@ export const startCommand = dockerCommand({
     attach: flag.boolean('Attach STDOUT/STDERR and forward signals', { short: 'a' }),
     interactive: flag.boolean("Attach container's STDIN", { short: 'i' }),
   },
-  async run(docker, flags, names) {
+  async run(docker, { attach, interactive }, names) {
     const start = (name: string) => docker.engine.post(`/containers/${name}/start`);
-    if (!flags.attach && !flags.interactive)
+    if (!attach && !interactive)
       return forEachName(
         names,
         (name) => start(name).then(() => docker.print(name)),
@@ -63,7 +65,7 @@ export const startCommand = dockerCommand({
     const { Id, Config, HostConfig } = await docker.engine.inspect(names[0] ?? '');
     const mode = {
       tty: Config.Tty,
-      interactive: flags.interactive && Config.OpenStdin,
+      interactive: interactive && Config.OpenStdin,
       rm: HostConfig.AutoRemove === true,
     };
     await followContainer(docker, Id, mode, () => start(Id));
@@ -102,32 +104,34 @@ export async function followContainer(
   if (end === 'ended') throw new DockerExit((await readJsonAnswer<{ StatusCode: number }>(exit)).StatusCode);
 }
 
-async function createContainer(docker: Docker, flags: ContainerFlags, image: string, body: object): Promise<string> {
-  if (!['always', 'missing', 'never'].includes(flags.pull))
-    throw new Error(`invalid pull option: '${flags.pull}': must be one of "always", "missing" or "never"`);
+async function createContainer(
+  { pull: pullPolicy, cidfile, quiet, name }: ContainerFlags,
+  docker: Docker,
+  image: string,
+  body: object,
+): Promise<string> {
+  if (!['always', 'missing', 'never'].includes(pullPolicy))
+    throw new Error(`invalid pull option: '${pullPolicy}': must be one of "always", "missing" or "never"`);
   const { files } = docker.machine;
-  if (flags.cidfile !== '') {
-    if (await files.stat(flags.cidfile))
-      throw new Error(
-        `container ID file found, make sure the other container isn't running or delete ${flags.cidfile}`,
-      );
-    await checkOutputFolder(files, flags.cidfile);
+  if (cidfile !== '') {
+    if (await files.stat(cidfile))
+      throw new Error(`container ID file found, make sure the other container isn't running or delete ${cidfile}`);
+    await checkOutputFolder(files, cidfile);
   }
   const { familiar, tag, digest } = readImageName(image);
-  const pull = () => requestPull(docker, image, flags.quiet ? noProgress : docker.machine.errors);
-  const query = { name: flags.name };
+  const pull = () => requestPull(docker, image, quiet ? noProgress : docker.machine.errors);
+  const query = { name };
   const request = await withComputerPaths(files, body);
   const create = () => docker.engine.post<CreatedContainer>('/containers/create', query, request);
-  if (flags.pull === 'always') await pull();
-  let created = await (flags.pull === 'missing' ? ifFound(create()) : create());
+  if (pullPolicy === 'always') await pull();
+  let created = await (pullPolicy === 'missing' ? ifFound(create()) : create());
   if (created === undefined) {
-    if (!flags.quiet)
-      await docker.warn(`Unable to find image '${familiar}${digest ? `@${digest}` : `:${tag}`}' locally`);
+    if (!quiet) await docker.warn(`Unable to find image '${familiar}${digest ? `@${digest}` : `:${tag}`}' locally`);
     await pull();
     created = await create();
   }
   await docker.warn(...(created.Warnings ?? []).map((warning) => `WARNING: ${warning}`));
-  if (flags.cidfile !== '') await files.write(flags.cidfile, created.Id);
+  if (cidfile !== '') await files.write(cidfile, created.Id);
   return created.Id;
 }
 

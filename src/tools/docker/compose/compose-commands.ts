@@ -33,16 +33,16 @@ const down = dockerCommand({
     timeout: timeoutFlag,
     volumes: flag.boolean('Remove the named volumes of the Compose file, and anonymous volumes', { short: 'v' }),
   },
-  async run(docker, flags, names) {
-    if (!['', 'all', 'local'].includes(flags.rmi)) throw new Error(`invalid value for --rmi: "${flags.rmi}"`);
+  async run(docker, { rmi, 'remove-orphans': removeOrphans, timeout, volumes }, names) {
+    if (!['', 'all', 'local'].includes(rmi)) throw new Error(`invalid value for --rmi: "${rmi}"`);
     const project = await loadProject(docker, 'name');
-    const members = await (flags['remove-orphans'] && names.length === 0
+    const members = await (removeOrphans && names.length === 0
       ? allMembers(docker, project)
       : membersOf(docker, project, names));
-    await stopMembers(docker, members, stopSecondsOf(docker, flags), flags);
+    await stopMembers(docker, members, stopSecondsOf(docker, timeout), { volumes });
     const query = { filters: projectFilter(project) };
     const services = project.files.length === 0 ? [] : chooseServices(project, names);
-    if (flags.volumes)
+    if (volumes)
       for (const { Name } of (await docker.engine.get<{ Volumes: Named | null }>('/volumes', query)).Volumes ?? []) {
         const isUsed = services.some(({ resources }) =>
           resources.some(({ name, isExternal }) => name === Name && !isExternal),
@@ -50,7 +50,7 @@ const down = dockerCommand({
         if (isUsed || project.files.length + names.length === 0) await remove(docker, 'Volume', Name);
       }
     const images = services.filter(
-      ({ name, image }) => flags.rmi === 'all' || (flags.rmi === 'local' && image === `${project.name}-${name}`),
+      ({ name, image }) => rmi === 'all' || (rmi === 'local' && image === `${project.name}-${name}`),
     );
     for (const image of new Set(images.map((service) => service.image)))
       await remove(docker, 'Image', readImageName(image).hasDefaultTag ? `${image}:latest` : image);
@@ -67,12 +67,13 @@ const build = dockerCommand({
     pull: flag.boolean('Always attempt to pull a newer version of the image'),
     quiet: flag.boolean('Suppress the build output', { short: 'q' }),
   },
-  async run(docker, flags, names) {
+  async run(docker, { pull, quiet, 'no-cache': noCache, 'build-arg': buildArg }, names) {
     const project = await loadProject(docker, 'file', names);
     const choices = {
-      ...flags,
-      nocache: flags['no-cache'],
-      args: await readBuildArguments(docker, flags['build-arg']),
+      pull,
+      quiet,
+      nocache: noCache,
+      args: await readBuildArguments(docker, buildArg),
     };
     for (const service of chooseServices(project, names)) await buildService(docker, service, choices);
   },
@@ -103,10 +104,10 @@ export const composeCommands: DockerCommand = {
       summary: 'Restart service containers',
       usage: anyServices,
       flags: { timeout: timeoutFlag },
-      async run(docker, flags, names) {
+      async run(docker, { timeout }, names) {
         for (const { Id, name } of await namedMembers(docker, names))
           await reportStep(docker, `Container ${name}`, ['Restarting', 'Started'], () =>
-            docker.engine.post(`/containers/${Id}/restart`, { t: stopSecondsOf(docker, flags) }),
+            docker.engine.post(`/containers/${Id}/restart`, { t: stopSecondsOf(docker, timeout) }),
           );
       },
     }),
@@ -126,8 +127,8 @@ export const composeCommands: DockerCommand = {
       summary: 'Stop services',
       usage: anyServices,
       flags: { timeout: timeoutFlag },
-      run: async (docker, flags, names) =>
-        stopMembers(docker, await namedMembers(docker, names), stopSecondsOf(docker, flags)),
+      run: async (docker, { timeout }, names) =>
+        stopMembers(docker, await namedMembers(docker, names), stopSecondsOf(docker, timeout)),
     }),
     version: dockerCommand({
       summary: 'Show the Docker Compose version information',

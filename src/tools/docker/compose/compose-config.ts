@@ -27,22 +27,37 @@ export const composeConfig: DockerCommand = dockerCommand({
     services: flag.boolean('List the services'),
     volumes: flag.boolean('List the volumes'),
   },
-  async run(docker, flags, args) {
-    const format = flags.format || 'yaml';
+  async run(
+    docker,
+    {
+      format: givenFormat,
+      services,
+      volumes,
+      networks,
+      profiles,
+      images,
+      'no-interpolate': noInterpolate,
+      quiet,
+      output,
+    },
+    args,
+  ) {
+    const format = givenFormat || 'yaml';
     if (format !== 'yaml' && format !== 'json') throw new Error(`unsupported format "${format}"`);
-    const listing = listings.find((name) => flags[name]);
+    const isListed = { services, volumes, networks, profiles, images };
+    const listing = listings.find((name) => isListed[name]);
     // As in the real Compose, only some listings heed service names and --no-interpolate.
     const names = listing === undefined || listing === 'images' ? args : [];
-    const isRaw = flags['no-interpolate'] && (listing === undefined || listing === 'services');
+    const isRaw = noInterpolate && (listing === undefined || listing === 'services');
     const model = await loadModel(docker, names, !isRaw);
     const top = isRaw ? model.top : await selectServices(model, names);
-    if (flags.quiet) return;
+    if (quiet) return;
     if (listing !== undefined) return docker.print(...listNames(listing, model, top));
     // Dollar signs are escaped again, so that the output is a Compose file with the same meaning.
     const text = isRaw
       ? serialize(canonicalForm(top, undefined, format), format)
       : serialize(canonicalForm(top, composeFileForm, format), format).replaceAll('$', () => '$$');
-    await (flags.output === '' ? docker.machine.output.write(text) : docker.machine.files.write(flags.output, text));
+    await (output === '' ? docker.machine.output.write(text) : docker.machine.files.write(output, text));
   },
 });
 

@@ -1,5 +1,5 @@
-import { flag, type FlagValues } from '../../shared/index.ts';
-import { execFlags, execInContainer } from '../commands/exec-attach-logs.ts';
+import { flag } from '../../shared/index.ts';
+import { execFlags } from '../commands/exec-attach-logs.ts';
 import { followContainer } from '../commands/run-container.ts';
 import { type Docker, dockerCommand } from '../docker-command.ts';
 import { containerFlags, readVariables, streamFields } from '../input/container-flags.ts';
@@ -25,13 +25,8 @@ export const composeExec = dockerCommand({
   usage: 'SERVICE COMMAND [ARGS...]',
   flagsFirst: true,
   flags: { ...common, index: indexFlag },
-  run: async (docker, flags, [service = '', ...command]) =>
-    execInContainer(
-      docker,
-      (await runningMember(docker, service, flags.index)).Id,
-      command,
-      withTerminal(docker, flags),
-    ),
+  run: async (docker, { index, 'no-TTY': noTTY, execInContainer }, [service = '', ...command]) =>
+    execInContainer(docker, (await runningMember(docker, service, index)).Id, command, !noTTY && hasTerminal(docker)),
 });
 
 export const composeRun = dockerCommand({
@@ -48,35 +43,53 @@ export const composeRun = dockerCommand({
       short: 'P',
     }),
   },
-  async run(docker, typed, [serviceName = '', ...command]) {
-    const flags = withTerminal(docker, typed);
+  async run(
+    docker,
+    {
+      tty,
+      'no-TTY': noTTY,
+      interactive,
+      detach,
+      rm,
+      'no-deps': noDeps,
+      build,
+      env,
+      'env-file': envFile,
+      user,
+      workdir,
+      'service-ports': servicePorts,
+      name: givenName,
+    },
+    [serviceName = '', ...command],
+  ) {
+    const mode = { tty: tty && !noTTY && hasTerminal(docker), interactive, detach, rm };
     const project = await loadProject(docker, 'file', [serviceName]);
     const service = chooseServices(project, [serviceName])[0] as ComposeService;
-    const others = flags['no-deps'] ? [] : withDependencies(project.services, [service]).slice(0, -1);
-    await prepareServices(docker, project, [...others, service], flags.build);
+    const others = noDeps ? [] : withDependencies(project.services, [service]).slice(0, -1);
+    await prepareServices(docker, project, [...others, service], build);
     for (const other of others) await convergeService(docker, project, other, 'changed');
     const members = await currentMembers(docker, project, others);
     await startMembers(docker, members);
     await awaitDependencies(docker, [...service.dependsOn], members);
-    const variables = [...service.config.Env, ...(await readVariables(docker, flags.env, flags['env-file']))];
+    const variables = [...service.config.Env, ...(await readVariables(docker, env, envFile))];
     const config = {
       ...service.config,
-      ...streamFields(flags),
+      ...streamFields(mode),
       Cmd: command.length > 0 ? command : service.config.Cmd,
       Env: [...new Map(variables.map((text) => [splitPair(text)[0], text])).values()],
-      User: flags.user || service.config.User,
-      WorkingDir: flags.workdir || service.config.WorkingDir,
+      User: user || service.config.User,
+      WorkingDir: workdir || service.config.WorkingDir,
     };
     const hostConfig = {
       ...service.hostConfig,
-      AutoRemove: flags.rm,
+      AutoRemove: rm,
       RestartPolicy: readRestartPolicy('no'),
-      PortBindings: flags['service-ports'] ? service.hostConfig.PortBindings : {},
+      PortBindings: servicePorts ? service.hostConfig.PortBindings : {},
     };
-    const name = flags.name || `${project.name}-${service.name}-run-${docker.machine.random.uuid().slice(-12)}`;
+    const name = givenName || `${project.name}-${service.name}-run-${docker.machine.random.uuid().slice(-12)}`;
     const id = await createMember(docker, project, { ...service, config, hostConfig }, name);
     const start = () => docker.engine.post(`/containers/${id}/start`);
-    await (flags.detach ? start().then(() => docker.print(id)) : followContainer(docker, id, flags, start));
+    await (detach ? start().then(() => docker.print(id)) : followContainer(docker, id, mode, start));
   },
 });
 
@@ -91,6 +104,4 @@ export async function runningMember(docker: Docker, service: string, index: numb
   return found;
 }
 
-function withTerminal<T extends FlagValues<typeof common>>({ machine }: Docker, flags: T): T {
-  return { ...flags, tty: flags.tty && !flags['no-TTY'] && machine.output.isTerminal && machine.input.isTerminal };
-}
+const hasTerminal = ({ machine }: Docker): boolean => machine.output.isTerminal && machine.input.isTerminal;

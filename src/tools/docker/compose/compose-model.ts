@@ -32,24 +32,30 @@ export const projectFlags = {
 /** Reads the project's files. The services in `names` turn their profiles on. */
 export async function loadModel(docker: Docker, names: readonly string[], interpolates = true): Promise<ComposeModel> {
   const { machine } = docker;
-  const flags = docker.groupFlags as FlagValues<typeof projectFlags>;
-  const workingFolder = machine.files.resolve(flags['project-directory']);
+  const {
+    'env-file': envFiles,
+    file: namedFiles,
+    profile,
+    'project-directory': directory,
+    'project-name': givenName,
+  } = docker.groupFlags as FlagValues<typeof projectFlags>;
+  const workingFolder = machine.files.resolve(directory);
   const files =
-    flags.file.length > 0
-      ? flags.file.map((file) => machine.files.resolve(file))
+    namedFiles.length > 0
+      ? namedFiles.map((file) => machine.files.resolve(file))
       : await findComposeFiles({ ...machine, workingFolder });
-  const folder = flags['project-directory'] === '' ? machine.files.resolve(files[0] as string, '..') : workingFolder;
+  const folder = directory === '' ? machine.files.resolve(files[0] as string, '..') : workingFolder;
   const reader = new ProjectReader(docker, interpolates);
-  const given = await reader.readVariables({ folder, variables: shellVariables(docker) }, flags['env-file']);
+  const given = await reader.readVariables({ folder, variables: shellVariables(docker) }, envFiles);
   const name = projectName(
-    flags['project-name'] || given.valueOf('COMPOSE_PROJECT_NAME'),
+    givenName || given.valueOf('COMPOSE_PROJECT_NAME'),
     (await nameInFiles(reader, files, given)) || folder.replace(/.*[\\/]/, ''),
   );
   const variables = {
     ...given,
     valueOf: (key: string) => (key === 'COMPOSE_PROJECT_NAME' ? name : given.valueOf(key)),
   };
-  const profiles = flags.profile.length > 0 ? flags.profile : (given.valueOf('COMPOSE_PROFILES')?.split(',') ?? []);
+  const profiles = profile.length > 0 ? profile : (given.valueOf('COMPOSE_PROFILES')?.split(',') ?? []);
   return validating(files, async () => {
     const merged = await readComposeFiles(reader, files, { folder, variables });
     if (Object.keys(merged).length === 0) throw new Error('empty compose file');

@@ -1,12 +1,12 @@
 import { flag } from '../../shared/index.ts';
 import { containerFields, containerLayout } from '../commands/container-lists.ts';
-import { logFlags, logQuery } from '../commands/exec-attach-logs.ts';
+import { logFlags } from '../commands/exec-attach-logs.ts';
 import { dockerCommand } from '../docker-command.ts';
 import { listFlags, printRows } from '../output/format-rows.ts';
 import { hostAndPort } from '../output/human-units.ts';
 import { indexFlag, runningMember } from './compose-exec-run.ts';
 import { chooseServices, loadProject } from './compose-project.ts';
-import { logPrefix, printPrefixed } from './compose-reports.ts';
+import { printPrefixed } from './compose-reports.ts';
 import { anyServices, prefixFlags } from './compose-up.ts';
 import { allMembers, composeLabel, logName, type Member, membersOf, projectFilter } from './project-containers.ts';
 
@@ -26,20 +26,18 @@ export const composeViews = {
       services: flag.boolean('Display services'),
       status: flag.texts('Filter services by status, such as running or exited'),
     },
-    async run(docker, flags, names) {
+    async run(docker, { status, all, services, 'no-trunc': noTrunc, quiet, format }, names) {
       const project = await loadProject(docker, 'name');
       if (project.files.length > 0) chooseServices(project, names);
       const isShown = ({ State, isOneOff }: Member) =>
-        flags.status.length > 0
-          ? flags.status.includes(State)
-          : flags.all || (!isOneOff && State !== 'exited' && State !== 'created');
+        status.length > 0 ? status.includes(State) : all || (!isOneOff && State !== 'exited' && State !== 'created');
       const members = (await allMembers(docker, project)).filter(
         (member) => isShown(member) && (names.length === 0 || names.includes(member.service)),
       );
-      if (flags.services) return docker.print([...new Set(members.map(({ service }) => service))].join('\n'));
+      if (services) return docker.print([...new Set(members.map(({ service }) => service))].join('\n'));
       const rows = members.map((member) => ({
         fields: {
-          ...containerFields(docker, member, flags['no-trunc'] || flags.quiet),
+          ...containerFields(docker, member, noTrunc || quiet),
           Name: member.name,
           Service: member.service,
           Project: project.name,
@@ -48,23 +46,23 @@ export const composeViews = {
         labels: member.Labels,
       }));
       const layout = { ...containerLayout, columns: 'Name Image Command Service RunningFor Status Ports' };
-      await printRows(docker, layout, flags, rows);
+      await printRows(docker, layout, { format, quiet }, rows);
     },
   }),
   logs: dockerCommand({
     summary: 'View output from containers',
     usage: anyServices,
     flags: { ...logFlags, ...prefixFlags },
-    async run(docker, flags, names) {
+    async run(docker, { follow, logQuery, logPrefix }, names) {
       const members = await membersOf(docker, await loadProject(docker, 'name'), names);
       const show = async (member: Member) => {
         const { Config } = await docker.engine.inspect(member.Id);
         const { body } = await docker.engine.open('GET', `/containers/${member.Id}/logs`, {
-          query: logQuery(docker, flags),
+          query: logQuery(docker),
         });
-        await printPrefixed(docker, logPrefix(docker, flags, members.map(logName), logName(member)), body, Config.Tty);
+        await printPrefixed(docker, logPrefix(docker, members.map(logName), logName(member)), body, Config.Tty);
       };
-      if (flags.follow) await Promise.all(members.map(show));
+      if (follow) await Promise.all(members.map(show));
       else for (const member of members) await show(member);
     },
   }),
@@ -86,9 +84,9 @@ export const composeViews = {
   ls: dockerCommand({
     summary: 'List running compose projects',
     flags: { all, quiet },
-    async run(docker, flags) {
+    async run(docker, { all, quiet }) {
       const containers = await docker.engine.containers({
-        all: flags.all,
+        all,
         filters: projectFilter(),
       });
       const distinct = (texts: readonly string[]) => [...new Set(texts)].sort();
@@ -101,7 +99,7 @@ export const composeViews = {
         return { fields: { Name: name, Status: counts.join(', '), ConfigFiles: files.join(',') } };
       });
       const layout = { type: 'api.Stack', columns: 'Name Status ConfigFiles', key: 'Name' };
-      await printRows(docker, layout, { ...flags, format: '' }, rows);
+      await printRows(docker, layout, { quiet, format: '' }, rows);
     },
   }),
 };

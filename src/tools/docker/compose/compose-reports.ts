@@ -32,13 +32,18 @@ export function composeWarning(docker: Docker, text: string): Promise<void> {
 }
 
 /** The values of the flags that shape the prefix of log lines. */
-export type PrefixFlags = Readonly<Record<'no-color' | 'no-log-prefix', boolean>>;
+type PrefixFlags = Readonly<Record<'no-color' | 'no-log-prefix', boolean>>;
 
 /** What stands before each line of a container's output. All names get the same width. */
-export function logPrefix({ machine }: Docker, flags: PrefixFlags, names: readonly string[], name: string): string {
-  if (flags['no-log-prefix']) return '';
+export function logPrefix(
+  { 'no-log-prefix': noLogPrefix, 'no-color': noColor }: PrefixFlags,
+  { machine }: Docker,
+  names: readonly string[],
+  name: string,
+): string {
+  if (noLogPrefix) return '';
   const prefix = `${name.padEnd(Math.max(...names.map(({ length }) => length)))}  | `;
-  return machine.output.isTerminal && !flags['no-color']
+  return machine.output.isTerminal && !noColor
     ? `\x1b[${colors[names.indexOf(name) % colors.length]}m${prefix}\x1b[0m`
     : prefix;
 }

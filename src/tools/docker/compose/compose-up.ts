@@ -1,10 +1,10 @@
 import { createDeferred } from '../../../base/index.ts';
-import { flag } from '../../shared/index.ts';
+import { flag, type FlagValues } from '../../shared/index.ts';
 import { type Docker, dockerCommand, DockerExit } from '../docker-command.ts';
 import { ifFound, readJsonAnswer } from '../engine-client.ts';
 import { splitPair } from '../input/parse-flag-values.ts';
 import { chooseServices, type ComposeProject, loadProject, withDependencies } from './compose-project.ts';
-import { composeWarning, logPrefix, type PrefixFlags, printPrefixed } from './compose-reports.ts';
+import { composeWarning, logPrefix, printPrefixed } from './compose-reports.ts';
 import type { ComposeService } from './compose-service.ts';
 import { convergeService, prepareServices } from './converge-project.ts';
 import {
@@ -24,11 +24,12 @@ export const orphansFlag = flag.boolean('Remove containers for services not defi
 export const prefixFlags = {
   'no-color': flag.boolean('Produce monochrome output'),
   'no-log-prefix': flag.boolean("Don't print prefix in logs"),
+  ...flag.readBy({ logPrefix }),
 };
 
 /** The value of --timeout. Without it, each container has its own grace period. */
-export function stopSecondsOf({ given }: Docker, flags: { readonly timeout: number }): number | undefined {
-  return given.has('timeout') ? flags.timeout : undefined;
+export function stopSecondsOf({ given }: Docker, timeout: number): number | undefined {
+  return given.has('timeout') ? timeout : undefined;
 }
 
 export const composeUp = dockerCommand({
@@ -36,6 +37,7 @@ export const composeUp = dockerCommand({
   usage: anyServices,
   flags: {
     ...prefixFlags,
+    ...flag.readBy({ runAttached }),
     'abort-on-container-exit': flag.boolean('Stops all containers if any container was stopped'),
     build: flag.boolean('Build images before starting containers'),
     detach: flag.boolean('Detached mode: Run containers in the background', { short: 'd' }),
@@ -49,33 +51,49 @@ export const composeUp = dockerCommand({
     timeout: timeoutFlag,
     wait: flag.boolean('Wait for services to be running|healthy. Implies detached mode.'),
   },
-  async run(docker, flags, names) {
-    if (flags['force-recreate'] && flags['no-recreate'])
-      throw new Error('--force-recreate and --no-recreate are incompatible');
-    if (flags['abort-on-container-exit'] && (flags.detach || flags.wait))
-      throw new Error(`--${flags.wait ? 'wait' : 'detach'} cannot be combined with --abort-on-container-exit`);
-    const project = scaled(await loadProject(docker, 'file', names), flags.scale);
+  async run(
+    docker,
+    {
+      'force-recreate': forceRecreate,
+      'no-recreate': noRecreate,
+      'abort-on-container-exit': abortOnContainerExit,
+      detach,
+      wait,
+      scale,
+      'no-deps': noDeps,
+      timeout,
+      build,
+      'remove-orphans': removeOrphans,
+      'no-start': noStart,
+      runAttached,
+    },
+    names,
+  ) {
+    if (forceRecreate && noRecreate) throw new Error('--force-recreate and --no-recreate are incompatible');
+    if (abortOnContainerExit && (detach || wait))
+      throw new Error(`--${wait ? 'wait' : 'detach'} cannot be combined with --abort-on-container-exit`);
+    const project = scaled(await loadProject(docker, 'file', names), scale);
     const chosen = chooseServices(project, names);
     if (chosen.length === 0) throw new Error('no service selected');
-    const services = flags['no-deps'] ? chosen : withDependencies(project.services, chosen);
-    const seconds = stopSecondsOf(docker, flags);
-    await prepareServices(docker, project, services, flags.build);
-    await handleOrphans(docker, project, flags['remove-orphans']);
+    const services = noDeps ? chosen : withDependencies(project.services, chosen);
+    const seconds = stopSecondsOf(docker, timeout);
+    await prepareServices(docker, project, services, build);
+    await handleOrphans(docker, project, removeOrphans);
     for (const service of services) {
-      const recreates = flags['force-recreate'] && chosen.includes(service) ? 'all' : 'changed';
-      await convergeService(docker, project, service, flags['no-recreate'] ? 'none' : recreates, seconds);
+      const recreates = forceRecreate && chosen.includes(service) ? 'all' : 'changed';
+      await convergeService(docker, project, service, noRecreate ? 'none' : recreates, seconds);
     }
-    if (flags['no-start']) return;
+    if (noStart) return;
     const members = await currentMembers(docker, project, services);
-    if (!flags.detach && !flags.wait) {
+    if (!detach && !wait) {
       const shown = members.filter((member) => chosen.some(({ name }) => name === member.service));
-      return runAttached(docker, members, shown, seconds, flags);
+      return runAttached(docker, members, shown, seconds);
     }
     await startMembers(docker, members);
     const completed = 'service_completed_successfully';
     const conditionOf = ({ service }: Member) =>
       services.some(({ dependsOn }) => dependsOn.get(service) === completed) ? completed : 'running_or_healthy';
-    if (flags.wait) await Promise.all(members.map((member) => awaitCondition(docker, member, conditionOf(member))));
+    if (wait) await Promise.all(members.map((member) => awaitCondition(docker, member, conditionOf(member))));
   },
 });
 
@@ -125,11 +143,14 @@ async function handleOrphans(docker: Docker, project: ComposeProject, removes: b
 
 /** Starts containers and shows their output until all have ended. Ctrl-C stops them, and a second one kills them. */
 async function runAttached(
+  {
+    'abort-on-container-exit': abortOnContainerExit,
+    logPrefix,
+  }: FlagValues<typeof prefixFlags> & { readonly 'abort-on-container-exit': boolean },
   docker: Docker,
   members: readonly Member[],
   shown: readonly Member[],
   seconds: number | undefined,
-  flags: PrefixFlags & { readonly 'abort-on-container-exit': boolean },
 ): Promise<void> {
   const names = shown.map(logName);
   const stopped = createDeferred<number>();
@@ -153,12 +174,12 @@ async function runAttached(
     const exit = await docker.engine.open('POST', `${path}/wait`, { query: { condition: 'next-exit' } });
     const stream = await docker.engine.hijack(`${path}/attach`, { stream: true, stdout: true, stderr: true });
     const follow = async () => {
-      await printPrefixed(docker, logPrefix(docker, flags, names, logName(member)), stream.chunks(), Config.Tty);
+      await printPrefixed(docker, logPrefix(docker, names, logName(member)), stream.chunks(), Config.Tty);
       const { StatusCode } = await readJsonAnswer<{ StatusCode: number }>(exit);
       const state = (await ifFound(docker.engine.inspect(member.Id)))?.State;
       const restarts = state?.Running || state?.Restarting;
       await docker.print(`${logName(member)} exited with code ${StatusCode}${restarts ? ' (restarting)' : ''}`);
-      if (flags['abort-on-container-exit']) stop('Aborting on container exit...', StatusCode);
+      if (abortOnContainerExit) stop('Aborting on container exit...', StatusCode);
       else if (restarts && !isStopping) await watch(member);
     };
     endings.push(follow().catch(stopped.reject));

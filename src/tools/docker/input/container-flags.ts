@@ -65,38 +65,61 @@ export const containerFlags = {
   tmpfs: flag.texts('Mount a tmpfs directory'),
   volume: flag.texts('Bind mount a volume', { short: 'v' }),
   'volumes-from': flag.texts('Mount volumes from the specified container(s)'),
+  ...flag.readBy({ createBodyOf, hostConfigOf, healthcheckOf }),
 };
 
-export type ContainerFlags = FlagValues<typeof containerFlags> & { readonly detach?: boolean };
+export type ContainerFlags = FlagValues<typeof containerFlags> & { readonly detach?: boolean | undefined };
 
 /** The body of POST /containers/create. */
-export async function createBodyOf(
+async function createBodyOf(
+  {
+    'network-alias': aliases,
+    network: networks,
+    net,
+    rm,
+    restart,
+    entrypoint,
+    env,
+    'env-file': envFile,
+    hostname,
+    user,
+    workdir,
+    'label-file': labelFile,
+    label,
+    tty,
+    interactive,
+    detach,
+    publish,
+    expose,
+    volume: volumes,
+    'stop-signal': stopSignal,
+    'stop-timeout': stopTimeout,
+    healthcheckOf,
+    hostConfigOf,
+  }: ContainerFlags,
   docker: Docker,
-  flags: ContainerFlags,
   [image, ...command]: readonly string[],
 ): Promise<object> {
-  const [network = 'default', ...moreNetworks] = [...flags.network, ...flags.net].filter(Boolean);
-  const aliases = flags['network-alias'];
-  if (flags.rm && flags.restart !== 'no')
-    throw new Error('conflicting options: cannot specify both --restart and --rm');
+  const [network = 'default', ...moreNetworks] = [...networks, ...net].filter(Boolean);
+  if (rm && restart !== 'no') throw new Error('conflicting options: cannot specify both --restart and --rm');
   if (aliases.length > 0 && ['default', 'bridge', 'host', 'none'].includes(network))
     throw new Error('network-scoped aliases are only supported for user-defined networks');
   return {
     Image: image,
     Cmd: command.length === 0 ? null : command,
-    Entrypoint: docker.given.has('entrypoint') ? [flags.entrypoint] : null,
-    Env: await readVariables(docker, flags.env, flags['env-file']),
-    Hostname: flags.hostname,
-    User: flags.user,
-    WorkingDir: flags.workdir,
-    Labels: pairsToMap([...(await readPairFiles(docker, flags['label-file'])), ...flags.label]),
-    ...streamFields(flags),
-    ExposedPorts: keySet(Object.keys(readPorts([...flags.publish, ...flags.expose]))),
-    Volumes: keySet(flags.volume.filter((volume) => !volume.includes(':'))),
-    Healthcheck: healthcheckOf(docker, flags),
-    StopSignal: flags['stop-signal'] || undefined,
-    StopTimeout: docker.given.has('stop-timeout') ? flags['stop-timeout'] : undefined,
-    HostConfig: { ...hostConfigOf(docker, flags), NetworkMode: network },
+    Entrypoint: docker.given.has('entrypoint') ? [entrypoint] : null,
+    Env: await readVariables(docker, env, envFile),
+    Hostname: hostname,
+    User: user,
+    WorkingDir: workdir,
+    Labels: pairsToMap([...(await readPairFiles(docker, labelFile)), ...label]),
+    ...streamFields({ tty, interactive, detach }),
+    ExposedPorts: keySet(Object.keys(readPorts([...publish, ...expose]))),
+    Volumes: keySet(volumes.filter((volume) => !volume.includes(':'))),
+    Healthcheck: healthcheckOf(docker),
+    StopSignal: stopSignal || undefined,
+    StopTimeout: docker.given.has('stop-timeout') ? stopTimeout : undefined,
+    HostConfig: { ...hostConfigOf(docker), NetworkMode: network },
     NetworkingConfig: {
       EndpointsConfig:
         aliases.length + moreNetworks.length === 0 ? {} : { ...keySet(moreNetworks), [network]: { Aliases: aliases } },
@@ -156,9 +179,31 @@ async function readPairFiles({ userFiles, warn }: Docker, files: readonly string
   return pairs;
 }
 
-function hostConfigOf({ machine }: Docker, flags: ContainerFlags): object {
+function hostConfigOf(
+  {
+    volume: volumes,
+    mount: mounts,
+    tmpfs,
+    'volumes-from': volumesFrom,
+    publish,
+    'publish-all': publishAll,
+    restart,
+    rm,
+    'add-host': addHost,
+    link,
+    memory,
+    cpus,
+    init,
+    privileged,
+    'cap-add': capAdd,
+    'cap-drop': capDrop,
+    'security-opt': securityOpt,
+    'read-only': readOnly,
+  }: ContainerFlags,
+  { machine }: Docker,
+): object {
   const absolute = (source: string) => (source.startsWith('.') ? machine.files.resolve(source) : source);
-  const binds = flags.volume
+  const binds = volumes
     .filter((volume) => volume.includes(':'))
     .map((volume) => {
       const { source, target } = splitVolume(volume);
@@ -167,23 +212,23 @@ function hostConfigOf({ machine }: Docker, flags: ContainerFlags): object {
     });
   return {
     Binds: binds,
-    Mounts: flags.mount.map((mount) => flagValue('--mount', mount, () => readMount(mount, absolute))),
-    Tmpfs: pairsToMap(flags.tmpfs.map((text) => text.replace(':', '='))),
-    VolumesFrom: flags['volumes-from'],
-    PortBindings: readPorts(flags.publish),
-    PublishAllPorts: flags['publish-all'],
-    RestartPolicy: readRestartPolicy(flags.restart),
-    AutoRemove: flags.rm,
-    ExtraHosts: flags['add-host'].map((text) => text.replace('=', ':')),
-    Links: flags.link,
-    Memory: flagValue('-m, --memory', flags.memory || '0', readMemoryBytes),
-    NanoCpus: flagValue('--cpus', flags.cpus, readNanoCpus),
-    Init: flags.init || undefined,
-    Privileged: flags.privileged,
-    CapAdd: flags['cap-add'],
-    CapDrop: flags['cap-drop'],
-    SecurityOpt: flags['security-opt'].length === 0 ? null : flags['security-opt'],
-    ReadonlyRootfs: flags['read-only'],
+    Mounts: mounts.map((mount) => flagValue('--mount', mount, () => readMount(mount, absolute))),
+    Tmpfs: pairsToMap(tmpfs.map((text) => text.replace(':', '='))),
+    VolumesFrom: volumesFrom,
+    PortBindings: readPorts(publish),
+    PublishAllPorts: publishAll,
+    RestartPolicy: readRestartPolicy(restart),
+    AutoRemove: rm,
+    ExtraHosts: addHost.map((text) => text.replace('=', ':')),
+    Links: link,
+    Memory: flagValue('-m, --memory', memory || '0', readMemoryBytes),
+    NanoCpus: flagValue('--cpus', cpus, readNanoCpus),
+    Init: init || undefined,
+    Privileged: privileged,
+    CapAdd: capAdd,
+    CapDrop: capDrop,
+    SecurityOpt: securityOpt.length === 0 ? null : securityOpt,
+    ReadonlyRootfs: readOnly,
     ConsoleSize: machine.output.isTerminal ? [machine.output.rows, machine.output.columns] : [0, 0],
   };
 }
@@ -203,15 +248,25 @@ function readMount(text: string, absolute: (source: string) => string): object {
   return mount;
 }
 
-function healthcheckOf({ given }: Docker, flags: ContainerFlags): object | undefined {
+function healthcheckOf(
+  {
+    'no-healthcheck': noHealthcheck,
+    'health-cmd': healthCmd,
+    'health-interval': healthInterval,
+    'health-timeout': healthTimeout,
+    'health-start-period': healthStartPeriod,
+    'health-retries': healthRetries,
+  }: ContainerFlags,
+  { given }: Docker,
+): object | undefined {
   const hasOptions = [...given].some((name) => name.startsWith('health-'));
-  if (flags['no-healthcheck'] && hasOptions) throw new Error('--no-healthcheck conflicts with --health-* options');
-  if (!hasOptions) return flags['no-healthcheck'] ? { Test: ['NONE'] } : undefined;
+  if (noHealthcheck && hasOptions) throw new Error('--no-healthcheck conflicts with --health-* options');
+  if (!hasOptions) return noHealthcheck ? { Test: ['NONE'] } : undefined;
   return {
-    Test: flags['health-cmd'] === '' ? undefined : ['CMD-SHELL', flags['health-cmd']],
-    Interval: flags['health-interval'] * 1e6 || undefined,
-    Timeout: flags['health-timeout'] * 1e6 || undefined,
-    StartPeriod: flags['health-start-period'] * 1e6 || undefined,
-    Retries: flags['health-retries'] || undefined,
+    Test: healthCmd === '' ? undefined : ['CMD-SHELL', healthCmd],
+    Interval: healthInterval * 1e6 || undefined,
+    Timeout: healthTimeout * 1e6 || undefined,
+    StartPeriod: healthStartPeriod * 1e6 || undefined,
+    Retries: healthRetries || undefined,
   };
 }

@@ -11,8 +11,8 @@ const clusterFlags = { cluster: flag.boolean('asks all members of the cluster, n
 export const endpointStatus = command({
   summary: 'Prints the state of each member: who leads, the term, and how far its log goes',
   flags: clusterFlags,
-  async run(call) {
-    const { answers, failures } = await askEach(call, (etcd, options) => etcd.status({}, options));
+  async run(call, { cluster }) {
+    const { answers, failures } = await askEach(call, cluster, (etcd, options) => etcd.status({}, options));
     for (const { endpoint, problem } of failures)
       await call.warn(`Failed to get the status of endpoint ${endpoint} (${problem})`);
     const titles = 'ENDPOINT,ID,VERSION,DB SIZE,IS LEADER,IS LEARNER,RAFT TERM,RAFT INDEX,RAFT APPLIED INDEX,ERRORS';
@@ -28,8 +28,8 @@ export const endpointStatus = command({
 export const endpointHealth = command({
   summary: 'Tries a read on each member that needs the agreement of a majority',
   flags: clusterFlags,
-  async run(call) {
-    const { answers, failures } = await askEach(call, async (etcd, options) => {
+  async run(call, { cluster, 'write-out': writeOut }) {
+    const { answers, failures } = await askEach(call, cluster, async (etcd, options) => {
       await etcd.range({ key: encodeText('health') }, options);
       return (await etcd.alarm({}, options)).alarms.map(({ alarm }) => `${enums.alarmType[alarm]} `).join('');
     });
@@ -37,7 +37,7 @@ export const endpointHealth = command({
       ...answers.map((found) => ({ ...found, problem: found.answer && `Active Alarm(s): ${found.answer}` })),
       ...failures,
     ].map(({ endpoint, took, problem }) => ({ endpoint, health: problem === '', took, error: problem }));
-    if (call.flags['write-out'] === 'simple')
+    if (writeOut === 'simple')
       await call.warn(
         all.map(({ endpoint, health, took, error }) =>
           health
@@ -57,9 +57,9 @@ export const endpointHealth = command({
 export const endpointHashKv = command({
   summary: 'Prints a checksum of the keys of each member. Members that agree have the same one',
   flags: { ...clusterFlags, rev: flag.integer('counts only the changes up to this revision') },
-  async run(call) {
-    const revision = BigInt(call.flags.rev);
-    const { answers, failures } = await askEach(call, (etcd, options) => etcd.hashKV({ revision }, options));
+  async run(call, { rev, cluster }) {
+    const revision = BigInt(rev);
+    const { answers, failures } = await askEach(call, cluster, (etcd, options) => etcd.hashKV({ revision }, options));
     for (const { endpoint, problem } of failures)
       await call.warn(`Failed to get the hash of endpoint ${endpoint} (${problem})`);
     const rows = answers.map(({ endpoint, answer }) => [endpoint, answer.hash]);
@@ -77,8 +77,8 @@ export const endpointHashKv = command({
 export const defrag = command({
   summary: 'Gives the space of forgotten history back, on each member',
   flags: clusterFlags,
-  async run(call) {
-    const { answers, failures } = await askEach(call, (etcd, options) => etcd.defragment({}, options));
+  async run(call, { cluster }) {
+    const { answers, failures } = await askEach(call, cluster, (etcd, options) => etcd.defragment({}, options));
     await call.print(answers.map(({ endpoint }) => `Finished defragmenting etcd member[${endpoint}]`));
     await call.warn(
       failures.map(({ endpoint, problem }) => `Failed to defragment etcd member[${endpoint}] (${problem})`),
@@ -89,10 +89,11 @@ export const defrag = command({
 
 /** Asks all members at the same time. Both lists are in the order of the endpoints. */
 export async function askEach<T>(
-  { etcd, flags, machine: { clock } }: Call,
+  { etcd, machine: { clock } }: Call,
+  wholeCluster: boolean,
   work: (client: EtcdClient, options: { readonly signal: AbortSignal }) => Promise<T>,
 ) {
-  const members = flags['cluster'] ? (await etcd.send('memberList', {})).members : undefined;
+  const members = wholeCluster ? (await etcd.send('memberList', {})).members : undefined;
   const endpoints = members?.flatMap(({ clientUrls }) => clientUrls) ?? (await etcd.endpoints());
   const startedMs = clock.elapsedMs();
   const results = await Promise.all(

@@ -15,6 +15,7 @@ export const putFlags = {
   'ignore-value': flag.boolean('keeps the value that the key has'),
   lease: flag.text('ties the key to this lease (hexadecimal)', { default: '0' }),
   'prev-kv': flag.boolean('also prints the key as it was before'),
+  ...flag.readBy({ putRequest }),
 };
 
 export const getFlags = {
@@ -28,19 +29,24 @@ export const getFlags = {
   'print-value-only': flag.boolean('leaves out the keys'),
   rev: flag.integer('reads the keys as they were at this revision'),
   'sort-by': flag.text('CREATE, KEY, MODIFY, VALUE or VERSION'),
+  ...flag.readBy({ getRequest }),
 };
 
-export const delFlags = { ...rangeFlags, 'prev-kv': flag.boolean('also prints what was deleted') };
+export const delFlags = {
+  ...rangeFlags,
+  'prev-kv': flag.boolean('also prints what was deleted'),
+  ...flag.readBy({ delRequest }),
+};
 
 export const put = command({
   usage: '<key> <value>',
   summary: 'Writes a key. Without <value>, reads the value from standard input',
   flags: putFlags,
-  async run(call) {
-    const { args, flags, machine } = call;
-    const input = args.length === 1 && !flags['ignore-value'] ? await machine.input.readAll() : undefined;
-    const request = putRequest(args, flags, input);
-    await show(call, shownPut(await call.etcd.send('put', request), flags.hex));
+  async run(call, { 'ignore-value': ignoreValue, hex, putRequest }) {
+    const { args, machine } = call;
+    const input = args.length === 1 && !ignoreValue ? await machine.input.readAll() : undefined;
+    const request = putRequest(args, input);
+    await show(call, shownPut(await call.etcd.send('put', request), hex));
   },
 });
 
@@ -48,13 +54,11 @@ export const get = command({
   usage: '<key> [range_end]',
   summary: 'Reads a key, or a range of keys',
   flags: getFlags,
-  async run(call) {
-    const { args, flags } = call;
-    const request = getRequest(args, flags);
-    const isValueOnly = flags['print-value-only'];
-    if (isValueOnly && flags['write-out'] !== 'simple')
-      throw badArguments('print-value-only is only for `--write-out=simple`');
-    const { simple, json } = shownGet(await call.etcd.send('range', request), flags.hex);
+  async run(call, { 'print-value-only': isValueOnly, 'write-out': writeOut, hex, getRequest }) {
+    const { args } = call;
+    const request = getRequest(args);
+    if (isValueOnly && writeOut !== 'simple') throw badArguments('print-value-only is only for `--write-out=simple`');
+    const { simple, json } = shownGet(await call.etcd.send('range', request), hex);
     await show(call, { simple: isValueOnly ? simple.filter((_, index) => index % 2 === 1) : simple, json });
   },
 });
@@ -63,10 +67,10 @@ export const del = command({
   usage: '<key> [range_end]',
   summary: 'Deletes a key, or a range of keys',
   flags: delFlags,
-  async run(call) {
-    const request = delRequest(call.args, call.flags);
+  async run(call, { hex, delRequest }) {
+    const request = delRequest(call.args);
     const answer = await call.etcd.send('deleteRange', request);
-    await show(call, shownDel(answer, call.flags.hex));
+    await show(call, shownDel(answer, hex));
   },
 });
 
@@ -74,7 +78,7 @@ export const compaction = command({
   usage: '<revision>',
   summary: 'Forgets the history before a revision',
   flags: { physical: flag.boolean('waits until the history is gone') },
-  async run({ args, flags: { physical }, etcd, print }) {
+  async run({ args, etcd, print }, { physical }) {
     const text = onlyArgument(args, 'compaction command needs 1 argument');
     const revision = numberOf(text, 'decimal', (problem) => new Error(problem));
     await etcd.send('compact', { revision, physical });
@@ -84,11 +88,10 @@ export const compaction = command({
 
 /** The request of `put`. input: the value, if no argument has it. */
 export function putRequest(
+  { 'ignore-value': ignoreValue, lease, 'prev-kv': prevKv, 'ignore-lease': ignoreLease }: FlagValues<typeof putFlags>,
   [key, text]: readonly string[],
-  flags: FlagValues<typeof putFlags>,
   input?: Uint8Array,
 ): Sent<'PutRequest'> {
-  const ignoreValue = flags['ignore-value'];
   if (ignoreValue && text !== undefined)
     throw badArguments("put command needs only 1 argument when 'ignore-value' is set");
   if (key === undefined || (!ignoreValue && text === undefined && !input?.length))
@@ -96,17 +99,28 @@ export function putRequest(
   return {
     key: encodeText(key),
     value: text === undefined ? input : encodeText(text),
-    lease: numberOf(flags.lease, 'lease', (problem) => badArguments(`bad lease ID (${problem}), expecting ID in Hex`)),
-    prevKv: flags['prev-kv'],
+    lease: numberOf(lease, 'lease', (problem) => badArguments(`bad lease ID (${problem}), expecting ID in Hex`)),
+    prevKv,
     ignoreValue,
-    ignoreLease: flags['ignore-lease'],
+    ignoreLease,
   };
 }
 
 /** The request of `get`. */
-export function getRequest(args: readonly string[], flags: FlagValues<typeof getFlags>): Sent<'RangeRequest'> {
-  const range = rangeOf('get', args, flags);
-  const { consistency, order, 'sort-by': sortBy } = flags;
+export function getRequest(
+  {
+    consistency,
+    order,
+    'sort-by': sortBy,
+    prefix,
+    'from-key': fromKey,
+    limit,
+    rev,
+    'keys-only': keysOnly,
+  }: FlagValues<typeof getFlags>,
+  args: readonly string[],
+): Sent<'RangeRequest'> {
+  const range = rangeOf('get', args, { prefix, fromKey });
   const sortOrder = ['', 'ASCEND', 'DESCEND'].indexOf(order.toUpperCase());
   const sortTarget = ['KEY', 'VERSION', 'CREATE', 'MODIFY', 'VALUE'].indexOf(sortBy.toUpperCase() || 'KEY');
   if (consistency !== 'l' && consistency !== 's')
@@ -115,23 +129,29 @@ export function getRequest(args: readonly string[], flags: FlagValues<typeof get
   if (sortTarget < 0) throw new EtcdctlExit('badFeature', `bad sort target ${sortBy}`);
   return {
     ...range,
-    limit: BigInt(flags.limit),
-    revision: BigInt(Math.max(0, flags.rev)),
+    limit: BigInt(limit),
+    revision: BigInt(Math.max(0, rev)),
     sortOrder,
     sortTarget,
     serializable: consistency === 's',
-    keysOnly: flags['keys-only'],
+    keysOnly,
   };
 }
 
 /** The request of `del`. */
-export function delRequest(args: readonly string[], flags: FlagValues<typeof delFlags>): Sent<'DeleteRangeRequest'> {
-  return { ...rangeOf('del', args, flags), prevKv: flags['prev-kv'] };
+export function delRequest(
+  { prefix, 'from-key': fromKey, 'prev-kv': prevKv }: FlagValues<typeof delFlags>,
+  args: readonly string[],
+): Sent<'DeleteRangeRequest'> {
+  return { ...rangeOf('del', args, { prefix, fromKey }), prevKv };
 }
 
 /** The keys that a command means. For etcd, the end "\0" means that there is no end. */
-export function rangeOf(name: string, [first, end]: readonly string[], flags: FlagValues<typeof rangeFlags>) {
-  const { prefix, 'from-key': fromKey } = flags;
+export function rangeOf(
+  name: string,
+  [first, end]: readonly string[],
+  { prefix, fromKey }: { readonly prefix: boolean; readonly fromKey: boolean },
+) {
   if (first === undefined)
     throw badArguments(`${name} command needs one argument as key and an optional argument as range_end`);
   if (prefix && fromKey) throw badArguments('`--prefix` and `--from-key` cannot be set at the same time, choose one');

@@ -35,11 +35,11 @@ export const leaseTimeToLive = command({
   usage: '<leaseID>',
   summary: 'Prints how long a lease still lasts',
   flags: { keys: flag.boolean('also prints the keys of the lease') },
-  async run(call) {
+  async run(call, { keys: withKeys }) {
     const id = leaseOf(call.args, 'lease timetolive command needs lease ID as argument');
-    const answer = await call.etcd.send('leaseTimeToLive', { id, keys: call.flags.keys });
+    const answer = await call.etcd.send('leaseTimeToLive', { id, keys: withKeys });
     const { ttl, grantedTtl, keys } = answer;
-    const attached = call.flags.keys ? `, attached keys([${keys.map(decodeText).join(' ')}])` : '';
+    const attached = withKeys ? `, attached keys([${keys.map(decodeText).join(' ')}])` : '';
     const state = ttl === -1n ? 'already expired' : `granted with TTL(${grantedTtl}s), remaining(${ttl}s)${attached}`;
     await show(call, {
       simple: [`${nameOf(id)} ${state}`],
@@ -64,7 +64,7 @@ export const leaseKeepAlive = command({
   usage: '<leaseID>',
   summary: 'Renews a lease again and again, until you press Ctrl-C',
   flags: { once: flag.boolean('renews it only once') },
-  async run(call) {
+  async run(call, { once, 'write-out': writeOut }) {
     const id = leaseOf(call.args, 'lease keep-alive command needs lease ID as argument');
     /** Returns the seconds that the lease now lasts. 0: it is gone. */
     const renew = async (etcd: EtcdClient) => {
@@ -74,7 +74,7 @@ export const leaseKeepAlive = command({
       if (ttl > 0n) await show(call, { simple: [`${nameOf(id)} keepalived with TTL(${ttl})`], json });
       return Math.max(0, Number(ttl));
     };
-    if (call.flags.once) {
+    if (once) {
       if ((await call.etcd.ask(renew)) > 0) return;
       throw new EtcdctlExit('badConnection', 'etcdserver: requested lease not found');
     }
@@ -82,7 +82,7 @@ export const leaseKeepAlive = command({
       for (let seconds = await renew(etcd); seconds > 0; seconds = await renew(etcd))
         await call.machine.clock.sleep(Math.min((seconds * 1000) / 3, pauseMsMax));
     });
-    if (call.flags['write-out'] === 'simple') await call.print(`${nameOf(id)} expired or revoked.`);
+    if (writeOut === 'simple') await call.print(`${nameOf(id)} expired or revoked.`);
   },
 });
 

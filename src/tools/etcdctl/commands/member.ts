@@ -1,6 +1,6 @@
 import type { Received } from '../../../control-plane/etcd/wire/index.ts';
 import { flag } from '../../shared/index.ts';
-import { type Call, command, numberOf, onlyArgument } from '../command.ts';
+import { command, numberOf, onlyArgument } from '../command.ts';
 import { badArguments } from '../exit.ts';
 import { answerJson, omitEmpty, rowsOf, show } from '../output.ts';
 import { askEach } from './endpoint.ts';
@@ -25,9 +25,9 @@ export const memberAdd = command({
   usage: '<name>',
   summary: 'Adds a member',
   flags: { ...peerFlags, learner: flag.boolean('the member copies the log, but does not vote') },
-  async run(call) {
+  async run(call, { 'peer-urls': peerUrls, learner }) {
     const name = onlyArgument(call.args, call.args.length === 0 ? 'member name not provided' : 'too many arguments');
-    const request = { peerUrls: peerUrlsOf(call), isLearner: call.flags.learner };
+    const request = { peerUrls: requirePeerUrls(peerUrls), isLearner: learner };
     const answer = await call.etcd.send('memberAdd', request);
     const { member, members } = answer;
     const peers = members.flatMap((peer) =>
@@ -58,7 +58,7 @@ export const moveLeader = command({
   summary: 'Makes another member the leader',
   async run(call) {
     const id = numberOf(onlyArgument(call.args, 'move-leader command needs 1 argument'), 'member', badArguments);
-    const { answers } = await askEach(call, (etcd, options) => etcd.status({}, options));
+    const { answers } = await askEach(call, false, (etcd, options) => etcd.status({}, options));
     const leader = answers.find(({ answer }) => answer.leader === answer.header?.memberId);
     if (leader === undefined)
       throw badArguments(`no leader endpoint given at [${(await call.etcd.endpoints()).join(' ')}]`);
@@ -75,11 +75,11 @@ function memberChange(method: 'memberRemove' | 'memberPromote' | 'memberUpdate',
   return command({
     usage: '<memberID>',
     summary,
-    flags: isUpdate ? peerFlags : {},
-    async run(call) {
+    ...(isUpdate && { flags: peerFlags }),
+    async run(call, { 'peer-urls': peerUrls }) {
       const fail = (problem: string) => badArguments(`bad member ID arg (${problem}), expecting ID in Hex`);
       const id = numberOf(onlyArgument(call.args, 'member ID is not provided'), 'member', fail);
-      const request = isUpdate ? { id, peerUrls: peerUrlsOf(call) } : { id };
+      const request = isUpdate ? { id, peerUrls: requirePeerUrls(peerUrls) } : { id };
       const answer = await call.etcd.send(method, request);
       await show(call, {
         simple: [changeLine(id, done, answer)],
@@ -89,8 +89,7 @@ function memberChange(method: 'memberRemove' | 'memberPromote' | 'memberUpdate',
   });
 }
 
-function peerUrlsOf({ flags }: Call): readonly string[] {
-  const urls = flags['peer-urls'] as readonly string[];
+function requirePeerUrls(urls: readonly string[]): readonly string[] {
   if (urls.length === 0) throw badArguments('member peer urls not provided');
   return urls;
 }

@@ -14,7 +14,7 @@ import { rowsOf, show, sizeText } from '../output.ts';
 export const snapshotSave = command({
   usage: '<file>',
   summary: 'Saves all keys of one member to a file',
-  async run({ args, flags: { endpoints }, etcd, machine, print }) {
+  async run({ args, etcd, machine, print }, { endpoints }) {
     const file = onlyArgument(args, 'snapshot save expects one argument');
     const failure = (message: string) => new EtcdctlExit('interrupted', message);
     if (endpoints.length > 1)
@@ -59,12 +59,12 @@ export const snapshotRestore = command({
     name: flag.text('the name of the member', { default: 'default' }),
     'skip-hash-check': flag.boolean("accepts a file without a checksum, such as a copy of etcd's own file"),
   },
-  async run(call) {
+  async run(call, { 'data-dir': dataDir, name, 'skip-hash-check': skipHashCheck }) {
     const { files } = call.machine;
     const snapshot = await readSnapshot(call, 'restore');
-    const folder = call.flags['data-dir'] || `${call.flags.name}.etcd`;
+    const folder = dataDir || `${name}.etcd`;
     if ((await files.list(folder).catch(() => [])).length > 0) throw new Error(`data-dir "${folder}" exists`);
-    if (!call.flags['skip-hash-check']) await checkHash(snapshot);
+    if (!skipHashCheck) await checkHash(snapshot);
     statusOfBackup(snapshot); // throws if it is no database
     const database = files.join(folder, 'member', 'snap', 'db');
     await files.makeFolder(files.join(folder, 'member', 'snap'));

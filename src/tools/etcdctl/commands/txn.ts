@@ -21,7 +21,7 @@ import {
 export const txn = command({
   summary: 'Reads comparisons, requests for success and requests for failure, and runs them as one step',
   flags: { interactive: flag.boolean('asks for each part. An empty line ends a part', { short: 'i' }) },
-  async run(call) {
+  async run(call, { interactive, hex }) {
     if (call.args.length > 0) throw badArguments('txn command does not accept argument');
     const lines = linesOf(call.machine.input);
     const seen: string[] = [];
@@ -34,7 +34,7 @@ export const txn = command({
       }
     };
     const readPart = async <T>(title: string, parse: (line: string) => T) => {
-      if (call.flags.interactive) await call.print(title);
+      if (interactive) await call.print(title);
       const parsed: T[] = [];
       for (;;) {
         const { done, value } = await lines.next();
@@ -51,7 +51,7 @@ export const txn = command({
     };
     const answer = await call.etcd.send('txn', request);
     const { succeeded } = answer;
-    const parts = answer.responses.map((response) => shownResponse(response, call.flags.hex));
+    const parts = answer.responses.map((response) => shownResponse(response, hex));
     await show(call, {
       simple: [succeeded ? 'SUCCESS' : 'FAILURE', ...parts.flatMap(({ simple }) => ['', ...simple])],
       json: answerJson(answer, { succeeded, responses: parts.map(({ json }) => ({ Response: json })) }),
@@ -130,7 +130,7 @@ function parseRequest(line: string): Sent<'RequestOp'> {
   const parse = <F extends Flags>(flags: F) => {
     try {
       const { positional, values } = parseFlags(flags, words);
-      return [positional, values as FlagValues<F>] as const;
+      return [values as FlagValues<F>, positional] as const;
     } catch (error) {
       throw new Error(messageOf(error)); // a FlagError would blame the flags of txn itself
     }

@@ -15,14 +15,14 @@ export const watch = command({
     'prev-kv': flag.boolean('also prints each key as it was before'),
     rev: flag.integer('begins with the changes of this revision'),
   },
-  async run(call) {
-    const { args, flags } = call;
-    if (flags.interactive || args.length > 2) throw lacking('watch -i, or a command to run for each change');
+  async run(call, { interactive, prefix, 'prev-kv': prevKv, rev, hex }) {
+    const { args } = call;
+    if (interactive || args.length > 2) throw lacking('watch -i, or a command to run for each change');
     if (args.length === 0) throw badArguments('bad number of arguments');
-    if (args.length === 2 && flags.prefix) throw badArguments('`range_end` and `--prefix` are mutually exclusive');
-    const request = { ...rangeOf('watch', args, { ...flags, 'from-key': false }), prevKv: flags['prev-kv'] };
+    if (args.length === 2 && prefix) throw badArguments('`range_end` and `--prefix` are mutually exclusive');
+    const request = { ...rangeOf('watch', args, { prefix, fromKey: false }), prevKv };
     /** Another member goes on from here, so that no change is lost or printed twice. */
-    let startRevision = BigInt(flags.rev);
+    let startRevision = BigInt(rev);
     await call.etcd.follow(async (etcd) => {
       for await (const answer of etcd.watch(onlyRequest({ createRequest: { ...request, startRevision } }))) {
         const { header, events, created, canceled, compactRevision, cancelReason } = answer;
@@ -30,7 +30,7 @@ export const watch = command({
         for (const { kv } of events) startRevision = (kv?.modRevision ?? 0n) + 1n;
         const reason = compactRevision > 0n ? 'etcdserver: mvcc: required revision has been compacted' : cancelReason;
         if (canceled) await call.warn(`watch was canceled (${reason})`);
-        if (canceled || events.length > 0) await show(call, shownChanges(answer, flags.hex));
+        if (canceled || events.length > 0) await show(call, shownChanges(answer, hex));
         if (canceled) return;
       }
     });

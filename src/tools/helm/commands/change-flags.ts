@@ -13,6 +13,7 @@ export const commonFlags = {
   'dry-run': flag.text('change nothing. With =server, templates can ask the cluster', { bare: 'client' }),
   'no-hooks': flag.boolean('run no hooks'),
   wait: flag.text('wait until the objects are ready, or gone', { bare: 'watcher' }),
+  ...flag.readBy({ mannerOf }),
 };
 
 /** For rollback, install and upgrade. */
@@ -45,8 +46,23 @@ export const releaseFlags = {
 type Values = Partial<FlagValues<typeof releaseFlags & typeof revisionFlags>>;
 
 /** Reads those of the flags that a command has. */
-export function mannerOf(flags: Values): Manner {
-  const { wait = '', 'dry-run': dryRun = '', 'server-side': serverSide = '' } = flags;
+export function mannerOf({
+  wait = '',
+  'dry-run': dryRun = '',
+  'server-side': serverSide = '',
+  atomic,
+  'rollback-on-failure': rollbackOnFailure,
+  'no-hooks': noHooks,
+  'wait-for-jobs': waitForJobs,
+  timeout,
+  'force-conflicts': forceConflicts,
+  force,
+  'force-replace': forceReplace,
+  'take-ownership': takeOwnership,
+  'cleanup-on-fail': cleanupOnFail,
+  'history-max': historyMax,
+  description,
+}: Values): Manner {
   if (!['', 'watcher', 'hookOnly', 'legacy', 'true', 'false'].includes(wait))
     fail(
       `invalid argument "${wait}" for "--wait" flag: invalid wait input "${wait}". Valid inputs are watcher, hookOnly, and legacy`,
@@ -54,21 +70,21 @@ export function mannerOf(flags: Values): Manner {
   checkDryRun(dryRun);
   if (!['', 'auto', 'true', 'false'].includes(serverSide))
     fail(`invalid/unknown release server-side apply method: ${serverSide}`);
-  const undoesFailure = flags.atomic === true || flags['rollback-on-failure'] === true;
+  const undoesFailure = atomic === true || rollbackOnFailure === true;
   return {
-    runsHooks: flags['no-hooks'] !== true,
+    runsHooks: noHooks !== true,
     waits: undoesFailure || ['watcher', 'legacy', 'true'].includes(wait),
-    waitsForJobs: flags['wait-for-jobs'] === true,
-    timeoutMs: flags.timeout ?? 0,
+    waitsForJobs: waitForJobs === true,
+    timeoutMs: timeout ?? 0,
     isServerSide: ['', 'auto'].includes(serverSide) ? undefined : serverSide === 'true',
-    forcesConflicts: flags['force-conflicts'] === true,
-    replacesObjects: flags.force === true || flags['force-replace'] === true,
-    takesOwnership: flags['take-ownership'] === true,
-    cleansUp: flags['cleanup-on-fail'] === true,
+    forcesConflicts: forceConflicts === true,
+    replacesObjects: force === true || forceReplace === true,
+    takesOwnership: takeOwnership === true,
+    cleansUp: cleanupOnFail === true,
     undoesFailure,
     isDryRun: ['client', 'server', 'true'].includes(dryRun),
-    revisionsMax: flags['history-max'] ?? 0,
-    description: flags.description ?? '',
+    revisionsMax: historyMax ?? 0,
+    description: description ?? '',
   };
 }
 

@@ -63,11 +63,9 @@ const commands: Readonly<Record<string, Command>> = {
   version: command({
     summary: 'print the version',
     flags: { short: flag.boolean('print only the number') },
-    run: ({ flags, print }) =>
+    run: ({ print }, { short }) =>
       print(
-        flags.short
-          ? `${helmVersion}+drydock`
-          : `Drydock's built-in helm, not the real one. It follows Helm ${helmVersion}.`,
+        short ? `${helmVersion}+drydock` : `Drydock's built-in helm, not the real one. It follows Helm ${helmVersion}.`,
       ),
   }),
 };

@@ -39,7 +39,7 @@ export interface Call<F extends Flags = Flags> {
 }
 
 /** A command of helm. */
-export type Command<F extends Flags = Flags> = TreeCommand<Call<F>, F>;
+export type Command<F extends Flags = Flags> = TreeCommand<Call<F>, F, GlobalValues>;
 
 /** Makes a command whose run knows the types of its flags. */
 export const command: <F extends Flags>(definition: Command<F>) => Command = defineCommand;

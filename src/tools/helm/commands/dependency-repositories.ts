@@ -1,5 +1,5 @@
 /** The chart repositories that a chart's dependencies name. Helm: pkg/downloader/manager.go. */
-import type { FlagValues, Machine } from '../../shared/index.ts';
+import { flag, type FlagValues, type Machine } from '../../shared/index.ts';
 import type { Chart, Dependency } from '../chart/chart.ts';
 import { fail, failWith, hintOf } from '../errors.ts';
 import { type ChartIndex, findVersion, type IndexEntry } from '../repository/chart-index.ts';
@@ -7,14 +7,14 @@ import { downloadEntry } from '../repository/download-chart.ts';
 import { fetchNewIndex } from '../repository/repository-client.ts';
 import { readRepositories, readSavedIndex, type Repository } from '../repository/saved-repositories.ts';
 import type { Call } from './command.ts';
-import type { registryFlags } from './find-chart.ts';
+import { registryFlags } from './find-chart.ts';
 import { updateRepositories } from './repo.ts';
-import { repositoryOfFlags } from './repository-flags.ts';
+
+/** The flags for downloading dependencies. */
+export const downloadFlags = { ...registryFlags, ...flag.readBy({ findInRepositories, openRepositories }) };
 
 /** A command that gets dependencies. */
-export interface DependencyCall extends Pick<Call, 'machine' | 'now' | 'print' | 'tell'> {
-  readonly flags: FlagValues<typeof registryFlags> & { readonly 'skip-refresh'?: boolean };
-}
+export type DependencyCall = Pick<Call, 'machine' | 'now' | 'print' | 'tell'>;
 
 /** For each dependency that is in a repository, the function that downloads it. */
 export type Downloads = ReadonlyMap<Dependency, () => Promise<Uint8Array>>;
@@ -44,12 +44,13 @@ export async function withAddresses(machine: Machine, chart: Chart): Promise<Cha
  * Gets the indexes that the dependencies need, and finds a version of each. `mustBeAdded`: rejects for a repository that
  * the user has not added.
  */
-export async function findInRepositories(
+async function findInRepositories(
+  { 'plain-http': plainHttp, openRepositories }: FlagValues<typeof downloadFlags>,
   call: DependencyCall,
   all: readonly Dependency[],
   mustBeAdded: boolean,
 ): Promise<Downloads> {
-  const { machine, flags } = call;
+  const { machine } = call;
   const wanted = all.filter(isInRepository);
   const sources = await openRepositories(call, [...new Set(wanted.map(({ repository }) => repository))], mustBeAdded);
   const downloads = new Map<Dependency, () => Promise<Uint8Array>>();
@@ -57,13 +58,21 @@ export async function findInRepositories(
     for (const dependency of wanted.filter((each) => each.repository === url)) {
       const entry = entryOf(index, dependency);
       const problem = failWith(`could not download ${entry.name} ${entry.version}`);
-      downloads.set(dependency, () => downloadEntry(machine, repository, entry, flags['plain-http']).catch(problem));
+      downloads.set(dependency, () => downloadEntry(machine, repository, entry, plainHttp).catch(problem));
     }
   return downloads;
 }
 
-async function openRepositories(call: DependencyCall, urls: readonly string[], mustBeAdded: boolean) {
-  const { machine, flags, print } = call;
+async function openRepositories(
+  {
+    'skip-refresh': skipRefresh,
+    repositoryOfFlags,
+  }: FlagValues<typeof downloadFlags> & { readonly 'skip-refresh'?: boolean },
+  call: DependencyCall,
+  urls: readonly string[],
+  mustBeAdded: boolean,
+) {
+  const { machine, print } = call;
   const sources = new Map<string, { readonly repository: Repository; readonly index: ChartIndex }>();
   const saved = urls.length === 0 ? [] : await readRepositories(machine);
   const savedAt = (url: string) => saved.find((each) => withoutSlash(each.url) === withoutSlash(url));
@@ -71,17 +80,17 @@ async function openRepositories(call: DependencyCall, urls: readonly string[], m
   if (unmanaged.length > 0 && mustBeAdded) failForMissing(unmanaged.join(', '), 'the missing repos');
   if (unmanaged.length > 0) await print('Getting updates for unmanaged Helm repositories...');
   for (const url of unmanaged) {
-    const repository = repositoryOfFlags(machine, flags, url);
+    const repository = repositoryOfFlags(machine, url);
     sources.set(url, { repository, index: await fetchNewIndex(machine, repository) });
     await print(`...Successfully got an update from the "${url}" chart repository`);
   }
   const used = saved.filter((each) => urls.some((url) => savedAt(url) === each));
   // A failure has been printed, and the saved index may still do.
-  if (used.length > 0 && flags['skip-refresh'] !== true) await updateRepositories(call, used).catch(() => undefined);
+  if (used.length > 0 && skipRefresh !== true) await updateRepositories(call, used).catch(() => undefined);
   for (const url of urls) {
     const known = savedAt(url);
     if (known === undefined) continue;
-    const repository = repositoryOfFlags(machine, flags, url, known);
+    const repository = repositoryOfFlags(machine, url, known);
     sources.set(url, { repository, index: await readSavedIndex(machine, known.name) });
   }
   return sources;

@@ -2,7 +2,7 @@
 import { encodeText } from '../../../base/index.ts';
 import { toYaml } from '../../../formats/index.ts';
 import { sha256 } from '../../../platform/index.ts';
-import { flag, type Machine } from '../../shared/index.ts';
+import { flag, type FlagValues, type Machine } from '../../shared/index.ts';
 import type { Chart, Dependency } from '../chart/chart.ts';
 import { explained } from '../chart/chart-error.ts';
 import { loadChart } from '../chart/load.ts';
@@ -15,16 +15,18 @@ import { archiveName, loadChartAt, packChart, writeAnew } from './chart-files.ts
 import { command } from './command.ts';
 import {
   type DependencyCall,
+  downloadFlags,
   type Downloads,
   failForVersion,
-  findInRepositories,
   withAddresses,
 } from './dependency-repositories.ts';
-import { registryFlags } from './find-chart.ts';
 import { tableOf } from './output.ts';
 
+/** The flags of commands that update dependencies. */
+export const updateFlags = { ...downloadFlags, ...flag.readBy({ updateDependencies }) };
+
 const flags = {
-  ...registryFlags,
+  ...updateFlags,
   'skip-refresh': flag.boolean('do not download the indexes of your repositories again'),
 };
 
@@ -34,7 +36,7 @@ export const dependencyUpdate = command({
   summary: 'put the dependencies of Chart.yaml into charts/, and write Chart.lock',
   count: [0, 1],
   flags,
-  run: (call) => updateDependencies(call, call.args[0] ?? '.'),
+  run: (call, { updateDependencies }) => updateDependencies(call, call.args[0] ?? '.'),
 });
 
 export const dependencyBuild = command({
@@ -42,7 +44,7 @@ export const dependencyBuild = command({
   summary: 'put the versions of Chart.lock into charts/',
   count: [0, 1],
   flags,
-  async run(call) {
+  async run(call, { updateDependencies, findInRepositories }) {
     const [folder = '.'] = call.args;
     const chart = await loadChartAt(call.machine.files, folder);
     if (chart.lock === undefined) return updateDependencies(call, folder);
@@ -75,7 +77,11 @@ export const dependencyList = command({
 });
 
 /** Gets the newest versions that Chart.yaml allows. */
-export async function updateDependencies(desk: DependencyCall, folder: string): Promise<void> {
+async function updateDependencies(
+  { findInRepositories }: FlagValues<typeof updateFlags>,
+  desk: DependencyCall,
+  folder: string,
+): Promise<void> {
   const { files } = desk.machine;
   const chart = await withAddresses(desk.machine, await loadChartAt(files, folder));
   if (chart.metadata.dependencies === undefined) return;

@@ -12,7 +12,7 @@ import { fetchNewIndex } from '../repository/repository-client.ts';
 import { readRepositories, readSavedIndex } from '../repository/saved-repositories.ts';
 import { loadChartAt } from './chart-files.ts';
 import type { Call } from './command.ts';
-import { accessFlags, addHint, repositoryOfFlags } from './repository-flags.ts';
+import { accessFlags, addHint } from './repository-flags.ts';
 
 /** For commands that may reach a repository or a registry. */
 export const registryFlags = {
@@ -25,23 +25,28 @@ export const sourceFlags = {
   devel: flag.boolean('also take prereleases'),
   repo: flag.text('the address of a repository that has the chart'),
   version: flag.text('the version of the chart, or a range such as ^1.2 (default: the newest)'),
+  ...flag.readBy({ findChart, download, fromSaved, fromAddress }),
 };
 
 type SourceCall = Call<typeof sourceFlags>;
 
 /** Loads the chart that an argument names: a folder, an archive, REPO/CHART, or an address. */
-export async function findChart(call: SourceCall, name: string): Promise<Chart> {
+async function findChart({ repo, download }: SourceCall['flags'], call: SourceCall, name: string): Promise<Chart> {
   const { files } = call.machine;
-  if (call.flags.repo === '' && (await files.stat(name)) !== undefined) return loadChartAt(files, name);
+  if (repo === '' && (await files.stat(name)) !== undefined) return loadChartAt(files, name);
   if (files.isAbsolute(name) || name.startsWith('.')) fail(`path ${JSON.stringify(name)} not found`);
   return loadChart(await download(call, name), nodeChartHost);
 }
 
 /** The archive of a chart in a repository, at an address, or in the lab's registry. */
-export async function download(call: SourceCall, name: string): Promise<Uint8Array> {
-  const { machine, flags } = call;
-  const range = flags.version || (flags.devel ? '>0.0.0-0' : '');
-  if (flags.repo !== '') return fromAddress(call, name, range);
+async function download(
+  { version, devel, repo, fromAddress, repositoryOfFlags, fromSaved }: SourceCall['flags'],
+  call: SourceCall,
+  name: string,
+): Promise<Uint8Array> {
+  const { machine } = call;
+  const range = version || (devel ? '>0.0.0-0' : '');
+  if (repo !== '') return fromAddress(call, name, range);
   if (name.startsWith('oci://')) {
     const { archive, report } = await pullChart(machine, referenceOf(name), range);
     await call.tell(report);
@@ -49,7 +54,7 @@ export async function download(call: SourceCall, name: string): Promise<Uint8Arr
   }
   if (/^https?:\/\//.test(name)) {
     const saved = (await readRepositories(machine)).find(({ url }) => name.startsWith(url.replace(/\/?$/, '/')));
-    return downloadArchive(machine, repositoryOfFlags(machine, flags, name, saved), name);
+    return downloadArchive(machine, repositoryOfFlags(machine, name, saved), name);
   }
   if (name.includes('/')) return fromSaved(call, name, range);
   return fail(
@@ -59,7 +64,12 @@ export async function download(call: SourceCall, name: string): Promise<Uint8Arr
 }
 
 /** For REPO/CHART. It uses the saved index. */
-async function fromSaved({ machine, flags }: SourceCall, both: string, range: string): Promise<Uint8Array> {
+async function fromSaved(
+  { 'plain-http': plainHttp, repositoryOfFlags }: SourceCall['flags'],
+  { machine }: SourceCall,
+  both: string,
+  range: string,
+): Promise<Uint8Array> {
   const [repositoryName, name] = [both.slice(0, both.indexOf('/')), both.slice(both.indexOf('/') + 1)];
   const saved =
     (await readRepositories(machine)).find((each) => each.name === repositoryName) ??
@@ -67,15 +77,20 @@ async function fromSaved({ machine, flags }: SourceCall, both: string, range: st
   const index = await readSavedIndex(machine, repositoryName);
   const missing = `chart "${name}" matching ${range} not found in ${repositoryName} index. (try 'helm repo update')`;
   const entry = entryOf(index, name, range, (reason) => `${missing}: ${reason}`);
-  return downloadEntry(machine, repositoryOfFlags(machine, flags, saved.url, saved), entry, flags['plain-http']);
+  return downloadEntry(machine, repositoryOfFlags(machine, saved.url, saved), entry, plainHttp);
 }
 
 /** For --repo. It saves no index. */
-async function fromAddress({ machine, flags }: SourceCall, name: string, range: string): Promise<Uint8Array> {
-  const repository = repositoryOfFlags(machine, flags, flags.repo);
-  const missing = `chart "${name}"${range && ` version "${range}"`} not found in ${flags.repo} repository`;
+async function fromAddress(
+  { repo, 'plain-http': plainHttp, repositoryOfFlags }: SourceCall['flags'],
+  { machine }: SourceCall,
+  name: string,
+  range: string,
+): Promise<Uint8Array> {
+  const repository = repositoryOfFlags(machine, repo);
+  const missing = `chart "${name}"${range && ` version "${range}"`} not found in ${repo} repository`;
   const entry = entryOf(await fetchNewIndex(machine, repository), name, range, () => missing);
-  return downloadEntry(machine, repository, entry, flags['plain-http']);
+  return downloadEntry(machine, repository, entry, plainHttp);
 }
 
 function entryOf(index: ChartIndex, name: string, range: string, problem: (reason: string) => string): IndexEntry {

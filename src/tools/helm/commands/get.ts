@@ -1,26 +1,30 @@
 import { toYaml } from '../../../formats/index.ts';
-import { flag, type Flags } from '../../shared/index.ts';
+import { flag, type Flags, type FlagValues } from '../../shared/index.ts';
 import type { Release } from '../release/release.ts';
 import { revisionOf } from '../release/secret-storage.ts';
 import { computedValues } from '../release/content.ts';
 import { type Call, command } from './command.ts';
-import { outputFlag, printAs } from './output.ts';
+import { outputFlag } from './output.ts';
 import { hooksText, revisionFlag, statusText } from './status.ts';
 
 /** A command that shows a part of one revision. */
-const getter = <F extends Flags>(summary: string, flags: F, show: (release: Release, call: Call<F>) => Promise<void>) =>
+const getter = <F extends Flags>(
+  summary: string,
+  flags: F,
+  show: (flags: FlagValues<F>, release: Release, call: Call<F>) => Promise<void>,
+) =>
   command({
     usage: 'RELEASE_NAME',
     summary,
-    flags: { ...revisionFlag, ...flags },
-    async run(call) {
-      const release = await revisionOf(await call.cluster(), call.args[0] ?? '', call.flags.revision as number);
-      await show(release, call as Call<F>);
+    flags: { ...revisionFlag, ...(flags as object), ...flag.readBy({ show }) },
+    async run(call, { revision, show }) {
+      const release = await revisionOf(await call.cluster(), call.args[0] ?? '', revision);
+      await show(release, call as Call as Call<F>);
     },
   });
 
 const textGetter = (summary: string, textOf: (release: Release) => string) =>
-  getter(summary, {}, (release, { machine }) => machine.output.write(textOf(release)));
+  getter(summary, {}, (_flags, release, { machine }) => machine.output.write(textOf(release)));
 
 export const getAll = textGetter('print all that is stored of a release', (release) =>
   statusText(release, { showsChart: true, showsValues: true }),
@@ -34,16 +38,16 @@ export const getNotes = textGetter('print the notes of a release', ({ info: { no
 export const getValues = getter(
   'print the values that a release was given',
   { ...outputFlag, all: flag.boolean("with the chart's own values", { short: 'a' }) },
-  (release, call) => {
-    const values = call.flags.all ? computedValues(release) : (release.config ?? null);
-    return printAs(call, values, () => `${call.flags.all ? 'COMPUTED' : 'USER-SUPPLIED'} VALUES:\n${toYaml(values)}`);
+  ({ all, printAs }, release, call) => {
+    const values = all ? computedValues(release) : (release.config ?? null);
+    return printAs(call, values, () => `${all ? 'COMPUTED' : 'USER-SUPPLIED'} VALUES:\n${toYaml(values)}`);
   },
 );
 
 export const getMetadata = getter(
   'print the chart, the state and the labels of a release',
   outputFlag,
-  (release, call) => {
+  ({ printAs }, release, call) => {
     const { name, chart, labels, namespace, version: revision, info, apply_method: applyMethod } = release;
     const { version, appVersion = '', annotations, dependencies } = chart.metadata;
     const { status } = info;

@@ -1,5 +1,5 @@
 import { isDrydockLab } from '../../kubectl/index.ts';
-import { flag } from '../../shared/index.ts';
+import { flag, type FlagValues } from '../../shared/index.ts';
 import type { Chart, Values } from '../chart/chart.ts';
 import { fillTable } from '../chart/coalesce.ts';
 import { resolveDependencies } from '../chart/dependencies.ts';
@@ -12,11 +12,10 @@ import { computedValues, contentOf } from '../release/content.ts';
 import { baseOfUpgrade, methodAfter, upgrade as upgradeRelease } from '../release/upgrade-and-rollback.ts';
 import { type Call, command } from './command.ts';
 import { checkForLab, refuseAddOn } from './check-for-lab.ts';
-import { mannerOf, releaseFlags, revisionFlags } from './change-flags.ts';
-import { checkFormat, outputFlag, printAs } from './output.ts';
-import { capabilitiesOf, installableChart, nameAndChart, renderFlags, renderWith } from './render-chart.ts';
+import { releaseFlags, revisionFlags } from './change-flags.ts';
+import { checkFormat, outputFlag } from './output.ts';
+import { capabilitiesOf, nameAndChart, renderFlags, renderWith } from './render-chart.ts';
 import { statusText } from './status.ts';
-import { givenValues } from './value-flags.ts';
 
 const sharedFlags = {
   ...outputFlag,
@@ -27,6 +26,7 @@ const sharedFlags = {
   'hide-secret': flag.boolean('with --dry-run: do not print Secrets'),
   labels: flag.list('labels for the release: team=a', { short: 'l' }),
   'skip-crds': flag.boolean('do not install the files in crds/'),
+  ...flag.readBy({ checkFlags, installChart, labelsOf, show }),
 };
 
 type SharedCall = Call<typeof sharedFlags>;
@@ -41,9 +41,9 @@ export const install = command({
     'server-side': flag.text('with =false, the API server does not merge the changes', { bare: 'true' }),
     replace: flag.boolean('use the name of a release that has failed or was uninstalled'),
   },
-  async run(call) {
-    checkFlags(call);
-    const run = async () => installChart(call, ...nameAndChart(call), call.flags.replace);
+  async run(call, { 'generate-name': generateName, replace, checkFlags, installChart, show }) {
+    checkFlags();
+    const run = async () => installChart(call, ...nameAndChart(call, generateName), replace);
     await show(call, await run().catch(failWith('INSTALLATION FAILED')));
   },
 });
@@ -55,6 +55,7 @@ const upgradeFlags = {
   'reset-then-reuse-values': flag.boolean('keep the values that you gave before, on the defaults of the new chart'),
   'reset-values': flag.boolean('forget the values that you gave before'),
   'reuse-values': flag.boolean('keep all values of the last revision, and add the new ones'),
+  ...flag.readBy({ upgradeChart, withEarlierValues }),
 };
 
 export const upgrade = command({
@@ -62,13 +63,13 @@ export const upgrade = command({
   summary: 'change a release: other values, or another version of its chart',
   count: [2, 2],
   flags: upgradeFlags,
-  async run(call) {
-    const { args, flags } = call;
+  async run(call, { output, install, checkFlags, show, installChart, installableChart, givenValues, upgradeChart }) {
+    const { args } = call;
     const [name = '', chartName = ''] = args;
-    const say = (line: string) => (flags.output === 'table' ? call.print(line) : undefined);
-    checkFlags(call);
+    const say = (line: string) => (output === 'table' ? call.print(line) : undefined);
+    checkFlags();
     const history = await historyOf(await call.cluster(), name);
-    if (flags.install && (history.at(-1)?.info.status ?? 'uninstalled') === 'uninstalled') {
+    if (install && (history.at(-1)?.info.status ?? 'uninstalled') === 'uninstalled') {
       await say(`Release "${name}" does not exist. Installing it now.`);
       return show(call, await installChart(call, name, chartName, true));
     }
@@ -79,28 +80,44 @@ export const upgrade = command({
   },
 });
 
-function checkFlags({ flags }: SharedCall): void {
-  checkFormat(flags.output);
-  if (flags['hide-secret'] && !mannerOf(flags).isDryRun) fail('hiding Kubernetes secrets requires a dry-run mode');
+function checkFlags({ output, 'hide-secret': hideSecret, mannerOf }: SharedCall['flags']): void {
+  checkFormat(output);
+  if (hideSecret && !mannerOf().isDryRun) fail('hiding Kubernetes secrets requires a dry-run mode');
 }
 
-async function installChart(call: SharedCall, name: string, chartName: string, replaces: boolean): Promise<Release> {
-  const { flags } = call;
-  const manner = mannerOf(flags);
+async function installChart(
+  {
+    'dry-run': dryRun,
+    renderChoices,
+    'skip-crds': skipCrds,
+    'hide-secret': hideSecret,
+    'create-namespace': createNamespace,
+    mannerOf,
+    installableChart,
+    givenValues,
+    labelsOf,
+  }: SharedCall['flags'],
+  call: SharedCall,
+  name: string,
+  chartName: string,
+  replaces: boolean,
+): Promise<Release> {
+  const manner = mannerOf();
   const [chart, values] = [await installableChart(call, chartName), await givenValues(call)];
-  const cluster = manner.isDryRun && flags['dry-run'] !== 'server' ? undefined : await call.cluster();
+  const cluster = manner.isDryRun && dryRun !== 'server' ? undefined : await call.cluster();
   checkNameForm(name);
   const replaced = cluster && !manner.isDryRun ? await checkName(cluster, name, replaces) : undefined;
   const namespace = await call.namespace();
   const render = async (tell: SharedCall['tell']) => {
     const given = {
+      ...renderChoices(),
       release: { name, namespace },
       values,
       ...(cluster && { capabilities: await capabilitiesOf(cluster) }),
     };
-    return renderWith({ ...call, tell }, given, cluster, (options) => renderChart(chart, options));
+    return renderWith({ tell }, given, cluster, (options) => renderChart(chart, options));
   };
-  if (cluster && !manner.isDryRun && !flags['skip-crds']) {
+  if (cluster && !manner.isDryRun && !skipCrds) {
     const resolved = resolveDependencies(chart, values, () => undefined); // rendering will warn
     const crds = crdsOf(resolved, chart.metadata.name);
     // An add-on must not leave its definitions behind. A chart that needs them to render is checked below.
@@ -121,36 +138,43 @@ async function installChart(call: SharedCall, name: string, chartName: string, r
       status: 'pending-install',
       notes: rendered.notes || undefined,
     },
-    ...contentOf(rendered, values, flags['hide-secret']),
+    ...contentOf(rendered, values, hideSecret),
     version: (replaced?.version ?? 0) + 1,
     namespace,
     apply_method: manner.isServerSide === false ? 'csa' : 'ssa',
-    labels: labelsOf(call, {}),
+    labels: labelsOf({}),
   };
-  if (cluster)
-    await installRelease(cluster, release, manner, { createsNamespace: flags['create-namespace'], replaced });
+  if (cluster) await installRelease(cluster, release, manner, { createsNamespace: createNamespace, replaced });
   return release;
 }
 
 async function upgradeChart(
+  {
+    renderChoices,
+    'dry-run': dryRun,
+    'hide-secret': hideSecret,
+    mannerOf,
+    withEarlierValues,
+    labelsOf,
+  }: FlagValues<typeof upgradeFlags>,
   call: Call<typeof upgradeFlags>,
   history: readonly Release[],
   loaded: Chart,
   newValues: Values,
 ): Promise<Release> {
-  const { flags } = call;
-  const manner = mannerOf(flags);
+  const manner = mannerOf();
   const cluster = await call.cluster();
   const base = baseOfUpgrade(call.args[0] ?? '', history);
   const last = history.at(-1) ?? base;
   const { name, namespace } = base;
-  const { chart, values } = withEarlierValues(flags, base, loaded, newValues);
+  const { chart, values } = withEarlierValues(base, loaded, newValues);
   const given = {
+    ...renderChoices(),
     release: { name, namespace, revision: last.version + 1, isUpgrade: true },
     values,
     capabilities: await capabilitiesOf(cluster),
   };
-  const asked = manner.isDryRun && flags['dry-run'] !== 'server' ? undefined : cluster;
+  const asked = manner.isDryRun && dryRun !== 'server' ? undefined : cluster;
   const rendered = await renderWith(call, given, asked, (options) => renderChart(chart, options));
   await checkForLab(cluster, rendered, manner);
   const release: Release = {
@@ -162,28 +186,37 @@ async function upgradeChart(
       status: 'pending-upgrade',
       notes: rendered.notes || undefined,
     },
-    ...contentOf(rendered, values, flags['hide-secret']),
+    ...contentOf(rendered, values, hideSecret),
     version: given.release.revision,
     namespace,
     apply_method: methodAfter(last, manner),
-    labels: labelsOf(call, last.labels),
+    labels: labelsOf(last.labels),
   };
   await upgradeRelease(cluster, base, release, manner);
   return release;
 }
 
 /** Without a flag, the earlier values stay only if no new one is given. Helm: Upgrade.reuseValues. */
-function withEarlierValues(flags: Call<typeof upgradeFlags>['flags'], base: Release, chart: Chart, values: Values) {
+function withEarlierValues(
+  {
+    'reset-values': resetValues,
+    'reuse-values': reuseValues,
+    'reset-then-reuse-values': resetThenReuseValues,
+  }: Call<typeof upgradeFlags>['flags'],
+  base: Release,
+  chart: Chart,
+  values: Values,
+) {
   const earlier = (base.config ?? {}) as Values;
   const both = () => fillTable(values, earlier, '', { keepsNulls: false, warn: () => undefined });
-  if (flags['reset-values']) return { chart, values };
-  if (flags['reuse-values']) return { chart: { ...chart, values: computedValues(base) as Values }, values: both() };
-  return { chart, values: flags['reset-then-reuse-values'] || Object.keys(values).length === 0 ? both() : values };
+  if (resetValues) return { chart, values };
+  if (reuseValues) return { chart: { ...chart, values: computedValues(base) as Values }, values: both() };
+  return { chart, values: resetThenReuseValues || Object.keys(values).length === 0 ? both() : values };
 }
 
 /** The value null removes a label. */
-function labelsOf({ flags }: SharedCall, earlier: Release['labels']): Release['labels'] {
-  const given = flags.labels.map((text) => {
+function labelsOf({ labels }: SharedCall['flags'], earlier: Release['labels']): Release['labels'] {
+  const given = labels.map((text) => {
     const [, key = '', value = ''] = /^([^=]+)=(.*)$/.exec(text) ?? fail(`${text} must be formatted as key=value`);
     if (systemLabels.includes(key))
       fail(`user supplied labels contains system reserved label name. System labels: [${systemLabels.join(' ')}]`);
@@ -194,8 +227,12 @@ function labelsOf({ flags }: SharedCall, earlier: Release['labels']): Release['l
   );
 }
 
-function show(call: SharedCall, release: Release): Promise<void> {
+function show(
+  { debug, 'hide-notes': hideNotes, printAs }: SharedCall['flags'],
+  call: SharedCall,
+  release: Release,
+): Promise<void> {
   const { labels: _, ...data } = release;
-  const parts = { showsValues: call.flags.debug, hidesNotes: call.flags['hide-notes'] };
+  const parts = { showsValues: debug, hidesNotes: hideNotes };
   return printAs(call, data, () => statusText(release, parts));
 }

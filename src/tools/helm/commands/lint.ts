@@ -7,7 +7,7 @@ import { type Finding, lintChart } from '../lint/lint-chart.ts';
 import { nodeChartHost } from '../node/chart-host.ts';
 import { readFolder } from './chart-files.ts';
 import { type Call, command } from './command.ts';
-import { givenValues, valueFlags } from './value-flags.ts';
+import { valueFlags } from './value-flags.ts';
 
 export const lint = command({
   usage: 'PATH',
@@ -19,14 +19,17 @@ export const lint = command({
     quiet: flag.boolean('print only warnings and errors'),
     strict: flag.boolean('fail also for a warning'),
   },
-  async run(call) {
-    const { flags, print, machine } = call;
+  async run(
+    call,
+    { 'kube-version': kubeVersion, 'skip-schema-validation': skipSchemaValidation, strict, quiet, givenValues },
+  ) {
+    const { print, machine } = call;
     const options = {
       host: nodeChartHost,
       release: { name: 'test-release', namespace: await call.namespace() },
       values: await givenValues(call),
-      capabilities: { ...defaultCapabilities, ...(flags['kube-version'] && { kubeVersion: flags['kube-version'] }) },
-      skipsSchema: flags['skip-schema-validation'],
+      capabilities: { ...defaultCapabilities, ...(kubeVersion && { kubeVersion }) },
+      skipsSchema: skipSchemaValidation,
     };
     const paths = call.args.length === 0 ? ['.'] : call.args;
     let [failures, hasPrinted] = [0, false];
@@ -36,9 +39,9 @@ export const lint = command({
         (error: unknown) => [`Error ${textInside(error)}`],
       );
       const serious = lines.filter((line) => !line.startsWith('[INFO]'));
-      if (serious.some((line) => flags.strict || !line.startsWith('[WARNING]'))) failures++;
-      if (flags.quiet && serious.length === 0) continue;
-      await print([`==> Linting ${path}`, ...(flags.quiet ? serious : lines), ''].join('\n'));
+      if (serious.some((line) => strict || !line.startsWith('[WARNING]'))) failures++;
+      if (quiet && serious.length === 0) continue;
+      await print([`==> Linting ${path}`, ...(quiet ? serious : lines), ''].join('\n'));
       hasPrinted = true;
     }
     const summary = `${paths.length} chart(s) linted, ${failures} chart(s) failed`;

@@ -5,9 +5,7 @@ import { fail } from '../errors.ts';
 import type { Release } from '../release/release.ts';
 import { allRevisions, historyOf } from '../release/secret-storage.ts';
 import { command } from './command.ts';
-import { outputFlag, printAs, shortTime, tableOf } from './output.ts';
-
-const states = ['deployed', 'failed', 'pending', 'superseded', 'uninstalled', 'uninstalling'] as const;
+import { outputFlag, shortTime, tableOf } from './output.ts';
 
 const listFlags = {
   ...outputFlag,
@@ -27,19 +25,20 @@ const listFlags = {
   reverse: flag.boolean('reverse the order', { short: 'r' }),
   selector: flag.text('a selector for the labels of releases, e.g. team=a', { short: 'l' }),
   short: flag.boolean('print only the names', { short: 'q' }),
+  ...flag.readBy({ chosen }),
 };
 
 export const list = command({
   aliases: ['ls'],
   summary: 'list the releases',
   flags: listFlags,
-  async run(call) {
-    const { flags, machine } = call;
+  async run(call, { 'all-namespaces': allNamespaces, selector, short, 'no-headers': noHeaders, chosen, printAs }) {
+    const { machine } = call;
     const cluster = await call.cluster();
-    const namespace = flags['all-namespaces'] ? '' : cluster.namespace;
-    const releases = chosen(await allRevisions(cluster, namespace, flags.selector), flags);
+    const namespace = allNamespaces ? '' : cluster.namespace;
+    const releases = chosen(await allRevisions(cluster, namespace, selector));
     const names = releases.map(({ name }) => name);
-    if (flags.short) return printAs(call, names, () => names.map((name) => `${name}\n`).join(''));
+    if (short) return printAs(call, names, () => names.map((name) => `${name}\n`).join(''));
     const times = createLocalTimes(machine.environment['TZ'] || undefined);
     const rows = releases.map(({ name, namespace, version, info, ...release }) => ({
       name,
@@ -50,23 +49,39 @@ export const list = command({
       ...chartCells(release),
     }));
     const header = ['NAME', 'NAMESPACE', 'REVISION', 'UPDATED', 'STATUS', 'CHART', 'APP VERSION'];
-    return printAs(call, rows, () => tableOf([...(flags['no-headers'] ? [] : [header]), ...rows.map(Object.values)]));
+    return printAs(call, rows, () => tableOf([...(noHeaders ? [] : [header]), ...rows.map(Object.values)]));
   },
 });
 
 /** The last revision of each release that the flags ask for, in order. */
-function chosen(revisions: readonly Release[], flags: FlagValues<typeof listFlags>): readonly Release[] {
-  const wanted = states.filter((state) => flags[state]);
+function chosen(
+  {
+    deployed,
+    failed,
+    pending,
+    superseded,
+    uninstalled,
+    uninstalling,
+    filter,
+    date,
+    reverse,
+    offset,
+    max,
+  }: FlagValues<typeof listFlags>,
+  revisions: readonly Release[],
+): readonly Release[] {
+  const states = Object.entries({ deployed, failed, pending, superseded, uninstalled, uninstalling });
+  const wanted = states.flatMap(([state, isWanted]) => (isWanted ? state : []));
   const byVersion = revisions.toSorted((a, b) => a.version - b.version);
   const last = new Map(byVersion.map((release) => [`${release.namespace}/${release.name}`, release]));
-  const pattern = compileRegex(flags.filter);
+  const pattern = compileRegex(filter);
   const found = (String(wanted) === 'superseded' ? byVersion : [...last.values()])
     .filter(({ info }) => wanted.length === 0 || wanted.some((state) => info.status.startsWith(state)))
     .filter(({ name }) => pattern.test(name))
     .toSorted((a, b) =>
-      flags.date ? Date.parse(a.info.last_deployed) - Date.parse(b.info.last_deployed) : compareText(a.name, b.name),
+      date ? Date.parse(a.info.last_deployed) - Date.parse(b.info.last_deployed) : compareText(a.name, b.name),
     );
-  return (flags.reverse ? found.toReversed() : found).slice(flags.offset).slice(0, flags.max || undefined);
+  return (reverse ? found.toReversed() : found).slice(offset).slice(0, max || undefined);
 }
 
 export const history = command({
@@ -74,10 +89,10 @@ export const history = command({
   usage: 'RELEASE_NAME',
   summary: 'list the revisions of a release',
   flags: { ...outputFlag, max: flag.integer('show at most so many', { default: 256 }) },
-  async run(call) {
+  async run(call, { max, printAs }) {
     const revisions = await historyOf(await call.cluster(), call.args[0] ?? '');
     if (revisions.length === 0) fail('release: not found');
-    const rows = revisions.slice(-call.flags.max).map(({ version, info, ...release }) => ({
+    const rows = revisions.slice(-max).map(({ version, info, ...release }) => ({
       revision: version,
       updated: info.last_deployed,
       status: info.status,

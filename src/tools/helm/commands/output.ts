@@ -1,11 +1,14 @@
 /** Tables, times and data as Helm prints them. */
 import { toYaml } from '../../../formats/index.ts';
 import { displayWidth } from '../../../base/index.ts';
-import { flag } from '../../shared/index.ts';
+import { flag, type FlagValues } from '../../shared/index.ts';
 import { fail } from '../errors.ts';
 import type { Call } from './command.ts';
 
-export const outputFlag = { output: flag.text('table, json or yaml', { short: 'o', default: 'table' }) };
+export const outputFlag = {
+  output: flag.text('table, json or yaml', { short: 'o', default: 'table' }),
+  ...flag.readBy({ printAs }),
+};
 
 /** Throws if -o names no format. A command that changes something calls this first. */
 export function checkFormat(output: string): void {
@@ -14,10 +17,15 @@ export function checkFormat(output: string): void {
 }
 
 /** Prints the data as -o asks, or else the text for people. */
-export function printAs({ flags, machine }: Call<typeof outputFlag>, data: unknown, text: () => string): Promise<void> {
-  checkFormat(flags.output);
-  if (flags.output === 'table') return machine.output.write(text());
-  return machine.output.write(flags.output === 'json' ? `${JSON.stringify(data)}\n` : toYaml(data));
+function printAs(
+  { output }: FlagValues<typeof outputFlag>,
+  { machine }: Call<typeof outputFlag>,
+  data: unknown,
+  text: () => string,
+): Promise<void> {
+  checkFormat(output);
+  if (output === 'table') return machine.output.write(text());
+  return machine.output.write(output === 'json' ? `${JSON.stringify(data)}\n` : toYaml(data));
 }
 
 /** Padded cells with tabs between them. A cell may have several lines. Go: gosuri/uitable. */

@@ -11,8 +11,8 @@ import { nodeChartHost } from '../node/chart-host.ts';
 import { pushChart, referenceOf } from '../registry/registry.ts';
 import { archiveName, loadChartAt, packChart, writeAnew } from './chart-files.ts';
 import { command } from './command.ts';
-import { updateDependencies } from './dependency.ts';
-import { checkApiVersion, checkDependencies, download, registryFlags, sourceFlags } from './find-chart.ts';
+import { updateFlags } from './dependency.ts';
+import { checkApiVersion, checkDependencies, registryFlags, sourceFlags } from './find-chart.ts';
 
 const destinationFlag = { destination: flag.text('the folder to write to', { short: 'd', default: '.' }) };
 
@@ -22,18 +22,20 @@ export const packageChart = command({
   count: [1, Infinity],
   flags: {
     ...destinationFlag,
-    ...registryFlags,
+    ...updateFlags,
     'app-version': flag.text('replaces appVersion of Chart.yaml'),
     'dependency-update': flag.boolean('first update the dependencies', { short: 'u' }),
     version: flag.text('replaces version of Chart.yaml'),
   },
-  async run(call) {
+  async run(
+    call,
+    { version, 'app-version': appVersion, destination, 'dependency-update': dependencyUpdate, updateDependencies },
+  ) {
     const { files, clock } = call.machine;
-    const { version, 'app-version': appVersion, destination } = call.flags;
     if (version !== '') parseVersion(version);
     for (const folder of call.args) {
       if ((await files.stat(folder)) === undefined) fail(`stat ${folder}: no such file or directory`);
-      if (call.flags['dependency-update']) await updateDependencies(call, folder);
+      if (dependencyUpdate) await updateDependencies(call, folder);
       const loaded = await loadChartAt(files, folder);
       checkApiVersion(loaded);
       checkDependencies(loaded);
@@ -75,9 +77,8 @@ export const pull = command({
     untar: flag.boolean('unpack it'),
     untardir: flag.text('with --untar: a folder below the destination', { default: '.' }),
   },
-  async run(call) {
+  async run(call, { destination, untar, untardir, download }) {
     const { files } = call.machine;
-    const { destination, untar, untardir } = call.flags;
     for (const name of call.args) {
       const archive = await download(call, name);
       const chart = loadChart(archive, nodeChartHost);
@@ -105,14 +106,14 @@ export const registryLogin = command({
     'plain-http': flag.noEffect(flag.boolean("the lab's registry has its own certificates")),
     username: flag.text('any name', { short: 'u' }),
   },
-  async run({ args: [host], flags, machine, tell }) {
-    const password = flags['password-stdin']
+  async run({ args: [host], machine, tell }, { 'password-stdin': passwordStdin, password: givenPassword, username }) {
+    const password = passwordStdin
       ? decodeTextFile(await machine.input.readAll(), 'the password').trim()
-      : flags.password;
-    if (flags.username === '' || password === '')
+      : givenPassword;
+    if (username === '' || password === '')
       fail('a name and a password are needed', `The lab takes any: helm registry login ${host} -u me -p secret`);
     // The lab's docker uses the same file.
-    const entry = { [loginKey(host)]: { auth: encodeBase64(encodeText(`${flags.username}:${password}`)) } };
+    const entry = { [loginKey(host)]: { auth: encodeBase64(encodeText(`${username}:${password}`)) } };
     await changeClientSettings(machine, (settings) => ({ ...settings, auths: { ...settings.auths, ...entry } }));
     await tell('Login Succeeded');
   },

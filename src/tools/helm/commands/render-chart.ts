@@ -1,6 +1,6 @@
 /** From the command line to a rendered release. */
 import { apiVersionOf } from '../../../kubernetes/api/index.ts';
-import { flag } from '../../shared/index.ts';
+import { flag, type FlagValues } from '../../shared/index.ts';
 import { pathOf } from '../../kubectl/index.ts';
 import type { Capabilities } from '../chart/capabilities.ts';
 import type { Chart } from '../chart/chart.ts';
@@ -12,26 +12,40 @@ import { unlessGone } from '../../../kubernetes/client/index.ts';
 import { nodeChartHost } from '../node/chart-host.ts';
 import type { Cluster } from '../release/release.ts';
 import type { Call } from './command.ts';
-import { updateDependencies } from './dependency.ts';
-import { checkApiVersion, checkDependencies, findChart, sourceFlags } from './find-chart.ts';
+import { updateFlags } from './dependency.ts';
+import { checkApiVersion, checkDependencies, sourceFlags } from './find-chart.ts';
 import { valueFlags } from './value-flags.ts';
 
 export const renderFlags = {
   ...sourceFlags,
+  ...updateFlags,
   ...valueFlags,
   'dependency-update': flag.boolean('first get the dependencies that are missing'),
   'render-subchart-notes': flag.boolean('also print the notes of subcharts'),
+  ...flag.readBy({ installableChart, renderChoices }),
 };
 
 type RenderCall = Call<typeof renderFlags>;
+type RenderChoices = Required<Pick<RenderOptions, 'skipsSchema' | 'hasSubchartNotes'>>;
+
+function renderChoices({
+  'skip-schema-validation': skipsSchema,
+  'render-subchart-notes': hasSubchartNotes,
+}: FlagValues<typeof renderFlags>): RenderChoices {
+  return { skipsSchema, hasSubchartNotes };
+}
 
 /** The chart that an argument names, if it can be installed. */
-export async function installableChart(call: RenderCall, name: string): Promise<Chart> {
+async function installableChart(
+  { 'dependency-update': dependencyUpdate, findChart, updateDependencies }: RenderCall['flags'],
+  call: RenderCall,
+  name: string,
+): Promise<Chart> {
   let chart = await findChart(call, name);
   checkApiVersion(chart);
   if (chart.metadata.type === 'library') fail('library charts are not installable');
   if (chart.metadata.deprecated) await call.tell('WARNING: This chart is deprecated');
-  if (call.flags['dependency-update'] && missingDependencies(chart).length > 0) {
+  if (dependencyUpdate && missingDependencies(chart).length > 0) {
     await updateDependencies(call, name);
     chart = await findChart(call, name);
   }
@@ -44,8 +58,8 @@ export async function installableChart(call: RenderCall, name: string): Promise<
 
 /** Calls a renderer with all its options. With a cluster, templates can look up its objects. Prints each warning once. */
 export async function renderWith<T>(
-  { flags, tell }: RenderCall,
-  given: Pick<RenderOptions, 'release' | 'values' | 'capabilities'>,
+  { tell }: Pick<Call, 'tell'>,
+  given: Pick<RenderOptions, 'release' | 'values' | 'capabilities'> & RenderChoices,
   cluster: Cluster | undefined,
   render: (options: RenderOptions) => T,
 ): Promise<T> {
@@ -53,8 +67,6 @@ export async function renderWith<T>(
   const options = {
     ...given,
     host: nodeChartHost,
-    skipsSchema: flags['skip-schema-validation'],
-    hasSubchartNotes: flags['render-subchart-notes'],
     warn: (text: string) => void warnings.add(text),
   };
   try {
@@ -84,15 +96,16 @@ export async function capabilitiesOf({ api, mapper }: Cluster): Promise<Capabili
 
 /** The name of the release and the chart, of `[NAME] CHART`. `usual` is the name if none is given. */
 export function nameAndChart(
-  { args, flags, machine }: Call<{ 'generate-name': ReturnType<typeof flag.boolean> }>,
+  { args, machine }: Call,
+  generatesName: boolean,
   usual?: string,
 ): readonly [string, string] {
   const [first = '', second, ...more] = args;
   if (more.length > 0) fail(`expected at most two arguments, unexpected arguments: ${more.join(', ')}`);
-  if (second !== undefined && flags['generate-name']) fail('cannot set --generate-name and also specify a name');
+  if (second !== undefined && generatesName) fail('cannot set --generate-name and also specify a name');
   if (second !== undefined) return [first, second];
   if (usual !== undefined) return [usual, first];
-  if (!flags['generate-name'])
+  if (!generatesName)
     fail('must either provide a name or specify --generate-name', `For example: helm install mine ${first}`);
   const stem = first.split(/[\\/]/).findLast(Boolean)?.split('.')[0] || 'chart';
   return [`${stem}-${Math.floor(machine.clock.nowMs() / 1000)}`, first];

@@ -16,8 +16,8 @@ import {
 } from '../repository/saved-repositories.ts';
 import { searchCharts } from '../repository/search.ts';
 import { type Call, command } from './command.ts';
-import { outputFlag, printAs, tableOf } from './output.ts';
-import { accessFlags, addHint, repositoryOfFlags } from './repository-flags.ts';
+import { outputFlag, tableOf } from './output.ts';
+import { accessFlags, addHint } from './repository-flags.ts';
 
 const timeoutFlag = { timeout: flag.duration('how long a download may take', { default: downloadMsMax }) };
 
@@ -31,19 +31,29 @@ export const repoAdd = command({
     'force-update': flag.boolean('replace a repository of this name'),
     'password-stdin': flag.boolean('read the password from stdin'),
   },
-  async run({ args: [name = '', url = ''], flags, machine, print }) {
+  async run(
+    { args: [name = '', url = ''], machine, print },
+    {
+      'password-stdin': passwordStdin,
+      password: givenPassword,
+      username,
+      'force-update': forceUpdate,
+      timeout,
+      repositoryOfFlags,
+    },
+  ) {
     checkRepositoryName(name);
-    const password = flags['password-stdin']
+    const password = passwordStdin
       ? decodeTextFile(await machine.input.readAll(), 'the password').replace(/\r?\n$/, '')
-      : flags.password;
-    if (flags.username !== '' && password === '') fail('a password is needed', 'Add --password or --password-stdin.');
-    const repository = { ...repositoryOfFlags(machine, { ...flags, password }, url), name };
+      : givenPassword;
+    if (username !== '' && password === '') fail('a password is needed', 'Add --password or --password-stdin.');
+    const repository = { ...repositoryOfFlags(machine, url), ...(username !== '' && { password }), name };
     const known = (await readRepositories(machine)).find((each) => each.name === name);
-    if (known !== undefined && !flags['force-update']) {
+    if (known !== undefined && !forceUpdate) {
       if (jsonEqual(known, repository)) return print(`"${name}" already exists with the same configuration, skipping`);
       fail(`repository name (${name}) already exists, please specify a different name`, 'Or add --force-update.');
     }
-    await saveIndex(machine, name, await fetchNewIndex(machine, repository, flags.timeout));
+    await saveIndex(machine, name, await fetchNewIndex(machine, repository, timeout));
     // Read again: another helm may have added one during the download.
     const all = new Map((await readRepositories(machine)).map((each) => [each.name, each]));
     await writeRepositories(machine, [...all.set(name, repository).values()]);
@@ -55,10 +65,10 @@ export const repoList = command({
   aliases: ['ls'],
   summary: 'list the repositories that you have added',
   flags: { ...outputFlag, 'no-headers': flag.boolean('print no first line') },
-  async run(call) {
+  async run(call, { output, 'no-headers': noHeaders, printAs }) {
     const all = (await readRepositories(call.machine)).map(({ name, url }) => ({ name, url }));
-    if (all.length === 0 && call.flags.output === 'table') return call.tell('no repositories to show');
-    const head = call.flags['no-headers'] ? [] : [['NAME', 'URL']];
+    if (all.length === 0 && output === 'table') return call.tell('no repositories to show');
+    const head = noHeaders ? [] : [['NAME', 'URL']];
     await printAs(call, all, () => tableOf([...head, ...all.map(({ name, url }) => [name, url])]));
   },
 });
@@ -86,7 +96,7 @@ export const repoUpdate = command({
   summary: 'download the indexes of your repositories again',
   count: [0, Infinity],
   flags: timeoutFlag,
-  async run(call) {
+  async run(call, { timeout }) {
     const all = await readRepositories(call.machine);
     if (all.length === 0) fail('no repositories found. You must add one before updating', addHint);
     const names = all.map(({ name }) => name);
@@ -95,7 +105,7 @@ export const repoUpdate = command({
       fail(`no repositories found matching '${name}'.  Nothing will be updated`, meant && `Did you mean ${meant}?`);
     }
     const chosen = all.filter(({ name }) => call.args.length === 0 || call.args.includes(name));
-    await updateRepositories(call, chosen, call.flags.timeout);
+    await updateRepositories(call, chosen, timeout);
   },
 });
 
@@ -138,23 +148,33 @@ export const searchRepo = command({
     version: flag.text('only versions in this range, such as ^1.2'),
     versions: flag.boolean('list each version, not only the newest', { short: 'l' }),
   },
-  async run(call) {
-    const { flags } = call;
+  async run(
+    call,
+    {
+      regexp,
+      version: givenRange,
+      devel,
+      versions,
+      'fail-on-no-result': failOnNoResult,
+      'max-col-width': maxColWidth,
+      printAs,
+    },
+  ) {
     const found = searchCharts(await savedIndexes(call), {
       words: call.args.join(' '),
-      isRegex: flags.regexp,
-      range: flags.version || (flags.devel ? '>0.0.0-0' : '>0.0.0'),
-      listsVersions: flags.versions,
+      isRegex: regexp,
+      range: givenRange || (devel ? '>0.0.0-0' : '>0.0.0'),
+      listsVersions: versions,
     }).map(({ name, entry: { version, appVersion, description } }) => ({
       name,
       version,
       app_version: appVersion,
       description,
     }));
-    if (found.length === 0 && flags['fail-on-no-result']) fail('no results found');
+    if (found.length === 0 && failOnNoResult) fail('no results found');
     await printAs(call, found, () => {
       const rows = [['NAME', 'CHART VERSION', 'APP VERSION', 'DESCRIPTION'], ...found.map((row) => Object.values(row))];
-      const cut = rows.map((row) => row.map((cell) => shortened(cell, flags['max-col-width'])));
+      const cut = rows.map((row) => row.map((cell) => shortened(cell, maxColWidth)));
       return found.length === 0 ? 'No results found\n' : tableOf(cut);
     });
   },

@@ -11,26 +11,35 @@ export const accessFlags = {
   'pass-credentials': flag.boolean('send the password also to other servers that a repository names'),
   password: flag.text('your password for a repository'),
   username: flag.text('your name for a repository'),
+  ...flag.readBy({ repositoryOfFlags }),
 };
 
 /** What to do if there is no repository yet. */
 export const addHint: string = 'Add a repository with: helm repo add NAME URL';
 
 /** A repository with what the flags say. The rest is as in `saved`. */
-export function repositoryOfFlags(
+function repositoryOfFlags(
+  {
+    username,
+    password,
+    'ca-file': caFile,
+    'cert-file': certFile,
+    'key-file': keyFile,
+    'insecure-skip-tls-verify': insecureSkipTlsVerify,
+    'pass-credentials': passCredentials,
+  }: FlagValues<typeof accessFlags>,
   { files }: Machine,
-  flags: FlagValues<typeof accessFlags>,
   url: string,
   saved: Repository = repositoryAt(url),
 ): Repository {
   const pathOf = (file: string) => file && files.resolve(file);
   return {
     ...saved,
-    ...(flags.username !== '' && { username: flags.username, password: flags.password }),
-    caFile: pathOf(flags['ca-file']) || saved.caFile,
-    certFile: pathOf(flags['cert-file']) || saved.certFile,
-    keyFile: pathOf(flags['key-file']) || saved.keyFile,
-    insecure_skip_tls_verify: flags['insecure-skip-tls-verify'] || saved.insecure_skip_tls_verify,
-    pass_credentials_all: flags['pass-credentials'] || saved.pass_credentials_all,
+    ...(username !== '' && { username, password }),
+    caFile: pathOf(caFile) || saved.caFile,
+    certFile: pathOf(certFile) || saved.certFile,
+    keyFile: pathOf(keyFile) || saved.keyFile,
+    insecure_skip_tls_verify: insecureSkipTlsVerify || saved.insecure_skip_tls_verify,
+    pass_credentials_all: passCredentials || saved.pass_credentials_all,
   };
 }

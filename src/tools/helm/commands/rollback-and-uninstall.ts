@@ -5,17 +5,17 @@ import { historyOf } from '../release/secret-storage.ts';
 import { uninstall as uninstallRelease } from '../release/uninstall.ts';
 import { rollBack } from '../release/upgrade-and-rollback.ts';
 import { command } from './command.ts';
-import { applyFlags, commonFlags, descriptionFlag, mannerOf, revisionFlags } from './change-flags.ts';
+import { applyFlags, commonFlags, descriptionFlag, revisionFlags } from './change-flags.ts';
 
 export const rollback = command({
   usage: '<RELEASE> [REVISION]',
   summary: 'apply an earlier revision again; without a number, the one before the last',
   count: [1, Infinity],
   flags: { ...applyFlags, ...revisionFlags },
-  async run({ args: [name = '', revision = '0'], flags, cluster, print }) {
+  async run({ args: [name = '', revision = '0'], cluster, print }, { mannerOf }) {
     if (!/^\d+$/.test(revision))
       fail(`could not convert revision to a number: strconv.Atoi: parsing "${revision}": invalid syntax`);
-    await rollBack(await cluster(), name, Number(revision), mannerOf(flags));
+    await rollBack(await cluster(), name, Number(revision), mannerOf());
     await print('Rollback was a success! Happy Helming!');
   },
 });
@@ -33,17 +33,20 @@ export const uninstall = command({
     'ignore-not-found': flag.boolean('a missing release is no error'),
     'keep-history': flag.boolean('keep the revisions, so that a rollback is possible'),
   },
-  async run({ args, flags, cluster: connect, print }) {
-    const manner = mannerOf(flags);
+  async run(
+    { args, cluster: connect, print },
+    { cascade, 'ignore-not-found': ignoreNotFound, 'keep-history': keepHistory, mannerOf },
+  ) {
+    const manner = mannerOf();
     const propagation =
-      ownValue(propagations, flags.cascade) ??
-      fail(`invalid cascade value (${flags.cascade}). Must be "background", "foreground", or "orphan"`);
+      ownValue(propagations, cascade) ??
+      fail(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`);
     const cluster = await connect();
     for (const name of args) {
       const history = await historyOf(cluster, name);
-      if (history.length === 0 && !flags['ignore-not-found'])
+      if (history.length === 0 && !ignoreNotFound)
         fail(`uninstall: Release not loaded: ${name}: release: not found`, 'To see all releases: helm list -A');
-      const removal = { keepsHistory: flags['keep-history'], propagation };
+      const removal = { keepsHistory: keepHistory, propagation };
       const kept =
         history.length === 0 || manner.isDryRun ? [] : await uninstallRelease(cluster, history, manner, removal);
       if (kept.length > 0) await print(`These resources were kept due to the resource policy:\n${kept.join('\n')}\n`);

@@ -2,7 +2,7 @@ import type { Chart } from '../chart/chart.ts';
 import { crdsOf } from '../chart/render.ts';
 import { metadataText } from './chart-files.ts';
 import { command } from './command.ts';
-import { findChart, sourceFlags } from './find-chart.ts';
+import { sourceFlags } from './find-chart.ts';
 import { decodeChartFile } from '../chart/decode-file.ts';
 
 /** A command that prints parts of a chart, with `---` between those that it has. */
@@ -12,7 +12,7 @@ const shower = (summary: string, ...parts: readonly ((chart: Chart) => string)[]
     summary,
     count: [1, 1],
     flags: sourceFlags,
-    async run(call) {
+    async run(call, { findChart }) {
       const chart = await findChart(call, call.args[0] ?? '');
       const texts = parts.map((part) => part(chart)).filter(Boolean);
       await call.machine.output.write(texts.map((text) => `${text}\n`).join('---\n'));

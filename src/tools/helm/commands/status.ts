@@ -9,7 +9,7 @@ import type { Cluster, Release, StoredHook } from '../release/release.ts';
 import { revisionOf } from '../release/secret-storage.ts';
 import { computedValues } from '../release/content.ts';
 import { command } from './command.ts';
-import { outputFlag, printAs, shortTime } from './output.ts';
+import { outputFlag, shortTime } from './output.ts';
 
 export const revisionFlag = { revision: flag.integer('the revision to show (default: the last one)') };
 
@@ -21,10 +21,10 @@ export const status = command({
     ...revisionFlag,
     'show-resources': flag.noEffect(flag.boolean('the objects are always shown')),
   },
-  async run(call) {
+  async run(call, { revision, output, printAs }) {
     const cluster = await call.cluster();
-    const release = await revisionOf(cluster, call.args[0] ?? '', call.flags.revision);
-    const groups = await resourcesOf(cluster, release, call.flags.output === 'table');
+    const release = await revisionOf(cluster, call.args[0] ?? '', revision);
+    const groups = await resourcesOf(cluster, release, output === 'table');
     const { chart: _, labels: __, ...data } = release;
     await printAs(call, { ...data, info: { ...release.info, resources: Object.fromEntries(groups) } }, () =>
       statusText(release, { resources: [...groups].map(([kind, tables]) => groupText(kind, tables)).join('') }),

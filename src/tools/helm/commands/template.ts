@@ -9,8 +9,7 @@ import { checkNameForm } from '../release/install.ts';
 import { writeAnew } from './chart-files.ts';
 import { type Call, command } from './command.ts';
 import { checkDryRun, commonFlags } from './change-flags.ts';
-import { capabilitiesOf, installableChart, nameAndChart, renderFlags, renderWith } from './render-chart.ts';
-import { givenValues } from './value-flags.ts';
+import { capabilitiesOf, nameAndChart, renderFlags, renderWith } from './render-chart.ts';
 
 const templateFlags = {
   ...renderFlags,
@@ -26,6 +25,7 @@ const templateFlags = {
   'show-only': flag.texts('print only this template: templates/service.yaml', { short: 's' }),
   'skip-tests': flag.boolean('leave out the tests'),
   validate: flag.boolean('', { deprecated: "use '--dry-run=server' instead" }),
+  ...flag.readBy({ render }),
 };
 
 type TemplateCall = Call<typeof templateFlags>;
@@ -36,40 +36,63 @@ export const template = command({
   summary: 'print the manifests of a chart, and change nothing',
   count: [1, Infinity],
   flags: templateFlags,
-  async run(call) {
-    const { flags, machine } = call;
-    checkDryRun(flags['dry-run']);
-    if (flags['output-dir'] !== '' && flags['show-only'].length > 0)
+  async run(
+    call,
+    {
+      'dry-run': dryRun,
+      'output-dir': outputDir,
+      'show-only': showOnly,
+      'include-crds': includeCrds,
+      'no-hooks': noHooks,
+      'skip-tests': skipTests,
+      render,
+    },
+  ) {
+    const { machine } = call;
+    checkDryRun(dryRun);
+    if (outputDir !== '' && showOnly.length > 0)
       fail('--show-only does not work with --output-dir', 'To save one template, redirect the output: > FILE');
     const rendered = await render(call);
     const { manifests, hooks } = await sorted(call, rendered);
-    const plain = [...(flags['include-crds'] ? rendered.crds : []), ...manifests];
-    const shown = hooks.filter(({ events }) => !flags['no-hooks'] && !(flags['skip-tests'] && events.includes('test')));
-    if (flags['output-dir'] !== '') return writeFiles(call, [...plain, ...shown]);
+    const plain = [...(includeCrds ? rendered.crds : []), ...manifests];
+    const shown = hooks.filter(({ events }) => !noHooks && !(skipTests && events.includes('test')));
+    if (outputDir !== '') return writeFiles(call, [...plain, ...shown]);
     const text = `${manifestText(plain).trim()}\n${manifestText(shown)}`;
-    await machine.output.write(flags['show-only'].length === 0 ? text : only(text, flags['show-only']));
+    await machine.output.write(showOnly.length === 0 ? text : only(text, showOnly));
   },
 });
 
-async function render(call: TemplateCall): Promise<RenderedFiles> {
-  const { flags } = call;
-  const [name, chartName] = nameAndChart(call, 'release-name');
+async function render(
+  {
+    'generate-name': generateName,
+    validate,
+    'dry-run': dryRun,
+    'kube-version': kubeVersion,
+    'api-versions': apiVersions,
+    'is-upgrade': isUpgrade,
+    renderChoices,
+    installableChart,
+    givenValues,
+  }: TemplateCall['flags'],
+  call: TemplateCall,
+): Promise<RenderedFiles> {
+  const [name, chartName] = nameAndChart(call, generateName, 'release-name');
   const [chart, values] = [await installableChart(call, chartName), await givenValues(call)];
   checkNameForm(name);
-  const cluster = flags.validate || flags['dry-run'] === 'server' ? await call.cluster() : undefined;
+  const cluster = validate || dryRun === 'server' ? await call.cluster() : undefined;
   const capabilities = cluster
     ? await capabilitiesOf(cluster)
     : {
-        kubeVersion: flags['kube-version'] || defaultCapabilities.kubeVersion,
-        apiVersions: [...defaultCapabilities.apiVersions, ...flags['api-versions']],
+        kubeVersion: kubeVersion || defaultCapabilities.kubeVersion,
+        apiVersions: [...defaultCapabilities.apiVersions, ...apiVersions],
       };
-  const release = { name, namespace: await call.namespace(), isUpgrade: flags['is-upgrade'] };
-  return renderWith(call, { release, values, capabilities }, cluster, (options) => renderFiles(chart, options)).catch(
-    (error: unknown) => {
-      // Helm adds its advice only to errors of templates, not to those of values.
-      throw /^(values don't meet|chart dependencies)/.test(textInside(error)) ? error : withAdvice(call, error);
-    },
-  );
+  const release = { name, namespace: await call.namespace(), isUpgrade };
+  return renderWith(call, { ...renderChoices(), release, values, capabilities }, cluster, (options) =>
+    renderFiles(chart, options),
+  ).catch((error: unknown) => {
+    // Helm adds its advice only to errors of templates, not to those of values.
+    throw /^(values don't meet|chart dependencies)/.test(textInside(error)) ? error : withAdvice(call, error);
+  });
 }
 
 /** With --debug, prints what is not YAML before it rejects. */

@@ -16,32 +16,32 @@ export const test = command({
     filter: flag.list('name=TEST runs only this test; !name=TEST all others'),
     logs: flag.boolean('print the logs of the test pods'),
   },
-  async run({ args: [name = ''], flags, cluster: connect, print }) {
+  async run({ args: [name = ''], cluster: connect, print }, { filter: filters, timeout, debug, logs }) {
     const cluster = await connect();
     const release = await revisionOf(cluster, name);
-    const wanted = flags.filter.filter((filter) => filter.startsWith('name='));
+    const wanted = filters.filter((filter) => filter.startsWith('name='));
     const tests = hooksOf(release, 'test').filter(
       (hook) =>
-        !flags.filter.includes(`!name=${hook.name}`) && (wanted.length === 0 || wanted.includes(`name=${hook.name}`)),
+        !filters.includes(`!name=${hook.name}`) && (wanted.length === 0 || wanted.includes(`name=${hook.name}`)),
     );
     const done: StoredHook[] = [];
     const errors: unknown[] = [];
     try {
-      for (const hook of tests) await runHook(cluster, release, hook, 'test', flags.timeout, done);
+      for (const hook of tests) await runHook(cluster, release, hook, 'test', timeout, done);
     } catch (error) {
       errors.push(error);
     }
     await saveRevision(cluster, release);
-    await cluster.write(statusText(release, { showsValues: flags.debug, hidesNotes: true }));
+    await cluster.write(statusText(release, { showsValues: debug, hidesNotes: true }));
     try {
-      if (flags.logs) await print('');
-      for (const { name: pod } of flags.logs ? done.filter(({ kind }) => kind === 'Pod') : []) {
+      if (logs) await print('');
+      for (const { name: pod } of logs ? done.filter(({ kind }) => kind === 'Pod') : []) {
         const path = `/api/v1/namespaces/${release.namespace}/pods/${encodeURIComponent(pod)}/log`;
         const log = await cluster.api.text('GET', path).catch(failWith(`unable to get pod logs for ${pod}`));
         await print(`POD LOGS: ${pod}\n${log}`);
       }
     } finally {
-      await cleanUpHooks(cluster, done, flags.timeout);
+      await cleanUpHooks(cluster, done, timeout);
     }
     failWithAll(errors, '\n');
   },

@@ -1,5 +1,5 @@
 import { decodeTextFile } from '../../../formats/index.ts';
-import { flag } from '../../shared/index.ts';
+import { flag, type FlagValues } from '../../shared/index.ts';
 import { textOf } from '../../../formats/template/index.ts';
 import type { Values } from '../chart/chart.ts';
 import { userValues } from '../chart/user-values.ts';
@@ -13,26 +13,37 @@ export const valueFlags = {
   'set-string': flag.texts('set a value to a text, even if it looks like a number'),
   'skip-schema-validation': flag.boolean('do not check the values against values.schema.json'),
   values: flag.list('a YAML file with values; later ones win', { short: 'f' }),
+  ...flag.readBy({ givenValues }),
 };
 
 /** The values of -f and of all the --set flags. */
-export async function givenValues({ machine, flags }: Call<typeof valueFlags>): Promise<Values> {
+async function givenValues(
+  {
+    values,
+    'set-file': setFile,
+    set,
+    'set-string': setString,
+    'set-json': setJson,
+    'set-literal': setLiteral,
+  }: FlagValues<typeof valueFlags>,
+  { machine }: Call<typeof valueFlags>,
+): Promise<Values> {
   const read = (name: string) => (name === '-' ? machine.input.readAll() : machine.files.read(name));
   const files = [];
-  for (const name of flags.values)
+  for (const name of values)
     files.push({ name, text: decodeTextFile(await read(name), name === '-' ? 'stdin' : name) });
   // Reading values can't wait for a file. So a first round only finds the paths that --set-file names.
   const paths: string[] = [];
-  userValues({ setFile: flags['set-file'], readFile: (path) => String(paths.push(path)) });
+  userValues({ setFile, readFile: (path) => String(paths.push(path)) });
   const texts = new Map<string, string>();
   for (const path of paths) texts.set(path, textOf(await read(path))); // data keeps its bytes
   return userValues({
     files,
-    set: flags.set,
-    setString: flags['set-string'],
-    setJson: flags['set-json'],
-    setLiteral: flags['set-literal'],
-    setFile: flags['set-file'],
+    set,
+    setString,
+    setJson,
+    setLiteral,
+    setFile,
     readFile: (path) => texts.get(path) ?? '',
   });
 }

@@ -7,10 +7,10 @@ import {
   type Flags,
   type FlagValues,
 } from '../../shared/index.ts';
-import type { GlobalFlags } from './global-flags.ts';
+import type { GlobalFlags, GlobalValues } from './global-flags.ts';
 
 /** A command, with what only kubectl needs for its help and its errors. */
-export interface Command<F extends Flags = Flags> extends TreeCommand<Call<F>, F> {
+export interface Command<F extends Flags = Flags> extends TreeCommand<Call<F>, F, Omit<GlobalValues, keyof F>> {
   readonly name: string;
   /** Words that people type when they mean this command. */
   readonly meantBy?: readonly string[];
@@ -47,6 +47,7 @@ export interface Call<F extends Flags = Flags> {
   readonly path: string;
   /** The whole command line with the flags last, as --record stores it. */
   readonly commandLine: string;
+  /** For global flags and for validation. Reading a flag here does not count as using it. */
   readonly flags: FlagValues<F & GlobalFlags>;
   readonly args: readonly string[];
   /** How many arguments stand before `--`; undefined if there is no `--`. */
@@ -61,3 +62,7 @@ export const command: <F extends Flags = Record<never, Flag>>(definition: Comman
 /** The subcommands of a group. */
 export const byName = (commands: readonly Command[]): Readonly<Record<string, Command>> =>
   Object.fromEntries(commands.map((each) => [each.name, each]));
+
+/** Of fields that are named after flags, those whose flag the user gave. */
+export const givenFields = <T extends object>(given: (flag: keyof T) => boolean, fields: T): object =>
+  Object.fromEntries(Object.entries(fields).filter(([name]) => given(name as keyof T)));

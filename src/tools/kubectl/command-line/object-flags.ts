@@ -1,11 +1,14 @@
 import { fail } from '../errors.ts';
-import { boolean, type FlagValues, list, text, truthOf } from '../../shared/index.ts';
+import { boolean, type FlagValues, list, readBy, text, truthOf } from '../../shared/index.ts';
+import { selectByFlags } from '../resources/select.ts';
+import type { FieldValidation } from '../server/write-objects.ts';
 
 /** Which files a command reads. Kubernetes: resource.FilenameOptions. */
 export const fileFlags = {
   filename: list('Files, folders or URLs with the objects; - is stdin', { short: 'f', completes: 'file' }),
   kustomize: text('The folder of a kustomization', { short: 'k', completes: 'file' }),
   recursive: boolean('Also read the folders inside of folders', { short: 'R' }),
+  ...readBy({ selectByFlags }),
 };
 
 export const selectorFlag = {
@@ -28,9 +31,6 @@ export const validateFlag = {
 export const saveConfigFlag = {
   'save-config': boolean('Keep the object in its own annotation, for a later `kubectl apply`'),
 };
-
-/** How the server treats fields that it does not know. */
-export type FieldValidation = 'Strict' | 'Warn' | 'Ignore';
 
 /** Reads --validate. Throws with upstream's text. Kubernetes: cmdutil.GetValidationDirective. */
 export function readValidation(value: string): FieldValidation {
@@ -59,7 +59,7 @@ export function checkRawFile({ filename, recursive }: FileValues, isNeeded: bool
 }
 
 /** Throws if --local comes with the names of objects, which only a server has. */
-export function refuseLocalNames({ local }: { readonly local: boolean }, names: readonly string[]): void {
+export function refuseLocalNames(local: boolean, names: readonly string[]): void {
   if (local && names.length > 0)
     fail(
       "you must specify resources by --filename when --local is set.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'",

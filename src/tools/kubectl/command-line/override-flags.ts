@@ -4,7 +4,7 @@ import {
   applyStrategicMergePatch,
   type ObjectSchema,
 } from '../../../kubernetes/api/index.ts';
-import { text } from '../../shared/index.ts';
+import { type FlagValues, readBy, text } from '../../shared/index.ts';
 import { patchSchemaOf } from '../resources/patch-schema.ts';
 import type { NewFields } from '../resources/send-typed.ts';
 
@@ -12,12 +12,13 @@ import type { NewFields } from '../resources/send-typed.ts';
 export const overrideFlags = {
   overrides: text('Changes to the object that is made, as JSON'),
   'override-type': text('The type of --overrides: merge, strategic or json', { default: 'merge' }),
+  ...readBy({ override }),
 };
 
 /** Applies the flags' changes to the object. Throws if the text of --overrides is invalid. */
-export function override(
+function override(
+  { overrides, 'override-type': type }: FlagValues<typeof overrideFlags>,
   object: NewFields,
-  { overrides, 'override-type': type }: { readonly overrides: string; readonly 'override-type': string },
 ): NewFields {
   if (overrides === '') return object;
   const patch = () => {

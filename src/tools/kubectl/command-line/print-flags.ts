@@ -1,4 +1,4 @@
-import { boolean, type FlagValues, readUserText, text, truthOf } from '../../shared/index.ts';
+import { boolean, type FlagValues, readBy, readUserText, text, truthOf } from '../../shared/index.ts';
 import { fail } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { type DryRun, printNames } from '../printers/name.ts';
@@ -11,6 +11,7 @@ export const printFlags = {
   output: text('Print the object: json, yaml, name, go-template=…, jsonpath=…', { short: 'o', completes: 'output' }),
   'show-managed-fields': boolean('Print managedFields too'),
   template: text('A Go template, or the file with one'),
+  ...readBy({ resultPrinter, printOptionsOf }),
 };
 
 /** The flag for a trial run that changes nothing. */
@@ -19,10 +20,11 @@ export const dryRunFlag = {
     default: 'none',
     bare: 'unchanged',
   }),
+  ...readBy({ readDryRun }),
 };
 
 /** Reads --dry-run. Throws with upstream's text. Kubernetes: cmdutil.GetDryRunStrategy. */
-export function readDryRun(kubectl: Kubectl, value: string): DryRun {
+function readDryRun({ 'dry-run': value }: FlagValues<typeof dryRunFlag>, kubectl: Kubectl): DryRun {
   if (value === 'none' || value === 'client' || value === 'server') return value;
   if (value === 'unchanged') {
     warn(kubectl, '--dry-run is deprecated and can be replaced with --dry-run=client.');
@@ -42,23 +44,41 @@ function warn({ machine }: Kubectl, message: string): void {
 /** Prints what was done to an object, e.g. `pod/web created`, or the object itself if -o asks for it. */
 export type ResultPrinter = (object: unknown, operation: string) => Promise<void>;
 
-/** The printer that the flags ask for. keepsOrder: for the command's own objects, JSON keeps the order of fields. */
-export async function resultPrinter(
+interface ResultOptions {
+  readonly dryRun?: DryRun;
+  /** For the command's own objects: JSON keeps the order of fields. */
+  readonly keepsOrder?: boolean;
+  readonly defaultOutput?: string;
+}
+
+/** The printer that the flags ask for. */
+async function resultPrinter(
+  { output, template, printOptionsOf }: FlagValues<typeof printFlags>,
   kubectl: Kubectl,
-  flags: FlagValues<typeof printFlags>,
-  { dryRun = 'none', keepsOrder = false }: { readonly dryRun?: DryRun; readonly keepsOrder?: boolean } = {},
+  { dryRun = 'none', keepsOrder = false, defaultOutput = '' }: ResultOptions = {},
 ): Promise<ResultPrinter> {
-  if ((flags.output === '' || flags.output === 'name') && flags.template === '')
-    return (object, operation) => kubectl.write(printNames(object, flags.output === 'name' ? '' : operation, dryRun));
-  const print = await objectPrinter({ ...printOptionsOf(kubectl, flags), keepsOrder });
+  const format = output || (template === '' ? defaultOutput : '');
+  if ((format === '' || format === 'name') && template === '')
+    return (object, operation) => kubectl.write(printNames(object, output === 'name' ? '' : operation, dryRun));
+  const print = await objectPrinter({ ...printOptionsOf(kubectl), output: format, keepsOrder });
   return (object) => kubectl.write(print?.(object) ?? '');
 }
 
 /** What the flags ask of objectPrinter. */
-export const printOptionsOf = ({ machine }: Kubectl, flags: FlagValues<typeof printFlags>): PrintOptions => ({
-  output: flags.output,
-  template: flags.template,
-  allowMissingTemplateKeys: flags['allow-missing-template-keys'],
-  showManagedFields: flags['show-managed-fields'],
-  readFile: (path) => readUserText(machine, path),
-});
+function printOptionsOf(
+  {
+    output,
+    template,
+    'allow-missing-template-keys': allowMissingTemplateKeys,
+    'show-managed-fields': showManagedFields,
+  }: FlagValues<typeof printFlags>,
+  { machine }: Kubectl,
+): PrintOptions {
+  return {
+    output,
+    template,
+    allowMissingTemplateKeys,
+    showManagedFields,
+    readFile: (path) => readUserText(machine, path),
+  };
+}

@@ -23,31 +23,34 @@ export const apiResources = command({
     'sort-by': text('name or kind'),
     verbs: list('Only types that support all of these verbs, e.g. list,get'),
   },
-  async run({ kubectl, flags, args, path, given }) {
+  async run(
+    { kubectl, args, path, given },
+    { 'sort-by': sortBy, output, 'api-group': apiGroup, namespaced, verbs, categories, 'no-headers': noHeaders },
+  ) {
     if (args.length > 0) throw usageError(path, `unexpected arguments: [${args.join(' ')}]`);
-    if (!['', 'name', 'kind'].includes(flags['sort-by'])) fail('--sort-by accepts only name or kind');
-    if (!['', 'wide', 'name', 'json', 'yaml'].includes(flags.output)) fail(`--output ${flags.output} is not available`);
+    if (!['', 'name', 'kind'].includes(sortBy)) fail('--sort-by accepts only name or kind');
+    if (!['', 'wide', 'name', 'json', 'yaml'].includes(output)) fail(`--output ${output} is not available`);
     const mappings = preferredVersions(await kubectl.mapper.all()).filter(
       (mapping) =>
         mapping.verbs.length > 0 &&
-        (!given('api-group') || mapping.group === flags['api-group']) &&
-        (!given('namespaced') || mapping.namespaced === flags.namespaced) &&
-        flags.verbs.every((verb) => mapping.verbs.includes(verb)) &&
-        flags.categories.every((category) => mapping.categories.includes(category)),
+        (!given('api-group') || mapping.group === apiGroup) &&
+        (!given('namespaced') || mapping.namespaced === namespaced) &&
+        verbs.every((verb) => mapping.verbs.includes(verb)) &&
+        categories.every((category) => mapping.categories.includes(category)),
     );
     const key = (mapping: Mapping): string =>
-      flags['sort-by'] === 'name' ? mapping.resource : flags['sort-by'] === 'kind' ? mapping.kind : mapping.group;
+      sortBy === 'name' ? mapping.resource : sortBy === 'kind' ? mapping.kind : mapping.group;
     const sorted = mappings.toSorted((a, b) => compare(key(a), key(b)) || compare(a.resource, b.resource));
-    if (flags.output === 'json' || flags.output === 'yaml') {
+    if (output === 'json' || output === 'yaml') {
       const answer = {
         kind: 'APIResourceList',
         apiVersion: 'v1',
         groupVersion: '',
         resources: sorted.map(toApiResource),
       };
-      return kubectl.write(flags.output === 'json' ? toJson(answer, { keepsOrder: true }) : toYaml(answer));
+      return kubectl.write(output === 'json' ? toJson(answer, { keepsOrder: true }) : toYaml(answer));
     }
-    if (flags.output === 'name') return kubectl.write(sorted.map((mapping) => `${groupResource(mapping)}\n`).join(''));
+    if (output === 'name') return kubectl.write(sorted.map((mapping) => `${groupResource(mapping)}\n`).join(''));
     const rows = sorted.map((mapping) => [
       mapping.resource,
       mapping.shortNames.join(','),
@@ -57,9 +60,8 @@ export const apiResources = command({
       mapping.verbs.join(','),
       mapping.categories.join(','),
     ]);
-    if (!flags['no-headers'])
-      rows.unshift(['NAME', 'SHORTNAMES', 'APIVERSION', 'NAMESPACED', 'KIND', 'VERBS', 'CATEGORIES']);
-    await kubectl.write(alignRows(flags.output === 'wide' ? rows : rows.map((row) => row.slice(0, 5))));
+    if (!noHeaders) rows.unshift(['NAME', 'SHORTNAMES', 'APIVERSION', 'NAMESPACED', 'KIND', 'VERBS', 'CATEGORIES']);
+    await kubectl.write(alignRows(output === 'wide' ? rows : rows.map((row) => row.slice(0, 5))));
   },
 });
 

@@ -36,14 +36,17 @@ export const attach = command({
       default: 'ctrl-p,ctrl-q',
     }),
   },
-  async run({ kubectl, flags, args, path }) {
-    const timeoutMs = readPodTimeout(flags, path);
+  async run(
+    { kubectl, args, path },
+    { 'pod-running-timeout': podRunningTimeout, container, stdin, tty, quiet, 'detach-keys': detachKeys },
+  ) {
+    const timeoutMs = readPodTimeout(podRunningTimeout, path);
     if (args.length === 0) fail('at least 1 argument is required for attach');
     if (args.length > 2)
       fail(`expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${args.length}: [${args.join(' ')}]`);
     const pod = await podToAttach(kubectl, await readObject(kubectl, args), timeoutMs);
     refuseCompleted(pod, 'attach');
-    await attachToPod(kubectl, pod, { ...flags, detachKeys: flags['detach-keys'], commandName: path });
+    await attachToPod(kubectl, pod, { container, stdin, tty, quiet, detachKeys, commandName: path });
   },
 });
 

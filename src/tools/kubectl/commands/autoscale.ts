@@ -8,11 +8,9 @@ import {
 import { command } from '../command-line/command.ts';
 import { integer, text } from '../../shared/index.ts';
 import { fileFlags } from '../command-line/object-flags.ts';
-import { readDryRun, resultPrinter } from '../command-line/print-flags.ts';
 import { fail } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
-import { selectByFlags } from '../resources/select.ts';
-import { type NewFields, sendByFlags, sendFlags } from '../resources/send-typed.ts';
+import { type NewFields, sendFlags } from '../resources/send-typed.ts';
 import type { Mapping } from '../server/mapping.ts';
 
 const autoscaleFlags = {
@@ -38,23 +36,36 @@ export const autoscale = command({
   examples: [['Two to ten pods, 80 % busy', 'kubectl autoscale deployment web --min=2 --max=10 --cpu=80%']],
   required: ['max'],
   flags: autoscaleFlags,
-  async run(call) {
-    const { kubectl, flags } = call;
-    const { min, max, 'cpu-percent': percent } = flags;
-    const dryRun = readDryRun(kubectl, flags['dry-run']);
+  async run(
+    call,
+    {
+      min,
+      max,
+      'cpu-percent': percent,
+      cpu,
+      memory,
+      name: givenName,
+      readDryRun,
+      selectByFlags,
+      resultPrinter,
+      sendByFlags,
+    },
+  ) {
+    const { kubectl } = call;
+    const dryRun = readDryRun(kubectl);
     if (max < 1) fail(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
     if (max < min) fail(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
-    if (percent > 0 && flags.cpu !== '') fail('--cpu-percent and --cpu are mutually exclusive');
-    const metrics = [...metricOf('cpu', percent < 0 ? flags.cpu : `${percent}%`), ...metricOf('memory', flags.memory)];
+    if (percent > 0 && cpu !== '') fail('--cpu-percent and --cpu are mutually exclusive');
+    const metrics = [...metricOf('cpu', percent < 0 ? cpu : `${percent}%`), ...metricOf('memory', memory)];
     const targets = await selectByFlags(call);
-    const print = await resultPrinter(kubectl, flags, { dryRun, keepsOrder: true });
+    const print = await resultPrinter(kubectl, { dryRun, keepsOrder: true });
     const send = (object: NewFields) => sendByFlags(call, object, dryRun);
     const count = await targets.visit(async ({ mapping, name }) => {
       await checkScalable(kubectl, mapping);
       const autoscaler = (version: string, target: object): NewFields => ({
         apiVersion: `autoscaling/${version}`,
         kind: 'HorizontalPodAutoscaler',
-        metadata: { name: flags.name || name },
+        metadata: { name: givenName || name },
         spec: {
           scaleTargetRef: { kind: mapping.kind, name, apiVersion: apiVersionOf(mapping) },
           ...(min > 0 ? { minReplicas: min } : {}),
@@ -63,7 +74,7 @@ export const autoscale = command({
         },
       });
       const created = await send(autoscaler('v2', { metrics })).catch((error: unknown) => {
-        if (flags.cpu !== '' || flags.memory !== '') throw error;
+        if (cpu !== '' || memory !== '') throw error;
         return send(autoscaler('v1', { targetCPUUtilizationPercentage: percent })); // servers before 1.23
       });
       await print(created, dryRun === 'client' ? 'created' : 'autoscaled');

@@ -2,11 +2,10 @@ import { type CertificateSigningRequest, formatTime, hasReason } from '../../../
 import { byName, type Command, command } from '../command-line/command.ts';
 import { boolean } from '../../shared/index.ts';
 import { fileFlags, hasFiles } from '../command-line/object-flags.ts';
-import { printFlags, resultPrinter } from '../command-line/print-flags.ts';
+import { printFlags } from '../command-line/print-flags.ts';
 import { fail } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { withType } from '../resources/arguments.ts';
-import { selectByFlags } from '../resources/select.ts';
 import { groupKind } from '../server/mapping.ts';
 
 const decide = (name: 'approve' | 'deny', done: 'Approved' | 'Denied', summary: string): Command =>
@@ -22,16 +21,17 @@ const decide = (name: 'approve' | 'deny', done: 'Approved' | 'Denied', summary: 
       ],
     ],
     flags: { ...fileFlags, ...printFlags, force: boolean('Also decide about requests that were decided before') },
-    async run(call) {
-      const { kubectl, args, flags } = call;
-      const print = await resultPrinter(kubectl, flags);
-      if (args.length === 0 && !hasFiles(flags)) fail('one or more CSRs must be specified as <name> or -f <filename>');
+    async run(call, { force, resultPrinter, selectByFlags }) {
+      const { kubectl, args } = call;
+      const print = await resultPrinter(kubectl);
+      if (args.length === 0 && !hasFiles(call.flags))
+        fail('one or more CSRs must be specified as <name> or -f <filename>');
       const names = withType('certificatesigningrequests', args);
       const targets = await selectByFlags(call, { args: names, latest: true });
       const count = await targets.visit(async ({ mapping, name: request, object }) => {
         if (mapping.kind !== 'CertificateSigningRequest')
           fail(`can only handle CertificateSigningRequest.certificates.k8s.io objects, got ${groupKind(mapping)}`);
-        await setCondition(kubectl, request, done, flags.force);
+        await setCondition(kubectl, request, done, force);
         await print(object, done.toLowerCase());
       });
       if (count === 0) await kubectl.print('No resources found');

@@ -16,12 +16,15 @@ const dump = command({
     'output-directory': text('Write files into this folder; - prints everything'),
     'pod-running-timeout': noEffect(duration('logs are read without waiting for pods', { default: 20_000 })),
   },
-  async run({ kubectl, flags }) {
+  async run(
+    { kubectl },
+    { 'output-directory': outputDirectory, output, namespaces: givenNamespaces, 'all-namespaces': allNamespaces },
+  ) {
     const { api, machine } = kubectl;
-    const folder = flags['output-directory'] === '-' ? '' : flags['output-directory'];
-    const ending = flags.output.toLowerCase() || 'json';
+    const folder = outputDirectory === '-' ? '' : outputDirectory;
+    const ending = output.toLowerCase() || 'json';
     if (ending !== 'json' && ending !== 'yaml')
-      throw new Error(`this kubectl dumps only json or yaml, not ${JSON.stringify(flags.output)}`);
+      throw new Error(`this kubectl dumps only json or yaml, not ${JSON.stringify(output)}`);
     const write = async (file: string, content: string) => {
       if (folder === '') return kubectl.write(content);
       const path = machine.files.join(folder, file);
@@ -30,8 +33,8 @@ const dump = command({
     };
     const show = (object: unknown) => (ending === 'yaml' ? toYaml(object) : toJson(object));
     await write(`nodes.${ending}`, show(await api.get('/api/v1/nodes')));
-    const named = flags.namespaces.length > 0 ? flags.namespaces : ['kube-system', kubectl.namespace];
-    const namespaces = flags['all-namespaces']
+    const named = givenNamespaces.length > 0 ? givenNamespaces : ['kube-system', kubectl.namespace];
+    const namespaces = allNamespaces
       ? (await api.get<KubernetesList>('/api/v1/namespaces')).items.map(({ metadata }) => metadata.name)
       : [...new Set(named)];
     for (const namespace of namespaces) {

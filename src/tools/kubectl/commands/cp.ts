@@ -1,7 +1,7 @@
 import type { Pod } from '../../../kubernetes/api/index.ts';
 import { cleanPath } from '../../../base/index.ts';
 import { type Call, command } from '../command-line/command.ts';
-import { boolean, type Files, integer, type Output, text } from '../../shared/index.ts';
+import { boolean, type Files, integer, type Output, readBy, text } from '../../shared/index.ts';
 import { CommandError } from '../errors.ts';
 import { findContainer, podPath } from '../resources/pods.ts';
 import { joinProcess, type ProcessStreams } from '../server/process-streams.ts';
@@ -12,6 +12,7 @@ const cpFlags = {
   container: text('The container', { short: 'c', completes: 'container' }),
   'no-preserve': boolean('Files in the container get its own owner and rights'),
   retries: integer('How often to continue a broken copy from a container; below 0: always'),
+  ...readBy({ connect, copyToPod, copyFromPod }),
 };
 
 export const cp = command({
@@ -25,7 +26,7 @@ export const cp = command({
     ['A folder, to a pod of another namespace', 'kubectl cp site shop/web:/tmp/site -c nginx'],
   ],
   flags: cpFlags,
-  async run(call) {
+  async run(call, { copyFromPod, copyToPod }) {
     if (call.args.length !== 2) throw new Error('source and destination are required');
     const isWindows = call.kubectl.machine.platform === 'win32';
     const [from, to] = call.args.map((arg) => readPlace(arg, isWindows)) as [Place, Place];
@@ -64,20 +65,26 @@ function readPlace(text: string, isWindows: boolean): Place {
 
 /** Returns a function that runs a program in the container. */
 async function connect(
-  { kubectl, flags }: CopyCall,
+  { container: containerName }: CopyCall['flags'],
+  { kubectl }: CopyCall,
   { namespace = kubectl.namespace, pod: name }: PodPlace,
   errors: Output,
 ) {
   const path = podPath({ metadata: { namespace, name } } as Pod);
   const pod = await kubectl.api.get<Pod>(path);
   refuseCompleted(pod, 'exec into');
-  const { container } = await findContainer(pod, flags.container, errors);
+  const { container } = await findContainer(pod, containerName, errors);
   return (line: readonly string[], streams: ProcessStreams) =>
     joinProcess(kubectl, `${path}/exec`, { command: line, container: container.name }, streams);
 }
 
-async function copyToPod(call: CopyCall, file: string, to: PodPlace): Promise<void> {
-  const { kubectl, flags } = call;
+async function copyToPod(
+  { 'no-preserve': noPreserve, connect }: CopyCall['flags'],
+  call: CopyCall,
+  file: string,
+  to: PodPlace,
+): Promise<void> {
+  const { kubectl } = call;
   const { output, errors, files } = kubectl.machine;
   if ((await files.stat(file)) === undefined) throw new Error(`${file} doesn't exist in local filesystem`);
   const run = await connect(call, to, errors);
@@ -93,7 +100,7 @@ async function copyToPod(call: CopyCall, file: string, to: PodPlace): Promise<vo
   const path = cleanPath(isFolder ? `${to.file}/${base}` : to.file);
   const slash = path.lastIndexOf('/');
   const folder = slash < 0 ? '.' : path.slice(0, slash) || '/';
-  const preserve = flags['no-preserve'] ? ['--no-same-permissions', '--no-same-owner'] : [];
+  const preserve = noPreserve ? ['--no-same-permissions', '--no-same-owner'] : [];
   await run(['tar', ...preserve, '-xmf', '-', '-C', folder], {
     stdin: { chunks: () => archiveOf(files, file, path.slice(slash + 1) || '.') },
     stdout: output,
@@ -122,8 +129,13 @@ async function* entriesOf(files: Files, path: string, name: string): AsyncIterab
   for (const item of inside) yield* entriesOf(files, files.join(path, item), `${name}/${item}`);
 }
 
-async function copyFromPod(call: CopyCall, from: PodPlace, to: string): Promise<void> {
-  const { kubectl, flags } = call;
+async function copyFromPod(
+  { retries, connect }: CopyCall['flags'],
+  call: CopyCall,
+  from: PodPlace,
+  to: string,
+): Promise<void> {
+  const { kubectl } = call;
   const { output, files } = kubectl.machine;
   const run = await connect(call, from, output);
   const prefix = cleanPath(from.file).replace(/^(\.\.?(\/|$)|\/)+/, '');
@@ -157,15 +169,15 @@ async function copyFromPod(call: CopyCall, from: PodPlace, to: string): Promise<
   };
   for (let tries = 1; ; tries++) {
     const line =
-      flags.retries === 0
+      retries === 0
         ? ['tar', 'cf', '-', from.file]
         : ['sh', '-c', `tar cf - '${from.file.replaceAll("'", "'\\''")}' | tail -c+${bytes + 1}`];
     try {
       await run(line, { stdout, stderr: output });
       break;
     } catch (error) {
-      if (error instanceof CommandError || (flags.retries >= 0 && tries > flags.retries)) throw error;
-      await kubectl.print(`Resuming copy at ${bytes} bytes, retry ${tries}/${flags.retries}`);
+      if (error instanceof CommandError || (retries >= 0 && tries > retries)) throw error;
+      await kubectl.print(`Resuming copy at ${bytes} bytes, retry ${tries}/${retries}`);
     }
   }
   reader.end();

@@ -1,11 +1,11 @@
 import { hasReason } from '../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../base/index.ts';
 import { type Call, command } from '../command-line/command.ts';
-import { boolean, integer } from '../../shared/index.ts';
+import { boolean, integer, readBy } from '../../shared/index.ts';
 import { fileFlags, hasFiles, selectorFlag } from '../command-line/object-flags.ts';
 import { describeObject } from '../describe/describe-object.ts';
 import { fail, throwErrors } from '../errors.ts';
-import { type LoadedTarget, selectByFlags, type Selection } from '../resources/select.ts';
+import type { LoadedTarget, Selection } from '../resources/select.ts';
 import { pastTransport } from '../server/at-revision.ts';
 
 const describeFlags = {
@@ -15,6 +15,7 @@ const describeFlags = {
   'at-revision': integer('Objects as they were at this revision of the store', { default: 0 }),
   'chunk-size': integer('Read long lists in parts of this size; 0 reads them as a whole', { default: 500 }),
   'show-events': boolean('Print what happened to the object', { default: true }),
+  ...readBy({ find, textOf, describeByPrefix }),
 };
 
 type DescribeCall = Call<typeof describeFlags>;
@@ -34,9 +35,9 @@ export const describe = command({
     ['The objects in a file', 'kubectl describe -f web.yaml'],
   ],
   flags: describeFlags,
-  async run(call) {
-    const { kubectl, flags, args } = call;
-    if (args.length === 0 && !hasFiles(flags))
+  async run(call, { 'all-namespaces': allNamespaces, find, describeByPrefix, textOf }) {
+    const { kubectl, args } = call;
+    if (args.length === 0 && !hasFiles(call.flags))
       fail(
         'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
       );
@@ -56,29 +57,40 @@ export const describe = command({
     }
     if (found.length === 0 && errors.length === 0)
       await kubectl.tell(
-        flags['all-namespaces'] ? 'No resources found' : `No resources found in ${kubectl.namespace} namespace.`,
+        allNamespaces ? 'No resources found' : `No resources found in ${kubectl.namespace} namespace.`,
       );
     throwErrors(errors);
   },
 });
 
 /** Reads the objects. Returns those that could be read, and the errors of the others. */
-async function find(call: DescribeCall, changes: Partial<Selection> = {}) {
-  const { 'chunk-size': chunkSize, 'at-revision': atRevision } = call.flags;
+async function find(
+  { 'chunk-size': chunkSize, 'at-revision': atRevision, selectByFlags }: DescribeCall['flags'],
+  call: DescribeCall,
+  changes: Partial<Selection> = {},
+) {
   return (await selectByFlags(call, { chunkSize, atRevision, typeMeansAll: true, latest: true, ...changes })).collect();
 }
 
-const textOf = ({ kubectl, flags }: DescribeCall, { object, mapping }: LoadedTarget): Promise<string> =>
-  describeObject(object, mapping, {
-    transport:
-      flags['at-revision'] > 0 ? pastTransport(kubectl.api.transport, flags['at-revision']) : kubectl.api.transport,
+function textOf(
+  { 'at-revision': atRevision, 'show-events': showEvents, 'chunk-size': chunkSize }: DescribeCall['flags'],
+  { kubectl }: DescribeCall,
+  { object, mapping }: LoadedTarget,
+): Promise<string> {
+  return describeObject(object, mapping, {
+    transport: atRevision > 0 ? pastTransport(kubectl.api.transport, atRevision) : kubectl.api.transport,
     nowMs: () => kubectl.api.nowMs(),
-    showEvents: flags['show-events'] && flags['at-revision'] === 0, // the past has no events
-    chunkSize: flags['chunk-size'],
+    showEvents: showEvents && atRevision === 0, // the past has no events
+    chunkSize,
   });
+}
 
 /** If no object has this name, describes all objects whose names begin with it. */
-async function describeByPrefix(call: DescribeCall, notFound: unknown): Promise<void> {
+async function describeByPrefix(
+  { find, textOf }: DescribeCall['flags'],
+  call: DescribeCall,
+  notFound: unknown,
+): Promise<void> {
   const [type = '', prefix = ''] = call.args;
   const { found, error } = await find(call, { args: [type], labelSelector: '', allNamespaces: false });
   if (error !== undefined) throw error;

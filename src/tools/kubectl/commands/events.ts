@@ -1,7 +1,7 @@
 import { apiVersionOf, type Event } from '../../../kubernetes/api/index.ts';
 import { command } from '../command-line/command.ts';
 import { boolean, integer, list, text } from '../../shared/index.ts';
-import { printFlags, resultPrinter } from '../command-line/print-flags.ts';
+import { printFlags } from '../command-line/print-flags.ts';
 import { eventAge } from '../describe/events.ts';
 import { fail, unmarked } from '../errors.ts';
 import { escapeTerminal, tableColumns, TabWriter } from '../../../formats/index.ts';
@@ -28,16 +28,28 @@ export const events = command({
     types: list('Only events of these types: Normal, Warning'),
     watch: boolean('Keep watching, and print new events', { short: 'w' }),
   },
-  async run({ kubectl, flags }) {
+  async run(
+    { kubectl },
+    {
+      'all-namespaces': withNamespace,
+      'chunk-size': chunkSize,
+      for: subject,
+      output,
+      template,
+      types: givenTypes,
+      'no-headers': noHeaders,
+      watch,
+      resultPrinter,
+    },
+  ) {
     const { onInterrupt } = kubectl.machine;
-    const fieldSelector = flags.for === '' ? '' : await selectorFor(kubectl.mapper, flags.for);
-    const print = flags.output === '' && flags.template === '' ? undefined : await resultPrinter(kubectl, flags);
-    const types = new Set(flags.types.map((type) => type.toLowerCase()));
+    const fieldSelector = subject === '' ? '' : await selectorFor(kubectl.mapper, subject);
+    const print = output === '' && template === '' ? undefined : await resultPrinter(kubectl);
+    const types = new Set(givenTypes.map((type) => type.toLowerCase()));
     for (const type of types) if (type !== 'normal' && type !== 'warning') fail('valid --types are Normal or Warning');
     const isWanted = ({ type }: Event) => types.size === 0 || types.has((type ?? '').toLowerCase());
-    const withNamespace = flags['all-namespaces'];
     const table = new TabWriter(tableColumns);
-    let hasHeaders = flags['no-headers'];
+    let hasHeaders = noHeaders;
     const show = async (items: readonly Event[]) => {
       if (!hasHeaders) table.write(`${withNamespace ? 'NAMESPACE\t' : ''}LAST SEEN\tTYPE\tREASON\tOBJECT\tMESSAGE\n`);
       hasHeaders = true;
@@ -57,7 +69,7 @@ export const events = command({
 
     const mapping = await kubectl.mapper.ofArgument('events');
     const namespace = withNamespace ? '' : kubectl.namespace;
-    if (flags.watch) {
+    if (watch) {
       const stop = new AbortController();
       const interrupt = onInterrupt(() => stop.abort());
       const query = { fieldSelector: fieldSelector || undefined };
@@ -73,7 +85,6 @@ export const events = command({
       return;
     }
     const found: Event[] = [];
-    const chunkSize = flags['chunk-size'];
     for await (const { items } of listPages(kubectl, mapping, namespace, { fieldSelector, chunkSize }))
       found.push(...(items as readonly Event[]).filter(isWanted));
     if (found.length === 0)

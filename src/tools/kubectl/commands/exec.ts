@@ -48,19 +48,21 @@ export const exec = command({
     ...streamFlags,
     filename: list('The object in this file; its pod is used', { short: 'f', completes: 'file' }),
   },
-  async run({ kubectl, flags, args, beforeDashes, path }) {
-    const { filename, quiet } = flags;
+  async run(
+    { kubectl, args, beforeDashes, path },
+    { filename, quiet, 'pod-running-timeout': podRunningTimeout, container: containerName, stdin, tty },
+  ) {
     if (beforeDashes === undefined && (args.length > 1 || (args.length > 0 && filename.length > 0)))
       throw usageError(path, 'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead');
-    const timeoutMs = readPodTimeout(flags, path);
+    const timeoutMs = readPodTimeout(podRunningTimeout, path);
     const names = beforeDashes === 0 ? [] : args.slice(0, 1);
     if (names.length === 0 && filename.length === 0) fail('pod, type/name or --filename must be specified');
     const line = beforeDashes === undefined ? [] : args.slice(beforeDashes);
     if (line.length === 0) fail('you must specify at least one command for the container');
     const pod = await podToAttach(kubectl, await readObject(kubectl, names, filename), timeoutMs);
     refuseCompleted(pod, 'exec into');
-    const { container } = await findContainer(pod, flags.container, quiet ? undefined : kubectl.machine.errors);
-    const streams = await chooseStreams(kubectl, flags);
+    const { container } = await findContainer(pod, containerName, quiet ? undefined : kubectl.machine.errors);
+    const streams = await chooseStreams(kubectl, { stdin, tty, quiet });
     await joinProcess(kubectl, podPath(pod, 'exec'), { command: line, container: container.name }, streams);
   },
 });

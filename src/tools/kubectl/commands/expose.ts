@@ -1,13 +1,11 @@
 import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { command } from '../command-line/command.ts';
-import { type FlagValues, text } from '../../shared/index.ts';
+import { type FlagValues, readBy, text } from '../../shared/index.ts';
 import { parseInteger } from '../command-line/go-numbers.ts';
 import { fileFlags } from '../command-line/object-flags.ts';
-import { override, overrideFlags } from '../command-line/override-flags.ts';
+import { overrideFlags } from '../command-line/override-flags.ts';
 import { readLabels } from '../command-line/pairs.ts';
-import { readDryRun, resultPrinter } from '../command-line/print-flags.ts';
-import { selectByFlags } from '../resources/select.ts';
-import { type NewFields, sendByFlags, sendFlags } from '../resources/send-typed.ts';
+import { type NewFields, sendFlags } from '../resources/send-typed.ts';
 import { groupKind } from '../server/mapping.ts';
 
 const exposeFlags = {
@@ -25,6 +23,7 @@ const exposeFlags = {
   'session-affinity': text('ClientIP: one client always reaches the same pod'),
   'target-port': text('The pods’ port, by number or name'),
   type: text('ClusterIP, NodePort, LoadBalancer or ExternalName'),
+  ...readBy({ serviceFor }),
 };
 
 interface Port {
@@ -58,15 +57,15 @@ export const expose = command({
     ['Reach a pod from outside of the cluster', 'kubectl expose pod web --port=80 --type=NodePort --name=outside'],
   ],
   flags: exposeFlags,
-  async run(call) {
-    const { kubectl, flags } = call;
-    const dryRun = readDryRun(kubectl, flags['dry-run']);
-    const print = await resultPrinter(kubectl, flags, { dryRun, keepsOrder: true });
+  async run(call, { readDryRun, resultPrinter, selectByFlags, override, serviceFor, sendByFlags }) {
+    const { kubectl } = call;
+    const dryRun = readDryRun(kubectl);
+    const print = await resultPrinter(kubectl, { dryRun, keepsOrder: true });
     const targets = await selectByFlags(call, { labelSelector: '', isTyped: true }); // --selector is for the service
     await targets.visit(async ({ object, mapping, name }) => {
       if (!/^(Pod|Service|ReplicationController)$|^(Deployment|ReplicaSet)\.apps$/.test(groupKind(mapping)))
         throw new Error(`cannot expose a ${groupKind(mapping)}`);
-      const service = override(serviceFor(object as Exposable, name.slice(0, 63), flags), flags);
+      const service = override(serviceFor(object as Exposable, name.slice(0, 63)));
       await print(await sendByFlags(call, service, dryRun), 'exposed');
     });
   },
@@ -74,20 +73,34 @@ export const expose = command({
 
 type ExposeValues = FlagValues<typeof exposeFlags>;
 
-function serviceFor(object: Exposable, defaultName: string, flags: ExposeValues): NewFields {
-  if (flags.name === '' && defaultName === '') throw new Error('name must be specified');
-  const isHeadless = flags['cluster-ip'] === 'None';
-  const selector = flags.selector === '' ? selectorOf(object) : readLabels(flags.selector);
+function serviceFor(
+  {
+    'session-affinity': affinity,
+    'target-port': target,
+    name: givenName,
+    'cluster-ip': clusterIp,
+    selector: givenSelector,
+    port: givenPorts,
+    labels: givenLabels,
+    protocol: givenProtocol,
+    type,
+    'external-ip': externalIp,
+    'load-balancer-ip': loadBalancerIp,
+  }: ExposeValues,
+  object: Exposable,
+  defaultName: string,
+): NewFields {
+  if (givenName === '' && defaultName === '') throw new Error('name must be specified');
+  const isHeadless = clusterIp === 'None';
+  const selector = givenSelector === '' ? selectorOf(object) : readLabels(givenSelector);
   const known = portsOf(object);
-  const numbers = flags.port === '' ? [...known.keys()] : flags.port.split(',');
+  const numbers = givenPorts === '' ? [...known.keys()] : givenPorts.split(',');
   if (numbers.length === 0 && !isHeadless) throw new Error("couldn't find port via --port flag or introspection");
-  const labels = flags.labels === '' ? object.metadata.labels : readLabels(flags.labels);
-  const affinity = flags['session-affinity'];
+  const labels = givenLabels === '' ? object.metadata.labels : readLabels(givenLabels);
   if (!['', 'None', 'ClientIP'].includes(affinity)) throw new Error(`unknown session affinity: ${affinity}`);
-  const target = flags['target-port'];
   const ports = numbers.flatMap((text, index) => {
     const port = parseInteger(text, 'int');
-    const protocols = flags.protocol === '' ? (known.get(text) ?? ['TCP']) : [flags.protocol];
+    const protocols = givenProtocol === '' ? (known.get(text) ?? ['TCP']) : [givenProtocol];
     const name = numbers.length > 1 ? `port-${index + 1}` : undefined;
     return protocols.map((protocol) => ({
       name: protocols.length > 1 ? `port-${index + 1}-${protocol.toLowerCase()}` : name,
@@ -100,15 +113,15 @@ function serviceFor(object: Exposable, defaultName: string, flags: ExposeValues)
   return {
     apiVersion: 'v1',
     kind: 'Service',
-    metadata: { name: flags.name || defaultName, ...(labels === undefined ? {} : { labels }) },
+    metadata: { name: givenName || defaultName, ...(labels === undefined ? {} : { labels }) },
     spec: {
       ...(ports.length === 0 ? {} : { ports }),
       selector,
-      ...optional('clusterIP', flags['cluster-ip']),
-      ...optional('type', flags.type),
-      ...(flags['external-ip'] === '' ? {} : { externalIPs: [flags['external-ip']] }),
+      ...optional('clusterIP', clusterIp),
+      ...optional('type', type),
+      ...(externalIp === '' ? {} : { externalIPs: [externalIp] }),
       ...optional('sessionAffinity', affinity),
-      ...(flags.type === 'LoadBalancer' ? optional('loadBalancerIP', flags['load-balancer-ip']) : {}),
+      ...(type === 'LoadBalancer' ? optional('loadBalancerIP', loadBalancerIp) : {}),
     },
   };
 }

@@ -12,9 +12,9 @@ export const kustomize = command({
     ['The objects of another folder', 'kubectl kustomize overlays/test'],
   ],
   flags: { output: text('Write to this file', { short: 'o', completes: 'file' }) },
-  async run({ kubectl, args, flags }) {
+  async run({ kubectl, args }, { output }) {
     if (args.length > 1) fail('specify one path to a kustomization directory');
     const built = await buildKustomization(kubectl.machine, args[0] ?? '.');
-    await (flags.output === '' ? kubectl.write(built) : kubectl.machine.files.write(flags.output, built));
+    await (output === '' ? kubectl.write(built) : kubectl.machine.files.write(output, built));
   },
 });

@@ -1,6 +1,6 @@
 import { formatTime, hasReason, parseTime, type Pod, StatusError } from '../../../kubernetes/api/index.ts';
 import { type Call, command } from '../command-line/command.ts';
-import { boolean, duration, integer, text } from '../../shared/index.ts';
+import { boolean, duration, integer, readBy, text } from '../../shared/index.ts';
 import { selectorFlag } from '../command-line/object-flags.ts';
 import { fail, textInside, usageError } from '../errors.ts';
 import {
@@ -32,6 +32,7 @@ const logsFlags = {
   'since-time': text('Only lines written after this time, e.g. 2026-08-30T06:00:00Z'),
   tail: integer('Only this many lines from the end; -1: all. With a selector, the default is 10', { default: -1 }),
   timestamps: boolean('Begin each line with its time'),
+  ...readBy({ queryOf, findPods, sourcesOf, show }),
 };
 
 const usage = 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]';
@@ -52,13 +53,12 @@ export const logs = command({
     ['The last hour', 'kubectl logs web --since=1h'],
   ],
   flags: logsFlags,
-  async run(call) {
+  async run(call, { follow, 'max-log-requests': most, queryOf, findPods, sourcesOf, show }) {
     const query = queryOf(call);
     const pods = await findPods(call);
     check(call);
     const all = [];
     for (const pod of await pods()) all.push(...(await sourcesOf(call, pod)));
-    const { follow, 'max-log-requests': most } = call.flags;
     if (!follow || all.length < 2) {
       for (const source of all) await show(call, source, query);
       return;
@@ -82,25 +82,37 @@ interface LogSource {
 }
 
 /** Kubernetes: LogsOptions.Complete and ToLogOptions. */
-function queryOf({ flags, args, path, given }: LogCall): LogQuery {
+function queryOf(
+  {
+    'since-time': since,
+    selector,
+    'pod-running-timeout': podRunningTimeout,
+    follow,
+    previous,
+    timestamps,
+    'insecure-skip-tls-verify-backend': insecureSkipTlsVerifyBackend,
+    since: ageMs,
+    'limit-bytes': limitBytes,
+    tail,
+  }: LogCall['flags'],
+  { args, path, given }: LogCall,
+): LogQuery {
   const wrong = `expected '${usage}'.\nPOD or TYPE/NAME is a required argument for the logs command`;
-  if (args.length > 2 || (args.length === 0 && flags.selector === '')) throw usageError(path, wrong);
-  if (args.length === 1 && flags.selector !== '')
-    throw usageError(path, 'only a selector (-l) or a POD name is allowed');
-  readPodTimeout(flags);
-  const since = flags['since-time'];
+  if (args.length > 2 || (args.length === 0 && selector === '')) throw usageError(path, wrong);
+  if (args.length === 1 && selector !== '') throw usageError(path, 'only a selector (-l) or a POD name is allowed');
+  readPodTimeout(podRunningTimeout);
   const sinceMs = parseTime(since);
   if (since !== '' && Number.isNaN(sinceMs)) throw new Error(timeProblem(since));
-  const isShort = flags.selector !== '' && !given('tail');
+  const isShort = selector !== '' && !given('tail');
   return {
-    follow: flags.follow || undefined,
-    previous: flags.previous || undefined,
-    timestamps: flags.timestamps || undefined,
-    insecureSkipTLSVerifyBackend: flags['insecure-skip-tls-verify-backend'] || undefined,
+    follow: follow || undefined,
+    previous: previous || undefined,
+    timestamps: timestamps || undefined,
+    insecureSkipTLSVerifyBackend: insecureSkipTlsVerifyBackend || undefined,
     sinceTime: since === '' ? undefined : formatTime(sinceMs),
-    sinceSeconds: flags.since === 0 ? undefined : Math.round(flags.since / 1000),
-    limitBytes: flags['limit-bytes'] || undefined,
-    tailLines: isShort ? 10 : flags.tail === -1 ? undefined : flags.tail,
+    sinceSeconds: ageMs === 0 ? undefined : Math.round(ageMs / 1000),
+    limitBytes: limitBytes || undefined,
+    tailLines: isShort ? 10 : tail === -1 ? undefined : tail,
   };
 }
 
@@ -143,9 +155,12 @@ function check({ flags, args, given }: LogCall): void {
 }
 
 /** Reads the named object. Returns a function that reads its pods. Kubernetes: logsForObjectWithClient. */
-async function findPods({ kubectl, flags, args }: LogCall): Promise<() => Promise<readonly Pod[]>> {
-  if (flags.selector !== '') {
-    const targets = await selectTargets(kubectl, { args: ['pods'], labelSelector: flags.selector });
+async function findPods(
+  { selector: labelSelector, 'pod-running-timeout': podRunningTimeout, 'all-pods': allPods }: LogCall['flags'],
+  { kubectl, args }: LogCall,
+): Promise<() => Promise<readonly Pod[]>> {
+  if (labelSelector !== '') {
+    const targets = await selectTargets(kubectl, { args: ['pods'], labelSelector });
     const pods = (await targets.load()).map(({ object }) => object as Pod);
     if (pods.length === 0) await kubectl.tell(`No resources found in ${kubectl.namespace} namespace.`);
     return async () => pods;
@@ -157,35 +172,42 @@ async function findPods({ kubectl, flags, args }: LogCall): Promise<() => Promis
   if (target.mapping.resource === 'pods') return async () => [target.object as Pod];
   return async () => {
     const selector = podSelectorOf(target, 'cannot get the logs from');
-    const pods = await listPods(kubectl, target.namespace, selector, flags['pod-running-timeout'], 'for logs');
-    if (flags['all-pods'] || pods.length === 1) return pods;
+    const pods = await listPods(kubectl, target.namespace, selector, podRunningTimeout, 'for logs');
+    if (allPods || pods.length === 1) return pods;
     await kubectl.tell(`Found ${pods.length} pods, using pod/${pods[0]?.metadata.name}`);
     return pods.slice(0, 1);
   };
 }
 
-async function sourcesOf({ kubectl, flags, args }: LogCall, pod: Pod): Promise<readonly LogSource[]> {
-  const errors = flags['all-pods'] ? undefined : kubectl.machine.errors;
-  const containers = flags['all-containers']
-    ? containersOf(pod)
-    : [await findContainer(pod, args[1] ?? flags.container, errors, true)];
+async function sourcesOf(
+  { 'all-pods': allPods, 'all-containers': allContainers, container, prefix }: LogCall['flags'],
+  { kubectl, args }: LogCall,
+  pod: Pod,
+): Promise<readonly LogSource[]> {
+  const errors = allPods ? undefined : kubectl.machine.errors;
+  const containers = allContainers ? containersOf(pod) : [await findContainer(pod, args[1] ?? container, errors, true)];
   return containers.map(({ container: { name } }) => ({
     path: podPath(pod, 'log'),
     container: name,
-    prefix: flags.prefix || flags['all-pods'] ? `[pod/${pod.metadata.name}/${name}] ` : '',
+    prefix: prefix || allPods ? `[pod/${pod.metadata.name}/${name}] ` : '',
   }));
 }
 
 /** Prints one log. With --follow, tries again until the container has started. Kubernetes: consumeWithRetry. */
-async function show({ kubectl, flags }: LogCall, source: LogSource, query: LogQuery): Promise<void> {
+async function show(
+  { 'pod-running-timeout': podRunningTimeout, 'ignore-errors': ignoreErrors, follow }: LogCall['flags'],
+  { kubectl }: LogCall,
+  source: LogSource,
+  query: LogQuery,
+): Promise<void> {
   const { clock } = kubectl.machine;
-  const endMs = clock.elapsedMs() + flags['pod-running-timeout'];
+  const endMs = clock.elapsedMs() + podRunningTimeout;
   for (;;) {
     try {
       return await copyLog(kubectl, source, query);
     } catch (error) {
-      if (flags['ignore-errors']) return kubectl.print(`error: ${textInside(error)}`);
-      if (!flags.follow) throw error;
+      if (ignoreErrors) return kubectl.print(`error: ${textInside(error)}`);
+      if (!follow) throw error;
       await kubectl.tell(textInside(error));
       if (!(error instanceof StatusError)) throw error;
       if (clock.elapsedMs() + 1000 > endMs) fail('context deadline exceeded');

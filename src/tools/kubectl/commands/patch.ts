@@ -11,13 +11,12 @@ import type { PatchType } from '../../../kubernetes/client/index.ts';
 import { command } from '../command-line/command.ts';
 import { boolean, readUserText, text } from '../../shared/index.ts';
 import { fieldManagerFlag, fileFlags, localAndServer } from '../command-line/object-flags.ts';
-import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../command-line/print-flags.ts';
-import { recorded, recordFlag } from '../command-line/record-flag.ts';
+import { dryRunFlag, printFlags } from '../command-line/print-flags.ts';
+import { recordFlag } from '../command-line/record-flag.ts';
 import { fail } from '../errors.ts';
 import { applyJsonSteps } from '../resources/json-steps.ts';
 import { readYaml, toCompactJson } from '../../../formats/index.ts';
 import { patchSchemaOf } from '../resources/patch-schema.ts';
-import { selectByFlags } from '../resources/select.ts';
 import { patchObject, patchTypes } from '../server/write-objects.ts';
 
 export const patch = command({
@@ -51,42 +50,56 @@ export const patch = command({
       default: 'strategic',
     }),
   },
-  async run(call) {
-    const { kubectl, args, flags } = call;
-    const dryRun = readDryRun(kubectl, flags['dry-run']);
-    const patchFile = flags['patch-file'];
-    if (flags.patch !== '' && patchFile !== '') fail('cannot specify --patch and --patch-file together');
-    if (flags.patch === '' && patchFile === '')
+  async run(
+    call,
+    {
+      'patch-file': patchFile,
+      patch,
+      local,
+      type: typeName,
+      subresource,
+      'field-manager': fieldManager,
+      record,
+      readDryRun,
+      selectByFlags,
+      resultPrinter,
+      recorded,
+    },
+  ) {
+    const { kubectl, args } = call;
+    const dryRun = readDryRun(kubectl);
+    if (patch !== '' && patchFile !== '') fail('cannot specify --patch and --patch-file together');
+    if (patch === '' && patchFile === '')
       fail('must specify --patch or --patch-file containing the contents of the patch');
-    if (flags.local && args.length > 0) fail('cannot specify --local and server resources');
-    if (flags.local && dryRun === 'server') fail(localAndServer);
+    if (local && args.length > 0) fail('cannot specify --local and server resources');
+    if (local && dryRun === 'server') fail(localAndServer);
     const type =
-      ownValue(patchTypes, flags.type.toLowerCase() || 'strategic') ??
-      fail(`--type must be one of [json merge strategic], not ${JSON.stringify(flags.type)}`);
+      ownValue(patchTypes, typeName.toLowerCase() || 'strategic') ??
+      fail(`--type must be one of [json merge strategic], not ${JSON.stringify(typeName)}`);
     const written =
       patchFile === ''
-        ? flags.patch
+        ? patch
         : await readUserText(kubectl.machine, patchFile).catch((error: unknown) =>
             fail(`unable to read patch file: ${messageOf(error)}`),
           );
-    const body = toJsonText(written, flags.patch);
-    const targets = await selectByFlags(call, { subresource: flags.subresource, local: flags.local });
-    const print = await resultPrinter(kubectl, flags);
+    const body = toJsonText(written, patch);
+    const targets = await selectByFlags(call, { subresource, local });
+    const print = await resultPrinter(kubectl);
     const count = await targets.visit(async (target) => {
       const { mapping, object } = target;
       let patched: KubernetesObject;
-      if (flags.local || dryRun === 'client') {
+      if (local || dryRun === 'client') {
         patched = patchLocally(object, type, parsePatch(body));
         if (typeof patched.kind !== 'string') fail(`Object 'Kind' is missing in '${toCompactJson(patched)}'`);
       } else {
-        const options = { dryRun, fieldManager: flags['field-manager'], subresource: flags.subresource };
+        const options = { dryRun, fieldManager, subresource };
         patched = await patchObject(kubectl, target, type, body, options).catch((error: unknown) => {
           if (!hasReason(error, 'UnsupportedMediaType')) throw error;
           throw new Error(
             `${type} is not supported by ${kindText(apiVersionOf(mapping), mapping.kind)}: ${error.message}`,
           );
         });
-        if (flags.record) {
+        if (record) {
           const { annotations } = recorded(call, patched).metadata;
           patched = await patchObject(kubectl, target, patchTypes.merge, { metadata: { annotations } }, options);
         }

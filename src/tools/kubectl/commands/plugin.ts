@@ -8,14 +8,14 @@ const pluginList = command({
   usage: '[flags]',
   changesConfig: true,
   flags: { 'name-only': boolean('Only their names, without folders') },
-  async run({ kubectl, flags }) {
+  async run({ kubectl }, { 'name-only': nameOnly }) {
     const { environment, platform, files } = kubectl.machine;
     const separator = platform === 'win32' ? ';' : ':';
     const found: string[] = [];
     for (const folder of new Set((environment['PATH'] ?? '').split(separator))) {
       if (folder === '') continue;
       for (const name of await files.list(folder).catch(() => []))
-        if (name.startsWith('kubectl-')) found.push(flags['name-only'] ? name : files.join(folder, name));
+        if (name.startsWith('kubectl-')) found.push(nameOnly ? name : files.join(folder, name));
     }
     if (found.length === 0) fail('unable to find any kubectl plugins in your PATH');
     await kubectl.print(`The following compatible plugins are available:\n\n${found.join('\n')}`);

@@ -24,17 +24,17 @@ export const portForward = command({
     ...podTimeoutFlag(60_000),
     address: list('Addresses of this computer to listen on; by default localhost'),
   },
-  async run({ kubectl, args, flags, path }) {
+  async run({ kubectl, args, path }, { 'pod-running-timeout': podRunningTimeout, address }) {
     const [name = '', ...wanted] = args;
     if (wanted.length === 0) throw usageError(path, 'TYPE/NAME and list of ports are required for port-forward');
-    const timeoutMs = readPodTimeout(flags, path);
+    const timeoutMs = readPodTimeout(podRunningTimeout, path);
     const target = await readObject(kubectl, [name]);
     const pod = await podToAttach(kubectl, target, timeoutMs);
     const isService = target.mapping.resource === 'services';
     const ports = wanted.map((port) => findPort(port, pod, isService ? (target.object as Service) : undefined));
     if (pod.status?.phase !== 'Running')
       fail(`unable to forward port because pod is not running. Current status=${pod.status?.phase ?? ''}`);
-    await forward(kubectl, pod, addressesOf(flags.address), ports.map(readPorts));
+    await forward(kubectl, pod, addressesOf(address), ports.map(readPorts));
   },
 });
 

@@ -7,6 +7,7 @@ import {
   type HttpAnswer,
   integer,
   notSimulated,
+  readBy,
   type ServedRequest,
   text,
 } from '../../shared/index.ts';
@@ -31,6 +32,7 @@ const proxyFlags = {
   'unix-socket': text('Listen on this Unix socket instead of a port', { short: 'u', completes: 'file' }),
   www: text('Also serve the files of this folder', { short: 'w', completes: 'file' }),
   'www-prefix': text('The path under which to serve these files', { short: 'P', default: '/static/' }),
+  ...readBy({ answerer, filterOf }),
 };
 
 type ProxyCall = Call<typeof proxyFlags>;
@@ -46,46 +48,66 @@ export const proxy = command({
     ['On another port', 'kubectl proxy --port=8080'],
   ],
   flags: proxyFlags,
-  async run(call) {
-    const { kubectl, flags } = call;
+  async run(
+    call,
+    {
+      'unix-socket': socket,
+      'disable-filter': disableFilter,
+      'reject-paths': rejectPaths,
+      'reject-methods': rejectMethods,
+      port,
+      www,
+      address,
+      answerer,
+    },
+  ) {
+    const { kubectl } = call;
     const { machine } = kubectl;
     const warn = (message: string) => kubectl.tell(`${logPrefix(machine, 'W')} proxy.go:177] ${message}`);
-    const socket = flags['unix-socket'];
-    if (flags['disable-filter'] && socket === '')
+    if (disableFilter && socket === '')
       await warn('Request filter disabled, your proxy is vulnerable to XSRF attacks, please be cautious');
-    else if (!flags['disable-filter'] && (flags['reject-paths'] === '' || flags['reject-methods'] === ''))
+    else if (!disableFilter && (rejectPaths === '' || rejectMethods === ''))
       await warn('Request filter has been relaxed, your proxy may be vulnerable to attacks, please be cautious');
-    if (flags.port !== 8001 && socket !== '') fail('cannot set --unix-socket and --port at the same time');
-    if (flags.www !== '' && (await machine.files.stat(flags.www))?.isFolder !== true)
-      await warn(`Static file directory ${flags.www} is not a directory`);
-    const listener = await machine.serve(socket || flags.address, flags.port, answerer(call));
+    if (port !== 8001 && socket !== '') fail('cannot set --unix-socket and --port at the same time');
+    if (www !== '' && (await machine.files.stat(www))?.isFolder !== true)
+      await warn(`Static file directory ${www} is not a directory`);
+    const listener = await machine.serve(socket || address, port, answerer(call));
     const interrupted = new Promise<void>((resolve) => machine.onInterrupt(resolve));
     const { isLab, server } = kubectl.config;
     if (isLab === true && listener.host === '127.0.0.1')
       await machine.guard?.registerLabProxy(listener.port, server.certificateAuthority ?? '');
-    await kubectl.print(`Starting to serve on ${socket || `${flags.address}:${listener.port}`}`);
+    await kubectl.print(`Starting to serve on ${socket || `${address}:${listener.port}`}`);
     await interrupted;
     listener.dispose();
     return 130;
   },
 });
 
-function answerer(call: ProxyCall): (request: ServedRequest) => Promise<HttpAnswer> {
-  const { kubectl, flags } = call;
+function answerer(
+  {
+    'append-server-path': appendServerPath,
+    'api-prefix': givenApiPrefix,
+    'www-prefix': wwwPrefix,
+    www,
+    filterOf,
+  }: ProxyCall['flags'],
+  call: ProxyCall,
+): (request: ServedRequest) => Promise<HttpAnswer> {
+  const { kubectl } = call;
   const { server, headers: credentials } = kubectl.config;
   if (server.url === '') throw noServerError(kubectl.config);
   const http = connectToServer(kubectl.machine, kubectl.config);
-  const basePath = flags['append-server-path'] ? server.url.replace(/^https?:\/\/[^/]*/, '').replace(/\/$/, '') : '';
+  const basePath = appendServerPath ? server.url.replace(/^https?:\/\/[^/]*/, '').replace(/\/$/, '') : '';
   const withSlash = (path: string) => (path.endsWith('/') ? path : `${path}/`);
-  const [apiPrefix, filePrefix] = [withSlash(flags['api-prefix']), withSlash(flags['www-prefix'])];
-  const isAccepted = filterOf(flags);
+  const [apiPrefix, filePrefix] = [withSlash(givenApiPrefix), withSlash(wwwPrefix)];
+  const isAccepted = filterOf();
   return async (request) => {
     const target = request.path.replace(/^https?:\/\/[^/]*/i, '');
     const path = target.replace(/\?.*/s, '');
     if (!path.startsWith('/') || /%(?![\da-f]{2})/i.test(path)) return plain(400, '400 Bad Request');
     const clean = withoutDots(path);
     if (clean !== path) return redirect(clean + target.slice(path.length));
-    const isFile = flags.www !== '' && path.startsWith(filePrefix) && filePrefix.length > apiPrefix.length;
+    const isFile = www !== '' && path.startsWith(filePrefix) && filePrefix.length > apiPrefix.length;
     if (isFile) return readFile(call, decodePath(path.slice(filePrefix.length)));
     if (!path.startsWith(apiPrefix)) return plain(404, '404 page not found');
     const apiPath = apiPrefix.startsWith('/api') ? target : `/${target.slice(apiPrefix.length)}`;
@@ -129,14 +151,20 @@ function withoutDots(path: string): string {
 }
 
 /** Kubernetes: proxy.FilterServer. */
-function filterOf(flags: ProxyCall['flags']): (method: string, path: string, host: string) => boolean {
-  if (flags['disable-filter']) return () => true;
+function filterOf({
+  'disable-filter': disableFilter,
+  'accept-paths': acceptPaths,
+  'reject-paths': rejectPaths,
+  'accept-hosts': acceptHosts,
+  'reject-methods': rejectMethods,
+}: ProxyCall['flags']): (method: string, path: string, host: string) => boolean {
+  if (disableFilter) return () => true;
   const matcher = (list: string) => {
     const patterns = list === '' ? [] : list.split(',').map((pattern) => new RegExp(pattern));
     return (value: string) => patterns.some((pattern) => pattern.test(value));
   };
-  const [isPath, isBadPath] = [matcher(flags['accept-paths']), matcher(flags['reject-paths'])];
-  const [isHost, isBadMethod] = [matcher(flags['accept-hosts']), matcher(flags['reject-methods'])];
+  const [isPath, isBadPath] = [matcher(acceptPaths), matcher(rejectPaths)];
+  const [isHost, isBadMethod] = [matcher(acceptHosts), matcher(rejectMethods)];
   return (method, path, host) => !isBadPath(path) && !isBadMethod(method) && isPath(path) && isHost(host);
 }
 

@@ -1,5 +1,5 @@
 import { type Call, command } from '../command-line/command.ts';
-import { text } from '../../shared/index.ts';
+import { type FlagValues, readBy, text } from '../../shared/index.ts';
 import {
   checkRawFile,
   fieldManagerFlag,
@@ -8,11 +8,11 @@ import {
   saveConfigFlag,
   validateFlag,
 } from '../command-line/object-flags.ts';
-import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../command-line/print-flags.ts';
+import { dryRunFlag, printFlags } from '../command-line/print-flags.ts';
 import { fail, throwWithSource } from '../errors.ts';
 import type { DryRun } from '../printers/name.ts';
 import { withSavedConfig } from '../resources/last-applied.ts';
-import { type LoadedTarget, selectByFlags, type Targets } from '../resources/select.ts';
+import type { LoadedTarget, Targets } from '../resources/select.ts';
 import { createObject, type Propagation, replaceObject } from '../server/write-objects.ts';
 import { followObject } from '../server/follow.ts';
 import { sendRaw } from '../server/raw.ts';
@@ -31,6 +31,7 @@ const replaceFlags = {
   ...validateFlag,
   raw: text('Send the file to this path with PUT'),
   subresource: text('Replace this part of the object, e.g. status or scale'),
+  ...readBy({ deleteFirst }),
 };
 
 export const replace = command({
@@ -43,22 +44,38 @@ export const replace = command({
     ['Delete and create it again, for fields that can’t be changed', 'kubectl replace --force -f web.yaml'],
   ],
   flags: replaceFlags,
-  async run(call) {
-    const { kubectl, flags } = call;
-    const fieldValidation = readValidation(flags.validate);
-    const dryRun = readDryRun(kubectl, flags['dry-run']);
-    const print = await resultPrinter(kubectl, flags, { dryRun });
-    const propagation = await readCascade(kubectl, flags.cascade);
-    requireFiles(flags);
-    check(flags, dryRun);
-    if (flags.raw !== '') return sendRaw(kubectl, 'PUT', flags.raw, flags.filename[0]);
+  async run(
+    call,
+    {
+      validate,
+      cascade,
+      raw,
+      filename,
+      force,
+      'field-manager': fieldManager,
+      'save-config': saveConfig,
+      subresource,
+      readDryRun,
+      resultPrinter,
+      selectByFlags,
+      deleteFirst,
+    },
+  ) {
+    const { kubectl } = call;
+    const fieldValidation = readValidation(validate);
+    const dryRun = readDryRun(kubectl);
+    const print = await resultPrinter(kubectl, { dryRun });
+    const propagation = await readCascade(kubectl, cascade);
+    requireFiles(call.flags);
+    check(call.flags, dryRun);
+    if (raw !== '') return sendRaw(kubectl, 'PUT', raw, filename[0]);
     const targets = await selectByFlags(call, {
-      args: flags.force ? call.args : [],
+      args: force ? call.args : [],
       isValidated: fieldValidation !== 'Ignore',
     });
-    const options = { dryRun, fieldValidation, fieldManager: flags['field-manager'] };
-    const prepared = ({ object }: LoadedTarget) => withSavedConfig(object, flags['save-config']);
-    if (flags.force) {
+    const options = { dryRun, fieldValidation, fieldManager };
+    const prepared = ({ object }: LoadedTarget) => withSavedConfig(object, saveConfig);
+    if (force) {
       const found = await targets.load();
       await deleteFirst(call, found, propagation);
       for (const target of found)
@@ -71,7 +88,7 @@ export const replace = command({
       const replaced =
         dryRun === 'client'
           ? object
-          : await replaceObject(kubectl, target, object, { ...options, subresource: flags.subresource }).catch(
+          : await replaceObject(kubectl, target, object, { ...options, subresource }).catch(
               throwWithSource('replacing', target.source),
             );
       await print(replaced, 'replaced');
@@ -80,24 +97,25 @@ export const replace = command({
 });
 
 async function deleteFirst(
-  { kubectl, flags }: Call<typeof replaceFlags>,
+  { 'grace-period': gracePeriod, wait, timeout, output }: FlagValues<typeof replaceFlags>,
+  { kubectl }: Call<typeof replaceFlags>,
   found: readonly LoadedTarget[],
   propagation: Propagation,
 ): Promise<void> {
-  const isImmediate = flags['grace-period'] === 0;
+  const isImmediate = gracePeriod === 0;
   const visitNames: Targets['visitNames'] = async (run) => {
     for (const target of found) await run(target);
     return found.length;
   };
   await deleteTargets(kubectl, visitNames, {
-    gracePeriodSeconds: isImmediate ? 1 : flags['grace-period'],
+    gracePeriodSeconds: isImmediate ? 1 : gracePeriod,
     propagation,
     dryRun: 'none',
     ignoreNotFound: true,
-    waitMs: isImmediate || flags.wait ? flags.timeout : undefined,
-    onlyNames: flags.output === 'name',
+    waitMs: isImmediate || wait ? timeout : undefined,
+    onlyNames: output === 'name',
   });
-  const endMs = kubectl.machine.clock.nowMs() + (flags.timeout || deletionMsMax);
+  const endMs = kubectl.machine.clock.nowMs() + (timeout || deletionMsMax);
   for (const target of found) await followObject(kubectl, target, endMs, (object) => object === undefined);
 }
 

@@ -2,12 +2,12 @@ import { hasReason, type KubernetesObject } from '../../../kubernetes/api/index.
 import { command } from '../command-line/command.ts';
 import { boolean, duration, integer, text } from '../../shared/index.ts';
 import { fileFlags, selectorFlag } from '../command-line/object-flags.ts';
-import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../command-line/print-flags.ts';
-import { recorded, recordFlag } from '../command-line/record-flag.ts';
+import { dryRunFlag, printFlags } from '../command-line/print-flags.ts';
+import { recordFlag } from '../command-line/record-flag.ts';
 import { fail, textInside } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import type { DryRun } from '../printers/name.ts';
-import { type LoadedTarget, selectByFlags } from '../resources/select.ts';
+import type { LoadedTarget } from '../resources/select.ts';
 import { patchObject, patchTypes, replaceObject } from '../server/write-objects.ts';
 import { pathOf } from '../server/mapping.ts';
 
@@ -48,11 +48,23 @@ export const scale = command({
   ],
   required: ['replicas'],
   flags: scaleFlags,
-  async run(call) {
-    const { kubectl, flags } = call;
-    const dryRun = readDryRun(kubectl, flags['dry-run']);
-    const print = await resultPrinter(kubectl, flags, { dryRun });
-    const { replicas, 'current-replicas': current, 'resource-version': resourceVersion } = flags;
+  async run(
+    call,
+    {
+      replicas,
+      'current-replicas': current,
+      'resource-version': resourceVersion,
+      timeout,
+      record,
+      readDryRun,
+      resultPrinter,
+      selectByFlags,
+      recorded,
+    },
+  ) {
+    const { kubectl } = call;
+    const dryRun = readDryRun(kubectl);
+    const print = await resultPrinter(kubectl, { dryRun });
     if (replicas < 0) fail('The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0');
     if (current < -1) fail('The --current-replicas must specify an integer of -1 or greater');
     const targets = await selectByFlags(call);
@@ -63,8 +75,8 @@ export const scale = command({
     const precondition = { replicas: current, resourceVersion };
     for (const target of loaded) {
       if (dryRun !== 'client') await scaleObject(kubectl, target, replicas, precondition, dryRun);
-      if (dryRun === 'none' && flags.timeout > 0) await waitForScale(kubectl, target, replicas, flags.timeout);
-      if (flags.record && dryRun === 'none') {
+      if (dryRun === 'none' && timeout > 0) await waitForScale(kubectl, target, replicas, timeout);
+      if (record && dryRun === 'none') {
         const { annotations } = recorded(call, target.object).metadata;
         await patchObject(kubectl, target, patchTypes.merge, { metadata: { annotations } });
       }

@@ -2,7 +2,7 @@ import { type KubernetesObject, labelValueErrors, qualifiedNameErrors } from '..
 import { command } from '../command-line/command.ts';
 import { boolean } from '../../shared/index.ts';
 import { fieldManagerFlag, readValidation, selectorFlag, validateFlag } from '../command-line/object-flags.ts';
-import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../command-line/print-flags.ts';
+import { dryRunFlag, printFlags } from '../command-line/print-flags.ts';
 import { fail, throwErrors, unmarked, usageError } from '../errors.ts';
 import { selectTargets } from '../resources/select.ts';
 import { patchObject, patchTypes } from '../server/write-objects.ts';
@@ -35,9 +35,12 @@ export const taint = command({
     all: boolean('All nodes'),
     overwrite: boolean('Overwrite existing taints'),
   },
-  async run({ kubectl, flags, args, path }) {
-    const dryRun = readDryRun(kubectl, flags['dry-run']);
-    const fieldValidation = readValidation(flags.validate);
+  async run(
+    { kubectl, args, path },
+    { validate, all, selector, overwrite, 'field-manager': fieldManager, readDryRun, resultPrinter },
+  ) {
+    const dryRun = readDryRun(kubectl);
+    const fieldValidation = readValidation(validate);
     const { resources, words } = splitWords(args);
     if (resources.length === 0) fail('one or more resources must be specified as <resource> <name>');
     if (words.length === 0) fail('at least one taint update is required');
@@ -52,20 +55,20 @@ export const taint = command({
       fail(
         `can not both modify and remove the following taint(s) in the same command: ${both.map(({ key, effect }) => `${key}=${effect}`).join(', ')}`,
       );
-    if (flags.all && flags.selector !== '') fail("setting 'all' parameter with a non empty selector is prohibited");
-    if (!flags.all && flags.selector === '' && resources.length < 2)
+    if (all && selector !== '') fail("setting 'all' parameter with a non empty selector is prohibited");
+    if (!all && selector === '' && resources.length < 2)
       fail("at least one resource name must be specified since 'all' parameter is not set");
-    const isByName = !flags.all && flags.selector === '';
+    const isByName = !all && selector === '';
     const targets = await selectTargets(kubectl, {
       args: isByName ? ['nodes', ...resources.slice(1)] : ['nodes'],
-      all: flags.all,
-      labelSelector: flags.selector,
+      all,
+      labelSelector: selector,
       continueOnError: true,
     });
-    const print = await resultPrinter(kubectl, flags); // doesn't mention a dry run, like upstream
+    const print = await resultPrinter(kubectl); // doesn't mention a dry run, like upstream
     await targets.visit(async (target) => {
       const node = target.object as Node;
-      const { operation, taints } = change(node, add, remove, flags.overwrite);
+      const { operation, taints } = change(node, add, remove, overwrite);
       const { taints: _, ...spec } = node.spec ?? {};
       const changed = { ...node, spec: taints.length === 0 ? spec : { ...spec, taints } } as KubernetesObject;
       const result =
@@ -74,7 +77,7 @@ export const taint = command({
           : await patchObject(kubectl, target, patchTypes.strategic, patchBetween(node, changed), {
               dryRun,
               fieldValidation,
-              fieldManager: flags['field-manager'],
+              fieldManager,
             });
       await print(result, operation);
     });

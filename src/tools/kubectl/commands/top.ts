@@ -36,14 +36,17 @@ const topNode = command({
     ...common,
     'show-capacity': boolean('Calculate percentages of the whole node, not only of what pods can use'),
   },
-  async run({ kubectl, args, flags, path }) {
+  async run(
+    { kubectl, args, path },
+    { 'sort-by': sortBy, selector, 'show-capacity': showCapacity, 'no-headers': noHeaders },
+  ) {
     const [name = ''] = args;
     if (args.length > 1) throw usageError(path, 'node [NAME | -l label]');
-    checkOrder(flags['sort-by']);
-    if (name !== '' && flags.selector !== '') fail('only one of NAME or --selector can be provided');
-    const metrics = await readMetrics<NodeMetrics>(kubectl, 'nodes', name, flags.selector);
+    checkOrder(sortBy);
+    if (name !== '' && selector !== '') fail('only one of NAME or --selector can be provided');
+    const metrics = await readMetrics<NodeMetrics>(kubectl, 'nodes', name, selector);
     if (metrics.length === 0) fail('metrics not available yet');
-    const query = { labelSelector: flags.selector || undefined };
+    const query = { labelSelector: selector || undefined };
     const nodes =
       name === ''
         ? (await kubectl.api.get<{ readonly items: readonly Node[] }>('/api/v1/nodes', { query })).items
@@ -51,10 +54,10 @@ const topNode = command({
     const rest = new Map(
       nodes.map(({ metadata, status }) => [
         metadata.name ?? '',
-        (flags['show-capacity'] ? status?.capacity : status?.allocatable) ?? {},
+        (showCapacity ? status?.capacity : status?.allocatable) ?? {},
       ]),
     );
-    const rows = sorted(metrics, ({ usage }) => usage, flags['sort-by']).map(({ metadata, usage }) => {
+    const rows = sorted(metrics, ({ usage }) => usage, sortBy).map(({ metadata, usage }) => {
       const available = rest.get(metadata.name) ?? {};
       rest.delete(metadata.name);
       const cells = cellsOf(usage);
@@ -68,7 +71,7 @@ const topNode = command({
     });
     const unknown = [...rest.keys()].map((node) => [node, ...Array<string>(4).fill('<unknown>')]);
     const headers = ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'];
-    await printRows(kubectl, [...(flags['no-headers'] ? [] : [headers]), ...rows, ...unknown]);
+    await printRows(kubectl, [...(noHeaders ? [] : [headers]), ...rows, ...unknown]);
   },
 });
 
@@ -89,20 +92,30 @@ const topPod = command({
     'field-selector': text('Only pods whose fields have these values, e.g. spec.nodeName=node-1'),
     sum: boolean('Show the sum of all pods'),
   },
-  async run({ kubectl, args, flags, path }) {
+  async run(
+    { kubectl, args, path },
+    {
+      'sort-by': sortBy,
+      selector,
+      'field-selector': fieldSelector,
+      'all-namespaces': allNamespaces,
+      containers,
+      'no-headers': noHeaders,
+      sum,
+    },
+  ) {
     const [name = ''] = args;
     if (args.length > 1) throw usageError(path, 'pod [NAME | -l label]');
-    checkOrder(flags['sort-by']);
-    if (name !== '' && (flags.selector !== '' || flags['field-selector'] !== ''))
-      fail('only one of NAME or selector can be provided');
-    const scope = flags['all-namespaces'] ? '' : `namespaces/${encodeURIComponent(kubectl.namespace)}/`;
-    let metrics = await readMetrics<PodMetrics>(kubectl, `${scope}pods`, name, flags.selector);
+    checkOrder(sortBy);
+    if (name !== '' && (selector !== '' || fieldSelector !== '')) fail('only one of NAME or selector can be provided');
+    const scope = allNamespaces ? '' : `namespaces/${encodeURIComponent(kubectl.namespace)}/`;
+    let metrics = await readMetrics<PodMetrics>(kubectl, `${scope}pods`, name, selector);
     const readPods = async (): Promise<readonly Pod[]> => {
       if (name !== '') return [await kubectl.api.get<Pod>(`/api/v1/${scope}pods/${encodeURIComponent(name)}`)];
-      const query = { labelSelector: flags.selector || undefined, fieldSelector: flags['field-selector'] || undefined };
+      const query = { labelSelector: selector || undefined, fieldSelector: fieldSelector || undefined };
       return (await kubectl.api.get<{ readonly items: readonly Pod[] }>(`/api/v1/${scope}pods`, { query })).items;
     };
-    if (metrics.length > 0 && flags['field-selector'] !== '') {
+    if (metrics.length > 0 && fieldSelector !== '') {
       const wanted = new Set((await readPods()).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`));
       metrics = metrics.filter(({ metadata }) => wanted.has(`${metadata.namespace}/${metadata.name}`));
     }
@@ -115,9 +128,9 @@ const topPod = command({
       );
     }
     const lead = ({ metadata }: PodMetrics) => (scope === '' ? [metadata.namespace] : []);
-    const rows = sorted(metrics, podUsage, flags['sort-by']).flatMap((pod) =>
-      flags.containers
-        ? sorted(pod.containers, ({ usage }) => usage, flags['sort-by']).map((container) => [
+    const rows = sorted(metrics, podUsage, sortBy).flatMap((pod) =>
+      containers
+        ? sorted(pod.containers, ({ usage }) => usage, sortBy).map((container) => [
             ...lead(pod),
             pod.metadata.name,
             container.name,
@@ -125,10 +138,10 @@ const topPod = command({
           ])
         : [[...lead(pod), pod.metadata.name, ...cellsOf(podUsage(pod))]],
     );
-    const before = [...(scope === '' ? ['NAMESPACE'] : []), ...(flags.containers ? ['POD'] : [])];
-    if (!flags['no-headers']) rows.unshift([...before, 'NAME', 'CPU(cores)', 'MEMORY(bytes)']);
-    if (flags.sum) {
-      const gap = (flags['no-headers'] ? [] : before).map(() => '');
+    const before = [...(scope === '' ? ['NAMESPACE'] : []), ...(containers ? ['POD'] : [])];
+    if (!noHeaders) rows.unshift([...before, 'NAME', 'CPU(cores)', 'MEMORY(bytes)']);
+    if (sum) {
+      const gap = (noHeaders ? [] : before).map(() => '');
       rows.push([...gap, '', '________', '________'], [...gap, '', ...cellsOf(totalUsage(metrics.map(podUsage)))]);
     }
     await printRows(kubectl, rows);

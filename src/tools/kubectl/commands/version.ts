@@ -19,9 +19,9 @@ export const version = command({
     client: boolean('Only kubectl’s own version; needs no server'),
     output: text('json or yaml', { short: 'o' }),
   },
-  async run({ kubectl, flags, args }) {
+  async run({ kubectl, args }, { output, client, 'warnings-as-errors': warningsAsErrors }) {
     if (args.length > 0) fail(`extra arguments: [${args.join(' ')}]`);
-    if (!['', 'json', 'yaml'].includes(flags.output)) fail(`--output must be 'yaml' or 'json'`);
+    if (!['', 'json', 'yaml'].includes(output)) fail(`--output must be 'yaml' or 'json'`);
     const [major = '', minor = ''] = kubectlVersion.slice(1).split('.');
     const clientVersion = {
       major,
@@ -32,12 +32,12 @@ export const version = command({
     const kustomizeVersion = 'v5.8.1';
     const show = async (serverVersion?: VersionInfo) => {
       const all = { clientVersion, kustomizeVersion, ...(serverVersion === undefined ? {} : { serverVersion }) };
-      if (flags.output === 'json') return kubectl.print(JSON.stringify(all, null, 2));
-      if (flags.output === 'yaml') return kubectl.write(toYaml(all));
+      if (output === 'json') return kubectl.print(JSON.stringify(all, null, 2));
+      if (output === 'yaml') return kubectl.write(toYaml(all));
       await kubectl.print(`Client Version: ${clientVersion.gitVersion}\nKustomize Version: ${kustomizeVersion}`);
       if (serverVersion !== undefined) await kubectl.print(`Server Version: ${serverVersion.gitVersion}`);
     };
-    if (flags.client) return show();
+    if (client) return show();
     const server = await kubectl.api.get<VersionInfo>('/version').catch(async (error: unknown) => {
       await show();
       throw error;
@@ -46,7 +46,7 @@ export const version = command({
     const [, serverMajor = '', serverMinor = ''] = /^v(\d+)\.(\d+)/.exec(server.gitVersion) ?? [];
     if (serverMajor !== major || Math.abs(Number(serverMinor) - Number(minor)) > 1) {
       const warning = `version difference between client (${major}.${minor}) and server (${serverMajor}.${serverMinor}) exceeds the supported minor version skew of +/-1`;
-      if (flags['warnings-as-errors']) throw new Error(warning);
+      if (warningsAsErrors) throw new Error(warning);
       await kubectl.tell(`Warning: ${warning}`);
     }
   },

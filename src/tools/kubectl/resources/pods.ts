@@ -18,10 +18,10 @@ export const podTimeoutFlag = (ms: number) => ({
 });
 
 /** Reads --pod-running-timeout. Throws if it is not above zero. path: the command whose help the error mentions. */
-export function readPodTimeout(flags: { readonly 'pod-running-timeout': number }, path?: string): number {
+export function readPodTimeout(timeoutMs: number, path?: string): number {
   const problem = '--pod-running-timeout must be higher than zero';
-  if (flags['pod-running-timeout'] <= 0) throw path === undefined ? new Error(problem) : usageError(path, problem);
-  return flags['pod-running-timeout'];
+  if (timeoutMs <= 0) throw path === undefined ? new Error(problem) : usageError(path, problem);
+  return timeoutMs;
 }
 
 /** Reads the one object that the user named as POD, TYPE/NAME, TYPE NAME or by a file. */

@@ -81,19 +81,27 @@ interface SelectionFlags {
  * replace these defaults. Throws like selectTargets.
  */
 export function selectByFlags(
-  call: { readonly kubectl: Kubectl; readonly args: readonly string[]; readonly flags: SelectionFlags },
+  {
+    filename,
+    kustomize,
+    recursive,
+    selector,
+    'field-selector': fieldSelector,
+    all,
+    'all-namespaces': allNamespaces,
+  }: SelectionFlags,
+  call: { readonly kubectl: Kubectl; readonly args: readonly string[] },
   changes: Partial<Selection> = {},
 ): Promise<Targets> {
-  const { flags } = call;
   return selectTargets(call.kubectl, {
     args: call.args,
-    filenames: flags.filename,
-    kustomize: flags.kustomize ?? '',
-    recursive: flags.recursive ?? false,
-    labelSelector: flags.selector ?? '',
-    fieldSelector: flags['field-selector'] ?? '',
-    all: flags.all ?? false,
-    allNamespaces: flags['all-namespaces'] ?? false,
+    filenames: filename,
+    kustomize: kustomize ?? '',
+    recursive: recursive ?? false,
+    labelSelector: selector ?? '',
+    fieldSelector: fieldSelector ?? '',
+    all: all ?? false,
+    allNamespaces: allNamespaces ?? false,
     continueOnError: true,
     ...changes,
   });

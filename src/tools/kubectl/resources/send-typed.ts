@@ -2,12 +2,13 @@ import { annotationLastApplied, type KubernetesObject, type ObjectMeta } from '.
 import type { Call } from '../command-line/command.ts';
 import { fieldManagerFlag, saveConfigFlag } from '../command-line/object-flags.ts';
 import { dryRunFlag, printFlags } from '../command-line/print-flags.ts';
-import { recorded, recordFlag } from '../command-line/record-flag.ts';
+import { recordFlag } from '../command-line/record-flag.ts';
 import type { Kubectl } from '../kubectl.ts';
 import type { DryRun } from '../printers/name.ts';
 import { type ChangeOptions, createObject } from '../server/write-objects.ts';
 import { mappingOfKind } from '../server/mapping.ts';
 import { asTyped } from './typed.ts';
+import { type FlagValues, readBy } from '../../shared/index.ts';
 
 /** An object that a command makes itself. */
 export interface NewFields {
@@ -45,15 +46,21 @@ export const sendFlags = (verb: string) => ({
   ...recordFlag,
   ...saveConfigFlag,
   ...fieldManagerFlag(`kubectl-${verb}`),
+  ...readBy({ sendByFlags }),
 });
 
 type SendFlags = ReturnType<typeof sendFlags>;
 
 /** Like sendTyped, for a kind with namespaces, and with --record, --save-config and --field-manager. */
-export function sendByFlags(call: Call<SendFlags>, object: NewFields, dryRun: DryRun): Promise<KubernetesObject> {
-  return sendTyped(call.kubectl, recorded(call, object), true, {
+function sendByFlags(
+  { 'field-manager': fieldManager, 'save-config': saveConfig, recorded }: FlagValues<SendFlags>,
+  call: Call<SendFlags>,
+  object: NewFields,
+  dryRun: DryRun,
+): Promise<KubernetesObject> {
+  return sendTyped(call.kubectl, recorded(call, object as KubernetesObject) as NewFields, true, {
     dryRun,
-    fieldManager: call.flags['field-manager'],
-    saveConfig: call.flags['save-config'] && dryRun !== 'client',
+    fieldManager,
+    saveConfig: saveConfig && dryRun !== 'client',
   });
 }

@@ -1,9 +1,11 @@
 import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 import type { PatchType } from '../../../kubernetes/client/index.ts';
-import type { FieldValidation } from '../command-line/object-flags.ts';
 import type { Kubectl } from '../kubectl.ts';
 import type { DryRun } from '../printers/name.ts';
 import { type Mapping, pathOf } from './mapping.ts';
+
+/** How the server treats fields that it does not know. */
+export type FieldValidation = 'Strict' | 'Warn' | 'Ignore';
 
 /** The object to change. */
 export interface Place {

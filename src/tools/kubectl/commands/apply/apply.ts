@@ -9,12 +9,11 @@ import {
   selectorFlag,
   validateFlag,
 } from '../../command-line/object-flags.ts';
-import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
-import { recorded, recordFlag } from '../../command-line/record-flag.ts';
+import { dryRunFlag, printFlags } from '../../command-line/print-flags.ts';
+import { recordFlag } from '../../command-line/record-flag.ts';
 import { fail, isAboutLab, throwErrors, usageError } from '../../errors.ts';
 import { refuseAddOns } from '../../manifests/refuse-add-ons.ts';
 import type { DryRun } from '../../printers/name.ts';
-import { selectByFlags } from '../../resources/select.ts';
 import { deleteObject } from '../../server/write-objects.ts';
 import { deletionFlags, readCascade } from '../delete/delete-flags.ts';
 import { applyOnClient } from './client-side.ts';
@@ -60,17 +59,39 @@ export const apply = command({
   ],
   flags: applyFlags,
   commands: byName([editLastApplied, setLastApplied, viewLastApplied]),
-  async run(call) {
-    const { kubectl, flags, args } = call;
+  async run(
+    call,
+    {
+      'grace-period': gracePeriodSeconds,
+      cascade,
+      validate,
+      prune,
+      'prune-allowlist': pruneAllowlist,
+      output,
+      force: isForced,
+      timeout,
+      'server-side': serverSide,
+      'field-manager': givenManager,
+      'force-conflicts': forceConflicts,
+      subresource,
+      overwrite,
+      selector,
+      readDryRun,
+      resultPrinter,
+      selectByFlags,
+      recorded,
+    },
+  ) {
+    const { kubectl, args } = call;
     if (args.length > 0) throw usageError(call.path, `Unexpected args: [${args.join(' ')}]`);
-    const dryRun = readDryRun(kubectl, flags['dry-run']);
-    const propagation = await readCascade(kubectl, flags.cascade);
-    requireFiles(flags);
-    const fieldValidation = readValidation(flags.validate);
-    const allowlist = flags.prune ? await readAllowlist(kubectl, flags['prune-allowlist']) : [];
-    check(flags, dryRun);
-    const print = await resultPrinter(kubectl, flags, { dryRun });
-    const printsAtOnce = flags.output === '' || flags.output === 'name';
+    const dryRun = readDryRun(kubectl);
+    const propagation = await readCascade(kubectl, cascade);
+    requireFiles(call.flags);
+    const fieldValidation = readValidation(validate);
+    const allowlist = prune ? await readAllowlist(kubectl, pruneAllowlist) : [];
+    check(call.flags, dryRun);
+    const print = await resultPrinter(kubectl, { dryRun });
+    const printsAtOnce = output === '' || output === 'name';
     // Objects that can be read are applied even if other files are broken. --all is only for pruning.
     const selected = await selectByFlags(call, {
       all: false,
@@ -81,11 +102,10 @@ export const apply = command({
     const errors: unknown[] = error === undefined ? [] : [error];
     if (targets.length === 0 && errors.length === 0) fail('no objects passed to apply');
 
-    const gracePeriodSeconds = flags['grace-period'];
-    const force = flags.force ? { gracePeriodSeconds, propagation, timeoutMs: flags.timeout } : undefined;
-    const fieldManager = flags['server-side'] && !call.given('field-manager') ? 'kubectl' : flags['field-manager'];
+    const force = isForced ? { gracePeriodSeconds, propagation, timeoutMs: timeout } : undefined;
+    const fieldManager = serverSide && !call.given('field-manager') ? 'kubectl' : givenManager;
     const options = { dryRun, fieldManager, fieldValidation };
-    const serverOptions = { ...options, force: flags['force-conflicts'], subresource: flags.subresource };
+    const serverOptions = { ...options, force: forceConflicts, subresource };
     const done: KubernetesObject[] = [];
     for (const found of targets) {
       if (isAboutLab(errors.at(-1))) break;
@@ -93,9 +113,9 @@ export const apply = command({
         const target = { ...found, object: recorded(call, found.object) };
         const { generateName } = target.object.metadata;
         if (target.name === '' && generateName) fail(`from ${generateName}: cannot use generate name with apply`);
-        const { object, operation } = flags['server-side']
+        const { object, operation } = serverSide
           ? await applyOnServer(kubectl, target, serverOptions)
-          : await applyOnClient(kubectl, target, { ...options, overwrite: flags.overwrite }, force);
+          : await applyOnClient(kubectl, target, { ...options, overwrite }, force);
         done.push(object);
         if (printsAtOnce) await print(object, operation);
       } catch (error) {
@@ -105,13 +125,13 @@ export const apply = command({
     throwErrors(errors);
     if (!printsAtOnce)
       await print(done.length === 1 ? done[0] : { apiVersion: 'v1', kind: 'List', metadata: {}, items: done }, '');
-    if (!flags.prune) return;
+    if (!prune) return;
     const namespaces = new Set([
       ...(kubectl.isNamespaceGiven ? [kubectl.namespace] : []),
       ...targets.filter(({ mapping }) => mapping.namespaced).map(({ namespace }) => namespace),
     ]);
     const kept = new Set(done.map(({ metadata }) => metadata.uid));
-    for await (const target of findPruned(kubectl, { allowlist, namespaces, labelSelector: flags.selector, kept })) {
+    for await (const target of findPruned(kubectl, { allowlist, namespaces, labelSelector: selector, kept })) {
       if (dryRun !== 'client') await deleteObject(kubectl, target, gracePeriodSeconds, propagation, dryRun);
       await print(target.object, 'pruned');
     }

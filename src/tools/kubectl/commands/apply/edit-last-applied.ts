@@ -1,12 +1,12 @@
 import { annotationLastApplied, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { toCompactJson } from '../../../../formats/index.ts';
 import { command } from '../../command-line/command.ts';
-import { boolean } from '../../../shared/index.ts';
+import { boolean, readBy } from '../../../shared/index.ts';
 import { fieldManagerFlag, fileFlags } from '../../command-line/object-flags.ts';
-import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
+import { printFlags } from '../../command-line/print-flags.ts';
 import { fail } from '../../errors.ts';
 import { lastAppliedOf } from '../../resources/last-applied.ts';
-import { type LoadedTarget, selectByFlags } from '../../resources/select.ts';
+import type { LoadedTarget } from '../../resources/select.ts';
 import { patchObject, patchTypes } from '../../server/write-objects.ts';
 import { editObjects } from '../edit/edit-objects.ts';
 
@@ -27,11 +27,12 @@ export const editLastApplied = command({
     ...fileFlags,
     ...printFlags,
     'windows-line-endings': boolean('Use Windows line endings; default on Windows'),
+    ...readBy({ editObjects }),
   },
-  async run(call) {
-    const { kubectl, flags } = call;
+  async run(call, { 'field-manager': fieldManager, selectByFlags, resultPrinter, editObjects }) {
+    const { kubectl } = call;
     const found = await selectByFlags(call, { typeMeansAll: true, latest: true });
-    const print = await resultPrinter(kubectl, flags);
+    const print = await resultPrinter(kubectl);
     const targets = (await found.load()).flatMap((target): readonly LoadedTarget[] => {
       const noted = lastAppliedOf(target.object);
       return noted === undefined ? [] : [{ ...target, object: JSON.parse(noted) as KubernetesObject }];
@@ -46,7 +47,7 @@ export const editLastApplied = command({
       async save(edited, target) {
         const patch = { metadata: { annotations: { [annotationLastApplied]: `${toCompactJson(edited)}\n` } } };
         await patchObject(kubectl, target, patchTypes.merge, patch, {
-          fieldManager: flags['field-manager'],
+          fieldManager,
         });
         await print(edited, 'edited');
       },

@@ -2,11 +2,11 @@ import { annotationLastApplied, type KubernetesObject } from '../../../../kubern
 import { command } from '../../command-line/command.ts';
 import { boolean, text } from '../../../shared/index.ts';
 import { fileFlags, selectorFlag } from '../../command-line/object-flags.ts';
-import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
+import { dryRunFlag, printFlags } from '../../command-line/print-flags.ts';
 import { fail, usageError, withSource } from '../../errors.ts';
 import { toCompactJson, toYaml } from '../../../../formats/index.ts';
 import { lastAppliedOf } from '../../resources/last-applied.ts';
-import { type LoadedTarget, selectByFlags, selectTargets } from '../../resources/select.ts';
+import { type LoadedTarget, selectTargets } from '../../resources/select.ts';
 import { patchObject, patchTypes, placePath } from '../../server/write-objects.ts';
 
 /** Kubernetes: ViewLastAppliedOptions. */
@@ -22,8 +22,8 @@ export const viewLastApplied = command({
     all: boolean('All objects of these types'),
     output: text('yaml or json', { default: 'yaml', short: 'o' }),
   },
-  async run(call) {
-    const { kubectl, flags, path } = call;
+  async run(call, { output, selectByFlags }) {
+    const { kubectl, path } = call;
     const targets = await selectByFlags(call, { latest: true, continueOnError: false });
     const configurations: string[] = [];
     for (const { object, name, source } of await targets.load()) {
@@ -37,13 +37,9 @@ export const viewLastApplied = command({
         );
     }
     for (const configuration of configurations) {
-      if (flags.output === 'yaml') await kubectl.write(toYaml(JSON.parse(configuration)));
-      else if (flags.output === 'json') await kubectl.print(JSON.stringify(JSON.parse(configuration), undefined, 2));
-      else
-        throw usageError(
-          path,
-          `Unexpected -o output mode: ${flags.output}, the flag 'output' must be one of yaml|json`,
-        );
+      if (output === 'yaml') await kubectl.write(toYaml(JSON.parse(configuration)));
+      else if (output === 'json') await kubectl.print(JSON.stringify(JSON.parse(configuration), undefined, 2));
+      else throw usageError(path, `Unexpected -o output mode: ${output}, the flag 'output' must be one of yaml|json`);
     }
   },
 });
@@ -63,10 +59,10 @@ export const setLastApplied = command({
     filename: fileFlags.filename,
     'create-annotation': boolean('Add the annotation if the object does not have it'),
   },
-  async run({ kubectl, flags }) {
-    const dryRun = readDryRun(kubectl, flags['dry-run']);
-    const print = await resultPrinter(kubectl, flags, { dryRun });
-    const targets = await selectTargets(kubectl, { args: [], filenames: flags.filename });
+  async run({ kubectl }, { filename, 'create-annotation': createAnnotation, readDryRun, resultPrinter }) {
+    const dryRun = readDryRun(kubectl);
+    const print = await resultPrinter(kubectl, { dryRun });
+    const targets = await selectTargets(kubectl, { args: [], filenames: filename });
     const changes: {
       readonly target: LoadedTarget;
       readonly live: KubernetesObject;
@@ -75,7 +71,7 @@ export const setLastApplied = command({
     for (const target of await targets.load()) {
       const live = await kubectl.api.get(placePath(target));
       const [before, configuration] = [lastAppliedOf(live), `${toCompactJson(target.object)}\n`];
-      if (before === undefined && !flags['create-annotation'])
+      if (before === undefined && !createAnnotation)
         fail(
           `no last-applied-configuration annotation found on resource: ${target.name}, to create the annotation, run the command with --create-annotation`,
         );

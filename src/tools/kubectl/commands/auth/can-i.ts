@@ -1,6 +1,6 @@
 import type { PolicyRule } from '../../../../kubernetes/api/index.ts';
 import { type Call, command } from '../../command-line/command.ts';
-import { boolean, text } from '../../../shared/index.ts';
+import { boolean, type FlagValues, readBy, text } from '../../../shared/index.ts';
 import { ruleColumns, ruleRows } from '../../describe/roles-and-bindings.ts';
 import { fail } from '../../errors.ts';
 import { alignRows } from '../../../../formats/index.ts';
@@ -16,6 +16,7 @@ const canIFlags = {
   'no-headers': boolean('With --list: print no headers'),
   quiet: boolean('Print nothing; the exit code is the answer', { short: 'q' }),
   subresource: text('A part of the object, e.g. log or scale'),
+  ...readBy({ check, listRules }),
 };
 
 export const canI = command({
@@ -31,20 +32,23 @@ export const canI = command({
     ['What am I allowed to do?', 'kubectl auth can-i --list'],
   ],
   flags: canIFlags,
-  run: (call) => (call.flags.list ? listRules(call) : check(call)),
+  run: (call, { list, listRules, check }) => (list ? listRules(call) : check(call)),
 });
 
 /** Kubernetes: RunAccessCheck. */
-async function check({ kubectl, flags, args }: Call<typeof canIFlags>): Promise<number> {
+async function check(
+  { 'all-namespaces': allNamespaces, subresource, 'no-headers': noHeaders, quiet }: FlagValues<typeof canIFlags>,
+  { kubectl, args }: Call<typeof canIFlags>,
+): Promise<number> {
   const [verb = '', what = ''] = args;
   if (args.length !== 2)
     fail(
       "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' for help and examples.",
     );
-  const namespace = flags['all-namespaces'] ? '' : kubectl.namespace;
+  const namespace = allNamespaces ? '' : kubectl.namespace;
   let spec: object;
   if (what.startsWith('/')) {
-    if (flags.subresource !== '') fail('--subresource can not be used with NonResourceURL');
+    if (subresource !== '') fail('--subresource can not be used with NonResourceURL');
     if (!urlVerbs.test(verb)) await kubectl.warn(`verb '${verb}' is not a known verb\n`);
     spec = { nonResourceAttributes: { path: what, verb } };
   } else {
@@ -52,7 +56,7 @@ async function check({ kubectl, flags, args }: Call<typeof canIFlags>): Promise<
     const type = slash < 0 ? what : what.slice(0, slash);
     const mapping = type === '*' ? undefined : await findType(kubectl, type);
     const { group = '', resource = type } = mapping ?? {};
-    if (!flags['all-namespaces']) {
+    if (!allNamespaces) {
       if (mapping?.namespaced === false)
         await kubectl.warn(
           `resource '${resource}' is not namespace scoped${group === '' ? '' : ` in group '${group}'`}\n`,
@@ -60,16 +64,16 @@ async function check({ kubectl, flags, args }: Call<typeof canIFlags>): Promise<
       if (!verbs.test(verb)) await kubectl.warn(`verb '${verb}' is not a known verb\n`);
     }
     const name = slash < 0 ? '' : what.slice(slash + 1);
-    spec = { resourceAttributes: { namespace, verb, group, resource, subresource: flags.subresource, name } };
+    spec = { resourceAttributes: { namespace, verb, group, resource, subresource, name } };
   }
-  if (flags['no-headers']) fail('--no-headers cannot be set without --list specified');
+  if (noHeaders) fail('--no-headers cannot be set without --list specified');
   const { status } = await kubectl.api.request<{
     readonly status: { readonly allowed: boolean; readonly reason?: string; readonly evaluationError?: string };
   }>('POST', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', {
     body: { kind: 'SelfSubjectAccessReview', apiVersion: 'authorization.k8s.io/v1', spec },
   });
   const reasons = [status.reason, status.evaluationError].filter(Boolean).map((reason) => ` - ${reason}`);
-  if (!flags.quiet) await kubectl.print(status.allowed ? 'yes' : `no${reasons.join('')}`);
+  if (!quiet) await kubectl.print(status.allowed ? 'yes' : `no${reasons.join('')}`);
   return status.allowed ? 0 : 1;
 }
 
@@ -87,9 +91,12 @@ async function findType({ mapper, warn }: Call['kubectl'], type: string): Promis
 }
 
 /** Kubernetes: RunAccessList. */
-async function listRules({ kubectl, flags, args }: Call<typeof canIFlags>): Promise<void> {
+async function listRules(
+  { quiet, 'all-namespaces': allNamespaces, subresource, 'no-headers': noHeaders }: FlagValues<typeof canIFlags>,
+  { kubectl, args }: Call<typeof canIFlags>,
+): Promise<void> {
   if (args.length > 0) fail('list option must be specified with no arguments');
-  if (flags.quiet || flags['all-namespaces'] || flags.subresource !== '')
+  if (quiet || allNamespaces || subresource !== '')
     fail("list option can't be specified with neither quiet, all-namespaces nor subresource options");
   const { status } = await kubectl.api.request<{
     readonly status: {
@@ -107,5 +114,5 @@ async function listRules({ kubectl, flags, args }: Call<typeof canIFlags>): Prom
   });
   if (status.incomplete) await kubectl.warn(`the list may be incomplete: ${status.evaluationError ?? ''}`);
   const rows = ruleRows([...(status.resourceRules ?? []), ...(status.nonResourceRules ?? [])]);
-  await kubectl.write(alignRows(flags['no-headers'] ? rows : [ruleColumns, ...rows]));
+  await kubectl.write(alignRows(noHeaders ? rows : [ruleColumns, ...rows]));
 }

@@ -10,11 +10,11 @@ import {
 import { command } from '../../command-line/command.ts';
 import { boolean } from '../../../shared/index.ts';
 import { fileFlags, requireFiles } from '../../command-line/object-flags.ts';
-import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
+import { dryRunFlag, printFlags } from '../../command-line/print-flags.ts';
 import { goValue } from '../../describe/go-values.ts';
 import { allowNotFound, fail } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
-import { type LoadedTarget, selectByFlags } from '../../resources/select.ts';
+import type { LoadedTarget } from '../../resources/select.ts';
 import { createObject } from '../../server/write-objects.ts';
 import { pathOf } from '../../server/mapping.ts';
 
@@ -40,14 +40,23 @@ export const reconcile = command({
   usage: '-f FILENAME',
   examples: [['Roles and bindings of a file', 'kubectl auth reconcile -f roles.yaml']],
   flags: reconcileFlags,
-  async run(call) {
-    const { kubectl, args, flags } = call;
-    requireFiles(flags);
+  async run(
+    call,
+    {
+      'remove-extra-permissions': removeExtraPermissions,
+      'remove-extra-subjects': removeExtraSubjects,
+      readDryRun,
+      selectByFlags,
+      resultPrinter,
+    },
+  ) {
+    const { kubectl, args } = call;
+    requireFiles(call.flags);
     if (args.length > 0) fail('no arguments are allowed');
-    const dryRun = readDryRun(kubectl, flags['dry-run']);
+    const dryRun = readDryRun(kubectl);
     if (dryRun === 'server') fail('--dry-run=server for command reconcile is not supported yet');
     const targets = await selectByFlags(call, { isTyped: true });
-    const print = await resultPrinter(kubectl, flags, { dryRun });
+    const print = await resultPrinter(kubectl, { dryRun });
     await targets.visit(async (wanted) => {
       if (wanted.mapping.group !== 'rbac.authorization.k8s.io') return;
       if (wanted.name === '') fail('resource name may not be empty');
@@ -55,11 +64,11 @@ export const reconcile = command({
       const existing = await kubectl.api.get(path).catch(allowNotFound);
       const isRole = wanted.mapping.kind.endsWith('Role');
       const plan = isRole
-        ? planRole(wanted.object, existing, flags['remove-extra-permissions'])
+        ? planRole(wanted.object, existing, removeExtraPermissions)
         : planBinding(
             wanted.object as ClusterRoleBinding,
             existing as ClusterRoleBinding | undefined,
-            flags['remove-extra-subjects'],
+            removeExtraSubjects,
           );
       const isProtected = existing?.metadata.annotations?.['rbac.authorization.kubernetes.io/autoupdate'] === 'false';
       const result = dryRun === 'client' || isProtected ? plan.object : await carryOut(kubectl, wanted, path, plan);

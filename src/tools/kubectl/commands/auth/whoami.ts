@@ -1,6 +1,6 @@
 import { hasReason, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { command } from '../../command-line/command.ts';
-import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
+import { printFlags } from '../../command-line/print-flags.ts';
 import { goValue } from '../../describe/go-values.ts';
 import { alignRows } from '../../../../formats/index.ts';
 
@@ -17,8 +17,8 @@ export const whoami = command({
   usage: '',
   examples: [['Who am I, and in which groups?', 'kubectl auth whoami']],
   flags: printFlags,
-  async run({ kubectl, flags }) {
-    const print = flags.output === '' ? undefined : await resultPrinter(kubectl, flags, { keepsOrder: true });
+  async run({ kubectl }, { output, resultPrinter }) {
+    const print = output === '' ? undefined : await resultPrinter(kubectl, { keepsOrder: true });
     const review = await kubectl.api
       .request<KubernetesObject & { readonly status: { readonly userInfo: UserInfo } }>(
         'POST',

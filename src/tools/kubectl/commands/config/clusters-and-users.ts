@@ -1,5 +1,5 @@
 import { encodeBase64 } from '../../../../base/index.ts';
-import { type Command, command } from '../../command-line/command.ts';
+import { type Command, command, givenFields } from '../../command-line/command.ts';
 import { boolean, list, text, texts } from '../../../shared/index.ts';
 import { saveEntry, storedEntry } from '../../config/save-kubeconfig.ts';
 import { fail } from '../../errors.ts';
@@ -67,22 +67,32 @@ const setCluster = command({
     server: text('The address of the API server', { short: 's' }),
     'tls-server-name': text('The name that the server’s certificate must have'),
   },
-  async run({ kubectl, flags, args, given }) {
+  async run(
+    { kubectl, args, given },
+    {
+      'certificate-authority': authority,
+      'insecure-skip-tls-verify': insecureSkipTlsVerify,
+      'embed-certs': embedCerts,
+      server,
+      'tls-server-name': tlsServerName,
+      'proxy-url': proxyUrl,
+    },
+  ) {
     const [name = ''] = args;
     if (args.length !== 1) fail(`Unexpected args: [${args.join(' ')}]`);
     if (name === '') fail('you must specify a non-empty cluster name');
-    const authority = flags['certificate-authority'];
-    if (flags['insecure-skip-tls-verify'] && authority !== '')
+    if (insecureSkipTlsVerify && authority !== '')
       fail('you cannot specify a certificate authority and insecure mode at the same time');
-    if (flags['embed-certs'] && authority === '') fail('you must specify a --certificate-authority to embed');
+    if (embedCerts && authority === '') fail('you must specify a --certificate-authority to embed');
     const old = storedEntry(kubectl.config.loaded, 'clusters', name)?.cluster;
-    const changed = Object.fromEntries(
-      (['server', 'tls-server-name', 'proxy-url', 'insecure-skip-tls-verify'] as const)
-        .filter(given)
-        .map((field) => [field, flags[field]]),
-    );
+    const changed = givenFields(given, {
+      server,
+      'tls-server-name': tlsServerName,
+      'proxy-url': proxyUrl,
+      'insecure-skip-tls-verify': insecureSkipTlsVerify,
+    });
     const withAuthority = given('certificate-authority')
-      ? await fileOrData(kubectl, authority, 'certificate-authority', flags['embed-certs'])
+      ? await fileOrData(kubectl, authority, 'certificate-authority', embedCerts)
       : {};
     const cluster = withoutEmpty({ server: '', ...old, ...changed, ...withAuthority });
     await saveEntry(kubectl, 'clusters', name, { name, cluster: { server: '', ...cluster } });
@@ -108,33 +118,50 @@ const setCredentials = command({
     token: text('The token'),
     username: text('The user name'),
   },
-  async run({ kubectl, flags, args, given }) {
+  async run(
+    { kubectl, args, given },
+    {
+      token,
+      username,
+      password,
+      'embed-certs': embedCerts,
+      'client-certificate': clientCertificate,
+      'client-key': clientKey,
+      'exec-env': execEnv,
+      'exec-api-version': execApiVersion,
+      'exec-arg': execArg,
+      'exec-command': execCommand,
+    },
+  ) {
     const [name = ''] = args;
     if (args.length !== 1) fail(`unexpected args: [${args.join(' ')}]`);
     if (name === '') fail('you must specify a non-empty user name');
     const methods = [
-      ...(flags.token === '' ? [] : ['--token']),
-      ...(flags.username === '' && flags.password === '' ? [] : ['--username/--password']),
+      ...(token === '' ? [] : ['--token']),
+      ...(username === '' && password === '' ? [] : ['--username/--password']),
     ];
     if (methods.length > 1)
       fail(`you cannot specify more than one authentication method at the same time: ${methods.join(', ')}`);
-    if (flags['embed-certs'] && flags['client-certificate'] === '' && flags['client-key'] === '')
+    if (embedCerts && clientCertificate === '' && clientKey === '')
       fail('you must specify a --client-certificate or --client-key to embed');
     let user: Record<string, unknown> = { ...storedEntry(kubectl.config.loaded, 'users', name)?.user };
-    for (const field of ['client-certificate', 'client-key'] as const)
-      if (given(field)) user = { ...user, ...(await fileOrData(kubectl, flags[field], field, flags['embed-certs'])) };
-    for (const field of ['token', 'username', 'password'] as const) if (given(field)) user[field] = flags[field];
-    if (flags.token !== '') user = { ...user, username: undefined, password: undefined };
-    if (flags.username !== '' || flags.password !== '') user = { ...user, token: undefined };
+    for (const [field, file] of [
+      ['client-certificate', clientCertificate],
+      ['client-key', clientKey],
+    ] as const)
+      if (given(field)) user = { ...user, ...(await fileOrData(kubectl, file, field, embedCerts)) };
+    user = { ...user, ...givenFields(given, { token, username, password }) };
+    if (token !== '') user = { ...user, username: undefined, password: undefined };
+    if (username !== '' || password !== '') user = { ...user, token: undefined };
     if (given('exec-command')) {
-      const env = flags['exec-env'].map((pair) => ({
+      const env = execEnv.map((pair) => ({
         name: pair.replace(/=.*/s, ''),
         value: pair.replace(/^[^=]*=?/, ''),
       }));
       user['exec'] = {
-        ...(given('exec-api-version') ? { apiVersion: flags['exec-api-version'] } : {}),
-        args: flags['exec-arg'].length === 0 ? null : flags['exec-arg'],
-        command: flags['exec-command'],
+        ...(given('exec-api-version') ? { apiVersion: execApiVersion } : {}),
+        args: execArg.length === 0 ? null : execArg,
+        command: execCommand,
         env: env.length === 0 ? null : env,
         provideClusterInfo: false,
       };

@@ -1,4 +1,4 @@
-import { type Command, command } from '../../command-line/command.ts';
+import { type Command, command, givenFields } from '../../command-line/command.ts';
 import { missingContextHint, unknownClusterAdvice } from '../../config/context-advice.ts';
 import { boolean, loadKubeconfig, text } from '../../../shared/index.ts';
 import { saveCurrentContext, saveEntry, storedEntry } from '../../config/save-kubeconfig.ts';
@@ -24,23 +24,20 @@ export const contextCommands: readonly Command[] = [
     usage: '[(-o|--output=)name)]',
     changesConfig: true,
     flags: { 'no-headers': boolean('Print no headers'), output: text('name', { short: 'o' }) },
-    async run({ kubectl, flags, args }) {
-      if (flags.output !== '' && flags.output !== 'name')
-        fail(
-          `--output ${flags.output} is not available in kubectl config get-contexts; resetting to default output format`,
-        );
+    async run({ kubectl, args }, { output, 'no-headers': noHeaders }) {
+      if (output !== '' && output !== 'name')
+        fail(`--output ${output} is not available in kubectl config get-contexts; resetting to default output format`);
       const { contexts, 'current-context': current } = kubectl.config.loaded.merged;
       const missing = args.filter((name) => !contexts.some((item) => item.name === name));
       const shown = contexts
         .filter(({ name }) => args.length === 0 || args.includes(name))
         .toSorted((a, b) => (a.name < b.name ? -1 : 1));
       const rows = shown.map(({ name, context }) =>
-        flags.output === 'name'
+        output === 'name'
           ? [name]
           : [name === current ? '*' : ' ', name, context.cluster, context.user, context.namespace],
       );
-      if (flags.output !== 'name' && !flags['no-headers'])
-        rows.unshift(['CURRENT', 'NAME', 'CLUSTER', 'AUTHINFO', 'NAMESPACE']);
+      if (output !== 'name' && !noHeaders) rows.unshift(['CURRENT', 'NAME', 'CLUSTER', 'AUTHINFO', 'NAMESPACE']);
       await kubectl.write(alignRows(rows));
       throwErrors(missing.map((name) => new Error(`context ${name} not found`)));
     },
@@ -76,17 +73,16 @@ export const contextCommands: readonly Command[] = [
       namespace: text('The namespace of the context', { short: 'n' }),
       user: text('The user of the context'),
     },
-    async run({ kubectl, flags, args, given }) {
+    async run({ kubectl, args, given }, { current, cluster, user, namespace }) {
       const { loaded } = kubectl.config;
       if (args.length > 1) fail(`Unexpected args: [${args.join(' ')}]`);
       const [named = ''] = args;
-      if (named === '' && !flags.current) fail('you must specify a non-empty context name or --current');
-      if (named !== '' && flags.current) fail('you cannot specify both a context name and --current');
-      const name = flags.current ? loaded.merged['current-context'] : named;
+      if (named === '' && !current) fail('you must specify a non-empty context name or --current');
+      if (named !== '' && current) fail('you cannot specify both a context name and --current');
+      const name = current ? loaded.merged['current-context'] : named;
       if (name === '') fail('no current context is set');
       const old = storedEntry(loaded, 'contexts', name);
-      const context: Record<string, unknown> = { ...old?.context };
-      for (const field of ['cluster', 'user', 'namespace'] as const) if (given(field)) context[field] = flags[field];
+      const context: Record<string, unknown> = { ...old?.context, ...givenFields(given, { cluster, user, namespace }) };
       for (const [field, value] of Object.entries(context)) if (value === '') delete context[field];
       for (const field of ['cluster', 'user']) context[field] ??= '';
       await saveEntry(kubectl, 'contexts', name, { name, context });
@@ -98,7 +94,7 @@ export const contextCommands: readonly Command[] = [
     summary: 'Give a context another name',
     usage: 'CONTEXT_NAME NEW_NAME',
     changesConfig: true,
-    async run({ kubectl, flags, args }) {
+    async run({ kubectl, args }, { kubeconfig }) {
       const [from = '', to = ''] = args;
       if (args.length !== 2) fail(`Unexpected args: [${args.join(' ')}]`);
       if (to === '') fail('You must specify a new non-empty context name');
@@ -114,8 +110,7 @@ export const contextCommands: readonly Command[] = [
         );
       const { files } = kubectl.machine;
       await saveEntry(kubectl, 'contexts', from, { ...old, name: to });
-      if (current === from)
-        await saveCurrentContext(files, await loadKubeconfig(kubectl.machine, flags.kubeconfig), to);
+      if (current === from) await saveCurrentContext(files, await loadKubeconfig(kubectl.machine, kubeconfig), to);
       await kubectl.print(`Context ${JSON.stringify(from)} renamed to ${JSON.stringify(to)}.`);
     },
   }),

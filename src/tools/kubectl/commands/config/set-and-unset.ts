@@ -79,13 +79,13 @@ export const propertyCommands: readonly Command[] = [
     changesConfig: true,
     examples: [['The server of the cluster lab', 'kubectl config set clusters.lab.server https://1.2.3.4']],
     flags: { 'set-raw-bytes': boolean('The value of a -data property is text, not base64') },
-    async run({ kubectl, flags, args }) {
+    async run({ kubectl, args }, { 'set-raw-bytes': setRawBytes }) {
       const [path = '', value = ''] = args;
       if (args.length !== 2) fail(`Unexpected args: [${args.join(' ')}]`);
       if (value === '') fail('you cannot use set to unset a property');
       if (path === '') fail('you must specify a property');
       const typed = /\.(insecure-skip-tls-verify|disable-compression)$/.test(path) ? value === 'true' : value;
-      const isRaw = path.endsWith('-data') && flags['set-raw-bytes'];
+      const isRaw = path.endsWith('-data') && setRawBytes;
       await change(kubectl, path, isRaw ? encodeBase64(encodeText(value)) : typed);
       await kubectl.print(`Property ${JSON.stringify(path)} set.`);
     },

@@ -1,7 +1,7 @@
 import { encodeBase64 } from '../../../../base/index.ts';
 import { command } from '../../command-line/command.ts';
 import { boolean, type Kubeconfig } from '../../../shared/index.ts';
-import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
+import { printFlags } from '../../command-line/print-flags.ts';
 import { shownKubeconfig } from '../../config/save-kubeconfig.ts';
 import { fail } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
@@ -22,18 +22,14 @@ export const view = command({
     minify: boolean('Only show what the current context uses'),
     raw: boolean('Also show keys and tokens'),
   },
-  async run({ kubectl, flags, args }) {
+  async run({ kubectl, args }, { merge, kubeconfig, minify, context, flatten, raw, resultPrinter }) {
     if (args.length > 0) fail(`unexpected arguments: [${args.join(' ')}]`);
-    if (!flags.merge && flags.kubeconfig === '') fail('if merge==false a precise file must be specified');
+    if (!merge && kubeconfig === '') fail('if merge==false a precise file must be specified');
     let config = kubectl.config.loaded.merged;
-    if (flags.minify) config = minified(config, flags.context);
-    if (flags.flatten) config = await flattened(kubectl, config);
-    else if (!flags.raw) config = redacted(config);
-    const print = await resultPrinter(
-      kubectl,
-      { ...flags, output: flags.output || (flags.template === '' ? 'yaml' : '') },
-      { keepsOrder: true },
-    );
+    if (minify) config = minified(config, context);
+    if (flatten) config = await flattened(kubectl, config);
+    else if (!raw) config = redacted(config);
+    const print = await resultPrinter(kubectl, { defaultOutput: 'yaml', keepsOrder: true });
     await print(shownKubeconfig(config), '');
   },
 });

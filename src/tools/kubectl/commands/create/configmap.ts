@@ -17,10 +17,10 @@ export const configmap = generator({
   ],
   flags: { ...keyValueFlags, 'append-hash': boolean('Add a hash of the contents to the name') },
   failure: 'failed to create configmap:',
-  async make(name, { flags, kubectl }) {
+  async make({ keyValueSources, 'append-hash': appendHash }, name, { kubectl }) {
     const texts = new Map<string, string>();
     const bytes = new Map<string, string>();
-    await readKeyValues(kubectl.machine, flags, 'config', (key, value) => {
+    await readKeyValues(kubectl.machine, keyValueSources(), 'config', (key, value) => {
       const problem = keyProblem(key, ',');
       if (problem !== undefined)
         throw new Error(`${JSON.stringify(key)} is not a valid key name for a ConfigMap: ${problem}`);
@@ -38,7 +38,7 @@ export const configmap = generator({
     return {
       apiVersion: 'v1',
       kind: 'ConfigMap',
-      metadata: { name: flags['append-hash'] ? withHash(name, { kind: 'ConfigMap', data, ...binary }) : name },
+      metadata: { name: appendHash ? withHash(name, { kind: 'ConfigMap', data, ...binary }) : name },
       ...(texts.size === 0 ? {} : { data }),
       ...binary,
     };

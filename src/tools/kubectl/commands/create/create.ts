@@ -1,5 +1,5 @@
 import { byName, type Call, command } from '../../command-line/command.ts';
-import { boolean, text } from '../../../shared/index.ts';
+import { boolean, type FlagValues, readBy, text } from '../../../shared/index.ts';
 import {
   checkRawFile,
   fieldManagerFlag,
@@ -10,18 +10,12 @@ import {
   selectorFlag,
   validateFlag,
 } from '../../command-line/object-flags.ts';
-import {
-  dryRunFlag,
-  printFlags,
-  readDryRun,
-  type ResultPrinter,
-  resultPrinter,
-} from '../../command-line/print-flags.ts';
-import { recorded, recordFlag } from '../../command-line/record-flag.ts';
+import { dryRunFlag, printFlags, type ResultPrinter } from '../../command-line/print-flags.ts';
+import { recordFlag } from '../../command-line/record-flag.ts';
 import { describeError, fail, throwWithSource, unmarked, usageError } from '../../errors.ts';
 import { refuseAddOns } from '../../manifests/refuse-add-ons.ts';
 import { withLastApplied, withSavedConfig } from '../../resources/last-applied.ts';
-import { selectByFlags, type Targets } from '../../resources/select.ts';
+import type { Targets } from '../../resources/select.ts';
 import { type ChangeOptions, createObject } from '../../server/write-objects.ts';
 import { sendRaw } from '../../server/raw.ts';
 import { editObjects, objectHeader } from '../edit/edit-objects.ts';
@@ -47,7 +41,7 @@ const namespace = generator({
   examples: [['A room for tests', 'kubectl create namespace test']],
   flags: {},
   namespaced: false,
-  make: (name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }),
+  make: (_flags, name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }),
 });
 
 const serviceaccount = generator({
@@ -58,7 +52,7 @@ const serviceaccount = generator({
   examples: [['An account for an app', 'kubectl create serviceaccount app']],
   flags: {},
   failure: 'failed to create serviceaccount:',
-  make: (name) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name } }),
+  make: (_flags, name) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name } }),
 });
 
 const createFlags = {
@@ -73,6 +67,7 @@ const createFlags = {
   edit: boolean('Edit the objects before they are created'),
   raw: text('Send the file to this path of the server as it is'),
   'windows-line-endings': boolean('With --edit: end lines as Windows does'),
+  ...readBy({ editObjects, createEdited }),
 };
 
 export const create = command({
@@ -107,22 +102,36 @@ export const create = command({
   run: createFromFiles,
 });
 
-async function createFromFiles(call: Call<typeof createFlags>): Promise<void> {
-  const { kubectl, args, path, flags } = call;
+async function createFromFiles(
+  call: Call<typeof createFlags>,
+  {
+    validate,
+    raw,
+    'field-manager': fieldManager,
+    edit,
+    'save-config': saveConfig,
+    readDryRun,
+    resultPrinter,
+    selectByFlags,
+    createEdited,
+    recorded,
+  }: FlagValues<typeof createFlags>,
+): Promise<void> {
+  const { kubectl, args, path } = call;
   if (args.length > 0) throw usageError(path, `Unexpected args: [${args.join(' ')}]`);
-  const dryRun = readDryRun(kubectl, flags['dry-run']);
-  const fieldValidation = readValidation(flags.validate);
-  const print = await resultPrinter(kubectl, flags, { dryRun });
-  requireFiles(flags);
-  if (flags.raw !== '') return createRaw(call);
+  const dryRun = readDryRun(kubectl);
+  const fieldValidation = readValidation(validate);
+  const print = await resultPrinter(kubectl, { dryRun });
+  requireFiles(call.flags);
+  if (raw !== '') return createRaw(call);
   const targets = await selectByFlags(call, {
     isValidated: fieldValidation !== 'Ignore',
     checkFiles: (objects) => refuseAddOns(kubectl, objects, dryRun),
   });
-  const options = { dryRun, fieldValidation, fieldManager: flags['field-manager'] };
-  if (flags.edit) return createEdited(call, targets, options, print);
+  const options = { dryRun, fieldValidation, fieldManager };
+  if (edit) return createEdited(call, targets, options, print);
   const count = await targets.visit(async (target) => {
-    const object = recorded(call, withSavedConfig(target.object, flags['save-config']));
+    const object = recorded(call, withSavedConfig(target.object, saveConfig));
     const created =
       dryRun === 'client'
         ? object
@@ -134,18 +143,19 @@ async function createFromFiles(call: Call<typeof createFlags>): Promise<void> {
 
 /** Opens the user's editor for each object and creates what comes back. */
 async function createEdited(
+  { 'save-config': saveConfig, editObjects, recorded }: FlagValues<typeof createFlags>,
   call: Call<typeof createFlags>,
   targets: Targets,
   options: ChangeOptions,
   print: ResultPrinter,
 ) {
-  const { kubectl, flags } = call;
+  const { kubectl } = call;
   await targets.visit(async (target) => {
     await editObjects(call, [target], {
       header: objectHeader,
       isValidated: options.fieldValidation !== 'Ignore',
       async save(edited) {
-        const object = recorded(call, flags['save-config'] ? withLastApplied(edited) : edited);
+        const object = recorded(call, saveConfig ? withLastApplied(edited) : edited);
         const created = await createObject(kubectl, target, object, options).catch((error: unknown) => {
           throw unmarked(describeError(error).text); // ends the session
         });

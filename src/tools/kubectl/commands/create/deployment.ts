@@ -33,12 +33,12 @@ export const deployment = generator({
     replicas: integer('How many pods', { short: 'r', default: 1 }),
   },
   failure: 'failed to create deployment:',
-  make(name, { args, flags, kubectl }) {
+  make({ image: images, port, replicas }, name, { args, kubectl }) {
     const command = args.slice(1);
-    if (flags.image.length > 1 && command.length > 0) fail('cannot specify multiple --image options and command');
-    const containers = flags.image.map((image, index) => ({
+    if (images.length > 1 && command.length > 0) fail('cannot specify multiple --image options and command');
+    const containers = images.map((image, index) => ({
       ...containerOf(containerName(image, kubectl.machine.random.next), image, command),
-      ...(index === 0 && flags.port >= 0 ? { ports: [{ containerPort: flags.port }] } : {}),
+      ...(index === 0 && port >= 0 ? { ports: [{ containerPort: port }] } : {}),
     }));
     const labels = { app: name };
     return {
@@ -46,7 +46,7 @@ export const deployment = generator({
       kind: 'Deployment',
       metadata: { name, labels },
       spec: {
-        replicas: flags.replicas,
+        replicas,
         selector: { matchLabels: labels },
         template: { metadata: { labels }, spec: { containers } },
       },

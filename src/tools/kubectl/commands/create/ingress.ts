@@ -24,8 +24,7 @@ export const ingress = generator({
     annotation: texts('An annotation, as key=value'),
   },
   failure: 'failed to create ingress:',
-  make(name, { flags }) {
-    const { rule: rules, 'default-backend': defaultBackend } = flags;
+  make({ rule: rules, 'default-backend': defaultBackend, annotation: annotationPairs, class: ingressClassName }, name) {
     if (defaultBackend === '' && rules.length === 0)
       fail(
         'not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)',
@@ -33,7 +32,7 @@ export const ingress = generator({
     for (const rule of rules)
       if (!rulePattern.test(rule))
         fail(`rule ${rule} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`);
-    const annotations = flags.annotation.map((annotation) => {
+    const annotations = annotationPairs.map((annotation) => {
       const at = annotation.indexOf('=');
       if (at < 0) fail(`annotation ${annotation} is invalid and should be in format key=[value]`);
       return [annotation.slice(0, at), annotation.slice(at + 1)];
@@ -46,7 +45,7 @@ export const ingress = generator({
       kind: 'Ingress',
       metadata: { name, ...(annotations.length === 0 ? {} : { annotations: Object.fromEntries(annotations) }) },
       spec: {
-        ...(flags.class === '' ? {} : { ingressClassName: flags.class }),
+        ...(ingressClassName === '' ? {} : { ingressClassName }),
         ...(defaultBackend === '' ? {} : { defaultBackend: backendOf(defaultBackend) }),
         ...(tls.length === 0 ? {} : { tls }),
         ...(rules.length === 0 ? {} : { rules: rulesOf(rules) }),

@@ -18,13 +18,13 @@ export const job = generator({
     from: text('The cron job to run now, e.g. cronjob/nightly'),
   },
   failure: 'failed to create job:',
-  async make(name, { args, flags, kubectl }) {
+  async make({ image, from: source }, name, { args, kubectl }) {
     const command = args.slice(1);
-    if ((flags.image === '') === (flags.from === '')) fail('either --image or --from must be specified');
-    if (flags.from !== '' && command.length > 0) fail('cannot specify --from and command');
+    if ((image === '') === (source === '')) fail('either --image or --from must be specified');
+    if (source !== '' && command.length > 0) fail('cannot specify --from and command');
     const type = { apiVersion: 'batch/v1', kind: 'Job' };
-    if (flags.from === '') return { ...type, metadata: { name }, spec: jobSpec(name, flags.image, command, 'Never') };
-    const [from] = await (await selectTargets(kubectl, { args: [flags.from] })).load();
+    if (source === '') return { ...type, metadata: { name }, spec: jobSpec(name, image, command, 'Never') };
+    const [from] = await (await selectTargets(kubectl, { args: [source] })).load();
     if (from === undefined) fail('from must be an existing cronjob');
     const { metadata, spec, kind, apiVersion } = from.object as KubernetesObject & { readonly spec: CronJobSpec };
     if (kind !== 'CronJob') fail(`unknown object type *${splitApiVersion(apiVersion ?? '').version}.${kind}`);
@@ -67,15 +67,15 @@ export const cronjob = generator({
     restart: text('What happens to a pod that fails: OnFailure (default) or Never'),
   },
   failure: 'failed to create cronjob:',
-  make: (name, { args, flags }) => ({
+  make: ({ schedule, image, restart }, name, { args }) => ({
     apiVersion: 'batch/v1',
     kind: 'CronJob',
     metadata: { name },
     spec: {
-      schedule: flags.schedule,
+      schedule,
       jobTemplate: {
         metadata: { name },
-        spec: jobSpec(name, flags.image, args.slice(1), flags.restart || 'OnFailure'),
+        spec: jobSpec(name, image, args.slice(1), restart || 'OnFailure'),
       },
     },
   }),

@@ -1,6 +1,6 @@
 import { configMapKeyErrors } from '../../../../kubernetes/api/index.ts';
 import { encodeText } from '../../../../base/index.ts';
-import { list, type Machine, readUserText, texts } from '../../../shared/index.ts';
+import { type FlagValues, list, type Machine, readBy, readUserText, texts } from '../../../shared/index.ts';
 import { variableNameProblem } from '../../command-line/variable-names.ts';
 import { fail } from '../../errors.ts';
 
@@ -11,22 +11,30 @@ export const keyValueFlags = {
   }),
   'from-literal': texts('A key and its value, as key=value'),
   'from-env-file': list('A file with lines of key=value', { completes: 'file' }),
+  ...readBy({ keyValueSources }),
 };
 
 interface Sources {
-  readonly 'from-file': readonly string[];
-  readonly 'from-literal'?: readonly string[];
-  readonly 'from-env-file'?: readonly string[];
+  readonly files: readonly string[];
+  readonly literals?: readonly string[];
+  readonly envFiles?: readonly string[];
+}
+
+function keyValueSources({
+  'from-file': files,
+  'from-literal': literals,
+  'from-env-file': envFiles,
+}: FlagValues<typeof keyValueFlags>): Sources {
+  return { files, literals, envFiles };
 }
 
 /** Reads all entries and passes each to add, which throws if it refuses the key. Throws with upstream's texts. */
 export async function readKeyValues(
   machine: Machine,
-  sources: Sources,
+  { files, literals = [], envFiles = [] }: Sources,
   noun: 'config' | 'secret',
   add: (key: string, value: Uint8Array) => void,
 ): Promise<void> {
-  const { 'from-file': files, 'from-literal': literals = [], 'from-env-file': envFiles = [] } = sources;
   if (envFiles.length > 0 && files.length + literals.length > 0)
     fail('from-env-file cannot be combined with from-file or from-literal');
   const addLiterals = () => {

@@ -15,9 +15,8 @@ export const poddisruptionbudget = generator({
     selector: text('The labels of the pods'),
   },
   failure: 'failed to create poddisruptionbudgets:',
-  make(name, { flags }) {
-    const { 'min-available': least, 'max-unavailable': most } = flags;
-    if (flags.selector === '') fail('a selector must be specified');
+  make({ 'min-available': least, 'max-unavailable': most, selector }, name) {
+    if (selector === '') fail('a selector must be specified');
     if (least + most === '') fail('one of min-available or max-unavailable must be specified');
     if (least !== '' && most !== '') fail('min-available and max-unavailable cannot be both specified');
     if (!/^\d+%?$/.test(least + most))
@@ -29,7 +28,7 @@ export const poddisruptionbudget = generator({
       metadata: { name },
       spec: {
         ...(least === '' ? {} : { minAvailable: amount }),
-        selector: readLabelSelector(flags.selector),
+        selector: readLabelSelector(selector),
         ...(most === '' ? {} : { maxUnavailable: amount }),
       },
     };

@@ -22,13 +22,13 @@ export const priorityclass = generator({
   },
   failure: 'failed to create priorityclass:',
   namespaced: false,
-  make: (name, { flags }) => ({
+  make: ({ value, 'global-default': globalDefault, description, 'preemption-policy': preemptionPolicy }, name) => ({
     apiVersion: 'scheduling.k8s.io/v1',
     kind: 'PriorityClass',
     metadata: { name },
-    value: flags.value,
-    ...(flags['global-default'] ? { globalDefault: true } : {}),
-    ...(flags.description === '' ? {} : { description: flags.description }),
-    preemptionPolicy: flags['preemption-policy'],
+    value,
+    ...(globalDefault ? { globalDefault: true } : {}),
+    ...(description === '' ? {} : { description }),
+    preemptionPolicy,
   }),
 });

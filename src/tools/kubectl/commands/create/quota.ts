@@ -17,17 +17,17 @@ export const quota = generator({
     scopes: text('Only count pods that match all of these, e.g. BestEffort'),
   },
   failure: 'failed to create quota:',
-  make(name, { flags }) {
-    const hard = readQuantities(flags.hard);
-    const scopes = flags.scopes.split(',');
-    if (flags.scopes !== '' && scopes.includes('')) fail('invalid resource quota scope ""');
+  make({ hard: givenLimits, scopes: givenScopes }, name) {
+    const hard = readQuantities(givenLimits);
+    const scopes = givenScopes.split(',');
+    if (givenScopes !== '' && scopes.includes('')) fail('invalid resource quota scope ""');
     return {
       apiVersion: 'v1',
       kind: 'ResourceQuota',
       metadata: { name },
       spec: {
-        ...(flags.hard === '' ? {} : { hard }),
-        ...(flags.scopes === '' ? {} : { scopes }),
+        ...(givenLimits === '' ? {} : { hard }),
+        ...(givenScopes === '' ? {} : { scopes }),
       },
     };
   },

@@ -1,4 +1,4 @@
-import { type FlagValues, text, texts } from '../../../shared/index.ts';
+import { type FlagValues, readBy, text, texts } from '../../../shared/index.ts';
 import { fail } from '../../errors.ts';
 import { generator } from './generator.ts';
 
@@ -9,6 +9,7 @@ export const subjectFlags = {
   user: texts('A user; can be repeated'),
   group: texts('A group of users; can be repeated'),
   serviceaccount: texts('A service account, as namespace:name; can be repeated'),
+  ...readBy({ subjectsOf }),
 };
 
 function subjectsOf({ user, group, serviceaccount }: FlagValues<typeof subjectFlags>) {
@@ -38,15 +39,14 @@ export const rolebinding = generator({
   ],
   flags: { ...subjectFlags, clusterrole: text('The cluster role to give'), role: text('The role to give') },
   failure: 'failed to create rolebinding:',
-  make(name, { flags }) {
-    if ((flags.clusterrole === '') === (flags.role === ''))
-      fail('exactly one of clusterrole or role must be specified');
+  make({ clusterrole, role, subjectsOf }, name) {
+    if ((clusterrole === '') === (role === '')) fail('exactly one of clusterrole or role must be specified');
     return {
       apiVersion: `${apiGroup}/v1`,
       kind: 'RoleBinding',
       metadata: { name },
-      ...subjectsOf(flags),
-      roleRef: { apiGroup, kind: flags.role === '' ? 'ClusterRole' : 'Role', name: flags.role || flags.clusterrole },
+      ...subjectsOf(),
+      roleRef: { apiGroup, kind: role === '' ? 'ClusterRole' : 'Role', name: role || clusterrole },
     };
   },
 });
@@ -63,11 +63,11 @@ export const clusterrolebinding = generator({
   flags: { ...subjectFlags, clusterrole: text('The cluster role to give') },
   failure: 'failed to create clusterrolebinding:',
   namespaced: false,
-  make: (name, { flags }) => ({
+  make: ({ clusterrole, subjectsOf }, name) => ({
     apiVersion: `${apiGroup}/v1`,
     kind: 'ClusterRoleBinding',
     metadata: { name },
-    ...subjectsOf(flags),
-    roleRef: { apiGroup, kind: 'ClusterRole', name: flags.clusterrole },
+    ...subjectsOf(),
+    roleRef: { apiGroup, kind: 'ClusterRole', name: clusterrole },
   }),
 });

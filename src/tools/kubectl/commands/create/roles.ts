@@ -1,5 +1,5 @@
 import type { Call } from '../../command-line/command.ts';
-import { list, texts } from '../../../shared/index.ts';
+import { type FlagValues, list, readBy, texts } from '../../../shared/index.ts';
 import { fail, unmarked } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { generator } from './generator.ts';
@@ -93,12 +93,12 @@ export const role = generator({
     ['Scale deployments', 'kubectl create role scaler --verb=update --resource=deployments.apps/scale'],
   ],
   flags: ruleFlags,
-  async make(name, { kubectl, flags }) {
-    const verbs = verbsOf(flags.verb);
+  async make({ verb, resource, 'resource-name': resourceName }, name, { kubectl }) {
+    const verbs = verbsOf(verb);
     if (verbs.length === 0) fail('at least one verb must be specified');
-    if (flags.resource.length === 0) fail('at least one resource must be specified');
-    const resources = await readResources(kubectl, verbs, flags.resource);
-    const rules = rulesFor(verbs, resources, flags['resource-name']);
+    if (resource.length === 0) fail('at least one resource must be specified');
+    const resources = await readResources(kubectl, verbs, resource);
+    const rules = rulesFor(verbs, resources, resourceName);
     return { apiVersion: `${rbac}/v1`, kind: 'Role', metadata: { name }, rules };
   },
 });
@@ -107,6 +107,7 @@ const clusterRoleFlags = {
   ...ruleFlags,
   'non-resource-url': list('Paths of the server that are not resources, e.g. /healthz'),
   'aggregation-rule': texts('Collect the rules of all cluster roles with these labels, as key=value'),
+  ...readBy({ clusterRules }),
 };
 
 export const clusterrole = generator({
@@ -120,24 +121,43 @@ export const clusterrole = generator({
   ],
   flags: clusterRoleFlags,
   namespaced: false,
-  async make(name, call: Call<typeof clusterRoleFlags>) {
+  async make(
+    {
+      'aggregation-rule': aggregationRule,
+      verb,
+      resource,
+      'resource-name': resourceName,
+      'non-resource-url': nonResourceUrl,
+      clusterRules,
+    },
+    name,
+    call: Call<typeof clusterRoleFlags>,
+  ) {
     const object = { apiVersion: `${rbac}/v1`, kind: 'ClusterRole', metadata: { name } };
-    const { flags, path } = call;
-    if (flags['aggregation-rule'].length === 0) return { ...object, rules: await clusterRules(call) };
-    if ([...flags.verb, ...flags.resource, ...flags['resource-name'], ...flags['non-resource-url']].length > 0)
+    const { path } = call;
+    if (aggregationRule.length === 0) return { ...object, rules: await clusterRules(call) };
+    if ([...verb, ...resource, ...resourceName, ...nonResourceUrl].length > 0)
       fail('aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames');
-    const matchLabels = readPairs(flags['aggregation-rule'], path);
+    const matchLabels = readPairs(aggregationRule, path);
     return { ...object, rules: null, aggregationRule: { clusterRoleSelectors: [{ matchLabels }] } };
   },
 });
 
-async function clusterRules({ kubectl, flags }: Call<typeof clusterRoleFlags>): Promise<readonly object[]> {
-  const verbs = verbsOf(flags.verb);
-  const urls = unique(flags['non-resource-url']);
+async function clusterRules(
+  {
+    verb: givenVerbs,
+    'non-resource-url': nonResourceUrl,
+    resource,
+    'resource-name': resourceName,
+  }: FlagValues<typeof clusterRoleFlags>,
+  { kubectl }: Call<typeof clusterRoleFlags>,
+): Promise<readonly object[]> {
+  const verbs = verbsOf(givenVerbs);
+  const urls = unique(nonResourceUrl);
   if (verbs.length === 0) fail('at least one verb must be specified');
-  if (flags.resource.length + urls.length === 0) fail('one of resource or nonResourceURL must be specified');
-  const resources = flags.resource.length === 0 ? [] : await readResources(kubectl, verbs, flags.resource);
-  const rules = rulesFor(verbs, resources, flags['resource-name']);
+  if (resource.length + urls.length === 0) fail('one of resource or nonResourceURL must be specified');
+  const resources = resource.length === 0 ? [] : await readResources(kubectl, verbs, resource);
+  const rules = rulesFor(verbs, resources, resourceName);
   if (urls.length === 0) return rules;
   const wrong = verbs.find((verb) => !urlVerbs.includes(verb));
   if (wrong !== undefined) fail(`invalid verb: '${wrong}' for nonResourceURL`);

@@ -41,8 +41,8 @@ const generic = generator({
   ],
   flags: { ...keyValueFlags, ...hashFlag, type: text('The secret’s type') },
   failure,
-  make: async (name, { flags, kubectl }) =>
-    makeSecret(name, flags.type, await readSecretData(kubectl.machine, flags), flags['append-hash']),
+  make: async ({ type, keyValueSources, 'append-hash': appendHash }, name, { kubectl }) =>
+    makeSecret(name, type, await readSecretData(kubectl.machine, keyValueSources()), appendHash),
 });
 
 const tls = generator({
@@ -56,16 +56,16 @@ const tls = generator({
     key: text('The file with its private key', { completes: 'file' }),
   },
   failure,
-  async make(name, { flags, kubectl: { machine } }) {
-    if (flags.key === '' || flags.cert === '') fail('key and cert must be specified');
+  async make({ key: keyFile, cert: certFile, 'append-hash': appendHash }, name, { kubectl: { machine } }) {
+    if (keyFile === '' || certFile === '') fail('key and cert must be specified');
     const read = (file: string) =>
       machine.files.read(file).catch((error: Error) => fail(`Cannot read file ${file}, ${error.message}`));
-    const cert = await read(flags.cert);
-    const key = await read(flags.key);
+    const cert = await read(certFile);
+    const key = await read(keyFile);
     const problem = machine.keyPairProblem(decodeText(cert), decodeText(key));
     if (problem !== undefined) throw new Error(problem);
     const data = { 'tls.crt': encodeBase64(cert), 'tls.key': encodeBase64(key) };
-    return makeSecret(name, 'kubernetes.io/tls', data, flags['append-hash']);
+    return makeSecret(name, 'kubernetes.io/tls', data, appendHash);
   },
 });
 
@@ -91,9 +91,18 @@ const dockerRegistry = generator({
     'from-file': list('A config.json that docker login wrote, instead of the other flags', { completes: 'file' }),
   },
   failure,
-  async make(name, { flags, kubectl }) {
-    const { 'docker-username': username, 'docker-password': password, 'docker-email': email } = flags;
-    const { 'docker-server': server, 'from-file': files } = flags;
+  async make(
+    {
+      'docker-username': username,
+      'docker-password': password,
+      'docker-email': email,
+      'docker-server': server,
+      'from-file': files,
+      'append-hash': appendHash,
+    },
+    name,
+    { kubectl },
+  ) {
     if (files.length === 0 && [username, password, server].includes(''))
       fail(
         'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',
@@ -106,8 +115,8 @@ const dockerRegistry = generator({
       return { [dockerKey]: encodeBase64(encodeText(`{"auths":{${toCompactJson(server)}:{${fields}}}}`)) };
     };
     const named = files.map((file) => (file.includes('=') ? file : `${dockerKey}=${file}`));
-    const data = files.length === 0 ? login() : await readSecretData(kubectl.machine, { 'from-file': named });
-    return makeSecret(name, 'kubernetes.io/dockerconfigjson', data, flags['append-hash']);
+    const data = files.length === 0 ? login() : await readSecretData(kubectl.machine, { files: named });
+    return makeSecret(name, 'kubernetes.io/dockerconfigjson', data, appendHash);
   },
 });
 

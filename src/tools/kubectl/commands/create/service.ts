@@ -1,11 +1,14 @@
 import { dns1123SubdomainErrors, portNameErrors, portNumberErrors } from '../../../../kubernetes/api/index.ts';
 import { byName, command } from '../../command-line/command.ts';
-import { integer, list, text } from '../../../shared/index.ts';
+import { integer, list, readBy, text } from '../../../shared/index.ts';
 import { parseInteger } from '../../command-line/go-numbers.ts';
 import { fail } from '../../errors.ts';
 import { generator } from './generator.ts';
 
-const tcp = { tcp: list('Port of the service and port of the pods, as port:targetPort; can be repeated') };
+const tcp = {
+  tcp: list('Port of the service and port of the pods, as port:targetPort; can be repeated'),
+  ...readBy({ makeService }),
+};
 
 interface Ports {
   readonly tcp: readonly string[];
@@ -15,13 +18,16 @@ interface Ports {
 }
 
 /** Makes a Service of one of the four types. Kubernetes: kubectl/pkg/cmd/create, ServiceOptions. */
-function makeService(type: string, name: string, flags: Ports) {
-  const { clusterip = '', 'node-port': nodePort = 0, 'external-name': externalName = '' } = flags;
-  if (clusterip !== 'None' && flags.tcp.length === 0 && type !== 'ExternalName')
+function makeService(
+  { clusterip = '', 'node-port': nodePort = 0, 'external-name': externalName = '', tcp }: Ports,
+  type: string,
+  name: string,
+) {
+  if (clusterip !== 'None' && tcp.length === 0 && type !== 'ExternalName')
     fail('at least one tcp port specifier must be provided');
   if (type === 'ExternalName' && dns1123SubdomainErrors(externalName).length > 0)
     fail(`invalid service external name ${externalName}`);
-  const ports = flags.tcp.map((pair) => ({
+  const ports = tcp.map((pair) => ({
     name: pair.replaceAll(':', '-'),
     protocol: 'TCP',
     ...parsePorts(pair),
@@ -67,7 +73,7 @@ const clusterIp = generator({
   ],
   flags: { ...tcp, clusterip: text('The service’s address; None: it has no address') },
   failure: 'failed to create ClusterIP service:',
-  make: (name, { flags }) => makeService('ClusterIP', name, flags),
+  make: ({ makeService }, name) => makeService('ClusterIP', name),
 });
 
 const nodePort = generator({
@@ -79,7 +85,7 @@ const nodePort = generator({
   ],
   flags: { ...tcp, 'node-port': integer('The port on the nodes; by default a free one') },
   failure: 'failed to create NodePort service:',
-  make: (name, { flags }) => makeService('NodePort', name, flags),
+  make: ({ makeService }, name) => makeService('NodePort', name),
 });
 
 const loadBalancer = generator({
@@ -94,7 +100,7 @@ const loadBalancer = generator({
   ],
   flags: tcp,
   failure: 'failed to create LoadBalancer service:',
-  make: (name, { flags }) => makeService('LoadBalancer', name, flags),
+  make: ({ makeService }, name) => makeService('LoadBalancer', name),
 });
 
 const externalName = generator({
@@ -110,7 +116,7 @@ const externalName = generator({
   required: ['external-name'],
   flags: { ...tcp, 'external-name': text('The host outside') },
   failure: 'failed to create ExternalName service:',
-  make: (name, { flags }) => makeService('ExternalName', name, flags),
+  make: ({ makeService }, name) => makeService('ExternalName', name),
 });
 
 export const service = command({

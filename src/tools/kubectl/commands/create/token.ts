@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { command } from '../../command-line/command.ts';
-import { duration, type FlagValues, text, texts } from '../../../shared/index.ts';
-import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
+import { duration, type FlagValues, readBy, text, texts } from '../../../shared/index.ts';
+import { printFlags } from '../../command-line/print-flags.ts';
 import { fail, textInside } from '../../errors.ts';
 import { asTyped } from '../../resources/typed.ts';
 import { onlyName } from './generator.ts';
@@ -15,6 +15,7 @@ const tokenFlags = {
   'bound-object-kind': text(`It ends with this object: ${kinds.join(', ')}`),
   'bound-object-name': text('The name of that object'),
   'bound-object-uid': text('The UID of that object'),
+  ...readBy({ specOf }),
 };
 
 type TokenRequest = KubernetesObject & { readonly status?: { readonly token?: string } };
@@ -30,11 +31,11 @@ export const token = command({
   completes: { types: ['serviceaccounts'] },
 
   flags: tokenFlags,
-  async run(call) {
-    const { kubectl, flags } = call;
+  async run(call, { output, template, resultPrinter, specOf }) {
+    const { kubectl } = call;
     const name = onlyName(call);
-    const print = await resultPrinter(kubectl, flags, { keepsOrder: true });
-    const spec = specOf(flags);
+    const print = await resultPrinter(kubectl, { keepsOrder: true });
+    const spec = specOf();
     const path = `/api/v1/namespaces/${kubectl.namespace}/serviceaccounts/${encodeURIComponent(name)}/token`;
     const body = {
       kind: 'TokenRequest',
@@ -48,24 +49,29 @@ export const token = command({
       .catch((error: unknown) => fail(`failed to create token: ${textInside(error)}`));
     const made = answer.status?.token ?? '';
     if (made === '') fail('failed to create token: no token in server response');
-    if (flags.output !== '' || flags.template !== '') await print(asTyped(answer), 'created');
+    if (output !== '' || template !== '') await print(asTyped(answer), 'created');
     else await kubectl.write(kubectl.machine.output.isTerminal ? `${made}\n` : made);
   },
 });
 
 /** Kubernetes: TokenOptions.Validate. */
-function specOf(flags: FlagValues<typeof tokenFlags>) {
-  const { 'bound-object-kind': kind, 'bound-object-name': name, 'bound-object-uid': uid } = flags;
-  if (flags.duration < 0) fail('--duration must be greater than or equal to 0');
-  if (flags.duration % 1000 !== 0) fail('--duration cannot be expressed in units less than seconds');
-  if (flags.audience.includes('')) fail('--audience must not be an empty string');
+function specOf({
+  'bound-object-kind': kind,
+  'bound-object-name': name,
+  'bound-object-uid': uid,
+  duration,
+  audience,
+}: FlagValues<typeof tokenFlags>) {
+  if (duration < 0) fail('--duration must be greater than or equal to 0');
+  if (duration % 1000 !== 0) fail('--duration cannot be expressed in units less than seconds');
+  if (audience.includes('')) fail('--audience must not be an empty string');
   for (const [flag, value] of kind === '' ? Object.entries({ name, uid }) : [])
     if (value !== '') fail(`--bound-object-${flag} can only be set if --bound-object-kind is provided`);
   if (kind !== '' && !kinds.includes(kind)) fail(`supported --bound-object-kind values are ${kinds.join(', ')}`);
   if (kind !== '' && name === '') fail('--bound-object-name is required if --bound-object-kind is provided');
   return {
-    audiences: flags.audience.length === 0 ? null : flags.audience,
-    expirationSeconds: flags.duration === 0 ? null : flags.duration / 1000,
+    audiences: audience.length === 0 ? null : audience,
+    expirationSeconds: duration === 0 ? null : duration / 1000,
     boundObjectRef: kind === '' ? null : { kind, apiVersion: 'v1', name, ...(uid === '' ? {} : { uid }) },
   };
 }

@@ -11,9 +11,9 @@ import { followObject, longestWaitMs } from '../../server/follow.ts';
 import { mappingOfKind } from '../../server/mapping.ts';
 import { attachToPod } from '../attach.ts';
 import { printLog } from '../run/follow-pod.ts';
-import { type DebugCall, debugFlags, pairsOf } from './debug-flags.ts';
+import { type DebugCall, pairsOf } from './debug-flags.ts';
 import { checkProfile } from './profiles.ts';
-import { inCopy, inPod, onNode } from './start-container.ts';
+import { startFlags } from './start-container.ts';
 
 export const debug = command({
   name: 'debug',
@@ -28,28 +28,28 @@ export const debug = command({
     ],
     ['A shell on a node, whose files are in /host', 'kubectl debug node/node-1 -it --image=busybox'],
   ],
-  flags: debugFlags,
-  async run(call) {
-    const { kubectl, args, beforeDashes, flags } = call;
+  flags: startFlags,
+  async run(call, { profile, custom: customFile, filename, attach, stdin, 'copy-to': copyTo, inPod, inCopy, onNode }) {
+    const { kubectl, args, beforeDashes } = call;
     const hasLine = beforeDashes !== undefined && args.length > beforeDashes;
     const names = hasLine ? args.slice(0, beforeDashes) : args;
     const line = hasLine ? args.slice(beforeDashes) : [];
-    checkProfile(flags.profile);
-    const custom = flags.custom === '' ? undefined : await readCustom(kubectl, flags.custom);
+    checkProfile(profile);
+    const custom = customFile === '' ? undefined : await readCustom(kubectl, customFile);
     await check(call, names, line);
     const targets = await selectTargets(kubectl, {
       isTyped: true,
       args: withType('pods', names),
-      filenames: flags.filename,
+      filenames: filename,
       latest: true,
     });
-    const attaches = call.given('attach') ? flags.attach : flags.stdin;
+    const attaches = call.given('attach') ? attach : stdin;
     await targets.visit(async ({ mapping, name, object }) => {
       const { group, version, kind } = mapping;
       if (group !== '' || (kind !== 'Pod' && kind !== 'Node'))
         throw new Error(`${JSON.stringify(`${group}/${version}, Kind=${kind}`)} not supported by debug`);
       const session = { call, line, custom };
-      const onPod = flags['copy-to'] === '' ? inPod : inCopy;
+      const onPod = copyTo === '' ? inPod : inCopy;
       const started = await (kind === 'Node' ? onNode(session, name) : onPod(session, object as Pod));
       if (attaches && started.container !== '') await follow(call, started.pod, started.container);
     });

@@ -12,8 +12,12 @@ import type { Kubectl } from '../../kubectl.ts';
 import { patchSchemaOf } from '../../resources/patch-schema.ts';
 import { containersOf, podPath } from '../../resources/pods.ts';
 import { patchTypes } from '../../server/write-objects.ts';
-import { type DebugCall, pairsOf } from './debug-flags.ts';
+import { type DebugCall, debugFlags, pairsOf } from './debug-flags.ts';
 import { type DebugStyle, nodeFields, strip, withRights } from './profiles.ts';
+import { type FlagValues, readBy } from '../../../shared/index.ts';
+
+/** The flags of debug, with the ways to start a container. */
+export const startFlags = { ...debugFlags, ...readBy({ fieldsOf, inPod, inCopy, onNode }) };
 
 /** One use of `kubectl debug`. */
 export interface Session {
@@ -31,15 +35,25 @@ export interface Started {
 }
 
 /** The fields of the container that come from flags. */
-function fieldsOf({ call: { flags }, line }: Session): Partial<Container> {
-  const env = pairsOf(flags.env, 'env').map(([name, value]) => ({ name, value }));
+function fieldsOf(
+  {
+    env: envPairs,
+    image,
+    'image-pull-policy': imagePullPolicy,
+    'arguments-only': argumentsOnly,
+    stdin,
+    tty,
+  }: FlagValues<typeof startFlags>,
+  { line }: Session,
+): Partial<Container> {
+  const env = pairsOf(envPairs, 'env').map(([name, value]) => ({ name, value }));
   return {
-    ...(flags.image === '' ? {} : { image: flags.image }),
-    ...(flags['image-pull-policy'] === '' ? {} : { imagePullPolicy: flags['image-pull-policy'] }),
+    ...(image === '' ? {} : { image }),
+    ...(imagePullPolicy === '' ? {} : { imagePullPolicy }),
     ...(env.length === 0 ? {} : { env }),
-    ...(line.length === 0 ? {} : { [flags['arguments-only'] ? 'args' : 'command']: line }),
-    ...(flags.stdin ? { stdin: true } : {}),
-    ...(flags.tty ? { tty: true } : {}),
+    ...(line.length === 0 ? {} : { [argumentsOnly ? 'args' : 'command']: line }),
+    ...(stdin ? { stdin: true } : {}),
+    ...(tty ? { tty: true } : {}),
   };
 }
 
@@ -66,10 +80,14 @@ async function newName({ call: { kubectl, flags } }: Session): Promise<string> {
 }
 
 /** Adds an ephemeral container to the pod. */
-export async function inPod(session: Session, pod: Pod): Promise<Started> {
+async function inPod(
+  { target: targetName, fieldsOf }: FlagValues<typeof startFlags>,
+  session: Session,
+  pod: Pod,
+): Promise<Started> {
   const { call } = session;
   const name = await newName(session);
-  const target = call.flags.target === '' ? {} : { targetContainerName: call.flags.target };
+  const target = targetName === '' ? {} : { targetContainerName: targetName };
   const container = { name, ...newContainer, ...fieldsOf(session), ...target } as Container;
   const changed = withContainer(session, pod, container, 'ephemeral');
   const all = changed.spec.ephemeralContainers ?? [];
@@ -90,40 +108,60 @@ export async function inPod(session: Session, pod: Pod): Promise<Started> {
 }
 
 /** Creates a copy of the pod, with a new or a changed container. */
-export async function inCopy(session: Session, pod: Pod): Promise<Started> {
+async function inCopy(
+  {
+    'set-image': setImage,
+    'copy-to': copyTo,
+    'same-node': sameNode,
+    'share-processes': shareProcesses,
+    container: containerName,
+    image,
+    profile,
+    'keep-labels': keepLabels,
+    'keep-annotations': keepAnnotations,
+    'keep-liveness': keepLiveness,
+    'keep-readiness': keepReadiness,
+    'keep-startup': keepStartup,
+    'keep-init-containers': keepInitContainers,
+    fieldsOf,
+    replace,
+  }: FlagValues<typeof startFlags>,
+  session: Session,
+  pod: Pod,
+): Promise<Started> {
   const { call } = session;
-  const { kubectl, flags } = call;
+  const { kubectl } = call;
   const { namespace, labels, annotations } = pod.metadata;
   const { nodeName, ephemeralContainers: _, ...spec } = pod.spec;
-  const images = new Map(pairsOf(flags['set-image'], 'set-image'));
+  const images = new Map(pairsOf(setImage, 'set-image'));
   let copy = {
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { name: flags['copy-to'], namespace, labels, annotations },
+    metadata: { name: copyTo, namespace, labels, annotations },
     spec: {
       ...spec,
-      ...(flags['same-node'] ? { nodeName } : {}),
-      ...(call.given('share-processes') ? { shareProcessNamespace: flags['share-processes'] } : {}),
+      ...(sameNode ? { nodeName } : {}),
+      ...(call.given('share-processes') ? { shareProcessNamespace: shareProcesses } : {}),
       containers: spec.containers.map((item) => ({
         ...item,
         image: images.get(item.name) ?? images.get('*') ?? item.image,
       })),
     },
   } as unknown as Pod;
-  const known = containersOf(copy).find((item) => item.container.name === flags.container)?.container;
-  const onlyImages = known === undefined && flags.image === '';
+  const known = containersOf(copy).find((item) => item.container.name === containerName)?.container;
+  const onlyImages = known === undefined && image === '';
   if (onlyImages && images.size === 0) fail('you must specify image when creating new container');
   const name = onlyImages ? '' : (known?.name ?? (await newName(session)));
   if (!onlyImages) {
     const { stdin: _stdin, tty: _tty, args, ...before } = known ?? ({ name, ...newContainer } as Container);
     const keepsArgs = session.line.length === 0 && args !== undefined;
-    copy = strip(copy, flags.profile, {
-      labels: flags['keep-labels'],
-      annotations: flags['keep-annotations'],
-      liveness: flags['keep-liveness'],
-      readiness: flags['keep-readiness'],
-      startup: flags['keep-startup'],
-      initContainers: flags['keep-init-containers'],
+    copy = strip(copy, profile, {
+      labels: keepLabels,
+      annotations: keepAnnotations,
+      liveness: keepLiveness,
+      readiness: keepReadiness,
+      startup: keepStartup,
+      initContainers: keepInitContainers,
     });
     const stripped = copy.spec.containers.find((item) => item.name === name);
     const base = stripped === undefined ? before : omitStreams(stripped);
@@ -131,7 +169,7 @@ export async function inCopy(session: Session, pod: Pod): Promise<Started> {
     copy = withContainer(session, copy, container, 'copy');
   }
   const created = await createPod(kubectl, copy, namespace ?? kubectl.namespace);
-  if (flags.replace)
+  if (replace)
     await kubectl.api.request('DELETE', podPath(pod), {
       body: { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 0 },
     });
@@ -141,12 +179,15 @@ export async function inCopy(session: Session, pod: Pod): Promise<Started> {
 const omitStreams = ({ stdin: _stdin, tty: _tty, args: _args, ...rest }: Container) => rest;
 
 /** Creates a pod on the node. */
-export async function onNode(session: Session, nodeName: string): Promise<Started> {
-  const { kubectl, flags } = session.call;
-  const container = flags.container || 'debugger';
+async function onNode(
+  { container: containerName, quiet, profile, fieldsOf }: FlagValues<typeof startFlags>,
+  session: Session,
+  nodeName: string,
+): Promise<Started> {
+  const { kubectl } = session.call;
+  const container = containerName || 'debugger';
   const name = `node-debugger-${nodeName}-${randomSuffix(5, () => kubectl.machine.random.next())}`;
-  if (!flags.quiet)
-    await kubectl.print(`Creating debugging pod ${name} with container ${container} on node ${nodeName}.`);
+  if (!quiet) await kubectl.print(`Creating debugging pod ${name} with container ${container} on node ${nodeName}.`);
   const pod = {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -156,7 +197,7 @@ export async function onNode(session: Session, nodeName: string): Promise<Starte
       nodeName,
       restartPolicy: 'Never',
       tolerations: [{ operator: 'Exists' }],
-      ...nodeFields(flags.profile),
+      ...nodeFields(profile),
     },
   } as Pod;
   const fields = { name: container, ...newContainer, ...fieldsOf(session) } as Container;

@@ -1,11 +1,11 @@
 import { decodeText } from '../../../../base/index.ts';
 import { type Call, command } from '../../command-line/command.ts';
-import { boolean, text } from '../../../shared/index.ts';
+import { boolean, type FlagValues, readBy, text } from '../../../shared/index.ts';
 import { checkRawFile, selectorFlag } from '../../command-line/object-flags.ts';
-import { dryRunFlag, readDryRun } from '../../command-line/print-flags.ts';
+import { dryRunFlag } from '../../command-line/print-flags.ts';
 import { fail, throwUnlessIgnored } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
-import { type NamedTarget, selectByFlags, type Targets } from '../../resources/select.ts';
+import type { NamedTarget, Targets } from '../../resources/select.ts';
 import { sendRaw } from '../../server/raw.ts';
 import { deletionFlags, readCascade } from './delete-flags.ts';
 import { deleteTargets, titleOf } from './delete-targets.ts';
@@ -23,6 +23,7 @@ const deleteFlags = {
   output: text('name: print only the names', { short: 'o' }),
   raw: text('Send DELETE to this path'),
   wait: boolean('Wait until the objects are gone', { default: true }),
+  ...readBy({ gracePeriodOf }),
 };
 
 export const deleteCommand = command({
@@ -40,25 +41,41 @@ export const deleteCommand = command({
     ['Delete a Deployment but keep its pods', 'kubectl delete deployment web --cascade=orphan'],
   ],
   flags: deleteFlags,
-  async run(call) {
-    const { kubectl, flags } = call;
-    const propagation = await readCascade(kubectl, flags.cascade);
-    const gracePeriodSeconds = gracePeriodOf(call);
-    const dryRun = readDryRun(kubectl, flags['dry-run']);
-    const targets = flags.raw === '' ? await selectByFlags(call) : undefined;
-    if (flags.output !== '' && flags.output !== 'name')
-      fail(`unexpected -o output mode: ${flags.output}. We only support '-o name'`);
-    if (flags.force && gracePeriodSeconds > 0)
-      fail('--force and --grace-period greater than 0 cannot be specified together');
-    if (flags.force)
+  async run(
+    call,
+    {
+      cascade,
+      raw,
+      output,
+      force,
+      all,
+      selector,
+      'field-selector': fieldSelector,
+      'ignore-not-found': ignoresMissing,
+      interactive,
+      wait,
+      timeout,
+      gracePeriodOf,
+      readDryRun,
+      selectByFlags,
+    },
+  ) {
+    const { kubectl } = call;
+    const propagation = await readCascade(kubectl, cascade);
+    const gracePeriodSeconds = gracePeriodOf();
+    const dryRun = readDryRun(kubectl);
+    const targets = raw === '' ? await selectByFlags(call) : undefined;
+    if (output !== '' && output !== 'name') fail(`unexpected -o output mode: ${output}. We only support '-o name'`);
+    if (force && gracePeriodSeconds > 0) fail('--force and --grace-period greater than 0 cannot be specified together');
+    if (force)
       await kubectl.warn(
         'Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.',
       );
     if (targets === undefined) return deleteRaw(call);
-    const isMany = flags.all || flags.selector !== '' || flags['field-selector'] !== '';
-    const ignoreNotFound = call.given('ignore-not-found') ? flags['ignore-not-found'] : isMany;
+    const isMany = all || selector !== '' || fieldSelector !== '';
+    const ignoreNotFound = call.given('ignore-not-found') ? ignoresMissing : isMany;
     let asked: ReadonlySet<string> | undefined;
-    if (flags.interactive) {
+    if (interactive) {
       asked = await ask(kubectl, targets, ignoreNotFound);
       if (asked === undefined) return;
     }
@@ -68,19 +85,18 @@ export const deleteCommand = command({
       propagation,
       dryRun,
       ignoreNotFound,
-      waitMs: flags.wait ? flags.timeout : undefined,
-      onlyNames: flags.output === 'name',
+      waitMs: wait ? timeout : undefined,
+      onlyNames: output === 'name',
       ...(asked === undefined ? {} : { isWanted: (target: NamedTarget) => asked.has(keyOf(target)) }),
     });
   },
 });
 
-function gracePeriodOf({ flags }: Call<typeof deleteFlags>): number {
-  const seconds = flags['grace-period'];
-  if (flags.now) return seconds === -1 ? 1 : fail('--now and --grace-period cannot be specified together');
+function gracePeriodOf({ 'grace-period': seconds, now, force }: FlagValues<typeof deleteFlags>): number {
+  if (now) return seconds === -1 ? 1 : fail('--now and --grace-period cannot be specified together');
   // --grace-period=0 alone must not lose data by accident, so it counts as 1. Only --force allows 0.
-  if (seconds === 0 && !flags.force) return 1;
-  return flags.force && seconds < 0 ? 0 : seconds;
+  if (seconds === 0 && !force) return 1;
+  return force && seconds < 0 ? 0 : seconds;
 }
 
 async function deleteRaw({ kubectl, flags }: Call<typeof deleteFlags>): Promise<void> {

@@ -1,12 +1,12 @@
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { type Call, command } from '../../command-line/command.ts';
-import { boolean, integer, noEffect, texts } from '../../../shared/index.ts';
+import { boolean, type FlagValues, integer, noEffect, readBy, texts } from '../../../shared/index.ts';
 import { fieldManagerFlag, fileFlags, requireFiles, selectorFlag } from '../../command-line/object-flags.ts';
 import { allowNotFound, CommandError, describeError, fail, usageError } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { toCompactJson, toYaml } from '../../../../formats/index.ts';
 import { configurationOf } from '../../resources/last-applied.ts';
-import { type LoadedTarget, selectByFlags } from '../../resources/select.ts';
+import type { LoadedTarget } from '../../resources/select.ts';
 import { type ChangeOptions, createObject, patchObject, placePath } from '../../server/write-objects.ts';
 import { warnIfDeleting } from '../apply/client-side.ts';
 import { applyPatch } from '../apply/patcher.ts';
@@ -25,6 +25,7 @@ const diffFlags = {
   'prune-allowlist': texts('With --prune: only these kinds, each as group/version/Kind'),
   'server-side': boolean('Compare with what server-side apply would make'),
   'show-managed-fields': boolean('Compare managedFields too'),
+  ...readBy({ compare }),
 };
 
 export const diff = command({
@@ -36,7 +37,7 @@ export const diff = command({
   examples: [['What would change', 'kubectl diff -f web.yaml']],
   flags: diffFlags,
   flagError: (path, message) => new CommandError(usageError(path, message).message, { exitCode: 2 }),
-  async run(call) {
+  async run(call, { compare }) {
     try {
       return await compare(call);
     } catch (error) {
@@ -47,19 +48,30 @@ export const diff = command({
   },
 });
 
-async function compare(call: Call<typeof diffFlags>): Promise<number> {
-  const { kubectl, flags, args } = call;
+async function compare(
+  {
+    'server-side': isServerSide,
+    'force-conflicts': forceConflicts,
+    prune,
+    'prune-allowlist': pruneAllowlist,
+    'field-manager': fieldManager,
+    'show-managed-fields': showManagedFields,
+    selector,
+    selectByFlags,
+  }: FlagValues<typeof diffFlags>,
+  call: Call<typeof diffFlags>,
+): Promise<number> {
+  const { kubectl, args } = call;
   if (args.length > 0) throw usageError(call.path, `Unexpected args: [${args.join(' ')}]`);
-  requireFiles(flags);
-  const isServerSide = flags['server-side'];
-  if (flags['force-conflicts'] && !isServerSide) fail('--force-conflicts only works with --server-side');
-  const allowlist = flags.prune ? await readAllowlist(kubectl, flags['prune-allowlist']) : [];
+  requireFiles(call.flags);
+  if (forceConflicts && !isServerSide) fail('--force-conflicts only works with --server-side');
+  const allowlist = prune ? await readAllowlist(kubectl, pruneAllowlist) : [];
   const found = await selectByFlags(call, { continueOnError: false });
   const options = {
     dryRun: 'server',
-    fieldManager: isServerSide && !call.given('field-manager') ? 'kubectl' : flags['field-manager'],
+    fieldManager: isServerSide && !call.given('field-manager') ? 'kubectl' : fieldManager,
   } as const;
-  const shown = (object: KubernetesObject) => (flags['show-managed-fields'] ? object : withoutManagedFields(object));
+  const shown = (object: KubernetesObject) => (showManagedFields ? object : withoutManagedFields(object));
   const live = new Map<string, string>();
   const merged = new Map<string, string>();
   const kept = new Set<string>();
@@ -71,7 +83,7 @@ async function compare(call: Call<typeof diffFlags>): Promise<number> {
     const after = isServerSide
       ? await patchObject(kubectl, target, 'application/apply-patch+yaml', toCompactJson(target.object), {
           ...options,
-          force: flags['force-conflicts'],
+          force: forceConflicts,
         })
       : await mergedWith(kubectl, target, before, options);
     const [from, to] = maskSecrets(before === undefined ? undefined : shown(before), shown(after));
@@ -79,8 +91,8 @@ async function compare(call: Call<typeof diffFlags>): Promise<number> {
     merged.set(fileName(target), toYaml(to));
     if (before !== undefined) await warnIfDeleting(kubectl, before);
   });
-  if (flags.prune)
-    for await (const target of findPruned(kubectl, { allowlist, namespaces, labelSelector: flags.selector, kept }))
+  if (prune)
+    for await (const target of findPruned(kubectl, { allowlist, namespaces, labelSelector: selector, kept }))
       live.set(fileName(target), toYaml(shown(target.object)));
   return runDiff(kubectl, live, merged);
 }

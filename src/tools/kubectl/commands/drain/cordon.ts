@@ -2,7 +2,7 @@ import type { Node } from '../../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../../base/index.ts';
 import { type Command, command } from '../../command-line/command.ts';
 import { selectorFlag } from '../../command-line/object-flags.ts';
-import { dryRunFlag, readDryRun } from '../../command-line/print-flags.ts';
+import { dryRunFlag } from '../../command-line/print-flags.ts';
 import { usageError } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { type DryRun, printNames } from '../../printers/name.ts';
@@ -19,9 +19,9 @@ const toggle = (name: 'cordon' | 'uncordon', summary: string, example: string): 
     completes: 'node',
     examples: [[example, `kubectl ${name} node-1`]],
     flags: { ...selectorFlag, ...dryRunFlag },
-    async run({ kubectl, args, flags, path, given }) {
-      const nodes = await readNodes(kubectl, args, given('selector') ? flags.selector : undefined, path);
-      const dryRun = readDryRun(kubectl, flags['dry-run']);
+    async run({ kubectl, args, path, given }, { selector, readDryRun }) {
+      const nodes = await readNodes(kubectl, args, given('selector') ? selector : undefined, path);
+      const dryRun = readDryRun(kubectl);
       await setCordoned(kubectl, await nodes(), name === 'cordon', dryRun);
     },
   });

@@ -3,7 +3,7 @@ import { messageOf } from '../../../../base/index.ts';
 import { command } from '../../command-line/command.ts';
 import { boolean, duration, integer, text } from '../../../shared/index.ts';
 import { selectorFlag } from '../../command-line/object-flags.ts';
-import { dryRunFlag, readDryRun } from '../../command-line/print-flags.ts';
+import { dryRunFlag } from '../../command-line/print-flags.ts';
 import { Errors, fail } from '../../errors.ts';
 import { printNames } from '../../printers/name.ts';
 import { choosePods } from './choose-pods.ts';
@@ -37,11 +37,26 @@ export const drain = command({
     'skip-wait-for-delete-timeout': integer('Don’t wait for pods whose deletion began more than this many seconds ago'),
     timeout: duration('How long to wait; 0 has no limit'),
   },
-  async run({ kubectl, args, flags, path, given }) {
-    const read = await readNodes(kubectl, args, given('selector') ? flags.selector : undefined, path);
-    const dryRun = readDryRun(kubectl, flags['dry-run']);
+  async run(
+    { kubectl, args, path, given },
+    {
+      selector,
+      'pod-selector': podSelector,
+      force,
+      'ignore-daemonsets': ignoreDaemonsets,
+      'delete-emptydir-data': deleteEmptydirData,
+      'skip-wait-for-delete-timeout': skipWaitForDeleteTimeout,
+      'chunk-size': chunkSize,
+      'grace-period': gracePeriod,
+      'disable-eviction': disableEviction,
+      timeout,
+      readDryRun,
+    },
+  ) {
+    const read = await readNodes(kubectl, args, given('selector') ? selector : undefined, path);
+    const dryRun = readDryRun(kubectl);
     try {
-      parseLabelSelector(flags['pod-selector']);
+      parseLabelSelector(podSelector);
     } catch {
       fail('--pod-selector=<pod_selector> must be a valid label selector');
     }
@@ -49,12 +64,12 @@ export const drain = command({
     await setCordoned(kubectl, nodes, true, dryRun);
 
     const choice = {
-      force: flags.force,
-      ignoreDaemonSets: flags['ignore-daemonsets'],
-      deleteEmptyDirData: flags['delete-emptydir-data'],
-      podSelector: flags['pod-selector'],
-      skipSeconds: flags['skip-wait-for-delete-timeout'],
-      chunkSize: flags['chunk-size'],
+      force,
+      ignoreDaemonSets: ignoreDaemonsets,
+      deleteEmptyDirData: deleteEmptydirData,
+      podSelector,
+      skipSeconds: skipWaitForDeleteTimeout,
+      chunkSize,
     };
     const drainNode = async (name: string): Promise<void> => {
       const { pods, warning } = await choosePods(kubectl, name, choice);
@@ -66,11 +81,11 @@ export const drain = command({
       }
       try {
         await removePods(kubectl, pods, {
-          gracePeriodSeconds: flags['grace-period'],
+          gracePeriodSeconds: gracePeriod,
           isServerDryRun: dryRun === 'server',
-          evicts: !flags['disable-eviction'],
-          timeoutMs: flags.timeout,
-          skipSeconds: flags['skip-wait-for-delete-timeout'],
+          evicts: !disableEviction,
+          timeoutMs: timeout,
+          skipSeconds: skipWaitForDeleteTimeout,
         });
       } catch (error) {
         const left = await choosePods(kubectl, name, choice).catch(() => ({ pods: [] as readonly Pod[] }));

@@ -1,7 +1,6 @@
 import { hasReason, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { jsonEqual, messageOf } from '../../../../base/index.ts';
 import type { Call } from '../../command-line/command.ts';
-import type { Flag } from '../../../shared/index.ts';
 import { CommandError, fail } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { readObjects } from '../../manifests/read-manifests.ts';
@@ -32,15 +31,16 @@ export const objectHeader = `# Please edit the object below. Lines beginning wit
  * kubectl/pkg/cmd/util/editor, EditOptions.Run.
  */
 export async function editObjects(
-  { kubectl, flags, given }: Call<{ readonly output: Flag<string>; readonly 'windows-line-endings': Flag<boolean> }>,
+  { 'windows-line-endings': wantsCrLf, output }: { readonly output: string; readonly 'windows-line-endings': boolean },
+  { kubectl, given }: Call,
   targets: readonly LoadedTarget[],
   options: EditOptions,
 ): Promise<number> {
   const { files, platform } = kubectl.machine;
-  const windowsLineEndings = given('windows-line-endings') ? flags['windows-line-endings'] : platform === 'win32';
-  const isJson = flags.output === 'json';
+  const windowsLineEndings = given('windows-line-endings') ? wantsCrLf : platform === 'win32';
+  const isJson = output === 'json';
   const print = await objectPrinter({
-    output: flags.output || 'yaml',
+    output: output || 'yaml',
     formats: ['json', 'yaml'],
     readFile: async () => '',
   });

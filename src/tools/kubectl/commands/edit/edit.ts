@@ -6,7 +6,7 @@ import {
 } from '../../../../kubernetes/api/index.ts';
 import { toCompactJson } from '../../../../formats/index.ts';
 import { command } from '../../command-line/command.ts';
-import { boolean, text } from '../../../shared/index.ts';
+import { boolean, readBy, text } from '../../../shared/index.ts';
 import {
   fieldManagerFlag,
   fileFlags,
@@ -14,12 +14,11 @@ import {
   saveConfigFlag,
   validateFlag,
 } from '../../command-line/object-flags.ts';
-import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
-import { recorded, recordFlag } from '../../command-line/record-flag.ts';
+import { printFlags } from '../../command-line/print-flags.ts';
+import { recordFlag } from '../../command-line/record-flag.ts';
 import { fail } from '../../errors.ts';
 import { withLastApplied } from '../../resources/last-applied.ts';
 import { patchSchemaOf } from '../../resources/patch-schema.ts';
-import { selectByFlags } from '../../resources/select.ts';
 import { patchObject, patchTypes } from '../../server/write-objects.ts';
 import { editObjects, objectHeader } from './edit-objects.ts';
 
@@ -45,26 +44,40 @@ export const edit = command({
     'output-patch': boolean('Print what is sent'),
     subresource: text('Edit this part of the object, e.g. status or scale'),
     'windows-line-endings': boolean('Use Windows line endings; default on Windows'),
+    ...readBy({ editObjects }),
   },
-  async run(call) {
-    const { kubectl, flags } = call;
-    const found = await selectByFlags(call, { subresource: flags.subresource, typeMeansAll: true, latest: true });
-    const fieldValidation = readValidation(flags.validate);
+  async run(
+    call,
+    {
+      subresource,
+      validate,
+      'field-manager': fieldManager,
+      'save-config': saveConfig,
+      'output-patch': outputPatch,
+      selectByFlags,
+      editObjects,
+      resultPrinter,
+      recorded,
+    },
+  ) {
+    const { kubectl } = call;
+    const found = await selectByFlags(call, { subresource, typeMeansAll: true, latest: true });
+    const fieldValidation = readValidation(validate);
     const targets = await found.load();
     if (targets.length === 0) fail('edit cancelled, no objects found');
-    const options = { fieldManager: flags['field-manager'], fieldValidation, subresource: flags.subresource };
+    const options = { fieldManager, fieldValidation, subresource };
     return editObjects(call, targets, {
       header: objectHeader,
       isValidated: fieldValidation !== 'Ignore',
       async save(edited, target) {
         // Only some of the output formats can be edited, so this is checked first.
-        const print = await resultPrinter(kubectl, flags);
+        const print = await resultPrinter(kubectl);
         const { managedFields = [] } = target.object.metadata;
         const whole = { ...edited, metadata: { ...edited.metadata, managedFields } };
-        const after = recorded(call, flags['save-config'] ? withLastApplied(whole) : whole);
+        const after = recorded(call, saveConfig ? withLastApplied(whole) : whole);
         const patch = createPatch({ ...target.object, metadata: { ...target.object.metadata, managedFields } }, after);
         if (patch.text === '{}') return print(edited, 'skipped');
-        if (flags['output-patch']) await kubectl.print(`Patch: ${patch.text}`);
+        if (outputPatch) await kubectl.print(`Patch: ${patch.text}`);
         return print(await patchObject(kubectl, target, patch.type, patch.text, options), 'edited');
       },
     });

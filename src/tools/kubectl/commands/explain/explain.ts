@@ -20,16 +20,16 @@ export const explain = command({
     output: text('plaintext', { short: 'o', default: 'plaintext' }),
     recursive: boolean('Print the names of all fields at all levels'),
   },
-  async run({ kubectl, flags, args }) {
+  async run({ kubectl, args }, { 'max-depth': maxDepth, recursive, output, 'api-version': apiVersion }) {
     const [argument, ...more] = args;
     if (argument === undefined)
       return fail(
         'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
       );
     if (more.length > 0) fail('We accept only this format: explain RESOURCE');
-    if (flags['max-depth'] > 0 && !flags.recursive) fail('--max-depth requires --recursive');
-    if (flags['max-depth'] < 0) fail('--max-depth must be non-negative');
-    if (flags.output !== 'plaintext') fail(`unrecognized format: ${flags.output}`);
+    if (maxDepth > 0 && !recursive) fail('--max-depth requires --recursive');
+    if (maxDepth < 0) fail('--max-depth must be non-negative');
+    if (output !== 'plaintext') fail(`unrecognized format: ${output}`);
     // The type may be followed by its group: ingresses.networking.k8s.io.spec
     const [resource = '', ...rest] = argument.split('.');
     const all = await kubectl.mapper.all();
@@ -39,7 +39,7 @@ export const explain = command({
     const found = withGroup ?? (await kubectl.mapper.ofArgument(resource).catch(() => undefined));
     if (found === undefined) throw unmarked(`the server doesn't have a resource type "${resource}"`);
     const fields = withGroup === undefined ? rest : rest.slice(withGroup.group.split('.').length);
-    const mapping = flags['api-version'] === '' ? found : { ...found, ...splitApiVersion(flags['api-version']) };
+    const mapping = apiVersion === '' ? found : { ...found, ...splitApiVersion(apiVersion) };
     const document = await kubectl.api
       .get<OpenApiDocument>(`/openapi/v3/${mapping.group === '' ? 'api' : 'apis'}/${apiVersionOf(mapping)}`)
       .catch(() => fail(`couldn't find resource for "${apiVersionOf(mapping)}, Resource=${mapping.resource}"`));
@@ -48,8 +48,8 @@ export const explain = command({
       mapping,
       fields.filter((field) => field !== ''),
       {
-        recursive: flags.recursive,
-        depthMax: flags['max-depth'] || Number.POSITIVE_INFINITY,
+        recursive,
+        depthMax: maxDepth || Number.POSITIVE_INFINITY,
       },
     );
     await kubectl.write(explained.text);

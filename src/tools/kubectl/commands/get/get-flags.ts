@@ -1,5 +1,5 @@
 import type { Call } from '../../command-line/command.ts';
-import { boolean, type FlagValues, integer, list, text } from '../../../shared/index.ts';
+import { boolean, type FlagValues, integer, list, readBy, text } from '../../../shared/index.ts';
 import { selectorFlag } from '../../command-line/object-flags.ts';
 import { printFlags } from '../../command-line/print-flags.ts';
 import { selectByFlags, type Selection, type Targets } from '../../resources/select.ts';
@@ -31,21 +31,33 @@ export const getFlags = {
   subresource: text('Ask for this part of the object, e.g. status or scale'),
   watch: boolean('Keep watching, and print changes', { short: 'w' }),
   'watch-only': boolean('Don’t print existing objects, only changes'),
+  ...readBy({ selectByFlags, selectShown }),
 };
 
 export type GetFlags = typeof getFlags;
 
 /** Finds the objects that `get` shows. Each page of a list is one target. */
-export const selectShown = (call: Call<GetFlags>, changes: Partial<Selection>): Promise<Targets> =>
-  selectByFlags(call, {
-    subresource: call.flags.subresource,
-    atRevision: call.flags['at-revision'],
-    chunkSize: call.flags['sort-by'] === '' ? call.flags['chunk-size'] : 0,
+function selectShown(
+  {
+    subresource,
+    'at-revision': atRevision,
+    'sort-by': sortBy,
+    'chunk-size': chunkSize,
+    selectByFlags,
+  }: FlagValues<GetFlags>,
+  call: Call<GetFlags>,
+  changes: Partial<Selection>,
+): Promise<Targets> {
+  return selectByFlags(call, {
+    subresource,
+    atRevision,
+    chunkSize: sortBy === '' ? chunkSize : 0,
     typeMeansAll: true,
     latest: true,
     wholeLists: true,
     ...changes,
   });
+}
 
 /** True if the output is a table for people, not data for programs. */
 export const isTable = ({ output, template }: FlagValues<GetFlags>): boolean =>

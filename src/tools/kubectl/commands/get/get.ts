@@ -3,10 +3,8 @@ import type { FlagValues } from '../../../shared/index.ts';
 import { hasFiles } from '../../command-line/object-flags.ts';
 import { fail, usageError } from '../../errors.ts';
 import { sendRaw } from '../../server/raw.ts';
-import { type GetFlags, getFlags, isTable } from './get-flags.ts';
-import { printObjects } from './print-objects.ts';
-import { printTables } from './print-tables.ts';
-import { watchObjects } from './watch-objects.ts';
+import { type GetFlags, isTable } from './get-flags.ts';
+import { watchFlags } from './watch-objects.ts';
 
 export const get = command({
   name: 'get',
@@ -23,14 +21,14 @@ export const get = command({
     ['Only the names of images', "kubectl get pods -o jsonpath='{.items[*].spec.containers[*].image}'"],
     ['Several types at once', 'kubectl get deployments,services'],
   ],
-  flags: getFlags,
-  async run(call) {
-    const { kubectl, flags } = call;
-    if (flags.raw !== '' && call.args.length > 0) fail('arguments may not be passed when --raw is specified');
-    check(flags);
-    if (flags.raw !== '') return sendRaw(kubectl, 'GET', flags.raw);
-    if (flags.watch || flags['watch-only']) return watchObjects(call);
-    if (call.args.length === 0 && !hasFiles(flags)) {
+  flags: watchFlags,
+  async run(call, { raw, watch, 'watch-only': watchOnly, watchObjects, printTables, printObjects }) {
+    const { kubectl } = call;
+    if (raw !== '' && call.args.length > 0) fail('arguments may not be passed when --raw is specified');
+    check(call.flags);
+    if (raw !== '') return sendRaw(kubectl, 'GET', raw);
+    if (watch || watchOnly) return watchObjects(call);
+    if (call.args.length === 0 && !hasFiles(call.flags)) {
       await kubectl.tell(
         'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n',
       );
@@ -39,7 +37,7 @@ export const get = command({
         'Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).',
       );
     }
-    return isTable(flags) ? printTables(call) : printObjects(call);
+    return isTable(call.flags) ? printTables(call) : printObjects(call);
   },
 });
 

@@ -3,18 +3,33 @@ import { throwUnlessIgnored } from '../../errors.ts';
 import { sortObjects, sortRows, UnsortableError } from '../../printers/sort-by.ts';
 import { type Table, tableOfObjects, TablePrinter } from '../../printers/table.ts';
 import { groupResource, type Mapping } from '../../server/mapping.ts';
-import { type GetFlags, selectShown } from './get-flags.ts';
+import { getFlags, type GetFlags } from './get-flags.ts';
+import { type FlagValues, readBy } from '../../../shared/index.ts';
+
+/** The flags of get, for tables. */
+export const tableFlags = { ...getFlags, ...readBy({ printTables, printerFor }) };
 
 /** The Accept header that asks the server for a Table instead of objects. */
 export const acceptTable =
   'application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json';
 
 /** Prints the selected objects as tables, one for each type. Kubernetes: kubectl/pkg/cmd/get, GetOptions.Run. */
-export async function printTables(call: Call<GetFlags>): Promise<void> {
-  const { kubectl, flags } = call;
+async function printTables(
+  {
+    'sort-by': sortBy,
+    'server-print': serverPrint,
+    'no-headers': noHeaders,
+    'ignore-not-found': ignoreNotFound,
+    'all-namespaces': allNamespaces,
+    selectShown,
+    printerFor,
+  }: FlagValues<typeof tableFlags>,
+  call: Call<GetFlags>,
+): Promise<void> {
+  const { kubectl } = call;
   const targets = await selectShown(call, {
-    ...(flags['server-print'] ? { accept: acceptTable } : {}),
-    includeObject: flags['sort-by'] !== '',
+    ...(serverPrint ? { accept: acceptTable } : {}),
+    includeObject: sortBy !== '',
   });
   const { found, error } = await targets.collect();
 
@@ -31,36 +46,46 @@ export async function printTables(call: Call<GetFlags>): Promise<void> {
     written = true;
     needsGap = false;
   };
-  const sortBy = flags['sort-by'];
   // If there are several Tables, the Tables themselves are sorted too, as upstream does.
   const inOrder = sortBy === '' || found.length < 2 ? found : sortObjects(found, sortBy, ({ object }) => object);
   for (const { mapping, object } of inOrder) {
     if (printer === undefined || last?.resource !== mapping.resource || last.group !== mapping.group) {
       await flush();
-      needsGap = written && !flags['no-headers'];
-      printer = printerFor(call, mapping, withKind);
+      needsGap = written && !noHeaders;
+      printer = printerFor(mapping, withKind);
       last = mapping;
     }
     const table = toTable(object, nowMs);
     printer.add(sortBy === '' ? table : sortedTable(table, sortBy, table === object));
   }
   await flush();
-  throwUnlessIgnored(error, flags['ignore-not-found']);
-  if (!written && !flags['ignore-not-found']) {
-    const oneNamespace = !flags['all-namespaces'] && found.every(({ mapping }) => mapping.namespaced);
+  throwUnlessIgnored(error, ignoreNotFound);
+  if (!written && !ignoreNotFound) {
+    const oneNamespace = !allNamespaces && found.every(({ mapping }) => mapping.namespaced);
     await kubectl.tell(oneNamespace ? `No resources found in ${kubectl.namespace} namespace.` : 'No resources found');
   }
 }
 
 /** A printer for the objects of one type, as the flags want it. */
-export function printerFor({ flags }: Call<GetFlags>, mapping: Mapping, withKind: boolean): TablePrinter {
+function printerFor(
+  {
+    output,
+    'no-headers': noHeaders,
+    'all-namespaces': allNamespaces,
+    'show-labels': showLabels,
+    'label-columns': labelColumns,
+    'show-kind': showKind,
+  }: FlagValues<typeof tableFlags>,
+  mapping: Mapping,
+  withKind: boolean,
+): TablePrinter {
   return new TablePrinter({
-    wide: flags.output === 'wide',
-    noHeaders: flags['no-headers'],
-    withNamespace: flags['all-namespaces'] && mapping.namespaced,
-    showLabels: flags['show-labels'],
-    labelColumns: flags['label-columns'],
-    ...(withKind || flags['show-kind']
+    wide: output === 'wide',
+    noHeaders,
+    withNamespace: allNamespaces && mapping.namespaced,
+    showLabels,
+    labelColumns,
+    ...(withKind || showKind
       ? { kind: groupResource({ resource: mapping.kind.toLowerCase(), group: mapping.group }) }
       : {}),
   });

@@ -7,28 +7,46 @@ import type { Table } from '../../printers/table.ts';
 import { readResourceArguments } from '../../resources/arguments.ts';
 import type { WatchLine } from '../../server/api.ts';
 import { pathOf } from '../../server/mapping.ts';
-import { type GetFlags, isTable, selectShown } from './get-flags.ts';
-import { printerOf } from './print-objects.ts';
-import { acceptTable, printerFor, toTable } from './print-tables.ts';
+import { type GetFlags, isTable } from './get-flags.ts';
+import { objectFlags } from './print-objects.ts';
+import { acceptTable, tableFlags, toTable } from './print-tables.ts';
+import { type FlagValues, readBy } from '../../../shared/index.ts';
+
+/** The flags of get, for all formats and for watching. */
+export const watchFlags = { ...tableFlags, ...objectFlags, ...readBy({ watchObjects }) };
 
 /** Prints the existing objects, then each change, until the server or Ctrl-C ends it. Kubernetes: GetOptions.watch. */
-export async function watchObjects(call: Call<GetFlags>): Promise<void> {
-  const { kubectl, flags, args } = call;
-  const withEvents = flags['output-watch-events'];
-  if (flags['sort-by'] !== '')
+async function watchObjects(
+  {
+    'output-watch-events': withEvents,
+    'sort-by': sortBy,
+    watch,
+    'server-print': serverPrint,
+    'ignore-not-found': ignoreNotFound,
+    'watch-only': watchOnly,
+    selector,
+    'field-selector': fieldSelector,
+    selectShown,
+    printerFor,
+    printerOf,
+  }: FlagValues<typeof watchFlags>,
+  call: Call<GetFlags>,
+): Promise<void> {
+  const { kubectl, args } = call;
+  if (sortBy !== '')
     await kubectl.tell(
-      flags.watch
+      watch
         ? 'warning: --watch requested, --sort-by will be ignored for watch events received'
         : 'warning: --watch-only requested, --sort-by will be ignored',
     );
   const { types, objects } = await readResourceArguments(kubectl.mapper, args);
   if (types.length > 1 || new Set(objects.map(({ mapping }) => mapping.kind)).size > 1)
     fail('you may only specify a single resource type');
-  const asTable = isTable(flags);
-  const accept = asTable && flags['server-print'] ? acceptTable : 'application/json';
+  const asTable = isTable(call.flags);
+  const accept = asTable && serverPrint ? acceptTable : 'application/json';
   const targets = await selectShown(call, { accept, continueOnError: false });
   const [first, ...others] = await targets.load().catch((error: unknown) => {
-    if (flags['ignore-not-found'] && hasReason(error, 'NotFound')) return [];
+    if (ignoreNotFound && hasReason(error, 'NotFound')) return [];
     throw error;
   });
   if (first === undefined) return;
@@ -36,7 +54,7 @@ export async function watchObjects(call: Call<GetFlags>): Promise<void> {
     fail('watch is only supported on individual resources and resource collections - more than 1 resource was found');
 
   const { mapping, namespace, name } = first;
-  const table = printerFor(call, mapping, false);
+  const table = printerFor(mapping, false);
   const print = asTable ? undefined : await printerOf(call);
   const show = async ({ type, object }: Pick<WatchLine, 'type' | 'object'>) => {
     if (print !== undefined) return kubectl.write(print(withEvents ? { type, object } : object));
@@ -44,11 +62,11 @@ export async function watchObjects(call: Call<GetFlags>): Promise<void> {
     await kubectl.write(table.flush());
   };
 
-  if (!flags['watch-only']) {
+  if (!watchOnly) {
     for (const { object } of [first, ...others]) {
       const { apiVersion, kind, items } = object as Partial<KubernetesList>;
       if (print === undefined || kind === 'Table' || items === undefined) {
-        await show({ type: 'ADDED', object: sortedAnswer(object, flags['sort-by']) });
+        await show({ type: 'ADDED', object: sortedAnswer(object, sortBy) });
         continue;
       }
       const objects = items.map((item) => ({ apiVersion, kind: mapping.kind, ...item }));
@@ -65,8 +83,8 @@ export async function watchObjects(call: Call<GetFlags>): Promise<void> {
       signal: stop.signal,
       query: {
         resourceVersion: name === '' ? version : '0',
-        labelSelector: flags.selector || undefined,
-        fieldSelector: name === '' ? flags['field-selector'] || undefined : `metadata.name=${name}`,
+        labelSelector: selector || undefined,
+        fieldSelector: name === '' ? fieldSelector || undefined : `metadata.name=${name}`,
       },
     })) {
       if (event.type === 'ERROR') throw errorOf(event.object);

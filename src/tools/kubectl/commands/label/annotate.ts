@@ -1,7 +1,7 @@
 import { command } from '../../command-line/command.ts';
 import { readPairs, splitPairs } from '../../command-line/pairs.ts';
 import { fail } from '../../errors.ts';
-import { changeMetadata, metadataFlags } from './change-metadata.ts';
+import { metadataFlags } from './change-metadata.ts';
 
 export const annotate = command({
   name: 'annotate',
@@ -14,7 +14,7 @@ export const annotate = command({
     ['Remove the annotation', 'kubectl annotate pod web description-'],
   ],
   flags: metadataFlags('annotate'),
-  async run(call) {
+  async run(call, { changeMetadata }) {
     const { resources, pairs } = splitPairs(call.args, 'annotation');
     const changes = readPairs(pairs, 'annotation', true);
     const both = changes.remove.filter((key) => Object.hasOwn(changes.set, key));

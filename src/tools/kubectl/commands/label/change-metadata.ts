@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import type { Call } from '../../command-line/command.ts';
-import { boolean, text } from '../../../shared/index.ts';
+import { boolean, type FlagValues, readBy, text } from '../../../shared/index.ts';
 import {
   allAndSelector,
   fieldManagerFlag,
@@ -11,10 +11,10 @@ import {
   selectorFlag,
 } from '../../command-line/object-flags.ts';
 import type { MapChanges } from '../../command-line/pairs.ts';
-import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
-import { recorded, recordFlag } from '../../command-line/record-flag.ts';
+import { dryRunFlag, printFlags } from '../../command-line/print-flags.ts';
+import { recordFlag } from '../../command-line/record-flag.ts';
 import { fail } from '../../errors.ts';
-import { onlyFiles, selectByFlags } from '../../resources/select.ts';
+import { onlyFiles } from '../../resources/select.ts';
 import { patchObject, patchTypes } from '../../server/write-objects.ts';
 
 /** The flags that `label` and `annotate` share. */
@@ -32,6 +32,7 @@ export const metadataFlags = (verb: 'label' | 'annotate') => ({
   local: boolean('Change the file’s objects and print them, without a server'),
   overwrite: boolean('Overwrite existing values'),
   'resource-version': text('Only change the object if it has this version'),
+  ...readBy({ changeMetadata }),
 });
 
 /** Labels or annotations: how `label` and `annotate` check and report a change. */
@@ -48,31 +49,42 @@ export interface MetadataMap {
 type Values = Readonly<Record<string, string>>;
 
 /** Changes the labels or annotations of all selected objects. Kubernetes: kubectl/pkg/cmd/label and annotate. */
-export async function changeMetadata(
+async function changeMetadata(
+  {
+    'resource-version': resourceVersion,
+    list,
+    local,
+    'field-manager': fieldManager,
+    overwrite,
+    record,
+    readDryRun,
+    selectByFlags,
+    resultPrinter,
+    recorded,
+  }: FlagValues<ReturnType<typeof metadataFlags>>,
   call: Call<ReturnType<typeof metadataFlags>>,
   map: MetadataMap,
   resources: readonly string[],
   { set, remove }: MapChanges,
 ): Promise<void> {
-  const { kubectl, flags } = call;
+  const { kubectl } = call;
   const { field } = map;
-  const dryRun = readDryRun(kubectl, flags['dry-run']);
-  check(flags, resources, map);
-  if (Object.keys(set).length + remove.length === 0 && !flags.list)
+  const dryRun = readDryRun(kubectl);
+  check(call.flags, resources, map);
+  if (Object.keys(set).length + remove.length === 0 && !list)
     fail(`at least one ${field.slice(0, -1)} update is required`);
-  const targets = await selectByFlags(call, { args: resources, ...(flags.local ? onlyFiles : { latest: true }) });
-  const resourceVersion = flags['resource-version'];
+  const targets = await selectByFlags(call, { args: resources, ...(local ? onlyFiles : { latest: true }) });
   if (!targets.isSingle && resourceVersion !== '') fail('--resource-version may only be used with a single resource');
-  const print = await resultPrinter(kubectl, flags, { dryRun });
-  const options = { dryRun, fieldManager: flags['field-manager'] };
-  const isOnlyShown = dryRun === 'client' || flags.local || flags.list;
+  const print = await resultPrinter(kubectl, { dryRun });
+  const options = { dryRun, fieldManager };
+  const isOnlyShown = dryRun === 'client' || local || list;
   await targets.visit(async (target) => {
     const { object } = target;
     const before = object.metadata[field] ?? {};
     if (!isOnlyShown && field === 'labels')
       for (const key of remove)
         if (!Object.hasOwn(before, key)) await kubectl.print(`label ${JSON.stringify(key)} not found.`);
-    if (!flags.overwrite) map.checkOverwrites(before, set);
+    if (!overwrite) map.checkOverwrites(before, set);
     const entries = Object.entries({ ...before, ...set }).filter(([key]) => !remove.includes(key));
     const version = resourceVersion === '' ? {} : { resourceVersion };
     const after = recorded(call, {
@@ -81,13 +93,10 @@ export async function changeMetadata(
     });
     const gone = remove.filter((key) => Object.hasOwn(before, key)).map((key) => [key, null]);
     const changes = { [field]: { ...set, ...Object.fromEntries(gone) } };
-    const annotations = flags.record
-      ? { annotations: { ...after.metadata.annotations, ...changes['annotations'] } }
-      : {};
+    const annotations = record ? { annotations: { ...after.metadata.annotations, ...changes['annotations'] } } : {};
     const patch = { metadata: { ...changes, ...annotations, ...version } };
     const changed = isOnlyShown ? after : await patchObject(kubectl, target, patchTypes.merge, patch, options);
-    if (!flags.list)
-      return print(field === 'labels' ? after : changed, map.operationOf(object, after, flags.overwrite));
+    if (!list) return print(field === 'labels' ? after : changed, map.operationOf(object, after, overwrite));
     if (!targets.isSingle)
       await kubectl.print(`Listing ${field} for ${target.mapping.kind}.${target.mapping.group}/${target.name}:`);
     for (const [key, value] of entries.sort(([a], [b]) => (a < b ? -1 : 1)))

@@ -2,7 +2,7 @@ import { labelValueErrors } from '../../../../kubernetes/api/index.ts';
 import { command } from '../../command-line/command.ts';
 import { type MapChanges, splitPairs } from '../../command-line/pairs.ts';
 import { fail, throwErrors } from '../../errors.ts';
-import { changeMetadata, metadataFlags } from './change-metadata.ts';
+import { metadataFlags } from './change-metadata.ts';
 
 export const label = command({
   name: 'label',
@@ -16,7 +16,7 @@ export const label = command({
     ['All pods of the namespace', 'kubectl label pods --all checked=yes'],
   ],
   flags: metadataFlags('label'),
-  async run(call) {
+  async run(call, { changeMetadata }) {
     const { resources, pairs } = splitPairs(call.args, 'label');
     return changeMetadata(
       call,

@@ -1,13 +1,13 @@
 import { command } from '../../command-line/command.ts';
 import { integer } from '../../../shared/index.ts';
-import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
+import { printFlags } from '../../command-line/print-flags.ts';
 import { templateText } from '../../describe/pod-template.ts';
 import { fail } from '../../errors.ts';
 import { alignRows, describeColumns } from '../../../../formats/index.ts';
 import { asTyped } from '../../resources/typed.ts';
 import { groupKind } from '../../server/mapping.ts';
 import { readRevisions, type Revision } from './revisions.ts';
-import { rolloutFlags, rollouts, selectRollouts } from './select-rollouts.ts';
+import { rolloutFlags, rollouts } from './select-rollouts.ts';
 
 export const history = command({
   name: 'history',
@@ -19,23 +19,23 @@ export const history = command({
     ['The pod template of version 3', 'kubectl rollout history deployment/web --revision=3'],
   ],
   flags: { ...rolloutFlags, ...printFlags, revision: integer('Show the pods of this revision') },
-  async run(call) {
-    const { kubectl, flags } = call;
+  async run(call, { revision, output, template, selectRollouts, resultPrinter }) {
+    const { kubectl } = call;
     const targets = await selectRollouts(call);
-    if (flags.revision < 0) fail(`revision must be a positive integer: ${flags.revision}`);
-    const print = await resultPrinter(kubectl, flags, { keepsOrder: true });
+    if (revision < 0) fail(`revision must be a positive integer: ${revision}`);
+    const print = await resultPrinter(kubectl, { keepsOrder: true });
     await targets.visit(async (target) => {
       checkHasRevisions(groupKind(target.mapping), 'history viewer', 'retrieving history');
       const revisions = await readRevisions(kubectl, target);
-      const wanted = flags.revision === 0 ? undefined : revisions.find(({ number }) => number === flags.revision);
-      const isMissing = flags.revision > 0 && wanted === undefined;
-      if (flags.output !== '' || flags.template !== '') {
+      const wanted = revision === 0 ? undefined : revisions.find(({ number }) => number === revision);
+      const isMissing = revision > 0 && wanted === undefined;
+      if (output !== '' || template !== '') {
         if (isMissing) fail('unable to find the specified revision');
         for (const { object } of wanted === undefined ? revisions : [wanted]) await print(asTyped(object), '');
         return;
       }
       if (isMissing && revisions.length > 0) fail('unable to find the specified revision');
-      const head = flags.revision === 0 ? '' : `with revision #${flags.revision}`;
+      const head = revision === 0 ? '' : `with revision #${revision}`;
       await print(target.object, `${head}\n${textOf(revisions, wanted)}`);
     });
   },

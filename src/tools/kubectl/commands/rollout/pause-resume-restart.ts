@@ -1,15 +1,21 @@
 import { formatTime, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { type Call, type Command, command } from '../../command-line/command.ts';
 import { fieldManagerFlag } from '../../command-line/object-flags.ts';
-import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
+import { printFlags } from '../../command-line/print-flags.ts';
 import { Errors, textInside } from '../../errors.ts';
 import { asTyped } from '../../resources/typed.ts';
 import { patchObject, patchTypes } from '../../server/write-objects.ts';
 import { groupKind, groupResource } from '../../server/mapping.ts';
 import type { Controller } from './revisions.ts';
-import { rolloutFlags, rollouts, selectRollouts, tellOfNone } from './select-rollouts.ts';
+import { rolloutFlags, rollouts, tellOfNone } from './select-rollouts.ts';
+import { type FlagValues, readBy } from '../../../shared/index.ts';
 
-const changeFlags = { ...rolloutFlags, ...printFlags, ...fieldManagerFlag('kubectl-rollout') };
+const changeFlags = {
+  ...rolloutFlags,
+  ...printFlags,
+  ...fieldManagerFlag('kubectl-rollout'),
+  ...readBy({ changeRollouts }),
+};
 
 /** Returns the patch for one object, or a text that says why it can't be changed. nowMs: the current time. */
 type Change = (kind: string, object: Controller, nowMs: number) => object | string;
@@ -17,10 +23,15 @@ type Change = (kind: string, object: Controller, nowMs: number) => object | stri
 /**
  * Changes each object. Continues after errors. Kubernetes: kubectl/pkg/cmd/rollout, RunPause, RunResume and RunRestart.
  */
-async function changeRollouts(call: Call<typeof changeFlags>, operation: string, change: Change): Promise<void> {
-  const { kubectl, flags } = call;
+async function changeRollouts(
+  { 'field-manager': fieldManager, selectRollouts, resultPrinter }: FlagValues<typeof changeFlags>,
+  call: Call<typeof changeFlags>,
+  operation: string,
+  change: Change,
+): Promise<void> {
+  const { kubectl } = call;
   const targets = await selectRollouts(call);
-  const print = await resultPrinter(kubectl, flags, { keepsOrder: true });
+  const print = await resultPrinter(kubectl, { keepsOrder: true });
   const { found: loaded, error } = await targets.collect();
   const errors: unknown[] = error === undefined ? [] : [error];
   if (loaded.length === 0 && errors.length === 0) await tellOfNone(kubectl);
@@ -30,7 +41,7 @@ async function changeRollouts(call: Call<typeof changeFlags>, operation: string,
       errors.push(new Error(`error: ${groupResource(target.mapping)} ${JSON.stringify(target.name)} ${patch}`));
       continue;
     }
-    const options = { fieldManager: flags['field-manager'] };
+    const options = { fieldManager };
     await patchObject(kubectl, target, patchTypes.strategic, patch, options).then(
       (result: KubernetesObject) => print(asTyped(result), operation),
       (error: unknown) => errors.push(new Error(`failed to patch: ${textInside(error)}`)),
@@ -46,7 +57,7 @@ const pause = command({
   completes: { types: ['deployments'] },
   examples: [['Make several changes that roll out as one', 'kubectl rollout pause deployment/web']],
   flags: changeFlags,
-  run: (call) =>
+  run: (call, { changeRollouts }) =>
     changeRollouts(call, 'paused', (kind, { spec }) => {
       if (kind !== 'Deployment.apps') return 'pausing is not supported';
       return spec.paused === true ? 'is already paused' : { spec: { paused: true } };
@@ -60,7 +71,7 @@ const resume = command({
   completes: { types: ['deployments'] },
   examples: [['Roll out what was changed meanwhile', 'kubectl rollout resume deployment/web']],
   flags: changeFlags,
-  run: (call) =>
+  run: (call, { changeRollouts }) =>
     changeRollouts(call, 'resumed', (kind, { spec }) => {
       if (kind !== 'Deployment.apps') return 'resuming is not supported';
       return spec.paused === true ? { spec: { paused: null } } : 'is not paused';
@@ -77,7 +88,7 @@ const restart = command({
     ['All deployments with a label', 'kubectl rollout restart deployment --selector=app=web'],
   ],
   flags: changeFlags,
-  run: (call) =>
+  run: (call, { changeRollouts }) =>
     changeRollouts(call, 'restarted', (kind, { spec }, nowMs) => {
       if (!/^(Deployment|DaemonSet|StatefulSet)\.apps$/.test(kind)) return 'restarting is not supported';
       if (spec.paused === true) return "can't restart paused deployment (run rollout resume first)";

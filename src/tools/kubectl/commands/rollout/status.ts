@@ -5,7 +5,7 @@ import { fail } from '../../errors.ts';
 import { followObject, longestWaitMs, withoutPlace } from '../../server/follow.ts';
 import { groupKind } from '../../server/mapping.ts';
 import { revisionOf } from './revisions.ts';
-import { rolloutFlags, rollouts, selectRollouts, tellOfNone } from './select-rollouts.ts';
+import { rolloutFlags, rollouts, tellOfNone } from './select-rollouts.ts';
 
 /** A message about a rollout, and true if the rollout is complete. */
 type Progress = readonly [text: string, isDone?: true];
@@ -22,19 +22,19 @@ export const status = command({
     timeout: duration('How long to wait; 0 has no limit'),
     watch: boolean('Wait until the rollout is complete', { short: 'w', default: true }),
   },
-  async run(call) {
-    const { kubectl, flags } = call;
+  async run(call, { revision, timeout, watch, selectRollouts }) {
+    const { kubectl } = call;
     const targets = await selectRollouts(call);
-    if (flags.revision < 0) fail(`revision must be a positive integer: ${flags.revision}`);
+    if (revision < 0) fail(`revision must be a positive integer: ${revision}`);
     const count = await targets.visit(async (target) => {
       const progressOf = viewers[groupKind(target.mapping)];
       if (progressOf === undefined) fail(`no status viewer has been implemented for ${groupKind(target.mapping)}`);
-      const endMs = kubectl.machine.clock.nowMs() + (flags.timeout || longestWaitMs);
+      const endMs = kubectl.machine.clock.nowMs() + (timeout || longestWaitMs);
       await followObject(kubectl, target, endMs, (object) => {
         if (object === undefined) fail('object has been deleted');
-        const [text, isDone = false] = progressOf(object as never, flags.revision);
+        const [text, isDone = false] = progressOf(object as never, revision);
         void kubectl.print(text);
-        return isDone || !flags.watch;
+        return isDone || !watch;
       }).catch(withoutPlace);
     });
     if (count === 0) await tellOfNone(kubectl);

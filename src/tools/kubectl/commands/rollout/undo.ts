@@ -7,7 +7,7 @@ import {
 import { jsonEqual } from '../../../../base/index.ts';
 import { command } from '../../command-line/command.ts';
 import { integer } from '../../../shared/index.ts';
-import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
+import { dryRunFlag, printFlags } from '../../command-line/print-flags.ts';
 import { templateText } from '../../describe/pod-template.ts';
 import { fail, textInside } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
@@ -18,7 +18,7 @@ import { patchObject, patchTypes } from '../../server/write-objects.ts';
 import { groupKind } from '../../server/mapping.ts';
 import { checkHasRevisions } from './history.ts';
 import { type Controller, readRevisions, type Revision } from './revisions.ts';
-import { rolloutFlags, rollouts, selectRollouts } from './select-rollouts.ts';
+import { rolloutFlags, rollouts } from './select-rollouts.ts';
 
 export const undo = command({
   name: 'undo',
@@ -35,14 +35,14 @@ export const undo = command({
     ...dryRunFlag,
     'to-revision': integer('The version to go back to; 0: the previous one'),
   },
-  async run(call) {
-    const { kubectl, flags } = call;
-    const dryRun = readDryRun(kubectl, flags['dry-run']);
+  async run(call, { 'to-revision': toRevision, readDryRun, selectRollouts, resultPrinter }) {
+    const { kubectl } = call;
+    const dryRun = readDryRun(kubectl);
     const targets = await selectRollouts(call);
-    const print = await resultPrinter(kubectl, flags, { dryRun, keepsOrder: true });
+    const print = await resultPrinter(kubectl, { dryRun, keepsOrder: true });
     await targets.visit(async (target) => {
       checkHasRevisions(groupKind(target.mapping), 'rollbacker', 'retrieving rollbacker');
-      await print(asTyped(target.object), await rollBack(kubectl, target, flags['to-revision'], dryRun));
+      await print(asTyped(target.object), await rollBack(kubectl, target, toRevision, dryRun));
     });
   },
 });

@@ -1,14 +1,13 @@
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { type Call, command } from '../../command-line/command.ts';
-import { allWithoutEffect, boolean, duration, text, texts } from '../../../shared/index.ts';
+import { allWithoutEffect, boolean, duration, readBy, text, texts } from '../../../shared/index.ts';
 import { parseInteger } from '../../command-line/go-numbers.ts';
-import { override, overrideFlags } from '../../command-line/override-flags.ts';
+import { overrideFlags } from '../../command-line/override-flags.ts';
 import { readLabels, readPairs } from '../../command-line/pairs.ts';
-import { readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
 import { variableNameProblem } from '../../command-line/variable-names.ts';
 import { fail, usageError } from '../../errors.ts';
 import { readPodTimeout } from '../../resources/pods.ts';
-import { type NewFields, sendByFlags, sendFlags } from '../../resources/send-typed.ts';
+import { type NewFields, sendFlags } from '../../resources/send-typed.ts';
 import { deletionFlags } from '../delete/delete-flags.ts';
 import { followPod, removeCreated } from './follow-pod.ts';
 import { todaysCommand } from './former-flags.ts';
@@ -34,6 +33,7 @@ const runFlags = {
   rm: boolean('Delete the pod after you have left it'),
   stdin: boolean('Send what you type to the program', { short: 'i' }),
   tty: boolean('Give the program a terminal', { short: 't' }),
+  ...readBy({ podOf }),
 };
 
 type RunCall = Call<typeof runFlags>;
@@ -56,30 +56,52 @@ export const run = command({
   required: ['image'],
   todaysCommand,
   flags: runFlags,
-  async run(call) {
-    const { kubectl, flags, args } = call;
-    const dryRun = readDryRun(kubectl, flags['dry-run']);
-    const print = await resultPrinter(kubectl, flags, { dryRun, keepsOrder: true });
-    const attaches = flags.attach || (flags.stdin && !call.given('attach'));
+  async run(
+    call,
+    {
+      attach,
+      stdin,
+      expose,
+      labels,
+      port,
+      output,
+      tty,
+      quiet,
+      restart,
+      'leave-stdin-open': leaveStdinOpen,
+      'pod-running-timeout': podRunningTimeout,
+      rm,
+      readDryRun,
+      resultPrinter,
+      sendByFlags,
+      override,
+      podOf,
+    },
+  ) {
+    const { kubectl, args } = call;
+    const dryRun = readDryRun(kubectl);
+    const print = await resultPrinter(kubectl, { dryRun, keepsOrder: true });
+    const attaches = attach || (stdin && !call.given('attach'));
     check(call, attaches);
-    const created = [await sendByFlags(call, override(podOf(call), flags), dryRun)];
-    if (flags.expose) {
-      const service = await sendByFlags(call, serviceOf(flags, args[0] as string), dryRun);
+    const created = [await sendByFlags(call, override(podOf(call)), dryRun)];
+    if (expose) {
+      const service = await sendByFlags(call, serviceOf({ labels, port }, args[0] as string), dryRun);
       created.push(service);
       await print(service, 'created');
-      if (flags.output === 'yaml') await kubectl.print('---');
+      if (output === 'yaml') await kubectl.print('---');
     }
     const [pod] = created as [KubernetesObject];
     if (!attaches) await print(pod, 'created');
     else
       await followPod(kubectl, pod, {
-        ...flags,
-        leaveStdinOpen: flags['leave-stdin-open'],
-        timeoutMs: flags['pod-running-timeout'],
+        stdin,
+        tty,
+        quiet,
+        restart,
+        leaveStdinOpen,
+        timeoutMs: podRunningTimeout,
       }).finally(() =>
-        flags.rm
-          ? removeCreated(kubectl, created, { quiet: flags.quiet, gracePeriodSeconds: removalGraceSeconds(call) })
-          : undefined,
+        rm ? removeCreated(kubectl, created, { quiet, gracePeriodSeconds: removalGraceSeconds(call) }) : undefined,
       );
   },
 });
@@ -101,7 +123,7 @@ const image =
 function check({ args, beforeDashes, path, flags }: RunCall, attaches: boolean): void {
   const refuse = (message: string) => usageError(path, message);
   if (args.length === 0 || beforeDashes === 0) throw refuse('NAME is required for run');
-  readPodTimeout(flags, path);
+  readPodTimeout(flags['pod-running-timeout'], path);
   if (flags.image === '') fail('--image is required');
   if (!image.test(flags.image)) fail(`Invalid image name ${JSON.stringify(flags.image)}: invalid reference format`);
   if (flags.tty && !flags.stdin) throw refuse('-i/--stdin is required for containers with -t/--tty=true');
@@ -117,34 +139,48 @@ function check({ args, beforeDashes, path, flags }: RunCall, attaches: boolean):
     throw refuse(`invalid image pull policy: ${flags['image-pull-policy']}`);
 }
 
-function podOf({ args, flags }: RunCall): NewFields {
+function podOf(
+  {
+    'image-pull-policy': pullPolicy,
+    stdin: isInteractive,
+    env: envPairs,
+    annotations: annotationPairs,
+    image,
+    command,
+    port,
+    privileged,
+    'leave-stdin-open': leaveStdinOpen,
+    tty,
+    labels,
+    restart,
+  }: RunCall['flags'],
+  { args }: RunCall,
+): NewFields {
   const [name = '', ...words] = args;
-  const env = flags.env.map((pair) => {
+  const env = envPairs.map((pair) => {
     const at = pair.indexOf('=');
     if (at < 1 || variableNameProblem(pair.slice(0, at)) !== '') fail(`invalid env: ${pair}`);
     return { name: pair.slice(0, at), ...(pair.length === at + 1 ? {} : { value: pair.slice(at + 1) }) };
   });
-  const { set: annotations } = readPairs(flags.annotations, 'annotations', false);
-  const pullPolicy = flags['image-pull-policy'];
-  const isInteractive = flags.stdin;
+  const { set: annotations } = readPairs(annotationPairs, 'annotations', false);
   const container = {
     name,
-    image: flags.image,
-    ...(words.length === 0 ? {} : { [flags.command ? 'command' : 'args']: words }),
-    ...(flags.port === '' ? {} : { ports: [{ containerPort: parseInteger(flags.port, 'int') }] }),
+    image,
+    ...(words.length === 0 ? {} : { [command ? 'command' : 'args']: words }),
+    ...(port === '' ? {} : { ports: [{ containerPort: parseInteger(port, 'int') }] }),
     ...(env.length === 0 ? {} : { env }),
     resources: {},
     ...(pullPolicy === '' ? {} : { imagePullPolicy: pullPolicy }),
-    ...(flags.privileged ? { securityContext: { privileged: true } } : {}),
+    ...(privileged ? { securityContext: { privileged: true } } : {}),
     ...(isInteractive ? { stdin: true } : {}),
-    ...(isInteractive && !flags['leave-stdin-open'] ? { stdinOnce: true } : {}),
-    ...(flags.tty ? { tty: true } : {}),
+    ...(isInteractive && !leaveStdinOpen ? { stdinOnce: true } : {}),
+    ...(tty ? { tty: true } : {}),
   };
   return {
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { name, labels: flags.labels === '' ? { run: name } : readLabels(flags.labels), annotations },
-    spec: { containers: [container], restartPolicy: flags.restart || 'Always', dnsPolicy: 'ClusterFirst' },
+    metadata: { name, labels: labels === '' ? { run: name } : readLabels(labels), annotations },
+    spec: { containers: [container], restartPolicy: restart || 'Always', dnsPolicy: 'ClusterFirst' },
   };
 }
 

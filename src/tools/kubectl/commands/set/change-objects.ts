@@ -5,13 +5,13 @@ import {
   type ObjectSchema,
 } from '../../../../kubernetes/api/index.ts';
 import type { Call } from '../../command-line/command.ts';
-import { boolean } from '../../../shared/index.ts';
+import { boolean, type FlagValues, readBy } from '../../../shared/index.ts';
 import { fieldManagerFlag, fileFlags, refuseLocalNames, selectorFlag } from '../../command-line/object-flags.ts';
-import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
-import { recorded, recordFlag } from '../../command-line/record-flag.ts';
+import { dryRunFlag, printFlags } from '../../command-line/print-flags.ts';
+import { recordFlag } from '../../command-line/record-flag.ts';
 import { CommandError, textInside, throwErrors } from '../../errors.ts';
 import { patchSchemaOf } from '../../resources/patch-schema.ts';
-import { type LoadedTarget, onlyFiles, selectByFlags } from '../../resources/select.ts';
+import { type LoadedTarget, onlyFiles } from '../../resources/select.ts';
 import { asTyped } from '../../resources/typed.ts';
 import { patchObject, patchTypes } from '../../server/write-objects.ts';
 
@@ -25,6 +25,7 @@ export const setFlags = {
   ...fieldManagerFlag('kubectl-set'),
   all: boolean('All objects of the types, in the namespace'),
   local: boolean('Change the file’s objects and print them, without a server'),
+  ...readBy({ changeObjects }),
 };
 
 /** How one of the `kubectl set` commands changes objects. */
@@ -45,24 +46,32 @@ export interface ObjectChange {
 }
 
 /** Changes the selected objects one by one. Reports errors at the end. Kubernetes: kubectl/pkg/cmd/set. */
-export async function changeObjects(
+async function changeObjects(
+  {
+    local,
+    'field-manager': fieldManager,
+    readDryRun,
+    resultPrinter,
+    selectByFlags,
+    recorded,
+  }: FlagValues<typeof setFlags>,
   call: Call<typeof setFlags>,
   resources: readonly string[],
   { operation, failure, always, check, change }: ObjectChange,
 ): Promise<void> {
-  const { kubectl, flags } = call;
-  const dryRun = readDryRun(kubectl, flags['dry-run']);
-  const print = await resultPrinter(kubectl, flags, { dryRun, keepsOrder: true });
-  refuseLocalNames(flags, resources);
+  const { kubectl } = call;
+  const dryRun = readDryRun(kubectl);
+  const print = await resultPrinter(kubectl, { dryRun, keepsOrder: true });
+  refuseLocalNames(local, resources);
   const selected = await selectByFlags(call, {
     args: resources,
     isTyped: true,
-    ...(flags.local ? onlyFiles : { latest: true }),
+    ...(local ? onlyFiles : { latest: true }),
   });
   const targets = await selected.load();
   check?.(targets);
   const errors: unknown[] = [];
-  const isSent = !flags.local && dryRun !== 'client';
+  const isSent = !local && dryRun !== 'client';
   for (const target of targets) {
     const changed = await tryChange(target, change, errors);
     if (changed === undefined) continue;
@@ -70,7 +79,7 @@ export async function changeObjects(
     const patch = patchBetween(target.object, object);
     if (Object.keys(patch).length === 0 && always !== true) continue;
     try {
-      const options = { dryRun, fieldManager: flags['field-manager'] };
+      const options = { dryRun, fieldManager };
       const result = isSent ? await patchObject(kubectl, target, patchTypes.strategic, patch, options) : object;
       await print(asTyped(result), operation);
     } catch (error) {

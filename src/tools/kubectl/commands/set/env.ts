@@ -1,12 +1,12 @@
 import type { EnvVar, KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { type Call, command } from '../../command-line/command.ts';
-import { boolean, decodeUserText, list, text, texts } from '../../../shared/index.ts';
+import { boolean, decodeUserText, list, readBy, text, texts } from '../../../shared/index.ts';
 import { allAndSelector, localAndServer, noResources } from '../../command-line/object-flags.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { changeContainers, changePodSpec } from '../../resources/pod-spec.ts';
 import { selectTargets } from '../../resources/select.ts';
 import { variableNameProblem } from '../../command-line/variable-names.ts';
-import { changeObjects, setFlags } from './change-objects.ts';
+import { setFlags } from './change-objects.ts';
 import { describeSource, readSource } from './env-source.ts';
 
 const envFlags = {
@@ -19,6 +19,7 @@ const envFlags = {
   overwrite: boolean('Overwrite existing variables', { default: true }),
   prefix: text('With --from: a prefix for all names'),
   resolve: boolean('With --list: also show what secrets and config maps hold'),
+  ...readBy({ variablesFrom, showVariables }),
 };
 
 type EnvCall = Call<typeof envFlags>;
@@ -35,15 +36,18 @@ export const env = command({
     ['All keys of a config map', 'kubectl set env deployment/web --from=configmap/settings'],
   ],
   flags: envFlags,
-  async run(call) {
-    const { kubectl, flags, args } = call;
-    if (flags.all && flags.selector !== '') throw new Error(allAndSelector);
+  async run(
+    call,
+    { all, selector, env, from, prefix, containers, overwrite, list, variablesFrom, changeObjects, showVariables },
+  ) {
+    const { kubectl, args } = call;
+    if (all && selector !== '') throw new Error(allAndSelector);
     const { resources, words } = splitWords(args);
     check(call, resources);
-    const { set, remove } = await readVariables(kubectl, [...flags.env, ...words]);
-    const variables = [...set, ...(flags.from === '' ? [] : await variablesFrom(call))].map((variable) => ({
+    const { set, remove } = await readVariables(kubectl, [...env, ...words]);
+    const variables = [...set, ...(from === '' ? [] : await variablesFrom(call))].map((variable) => ({
       ...variable,
-      name: flags.prefix + variable.name,
+      name: prefix + variable.name,
     }));
     return changeObjects(call, resources, {
       operation: 'env updated',
@@ -51,9 +55,9 @@ export const env = command({
       async change(object) {
         const listed: (() => Promise<void>)[] = [];
         const changed = changePodSpec(object, (before) => {
-          const { spec, found } = changeContainers(before, flags.containers, (container) => {
+          const { spec, found } = changeContainers(before, containers, (container) => {
             const { env: old = [], ...rest } = container;
-            if (!flags.overwrite) refuseOverwrites(old, variables);
+            if (!overwrite) refuseOverwrites(old, variables);
             const next = merge(old, variables, remove);
             listed.push(() => showVariables(call, object, container.name, next, container));
             return next.length === 0 ? rest : { ...container, env: next };
@@ -61,13 +65,13 @@ export const env = command({
           if (found === 0)
             listed.push(() =>
               kubectl.tell(
-                `Warning: ${object.kind}/${object.metadata.name} does not have any containers matching ${JSON.stringify(flags.containers)}`,
+                `Warning: ${object.kind}/${object.metadata.name} does not have any containers matching ${JSON.stringify(containers)}`,
               ),
             );
           return spec;
         });
         for (const show of listed) await show();
-        return flags.list ? undefined : changed;
+        return list ? undefined : changed;
       },
     });
   },
@@ -118,15 +122,15 @@ async function readVariables(kubectl: Kubectl, words: readonly string[]) {
   return { set, remove };
 }
 
-async function variablesFrom({ kubectl, flags }: EnvCall): Promise<readonly EnvVar[]> {
-  const targets = await selectTargets(kubectl, { args: [flags.from] });
+async function variablesFrom({ from, keys }: EnvCall['flags'], { kubectl }: EnvCall): Promise<readonly EnvVar[]> {
+  const targets = await selectTargets(kubectl, { args: [from] });
   const variables: EnvVar[] = [];
   for (const { object } of await targets.load()) {
     if (object.kind !== 'Secret' && object.kind !== 'ConfigMap')
       throw new Error('unsupported resource specified in --from');
     const { data = {} } = object as KubernetesObject & { readonly data?: Readonly<Record<string, string>> };
     for (const key of Object.keys(data).sort()) {
-      if (flags.keys.length > 0 && !flags.keys.includes(key)) continue;
+      if (keys.length > 0 && !keys.includes(key)) continue;
       const name = key.replace(/[^a-zA-Z0-9_]/g, '_').toUpperCase();
       if (name !== key) await kubectl.tell(`Warning: key ${key} transferred to ${name}`);
       const reference = { name: object.metadata.name, key };
@@ -158,13 +162,14 @@ function merge(old: readonly EnvVar[], variables: readonly EnvVar[], remove: rea
 }
 
 async function showVariables(
-  { kubectl, flags }: EnvCall,
+  { list, resolve }: EnvCall['flags'],
+  { kubectl }: EnvCall,
   object: KubernetesObject,
   containerName: string,
   variables: readonly EnvVar[],
   container: Parameters<typeof readSource>[2],
 ): Promise<void> {
-  if (!flags.list) return;
+  if (!list) return;
   await kubectl.print(`# ${object.kind} ${object.metadata.name}, container ${containerName}`);
   const problems = new Map<string, string[]>();
   for (const { name, value = '', valueFrom } of variables) {
@@ -172,7 +177,7 @@ async function showVariables(
       await kubectl.print(`${name}=${value}`);
       continue;
     }
-    const known = flags.resolve
+    const known = resolve
       ? await readSource(kubectl, valueFrom, container, object).catch((error: Error) => {
           problems.set(error.message, [...(problems.get(error.message) ?? []), name]);
           return undefined;

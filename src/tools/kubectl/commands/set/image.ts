@@ -3,7 +3,7 @@ import { allAndSelector, hasFiles, localAndServer, noResources } from '../../com
 import { throwErrors } from '../../errors.ts';
 import { readPairs, splitPairs } from '../../command-line/pairs.ts';
 import { changeContainers, changePodSpec } from '../../resources/pod-spec.ts';
-import { changeObjects, setFlags } from './change-objects.ts';
+import { setFlags } from './change-objects.ts';
 
 export const image = command({
   name: 'image',
@@ -15,8 +15,7 @@ export const image = command({
     ['The same image for all containers', "kubectl set image deployment/web '*=nginx:1.27'"],
   ],
   flags: setFlags,
-  async run(call) {
-    const { flags } = call;
+  async run(call, { all, selector, local, 'dry-run': dryRun, changeObjects }) {
     const { resources, pairs } = splitPairs(call.args, 'image');
     const images = Object.entries(readPairs(pairs, 'image', false).set);
     return changeObjects(call, resources, {
@@ -24,13 +23,13 @@ export const image = command({
       failure: 'failed to patch image update to pod template:',
       check() {
         const wrong = [
-          flags.all && flags.selector !== '' && allAndSelector,
-          resources.length === 0 && !hasFiles(flags) && noResources,
+          all && selector !== '' && allAndSelector,
+          resources.length === 0 && !hasFiles(call.flags) && noResources,
           images.length === 0 && 'at least one image update is required',
           images.length > 1 &&
             images.some(([name]) => name === '*') &&
             'all containers are already specified by *, but saw more than one container_name=container_image pairs',
-          flags.local && flags['dry-run'] === 'server' && localAndServer,
+          local && dryRun === 'server' && localAndServer,
         ].filter((problem) => problem !== false);
         throwErrors(wrong.map((problem) => new Error(problem)));
       },

@@ -4,7 +4,7 @@ import { allAndSelector, localAndServer } from '../../command-line/object-flags.
 import { readQuantities } from '../../command-line/pairs.ts';
 import { fail } from '../../errors.ts';
 import { changeContainers, changePodSpec } from '../../resources/pod-spec.ts';
-import { changeObjects, setFlags } from './change-objects.ts';
+import { setFlags } from './change-objects.ts';
 
 export const resources = command({
   name: 'resources',
@@ -24,32 +24,43 @@ export const resources = command({
     limits: text('How much the containers can use at most, e.g. cpu=500m,memory=256Mi'),
     requests: text('How much the containers request, e.g. cpu=100m,memory=64Mi'),
   },
-  async run(call) {
-    const { flags } = call;
+  async run(
+    call,
+    {
+      local,
+      'dry-run': dryRun,
+      all,
+      selector,
+      limits: givenLimits,
+      requests: givenRequests,
+      containers,
+      changeObjects,
+    },
+  ) {
     let limits = {};
     let requests = {};
     return changeObjects(call, call.args, {
       operation: 'resource requirements updated',
       failure: 'failed to patch resources update to pod template',
       check() {
-        if (flags.local && flags['dry-run'] === 'server') fail(localAndServer);
-        if (flags.all && flags.selector !== '') fail(allAndSelector);
-        if (flags.limits + flags.requests === '')
+        if (local && dryRun === 'server') fail(localAndServer);
+        if (all && selector !== '') fail(allAndSelector);
+        if (givenLimits + givenRequests === '')
           fail('you must specify an update to requests or limits (in the form of --requests/--limits)');
-        limits = readQuantities(flags.limits);
-        requests = readQuantities(flags.requests);
+        limits = readQuantities(givenLimits);
+        requests = readQuantities(givenRequests);
       },
       change: (object, errors) =>
         changePodSpec(object, (before) => {
-          const { spec, found } = changeContainers(before, flags.containers, (container) => ({
+          const { spec, found } = changeContainers(before, containers, (container) => ({
             ...container,
             resources: {
               ...container.resources,
-              ...(flags.limits === '' ? {} : { limits: { ...container.resources?.limits, ...limits } }),
-              ...(flags.requests === '' ? {} : { requests: { ...container.resources?.requests, ...requests } }),
+              ...(givenLimits === '' ? {} : { limits: { ...container.resources?.limits, ...limits } }),
+              ...(givenRequests === '' ? {} : { requests: { ...container.resources?.requests, ...requests } }),
             },
           }));
-          if (found === 0) errors.push(new Error(`error: unable to find container named ${flags.containers}`));
+          if (found === 0) errors.push(new Error(`error: unable to find container named ${containers}`));
           return spec;
         }),
     });

@@ -3,7 +3,7 @@ import { command } from '../../command-line/command.ts';
 import { text } from '../../../shared/index.ts';
 import { readLabelSelector } from '../../command-line/label-selector.ts';
 import { fail } from '../../errors.ts';
-import { changeObjects, setFlags } from './change-objects.ts';
+import { setFlags } from './change-objects.ts';
 
 export const selector = command({
   name: 'selector',
@@ -12,8 +12,8 @@ export const selector = command({
   completes: { types: ['services'] },
   examples: [['Select the pods of version 2', "kubectl set selector service web 'app=web,version=2'"]],
   flags: { ...setFlags, 'resource-version': text('Only change the object if it has this version') },
-  async run(call) {
-    const { args, flags } = call;
+  async run(call, { 'resource-version': version, changeObjects }) {
+    const { args } = call;
     const wanted = readLabelSelector(args.at(-1) ?? '');
     if (args.length === 0) fail('one selector is required');
     return changeObjects(call, args.slice(0, -1), {
@@ -28,7 +28,6 @@ export const selector = command({
           );
           fail(`match expression [${shown.join(' ')}] not supported on this object`);
         }
-        const version = flags['resource-version'];
         const { spec, metadata } = object as KubernetesObject & { readonly spec: object };
         return {
           ...object,

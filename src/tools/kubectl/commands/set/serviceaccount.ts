@@ -2,7 +2,7 @@ import { command } from '../../command-line/command.ts';
 import { localAndServer } from '../../command-line/object-flags.ts';
 import { fail } from '../../errors.ts';
 import { changePodSpec } from '../../resources/pod-spec.ts';
-import { changeObjects, setFlags } from './change-objects.ts';
+import { setFlags } from './change-objects.ts';
 
 export const serviceaccount = command({
   name: 'serviceaccount',
@@ -12,9 +12,9 @@ export const serviceaccount = command({
   completes: 'resource',
   examples: [['The pods of web use the account app', 'kubectl set serviceaccount deployment web app']],
   flags: setFlags,
-  async run(call) {
-    const { args, flags } = call;
-    if (flags.local && flags['dry-run'] === 'server') fail(localAndServer);
+  async run(call, { local, 'dry-run': dryRun, changeObjects }) {
+    const { args } = call;
+    if (local && dryRun === 'server') fail(localAndServer);
     if (args.length === 0) fail('serviceaccount is required');
     const serviceAccountName = args.at(-1) as string;
     return changeObjects(call, args.slice(0, -1), {

@@ -2,7 +2,7 @@ import type { KubernetesObject, Subject } from '../../../../kubernetes/api/index
 import { command } from '../../command-line/command.ts';
 import { allAndSelector, localAndServer } from '../../command-line/object-flags.ts';
 import { subjectFlags } from '../create/role-bindings.ts';
-import { changeObjects, setFlags } from './change-objects.ts';
+import { setFlags } from './change-objects.ts';
 
 export const subject = command({
   name: 'subject',
@@ -12,18 +12,18 @@ export const subject = command({
   completes: { types: ['rolebindings', 'clusterrolebindings'] },
   examples: [['Bob may do what the binding admin allows', 'kubectl set subject rolebinding admin --user=bob']],
   flags: { ...setFlags, ...subjectFlags },
-  async run(call) {
-    const { flags, kubectl } = call;
+  async run(call, { local, 'dry-run': dryRun, all, selector, user, group, serviceaccount, changeObjects }) {
+    const { kubectl } = call;
     const sorted = (names: readonly string[]) => [...new Set(names)].sort();
     return changeObjects(call, call.args, {
       operation: 'subjects updated',
       failure: 'failed to patch subjects to rolebinding:',
       check(targets) {
-        if (flags.local && flags['dry-run'] === 'server') throw new Error(localAndServer);
-        if (flags.all && flags.selector !== '') throw new Error(allAndSelector);
-        if (flags.user.length + flags.group.length + flags.serviceaccount.length === 0)
+        if (local && dryRun === 'server') throw new Error(localAndServer);
+        if (all && selector !== '') throw new Error(allAndSelector);
+        if (user.length + group.length + serviceaccount.length === 0)
           throw new Error('you must specify at least one value of user, group or serviceaccount');
-        for (const account of flags.serviceaccount) {
+        for (const account of serviceaccount) {
           const [namespace, name = '', ...more] = account.split(':');
           if (name === '' || more.length > 0) throw new Error('serviceaccount must be <namespace>:<name>');
           if (namespace === '' && targets.some(({ object }) => object.kind === 'ClusterRoleBinding'))
@@ -35,9 +35,9 @@ export const subject = command({
           throw new Error('setting subjects is only supported for RoleBinding/ClusterRoleBinding');
         const apiGroup = 'rbac.authorization.k8s.io';
         const wanted: readonly Subject[] = [
-          ...sorted(flags.user).map((name) => ({ kind: 'User', apiGroup, name })),
-          ...sorted(flags.group).map((name) => ({ kind: 'Group', apiGroup, name })),
-          ...sorted(flags.serviceaccount).map((account) => {
+          ...sorted(user).map((name) => ({ kind: 'User', apiGroup, name })),
+          ...sorted(group).map((name) => ({ kind: 'Group', apiGroup, name })),
+          ...sorted(serviceaccount).map((account) => {
             const [namespace, name = ''] = account.split(':');
             return { kind: 'ServiceAccount', name, namespace: namespace || kubectl.namespace };
           }),

@@ -2,10 +2,10 @@ import { hasReason, type KubernetesObject } from '../../../../kubernetes/api/ind
 import { command } from '../../command-line/command.ts';
 import { boolean, duration, text } from '../../../shared/index.ts';
 import { fileFlags, refuseLocalNames, selectorFlag } from '../../command-line/object-flags.ts';
-import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
+import { printFlags } from '../../command-line/print-flags.ts';
 import { fail, throwUnlessIgnored } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
-import { type LoadedTarget, selectByFlags, type Targets } from '../../resources/select.ts';
+import type { LoadedTarget, Targets } from '../../resources/select.ts';
 import { placePath } from '../../server/write-objects.ts';
 import { followObject, longestWaitMs } from '../../server/follow.ts';
 import { readCondition } from './condition.ts';
@@ -38,14 +38,14 @@ export const wait = command({
     local: boolean('Don’t send anything to the server'),
     timeout: duration('How long to wait; 0 looks once, below 0 waits for a week', { default: 30_000 }),
   },
-  async run(call) {
-    const { kubectl, flags, args } = call;
-    const print = await resultPrinter(kubectl, flags);
-    const condition = readCondition(flags.for);
-    refuseLocalNames(flags, args);
-    const select = () => selectByFlags(call, { all: false, typeMeansAll: flags.all, latest: true });
+  async run(call, { for: givenCondition, local, all, timeout, resultPrinter, selectByFlags }) {
+    const { kubectl, args } = call;
+    const print = await resultPrinter(kubectl);
+    const condition = readCondition(givenCondition);
+    refuseLocalNames(local, args);
+    const select = () => selectByFlags(call, { all: false, typeMeansAll: all, latest: true });
     const { clock } = kubectl.machine;
-    const endMs = clock.nowMs() + (flags.timeout < 0 ? longestWaitMs : flags.timeout);
+    const endMs = clock.nowMs() + (timeout < 0 ? longestWaitMs : timeout);
     if (condition === 'create') await waitForCreation(kubectl, select, endMs);
     const targets = await loadTargets(await select(), condition === 'delete');
     if (targets.length === 0 && condition !== 'delete') fail('no matching resources found');
@@ -57,7 +57,7 @@ export const wait = command({
       const object =
         condition === 'create'
           ? target.object
-          : flags.timeout === 0
+          : timeout === 0
             ? await checkOnce(kubectl, target, isMet)
             : await followObject(kubectl, target, endMs, isMet);
       await print(object ?? target.object, 'condition met');
