@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { programs } from '../../src/images/index.ts';
 import { commandOf } from '../../src/linux/lib/index.ts';
 import { problemsOfCommand } from '../linux/lib/command-problems.ts';
+import { createLab } from '../nodes/containers/lab.ts';
 
 it('has no command that accepts a flag and ignores it without a reason', async () => {
   const problems = [];
@@ -10,4 +11,16 @@ it('has no command that accepts a flag and ignores it without a reason', async (
     if (command !== undefined) problems.push(...(await problemsOfCommand(name, command)));
   }
   expect(problems).toEqual([]);
+});
+
+it.each(['debian', 'alpine'])('in %s, every command answers --help', async (image) => {
+  // For the first three, it is an ordinary word. The others are started by an image or a workflow, and never typed.
+  const withoutHelp = /^(?:true|false|test|pause|hello-world|.*placeholder.*|.*-entrypoint|workflow-.*)$/;
+  const lab = createLab();
+  const { id } = await lab.run({ image, command: ['sleep', 'infinity'], workingDir: '/scratch' });
+  const script = 'echo "#!drydock $0" > "$0"; chmod +x "./$0"; "./$0" --help';
+  for (const name of [...programs.keys()].filter((each) => !withoutHelp.test(each))) {
+    const { code, stdout } = await lab.exec(id, ['sh', '-c', script, name]);
+    expect.soft([code, ...stdout.split(/\s/, 2)]).toEqual([0, 'Usage:', name]);
+  }
 });

@@ -1,7 +1,7 @@
 import { labAddressKind } from '../../formats/index.ts';
 import { parseSshCommand } from '../../formats/index.ts';
 import { computerPathAt, type Process, type Program } from '../../linux/kernel/index.ts';
-import { execCommand, wrapProgram } from '../../linux/lib/index.ts';
+import { defineCommand, execCommand, wrapProgram } from '../../linux/lib/index.ts';
 import { type Layer, programs as labPrograms } from '../../images/index.ts';
 import { computerProgram, computerProgramName, drydockProgram, sendToConsole } from './computer/computer-programs.ts';
 import type { TerminalContext } from './context.ts';
@@ -48,10 +48,27 @@ export function terminalPrograms(context: TerminalContext, tools: ToolPool): Rea
     ['htpasswd', substitute(labPrograms.get('htpasswd') as Program)],
     ['jq', createJq()],
     ['help', (process) => help(context, process)],
-    ['sudo', (process) => sudo(context, process, programs)],
+    [
+      'sudo',
+      defineCommand({
+        summary: "Run a command. The lab's own need no more rights; others go to your system's terminal",
+        usage: '[-E] COMMAND [ARGUMENT]...',
+        syntax: 'operands',
+        run: (process) => sudo(context, process, programs),
+      }),
+    ],
     [computerProgramName, computerProgram(context)],
   ]);
-  if (context.window !== undefined) programs.set('code', (process) => code(context, process));
+  if (context.window !== undefined)
+    programs.set(
+      'code',
+      defineCommand({
+        summary: 'Open files in this window. With --wait, until they are closed',
+        usage: '[--wait] FILE...',
+        syntax: 'operands',
+        run: (process) => code(context, process),
+      }),
+    );
   for (const name of ['curl', 'wget', 'kubectl', 'k'])
     programs.set(name, notingRequest(context, programs.get(name) as Program));
   return programs;

@@ -1,4 +1,4 @@
-import type { Process, Program } from '../kernel/process/process.ts';
+import type { Program } from '../kernel/process/process.ts';
 import { shellProgram } from '../shell/program.ts';
 import { addGroup, addUser } from './adduser-addgroup.ts';
 import { awk } from './awk/awk.ts';
@@ -52,22 +52,30 @@ import { wc } from './wc.ts';
 import { wget } from './wget.ts';
 import { pwd, which } from './which-pwd.ts';
 import { xargs } from './xargs.ts';
-import { hasBusybox, programName } from '../lib/error-messages.ts';
 import { lazyProgram } from '../lib/lazy-program.ts';
 import { becomeProgram } from '../lib/other-commands.ts';
 import { printResult } from '../lib/output.ts';
-import { UsageError, wrapProgram } from '../lib/command/index.ts';
-import { optionsOf } from '../lib/parse-options.ts';
+import { defineCommand, flag } from '../lib/command/index.ts';
 import { needingNetAdmin, needingProcps } from '../lib/requirements.ts';
 
 const netTool = (name: 'ifconfig' | 'route' | 'arp' | 'netstat' | 'ss') =>
   lazyProgram(async () => (await import('./ifconfig-route-arp-netstat-ss.ts'))[name]);
 const vi = lazyProgram(async () => (await import('./vi/vi.ts')).vi);
 
-const sync: Program = (process) => {
-  optionsOf(process, 'df', { data: 'd', 'file-system': 'f' }, { 'd f': 'all files are always written' });
-  return process.block(process.system.files.sync()).then(() => 0);
-};
+const sync = defineCommand({
+  summary: 'Write all changed files to the disk',
+  usage: '[FILE]...',
+  flags: { scope: flag.noEffect('-d --data, -f --file-system', 'all files are always written') },
+  run: (process) => process.block(process.system.files.sync()).then(() => 0),
+});
+
+const noChroot =
+  "this lab can't change the root. A node's files are in /host. For its programs, run ssh NODE in the lab's terminal";
+const chroot = defineCommand({
+  summary: `Not available: ${noChroot}`,
+  syntax: 'operands',
+  run: (process) => process.complain(`chroot: ${noChroot}`),
+});
 
 /** The commands that busybox has. */
 const applets: Readonly<Record<string, Program>> = {
@@ -149,10 +157,7 @@ const applets: Readonly<Record<string, Program>> = {
   top: needingProcps(lazyProgram(async () => (await import('./top.ts')).top)),
   watch: needingProcps(lazyProgram(async () => (await import('./watch.ts')).watch)),
   vi,
-  chroot: (process) =>
-    process.complain(
-      "chroot: this lab can't change the root. A node's files are in /host. For its programs, run ssh NODE in the lab's terminal",
-    ),
+  chroot,
   uptime: needingProcps(uptime),
   which,
   nproc,
@@ -187,53 +192,24 @@ const applets: Readonly<Record<string, Program>> = {
   netstat: netTool('netstat'),
 };
 
-/** The exit code for a wrong command line. Where 1 is a result, such as "no match", the originals have another. */
-function usageCode(process: Process): number {
-  const name = programName(process);
-  if (/^(?:[ef]?grep|sort|tty|iptables)$/.test(name)) return 2;
-  if (hasBusybox(process)) return 1;
-  return name === 'timeout' || name === 'nohup'
-    ? 125
-    : /^(?:ls|tar|awk|diff|cmp|wget|pgrep|pkill|printenv|which)$/.test(name)
-      ? 2
-      : 1;
-}
-
-/** Reports getopt's error, as busybox and coreutils do. */
-export function withUsage(program: Program): Program {
-  return wrapProgram(program, (process) => {
-    const complain = (error: unknown) => {
-      if (!(error instanceof UsageError)) throw error;
-      const isTyped = process.file(2)?.terminal !== undefined && error.message.startsWith('unrecognized');
-      const hint = isTyped ? `\nThis is the lab's own ${programName(process)}, which has only the common options.` : '';
-      return process.complain(
-        `${programName(process)}: ${hasBusybox(process) ? error.message : error.message.replace(/^unrecognized option: (.)$/, "invalid option -- '$1'")}${hint}`,
-        usageCode(process),
-      );
-    };
-    try {
-      const result = program(process);
-      return typeof result === 'object' ? result.catch(complain) : result;
-    } catch (error) {
-      return complain(error);
-    }
-  });
-}
-
-const busybox: Program = async (process) => {
-  const [, name, ...args] = process.args;
-  if (name === undefined)
-    await process.print('BusyBox, as the lab has it: its own shell and applets\n\nCurrently defined functions:\n');
-  if (name === undefined || name === '--list') return printResult(process, [...Object.keys(applets), 'sh'].sort());
-  const program = commands.get(name);
-  if (program === undefined) return process.complain(`${name}: applet not found`, 127);
-  const result = becomeProgram(process, { program, args: [name, ...args] });
-  return result === 'resident' ? process.block(process.exited) : result;
-};
+const busybox = defineCommand({
+  summary: 'Run one of the applets, or list them',
+  usage: '[APPLET [ARGUMENT]... | --list]',
+  syntax: 'operands',
+  async run(process, _flags, [name, ...args]) {
+    if (name === undefined)
+      await process.print('BusyBox, as the lab has it: its own shell and applets\n\nCurrently defined functions:\n');
+    if (name === undefined || name === '--list') return printResult(process, [...Object.keys(applets), 'sh'].sort());
+    const program = commands.get(name);
+    if (program === undefined) return process.complain(`${name}: applet not found`, 127);
+    const result = becomeProgram(process, { program, args: [name, ...args] });
+    return result === 'resident' ? process.block(process.exited) : result;
+  },
+});
 
 /** The shells and commands, by the name in the first line of their executable. */
 export const commands: ReadonlyMap<string, Program> = new Map<string, Program>([
-  ['curl', withUsage(curl)],
+  ['curl', curl],
   ['curl-entrypoint', curlEntrypoint],
   ...['tini', 'dumb-init'].map((name) => [name, init] as const),
   ['su', lazyProgram(async () => (await import('./su.ts')).su)],
@@ -242,15 +218,15 @@ export const commands: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['openssl', lazyProgram(async () => (await import('./openssl/openssl.ts')).openssl)],
   ['htpasswd', lazyProgram(async () => (await import('./htpasswd.ts')).htpasswd)],
   ['perl', lazyProgram(async () => (await import('./perl.ts')).perl)],
-  ['iptables', needingNetAdmin(withUsage(lazyProgram(async () => (await import('./iptables.ts')).iptables)))],
-  ['iptables-save', needingNetAdmin(withUsage(lazyProgram(async () => (await import('./iptables.ts')).iptablesSave)))],
-  ['ipvsadm', needingNetAdmin(withUsage(lazyProgram(async () => (await import('./ipvsadm.ts')).ipvsadm)))],
+  ['iptables', needingNetAdmin(lazyProgram(async () => (await import('./iptables.ts')).iptables))],
+  ['iptables-save', needingNetAdmin(lazyProgram(async () => (await import('./iptables.ts')).iptablesSave))],
+  ['ipvsadm', needingNetAdmin(lazyProgram(async () => (await import('./ipvsadm.ts')).ipvsadm))],
   ['nft', needingNetAdmin(lazyProgram(async () => (await import('./nft.ts')).nft))],
   ['fortune', lazyProgram(async () => (await import('./fortune.ts')).fortune)],
   ['old-nslookup', lazyProgram(async () => (await import('./dig-host-nslookup-getent.ts')).oldNslookup)],
   ['dig', lazyProgram(async () => (await import('./dig-host-nslookup-getent.ts')).dig)],
   ['getent', lazyProgram(async () => (await import('./dig-host-nslookup-getent.ts')).getent)],
-  ['ss', withUsage(netTool('ss'))],
+  ['ss', netTool('ss')],
   ['brctl', lazyProgram(async () => (await import('./brctl.ts')).brctl)],
   ['bridge', lazyProgram(async () => (await import('./ip-bridge.ts')).bridge)],
   ['host', lazyProgram(async () => (await import('./dig-host-nslookup-getent.ts')).host)],
@@ -259,9 +235,9 @@ export const commands: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['dash', shellProgram('dash')],
   ['bash', shellProgram('bash')],
   ['zsh', shellProgram('bash')],
-  ['column', withUsage(lazyProgram(async () => (await import('./column.ts')).column))],
-  ['envsubst', withUsage(lazyProgram(async () => (await import('./envsubst.ts')).envsubst))],
-  ['vim', withUsage(vi)],
+  ['column', lazyProgram(async () => (await import('./column.ts')).column)],
+  ['envsubst', lazyProgram(async () => (await import('./envsubst.ts')).envsubst)],
+  ['vim', vi],
   ['busybox', busybox],
-  ...Object.entries(applets).map(([name, program]) => [name, withUsage(program)] as const),
+  ...Object.entries(applets),
 ]);

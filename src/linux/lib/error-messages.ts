@@ -1,7 +1,6 @@
 import type { NetworkError } from '../kernel/net/errors.ts';
 import { FileError } from '../kernel/files/inodes.ts';
 import type { Process } from '../kernel/process/process.ts';
-import type { Unapplied } from './parse-options.ts';
 
 /** The name that was used to call a program. */
 export function programName(process: Pick<Process, 'args'>): string {
@@ -42,11 +41,6 @@ export const errorText = ({ code }: NetworkError): string => networkTexts[code] 
 /** Says in the log that a flag of a container's main program is not applied. Refusing it would stop a pod that works. */
 export function warnOfFlag(process: Process, flag: string): void {
   process.post(2, `${programName(process)}: warning: ${flag} has no effect in this lab\n`);
-}
-
-/** Lets the option parser accept these flags with a warning. */
-export function unapplied(process: Process, flags: string): Unapplied {
-  return { flags, warn: (flag) => warnOfFlag(process, flag) };
 }
 
 /** Refuses a command line that would change kube-proxy's rules, and names what works. */

@@ -4,7 +4,7 @@ export { acceptConnections, Connection, connectTo, hangUp } from './connections.
 export { doWork, giveWay, hasMemoryFor, takeStep, type Work } from './cpu-and-memory.ts';
 export { datagramStream } from './datagram-stream.ts';
 export { distributionOf, readSetting } from './distribution.ts';
-export { bindErrno, errorText, hasBusybox, unapplied, warnOfFlag, programName } from './error-messages.ts';
+export { bindErrno, errorText, hasBusybox, warnOfFlag, programName } from './error-messages.ts';
 export { modeOf, modeText, sizeOf } from './file-operands.ts';
 export { contentType, sniffContentType } from './http/content-type.ts';
 export {
@@ -48,7 +48,6 @@ export {
   UsageError,
   wrapProgram,
 } from './command/index.ts';
-export { type LongOptions, type NoEffect, type Options, optionsOf, parseOptions } from './parse-options.ts';
 export { hashPasswordLike, knownPasswordHashes } from './password-hash.ts';
 export { compileExpression, type Expression, PatternMemory, prepareExpression } from './regex/expression.ts';
 export { PatternError } from './regex/posix.ts';

@@ -61,6 +61,14 @@ describe("The lab's terminal", () => {
     expect((await terminal.run(command)).split('\n').slice(1)).toEqual([expect.stringContaining(hint), '[127]']);
   });
 
+  it('answers --help for each of its commands', async () => {
+    const hasHelp = '"$name" --help 2>&1 | grep -ci usage > /dev/null';
+    const names = await terminal.run(`for name in $(ls /usr/bin) 'cd'; do ${hasHelp} || echo "$name"; done`);
+    expect(names).toBe('[\necho\nfalse\nhelp\ntest\ntrue\n');
+    for (const verb of ['why', 'restore', 'workflow', 'ssh', 'doctor', 'shell', 'docker-env'])
+      expect(await terminal.run(`drydock ${verb} --help`)).toMatch(new RegExp(`drydock ${verb}.*\\n$`, 's'));
+  });
+
   it('runs the tools in pipelines, and tells the exit code', async () => {
     const create = 'kubectl create configmap a --from-file=a.txt --dry-run=client -o yaml | kubectl apply -f -';
     expect(await terminal.run(`${create} && sudo kubectl get cm a -o name`)).toBe('configmap/a created\nconfigmap/a\n');

@@ -105,6 +105,7 @@ describe('a flag is used, or declared with noEffect or notSimulated', () => {
         await flagsNotDestructured([''], read); // the first call only shows which flags it declares
         const declared = Object.keys(parseArgs.mock.calls[0]?.[0]?.options ?? {});
         expect(declared).not.toEqual([]);
+        expect(drydockOptions.usage.match(/(?<=--)[\w-]+/g)).toEqual(expect.arrayContaining(declared));
         expect(await flagsNotDestructured(declared, read)).toEqual([]);
       } finally {
         parseArgs.mockRestore();
