@@ -1,5 +1,6 @@
 import { describeJsonError } from '../base/index.ts';
-import { type ReadOptions, yamlDepthMax } from './yaml/parser.ts';
+import { yamlDepthMax } from './yaml/depth-limit.ts';
+import type { ReadOptions } from './yaml/parser.ts';
 import { readYaml } from './yaml/read-yaml.ts';
 import type { YamlValue } from './yaml/values.ts';
 import { type Mark, YamlError } from './yaml/yaml-error.ts';

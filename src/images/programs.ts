@@ -5,6 +5,7 @@ import { agnhost } from './agnhost/agnhost.ts';
 import { bootcamp, echoserver, helloApp, httpEcho, whoamiServer } from './apps/demo-servers.ts';
 import { etcdHealth } from './apps/grpc-health-server.ts';
 import { pause, placeholder } from './apps/pause.ts';
+import { deferredProgram } from './deferred-program.ts';
 import { monitoringProgram } from './prometheus/container/monitoring.ts';
 import { nginxEntrypoint } from './nginx/entrypoint.ts';
 import { nginx } from './nginx/nginx.ts';
@@ -12,23 +13,21 @@ import { nginx } from './nginx/nginx.ts';
 const packageManager = (name: 'apt' | 'apk' | 'yum') =>
   lazyProgram(async () => (await import('./apt-apk-yum/package-manager.ts'))[name]);
 
-/** All programs of the lab except Node.js and PostgreSQL, by the name in the first line of their executable. */
-export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
-  ...commands,
+const software = new Map<string, Program>([
   ['pause', pause],
   ['placeholder', placeholder],
-  ['nginx', nginx],
-  ['nginx-entrypoint', nginxEntrypoint],
+  ['nginx', deferredProgram(() => nginx)],
+  ['nginx-entrypoint', deferredProgram(() => nginxEntrypoint)],
   ...['httpd', 'apachectl', 'apache2ctl'].map(
     (name) => [name, lazyProgram(async () => (await import('./httpd/httpd.ts')).httpd)] as const,
   ),
-  ['http-echo', httpEcho],
-  ['bootcamp', bootcamp],
-  ['hello-app', helloApp],
-  ['whoami-server', whoamiServer],
-  ['echoserver', echoserver],
-  ['etcd', etcdHealth],
-  ['agnhost', agnhost],
+  ['http-echo', deferredProgram(() => httpEcho)],
+  ['bootcamp', deferredProgram(() => bootcamp)],
+  ['hello-app', deferredProgram(() => helloApp)],
+  ['whoami-server', deferredProgram(() => whoamiServer)],
+  ['echoserver', deferredProgram(() => echoserver)],
+  ['etcd', deferredProgram(() => etcdHealth)],
+  ['agnhost', deferredProgram(() => agnhost)],
   ['redis-server', lazyProgram(async () => (await import('./redis/redis-server.ts')).redisServer)],
   ['redis-cli', lazyProgram(async () => (await import('./redis/redis-cli.ts')).redisCli)],
   ['prometheus', monitoringProgram((all) => all.prometheus)],
@@ -52,3 +51,13 @@ export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['yum', packageManager('yum')],
   ['dnf', packageManager('yum')],
 ]);
+
+/**
+ * All programs of the lab except Node.js and PostgreSQL, by the name in the first line of their executable. The commands
+ * are asked last, so that a pod that runs none of them does not load them.
+ */
+export const programs = {
+  get: (name: string): Program | undefined => software.get(name) ?? commands.get(name),
+  keys: (): readonly string[] => [...commands.keys(), ...software.keys()],
+  [Symbol.iterator]: (): Iterator<[string, Program]> => [...commands, ...software].values(),
+};

@@ -28,7 +28,7 @@ const flowcontrol = 'flowcontrol.apiserver.k8s.io';
 
 /** Builds an API server on a store. It reads nothing before start(). */
 export function createApiServer(options: ApiServerOptions): ApiServer {
-  useExpressionCompiler(policyExpressionCompiler);
+  useExpressionCompiler((composed) => policyExpressionCompiler(composed)); // CEL is loaded at the first call
   const transport = (): Transport => entrance.transportFor(loopbackUser);
   const foundation = createFoundation(options, transport);
   const { store, clock, onProblem, watchCache, freshness, endpoints, cacheOf } = foundation;

@@ -16,7 +16,8 @@ export function createTokenChain(foundation: Foundation): TokenChain {
   const foldersOfRights = (user: UserInfo) => authorizers.rbac.foldersOfRights(user);
   const { tokenSigner, authenticationConfiguration = { jwt: [] } } = options;
   const ownIssuers = tokenSigner === undefined ? [] : [tokenSigner.issuer];
-  const problem = validateAuthenticationConfiguration(authenticationConfiguration, ownIssuers);
+  const problem =
+    options.authenticationConfiguration && validateAuthenticationConfiguration(authenticationConfiguration, ownIssuers);
   if (problem !== undefined) throw new Error(problem);
   const signatures = options.signatures ?? { verify: () => false };
   const secrets = cacheOf('', 'secrets');

@@ -96,7 +96,7 @@ interface Entry {
   readonly start: StartController | undefined;
 }
 
-/** All controllers, in the order in which they start. */
+/** All controllers, in the order in which they start. One inside an arrow function is loaded when it starts. */
 export function controllerList(needs: ControllerNeeds): readonly Entry[] {
   const { world, resources, rootCertificatePem, signToken, loadBalancers, repoServer, clusterCidr, certificateSigner } =
     needs;
@@ -125,16 +125,16 @@ export function controllerList(needs: ControllerNeeds): readonly Entry[] {
       name: 'daemonset',
       account: 'daemon-set-controller',
       component: 'daemonset-controller',
-      start: whenNeeded(daemonSets, startDaemonSetController),
+      start: whenNeeded(daemonSets, (context) => startDaemonSetController(context)),
     },
-    { name: 'statefulset', start: whenNeeded(statefulSets, startStatefulSetController) },
+    { name: 'statefulset', start: whenNeeded(statefulSets, (context) => startStatefulSetController(context)) },
     { name: 'endpoints', account: 'endpoint-controller', start: startEndpointsController },
     { name: 'endpointslice', start: startEndpointSliceController },
     { name: 'endpointslicemirroring', start: startEndpointSliceMirroringController },
-    { name: 'job', start: whenNeeded(jobs, startJobController) },
+    { name: 'job', start: whenNeeded(jobs, (context) => startJobController(context)) },
     // Apart from the Job controller, because pods can outlive the last Job and a restart.
     { name: 'job', start: whenNeeded(pods, startFinalizerCleaner, isTracked) },
-    { name: 'cronjob', start: whenNeeded(cronJobs, startCronJobController) },
+    { name: 'cronjob', start: whenNeeded(cronJobs, (context) => startCronJobController(context)) },
     { name: 'ttl-after-finished', start: whenNeeded(jobs, startTtlAfterFinishedController) },
     {
       name: 'service-lb',
@@ -175,7 +175,7 @@ export function controllerList(needs: ControllerNeeds): readonly Entry[] {
     {
       name: 'horizontal-pod-autoscaler',
       account: 'horizontal-pod-autoscaler',
-      start: whenNeeded(horizontalPodAutoscalers, podAutoscaler(resources)),
+      start: whenNeeded(horizontalPodAutoscalers, (context) => podAutoscaler(resources)(context)),
     },
     { name: 'resourcequota', start: resourceQuotaController(resources) },
     ...storageEntries(needs),
@@ -218,18 +218,18 @@ function storageEntries({ disks }: ControllerNeeds): readonly Entry[] {
   };
   const driver = { name: 'lab-disk-driver', account: labDriverAccount, component: labDriver };
   return [
-    { ...binder, start: whenNeeded(persistentVolumeClaims, startClaimBinder) },
-    { ...binder, start: whenNeeded(persistentVolumes, startVolumeReclaimer) },
+    { ...binder, start: whenNeeded(persistentVolumeClaims, (context) => startClaimBinder(context)) },
+    { ...binder, start: whenNeeded(persistentVolumes, (context) => startVolumeReclaimer(context)) },
     {
       name: 'persistentvolume-attach-detach',
       account: 'attachdetach-controller',
-      start: whenNeeded(persistentVolumes, startAttachDetachController),
+      start: whenNeeded(persistentVolumes, (context) => startAttachDetachController(context)),
     },
     {
       name: 'persistentvolume-expander',
       account: 'expand-controller',
       component: 'volume_expand',
-      start: whenNeeded(persistentVolumeClaims, startExpandController),
+      start: whenNeeded(persistentVolumeClaims, (context) => startExpandController(context)),
     },
     {
       name: 'ephemeral-volume',

@@ -1,3 +1,4 @@
+import { yamlDepthMax } from './depth-limit.ts';
 import { shortText } from '../../base/index.ts';
 import {
   float32Text,
@@ -12,8 +13,6 @@ import { Directives } from './tags.ts';
 import { copyValue, goSyntax, isYamlMap, setKey, type YamlMap, type YamlValue } from './values.ts';
 import { type Mark, YamlError, yamlError } from './yaml-error.ts';
 
-/** Kubernetes' objects have a few dozen levels at most. A deeper value could overflow the stack. */
-export const yamlDepthMax = 1000;
 /** The number of values that aliases may add to a document. 16 characters of a string count as one value. */
 const aliasedMax = 400_000;
 
