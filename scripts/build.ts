@@ -7,6 +7,8 @@ import { noticeOf } from './notice.ts';
 import { copyPostgresFiles, pgDumpModule } from './postgres-files.ts';
 import { copyPythonFiles, pyodideModules } from './python/python-files.ts';
 import { root } from './root.ts';
+import { notAtStart } from './split/not-at-start.ts';
+import { splitChunks } from './split/split-chunks.ts';
 
 const common: BuildOptions = {
   absWorkingDir: root,
@@ -19,62 +21,13 @@ const common: BuildOptions = {
   define: { 'process.env.NODE_ENV': '"production"' },
 };
 
-/**
- * Puts some libraries into files of their own, which are loaded when they are first used. yaml: several programs share
- * it. re2js: only programs that match patterns need it. The same goes for the clients' ws, for secretbox and bcrypt, for
- * the lab's Prometheus, for the Korean texts, and for the schemas that few commands of kubectl need.
- */
-const ownFiles: Plugin = {
-  name: 'own-files',
-  setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^(bcryptjs|@noble\/ciphers\/salsa\.js)$/ }, ({ path: name, namespace }) =>
-      namespace === 'later'
-        ? { path: `./${path.basename(name, '.js')}.js`, external: true }
-        : { path: name, namespace: 'later' },
-    );
-    // A module in the namespace `later` is loaded when one of its names is first used.
-    onLoad({ filter: /./, namespace: 'later' }, ({ path: name }) => ({
-      resolveDir: root,
-      // esbuild copies a module's own properties at once, but keeps its prototype. So the proxy is the prototype.
-      contents: `module.exports = Object.create(new Proxy({}, {
-        get: (_, key, imports) =>
-          key === '__esModule' ? false : Object.defineProperty(imports, key, { value: require('${name}')[key] })[key],
-      }));`,
-    }));
+/** Many programs need these large modules, and share one file of each. */
+const sharedFiles: Plugin = {
+  name: 'shared-files',
+  setup({ onResolve }) {
     onResolve({ filter: /^(yaml|re2js)$/ }, ({ path: name }) => ({ path: `./${name}.js`, external: true }));
-    onResolve({ filter: /^ws$/ }, ({ kind }) =>
-      kind === 'dynamic-import' ? { path: './ws.js', external: true } : undefined,
-    );
-    onResolve({ filter: /\/decode-typed\.ts$/ }, ({ kind }) =>
-      kind === 'dynamic-import' ? { path: './decode-typed.js', external: true } : undefined,
-    );
-    onResolve({ filter: /\/pki\/index\.ts$/ }, ({ kind }) =>
-      kind === 'dynamic-import' ? { path: './openssl.js', external: true } : undefined,
-    );
     onResolve({ filter: /\/korean\.ts$/ }, ({ kind }) =>
       kind === 'dynamic-import' ? { path: './korean.js', external: true } : undefined,
-    );
-    onResolve({ filter: /\/all-guides\.ts$/ }, ({ kind }) =>
-      kind === 'dynamic-import' ? { path: './field-guides.js', external: true } : undefined,
-    );
-    onResolve({ filter: /\/prometheus\/index\.ts$/ }, ({ kind }) =>
-      kind === 'dynamic-import' ? { path: './prometheus.js', external: true } : undefined,
-    );
-  },
-};
-
-/**
- * The cluster host starts without these. Certificates' library and the descriptions of fields get files of their own.
- * The other modules are loaded when one of their names is first used.
- */
-const notAtStart: Plugin = {
-  name: 'not-at-start',
-  setup({ onResolve }) {
-    onResolve({ filter: /\/(x509|digest-table|generated\/descriptions)\.ts$/ }, ({ kind, path: file }) =>
-      kind === 'dynamic-import' ? { path: `./${path.basename(file, '.ts')}.js`, external: true } : undefined,
-    );
-    onResolve({ filter: /^(yaml|ws|node:child_process|node:readline)$/ }, ({ path: name, namespace }) =>
-      namespace === 'later' ? undefined : { path: name, namespace: 'later' },
     );
   },
 };
@@ -96,21 +49,18 @@ const plainRequire: Plugin = {
   },
 };
 
-/** openssl takes the library for certificates from the cluster's x509.js, instead of a second copy. */
-const sharedX509: Plugin = {
-  name: 'shared-x509',
-  setup({ onResolve }) {
-    onResolve({ filter: /^(@peculiar\/x509|reflect-metadata)$/ }, () => ({ path: './x509.js', external: true }));
-  },
-};
-
 const node: BuildOptions = {
   ...common,
   platform: 'node',
   target: 'node20',
   format: 'cjs',
-  plugins: [ownFiles],
+  plugins: [sharedFiles, splitChunks()],
   supported: { 'dynamic-import': false }, // require() is faster, and these programs are not ES modules
+};
+/** Few commands of kubectl need the schemas of all kinds. */
+const withKubectl: BuildOptions = {
+  ...node,
+  plugins: [sharedFiles, splitChunks(['src/kubernetes/api/schema/built-in-schemas.ts'])],
 };
 const browser: BuildOptions = { ...common, platform: 'browser', target: 'chrome120', format: 'iife' };
 
@@ -132,37 +82,17 @@ export const bundles: readonly BuildOptions[] = [
     outdir: 'dist',
   },
   { ...node, entryPoints: { 'language-server': 'src/editor/language/server.ts' }, outdir: 'dist' },
-  {
-    ...node,
-    entryPoints: { 'field-guides': 'src/editor/language/guides/all-guides.ts' },
-    charset: 'utf8',
-    outdir: 'dist',
-  },
   { ...node, entryPoints: { 'chart-language': 'src/editor/language/chart/main.ts' }, outdir: 'dist' },
   {
     ...node,
-    plugins: [notAtStart, ownFiles],
-    entryPoints: {
-      cli: 'src/lab/cli/launch.ts',
-      drydock: 'src/lab/cli/main.ts',
-      x509: 'src/control-plane/apiserver/http/crypto/x509.ts',
-      descriptions: 'src/kubernetes/api/generated/descriptions.ts',
-      'digest-table': 'src/images/catalog/digest-table.ts',
-    },
+    plugins: [sharedFiles, splitChunks(notAtStart)],
+    entryPoints: { cli: 'src/lab/cli/launch.ts', drydock: 'src/lab/cli/main.ts' },
     outdir: 'dist',
   },
-  {
-    ...node,
-    entryPoints: {
-      kubectl: 'src/tools/kubectl/main.ts',
-      'decode-typed': 'src/tools/kubectl/resources/decode-typed.ts',
-      ws: 'node_modules/ws/index.js',
-    },
-    outdir: 'dist',
-  },
+  { ...withKubectl, entryPoints: { kubectl: 'src/tools/kubectl/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { library: 'src/lab/library/start-cluster.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { helm: 'src/tools/helm/main.ts' }, outdir: 'dist' },
-  { ...node, entryPoints: { 'container-tools': 'src/tools/in-container/main.ts' }, outdir: 'dist' },
+  { ...withKubectl, entryPoints: { 'container-tools': 'src/tools/in-container/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { docker: 'src/tools/docker/node/docker-main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { workflow: 'src/tools/workflow/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { 'repo-server': 'src/tools/repo-server/main.ts' }, outdir: 'dist' },
@@ -185,18 +115,9 @@ export const bundles: readonly BuildOptions[] = [
     loader: { '.wasm': 'binary' },
     outdir: 'dist',
   },
-  { ...node, entryPoints: { prometheus: 'src/images/prometheus/index.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { korean: 'src/tools/why/korean.ts' }, charset: 'utf8', outdir: 'dist' },
   { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { re2js: 'node_modules/re2js/build/index.js' }, outdir: 'dist' },
-  {
-    ...node,
-    plugins: [sharedX509],
-    entryPoints: { openssl: 'src/linux/commands/openssl/pki/index.ts' },
-    outdir: 'dist',
-  },
-  { ...node, entryPoints: { salsa: 'node_modules/@noble/ciphers/salsa.js' }, outdir: 'dist' },
-  { ...node, entryPoints: { bcryptjs: 'node_modules/bcryptjs/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { edit: 'src/editor/extension/terminal/kubectl-editor.ts' }, outdir: 'dist' },
   // It also runs in the older versions of Node.js that images name.
   {

@@ -4,6 +4,7 @@ import { cp } from 'node:fs/promises';
 import path from 'node:path';
 import { bundles, copyLessons, prepareDist } from './build.ts';
 import { root } from './root.ts';
+import { withoutSplitting } from './split/split-chunks.ts';
 
 /*
  * Builds dist with source maps, and builds again what a saved file belongs to. esbuild's own watch mode polls, and
@@ -23,7 +24,7 @@ const openDebugPort = `"use strict";
 if (require.main === module && process.argv[2] === "up" && process.env.DRYDOCK_DEBUG_PORT)
   require("node:inspector").open(Number(process.env.DRYDOCK_DEBUG_PORT), "127.0.0.1");`;
 const optionsFor = (options: BuildOptions): BuildOptions => ({
-  ...options,
+  ...withoutSplitting(options), // a running lab could not load the chunks of a later build
   ...forDebugging,
   ...('cli' in (options.entryPoints as object) && { banner: { js: openDebugPort } }),
 });

@@ -15,6 +15,13 @@ if (process.argv[2] === 'restore') process.argv.splice(2, 1, 'kubectl', '--drydo
 if (process.argv[2] === 'ssh') process.argv.splice(2, 1, 'kubectl', '--drydock-ssh');
 const verb = process.argv[2];
 
+// The error is from scripts/split/linker.ts. Node.js would bury it under a line of minified code.
+process.on('uncaughtExceptionMonitor', (error: NodeJS.ErrnoException | undefined) => {
+  if (error?.code !== 'ERR_BUILD_REPLACED') return;
+  process.stderr.write(`${error.message}\n`);
+  process.exit(1);
+});
+
 if (['kubectl', 'helm', 'docker', 'etcdctl', 'workflow', 'shell', 'why'].includes(verb ?? '')) {
   process.argv.splice(2, 1);
   // Uses the lab's cluster, not the shell's KUBECONFIG. Only --kubeconfig names another one. A VS Code terminal sets
@@ -27,12 +34,12 @@ if (['kubectl', 'helm', 'docker', 'etcdctl', 'workflow', 'shell', 'why'].include
       delete process.env[`ETCDCTL_${name}`];
   process.env['DRYDOCK_LAB'] = labFolder;
   const client = runCached(path.join(__dirname, `${verb}.js`), cacheFolder());
-  if (!client.isCached) process.once('exit', () => client.save());
+  process.once('exit', () => client.save());
 } else if (verb === 'doctor') {
   runCached(path.join(__dirname, 'doctor.js'), cacheFolder());
 } else {
   const program = runCached(path.join(__dirname, 'drydock.js'), cacheFolder());
-  if (!program.isCached) setTimeout(() => withDefaultFlags(program.save), saveAfterMs).unref();
+  setTimeout(() => program.isCached || withDefaultFlags(program.save), saveAfterMs).unref();
   // The clusters of a test suite may never get that old.
   if (verb === 'up' && !process.argv.includes('--help'))
     process.once('exit', (code) => code === 0 && withDefaultFlags(program.saveEarly));

@@ -19,11 +19,11 @@ import { crc32 } from 'node:zlib';
 
 /** A running program. Its compiled code can be kept for the next run. */
 export interface CachedProgram {
-  /** True if the compiled code of an earlier run was found, so that save() is not needed. */
+  /** True if the compiled code of an earlier run was found, for all files that it has loaded. */
   readonly isCached: boolean;
   /**
-   * Keeps the bytecode of every function that has run so far. Blocks for about 20 ms. Never throws, because it only
-   * makes the next start quicker.
+   * Keeps the bytecode of every function that has run so far, in the files that had none. Blocks for about 20 ms. Never
+   * throws, because it only makes the next start quicker.
    */
   save(): void;
   /**
@@ -35,7 +35,7 @@ export interface CachedProgram {
 
 type Module = (
   exports: object,
-  require: NodeJS.Require,
+  require: (name: string) => unknown,
   module: { exports: object },
   filename: string,
   dirname: string,
@@ -45,9 +45,43 @@ type Module = (
  * Runs a bundled CommonJS program with the bytecode that an earlier run left. Without it, more than half of the time to
  * the first Ready node goes into parsing and compiling functions that run once or twice. Node.js's own compile cache
  * keeps only functions that were compiled before the program ran. VS Code starts itself in the same way. The bytecode
- * in cacheFolder is executed, so no other user may write there.
+ * in cacheFolder is executed, so no other user may write there. Each chunk (NAME.FOLDER.js) has its own bytecode.
  */
 export function runCached(file: string, cacheFolder: string): CachedProgram {
+  const main = compile(file, cacheFolder);
+  const files = [main];
+  const chunkPrefix = `./${path.basename(file, '.js')}.`;
+  const requireModule = createRequire(file);
+  const load = (name: string): unknown => {
+    if (!name.startsWith(chunkPrefix)) return requireModule(name);
+    const chunk = compile(path.join(path.dirname(file), name), cacheFolder, main.isCached);
+    files.push(chunk);
+    return chunk.run(load);
+  };
+  main.run(load);
+  return {
+    get isCached() {
+      return files.every(({ isCached }) => isCached);
+    },
+    save() {
+      for (const one of files) if (!one.isCached) one.save();
+    },
+    saveEarly() {
+      for (const one of files) one.saveEarly();
+    },
+  };
+}
+
+interface CompiledFile extends CachedProgram {
+  /** Returns its exports. */
+  run(load: (name: string) => unknown): object;
+}
+
+/**
+ * V8 refuses good bytecode once the program has changed its flags (memory.ts). `isCacheGood` says that this is the only
+ * possible reason, so that a chunk which is loaded late is not saved again by every run.
+ */
+function compile(file: string, cacheFolder: string, isCacheGood = false): CompiledFile {
   const bytes = readAsFunction(file);
   // One letter that is not ASCII, as esbuild leaves it in a regular expression, doubles the memory of the whole text.
   const source = bytes.toString(isAscii(bytes) ? 'latin1' : 'utf8');
@@ -63,8 +97,6 @@ export function runCached(file: string, cacheFolder: string): CachedProgram {
     importModuleDynamically: constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
     ...(cachedData === undefined ? {} : { cachedData }),
   });
-  const module = { exports: {} };
-  (script.runInThisContext() as Module)(module.exports, createRequire(file), module, file, path.dirname(file));
   const saveAs = (target: string) => {
     try {
       mkdirSync(cacheFolder, { recursive: true, mode: 0o700 });
@@ -79,8 +111,13 @@ export function runCached(file: string, cacheFolder: string): CachedProgram {
       // The folder can't be written to. The next start is as slow as this one.
     }
   };
-  const wasAccepted = cachedData !== undefined && script.cachedDataRejected === false;
+  const wasAccepted = cachedData !== undefined && (isCacheGood || script.cachedDataRejected === false);
   return {
+    run(load) {
+      const module = { exports: {} };
+      (script.runInThisContext() as Module)(module.exports, load, module, file, path.dirname(file));
+      return module.exports;
+    },
     isCached: wasAccepted && complete !== undefined,
     save: () => saveAs(cacheFile),
     saveEarly() {

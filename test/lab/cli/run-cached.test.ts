@@ -55,6 +55,19 @@ describe('a program that is run with its bytecode of last time', () => {
     expect([kinds(), runCached(file, cache).isCached]).toEqual([['complete'], true]);
   });
 
+  it('keeps that of a chunk too, also if only a later run loads it', () => {
+    const [main, cache] = [path.join(folder, 'split.js'), path.join(folder, 'chunks')];
+    writeFileSync(main, "ran.later = () => require('./split.part.js').word;");
+    writeFileSync(path.join(folder, 'split.part.js'), "exports.word = 'loaded';");
+    const later = () => (globalThis as unknown as { ran: { later(): string } }).ran.later();
+    runCached(main, cache).save();
+    const second = runCached(main, cache);
+    expect([second.isCached, later(), second.isCached]).toEqual([true, 'loaded', false]);
+    second.save();
+    const third = runCached(main, cache);
+    expect([later(), third.isCached]).toEqual(['loaded', true]);
+  });
+
   it('runs without it where the folder cannot be written to', () => {
     runs.length = 0;
     const blocked = runCached(file, path.join(file, 'not-a-folder'));
