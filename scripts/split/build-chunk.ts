@@ -44,9 +44,8 @@ export async function buildChunk(program: SplitProgram, chunk: string): Promise<
 function linkChunk(program: SplitProgram, chunk: string): Plugin {
   const { root, entry } = program;
   const links = program.links.filter(({ from }) => from === chunk);
-  const linksAt = Map.groupBy(
-    links,
-    ({ importer, specifier, kind }) => `${path.join(root, importer)} ${specifier} ${kind}`,
+  const linkAt = new Map(
+    links.map((link) => [`${path.join(root, link.importer)} ${link.specifier} ${link.kind}`, link]),
   );
   const generated = generatedModules(program, chunk);
   return {
@@ -54,7 +53,7 @@ function linkChunk(program: SplitProgram, chunk: string): Plugin {
     setup({ onResolve, onLoad }) {
       onResolve({ filter: /^split:/ }, ({ path: name }) => ({ path: name, namespace }));
       onResolve({ filter: anyOf(links.map(({ specifier }) => specifier)) }, ({ importer, path: specifier, kind }) => {
-        const [link] = linksAt.get(`${importer} ${specifier} ${kind}`) ?? [];
+        const link = linkAt.get(`${importer} ${specifier} ${kind}`);
         const isDeferred = link?.names !== undefined;
         if (link?.isDead === true) return { path: specifier, external: true };
         if (link === undefined || (link.to === undefined && !isDeferred)) return undefined;
@@ -86,9 +85,9 @@ function generatedModules({ links, output, buildId }: SplitProgram, chunk: strin
   const sources = new Map<string, string>();
   const imports: string[] = [];
   const incoming = links.filter(({ to }) => to === chunk);
-  const offers = [...Map.groupBy(incoming, ({ target }) => target)].map(([target, uses], index) => {
+  const offers = [...new Set(incoming.map(({ target }) => target))].map((target, index) => {
     // Only the names in use are offered, so that tree shaking can drop the others.
-    const names = new Set(uses.flatMap((use) => use.names ?? '*'));
+    const names = new Set(incoming.filter((use) => use.target === target).flatMap((use) => use.names ?? '*'));
     const module = names.has('*') ? `./${target}` : `split:${target}`;
     if (!names.has('*')) sources.set(module, `export { ${[...names].join()} } from ${quote(`./${target}`)};`);
     // require() runs a module only when it is needed, but wraps it in a function, which V8 must parse twice.
