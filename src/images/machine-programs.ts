@@ -1,3 +1,4 @@
+import { deferredProgram } from './deferred-program.ts';
 import { createNodeProgram } from './nodejs/node-program.ts';
 import { createNpmPrograms } from './npm/npm-programs.ts';
 import { type Program, refusedProgram, refuseUntrusted } from '../linux/kernel/index.ts';
@@ -30,7 +31,7 @@ export function machinePrograms({ world, options }: MachineSpec): ReadonlyMap<st
   };
   const programs = new Map([
     ...createNpmPrograms(files?.packages),
-    ['node', createNodeProgram(world, files)],
+    ['node', deferredProgram(() => createNodeProgram(world, files))],
     ['jq', jq],
     ['python', python],
     ['postgres', postgres],

@@ -1,7 +1,7 @@
 import { type BuildOptions, build, type OutputFile } from 'esbuild';
 import { type ChildProcess, type ChildProcessByStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { copyFile, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
@@ -36,10 +36,6 @@ export const programParts: readonly string[] = [
   'korean',
   'yaml',
   're2js',
-  'bcryptjs',
-  'openssl',
-  'salsa',
-  'prometheus',
   'edit',
   'pod-preload',
 ];
@@ -61,8 +57,12 @@ export async function buildParts(names: readonly string[], folder: string): Prom
   const dist = process.env['DRYDOCK_TEST_DIST'];
   for (const options of parts) {
     if (dist !== undefined) {
-      for (const name of Object.keys(options.entryPoints as object))
-        await copyFile(path.join(dist, `${name}.js`), path.join(folder, `${path.basename(name)}.js`));
+      for (const name of Object.keys(options.entryPoints as object)) {
+        const { dir, base } = path.parse(path.join(dist, name));
+        for (const file of await readdir(dir))
+          if (file.startsWith(`${base}.`) && file.endsWith('.js'))
+            await copyFile(path.join(dir, file), path.join(folder, file));
+      }
       continue;
     }
     const files = built.get(options) ?? (await build({ ...options, write: false })).outputFiles;
