@@ -56,7 +56,9 @@ interface EtcdFlags {
 /** The user's flags are wrong. The message is one line for the user. */
 export class UsageError extends Error {}
 
-export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig FILE]
+export const usage = `Usage:
+
+drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig FILE]
            [--control-planes 1|3|5] [--wait] [--salvage] [--restore FILE] [--no-downloads]
            [--unknown-images error|placeholder] [--bin-packing] [--strict-init]
            [--untrusted] [--audit-policy-file FILE [--audit-log-path FILE]]

@@ -44,7 +44,11 @@ export function terminalPrograms(context: TerminalContext, tools: ToolPool): Rea
       (process) =>
         ([...toolNames, 'restore', 'ssh', 'why'].includes(process.args[1] ?? '') ? tool() : drydock)(process),
     ],
-    ['ssh', (process) => (isForNode(process) ? tool('ssh') : computerProgram(context))(process)],
+    [
+      'ssh',
+      (process) =>
+        (isForNode(process) || process.args[1] === '--help' ? tool('ssh') : computerProgram(context))(process),
+    ],
     ['htpasswd', substitute(labPrograms.get('htpasswd') as Program)],
     ['jq', createJq()],
     ['help', (process) => help(context, process)],

@@ -24,6 +24,14 @@ from typing import Any
 from . import host, installation, old_python, reloader, scheduler
 
 _USAGE = "usage: python [option] ... [-c cmd | -m mod | file | -] [arg] ..."
+_OPTIONS = """
+Common options:
+  -c cmd     Run the code in a string
+  -m mod     Run a module, as in python -m http.server
+  -u         Do not buffer the output
+  -E         Ignore PYTHONPATH
+  -W filter  Choose which warnings to show
+  -V         Print the version"""
 
 
 def run(js: Any, start: str) -> int:
@@ -129,7 +137,7 @@ def _run_program(options: dict[str, str], args: list[str]) -> None:
     if options.keys() & {"-V", "--version"}:
         print("Python", sys.version.split()[0])
     elif options.keys() & {"-h", "--help"}:
-        print(_USAGE)
+        print(_USAGE, _OPTIONS, sep="\n")
     elif "-c" in options:
         begin(["-c", *args], "")
         exec(compile(options["-c"], "<string>", "exec"), namespace)
