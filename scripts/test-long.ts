@@ -24,6 +24,7 @@ const vitestFlags = Object.entries(others).map(([flag, value]) =>
 );
 const interruption = new AbortController();
 const { signal } = interruption;
+let built: Promise<void> | undefined;
 let packaged: Promise<string> | undefined;
 
 const walks = [
@@ -55,10 +56,14 @@ function filePart(file: string): Part {
   return {
     name: file,
     async run() {
+      if (process.env['DRYDOCK_TEST_DIST'] === undefined)
+        built ??= import('./build.ts').then(({ buildAll }) => buildAll());
+      await built;
+      const env = { DRYDOCK_TEST_DIST: path.join(root, 'dist'), ...process.env }; // tests copy these bundles
       const tallyFile = path.join(root, '.vscode-test', `tally-${process.pid}.json`);
       const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/long/vitest.config.ts'];
       const args = [...vitest, file, ...tallyArguments(tallyFile), ...vitestFlags];
-      const status = await exitStatusOf(spawn(process.execPath, args, { cwd: root, stdio: 'inherit', signal }));
+      const status = await exitStatusOf(spawn(process.execPath, args, { cwd: root, env, stdio: 'inherit', signal }));
       const tally = tallyOfVitest(file, tallyFile, signal.aborted ? 'an interruption' : status);
       rmSync(tallyFile, { force: true });
       return tally;
