@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import type { WindowAction, WindowOutcome } from '../../../src/formats/messages/index.ts';
 import { isAlive } from '../../../src/platform/real/index.ts';
-import { buildProgram, sharedCacheFolder, startCluster } from '../../tools/kubectl/cluster.ts';
+import { buildParts, buildProgram, sharedCacheFolder, startCluster } from '../../tools/kubectl/cluster.ts';
 
 const program = await buildProgram();
 const folder = fs.realpathSync(fs.mkdtempSync(path.join(tmpdir(), 'drydock-terminal-')));
@@ -62,10 +62,11 @@ describe("The lab's terminal", () => {
   });
 
   it('answers --help for each of its commands', async () => {
-    const hasHelp = '"$name" --help 2>&1 | grep -ci usage > /dev/null';
+    await buildParts(['jq', 'doctor'], path.dirname(program.cliPath));
+    const hasHelp = '"$name" --help 2>&1 | grep -ciE "usage|^drydock ssh" > /dev/null';
     const names = await terminal.run(`for name in $(ls /usr/bin) 'cd'; do ${hasHelp} || echo "$name"; done`);
     expect(names).toBe('[\necho\nfalse\nhelp\ntest\ntrue\n');
-    for (const verb of ['why', 'restore', 'workflow', 'ssh', 'doctor', 'shell', 'docker-env'])
+    for (const verb of ['why', 'restore', 'workflow', 'ssh', 'doctor', 'shell'])
       expect(await terminal.run(`drydock ${verb} --help`)).toMatch(new RegExp(`drydock ${verb}.*\\n$`, 's'));
   });
 

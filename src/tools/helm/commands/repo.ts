@@ -76,6 +76,7 @@ export const repoList = command({
 export const repoRemove = command({
   aliases: ['rm'],
   usage: '[REPO1 [REPO2 ...]]',
+  count: [1, Infinity],
   summary: 'forget repositories',
   async run({ args, machine, print }) {
     let all = await readRepositories(machine);
