@@ -244,9 +244,11 @@ const commands: Readonly<Record<string, Command>> = {
   'test-webserver': testWebserver,
   'logs-generator': logsGenerator,
   guestbook,
-  'entrypoint-tester': printer('Print the command line', (process) =>
-    printResult(process, `[${process.args.join(' ')}]`),
-  ),
+  'entrypoint-tester': {
+    summary: 'Print the command line',
+    rewrite: () => [], // --help is printed too
+    run: (process) => printResult(process, `[${process.args.join(' ')}]`),
+  },
   porter,
   'etc-hosts': printer('Print /etc/hosts', (process) => printResult(process, readText(process, '/etc/hosts') ?? '')),
   'dns-suffix': printer('Print the DNS search domains', (process) => printResolver(process, 'search')),

@@ -27,7 +27,7 @@ export const httpd = defineCommand({
   ...lenient({
     summary: 'Serve files over HTTP, always in the foreground',
     details:
-      'Only the httpd image reads a configuration. The package of a distribution\nserves /var/www/html on port 80.',
+      'Only the httpd image reads a configuration. The package of a distribution\nserves /var/www/html on port 80. The only action of -k is start.',
     helpFlags: '-h',
     flags: {
       configuration: flag.inOrder({

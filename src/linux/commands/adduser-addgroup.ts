@@ -39,8 +39,11 @@ export const addUser = refusingAmbiguousFlags(
       groups: flag.text('-G GROUP', 'useradd: more groups, with commas. adduser: the main group'),
       wantedHome: flag.group(
         {
-          ofAdduser: flag.text('-h --home --home-dir DIR', 'The home directory (default: /home/USER)'),
-          ofUseradd: flag.text('-d DIR', 'The same as -h'),
+          ofAdduser: flag.text(
+            '-h --home --home-dir DIR',
+            'The home directory (default: /home/USER). -h is for adduser',
+          ),
+          ofUseradd: flag.text('-d DIR', 'useradd: the home directory'),
         },
         ({ ofAdduser, ofUseradd }) => ofAdduser ?? ofUseradd,
       ),

@@ -104,7 +104,7 @@ export const diff = defineCommand({
       context: contexts.at(-1)?.value || '3',
       columns: isSideBySide ? { width: width ?? '130', hidesCommon } : undefined,
       color,
-      typedFlags: process.args.slice(1).filter((arg) => !operands.includes(arg)),
+      typedFlags: process.args.slice(1).filter((arg) => arg !== operands[0] && arg !== operands[1]),
     };
     const [left, right, extra] = operands;
     if (left === undefined || right === undefined || extra !== undefined || !/^\d+$/.test(settings.context))

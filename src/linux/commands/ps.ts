@@ -38,7 +38,7 @@ const procpsFormat = flag.group(
     isFull: flag.boolean('-f', 'Add the user, parent, start time and arguments'),
     isExtraFull: flag.boolean('-F', 'Like -f, with the columns for memory'),
     isLong: flag.boolean('-l', 'Add the state and priority'),
-    isForUsers: flag.boolean('--user-format', 'The columns of "ps u"'),
+    isForUsers: flag.boolean('(--user-format)', 'The columns of "ps u"'),
   },
   ({ isFull, isExtraFull, isLong, isForUsers }): string => {
     if (isLong)

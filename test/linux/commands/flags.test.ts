@@ -47,6 +47,8 @@ it.each([
   ['debian', 'touch a b; ln a c; ls -i; mv a d; touch a; ls --inode a d', '1 a\n2 b\n1 c\n3 a\n1 d\n'],
   ['debian', 'mkdir d; touch d/a; ln -s d l; cp d/a l/a .; echo $?; cp d/a ./d/a .; echo $?', '1\n0\n'],
   ['debian', 'mkdir d; ln -s no d/l; tar chf a d; echo $?; tar chf b d/l; echo $?', '1\n2\n'],
+  ['debian', 'alias -=x && echo set; exec --help; echo on', 'set\n'],
+  ['redis', 'redis-cli --help | grep -oE "(-R, )?--raw"; redis-cli -R -v > /dev/null; echo $?', '--raw\n0\n'],
   ['alpine', "mkdir a; ln -s a b; { ls -id a b/ a/.; ls -lid a; } | awk '{print $1}' | uniq | wc -l", '1\n'],
   ['debian', 'echo mine > a; wget -q URL/a URL/a; ls; cat a', 'a\na.1\na.2\nmine\n'],
   ['alpine', 'echo mine > a; wget -q URL/a 2>&1; cat a', "wget: can't open 'a': File exists\nmine\n"],

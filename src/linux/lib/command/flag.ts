@@ -1,10 +1,13 @@
 // A flag is implemented, warned of or refused. Each is declared as its line of the help: `-n --lines N`.
 // A word without a dash names the value. In brackets, the value is optional and must be attached: `--color [WHEN]`.
+// A spelling in parentheses works, but help and Tab leave it out, because the original does not have it.
 
 /** One line of a command's help. */
 export interface Option {
   /** As users type it: `-f`, `--force`. */
   readonly spellings: readonly string[];
+  /** Those that help and Tab show. */
+  readonly listed: readonly string[];
   /** `N`, `[WHEN]`, or undefined if it takes no value. */
   readonly placeholder: string | undefined;
   readonly help: string;
@@ -126,9 +129,10 @@ function single<T>(syntax: string, help: string, choose: (values: readonly strin
 }
 
 function optionOf(syntax: string, help: string): Option {
-  const spellings = syntax.trim().split(/\s+/);
-  const placeholder = spellings.at(-1)?.startsWith('-') ? undefined : spellings.pop();
-  return { spellings, placeholder, help };
+  const words = syntax.trim().split(/\s+/);
+  const placeholder = /^\(?-/.test(words.at(-1) ?? '') ? undefined : words.pop();
+  const spellings = words.map((word) => (word.startsWith('(') ? word.slice(1, -1) : word));
+  return { spellings, listed: words.filter((word) => !word.startsWith('(')), placeholder, help };
 }
 
 const valuesOfOption = (wanted: Option | undefined, line: readonly Argument[]): readonly string[] =>

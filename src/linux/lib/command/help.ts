@@ -11,9 +11,9 @@ const nameColumnsMax = 28;
 /** The answer to `NAME --help`. */
 export function helpOf<Context>(name: string, command: Command<Flags, Context>): string {
   const { summary, commands = {}, details, usage = command.commands ? 'COMMAND' : '' } = command;
-  const options = [...new Set(optionsBySpelling(command).values())];
+  const options = [...new Set(optionsBySpelling(command).values())].filter(({ listed }) => listed.length > 0);
   const isUnused = ({ unused }: Option): boolean => unused !== undefined;
-  const unused = options.filter(isUnused).flatMap(({ spellings }) => spellings);
+  const unused = options.filter(isUnused).flatMap(({ listed }) => listed);
   const paragraphs = [
     `${`Usage: ${name} ${options.length > 1 ? '[OPTION]... ' : ''}${usage}`.trimEnd()}\n${summary}`,
     helpTable(
@@ -32,9 +32,9 @@ export function helpOf<Context>(name: string, command: Command<Flags, Context>):
 }
 
 function syntaxOf(option: Option): string {
-  const { spellings, placeholder = '' } = option;
-  if (needsValue(option)) return `${spellings.join(', ')} ${placeholder}`;
-  return spellings.join(', ') + (spellings.at(-1)?.length === 2 ? placeholder : placeholder.replace('[', '[='));
+  const { listed, placeholder = '' } = option;
+  if (needsValue(option)) return `${listed.join(', ')} ${placeholder}`;
+  return listed.join(', ') + (listed.at(-1)?.length === 2 ? placeholder : placeholder.replace('[', '[='));
 }
 
 /** Names and their wrapped texts in two columns. Empty if there are no rows. */

@@ -12,8 +12,10 @@ const aliasLengthMax = 16 * 1024;
 export const alias = defineBuiltin({
   summary: 'Define or show aliases',
   usage: '[NAME[=VALUE]]...',
+  syntax: 'operands',
   flags: { print: flag.noEffect('-p', 'aliases are listed if none is named') },
-  async run(shell, _flags, operands) {
+  async run(shell, _flags, args) {
+    const operands = args.slice(args[0] === '--' ? 1 : 0);
     let status = 0;
     for (const operand of operands.length > 0 ? operands : [...shell.aliases.keys()].sort()) {
       const equals = operand.indexOf('=', 1);

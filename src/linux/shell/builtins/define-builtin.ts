@@ -8,7 +8,10 @@ export function defineBuiltin<F extends Flags>(typed: Command<F, Shell>): Builti
   const command = { flagsFirst: true, ...typed } as Command<Flags, Shell>;
   const builtin: Builtin = async (shell, [name = '', ...args]) => {
     try {
-      const { line } = parseCommandLine(command, args, shell);
+      let { line } = parseCommandLine(command, args, shell);
+      // In ash and dash, `exec --help` looks for a program of that name.
+      if (line === 'help' && command.syntax === 'operands' && shell.flavor !== 'bash')
+        line = args.map((value) => ({ option: undefined, spelling: '', value }));
       if (line === 'help') return await printText(shell.process, helpOf(name, command)).then(() => 2);
       for (const spelling of flag.notSimulatedIn(line)) warnOfFlag(shell.process, `${name} ${spelling}`);
       return (await command.run(shell, flag.readFlags(command.flags ?? {}, line), flag.operands.read(line))) as number;

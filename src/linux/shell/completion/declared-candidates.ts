@@ -26,5 +26,8 @@ function candidatesOf<Context>(command: Command<Flags, Context>, args: readonly 
   const inner = findSubcommand(command, args);
   if (inner !== undefined) return candidatesOf(inner.command, inner.args, prefix);
   if (!prefix.startsWith('-')) return command.commands && Object.keys(command.commands);
-  return [...optionsBySpelling(command)].flatMap(([spelling, { unused }]) => (unused ? [] : [spelling]));
+  const options = optionsBySpelling(command);
+  const hasOperand = args.some((arg, at) => !arg.startsWith('-') && !options.get(args[at - 1] ?? '')?.placeholder);
+  if (command.flagsFirst && hasOperand) return undefined;
+  return [...options.values()].flatMap(({ listed, unused }) => (unused ? [] : listed));
 }

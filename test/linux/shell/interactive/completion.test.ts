@@ -43,6 +43,7 @@ describe('Tab', () => {
     ['k describe pod ', 'k describe pod '],
     ['cp --rec', 'cp --recursive '],
     ['cp -- --rec', 'cp -- --rec'],
+    ['timeout 1 ls --sig', 'timeout 1 ls --sig'],
     ['read --h', 'read --help '],
     ['# kubec', '# kubec'],
   ])('completes %s', async (typed, completed) => {
