@@ -98,7 +98,8 @@ export class Builder {
       const stage = this.stages.at(-1);
       if (instruction.name === 'FROM') await this.beginStage(instruction);
       else if (stage !== undefined) await this.step(stage, instruction);
-      else if (instruction.name === 'ARG') this.declare(pairWordsOf(instruction.rest, this.firstArgs), this.firstArgs);
+      else if (instruction.name === 'ARG')
+        this.declareArgs(pairWordsOf(instruction.rest, this.firstArgs), this.firstArgs);
       else refuse(400, 'no build stage in current context');
       if (this.stages.length > 0) await this.say(` ---> ${shortId(this.stages.at(-1)?.image?.id ?? '')}`);
     }
@@ -131,7 +132,7 @@ export class Builder {
     return image;
   }
 
-  private declare(words: readonly string[], args: Map<string, string>): void {
+  private declareArgs(words: readonly string[], args: Map<string, string>): void {
     for (const word of words) {
       const [name = ''] = word.split('=', 1);
       this.declared.add(name);
@@ -146,7 +147,7 @@ export class Builder {
     const base = stage.image;
     const before = base?.config ?? runConfig(null, '');
     const variables = new Map([...stage.args, ...variablesOf(before.Env)]);
-    if (name === 'ARG') this.declare(pairWordsOf(rest, variables), stage.args);
+    if (name === 'ARG') this.declareArgs(pairWordsOf(rest, variables), stage.args);
     const config = { ...before, ...configure(instruction, before, variables, stage.hasCmd) };
     stage.hasCmd ||= name === 'CMD';
     const filesOf = async (from: string | undefined) =>
