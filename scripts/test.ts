@@ -42,11 +42,19 @@ const download = noBrowser || ensureCodeServer(() => undefined).catch(() => unde
 await suite('lessons', 'scripts/lesson.ts', ['check']);
 await vitest('foreground');
 await download;
+// The extension host mostly waits, and the panels need no VS Code, so they share the cores.
+const panels = noBrowser || suite('panels', 'test/browser/run.ts', ['panels']);
 if (noBrowser && !(await canRunDesktopCode())) skip(`extension host: no desktop VS Code can be had, and ${noBrowser}`);
 else await suite('extension host', 'test/extension-host/run.ts');
+await panels;
 // The other walks are in the long suite: each needs a VS Code of its own, which is slow to start.
 if (noBrowser) skip(`browser walk: ${noBrowser}`);
-else await suite('browser walk', 'test/browser/run.ts', quickWalks);
+else
+  await suite(
+    'browser walk',
+    'test/browser/run.ts',
+    quickWalks.filter((name) => name !== 'panels'),
+  );
 await background;
 
 exitWithTallies(tallies);

@@ -6,7 +6,7 @@ import { homeVariables } from '../../portable.ts';
 import { buildParts, type Program } from './cluster.ts';
 
 /** The versions that may stand side by side. */
-const versions = ['1.27', '1.28', '1.29', '1.30', '1.31', '1.32', '1.33'] as const;
+const versions = ['1.27', '1.28', '1.29', '1.30', '1.31', '1.32', '1.33', '1.34'] as const;
 
 export interface Kubectl {
   /** e.g. 1.33, or `ours` */

@@ -66,8 +66,8 @@ export async function runHere([name, ...args]: readonly string[], { cwd, env, ed
 
 /** Like runCommand of a transcript. Undefined for a line that needs a shell. */
 export async function runLineHere(line: string, shell: Shell): Promise<string | undefined> {
-  const words = (line.match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", ''));
-  if (!/^\w+( ([\w./:=,@-]+|'[^']*'))*$/.test(line) || !canRunHere(words)) return undefined;
+  const words = (line.match(/(?:'[^']*'|[^\s'])+/g) ?? []).map((word) => word.replaceAll("'", ''));
+  if (!/^\w+( ([\w./:=,@-]|'[^']*')+)*$/.test(line) || !canRunHere(words)) return undefined;
   const { exitCode, output } = await runHere(words, shell);
   return output.replace(/(?<=[^\n])$/, '\n') + (exitCode === 0 ? '' : `[exit ${exitCode}]\n`);
 }

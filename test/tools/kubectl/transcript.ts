@@ -3,9 +3,9 @@ import { spawn } from 'node:child_process';
 /** One command of a golden script and all that it printed. */
 export interface Exchange {
   readonly command: string;
-  /** Of the newest kubectl. */
+  /** Of the base version of kubectl. */
   readonly output: string;
-  /** Of older versions that print something else, by version; of our own kubectl as `ours`. */
+  /** Of other versions that print something else, by version; of our own kubectl as `ours`. */
   readonly outputByVersion: Readonly<Record<string, string>>;
   /** Why our own kubectl prints something else. */
   readonly oursBecause?: string;
@@ -16,7 +16,7 @@ const commandMsMax = 60_000;
 
 /**
  * Reads a golden script: blocks of a command (one or more lines that start with `$ `, `> ` going on), a line `----`,
- * and the output up to the next command. Where older versions of kubectl print something else, a line
+ * and the output up to the next command. Where other versions of kubectl print something else, a line
  * `---- kubectl 1.31, 1.32` and that follow; where our own kubectl does so on purpose, a line `---- ours: ` with the
  * reason. Lines before the first command are a comment.
  */

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import manifest from '../../../package.json' with { type: 'json' };
 import { type Program, buildProgram, startCluster } from './cluster.ts';
 import { findKubectls, kubectlEnvironment, ourKubectl } from './kubectl.ts';
 import { runLineHere } from './run-here.ts';
@@ -17,6 +18,8 @@ const transcripts = readdirSync(testdata)
 const wanted = process.env['KUBECTL_VERSIONS']?.split(',');
 const found = findKubectls();
 const newest = found[0]?.version;
+/** The version whose output follows a plain `----`, whichever is the newest on this machine. */
+const baseVersion = '1.33';
 const versions = ['ours', ...found.map(({ version }) => version)];
 /** Here the real one uses parts of the API server that ours does not: protobuf and OpenAPI. */
 const playedByReal = ['create', 'explain'];
@@ -30,7 +33,7 @@ const playedAtLength = new Map([
 ]);
 /** Ours plays these only in npm run test:long. They are slow, and invocations.test.ts has most of their commands. */
 const slow =
-  /^(apply|change|crd|create|delete|describe|disruption|errors|generators|get|kinds|limits|nodes|programs|prune|rollout|set-rollouts|sets|wait)$/;
+  /^(change|crd|create|delete|describe|disruption|errors|generators|kinds|limits|nodes|programs|prune|rollout|set-rollouts|sets|wait)$/;
 /** Ours plays all, others what only they can prove, unless versions are asked for. */
 const isPlayed = (name: string, version: string): boolean => {
   if (wanted !== undefined) return wanted.includes(version);
@@ -128,6 +131,7 @@ describe.skipIf(!hasTools).concurrent('what kubectl prints is what it prints of 
             .replace(/^Warning: .*On a real cluster this would .*\n/gm, '') // portability-rules.test.ts has these
             .replace(/\n+$/, '\n')
             .replace(/(?<=" (?:force )?deleted) from \S+ namespace/g, '') // since 1.34; invocations/delete.txt has it
+            .replaceAll(`drydock://${manifest.version}`, 'drydock://<lab-version>')
             .replaceAll(folder, '<home>'),
         );
       return outputs;
@@ -139,7 +143,7 @@ describe.skipIf(!hasTools).concurrent('what kubectl prints is what it prints of 
 });
 
 /**
- * The newest version's output is the transcript's; others are kept beside it where they differ. Ours is kept only where
+ * The base version's output is the transcript's; others are kept beside it where they differ. Ours is kept only where
  * a reason stands in the file already.
  */
 function withOutputs(
@@ -147,11 +151,11 @@ function withOutputs(
   runs: readonly { readonly version: string; readonly output: string }[],
 ): Exchange {
   const others = runs.filter(
-    ({ version }) => version !== newest && (version !== 'ours' || exchange.oursBecause !== undefined),
+    ({ version }) => version !== baseVersion && (version !== 'ours' || exchange.oursBecause !== undefined),
   );
   return {
     ...exchange,
-    output: runs.find(({ version }) => version === newest)?.output ?? exchange.output,
+    output: runs.find(({ version }) => version === baseVersion)?.output ?? exchange.output,
     outputByVersion: {
       ...exchange.outputByVersion,
       ...Object.fromEntries(others.map(({ version, output }) => [version, output])),
