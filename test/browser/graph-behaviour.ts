@@ -4,6 +4,7 @@ import type { GraphItem } from '../../src/editor/graph/index.ts';
 import { node, ownedBy, pod, workload } from '../editor/graph/items.ts';
 import { openGraphPage } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
+import { settle } from './objects-page.ts';
 
 /** Walks through the graph panel as its users do: with keys, with the pointer, and beside a lesson. */
 export async function checkGraphBehaviour(browser: Browser): Promise<void> {
@@ -155,7 +156,7 @@ async function checkParts(browser: Browser): Promise<void> {
 
 /** Each request that the network has counted is one dot, also if it is too rare to have a rate. */
 async function checkRequests(browser: Browser): Promise<void> {
-  const panel = await openGraphPage(browser, { width: 1040, height: 700 });
+  const panel = await openGraphPage(browser, { width: 1040, height: 700, hasClock: true });
   const { page } = panel;
   const scene = graphScenes['requests']?.() ?? { items: [] };
   await page.evaluate(`globalThis.dots = 0;
@@ -164,7 +165,7 @@ async function checkRequests(browser: Browser): Promise<void> {
     }).observe(document.body, { childList: true, subtree: true })`);
   await panel.show(scene);
   await page.locator('.pod').first().waitFor();
-  await page.waitForTimeout(500);
+  await page.clock.runFor(500); // the panel notes the counts at its next step
   const flow = scene.items.find((item) => item.kind === 'TrafficFlow');
   assert.ok(flow !== undefined);
   const upserted = [{ ...flow, perSecond: 0, count: flow.count + 2 }];
@@ -191,7 +192,7 @@ async function checkProblems(browser: Browser): Promise<void> {
   const seen = [...(await opened())];
   for (let at = 1; at < (sent?.reasons.length ?? 0); at++) {
     await button.click();
-    await page.waitForTimeout(100);
+    await settle(page);
     seen.push(...(await opened()));
   }
   const wanted = sent?.reasons.map(({ sentence, more }) => `${sentence} ${more}`);

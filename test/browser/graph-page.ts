@@ -86,9 +86,13 @@ export async function watchProcessor(page: Page): Promise<() => Promise<number>>
   };
 }
 
-/** Opens the panel. Close its page's context when done. */
-export async function openGraphPage(browser: Browser, options: GraphPageOptions): Promise<GraphPage> {
+/** Opens the panel. Close its page's context when done. With `hasClock`, `page.clock` can put its time forward. */
+export async function openGraphPage(
+  browser: Browser,
+  options: GraphPageOptions & { readonly hasClock?: true },
+): Promise<GraphPage> {
   const page = await openPage(browser, options);
+  if (options.hasClock) await page.clock.install();
   const problems: string[] = [];
   page.on('pageerror', (error) => problems.push(error.message));
   await page.addScriptTag({ content: readFileSync(path.join(root, 'dist', 'webview', 'graph.js'), 'utf8') });

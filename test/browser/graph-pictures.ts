@@ -8,6 +8,7 @@ import { bundles } from '../../scripts/build.ts';
 import { root } from '../../scripts/root.ts';
 import { type GraphPage, type GraphPageOptions, openGraphPage, type ThemeName } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
+import { settle } from './objects-page.ts';
 
 /*
  * Takes pictures of the graph panel in all sizes, themes and languages, and checks its texts. It needs no VS Code:
@@ -30,9 +31,10 @@ export async function takeGraphPictures(browser: Browser, scenes: readonly strin
   for (const name of scenes) {
     const scene = graphScenes[name];
     assert.ok(scene !== undefined, `there is no scene ${name}: choose one of ${Object.keys(graphScenes).join(', ')}`);
-    const panel = await openGraphPage(browser, { width: 520, height: 700 });
+    const panel = await openGraphPage(browser, { width: 520, height: 700, hasClock: true });
     await panel.show(scene());
-    await panel.page.waitForTimeout(1000); // the column of waiting pods comes late
+    await settle(panel.page);
+    await panel.page.clock.runFor(1000); // the column of waiting pods comes late
     for (const look of looks) {
       await panel.change(look);
       const file = `${name}-${look.width}-${look.theme}-${look.language}`;

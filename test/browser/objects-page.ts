@@ -33,11 +33,14 @@ export async function showItems(
   await settle(page);
 }
 
-/** Waits longer than the view may put off a layout. */
+/** Waits until the panel has drawn what it was sent, also a layout that it has put off. */
 export async function settle(page: Page): Promise<void> {
-  await page.evaluate(
-    'new Promise((resolve) => setTimeout(() => requestAnimationFrame(() => requestAnimationFrame(resolve)), 260))',
-  );
+  await page.evaluate(`(async () => {
+    await new Promise((resolve) => setTimeout(resolve)); // after the messages
+    // One frame reports a new size, the next draws, and the third reports the scrolling.
+    do for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+    while (document.querySelector('.ob-pane[data-stale]')?.checkVisibility());
+  })()`);
 }
 
 /** What is cut off or overlaps, as the browser has drawn it. */

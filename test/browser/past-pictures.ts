@@ -11,6 +11,7 @@ import { deployments, startSmallCluster, webDeployment } from '../editor/traces/
 import { openGraphPage } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
 import type { Walk } from './walk.ts';
+import { settle } from './objects-page.ts';
 
 /*
  * Takes pictures of the time line and of “Follow a request” in all themes, and uses both with keys and pointer.
@@ -122,12 +123,13 @@ async function takePictures(browser: Browser): Promise<void> {
       const language = theme === 'light' ? 'ko' : 'en';
       const panel = await openGraphPage(browser, { width, height: 760, theme, language });
       const { page } = panel;
-      const picture = (name: string) => page.screenshot({ path: path.join(folder, `${name}-${width}-${theme}.png`) });
+      const picture = (name: string) =>
+        page.screenshot({ path: path.join(folder, `${name}-${width}-${theme}.png`), animations: 'disabled' });
       const scene = graphScenes['fourteen']?.();
       assert.ok(scene !== undefined);
       await panel.show(scene);
       await panel.post({ type: 'moments', reset: true, moments });
-      await page.waitForTimeout(800);
+      await settle(page);
       await picture('now');
 
       const lastSent = async () => (await panel.sent()).at(-1);
@@ -146,7 +148,7 @@ async function takePictures(browser: Browser): Promise<void> {
       await panel.post(answer('210')); // the user has gone on: only the last one is asked for
       assert.deepEqual(await lastSent(), { type: 'look', revision: '180' });
       await panel.post(answer('180'));
-      await page.waitForTimeout(300);
+      await settle(page);
       const slider = page.locator('[role=slider]');
       assert.match((await slider.getAttribute('aria-valuetext')) ?? '', /^\d\d:\d\d:\d\d, kubia-45hv7 crashed$/);
       assert.equal(await page.locator('.past').isVisible(), true);
@@ -157,7 +159,7 @@ async function takePictures(browser: Browser): Promise<void> {
       await panel.post({ type: 'showStory', revision: '150' });
       assert.deepEqual(await lastSent(), { type: 'follow', revision: '150' });
       await panel.post(story(language === 'ko' ? korean : {}));
-      await page.waitForTimeout(300);
+      await settle(page);
       await picture('request');
       const chosen = page.locator('.stop[aria-expanded=true]');
       await chosen.focus();

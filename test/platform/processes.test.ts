@@ -4,7 +4,6 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { lstat, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { decodeText, encodeText } from '../../src/base/index.ts';
 import { createProcesses } from '../../src/platform/real/processes.ts';
@@ -56,15 +55,15 @@ describe('programs of Node.js', () => {
       const child = spawn('sleep', ['60']);
       const code = `
       import { system } from ${JSON.stringify(path.join(import.meta.dirname, '../../src/platform/real/systems/index.ts'))};
-      system.killWithThis([${child.pid}, ${stranger.pid}]);
+      system.killWithThis([${stranger.pid}, ${child.pid}]);
       system.killWithThis([${child.pid}]);
-      setTimeout(() => process.kill(process.pid, 'SIGKILL'), 100);`;
+      setImmediate(() => process.kill(process.pid, 'SIGKILL'));`;
       const ended = once(child, 'exit');
+      const strangerEnded = once(stranger, 'exit');
       spawn(process.execPath, ['--disable-warning=ExperimentalWarning', '--input-type=module', '-e', code]);
       expect((await ended)[1]).toBe('SIGKILL');
-      await sleep(50);
-      expect(stranger.signalCode).toBeNull();
       stranger.kill();
+      expect((await strangerEnded)[1]).toBe('SIGTERM');
     },
   );
 

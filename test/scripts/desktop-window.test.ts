@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { root } from '../../scripts/root.ts';
 
@@ -21,12 +20,13 @@ it.skipIf(process.platform === 'win32')(
     utimesSync(lock, 1, 1);
     const script = `import { runDesktopWindow } from './scripts/desktop-window.ts';
       runDesktopWindow('sleep', ['100'], process.argv[1]).then(process.exit);
+      process.on('SIGINT', () => setImmediate(() => console.log('interrupted')));
       console.log('opening');`;
     const start = spawn(process.execPath, ['--input-type=module', '-e', script, folder], { cwd: root, detached: true });
     const exits = Promise.all([once(start, 'exit'), once(vsCode, 'exit')]);
     await once(start.stdout, 'data');
     process.kill(-Number(start.pid), 'SIGINT');
-    await sleep(200);
+    await once(start.stdout, 'data');
     writeFileSync(lock, String(vsCode.pid));
     expect(await exits).toEqual([
       [0, null],

@@ -8,7 +8,7 @@ import {
 } from '../../../src/kubernetes/api/index.ts';
 import type { ApiRequest, PatchType } from '../../../src/kubernetes/client/index.ts';
 import { type Harness, type Loose, settle, startServerForPods } from './harness.ts';
-import { computedMs } from '../../nodes/containers/holds.ts';
+import { computedMs } from '../../cpu-time.ts';
 
 const seed = 20_261_121;
 const rounds = 15;
@@ -59,7 +59,7 @@ describe('whatever a client sends', () => {
     expect([codes.get(200), codes.get(422)].every((count = 0) => count > 50)).toBe(true);
     expect([Object.keys(Object.prototype), ({} as Record<string, unknown>)['a']]).toEqual([[], undefined]);
     harness.server.stop();
-  }, 30_000);
+  });
 
   it('nests as deep as is allowed, and gets a cause beyond that', async () => {
     const { request, server } = await startServerForPods();

@@ -11,6 +11,7 @@ import {
 } from '../../../src/editor/graph/index.ts';
 import { graphScenes } from '../../browser/graph-scenes.ts';
 import { node, ownedBy, pod, service, slice, workload } from './items.ts';
+import { computedMs } from '../../cpu-time.ts';
 
 const wishes = (rest: Partial<PlanWishes> = {}): PlanWishes => ({
   width: 1040,
@@ -188,9 +189,9 @@ describe('a plan of 10,000 pods', () => {
   it('is made in a few milliseconds, because no pod is looked at', () => {
     const census = scene('tenthousand');
     const times = Array.from({ length: 40 }, () => {
-      const started = performance.now();
+      const started = computedMs();
       planRows(census, wishes());
-      return performance.now() - started;
+      return computedMs() - started;
     });
     expect(Math.min(...times)).toBeLessThan(4);
   });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { manifest, open, problems } from './check.ts';
+import { computedMs } from '../../cpu-time.ts';
 
 const check = (text: string, expected: readonly string[]) => expect(problems(text)).toEqual(expected);
 
@@ -161,9 +162,9 @@ describe('problems in manifests', () => {
   ])('finds 100 problems soon among 16,000 %s', (_what, line) => {
     const measure = (count: number): number => {
       const { workspace } = open(manifest('Pod', Array.from({ length: count }, (_, index) => line(index)).join('')));
-      const startMs = performance.now();
+      const startMs = computedMs();
       expect(workspace.problems('a.yaml')).toHaveLength(100);
-      return performance.now() - startMs;
+      return computedMs() - startMs;
     };
     measure(1_000);
     expect(measure(16_000)).toBeLessThan(2_000); // it was 40 s

@@ -93,7 +93,8 @@ describe('Drydock in VS Code', () => {
 
   it('leaves YAML alone that is no manifest', async () => {
     const document = await openText('version: 2\njobs:\n  build: [test]\n');
-    await new Promise((resolve) => setTimeout(resolve, 700));
+    const later = await openText('apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: later\ndta: {}\n');
+    await eventually('a later document is checked', () => vscode.languages.getDiagnostics(later.uri).length > 0);
     assert.deepEqual(vscode.languages.getDiagnostics(document.uri), []);
   });
 

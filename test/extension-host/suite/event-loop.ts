@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict';
-import { monitorEventLoopDelay } from 'node:perf_hooks';
 import * as vscode from 'vscode';
 import { deployments, nodes } from '../../../src/kubernetes/api/index.ts';
 import { eventually, extension } from './support.ts';
+import { monitorCpuDelay } from '../../cpu-time.ts';
 
 const pods = 300;
-const resolutionMs = 1;
 /** The last changes are still drawn when the last pod is ready. */
 const settleMs = 2000;
-/** The goal is 4 ms on a machine of one's own; here a browser, VS Code, the cluster and other tests share two cores. */
+/** In CPU time. The goal is 4 ms; the rest is room for garbage collections on a slow machine. */
 const delayP999MsMax = 250;
 
 describe('the extension host', () => {
@@ -19,8 +18,7 @@ describe('the extension host', () => {
     await vscode.commands.executeCommand('drydock.openGraph');
     const { items } = await client.resource(nodes).list();
     assert.equal(items.length, 3);
-    const histogram = monitorEventLoopDelay({ resolution: resolutionMs });
-    histogram.enable();
+    const stopMonitor = monitorCpuDelay();
     await client.resource(deployments).create({
       apiVersion: 'apps/v1',
       kind: 'Deployment',
@@ -43,9 +41,9 @@ describe('the extension host', () => {
       60_000,
     );
     await new Promise((resolve) => setTimeout(resolve, settleMs));
-    histogram.disable();
+    const histogram = stopMonitor();
     const [median, p999, max] = [histogram.percentile(50), histogram.percentile(99.9), histogram.max].map(
-      (value) => value / 1e6,
+      (value) => value / 1000,
     ) as [number, number, number];
     console.log(
       `      event-loop delay: median ${median.toFixed(1)} ms, p99.9 ${p999.toFixed(1)} ms, longest ${max.toFixed(1)} ms`,

@@ -4,10 +4,10 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createLab, filesMount, logHas } from '../../nodes/containers/lab.ts';
 import { buildPreload } from './node-lab.ts';
+import { monitorCpuDelay } from '../../cpu-time.ts';
 
 let preload: Awaited<ReturnType<typeof buildPreload>>;
 let home: string;
@@ -141,11 +141,9 @@ describe('a Node.js program that attacks the machine', () => {
     await logHas(lab, run.id, 'up');
     const heldBytes = () => heapBytes() + process.memoryUsage().arrayBuffers;
     const memoryBytes = heldBytes();
-    const delay = monitorEventLoopDelay({ resolution: 1 });
-    delay.enable();
+    const stopMonitor = monitorCpuDelay();
     await new Promise((resolve) => setTimeout(resolve, 1000));
-    delay.disable();
-    expect(delay.percentile(50) / 1e6).toBeLessThan(100);
+    expect(stopMonitor().percentile(50) / 1000).toBeLessThan(100);
     expect(heldBytes() - memoryBytes).toBeLessThan(50e6);
     await lab.runtime.stopContainer(run.id, 0);
     expect(lab.runtime.containerStatus(run.id)).toMatchObject({ exitCode: 137 });

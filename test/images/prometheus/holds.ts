@@ -1,6 +1,7 @@
 import type { ApiSources } from '../../../src/images/prometheus/api/index.ts';
 import type { Work } from '../../../src/images/prometheus/storage/index.ts';
 import { send } from './answers.ts';
+import { computedMs } from '../../cpu-time.ts';
 
 /**
  * Sends a request several times, and returns its status and the longest time between two pauses. A request always has
@@ -10,9 +11,9 @@ export async function measureHold(sources: ApiSources, target: string): Promise<
   const partsMs: number[] = [];
   const run = <T>(work: Work<T>): T => {
     for (let index = 0; ; index++) {
-      const startMs = performance.now();
+      const startMs = computedMs();
       const part = work.next();
-      partsMs[index] = Math.min(partsMs[index] ?? Infinity, performance.now() - startMs);
+      partsMs[index] = Math.min(partsMs[index] ?? Infinity, computedMs() - startMs);
       if (part.done === true) return part.value;
     }
   };

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { parseDuration } from '../../../src/formats/index.ts';
 import { isQuantity } from '../../../src/kubernetes/api/index.ts';
 import { expand } from '../../../src/nodes/kubelet/pod/environment.ts';
-import { computedMs } from '../../nodes/containers/holds.ts';
+import { computedMs } from '../../cpu-time.ts';
 
 /** Texts that once took seconds to forever; now none takes a thousandth of the limit. */
 const computedMsMax = 1000;

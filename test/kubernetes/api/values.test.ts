@@ -24,7 +24,7 @@ import {
   sameValue,
   subtractQuantities,
 } from '../../../src/kubernetes/api/index.ts';
-import { computedMs } from '../../nodes/containers/holds.ts';
+import { computedMs } from '../../cpu-time.ts';
 
 const minute = 60_000;
 const hour = 60 * minute;

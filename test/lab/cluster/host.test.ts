@@ -115,8 +115,11 @@ it('says in its log, once, why nothing can be written any more, and what helps',
   const host = await startIn(folder, false, (line) => lines.push(line));
   const transport = createHttpsTransport(parseCredentials(host.kubeconfig));
   await rm(path.join(folder, 'lock'));
-  await new Promise((resolve) => setTimeout(resolve, 1_100)); // the lock is looked at once a second
   const configMaps = { group: '', version: 'v1', resource: 'configmaps', namespace: 'default' } as const;
+  const write = () =>
+    transport.request({ ...configMaps, verb: 'create', body: { metadata: { generateName: 'early-' } } });
+  // The lock is looked at once a second.
+  await expect.poll(() => write().then(() => 'written', String), { interval: 100 }).not.toBe('written');
   for (const name of ['a', 'b'])
     await expect(transport.request({ ...configMaps, verb: 'create', body: { metadata: { name } } })).rejects.toThrow(
       'nothing can be written',

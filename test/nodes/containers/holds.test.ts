@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
-import { commands, computedMs, holdMsMax, holdOf, longestHold } from './holds.ts';
+import { commands, holdMsMax, holdOf, longestHold } from './holds.ts';
 import { createLab } from './lab.ts';
+import { computedMs } from '../../cpu-time.ts';
 
 // test/long/holds.test.ts runs all of them, for longer.
 describe('no command holds the event loop', () => {

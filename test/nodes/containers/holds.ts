@@ -1,4 +1,5 @@
 import { createLab } from './lab.ts';
+import { computedMs } from '../../cpu-time.ts';
 
 /** Commands that compute without end, or long between two waits. Each of them held the event loop once, or could. */
 export const commands: readonly string[] = [
@@ -76,14 +77,6 @@ export const commands: readonly string[] = [
 
 /** The goal is 10 ms. Collecting garbage and single copies of many megabytes can't pause, and come on top. */
 export const holdMsMax = 30;
-
-/** Time that this thread has computed, in ms; where Node.js does not tell, the time that has passed. */
-export function computedMs(): number {
-  if (typeof process.threadCpuUsage !== 'function') return performance.now();
-  process.cpuUsage(); // makes Linux update its count, which is otherwise up to 4 ms old
-  const { user, system } = process.threadCpuUsage();
-  return (user + system) / 1000;
-}
 
 /** The most that this thread computes in one turn of the event loop while something runs, in ms. */
 export async function longestHold(run: () => Promise<unknown>): Promise<number> {

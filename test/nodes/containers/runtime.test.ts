@@ -60,12 +60,14 @@ describe('the container runtime', () => {
   it('ends the program that computes while the memory of the whole cluster is short, and no other', async () => {
     const world = createRealWorld('/nonexistent');
     let usedBytes = 40;
+    const ownMemory = vi.fn(() => ({ usedBytes, bytesMax: 100 }));
     const lab = createLab({
-      world: { ...world, processes: { ...world.processes, ownMemory: () => ({ usedBytes, bytesMax: 100 }) } },
+      world: { ...world, processes: { ...world.processes, ownMemory } },
     });
     const waiting = await lab.run({ image: 'busybox', command: ['sleep', '1000'] });
     const hog = await lab.run({ image: 'busybox', command: ['awk', 'BEGIN { for (;;) i++ }'] });
-    await new Promise((resolve) => setTimeout(resolve, 100));
+    ownMemory.mockClear();
+    await expect.poll(() => ownMemory.mock.calls.length).toBeGreaterThan(3);
     expect(lab.runtime.containerStatus(hog.id)).toMatchObject({ state: 'running' });
     usedBytes = 60;
     expect(await lab.exit(hog.id)).toBe(137);

@@ -2,7 +2,6 @@ import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { buildProgram, type Program, type RunningCluster, startCluster } from './cluster.ts';
@@ -42,7 +41,10 @@ it('shows a deleted object as it was at a revision', async () => {
 it('computes ages from the time of a cluster that is ahead', async () => {
   const speed = (times: number) => kubectl(`patch clock cluster --type merge -p {"spec":{"speed":${times}}}`);
   expect(await speed(20)).toBe('clock.lab.drydock.dev/cluster patched');
-  await sleep(500);
+  const aheadMs = async () =>
+    Date.parse(await kubectl('create configmap now --dry-run=server -o jsonpath={.metadata.creationTimestamp}')) -
+    Date.now();
+  await expect.poll(aheadMs).toBeGreaterThan(9000);
   await speed(1);
   await kubectl('create configmap new');
   expect(await kubectl('get configmap new --server-print=false --no-headers')).toMatch(/^new +\d+s$/);

@@ -115,6 +115,7 @@ export class DiagramPane {
       if (this.source === undefined) return;
       if (this.isStale && performance.now() >= this.nextLayoutMs) this.makeLayout(this.source);
       this.draw();
+      this.root.toggleAttribute('data-stale', this.isStale);
       clearTimeout(this.layoutTimer);
       if (this.isStale) this.layoutTimer = setTimeout(() => this.requestFrame(), this.nextLayoutMs - performance.now());
     });

@@ -131,7 +131,7 @@ describe('the transport over HTTPS', () => {
     await serve((request) => request.json(200, { ok: true }));
     await transport.get('/a');
     server.cut();
-    await new Promise((resolve) => setTimeout(resolve, 20));
+    await transport.get('/b').catch(() => undefined); // it may still take the old connection
     expect(await transport.get('/b')).toEqual({ ok: true });
   });
 
@@ -144,8 +144,8 @@ describe('the transport over HTTPS', () => {
       stream.respond({ ':status': 200, 'content-type': 'application/json' });
       const text = event('ADDED', 'a') + event('MODIFIED', 'ä') + event('DELETED', 'c');
       const bytes = Buffer.from(text);
-      stream.write(bytes.subarray(0, 90));
-      setTimeout(() => stream?.end(bytes.subarray(90)), 5);
+      // The client answers the ping after it has read the first part.
+      stream.write(bytes.subarray(0, 90), () => stream?.session?.ping(() => stream?.end(bytes.subarray(90))));
     });
     const { seen, until } = watch();
     while (seen.at(-1)?.startsWith('closed') !== true) await until(seen.length + 1);
@@ -190,6 +190,7 @@ describe('the transport over HTTPS', () => {
   it('is silent after a watch was disposed', async () => {
     let stream: FakeRequest['stream'] | undefined;
     await serve((request) => {
+      if (request.path === '/later') return request.json(200, {});
       stream = request.stream;
       stream.respond({ ':status': 200 });
       stream.write(event('ADDED', 'a'));
@@ -198,7 +199,7 @@ describe('the transport over HTTPS', () => {
     await until(1);
     stream?.end(event('ADDED', 'b'));
     disposable.dispose();
-    await new Promise((resolve) => setTimeout(resolve, 40));
+    await transport.get('/later'); // its answer comes after the event
     expect(seen).toEqual(['ADDED a']);
   });
 

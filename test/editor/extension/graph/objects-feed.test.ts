@@ -119,9 +119,9 @@ it('says which kinds a user may not list, and where a lesson has a riddle', asyn
   const view = follow((await open(server, 'mina')).session);
   view.follower.want({ isOpen: true });
   await expect.poll(view.isListed).toBe(true);
-  const { listed, forbidden, namespace } = view.limits();
-  expect([listed.toSorted(), namespace]).toEqual([['Deployment', 'Pod', 'Service'], 'team']);
-  expect(forbidden).toEqual(expect.arrayContaining(['ReplicaSet', 'Secret']));
+  await expect.poll(() => view.limits().listed.toSorted()).toEqual(['Deployment', 'Pod', 'Service']);
+  expect(view.limits().namespace).toBe('team');
+  await expect.poll(() => view.limits().forbidden).toEqual(expect.arrayContaining(['ReplicaSet', 'Secret']));
   view.reasons.riddle = { namespaces: ['team'], names: [] };
   view.changed();
   expect(view.limits().riddles).toEqual(['team']);

@@ -2,7 +2,6 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type ClusterProcess, startClusterProcess } from '../../../../src/editor/extension/lab/cluster-process.ts';
 import { type OpenLab, openLab } from '../../../../src/editor/extension/lab/open-lab.ts';
@@ -15,6 +14,7 @@ describe('the windows of one lab', { timeout: 60_000 }, () => {
   let folder: string;
   const opened: OpenLab[] = [];
   const started: ClusterProcess[] = [];
+  let onWaiting: ((holderPid: number) => void) | undefined;
 
   beforeAll(async () => {
     program = await buildProgram();
@@ -40,7 +40,10 @@ describe('the windows of one lab', { timeout: 60_000 }, () => {
     onLog: () => undefined,
   });
   const open = async (name: string): Promise<OpenLab> => {
-    const lab = await openLab(optionsOf(name), (child) => started.push(child));
+    const lab = await openLab(optionsOf(name), (child) => {
+      started.push(child);
+      child.onWaiting((pid) => onWaiting?.(pid));
+    });
     opened.push(lab);
     return lab;
   };
@@ -69,7 +72,7 @@ describe('the windows of one lab', { timeout: 60_000 }, () => {
     started.push(first);
     await expect.poll(() => existsSync(path.join(folder, 'slow', 'lock')), { interval: 5 }).toBe(true);
     const second = open('slow');
-    await sleep(1500);
+    await new Promise((resolve) => (onWaiting = resolve));
     await writeFile(resume, '');
     expect(await second).toMatchObject({ pid: first.pid, owned: undefined });
   });

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
 import { openForEditing } from '../../../../src/editor/extension/terminal/edit-file.ts';
 
@@ -31,9 +30,12 @@ it('lets kubectl edit read its file only after a save that outlasts the tab', as
   const done = vi.fn();
   const editing = openForEditing(import.meta.filename, true).then(done);
   await expect.poll(() => editor.closeTab).toBeDefined();
+  vi.useFakeTimers();
   editor.closeTab?.();
-  await sleep(50);
+  await vi.advanceTimersByTimeAsync(5000);
   expect(done).not.toHaveBeenCalled();
   editor.document.isDirty = false;
+  await vi.runOnlyPendingTimersAsync();
+  vi.useRealTimers();
   await editing;
 });

@@ -6,6 +6,7 @@ import type * as vscode from 'vscode';
 import { root } from '../../../../scripts/root.ts';
 import { terminalPlaceOf } from '../../../../src/editor/extension/lessons/lesson-workplace.ts';
 import { Terminals } from '../../../../src/editor/extension/terminal/terminals.ts';
+import { CommandQueue } from '../../../../src/editor/extension/terminal/command-queue.ts';
 
 const { settings, listeners, opened } = vi.hoisted(() => ({
   settings: new Map<string, string>(),
@@ -119,8 +120,10 @@ it('keeps a button’s command from the password prompt of the one before it, an
   await terminals.run('docker login', place);
   await expect.poll(typed).toEqual([['docker login']]);
   tell('start', 'docker login');
+  const add = vi.spyOn(CommandQueue.prototype, 'add');
+  onTestFinished(() => add.mockRestore());
   void terminals.run('docker push', place);
-  await new Promise((resolve) => setTimeout(resolve, 20));
+  await expect.poll(() => add.mock.calls).toHaveLength(1);
   expect(typed()).toEqual([['docker login']]);
   tell('end', 'docker login', 1);
   await expect.poll(typed).toEqual([['docker login', 'docker push']]);

@@ -13,6 +13,7 @@ import {
   type Pod,
   type ReplicaSet,
 } from '../../../../src/kubernetes/api/index.ts';
+import { computedMs } from '../../../cpu-time.ts';
 
 const template = () => ({
   metadata: { labels: { app: 'web' } },
@@ -114,9 +115,9 @@ describe('objects share what does not change', () => {
 function microsecondsOf(run: (index: number) => void): number {
   let best = Number.POSITIVE_INFINITY;
   for (let round = 0; round < 8; round += 1) {
-    const start = performance.now();
+    const start = computedMs();
     for (let index = 0; index < 500; index += 1) run(index);
-    best = Math.min(best, ((performance.now() - start) * 1000) / 500);
+    best = Math.min(best, ((computedMs() - start) * 1000) / 500);
   }
   return best;
 }

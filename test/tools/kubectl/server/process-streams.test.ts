@@ -1,5 +1,5 @@
 import type { AddressInfo } from 'node:net';
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { Kubectl } from '../../../../src/tools/kubectl/kubectl.ts';
 import { openWebSocket } from '../../../../src/tools/shared/node/web-socket.ts';
@@ -11,11 +11,15 @@ afterEach(() => {
   server?.close();
 });
 
-/** Sends input without an end to a process whose server does this once the connection is open. */
+/** Sends input without an end to a process whose server does this once the unread input has filled its buffer. */
 async function upload(serve: (webSocket: WebSocket) => void): Promise<void> {
   const listening = new WebSocketServer({ port: 0, host: '127.0.0.1' });
   server = listening;
-  listening.on('connection', serve);
+  listening.on('connection', async (webSocket, { socket }) => {
+    webSocket.pause();
+    await vi.waitUntil(() => socket.readableLength >= socket.readableHighWaterMark, 40_000);
+    serve(webSocket);
+  });
   await new Promise((resolve) => listening.once('listening', resolve));
   const { port } = listening.address() as AddressInfo;
   const socket = (path: string, protocols: readonly string[]) =>
@@ -31,18 +35,12 @@ const success = Buffer.concat([Buffer.of(3), Buffer.from('{"status":"Success"}')
 
 it('ends with a process that does not read its input', async () => {
   await upload((webSocket) => {
-    webSocket.pause();
-    setTimeout(() => {
-      webSocket.send(success);
-      webSocket.close(1000);
-    }, 200);
+    webSocket.send(success);
+    webSocket.close(1000);
   });
 });
 
 it('ends where the server goes in the middle of an upload', async () => {
-  const uploaded = upload((webSocket) => {
-    webSocket.pause();
-    setTimeout(() => webSocket.terminate(), 200);
-  });
+  const uploaded = upload((webSocket) => webSocket.terminate());
   await expect(uploaded).rejects.toThrow('the connection to the container broke off');
 });
