@@ -19,7 +19,6 @@ const goldenScripts =
 export const slowFiles: readonly string[] = [
   'test/control-plane/apiserver/memory.test.ts',
   'test/control-plane/controllers/application.test.ts',
-  'test/control-plane/controllers/ingress.test.ts',
   'test/nodes/containers/holds.test.ts',
   'test/tools/other-clusters.test.ts',
   'test/tools/repo-server/answer.test.ts',
@@ -44,6 +43,11 @@ export function mocksModules(file: string): boolean {
   return /\bvi\.mock\(/.test(sourceOf(file));
 }
 
+/** True if a test file replaces 'vscode' or a module of the extension. */
+export function mocksForExtension(file: string): boolean {
+  return /\bvi\.mock\('(vscode'|[./]+src\/editor\/extension\/)/.test(sourceOf(file));
+}
+
 /**
  * A test file needs a process of its own if it replaces modules, may end while one loads, or measures the memory or the
  * time of its process. The transcripts of kubectl are with them, because some of their commands have a timeout.
@@ -53,7 +57,7 @@ export function needsOwnProcess(file: string): boolean {
   return (
     file === 'test/tools/kubectl/transcripts.test.ts' ||
     mocksModules(file) ||
-    /\bvi\.(dynamicImportSettled|setConfig)\(|\bperformance\.now\(|Usage\(|ActiveResources|EventLoopDelay|\/(heap|holds)\.ts'/.test(
+    /\bvi\.(dynamicImportSettled|setConfig)\(|\bperformance\.now\(|Usage\(|ActiveResources|EventLoopDelay|\/(heap|holds|cpu-time)\.ts'/.test(
       sourceOf(file),
     )
   );
