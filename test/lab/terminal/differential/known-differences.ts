@@ -49,7 +49,7 @@ export const knownDifferences: Readonly<Record<string, (difference: Difference) 
   'of two mistakes in a line, the lab reports the other one': ({ command, bash, lab, paths }) =>
     /^(sed|gzip|gunzip)$/.test(command) && paths.length === 0 && bash.code !== 0 && lab.code !== 0,
   'GNU stops at a bad file, and the lab goes on with the rest': ({ bash, lab, before, paths }) =>
-    /^(tail: error reading|awk: (cannot open [^"]|read error)|sed: (read error|couldn't)|gzip: .*unexpected end)/m.test(
+    /^(tail: error reading|awk: (cannot open [^"]|read error)|sed: (read error|couldn't|cannot rename)|gzip: .*unexpected end)/m.test(
       bash.errors,
     ) &&
     lab.code !== 0 &&
