@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './root.ts';
 
@@ -72,7 +72,8 @@ export function onlyComputes(file: string): boolean {
     if (realTime.test(source) || (source.includes("from 'vitest'") && ownTimeLimit.test(source))) return false;
     for (const [, relative = ''] of source.matchAll(/^(?:import (?!type )|export |\} )[^'\n]*'(\.[^']*\.ts)';$/gm)) {
       const imported = path.posix.join(path.posix.dirname(each), relative);
-      if (!imported.startsWith('src/')) reached.add(imported);
+      // A test's strings may have imports of files that it writes later.
+      if (!imported.startsWith('src/') && existsSync(path.join(root, imported))) reached.add(imported);
     }
   }
   return true;
