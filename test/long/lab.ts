@@ -14,6 +14,8 @@ export interface LoadClient {
   send(method: string, path: string, body?: object, contentType?: string): Promise<unknown>;
   /** The host's resident memory in MiB, as the cluster's own metrics say it. */
   residentMebibytes(): Promise<number>;
+  /** The same for its heap, garbage included. */
+  heapMebibytes(): Promise<number>;
   close(): void;
 }
 
@@ -51,13 +53,13 @@ export async function connectTo(kubeconfig: string): Promise<LoadClient> {
     if (code >= 300 || code === 0) throw new Error(`${method} ${path}: ${code} ${answer.slice(0, 500)}`);
     return answer;
   };
+  const mebibytes = async (metric: string) =>
+    Number(new RegExp(`^${metric} (\\S+)$`, 'm').exec(await text('GET', '/metrics'))?.[1]) / 2 ** 20;
   return {
     text,
     send: async (...request) => JSON.parse(await text(...request)) as unknown,
-    async residentMebibytes() {
-      const bytes = /^process_resident_memory_bytes (\S+)$/m.exec(await text('GET', '/metrics'))?.[1];
-      return Number(bytes) / 2 ** 20;
-    },
+    residentMebibytes: () => mebibytes('process_resident_memory_bytes'),
+    heapMebibytes: () => mebibytes('nodejs_heap_size_used_bytes'),
     close: () => session.close(),
   };
 }

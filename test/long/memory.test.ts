@@ -2,13 +2,27 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { comeAndGo, configMaps, type LongLab, mergePatch, startLab } from './lab.ts';
 
-/** MINUTES=2 PATCHES=500 npm run test:long memory */
-const minutes = Number(process.env['MINUTES'] ?? 10);
-const patches = Number(process.env['PATCHES'] ?? 5000);
+interface Load {
+  readonly deployments: number;
+  readonly patches: number;
+}
+
+/** In MiB. */
+interface Memory {
+  readonly resident: number;
+  readonly heap: number;
+}
+
+/** DEPLOYMENTS=400 PATCHES=500 npm run test:long long/memory */
+const load: Load = {
+  deployments: Number(process.env['DEPLOYMENTS'] ?? 1600),
+  patches: Number(process.env['PATCHES'] ?? 4000),
+};
+/** Compiles the code, and fills the histories: Events, their correlators, watches, traces and scheduling decisions. */
+const warmUp: Load = { deployments: 400, patches: 300 };
 const largeText = 'x'.repeat(500_000);
 /** Node.js gives memory back some time after the last work. */
-const restMs = 60_000;
-const growthMax = 1.5;
+const restSeconds = 60;
 
 let lab: LongLab;
 beforeAll(async () => {
@@ -16,25 +30,39 @@ beforeAll(async () => {
 });
 afterAll(() => lab.stop());
 
-it(`has its memory back after ${minutes} minutes of Deployments and ${patches} patches of a large object`, async () => {
+async function run(name: string, { deployments, patches }: Load): Promise<void> {
   const { client } = lab;
-  await comeAndGo(client, 'first');
-  await sleep(5_000);
-  const before = await client.residentMebibytes();
-  const endMs = performance.now() + minutes * 60_000;
-  let rounds = 0;
-  while (performance.now() < endMs) {
-    await Promise.all(['a', 'b'].map((name) => comeAndGo(client, `${name}-${rounds}`)));
-    rounds += 2;
-  }
-  const afterDeployments = await client.residentMebibytes();
-  await client.send('POST', configMaps, { metadata: { name: 'large' }, data: { largeText } });
+  for (let count = 0; count < deployments; count += 2)
+    await Promise.all([count, count + 1].map((index) => comeAndGo(client, `${name}-${index}`)));
+  await client.send('POST', configMaps, { metadata: { name }, data: { largeText } });
   for (let turn = 0; turn < patches; turn++)
-    await client.send('PATCH', `${configMaps}/large`, { data: { turn: String(turn) } }, mergePatch);
-  const afterPatches = await client.residentMebibytes();
-  await sleep(restMs);
-  const after = await client.residentMebibytes();
-  const seen = [before, afterDeployments, afterPatches, after].map((size) => size.toFixed(0)).join(', ');
-  console.log(`resident MiB before, after ${rounds} Deployments, after the patches, and after a rest: ${seen}`);
-  expect(after / before).toBeLessThan(growthMax);
+    await client.text('PATCH', `${configMaps}/${name}`, { data: { turn: String(turn) } }, mergePatch);
+  await client.send('DELETE', `${configMaps}/${name}`);
+}
+
+/** The smallest sizes during a rest, which have the least garbage. */
+async function rest(name: string, seconds: number): Promise<Memory> {
+  let [resident, heap] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
+  for (let passed = 0; passed < seconds; passed += 5) {
+    await sleep(5_000);
+    resident = Math.min(resident, await lab.client.residentMebibytes());
+    heap = Math.min(heap, await lab.client.heapMebibytes());
+  }
+  console.log(`${name}: ${resident.toFixed(1)} MiB resident, ${heap.toFixed(1)} MiB of heap`);
+  return { resident, heap };
+}
+
+it(`stops growing once its histories are full: ${load.deployments} Deployments, ${load.patches} large patches`, async () => {
+  await comeAndGo(lab.client, 'first');
+  const fresh = await rest('fresh', 5);
+  await run('warm-up', warmUp);
+  const warm = await rest('after the warm-up', restSeconds);
+  await run('load', load);
+  const after = await rest('after the load', restSeconds);
+  expect.soft(warm.heap - fresh.heap, 'MiB of heap for full histories').toBeLessThan(25);
+  // The timeline is still filling, and a deleted Deployment leaves a timer until its progress deadline.
+  const leftMax = 3 + load.deployments / 500;
+  expect.soft(after.heap - warm.heap, 'MiB of heap that the load left').toBeLessThan(leftMax);
+  // Buffers are outside the heap. Those of the watch history come and go, and malloc keeps some free memory.
+  expect.soft(after.resident / warm.resident, 'growth of resident memory').toBeLessThan(1.25);
 });
