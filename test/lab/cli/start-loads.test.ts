@@ -21,7 +21,7 @@ it('has a main file of limited size', () => {
 
 it.each([
   ['registry.k8s.io/pause:3.10', ['drydock']],
-  ['nginx', ['drydock', 'drydock.images.nginx', 'drydock.linux.lib']],
+  ['nginx', ['drydock', 'drydock.images', 'drydock.images.nginx', 'drydock.linux.lib']],
 ])('starts a cluster and a pod of %s with only %j', { timeout: 60_000 }, async (image, files) => {
   const home = mkdtempSync(path.join(folder, 'home-'));
   const program = { cliPath: path.join(folder, 'cli.js'), remove: async () => undefined };
