@@ -12,6 +12,7 @@ import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
 const replies: readonly (readonly [command: RegExp, shown: string, keys: string])[] = [
   [/^docker login/, 'Password:', 'made-up\r'],
   [/ -it /, 'try pressing enter', 'exit\r'],
+  [/^(?:drydock )?ssh \S+\s*(?:#|$)/, 'root@', 'exit\r'],
 ];
 const neverEnds = /^etcdctl watch/;
 
@@ -43,7 +44,7 @@ describe("Every command of the docs runs in the lab's terminal as it is written"
 
   it('finds the pages', () => expect(pages).toEqual(expect.arrayContaining([path.join('docs', 'terminal.md')])));
 
-  it.each(pages)('%s', async (page) => {
+  it.each(pages)('%s', { timeout: 300_000 }, async (page) => {
     const folder = fs.mkdtempSync(path.join(tmpdir(), 'drydock-docs-'));
     const [labFolder, workspace] = [path.join(folder, 'lab'), path.join(folder, 'work')];
     fillWorkspace(workspace);

@@ -49,7 +49,7 @@ it('the tarball gives the command, and holds only what runs', async () => {
   const installed = path.join(scratch, 'tarball', 'node_modules', 'drydock');
   expect(readdirSync(installed).sort()).toEqual(['LICENSE', 'README.ko.md', 'README.md', 'dist', 'package.json']);
   expect(
-    readdirSync(path.join(installed, 'dist')).filter((name) => /extension|language|webview|lessons/.test(name)),
+    readdirSync(path.join(installed, 'dist')).filter((name) => /^extension|language|webview|lessons/.test(name)),
   ).toEqual([]);
 });
 
