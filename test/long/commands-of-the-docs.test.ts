@@ -16,12 +16,15 @@ const replies: readonly (readonly [command: RegExp, shown: string, keys: string]
 ];
 const neverEnds = /^etcdctl watch/;
 
-/** The commands of a page, with their heredocs. Blocks for those who develop Drydock are left out. */
+/**
+ * The commands of a page, with their heredocs.
+ * Blocks for those who develop Drydock, or that need the reader's Go project or server, are left out.
+ */
 function commandsOf(page: string): string[] {
   const blocks = [...fs.readFileSync(path.join(root, page), 'utf8').matchAll(/^```(?:sh|bash)\n([\s\S]*?)^```/gm)];
   return blocks
     .map(([, block = '']) => block)
-    .filter((block) => !/^(?:npm|npx|node) /m.test(block))
+    .filter((block) => !/^(?:npm|npx|node) | go test |\/\/\S*example\.com/m.test(block))
     .flatMap((block) => block.match(/^[^#\n].*<<'?(\w+)'?\n[\s\S]*?^\1$|^[^#\n](?:.*\\\n)*.*/gm) ?? []);
 }
 
@@ -57,6 +60,10 @@ describe("Every command of the docs runs in the lab's terminal as it is written"
     try {
       await terminal.next('prompt');
       for (const command of commandsOf(page)) {
+        if (command.startsWith('kubectl top'))
+          await expect
+            .poll(() => terminal.run(command), { timeout: 60_000, interval: 1000 })
+            .not.toContain('not available yet');
         const result = terminal.run(command);
         await terminal.next('started');
         const [, shown, keys = ''] = replies.find(([pattern]) => pattern.test(command)) ?? [];
