@@ -70,6 +70,7 @@ async function getPods(terminal: TerminalProcess, env: NodeJS.ProcessEnv): Promi
     }, ours);
     if (!terminal.output().includes('coredns')) throw new Error(`kubectl has printed: ${terminal.output()}`);
     if (!hasReal) continue;
+    await sleep(100); // the same pause, so that what our command leaves to do does not slow the real one
     await timed(async () => {
       bash.stdin.write('kubectl get pods -A\n');
       await once(bash.stdout, 'data');
