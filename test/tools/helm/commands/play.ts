@@ -75,8 +75,9 @@ export async function play(script: string, folder: string, run: (line: string) =
   return formatTranscript(comment, played);
 }
 
-/** Without our hints, and without the real one's log lines. */
-export const withoutExtras = (output: string) => output.replace(/^Hint: [^]*(?=^\[exit)|^level=.*\n/gm, '');
+/** Without our hints and warning of unknown images, and without the real one's log lines. */
+export const withoutExtras = (output: string) =>
+  output.replace(/^Hint: [^]*(?=^\[exit)|^WARNING: This lab can't run [^]*?Ctrl-C stops it\.\n|^level=.*\n/gm, '');
 
 const withoutChance = (output: string) =>
   output
