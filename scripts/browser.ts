@@ -130,9 +130,10 @@ export async function closeTab(page: Page, text: string): Promise<void> {
 
 /** Closes the welcome page, which opens by itself the first time, and the graph beside it. */
 export async function closeWelcome(page: Page): Promise<void> {
-  await webviewWith(page, 'button.start', 180_000); // VS Code starts slowly on a busy machine
-  await webviewWith(page, '.summary');
-  await page.waitForTimeout(1000); // panels take the focus once they are there, also from a palette that is open
+  const welcome = await webviewWith(page, 'button.start:not(:empty)', 180_000); // VS Code starts slowly on a busy machine
+  // A page takes the focus when it gets its texts and when VS Code shows its frame, also from a palette that is open.
+  for (const frame of [welcome, await webviewWith(page, '.summary')])
+    await frame.parentFrame()?.locator('#active-frame').waitFor();
   await runCommand(page, 'View: Close All Editors');
   await page.locator('.tab').first().waitFor({ state: 'detached' });
 }

@@ -39,9 +39,10 @@ export async function backupWalk(walk: Walk): Promise<void> {
       const moment = graph.locator('.past', { hasText: '클러스터 복구됨' });
       await slider.press('End');
       while ((await moment.count()) === 0) {
+        const notice = await graph.locator('.past span').elementHandles();
         await slider.press('ArrowLeft');
+        for (const old of notice) await graph.waitForFunction((span) => !span.isConnected, old); // each moment draws it anew
         await graph.locator('.past', { hasText: await graph.locator('.when b').innerText() }).waitFor();
-        await page.waitForTimeout(300);
       }
       await picture('60-restore-to-here');
       await graph.locator('.past .link', { hasText: '이 시점으로 복구' }).click();

@@ -5,6 +5,7 @@ import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
 import { connectSession } from '../../src/editor/extension/connection/session.ts';
+import { untilSeries } from './until-series.ts';
 import { partsOf, setTheme, startVsCode, type VsCode, waitMsMax, type Walk } from './walk.ts';
 
 const mine = (title: string) =>
@@ -72,7 +73,7 @@ async function walkBuiltIn(code: VsCode, page: Page, { step }: Walk): Promise<vo
       await panel('Ready nodes').getByText('3').waitFor();
       await setSpeed(session.client, 20);
       await board.getByText('by the clock of the cluster').waitFor();
-      await page.waitForTimeout(10_000); // for lines that are worth a picture
+      await untilSeries(session, 'monitoring', 'up offset 3m'); // for lines that are worth a picture
       await setSpeed(session.client, 1);
     } finally {
       session.dispose();

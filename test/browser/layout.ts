@@ -4,15 +4,15 @@ import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { Frame, Page } from 'playwright-core';
 import { closeTab, closeWelcome, openFile, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { namedDesktopCode } from '../../scripts/desktop-code.ts';
 import { root } from '../../scripts/root.ts';
 import { laptopPage } from './lesson-fit.ts';
 import { terminalOf } from './terminal-parts.ts';
+import { untilStored } from './stored-state.ts';
 import { partsOf, startVsCode, type Step, type Walk, waitMsMax } from './walk.ts';
 
 const title = 'ReplicationControllers: healing and scaling';
 const graph = 'Cluster Graph';
-/** In a browser, VS Code stores a window's state only every few seconds. */
-const storeMs = 7000;
 
 /** What a user sees of the window. In `tabs`, the tab in front has a star, and an unsaved one a dot. */
 interface Layout {
@@ -56,7 +56,7 @@ export async function layoutWalk(walk: Walk): Promise<void> {
     const settings = readSettings();
     const own = await setUpWork(page);
     await onLaptop(page, own, walk.step);
-    await laterOn(page, own, walk.step);
+    await laterOn(page, code.lab, own, walk.step);
     await walk.step('no setting has changed', async () => assert.equal(readSettings(), settings));
   } finally {
     await code.stop();
@@ -136,12 +136,24 @@ async function onLaptop(page: Page, own: Layout, step: Step): Promise<void> {
   });
 }
 
-async function laterOn(page: Page, own: Layout, step: Step): Promise<void> {
+/** True if a stored editor group has the lesson behind another tab. */
+function hasHiddenLesson(state: string): boolean {
+  let isHidden = false;
+  JSON.parse(state, (_, group: { editors?: { value: string }[]; mru: number[] } | null) => {
+    isHidden ||=
+      group?.editors?.some(({ value }, at) => value.includes('drydock.lesson') && at !== group.mru[0]) === true;
+    return group;
+  });
+  return isHidden;
+}
+
+async function laterOn(page: Page, lab: string, own: Layout, step: Step): Promise<void> {
   await step('it also comes back after a reload, with the lesson’s tab hidden', async () => {
     await openLesson(page);
     await expectLayout(page, inFront, [title, graph, title]);
     await page.locator('.tab', { hasText: 'kubia-rc.yaml' }).click();
-    await page.waitForTimeout(storeMs);
+    // In a browser, VS Code stores a window's state only every few seconds, and not at a reload.
+    if (!namedDesktopCode) await untilStored(page, lab, 'memento/workbench.parts.editor', hasHiddenLesson);
     page.once('dialog', (dialog) => void dialog.accept());
     await reloadWindow(page);
     await webviewWith(page, '.summary');

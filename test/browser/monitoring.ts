@@ -5,6 +5,7 @@ import { runCommand, webviewWith } from '../../scripts/browser.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
 import { connectSession } from '../../src/editor/extension/connection/session.ts';
 import { goOn, openLesson } from './take-lesson.ts';
+import { untilSeries } from './until-series.ts';
 import { partsOf, startVsCode, waitMsMax, type Walk } from './walk.ts';
 
 /** A learner who reads Korean takes the lesson on monitoring with the dashboard, in a folder that is not trusted. */
@@ -38,10 +39,10 @@ export async function monitoringWalk(walk: Walk): Promise<void> {
       await goOn(lesson);
       await lesson.locator('.command button').first().waitFor();
       await setSpeed(cluster.client, 10);
-      await page.waitForTimeout(12_000); // two healthy minutes, for the pictures
+      await untilSeries(cluster, 'signals', 'shop_database_up offset 2m'); // two healthy minutes, for the pictures
       await press(1);
       await printed('Something has happened');
-      await page.waitForTimeout(7000);
+      await untilSeries(cluster, 'signals', 'shop_database_up offset 1m == 0'); // rates are those of a minute
       await setSpeed(cluster.client, 1);
       await press(0);
       await printed(/shop-\S+\s+\dm/);

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser } from 'playwright-core';
+import { until } from '../../scripts/lesson/learner.ts';
 import { root } from '../../scripts/root.ts';
 import { apiVersionOf, type KubernetesObject, type ResourceRef, resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { withParticles } from '../../src/base/index.ts';
@@ -27,8 +28,14 @@ async function takePictures(browser: Browser): Promise<void> {
   for (const [name, node] of Object.entries({ customer: 'node-1', stranger: 'node-3' })) {
     const command = ['curl', '-m', '1', '10.96.0.50:8080'];
     void scene.cluster.kubelets.connect(node)?.exec({ namespace: 'default', name }, 'main', command, { tty: false });
-    await new Promise((resolve) => setTimeout(resolve, 1000)); // the program is loaded in real time
-    await scene.world.clock.advance(3000);
+    // The program is loaded in real time.
+    const hasFlow = async (): Promise<boolean> => {
+      await scene.world.clock.advance(100);
+      const flows = await scene.client.resource(resourceRefs.TrafficFlow).list();
+      return flows.items.some(({ spec }) => spec.source.name === name);
+    };
+    await until(() => `there is no traffic from ${name}`, hasFlow);
+    await scene.world.clock.advance(2000);
   }
   const items: GraphItem[] = [];
   for (const kind of ['Node', 'Pod', 'Service', 'EndpointSlice', 'NetworkPolicy', 'TrafficFlow'] as const) {

@@ -5,8 +5,11 @@ import type { Page } from 'playwright-core';
 import { closeWelcome, openFile, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { inCp949 } from '../editor/extension/saved-forms.ts';
 import { inKorean as t } from './korean.ts';
+import { drydockKey, untilStored } from './stored-state.ts';
 import { applyInExplorer, partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
 
+/** Longer than the offer takes to appear. */
+const quietMs = 4000;
 const deployment = `apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -64,10 +67,10 @@ export async function pastedWalk(walk: Walk): Promise<void> {
       await offer.waitFor();
       await picture('pasted-7-offer');
       await offer.getByText(t('Keep both')).click();
-      await page.waitForTimeout(2000); // the browser stores the state after a moment
+      await untilStored(page, code.lab, drydockKey, (state) => state.includes('editorHelpOffered'));
       await reloadWindow(page);
       await lens(t('Apply')).waitFor();
-      await page.waitForTimeout(4000);
+      await page.waitForTimeout(quietMs);
       assert.equal(await offer.count(), 0);
     });
   } finally {

@@ -21,6 +21,8 @@ import { inKorean } from './korean.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { partsOf, setTheme, startVsCode, type Step, type Walk } from './walk.ts';
 
+/** Longer than the views wait before they show a reason. */
+const quietMs = 5000;
 const catalog = await readPracticeCatalog();
 
 interface Window {
@@ -121,7 +123,7 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
     await reload(page);
     await (await shown()).locator('.checks .waiting').first().waitFor();
     const graph = await webviewWith(page, '.pod.ready');
-    await page.waitForTimeout(5000); // reasons wait for a moment
+    await page.waitForTimeout(quietMs);
     await picture('practice-5-quiet');
     assert.ok(!(await graph.locator('body').innerText()).includes(inKorean('something is wrong')));
     assert.equal(await graph.locator('.dead, .nowhere').count(), 0);
@@ -350,8 +352,8 @@ async function solve(page: Page, { lesson, solution }: Exercise, storage: string
   const folder = path.join(storage, 'lessons', lesson.id);
   for (const action of solution) {
     await terminal.prompt();
-    await terminal.enter(commandFor(action, (file, text) => writeFileSync(path.join(folder, file), text)));
-    await page.waitForTimeout(2000);
+    const run = commandFor(action, (file, text) => writeFileSync(path.join(folder, file), text));
+    await terminal.runs({ run }, () => terminal.enter(run));
   }
 }
 

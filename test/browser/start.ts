@@ -43,7 +43,7 @@ try {
     const ours = page.locator('.terminal-tabs-entry', { hasText: 'Drydock' }).first();
     // The first command of a window may show no terminal, and tabs appear only with the second terminal.
     for (let tries = 0; tries < 4; tries++) {
-      await page.waitForTimeout(profilesMs);
+      await ours.waitFor({ timeout: profilesMs }).catch(() => undefined);
       if (await ours.isVisible()) break;
       await runCommand(page, 'Terminal: Create New Terminal');
     }

@@ -10,11 +10,10 @@ import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
 import { type ClusterSession, connectSession } from '../../src/editor/extension/connection/session.ts';
 import { fillIn } from '../../src/editor/lessons/fill-in.ts';
 import { type Lesson, type LessonCheck, valueAt, waysOf } from '../../src/editor/lessons/index.ts';
+import { untilBaseline } from './stored-state.ts';
+import { terminalOf } from './terminal-parts.ts';
 import { typeText } from './typist.ts';
 import { partsOf, waitMsMax } from './walk.ts';
-
-/** The time that a person needs to read the answer of a command. */
-const readMs = 2000;
 
 /** Opens a lesson from the course map, and returns its page. */
 export async function openLesson(page: Page, title: string): Promise<Frame> {
@@ -100,24 +99,28 @@ export async function takeLesson(
     }
     if (!('run' in action)) return;
     await page.locator('.terminal-wrapper.active .xterm').first().click();
-    await page.keyboard.type(`${action.run}\n`);
-    await page.waitForTimeout(readMs);
+    await terminalOf(page).runs(action, () => page.keyboard.type(`${action.run}\n`));
   };
   try {
     for (const [index, step] of steps.entries()) {
       const { values, first = [], more = [] } = scripts[index] ?? {};
       await panel.locator('h1', { hasText: step.title }).waitFor();
       for (const value of values?.values() ?? []) await panel.locator('.ask input').fill(value);
-      if (step.type === 'repair') await panel.locator('main .row .button').first().click(); // opens the terminal
-      await page.waitForTimeout(readMs);
+      if (step.checks.length > 0) await untilBaseline(page, lab, id, step.id);
+      if (step.type === 'repair') {
+        await panel.locator('main .row .button').first().click(); // opens the terminal
+        await terminalOf(page).shows(/[$#]$/);
+      } else if (step.commands.length > 0) await panel.locator('.command').first().waitFor();
       for (const action of [
         ...first.filter((one) => 'file' in one || step.type === 'repair'),
         ...(step.type === 'repair' ? step.commands : []),
       ])
         await act(action);
       for (const button of await panel.locator('.command button').all()) {
-        await button.click();
-        await page.waitForTimeout(readMs);
+        await button.and(panel.locator(':not([aria-disabled])')).waitFor();
+        const run = (await button.locator('..').locator('.command-line').innerText()).trim();
+        const keepsRunning = step.commands.some((command) => command.keepsRunning && command.run === run);
+        await terminalOf(page).runs({ run, keepsRunning }, () => button.click());
       }
       for (const action of more) await act(action);
       for (const [at, check] of step.checks.filter(({ kind }) => kind === 'answer').entries()) {

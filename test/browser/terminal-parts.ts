@@ -1,4 +1,5 @@
 import type { JSHandle, Page } from 'playwright-core';
+import type { Command } from '../../scripts/lesson/learner-script.ts';
 import { until } from '../../scripts/lesson/learner.ts';
 
 /** What the walks use of xterm.js, which VS Code leaves on a terminal's element for its own tests. */
@@ -56,6 +57,17 @@ export function terminalOf(page: Page) {
     shows: (wanted: string | RegExp): Promise<void> =>
       waitFor(String(wanted), (all) => (typeof wanted === 'string' ? all.includes(wanted) : wanted.test(all))),
     prompt: (): Promise<void> => waitFor('a prompt', endsWithPrompt),
+    /** Calls `start`, and waits for the command's end in either shell. If it keeps running, its first output is enough. */
+    async runs({ run, keepsRunning }: Command, start: () => Promise<void>): Promise<void> {
+      const squeeze = (all: string): string => all.replace(/\s/g, '');
+      const before = (await element.isVisible()) ? squeeze(await text().catch(() => '')) : '';
+      await start();
+      await waitFor(`the answer to ${run}`, (all) => {
+        const now = squeeze(all);
+        const output = now.split(squeeze(run)).slice(1).at(-1) ?? '';
+        return keepsRunning ? output !== '' : now !== before && /[$#]$/.test(output);
+      });
+    },
     /** Enters a line at once, as an input method does, and presses Enter. */
     async enter(line: string): Promise<void> {
       await focus();

@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
+import { until } from '../../scripts/lesson/learner.ts';
 import { goOn, openLesson } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
@@ -51,9 +52,12 @@ export async function terminalProfilesWalk(walk: Walk): Promise<void> {
         .first()
         .click();
       await page.locator('.statusbar-item', { hasText: 'Restricted Mode' }).waitFor({ state: 'detached' });
-      await page.waitForTimeout(3000);
-      await terminal.enter('git --version');
-      await terminal.shows('git version');
+      // The shell hears of the trust a moment after the status bar.
+      const runsGit = async (): Promise<boolean> => {
+        await terminal.runs({ run: 'git --version' }, () => terminal.enter('git --version'));
+        return (await terminal.text()).includes('git version');
+      };
+      await until(() => 'git is still refused', runsGit, 500);
     });
     await step('each kind of terminal has a profile', async () => {
       for (const [profile, prompt] of [

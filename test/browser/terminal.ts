@@ -5,6 +5,7 @@ import type { Frame, Page } from 'playwright-core';
 import { closeTab, closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { goOn, openLesson } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
+import { untilBaseline } from './stored-state.ts';
 import { partsOf, startVsCode, type Step, type Walk, waitMsMax } from './walk.ts';
 
 /** A teacher's lesson as a release could run it: its second and third buttons type into the container's shell. */
@@ -61,7 +62,7 @@ export async function terminalWalk(walk: Walk): Promise<void> {
     await webviewWith(page, 'button.start', 3 * waitMsMax); // VS Code starts slowly on a busy machine
     await closeWelcome(page);
     await inWorkspace(page, workspace, walk.step);
-    await inLessons(page, walk.step);
+    await inLessons(page, code.lab, walk.step);
     await onSystemShell(page, walk.step);
   } finally {
     await code.stop();
@@ -101,6 +102,16 @@ async function inWorkspace(page: Page, workspace: string, step: Step): Promise<v
     await terminal.enter('code 메모.txt');
     await closeTab(page, '메모.txt');
   });
+  await step('a command explains its flags, and Tab completes one', async () => {
+    await terminal.focus();
+    await terminal.runs({ run: 'ls --help' }, () => page.keyboard.type('ls --help\n'));
+    await terminal.shows(/ls --help\n[\s\S]*-a, --all/);
+    await page.keyboard.type('cp --rec\t');
+    await terminal.shows(/\$ cp --recursive$/);
+    await picture('90-terminal-help');
+    await page.keyboard.press('Control+C');
+    await terminal.prompt();
+  });
   await step('a shell that dies says so, and Enter starts a new one', async () => {
     await terminal.enter(`perl -e 'kill 9, getppid'`);
     await terminal.shows('SIGKILL');
@@ -130,7 +141,7 @@ async function inWorkspace(page: Page, workspace: string, step: Step): Promise<v
 
 const press = (lesson: Frame, command: string) => lesson.getByRole('button', { name: command }).first().click();
 
-async function inLessons(page: Page, step: Step): Promise<void> {
+async function inLessons(page: Page, lab: string, step: Step): Promise<void> {
   const { picture, toast } = partsOf(page);
   const terminal = terminalOf(page);
   const count = () => page.locator('.terminal-wrapper').count();
@@ -139,7 +150,7 @@ async function inLessons(page: Page, step: Step): Promise<void> {
     await terminal.shows(/monitoring \$$/); // before any button is pressed
     await lesson.locator('.option').first().click();
     await goOn(lesson);
-    await page.waitForTimeout(2000);
+    await untilBaseline(page, lab, 'monitoring', 'top');
     await press(lesson, 'kubectl top nodes');
     await terminal.shows(/top nodes\n[\s\S]*monitoring \$$/);
     await terminal.enter('kubectl top pods no-such-pod');
@@ -172,8 +183,8 @@ async function inLessons(page: Page, step: Step): Promise<void> {
     assert.doesNotMatch(await terminal.text(), /after-/);
     await toast('명령이 끝나면').locator('.monaco-button').click();
     await terminal.shows('after-42');
-    await terminal.enter('cat');
-    await page.waitForTimeout(1000);
+    await terminal.enter('echo reading; cat');
+    await terminal.shows(/\nreading$/);
     await page.locator('.editor-group-container').last().locator('.tab').first().click();
     await terminal.shows(/sleep 600$/);
     await terminal.focus();
@@ -203,8 +214,7 @@ async function onSystemShell(page: Page, step: Step): Promise<void> {
     await terminal.enter('kubectl get pods');
     await toast('kubectl이 실패했습니다').waitFor();
     await picture('95-terminal-offer');
-    await terminal.enter('kubectl get nodes');
-    await page.waitForTimeout(1000);
+    await terminal.runs({ run: 'kubectl get nodes' }, () => terminal.enter('kubectl get nodes'));
     await toast('kubectl이 실패했습니다').locator('.monaco-button').click();
     await terminal.shows('Drydock');
     await toast('kubectl이 실패했습니다').waitFor({ state: 'detached' });

@@ -26,11 +26,9 @@ import { lockHolder, realClock } from '../../src/platform/real/index.ts';
 import { trialsInPanel } from './panel-trials.ts';
 import { goOn, openWay, typeIntoFile } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
+import { untilBaseline } from './stored-state.ts';
 import { partsOf, startVsCode, type VsCode, type Walk, waitMsMax } from './walk.ts';
 import { WindowTerminal } from './window-terminal.ts';
-
-/** The window's session needs a moment to note what exists when a step begins. */
-const baselineMs = 1200;
 
 /**
  * Every lesson in Korean, in the lab's terminal of a window that has only git on its PATH. The scripted learner acts
@@ -108,7 +106,7 @@ async function takeLesson(page: Page, lab: string, home: string, lesson: Lesson)
   try {
     for (const [index, script] of parseLearnerScript(readCourseFile(lesson.id, 'learner.yaml'), lesson).entries()) {
       await panel.locator('h1', { hasText: own.state.step.title }).waitFor();
-      if (own.state.step.checks.length > 0) await page.waitForTimeout(baselineMs);
+      if (own.state.step.checks.length > 0) await untilBaseline(page, lab, lesson.id, own.state.step.id);
       await takeStep(desk, lesson.milestone ? { ...script, wrong: [] } : script);
       await flush();
       await panel.locator('[data-focus=next]:not([aria-disabled])').waitFor();

@@ -67,7 +67,7 @@ export async function whyWalk(page: Page, workspace: string, step: Step): Promis
     const unfolded = row(name).and(page.locator('[aria-expanded=true]'));
     for (let triesLeft = 5; triesLeft > 0 && (await unfolded.count()) === 0; triesLeft--) {
       await row(name).click();
-      await page.waitForTimeout(300);
+      await unfolded.waitFor({ timeout: 2000 }).catch(() => undefined);
     }
   };
   await step('the line above a manifest says why it does not work', async () => {
