@@ -38,11 +38,7 @@ export function chartCommands({ keep, language, texts }: Parts): Pick<Commands, 
     ).soon;
     keep(vscode.workspace.onDidChangeTextDocument(({ document }) => document.uri.scheme === 'file' && refreshSoon()));
     // The server sends the problems of a chart again when one of its files has changed on the disk.
-    keep(
-      vscode.languages.onDidChangeDiagnostics(
-        ({ uris }) => uris.some(({ scheme }) => scheme === 'file') && refreshSoon(),
-      ),
-    );
+    keep(language.onDidCheck(({ scheme }) => scheme === 'file' && refreshSoon()));
   };
   return {
     async 'drydock.showRendered'([given]) {

@@ -1,6 +1,6 @@
 import type * as vscode from 'vscode';
 import type { Middleware } from 'vscode-languageclient/node';
-import type { Disposable } from '../../../base/index.ts';
+import { type Disposable, Emitter, type Listen } from '../../../base/index.ts';
 import { isClosedLessonFile, onDidChangeLessonTab } from '../manifests/closed-lesson-files.ts';
 import { onSettingChange, readSettings } from '../settings.ts';
 import { problemsWhileTyping } from '../typing/held-problems.ts';
@@ -10,6 +10,8 @@ import { trackTyping } from '../typing/typed-line.ts';
 /** The part of the language client that follows the setting `drydock.editorHelp`. */
 export interface EditorHelp extends Disposable {
   readonly middleware: Required<Pick<Middleware, 'handleDiagnostics' | 'provideCompletionItem' | 'provideHover'>>;
+  /** The server has checked a file. Unlike VS Code's event, it also fires if the file still has no problems. */
+  readonly onDidCheck: Listen<vscode.Uri>;
 }
 
 /**
@@ -26,7 +28,9 @@ export function createEditorHelp(isShown: (uri: vscode.Uri, diagnostic: vscode.D
   const publishAgain = (uri: vscode.Uri): void => files.get(uri.toString())?.publish();
   const typing = trackTyping(publishAgain);
   const tabs = onDidChangeLessonTab(publishAgain);
+  const checked = new Emitter<vscode.Uri>();
   return {
+    onDidCheck: checked.event,
     middleware: {
       handleDiagnostics(uri, all, show) {
         const publish = (): void => {
@@ -40,6 +44,7 @@ export function createEditorHelp(isShown: (uri: vscode.Uri, diagnostic: vscode.D
           if (shown.length + before.length > 0) show(uri, [...shown]);
         };
         publish();
+        checked.fire(uri);
       },
       provideCompletionItem: (document, position, context, token, next) =>
         isOn() ? suggestForTyping(document, position, () => next(document, position, context, token)) : undefined,
@@ -49,6 +54,7 @@ export function createEditorHelp(isShown: (uri: vscode.Uri, diagnostic: vscode.D
       listener.dispose();
       typing.dispose();
       tabs.dispose();
+      checked.dispose();
     },
   };
 }

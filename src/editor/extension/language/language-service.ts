@@ -26,12 +26,12 @@ import { readChart } from '../helm-charts/chart-folder.ts';
 import { givesAnswer, type Riddle } from '../lessons/riddle.ts';
 import { currentLanguage } from '../ui/l10n.ts';
 import { editorText } from '../ui/user-text.ts';
-import { createEditorHelp } from './editor-help.ts';
+import { createEditorHelp, type EditorHelp } from './editor-help.ts';
 import type { LanguageAnswers } from './language-answers.ts';
 import { createStructureProviders } from './structure-providers.ts';
 
 /** The connection to the language server. YAML is only parsed in that server's process. */
-export interface LanguageService extends Disposable {
+export interface LanguageService extends Disposable, Pick<EditorHelp, 'onDidCheck'> {
   /** Starts the server. All other calls start it too. */
   start(): Promise<void>;
   /** The manifests of a file's text, and its documents that are no manifests. */
@@ -118,6 +118,7 @@ export function createLanguageService(
   const list = (params: ManifestsParams) => request<ManifestsResult>(requests.manifests, params);
   const stringify = (object: unknown) => request<string>(requests.stringify, { object });
   return {
+    onDidCheck: help.onDidCheck,
     async start() {
       await start();
     },

@@ -50,7 +50,7 @@ class ManifestPreview {
       panel.onDidChangeViewState(() => pause.soon()),
       onSettingChange('language', () => this.begin()),
       // The server sends the problems again when a riddle begins or ends.
-      vscode.languages.onDidChangeDiagnostics(() => {
+      parts.language.onDidCheck(() => {
         if (wasRiddle !== this.isRiddle) pause.soon();
         wasRiddle = this.isRiddle;
       }),

@@ -52,6 +52,14 @@ it('an empty list of problems is sent only to remove some', () => {
   expect(show.mock.calls.map(([, shown]) => shown)).toEqual([[problem], []]);
 });
 
+it('previews hear of each check, also of one that the window is not told about', () => {
+  const { middleware, onDidCheck } = createEditorHelp(() => true);
+  const listener = vi.fn();
+  onDidCheck(listener);
+  middleware.handleDiagnostics('/a' as never, [], vi.fn());
+  expect(listener.mock.calls).toEqual([['/a']]);
+});
+
 it('keys that come before the window has answered reset Enter once', async () => {
   for (let key = 0; key < 100; key++) resetEnter();
   expect(fake.commands.executeCommand).toHaveBeenCalledTimes(1);
