@@ -86,6 +86,7 @@ async function mapSteps(page: Page, step: Step): Promise<void> {
     const title = await lesson.locator('h1').innerText();
     await lesson.locator('.option').first().click();
     await goOn(lesson);
+    await lesson.locator('h1', { hasNotText: title }).waitFor(); // a new step takes the focus, also from the palette
     const done = (await openMap()).locator('.done .step-link').first();
     await done.waitFor();
     await picture('67-link-documents');

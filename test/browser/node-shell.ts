@@ -1,6 +1,6 @@
 import path from 'node:path';
 import type { Locator } from 'playwright-core';
-import { runCommand, webviewWith } from '../../scripts/browser.ts';
+import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { inKorean } from './korean.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { partsOf, startVsCode, waitMsMax, type Walk } from './walk.ts';
@@ -20,10 +20,8 @@ export async function nodeShellWalk(options: Walk): Promise<void> {
     };
     const headOf = async (node: string) => (await webviewWith(page, '.head')).locator('.head', { hasText: node });
     await options.step('the tree opens a shell on a node, which survives its kubelet', async () => {
-      await page
-        .locator('.activitybar [aria-label^="Drydock"]')
-        .first()
-        .click({ timeout: 3 * waitMsMax });
+      await closeWelcome(page);
+      await page.locator('.activitybar [aria-label^="Drydock"]').first().click();
       await row('node-3').waitFor({ timeout: 3 * waitMsMax });
       await chooseShell(row('node-3'));
       await terminal.shows('root@node-3:~#');

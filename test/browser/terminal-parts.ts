@@ -38,7 +38,7 @@ export function terminalOf(page: Page) {
   const xterm = (): Promise<JSHandle<Xterm>> =>
     element.evaluateHandle((wrapper) => (wrapper as unknown as { readonly xterm: Xterm }).xterm);
   const text = async (): Promise<string> => readXterm(await xterm());
-  const focus = (): Promise<void> => element.locator('textarea').focus();
+  const focus = (): Promise<void> => element.locator('textarea').first().focus(); // VS Code may add a second
   const waitFor = async (what: string, holds: (text: string) => boolean): Promise<void> => {
     let last = '';
     const look = async () => {

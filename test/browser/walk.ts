@@ -142,7 +142,8 @@ export function countSteps(
         failed++;
         console.log(`  ✖ ${name}: ${error instanceof Error ? error.message.slice(0, 600) : String(error)}`);
         const pages = [...browser.contexts().flatMap((context) => context.pages()), ...desktopPages()];
-        await Promise.allSettled(pages.map((page, at) => partsOf(page).picture(`failed-${program}-${failed}-${at}`)));
+        const slug = name.replace(/\W+/g, '-').slice(0, 60); // a number would repeat in the next walk's process
+        await Promise.allSettled(pages.map((page, at) => partsOf(page).picture(`failed-${program}-${slug}-${at}`)));
       }
     },
     skip(reason) {
