@@ -86,6 +86,7 @@ async function measureChange(page: Page, { client }: ClusterSession): Promise<nu
 
 async function measureTick(page: Page, { client }: ClusterSession): Promise<number> {
   await runCommand(page, 'View: Close All Editors');
+  await page.locator('.tab').first().waitFor({ state: 'detached' }); // closing takes the focus from the next palette
   const lesson = await openLesson(page, 'Scheduling: choosing a node');
   await lesson.locator('.option').first().click();
   await lesson.locator('[data-focus=next]:not([aria-disabled])').click();
