@@ -66,6 +66,7 @@ async function measureAnswer(page: Page): Promise<number> {
     await page.keyboard.press('Backspace');
     await page.locator('[class*=squiggly]').first().waitFor({ state: 'detached' });
   }
+  await page.keyboard.press('Control+S'); // or closing the file would open a dialog
   return middleOf(times);
 }
 
@@ -86,7 +87,7 @@ async function measureChange(page: Page, { client }: ClusterSession): Promise<nu
 
 async function measureTick(page: Page, { client }: ClusterSession): Promise<number> {
   await runCommand(page, 'View: Close All Editors');
-  await page.locator('.tab').first().waitFor({ state: 'detached' }); // closing takes the focus from the next palette
+  await page.locator('.tab').first().waitFor({ state: 'detached' });
   const lesson = await openLesson(page, 'Scheduling: choosing a node');
   await lesson.locator('.option').first().click();
   await lesson.locator('[data-focus=next]:not([aria-disabled])').click();
