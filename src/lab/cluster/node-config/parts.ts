@@ -1,0 +1,11 @@
+import type { ClusterAccess, NodeConfigPart } from './types.ts';
+
+/** Makes the parts of the nodes' configuration, once for each cluster. */
+export function createParts(cluster: ClusterAccess): readonly NodeConfigPart[] {
+  return [
+    // The kubelet
+    // Certificates, kubeconfigs and kubeadm
+    // The control plane
+    // etcd
+  ];
+}

@@ -1,0 +1,71 @@
+import type { Disposable } from '../../../base/index.ts';
+import type { NodeConfig } from '../../../kubernetes/api/index.ts';
+import type { FileSystem, Program } from '../../../linux/kernel/index.ts';
+import type { LabDisk } from '../../../nodes/containers/index.ts';
+import type { NetworkNode } from '../../../nodes/network/index.ts';
+import type { ClusterHandles } from './cluster-handles.ts';
+
+/** The cluster, as the parts see it. There is one object for each cluster. */
+export interface ClusterAccess extends ClusterHandles {
+  /** Writes a node's files if it has none yet, and puts them to use. */
+  openNode(name: string): Promise<ConfiguredNode>;
+}
+
+/** A file that the lab puts on a node. A path that ends with a slash is a folder. */
+export interface NodeFile {
+  readonly path: string;
+  readonly text: string;
+  readonly mode: number;
+}
+
+/** What a node's default files depend on. */
+export interface NodeIdentity {
+  readonly name: string;
+  readonly ip: string;
+  readonly isControlPlane: boolean;
+}
+
+/** A node whose files are in use. The object outlives the node's reboots. */
+export interface ConfiguredNode extends NodeIdentity {
+  readonly disk: LabDisk;
+  /** The disk, as root. A program writes through its own process instead, which records untrusted writers. */
+  readonly files: FileSystem;
+  readonly kubelet: KubeletControl;
+  /** True if the file has the content that the lab gave it. */
+  isDefault(path: string): boolean;
+}
+
+/** The kubelet's service, for kubeadm. Each method rejects if the node is off. */
+export interface KubeletControl {
+  status(): NodeConfig['status']['kubelet'];
+  stop(): Promise<void>;
+  /** Reloads the unit too. Resolves when the kubelet has started or failed once. */
+  restart(): Promise<void>;
+  /** Ends all containers of the node. Stop the kubelet first. */
+  removeContainers(): Promise<void>;
+}
+
+/** A component that runs in the lab's process, without a container, until its manifest changes or it is stopped. */
+export interface BuiltInComponent {
+  /** Its manifest is /etc/kubernetes/manifests/NAME.yaml. */
+  readonly name: string;
+  /** The files that it reads at its start. If one has changed when the node boots, the component is released. */
+  readonly usedFiles: readonly string[];
+  /** False: released, so it runs only while a container holds it. True again after a repair or a reboot. */
+  setBuiltIn(isBuiltIn: boolean): void;
+}
+
+/** One subject of the nodes' configuration, such as certificates or etcd. */
+export interface NodeConfigPart {
+  /** Called when a node first gets its files, and for each repair. */
+  files?(node: NodeIdentity): readonly NodeFile[] | Promise<readonly NodeFile[]>;
+  /** Programs for the node's containers, by their name in an image. */
+  programs?(node: ConfiguredNode): ReadonlyMap<string, Program>;
+  /** Programs for the node's shell. */
+  commands?(node: ConfiguredNode): ReadonlyMap<string, Program>;
+  /** Called when a node that is on is opened, and at each later boot. The result is disposed when it loses power. */
+  attach?(node: ConfiguredNode, network: NetworkNode): Disposable | undefined;
+  /** Called when a repair has written the files, before the kubelet starts again. */
+  repair?(node: ConfiguredNode): void | Promise<void>;
+  readonly builtIn?: readonly BuiltInComponent[];
+}
