@@ -5,6 +5,7 @@ import type { Clock, Disk, World } from '../../platform/index.ts';
 import type { AdmissionConfiguration } from './admission/index.ts';
 import type { BuiltInServer } from './aggregator/index.ts';
 import type { AuthorizationAttributes, UserInfo } from './attributes.ts';
+import type { Auditor } from './audit/index.ts';
 import type { AuthenticationConfiguration, JsonWebSignatures, TokenSigner } from './authentication/index.ts';
 import type { AdvertisedAddress } from './bootstrap/index.ts';
 import type { Encryption } from './encryption/index.ts';
@@ -13,6 +14,16 @@ import type { Records } from './traces-and-moments.ts';
 import type { SignatureVerifier } from './registry/hooks/certificate-hook.ts';
 import type { ComputedResources } from './registry/computed/computed.ts';
 import type { SchedulingDecisions } from './registry/computed/scheduling-decisions.ts';
+
+/** The flags that can change while a server runs. */
+export interface ServerFlags {
+  /** Kubernetes: --enable-admission-plugins and --disable-admission-plugins. Other plugins keep their default. */
+  readonly plugins?: ReadonlyMap<string, boolean>;
+  /** Kubernetes: --service-node-port-range. Both ends are included. */
+  readonly nodePortRange?: readonly [number, number] | undefined;
+  /** Records requests, unless the HTTP server has an audit policy of its own. */
+  readonly auditor?: Auditor | undefined;
+}
 
 /** What an API server needs: the store, the clock, and those of upstream's flags that are supported here. */
 export interface ApiServerOptions {
@@ -33,6 +44,8 @@ export interface ApiServerOptions {
   readonly serviceRange?: string;
   /** Kubernetes: --admission-control-config-file. */
   readonly admission?: AdmissionConfiguration;
+  /** Asked for each request. Default: none are set. */
+  readonly flags?: () => ServerFlags | undefined;
   /** Signs the tokens of service accounts. Without it, there are no such tokens. */
   readonly tokenSigner?: TokenSigner | undefined;
   /** The audiences of tokens if a request names none. Default: the issuer's name. */

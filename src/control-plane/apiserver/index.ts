@@ -6,7 +6,7 @@ export {
   webhookUrlRefusal,
 } from './admission/index.ts';
 export type { Aggregator, BuiltInServer } from './aggregator/index.ts';
-export { type AuditPolicy, parseAuditPolicy } from './audit/index.ts';
+export { Auditor, type AuditPolicy, parseAuditPolicy } from './audit/index.ts';
 export {
   type Authenticated,
   type AuthenticationConfiguration,
@@ -19,7 +19,7 @@ export {
   type TokenSigner,
 } from './authentication/index.ts';
 export type { AdvertisedAddress } from './bootstrap/index.ts';
-export type { ApiServerOptions } from './api-server-options.ts';
+export type { ApiServerOptions, ServerFlags } from './api-server-options.ts';
 export { createApiServer } from './create-api-server.ts';
 export { type Encryption, noEncryption, readEncryptionConfiguration } from './encryption/index.ts';
 export { isLabDoor } from './entrance.ts';

@@ -13,6 +13,7 @@ import {
 } from './base-layers.ts';
 import { bookImages } from './book-images.ts';
 import { clusterToolFamilies, kubectlProxyImage } from './cluster-tools.ts';
+import { controlPlaneFamilies, etcdImage } from './control-plane.ts';
 import { courseImages } from './course-images.ts';
 import { databaseFamilies } from './databases.ts';
 import { demoFamilies, demoImages } from './demo.ts';
@@ -55,6 +56,7 @@ export const catalog: Catalog = {
     ...databaseFamilies,
     ...monitoringFamilies,
     ...clusterToolFamilies,
+    ...controlPlaneFamilies,
     {
       repository: 'centos',
       published: publishedVersions.centos,
@@ -126,6 +128,7 @@ export const catalog: Catalog = {
     ...bookImages,
     ...lectureImages,
     kubectlProxyImage,
+    etcdImage,
     ...e2eImages,
     {
       names: ['registry.k8s.io/busybox', 'registry.k8s.io/busybox:1.24', 'registry.k8s.io/busybox:1.27.2'],

@@ -7,14 +7,16 @@ import type { PublishedVersions } from './published.ts';
 /** Releases of Kubernetes and of Helm. The real repositories follow them, but lack some. */
 const olderKubernetes = `1.14.0-10 1.15.0-12 1.16.0-15 1.17.0-17 1.18.0-20 1.19.0-16 1.20.0-15 1.21.0-14 1.22.0-17
   1.23.0-17 1.24.0-17 1.25.0-16 1.26.0-15 1.27.0-16`;
-const newerKubernetes = '1.28.0-15 1.29.0-15 1.30.0-14 1.31.0-14 1.32.0-11 1.33.0-7 1.34.0-3 1.35.0 1.36.0';
+export const newerKubernetes = '1.28.0-15 1.29.0-15 1.30.0-14 1.31.0-14 1.32.0-11 1.33.0-7 1.34.0-3 1.35.0 1.36.0';
 const kubernetes = `${olderKubernetes} ${newerKubernetes}`;
 const helm = `3.0.0-3 3.1.0-3 3.2.0-4 3.3.0-4 3.4.0-2 3.5.0-4 3.6.0-3 3.7.0-2 3.8.0-2 3.9.0-4 3.10.0-3 3.11.0-3 3.12.0-3
   3.13.0-3 3.14.0-4 3.15.0-4 3.16.0-4 3.17.0-4 3.18.0-6 3.19.0-4 4.0.0-4`;
 
-const withV = (versions: string): string => versions.replace(/\S+/g, 'v$&');
+/** Puts a v before each version. */
+export const withV = (versions: string): string => versions.replace(/\S+/g, 'v$&');
 
-function families(
+/** Repositories that have the same image under all their tags. */
+export function families(
   repositories: string,
   tags: Omit<PublishedVersions, 'variants'>,
   config: Partial<ImageConfig>,

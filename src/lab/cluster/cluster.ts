@@ -24,7 +24,7 @@ import { Decisions } from '../../control-plane/scheduler/index.ts';
 import { type AdjustableClock, type Clock, createAdjustableClock, type World } from '../../platform/index.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { componentPorts } from './component-ports.ts';
-import { type ControlPlanes, type EtcdHome, startControlPlanes } from './control-planes/index.ts';
+import { type ControlPlanes, type EtcdHome, Holds, startControlPlanes } from './control-planes/index.ts';
 import {
   connectionMetrics,
   type Damage,
@@ -94,6 +94,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const clusterCidr = podRangeFor(spec.nodes).cidr;
   const network = components.add(createNetwork({ world, clusterCidr, serviceCidr }));
   const loadBalancers = components.add(new LoadBalancers(world.sockets, network));
+  const holds = new Holds();
   const decisions = new Decisions();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));
   const failedCalls = components.add(new FailedCalls(network, clock, machineClock));
@@ -136,6 +137,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     checkStore: async (opened) => spec.checkStore?.(opened, catchUp),
     apiServer: serverOptions,
     node: controlPlaneNode,
+    holds,
     logsOf: logs.ofPlane,
     overTransport,
   }).catch((error: unknown) => {
@@ -143,8 +145,8 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     throw error;
   });
   const { planes, moments } = started;
-  const { apiServer } = planes;
-  const labClient: Client = createClient(apiServer.transportFor(labUser));
+  const { apiServer, labServer } = planes;
+  const labClient: Client = createClient(labServer.transportFor(labUser));
   const disks = openDisks(spec, machineClock);
   await installStorage(labClient);
   const lastingFaults = await findLastingFaults(labClient);
@@ -191,7 +193,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   };
   let isStopping = false;
   const finishSetup = async () => {
-    components.add(markControlPlane(apiServer.transportFor(labUser), controlPlaneNode));
+    components.add(markControlPlane(labServer.transportFor(labUser), controlPlaneNode));
     if (spec.systemPods !== false) await installNetwork(labClient, network.dnsIp, clusterCidr);
   };
   await finishSetup();

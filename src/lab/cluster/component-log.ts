@@ -1,4 +1,12 @@
-import { type ByteReader, type ByteWriter, createBytePipe, createDeferred, encodeText } from '../../base/index.ts';
+import {
+  type ByteReader,
+  type ByteWriter,
+  createBytePipe,
+  createDeferred,
+  type Disposable,
+  Emitter,
+  encodeText,
+} from '../../base/index.ts';
 import type { LogOptions } from '../../kubernetes/client/index.ts';
 import { formatLogTime } from '../../linux/lib/index.ts';
 import type { Clock } from '../../platform/index.ts';
@@ -17,6 +25,7 @@ export interface ComponentLog {
   info(text: string): void;
   error(text: string): void;
   read(options: LogOptions): ByteReader;
+  onLine(listener: (line: string) => void): Disposable;
 }
 
 /**
@@ -32,6 +41,7 @@ export function createComponentLog(
   /** How many lines were dropped before the first one in `lines`. */
   let dropped = 0;
   let nextLine = createDeferred<void>();
+  const written = new Emitter<string>();
   const write = (severity: 'I' | 'E', text: string) => {
     const timeMs = clock.nowMs();
     const head = component === undefined ? '' : `${severity}${klogTime(timeMs)}       1 ${component}] `;
@@ -44,6 +54,7 @@ export function createComponentLog(
     nextLine.resolve();
     nextLine = createDeferred();
     sink(line);
+    written.fire(line);
   };
   /** Sends all lines from number `from` on, until the reader closes. */
   const follow = async (writer: ByteWriter, from: number, bytesOf: (some: readonly Line[]) => Uint8Array) => {
@@ -58,6 +69,7 @@ export function createComponentLog(
   return {
     info: (text) => write('I', text),
     error: (text) => write('E', text),
+    onLine: written.event,
     read({ tailLines, follow: isFollowed, timestamps, sinceSeconds, sinceTime }) {
       const sinceMs = sinceSeconds === undefined ? Date.parse(sinceTime ?? '') : clock.nowMs() - sinceSeconds * 1000;
       const textOf = ({ timeMs, text }: Line) =>

@@ -3,6 +3,8 @@ import { newStatusError, type ResourceName, type StatusError } from '../../../ku
 import { type Aggregator, type ApiServer, isLabDoor, type UserInfo } from '../../../control-plane/apiserver/index.ts';
 import type { Transport, WatchEvent, WatchSink } from '../../../kubernetes/client/index.ts';
 
+const noServerText = 'the load balancer finds no API server that runs. To see why: kubectl get raftmembers';
+
 type StartWatch = (server: ApiServer, sink: WatchSink) => Disposable;
 
 /** An API server that gets requests. */
@@ -23,6 +25,12 @@ export class Balancer {
   /** The last server that got requests. Also after it has stopped, it answers for the lab's own objects. */
   private door!: ApiServer;
   private held: Deferred<void> | undefined;
+  private readonly newRefusal: () => StatusError;
+
+  /** explain says why there is no server, if the members of etcd are not the cause. */
+  constructor(explain: () => string | undefined = () => undefined) {
+    this.newRefusal = () => newStatusError(503, 'ServiceUnavailable', explain() ?? noServerText);
+  }
 
   /** Sets the servers that get requests, with the names that they show. The watches on all others end. */
   set(servers: ReadonlyMap<ApiServer, string | undefined>): void {
@@ -138,7 +146,7 @@ export class Balancer {
     const target = pick();
     if (target !== undefined) return through(target.server);
     if (this.isForDoor(request)) return through(this.door);
-    return this.held?.promise.then(() => this.send(pick, request, through)) ?? Promise.reject(newNoServer());
+    return this.held?.promise.then(() => this.send(pick, request, through)) ?? Promise.reject(this.newRefusal());
   }
 
   private watch(pick: () => Target | undefined, request: ResourceName, sink: WatchSink, start: StartWatch): Disposable {
@@ -150,7 +158,7 @@ export class Balancer {
     const { held } = this;
     void Promise.resolve(held?.promise).then(() => {
       if (isDisposed) return;
-      if (held === undefined) sink.onClose(newNoServer());
+      if (held === undefined) sink.onClose(this.newRefusal());
       else later = this.watch(pick, request, sink, start);
     });
     return toDisposable(() => {
@@ -195,12 +203,4 @@ class TargetWatch implements WatchSink, Disposable {
     this.watches.delete(this);
     this.watch.dispose();
   }
-}
-
-function newNoServer() {
-  return newStatusError(
-    503,
-    'ServiceUnavailable',
-    'the load balancer finds no API server that runs. To see why: kubectl get raftmembers',
-  );
 }

@@ -8,6 +8,7 @@ import type { LeadingComponents } from './leader-elected-components.ts';
 import { Ensemble } from './etcd-members.ts';
 import { logElections } from './etcd-log.ts';
 import { checkMs } from './health-check.ts';
+import type { Holds } from './holds.ts';
 import { Plane, type PlaneDeps, planeNumber } from './plane.ts';
 
 /** Before the API servers stop, their requests get this much time. Kubernetes: --shutdown-delay-duration. */
@@ -32,9 +33,14 @@ type Phase = 'down' | 'up' | 'stopped';
  * components so. Read `update` first.
  */
 export class ControlPlanes {
-  private readonly balancer = new Balancer();
+  private readonly balancer = new Balancer(() => outageText(this.holds.missing, this.deps.node));
+  private readonly labBalancer = new Balancer();
   /** The load balancer. */
   readonly apiServer: ApiServer = this.balancer.connect();
+  /** For the lab itself. It also answers while no container holds the API server, so that faults begin and end. */
+  readonly labServer: ApiServer = this.labBalancer.connect();
+  /** All control planes follow the manifests of the one node that they are on. */
+  readonly holds: Holds;
   planes: readonly Plane[] = [];
   private readonly changed = new Emitter<void>();
   /** Fires when members or control planes have come, gone, stopped or started, and when the quorum is lost or back. */
@@ -60,6 +66,8 @@ export class ControlPlanes {
   constructor(etcd: Ensemble | Store, clock: Clock, deps: PlaneDeps) {
     this.clock = clock;
     this.deps = deps;
+    this.holds = deps.holds;
+    this.holds.onChange(() => this.update());
     if (etcd instanceof Ensemble) this.ensemble = etcd;
     else this.planes = [this.newPlane(etcd)];
     this.followMembers();
@@ -133,6 +141,7 @@ export class ControlPlanes {
       if (this.planes.length > 1 && this.hasQuorum) await waitAtMost(this.clock, resignMsMax, resigning);
       for (const plane of this.planes) plane.powerOff();
       this.balancer.set(new Map());
+      this.labBalancer.set(new Map());
       await this.members?.close();
     });
   }
@@ -142,7 +151,9 @@ export class ControlPlanes {
     if (this.phase === 'stopped') return;
     const healthy = this.phase === 'up' ? this.planes.filter((plane) => plane.isHealthy) : [];
     const nameOf = ({ number }: Plane) => (this.planes.length === 1 ? undefined : `kube-apiserver-${number}`);
-    this.balancer.set(new Map(healthy.map((plane) => [plane.server as ApiServer, nameOf(plane)])));
+    const servers = new Map(healthy.map((plane) => [plane.server as ApiServer, nameOf(plane)]));
+    this.labBalancer.set(servers);
+    this.balancer.set(this.holds.missing === undefined ? servers : new Map());
     if (this.phase === 'up') {
       for (const plane of this.planes) void plane.powerAsWanted();
       for (const plane of this.planes) if (!plane.isLeaving) plane.run(this.components);
@@ -255,7 +266,7 @@ export class ControlPlanes {
 
   /** Does work while no API server runs. The load balancer holds the requests. */
   private async whileDown(work: () => Promise<void>): Promise<void> {
-    const hold = this.balancer.hold();
+    const waits = [this.balancer.hold(), this.labBalancer.hold()];
     this.phase = 'down';
     await this.drain(this.planes);
     try {
@@ -268,7 +279,7 @@ export class ControlPlanes {
         if (this.phase === 'down') this.phase = 'up';
       }
       this.update();
-      hold.dispose();
+      for (const wait of waits) wait.dispose();
     }
   }
 
@@ -286,6 +297,11 @@ export class ControlPlanes {
     await Promise.all([this.clock.sleep(drainMs), ...planes.map((plane) => plane.resign())]);
     for (const plane of planes) plane.powerOff();
   }
+}
+
+function outageText(missing: string | undefined, node: string): string | undefined {
+  if (missing === undefined) return undefined;
+  return `the API server is down: ${missing} is not serving on ${node}. To see why: ssh ${node}, then crictl ps -a. To restore the node's configuration: drydock repair-nodes`;
 }
 
 async function waitAtMost(clock: Clock, limitMs: number, work: Promise<unknown>): Promise<void> {

@@ -2,5 +2,6 @@ export { type LeadingName, leadingComponents } from './leader-elected-components
 export type { ControlPlanes } from './control-planes.ts';
 export { type EtcdHome, memoryHome } from './etcd-home.ts';
 export { folderHome, pastFolder, storeFolder } from './folder-home.ts';
+export { type ComponentName, componentNames, type HeldSettings, Holds } from './holds.ts';
 export { startControlPlanes } from './start.ts';
 export type { PlaneLogs } from './plane.ts';

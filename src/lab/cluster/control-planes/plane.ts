@@ -5,6 +5,7 @@ import { isSharedStore, type Member, type Store } from '../../../control-plane/e
 import type { ComponentLog } from '../component-log.ts';
 import { type LeadingComponents, type LeadingName, leadingNames } from './leader-elected-components.ts';
 import { HealthCheck } from './health-check.ts';
+import type { Holds } from './holds.ts';
 
 /** If nobody waits to take over, a Lease is renewed five times more rarely than upstream: each renewal is a write. */
 const aloneRetryMs = 10_000;
@@ -18,6 +19,7 @@ export type PlaneLogs = Readonly<Record<'etcd' | 'kube-apiserver' | LeadingName,
 export interface PlaneDeps {
   /** The node whose name the components give as theirs. */
   readonly node: string;
+  readonly holds: Holds;
   /** Returns the same logs each time for a number. */
   readonly logsOf: (number: number) => PlaneLogs;
   readonly createServer: (store: Store, log: ComponentLog) => ApiServer;
@@ -128,12 +130,13 @@ export class Plane {
     return this.components.has(name);
   }
 
-  /** Runs these components, if the API server has started, and stops the others. */
+  /** Runs these components, if they are on and the API server serves, and stops the others. */
   run(wanted: Partial<LeadingComponents>): void {
     const { server } = this;
     if (server === undefined) return;
+    const { holds } = this.deps;
     for (const name of leadingNames) {
-      const start = wanted[name];
+      const start = holds.missing === undefined && holds.isOn(name) ? wanted[name] : undefined;
       if (start === undefined) this.stop(name);
       else if (!this.runs(name)) this.components.set(name, this.start(name, start, server));
     }

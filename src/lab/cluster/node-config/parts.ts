@@ -1,3 +1,4 @@
+import { componentsPart } from './components/index.ts';
 import type { ClusterAccess, NodeConfigPart } from './types.ts';
 
 /** Makes the parts of the nodes' configuration, once for each cluster. */
@@ -6,6 +7,7 @@ export function createParts(cluster: ClusterAccess): readonly NodeConfigPart[] {
     // The kubelet
     // Certificates, kubeconfigs and kubeadm
     // The control plane
+    componentsPart(cluster),
     // etcd
   ];
 }
