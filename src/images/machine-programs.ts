@@ -1,3 +1,4 @@
+import type { ToolName } from './cluster-tools/tool-program.ts';
 import { deferredProgram } from './deferred-program.ts';
 import { createNodeProgram } from './nodejs/node-program.ts';
 import { createNpmPrograms } from './npm/npm-programs.ts';
@@ -23,7 +24,7 @@ export function machinePrograms({ world, options }: MachineSpec): ReadonlyMap<st
   const dump = lazyProgram(async () =>
     (await import('./postgres/server/dump-program.ts')).createDumpProgram(world, files),
   );
-  const tool = (name: 'kubectl' | 'helm') =>
+  const tool = (name: ToolName) =>
     lazyProgram(async () => (await import('./cluster-tools/tool-program.ts')).createToolProgram(name, world, files));
   const jq: Program = (process) => {
     if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'jq');
@@ -38,6 +39,8 @@ export function machinePrograms({ world, options }: MachineSpec): ReadonlyMap<st
     ['pg_dump', dump],
     ['kubectl', tool('kubectl')],
     ['helm', tool('helm')],
+    ['etcdctl', tool('etcdctl')],
+    ['etcdutl', tool('etcdutl')],
   ]);
   if (options?.untrusted === true)
     // The entrypoint of the node image also starts shells and scripts.

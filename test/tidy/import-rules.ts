@@ -53,7 +53,7 @@ const parts: Readonly<Record<string, string>> = {
   'tools/docker': 'shared template api platform',
   'tools/etcdctl': 'shared etcd template api platform',
   'tools/helm': 'shared kubectl docker template api client platform',
-  'tools/in-container': 'shared helm kubectl messages platform',
+  'tools/in-container': 'shared helm kubectl etcdctl messages platform',
   'tools/kubectl': 'shared template api client platform',
   'tools/minikube': 'shared kubectl docker messages api platform',
   'tools/repo-server': 'shared helm kubectl api platform',

@@ -13,8 +13,11 @@ const memoryMiBMax = 512;
 /** What metrics show for a tool: about what the real one takes. */
 const reportedBytes = 16 * 1024 ** 2;
 
-/** `kubectl` or `helm`: the built-in tool runs in a child process, with the container's files, variables and network. */
-export function createToolProgram(name: 'kubectl' | 'helm', world: World, files: ProcessFiles | undefined): Program {
+/** The built-in tools that containers and nodes can have. */
+export type ToolName = 'kubectl' | 'helm' | 'etcdctl' | 'etcdutl';
+
+/** The built-in tool runs in a child process, with the container's files, variables and network. */
+export function createToolProgram(name: ToolName, world: World, files: ProcessFiles | undefined): Program {
   return async (process) => {
     if (files === undefined) return process.complain(`${name}: this lab can't start child processes`, 126);
     // A program in Go handles these signals, so they end it even as PID 1.

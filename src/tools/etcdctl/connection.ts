@@ -3,7 +3,7 @@ import { Code, ConnectError, connectEtcd, type EtcdClient } from '../../control-
 import { frozenLabAdvice, type Machine } from '../shared/index.ts';
 import { EtcdctlExit, problemOf } from './exit.ts';
 import type { GlobalValues } from './global-flags.ts';
-import { findTarget, labHint, type Target } from './target.ts';
+import { findTarget, labHint, type Target, targetHint } from './target.ts';
 
 /** Many tutorials write https://[127.0.0.1]:2379. Go takes that, but it is not a URL. */
 const bracketedIpv4 = /\[([\d.]+)\]/;
@@ -46,7 +46,7 @@ export function createConnection(
   const { clock } = machine;
   const clients = new Map<string, EtcdClient>();
   let target: Promise<Target> | undefined;
-  const given = { endpoints: addresses.join(), cacert, cert, key };
+  const given = { endpoints: addresses.join() || (machine.isContainer ? '127.0.0.1:2379' : ''), cacert, cert, key };
   const find = () => (target ??= findTarget(machine, given));
   const close = () => {
     for (const client of clients.values()) client.close();
@@ -58,7 +58,8 @@ export function createConnection(
     const url = endpoint.includes('://') ? endpoint : `${tls.ca || tls.cert ? 'https' : 'http'}://${endpoint}`;
     const refusal = await machine.refusalOf?.(url.replace(bracketedIpv4, '$1'));
     if (refusal !== undefined) throw new EtcdctlExit('error', refusal, labHint);
-    const client = clients.get(endpoint) ?? connectEtcd({ endpoint: url.replace(bracketedIpv4, '$1'), ...tls });
+    const client =
+      clients.get(endpoint) ?? connectEtcd({ endpoint: url.replace(bracketedIpv4, '$1'), ...tls }, machine.openStream);
     clients.set(endpoint, client);
     const { leader } = await client.status({}, { signal });
     if (leader === 0n && !isAlone) await clock.sleep(leaderlessMs);
@@ -88,7 +89,7 @@ export function createConnection(
           hints = [];
           return await work(found, { signal });
         }
-        if (!signal.aborted) hints = given.endpoints === '' ? [found] : [found, labHint];
+        if (!signal.aborted) hints = given.endpoints === '' ? [found] : [found, targetHint(machine)];
         else if (hints.length === 0 && given.endpoints === '') hints = [silentHint];
         target = undefined; // a lab that starts again may have other addresses
         await clock.sleep(retryMs, signal);

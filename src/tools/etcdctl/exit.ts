@@ -33,5 +33,5 @@ export const problemOf = (error: unknown): string =>
 export class MissingFeatureError extends EtcdctlExit {}
 
 /** The error for something that only the real etcdctl has. */
-export const lacking = (what: string) =>
-  new MissingFeatureError('badFeature', `Drydock's built-in etcdctl does not have ${what}`);
+export const lacking = (what: string, tool = 'etcdctl') =>
+  new MissingFeatureError('badFeature', `Drydock's built-in ${tool} does not have ${what}`);

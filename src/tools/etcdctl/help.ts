@@ -1,20 +1,18 @@
 import { formatDuration } from '../../formats/index.ts';
-import { commandsBelow, type Flags, type FoundCommand, lackingCommands } from '../shared/index.ts';
-import { root } from './command-list.ts';
-import { globalFlags } from './global-flags.ts';
+import { commandsBelow, type Flags, type FoundCommand, lackingCommands, type Tool } from '../shared/index.ts';
 
-/** The help of a command, of a group, or of etcdctl itself. The form is etcdctl's, the words are ours. */
-export function helpLines(found: FoundCommand): readonly string[] {
+/** The help of a command, of a group, or of the tool itself. The form is etcdctl's, the words are ours. */
+export function helpLines(root: Tool, found: FoundCommand): readonly string[] {
   const { name, command } = found;
   const members = commandsBelow(found).filter((member) => member.command.run);
   const { summary, usage, flags = {} } = command.run ? command : { summary: root.summary, usage: '<command>' };
   return [
-    ...section('NAME', [`${name || 'etcdctl'} - ${summary}`]),
-    ...section('USAGE', [['etcdctl', name, usage, '[flags]'].filter(Boolean).join(' ')]),
+    ...section('NAME', [`${name || root.name} - ${summary}`]),
+    ...section('USAGE', [[root.name, name, usage, '[flags]'].filter(Boolean).join(' ')]),
     ...section('COMMANDS', columns(members.map((member) => [member.name, member.command.summary]))),
-    ...section('ONLY IN THE REAL ETCDCTL', name === '' ? [lackingCommands(root).join(', ')] : []),
+    ...section(`ONLY IN THE REAL ${root.name.toUpperCase()}`, name === '' ? [lackingCommands(root).join(', ')] : []),
     ...section('OPTIONS', flagLines(flags)),
-    ...section('GLOBAL OPTIONS', flagLines(globalFlags)),
+    ...section('GLOBAL OPTIONS', flagLines(root.flags ?? {})),
   ];
 }
 

@@ -1,1 +1,1 @@
-export { runEtcdctl } from './run-etcdctl.ts';
+export { runEtcdctl, runEtcdutl } from './run-etcdctl.ts';

@@ -11,12 +11,14 @@ import {
   type ParsedArguments,
   parseFlags,
   realToolHint,
+  type Tool,
   unknownCommandMessage,
   withHelpAsFlag,
 } from '../shared/index.ts';
 import type { Call, Command, Lines } from './command.ts';
-import { lackingFlags, root } from './command-list.ts';
+import { lackingFlags, root as etcdctl } from './command-list.ts';
 import { createConnection } from './connection.ts';
+import { etcdutl } from './etcdutl-commands.ts';
 import { EtcdctlExit, lacking, MissingFeatureError, problemOf } from './exit.ts';
 import { globalFlags } from './global-flags.ts';
 import { helpLines } from './help.ts';
@@ -24,14 +26,19 @@ import { runInstalledEtcdctl } from './installed-etcdctl.ts';
 import { checkFormat } from './output.ts';
 
 /** Runs one command line. Never rejects; returns the exit code. */
-export async function runEtcdctl(machine: Machine, args: readonly string[]): Promise<number> {
+export const runEtcdctl = (machine: Machine, args: readonly string[]): Promise<number> => run(etcdctl, machine, args);
+
+/** Like runEtcdctl, for etcdutl. Only nodes and containers have it. */
+export const runEtcdutl = (machine: Machine, args: readonly string[]): Promise<number> => run(etcdutl, machine, args);
+
+async function run(root: Tool<Command>, machine: Machine, args: readonly string[]): Promise<number> {
   try {
     const installed = machine.environment['DRYDOCK_ETCDCTL'];
-    if (installed) return await runInstalledEtcdctl(machine, installed, args);
-    return await dispatch(dialectFor(machine), findCommand<Command>(root, withHelpAsFlag(args)));
+    if (installed && !machine.isContainer) return await runInstalledEtcdctl(machine, installed, args);
+    return await dispatch(dialectFor(root, machine), findCommand<Command>(root, withHelpAsFlag(args)));
   } catch (error) {
     const { exitCode, hint } = error instanceof EtcdctlExit ? error : { exitCode: 1, hint: '' };
-    const advice = error instanceof MissingFeatureError ? realToolHint('etcdctl', machine) : hint;
+    const advice = error instanceof MissingFeatureError ? realToolHint(root.name, machine) : hint;
     const message = problemOf(error);
     await writeLines(
       machine.errors,
@@ -41,25 +48,25 @@ export async function runEtcdctl(machine: Machine, args: readonly string[]): Pro
   }
 }
 
-function dialectFor(machine: Machine): Dialect<Command> {
+function dialectFor(root: Tool<Command>, machine: Machine): Dialect<Command> {
   const print = (lines: Lines) => writeLines(machine.output, lines);
   const warn = (lines: Lines) => writeLines(machine.errors, lines);
   return {
-    parse: (invocation) => parseWithVariables(machine, invocation),
-    printHelp: (invocation) => print(helpLines(invocation)),
+    ...(root === etcdctl && { parse: (invocation) => parseWithVariables(machine, invocation) }),
+    printHelp: (invocation) => print(helpLines(root, invocation)),
     warn: ({ warnings }) => warn(warnings),
     flagError({ path }, message) {
-      const missing = lackingFlags.find((flag) => message === `unknown flag: --${flag}`);
+      const missing = root === etcdctl && lackingFlags.find((flag) => message === `unknown flag: --${flag}`);
       return missing ? lacking(`--${missing}`) : new EtcdctlExit('error', message, `Run '${path} --help' for usage.`);
     },
     runGroup(invocation) {
       const [word] = invocation.unmatched;
       if (word === undefined || invocation.command !== root) return this.printHelp(invocation);
-      if (lackingCommands(root).includes(word)) throw lacking(`'etcdctl ${word}'`);
-      throw new EtcdctlExit('error', unknownCommandMessage(root, word), "Run 'etcdctl --help' for usage.");
+      if (lackingCommands(root).includes(word)) throw lacking(`'${root.name} ${word}'`, root.name);
+      throw new EtcdctlExit('error', unknownCommandMessage(root, word), `Run '${root.name} --help' for usage.`);
     },
     async run({ command }, { values, positional: args }) {
-      const flags = values as Call['flags'];
+      const flags = { ...parseFlags(globalFlags, []).values, ...values } as Call['flags'];
       checkFormat(flags['write-out']);
       const etcd = createConnection(machine, flags);
       try {

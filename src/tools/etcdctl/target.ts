@@ -21,8 +21,15 @@ export interface Target {
 export const labHint =
   "To reach the lab's etcd, leave out --endpoints, --cacert, --cert and --key. This etcdctl knows the lab's address and certificates.";
 
+const nodeHint =
+  "The cluster's etcd needs --cacert, --cert and --key. Its address and files are in /etc/kubernetes/manifests/etcd.yaml on node-1.";
+
+/** What to try if the address or a certificate is wrong. */
+export const targetHint = ({ isContainer }: Machine): string => (isContainer ? nodeHint : labHint);
+
 /** Fills in the lab's values for the flags that are not given, unless --endpoints names another etcd. */
 export async function withLab(machine: Machine, given: TargetValues): Promise<TargetValues> {
+  if (machine.isContainer) return given;
   const { DRYDOCK_LAB: folder = '', DRYDOCK_ETCD_USER: user } = machine.environment;
   const endpoints = await readEtcdEndpoints(folder).catch((error: unknown) => {
     if (given.endpoints === '') throw error;
@@ -51,13 +58,13 @@ export async function findTarget(machine: Machine, given: TargetValues): Promise
     try {
       return file === '' ? undefined : decodeTextFile(await machine.files.read(file), file);
     } catch (error) {
-      throw badArguments(problemOf(error), labHint);
+      throw badArguments(problemOf(error), targetHint(machine));
     }
   };
-  return {
-    endpoints: endpoints.split(','),
-    tls: { cert: await read(cert), key: await read(key), ca: await read(cacert) },
-  };
+  const tls = { cert: await read(cert), key: await read(key), ca: await read(cacert) };
+  const problem = tls.cert === undefined ? undefined : machine.keyPairProblem(tls.cert, tls.key ?? '');
+  if (problem !== undefined) throw badArguments(problem, targetHint(machine));
+  return { endpoints: endpoints.split(','), tls };
 }
 
 const portsOnThisMachine = (endpoints: string) =>

@@ -8,7 +8,7 @@ import {
   type RemoteMachine,
   toByteStream,
 } from '../shared/index.ts';
-import { dialInContainer, listenInContainer } from './container-sockets.ts';
+import { dialInContainer, listenInContainer, openStreamInContainer } from './container-sockets.ts';
 
 /** The machine of a tool in a container. Of the computer it has only the clock, random numbers and cryptography. */
 export function createContainerMachine({ parts, network }: RemoteMachine): Machine {
@@ -23,6 +23,7 @@ export function createContainerMachine({ parts, network }: RemoteMachine): Machi
     isContainer: true,
     defaultServer: 'http://localhost:8080', // the pod's own port, where a sidecar may run kubectl proxy
     keyPairProblem,
+    openStream: (host, port) => openStreamInContainer(network, host, port),
     connect: (server) => createHttpClient(server, undefined, { environment: parts.environment, dial }),
     listen: (host, port, onConnection) =>
       listenInContainer(network, { host, port, protocol: 'tcp4' }, (socket) => onConnection(toByteStream(socket))),

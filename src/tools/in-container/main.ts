@@ -2,7 +2,7 @@ import type { FromTool, ToolStart, ToTool } from '../../formats/messages/index.t
 import { encodeFrame, readFrames, toByteReader } from '../../platform/real/index.ts';
 import { runHelm } from '../helm/index.ts';
 import { runKubectl } from '../kubectl/index.ts';
-import { createRemoteMachine, type RemoteMachine } from '../shared/index.ts';
+import { createRemoteMachine, type Machine, type RemoteMachine } from '../shared/index.ts';
 import { createContainerMachine } from './container-machine.ts';
 
 /** Runs one command line of a container. The lab ends this process after `exit`. */
@@ -11,9 +11,15 @@ const send = (message: FromTool): void => void process.stdout.write(encodeFrame(
 function start(message: ToolStart): RemoteMachine {
   const [name, ...args] = message.args;
   const remote = createRemoteMachine(message, send);
-  const run = name === 'helm' ? runHelm : runKubectl;
-  void run(createContainerMachine(remote), args).then((exitCode) => send({ type: 'exit', exitCode }));
+  void run(name, createContainerMachine(remote), args).then((exitCode) => send({ type: 'exit', exitCode }));
   return remote;
+}
+
+async function run(name: string | undefined, machine: Machine, args: readonly string[]): Promise<number> {
+  if (name === 'kubectl') return runKubectl(machine, args);
+  if (name === 'helm') return runHelm(machine, args);
+  const { runEtcdctl, runEtcdutl } = await import('../etcdctl/index.ts');
+  return (name === 'etcdctl' ? runEtcdctl : runEtcdutl)(machine, args);
 }
 
 async function serve(): Promise<void> {

@@ -1,3 +1,4 @@
+import type { Duplex } from 'node:stream';
 import type { Disposable } from '../../base/index.ts';
 import type { Clock, Random } from '../../platform/index.ts';
 
@@ -29,6 +30,8 @@ export interface Machine {
   readonly isContainer?: boolean;
   /** Why a server must not be dialled from here. For a tool that connects without `connect`. */
   refusalOf?(url: string): Promise<string | undefined>;
+  /** Set in a container: such a tool must open its TCP connections with this. A failure is an error of the stream. */
+  readonly openStream?: (host: string, port: number) => Duplex;
   /** Returns a client for one server. It connects at its first request. */
   connect(server: ServerAddress): HttpClient;
   /**

@@ -4,7 +4,7 @@ import type { Machine } from './machine.ts';
  * Tells the user how to get a feature that the built-in tool lacks. Installing the real tool is not enough: containers,
  * lessons and the lab's terminal keep running the built-in one.
  */
-export function realToolHint(tool: 'helm' | 'etcdctl', { environment, isContainer }: Machine): string {
+export function realToolHint(tool: string, { environment, isContainer }: Machine): string {
   const variable = `DRYDOCK_${tool.toUpperCase()}`;
   if (isContainer === true) return `Containers in the lab can run only the built-in ${tool}.`;
   if (environment[variable])

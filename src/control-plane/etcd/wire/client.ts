@@ -1,3 +1,5 @@
+import type { Duplex } from 'node:stream';
+import { connect as connectTls } from 'node:tls';
 import { type CallOptions, createClient } from '@connectrpc/connect';
 import { createGrpcTransport, Http2SessionManager } from '@connectrpc/connect-node';
 import { describeMethod } from './descriptors.ts';
@@ -36,9 +38,21 @@ type Call<Method extends MethodName> = (
   ? Promise<Received<ResponseName<Method>>>
   : AsyncIterable<Received<ResponseName<Method>>>;
 
-/** A client of one member of etcd. It connects with the first call, and again after the connection was lost. */
-export function connectEtcd({ endpoint, ca, cert, key }: EtcdAddress): EtcdClient {
-  const sessionManager = new Http2SessionManager(endpoint, {}, { ca, cert, key });
+/**
+ * A client of one member of etcd. It connects with the first call, and again after the connection was lost.
+ * `openStream` replaces the computer's network.
+ */
+export function connectEtcd(
+  { endpoint, ca, cert, key }: EtcdAddress,
+  openStream?: (host: string, port: number) => Duplex,
+): EtcdClient {
+  const network = openStream && {
+    createConnection({ protocol, hostname: host, port }: URL): Duplex {
+      if (protocol !== 'https:') return openStream(host, Number(port || 80));
+      return connectTls({ socket: openStream(host, Number(port || 443)), host, ca, cert, key, ALPNProtocols: ['h2'] });
+    },
+  };
+  const sessionManager = new Http2SessionManager(endpoint, {}, network ?? { ca, cert, key });
   const transport = createGrpcTransport({ baseUrl: endpoint, sessionManager, acceptCompression: [] });
   const services = new Set((Object.keys(methods) as MethodName[]).map((name) => describeMethod(name).parent));
   return Object.assign(

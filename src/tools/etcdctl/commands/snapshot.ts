@@ -4,6 +4,8 @@ import {
   hasChecksum,
   statusOfBackup,
   verifyChecksum,
+  walNotes,
+  walPath,
   withoutChecksum,
 } from '../../../control-plane/etcd/backup/index.ts';
 import { flag } from '../../shared/index.ts';
@@ -44,7 +46,7 @@ export const snapshotStatus = command({
   },
 });
 
-/** Commands from tutorials have these. The command always says that it writes no log. */
+/** Commands from tutorials have these. The lab has its own members. */
 const clusterFlags = flag.named(
   'initial-advertise-peer-urls initial-cluster initial-cluster-token wal-dir',
   flag.noEffect(flag.text('it is for the write-ahead log, which this etcdctl does not write')),
@@ -69,6 +71,12 @@ export const snapshotRestore = command({
     const database = files.join(folder, 'member', 'snap', 'db');
     await files.makeFolder(files.join(folder, 'member', 'snap'));
     await files.write(database, withoutChecksum(snapshot), 0o600);
+    if (call.machine.isContainer) {
+      // etcd looks for this file, so it comes last.
+      await files.makeFolder(files.join(folder, 'member', 'wal'));
+      await files.write(files.join(folder, walPath), walNotes.restored, 0o600);
+      return call.warn(`Restored the snapshot to ${folder}. The cluster changes when etcd starts from this folder.`);
+    }
     await call.warn([
       `Unpacked the snapshot to ${database}. The real etcdctl also writes a log there, so that a new etcd can start from the folder.`,
       howToRestore(folder),
