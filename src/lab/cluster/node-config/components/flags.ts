@@ -1,4 +1,4 @@
-import { parseDuration } from '../../../../formats/index.ts';
+import { durationProblem, parseDuration } from '../../../../formats/index.ts';
 import { words } from '../../../../linux/lib/index.ts';
 
 type FlagType = 'bool' | 'int' | 'float' | 'duration' | 'list' | 'text';
@@ -89,10 +89,6 @@ function checkedValue(name: string, type: string, text: string): string {
   }
   if (type === 'int' && !/^[-+]?\d+$/.test(text)) throw syntax(name === 'v' ? 'ParseUint' : 'ParseInt');
   if (type === 'float' && (text === '' || Number.isNaN(Number(text)))) throw syntax('ParseFloat');
-  if (type === 'duration' && parseDuration(text) === undefined) {
-    const unit = /^[\d.]+([^\d.]*)$/.exec(text)?.[1];
-    const problem = unit === undefined ? 'invalid' : unit === '' ? 'missing unit in' : `unknown unit "${unit}" in`;
-    throw invalidValue(name, text, `time: ${problem} duration ${quoted}`);
-  }
+  if (type === 'duration' && Number.isNaN(parseDuration(text))) throw invalidValue(name, text, durationProblem(text));
   return text;
 }

@@ -1,4 +1,4 @@
-import { writeYaml } from '../../../../formats/index.ts';
+import { toYaml } from '../../../../formats/index.ts';
 import { componentManifest } from '../../component-manifests.ts';
 import { componentNames } from '../../control-planes/index.ts';
 import type { ClusterAccess, NodeConfigPart } from '../types.ts';
@@ -10,7 +10,7 @@ export function componentsPart(cluster: ClusterAccess): NodeConfigPart {
     files: ({ isControlPlane }) =>
       (isControlPlane ? manifests : []).map((manifest) => ({
         path: `/etc/kubernetes/manifests/${manifest.metadata.name}.yaml`,
-        text: writeYaml(manifest),
+        text: toYaml(manifest),
         mode: 0o600,
       })),
     builtIn: manifests.map(({ metadata: { name }, spec }) => ({
