@@ -44,7 +44,7 @@ const parts: Readonly<Record<string, string>> = {
   'nodes/network': 'linux api client platform',
   'lab/cli': 'shared cluster jq apiserver etcd api client messages platform',
   'lab/cluster':
-    'linux images controllers docker-engine apiserver etcd scheduler containers kubelet network api client platform',
+    'linux images shared controllers docker-engine apiserver etcd scheduler containers kubelet network api client platform',
   'lab/controllers': 'linux images apiserver etcd scheduler controllers containers kubelet network api client platform',
   'lab/docker-engine': 'linux images containers network api platform',
   'lab/library': 'messages',

@@ -18,6 +18,7 @@ export {
   type TokenClaims,
   type TokenSigner,
 } from './authentication/index.ts';
+export { speakingFor } from './authentication/speaking-for.ts';
 export type { AdvertisedAddress } from './bootstrap/index.ts';
 export type { ApiServerOptions, ServerFlags } from './api-server-options.ts';
 export { createApiServer } from './create-api-server.ts';

@@ -39,7 +39,7 @@ export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encry
   readonly tokenSigner?: TokenSigner;
   /** Users who may log in besides the administrator: with static tokens, or with tokens of other issuers. */
   readonly authentication?: Pick<ApiServerOptions, 'tokens' | 'authenticationConfiguration' | 'signatures'>;
-  /** Signs the certificates of approved requests. Default: requests can be approved, but no certificate is issued. */
+  /** Signs the certificates of approved requests. Default, and for kubelets: the nodes' own authority. */
   readonly certificateSigner?: CertificateSigner;
   /** Checks that a certificate request is signed with its own key. Default: this is not checked. */
   readonly verifySignature?: SignatureVerifier;

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
-import type { TLSSocket } from 'node:tls';
+import type { PeerCertificate, TLSSocket } from 'node:tls';
 import { newStatusError, type StatusError } from '../../../kubernetes/api/index.ts';
 import type { UserInfo } from '../attributes.ts';
 import type { ApiServer } from '../server.ts';
@@ -28,31 +28,47 @@ const nothing: Readonly<Record<string, string>> = Object.freeze({});
 const identityOf = (user: UserInfo): RequestIdentity => ({ user, warnings: [], annotations: nothing });
 const anonymousIdentity = identityOf(anonymous);
 
-/** The user in a client certificate: CN is the name, each O a group. Kubernetes: x509.CommonNameUserConversion. */
-export function identifyConnection(socket: TLSSocket, frontProxyAuthority?: X509Certificate): ConnectionIdentity {
+/** The user in a certificate (DER) of an authority that TLS does not know. Undefined if it is not valid. */
+export type CertificateAuthenticator = (certificate: Uint8Array) => Promise<UserInfo | undefined>;
+
+/** Who is at the other end, by the client certificate. */
+export function identifyConnection(
+  socket: TLSSocket,
+  frontProxyAuthority?: X509Certificate,
+  otherAuthority?: CertificateAuthenticator,
+): ConnectionIdentity {
   const certificate = socket.getPeerCertificate();
   if (certificate === null || Object.keys(certificate).length === 0) return { user: undefined, refused: false };
-  if (!socket.authorized) return { user: undefined, refused: true };
+  // The handshake has proved that the client has the certificate's key, whoever has signed it.
+  if (!socket.authorized)
+    return {
+      user: undefined,
+      refused: true,
+      ...(otherAuthority && { findUser: () => otherAuthority(certificate.raw) }),
+    };
+  const user = certificateUser(certificate);
+  if (frontProxyAuthority !== undefined && isIssuedBy(certificate.raw, frontProxyAuthority)) {
+    // The front proxy is not a user itself. Its headers name the user.
+    return { user: undefined, refused: true, ...(user?.name === frontProxyName ? { isFrontProxy: true } : {}) };
+  }
+  return { user, refused: false };
+}
+
+/** The user in a client certificate: CN is the name, each O a group. Kubernetes: x509.CommonNameUserConversion. */
+export function certificateUser(certificate: PeerCertificate): UserInfo | undefined {
   const subject = certificate.subject as Readonly<Record<string, string | string[] | undefined>>;
   const last = (value: string | string[] | undefined) => (Array.isArray(value) ? value.at(-1) : value);
   const name = last(subject['CN']);
-  if (frontProxyAuthority !== undefined && isIssuedBy(certificate.raw, frontProxyAuthority)) {
-    // The front proxy is not a user itself. Its headers name the user.
-    return { user: undefined, refused: true, ...(name === frontProxyName ? { isFrontProxy: true } : {}) };
-  }
-  if (name === undefined || name === '') return { user: undefined, refused: false };
+  if (name === undefined || name === '') return undefined;
   const { O } = subject;
   const groups = O === undefined ? [] : Array.isArray(O) ? O : [O];
   const uid = last(subject[uidAttribute]);
   const extra = { [credentialIdKey]: [`X509SHA256=${certificate.fingerprint256.replaceAll(':', '').toLowerCase()}`] };
   return {
-    user: {
-      name,
-      ...(uid === undefined ? {} : { uid }),
-      groups: groups.includes(authenticatedGroup) ? groups : [...groups, authenticatedGroup],
-      extra,
-    },
-    refused: false,
+    name,
+    ...(uid === undefined ? {} : { uid }),
+    groups: groups.includes(authenticatedGroup) ? groups : [...groups, authenticatedGroup],
+    extra,
   };
 }
 
@@ -76,6 +92,8 @@ export function authenticate(
     if (named !== undefined) return identityOf(named);
   }
   if (identity.user !== undefined) return identityOf(identity.user);
+  if (identity.findUser !== undefined)
+    return identity.findUser().then((user) => authenticate(apiServer, { user, refused: user === undefined }, headers));
   const tokens = [bearerToken(headers), protocolToken(headers)].filter((token) => token !== undefined);
   if (tokens.length === 0) {
     if (identity.refused) throw unauthorized();

@@ -16,6 +16,8 @@ export interface ConnectionIdentity {
   readonly refused: boolean;
   /** True if the certificate is the front proxy's. Then the headers name the user. */
   readonly isFrontProxy?: boolean;
+  /** Asks another authority about a refused certificate. Its answer may differ for each request. */
+  readonly findUser?: () => Promise<UserInfo | undefined>;
 }
 
 /** A connection whose client wants to switch to another protocol. Nothing was answered yet. */

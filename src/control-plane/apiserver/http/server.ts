@@ -10,7 +10,7 @@ import type { UserInfo } from '../attributes.ts';
 import { Auditor, type AuditPolicy, type AuditSink } from '../audit/index.ts';
 import { MaxInFlight } from '../flowcontrol/index.ts';
 import type { ApiServer } from '../server.ts';
-import { identifyConnection } from './authentication.ts';
+import { type CertificateAuthenticator, identifyConnection } from './authentication.ts';
 import type { Certificates } from './crypto/certificates.ts';
 import { Deadlines } from './request-timeouts.ts';
 import type { HttpDeps, VersionInfo } from './deps.ts';
@@ -30,6 +30,8 @@ export interface HttpServerOptions {
   readonly port: number;
   readonly certificates: Pick<Certificates, 'authority' | 'server' | 'tokenKeyPem'> &
     Partial<Pick<Certificates, 'frontProxy'>>;
+  /** Accepts more client certificates. Default: none. */
+  readonly otherAuthority?: CertificateAuthenticator;
   readonly kubelets: KubeletConnector;
   readonly dialer: ClusterDialer;
   /** Lets the lab's terminal reach nodes. Default: it can't. */
@@ -116,7 +118,7 @@ export async function startHttpServer(options: HttpServerOptions): Promise<Runni
   });
   tls.on('secureConnection', (socket) => {
     socket.on('error', ignore);
-    const identity = identifyConnection(socket, frontProxyAuthority);
+    const identity = identifyConnection(socket, frontProxyAuthority, options.otherAuthority);
     const connection = { deps: connect(), identity };
     connections.set(socket, connection);
     if (socket.alpnProtocol === 'h2') serveHttp2(socket, connection);

@@ -1,4 +1,5 @@
 import { componentsPart } from './components/index.ts';
+import { credentialsPart } from './credentials/index.ts';
 import type { ClusterAccess, NodeConfigPart } from './types.ts';
 
 /** Makes the parts of the nodes' configuration, once for each cluster. */
@@ -6,6 +7,7 @@ export function createParts(cluster: ClusterAccess): readonly NodeConfigPart[] {
   return [
     // The kubelet
     // Certificates, kubeconfigs and kubeadm
+    credentialsPart(cluster),
     // The control plane
     componentsPart(cluster),
     // etcd

@@ -2,6 +2,7 @@ import { Emitter, encodeText } from '../../../base/index.ts';
 import { sha256 } from '../../../platform/index.ts';
 import { FileError, Volume, type VolumePool } from '../../../linux/kernel/index.ts';
 import { Journal, type JournalPlace } from './journal.ts';
+import { NodeSecrets } from './node-secrets.ts';
 
 /** The most that one disk holds, whatever its claim says, and all disks together. Their files are in memory. */
 export const diskBytesMax = 256 * 1024 * 1024;
@@ -49,6 +50,7 @@ const asFolder = (path: string) => (path.endsWith('/') ? path : `${path}/`);
 export class Disks {
   /** Fires with the volumeHandle of a claim's disk that was made larger. */
   readonly grown = new Emitter<string>();
+  readonly nodeSecrets: NodeSecrets;
   private readonly place: JournalPlace | undefined;
   private readonly pool: VolumePool = { usedBytes: 0, bytesMax: allDisksBytesMax };
   private readonly byFile = new Map<string, LabDisk>();
@@ -57,6 +59,7 @@ export class Disks {
   /** Without a place, the files end with the lab. */
   constructor(place?: JournalPlace) {
     this.place = place;
+    this.nodeSecrets = new NodeSecrets(place?.disk, place?.onDamage);
   }
 
   /** Returns a disk. A new one is empty. Rejects with FileError ENOSPC if the lab's storage is full, or DiskError. */
@@ -83,6 +86,7 @@ export class Disks {
 
   /** Saves all changes, and then no more. */
   async close(): Promise<void> {
+    await this.nodeSecrets.idle();
     for (const { journal } of this.byFile.values()) {
       await journal?.save().catch(this.place?.onError);
       await journal?.close();
@@ -93,7 +97,7 @@ export class Disks {
   private load(): Promise<void> {
     const readAll = async () => {
       for (const file of (await this.place?.disk.list('')) ?? []) {
-        if (file.endsWith('.tmp')) await this.place?.disk.remove(file); // a crash has left it
+        if (file.endsWith(`${fileEnd}.tmp`)) await this.place?.disk.remove(file); // a crash has left it
         if (!file.endsWith(fileEnd) || this.byFile.has(file)) continue;
         const disk = new LabDisk(file, this.pool, this.place);
         await disk.journal?.load();

@@ -36,11 +36,11 @@ export interface Port {
 /** The algorithm of all keys that Drydock makes. */
 export const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
 // Extensions in DER. keyUsage: digitalSignature, and for an authority also keyEncipherment and keyCertSign.
-const signatureUsage = '300e0603551d0f0101ff040403020780';
+export const signatureUsage = '300e0603551d0f0101ff040403020780';
 const authorityUsage = '300e0603551d0f0101ff0404030202a4';
 // extendedKeyUsage
-const serverAuth = '30130603551d25040c300a06082b06010505070301';
-const clientAuth = '30130603551d25040c300a06082b06010505070302';
+export const serverAuth = '30130603551d25040c300a06082b06010505070301';
+export const clientAuth = '30130603551d25040c300a06082b06010505070302';
 const dayMs = 24 * 60 * 60 * 1000;
 /** Certificates are valid from this time before now, so that clients with slow clocks accept them. */
 const backdateMs = dayMs;
@@ -137,10 +137,16 @@ interface Content {
   readonly ips?: readonly string[];
   /** Extensions in DER, hexadecimal. */
   readonly usage: string;
+  readonly days?: number;
 }
 
 /** Without an authority, the certificate is one. Without a key, it gets a new one. */
-async function issue(authority: KeyPair | undefined, content: Content, port: Port, keyPem?: string): Promise<KeyPair> {
+export async function issue(
+  authority: KeyPair | undefined,
+  content: Content,
+  port: Port,
+  keyPem?: string,
+): Promise<KeyPair> {
   const key = keyPem === undefined ? newKey() : createPrivateKey(keyPem);
   const nowMs = port.clock.nowMs();
   const certificatePem = writeCertificate({
@@ -150,7 +156,7 @@ async function issue(authority: KeyPair | undefined, content: Content, port: Por
     hosts: content.dnsNames ?? [],
     addresses: (content.ips ?? []).map((ip) => ip.split('.').map(Number)),
     fromMs: nowMs - backdateMs,
-    untilMs: nowMs + (authority === undefined ? authorityDays : leafDays) * dayMs,
+    untilMs: nowMs + (content.days ?? (authority === undefined ? authorityDays : leafDays)) * dayMs,
     isAuthority: authority === undefined,
     extensions: Buffer.from(content.usage, 'hex'),
     ...(authority && { issuer: asIssuer(authority) }),

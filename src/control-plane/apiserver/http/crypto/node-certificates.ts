@@ -1,0 +1,65 @@
+import { createPublicKey, webcrypto, X509Certificate } from 'node:crypto';
+import type { UserInfo } from '../../attributes.ts';
+import { certificateUser } from '../authentication.ts';
+import { algorithm, clientAuth, issue, type KeyPair, type Port, serverAuth, signatureUsage } from './certificates.ts';
+
+const serverAndClientAuth = '301d0603551d250416301406082b0601050507030106082b06010505070302';
+const purposes = { client: clientAuth, server: serverAuth, peer: serverAndClientAuth };
+const clientPurposes = ['1.3.6.1.5.5.7.3.2', '2.5.29.37.0'];
+
+/** A certificate as kubeadm describes it. A peer is both server and client. */
+export interface LeafSpec {
+  readonly commonName: string;
+  readonly organization?: string;
+  readonly purpose: keyof typeof purposes;
+  readonly dnsNames?: readonly string[];
+  readonly ips?: readonly string[];
+}
+
+/** Signs a certificate for one year, for a new key or the given one. */
+export function issueLeaf(authority: KeyPair, spec: LeafSpec, port: Port, keyPem?: string): Promise<KeyPair> {
+  const { commonName, organization, purpose, ...names } = spec;
+  const subject = [...(organization === undefined ? [] : [['O', organization] as const]), ['CN', commonName] as const];
+  return issue(authority, { ...names, subject, usage: signatureUsage + purposes[purpose], days: 365 }, port, keyPem);
+}
+
+/** The public half of a private key, as PEM. */
+export const publicKeyPem = (keyPem: string): string =>
+  createPublicKey(keyPem).export({ type: 'spki', format: 'pem' }).toString();
+
+/**
+ * The user in a client certificate that this authority has signed itself, or else undefined. The caller checks that the
+ * client has the key. Without nowMs, the dates are not checked.
+ */
+export function verifyClientCertificate(
+  pemOrDer: string | Uint8Array,
+  authorityPem: string,
+  nowMs?: number,
+): UserInfo | undefined {
+  try {
+    const certificate = new X509Certificate(pemOrDer);
+    const { validFrom, validTo, keyUsage = clientPurposes } = certificate;
+    const isValid =
+      certificate.verify(new X509Certificate(authorityPem).publicKey) &&
+      keyUsage.some((purpose) => clientPurposes.includes(purpose)) &&
+      (nowMs === undefined || (Date.parse(validFrom) <= nowMs && nowMs <= Date.parse(validTo)));
+    return isValid ? certificateUser(certificate.toLegacyObject()) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** A request (PEM) for the subject and key of a pair. */
+export async function createCertificateRequest({ certificatePem, keyPem }: KeyPair): Promise<string> {
+  const x509 = await import('./x509.ts');
+  const { subjectName, publicKey } = new x509.X509Certificate(certificatePem);
+  const der = x509.PemConverter.decodeFirst(keyPem);
+  const privateKey = await webcrypto.subtle.importKey('pkcs8', der, algorithm, false, ['sign']);
+  const keys = { privateKey, publicKey: await publicKey.export() };
+  const request = await x509.Pkcs10CertificateRequestGenerator.create({
+    name: subjectName,
+    keys,
+    signingAlgorithm: algorithm,
+  });
+  return `${request.toString('pem')}\n`;
+}

@@ -1,0 +1,91 @@
+import { encodeBase64, encodeText } from '../../../../base/index.ts';
+import { type KeyPair, publicKeyPem } from '../../../../control-plane/apiserver/http/index.ts';
+import type { NodeFile, NodeIdentity } from '../types.ts';
+import {
+  authorities,
+  authorityBundle,
+  type AuthorityName,
+  type KeyOwner,
+  type KeyPairs,
+  withKeyPairs,
+} from './key-pairs.ts';
+import {
+  apiEndpoint,
+  caPath,
+  kubeconfigs,
+  kubeletConfPath,
+  kubeletLeaf,
+  kubeletPemPath,
+  kubernetesFolder,
+  leaves,
+  pkiFolder,
+} from './layout.ts';
+
+/** A node's certificates, keys and kubeconfigs. They are the same at each call, until a certificate is renewed. */
+export function credentialFiles(cluster: KeyOwner, node: NodeIdentity): Promise<NodeFile[]> {
+  return withKeyPairs(cluster, async (pairs) => {
+    const bundle = await authorityBundle(cluster, pairs);
+    const kubelet = kubeletLeaf(node.name);
+    return [
+      ...kubeletCredentialFiles(node.name, bundle, await pairs.leaf(kubelet.commonName, 'ca', kubelet)),
+      ...(node.isControlPlane ? await controlPlaneFiles(pairs, bundle) : []),
+    ];
+  });
+}
+
+/** The credentials that every node of the cluster has. */
+export function kubeletCredentialFiles(node: string, bundle: string, pair: KeyPair): NodeFile[] {
+  const user = { 'client-certificate': kubeletPemPath, 'client-key': kubeletPemPath };
+  return [
+    publicFile(caPath, bundle),
+    privateFile(kubeletPemPath, pair.certificatePem + pair.keyPem),
+    privateFile(kubeletConfPath, nodeKubeconfig(bundle, kubeletLeaf(node).commonName, user)),
+  ];
+}
+
+async function controlPlaneFiles(pairs: KeyPairs, bundle: string): Promise<NodeFile[]> {
+  const files: NodeFile[] = [];
+  const addPair = (name: string, { certificatePem, keyPem }: KeyPair) => {
+    if (name !== 'ca') files.push(publicFile(`${pkiFolder}/${name}.crt`, certificatePem));
+    files.push(privateFile(`${pkiFolder}/${name}.key`, keyPem));
+  };
+  for (const name of Object.keys(authorities) as AuthorityName[]) addPair(name, await pairs.authority(name));
+  for (const [name, signer, spec] of leaves) addPair(name, await pairs.leaf(name, signer, spec));
+  // Only the key is used, and it signs nothing: a token would not say who could read the key.
+  const { keyPem } = await pairs.leaf('sa', 'front-proxy-ca', { commonName: 'sa', purpose: 'server' });
+  files.push(privateFile(`${pkiFolder}/sa.key`, keyPem), privateFile(`${pkiFolder}/sa.pub`, publicKeyPem(keyPem)));
+  for (const [name, spec] of kubeconfigs) {
+    const pair = await pairs.leaf(name, 'ca', spec);
+    const user = { 'client-certificate-data': toBase64(pair.certificatePem), 'client-key-data': toBase64(pair.keyPem) };
+    const text = nodeKubeconfig(bundle, spec.commonName, user);
+    files.push(privateFile(`${kubernetesFolder}/${name}`, text));
+    if (name === 'admin.conf') files.push(privateFile('/root/.kube/config', text));
+  }
+  return files;
+}
+
+function nodeKubeconfig(bundle: string, userName: string, user: Readonly<Record<string, string>>): string {
+  const fields = Object.entries(user).map(([key, value]) => `    ${key}: ${value}\n`);
+  return `apiVersion: v1
+clusters:
+- cluster:
+    certificate-authority-data: ${toBase64(bundle)}
+    server: https://${apiEndpoint}
+  name: kubernetes
+contexts:
+- context:
+    cluster: kubernetes
+    user: ${userName}
+  name: ${userName}@kubernetes
+current-context: ${userName}@kubernetes
+kind: Config
+users:
+- name: ${userName}
+  user:
+${fields.join('')}`;
+}
+
+/** A string in base64, as in a kubeconfig or a Secret. */
+export const toBase64 = (text: string): string => encodeBase64(encodeText(text));
+const publicFile = (path: string, text: string): NodeFile => ({ path, text, mode: 0o644 });
+const privateFile = (path: string, text: string): NodeFile => ({ path, text, mode: 0o600 });

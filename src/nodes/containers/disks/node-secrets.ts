@@ -1,0 +1,78 @@
+import { createTurns, decodeText, encodeText } from '../../../base/index.ts';
+import { type Disk, sha256, type TlsIdentity } from '../../../platform/index.ts';
+
+const file = 'node-secrets';
+
+/**
+ * The keys that the lab puts on the nodes' disks, and the untrusted folders that could read any of these disks. Both are
+ * in one file with a checksum, so no key stays valid when the list of its readers is lost.
+ */
+export class NodeSecrets {
+  private readonly disk: Disk | undefined;
+  private readonly onDamage: ((text: string) => void) | undefined;
+  private readonly pairs = new Map<string, TlsIdentity>();
+  private readonly folders = new Set<string>();
+  private readonly mutex = createTurns();
+  private isLoaded = false;
+  private isSaved = true;
+
+  /** Reads nothing before its first use. Without a disk, all ends with the lab. */
+  constructor(disk?: Disk, onDamage?: (text: string) => void) {
+    this.disk = disk;
+    this.onDamage = onDamage;
+  }
+
+  /** Wait for this before these folders can read a node's files. It rejects if they can't be saved, but they count at once. */
+  async noteReaders(folders: readonly string[]): Promise<void> {
+    if (folders.length === 0) return;
+    if (folders.some((folder) => !this.folders.has(folder))) this.isSaved = false;
+    for (const folder of folders) this.folders.add(folder);
+    await this.update(async () => undefined);
+  }
+
+  /** The keys by name, and their readers. */
+  read(): Promise<{ readonly pairs: ReadonlyMap<string, TlsIdentity>; readonly readers: readonly string[] }> {
+    return this.mutex(async () => {
+      await this.load();
+      return { pairs: this.pairs, readers: [...this.folders] };
+    });
+  }
+
+  /** Lets one caller at a time add or replace keys. Resolves when they are saved. */
+  update<T>(change: (pairs: Pick<Map<string, TlsIdentity>, 'get' | 'set'>) => Promise<T>): Promise<T> {
+    const set = (name: string, pair: TlsIdentity) => {
+      this.isSaved = false;
+      return this.pairs.set(name, pair);
+    };
+    return this.mutex(async () => {
+      await this.load();
+      const result = await change({ get: (name) => this.pairs.get(name), set });
+      if (!this.isSaved) await this.save();
+      return result;
+    });
+  }
+
+  /** Resolves when no write is under way. */
+  idle(): Promise<void> {
+    return this.mutex(async () => undefined);
+  }
+
+  private async load(): Promise<void> {
+    const bytes = this.isLoaded ? undefined : await this.disk?.read(file);
+    this.isLoaded = true;
+    if (bytes === undefined) return;
+    const [checksum, json = ''] = decodeText(bytes).split('\n');
+    if (checksum !== sha256(encodeText(json)))
+      return this.onDamage?.(`${file} is damaged. To give the nodes new certificates, run: drydock repair-nodes`);
+    const saved = JSON.parse(json) as { readers: string[]; pairs: [string, TlsIdentity][] };
+    for (const folder of saved.readers) this.folders.add(folder);
+    for (const [name, pair] of saved.pairs) this.pairs.set(name, pair);
+  }
+
+  private async save(): Promise<void> {
+    const readers = [...this.folders];
+    const json = JSON.stringify({ readers, pairs: [...this.pairs] });
+    await this.disk?.writeAtomic(file, encodeText(`${sha256(encodeText(json))}\n${json}\n`));
+    this.isSaved = readers.length === this.folders.size;
+  }
+}
