@@ -84,6 +84,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     noteForbidden,
     authorize,
     admitConnect: (call, connectOptions) => admitConnect(registry, endpoints, call, connectOptions),
+    auditor: () => options.flags?.()?.auditor,
     writeFailure: () => writeFailureOf(store),
     authenticateToken: (token) => tokenChain.authenticate(token),
     impersonate: (user, wanted, attributes) => impersonator.impersonate(user, wanted, attributes),
@@ -119,6 +120,7 @@ function createRegistry(foundation: Foundation): RegistryDeps {
         convert: (object, from, to) => endpoints.convert(object, from, to),
         transport,
       }),
+      () => options.flags?.()?.plugins,
     ),
     folderNotes: folderNotes({ cacheOf, resources: endpoints }),
     authorizeCreate: (call, name) => void checkAllowed(call.user, { ...infoOf(call), verb: 'create', name }),
@@ -131,6 +133,7 @@ function createRegistry(foundation: Foundation): RegistryDeps {
       authorizers,
       random,
       serviceCidr: serviceRange.cidr,
+      nodePortRange: () => options.flags?.()?.nodePortRange,
       verifySignature: options.verifySignature,
     }),
   };

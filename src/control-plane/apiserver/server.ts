@@ -3,6 +3,7 @@ import type { KubernetesObject } from '../../kubernetes/api/index.ts';
 import type { ApiRequest, Transport, WatchSink } from '../../kubernetes/client/index.ts';
 import type { Aggregator } from './aggregator/index.ts';
 import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from './attributes.ts';
+import type { Auditor } from './audit/index.ts';
 import type { Authenticated, Impersonated, NotAuthenticated } from './authentication/index.ts';
 import type { IncomingCall } from './call.ts';
 import type { FlowControl } from './flowcontrol/index.ts';
@@ -52,6 +53,10 @@ export interface ApiServer {
   impersonate(user: UserInfo, wanted: UserInfo, attributes: AuthorizationAttributes): Impersonated;
   /** Why the store can't write, or undefined if it can. */
   writeFailure(): string | undefined;
+  /** The auditor that the server's flags have set. */
+  auditor?(): Auditor | undefined;
+  /** Why only the lab's own resources are served, or undefined if all are. */
+  outage?(): string | undefined;
   readonly resources: ResourceTable;
   /** The group versions that other servers serve. */
   readonly aggregator: Aggregator;

@@ -29,7 +29,7 @@ export async function checkEncryption(
       );
     }
   }
-  if (encryption === noEncryption) return;
+  if (encryption.isOff) return;
   const plain = items.find(({ key, value }) => encryption.needsIdentity(key, value.bytes()));
   if (plain !== undefined)
     log?.(

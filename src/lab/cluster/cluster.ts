@@ -24,7 +24,14 @@ import { Decisions } from '../../control-plane/scheduler/index.ts';
 import { type AdjustableClock, type Clock, createAdjustableClock, type World } from '../../platform/index.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { componentPorts } from './component-ports.ts';
-import { type ControlPlanes, type EtcdHome, Holds, startControlPlanes } from './control-planes/index.ts';
+import {
+  type ControlPlanes,
+  type EtcdHome,
+  Holds,
+  readyOrDown,
+  waitingForApi,
+  startControlPlanes,
+} from './control-planes/index.ts';
 import {
   connectionMetrics,
   type Damage,
@@ -37,6 +44,7 @@ import {
   writeClockStatus,
 } from '../controllers/index.ts';
 import { startLab } from '../controllers/index.ts';
+import { openKeyring } from './keyring.ts';
 import { createMachines } from './machines.ts';
 import { markControlPlane } from './mark-control-plane.ts';
 import { installNetwork } from './network-addon.ts';
@@ -56,7 +64,7 @@ export interface Cluster {
   readonly kubelets: KubeletConnector;
   /** Connects to the API server as the administrator, in this process. */
   readonly adminTransport: Transport;
-  /** Resolves when all nodes are Ready. */
+  /** Resolves when all nodes are Ready, or when a node's files keep the API server down. */
   readonly ready: Promise<void>;
   /**
    * Cuts a node's power: its kubelet, proxy and pods end at once, without telling the API server. Does nothing if the
@@ -88,18 +96,19 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const machineClock = machineWorld.clock;
   const clock = createAdjustableClock(machineClock);
   const world = { ...machineWorld, clock };
+  const holds = new Holds();
+  const keyring = await openKeyring(spec, () => holds.settingsOf('kube-apiserver')?.encryption);
   const components = new DisposableStore();
   const { keptTime, catchUp } = await continueTime(components, spec, clock, machineClock);
   const logs = createClusterLogs(clock, spec.log ?? (() => undefined));
   const clusterCidr = podRangeFor(spec.nodes).cidr;
   const network = components.add(createNetwork({ world, clusterCidr, serviceCidr }));
   const loadBalancers = components.add(new LoadBalancers(world.sockets, network));
-  const holds = new Holds();
   const decisions = new Decisions();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));
   const failedCalls = components.add(new FailedCalls(network, clock, machineClock));
   const restores = restoreObjects(world, {
-    lab: labFactsOf(spec),
+    lab: labFactsOf({ ...spec, encryption: keyring }),
     labFolder: spec.folder,
     clock,
     machineClock,
@@ -127,6 +136,8 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     onForbidden: (...refusal) => failedCalls.noteRefusal(...refusal),
     schedulingDecisions: () => decisions,
     outbound: spec.outbound?.(network),
+    encryption: keyring,
+    flags: () => holds.settingsOf('kube-apiserver'),
     ...serverSettingsOf(spec),
   };
   const overTransport = spec.overTransport ?? ((transport: Transport) => transport);
@@ -134,7 +145,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     world: { clock, machineClock, random: world.random },
     store,
     count: spec.controlPlanes,
-    checkStore: async (opened) => spec.checkStore?.(opened, catchUp),
+    checkStore: async (opened) => spec.checkStore?.(opened, catchUp, keyring),
     apiServer: serverOptions,
     node: controlPlaneNode,
     holds,
@@ -154,7 +165,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const transportAs = (name: string, ...groups: string[]) => transportFor({ name, groups: [...groups, authenticated] });
   const troubles = new Troubles<Damage>(clock);
   components.add(toDisposable(() => troubles.set(undefined)));
-  const proxyTransport = transportAs('system:kube-proxy');
+  const proxyTransport = waitingForApi(transportAs('system:kube-proxy'), holds);
   const { catalog, dns } = startNetworkServices(components, {
     world,
     spec,
@@ -162,10 +173,10 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     logs,
     labClient,
     proxyTransport,
-    policyTransport: transportAs('system:network-policy'),
+    policyTransport: waitingForApi(transportAs('system:network-policy'), holds),
     onPolicyChange: () => trafficFlows.judgeAgain(),
   });
-  const leading = leadingComponentsOf(spec, { world, loadBalancers, clusterCidr, disks, decisions });
+  const leading = leadingComponentsOf(spec, { world, loadBalancers, clusterCidr, disks, decisions, holds });
   planes.run(withoutStopped(leading, new Set(lastingFaults.map((fault) => fault.spec.component))));
   components.add(toDisposable(() => planes.run({})));
   const machines = createMachines({
@@ -197,7 +208,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     if (spec.systemPods !== false) await installNetwork(labClient, network.dnsIp, clusterCidr);
   };
   await finishSetup();
-  const ready = machines.ready();
+  const ready = readyOrDown(machines.ready(), holds, machineClock, components);
   void ready.then(() => {
     if (isStopping) return;
     const controllers = startLab({

@@ -4,7 +4,7 @@ import type { LoadBalancers } from '../../nodes/network/index.ts';
 import type { Decisions } from '../../control-plane/scheduler/index.ts';
 import type { Clock, World } from '../../platform/index.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
-import { leadingComponents } from './control-planes/index.ts';
+import { type Holds, leadingComponents } from './control-planes/index.ts';
 import { createDockerLists } from '../controllers/index.ts';
 import { apiAddress } from './node-settings.ts';
 import { portabilityRules } from './portability-rules.ts';
@@ -14,7 +14,6 @@ export const serviceCidr = '10.96.0.0/12';
 /** What a spec means for every API server. */
 export function serverSettingsOf(spec: ClusterSpec): Omit<ApiServerOptions, 'world' | 'store'> {
   return {
-    encryption: spec.encryption,
     components: () => spec.etcdHealth?.() ?? new Map(),
     momentsDisk: spec.momentsDisk,
     frontProxyCa: spec.frontProxyCa,
@@ -40,17 +39,19 @@ interface Surroundings {
   readonly clusterCidr: string;
   readonly disks: Disks;
   readonly decisions: Decisions;
+  readonly holds: Holds;
 }
 
 /** The controller manager and the scheduler, as a spec wants them. */
 export function leadingComponentsOf(spec: ClusterSpec, surroundings: Surroundings) {
-  const { world, loadBalancers, clusterCidr, disks, decisions } = surroundings;
+  const { world, loadBalancers, clusterCidr, disks, decisions, holds } = surroundings;
   return leadingComponents({
     world,
     controllers: {
       rootCertificatePem: spec.authorityPem ?? '',
       loadBalancers,
       clusterCidr,
+      isEnabled: (name) => holds.settingsOf('kube-controller-manager')?.isEnabled?.(name) ?? true,
       repoServer: spec.repoServer,
       disks: { remove: (handle) => disks.remove('claim', handle), grow: (handle) => disks.grown.fire(handle) },
       certificateSigner: spec.certificateSigner,

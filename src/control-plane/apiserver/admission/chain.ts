@@ -10,6 +10,7 @@ import { ByOperation, type RequestKind } from './by-operation.ts';
  */
 export interface AdmissionPlugin {
   readonly name: string;
+  readonly isOffByDefault?: boolean;
   /** Requests such as 'CREATE ingresses.networking.k8s.io' and 'UPDATE pods/resize', or a test. */
   readonly handles:
     | readonly `${AdmissionOperation} ${string}`[]
@@ -28,6 +29,8 @@ export interface AdmissionPlugin {
   ): void | Promise<void>;
 }
 
+/** The plugins that flags have turned on or off. */
+type Switches = ReadonlyMap<string, boolean> | undefined;
 type Admit = NonNullable<AdmissionPlugin['admit']>;
 type Validate = NonNullable<AdmissionPlugin['validate']>;
 
@@ -43,13 +46,23 @@ const noSteps: AdmissionSteps = Object.freeze({ admit: [], admitNames: [], valid
 
 /** All plugins, in upstream's order. The chain finds out only once for each kind of request which of them handle it. */
 export class AdmissionChain {
-  private readonly steps: ByOperation<AdmissionSteps>;
+  private readonly plugins: readonly AdmissionPlugin[];
+  private readonly readSwitches: () => Switches;
+  private switches: Switches;
+  private steps: ByOperation<AdmissionSteps> | undefined;
 
-  constructor(plugins: readonly AdmissionPlugin[]) {
-    this.steps = new ByOperation((request) => findSteps(plugins, request));
+  constructor(plugins: readonly AdmissionPlugin[], readSwitches: () => Switches = () => undefined) {
+    this.plugins = plugins;
+    this.readSwitches = readSwitches;
   }
 
   stepsFor(request: RequestKind): AdmissionSteps {
+    const switches = this.readSwitches();
+    if (this.steps === undefined || switches !== this.switches) {
+      const enabled = this.plugins.filter(({ name, isOffByDefault }) => switches?.get(name) ?? !isOffByDefault);
+      this.steps = new ByOperation((kind) => findSteps(enabled, kind));
+      this.switches = switches;
+    }
     return this.steps.get(request);
   }
 }

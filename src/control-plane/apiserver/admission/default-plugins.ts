@@ -81,7 +81,7 @@ export function defaultPlugins(sources: PluginSources): readonly AdmissionPlugin
     certificateSigningPlugin(authorize),
     certificateSubjectRestriction(),
     defaultIngressClass(cacheOf('networking.k8s.io', 'ingressclasses')),
-    ...(configuration.podTopologyLabels === false ? [] : [podTopologyLabels(nodes)]),
+    { ...podTopologyLabels(nodes), isOffByDefault: configuration.podTopologyLabels === false },
     podResize(nodes),
     mutatingAdmissionPolicy(dynamic),
     mutatingAdmissionWebhook(dynamic),

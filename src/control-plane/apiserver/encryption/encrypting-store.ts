@@ -16,7 +16,8 @@ export function encryptingStore(store: Store, encryption: Encryption): Store {
       : { ...operation, previous: (revision) => sealed(key, previous(revision)) };
   };
   return {
-    txn: (request) => store.txn({ ...request, operations: request.operations.map(encrypting) }),
+    txn: (request) =>
+      store.txn(encryption.isOff ? request : { ...request, operations: request.operations.map(encrypting) }),
     range: (request) => store.range(request),
     watch: (request) => store.watch(request),
     compact: (revision) => store.compact(revision),

@@ -29,6 +29,8 @@ export interface Rule {
 
 /** Encrypts values before they go to the store. Kubernetes: apiserver/pkg/storage/value, the prefix transformers. */
 export interface Encryption {
+  /** True if it has no rule, and so writes everything plain. */
+  readonly isOff: boolean;
   encrypt(key: string, plain: Uint8Array): Uint8Array;
   /** Plain values stay as they are. Throws an Error that says which key is missing or wrong. */
   decrypt(key: string, stored: Uint8Array): Uint8Array;
@@ -49,6 +51,7 @@ export function createEncryption(rules: readonly Rule[]): Encryption {
     return rules.find(({ resources }) => resources.some((each) => names.includes(each)))?.keys ?? [];
   };
   return {
+    isOff: rules.length === 0,
     encrypt(key, plain) {
       const [first = 'identity'] = keysOf(key);
       if (first === 'identity') return plain;

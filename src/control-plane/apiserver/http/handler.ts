@@ -1,4 +1,4 @@
-import { formatTime } from '../../../kubernetes/api/index.ts';
+import { formatTime, newStatusError } from '../../../kubernetes/api/index.ts';
 import type { HttpDeps } from './deps.ts';
 import type { Exchange } from './exchange.ts';
 import { type HttpCall, readCall } from './http-call.ts';
@@ -41,7 +41,14 @@ export function handleExchange(deps: HttpDeps, exchange: Exchange): void {
  * with `authorizeOrThrow` or through the ApiServer.
  */
 function route(deps: HttpDeps, call: HttpCall): Promise<void> {
+  const outage = deps.apiServer.outage?.();
+  if (outage !== undefined && !survivesOutage(call)) throw newStatusError(503, 'ServiceUnavailable', outage);
   const other = aggregatedRoute(deps, call.urlPath);
   if (other !== undefined) return serveAggregated(deps, call, other);
   return call.path === undefined ? serveResource(deps, call) : serveOther(deps, call);
+}
+
+/** Clients need discovery to reach the lab's resources, of which the load balancer refuses the stored ones. */
+function survivesOutage({ path, group }: HttpCall): boolean {
+  return path === undefined ? group === 'lab.drydock.dev' : !/^\/(?:healthz|livez|readyz|metrics)\/?$/.test(path);
 }

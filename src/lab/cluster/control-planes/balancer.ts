@@ -25,15 +25,17 @@ export class Balancer {
   /** The last server that got requests. Also after it has stopped, it answers for the lab's own objects. */
   private door!: ApiServer;
   private held: Deferred<void> | undefined;
-  private readonly newRefusal: () => StatusError;
+  private readonly outage: () => string | undefined;
 
-  /** explain says why there is no server, if the members of etcd are not the cause. */
-  constructor(explain: () => string | undefined = () => undefined) {
-    this.newRefusal = () => newStatusError(503, 'ServiceUnavailable', explain() ?? noServerText);
+  /** While outage gives a reason, the servers get only the lab's own requests. Call `set` when that changes. */
+  constructor(outage: () => string | undefined = () => undefined) {
+    this.outage = outage;
   }
 
   /** Sets the servers that get requests, with the names that they show. The watches on all others end. */
-  set(servers: ReadonlyMap<ApiServer, string | undefined>): void {
+  set(healthy: ReadonlyMap<ApiServer, string | undefined>): void {
+    const servers: typeof healthy = this.outage() === undefined ? healthy : new Map();
+    this.door = healthy.keys().next().value ?? this.door;
     const before = this.targets;
     if (before.length === servers.size && before.every(({ server }) => servers.has(server))) return;
     const notify = () => this.changed.fire();
@@ -43,7 +45,6 @@ export class Balancer {
       const subscriptions = [server.resources.onChange(notify), server.aggregator.onChange(notify)];
       return { name, server, watches: new Set(), subscriptions, isOut: false };
     });
-    this.door = this.targets[0]?.server ?? this.door;
     const gone = before.filter(({ server }) => !servers.has(server));
     for (const target of gone) target.isOut = true;
     for (const { watches, subscriptions } of gone) {
@@ -97,6 +98,8 @@ export class Balancer {
       admitConnect: (call, options) => now().admitConnect(call, options),
       authenticateToken: (token) => now().authenticateToken(token),
       impersonate: (user, wanted, attributes) => now().impersonate(user, wanted, attributes),
+      auditor: () => now().auditor?.(),
+      outage: this.outage,
       writeFailure: () => now().writeFailure(),
       catchUp: () => pick()?.server.catchUp?.(),
       startHooks: () => now().startHooks?.() ?? [],
@@ -168,7 +171,13 @@ export class Balancer {
   }
 
   private isForDoor({ group, version, resource }: ResourceName): boolean {
+    // A window must be able to revoke its folder's trust before it opens a shell.
+    if (resource === 'folders' && group === 'lab.drydock.dev') return this.outage() !== undefined && !this.held;
     return isLabDoor(this.door.resources.get(group, version, resource));
+  }
+
+  private newRefusal(): StatusError {
+    return newStatusError(503, 'ServiceUnavailable', this.outage() ?? noServerText);
   }
 }
 

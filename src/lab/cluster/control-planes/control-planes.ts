@@ -9,6 +9,7 @@ import { Ensemble } from './etcd-members.ts';
 import { logElections } from './etcd-log.ts';
 import { checkMs } from './health-check.ts';
 import type { Holds } from './holds.ts';
+import { outageText } from './outage.ts';
 import { Plane, type PlaneDeps, planeNumber } from './plane.ts';
 
 /** Before the API servers stop, their requests get this much time. Kubernetes: --shutdown-delay-duration. */
@@ -33,7 +34,7 @@ type Phase = 'down' | 'up' | 'stopped';
  * components so. Read `update` first.
  */
 export class ControlPlanes {
-  private readonly balancer = new Balancer(() => outageText(this.holds.missing, this.deps.node));
+  private readonly balancer = new Balancer(() => outageText(this.holds, this.deps.node));
   private readonly labBalancer = new Balancer();
   /** The load balancer. */
   readonly apiServer: ApiServer = this.balancer.connect();
@@ -153,7 +154,7 @@ export class ControlPlanes {
     const nameOf = ({ number }: Plane) => (this.planes.length === 1 ? undefined : `kube-apiserver-${number}`);
     const servers = new Map(healthy.map((plane) => [plane.server as ApiServer, nameOf(plane)]));
     this.labBalancer.set(servers);
-    this.balancer.set(this.holds.missing === undefined ? servers : new Map());
+    this.balancer.set(servers);
     if (this.phase === 'up') {
       for (const plane of this.planes) void plane.powerAsWanted();
       for (const plane of this.planes) if (!plane.isLeaving) plane.run(this.components);
@@ -297,11 +298,6 @@ export class ControlPlanes {
     await Promise.all([this.clock.sleep(drainMs), ...planes.map((plane) => plane.resign())]);
     for (const plane of planes) plane.powerOff();
   }
-}
-
-function outageText(missing: string | undefined, node: string): string | undefined {
-  if (missing === undefined) return undefined;
-  return `the API server is down: ${missing} is not serving on ${node}. To see why: ssh ${node}, then crictl ps -a. To restore the node's configuration: drydock repair-nodes`;
 }
 
 async function waitAtMost(clock: Clock, limitMs: number, work: Promise<unknown>): Promise<void> {

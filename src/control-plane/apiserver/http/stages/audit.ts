@@ -12,7 +12,7 @@ import type { Stage } from './stage.ts';
 
 /** Records the request and its answer, if the audit policy says so. Kubernetes: filters/audit.go. */
 export const audited: Stage = (deps, call, next) => {
-  const audit = deps.auditor?.begin(call.user, infoOf(call), sourceOf(deps, call), call.isLongRunning);
+  const audit = auditorOf(deps)?.begin(call.user, infoOf(call), sourceOf(deps, call), call.isLongRunning);
   for (const [key, value] of call.auditAnnotations ?? []) audit?.annotate(key, value);
   call.auditAnnotations = audit?.annotations;
   if (audit === undefined) return next(deps, call);
@@ -43,8 +43,10 @@ export const decisionAudited: Stage = (deps, call, next) => {
 
 /** Records a request that ends before its user is known. */
 export function auditRefusal(deps: HttpDeps, call: HttpCall, message: string, code: number): void {
-  deps.auditor?.refused(infoOf(call), sourceOf(deps, call), message, code);
+  auditorOf(deps)?.refused(infoOf(call), sourceOf(deps, call), message, code);
 }
+
+const auditorOf = ({ auditor, apiServer }: HttpDeps) => auditor ?? apiServer.auditor?.();
 
 function sourceOf({ world }: HttpDeps, { exchange: { answer, target, headers } }: HttpCall): AuditSource {
   return {

@@ -5,6 +5,7 @@ import { certificateHook, type SignatureVerifier } from './certificate-hook.ts';
 import { faultHook } from './fault-hook.ts';
 import { policyBindingHook, policyHook } from './policy-hook.ts';
 import { bindingHook, roleHook } from './rbac-hook.ts';
+import type { NumberRange } from '../services/allocator.ts';
 import { serviceHook } from '../services/service-hook.ts';
 import type { WriteHooks } from './write-hooks.ts';
 
@@ -17,6 +18,7 @@ interface Sources {
   readonly random: Random;
   /** The range of cluster IPs. */
   readonly serviceCidr: string;
+  readonly nodePortRange: () => NumberRange | undefined;
   readonly verifySignature: SignatureVerifier | undefined;
 }
 
@@ -27,6 +29,7 @@ export function defaultWriteHooks({
   authorizers,
   random,
   serviceCidr,
+  nodePortRange,
   verifySignature,
 }: Sources): WriteHooks {
   const { rbac, rbacSources, authorize } = authorizers;
@@ -54,6 +57,7 @@ export function defaultWriteHooks({
         cacheOf('networking.k8s.io', 'servicecidrs'),
         random,
         serviceCidr,
+        nodePortRange,
       ),
     ],
     [rbacSources.roles.prefix, roleHook(rbacHookSources)],

@@ -8,10 +8,9 @@ export type Take = (allocator: Allocator, number: number) => void;
 
 /** The numbers of a range that are in use: by stored objects, or reserved for writes that are not finished. */
 export class Allocator {
-  private readonly first: number;
-  private readonly last: number;
-  /** Random numbers start here. Lower ones are for users who choose one, or for when all others are taken. */
-  private readonly dynamicFirst: number;
+  /** The range may change. Numbers outside of it stay in use. */
+  first: number;
+  last: number;
   private readonly random: Random;
   /** How many objects use each number. A Service may use one node port for two protocols. */
   private readonly held = new Map<number, number>();
@@ -27,8 +26,11 @@ export class Allocator {
     this.first = first;
     this.last = last;
     this.random = random;
-    const size = last - first + 1;
-    this.dynamicFirst = first + staticBand(size);
+  }
+
+  /** Random numbers start here. Lower ones are for users who choose one, or for when all others are taken. */
+  private get dynamicFirst(): number {
+    return this.first + staticBand(this.last - this.first + 1);
   }
 
   contains(number: number): boolean {

@@ -31,7 +31,7 @@ export function withNodePorts(
     const refuse = (why: string) =>
       newInvalidError('', 'Service', service.metadata.name, [invalid(field, nodePort, why)]);
     if (!ports.contains(nodePort))
-      throw refuse(`provided port is not in the valid range. The range of valid ports is ${nodePortRange.join('-')}`);
+      throw refuse(`provided port is not in the valid range. The range of valid ports is ${ports.first}-${ports.last}`);
     if (!ports.isFree(nodePort)) throw refuse('provided port is already allocated');
     take(ports, nodePort);
     own.add(nodePort);

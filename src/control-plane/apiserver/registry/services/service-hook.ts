@@ -27,6 +27,7 @@ export function serviceHook(
   ranges: ResourceCache,
   random: Random,
   cidr: string,
+  portRange: () => NumberRange | undefined,
 ): WriteHook {
   const added = new Map<string, readonly NumberRange[]>();
   const ips = new Allocator(...hostsOf(cidr), random, () => [...added.values()].flat());
@@ -63,6 +64,7 @@ export function serviceHook(
     try {
       let { spec } = service;
       spec = withClusterIp(service, spec, old, ips, take);
+      [ports.first, ports.last] = portRange() ?? nodePortRange;
       spec = withNodePorts(service, spec, old, ports, take);
       return { object: (spec === service.spec ? service : { ...service, spec }) as KubernetesObject, release };
     } catch (error) {

@@ -1,0 +1,46 @@
+import { type Disposable, DisposableStore } from '../../../base/index.ts';
+import type { Transport } from '../../../kubernetes/client/index.ts';
+import type { Clock } from '../../../platform/index.ts';
+import type { Holds } from './holds.ts';
+
+/** At the lab's start, the containers of changed manifests get so long to bring the API up. */
+const startMsMax = 5000;
+
+/** What a request is told while the API is down. Undefined while it is up. */
+export function outageText({ missing }: Holds, node: string): string | undefined {
+  if (missing === undefined) return undefined;
+  return `the API server is down: ${missing} is not serving on ${node}. To see why: ssh ${node}, then crictl ps -a. To restore the node's configuration: drydock repair-nodes`;
+}
+
+/** While the API is down, lists and watches wait for it instead of backing off, so informers catch up at once. */
+export function waitingForApi(transport: Transport, holds: Holds): Transport {
+  const whenUp = (run: () => void): Disposable => {
+    const subscription = holds.onChange(() => {
+      if (holds.missing !== undefined) return;
+      subscription.dispose();
+      run();
+    });
+    return subscription;
+  };
+  return {
+    request: (request) =>
+      holds.missing === undefined || request.verb !== 'list'
+        ? transport.request(request)
+        : new Promise((resolve) => whenUp(() => resolve(transport.request(request)))),
+    watch(request, sink) {
+      if (holds.missing === undefined) return transport.watch(request, sink);
+      const steps = new DisposableStore();
+      steps.add(whenUp(() => steps.add(transport.watch(request, sink))));
+      return steps;
+    },
+  };
+}
+
+/** Resolves with `ready`, or when the API stays down, in which case no node can become Ready. */
+export function readyOrDown(ready: Promise<void>, holds: Holds, clock: Clock, owner: DisposableStore): Promise<void> {
+  if (holds.missing === undefined) return ready;
+  return new Promise((resolve, reject) => {
+    owner.add(clock.schedule(startMsMax, resolve));
+    ready.then(resolve, reject);
+  });
+}
