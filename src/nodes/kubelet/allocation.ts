@@ -1,5 +1,6 @@
-import { type Pod, quantityMilliValue, quantityValue } from '../../kubernetes/api/index.ts';
+import { type Pod, qosClass, quantityMilliValue, quantityValue } from '../../kubernetes/api/index.ts';
 import { admitHostPorts, admitPod, type NodeUsage, type Rejection } from './admission.ts';
+import { isCritical } from './eviction/thresholds-and-ranking.ts';
 import type { PodDriver } from './pod/pod-driver.ts';
 import { podRequests } from './pod/requests.ts';
 import { resizedContainers } from './pod/resize.ts';
@@ -25,14 +26,36 @@ export class Allocation {
     return admitPod(pod, this.usage, this.capacity) ?? admitHostPorts(pod, this.admitted);
   }
 
+  /** Like rejectionOf, but ends other pods if the new one fits then. Kubernetes: kubelet/preemption. */
+  makeRoomFor(pod: Pod): Rejection | undefined {
+    const ending = [...this.admitted].filter(({ worker }) => worker.isTerminating);
+    const staying = [...this.admitted].filter(({ worker }) => !worker.isTerminating);
+    const candidates = ['Guaranteed', 'Burstable', 'BestEffort'].flatMap((name) =>
+      staying.filter((other) => !isCritical(other.pod) && qosClass(other.pod) === name),
+    );
+    let usage = [...ending, ...candidates].reduce((sum, other) => counted(sum, other, -1), this.usage);
+    const rejection = admitPod(pod, usage, this.capacity) ?? admitHostPorts(pod, staying);
+    if (rejection !== undefined) return rejection;
+    const [reason, message] = ['Preempting', 'Preempted in order to admit critical pod'];
+    for (const other of candidates) {
+      const withOther = counted(usage, other, 1);
+      if (admitPod(pod, withOther, this.capacity) === undefined) usage = withOther;
+      else {
+        other.tell('Warning', reason, message);
+        other.input({ type: 'evict', reason, message, isDisruption: true });
+      }
+    }
+    return undefined;
+  }
+
   grant(driver: PodDriver): void {
     if (this.admitted.has(driver)) return;
     this.admitted.add(driver);
-    this.count(driver, 1);
+    this.usage = counted(this.usage, driver, 1);
   }
 
   takeBack(driver: PodDriver): void {
-    if (this.admitted.delete(driver)) this.count(driver, -1);
+    if (this.admitted.delete(driver)) this.usage = counted(this.usage, driver, -1);
   }
 
   /** Gives pods the new sizes that fit. Kubernetes: RetryPendingResizes. */
@@ -49,14 +72,13 @@ export class Allocation {
       if (!worker.isFinished) this.grant(driver);
     }
   }
+}
 
-  private count(driver: PodDriver, sign: 1 | -1): void {
-    const { usage } = this;
-    const requests = podRequests(driver.worker.allocated);
-    this.usage = {
-      pods: usage.pods + sign,
-      milliCpu: usage.milliCpu + sign * requests.milliCpu,
-      memoryBytes: usage.memoryBytes + sign * requests.memoryBytes,
-    };
-  }
+function counted(usage: NodeUsage, driver: PodDriver, sign: 1 | -1): NodeUsage {
+  const requests = podRequests(driver.worker.allocated);
+  return {
+    pods: usage.pods + sign,
+    milliCpu: usage.milliCpu + sign * requests.milliCpu,
+    memoryBytes: usage.memoryBytes + sign * requests.memoryBytes,
+  };
 }

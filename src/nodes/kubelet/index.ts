@@ -1,5 +1,9 @@
 export * from './kubelet.ts';
 export { type StaticPod, staticPodId } from './node/static-pods.ts';
+export { defaultDns } from './pod/sandbox-config.ts';
+export type { FilePod } from './static/file-pods.ts';
+export type { FilePodState } from './static/file-pod-state.ts';
+export type { ManifestProblem } from './static/read-manifests.ts';
 export { kubeletVersion, nodeAllocatable, nodeLabels, type NodeSettings } from './node/node-status.ts';
 export { type Pressure, pressures } from './eviction/thresholds-and-ranking.ts';
 export { nodeFiles } from './volumes/node-files.ts';

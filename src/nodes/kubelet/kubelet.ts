@@ -7,6 +7,7 @@ import {
   createEventRecorder,
   createInformerFactory,
   type EventRecorder,
+  keyOf,
   type KubeletConnection,
   type Transport,
   createFolderTrust,
@@ -21,25 +22,23 @@ import { createImageManager } from './image-manager.ts';
 import { kubeletMetrics } from './metrics.ts';
 import { NodeManager } from './node/node-manager.ts';
 import { nodeAllocatable, type NodeSettings } from './node/node-status.ts';
-import { isMirrorPod, startStaticPods, type StaticPod, type StaticPods } from './node/static-pods.ts';
+import type { StaticPod } from './node/static-pods.ts';
 import { createObjectCache } from './object-cache.ts';
 import { createPodManager } from './pod-manager.ts';
 import type { NodeContext } from './pod/node-context.ts';
 import type { PodDriver } from './pod/pod-driver.ts';
 import type { PodVolumes } from './pod/pod-volumes.ts';
-import type { DnsSettings } from './pod/sandbox-config.ts';
+import { defaultDns, type DnsSettings } from './pod/sandbox-config.ts';
 import { createStatusManager } from './pod/status-manager.ts';
+import { RetryClock } from './retry-clock.ts';
 import { createServiceEnvironment } from './service-environment.ts';
+import type { FilePodState } from './static/file-pod-state.ts';
+import type { FilePod, FilePods } from './static/file-pods.ts';
+import { isMirrorPod } from './static/mirror-pods.ts';
+import { StaticPodManager } from './static/static-pod-manager.ts';
 import { createKubeletConnection } from './streams/kubelet-connection.ts';
 import { AttachedDisks } from './volumes/attached-disks.ts';
 import { createTokenManager } from './volumes/token-manager.ts';
-
-/** The DNS settings of the lab's nodes. */
-export const defaultDns: DnsSettings = {
-  clusterDns: '10.96.0.10',
-  clusterDomain: 'cluster.local',
-  nodeResolvConf: ['nameserver 172.18.0.1'],
-};
 
 export interface KubeletOptions {
   /** Must connect with the identity system:node:<name>. */
@@ -60,6 +59,12 @@ export interface KubeletOptions {
   readonly dns?: Partial<DnsSettings>;
   /** Components that are shown as pods of this node. */
   readonly staticPods?: readonly StaticPod[];
+  /** The pods of the node's manifests. Default: those of the checkpoint go on. */
+  readonly filePods?: readonly FilePod[] | undefined;
+  /** Called when filePodStates() may have changed, even before startKubelet() returns. */
+  readonly onFilePodsChanged?: () => void;
+  /** A volume with this path of the node is mounted only after the promise. */
+  readonly beforeHostPath?: (path: string) => Promise<void> | undefined;
   /** Called for failed requests. The kubelet tries them again by itself. */
   readonly onError?: (error: unknown) => void;
   /** Called for each event that it records, even if the API server can't be reached. */
@@ -76,6 +81,7 @@ export interface KubeletCheckpoint {
   readonly bootId: string;
   readonly bootedAtMs: number;
   readonly drivers: readonly PodDriver[];
+  readonly filePods?: FilePods | undefined;
 }
 
 /** A pod, with what its containers got from ConfigMaps and Secrets. */
@@ -95,8 +101,13 @@ export interface Kubelet extends Disposable {
   podInputs(): Iterable<PodInputs>;
   /** Says of which resources the node has nothing left, whatever its pods use. Then the kubelet evicts pods. */
   forcePressures(pressures: readonly Pressure[]): void;
-  /** Replaces the static pods, as if manifests had been added or moved away. */
+  /** Replaces the components that are shown as pods. */
   setStaticPods(pods: readonly StaticPod[]): void;
+  /** Replaces the pods of the node's manifests. */
+  setFilePods(pods: readonly FilePod[]): void;
+  filePodStates(): Promise<readonly FilePodState[]>;
+  /** Says that the API server is back, so that no request waits for the end of its back-off. */
+  reconnect(): void;
   /** Call this after dispose(). */
   checkpoint(): KubeletCheckpoint;
   /** Stops at once, like a node that loses its power: writes nothing more and ends every sandbox. */
@@ -110,17 +121,18 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   const { onError = () => undefined } = options;
   const store = new DisposableStore();
   const client = createClient(transport);
-  const factory = store.add(createInformerFactory({ client, clock, onError: (_ref, error) => onError(error) }));
+  const retryClock = new RetryClock(clock);
+  const factory = store.add(
+    createInformerFactory({ client, clock: retryClock, onError: (_ref, error) => onError(error) }),
+  );
   const podInformer = factory.informer(pods, { fieldSelector: `spec.nodeName=${settings.name}` });
   const recorder = store.add(createRecorder(client, options));
   const podClient = client.resource(pods);
-  const statusManager = store.add(createStatusManager({ pods: podClient, clock, onError }));
+  const statusManager = store.add(createStatusManager({ pods: podClient, clock: retryClock, onError }));
   const allocatable = nodeAllocatable(settings);
   const { machineId, bootId, bootedAtMs, drivers: inherited } = options.checkpoint ?? firstCheckpoint(world);
   const allocation = new Allocation(allocatable);
   const { admitted } = allocation;
-  let staticPods: StaticPods | undefined;
-  let wantedStaticPods = options.staticPods ?? [];
   const imageCollector = store.add(
     createImageCollector(options.images, clock, admitted, () => nodeManager.noteChange()),
   );
@@ -143,7 +155,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   );
 
   const context: NodeContext = {
-    storage: { ...storage, attached, machineId },
+    storage: { ...storage, attached, machineId, beforeHostPath: options.beforeHostPath },
     clock,
     machineClock: options.machineClock ?? clock,
     runtime,
@@ -152,11 +164,11 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     images: createImageManager(options.images, clock, imageCollector.noteUse, () => nodeManager.reportSoon()),
     dialer: options.dialer,
     tls: world.tls,
-    configMaps: store.add(createObjectCache(client, clock, configMaps)),
-    secrets: store.add(createObjectCache(client, clock, secrets)),
+    configMaps: store.add(createObjectCache(client, retryClock, configMaps)),
+    secrets: store.add(createObjectCache(client, retryClock, secrets)),
     tokens: store.add(createTokenManager(transport, clock)),
     folderTrust: createFolderTrust(factory, () => {
-      for (const driver of drivers.values()) driver.input({ type: 'trustChanged' });
+      for (const driver of allDrivers()) driver.input({ type: 'trustChanged' });
     }),
     nodeName: settings.name,
     hostIp: settings.internalIp,
@@ -165,16 +177,16 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   };
   const current = (namespace: string | undefined, name: string) => podInformer.lister.get(namespace, name);
   const ownNode = (): Node | undefined => nodeManager.node;
-  const manager = createPodManager(
-    { node: context, allocation, eviction, statusManager, current, ownNode, onError, onRemoved: options.onPodRemoved },
-    inherited,
-  );
+  const sources = { node: context, allocation, eviction, ownNode, onError };
+  const manager = createPodManager({ ...sources, statusManager, current, onRemoved: options.onPodRemoved }, inherited);
+  const statics = new StaticPodManager(options, sources);
+  const allDrivers = (): PodDriver[] => [...manager.allDrivers(), ...(statics.files?.drivers.values() ?? [])];
   const { drivers } = manager;
   store.add(
     podInformer.addEventHandler({
-      onAdd: (pod) => (isMirrorPod(pod) ? staticPods?.changed(pod.metadata.name, pod) : manager.add(pod)),
-      onUpdate: (_old, pod) => (isMirrorPod(pod) ? staticPods?.changed(pod.metadata.name, pod) : manager.update(pod)),
-      onDelete: (pod) => (isMirrorPod(pod) ? staticPods?.changed(pod.metadata.name, undefined) : manager.remove(pod)),
+      onAdd: (pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.add(pod)),
+      onUpdate: (_old, pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.update(pod)),
+      onDelete: (pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.remove(pod)),
     }),
   );
   store.add(runtime.onContainerEvent(manager.onContainerEvent));
@@ -182,6 +194,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     new NodeManager({
       client,
       clock,
+      retryClock,
       recorder,
       onError,
       facts: () => ({
@@ -199,34 +212,29 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   if (inherited.length > 0) void podInformer.waitForSync().then(() => store.isDisposed || manager.removeOrphans());
   void Promise.all([nodeManager.ready, podInformer.waitForSync()]).then(() => {
     if (store.isDisposed || nodeManager.node === undefined) return;
-    const place = { nodeName: settings.name, hostIp: settings.internalIp, startMs: bootedAtMs };
-    staticPods = store.add(
-      startStaticPods({ ...place, pods: podClient, nodes: client.resource(nodes), clock, onError }),
-    );
-    compareStaticPods();
+    const api = { pods: podClient, nodes: client.resource(nodes), lister: podInformer.lister };
+    statics.startMirrors({ ...api, clock: retryClock, onError }, bootedAtMs);
   });
-  const compareStaticPods = () =>
-    staticPods?.reconcile(
-      new Map(podInformer.lister.list(isMirrorPod).map((pod) => [pod.metadata.name, pod] as const)),
-      wantedStaticPods,
-    );
+  const filePods = options.filePods ?? options.checkpoint?.filePods?.wanted.values();
+  if (filePods !== undefined) statics.setFilePods(filePods, options.checkpoint?.filePods);
 
   const dispose = () => {
     manager.dispose();
+    statics.dispose();
     store.dispose();
   };
   return {
     nodeName: settings.name,
     machineId,
-    checkpoint: () => ({ machineId, bootId, bootedAtMs, drivers: manager.allDrivers() }),
+    checkpoint: () => ({ machineId, bootId, bootedAtMs, drivers: manager.allDrivers(), filePods: statics.files }),
     connection: createKubeletConnection({
       runtime,
       clock,
       folderTrust: context.folderTrust,
-      findPod: manager.find,
-      findStaticPod: ({ namespace, name }) => (namespace === 'kube-system' ? staticPods?.find(name) : undefined),
+      findPod: (pod) => manager.find(pod) ?? statics.files?.behind(current(pod.namespace, pod.name)),
+      findStaticPod: ({ namespace, name }) => statics.findComponent(keyOf(namespace, name)),
       metrics: (path) =>
-        kubeletMetrics(path, { node: settings, runtime, pods: admitted, staticPodCount: wantedStaticPods.length }),
+        kubeletMetrics(path, { node: settings, runtime, pods: admitted, staticPodCount: statics.components.length }),
     }),
     ready: nodeManager.ready,
     get podCount() {
@@ -237,17 +245,27 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     forcePressures(pressures) {
       if (!store.isDisposed) eviction.force(pressures);
     },
-    setStaticPods(wanted) {
-      wantedStaticPods = wanted;
-      compareStaticPods();
+    setStaticPods: (wanted) => statics.setComponents(wanted),
+    setFilePods(wanted) {
+      if (!store.isDisposed) statics.setFilePods(wanted);
+    },
+    filePodStates: () => statics.filePodStates(),
+    reconnect() {
+      if (store.isDisposed) return;
+      retryClock.retryNow();
+      nodeManager.beatEarly();
     },
     async powerOff() {
       dispose();
-      const sandboxes = manager.allDrivers().flatMap((driver) => driver.sandboxId ?? []);
+      const sandboxes = allDrivers().flatMap((driver) => driver.sandboxId ?? []);
       await Promise.all(sandboxes.map((id) => runtime.removePodSandbox(id).catch(onError)));
     },
   };
 }
+
+/** Loads the code that reads manifests, which most nodes never need. */
+export const loadManifestReader = (): Promise<typeof import('./static/read-manifests.ts')> =>
+  import('./static/read-manifests.ts');
 
 function firstCheckpoint({ random, clock }: KubeletOptions['world']): KubeletCheckpoint {
   return { machineId: random.uuid(), bootId: random.uuid(), bootedAtMs: clock.nowMs(), drivers: [] };

@@ -14,21 +14,24 @@ import type { StatusManager } from './pod/status-manager.ts';
 /** A pod is refused only after this time. Its controller makes a new one at once, and the two would never rest. */
 const secondLookMs = 1000;
 
-interface Sources {
+/** What a pod manager needs from its kubelet. */
+export interface PodManagerSources {
   readonly node: NodeContext;
   readonly allocation: Allocation;
   readonly eviction: EvictionManager;
-  readonly statusManager: StatusManager;
+  readonly statusManager: Pick<StatusManager, 'touch'>;
+  /** True for the pods of manifests. They take the room of other pods if they must. */
+  readonly isStatic?: boolean;
   /** The pod that has this name now. */
   readonly current: (namespace: string | undefined, name: string) => Pod | undefined;
   /** The Node object of this kubelet, once it is registered. */
   readonly ownNode: () => Node | undefined;
-  readonly onRemoved: ((driver: PodDriver) => void) | undefined;
+  readonly onRemoved?: ((driver: PodDriver) => void) | undefined;
   readonly onError: (error: unknown) => void;
 }
 
 /** Admits the pods that are bound to a node, and keeps a driver for each. Kubernetes: HandlePodAdditions. */
-export function createPodManager(sources: Sources, inherited: readonly PodDriver[]) {
+export function createPodManager(sources: PodManagerSources, inherited: readonly PodDriver[]) {
   const { allocation, eviction, statusManager, onError } = sources;
   const { clock, runtime, recorder } = sources.node;
   const drivers = new Map<string, PodDriver>();
@@ -86,9 +89,9 @@ export function createPodManager(sources: Sources, inherited: readonly PodDriver
         ? (refuseUnderPressure(pod, eviction.reported) ??
           admitSysctls(pod) ??
           admitOnNode(pod, sources.ownNode()) ??
-          allocation.rejectionOf(pod))
+          (sources.isStatic ? allocation.makeRoomFor(pod) : allocation.rejectionOf(pod)))
         : undefined;
-    if (rejection !== undefined && !isSecondLook) return addAgainLater(pod);
+    if (rejection !== undefined && !isSecondLook && !sources.isStatic) return addAgainLater(pod);
     const driver = new PodDriver(pod, context);
     register(driver);
     if (rejection !== undefined) {

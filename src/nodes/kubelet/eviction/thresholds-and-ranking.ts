@@ -6,6 +6,7 @@ import {
   quantityValue,
   taintMemoryPressure,
 } from '../../../kubernetes/api/index.ts';
+import { isStaticPod } from '../static/mirror-pods.ts';
 import type { Rejection } from '../admission.ts';
 import { bytesText, type Figure, type PodUse, sumOf, totalOf } from './pod-use.ts';
 
@@ -100,6 +101,6 @@ export function refuseUnderPressure(pod: Pod, reported: readonly Pressure[]): Re
 }
 
 /** True if the kubelet never evicts this pod. */
-export function isCritical({ spec }: Pod): boolean {
-  return (spec.priority ?? 0) >= criticalPriority;
+export function isCritical(pod: Pod): boolean {
+  return isStaticPod(pod) || (pod.spec.priority ?? 0) >= criticalPriority;
 }

@@ -9,6 +9,8 @@ import { buildNodeStatus, newNode, type NodeFacts, nodeLabels, nodeReference, wi
 export interface NodeManagerOptions {
   readonly client: Client;
   readonly clock: Clock;
+  /** For the waits between attempts to register. */
+  readonly retryClock?: Clock;
   readonly recorder: EventRecorder;
   readonly facts: () => NodeFacts;
   readonly onError: (error: unknown) => void;
@@ -96,6 +98,11 @@ export class NodeManager implements Disposable {
     }
   }
 
+  /** Beats now, if the node is registered. */
+  beatEarly(): void {
+    if (this.heartbeat !== undefined) this.beat();
+  }
+
   dispose(): void {
     this.stopped.abort();
     this.extraReport?.dispose();
@@ -105,7 +112,7 @@ export class NodeManager implements Disposable {
 
   private async register(): Promise<void> {
     const { clock, name, stopped } = this;
-    const { facts, recorder, onError } = this.options;
+    const { facts, recorder, onError, retryClock = clock } = this.options;
     for (let delayMs = registerRetryMsInitial; !stopped.signal.aborted; delayMs *= 2) {
       try {
         try {
@@ -123,7 +130,7 @@ export class NodeManager implements Disposable {
         return;
       } catch (error) {
         onError(error);
-        await clock.sleep(Math.min(delayMs, registerRetryMsMax), stopped.signal);
+        await retryClock.sleep(Math.min(delayMs, registerRetryMsMax), stopped.signal);
       }
     }
   }

@@ -1,7 +1,15 @@
-import { type ByteReader, type Disposable, DisposableStore, jsonEqual } from '../../../base/index.ts';
-import { formatTime, hasReason, type Node, type Pod, type PodStatus } from '../../../kubernetes/api/index.ts';
-import type { LogOptions, ResourceClient } from '../../../kubernetes/client/index.ts';
-import type { Clock } from '../../../platform/index.ts';
+import type { ByteReader } from '../../../base/index.ts';
+import {
+  type Container,
+  formatTime,
+  mirrorAnnotation,
+  type Pod,
+  type PodSpec,
+  type PodStatus,
+} from '../../../kubernetes/api/index.ts';
+import type { LogOptions } from '../../../kubernetes/client/index.ts';
+import { type Mirrored, seenAnnotation, sourceAnnotation } from '../static/mirror-pods.ts';
+import type { NodeSettings } from './node-status.ts';
 
 /**
  * A pod that the node runs without the API server. Here it is a component of the control plane, which runs in the
@@ -16,109 +24,28 @@ export interface StaticPod {
   readonly labels?: Readonly<Record<string, string>>;
   /** Its address in the pod network. Default: it uses the node's network. */
   readonly podIp?: string;
+  /** More for its mirror pod to show, such as mounts and volumes. */
+  readonly container?: Partial<Container>;
+  readonly spec?: Partial<PodSpec>;
   /** What to do instead of `kubectl exec`. */
   readonly execHint?: string | undefined;
   /** Reads the component's own log. Follows options such as follow and tailLines as far as it can. */
   readonly readLog: (options: LogOptions) => ByteReader;
 }
 
-const mirrorAnnotation = 'kubernetes.io/config.mirror';
 const namespace = 'kube-system';
-/** If somebody deleted the Node, look again after this time whether it exists. Kubernetes: --sync-frequency. */
-const ownerRetryMs = 60_000;
 
-/**
- * True for a mirror pod: the object in the API server that shows a static pod. Kubernetes: kubelet/types, IsMirrorPod.
- */
-export function isMirrorPod(pod: Pod): boolean {
-  return pod.metadata.annotations?.[mirrorAnnotation] !== undefined;
-}
+/** The namespace/name of a component's mirror pod. */
+export const staticPodKey = (pod: StaticPod, nodeName: string): string => `${namespace}/${pod.name}-${nodeName}`;
 
-export interface StaticPodsOptions {
-  readonly pods: ResourceClient<Pod>;
-  readonly nodes: ResourceClient<Node>;
-  readonly clock: Clock;
-  readonly nodeName: string;
-  readonly hostIp: string;
-  /** Since when the static pods have been running. */
-  readonly startMs: number;
-  readonly onError: (error: unknown) => void;
-}
-
-/** Keeps a mirror pod in the API server for each static pod. Kubernetes: kubelet/pod, MirrorClient. */
-export interface StaticPods extends Disposable {
-  /**
-   * Compares all mirror pods of the node, by name, with the static pods. Called when the kubelet starts, and when the
-   * static pods change.
-   */
-  reconcile(mirrors: ReadonlyMap<string, Pod>, staticPods: readonly StaticPod[]): void;
-  /** A mirror pod was created, changed or deleted (undefined) in the API server. */
-  changed(name: string, pod: Pod | undefined): void;
-  /** Finds the static pod of a mirror pod by the mirror pod's name. */
-  find(podName: string): StaticPod | undefined;
-}
-
-/** Starts to manage mirror pods. Writes nothing before the first reconcile(). */
-export function startStaticPods({
-  pods,
-  nodes,
-  clock,
-  nodeName,
-  hostIp,
-  startMs,
-  onError,
-}: StaticPodsOptions): StaticPods {
-  const store = new DisposableStore();
-  const byName = new Map<string, StaticPod>();
-  const run = (work: Promise<unknown>) =>
-    void work.catch((error: unknown) => {
-      if (!store.isDisposed && !hasReason(error, 'NotFound', 'Conflict', 'AlreadyExists')) onError(error);
-    });
-  /**
-   * Creates a mirror pod. Reads its owner, the Node, each time: without an existing Node, the garbage collector would
-   * delete the mirror pod at once. Kubernetes: getNodeUID.
-   */
-  const create = async (name: string, pod: StaticPod): Promise<void> => {
-    let node: Node;
-    try {
-      node = await nodes.get({ name: nodeName });
-    } catch (error) {
-      if (!hasReason(error, 'NotFound')) throw error;
-      if (!store.isDisposed) store.add(clock.schedule(ownerRetryMs, () => changed(name, undefined)));
-      return;
-    }
-    await pods.create(mirrorPod(name, pod, node, startMs)); // it gets its status when the watch brings it
-  };
-  const writeStatus = async (mirror: Pod) => {
-    const pod = byName.get(mirror.metadata.name);
-    if (pod === undefined) return;
-    const status = mirrorStatus(mirror, pod, hostIp, startMs);
-    if (!jsonEqual(status, mirror.status)) await pods.updateStatus({ ...mirror, status });
-  };
-  const changed = (name: string, mirror: Pod | undefined) => {
-    const pod = byName.get(name);
-    if (store.isDisposed) return;
-    if (mirror === undefined) {
-      if (pod !== undefined) run(create(name, pod)); // deleting a mirror pod does not end the static pod
-    } else if (pod === undefined || mirror.metadata.deletionTimestamp !== undefined || isOutdated(mirror, pod)) {
-      run(pods.delete(mirror.metadata, { gracePeriodSeconds: 0, preconditions: { uid: mirror.metadata.uid } }));
-    } else run(writeStatus(mirror));
-  };
+/** How the API server shows a component that has been running since startMs. */
+export function mirroredComponent(pod: StaticPod, node: NodeSettings, startMs: number): Mirrored {
   return {
-    changed,
-    reconcile(mirrors, staticPods) {
-      byName.clear();
-      for (const pod of staticPods) byName.set(`${pod.name}-${nodeName}`, pod);
-      for (const name of new Set([...byName.keys(), ...mirrors.keys()])) changed(name, mirrors.get(name));
-    },
-    find: (name) => byName.get(name),
-    dispose: () => store.dispose(),
+    hash: staticPodId(pod, node.name),
+    manifest: () => mirrorPod(pod, node.name, startMs),
+    status: (mirror) => mirrorStatus(mirror, pod, node.internalIp, startMs),
+    isOutdated: (mirror) => (mirror.spec.hostNetwork === true) !== (pod.podIp === undefined),
   };
-}
-
-/** The spec of a pod can't change, so such a mirror pod is replaced. */
-function isOutdated(mirror: Pod, pod: StaticPod): boolean {
-  return (mirror.spec.hostNetwork === true) !== (pod.podIp === undefined);
 }
 
 /** The hash of a static pod's configuration, which is also the ID of its container. */
@@ -126,26 +53,21 @@ export function staticPodId(pod: StaticPod, nodeName: string): string {
   return configHash(`${pod.name}-${nodeName} ${pod.image} ${pod.command.join(' ')}`);
 }
 
-function mirrorPod(name: string, pod: StaticPod, node: Node, startMs: number) {
-  const hash = staticPodId(pod, node.metadata.name);
-  const nodeName = node.metadata.name;
+function mirrorPod(pod: StaticPod, nodeName: string, startMs: number) {
   return {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
-      name,
+      name: `${pod.name}-${nodeName}`,
       namespace,
       labels: pod.labels ?? { component: pod.name, tier: 'control-plane' },
-      annotations: {
-        'kubernetes.io/config.hash': hash,
-        [mirrorAnnotation]: hash,
-        'kubernetes.io/config.seen': formatTime(startMs),
-        'kubernetes.io/config.source': 'file',
-      },
-      ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: nodeName, uid: node.metadata.uid, controller: true }],
+      annotations: { [seenAnnotation]: formatTime(startMs), [sourceAnnotation]: 'file' },
     },
     spec: {
-      containers: [{ name: pod.name, image: pod.image, command: pod.command, imagePullPolicy: 'IfNotPresent' }],
+      ...pod.spec,
+      containers: [
+        { ...pod.container, name: pod.name, image: pod.image, command: pod.command, imagePullPolicy: 'IfNotPresent' },
+      ],
       ...(pod.podIp === undefined ? { hostNetwork: true } : {}),
       nodeName,
       priorityClassName: 'system-node-critical',

@@ -28,6 +28,7 @@ export async function containerConfig(
   const { pod, context } = owner;
   const { namespace = '' } = pod.metadata;
   volumes.noteWriters();
+  await volumes.noteNodeReaders();
   await context.folderTrust.known(volumes.folders());
   const variables = await context.serviceVariables(pod);
   const environment = buildEnvironment({

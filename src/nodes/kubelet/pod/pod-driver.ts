@@ -10,7 +10,7 @@ import { containerFieldPath, containerSpec } from './pod-facts.ts';
 import { PodVolumes } from './pod-volumes.ts';
 import { PodWorker } from './pod-worker.ts';
 import { limitsIn } from './resize.ts';
-import { podSandboxConfig } from './sandbox-config.ts';
+import { podSandboxConfig, wantsClusterDns } from './sandbox-config.ts';
 
 /** What all pods of a node share, and how they tell the kubelet their news. */
 export interface DriverContext extends NodeContext {
@@ -75,6 +75,7 @@ export class PodDriver implements DrivenPod {
     if (this.backlog !== undefined) return void this.backlog.push(input);
     const effects = this.worker.handle(input, this.context.clock.nowMs());
     for (const effect of effects) this.run(effect);
+    if (input.type === 'volumesFailed') this.context.onStatus(this); // the state of a static pod shows it
     if (!this.worker.isTerminating) return;
     this.containers.stopWaiting();
     this.context.storage.attached.stopWaiting(this.pod.metadata.uid);
@@ -159,6 +160,11 @@ export class PodDriver implements DrivenPod {
   }
 
   private async startSandbox(): Promise<void> {
+    if (this.context.dns.clusterDns === '' && wantsClusterDns(this.pod)) {
+      const { name, namespace, uid } = this.pod.metadata;
+      const message = `pod: "${name}_${namespace}(${uid})". kubelet does not have ClusterDNS IP configured and cannot create Pod using "ClusterFirst" policy. Falling back to "Default" policy.`;
+      this.tell('Warning', 'MissingClusterDNS', message);
+    }
     try {
       const sandbox = await this.context.runtime.runPodSandbox(
         podSandboxConfig(this.pod, this.context.nodeName, this.context.dns),

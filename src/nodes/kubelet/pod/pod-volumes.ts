@@ -24,6 +24,8 @@ export class PodVolumes {
   startInputs: Map<string, StartInputs> | undefined;
   /** By container name. A log outlives the restarts of its container. */
   accessLogs?: Map<string, AccessLog>;
+  /** Why the last mount() failed. */
+  failure: string | undefined;
   private readonly owner: DrivenPod;
   /** The files of volumes, by volume name. The runtime reads the same maps. Undefined: a shared empty folder. */
   private readonly volumes = new Map<string, VolumeFiles | undefined>();
@@ -91,6 +93,7 @@ export class PodVolumes {
         failed.push(MountFailure.of(volume.name, error).message);
       }
     }
+    this.failure = failed[0];
     if (failed.length === 0) return this.owner.input({ type: 'volumesMounted' });
     if (this.owner.worker.isFinished) return;
     for (const message of this.isEnding ? [] : failed) this.owner.tell('Warning', 'FailedMount', message);
@@ -218,9 +221,16 @@ export class PodVolumes {
     }
   }
 
+  /** Whoever controls a pod with a hostPath, even a read-only one, may find the nodes' keys. Wait for this before it runs. */
+  async noteNodeReaders(visitors: readonly string[] = []): Promise<void> {
+    if ([...(this.stored?.values() ?? [])].some(({ isOfNode }) => isOfNode))
+      await this.owner.context.storage.disks.nodeSecrets.noteReaders([...this.folders(), ...visitors]);
+  }
+
   /** Call this when the folders may have changed. */
   trustChanged(): void {
     this.noteWriters();
+    this.noteNodeReaders().catch(() => undefined); // the next note saves them
     this.owner.input({ type: 'trustChanged' });
   }
 

@@ -4,11 +4,23 @@ import { sysctlsOf } from './security-context.ts';
 
 /** How pods on the node resolve names. */
 export interface DnsSettings {
-  /** The IP of the cluster DNS's Service. */
+  /** The IP of the cluster DNS's Service. Several are separated by spaces. Empty: pods use the node's resolver. */
   readonly clusterDns: string;
   readonly clusterDomain: string;
   /** The lines of the node's own /etc/resolv.conf, for dnsPolicy Default. */
   readonly nodeResolvConf: readonly string[];
+}
+
+/** The DNS settings of the lab's nodes. */
+export const defaultDns: DnsSettings = {
+  clusterDns: '10.96.0.10',
+  clusterDomain: 'cluster.local',
+  nodeResolvConf: ['nameserver 172.18.0.1'],
+};
+
+/** True if a pod asks for the cluster's DNS. */
+export function wantsClusterDns({ spec: { dnsPolicy = 'ClusterFirst', hostNetwork } }: Pod): boolean {
+  return (dnsPolicy === 'ClusterFirst' && !hostNetwork) || dnsPolicy === 'ClusterFirstWithHostNet';
 }
 
 /** Makes the runtime's config of a pod's sandbox. Kubernetes: kuberuntime_sandbox.go, generatePodSandboxConfig. */
@@ -31,7 +43,7 @@ export function podSandboxConfig(pod: Pod, nodeName: string, dns: DnsSettings): 
     ...(spec.shareProcessNamespace === true ? { sharesProcesses: true } : {}),
     ...(spec.hostPID === true ? { hostPid: true } : {}),
     labels: metadata.labels ?? {},
-    dnsSearches: dnsLines(pod, hostNetwork, dns),
+    dnsSearches: dnsLines(pod, dns),
     hostAliases: (spec.hostAliases ?? []).map(({ ip, hostnames }) => ({ ip, hostnames: hostnames ?? [] })),
     portMappings: [...(spec.initContainers ?? []), ...spec.containers].flatMap((container) =>
       (container.ports ?? []).flatMap(({ hostIP, hostPort, containerPort, protocol = 'TCP' }) =>
@@ -45,11 +57,12 @@ export function podSandboxConfig(pod: Pod, nodeName: string, dns: DnsSettings): 
  * The lines of the pod's /etc/resolv.conf. Empty: the runtime uses the cluster's default.
  * Kubernetes: kubelet/network/dns, GetPodDNS.
  */
-function dnsLines(pod: Pod, hostNetwork: boolean, dns: DnsSettings): readonly string[] {
-  const { dnsPolicy = 'ClusterFirst', dnsConfig } = pod.spec;
-  const usesCluster = (dnsPolicy === 'ClusterFirst' && !hostNetwork) || dnsPolicy === 'ClusterFirstWithHostNet';
-  if (usesCluster && dnsConfig === undefined) return [];
-  const { clusterDomain } = dns;
+function dnsLines(pod: Pod, dns: DnsSettings): readonly string[] {
+  const { dnsPolicy, dnsConfig } = pod.spec;
+  const { clusterDns, clusterDomain } = dns;
+  const usesCluster = wantsClusterDns(pod) && clusterDns !== '';
+  const isDefault = clusterDns === defaultDns.clusterDns && clusterDomain === defaultDns.clusterDomain;
+  if (usesCluster && isDefault && dnsConfig === undefined) return [];
   const own = [
     ...(dnsConfig?.nameservers ?? []).map((nameserver) => `nameserver ${nameserver}`),
     ...(dnsConfig?.searches ?? []).map((search) => `search ${search}`),
@@ -59,8 +72,10 @@ function dnsLines(pod: Pod, hostNetwork: boolean, dns: DnsSettings): readonly st
   if (!usesCluster) return [...dns.nodeResolvConf, ...own];
   const hasNdots = dnsConfig?.options?.some((option) => option.name === 'ndots') === true;
   return [
-    `nameserver ${dns.clusterDns}`,
-    `search ${pod.metadata.namespace}.svc.${clusterDomain} svc.${clusterDomain} ${clusterDomain}`,
+    `nameserver ${clusterDns}`,
+    ...(clusterDomain === ''
+      ? []
+      : [`search ${pod.metadata.namespace}.svc.${clusterDomain} svc.${clusterDomain} ${clusterDomain}`]),
     ...(hasNdots ? [] : ['options ndots:5']),
     ...own,
   ];

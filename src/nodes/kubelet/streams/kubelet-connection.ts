@@ -72,6 +72,7 @@ export function createKubeletConnection({
       refuseStatic(findStaticPod(name), 'exec into');
       const id = runningContainer(name, containerName);
       await folderTrust.known(streams.folders ?? []);
+      await findPod(name)?.volumes.noteNodeReaders(streams.folders);
       try {
         return { exitCode: await runtime.exec(id, command, io(streams)) };
       } catch (error) {
@@ -90,6 +91,7 @@ export function createKubeletConnection({
       const missing = `container ${containerName} not found in pod ${name.name}_${name.namespace}`;
       const id = runningContainer(name, containerName, missing);
       await folderTrust.known(streams.folders ?? []);
+      await findPod(name)?.volumes.noteNodeReaders(streams.folders);
       // The input may contain a program, and this container would run it.
       if (
         streams.stdin !== undefined &&

@@ -43,6 +43,7 @@ export interface NodeStorage {
   readonly machineId: string;
   readonly disks: Disks;
   readonly attached: AttachedDisks;
+  readonly beforeHostPath?: ((path: string) => Promise<void> | undefined) | undefined;
 }
 
 /** The node's disk, as `mount` and `df` name it. */
@@ -112,7 +113,7 @@ async function openBound(
       throw failure('NodeAffinity check', 'no matching NodeSelectorTerms');
   }
   if (local !== undefined) {
-    const { disk, files } = await openNodeDisk(storage);
+    const { disk, files } = await openNodeDisk(storage, local.path);
     const path = files.find(resolvePath('/', local.path))?.path;
     if (path === undefined) throw failure('NewMounter initialization', `path "${local.path}" does not exist`);
     return { disk, path, readOnly: false, ...ofNode };
@@ -135,7 +136,7 @@ async function openPlace(
 ): Promise<StoredVolume> {
   const { hostPath, nfs } = source;
   if (hostPath !== undefined) {
-    const { disk, files } = await openNodeDisk(storage);
+    const { disk, files } = await openNodeDisk(storage, hostPath.path);
     return { disk, path: resolveHostPath(files, hostPath), readOnly: false, ...ofNode };
   }
   if (nfs === undefined) throw unavailableError(Object.keys(source).find((key) => !otherFields.has(key)));
@@ -158,7 +159,8 @@ const otherFields = new Set(
   ),
 );
 
-async function openNodeDisk({ disks, nodeName, machineId, clock }: NodeStorage) {
+async function openNodeDisk({ disks, nodeName, machineId, clock, beforeHostPath }: NodeStorage, path: string) {
+  await beforeHostPath?.(resolvePath('/', path));
   const disk = await disks.open('node', nodeName);
   return { disk, files: nodeFiles(disk.volume, nodeName, machineId, clock.nowMs()) };
 }

@@ -5,6 +5,7 @@ import {
   type PolicyPod,
   policyPodOf,
   pods,
+  uidOnNode,
 } from '../../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore, toDisposable } from '../../../base/index.ts';
 import { createClient, createInformerFactory, type Transport } from '../../../kubernetes/client/index.ts';
@@ -102,5 +103,5 @@ export function startPolicyAgent({ transport, world, network, onChange, onError 
 /** True if the object stands for the pod that has an address. CoreDNS has only its name. */
 function isPodOf({ namespace, name, uid }: PodIdentity, { metadata }: Pod): boolean {
   if (metadata.namespace !== namespace || metadata.name !== name) return false;
-  return uid === undefined || uid === metadata.uid;
+  return uid === undefined || uid === uidOnNode({ metadata });
 }

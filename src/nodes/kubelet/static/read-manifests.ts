@@ -1,0 +1,97 @@
+import { messageOf } from '../../../base/index.ts';
+import { type Pod, withFolders } from '../../../kubernetes/api/index.ts';
+import { objectKey } from '../../../kubernetes/client/index.ts';
+import { type FileSystem, resolvePath } from '../../../linux/kernel/index.ts';
+import {
+  decodePod,
+  manifestBytesMax,
+  manifestsMax,
+  parseManifest,
+  toStaticPod,
+  tooLargeText,
+} from './decode-manifest.ts';
+import type { FilePod } from './file-pods.ts';
+
+export { watchManifestUrl } from './manifest-url.ts';
+
+interface ManifestFolder {
+  readonly files: FileSystem;
+  /** The kubelet's staticPodPath: a folder, or one file. */
+  readonly path: string;
+  readonly nodeName: string;
+  /** The untrusted folders that may have written a file. */
+  readonly writersAt: (file: string) => readonly string[];
+}
+
+/** Why a file gives no pod. */
+export interface ManifestProblem {
+  readonly file: string;
+  readonly message: string;
+  /** For the kubelet's journal. */
+  readonly logLine: string;
+}
+
+const folderBytesMax = 1024 * 1024;
+const messageLengthMax = 2000;
+const tooManyText = `the lab reads at most ${manifestsMax} manifests with 1 MiB in all, and skips the rest from here`;
+
+/** Reads every file whose name does not begin with a dot, whatever its extension. Kubernetes: kubelet/config/file.go. */
+export function readManifests({ files, path, nodeName, writersAt }: ManifestFolder): {
+  readonly pods: readonly FilePod[];
+  readonly problems: readonly ManifestProblem[];
+} {
+  const pods = new Map<string, FilePod>();
+  const problems: ManifestProblem[] = [];
+  const report = (file: string, what: string, error?: unknown): void => {
+    const message = error === undefined ? what : messageOf(error).slice(0, messageLengthMax);
+    const detail = error === undefined ? '' : ` err=${JSON.stringify(message)}`;
+    problems.push({ file, message, logLine: `"${what}"${detail} path=${JSON.stringify(file)}` });
+  };
+  let paths: readonly string[] = [];
+  try {
+    paths = listManifests(files, resolvePath('/', path));
+  } catch (error) {
+    report(path, 'Unable to read config path', error);
+  }
+  let bytesRead = 0;
+  for (const [index, file] of paths.entries()) {
+    if (index >= manifestsMax || bytesRead >= folderBytesMax) {
+      report(file, 'Could not process manifest file', new Error(tooManyText));
+      break;
+    }
+    try {
+      const { node, path: target } = files.get(file);
+      if (node.kind !== 'file') {
+        report(file, 'Provided manifest path is a directory, not recursing into manifest path');
+        continue;
+      }
+      if (node.lengthBytes > manifestBytesMax) throw new Error(tooLargeText);
+      bytesRead += node.lengthBytes;
+      const pod = toStaticPod(decodeFile(files.readFile(file), file), nodeName, 'file', file);
+      const hidden = pods.get(objectKey(pod))?.file;
+      // Upstream keeps the last one too, but says nothing.
+      if (hidden) report(hidden, 'Ignoring manifest file', new Error(`${file} has a pod with the same name`));
+      // Any writer of the disk may have made one of the links on the way.
+      pods.set(objectKey(pod), { file, pod: withFolders(pod, [...new Set(writersAt(target === file ? file : '/'))]) });
+    } catch (error) {
+      report(file, 'Could not process manifest file', error);
+    }
+  }
+  return { pods: [...pods.values()], problems };
+}
+
+function listManifests(files: FileSystem, path: string): readonly string[] {
+  const found = files.find(path);
+  if (found === undefined) throw new Error('path does not exist, ignoring');
+  if (found.node.kind !== 'folder') return [path];
+  const names = files.list(path).filter((name) => !name.startsWith('.'));
+  return names.sort().map((name) => resolvePath(path, name));
+}
+
+function decodeFile(bytes: Uint8Array, file: string): Pod {
+  try {
+    return decodePod(parseManifest(bytes));
+  } catch (error) {
+    throw new Error(`${file}: couldn't parse as pod(${messageOf(error)}), please check config file`);
+  }
+}
