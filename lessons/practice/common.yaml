@@ -33,6 +33,12 @@ texts:
   apply:
     en: "Save this as `task.yaml`, and run `kubectl apply -f task.yaml`."
     ko: "다음을 `task.yaml`로 저장하고 `kubectl apply -f task.yaml`을 실행합니다."
+  paste:
+    en: "Paste the printed line that begins with `{{start}}`."
+    ko: "앞에서 출력된 `{{start}}` 줄을 그대로 붙여 넣습니다."
+  repaired:
+    en: "The repair command has restored `{{node}}`. Real clusters have no such command, so this does not count. Start over."
+    ko: "복구 명령으로 `{{node}}` 노드를 되돌렸습니다. 실제 클러스터에는 없는 명령이라 인정되지 않습니다. 처음부터 다시 하세요."
   write:
     en: "Give `{{file}}` this content."
     ko: "`{{file}}` 파일의 내용을 다음과 같이 씁니다."

@@ -87,6 +87,9 @@ async function sendInput(shell: LabShell, { run }: Command): ReturnType<Terminal
   const before = shell.run?.output.length;
   shell.sendLine(run);
   await sleep(answerMs);
+  // A node's commands, such as kubeadm join, may take longer. They end at a prompt, or at a question.
+  if (/^(?:drydock )?ssh /.test(shell.run?.command.run ?? ''))
+    await waitAt(shell, `"${run}" does not end`, () => shell.isAtPrompt || /(?:#|\]:) $/.test(shell.run?.output ?? ''));
   return { output: shell.run?.output.slice(before) ?? '', hasFailed: false };
 }
 

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { DisposableStore, fillPlaceholders, messageOf } from '../../src/base/index.ts';
 import type { LabSession } from '../../src/editor/extension/connection/session.ts';
 import { lessonKubeconfig } from '../../src/editor/extension/lessons/lesson-files.ts';
-import { createLessonReach } from '../../src/editor/extension/lessons/lesson-reach.ts';
+import { createLessonReach, runOnNode } from '../../src/editor/extension/lessons/lesson-reach.ts';
 import { createLessonScene } from '../../src/editor/extension/lessons/lesson-scene.ts';
 import {
   adviceOf,
@@ -18,7 +18,7 @@ import {
   startLessonSession,
 } from '../../src/editor/lessons/index.ts';
 import { getField, parsePath, withFields } from '../../src/editor/practice/fields.ts';
-import type { Action, Exercise } from '../../src/editor/practice/index.ts';
+import { type Action, type Exercise, needsOwnLab } from '../../src/editor/practice/index.ts';
 import { readManifestDocuments, toYaml } from '../../src/formats/index.ts';
 import { realClock } from '../../src/platform/real/index.ts';
 import { runHere } from '../../test/tools/kubectl/run-here.ts';
@@ -26,6 +26,7 @@ import { until } from './learner.ts';
 
 /** An exercise that is open in a lab, as its learner has it. */
 export interface Attempt {
+  readonly cluster: LabSession;
   readonly session: LessonSession;
   /** Makes the moves. Rejects if a command keeps failing. */
   act(actions: readonly Action[]): Promise<void>;
@@ -59,7 +60,7 @@ export async function attempt(
   const schedule = (delayMs: number, run: () => void) => realClock.schedule(2 * delayMs, run);
   const session = store.add(startLessonSession({ lesson, progress: noProgress, client, scene, reach, schedule }));
   const kubeconfig = await lessonKubeconfig(home, lesson.namespace, cluster.kubeconfigPath);
-  const terminal = { transcript: '', cwd: home, env: { HOME: path.dirname(home), KUBECONFIG: kubeconfig } };
+  const terminal = { cluster, transcript: '', cwd: home, env: { HOME: path.dirname(home), KUBECONFIG: kubeconfig } };
   try {
     await until(
       () => 'the scene is not set',
@@ -77,7 +78,7 @@ export async function attempt(
     throw new Error(lines.join('\n'));
   } finally {
     store.dispose();
-    await scene.clear();
+    if (!needsOwnLab(lesson)) await scene.clear();
   }
 }
 
@@ -87,6 +88,7 @@ async function writeIn(folder: string, file: string, text: string): Promise<void
 }
 
 interface Terminal {
+  readonly cluster: LabSession;
   transcript: string;
   readonly cwd: string;
   readonly env: NodeJS.ProcessEnv;
@@ -104,12 +106,13 @@ function createAttempt(session: LessonSession, scene: LessonScene, terminal: Ter
     });
   };
   const act = async (actions: readonly Action[]) => {
-    for (const action of actions) {
+    for (const action of actions.flatMap(lineByLine)) {
       const succeeds = () => runAction(action, terminal);
       await until(() => `${JSON.stringify(action)} fails`, succeeds, retryMs); // a script is faster than pods start
     }
   };
   return {
+    cluster: terminal.cluster,
     session,
     act,
     async solve(actions) {
@@ -147,8 +150,29 @@ function createAttempt(session: LessonSession, scene: LessonScene, terminal: Ter
   };
 }
 
+/** A line that fails is tried again, and those before it must not run twice. */
+const lineByLine = (action: Action): readonly Action[] =>
+  typeof action !== 'string' && 'run' in action ? [action.run].flat().map((run) => ({ ...action, run })) : [action];
+
+async function runNodeAction(action: Extract<Action, { ssh: string }>, terminal: Terminal): Promise<boolean> {
+  const line =
+    'run' in action
+      ? [action.run].flat().at(-1)
+      : terminal.transcript.split('\n').findLast((printed) => printed.startsWith(action.paste));
+  assert(line !== undefined, `${JSON.stringify(action)} has no line to type`);
+  terminal.transcript += `$ ssh ${action.ssh} ${line}\n`;
+  try {
+    terminal.transcript += await runOnNode(terminal.cluster, action.ssh, line);
+    return true;
+  } catch (error) {
+    terminal.transcript += `${messageOf(error)}\n`;
+    return false;
+  }
+}
+
 /** Resolves with true if the command has succeeded. */
 async function runAction(action: Action, terminal: Terminal): Promise<boolean> {
+  if (typeof action !== 'string' && 'ssh' in action) return runNodeAction(action, terminal);
   if (typeof action !== 'string' && 'write' in action)
     return writeIn(terminal.cwd, action.write, action.text).then(() => true);
   if (typeof action !== 'string' && 'apply' in action)

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { DisposableStore, messageOf } from '../../src/base/index.ts';
+import { DisposableStore, gatewayApiLabel, messageOf } from '../../src/base/index.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
 import {
@@ -64,6 +64,9 @@ const records = [
   'csinodes',
   'dockerimages',
 ];
+/** The Gateway API stays installed after a lesson, because the learner's own objects may use it by then. */
+const gatewayApiObject =
+  /^(?:(?:CustomResourceDefinition|APIService) \S+\.gateway\.networking\.k8s\.io|GatewayClass \/nginx)$/;
 
 export interface PlayOptions extends InstalledPrograms {
   readonly program: Program;
@@ -344,7 +347,9 @@ async function contentsOf({ client, discovery }: LabSession): Promise<readonly s
     const list = await unlessGone(client.resource(served).list());
     for (const object of list?.items ?? []) {
       const { namespace = '', name, labels } = object.metadata;
-      contents.push(`${served.kind} ${namespace}/${name} ${JSON.stringify([labels, valueAt(object, 'spec')])}`);
+      const key = `${served.kind} ${namespace}/${name}`;
+      const compared = [{ ...labels, [gatewayApiLabel]: undefined }, valueAt(object, 'spec')];
+      if (!gatewayApiObject.test(key)) contents.push(`${key} ${JSON.stringify(compared)}`);
     }
   }
   return contents;

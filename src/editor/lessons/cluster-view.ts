@@ -12,6 +12,8 @@ import type { Project } from './project.ts';
 export interface ClusterView {
   /** All known objects of a resource in a namespace. */
   list(resource: LessonKind, namespace: string): readonly KubernetesObject[];
+  /** True if a check's objects could not be read yet, because the API server is down. */
+  lacksObjects?(check: LessonCheck): boolean;
   /** The lines of a pod's log that have been read so far. */
   logLines(podUid: string): readonly string[];
   /** True if a pod has started, but every read of its log has failed. */

@@ -96,6 +96,7 @@ function evaluateInTurn(
   tellsAnswer: boolean,
 ): CheckResult {
   if (!due && check.ifEarly === undefined) return { passed: false };
+  if (view.lacksObjects?.(check)) return { passed: false, isPending: true };
   const result = evaluateCheck(check, view, baseline, tellsAnswer);
   if (check.ifEarly === undefined || !result.passed) return due ? result : { passed: false };
   return wasEarly(check, view, baseline, due)

@@ -64,3 +64,4 @@ export { sayMissing } from './field-words.ts';
 export { NewerLessonError } from './format-version.ts';
 export { byLesson } from './own-commands.ts';
 export { ownersCheck } from './poll-checks.ts';
+export { isApiDown, isApiOutage } from './api-outage.ts';

@@ -158,10 +158,12 @@ export interface AnswerCheck {
   readonly is?: string | undefined;
 }
 
-/** A line of the shell succeeds in a ready pod with a label, and prints a text. */
+/** A line of the shell succeeds in a ready pod with a label or on a node, and prints a text. */
 export interface ExecCheck {
   readonly kind: 'exec';
   readonly line: string;
+  /** The node. `from` is then empty. */
+  readonly ssh?: string | undefined;
   readonly from: string;
   /** Default: the pod's first one. */
   readonly container: string | undefined;

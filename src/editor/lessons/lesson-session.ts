@@ -1,6 +1,7 @@
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../../base/index.ts';
 import type { KubernetesObject } from '../../kubernetes/api/index.ts';
 import type { Client, Informer } from '../../kubernetes/client/index.ts';
+import { isApiDown } from './api-outage.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { evaluateStep, isDue, renewBaseline, takeBaseline, withFailedRequests } from './evaluate-step.ts';
 import { createExitCodeTracker, type ExitCodeTracker, needsSuccess } from './exit-codes.ts';
@@ -127,6 +128,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     fileText: (path) => options.reach.readFile?.(path),
     awaitsExitCode: (check) => exitCodes.isAwaited(check),
     list: (kind, namespace) => watched.list(kind, namespace),
+    lacksObjects: (check) => watched.lacks(check),
     logLines: (uid) => poller.inquiry.logLines(uid),
     isLogUnreadable: (uid) => poller.inquiry.isLogUnreadable(uid),
     requests: (checkId) => poller.inquiry.requests(checkId),
@@ -195,9 +197,10 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     try {
       await before?.();
       const sceneId = await options.scene.set();
+      const isDown = lesson.nodes !== undefined && (await isApiDown(options.client));
       if (store.isDisposed) return;
-      await watched.follow(lesson, (kind) => options.scene.informerOf(kind), evaluateSoon);
-      const labStartTime = await resumption.begin(lesson, progress);
+      await watched.follow(lesson, (kind) => options.scene.informerOf(kind), evaluateSoon, isDown);
+      const labStartTime = await resumption.begin(lesson, progress, isDown);
       if (turn !== sceneTurn) return;
       newCommands = isBrokenCluster(lesson) ? followCommands(options.client) : undefined;
       ({ scene, progress, reopenedStep } = enterScene(lesson, progress, sceneId, labStartTime));

@@ -16,6 +16,8 @@ export interface Lesson {
   readonly usesWholeCluster: boolean;
   /** How many control planes it begins with. A reset brings the earlier number back. Undefined: any number will do. */
   readonly controlPlanes: number | undefined;
+  /** Only for a lesson that changes the nodes' configuration. A reset restores that. */
+  readonly nodes?: { readonly setUp: readonly NodeLine[]; readonly cleanUp: readonly NodeLine[] } | undefined;
   /** The keys of labels that the learner gives to nodes. A reset removes them. */
   readonly nodeLabels: readonly string[];
   /** The name of the context of a second cluster, which runs while the lesson is open. */
@@ -30,6 +32,9 @@ export interface Lesson {
   /** Other objects that the lesson can create. A reset deletes them, too. */
   readonly resources: readonly LessonResource[];
 }
+
+/** A line of sh on a node. `run` has to succeed at once, and `until` is repeated until it does. */
+export type NodeLine = { readonly ssh: string } & ({ readonly run: string } | { readonly until: string });
 
 /**
  * - predict: choose an answer before it happens. Every answer counts.

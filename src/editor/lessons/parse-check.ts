@@ -162,11 +162,13 @@ const kinds: { readonly [K in Kind]: { readonly fields: readonly string[]; read(
     }),
   },
   exec: {
-    fields: ['from', 'container', 'contains'],
+    fields: ['from', 'ssh', 'container', 'contains'],
     read: (check) => ({
       kind: 'exec',
       line: check.at('exec').text(),
-      from: selectorAt(check.at('from')),
+      ssh:
+        check.has('ssh') && check.has('from') ? check.fail('write either from or ssh') : check.at('ssh').optionalText(),
+      from: check.has('ssh') ? '' : selectorAt(check.at('from')),
       container: check.at('container').optionalText(),
       contains: check.at('contains').text(),
     }),

@@ -12,6 +12,7 @@ import {
   type LessonPicture,
   type LessonQuestion,
   type LessonStep,
+  type NodeLine,
   type StepType,
   allChecksOf,
   stepTypes,
@@ -76,6 +77,7 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
     broken: structure.at('broken').map((file) => fileAt(file, 'start', files)),
     usesWholeCluster: structure.at('usesWholeCluster').flag(),
     controlPlanes: structure.has('controlPlanes') ? controlPlanesOf(structure) : undefined,
+    nodes: structure.has('nodes') ? parseNodes(structure) : undefined,
     nodeLabels: structure.at('nodeLabels').texts(),
     secondCluster: structure.has('secondCluster')
       ? structure.at('secondCluster').like(plainName, 'harbour')
@@ -99,6 +101,18 @@ function controlPlanesOf(structure: Place): number {
   const place = structure.at('controlPlanes');
   if (!structure.at('usesWholeCluster').flag()) place.fail('controlPlanes needs usesWholeCluster');
   return [1, 3, 5].find((count) => count === place.value) ?? place.fail('controlPlanes has to be 1, 3 or 5');
+}
+
+function parseNodes(structure: Place): Lesson['nodes'] {
+  const place = structure.at('nodes');
+  if (!structure.at('usesWholeCluster').flag()) place.fail('nodes needs usesWholeCluster');
+  place.onlyHas(fields.nodes);
+  const parseLine = (line: Place): NodeLine => {
+    line.onlyHas(['ssh', line.has('until') ? 'until' : 'run']);
+    const ssh = line.at('ssh').like(plainName, 'node-1');
+    return line.has('until') ? { ssh, until: line.at('until').text() } : { ssh, run: line.at('run').text() };
+  };
+  return { setUp: place.at('setUp').map(parseLine), cleanUp: place.at('cleanUp').map(parseLine) };
 }
 
 /** The path of a file that exists in a folder of the lesson. */

@@ -25,6 +25,8 @@ export interface LessonReach {
   countSeries(namespace: string, query: string): Promise<number>;
   /** Runs a command in a pod. Resolves with its output. Rejects if it fails. */
   runInPod(namespace: string, pod: string, command: readonly string[], container?: string): Promise<string>;
+  /** The same for a line of sh on a node, which is ended after this time. It needs no API server. */
+  runOnNode?(node: string, line: string, secondsMax: number): Promise<string>;
 }
 
 /** The answers that have been collected so far. */
@@ -140,7 +142,8 @@ export function createInquiry(client: Client, reach: LessonReach): Inquiry {
 
 /** Resolves with the output. Rejects if the line fails, or no pod can run it. */
 async function runLine(check: CheckOf<'exec'>, view: ClusterView, reach: LessonReach): Promise<string> {
-  const { namespace, from, line, container } = check;
+  const { namespace, from, line, container, ssh } = check;
+  if (ssh !== undefined) return (await reach.runOnNode?.(ssh, line, lineSecondsMax)) ?? '';
   const pod = podsOf(view, namespace, from).find((one) => isPodReady(one) && !one.metadata.deletionTimestamp);
   if (pod === undefined) throw new Error('no pod can ask');
   // One that never ends would hold up all other checks.

@@ -50,10 +50,10 @@ export class Resumption implements Disposable {
   }
 
   /** Resolves with the time of the lab's start. After a restart, it first waits for the pods. */
-  async begin({ namespace }: Lesson, progress: LessonProgress): Promise<string | undefined> {
+  async begin({ namespace }: Lesson, progress: LessonProgress, isApiDown: boolean): Promise<string | undefined> {
     const { metadata, status } = await this.client.resource(resourceRefs.ControlPlane).get({ name: controlPlaneName });
     this.labStartTime = metadata.creationTimestamp;
-    if (!this.isPending(progress) || !status.hasQuorum) return this.labStartTime;
+    if (!this.isPending(progress) || !status.hasQuorum || isApiDown) return this.labStartTime;
     for (let polls = 0; polls < pollsMax && !this.isDisposed; polls++) {
       const { items } = await this.client.resource(resourceRefs.Pod).list({ namespace });
       if (!items.some((pod) => isComingBack(pod, this.labStartTime ?? ''))) break;

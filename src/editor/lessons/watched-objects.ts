@@ -11,11 +11,12 @@ export class WatchedObjects implements Disposable {
   private readonly informers = new Map<string, Informer<KubernetesObject>>();
   private handlers = new DisposableStore();
 
-  /** Starts to watch, or starts anew. Resolves when all objects are known. */
+  /** Starts to watch, or starts anew. Resolves when all objects are known, unless the API server is down. */
   async follow(
     lesson: Lesson,
     informerOf: (kind: LessonKind) => Informer<KubernetesObject>,
     onChange: () => void,
+    isApiDown: boolean,
   ): Promise<void> {
     this.handlers.dispose();
     this.handlers = new DisposableStore();
@@ -25,7 +26,15 @@ export class WatchedObjects implements Disposable {
       this.handlers.add(informer.addEventHandler({ onBatchEnd: onChange }));
     }
     if (lesson.steps.flatMap(allChecksOf).some(({ kind }) => kind === 'cel')) await loadCel();
-    await Promise.all([...this.informers.values()].map((informer) => informer.waitForSync()));
+    const synced = [...this.informers.values()].map((informer) => informer.waitForSync());
+    if (!isApiDown) await Promise.all(synced);
+    else for (const one of synced) one.then(onChange, () => undefined);
+  }
+
+  /** True until the objects of a check have been read once. */
+  lacks(check: LessonCheck): boolean {
+    const kinds = [kindOf(check), check.kind === 'cel' ? check.others : undefined];
+    return kinds.some((kind) => kind !== undefined && this.informers.get(kindKey(kind))?.hasSynced === false);
   }
 
   /** Objects without a namespace count as objects of every namespace. */
@@ -64,6 +73,8 @@ function kindOf(check: LessonCheck): LessonKind | undefined {
       return eventKind;
     case 'packet':
       return packetKind;
+    case 'exec':
+      return check.ssh === undefined ? podKind : undefined;
     case 'request':
     case 'access':
     case 'file':

@@ -16,6 +16,11 @@ export function sayActions(actions: readonly Action[], texts: Common['texts'], l
   };
   const paragraphs = actions.flatMap((action) => {
     if (typeof action === 'string') return `\`${action}\``;
+    if ('paste' in action) return [`\`ssh ${action.ssh}\``, say('paste', { start: action.paste }), '`exit`'];
+    if ('ssh' in action)
+      return [`ssh ${action.ssh}`, action.run, 'exit']
+        .flat()
+        .map((line) => (/[\n`]/.test(line) ? block(line) : `\`${line}\``));
     if ('apply' in action) return [say('apply', {}), block(toYaml(action.apply))];
     if ('write' in action) return [say('write', { file: action.write }), block(action.text)];
     const changes =

@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
 import type { KubernetesObject } from '../../kubernetes/api/index.ts';
-import { type LessonFolder, loadCel } from '../lessons/index.ts';
+import { type LessonFolder, loadCel, type NodeLine } from '../lessons/index.ts';
 import type { Sketch } from './sketch.ts';
 import type { Choices } from './values.ts';
 
@@ -26,6 +26,10 @@ export type Action =
   | { readonly edit: string; readonly set: Readonly<Record<string, unknown>> }
   /** The same, for a part of a long string. */
   | { readonly edit: string; readonly in: string; readonly replace: string; readonly with: string }
+  /** Lines that are typed on a node. */
+  | { readonly ssh: string; readonly run: string | readonly string[] }
+  /** The same for the line that an earlier command has printed, and that begins with these words. */
+  | { readonly ssh: string; readonly paste: string }
   /** A manifest to write and apply. */
   | { readonly apply: object }
   /** A file of the learner's folder, and its whole new text. */
@@ -81,12 +85,15 @@ export interface Fault extends Numbered {
   readonly shortCut?: readonly Action[];
 }
 
-/** Something to make or to find out. */
+/** Something to make or to find out. With a `reason`, it is a puzzle on a broken node or component. */
 export interface Task extends Numbered {
   /** The name of its file. */
   readonly domain: string;
   readonly lesson: string;
   readonly minutes: number;
+  readonly ownLab?: boolean;
+  readonly setUp?: readonly NodeLine[];
+  readonly reason?: string;
   readonly values?: Choices;
   readonly start?: readonly (KubernetesObject | Sketch)[];
   readonly broken?: readonly (KubernetesObject | Sketch)[];
@@ -101,7 +108,7 @@ export interface Task extends Numbered {
   readonly result: Text;
   readonly solution: readonly Action[];
   readonly otherSolution?: readonly Action[];
-  readonly shortCut: readonly Action[];
+  readonly shortCut?: readonly Action[];
 }
 
 /** What a repair must leave in each object of a kind that had it. */

@@ -4,6 +4,7 @@ import { drawPuzzle } from './draw-puzzle.ts';
 import type { Offer } from './offer.ts';
 import { type Level, placeFaults } from './puzzle.ts';
 import { type PracticeRecord, skillId } from './record.ts';
+import { kindOfTask } from './task.ts';
 
 /** What a learner asks for. review: whatever is due. */
 export type Wish =
@@ -22,7 +23,7 @@ export interface Situation {
 }
 
 const isTask = (entry: Fault | Task): entry is Task => 'domain' in entry;
-const idOf = (entry: Fault | Task) => skillId(isTask(entry) ? 'task' : 'puzzle', entry.id);
+const idOf = (entry: Fault | Task) => skillId(isTask(entry) ? kindOfTask(entry) : 'puzzle', entry.id);
 
 /** The faults and tasks that come back, each with its time, the earliest first. Also those that came by a code. */
 export function reviewsOf(

@@ -1,9 +1,9 @@
 import { toYaml } from '../../formats/index.ts';
 import type { KubernetesObject } from '../../kubernetes/api/index.ts';
-import { type Lesson, type LessonStep, parseLesson } from '../lessons/index.ts';
+import { type Lesson, type LessonStep, type NodeLine, parseLesson } from '../lessons/index.ts';
 import { sayActions } from './actions.ts';
 import type { Action, CheckData, Common, Language } from './catalog.ts';
-import { formatCode, lessonIdOf, type Recipe } from './code.ts';
+import { formatCode, lessonIdOf, type Recipe, recipeOfLesson } from './code.ts';
 
 /** A puzzle or a task, made from its code. */
 export interface Exercise {
@@ -32,6 +32,8 @@ export interface Draft extends Omit<Exercise, 'code' | 'lesson' | 'files'> {
   /** Objects that have to run before the learner begins, and those that come after them. */
   readonly start: readonly KubernetesObject[];
   readonly broken: readonly KubernetesObject[];
+  /** Only for an exercise that needs a lab of its own. */
+  readonly setUp?: readonly NodeLine[] | undefined;
   /** What the learner gets, by its path below `files/`. */
   readonly learnerFiles?: Readonly<Record<string, string>>;
   readonly resources: readonly string[];
@@ -43,6 +45,10 @@ export interface Draft extends Omit<Exercise, 'code' | 'lesson' | 'files'> {
   /** What the result says before the solution. */
   readonly result: string;
 }
+
+/** True for the lesson of an exercise that changes the whole cluster. It runs in a throw-away lab. */
+export const needsOwnLab = ({ id, usesWholeCluster }: Pick<Lesson, 'id' | 'usesWholeCluster'>): boolean =>
+  usesWholeCluster && recipeOfLesson(id) !== undefined;
 
 /** The id of an exercise's step. */
 const exerciseStep = 'solve';
@@ -59,6 +65,7 @@ export function toExercise(recipe: Recipe, draft: Draft, texts: Common['texts'],
   const withoutText = ({ text: _, ...check }: CheckData) => check;
   const structure = {
     ...{ id: lessonIdOf(recipe), minutes, namespace, resources, nodeLabels },
+    ...(draft.setUp && { usesWholeCluster: true, nodes: { setUp: draft.setUp } }),
     start: addFile('start/first.yaml', draft.start),
     broken: addFile('start/app.yaml', draft.broken),
     steps: [{ id: exerciseStep, type: 'repair', checks: checks.map(withoutText), keeps: keeps.map(withoutText) }],

@@ -1,7 +1,7 @@
 export { type Action, type App, type Catalog, type Fault, practiceFolder, readCatalog, type Task } from './catalog.ts';
 export { formatCode, lessonIdOf, parseCode, type Recipe, recipeOfLesson, seedCount } from './code.ts';
 export { drawPuzzle, type PuzzleWish } from './draw-puzzle.ts';
-export type { Exercise } from './exercise.ts';
+export { type Exercise, needsOwnLab } from './exercise.ts';
 export { makeExercise } from './make-exercise.ts';
 export type { Level } from './puzzle.ts';
 export { chooseNext, reviewsOf, type Wish, wishLike } from './choose-next.ts';
@@ -25,7 +25,7 @@ export {
   taskInExam,
 } from './exam-code.ts';
 export { exportFileName, pupilNameOf } from './export-name.ts';
-export { taskTextOf } from './task.ts';
+export { kindOfTask, taskTextOf } from './task.ts';
 export { nextUnlock, type Offer, offerOf } from './offer.ts';
 export { type Pupil, readPupil, type Standing } from './pupil.ts';
 export {

@@ -1,4 +1,4 @@
-import type { Action, Language, Task } from './catalog.ts';
+import type { Action, CheckData, Common, Language, Task, Text } from './catalog.ts';
 import { type Recipe, suffixOf } from './code.ts';
 import type { Draft } from './exercise.ts';
 import { fromSketch } from './sketch.ts';
@@ -8,6 +8,9 @@ const toSceneObject = (source: object) => fromSketch(source, { terminationGraceP
 
 const withWholeManifest = (action: Action): Action =>
   typeof action !== 'string' && 'apply' in action ? { apply: fromSketch(action.apply) } : action;
+
+/** A puzzle on a node has the format and the code of a task. */
+export const kindOfTask = ({ reason }: Task): Draft['kind'] => (reason === undefined ? 'task' : 'puzzle');
 
 /** What a task asks, in Markdown. Much cheaper than its whole exercise. */
 export const taskTextOf = (task: Task, recipe: Recipe, language: Language): string =>
@@ -23,11 +26,12 @@ export function draftTask(template: Task, recipe: Recipe, language: Language): D
     ...{ namespace, minutes, resources, nodeLabels, checks, keeps },
     start: start.map(toSceneObject),
     broken: broken.map(toSceneObject),
+    setUp: task.setUp ?? (task.ownLab ? [] : undefined),
     learnerFiles: files,
     solution: task.solution.map(withWholeManifest),
     otherSolution: task.otherSolution?.map(withWholeManifest),
-    shortCut: task.shortCut.map(withWholeManifest),
-    kind: 'task',
+    shortCut: task.shortCut?.map(withWholeManifest),
+    kind: kindOfTask(task),
     title: task.title[language],
     body: task.text[language].trim(),
     hints: task.hints.map((hint) => hint[language]),
@@ -35,4 +39,24 @@ export function draftTask(template: Task, recipe: Recipe, language: Language): D
     skills: [task.id],
     explainedBy: [task.lesson],
   };
+}
+
+/** `drydock repair-nodes` creates this folder on each node that it restores. */
+const repairBackups = '/var/backups/drydock';
+
+/** Refuses `drydock repair-nodes` as a solution. The checks count in order, so that the nodes are asked after the last. */
+export function withRepairGuard(draft: Draft, texts: Common['texts']): Draft {
+  if (draft.setUp === undefined || draft.setUp.length === 0) return draft;
+  const checks = draft.checks.map((check, at): CheckData => ({ ...check, after: draft.checks[at - 1]?.id }));
+  const guards = [...new Set(draft.setUp.map(({ ssh }) => ssh))].map(
+    (ssh): CheckData => ({
+      id: `unaided.${ssh}`,
+      after: checks.at(-1)?.id,
+      ssh,
+      exec: `test -e ${repairBackups} || echo unaided`,
+      contains: 'unaided',
+      text: fillTemplate(texts['repaired'] as Text, { node: ssh }),
+    }),
+  );
+  return { ...draft, checks, keeps: [...draft.keeps, ...guards] };
 }

@@ -11,11 +11,11 @@ const pollMs = 1_500;
 /** What `drydock why -n NAMESPACE` says, but from the watches that all attempts share. */
 export async function reasonsIn(
   { objects: { informers }, transport }: ClusterSession,
-  namespace: string,
+  namespace: string | undefined,
   readsAllLogs: boolean,
 ): Promise<readonly Reason[]> {
   const reasons = await findReasons({
-    namespace,
+    ...(namespace !== undefined && { namespace }),
     wantsLogOf: () => readsAllLogs,
     informer: (ref) => informers.informer(ref),
     events: (fieldSelector) => informers.informer<Event>(resourceRefs.Event, { fieldSelector }),
@@ -23,10 +23,15 @@ export async function reasonsIn(
     readLog: async ({ metadata }, container, query) =>
       String(await transport.get(`${podPath(metadata)}/log?container=${container}&${query}`)),
   });
-  return reasons.filter(({ object }) => object.namespace === namespace);
+  return reasons.filter(({ object }) => namespace === undefined || object.namespace === namespace);
 }
 
-async function expectIds(cluster: ClusterSession, namespace: string, what: string, holds: (ids: string[]) => boolean) {
+async function expectIds(
+  cluster: ClusterSession,
+  namespace: string | undefined,
+  what: string,
+  holds: (ids: string[]) => boolean,
+) {
   let ids: string[] = [];
   const ask = async () => {
     ids = (await reasonsIn(cluster, namespace, what === 'log-repeats')).map(({ id }) => id);
@@ -35,8 +40,8 @@ async function expectIds(cluster: ClusterSession, namespace: string, what: strin
   await until(() => `Why? should say ${what}, but says: ${ids.join(', ') || 'nothing'}`, ask, pollMs);
 }
 
-/** Waits until *Why?* gives this reason in the namespace. It may be `one or another`. */
-export function expectReason(cluster: ClusterSession, namespace: string, id: string): Promise<void> {
+/** Waits until *Why?* gives this reason in the namespace, or anywhere. It may be `one or another`. */
+export function expectReason(cluster: ClusterSession, namespace: string | undefined, id: string): Promise<void> {
   return expectIds(cluster, namespace, id, (ids) => id.split(' or ').some((one) => ids.includes(one)));
 }
 

@@ -72,7 +72,7 @@ describe('a code', () => {
     const lineOf = (name: string, recipe: Recipe) => {
       const { lesson, files } = makeExercise(catalog, recipe, 'en') ?? {};
       const checksum = createHash('sha256')
-        .update(JSON.stringify([...(files ?? [])]))
+        .update(JSON.stringify([...(files ?? []), ...(lesson?.nodes?.setUp ?? [])]))
         .digest('hex');
       return `${name} ${formatCode(recipe)} ${lesson?.namespace} ${checksum.slice(0, 12)}`;
     };

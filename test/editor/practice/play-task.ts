@@ -1,3 +1,5 @@
+import { restoreNodes } from '../../../src/editor/extension/lessons/lesson-nodes.ts';
+import { expectReason } from './ask-why.ts';
 import type { Task } from '../../../src/editor/practice/index.ts';
 import type { openPracticeLab } from './lab.ts';
 
@@ -9,10 +11,11 @@ const settleMs = 2500;
 const refusalMs = 25_000;
 
 /** The task is open at the start, and its solution solves it. */
-export function playSolution(lab: Lab, { number }: Task, seed: number): Promise<void> {
+export function playSolution(lab: Lab, { number, reason }: Task, seed: number): Promise<void> {
   const exercise = lab.make({ task: number, seed });
   return lab.play(exercise, async (open) => {
     await open.expectUnsolved('the untouched task', settleMs);
+    if (reason !== undefined) await expectReason(open.cluster, undefined, reason);
     await open.solve(exercise.solution);
     await open.expectSolved('the solution');
   });
@@ -28,10 +31,11 @@ export async function playOtherSolution(lab: Lab, { number }: Task, seed: number
   });
 }
 
+/** Without a near miss of its own, the task is tried with the repair command. */
 export function playNearMiss(lab: Lab, { number }: Task, seed: number): Promise<void> {
   const exercise = lab.make({ task: number, seed });
   return lab.play(exercise, async (open) => {
-    await open.act(exercise.shortCut ?? []);
+    await (exercise.shortCut === undefined ? restoreNodes(open.cluster) : open.act(exercise.shortCut));
     for (const { id, kind } of open.session.state.step.checks) if (kind === 'answer') open.session.write(id, 'a guess');
     await open.expectUnsolved('a near miss', refusalMs);
   });

@@ -9,12 +9,14 @@ import {
 import { type Disposable, messageOf, unknownKindHint } from '../../../base/index.ts';
 import { type Client, createClient, type ObjectName } from '../../../kubernetes/client/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
+import { isApiDown } from '../../lessons/index.ts';
 import type { BoundedWatches } from '../other-cluster/bounded-watches.ts';
 import type { Action } from '../ui/ask.ts';
 import { discover, type Discovery, type ServedResource } from './discovery.ts';
 import { createHttpsTransport, type HttpsTransport } from './https-transport.ts';
 import { type ClusterCredentials, parseCredentials, readKubeconfigText } from './kubeconfig.ts';
 import { createObjectStore, type ObjectStore } from './object-store.ts';
+import { withPatientWatches } from './patient-watches.ts';
 
 /** A connection to a running cluster. */
 export interface ClusterSession extends Disposable {
@@ -68,7 +70,7 @@ interface Kinds {
 const pickedMax = 1000;
 
 /**
- * Connects to the lab of a kubeconfig. Resolves when the API server is ready, or only lacks a quorum. Rejects with
+ * Connects to the lab of a kubeconfig. Resolves when the API server is ready, or waits for a repair. Rejects with
  * StatusError after waitMsMax. authority: the lab's CA, for a file that other programs may have changed.
  */
 export async function connectSession(
@@ -83,7 +85,7 @@ export async function connectSession(
     await waitUntilReady(transport, waitMsMax);
     const version = await readVersion(transport);
     const kinds = await keepDiscovery(() => discover(transport));
-    const objects = createObjectStore(createClient(transport), (resource, error) =>
+    const objects = createObjectStore(createClient(withPatientWatches(transport, realClock)), (resource, error) =>
       log(`watch of ${resource}: ${messageOf(error)}`),
     );
     const session: ClusterSession = createSession({
@@ -188,7 +190,7 @@ async function waitUntilReady(transport: HttpsTransport, waitMsMax: number): Pro
       await transport.get('/readyz');
       return;
     } catch (error) {
-      if (await lacksQuorum(transport)) return;
+      if ((await lacksQuorum(transport)) || (await isApiDown(createClient(transport)))) return;
       if (Date.now() - startMs >= waitMsMax) throw error;
       await realClock.sleep(50);
     }

@@ -1,6 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { decodeTextFile } from '../../../formats/index.ts';
+import { resourceRefs } from '../../../kubernetes/api/index.ts';
 import type { LessonReach } from '../../lessons/index.ts';
 import { openExec } from '../connection/exec-channel.ts';
 import { type ClusterSession, podPath } from '../connection/session.ts';
@@ -51,20 +52,42 @@ export function createLessonReach({ transport }: Pick<ClusterSession, 'transport
       const answer = await askPrometheus(transport, service, 'query', `query=${encodeURIComponent(query)}`);
       return (JSON.parse(answer) as { readonly data: { readonly result: readonly unknown[] } }).data.result.length;
     },
-    runInPod: (namespace, pod, command, container) =>
-      new Promise((resolve, reject) => {
-        const query = new URLSearchParams({ stdout: 'true', ...(container !== undefined && { container }) });
-        for (const word of command) query.append('command', word);
-        const output: Uint8Array[] = [];
-        let length = 0;
-        openExec(transport, `${podPath({ namespace, name: pod })}/exec?${query.toString()}`, {
-          onOutput(bytes) {
-            if (length <= answerBytesMax) output.push(bytes);
-            length += bytes.length;
-          },
-          onClose: (message, exitCode) =>
-            exitCode === 0 ? resolve(Buffer.concat(output).toString('utf8')) : reject(new Error(message)),
-        }).catch(reject);
-      }),
+    runInPod(namespace, pod, command, container) {
+      const query = new URLSearchParams({ stdout: 'true', ...(container !== undefined && { container }) });
+      for (const word of command) query.append('command', word);
+      return readExec(transport, `${podPath({ namespace, name: pod })}/exec?${query}`);
+    },
+    runOnNode: (node, line, secondsMax) => runOnNode({ transport }, node, line, secondsMax),
   };
+}
+
+/** Runs a line of sh as `ssh` does. Resolves with its output and errors. Rejects with them if it fails. */
+export function runOnNode(
+  { transport }: Pick<ClusterSession, 'transport'>,
+  node: string,
+  line: string,
+  secondsMax = 60,
+): Promise<string> {
+  const { group, version, resource } = resourceRefs.Machine;
+  const command = `timeout ${secondsMax} bash -c '${line.replaceAll("'", "'\\''")}'`;
+  const query = new URLSearchParams({ command, stdout: 'true', stderr: 'true' });
+  return readExec(transport, `/apis/${group}/${version}/${resource}/${encodeURIComponent(node)}/exec?${query}`);
+}
+
+function readExec(transport: ClusterSession['transport'], execPath: string): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const output: Uint8Array[] = [];
+    let length = 0;
+    openExec(transport, execPath, {
+      onOutput(bytes) {
+        if (length <= answerBytesMax) output.push(bytes);
+        length += bytes.length;
+      },
+      onClose(message, exitCode) {
+        const text = Buffer.concat(output).toString('utf8');
+        if (exitCode === 0) resolve(text);
+        else reject(new Error(`${text.slice(-500)}${message ?? ''}`));
+      },
+    }).catch(reject);
+  });
 }

@@ -18,6 +18,8 @@ import { type Client, createClient, unlessGone } from '../../../kubernetes/clien
 import { decodeTextFile } from '../../../formats/index.ts';
 import {
   byLesson,
+  isApiDown,
+  isApiOutage,
   type Lesson,
   type LessonResource,
   type LessonScene,
@@ -30,8 +32,10 @@ import { repairAll } from '../break/break-choices.ts';
 import { repairMembers } from '../break/etcd-members.ts';
 import { findResource } from '../connection/discovery.ts';
 import type { ClusterSession } from '../connection/session.ts';
+import { installKind } from '../manifests/install-kind.ts';
 import { lessonCleanUp, sendManifest } from '../manifests/send-manifest.ts';
 import { countControlPlanes, knownNamespaces, settleControlPlanes } from './lesson-control-planes.ts';
+import { cleanUpNodes, readNodeMark, restoreNodes, setUpNodes } from './lesson-nodes.ts';
 import { createSecondCluster, type SecondClusterPlaces } from './second-cluster.ts';
 
 /** A label of a namespace whose scene is not complete. If the window closes meanwhile, the scene is set again. */
@@ -75,23 +79,27 @@ export function createLessonScene(
   return {
     set: () =>
       inTurn(async () => {
-        const room = (await knownNamespaces(session.client)).find(
-          ({ metadata }) => metadata.labels?.[wholeClusterLabel],
-        );
+        const mark = lesson.nodes && (await readNodeMark(session));
+        if (mark?.lessonId === lesson.id) return mark.sceneId;
+        const room = await findWholeClusterNamespace(session);
         const { labels = {}, uid = '' } = room?.metadata ?? {};
         const owner = labels[wholeClusterLabel];
         if (owner !== undefined && owner !== lesson.id) throw new SceneError('taken', owner);
         // Such a lesson goes on as it is. Its learner may have stopped members of etcd.
-        if (labels[planesBeforeLabel] && !labels[unfinishedLabel] && !room?.metadata.deletionTimestamp) return uid;
+        if (!lesson.nodes && labels[planesBeforeLabel] && !labels[unfinishedLabel] && !room?.metadata.deletionTimestamp)
+          return uid;
         await healControlPlanes(session);
-        if (await hasLostFault(session, lesson)) await clearScene(session, lesson);
+        const isHalfSetUp = lesson.nodes !== undefined && owner === lesson.id;
+        if (isHalfSetUp || (await hasLostFault(session, lesson))) await clearScene(session, lesson);
         await setScene(session, lesson, source);
         const isServed = async () =>
           (await session.refreshDiscovery()).ofGroupKind(applications.group, applications.kind);
         if (lesson.repository)
           await until(async () => (await isServed()) !== undefined, 'not ready', applications.kind);
         await second?.start();
-        return (await namespaceOf(session, lesson.namespace))?.metadata.uid ?? '';
+        const sceneId = (await namespaceOf(session, lesson.namespace))?.metadata.uid ?? '';
+        if (lesson.nodes) await setUpNodes(session, lesson.nodes.setUp, { lessonId: lesson.id, sceneId });
+        return sceneId;
       }),
     clear: () =>
       inTurn(async () => {
@@ -109,6 +117,28 @@ export function createLessonScene(
     },
     dispose: () => inTurn(async () => second?.stop()),
   };
+}
+
+/** If a lesson has left the API server down, this rejects with its id, so that the panel offers to clean it up. */
+async function findWholeClusterNamespace(session: ClusterSession): Promise<KubernetesObject | undefined> {
+  try {
+    return (await knownNamespaces(session.client)).find(({ metadata }) => metadata.labels?.[wholeClusterLabel]);
+  } catch (error) {
+    const mark = isApiOutage(error) ? await readNodeMark(session) : undefined;
+    throw mark === undefined ? error : new SceneError('taken', mark.lessonId);
+  }
+}
+
+/** Restores the nodes if this lesson has begun, or may have. Resolves with true then, once the API server answers. */
+async function healNodes(session: ClusterSession, id: string, namespace: string): Promise<boolean> {
+  await repairMembers(session.client);
+  const mark = await readNodeMark(session).catch(() => undefined);
+  const isBegun = async () =>
+    (await isApiDown(session.client)) || (await namespaceOf(session, namespace))?.metadata.labels?.[lessonLabel] === id;
+  if (mark === undefined ? !(await isBegun()) : mark.lessonId !== id) return false;
+  await restoreNodes(session);
+  await until(async () => !(await isApiDown(session.client)), 'not ready', 'kube-apiserver');
+  return true;
 }
 
 /** Repairs the members of etcd, and waits until all control planes serve: as many as are wanted, or as there are. */
@@ -137,7 +167,11 @@ async function setScene(session: ClusterSession, lesson: Lesson, source: string)
   if (known !== undefined && known.metadata.labels?.[unfinishedLabel] === undefined) return;
 
   const apply = async (body: NewObject, command: string) => {
-    const resource = await session.resourceOf({ apiVersion: body.apiVersion ?? 'v1', kind: body.kind ?? '' });
+    const kind = { apiVersion: body.apiVersion ?? 'v1', kind: body.kind ?? '' };
+    const resource = await session.resourceOf(kind).catch(async () => {
+      await installKind(session, kind);
+      return session.resourceOf(kind);
+    });
     const place = resource.namespaced ? (body.metadata.namespace ?? namespace) : undefined;
     const { object } = await sendManifest(
       session,
@@ -210,9 +244,10 @@ export const clientWithCommand = ({ transport }: ClusterSession, command: string
 
 async function clearScene(
   session: ClusterSession,
-  { id, namespace, resources, usesWholeCluster, nodeLabels }: Lesson,
+  { id, namespace, resources, usesWholeCluster, nodeLabels, nodes: nodeLines }: Lesson,
 ): Promise<void> {
   const client = cleanerOf(session);
+  const hadNodes = nodeLines !== undefined && (await healNodes(session, id, namespace));
   if (usesWholeCluster) await healControlPlanes(session);
   const room = await namespaceOf(session, namespace);
   const isOurs = room?.metadata.labels?.[lessonLabel] === id;
@@ -225,6 +260,7 @@ async function clearScene(
     const settings = { namespace: 'kube-system', labelSelector: `${lessonLabel}=${id}` };
     await client.resource(resourceRefs.ConfigMap).deleteCollection(settings);
   }
+  if (hadNodes) await cleanUpNodes(session, nodeLines.cleanUp);
   const nodes = client.resource(resourceRefs.Node);
   for (const key of nodeLabels)
     for (const { metadata } of (await nodes.list({ labelSelector: key })).items)
