@@ -1,5 +1,6 @@
 import type {
   ApiServerOptions,
+  Encryption,
   Outbound,
   SignatureVerifier,
   TokenSigner,
@@ -21,7 +22,7 @@ export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encry
    * Called when etcd is open, before any API server starts. If it rejects, the start fails. catchUp puts the cluster's
    * time forward to at least timeMs.
    */
-  readonly checkStore?: (store: Store, catchUp: (timeMs: number) => void) => Promise<void>;
+  readonly checkStore?: (store: Store, catchUp: (timeMs: number) => void, encryption: Encryption) => Promise<void>;
   /** The path of the lab's folder, for messages. */
   readonly folder?: string | undefined;
   /** 1, 3 or 5. Default: as many as etcd has members, which is one at first. */
@@ -45,6 +46,10 @@ export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encry
   readonly verifySignature?: SignatureVerifier;
   /** The folder where the moments of the cluster's past are kept. Default: they end with the cluster. */
   readonly momentsDisk?: Disk;
+  /** The folder for the encryption keys that manifests have named. Default: they end with the cluster. */
+  readonly keysDisk?: Disk;
+  /** True if the HTTPS server has an audit policy, which then counts instead of a manifest's. */
+  readonly isAudited?: boolean;
   /** The folder for the files of claims, nodes and NFS servers. Default: they end with the cluster. */
   readonly volumesDisk?: Disk;
   /**

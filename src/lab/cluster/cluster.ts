@@ -7,6 +7,7 @@ import {
   type Transport,
   unlessGone,
 } from '../../kubernetes/client/index.ts';
+import { installAdminBinding } from './admin-binding.ts';
 import { createClusterLogs } from './cluster-logs.ts';
 import { startNetworkServices } from './network-services.ts';
 import {
@@ -48,6 +49,7 @@ import { openKeyring } from './keyring.ts';
 import { createMachines } from './machines.ts';
 import { markControlPlane } from './mark-control-plane.ts';
 import { installNetwork } from './network-addon.ts';
+import { createNodeAuthority, type NodeAuthority } from './node-authority.ts';
 import { controlPlaneNode, nodeSourceAfter, podRangeFor } from './node-settings.ts';
 import { restoreObjects, labFactsOf } from './restore/restore-objects.ts';
 
@@ -59,6 +61,7 @@ export interface Cluster {
   /** The load balancer in front of all API servers. */
   readonly apiServer: ApiServer;
   readonly controlPlanes: ControlPlanes;
+  readonly nodeAuthority: NodeAuthority;
   readonly network: Network;
   readonly loadBalancers: LoadBalancers;
   readonly kubelets: KubeletConnector;
@@ -159,6 +162,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const { apiServer, labServer } = planes;
   const labClient: Client = createClient(labServer.transportFor(labUser));
   const disks = openDisks(spec, machineClock);
+  const nodeAuthority = createNodeAuthority({ world, spec, disks });
   await installStorage(labClient);
   const lastingFaults = await findLastingFaults(labClient);
   const transportFor = (user: UserInfo) => overTransport(apiServer.transportFor(user), user);
@@ -176,7 +180,15 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     policyTransport: waitingForApi(transportAs('system:network-policy'), holds),
     onPolicyChange: () => trafficFlows.judgeAgain(),
   });
-  const leading = leadingComponentsOf(spec, { world, loadBalancers, clusterCidr, disks, decisions, holds });
+  const leading = leadingComponentsOf(spec, {
+    world,
+    loadBalancers,
+    clusterCidr,
+    disks,
+    decisions,
+    holds,
+    nodeAuthority,
+  });
   planes.run(withoutStopped(leading, new Set(lastingFaults.map((fault) => fault.spec.component))));
   components.add(toDisposable(() => planes.run({})));
   const machines = createMachines({
@@ -205,7 +217,8 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   let isStopping = false;
   const finishSetup = async () => {
     components.add(markControlPlane(labServer.transportFor(labUser), controlPlaneNode));
-    if (spec.systemPods !== false) await installNetwork(labClient, network.dnsIp, clusterCidr);
+    if (spec.systemPods !== false)
+      await Promise.all([installNetwork(labClient, network.dnsIp, clusterCidr), installAdminBinding(labClient)]);
   };
   await finishSetup();
   const ready = readyOrDown(machines.ready(), holds, machineClock, components);
@@ -230,6 +243,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     clock,
     apiServer,
     controlPlanes: planes,
+    nodeAuthority,
     loadBalancers,
     network,
     kubelets: machines.kubelets,

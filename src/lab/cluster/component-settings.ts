@@ -6,6 +6,7 @@ import type { Clock, World } from '../../platform/index.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { type Holds, leadingComponents } from './control-planes/index.ts';
 import { createDockerLists } from '../controllers/index.ts';
+import type { NodeAuthority } from './node-authority.ts';
 import { apiAddress } from './node-settings.ts';
 import { portabilityRules } from './portability-rules.ts';
 
@@ -40,6 +41,7 @@ interface Surroundings {
   readonly disks: Disks;
   readonly decisions: Decisions;
   readonly holds: Holds;
+  readonly nodeAuthority: NodeAuthority;
 }
 
 /** The controller manager and the scheduler, as a spec wants them. */
@@ -54,7 +56,7 @@ export function leadingComponentsOf(spec: ClusterSpec, surroundings: Surrounding
       isEnabled: (name) => holds.settingsOf('kube-controller-manager')?.isEnabled?.(name) ?? true,
       repoServer: spec.repoServer,
       disks: { remove: (handle) => disks.remove('claim', handle), grow: (handle) => disks.grown.fire(handle) },
-      certificateSigner: spec.certificateSigner,
+      certificateSigner: surroundings.nodeAuthority.signer,
       signToken: spec.tokenSigner?.sign,
     },
     scheduler: { strategy: spec.binPacking === true ? 'MostAllocated' : 'LeastAllocated', decisions },

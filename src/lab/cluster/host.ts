@@ -31,6 +31,7 @@ import { labFactsOf } from './restore/restore-objects.ts';
 import { version } from './version.ts';
 
 const dockerFolder = 'docker';
+const keysFolder = 'pki/encryption';
 const volumesFolder = 'volumes';
 
 /** A running cluster that other programs can reach. */
@@ -193,6 +194,7 @@ async function startKubernetes(
     ...disksSpec(options),
     folder: options.folder,
     binPacking: options.binPacking === true,
+    isAudited: options.audit !== undefined,
     etcdHealth: outerEtcd?.health,
     checkStore: storeCheck(start),
     runtime: { ...runtime, pushedImage: docker.pushedImage, loadedImage: docker.loadedImage },
@@ -232,22 +234,27 @@ function credentialsSpec({
 function disksSpec({
   persistent,
   world: { disk },
-}: HostOptions): Pick<ClusterSpec, 'momentsDisk' | 'clockDisk' | 'volumesDisk'> {
+}: HostOptions): Pick<ClusterSpec, 'momentsDisk' | 'clockDisk' | 'volumesDisk' | 'keysDisk'> {
   if (!persistent) return {};
-  return { momentsDisk: subDisk(disk, pastFolder), clockDisk: disk, volumesDisk: subDisk(disk, volumesFolder) };
+  return {
+    momentsDisk: subDisk(disk, pastFolder),
+    clockDisk: disk,
+    volumesDisk: subDisk(disk, volumesFolder),
+    keysDisk: subDisk(disk, keysFolder),
+  };
 }
 
 /** Before the API server starts: restores the snapshot, if there is one, and checks that the keys fit the data. */
 function storeCheck({ options, certificates }: Start): NonNullable<ClusterSpec['checkStore']> {
-  return async (store, catchUp) => {
+  return async (store, catchUp, encryption) => {
     if (options.snapshot !== undefined) {
-      const lab = labFactsOf({ ...options, authorityPem: certificates.authority.certificatePem });
+      const lab = labFactsOf({ ...options, encryption, authorityPem: certificates.authority.certificatePem });
       const { restoreAtStart } = await import('./restore/restorer.ts');
       const machineClock = options.world.clock;
       const { revision, items } = await restoreAtStart(store, options.snapshot, { lab, machineClock, catchUp });
       options.log(`restored a snapshot of revision ${revision} with ${items.length} keys`);
     }
-    await checkEncryption(store, options);
+    await checkEncryption(store, { ...options, encryption });
   };
 }
 
@@ -267,6 +274,7 @@ async function serveHttps(
       clusterClock: cluster.clock,
       port: wanted,
       certificates,
+      otherAuthority: cluster.nodeAuthority.authenticate,
       kubelets: cluster.kubelets,
       dialer: cluster.network,
       dialFromComputer: createDialFromComputer(cluster, docker),
