@@ -14,7 +14,16 @@ it('declares each program that needs the machine, unless it passes its command l
     if (command === undefined) undeclared.push(name);
     else expect(await problemsOfCommand(name, command)).toEqual([]);
   }
-  expect(undeclared.sort()).toEqual(['helm', 'jq', 'kubectl', 'node-entrypoint', 'pg_dump', 'python']);
+  expect(undeclared.sort()).toEqual([
+    'etcdctl',
+    'etcdutl',
+    'helm',
+    'jq',
+    'kubectl',
+    'node-entrypoint',
+    'pg_dump',
+    'python',
+  ]);
 });
 
 it.each([

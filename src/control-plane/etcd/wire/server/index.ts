@@ -1,2 +1,2 @@
 export { Room } from './room.ts';
-export { createServer } from './server.ts';
+export { createServer, type ServerTls } from './server.ts';

@@ -6,7 +6,7 @@ import {
   type ServerHttp2Session,
   type ServerHttp2Stream,
 } from 'node:http2';
-import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
 import { Code, ConnectError, type HandlerContext } from '@connectrpc/connect';
 import { connectNodeAdapter } from '@connectrpc/connect-node';
@@ -52,8 +52,13 @@ const methodsByPath = new Map(
 /**
  * Serves etcd's v3 API for one member. Returns the function that takes a new TCP connection. Only a certificate of
  * etcd's own authority gets in, and only that with the organization system:masters is the administrator's.
+ * If `userOfCall` is given, it decides that instead, for each call.
  */
-export function createServer(served: Served, tls: ServerTls): (socket: Socket) => void {
+export function createServer(
+  served: Served,
+  tls: ServerTls,
+  userOfCall?: () => Promise<EtcdUser>,
+): (socket: Duplex) => void {
   const { room, member, clock } = served;
   const services: Handlers = {
     ...kvService(served),
@@ -76,7 +81,7 @@ export function createServer(served: Served, tls: ServerTls): (socket: Socket) =
       const handler = handlers[name] as (request: never, call: Call) => Promise<object>;
       const handle = async (request: never, weigh: Weigh) => {
         while (member.state() === 'Paused' && !stream.destroyed) await clock.sleep(pausedCheckMs);
-        return handler(request, { user, weigh });
+        return handler(request, { user: userOfCall === undefined ? user : await userOfCall(), weigh });
       };
       return void answerUnary(stream, { requestName, responseName, handle }, room);
     }

@@ -1,0 +1,83 @@
+import { DisposableStore } from '../../../../base/index.ts';
+import { type Process, type Program, unlessFileError } from '../../../../linux/kernel/index.ts';
+import { changedFlags, FlagError, relayLog } from '../components/index.ts';
+import type { ClusterAccess, ConfiguredNode } from '../types.ts';
+import { addressInUse, openClientPort } from './client-port.ts';
+import { type ClientSettings, readClientSettings } from './client-settings.ts';
+import { dataFolderCheckMs, defaultDataFolder, loadDataFolder, stateOfDataFolder } from './data-folder.ts';
+import { type EtcdUrl, effectiveFlags, parseEtcdFlags } from './etcd-flags.ts';
+import { StartError } from './start-error.ts';
+
+/** Makes the program `etcd` for each node of a cluster. In the static pod, it holds the lab's etcd on while it runs. */
+export function etcdPrograms(cluster: ClusterAccess): (node: ConfiguredNode) => Program {
+  /** A restore ends the process that has begun it. The next process waits for it, and reports it. */
+  let loading: Promise<string | undefined> | undefined;
+  const finishLoading = async (process: Process) => {
+    try {
+      return await process.block(Promise.resolve(loading));
+    } finally {
+      if (process.exitCode === undefined) loading = undefined;
+    }
+  };
+  const run = async (node: ConfiguredNode, process: Process): Promise<void> => {
+    const flags = parseEtcdFlags(process.args.slice(1));
+    if (flags.has('version')) return process.print('etcd Version: 3.6.5 (built into Drydock, not the real etcd)\n');
+    if (flags.has('help')) return process.print(`The lab's etcd acts on: --${effectiveFlags.join(', --')}\n`);
+    if (!node.isControlPlane || !node.isStaticPod(process))
+      throw new StartError('refused by the lab', 'this etcd runs only as a static pod of the control-plane node');
+    const { files, network } = process.system;
+    const settings = readClientSettings(flags, { files, ip: network.ip, tls: cluster.world.tls });
+    for (const name of changedFlags(cluster, 'etcd', flags))
+      if (!effectiveFlags.includes(name)) await log(process, 'warn', `--${name} has no effect in the lab`);
+    const folder = process.path(flags.get('data-dir') || `${flags.get('name') ?? 'default'}.etcd`);
+    const earlier = await finishLoading(process);
+    if (cluster.planes.holds.isOn('etcd')) throw addressInUse(settings.urls[0] as EtcdUrl);
+    loading = loadDataFolder(cluster, node, files, folder);
+    const outcome = (await finishLoading(process)) ?? earlier ?? usedBefore;
+    await log(process, 'info', outcome, { 'data-dir': folder });
+    serve(cluster, node, process, settings);
+    await log(process, 'info', 'ready to serve client requests');
+    await untilReplaced(node, process, folder);
+    await log(process, 'warn', 'stopping, because the data directory was replaced', { 'data-dir': folder });
+  };
+  return (node) => async (process) => {
+    process.handle('TERM', () => process.finish(0));
+    try {
+      await run(node, process);
+      return 0;
+    } catch (error) {
+      if (error instanceof FlagError) return process.complain(error.message, 2);
+      if (!(error instanceof StartError)) throw error;
+      await log(process, 'fatal', error.step, { error: error.message });
+      return 1;
+    }
+  };
+}
+
+const usedBefore = "etcd has used this directory before, so the lab goes on with the cluster's current keys";
+
+function serve(cluster: ClusterAccess, node: ConfiguredNode, process: Process, settings: ClientSettings): void {
+  const parts = new DisposableStore();
+  process.onExit(() => parts.dispose());
+  parts.add(openClientPort(cluster, node, process.system.network, settings));
+  const hold = cluster.planes.holds.hold('etcd', { clientUrls: settings.urls.map(({ text }) => text) });
+  if (hold === undefined) throw addressInUse(settings.urls[0] as EtcdUrl);
+  parts.add(hold);
+  relayLog(cluster, 'etcd', process);
+}
+
+/** A mount follows a folder that is moved away. So the default folder is watched on the node, as for the built-in etcd. */
+async function untilReplaced(node: ConfiguredNode, process: Process, folder: string): Promise<void> {
+  const { files } = process.system;
+  const isDefault = unlessFileError(() => files.get(folder).node === node.files.get(defaultDataFolder).node);
+  const isReplaced = () =>
+    isDefault
+      ? stateOfDataFolder(node.files, defaultDataFolder) === 'restored'
+      : stateOfDataFolder(files, folder) !== 'inUse';
+  while (!isReplaced()) await process.sleep(dataFolderCheckMs);
+}
+
+function log(process: Process, level: string, msg: string, fields: object = {}): Promise<void> {
+  const ts = new Date(process.system.nowMs()).toISOString();
+  return process.write(2, `${JSON.stringify({ level, ts, msg, ...fields })}\n`);
+}

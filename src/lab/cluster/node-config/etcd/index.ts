@@ -1,0 +1,1 @@
+export { etcdPart } from './part.ts';
