@@ -2,6 +2,7 @@ import { splitApiVersion } from './api-version.ts';
 import type { ControlPlane } from './lab/control-plane.ts';
 import type { FailedCall } from './lab/failed-call.ts';
 import type { AccessReport } from './lab/access-report.ts';
+import type { NodeConfig } from './lab/node-config.ts';
 import type { StaleInput } from './lab/stale-input.ts';
 import type { Fault } from './lab/fault.ts';
 import type { Folder } from './lab/folder.ts';
@@ -74,6 +75,7 @@ export const resourceRefs = {
   FailedCall: ref<FailedCall>(lab, 'FailedCall', 'failedcalls', false),
   AccessReport: ref<AccessReport>(lab, 'AccessReport', 'accessreports', false),
   StaleInput: ref<StaleInput>(lab, 'StaleInput', 'staleinputs', false),
+  NodeConfig: ref<NodeConfig>(lab, 'NodeConfig', 'nodeconfigs', false),
   Fault: ref<Fault>(lab, 'Fault', 'faults', false),
   Folder: ref<Folder>(lab, 'Folder', 'folders', false),
   HorizontalPodAutoscaler: ref<HorizontalPodAutoscaler>(

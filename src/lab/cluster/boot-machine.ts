@@ -1,11 +1,4 @@
-import {
-  drydockVersion,
-  createDeferred,
-  type Disposable,
-  DisposableStore,
-  joinDuplexes,
-  toDisposable,
-} from '../../base/index.ts';
+import { drydockVersion, type Disposable, DisposableStore, joinDuplexes, toDisposable } from '../../base/index.ts';
 import { hasReason } from '../../kubernetes/api/index.ts';
 import type { Client, Transport } from '../../kubernetes/client/index.ts';
 import {
@@ -15,9 +8,10 @@ import {
   type ImageStore,
   type RuntimeAccess,
   type RuntimeOptions,
+  type RuntimeSpec,
 } from '../../nodes/containers/index.ts';
 import type { ImageRegistry } from '../../images/index.ts';
-import type { StaticPod } from '../../nodes/kubelet/index.ts';
+import type { KubeletOptions, StaticPod } from '../../nodes/kubelet/index.ts';
 import {
   type Network,
   type NetworkNode,
@@ -71,14 +65,21 @@ export interface BootedMachine {
   readonly runtimeAccess: RuntimeAccess;
   readonly images: ImageService;
   readonly ports: ComponentPorts;
-  /** Resolves when its Node is Ready, or turns out to be unreadable. The cure for that needs a running cluster. */
-  readonly settled: Promise<void>;
+  readonly network: NetworkNode;
+  /** Makes a connection to the API server suffer the faults of this node's network. */
+  overWire(transport: Transport): Transport;
   readonly proxy: Switch;
   readonly parts: DisposableStore;
   readonly fillMemory: (podUid: string) => string | undefined;
 }
 
-interface Hardware {
+/** Where a machine calls its configuration. */
+export interface ConfigHooks {
+  readonly clusterProgram: NonNullable<RuntimeSpec['clusterProgram']>;
+  readonly hooks: Pick<KubeletOptions, 'beforeHostPath' | 'onFilePodsChanged'>;
+}
+
+interface Hardware extends ConfigHooks {
   readonly privateFiles: PrivateFiles;
   readonly index: number;
   readonly images: ImageStore;
@@ -87,7 +88,7 @@ interface Hardware {
   readonly onError: (error: unknown) => void;
 }
 
-/** Connects a machine to the network, and starts its container runtime, kubelet and proxy. */
+/** Connects a machine to the network, and starts its container runtime and proxy. The caller starts the kubelet. */
 export function bootMachine(options: MachinesOptions, machine: Hardware): BootedMachine {
   const { world, machineClock, spec, network, catalog, troubles, logs, proxyTransport, transportOf } = options;
   const { registry, staticPods } = machine;
@@ -114,11 +115,14 @@ export function bootMachine(options: MachinesOptions, machine: Hardware): Booted
     registry,
     images: machine.images,
     options: spec.runtime ?? {},
+    clusterProgram: machine.clusterProgram,
   });
-  const unreadable = createDeferred<void>();
-  const service = new KubeletService(
+  const overWire = (transport: Transport) =>
+    new ControlWire(transport, name, `${apiAddress.ip}:${apiAddress.port}`, troubles);
+  const service: KubeletService = new KubeletService(
     {
-      transport: new ControlWire(transportOf(name), name, `${apiAddress.ip}:${apiAddress.port}`, troubles),
+      ...machine.hooks,
+      transport: overWire(transportOf(name)),
       world,
       machineClock,
       node: settings,
@@ -130,7 +134,8 @@ export function bootMachine(options: MachinesOptions, machine: Hardware): Booted
       runtimeVersion: drydockVersion,
       staticPods,
       onError(error) {
-        if (hasReason(error, 'StorageReadError')) unreadable.resolve();
+        // The cure for an unreadable Node needs a running cluster.
+        if (hasReason(error, 'StorageReadError')) service.settled.resolve();
         machine.onError(error);
       },
     },
@@ -142,9 +147,8 @@ export function bootMachine(options: MachinesOptions, machine: Hardware): Booted
     }),
   );
   parts.add(proxy);
-  const ports = parts.add(options.openPorts(node, { metrics: (path) => service.kubelet.connection.metrics(path) }));
-  const settled = Promise.race([service.kubelet.ready, unreadable.promise]);
-  return { service, runtimeAccess: access, images, ports, settled, proxy, parts, fillMemory };
+  const ports = parts.add(options.openPorts(node, { metrics: (path) => service.kubelet?.connection.metrics(path) }));
+  return { service, runtimeAccess: access, images, ports, network: node, overWire, proxy, parts, fillMemory };
 }
 
 /** Connects the Service default/kubernetes to the real API server, through the API's port on the first node. */

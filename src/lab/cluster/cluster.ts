@@ -191,21 +191,24 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   });
   planes.run(withoutStopped(leading, new Set(lastingFaults.map((fault) => fault.spec.component))));
   components.add(toDisposable(() => planes.run({})));
-  const machines = createMachines({
-    world,
-    machineClock,
-    spec,
-    network,
-    disks,
-    catalog,
-    troubles,
-    logs,
-    planes: () => planes.planes.filter(({ isSwitchedOff }) => !isSwitchedOff),
-    proxyTransport,
-    labClient,
-    openPorts: componentPorts(world, planes),
-    transportOf: (name) => transportAs(`system:node:${name}`, 'system:nodes'),
-  });
+  const machines = await createMachines(
+    {
+      world,
+      machineClock,
+      spec,
+      network,
+      disks,
+      catalog,
+      troubles,
+      logs,
+      planes: () => planes.planes.filter(({ isSwitchedOff }) => !isSwitchedOff),
+      proxyTransport,
+      labClient,
+      openPorts: componentPorts(world, planes),
+      transportOf: (name) => transportAs(`system:node:${name}`, 'system:nodes'),
+    },
+    { world, machineClock, spec, network, disks, planes, restores, labClient, transportFor },
+  );
   components.add(planes.onChange(machines.showPlanes));
   const applyDamage = (next: Damage) => {
     troubles.set(next === noDamage ? undefined : next);

@@ -7,6 +7,8 @@ import type { PodInputs, StaticPod } from '../../nodes/kubelet/index.ts';
 import { type BootedMachine, bootMachine, type MachinesOptions } from './boot-machine.ts';
 import { type Damage, lost, noDamage } from '../controllers/index.ts';
 import { controlPlaneNode, nodeSettings, podRangeFor, smallNodesMax } from './node-settings.ts';
+import { LazyNodeConfigs } from './lazy-node-configs.ts';
+import type { ClusterHandles } from './node-config/cluster-handles.ts';
 import { runNodeShell } from './node-shell.ts';
 import { PrivateFiles } from './private-files.ts';
 import { systemPods } from './system-pods.ts';
@@ -23,16 +25,19 @@ interface Machine {
 /** The machines behind the nodes. */
 export interface Machines {
   readonly kubelets: KubeletConnector;
-  /** Resolves when the nodes that are on now are Ready, except those whose Node in etcd can't be read. */
+  /** Resolves when the nodes that are on now are Ready, except those whose Node in etcd can't be read, or whose files are broken. */
   ready(): Promise<void>;
   /** The pods of all machines that are on. */
   podInputs(): Iterable<PodInputs>;
   readonly privateFiles: PrivateFiles;
+  readonly configs: LazyNodeConfigs;
+  /** Lets all kubelets try again at once, because the API server is back. */
+  reconnect(): void;
   start(name: string): void;
   stop(name: string): Promise<void>;
   /** Stops all machines. None starts again. */
   stopAll(): Promise<void>;
-  /** Stops all machines, does some work, and starts them again, also if the work fails. */
+  /** Stops all machines, does some work, and starts them again, also if the work fails. Shells stay open. */
   whileOff(work: () => Promise<void>): Promise<void>;
   /**
    * Adds a machine and switches it on, or returns why it can't. isNew: if it exists, restarts it, because its Node may
@@ -50,7 +55,7 @@ export interface Machines {
 }
 
 /** Creates as many machines as the spec says, and switches them on. */
-export function createMachines(options: MachinesOptions): Machines {
+export async function createMachines(options: MachinesOptions, cluster: ClusterHandles): Promise<Machines> {
   const { machineClock, spec, network, logs } = options;
   const registry = createRegistry(imageCatalog);
   const machines = new Map<string, Machine>();
@@ -63,6 +68,11 @@ export function createMachines(options: MachinesOptions): Machines {
   let isStopping = false;
   let secondLook: Disposable | undefined;
   let isOff = false;
+  const configs = new LazyNodeConfigs(cluster, {
+    has: (name) => machines.has(name),
+    running: (name) => machines.get(name)?.running,
+    showStaticPods: (name) => showStaticPods(name, true),
+  });
   const staticPodsOf = (name: string, index: number) => {
     const isStopped = (part: string) =>
       part === 'kube-proxy' ? damage.isProxyStopped(name) : damage.components.has(part);
@@ -74,8 +84,9 @@ export function createMachines(options: MachinesOptions): Machines {
     const { index = 0, running } = machines.get(name) ?? {};
     const pods = staticPodsOf(name, index);
     running?.ports.set(componentsOf(name, pods));
-    if (running === undefined || (namesOf(pods) === namesOf(running.service.staticPods) && !isForced)) return;
-    running.service.setStaticPods(pods);
+    const builtIn = pods.filter((pod) => configs.get(name)?.staticPods.released.has(pod.name) !== true);
+    if (running === undefined || (namesOf(builtIn) === namesOf(running.service.staticPods) && !isForced)) return;
+    running.service.setStaticPods(builtIn);
   };
   const startNode = (name: string) => {
     const machine = machines.get(name);
@@ -84,9 +95,18 @@ export function createMachines(options: MachinesOptions): Machines {
     const onError = (error: unknown) => {
       if (!isStopping) spec.log?.(`kubelet ${name}: ${String(error)}`);
     };
-    const booted = bootMachine(options, { ...machine, registry, staticPods, privateFiles, onError });
+    const booted = bootMachine(options, {
+      ...machine,
+      registry,
+      staticPods,
+      privateFiles,
+      onError,
+      ...configs.hooksOf(name),
+    });
     booted.ports.set(componentsOf(name, staticPods));
     machine.running = booted;
+    configs.get(name)?.attach(booted);
+    booted.service.start();
     if (damage !== noDamage) breakNode(name);
   };
   const stopNode = async (name: string) => {
@@ -94,7 +114,7 @@ export function createMachines(options: MachinesOptions): Machines {
     const running = machine?.running;
     if (machine === undefined || running === undefined) return;
     machine.running = undefined;
-    await running.service.kubelet.powerOff();
+    await stopPods(running);
     running.parts.dispose();
     if (machine.running === undefined) network.removeNode(name);
   };
@@ -105,28 +125,34 @@ export function createMachines(options: MachinesOptions): Machines {
     if (damage.isStopped(name)) return void stopNode(name);
     running.proxy.set(!damage.isProxyStopped(name));
     if (damage.isKubeletStopped(name)) running.service.stop();
-    else running.service.start();
-    running.service.kubelet.forcePressures(damage.pressuresOf(name));
+    else if (!isOff) running.service.start();
+    running.service.forcePressures(damage.pressuresOf(name));
     showStaticPods(name, false);
   };
+  await configs.openChanged();
   for (const name of machines.keys()) startNode(name);
   return {
     kubelets: {
       connect(name) {
         const service = machines.get(name)?.running?.service;
-        return service?.isActive && damage.controlDelayMs(name) !== lost ? service.kubelet.connection : undefined;
+        return service?.isActive && damage.controlDelayMs(name) !== lost ? service.kubelet?.connection : undefined;
       },
       connectShell(host) {
         const machine = findRunning(machines, host);
-        const restartKubelet = () => {
-          machine.service.stop();
-          breakNode(machine.service.kubelet.nodeName);
+        return async (request) => {
+          const config = await configs.open(machine.runtimeAccess.nodeName);
+          return runNodeShell(options, { machine, config, isOnlyNode: machines.size === 1 }, request);
         };
-        const target = { machine, restartKubelet, isOnlyNode: machines.size === 1 };
-        return (request) => runNodeShell(options, target, request);
       },
     },
-    ready: () => Promise.all([...machines.values()].map(({ running }) => running?.settled)).then(() => undefined),
+    async ready() {
+      const settled = Promise.all([...machines.values()].map(({ running }) => running?.service.settled.promise));
+      await Promise.race([settled, configs.loaded?.reportProblems() ?? settled]);
+    },
+    configs,
+    reconnect() {
+      for (const { running } of machines.values()) if (running?.service.isActive) running.service.kubelet?.reconnect();
+    },
     podInputs: () => podInputsOf(machines),
     privateFiles,
     start: startNode,
@@ -135,15 +161,20 @@ export function createMachines(options: MachinesOptions): Machines {
       isStopping = true;
       secondLook?.dispose();
       await Promise.all([...machines.keys()].map(stopNode));
+      await configs.loaded?.close();
     },
     async whileOff(work) {
       isOff = true;
       try {
-        await Promise.all([...machines.keys()].map(stopNode));
+        await Promise.all(
+          [...machines].map(([name, { running }]) =>
+            running?.runtimeAccess.processes.shells.size ? stopPods(running) : stopNode(name),
+          ),
+        );
         await work();
       } finally {
         isOff = false;
-        for (const name of machines.keys()) startNode(name);
+        for (const [name, { running }] of machines) (running === undefined ? startNode : breakNode)(name);
       }
     },
     add(name, isNew) {
@@ -161,6 +192,7 @@ export function createMachines(options: MachinesOptions): Machines {
     async remove(name) {
       if ((machines.get(name)?.index ?? 0) < spec.nodes) return false;
       await stopNode(name);
+      await configs.loaded?.forget(name);
       await options.disks.remove('node', name);
       return machines.delete(name);
     },
@@ -193,8 +225,13 @@ function findRunning(machines: ReadonlyMap<string, Machine>, host: string): Boot
   return machine.running;
 }
 
+function stopPods({ service }: BootedMachine): Promise<void> {
+  service.stop();
+  return service.removeContainers();
+}
+
 const namesOf = (pods: readonly StaticPod[]) => pods.map(({ name }) => name).join();
 
 function* podInputsOf(machines: ReadonlyMap<string, Machine>): Iterable<PodInputs> {
-  for (const { running } of machines.values()) yield* running?.service.kubelet.podInputs() ?? [];
+  for (const { running } of machines.values()) yield* running?.service.kubelet?.podInputs() ?? [];
 }

@@ -1,14 +1,17 @@
 import { encodeText } from '../../base/index.ts';
-import { type Fault, faults } from '../../kubernetes/api/index.ts';
-import { type ExitResult, type ShellRequest, unlessGone } from '../../kubernetes/client/index.ts';
-import { type KubeletVerb, loadNodeShell, type NodeAccess } from '../../nodes/containers/index.ts';
-import { defaultDns, nodeFiles, staticPodId } from '../../nodes/kubelet/index.ts';
+import {
+  createFolderTrust,
+  createInformerFactory,
+  type ExitResult,
+  type FolderTrust,
+  type ShellRequest,
+} from '../../kubernetes/client/index.ts';
+import { loadNodeShell, type NodeAccess } from '../../nodes/containers/index.ts';
+import { defaultDns, staticPodId } from '../../nodes/kubelet/index.ts';
 import type { BootedMachine, MachinesOptions } from './boot-machine.ts';
+import type { OpenedNode } from './node-config/opened-node.ts';
 
 const sessionsMax = 32;
-/** How often and how long systemctl looks for the effect of a Fault, in real time. */
-const pollMs = 50;
-const waitMsMax = 10_000;
 
 const banners = {
   en: {
@@ -25,7 +28,7 @@ const banners = {
 export interface ShellTarget {
   readonly machine: BootedMachine;
   readonly isOnlyNode: boolean;
-  restartKubelet(): void;
+  readonly config: OpenedNode;
 }
 
 /** Runs a shell session on a node. Rejects if the node has too many, or loses its power. */
@@ -37,7 +40,14 @@ export async function runNodeShell(
   const { commandLine, streams, signal } = request;
   const loading = loadNodeShell();
   options.machineClock.holdFor?.(loading);
-  const [node, { runSession }] = await Promise.all([openNode(options, target), loading]);
+  const { runSession } = await loading;
+  const informers = createInformerFactory({
+    client: options.labClient,
+    clock: options.world.clock,
+    onError: () => undefined,
+  });
+  const trust = createFolderTrust(informers, () => undefined);
+  const node = accessTo(target, trust);
   if (streams.tty && commandLine === '') {
     const { greeting, ownFiles } = request.language === 'ko' ? banners.ko : banners.en;
     await streams.stdout?.write(
@@ -48,51 +58,34 @@ export async function runNodeShell(
   const closed = (reason: string) => new Error(`Connection to ${node.nodeName} closed${reason}.`);
   if (node.processes.shells.size >= sessionsMax) throw closed(`: a node takes at most ${sessionsMax} sessions`);
   if (parts.isDisposed || signal.aborted) throw closed(' by remote host');
-  const exitCode = await runSession(node, commandLine, streams.folders ?? [], { ...streams, signal });
+  const { folders = [] } = streams;
+  informers.start();
+  // The shell does not wait for this, because it must open without etcd too.
+  void trust.known([...folders, ...node.disk.writersAt('/')]);
+  const exitCode = await runSession(node, commandLine, folders, { ...streams, signal }).finally(() =>
+    informers.dispose(),
+  );
+  await target.config.readChanges();
   if (parts.isDisposed) throw closed(' by remote host');
   return { exitCode };
 }
 
-async function openNode(options: MachinesOptions, target: ShellTarget): Promise<NodeAccess> {
-  const { service, images, runtimeAccess } = target.machine;
-  const { nodeName, machineId } = service.kubelet;
-  const disk = await options.disks.open('node', nodeName);
-  nodeFiles(disk.volume, nodeName, machineId, options.world.clock.nowMs());
+function accessTo({ machine, config }: ShellTarget, trust: FolderTrust): NodeAccess {
+  const { service, images, runtimeAccess } = machine;
   return {
     ...runtimeAccess,
-    disk,
+    disk: config.disk,
     journal: service.journal,
     resolvConf: defaultDns.nodeResolvConf,
     images: () => images.listImages(),
-    staticContainers: () => service.staticPods.map((pod) => ({ ...pod, id: staticPodId(pod, nodeName) })),
-    controlKubelet: (verb) => controlKubelet(options, target, verb),
+    staticContainers: () =>
+      service.staticPods.map((pod) => ({
+        ...pod,
+        id: staticPodId(pod, config.name),
+        stop: config.staticPods.isBuiltIn(pod.name) ? () => config.stopBuiltIn(pod.name) : undefined,
+      })),
+    commands: config.commands,
+    kubelet: config.unit,
+    isTrusted: trust.isTrusted,
   };
-}
-
-/** A stopped kubelet is a Fault, so the graph and kubectl can show and repair what systemctl did, and the reverse. */
-async function controlKubelet(
-  { labClient, machineClock }: MachinesOptions,
-  target: ShellTarget,
-  verb: KubeletVerb,
-): Promise<void> {
-  const { service } = target.machine;
-  const client = labClient.resource(faults);
-  const node = service.kubelet.nodeName;
-  const stopsKubelet = ({ spec }: Fault) => spec.component === 'kubelet' && spec.node === node;
-  if (verb === 'restart' && service.isActive) target.restartKubelet();
-  else if (verb !== 'stop')
-    for (const { metadata } of (await client.list()).items.filter(stopsKubelet))
-      await unlessGone(client.delete(metadata));
-  else if (service.isActive)
-    await client.create({
-      apiVersion: 'lab.drydock.dev/v1alpha1',
-      kind: 'Fault',
-      metadata: { generateName: 'component-stopped-' },
-      spec: { type: 'ComponentStopped', component: 'kubelet', node },
-    });
-  for (let waitedMs = 0; waitedMs < waitMsMax; waitedMs += pollMs) {
-    await machineClock.sleep(pollMs);
-    if (service.isActive === (verb !== 'stop')) return;
-  }
-  throw new Error(`the kubelet did not ${verb}. For the cause, see: kubectl get faults -o wide`);
 }

@@ -3,9 +3,10 @@ import type { ComputedResource } from '../../control-plane/apiserver/index.ts';
 import type { Clock } from '../../platform/index.ts';
 import { accessReportsOf } from './access-reports.ts';
 import type { Machines } from './machines.ts';
+import { PolledObjects } from './polled-objects.ts';
 import { StaleInputs, type UserImages } from './stale-inputs.ts';
 
-/** The resources that show what the kubelets know of their pods' inputs, by name. */
+/** The resources that show what the kubelets know of their pods' inputs and their own, by name. */
 export const podInputResources = (
   store: DisposableStore,
   machineClock: Clock,
@@ -14,4 +15,10 @@ export const podInputResources = (
 ): readonly (readonly [string, ComputedResource])[] => [
   ['staleinputs.lab.drydock.dev', store.add(new StaleInputs(machineClock, () => machines().podInputs(), images))],
   ['accessreports.lab.drydock.dev', store.add(accessReportsOf(machineClock, machines))],
+  [
+    'nodeconfigs.lab.drydock.dev',
+    Object.assign(store.add(new PolledObjects(machineClock, () => machines().configs.loaded?.objects() ?? [])), {
+      delete: async (name: string) => machines().configs.get(name)?.repair(),
+    }),
+  ],
 ];

@@ -25,6 +25,8 @@ export interface RuntimeService {
   stopPodSandbox(sandboxId: string): Promise<void>;
   /** Removes the sandbox with its containers and logs. Idempotent. */
   removePodSandbox(sandboxId: string): Promise<void>;
+  /** False once the sandbox was stopped or removed. */
+  isSandboxReady(sandboxId: string): boolean;
   createContainer(sandboxId: string, config: ContainerConfig): Promise<string>;
   startContainer(containerId: string): Promise<void>;
   /** Sends SIGTERM (or stopSignal), and SIGKILL after graceMs. Resolves when the process has ended. Idempotent. */

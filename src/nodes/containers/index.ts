@@ -10,4 +10,4 @@ export { ContainerLog } from './logs/container-log.ts';
 export type { LogStream } from './logs/log-records.ts';
 // A shell on a node.
 export { SystemJournal } from './logs/system-journal.ts';
-export type { KubeletVerb, NodeAccess, RuntimeAccess } from './node-shell/node-access.ts';
+export type { KubeletVerb, NodeAccess, RuntimeAccess, ServiceUnit, UnitState } from './node-shell/node-access.ts';

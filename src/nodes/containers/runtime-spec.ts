@@ -1,6 +1,6 @@
 import type { Cni } from '../network/index.ts';
 import type { World } from '../../platform/index.ts';
-import type { Machine } from '../../linux/kernel/index.ts';
+import type { Machine, Program } from '../../linux/kernel/index.ts';
 import type { ImageStore } from './image-service.ts';
 import type { Image, ImageRegistry, ProcessFiles } from '../../images/index.ts';
 import type { ImageReference } from '../../formats/index.ts';
@@ -36,4 +36,6 @@ export interface RuntimeSpec {
   /** The images on the node. Default: a new, empty store. */
   readonly images?: ImageStore;
   readonly options?: RuntimeOptions;
+  /** Finds a program that needs the cluster, such as kube-scheduler. */
+  readonly clusterProgram?: (name: string) => Program | undefined;
 }

@@ -78,7 +78,7 @@ export class Runtime implements RuntimeService {
       clock: spec.world.clock,
       random: spec.world.random,
       tls: spec.world.tls,
-      programs: { get: (name) => ownPrograms.get(name) ?? programs.get(name) },
+      programs: { get: (name) => spec.clusterProgram?.(name) ?? ownPrograms.get(name) ?? programs.get(name) },
       ignoresSignalsAtInit: spec.options?.strictInit ?? false,
       memory: () => spec.world.processes.ownMemory(),
       machine: () => ({ ...spec.machine, bootedAtMs: this.bootedAtMs, used: this.machineStats() }),
@@ -101,7 +101,15 @@ export class Runtime implements RuntimeService {
 
   access(): RuntimeAccess {
     const { spec, host, processes, sandboxes } = this;
-    return { nodeName: spec.nodeName, cni: spec.cni, host, processes, sandboxes, openLogs: () => this.openLogFiles() };
+    return {
+      nodeName: spec.nodeName,
+      runtime: this,
+      cni: spec.cni,
+      host,
+      processes,
+      sandboxes,
+      openLogs: () => this.openLogFiles(),
+    };
   }
 
   // --- sandboxes
@@ -111,6 +119,10 @@ export class Runtime implements RuntimeService {
     const sandbox = openSandbox(id, config, this.spec.cni, this.host.clock.nowMs());
     this.sandboxes.set(id, sandbox);
     return { id, ip: sandbox.network.ip };
+  }
+
+  isSandboxReady(sandboxId: string): boolean {
+    return this.sandboxes.get(sandboxId)?.isStopped === false;
   }
 
   async stopPodSandbox(sandboxId: string): Promise<void> {

@@ -25,6 +25,7 @@ export * from './raft-member.ts';
 export * from './request-trace.ts';
 export * from './restore.ts';
 export * from './scheduling-decision.ts';
+export * from './node-config.ts';
 export * from './stale-input.ts';
 export * from './traffic-flow.ts';
 export * from './docker-objects.ts';

@@ -1,11 +1,13 @@
 import { componentsPart } from './components/index.ts';
 import { credentialsPart } from './credentials/index.ts';
+import { kubeletFiles } from './kubelet/default-files.ts';
 import type { ClusterAccess, NodeConfigPart } from './types.ts';
 
 /** Makes the parts of the nodes' configuration, once for each cluster. */
 export function createParts(cluster: ClusterAccess): readonly NodeConfigPart[] {
   return [
     // The kubelet
+    { files: kubeletFiles },
     // Certificates, kubeconfigs and kubeadm
     credentialsPart(cluster),
     // The control plane

@@ -16,6 +16,8 @@ export interface NodeFile {
   readonly path: string;
   readonly text: string;
   readonly mode: number;
+  /** If true, the text is the target of a symbolic link. */
+  readonly isLink?: boolean;
 }
 
 /** What a node's default files depend on. */
@@ -33,6 +35,8 @@ export interface ConfiguredNode extends NodeIdentity {
   readonly kubelet: KubeletControl;
   /** True if the file has the content that the lab gave it. */
   isDefault(path: string): boolean;
+  /** Ends a built-in component, as `crictl stop` does. The kubelet then runs its manifest. */
+  stopBuiltIn(name: string): void;
 }
 
 /** The kubelet's service, for kubeadm. Each method rejects if the node is off. */

@@ -59,6 +59,7 @@ export class Volume {
   /** True if a refusal names the limit. Otherwise it looks like a full disk, as a container expects. */
   private readonly namesLimits: boolean;
   private madeNodes = 0;
+  private isLimited = true;
   private pool: VolumePool | undefined;
 
   constructor(
@@ -100,6 +101,16 @@ export class Volume {
         for (const name of node.entries.keys()) todo.push(node.entries.get(name) as FileSystemNode);
     }
     if (pool !== undefined) pool.usedBytes += this.weightBytes;
+  }
+
+  /** Does work that must succeed on a full volume too. What it adds is counted. */
+  beyondLimits<T>(work: () => T): T {
+    this.isLimited = false;
+    try {
+      return work();
+    } finally {
+      this.isLimited = true;
+    }
   }
 
   /** Gives back all that the volume counts in its pool. */
@@ -208,7 +219,8 @@ export class Volume {
     this.watcher?.nodeChanged(node);
   }
 
-  private refuse(limit = `one terminal may add ${this.bytesMax / 1024 ** 2} MiB to this folder`): never {
+  private refuse(limit = `one terminal may add ${this.bytesMax / 1024 ** 2} MiB to this folder`): void {
+    if (!this.isLimited) return;
     this.onGrowth?.(true);
     throw this.namesLimits ? limitError(limit) : new FileError('ENOSPC');
   }
@@ -216,7 +228,7 @@ export class Volume {
   private share(bytes: number): void {
     const { pool } = this;
     if (pool === undefined) return;
-    if (bytes > 0 && pool.usedBytes + bytes > pool.bytesMax) throw new FileError('ENOSPC');
+    if (this.isLimited && bytes > 0 && pool.usedBytes + bytes > pool.bytesMax) throw new FileError('ENOSPC');
     pool.usedBytes += bytes;
   }
 }

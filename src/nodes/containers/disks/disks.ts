@@ -1,4 +1,4 @@
-import { Emitter, encodeText } from '../../../base/index.ts';
+import { type Disposable, Emitter, encodeText, toDisposable } from '../../../base/index.ts';
 import { sha256 } from '../../../platform/index.ts';
 import { FileError, Volume, type VolumePool } from '../../../linux/kernel/index.ts';
 import { Journal, type JournalPlace } from './journal.ts';
@@ -19,8 +19,12 @@ export type DiskKind = 'claim' | 'node' | 'nfs';
 export class LabDisk {
   readonly volume: Volume;
   readonly journal: Journal | undefined;
-  /** Each is the name of a folder that was not trusted, a space, and the path where its pod could write. */
+  /**
+   * Each is the name of a folder that was not trusted, a space, and the path where its pod could write. Or it is a
+   * label: `=NAME VERSION VALUE`, which matches no path.
+   */
   private readonly notes = new Set<string>();
+  private onChange: (() => void) | undefined;
 
   constructor(file: string, pool: VolumePool, place: JournalPlace | undefined) {
     this.volume = new Volume(undefined, { bytesMax: diskBytesMax, pool });
@@ -31,7 +35,48 @@ export class LabDisk {
   noteWriters(path: string, folders: readonly string[]): void {
     const before = this.notes.size;
     for (const folder of folders) this.notes.add(`${folder} ${before < notesMax ? asFolder(path) : '/'}`);
-    if (this.notes.size > before) this.journal?.changed();
+    if (this.notes.size === before) return;
+    this.journal?.changed();
+    this.onChange?.();
+  }
+
+  /** Calls the one listener in the middle of each change of the files or their writers. It must only schedule work. */
+  watch(listener: () => void): Disposable {
+    const { watcher } = this.volume;
+    this.onChange = listener;
+    this.volume.watcher = {
+      nodeChanged(node, name) {
+        watcher?.nodeChanged(node, name);
+        listener();
+      },
+      bytesChanged(node, from, to) {
+        watcher?.bytesChanged(node, from, to);
+        listener();
+      },
+    };
+    return toDisposable(() => {
+      this.onChange = undefined;
+      this.volume.watcher = watcher;
+    });
+  }
+
+  /** A string that is saved in one step with the files, and that no program can see. */
+  label(name: string): string | undefined {
+    return this.labelNotes(name)
+      .at(-1)
+      ?.replace(/^\S+ \d+ /, '');
+  }
+
+  setLabel(name: string, value: string): void {
+    const old = this.labelNotes(name);
+    for (const note of old) this.notes.delete(note);
+    this.notes.add(`=${name} ${Number(old.at(-1)?.split(' ')[1] ?? 0) + 1} ${value}`);
+    this.journal?.changed();
+  }
+
+  /** The newest is last. Loading brings back earlier ones too; the version keeps a repeated value in its place. */
+  private labelNotes(name: string): readonly string[] {
+    return [...this.notes].filter((note) => note.startsWith(`=${name} `));
   }
 
   /** The folders whose pods may have written files at or below a path. */

@@ -1,8 +1,8 @@
 import type { ByteReader } from '../../../base/index.ts';
 import type { Cni } from '../../network/index.ts';
-import type { ImageState } from '../cri.ts';
+import type { ImageState, RuntimeService } from '../cri.ts';
 import type { LabDisk } from '../disks/disks.ts';
-import type { NodeProcesses, SystemHost, Volume } from '../../../linux/kernel/index.ts';
+import type { NodeProcesses, Program, SystemHost, Volume } from '../../../linux/kernel/index.ts';
 import type { SystemJournal } from '../logs/system-journal.ts';
 import type { Sandbox } from '../sandbox.ts';
 
@@ -10,6 +10,7 @@ import type { Sandbox } from '../sandbox.ts';
 export interface RuntimeAccess {
   readonly nodeName: string;
   readonly host: SystemHost;
+  readonly runtime: RuntimeService;
   readonly cni: Cni;
   readonly processes: NodeProcesses;
   readonly sandboxes: ReadonlyMap<string, Sandbox>;
@@ -25,8 +26,33 @@ export interface NodeAccess extends RuntimeAccess {
   readonly resolvConf: readonly string[];
   images(): readonly ImageState[];
   staticContainers(): readonly StaticContainer[];
-  /** Resolves when the kubelet is in the new state. Rejects with the reason if it does not get there. */
-  controlKubelet(verb: KubeletVerb): Promise<void>;
+  /** More programs for /usr/bin, such as kubeadm. */
+  readonly commands: ReadonlyMap<string, Program>;
+  readonly kubelet: ServiceUnit;
+  /** True if all these folders are trusted. */
+  isTrusted(folders: readonly string[]): boolean;
+}
+
+/** What systemd knows of a service. */
+export interface UnitState {
+  readonly load: 'loaded' | 'not-found' | 'bad-setting';
+  /** The unit file, and then its drop-ins. */
+  readonly paths: readonly string[];
+  readonly isEnabled: boolean;
+  readonly needsReload: boolean;
+  /** Set if its last start has failed. The status is `resources`, or like `203/EXEC`. */
+  readonly failure?: { readonly command: string; readonly status: string; readonly restarts: boolean } | undefined;
+}
+
+/** A service with unit files. */
+export interface ServiceUnit {
+  /** While this link exists, the service starts at boot. */
+  readonly enabledLink: string;
+  state(): UnitState;
+  /** Reads the unit files again. */
+  reload(): void;
+  /** Resolves when it has stopped, started or failed. Rejects with the reason if it does not get there. */
+  control(verb: KubeletVerb): Promise<void>;
 }
 
 /** What systemctl can do to the kubelet. */
@@ -37,5 +63,9 @@ export interface StaticContainer {
   readonly id: string;
   readonly name: string;
   readonly image: string;
+  readonly command: readonly string[];
+  readonly labels?: Readonly<Record<string, string>>;
+  /** Undefined if it can't be stopped. */
+  readonly stop?: (() => void | Promise<void>) | undefined;
   readLog(options: { follow: boolean; timestamps: boolean; tailLines?: number; sinceTime?: string }): ByteReader;
 }

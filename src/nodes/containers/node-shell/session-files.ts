@@ -5,6 +5,7 @@ import {
   deviceMount,
   fileMount,
   FileSystem,
+  type FolderNode,
   type MountPoint,
   procMount,
   readOnlyMount,
@@ -17,12 +18,13 @@ import type { NodeAccess } from './node-access.ts';
 
 const nodeCommands = words(`
   crictl journalctl systemctl sudo curl wget dig host nslookup ping nc telnet ip ss bridge brctl ifconfig route arp
-  netstat iptables iptables-save ipvsadm nft pidof time vi vim`);
+  netstat iptables iptables-save ipvsadm nft pidof time vi vim openssl`);
 
 const treeOf = (...layers: readonly Layer[]) => buildImage({ config: {}, layers }).root;
 
 /** A tree with the node's commands in /usr/bin. They are not stored on its disk. */
-export const commandsRoot = treeOf(gnuLayer, commandsIn('/usr/bin', nodeCommands));
+export const commandsRoot = ({ commands }: NodeAccess): FolderNode =>
+  treeOf(gnuLayer, commandsIn('/usr/bin', [...nodeCommands, ...commands.keys()]));
 
 const accounts = {
   '/etc/passwd': 'root:x:0:0:root:/root:/bin/bash\nnobody:x:65534:65534:nobody:/nonexistent:/bin/false\n',
@@ -32,7 +34,7 @@ const accounts = {
 /** The node's disk, which hostPath volumes share, with commands, devices and logs mounted on it. */
 export function sessionFiles(node: NodeAccess, system: System, folders: readonly string[]): FileSystem {
   const { disk } = node;
-  const commands = readOnlyMount(commandsRoot, 'overlay', 'usr/bin');
+  const commands = readOnlyMount(system.spec.imageRoot, 'overlay', 'usr/bin');
   const logs = node.openLogs().root;
   const generatedFile = (text: string) => ({ ...fileMount('tmpfs', text), readOnly: true });
   const mounts = new Map<string, MountPoint>([

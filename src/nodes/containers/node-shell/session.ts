@@ -28,10 +28,16 @@ export async function runSession(
     Object.entries({ ...variables, HOSTNAME: node.nodeName, ...(io.tty && { TERM: 'xterm' }) }),
   );
   const args = commandLine === '' ? ['bash'] : ['bash', '-c', commandLine];
+  const trust = { isGiven: () => node.isTrusted([...folders, ...node.disk.writersAt('/')]) };
   node.processes.shells.add(system);
   try {
     const workingFolder = system.files.find('/root', false)?.node.kind === 'folder' ? '/root' : '/';
-    return await runWithStreams(system, programs.get('bash') as Program, { args, environment, workingFolder }, io);
+    return await runWithStreams(
+      system,
+      programs.get('bash') as Program,
+      { args, environment, workingFolder, trust },
+      io,
+    );
   } finally {
     node.processes.shells.delete(system);
     node.cni.remove(system.spec.id);
@@ -51,10 +57,10 @@ export function nodePrograms(node: NodeAccess): ReadonlyMap<string, Program> {
 
 function createSystem(node: NodeAccess, folders: readonly string[]): System {
   const id = node.host.random.uuid();
-  const own = nodePrograms(node);
+  const own = new Map([...nodePrograms(node), ...node.commands]);
   const identity = { namespace: '', name: node.nodeName, uid: id, labels: {} };
   const network = { hostname: node.nodeName, hostNetwork: true, dnsSearches: node.resolvConf, hostAliases: [] };
-  // Unlike the runtime's table, this one has no program that runs as a process of the user's computer.
+  // Unlike the runtime's table, this one has no interpreter that runs as a process of the user's computer.
   const host = { ...node.host, programs: { get: (name: string) => own.get(name) ?? programs.get(name) } };
   return new System(host, {
     id,
@@ -65,7 +71,7 @@ function createSystem(node: NodeAccess, folders: readonly string[]): System {
     privileges: { isPrivileged: true, add: [], drop: [], noNewPrivileges: false },
     hostPid: true,
     coresMax: host.machine().cpus,
-    imageRoot: commandsRoot,
+    imageRoot: commandsRoot(node),
     makeFiles: (system) => sessionFiles(node, system, folders),
     missingCommandHint,
   });
@@ -75,6 +81,6 @@ function missingCommandHint(name: string): string | undefined {
   if (/^(?:kubectl|helm|etcdctl|minikube|ssh)$/.test(name))
     return `hint: this is a node. Type exit, and run ${name} in the lab's terminal.`;
   if (/^(?:docker|ctr|nerdctl)$/.test(name)) return "hint: list this node's containers with: crictl ps";
-  if (/^(?:apt|apt-get|yum|dnf|kubeadm)$/.test(name)) return "hint: a simulated node's software can't be changed.";
+  if (/^(?:apt|apt-get|yum|dnf)$/.test(name)) return "hint: a simulated node's software can't be changed.";
   return undefined;
 }

@@ -164,7 +164,7 @@ async function control(
   if (process.system.spec.user.uid !== 0) return fail('Access denied');
   if (verb === 'enable') return 0; // both units always are
   if (unit !== 'kubelet') return verb === 'start' ? 0 : fail('on a simulated node, only the kubelet can be stopped.');
-  await process.block(node.controlKubelet(verb));
+  await process.block(node.kubelet.control(verb));
   return 0;
 }
 

@@ -1,0 +1,81 @@
+import { decodeText } from '../../base/index.ts';
+import type { Program } from '../../linux/kernel/index.ts';
+import { lazyProgram } from '../../linux/lib/index.ts';
+import type { ConfigHooks } from './boot-machine.ts';
+import type { ClusterHandles } from './node-config/cluster-handles.ts';
+import type { NodeConfigs } from './node-config/node-configs.ts';
+import type { MachineAccess, OpenedNode } from './node-config/opened-node.ts';
+
+/** Names the nodes that must read their files before they boot, one a line. It is beside the nodes' disks. */
+const changedNodesFile = 'changed-nodes.txt';
+const configPaths = [
+  '/etc/kubernetes/',
+  '/etc/default/',
+  '/etc/systemd/',
+  '/usr/lib/systemd/',
+  '/var/lib/kubelet/config.yaml/',
+  '/var/lib/kubelet/kubeadm-flags.env/',
+  '/var/lib/kubelet/pki/',
+  '/var/lib/etcd/',
+  '/root/.kube/',
+];
+const componentNames = new Set(['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler']);
+
+/** Loads the code for the nodes' configuration files when the first node needs it. */
+export class LazyNodeConfigs {
+  loaded: NodeConfigs | undefined;
+  private readonly cluster: ClusterHandles;
+  private readonly machines: MachineAccess;
+  private changedAtStart: readonly string[] = [];
+
+  constructor(cluster: ClusterHandles, machines: MachineAccess) {
+    this.cluster = cluster;
+    this.machines = machines;
+  }
+
+  /** Opens the nodes whose files were changed. One that can't be opened runs with the defaults. */
+  async openChanged(): Promise<void> {
+    const { volumesDisk, log } = this.cluster.spec;
+    const report = (error: unknown) => void log?.(`the configuration of a node can't be read: ${String(error)}`);
+    const bytes = await volumesDisk?.read(changedNodesFile).catch(report);
+    this.changedAtStart = (bytes && decodeText(bytes).match(/^node-[1-9]\d{0,3}$/gm)) ?? [];
+    for (const name of this.changedAtStart) await this.open(name).catch(report);
+  }
+
+  get(name: string): OpenedNode | undefined {
+    return this.loaded?.opened.get(name);
+  }
+
+  open(name: string): Promise<OpenedNode> {
+    const loading = import('./node-config/node-configs.ts');
+    this.cluster.machineClock.holdFor?.(loading);
+    return loading.then(({ NodeConfigs }) => {
+      this.loaded ??= new NodeConfigs(this.cluster, this.machines, changedNodesFile, this.changedAtStart);
+      return this.loaded.open(name);
+    });
+  }
+
+  hooksOf(node: string): ConfigHooks {
+    return {
+      clusterProgram: (name) => this.program(node, name),
+      hooks: {
+        beforeHostPath: (path) => this.beforeHostPath(node, path),
+        onFilePodsChanged: () => void this.get(node)?.staticPods.readStates(),
+      },
+    };
+  }
+
+  /** Opens a node if a volume at this path can see its configuration. */
+  private beforeHostPath(name: string, path: string): Promise<void> | undefined {
+    const folder = `/${path}/`.replace(/\/(?:\.?\/)+/g, '/');
+    const isVisible = configPaths.some((config) => config.startsWith(folder) || folder.startsWith(config));
+    return isVisible && this.get(name) === undefined ? this.open(name).then(() => undefined) : undefined;
+  }
+
+  /** The program of a control-plane image, for a container on this node. */
+  private program(node: string, name: string): Program | undefined {
+    const opened = this.get(node);
+    if (opened !== undefined || !componentNames.has(name)) return opened?.programs.get(name);
+    return lazyProgram(async () => (await this.open(node)).programs.get(name) as Program);
+  }
+}

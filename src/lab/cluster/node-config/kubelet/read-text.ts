@@ -1,0 +1,12 @@
+import { decodeText } from '../../../../base/index.ts';
+import { FileError, type FileSystem } from '../../../../linux/kernel/index.ts';
+
+/** A kubelet that fails parses its files again and again, so they must be small. */
+const fileBytesMax = 64 * 1024;
+
+/** Reads a configuration file. Throws FileError. */
+export function readText(files: FileSystem, path: string): string {
+  const bytes = files.readFile(path.startsWith('/') ? path : `/${path}`);
+  if (bytes.length > fileBytesMax) throw new FileError('EFBIG');
+  return decodeText(bytes);
+}

@@ -1,0 +1,159 @@
+import { createTurns, type Disposable, toDisposable } from '../../../base/index.ts';
+import { formatTime, type NodeConfig } from '../../../kubernetes/api/index.ts';
+import { FileSystem, type Program } from '../../../linux/kernel/index.ts';
+import type { LabDisk } from '../../../nodes/containers/index.ts';
+import { loadManifestReader } from '../../../nodes/kubelet/index.ts';
+import type { BootedMachine } from '../boot-machine.ts';
+import { DefaultFiles } from './default-files.ts';
+import { deleteKubeletFaults } from './kubelet/kubelet-faults.ts';
+import { KubeletUnit } from './kubelet/kubelet-unit.ts';
+import { unitPaths } from './kubelet/unit-file.ts';
+import { StaticPodSource } from './static-pod-source.ts';
+import type { ClusterAccess, ConfiguredNode, KubeletControl, NodeConfigPart, NodeFile, NodeIdentity } from './types.ts';
+
+/** The files are read so long after a change, in real time. By then a program has usually written all of one. */
+const settleMs = 300;
+
+/** What the configuration needs from the machines. */
+export interface MachineAccess {
+  has(name: string): boolean;
+  running(name: string): BootedMachine | undefined;
+  /** Shows the built-in pods of a node anew. */
+  showStaticPods(name: string): void;
+}
+
+interface Surroundings {
+  readonly cluster: ClusterAccess;
+  readonly machines: MachineAccess;
+  readonly parts: readonly NodeConfigPart[];
+  /** Saves whether the node must read its files when the lab starts. Never rejects. */
+  noteChanged(isChanged: boolean): Promise<void>;
+}
+
+/** A node that follows its configuration files. */
+export class OpenedNode implements ConfiguredNode, Disposable {
+  readonly name: string;
+  readonly ip: string;
+  readonly isControlPlane: boolean;
+  readonly disk: LabDisk;
+  readonly files: FileSystem;
+  readonly kubelet: KubeletControl = {
+    status: () => this.runningUnit?.status() ?? { state: 'Stopped', message: 'the node is off' },
+    stop: async () => this.unit.stop(),
+    restart: () => {
+      this.unit.reload();
+      return this.unit.control('restart');
+    },
+    removeContainers: () => this.unit.service.removeContainers(),
+  };
+  programs: ReadonlyMap<string, Program> = new Map();
+  commands: ReadonlyMap<string, Program> = new Map();
+  staticPods!: StaticPodSource;
+  private readonly around: Surroundings;
+  private readonly defaults: DefaultFiles;
+  private readonly inTurn = createTurns();
+  private runningUnit: KubeletUnit | undefined;
+  private changedFiles: readonly string[] = [];
+  private watch: Disposable | undefined;
+  private timer: Disposable | undefined;
+
+  constructor({ name, ip, isControlPlane }: NodeIdentity, disk: LabDisk, around: Surroundings) {
+    this.name = name;
+    this.ip = ip;
+    this.isControlPlane = isControlPlane;
+    this.disk = disk;
+    this.around = around;
+    this.files = new FileSystem(disk.volume, new Map(), () => around.cluster.world.clock.nowMs());
+    this.defaults = new DefaultFiles(disk, this.files);
+  }
+
+  /** Throws if the node is off. */
+  get unit(): KubeletUnit {
+    if (this.runningUnit === undefined) throw new Error(`Connection to ${this.name} closed by remote host.`);
+    return this.runningUnit;
+  }
+
+  isDefault(path: string): boolean {
+    return this.defaults.isDefault(path);
+  }
+
+  stopBuiltIn(name: string): void {
+    this.staticPods.release(name);
+  }
+
+  status(): NodeConfig['status'] {
+    return { kubelet: this.kubelet.status(), staticPods: this.staticPods.status(), changedFiles: this.changedFiles };
+  }
+
+  /** Writes the files if the node never had them, and begins to watch them. Call this first. */
+  async install(): Promise<void> {
+    const { cluster, machines, parts } = this.around;
+    const loading = loadManifestReader();
+    cluster.machineClock.holdFor?.(loading);
+    const builtIn = this.isControlPlane ? parts.flatMap((part) => part.builtIn ?? []) : [];
+    this.staticPods = new StaticPodSource(this, await loading, builtIn, () => machines.showStaticPods(this.name));
+    if (!this.defaults.areWritten) this.defaults.writeMissing(await this.defaultFiles());
+    this.programs = new Map(parts.flatMap((part) => [...(part.programs?.(this) ?? [])]));
+    this.commands = new Map(parts.flatMap((part) => [...(part.commands?.(this) ?? [])]));
+    this.watch = this.disk.watch(() => {
+      this.timer ??= cluster.machineClock.schedule(settleMs, () => void this.readChanges());
+    });
+    await this.readChanges();
+  }
+
+  /** Takes over a machine that boots, or that has run with the defaults so far. */
+  attach(machine: BootedMachine): void {
+    const { cluster, parts } = this.around;
+    this.staticPods.resetBuiltIn();
+    const unit = new KubeletUnit(cluster, this, machine, this.staticPods);
+    this.runningUnit = unit;
+    machine.parts.add(toDisposable(() => this.runningUnit === unit && (this.runningUnit = undefined)));
+    for (const part of parts) {
+      const attached = part.attach?.(this, machine.network);
+      if (attached !== undefined) machine.parts.add(attached);
+    }
+  }
+
+  /** Acts on the files as they are now. Never rejects. */
+  async readChanges(): Promise<void> {
+    if (this.watch === undefined) return;
+    this.timer?.dispose();
+    this.timer = undefined;
+    this.changedFiles = [...this.defaults.changed(), ...this.addedFiles()].sort();
+    this.staticPods.read();
+    await this.around.noteChanged(this.changedFiles.length > 0 || this.staticPods.hasOwnManifests());
+  }
+
+  /** Restores the default files, and restarts what reads them. It works on a full disk, and on a node that is off. */
+  repair(): Promise<void> {
+    const { cluster, parts } = this.around;
+    return this.inTurn(async () => {
+      const defaults = await this.defaultFiles();
+      const time = formatTime(cluster.world.clock.nowMs()).replace(/[-:Z]/g, '').replace('T', '-');
+      this.runningUnit?.stop();
+      this.defaults.restore(defaults, this.addedFiles(), `/config-backup-${time}`);
+      for (const part of parts) await part.repair?.(this);
+      this.staticPods.resetBuiltIn();
+      await (this.runningUnit === undefined ? deleteKubeletFaults(cluster, this.name) : this.kubelet.restart());
+      await this.disk.volume.sync?.();
+      await this.readChanges();
+    });
+  }
+
+  dispose(): void {
+    this.watch?.dispose();
+    this.watch = undefined;
+    this.timer?.dispose();
+  }
+
+  private addedFiles(): readonly string[] {
+    return unitPaths(this.files).filter((path) => !this.defaults.has(path));
+  }
+
+  private async defaultFiles(): Promise<readonly NodeFile[]> {
+    const { cluster, parts } = this.around;
+    const making = Promise.all(parts.map((part) => part.files?.(this) ?? []));
+    cluster.machineClock.holdFor?.(making);
+    return (await making).flat();
+  }
+}
