@@ -30,12 +30,18 @@ texts:
   replace:
     en: "In `{{field}}`, change `{{old}}` to `{{value}}`."
     ko: "`{{field}}`에서 `{{old}}` 부분을 `{{value}}`(으)로 바꿉니다."
+  replaceBlock:
+    en: "In `{{field}}`, change `{{old}}` to:"
+    ko: "`{{field}}`에서 `{{old}}` 부분을 다음과 같이 바꿉니다."
   apply:
     en: "Save this as `task.yaml`, and run `kubectl apply -f task.yaml`."
     ko: "다음을 `task.yaml`로 저장하고 `kubectl apply -f task.yaml`을 실행합니다."
   paste:
     en: "Paste the printed line that begins with `{{start}}`."
     ko: "앞에서 출력된 `{{start}}` 줄을 그대로 붙여 넣습니다."
+  nodeGoal:
+    en: "You can reach each node with `ssh`. Using `drydock repair-nodes` does not count."
+    ko: "각 노드에는 `ssh`로 접속할 수 있습니다. `drydock repair-nodes`로 고치면 인정되지 않습니다."
   repaired:
     en: "The repair command has restored `{{node}}`. Real clusters have no such command, so this does not count. Start over."
     ko: "복구 명령으로 `{{node}}` 노드를 되돌렸습니다. 실제 클러스터에는 없는 명령이라 인정되지 않습니다. 처음부터 다시 하세요."

@@ -53,17 +53,19 @@ export async function practiceWalk(walk: Walk): Promise<void> {
   }
 }
 
-const press = (frame: Frame, text: string, ...values: (string | number)[]) =>
+export const press = (frame: Frame, text: string, ...values: (string | number)[]) =>
   frame.getByRole('button', { name: inKorean(text, ...values), exact: true }).click();
-const agree = (page: Page, text: string) =>
+export const startShortExam = (map: Frame, curriculum: string): Promise<void> =>
+  map.getByRole('button', { name: `${curriculum}: ${inKorean('{0} tasks in {1} minutes', 5, 30)}` }).click();
+export const agree = (page: Page, text: string) =>
   page.locator('.monaco-dialog-box .monaco-button', { hasText: inKorean(text) }).click();
-const reload = (page: Page) =>
+export const reload = (page: Page) =>
   Promise.all([page.waitForEvent('domcontentloaded'), runCommand(page, 'Developer: Reload Window')]);
 const exerciseOf = (code: string) =>
   makeExercise(catalog, parseCode(code) ?? assert.fail(code), 'ko') ?? assert.fail(code);
-const storedIn = (folder: string) => readdirSync(folder).filter((name) => name.startsWith('practice-'));
+export const storedIn = (folder: string) => readdirSync(folder).filter((name) => name.startsWith('practice-'));
 
-async function openPractice(page: Page): Promise<Frame> {
+export async function openPractice(page: Page): Promise<Frame> {
   await runCommand(page, 'Drydock: Practise');
   return webviewWith(page, '.practice h2');
 }
@@ -184,7 +186,7 @@ async function exam({ page, step, storage }: Window): Promise<void> {
   const { picture } = partsOf(page);
   let solvedCount = 0;
   await step('an exam has no hints, its tasks come in any order, and its clock survives a reload', async () => {
-    await press(await openPractice(page), '{0} tasks in {1} minutes', 5, 30);
+    await startShortExam(await openPractice(page), 'CKAD');
     await page.locator('.monaco-dialog-box', { hasText: '삭제됩니다' }).waitFor(); // the task before it is not solved
     await agree(page, 'Start the exam');
     await (await webviewWith(page, '.exam-tasks')).locator('.checks').waitFor();

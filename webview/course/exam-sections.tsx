@@ -19,14 +19,23 @@ export const ExamOffer = ({ sizes, post }: Posting & { readonly sizes: PracticeV
       <span class="muted">{translate('Tasks of all lessons, against the clock and without hints.')}</span>
     </h2>
     <div class="row">
-      {(['full', 'short'] as const).map((size) => (
+      {(['full', 'short', 'cka', 'ckaShort'] as const).map((size) => (
         <SendButton key={size} post={post} message={{ type: 'startExam', size }}>
-          {translate('{0} tasks in {1} minutes', sizes[size].taskCount, sizes[size].minutes)}
+          {sizes[size].curriculum}: {translate('{0} tasks in {1} minutes', sizes[size].taskCount, sizes[size].minutes)}
         </SendButton>
       ))}
     </div>
-    <p class="muted">{translate('CKAD mock exam. Not affiliated with the CNCF or the Linux Foundation.')}</p>
+    <CkaLimits />
+    <p class="muted">{translate('Not affiliated with the CNCF or the Linux Foundation.')}</p>
   </section>
+);
+
+const CkaLimits = (): JSX.Element => (
+  <p class="muted">
+    {translate(
+      'The mock CKA leaves out installing and upgrading a cluster, highly available control planes, operators, and CNI, CSI and CRI plugins.',
+    )}
+  </p>
 );
 
 /** While an exam runs, the page has nothing else. */
@@ -97,6 +106,7 @@ export function Score({ score, earlier, post }: ScoreProps): JSX.Element {
           ))}
         </Fragment>
       ))}
+      {score.isCka && <CkaLimits />}
       {earlier.length > 0 && <p class="muted">{translate('Earlier exams: {0}', earlier.join(' · '))}</p>}
     </section>
   );

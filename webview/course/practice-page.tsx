@@ -102,6 +102,9 @@ const Puzzles = ({ view: { faults }, post }: Props) => (
           {name}
         </SendButton>
       ))}
+      <SendButton post={post} message={{ type: 'newTask', domain: 'cka-nodes' }}>
+        {translate('A broken node or component')}
+      </SendButton>
     </div>
   </section>
 );

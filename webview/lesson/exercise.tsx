@@ -9,7 +9,11 @@ import { PostButton, usePost } from './post.tsx';
 const lastMinutes = 5;
 
 /** An exercise's code, or an exam's clock and tasks. */
-export function ExerciseHeader({ lesson: { id, exercise, exam } }: { readonly lesson: LessonView }): JSX.Element {
+export function ExerciseHeader({
+  lesson: { id, exercise, exam, hasOwnLab },
+}: {
+  readonly lesson: LessonView;
+}): JSX.Element {
   return (
     <header>
       <div class="facts">
@@ -33,6 +37,12 @@ export function ExerciseHeader({ lesson: { id, exercise, exam } }: { readonly le
         </PostButton>
       </div>
       {exam && <ExamTasks exam={exam} lessonId={id} />}
+      {hasOwnLab && (
+        <p class="own-lab">
+          <b>{translate('Throw-away lab')}</b>{' '}
+          {translate('Your own lab is untouched, and is back when you close this tab.')}
+        </p>
+      )}
     </header>
   );
 }

@@ -160,6 +160,7 @@ footer .at-end { row-gap: 4px; }
 .number { display: inline-grid; place-items: center; width: 18px; height: 18px; margin: 0 1px; border-radius: 50%; color: var(--vscode-editor-background); background: var(--vscode-foreground); font-size: 11px; font-weight: 700; line-height: 1; vertical-align: 1px; }
 header .code { color: var(--vscode-foreground); font-family: var(--vscode-editor-font-family); user-select: all; }
 .facts .clock { color: var(--vscode-foreground); font-weight: 600; }
+.own-lab { margin: 2px 0 4px; padding-left: 6px; border-left: 3px solid var(--vscode-focusBorder); font-size: 12px; }
 .exam-tasks { display: flex; flex-wrap: wrap; gap: 3px; margin: 2px 0 4px; padding: 0; list-style: none; }
 .exam-tasks button { min-width: 40px; height: 24px; border: 1px solid var(--line); border-radius: 3px; font-size: 12px; text-align: center; }
 .exam-tasks button:hover { background: var(--vscode-list-hoverBackground); }

@@ -35,6 +35,7 @@
   shortCut: [*settings, "kubectl set env deployment/{{name}} COLOUR={{colour}} PAGE_SIZE={{size}}"]
 
 - id: configmap-as-file
+  cka: cka-scheduling
   number: 33
   lesson: configuration
   minutes: 4
@@ -72,6 +73,7 @@
     - { edit: "deployment {{name}}", set: { pod.volumes: *files, container.volumeMounts: [{ name: files, mountPath: "{{folder}}/{{file}}" }] } }
 
 - id: secret-as-variable
+  cka: cka-scheduling
   number: 34
   lesson: configuration
   minutes: 3
@@ -186,6 +188,7 @@
   shortCut: [kubectl get secrets -o yaml]
 
 - id: requests-and-limits
+  cka: cka-scheduling
   number: 37
   lesson: requests
   minutes: 2
@@ -315,6 +318,7 @@
   shortCut: [*account, *useAccount]
 
 - id: least-rights
+  cka: cka-architecture
   number: 41
   lesson: rbac
   minutes: 3

@@ -32,6 +32,7 @@
   shortCut: ["kubectl create deployment {{name}} --image=nginx --replicas={{replicas}}"]
 
 - id: update-image
+  cka: cka-scheduling
   number: 2
   lesson: rollout
   minutes: 3
@@ -81,6 +82,7 @@
     - kubectl annotate deployment {{name}} change-cause=ticket-{{ticket}}
 
 - id: roll-back
+  cka: cka-scheduling
   number: 3
   lesson: rollout
   minutes: 2
@@ -280,6 +282,7 @@
     - kubectl set selector service {{name}} serves=yes
 
 - id: helm-install
+  cka: cka-architecture
   number: 8
   lesson: web-service
   minutes: 3
@@ -342,6 +345,7 @@
   shortCut: ["helm install {{name}} ./files/chart --set replicaCount={{replicas}} --set greeting={{word}}"]
 
 - id: helm-upgrade
+  cka: cka-architecture
   number: 9
   lesson: web-service
   minutes: 4
@@ -379,6 +383,7 @@
     - helm upgrade {{name}} ./files/chart --set replicaCount={{replicas}}
 
 - id: kustomize-overlay
+  cka: cka-architecture
   number: 10
   lesson: web-service
   minutes: 5

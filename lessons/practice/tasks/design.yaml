@@ -321,6 +321,7 @@
     - { edit: "deployment {{name}}", set: { pod.containers.1: { name: server, image: nginx } } }
 
 - id: claim-for-data
+  cka: cka-storage
   number: 20
   lesson: volumes
   minutes: 5

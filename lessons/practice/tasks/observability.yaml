@@ -225,6 +225,7 @@
   shortCut: ["kubectl logs {{name}}"]
 
 - id: find-previous-log
+  cka: cka-troubleshooting
   number: 28
   lesson: probes
   minutes: 3
@@ -250,6 +251,7 @@
   shortCut: ["kubectl get pod {{name}}"]
 
 - id: find-hungry-pod
+  cka: cka-troubleshooting
   number: 29
   lesson: requests
   minutes: 2

@@ -101,6 +101,11 @@ function startWatchers(parts: Parts): void {
   keep(createChartLenses());
   keep(createStatusBar(chosen, reasons, registered.status));
   keep(
+    chosen.onDidChange(() => {
+      registered.clusterView.description = chosen.isThrowAway ? t('Throw-away lab') : '';
+    }),
+  );
+  keep(
     reasons.onDidChange(() => {
       const { length } = reasons.problems;
       registered.clusterView.badge = length === 0 ? undefined : { value: length, tooltip: sayProblems(length, t) };
@@ -110,7 +115,7 @@ function startWatchers(parts: Parts): void {
   if (context.globalState.keys().some((key) => key.startsWith('lesson.'))) reach('hasLesson');
   keep(showMissingTrust(trust, registered.clusterView));
   keep(tellOfLab(cluster));
-  keep(explainRestarts(cluster, context.globalState));
+  keep(explainRestarts(cluster.own, context.globalState));
   keep(tellOfOtherCluster(chosen));
   keep(tellOfLabTerminal(chosen, parts.terminal.onOwnCommand));
   keep(chosen.onDidChange(forwards.stopAll));
@@ -138,10 +143,10 @@ function followLanguage({ registered, context, keep, library, graph, welcome, la
 /** Gives the lab as many control planes as the setting says. */
 function followPlanesSetting({ context, keep, log, cluster, report }: Parts): void {
   const followSetting = () => {
-    const client = cluster.session?.client;
+    const client = cluster.own.session?.client;
     if (client !== undefined)
       void report(() => applyPlanesSetting(client, findPlaces(context, log).dataDir, readSettings().controlPlanes));
   };
-  keep(cluster.onDidChange(followSetting));
+  keep(cluster.own.onDidChange(followSetting));
   keep(onSettingChange('controlPlanes', followSetting));
 }

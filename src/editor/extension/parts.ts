@@ -4,10 +4,10 @@ import { type Disposable, DisposableStore } from '../../base/index.ts';
 import { refOfEntry, refOfManifest } from './command-target.ts';
 import type { ClusterSession, LabSession } from './connection/session.ts';
 import { createGraphPanel } from './graph/graph-panel.ts';
-import { createCluster } from './lab/cluster-lifecycle.ts';
 import { watchControlPlanes } from './lab/control-planes.ts';
 import { watchMissingTrust } from './lab/folder-trust.ts';
 import { showOutage } from './lab/quorum-warning.ts';
+import { createWindowLabs } from './lab/window-labs.ts';
 import { createLanguageAnswers } from './language/language-answers.ts';
 import { createLanguageService } from './language/language-service.ts';
 import { type CoursePanel, createCoursePanel } from './lessons/course-panel.ts';
@@ -70,7 +70,7 @@ type Core = ReturnType<typeof createCore>;
 type Actions = ReturnType<typeof createActions>;
 type Views = ReturnType<typeof createViews>;
 
-/** The log, the language server and the clusters: `cluster` is always the lab, and `chosen` is the one that is shown. */
+/** The log, the language server and the clusters: `cluster` is always a lab, and `chosen` is the one that is shown. */
 function createCore(registered: Registered) {
   const { context } = registered;
   const disposables = new DisposableStore();
@@ -80,7 +80,7 @@ function createCore(registered: Registered) {
   // Never disposed: the cluster host still logs while it shuts down, and a closed channel would throw.
   const log = vscode.window.createOutputChannel('Drydock', { log: true });
   initialiseLanguage(context.extensionPath, readSettings().language);
-  const cluster = keep(createCluster(context, log));
+  const cluster = keep(createWindowLabs(context, log));
   const chosen = keep(createChosenCluster(cluster, log));
   const language = keep(createLanguageService(context.extensionPath, log, createLanguageAnswers(chosen)));
   keep(chosen.onDidChange(() => language.clusterChanged()));

@@ -23,6 +23,10 @@ export function sayActions(actions: readonly Action[], texts: Common['texts'], l
         .map((line) => (/[\n`]/.test(line) ? block(line) : `\`${line}\``));
     if ('apply' in action) return [say('apply', {}), block(toYaml(action.apply))];
     if ('write' in action) return [say('write', { file: action.write }), block(action.text)];
+    if ('with' in action && action.with.includes('\n')) {
+      const change = say('replaceBlock', { field: showPath(parsePath(action.in)), old: action.replace });
+      return [`\`kubectl edit ${action.edit}\``, change, block(action.with)];
+    }
     const changes =
       'set' in action
         ? Object.entries(action.set).map(sayChange)

@@ -91,6 +91,7 @@ export interface Task extends Numbered {
   readonly domain: string;
   readonly lesson: string;
   readonly minutes: number;
+  readonly cka?: string;
   readonly ownLab?: boolean;
   readonly setUp?: readonly NodeLine[];
   readonly reason?: string;

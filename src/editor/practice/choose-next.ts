@@ -65,7 +65,9 @@ export function chooseNext(wish: Wish, situation: Situation): Recipe | undefined
   // One that was skipped stays due. It must not be all that the learner gets.
   const waiting = due.filter(({ entry, dueAtMs }) => seenAtMs(entry) < dueAtMs).map(({ entry }) => entry);
   if (wish.kind === 'task') {
-    const tasks = offer.tasks.filter(({ domain }) => domain === (wish.domain ?? domain));
+    const tasks = offer.tasks.filter((task) =>
+      wish.domain === undefined ? kindOfTask(task) === 'task' : task.domain === wish.domain,
+    );
     const fresh = olderHalf(tasks);
     const wanted = waiting.filter(isTask).find((task) => tasks.includes(task));
     return taskOf(wanted ?? fresh[Math.floor(random() * fresh.length)]);
@@ -79,5 +81,8 @@ export function chooseNext(wish: Wish, situation: Situation): Recipe | undefined
 }
 
 /** The wish for more of the same sort. */
-export const wishLike = (catalog: Catalog, recipe: Recipe): Wish =>
-  'task' in recipe ? { kind: 'task' } : { kind: 'puzzle', level: placeFaults(catalog, recipe)?.level ?? 1 };
+export function wishLike(catalog: Catalog, recipe: Recipe): Wish {
+  if (!('task' in recipe)) return { kind: 'puzzle', level: placeFaults(catalog, recipe)?.level ?? 1 };
+  const task = catalog.tasks.find(({ number }) => number === recipe.task);
+  return task !== undefined && kindOfTask(task) === 'puzzle' ? { kind: 'task', domain: task.domain } : { kind: 'task' };
+}

@@ -12,8 +12,32 @@ export const examWeights: ReadonlyMap<string, number> = new Map([
   ['networking', 20],
 ]);
 
+/** The same for the CKA. No name is in both, so the domains of a stored result tell which exam it was. */
+const ckaWeights: ReadonlyMap<string, number> = new Map([
+  ['cka-architecture', 25],
+  ['cka-scheduling', 15],
+  ['cka-networking', 20],
+  ['cka-storage', 10],
+  ['cka-troubleshooting', 30],
+]);
+
+/** Files of the catalog whose tasks all count for a domain of the CKA. */
+const ckaDomains: ReadonlyMap<string, string> = new Map([
+  ['networking', 'cka-networking'],
+  ['cka-nodes', 'cka-troubleshooting'],
+]);
+
+/** False for a mock CKAD, and for an exam with a code. */
+export const isCkaResult = ({ code, tasks }: ExamResult): boolean =>
+  code === undefined && tasks.some(({ domain }) => ckaWeights.has(domain));
+
 /** Twenty tasks meet the weights exactly, and five are one of each domain. */
-export const examSizes = { full: { taskCount: 20, minutes: 120 }, short: { taskCount: 5, minutes: 30 } } as const;
+export const examSizes = {
+  full: { curriculum: 'CKAD', taskCount: 20, minutes: 120 },
+  short: { curriculum: 'CKAD', taskCount: 5, minutes: 30 },
+  cka: { curriculum: 'CKA', taskCount: 20, minutes: 120 },
+  ckaShort: { curriculum: 'CKA', taskCount: 5, minutes: 30 },
+} as const;
 export type ExamSize = keyof typeof examSizes;
 
 /** From this score on, an exam's result is shown as a success. */
@@ -33,11 +57,14 @@ export function drawExam(
   tasks: readonly Task[],
   taskCount: number,
   random: () => number,
+  curriculum: 'CKAD' | 'CKA' = 'CKAD',
 ): readonly { readonly recipe: TaskRecipe; readonly domain: string }[] {
   const takeFrom = (list: Task[]) => list.splice(Math.floor(random() * list.length), 1);
-  const pools = [...examWeights].map(([domain, weight]) => ({
+  const isCka = curriculum === 'CKA';
+  const domainOf = ({ domain, cka }: Task): string => (isCka ? (cka ?? ckaDomains.get(domain) ?? domain) : domain);
+  const pools = [...(isCka ? ckaWeights : examWeights)].map(([domain, weight]) => ({
     weight,
-    left: tasks.filter((task) => task.domain === domain),
+    left: tasks.filter((task) => domainOf(task) === domain),
     takenCount: 0,
   }));
   const drawn: Task[] = [];
@@ -51,7 +78,7 @@ export function drawExam(
   }
   return Array.from({ length: drawn.length }, () => takeFrom(drawn))
     .flat()
-    .map(({ number, domain }) => ({ recipe: { task: number, seed: Math.floor(random() * seedCount) }, domain }));
+    .map((task) => ({ recipe: { task: task.number, seed: Math.floor(random() * seedCount) }, domain: domainOf(task) }));
 }
 
 /** Rounded up, so 0 means that the time is over. */
@@ -71,11 +98,11 @@ export interface Score {
 
 /** A task counts whole or not at all. An exam with a code can have any tasks, so there each counts the same. */
 export function scoreOf(result: ExamResult): Score {
+  const weights = isCkaResult(result) ? ckaWeights : examWeights;
   const named = result.code === undefined ? [] : result.tasks.map(({ domain }) => domain);
-  const domains = [...new Set([...examWeights.keys(), ...named])].flatMap((domain) => {
+  const domains = [...new Set([...weights.keys(), ...named])].flatMap((domain) => {
     const tasks = result.tasks.filter((task) => task.domain === domain);
-    const weight =
-      result.code === undefined ? (examWeights.get(domain) ?? 0) : (100 * tasks.length) / result.tasks.length;
+    const weight = result.code === undefined ? (weights.get(domain) ?? 0) : (100 * tasks.length) / result.tasks.length;
     const solvedCount = tasks.filter(({ isSolved }) => isSolved).length;
     return tasks.length === 0 ? [] : { domain, weight, solvedCount, tasks };
   });

@@ -12,6 +12,7 @@ export {
   examSizes,
   examTargetPercent,
   examWeights,
+  isCkaResult,
   minutesLeftOf,
   parseExam,
   scoreOf,

@@ -13,7 +13,7 @@ export function makeExercise(catalog: Catalog, recipe: Recipe, language: Languag
 function draftOf(catalog: Catalog, recipe: Recipe, language: Language): Draft | undefined {
   if ('task' in recipe) {
     const task = catalog.tasks.find(({ number }) => number === recipe.task);
-    return task && withRepairGuard(draftTask(task, recipe, language), catalog.texts);
+    return task && withRepairGuard(draftTask(task, recipe, language), catalog.texts, language);
   }
   const puzzle = placeFaults(catalog, recipe);
   return puzzle && draftPuzzle(catalog, puzzle, language);

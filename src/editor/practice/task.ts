@@ -45,7 +45,7 @@ export function draftTask(template: Task, recipe: Recipe, language: Language): D
 const repairBackups = '/var/backups/drydock';
 
 /** Refuses `drydock repair-nodes` as a solution. The checks count in order, so that the nodes are asked after the last. */
-export function withRepairGuard(draft: Draft, texts: Common['texts']): Draft {
+export function withRepairGuard(draft: Draft, texts: Common['texts'], language: Language): Draft {
   if (draft.setUp === undefined || draft.setUp.length === 0) return draft;
   const checks = draft.checks.map((check, at): CheckData => ({ ...check, after: draft.checks[at - 1]?.id }));
   const guards = [...new Set(draft.setUp.map(({ ssh }) => ssh))].map(
@@ -58,5 +58,6 @@ export function withRepairGuard(draft: Draft, texts: Common['texts']): Draft {
       text: fillTemplate(texts['repaired'] as Text, { node: ssh }),
     }),
   );
-  return { ...draft, checks, keeps: [...draft.keeps, ...guards] };
+  const body = draft.kind === 'puzzle' ? `${draft.body}\n\n${texts['nodeGoal']?.[language]}` : draft.body;
+  return { ...draft, body, checks, keeps: [...draft.keeps, ...guards] };
 }

@@ -107,7 +107,7 @@ const fromPanel = {
   review: {},
   openCode: { code: parseText },
   includeAll: { isOn: parseFlag },
-  startExam: { size: oneOf('full', 'short') },
+  startExam: { size: oneOf('full', 'short', 'cka', 'ckaShort') },
   resumeExam: {},
   endExam: {},
   pickTasks: { drawCount: parseCount },

@@ -155,6 +155,8 @@ export interface LessonView {
   /** Only for a puzzle or a task. One of a running exam has `exam` instead. */
   readonly exercise?: ExerciseView;
   readonly exam?: ExamView;
+  /** The window shows this exercise's throw-away lab. */
+  readonly hasOwnLab?: boolean;
 }
 
 /** Extension → lesson panel. */

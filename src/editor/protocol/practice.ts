@@ -31,6 +31,7 @@ export interface ScoredTask {
 export interface ScoreView {
   readonly percent: number;
   readonly targetPercent: number;
+  readonly isCka: boolean;
   readonly code: string | undefined;
   readonly time: string;
   /** The page was opened to show it. */
@@ -64,7 +65,12 @@ export interface PracticeView {
   readonly dueCount: number;
   /** When the next one comes back. */
   readonly nextDue: string | undefined;
-  readonly examSizes: Readonly<Record<'full' | 'short', { readonly taskCount: number; readonly minutes: number }>>;
+  readonly examSizes: Readonly<
+    Record<
+      'full' | 'short' | 'cka' | 'ckaShort',
+      { readonly curriculum: string; readonly taskCount: number; readonly minutes: number }
+    >
+  >;
   readonly exam: ExamView | undefined;
   /** Of the latest exam. */
   readonly score: ScoreView | undefined;

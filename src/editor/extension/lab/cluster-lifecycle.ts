@@ -17,7 +17,7 @@ import { t } from '../ui/l10n.ts';
 import type { ClusterProcess } from './cluster-process.ts';
 import { noteTrustGranted } from './folder-trust.ts';
 import { endJoinedLab, joinLab, type OpenLab } from './open-lab.ts';
-import { findPlaces, openWindowLab } from './window-lab.ts';
+import { openWindowLab, type WindowPlaces } from './window-lab.ts';
 
 export interface ClusterChange {
   readonly state: ClusterState;
@@ -64,19 +64,17 @@ type Phase = { readonly own: DisposableStore } & (
 );
 
 /**
- * Manages the lab in the extension's storage. If another window runs the cluster host already, this window uses it too.
+ * Manages the lab in a folder. If another window runs the cluster host already, this window uses it too.
  */
-export function createCluster(context: vscode.ExtensionContext, log: vscode.LogOutputChannel): Cluster {
+export function createCluster(places: () => WindowPlaces, log: vscode.LogOutputChannel): Cluster {
   const changes = new Emitter<ClusterChange>();
   const backoff = createBackoff(restartMsInitial, restartMsMax, restartForgetMs);
-  const places = () => findPlaces(context, log);
   const isStopWanted = () => existsSync(places().stopMark);
   let phase: Phase = { name: 'stopped', own: new DisposableStore() };
 
   const enter = (next: Phase, message?: string) => {
     phase.own.dispose();
     phase = next;
-    void vscode.commands.executeCommand('setContext', 'drydock.clusterState', stateOf(next));
     changes.fire({ state: stateOf(next), message });
   };
 

@@ -39,7 +39,9 @@ export function labCommands({
   practiceStore,
 }: Parts) {
   const drydock: RunDrydock = (args) =>
-    withLab(({ kubeconfigPath }) => runDrydock({ ...findPlaces(context, log), kubeconfigPath }, args));
+    withLab(({ kubeconfigPath }) =>
+      runDrydock({ ...findPlaces(context, log, cluster.exerciseId), kubeconfigPath }, args),
+    );
   return {
     'drydock.startCluster': ready,
     'drydock.stopCluster': () => cluster.stop(),
@@ -77,7 +79,7 @@ export function labCommands({
     'drydock.addNode': () => withLab(({ client }) => addNode(client)),
     'drydock.speedUp': () => withLab(({ client }) => showSpeedMenu(client)),
     'drydock.checkComputer': async () =>
-      (await import('./check-computer.ts')).checkComputer(findPlaces(context, log), texts),
+      (await import('./check-computer.ts')).checkComputer(findPlaces(context, log, cluster.exerciseId), texts),
     'drydock.trustFolder': () => askForTrust(trust, cluster.session?.client),
   } satisfies Partial<Commands>;
 }

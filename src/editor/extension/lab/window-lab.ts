@@ -17,6 +17,8 @@ const readyMsMax = 20_000;
 /** Where this user's lab is. */
 export interface WindowPlaces extends LabPlaces {
   readonly cliPath: string;
+  /** What holds for this lab whatever the settings say. */
+  readonly fixed?: { readonly nodes: number; readonly binPacking: boolean };
   /**
    * This file exists while the user wants no running cluster. It tells all windows that the cluster was stopped and did
    * not crash.
@@ -24,12 +26,19 @@ export interface WindowPlaces extends LabPlaces {
   readonly stopMark: string;
 }
 
-/** Finds the lab: in the folder of the settings, or in the extension's storage. */
-export function findPlaces(context: vscode.ExtensionContext, log: vscode.LogOutputChannel): WindowPlaces {
+/** Finds the lab: in the folder of the settings, or in the extension's storage. An exercise's is in its folder. */
+export function findPlaces(
+  context: vscode.ExtensionContext,
+  log: vscode.LogOutputChannel,
+  exerciseId?: string,
+): WindowPlaces {
   const { dataDir: configured } = readSettings();
-  const dataDir =
+  const ownDir =
     configured === '' ? path.join(context.globalStorageUri.fsPath, 'lab') : path.join(configured, 'drydock-lab');
+  const dataDir =
+    exerciseId === undefined ? ownDir : path.join(context.globalStorageUri.fsPath, 'exercises', exerciseId, 'lab');
   return {
+    ...(exerciseId !== undefined && { fixed: { nodes: 3, binPacking: false } }),
     cliPath: path.join(context.extensionPath, 'dist', 'cli.js'),
     dataDir,
     kubeconfigPath: path.join(dataDir, 'kubeconfig'),
@@ -46,7 +55,7 @@ export async function openWindowLab(
   places: WindowPlaces,
   onStart: (started: ClusterProcess) => void,
 ): Promise<OpenLab> {
-  const { nodes, unknownImages, binPacking, strictInit, downloads } = readSettings();
+  const { nodes, unknownImages, binPacking, strictInit, downloads } = { ...readSettings(), ...places.fixed };
   await mkdir(places.dataDir, { recursive: true, mode: 0o700 });
   const lab = await openOrSalvageLab(
     { ...places, nodes, unknownImages, binPacking, strictInit, downloads, variables: readProxyVariables() },

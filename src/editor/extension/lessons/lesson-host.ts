@@ -11,12 +11,14 @@ import {
   type LessonState,
   type LessonSummary,
   mayOpen,
+  noProgress,
   startLessonSession,
   stateWithoutCluster,
   type Term,
 } from '../../lessons/index.ts';
 import { type LessonHostMessage, type LessonPanelMessage, parseLessonPanelMessage } from '../../protocol/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
+import { needsOwnLab } from '../../practice/index.ts';
 import { asExercise } from '../practice/exercise-view.ts';
 import { readSettings } from '../settings.ts';
 import { trustQuestionNotice } from '../terminal/trust-question.ts';
@@ -68,6 +70,7 @@ export class LessonHost {
     this.tools = tools;
     this.panel = panel;
     this.lesson = lesson;
+    this.chooseLab();
     this.page = connectPage(tools, 'lesson', panel, parseLessonPanelMessage, (message) =>
       this.answer(message).catch((error: unknown) => this.fail(error)),
     );
@@ -103,7 +106,17 @@ export class LessonHost {
     hideErrorToasts();
     this.initPage();
     void this.readCourse();
-    this.startSession();
+    const { cluster } = this.tools;
+    const before = cluster.exerciseId;
+    this.chooseLab(); // another lab starts the session through its listener
+    if (cluster.exerciseId === before) this.startSession();
+    else void cluster.start().catch(() => undefined);
+  }
+
+  private chooseLab(): void {
+    const { cluster, library } = this.tools;
+    const { id } = this.lesson;
+    cluster.use(needsOwnLab(this.lesson) ? id : undefined, library.progressOf(id).sceneId === undefined);
   }
 
   /** Shows a step. If an earlier one is unfinished, shows that one and says why. */
@@ -129,6 +142,12 @@ export class LessonHost {
   async reset(): Promise<void> {
     try {
       const { lesson, session } = this; // the learner may open another lesson meanwhile
+      if (needsOwnLab(lesson)) {
+        this.running.dispose();
+        this.tools.library.keepProgress(lesson.id, noProgress);
+        await Promise.all([this.tools.cluster.reset(), this.tools.library.folderOf(lesson, true)]);
+        return;
+      }
       await session?.reset();
       if (session?.state.progress.doneSteps.length !== 0) return; // it has failed, and the page says why
       this.tools.library.keepProgress(lesson.id, session.state.progress);
@@ -194,7 +213,8 @@ export class LessonHost {
     this.project = undefined;
     const { lesson } = this;
     const { cluster, library } = this.tools;
-    if (cluster.session !== undefined && !this.page.disposables.isDisposed) {
+    const isItsLab = cluster.exerciseId === (needsOwnLab(lesson) ? lesson.id : undefined);
+    if (isItsLab && cluster.session !== undefined && !this.page.disposables.isDisposed) {
       let kept = library.progressOf(lesson.id);
       const isBehind = () => workOf(library.progressOf(lesson.id)) !== workOf(kept);
       // The lesson may be open in another window, too. The window that the learner works in decides.
@@ -341,7 +361,8 @@ export class LessonHost {
       case 'reset':
         return this.resetAfterAsking();
       case 'openLesson':
-        if (lesson.usesWholeCluster && isFinished(lesson, this.state().progress)) await this.session?.cleanUp();
+        if (lesson.usesWholeCluster && !needsOwnLab(lesson) && isFinished(lesson, this.state().progress))
+          await this.session?.cleanUp();
         graph.uncover(panel.viewColumn);
         return void vscode.commands.executeCommand('drydock.openLesson', message.lessonId);
       case 'point':

@@ -52,6 +52,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPan
     panel.onDidDispose(() => {
       graph.guide('lesson', false);
       host = undefined;
+      cluster.use(undefined);
       terminal.leaveClosedLesson(() => host === undefined, layout.untilGivenBack());
     });
   };

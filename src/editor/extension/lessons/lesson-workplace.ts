@@ -4,7 +4,7 @@ import path from 'node:path';
 import * as vscode from 'vscode';
 import { findMark, type Lesson, type LessonSummary } from '../../lessons/index.ts';
 import { ProtocolError } from '../../../formats/messages/index.ts';
-import type { Cluster } from '../lab/cluster-lifecycle.ts';
+import type { WindowLabs } from '../lab/window-labs.ts';
 import type { TerminalPlace } from '../terminal/terminal-tab.ts';
 import { t } from '../ui/l10n.ts';
 import { showWarning } from '../ui/notifications.ts';
@@ -19,7 +19,7 @@ const scratchFile = 'task.yaml';
 
 /** Where a learner works: in the lab, and in a private copy of a lesson's files. */
 export interface Workplace {
-  readonly cluster: Cluster;
+  readonly cluster: WindowLabs;
   readonly library: LessonLibrary;
 }
 

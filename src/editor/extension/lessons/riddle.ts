@@ -1,7 +1,7 @@
 import { message, type Reason } from '../../../kubernetes/health/index.ts';
 import { isLiveFile } from '../../language/index.ts';
 import type { Lesson, LessonStep } from '../../lessons/index.ts';
-import { recipeOfLesson } from '../../practice/index.ts';
+import { needsOwnLab, recipeOfLesson } from '../../practice/index.ts';
 import type { LessonStepView } from '../../protocol/index.ts';
 
 /** The objects of a lesson. */
@@ -26,6 +26,8 @@ export interface Riddle extends OwnObjects {
   readonly isForLater?: true;
   /** The namespaces of puzzles and tasks. There, the views don't even mark the place of a mistake. */
   readonly quiet?: readonly string[];
+  /** The exercise has the lab to itself, so nodes and components are kept quiet too. */
+  readonly isWholeLab?: true;
 }
 
 /**
@@ -33,7 +35,7 @@ export interface Riddle extends OwnObjects {
  * the next step is kept all the time.
  */
 export function riddleOf(
-  lesson: Pick<Lesson, 'id' | 'namespace' | 'resources'>,
+  lesson: Pick<Lesson, 'id' | 'namespace' | 'resources'> & { readonly usesWholeCluster?: boolean },
   { type, isDone, hints, questions }: Pick<LessonStepView, 'type' | 'isDone' | 'hints' | 'questions'>,
   { leavesRiddle, hasNoRiddle }: Pick<LessonStep, 'leavesRiddle' | 'hasNoRiddle'>,
 ): Riddle | undefined {
@@ -41,6 +43,8 @@ export function riddleOf(
   const isPosed = asksForCause && !hasNoRiddle && !isDone && hints.length === 0;
   if (!leavesRiddle && !isPosed) return undefined;
   const own = { ...ownObjectsOf(lesson), filesOf: lesson.id };
+  if (needsOwnLab({ usesWholeCluster: false, ...lesson }))
+    return { ...own, quiet: [...own.namespaces, 'kube-system'], isWholeLab: true };
   if (recipeOfLesson(lesson.id) !== undefined) return { ...own, quiet: own.namespaces };
   return isPosed ? own : { ...own, isForLater: true };
 }
@@ -58,6 +62,7 @@ export function withQuietNamespaces(
 /** True for a reason about an exercise, also for quiet advice. Missing trust and the learner's refused files are told. */
 export function isKeptQuiet(reason: Reason, riddle: Riddle | undefined): boolean {
   if (riddle?.quiet === undefined || reason.id === 'trust' || reason.isRefused === true) return false;
+  if (riddle.isWholeLab) return true;
   return isAbout(reason, { namespaces: riddle.quiet, names: recipeOfLesson(riddle.filesOf) ? riddle.names : [] });
 }
 

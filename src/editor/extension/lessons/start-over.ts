@@ -1,4 +1,5 @@
 import { isFinished, type Lesson, noProgress } from '../../lessons/index.ts';
+import { needsOwnLab } from '../../practice/index.ts';
 import { agrees } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
 import { backupFolder } from './lesson-files.ts';
@@ -6,7 +7,7 @@ import type { Workplace } from './lesson-workplace.ts';
 
 /** Deletes the objects, files and progress of a lesson that is not open. Its notes stay. */
 export async function forgetLesson({ cluster, library }: Workplace, lesson: Lesson): Promise<void> {
-  await library.sceneOf(lesson, await cluster.start()).clear();
+  if (!needsOwnLab(lesson)) await library.sceneOf(lesson, await cluster.own.start()).clear();
   await library.folderOf(lesson, true);
   library.keepProgress(lesson.id, { ...noProgress, note: library.progressOf(lesson.id).note });
 }
@@ -15,12 +16,15 @@ export async function forgetLesson({ cluster, library }: Workplace, lesson: Less
 export async function makeRoom({ cluster, library }: Workplace, lesson: Lesson): Promise<void> {
   const progress = library.progressOf(lesson.id);
   if (!isFinished(lesson, progress)) return forgetLesson({ cluster, library }, lesson);
-  await library.sceneOf(lesson, await cluster.start()).clear();
+  if (needsOwnLab(lesson)) return;
+  await library.sceneOf(lesson, await cluster.own.start()).clear();
   library.keepProgress(lesson.id, { ...progress, isCleanedUp: true });
 }
 
 /** Asks before a lesson starts over. Says what is deleted. */
 export function mayStartOver({
+  id,
+  nodes,
   title,
   namespace,
   resources,
@@ -28,11 +32,17 @@ export function mayStartOver({
   steps,
   milestone,
 }: Lesson): Promise<boolean> {
+  const question = { message: t('Start the lesson “{0}” over?', title), yes: t('Start over') };
+  if (needsOwnLab({ id, usesWholeCluster }))
+    return agrees({
+      ...question,
+      detail: t('This deletes the throw-away lab and your changes to the exercise’s files.'),
+    });
   const names = resources.map(({ resource, name, labelSelector }) =>
     name === undefined ? `${resource} (${labelSelector ?? ''})` : `${resource}/${name}`,
   );
   return agrees({
-    message: t('Start the lesson “{0}” over?', title),
+    ...question,
     detail: [
       milestone
         ? t('This deletes your progress in this milestone. The project’s files stay.')
@@ -43,7 +53,7 @@ export function mayStartOver({
       ...(namespace === 'default' ? [] : [t('It also deletes the namespace {0} with everything in it.', namespace)]),
       ...(names.length === 0 ? [] : [t('These objects are deleted, too: {0}', names.join(', '))]),
       ...(usesWholeCluster ? [t('All faults are repaired, and all nodes are uncordoned.')] : []),
+      ...(nodes ? [t('The configuration of all nodes is restored. Changed files are backed up on their node.')] : []),
     ].join('\n'),
-    yes: t('Start over'),
   });
 }

@@ -4,6 +4,7 @@ import { type Disposable, Emitter } from '../../../base/index.ts';
 import { platform } from '../../../platform/real/systems/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import type { Cluster, ClusterChange } from '../lab/cluster-lifecycle.ts';
+import type { WindowLabs } from '../lab/window-labs.ts';
 import { readProxyVariables } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
 import { withProgress } from '../ui/short-notices.ts';
@@ -15,6 +16,8 @@ import { showInformation } from '../ui/notifications.ts';
 export interface ChosenCluster extends Pick<Cluster, 'state' | 'onDidChange'>, Disposable {
   /** Undefined: the lab. */
   readonly other: Pick<Connection, 'choice' | 'message'> | undefined;
+  /** True for the lab of an exercise. */
+  readonly isThrowAway: boolean;
   readonly session: ClusterSession | undefined;
   /** Starts the lab if it is the chosen one. Tries another cluster again if it is not connected. */
   start(): Promise<ClusterSession>;
@@ -52,7 +55,7 @@ function withProxySettings(): NodeJS.ProcessEnv {
 }
 
 /** A window always begins with the lab, so no plugin runs and no cluster is asked before the user chooses it. */
-export function createChosenCluster(lab: Cluster, log: vscode.LogOutputChannel): ChosenCluster {
+export function createChosenCluster(lab: WindowLabs, log: vscode.LogOutputChannel): ChosenCluster {
   const changes = new Emitter<ClusterChange>();
   let other: Connection | undefined;
   const tell = ({ state, message }: ClusterChange) => {
@@ -88,6 +91,9 @@ export function createChosenCluster(lab: Cluster, log: vscode.LogOutputChannel):
   return {
     get other() {
       return other;
+    },
+    get isThrowAway() {
+      return other === undefined && lab.exerciseId !== undefined;
     },
     get state() {
       return (other ?? lab).state;

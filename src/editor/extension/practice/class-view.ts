@@ -4,6 +4,7 @@ import {
   type ExamResult,
   parseCode,
   type Pupil,
+  kindOfTask,
   scoreOf,
   skillId,
   type Standing,
@@ -96,7 +97,7 @@ function describePractice(
   const { language } = currentLanguage();
   const titles = new Map([
     ...faults.map(({ id, title }) => [skillId('puzzle', id), title[language]] as const),
-    ...tasks.map(({ id, title }) => [skillId('task', id), title[language]] as const),
+    ...tasks.map((task) => [skillId(kindOfTask(task), task.id), task.title[language]] as const),
   ]);
   const titlesOf = (code: string) => {
     const recipe = parseCode(code);

@@ -1,11 +1,12 @@
 import type * as vscode from 'vscode';
 import { messageOf } from '../../../base/index.ts';
+import { needsOwnLab } from '../../practice/index.ts';
 import { closeLessonFiles, type Workplace } from '../lessons/lesson-workplace.ts';
 import type { PracticeStore } from './practice-store.ts';
 
 /** Deletes the objects, files and progress of exercises that the learner has left. */
 export interface ExerciseCleaner {
-  /** Spares the latest exercise and the tasks of a running exam. Never rejects: the next call tries again. */
+  /** Spares the latest exercise, a running exam's tasks, and labs in use. Never rejects: the next call tries again. */
   sweep(): Promise<void>;
   /** Resolves when an exercise is not being deleted, so that it can be opened again. */
   whenSettled(lessonId: string): Promise<void>;
@@ -18,11 +19,11 @@ export function createExerciseCleaner(
 ): ExerciseCleaner {
   const running = new Map<string, Promise<void>>();
   const discard = async (lessonId: string) => {
-    const session = await cluster.start();
     const lesson = await library.find(lessonId);
     if (lesson !== undefined) {
+      if (needsOwnLab(lesson) && (await cluster.isInUse(lessonId))) return;
       await closeLessonFiles({ library }, lesson);
-      await library.sceneOf(lesson, session).clear();
+      if (!needsOwnLab(lesson)) await library.sceneOf(lesson, await cluster.own.start()).clear();
     }
     await library.discardExercise(lessonId);
   };

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../lessons/index.ts';
-import { type Exam, minutesLeftOf } from '../../practice/index.ts';
+import { type Exam, minutesLeftOf, needsOwnLab } from '../../practice/index.ts';
 import type { ExamView, LessonLink, LessonView } from '../../protocol/index.ts';
 import type { LessonLibrary } from '../lessons/lesson-library.ts';
 
@@ -27,7 +27,7 @@ export function asExercise(
   const exercise = library.exercises.opened(view.id);
   if (exercise === undefined) return view;
   const { kind, code, explainedBy } = exercise;
-  const { nextLesson: _, ...rest } = view;
+  const { nextLesson: _, ...rest } = { ...view, hasOwnLab: needsOwnLab(exercise.lesson) };
   const step = { ...view.step, needsTerminal: !view.step.isDone };
   if (exam?.tasks.some(({ lessonId }) => lessonId === view.id) !== true) {
     // The name of the lesson is a hint.

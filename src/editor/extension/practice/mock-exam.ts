@@ -74,7 +74,7 @@ export function createMockExam(tools: PracticeTools, cleaner: ExerciseCleaner): 
     if (isShown) await lessonPanel.close();
     await noteResult(tools, exam);
     tools.showPractice(true);
-    if (cluster.session !== undefined) void cleaner.sweep(); // otherwise the next exercise does it
+    if (cluster.state !== 'stopped') void cleaner.sweep(); // otherwise the next exercise does it
   };
   const begin = async (wanted: ExamSize | ExamPlan) => {
     await cluster.start(); // not on the learner's time
@@ -147,13 +147,16 @@ async function composeExam(
 ): Promise<Pick<Exam, 'tasks'> & { readonly minutes: number }> {
   const catalog = await library.exercises.catalog();
   const { taskCount, minutes } = sizeOf(wanted);
-  const recipes =
+  const drawn =
     typeof wanted === 'string'
-      ? drawExam(catalog.tasks, taskCount, Math.random).map(({ recipe }) => recipe)
-      : recipesOfExam(wanted);
-  const tasks = recipes.map((recipe) => ({
+      ? drawExam(catalog.tasks, taskCount, Math.random, examSizes[wanted].curriculum)
+      : recipesOfExam(wanted).map((recipe) => ({
+          recipe,
+          domain: catalog.tasks.find(({ number }) => number === recipe.task)?.domain ?? '',
+        }));
+  const tasks = drawn.map(({ recipe, domain }) => ({
     lessonId: lessonIdOf(recipe),
-    domain: catalog.tasks.find(({ number }) => number === recipe.task)?.domain ?? '',
+    domain,
     namespace: makeExercise(catalog, recipe, 'en')?.lesson.namespace ?? '',
   }));
   if (tasks.length === 0) throw new Error(t('There is no such exercise.'));

@@ -20,9 +20,11 @@ export function practiceCommands({ practice, practiceStore, library, course }: P
         [1, t('One fault')],
         [2, t('Two faults')],
         [3, t('One fault hides another')],
+        ['nodes', t('A broken node or component')],
       ] as const;
       const level = await pick(t('New puzzle'), levels, given);
-      if (level !== undefined) await practice.openNew({ kind: 'puzzle', level });
+      if (level === 'nodes') await practice.openNew({ kind: 'task', domain: 'cka-nodes' });
+      else if (level !== undefined) await practice.openNew({ kind: 'puzzle', level });
     },
     'drydock.newTask': async ([given]) => {
       const domains = domainsOf(await library.exercises.catalog()).map((id) => [id, sayDomain(id)] as const);
@@ -41,10 +43,11 @@ export function practiceCommands({ practice, practiceStore, library, course }: P
     'drydock.mockExam': async ([given]) => {
       if (practiceStore.get().exam !== undefined)
         return practice.exam.open(typeof given === 'string' ? given : undefined);
-      const sizes = (['full', 'short'] as const).map(
-        (size) => [size, t('{0} tasks in {1} minutes', examSizes[size].taskCount, examSizes[size].minutes)] as const,
-      );
-      const size = await pick(t('CKAD mock exam. Not affiliated with the CNCF or the Linux Foundation.'), sizes, given);
+      const sizes = (['full', 'short', 'cka', 'ckaShort'] as const).map((size) => {
+        const { curriculum, taskCount, minutes } = examSizes[size];
+        return [size, `${curriculum}: ${t('{0} tasks in {1} minutes', taskCount, minutes)}`] as const;
+      });
+      const size = await pick(t('Not affiliated with the CNCF or the Linux Foundation.'), sizes, given);
       if (size !== undefined) await practice.exam.start(size);
     },
     'drydock.endExam': () => practice.exam.end(),

@@ -5,6 +5,7 @@ import {
   examSizes,
   examTargetPercent,
   examWeights,
+  isCkaResult,
   makeExercise,
   nextUnlock,
   offerOf,
@@ -29,6 +30,8 @@ export function sayDomain(domain: string): string {
     ['networking', t('Services and networking')],
     ['cka-architecture', t('CKA: architecture')],
     ['cka-scheduling', t('CKA: scheduling')],
+    ['cka-networking', t('CKA: networking')],
+    ['cka-nodes', t('CKA: broken nodes and components')],
     ['cka-storage', t('CKA: storage')],
     ['cka-troubleshooting', t('CKA: troubleshooting')],
   ]);
@@ -87,7 +90,9 @@ export async function toPracticeView(
     exam: exam && toExamView(exam, library),
     // It may have the solution of a task of the running exam.
     score: last && exam === undefined ? { ...toScoreView(last, catalog, lessons), isNew: hasNewScore } : undefined,
-    earlierScores: earlier.map((one) => `${scoreOf(one).percent}% (${sayTime(one.startedAtMs)})`),
+    earlierScores: earlier.map(
+      (one) => `${isCkaResult(one) ? 'CKA ' : ''}${scoreOf(one).percent}% (${sayTime(one.startedAtMs)})`,
+    ),
   };
 }
 
@@ -105,6 +110,7 @@ function toScoreView(result: ExamResult, catalog: Catalog, lessons: readonly Les
     percent,
     targetPercent: examTargetPercent,
     code: result.code,
+    isCka: isCkaResult(result),
     time: sayTime(result.startedAtMs),
     domains: domains.map(({ domain, weight, solvedCount, tasks }) => ({
       name: sayDomain(domain),

@@ -46,6 +46,7 @@ export function createStatusBar(cluster: ChosenCluster, reasons: Reasons, item: 
     const [clock] = session.objects.informer(resourceRefs.Clock).lister.list();
     const speed = clock?.spec.speed ?? 1;
     const facts = [
+      ...(cluster.isThrowAway ? [t('Throw-away lab')] : []),
       nodeCount === 1 ? t('1 node') : t('{0} nodes', nodeCount),
       podCount === 1 ? t('1 pod') : t('{0} pods', podCount),
       ...(speed === 1 ? [] : [t('time ×{0}', speed)]),

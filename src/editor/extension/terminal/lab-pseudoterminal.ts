@@ -52,6 +52,8 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   private place: ShellPlace;
   /** The lesson whose output may be on the screen. */
   private lessonOnScreen: string | undefined;
+  /** The lab that the shell was started for. */
+  private labFolder: string | undefined;
   private sentHidden = '';
   private size = defaultSize;
   private shell: ShellProcess | undefined;
@@ -96,17 +98,22 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
 
   /** Moves the shell at its next prompt. With `endsProgram`, a shell that runs a program is replaced at once. */
   enter(place: ShellPlace, endsProgram: boolean): void {
-    if (JSON.stringify(place) === JSON.stringify(this.place)) return;
+    if (JSON.stringify(place) === JSON.stringify(this.place) && !this.isInOtherLab) return;
     this.place = place;
     // Ctrl-C would not end vi, or a shell in a container.
-    const replacesShell = endsProgram && this.queue.running !== undefined;
+    const replacesShell = this.queue.running === undefined ? this.isInOtherLab : endsProgram;
     if (replacesShell) {
       this.stopShell();
       this.written.fire(`${resetModes}\r\n`);
     }
     this.scrollOffOtherLesson();
     if (replacesShell) this.startShell();
-    else this.shell?.send({ type: 'enter', place });
+    else if (!this.isInOtherLab) this.shell?.send({ type: 'enter', place });
+  }
+
+  /** A shell can't change its lab. It is replaced as soon as it runs no program. */
+  private get isInOtherLab(): boolean {
+    return this.shell !== undefined && this.labFolder !== this.window.settings().labFolder;
   }
 
   rename(name: string): void {
@@ -142,6 +149,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   private startShell(): void {
     const { window, place, size } = this;
     this.state = 'open';
+    this.labFolder = window.settings().labFolder;
     this.shell = startShellProcess({
       cliPath: window.cliPath,
       environment: window.environment,
@@ -168,7 +176,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
       case 'output':
         return this.written.fire(event.text);
       case 'prompt':
-        return this.queue.onPrompt();
+        return this.isInOtherLab ? this.enter(this.place, true) : this.queue.onPrompt();
       case 'started':
         this.queue.onStart(event.command);
         return this.window.onCommand(event);

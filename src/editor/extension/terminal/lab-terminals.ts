@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import { type Disposable, DisposableStore, messageOf } from '../../../base/index.ts';
 import type { ShellPlace } from '../../../formats/messages/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
-import type { Cluster } from '../lab/cluster-lifecycle.ts';
+import type { WindowLabs } from '../lab/window-labs.ts';
 import { childEnvironment } from '../lab/cluster-process.ts';
 import { windowKubeconfigPath } from '../lab/folder-trust.ts';
 import { findPlaces } from '../lab/window-lab.ts';
@@ -25,7 +25,7 @@ const answerMsMax = 2000;
 /** What lab terminals need of the extension. */
 export interface LabTerminalsOptions extends Pick<LabTerminalWindow, 'onCommand' | 'openConsole' | 'offers'> {
   readonly context: vscode.ExtensionContext;
-  readonly cluster: Cluster;
+  readonly cluster: WindowLabs;
   readonly log: vscode.LogOutputChannel;
 }
 
@@ -49,7 +49,9 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
     ...(closedLesson === undefined ? {} : { closedLesson }),
     ...(folder === undefined ? {} : { workingFolder: folder }),
     kubeconfig:
-      kubeconfig ?? cluster.session?.kubeconfigPath ?? windowKubeconfigPath(findPlaces(context, log).kubeconfigPath),
+      kubeconfig ??
+      cluster.session?.kubeconfigPath ??
+      windowKubeconfigPath(findPlaces(context, log, cluster.exerciseId).kubeconfigPath),
   });
   const create = async (place: TerminalPlace) => {
     const notice = await prepareLab(options);
@@ -65,7 +67,7 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
   };
   for (const listener of [
     vscode.workspace.onDidChangeWorkspaceFolders(refresh),
-    cluster.onDidChange(({ state }) => state === 'running' && refresh()), // its kubeconfig may be another one now
+    cluster.onDidChange(({ state }) => (state === 'running' || state === 'stopped') && refresh()), // it may be another lab now
     vscode.workspace.onDidGrantWorkspaceTrust(() => {
       for (const pty of places.keys()) pty.grantTrust();
     }),
@@ -121,11 +123,11 @@ function describeWindow({
   offers,
 }: LabTerminalsOptions): LabTerminalWindow {
   return {
-    cliPath: findPlaces(context, log).cliPath,
+    cliPath: findPlaces(context, log, cluster.exerciseId).cliPath,
     environment: { ...childEnvironment(), ...readProxyVariables() },
     log,
     settings: () => ({
-      labFolder: findPlaces(context, log).dataDir,
+      labFolder: findPlaces(context, log, cluster.exerciseId).dataDir,
       ownFolder: path.join(context.globalStorageUri.fsPath, 'terminal', 'own'),
       language: currentLanguage().language,
     }),
@@ -141,7 +143,7 @@ function describeWindow({
 
 /** Starts the lab if that is wanted. Returns a sentence for the terminal if the lab runs but does not answer. */
 async function prepareLab({ context, cluster, log }: LabTerminalsOptions): Promise<string | undefined> {
-  const mayStart = readSettings().mayAutoStart && !existsSync(findPlaces(context, log).stopMark);
+  const mayStart = readSettings().mayAutoStart && !existsSync(findPlaces(context, log, cluster.exerciseId).stopMark);
   if (mayStart || cluster.state === 'starting') {
     const started = cluster.start().catch((error: unknown) => log.error(messageOf(error)));
     await Promise.race([started, realClock.sleep(startMsMax)]);

@@ -2,7 +2,7 @@ import path from 'node:path';
 import * as vscode from 'vscode';
 import { createTurns, type Disposable, DisposableStore, Emitter, type Listen, messageOf } from '../../../base/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
-import type { Cluster } from '../lab/cluster-lifecycle.ts';
+import type { WindowLabs } from '../lab/window-labs.ts';
 import { readSettings } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
 import type { QueuedCommand } from './command-queue.ts';
@@ -43,7 +43,7 @@ export class Terminals implements Disposable {
 
   constructor(
     context: vscode.ExtensionContext,
-    cluster: Cluster,
+    cluster: WindowLabs,
     log: vscode.LogOutputChannel,
     offers?: RequestOffers,
   ) {

@@ -15,7 +15,7 @@ import {
 } from '../../../tools/shared/index.ts';
 import { readKubeconfigText } from '../connection/kubeconfig.ts';
 import type { LabSession } from '../connection/session.ts';
-import type { Cluster } from '../lab/cluster-lifecycle.ts';
+import type { WindowLabs } from '../lab/window-labs.ts';
 import { findPlaces } from '../lab/window-lab.ts';
 import { readProxyVariables, readSettings } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
@@ -39,7 +39,7 @@ export interface UserTerminal extends Disposable {
 /** Creates the manager of terminals. Opening a terminal also starts the cluster. */
 export function createUserTerminal(
   context: vscode.ExtensionContext,
-  cluster: Cluster,
+  cluster: WindowLabs,
   log: vscode.LogOutputChannel,
 ): UserTerminal {
   const disposables = new DisposableStore();
@@ -51,7 +51,7 @@ export function createUserTerminal(
     await writeTerminalFiles(path.join(context.extensionPath, 'media', 'terminal'), bin);
     reach('hasTerminal');
     edits ??= disposables.add(createEditRequests((line) => log.error(line)));
-    const labFolder = findPlaces(context, log).dataDir;
+    const labFolder = findPlaces(context, log, cluster.exerciseId).dataDir;
     const readyFile = path.join(tmpdir(), `drydock-${randomUUID()}`);
     const { shellPath, shellArgs, env } = terminalShell({
       platform,
