@@ -1,6 +1,7 @@
 import { componentsPart } from './components/index.ts';
 import { credentialsPart } from './credentials/index.ts';
 import { kubeletFiles } from './kubelet/default-files.ts';
+import { etcdPart } from './etcd/index.ts';
 import type { ClusterAccess, NodeConfigPart } from './types.ts';
 
 /** Makes the parts of the nodes' configuration, once for each cluster. */
@@ -13,5 +14,6 @@ export function createParts(cluster: ClusterAccess): readonly NodeConfigPart[] {
     // The control plane
     componentsPart(cluster),
     // etcd
+    etcdPart(cluster),
   ];
 }

@@ -10,7 +10,10 @@ import type { Restorer, RestorerOptions } from './restorer.ts';
 const listedMax = 100;
 
 /** The resource restores.lab.drydock.dev. Creating one restores the cluster, and answers when it runs again. */
-export function restoreObjects(world: Pick<World, 'clock' | 'random'>, options: RestorerOptions): ComputedResource {
+export function restoreObjects(
+  world: Pick<World, 'clock' | 'random'>,
+  options: RestorerOptions,
+): ComputedResource & Required<Pick<ComputedResource, 'create'>> {
   const changes = new Emitter<readonly WatchEvent[]>();
   const done: Restore[] = [];
   let revision = 1;

@@ -55,7 +55,7 @@ async function restore(
   const spec = { snapshot: encodeBase64(files.readFile(`${folder}/${databasePath}`)) };
   const groups = ['system:masters', ...(await foldersWithAccess(cluster, node)).map(folderGroup)];
   const request = { apiVersion: 'lab.drydock.dev/v1alpha1', kind: 'Restore', metadata: {}, spec } as Restore;
-  const { status } = (await cluster.restores.create?.(request, false, { name: 'system:etcd', groups })) as Restore;
+  const { status } = (await cluster.restores.create(request, false, { name: 'system:etcd', groups })) as Restore;
   // The API is down until this is saved. So if the lab ends before, a second restore loses nothing.
   files.writeFile(`${folder}/${walPath}`, encodeText(walNotes.inUse));
   await node.disk.volume.sync?.();
