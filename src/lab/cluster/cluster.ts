@@ -189,7 +189,6 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     holds,
     nodeAuthority,
   });
-  planes.run(withoutStopped(leading, new Set(lastingFaults.map((fault) => fault.spec.component))));
   components.add(toDisposable(() => planes.run({})));
   const machines = await createMachines(
     {
@@ -209,6 +208,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     },
     { world, machineClock, spec, network, disks, planes, restores, labClient, transportFor },
   );
+  planes.run(withoutStopped(leading, new Set(lastingFaults.map((fault) => fault.spec.component))));
   components.add(planes.onChange(machines.showPlanes));
   const applyDamage = (next: Damage) => {
     troubles.set(next === noDamage ? undefined : next);

@@ -93,7 +93,7 @@ export class KubeletService {
       ...this.options,
       ...changes,
       staticPods: this.staticPods,
-      checkpoint: this.hasContainers ? checkpoint : checkpoint && { ...checkpoint, drivers: [] },
+      checkpoint: this.hasContainers ? checkpoint : checkpoint && { ...checkpoint, drivers: [], filePods: undefined },
       onEvent: ({ kind, namespace, name }, type, reason, message) => {
         const subject = `${kind} ${namespace ? `${namespace}/` : ''}${name}`;
         this.log(type === 'Normal' ? 'I' : 'E', [subject, reason, message].join(': '));

@@ -41,6 +41,9 @@ export async function runNodeShell(
   const loading = loadNodeShell();
   options.machineClock.holdFor?.(loading);
   const { runSession } = await loading;
+  const { folders = [] } = streams;
+  await options.disks.nodeSecrets.noteReaders(folders);
+  await target.config.renew();
   const informers = createInformerFactory({
     client: options.labClient,
     clock: options.world.clock,
@@ -58,7 +61,6 @@ export async function runNodeShell(
   const closed = (reason: string) => new Error(`Connection to ${node.nodeName} closed${reason}.`);
   if (node.processes.shells.size >= sessionsMax) throw closed(`: a node takes at most ${sessionsMax} sessions`);
   if (parts.isDisposed || signal.aborted) throw closed(' by remote host');
-  const { folders = [] } = streams;
   informers.start();
   // The shell does not wait for this, because it must open without etcd too.
   void trust.known([...folders, ...node.disk.writersAt('/')]);

@@ -6,6 +6,7 @@ import type { NodeFile } from './types.ts';
 
 /** No default is larger, so a larger file needs no digest. */
 const digestBytesMax = 128 * 1024;
+const backupsFolder = '/var/backups/drydock';
 const labelName = 'defaults';
 
 /** What a path held when the lab wrote the defaults. isUsers: the user had a file there already. */
@@ -13,9 +14,11 @@ type Entry = readonly [path: string, digest: string | null, isUsers: boolean];
 
 /** Writes a node's default files, and knows which have changed since. No program on the node can change that record. */
 export class DefaultFiles {
+  /** The inodes that were read. */
+  readonly seen = new WeakSet<object>();
   private readonly disk: LabDisk;
   private readonly files: FileSystem;
-  private entries: ReadonlyMap<string, Entry>;
+  private readonly entries: Map<string, Entry>;
 
   constructor(disk: LabDisk, files: FileSystem) {
     this.disk = disk;
@@ -41,44 +44,72 @@ export class DefaultFiles {
 
   /** A file that exists stays, and counts as unchanged: what an older lab has left there must not stop the cluster. */
   writeMissing(defaults: readonly NodeFile[]): void {
-    this.writeAll(defaults, (file) => {
-      const isUsers = this.digestOf(file.path) !== null;
-      if (!isUsers) unlessFileError(() => this.write(file));
-      return isUsers && !file.path.endsWith('/');
+    const paths = defaults.map(({ path }) => path);
+    const users = paths.filter((path) => this.digestOf(path) !== null);
+    this.disk.volume.beyondLimits(() => {
+      for (const file of defaults) if (!users.includes(file.path)) unlessFileError(() => this.write(file));
     });
+    this.record(paths, users);
+  }
+
+  /** Writes those that differ from the lab's own, unchanged file. */
+  renew(defaults: readonly NodeFile[]): void {
+    for (const file of defaults) {
+      const { path, text, isLink } = file;
+      if (isLink || path.endsWith('/') || this.entries.get(path)?.[1] === digest(encodeText(text)) || !this.isOwn(path))
+        continue;
+      this.disk.volume.beyondLimits(() => unlessFileError(() => this.write(file)));
+      this.record([path]);
+    }
   }
 
   /** Moves the changed files, the `added` ones and whatever is in the way to a new folder, and writes the defaults. */
   restore(defaults: readonly NodeFile[], added: readonly string[], backupName: string): void {
-    const { files, disk } = this;
-    let backup = backupName;
-    for (let count = 2; files.find(backup, false) !== undefined; count++) backup = `${backupName}-${count}`;
-    const moveAway = (path: string) => {
-      disk.noteWriters(backup, disk.writersAt(path));
-      files.makeFolders(folderName(backup + path), 0o700);
-      files.rename(path, backup + path);
-    };
-    disk.volume.beyondLimits(() => {
-      for (const folder of [...defaults.map(({ path }) => path), ...added].flatMap(foldersAbove))
-        if ((files.find(folder, false)?.node.kind ?? 'folder') !== 'folder') moveAway(folder);
-      for (const path of added) if (files.find(path, false) !== undefined) moveAway(path);
-    });
-    this.writeAll(defaults, (file) => {
-      const { path } = file;
-      if (!path.endsWith('/') && files.find(path, false) !== undefined) {
-        if (this.isDefault(path) && this.entries.get(path)?.[2] === false) files.remove(path);
-        else moveAway(path);
+    const { files } = this;
+    const paths = defaults.map(({ path }) => path);
+    const isInTheWay = (folder: string) => (this.kindAt(folder) ?? 'folder') !== 'folder';
+    this.disk.volume.beyondLimits(() => {
+      for (const folder of foldersAbove(`${backupsFolder}/`))
+        if (isInTheWay(folder)) this.move(folder, this.unusedPath(`${folder}.${backupName}`));
+      const backup = this.unusedPath(`${backupsFolder}/${backupName}`);
+      files.makeFolders(backup);
+      for (const folder of [...paths, ...added].flatMap(foldersAbove))
+        if (isInTheWay(folder)) this.move(folder, backup + folder);
+      for (const path of [...paths, ...added]) {
+        if (path.endsWith('/') || this.kindAt(path) === undefined) continue;
+        if (this.isOwn(path)) files.remove(path);
+        else this.move(path, backup + path);
       }
-      this.write(file);
-      return false;
+      for (const file of defaults) this.write(file);
     });
+    this.entries.clear();
+    this.record(paths);
   }
 
-  private writeAll(defaults: readonly NodeFile[], place: (file: NodeFile) => boolean): void {
-    const areUsers = this.disk.volume.beyondLimits(() => defaults.map(place));
-    const entries = defaults.map(({ path }, index): Entry => [path, this.digestOf(path), areUsers[index] === true]);
-    this.entries = byPath(entries);
-    this.disk.setLabel(labelName, JSON.stringify(entries));
+  /** Takes what is at these paths now as the default. */
+  record(paths: readonly string[], users: readonly string[] = []): void {
+    for (const path of paths) this.entries.set(path, [path, this.digestOf(path), users.includes(path)]);
+    this.disk.setLabel(labelName, JSON.stringify([...this.entries.values()]));
+  }
+
+  private isOwn(path: string): boolean {
+    return this.entries.get(path)?.[2] === false && this.isDefault(path);
+  }
+
+  private kindAt(path: string): string | undefined {
+    return this.files.find(path, false)?.node.kind;
+  }
+
+  private unusedPath(wanted: string): string {
+    let path = wanted;
+    for (let count = 2; this.kindAt(path) !== undefined; count++) path = `${wanted}-${count}`;
+    return path;
+  }
+
+  private move(from: string, to: string): void {
+    this.disk.noteWriters(to, this.disk.writersAt(from));
+    this.files.makeFolders(folderName(to), 0o700);
+    this.files.rename(from, to);
   }
 
   private write({ path, text, mode, isLink }: NodeFile): void {
@@ -92,15 +123,15 @@ export class DefaultFiles {
   private digestOf(path: string): string | null {
     const node = unlessFileError(() => this.files.find(path.replace(/\/$/, ''), false))?.node;
     if (node === undefined) return null;
+    this.seen.add(node);
     if (node.kind === 'link') return `-> ${node.target}`;
-    return node.kind === 'file' && node.lengthBytes <= digestBytesMax
-      ? sha256(fileBytes(node)).slice(0, 24)
-      : node.kind;
+    return node.kind === 'file' && node.lengthBytes <= digestBytesMax ? digest(fileBytes(node)) : node.kind;
   }
 }
 
-const byPath = (entries: readonly Entry[]): ReadonlyMap<string, Entry> =>
-  new Map(entries.map((entry) => [entry[0], entry]));
+const digest = (bytes: Uint8Array): string => sha256(bytes).slice(0, 24);
+
+const byPath = (entries: readonly Entry[]): Map<string, Entry> => new Map(entries.map((entry) => [entry[0], entry]));
 
 /** For /a/b/c and for /a/b/: /a and /a/b. */
 const foldersAbove = (path: string): readonly string[] =>

@@ -1,6 +1,6 @@
 import { createTurns, type Disposable, toDisposable } from '../../../base/index.ts';
 import { formatTime, type NodeConfig } from '../../../kubernetes/api/index.ts';
-import { FileSystem, type Program } from '../../../linux/kernel/index.ts';
+import { FileSystem, type Process, type Program } from '../../../linux/kernel/index.ts';
 import type { LabDisk } from '../../../nodes/containers/index.ts';
 import { loadManifestReader } from '../../../nodes/kubelet/index.ts';
 import type { BootedMachine } from '../boot-machine.ts';
@@ -81,6 +81,25 @@ export class OpenedNode implements ConfiguredNode, Disposable {
     this.staticPods.release(name);
   }
 
+  markDefault(paths: readonly string[]): void {
+    this.defaults.record(paths);
+  }
+
+  isStaticPod({ system }: Process): boolean {
+    const sandboxes = this.around.machines.running(this.name)?.runtimeAccess.sandboxes.values() ?? [];
+    return [...sandboxes].some(
+      ({ kernel, config }) => kernel === system.spec.kernel && this.staticPods.has(config.uid),
+    );
+  }
+
+  /** Replaces unchanged files whose default has changed, such as old certificates. A failure must not keep ssh out. */
+  async renew(): Promise<void> {
+    const { parts, cluster } = this.around;
+    await this.defaultFiles(parts.filter(({ renewable }) => renewable))
+      .then((files) => this.defaults.renew(files))
+      .catch((error: unknown) => cluster.spec.log?.(`the files of ${this.name} can't be renewed: ${String(error)}`));
+  }
+
   status(): NodeConfig['status'] {
     return { kubelet: this.kubelet.status(), staticPods: this.staticPods.status(), changedFiles: this.changedFiles };
   }
@@ -92,10 +111,12 @@ export class OpenedNode implements ConfiguredNode, Disposable {
     cluster.machineClock.holdFor?.(loading);
     const builtIn = this.isControlPlane ? parts.flatMap((part) => part.builtIn ?? []) : [];
     this.staticPods = new StaticPodSource(this, await loading, builtIn, () => machines.showStaticPods(this.name));
-    if (!this.defaults.areWritten) this.defaults.writeMissing(await this.defaultFiles());
+    if (this.defaults.areWritten) await this.renew();
+    else this.defaults.writeMissing(await this.defaultFiles());
     this.programs = new Map(parts.flatMap((part) => [...(part.programs?.(this) ?? [])]));
     this.commands = new Map(parts.flatMap((part) => [...(part.commands?.(this) ?? [])]));
-    this.watch = this.disk.watch(() => {
+    this.watch = this.disk.watch((file) => {
+      if (file !== undefined && !this.defaults.seen.has(file) && !this.staticPods.seen.has(file)) return;
       this.timer ??= cluster.machineClock.schedule(settleMs, () => void this.readChanges());
     });
     await this.readChanges();
@@ -131,7 +152,7 @@ export class OpenedNode implements ConfiguredNode, Disposable {
       const defaults = await this.defaultFiles();
       const time = formatTime(cluster.world.clock.nowMs()).replace(/[-:Z]/g, '').replace('T', '-');
       this.runningUnit?.stop();
-      this.defaults.restore(defaults, this.addedFiles(), `/config-backup-${time}`);
+      this.defaults.restore(defaults, this.addedFiles(), time);
       for (const part of parts) await part.repair?.(this);
       this.staticPods.resetBuiltIn();
       await (this.runningUnit === undefined ? deleteKubeletFaults(cluster, this.name) : this.kubelet.restart());
@@ -150,8 +171,8 @@ export class OpenedNode implements ConfiguredNode, Disposable {
     return unitPaths(this.files).filter((path) => !this.defaults.has(path));
   }
 
-  private async defaultFiles(): Promise<readonly NodeFile[]> {
-    const { cluster, parts } = this.around;
+  private async defaultFiles(parts = this.around.parts): Promise<readonly NodeFile[]> {
+    const { cluster } = this.around;
     const making = Promise.all(parts.map((part) => part.files?.(this) ?? []));
     cluster.machineClock.holdFor?.(making);
     return (await making).flat();

@@ -15,6 +15,8 @@ export class StaticPodSource {
   readonly reader: Reader;
   /** The components that run only if a container holds them. */
   readonly released = new Set<string>();
+  /** The inodes that were read. */
+  readonly seen = new WeakSet<object>();
   private readonly node: ConfiguredNode;
   private readonly components: readonly BuiltInComponent[];
   private readonly onBuiltInChanged: () => void;
@@ -60,6 +62,10 @@ export class StaticPodSource {
 
   async readStates(): Promise<void> {
     this.states = (await this.service?.kubelet?.filePodStates().catch(() => this.states)) ?? [];
+  }
+
+  has(uid: string): boolean {
+    return this.pods.some(({ pod }) => pod.metadata.uid === uid);
   }
 
   isBuiltIn(name: string): boolean {
@@ -140,6 +146,7 @@ export class StaticPodSource {
     if (path === '') return { pods: [...this.urlPods], problems: [] };
     const writersAt = (file: string) => node.disk.writersAt(file);
     const { pods, problems } = this.reader.readManifests({ files: node.files, path, nodeName: node.name, writersAt });
+    for (const { file } of [...pods, ...problems]) unlessFileError(() => this.seen.add(node.files.get(file).node));
     const builtIn = this.components.map(({ name }) => name).filter((name) => this.isBuiltIn(name));
     // A copy of a manifest names the same pod, which runs only once.
     const isBuiltIn = ({ pod: { metadata } }: FilePod) =>

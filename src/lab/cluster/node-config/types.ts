@@ -1,6 +1,6 @@
 import type { Disposable } from '../../../base/index.ts';
 import type { NodeConfig } from '../../../kubernetes/api/index.ts';
-import type { FileSystem, Program } from '../../../linux/kernel/index.ts';
+import type { FileSystem, Process, Program } from '../../../linux/kernel/index.ts';
 import type { LabDisk } from '../../../nodes/containers/index.ts';
 import type { NetworkNode } from '../../../nodes/network/index.ts';
 import type { ClusterHandles } from './cluster-handles.ts';
@@ -37,6 +37,10 @@ export interface ConfiguredNode extends NodeIdentity {
   isDefault(path: string): boolean;
   /** Ends a built-in component, as `crictl stop` does. The kubelet then runs its manifest. */
   stopBuiltIn(name: string): void;
+  /** From now on, the present content of these files counts as the default. */
+  markDefault(paths: readonly string[]): void;
+  /** True if the process runs in a pod of one of the node's manifests. */
+  isStaticPod(process: Process): boolean;
 }
 
 /** The kubelet's service, for kubeadm. Each method rejects if the node is off. */
@@ -63,6 +67,8 @@ export interface BuiltInComponent {
 export interface NodeConfigPart {
   /** Called when a node first gets its files, and for each repair. */
   files?(node: NodeIdentity): readonly NodeFile[] | Promise<readonly NodeFile[]>;
+  /** If true, its unchanged files are brought up to date whenever the node is opened. */
+  readonly renewable?: true;
   /** Programs for the node's containers, by their name in an image. */
   programs?(node: ConfiguredNode): ReadonlyMap<string, Program>;
   /** Programs for the node's shell. */

@@ -40,18 +40,18 @@ export class LabDisk {
     this.onChange?.();
   }
 
-  /** Calls the one listener in the middle of each change of the files or their writers. It must only schedule work. */
-  watch(listener: () => void): Disposable {
+  /** Calls the one listener in the middle of each change of the files or their writers. It must only schedule work. It gets the file if only a content has changed. */
+  watch(listener: (file?: object) => void): Disposable {
     const { watcher } = this.volume;
     this.onChange = listener;
     this.volume.watcher = {
       nodeChanged(node, name) {
         watcher?.nodeChanged(node, name);
-        listener();
+        listener(node.kind === 'file' ? node : undefined);
       },
       bytesChanged(node, from, to) {
         watcher?.bytesChanged(node, from, to);
-        listener();
+        listener(node);
       },
     };
     return toDisposable(() => {
