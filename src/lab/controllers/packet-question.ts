@@ -7,6 +7,7 @@ import {
   pods,
   type RequestUrl,
   services,
+  uidOnNode,
 } from '../../kubernetes/api/index.ts';
 import type { Client } from '../../kubernetes/client/index.ts';
 import type { Network, Packet, PacketRecord } from '../../nodes/network/index.ts';
@@ -91,7 +92,7 @@ export async function askAboutUrl(
   const { tryRequest } = await loading;
   const [name, namespace] = [spec.from.pod, spec.from.namespace || 'default'];
   const pod = name ? await client.resource(pods).get({ namespace, name }) : undefined;
-  const uid = pod?.metadata.uid ?? '';
+  const uid = pod === undefined ? '' : uidOnNode(pod);
   const podNetwork = network.node(pod?.spec.nodeName ?? '')?.podNetworkOf(uid);
   if (name && podNetwork === undefined)
     throw newInvalidError('lab.drydock.dev', 'PacketTrace', metadata.name ?? '', [

@@ -16,7 +16,15 @@ export {
   parseUrl,
   sendRequest,
 } from './http/http-client.ts';
-export { encodeHead, httpDate, HttpProtocolError, rawHeaders, splitHeader, statusTexts } from './http/http-message.ts';
+export {
+  encodeHead,
+  httpDate,
+  HttpProtocolError,
+  HttpReader,
+  rawHeaders,
+  splitHeader,
+  statusTexts,
+} from './http/http-message.ts';
 export {
   clientLeftStatus,
   handshakeByte,

@@ -127,7 +127,8 @@ export function createPodManager(sources: PodManagerSources, inherited: readonly
     leaving.delete(driver);
     driver.dispose();
     for (const id of driver.containerIds) byContainer.delete(id);
-    if (driver.sandboxId !== undefined) await runtime.removePodSandbox(driver.sandboxId).catch(onError);
+    for (const id of [driver.sandboxId, driver.lostSandboxId])
+      if (id !== undefined) await runtime.removePodSandbox(id).catch(onError);
   };
   return {
     /** By the uid of their pod. */

@@ -50,6 +50,9 @@ export class FakeRuntime implements RuntimeService, ImageService {
     this.calls.push(`runPodSandbox ${config.name}`);
     return { id, ip };
   }
+  isSandboxReady(id: string) {
+    return this.sandboxes.has(id);
+  }
   async stopPodSandbox(id: string) {
     this.calls.push(`stopPodSandbox ${this.sandboxes.get(id)?.config.name}`);
   }

@@ -5,6 +5,7 @@ import {
   type Pod,
   type ResourceRef,
   labelServiceName,
+  uidOnNode,
 } from '../../api/index.ts';
 import { byControllerUid, combinedPrefix, type Informer } from '../../client/index.ts';
 import { type HealthView, type LogFacts, type PodGroup, type ViewedKinds, viewedResources } from '../index.ts';
@@ -51,8 +52,8 @@ export function createHealthView(sources: HealthSources): HealthView {
     const informer = events.get(selector) ?? sources.events(selector);
     events.set(selector, informer);
     informer.addIndex(bySubject, ({ involvedObject }) => involvedObject.uid);
-    return informer.lister
-      .byIndex(bySubject, metadata.uid ?? '')
+    return [...new Set([metadata.uid, uidOnNode({ metadata })])]
+      .flatMap((uid) => informer.lister.byIndex(bySubject, uid ?? ''))
       .toSorted(newestFirst)
       .map(asSaidFirst);
   };

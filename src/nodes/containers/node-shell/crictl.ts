@@ -13,28 +13,44 @@ import {
   unsupported,
   UsageError,
 } from '../../../linux/lib/index.ts';
-import { listContainers, listPods } from './cri-listing.ts';
+import { inspectCommands } from './cri-inspect.ts';
+import { findById, type ListedPod, listContainers, listPods } from './cri-listing.ts';
+import { stopCommands } from './cri-stop.ts';
 import type { NodeAccess } from './node-access.ts';
 
 const shortIdLength = 13;
 
 /** Asks the container runtime directly, so it works without the kubelet. Kubernetes: cri-tools. */
 export function crictl(node: NodeAccess): Program {
-  const commands = { ps: ps(node), pods: pods(node), images: images(node), logs: logs(node) };
+  const commands = {
+    ps: ps(node),
+    pods: pods(node),
+    images: images(node),
+    logs: logs(node),
+    ...inspectCommands(node),
+    ...stopCommands(node),
+  };
   return defineCommand({
     summary: "Ask the node's container runtime what it runs",
     syntax: 'operands',
     helpFlags: '-h',
     commands,
-    rewrite: ([name = 'help', ...args]) => [
-      ownValue({ help: '--help', image: 'images', img: 'images' }, name) ?? name,
-      ...args,
-    ],
+    rewrite(line) {
+      const [name = 'help', ...args] = withoutEndpoints(line);
+      return [ownValue({ help: '--help', image: 'images', img: 'images' }, name) ?? name, ...args];
+    },
     run: (process, _, [name = '']) =>
       process.complain(
         `crictl: unknown ${name.startsWith('-') ? 'flag' : 'command'} '${name}'\ncrictl on a simulated node has these commands: ${Object.keys(commands).join(', ')}. See crictl --help.`,
       ),
   });
+}
+
+/** A node has one runtime, so it does not matter which socket a guide names. */
+function withoutEndpoints(line: readonly string[]): readonly string[] {
+  let at = 0;
+  while (/^(?:-[ri]|--(?:runtime|image)-endpoint)(?:=|$)/.test(line[at] ?? '')) at += line[at]?.includes('=') ? 1 : 2;
+  return line.slice(at);
 }
 
 const formatFlags = {
@@ -46,6 +62,8 @@ const filterFlags = {
   idPrefix: flag.text('--id ID', 'Only those whose ID begins like this'),
   namePattern: flag.text('--name REGEXP', 'Only those whose name matches'),
   namespacePattern: flag.text('--namespace REGEXP', 'Only those whose namespace matches'),
+  labels: flag.texts('--label KEY=VALUE', 'Only those with this label'),
+  isLatest: flag.boolean('-l --latest', 'Only the newest one'),
 };
 
 const ps = (node: NodeAccess): Command =>
@@ -61,18 +79,30 @@ const ps = (node: NodeAccess): Command =>
     },
     async run(
       process,
-      { showsAll, podPrefix, givenState, idPrefix, namePattern, namespacePattern, isQuiet, showsFullIds },
+      {
+        showsAll,
+        podPrefix,
+        givenState,
+        idPrefix,
+        namePattern,
+        namespacePattern,
+        labels,
+        isLatest,
+        isQuiet,
+        showsFullIds,
+      },
       operands,
     ) {
       refuseOperands(operands);
       const states = { created: 'Created', running: 'Running', exited: 'Exited', unknown: 'Unknown' };
-      const wanted = parseState(givenState, Object.keys(states)) ?? (showsAll ? undefined : 'running');
+      const wanted = parseState(givenState, Object.keys(states)) ?? (showsAll || isLatest ? undefined : 'running');
       let found = listContainers(node).filter(
         ({ id, pod, state }) =>
           state === (wanted ?? state) && id.startsWith(idPrefix ?? '') && pod.id.startsWith(podPrefix ?? ''),
       );
       found = await matching(process, found, namePattern, ({ name }) => name);
       found = await matching(process, found, namespacePattern, ({ pod }) => pod.namespace);
+      found = found.filter(hasLabels(labels)).slice(0, isLatest ? 1 : undefined);
       if (isQuiet) return printIds(process, found);
       const shown = idFormat(showsFullIds);
       return printTable(process, [
@@ -101,7 +131,11 @@ const pods = (node: NodeAccess): Command =>
       ...filterFlags,
       ...formatFlags,
     },
-    async run(process, { givenState, idPrefix, namePattern, namespacePattern, isQuiet, showsFullIds }, operands) {
+    async run(
+      process,
+      { givenState, idPrefix, namePattern, namespacePattern, labels, isLatest, isQuiet, showsFullIds },
+      operands,
+    ) {
       refuseOperands(operands);
       const wanted = parseState(givenState, ['ready', 'notready']);
       let found = listPods(node).filter(
@@ -110,6 +144,7 @@ const pods = (node: NodeAccess): Command =>
       );
       found = await matching(process, found, namePattern, ({ name }) => name);
       found = await matching(process, found, namespacePattern, ({ namespace }) => namespace);
+      found = found.filter(hasLabels(labels)).slice(0, isLatest ? 1 : undefined);
       if (isQuiet) return printIds(process, found);
       const shown = idFormat(showsFullIds);
       return printTable(process, [
@@ -160,13 +195,9 @@ const logs = (node: NodeAccess): Command =>
       tail: flag.text('--tail N', 'Only the last N lines'),
       since: flag.text('--since TIME', 'Begin at a timestamp, or so long ago, such as 5m'),
     },
-    async run(process, { follow, showsPrevious, timestamps, tail, since }, [id, ...extra]) {
-      if (!id) throw new UsageError('ID cannot be empty');
+    async run(process, { follow, showsPrevious, timestamps, tail, since }, [id = '', ...extra]) {
       refuseOperands(extra);
-      const [named, other] = listContainers(node).filter((container) => container.id.startsWith(id));
-      if (named === undefined)
-        return process.complain(`crictl: container "${id}" not found. Take its ID from: crictl ps -a`);
-      if (other !== undefined) return process.complain(`crictl: several container IDs begin with "${id}"`);
+      const named = findById(listContainers(node), id, 'container');
       const container = showsPrevious
         ? named.pod.containers.find(({ name, attempt }) => name === named.name && attempt === named.attempt - 1)
         : named;
@@ -215,6 +246,11 @@ async function matching<T>(
   for (const item of items) if (await doWork(process, expression.test(fieldOf(item)))) found.push(item);
   return found;
 }
+
+const hasLabels =
+  (wanted: readonly string[]) =>
+  ({ labels }: Pick<ListedPod, 'labels'>): boolean =>
+    wanted.every((pair) => Object.entries(labels).some((label) => label.join('=') === pair));
 
 const digestOf = (imageId: string) => imageId.slice(imageId.indexOf('@') + 1);
 

@@ -13,6 +13,8 @@ export type PodInput =
   | { readonly type: 'sandboxReady'; readonly ip: string }
   | { readonly type: 'sandboxFailed'; readonly message: string }
   | { readonly type: 'sandboxStopped' }
+  /** Somebody else has stopped the sandbox, as crictl does. */
+  | { readonly type: 'sandboxLost' }
   | { readonly type: 'started'; readonly container: string; readonly run: ContainerRun }
   /**
    * The container could not start. retryAtMs: the earliest time for the next start. Undefined: the crash back-off

@@ -7,7 +7,7 @@ import { ContainerConfigError } from './config-error.ts';
 import { containerConfig } from './container-config.ts';
 import { endOfLog, runOf } from './container-run.ts';
 import type { DrivenPod } from './node-context.ts';
-import { type ContainerRun, containerSpec, graceSecondsOf } from './pod-facts.ts';
+import { type ContainerRun, containersOf, containerSpec, graceSecondsOf } from './pod-facts.ts';
 import type { PodVolumes } from './pod-volumes.ts';
 
 /** A container gets at least this time to end after its preStop hook. Kubernetes: minimumGracePeriodInSeconds. */
@@ -191,11 +191,23 @@ export class PodContainers {
   /** Called when the runtime reports that a container of this pod ended. */
   exited(containerId: string): void {
     const state = this.owner.context.runtime.containerStatus(containerId);
-    if (state?.state !== 'exited') return;
+    if (state === undefined) return this.vanished(containerId);
+    if (state.state !== 'exited') return;
     const container = this.owner.worker.container(state.name);
     // start() handles this exit.
     if (container?.phase.type !== 'running' || container.phase.run.containerId !== containerId) return;
     void this.tellExit(state);
+  }
+
+  /** Somebody has removed a container before the kubelet saw how it ended. */
+  private vanished(containerId: string): void {
+    const { pod, worker, context } = this.owner;
+    const end = { finishedAtMs: context.clock.nowMs(), exitCode: 137, reason: 'ContainerStatusUnknown' };
+    for (const { spec } of containersOf(pod)) {
+      const run = worker.container(spec.name)?.newestRun;
+      if (run?.containerId === containerId)
+        this.owner.input({ type: 'exited', container: spec.name, run: { ...run, ...end } });
+    }
   }
 
   /** Called when a container has come to one of the lab's limits. Upstream has no such event. */

@@ -30,6 +30,8 @@ export class PodDriver implements DrivenPod {
   readonly volumes = new PodVolumes(this);
   readonly containers = new PodContainers(this, this.volumes);
   sandboxId: string | undefined;
+  /** The last sandbox that somebody else has stopped. It is kept for its logs. */
+  lostSandboxId: string | undefined;
   podIp = '';
   /** The kubelet sends events of these containers to this pod. */
   containerIds: readonly string[] = [];
@@ -73,6 +75,7 @@ export class PodDriver implements DrivenPod {
 
   input(input: PodInput): void {
     if (this.backlog !== undefined) return void this.backlog.push(input);
+    if (input.type === 'exited' || input.type === 'woken') this.checkSandbox();
     const effects = this.worker.handle(input, this.context.clock.nowMs());
     for (const effect of effects) this.run(effect);
     if (input.type === 'volumesFailed') this.context.onStatus(this); // the state of a static pod shows it
@@ -150,6 +153,16 @@ export class PodDriver implements DrivenPod {
       case 'wake':
         return this.wake(effect.atMs);
     }
+  }
+
+  private checkSandbox(): void {
+    const { sandboxId, lostSandboxId, worker } = this;
+    const { runtime } = this.context;
+    if (sandboxId === undefined || sandboxId === lostSandboxId || worker.isTerminating) return;
+    if (runtime.isSandboxReady(sandboxId)) return;
+    if (lostSandboxId !== undefined) void runtime.removePodSandbox(lostSandboxId);
+    this.lostSandboxId = sandboxId;
+    this.input({ type: 'sandboxLost' });
   }
 
   private wake(atMs: number | undefined): void {

@@ -39,7 +39,7 @@ export class PodWorker {
   /** How long containers may take to end. Undefined while the pod is not ending. */
   private graceMs: number | undefined;
   private wakeAtMs: number | undefined;
-  /** True if containers ran in a sandbox that ended with an earlier host. */
+  /** True if containers ran in a sandbox that ended with an earlier host, or was stopped by somebody else. */
   private lostSandbox = false;
   private readonly effects = new Effects();
 
@@ -136,6 +136,10 @@ export class PodWorker {
       case 'sandboxStopped':
         this.sandbox = 'gone';
         return;
+      case 'sandboxLost':
+        // Such a pod gets no new sandbox. Kubernetes: computePodActions.
+        if (this.pod.spec.restartPolicy === 'Never') return this.terminate(undefined);
+        return this.loseSandbox();
       case 'evict':
         return this.fail(input, input.graceMs);
       case 'resize':
@@ -318,14 +322,17 @@ export class PodWorker {
       this.stage = 'terminating';
       return;
     }
-    // Init containers run again in a new sandbox, even if they had finished in the old one.
-    if (wasRunning) {
-      this.lostSandbox = true;
-      for (const container of this.containers.all) {
-        if (container.kind !== 'init' || container.phase.type !== 'exited') continue;
-        container.last = terminatedState(container.phase.run);
-        container.phase = { type: 'waiting' };
-      }
+    if (wasRunning) this.loseSandbox();
+  }
+
+  /** Init containers run again in a new sandbox, even if they had finished in the old one. */
+  private loseSandbox(): void {
+    this.sandbox = 'none';
+    this.lostSandbox = true;
+    for (const container of this.containers.all) {
+      if (container.kind !== 'init' || container.phase.type !== 'exited') continue;
+      container.last = terminatedState(container.phase.run);
+      container.phase = { type: 'waiting' };
     }
   }
 }

@@ -1,8 +1,15 @@
-import { type ByteDuplex, type Disposable, encodeText, messageOf, toDisposable } from '../../../base/index.ts';
+import { type ByteDuplex, concatBytes, type Disposable, messageOf, toDisposable } from '../../../base/index.ts';
 import { unknownFolder, withFolders } from '../../../kubernetes/api/index.ts';
+import { encodeHead, hangUp, hostOf, HttpReader, parseUrl } from '../../../linux/lib/index.ts';
 import type { Clock } from '../../../platform/index.ts';
-import { httpGet } from '../probes/http-get.ts';
-import { decodePod, manifestsMax, parseManifest, toStaticPod } from './decode-manifest.ts';
+import {
+  decodePod,
+  manifestBytesMax,
+  manifestsMax,
+  parseManifest,
+  toStaticPod,
+  tooLargeText,
+} from './decode-manifest.ts';
 import type { FilePod } from './file-pods.ts';
 
 interface ManifestUrl {
@@ -60,12 +67,42 @@ function decodePods(body: Uint8Array, { url, nodeName }: ManifestUrl): readonly 
 }
 
 async function download({ url, headers = [], connect, clock }: ManifestUrl): Promise<Uint8Array> {
-  const { hostname: host, port, pathname } = new URL(url);
-  const connection = await connect(host, Number(port || 80));
-  const timer = clock.schedule(timeoutMs, () => connection.reader.cancel());
-  const answer = await httpGet(connection, { host, port: Number(port || 80), path: pathname, headers }).finally(() =>
-    timer.dispose(),
+  const failure = (reason: string): Error => new Error(`Get ${JSON.stringify(url)}: ${reason}`);
+  const address = url.startsWith('http://') ? parseUrl(url) : undefined;
+  if (address === undefined) throw failure('the lab reads only http:// addresses of its simulated network');
+  const connection = await connect(address.host, address.port).catch((error: unknown) => {
+    throw failure(messageOf(error));
+  });
+  const lines = [{ name: 'Host', value: hostOf(address) }, { name: 'Connection', value: 'close' }, ...headers];
+  const request = encodeHead(
+    `GET ${address.target} HTTP/1.1`,
+    lines.map(({ name, value }) => [name, value]),
   );
-  if (answer.statusCode !== 200) throw new Error(`${url}: ${answer.statusCode}`);
-  return encodeText(answer.body);
+  connection.writer.write(request).catch(() => undefined); // reading reports the error
+  const over = new AbortController();
+  try {
+    const body = await Promise.race([
+      readBody(new HttpReader(connection.reader), url),
+      clock.sleep(timeoutMs, over.signal),
+    ]);
+    if (!body) throw failure('context deadline exceeded');
+    return body;
+  } finally {
+    over.abort();
+    hangUp(connection);
+  }
+}
+
+async function readBody(reader: HttpReader, url: string): Promise<Uint8Array> {
+  const head = await reader.readHead();
+  const status = head?.startLine.replace(/^\S+ /, '') ?? 'EOF';
+  if (head === undefined || !status.startsWith('200')) throw new Error(`${url}: ${status}`);
+  const chunks: Uint8Array[] = [];
+  let lengthBytes = 0;
+  for await (const chunk of reader.readBody(head, true)) {
+    lengthBytes += chunk.length;
+    if (lengthBytes > manifestBytesMax) throw new Error(tooLargeText);
+    chunks.push(chunk);
+  }
+  return concatBytes(chunks);
 }
