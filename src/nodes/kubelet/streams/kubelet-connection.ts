@@ -69,9 +69,11 @@ export function createKubeletConnection({
         : runtime.readLog(id, logOptions(options, clock.nowMs()));
     },
     async exec(name, containerName, command, streams): Promise<ExitResult> {
+      await folderTrust.known(streams.folders ?? []);
+      const own = findStaticPod(name)?.exec;
+      if (own !== undefined) return { exitCode: await own(command, io(streams), streams.folders ?? []) };
       refuseStatic(findStaticPod(name), 'exec into');
       const id = runningContainer(name, containerName);
-      await folderTrust.known(streams.folders ?? []);
       await findPod(name)?.volumes.noteNodeReaders(streams.folders);
       try {
         return { exitCode: await runtime.exec(id, command, io(streams)) };
