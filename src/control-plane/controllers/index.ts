@@ -30,6 +30,8 @@ export interface ControllersOptions extends ControllerNeeds {
   readonly metrics?: MetricsRegistry;
   /** The names of the controllers that run, for example deployment. Default: all. */
   readonly only?: readonly string[];
+  /** Kubernetes: --controllers. Default: all are. */
+  readonly isEnabled?: (name: string) => boolean;
   /** Called after each failed pass. The controllers try again on their own. */
   readonly onError?: (controller: string, key: string, error: unknown) => void;
 }
@@ -82,7 +84,7 @@ function runControllers(options: ControllersOptions): Disposable {
   );
   for (const entry of controllerList(options)) {
     const { name, account = `${name}-controller`, component = account, asManager, start } = entry;
-    if (start === undefined || options.only?.includes(name) === false) continue;
+    if (start === undefined || options.only?.includes(name) === false || options.isEnabled?.(name) === false) continue;
     const client = createClient(options.transportFor(asManager === true ? managerUser : serviceAccountUser(account)));
     const recorder = disposables.add(createEventRecorder({ client, clock, component }));
     const log = (key: unknown, error: unknown) => onError(name, String(key), error);
