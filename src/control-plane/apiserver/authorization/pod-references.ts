@@ -1,9 +1,9 @@
 import {
   claimNamesOf,
-  type Container,
+  configMapNamesOf,
   type PersistentVolume,
   type Pod,
-  type Volume,
+  secretNamesOf,
 } from '../../../kubernetes/api/index.ts';
 import { mirrorPod } from '../well-known-users.ts';
 
@@ -22,16 +22,9 @@ export function podRefersTo(pod: Pod, resource: ReferredResource, name: string):
     case 'persistentvolumeclaims':
       return claimNamesOf(pod).includes(name);
     case 'configmaps':
-      return (
-        containersOf(pod).some((container) => configMapsOf(container).includes(name)) ||
-        (spec.volumes ?? []).some((volume) => configMapsOfVolume(volume).includes(name))
-      );
+      return configMapNamesOf(pod).includes(name);
     case 'secrets':
-      return (
-        (spec.imagePullSecrets ?? []).some((secret) => secret.name === name) ||
-        containersOf(pod).some((container) => secretsOf(container).includes(name)) ||
-        (spec.volumes ?? []).some((volume) => secretsOfVolume(volume).includes(name))
-      );
+      return secretNamesOf(pod).includes(name);
     case 'resourceclaims':
       return (
         status?.extendedResourceClaimStatus?.resourceClaimName === name ||
@@ -59,59 +52,4 @@ export function volumeRefersTo({ spec }: PersistentVolume, namespace: string, na
     [cinder, storageos].some((source) => isIt(source?.secretRef)) ||
     [csi?.nodePublishSecretRef, csi?.nodeStageSecretRef, csi?.nodeExpandSecretRef].some((reference) => isIt(reference))
   );
-}
-
-/** All containers of a pod, as far as they can refer to other objects. */
-export function containersOf({ spec }: Pod): readonly Pick<Container, 'env' | 'envFrom'>[] {
-  return [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])];
-}
-
-/** The secrets that a container gets its environment from. */
-export function secretsOf({
-  env = [],
-  envFrom = [],
-}: Pick<Container, 'env' | 'envFrom'>): readonly (string | undefined)[] {
-  return [
-    ...envFrom.map(({ secretRef }) => secretRef?.name),
-    ...env.map(({ valueFrom }) => valueFrom?.secretKeyRef?.name),
-  ];
-}
-
-/** The config maps that a container gets its environment from. */
-export function configMapsOf({
-  env = [],
-  envFrom = [],
-}: Pick<Container, 'env' | 'envFrom'>): readonly (string | undefined)[] {
-  return [
-    ...envFrom.map(({ configMapRef }) => configMapRef?.name),
-    ...env.map(({ valueFrom }) => valueFrom?.configMapKeyRef?.name),
-  ];
-}
-
-/** The config maps whose keys are the files of a volume. */
-export function configMapsOfVolume({ configMap, projected }: Volume): readonly (string | undefined)[] {
-  return [configMap?.name, ...(projected?.sources ?? []).map((source) => source.configMap?.name)];
-}
-
-/** The secrets that a volume has as files, or that are needed to mount it. */
-export function secretsOfVolume({
-  azureFile,
-  cephfs,
-  cinder,
-  csi,
-  flexVolume,
-  iscsi,
-  projected,
-  rbd,
-  scaleIO,
-  secret,
-  storageos,
-}: Volume): readonly (string | undefined)[] {
-  return [
-    secret?.secretName,
-    ...(projected?.sources ?? []).map((source) => source.secret?.name),
-    azureFile?.secretName,
-    csi?.nodePublishSecretRef?.name,
-    ...[cephfs, cinder, flexVolume, iscsi, rbd, scaleIO, storageos].map((source) => source?.secretRef?.name),
-  ];
 }

@@ -1,10 +1,11 @@
-import type {
-  AuthenticationV1TokenRequest,
-  KubernetesObject,
-  Node,
-  PersistentVolumeClaim,
-  Pod,
-  ResourceSlice,
+import {
+  type AuthenticationV1TokenRequest,
+  type KubernetesObject,
+  type Node,
+  type PersistentVolumeClaim,
+  type Pod,
+  type ResourceSlice,
+  apiReferenceOf,
 } from '../../../../kubernetes/api/index.ts';
 import { aggregateText, jsonEqual } from '../../../../base/index.ts';
 import type { Authorize } from '../../attributes.ts';
@@ -14,7 +15,6 @@ import type { ResourceCache } from '../../watchcache/index.ts';
 import { mirrorPod, nodeLeases, nodePrefix, nodesGroup } from '../../well-known-users.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 import { forbidEarly } from '../forbidden.ts';
-import { apiReferenceOf } from '../pod-references.ts';
 import { forbiddenLabels } from './labels.ts';
 import { podWantsAudience, type VolumeSources } from './token-audience.ts';
 

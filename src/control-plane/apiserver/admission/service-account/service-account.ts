@@ -9,6 +9,7 @@ import {
   type StatusError,
   type Volume,
   type VolumeMount,
+  secretNamesOf,
 } from '../../../../kubernetes/api/index.ts';
 import type { Random } from '../../../../platform/index.ts';
 import { deepFreeze } from '../../../../base/index.ts';
@@ -16,7 +17,6 @@ import type { ResourceCache } from '../../watchcache/index.ts';
 import { mirrorPod } from '../../well-known-users.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 import { forbid, forbidEarly } from '../forbidden.ts';
-import { hasSecretReference } from '../pod-references.ts';
 import { Accounts, defaultAccount, type WaitSources } from './accounts.ts';
 import { limitsSecrets, unlistedEphemeralSecret, unlistedSecret } from './secret-references.ts';
 
@@ -94,7 +94,7 @@ function isMirrorPod({ metadata }: Pod): boolean {
 /** A mirror pod describes a pod that its kubelet already runs. So it gets nothing, and must not ask for anything. */
 function checkMirrorPod(pod: Pod, refuse: Refuse): KubernetesObject {
   if (pod.spec.serviceAccountName) throw refuse('a mirror pod may not reference service accounts');
-  if (hasSecretReference(pod)) throw refuse('a mirror pod may not reference secrets');
+  if (secretNamesOf(pod).some(Boolean)) throw refuse('a mirror pod may not reference secrets');
   if (
     pod.spec.volumes?.some((volume) =>
       volume.projected?.sources?.some((source) => source.serviceAccountToken !== undefined),
