@@ -13,6 +13,10 @@ import { nginx } from './nginx/nginx.ts';
 const packageManager = (name: 'apt' | 'apk' | 'yum') =>
   lazyProgram(async () => (await import('./apt-apk-yum/package-manager.ts'))[name]);
 
+/** A node whose files are in use has the real program. */
+const onlyStatic: Program = (process) =>
+  process.complain(`the lab's ${process.args[0]} runs only as a static pod of the control-plane node`);
+
 const software = new Map<string, Program>([
   ['pause', pause],
   ['placeholder', placeholder],
@@ -27,6 +31,7 @@ const software = new Map<string, Program>([
   ['whoami-server', deferredProgram(() => whoamiServer)],
   ['echoserver', deferredProgram(() => echoserver)],
   ['etcd', deferredProgram(() => etcdHealth)],
+  ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((name) => [name, onlyStatic] as const),
   ['agnhost', deferredProgram(() => agnhost)],
   ['redis-server', lazyProgram(async () => (await import('./redis/redis-server.ts')).redisServer)],
   ['redis-cli', lazyProgram(async () => (await import('./redis/redis-cli.ts')).redisCli)],

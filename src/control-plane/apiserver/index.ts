@@ -19,6 +19,7 @@ export {
   type TokenSigner,
 } from './authentication/index.ts';
 export { speakingFor } from './authentication/speaking-for.ts';
+export { newUnauthorizedRequest } from './authorization/index.ts';
 export type { AdvertisedAddress } from './bootstrap/index.ts';
 export type { ApiServerOptions, ServerFlags } from './api-server-options.ts';
 export { createApiServer } from './create-api-server.ts';

@@ -29,6 +29,7 @@ import {
   type ControlPlanes,
   type EtcdHome,
   Holds,
+  onApiBack,
   readyOrDown,
   waitingForApi,
   startControlPlanes,
@@ -52,6 +53,7 @@ import { installNetwork } from './network-addon.ts';
 import { createNodeAuthority, type NodeAuthority } from './node-authority.ts';
 import { controlPlaneNode, nodeSourceAfter, podRangeFor } from './node-settings.ts';
 import { restoreObjects, labFactsOf } from './restore/restore-objects.ts';
+import { runningPlanes } from './system-pods.ts';
 
 const authenticated = 'system:authenticated';
 
@@ -100,7 +102,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const clock = createAdjustableClock(machineClock);
   const world = { ...machineWorld, clock };
   const holds = new Holds();
-  const keyring = await openKeyring(spec, () => holds.settingsOf('kube-apiserver')?.encryption);
+  const keyring = await openKeyring(spec, holds);
   const components = new DisposableStore();
   const { keptTime, catchUp } = await continueTime(components, spec, clock, machineClock);
   const logs = createClusterLogs(clock, spec.log ?? (() => undefined));
@@ -200,16 +202,17 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
       catalog,
       troubles,
       logs,
-      planes: () => planes.planes.filter(({ isSwitchedOff }) => !isSwitchedOff),
+      planes: () => runningPlanes(planes, spec.nodes),
       proxyTransport,
       labClient,
       openPorts: componentPorts(world, planes),
       transportOf: (name) => transportAs(`system:node:${name}`, 'system:nodes'),
     },
-    { world, machineClock, spec, network, disks, planes, restores, labClient, transportFor },
+    { world, machineClock, spec, network, disks, planes, keyring, restores, labClient, transportFor },
   );
   planes.run(withoutStopped(leading, new Set(lastingFaults.map((fault) => fault.spec.component))));
   components.add(planes.onChange(machines.showPlanes));
+  components.add(onApiBack(holds, machines.reconnect));
   const applyDamage = (next: Damage) => {
     troubles.set(next === noDamage ? undefined : next);
     network.setTrouble(next.network);

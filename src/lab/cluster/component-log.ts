@@ -90,7 +90,7 @@ export function createComponentLog(
 }
 
 /** MMDD hh:mm:ss.uuuuuu, in UTC. */
-function klogTime(timeMs: number): string {
+export function klogTime(timeMs: number): string {
   const [date = '', time = ''] = new Date(timeMs).toISOString().split('T');
   return `${date.slice(5, 7)}${date.slice(8, 10)} ${time.slice(0, 12)}000`;
 }

@@ -3,6 +3,7 @@ import { type Encryption, noEncryption, readEncryptionConfiguration } from '../.
 import { ciphers } from '../../control-plane/apiserver/http/index.ts';
 import { sha256 } from '../../platform/index.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
+import type { Holds } from './control-planes/index.ts';
 
 const configurationsMax = 100;
 
@@ -15,10 +16,14 @@ export interface Keyring extends Encryption {
   add(document: unknown): Promise<Encryption>;
 }
 
-/** It writes with the encryption of the spec, or else with that of the running API server's manifest. */
-export async function openKeyring(spec: ClusterSpec, ofManifest: () => Encryption | undefined): Promise<Keyring> {
+/** It writes with the encryption of the spec, or else with that of the API server that ran last. */
+export async function openKeyring(spec: ClusterSpec, holds: Holds): Promise<Keyring> {
   const kept = await readKept(spec);
-  const current = () => spec.encryption ?? ofManifest() ?? noEncryption;
+  let ofManifest: Encryption | undefined;
+  holds.onChange(() => {
+    if (holds.isOn('kube-apiserver')) ofManifest = holds.settingsOf('kube-apiserver')?.encryption;
+  });
+  const current = () => spec.encryption ?? ofManifest ?? noEncryption;
   return {
     get isOff() {
       return current().isOff;

@@ -3,7 +3,8 @@ import type { LogOptions } from '../../kubernetes/client/index.ts';
 import type { StaticPod } from '../../nodes/kubelet/index.ts';
 import { dnsPodIp } from '../../nodes/network/index.ts';
 import type { ComponentLog } from './component-log.ts';
-import type { PlaneLogs } from './control-planes/index.ts';
+import { componentManifest } from './component-manifests.ts';
+import { type ComponentName, componentNames, type ControlPlanes, type PlaneLogs } from './control-planes/index.ts';
 
 /** Tutorials run etcdctl inside etcd's pod. */
 const etcdHint =
@@ -16,6 +17,14 @@ export type SystemLogs = Readonly<Record<'dns' | 'proxy', ComponentLog>>;
 export interface RunningPlane {
   readonly number: number;
   readonly logs: PlaneLogs;
+  /** The default manifest of a component, or undefined if the component is off. */
+  manifestOf(name: ComponentName): ReturnType<typeof componentManifest> | undefined;
+}
+
+/** The control planes that are switched on, in a cluster that has started with so many nodes. */
+export function runningPlanes({ planes, holds }: ControlPlanes, nodeCount: number): readonly RunningPlane[] {
+  const manifestOf = (name: ComponentName) => (holds.isOn(name) ? componentManifest(name, nodeCount) : undefined);
+  return planes.filter(({ isSwitchedOff }) => !isSwitchedOff).map(({ number, logs }) => ({ number, logs, manifestOf }));
 }
 
 /**
@@ -38,10 +47,14 @@ export function systemPods(
   const proxy = pod('kube-proxy', logs.proxy, { 'k8s-app': 'kube-proxy' });
   if (index > 0) return proxy;
   return [
-    ...planes.flatMap(({ number, logs }) =>
-      Object.entries(logs).flatMap(([component, log]) =>
-        pod(component, log, { component, tier: 'control-plane' }, number),
-      ),
+    ...planes.flatMap(({ number, logs, manifestOf }) =>
+      componentNames.flatMap((name) => {
+        const manifest = manifestOf(name);
+        if (manifest === undefined) return [];
+        const [{ image, command, volumeMounts }] = manifest.spec.containers;
+        const shown = { image, command, container: { volumeMounts }, spec: { volumes: manifest.spec.volumes } };
+        return pod(name, logs[name], manifest.metadata.labels, number).map((each) => ({ ...each, ...shown }));
+      }),
     ),
     ...pod('coredns', logs.dns, { 'k8s-app': 'kube-dns' }).map((dns) => ({ ...dns, podIp: dnsPodIp })),
     ...proxy,

@@ -48,7 +48,7 @@ function route(deps: HttpDeps, call: HttpCall): Promise<void> {
   return call.path === undefined ? serveResource(deps, call) : serveOther(deps, call);
 }
 
-/** Clients need discovery to reach the lab's resources, of which the load balancer refuses the stored ones. */
+/** Clients need discovery to reach the lab's resources. */
 function survivesOutage({ path, group }: HttpCall): boolean {
   return path === undefined ? group === 'lab.drydock.dev' : !/^\/(?:healthz|livez|readyz|metrics)\/?$/.test(path);
 }

@@ -171,8 +171,8 @@ export class Balancer {
   }
 
   private isForDoor({ group, version, resource }: ResourceName): boolean {
-    // A window must be able to revoke its folder's trust before it opens a shell.
-    if (resource === 'folders' && group === 'lab.drydock.dev') return this.outage() !== undefined && !this.held;
+    // A Fault may be what keeps the API down, and a window must be able to revoke a Folder's trust.
+    if (group === 'lab.drydock.dev' && this.outage() !== undefined && this.held === undefined) return true;
     return isLabDoor(this.door.resources.get(group, version, resource));
   }
 

@@ -7,7 +7,12 @@ export type ComponentName = (typeof componentNames)[number];
 
 /** What the flags of each component's program have set. */
 export interface HeldSettings {
-  readonly etcd: { readonly clientUrls?: readonly string[] };
+  readonly etcd: {
+    readonly clientUrls: readonly string[];
+    readonly certificatePem?: string | undefined;
+    /** Set if clients need a certificate. */
+    readonly authoritiesPem?: string | undefined;
+  };
   readonly 'kube-apiserver': ServerFlags & { readonly encryption?: Encryption | undefined };
   readonly 'kube-controller-manager': { readonly isEnabled?: (controller: string) => boolean };
   readonly 'kube-scheduler': object;

@@ -12,11 +12,20 @@ export function outageText({ missing }: Holds, node: string): string | undefined
   return `the API server is down: ${missing} is not serving on ${node}. To see why: ssh ${node}, then crictl ps -a. To restore the node's configuration: drydock repair-nodes`;
 }
 
+/** Calls back at the end of each outage. */
+export function onApiBack(holds: Holds, listener: () => void): Disposable {
+  let isDown = holds.missing !== undefined;
+  return holds.onChange(() => {
+    const wasDown = isDown;
+    isDown = holds.missing !== undefined;
+    if (wasDown && !isDown) listener();
+  });
+}
+
 /** While the API is down, lists and watches wait for it instead of backing off, so informers catch up at once. */
 export function waitingForApi(transport: Transport, holds: Holds): Transport {
   const whenUp = (run: () => void): Disposable => {
-    const subscription = holds.onChange(() => {
-      if (holds.missing !== undefined) return;
+    const subscription = onApiBack(holds, () => {
       subscription.dispose();
       run();
     });

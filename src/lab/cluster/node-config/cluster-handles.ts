@@ -5,6 +5,7 @@ import type { Network } from '../../../nodes/network/index.ts';
 import type { Clock, World } from '../../../platform/index.ts';
 import type { ClusterSpec } from '../cluster-spec.ts';
 import type { ControlPlanes } from '../control-planes/index.ts';
+import type { Keyring } from '../keyring.ts';
 import type { restoreObjects } from '../restore/restore-objects.ts';
 
 /** The parts of a running cluster that the nodes' files act on. */
@@ -16,6 +17,7 @@ export interface ClusterHandles {
   readonly network: Network;
   readonly disks: Disks;
   readonly planes: ControlPlanes;
+  readonly keyring: Keyring;
   readonly restores: ReturnType<typeof restoreObjects>;
   /** Acts as the lab itself. */
   readonly labClient: Client;

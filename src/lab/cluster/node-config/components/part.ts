@@ -1,7 +1,11 @@
 import { toYaml } from '../../../../formats/index.ts';
 import { componentManifest } from '../../component-manifests.ts';
 import { componentNames } from '../../control-planes/index.ts';
+import { dataFolderFile } from '../etcd/data-folder.ts';
 import type { ClusterAccess, NodeConfigPart } from '../types.ts';
+import { apiServer } from './api-server.ts';
+import { controllerManager, scheduler } from './leading.ts';
+import { componentProgram } from './program.ts';
 
 /** The manifests of the control plane, and the programs that they start. */
 export function componentsPart(cluster: ClusterAccess): NodeConfigPart {
@@ -13,9 +17,16 @@ export function componentsPart(cluster: ClusterAccess): NodeConfigPart {
         text: toYaml(manifest),
         mode: 0o600,
       })),
+    programs: (node) =>
+      new Map(
+        [apiServer, controllerManager, scheduler].map((each) => [each.name, componentProgram(cluster, node, each)]),
+      ),
     builtIn: manifests.map(({ metadata: { name }, spec }) => ({
       name,
-      usedFiles: [...new Set(spec.containers[0].command.flatMap((arg) => /=(\/etc\/.*)/.exec(arg)?.[1] ?? []))],
+      usedFiles: [
+        ...new Set(spec.containers[0].command.flatMap((arg) => /=(\/etc\/.*)/.exec(arg)?.[1] ?? [])),
+        ...(name === 'etcd' ? [dataFolderFile.path] : []),
+      ],
       setBuiltIn: (isBuiltIn) => cluster.planes.holds.setBuiltIn(name, isBuiltIn),
     })),
   };
