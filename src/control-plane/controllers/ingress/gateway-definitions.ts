@@ -54,11 +54,21 @@ const filter = {
   requestMirror: anything,
 };
 
+const backend = {
+  ...object({ ...reference, port, weight: integer(0, 1_000_000), filters: list(anything) }, 'name'),
+  'x-kubernetes-validations': [
+    {
+      rule: "has(self.port) || (has(self.group) && self.group != '') || (has(self.kind) && self.kind != 'Service')",
+      message: 'Must have port for Service reference',
+    },
+  ],
+};
+
 const rule = {
   name: text,
   matches: list(object(match), 64),
   filters: list(object(filter, 'type')),
-  backendRefs: list(object({ ...reference, port, weight: integer(0, 1_000_000), filters: list(anything) }, 'name')),
+  backendRefs: list(backend),
 };
 
 const condition = (type: string) => column(type, `.status.conditions[?(@.type=="${type}")].status`);

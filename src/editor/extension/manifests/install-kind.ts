@@ -1,5 +1,6 @@
 import {
   applications,
+  gatewayResources,
   hasReason,
   type ObjectRef,
   resourceRefs,
@@ -23,20 +24,24 @@ export function missingAddOn({ other, discovery }: ClusterSession, { apiVersion,
   return isGateway ? 'Gateway API' : undefined;
 }
 
-/** Asks the lab for the add-on of a kind, as one does with kubectl. Waits until the kind is there, or for some time. */
+/** Asks the lab for the add-on of a kind, as one does with kubectl. Waits until its kinds are there, or for some time. */
 export async function installKind(session: ClusterSession, kind: Kind): Promise<void> {
   const addOn = missingAddOn(session, kind);
   if (addOn === undefined) return;
   const namespaces = session.client.resource(resourceRefs.Namespace);
   if (addOn === 'Gateway API')
-    await namespaces.patch({ name: 'kube-system' }, { metadata: { labels: { [gatewayApiLabel]: 'on' } } });
+    // The lab installs on a change, and the label is still there if the definitions were deleted.
+    for (const value of [null, 'on'])
+      await namespaces.patch({ name: 'kube-system' }, { metadata: { labels: { [gatewayApiLabel]: value } } });
   else
     await namespaces.create({ metadata: { name: argoCdNamespace }, spec: {} }).catch((error: unknown) => {
       if (!hasReason(error, 'AlreadyExists')) throw error;
     });
   const { group } = splitApiVersion(kind.apiVersion);
+  const wanted = addOn === 'Gateway API' ? Object.values(gatewayResources) : [kind];
   for (const startMs = Date.now(); Date.now() - startMs < installMsMax; ) {
-    if ((await session.refreshDiscovery()).ofGroupKind(group, kind.kind) !== undefined) return;
+    const discovery = await session.refreshDiscovery();
+    if (wanted.every((each) => discovery.ofGroupKind(group, each.kind) !== undefined)) return;
     await realClock.sleep(200);
   }
 }
