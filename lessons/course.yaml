@@ -9,7 +9,7 @@ chapters:
     lessons: [raft, quorum, scheduler, requests, probes, node-down, kube-proxy, autoscaling]
   - title: { en: A tour of the resources, ko: 리소스 한 바퀴 }
     lessons:
-      [manifest, configuration, jobs, daemonset, volumes, statefulset, ingress, network-policy, rbac]
+      [manifest, configuration, jobs, daemonset, volumes, statefulset, ingress, network-policy, rbac, gateway-api]
   - title: { en: The basics, ko: 쿠버네티스 기초 }
     lessons:
       - docker-build
@@ -92,7 +92,7 @@ path:
   - title: { en: Inside the network, ko: 네트워크 속으로 }
     lessons: [pod-network, kube-proxy]
   - title: { en: Towards production, ko: 운영 환경으로 }
-    lessons: [real-clusters, web-service, gitops, monitoring]
+    lessons: [real-clusters, web-service, gitops, monitoring, gateway-api]
 # Lessons that can be taken in several ways, with the name on each way's button. The lists above have the first way.
 ways:
   - { docker-build: Node.js, docker-build-python: Python }
@@ -132,8 +132,10 @@ explains:
     title: { en: "Ingress: routing by host and path", ko: "인그레스: 호스트와 경로로 라우팅" }
     reasons: [ingress-class, ingress-service, ingress-port, ingress-secret, ingress-no-rule, ingress-other-rule, ingress-conflict,
       ingress-pattern, ingress-prefix, ingress-rewrite, ingress-body-size, ingress-response, ingress-detour,
-      ingress-certificate, ingress-ignored, nginx-response, gateway-unserved, gateway-listener, gateway-no-route,
-      route-unattached, route-backend]
+      ingress-certificate, ingress-ignored, nginx-response]
+  - lesson: gateway-api
+    title: { en: "Gateway API: one entry point, many teams", ko: "게이트웨이 API: 진입점 하나, 여러 팀" }
+    reasons: [gateway-unserved, gateway-listener, gateway-no-route, route-unattached, route-backend]
   - lesson: network-policy
     title: { en: "NetworkPolicies: who may connect", ko: "네트워크폴리시: 연결 허용과 차단" }
     reasons: [policy-no-pods, policy-dns, policy-drops, policy-loose, policy-admits]

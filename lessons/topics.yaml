@@ -154,10 +154,15 @@ kube-proxy:
   fields: sessionAffinity
   words: kube-proxy, proxy, iptables, IPVS, nftables, userspace, DNAT, conntrack, 프록시, 큐브 프록시
 ingress:
-  kinds: Ingress, IngressClass, Gateway, GatewayClass, HTTPRoute
+  kinds: Ingress, IngressClass
   fields: ingressClassName, pathType, defaultBackend, tls, Ingress.rules, Ingress.host, Ingress.paths, Ingress.path,
     Ingress.backend, Ingress.port, Ingress.secretName
-  words: ing, ingress controller, routing, rules, host, path, 잉그레스, 라우팅, 게이트웨이
+  words: ing, ingress controller, routing, rules, host, path, 잉그레스, 라우팅
+gateway-api:
+  kinds: Gateway, GatewayClass, HTTPRoute
+  fields: gatewayClassName, listeners, allowedRoutes, parentRefs, backendRefs, HTTPRoute.hostnames, HTTPRoute.matches,
+    HTTPRoute.weight
+  words: Gateway API, gtw, canary release, traffic splitting, ResolvedRefs, NotAllowedByListeners, 가중치, 트래픽 분할
 network-policy:
   kinds: NetworkPolicy
   fields: podSelector, namespaceSelector, policyTypes, ipBlock, egress, NetworkPolicy.ingress, NetworkPolicy.ports,
