@@ -106,3 +106,122 @@
               storage: true
               schema: { openAPIV3Schema: { type: object, properties: { spec: { type: object, properties: { "{{field}}": { type: integer } } } } } }
   shortCut: [{ apply: { <<: *crd, spec: { <<: *spec, scope: Cluster } } }]
+
+- id: drain-a-node
+  number: 74
+  lesson: node-down
+  minutes: 4
+  ownLab: true
+  values: { name: [web, front, pages], node: [node-2, node-3] }
+  start:
+    - { make: "Deployment {{name}}", spec.replicas: 4, pod.volumes: [{ name: cache, emptyDir: {} }] }
+    - { make: DaemonSet agent }
+    - { make: Pod scratch, pod.nodeName: "{{node}}" }
+  title: { en: Empty a node for maintenance, ko: 점검을 위해 노드 비우기 }
+  text:
+    en: "`{{node}}` gets a new disk. Make it unschedulable, and evict all pods but those of DaemonSets. The pod `scratch` and temporary data may be lost. `{{name}}` must have 4 ready pods afterwards."
+    ko: "`{{node}}`의 디스크를 교체하려고 합니다. 노드를 스케줄 불가로 만들고, 데몬셋의 파드만 남기고 모두 내보내세요. `scratch` 파드와 임시 데이터는 없어져도 됩니다. 끝난 뒤 `{{name}}`의 파드 4개가 준비되어 있어야 합니다."
+  checks:
+    - { id: cordoned, object: "nodes/{{node}}", equals: { spec.unschedulable: true }, text: { en: The node takes no new pods, ko: 노드가 새 파드를 받지 않습니다 } }
+    - id: empty
+      cel: objects.filter(p, p.spec.?nodeName.orValue('') == '{{node}}').map(p, p.metadata.labels.app) == ['agent']
+      of: pods
+      text: { en: Only the DaemonSet's pod is left there, ko: 그 노드에 데몬셋의 파드만 남았습니다 }
+    - { id: ready, after: empty, pods: "app={{name}}", ready: 4, text: { en: 4 pods are ready elsewhere, ko: 다른 노드에서 파드 4개가 준비되었습니다 } }
+  hints:
+    - { en: "`kubectl drain` does both.", ko: "`kubectl drain`이 두 가지를 모두 합니다." }
+    - { en: Its error names a flag for each sort of pod that it refuses to evict., ko: 내보낼 수 없는 파드의 종류마다 필요한 플래그가 오류에 나옵니다. }
+  result:
+    en: "Nothing recreates a pod without a controller, so drain asks for `--force`. After the work, run `kubectl uncordon`."
+    ko: "컨트롤러가 없는 파드는 다시 만들어지지 않으므로 `--force`가 필요합니다. 점검이 끝나면 `kubectl uncordon`을 실행합니다."
+  solution: ["kubectl drain {{node}} --ignore-daemonsets --delete-emptydir-data --force"]
+  shortCut: ["kubectl cordon {{node}}"]
+
+- id: back-up-etcd
+  number: 75
+  lesson: etcd-backup
+  minutes: 4
+  ownLab: true
+  values: &snapshots { file: [nightly, snapshot, before-upgrade] }
+  title: { en: Back up etcd, ko: etcd 백업하기 }
+  text:
+    en: "On `node-1`, save a snapshot of etcd as `/root/{{file}}.db`. Use `ssh node-1`."
+    ko: "`node-1`에서 etcd의 스냅샷을 `/root/{{file}}.db`에 저장하세요. `ssh node-1` 명령으로 접속합니다."
+  checks:
+    - id: saved
+      ssh: node-1
+      exec: test -s /root/{{file}}.db && etcdutl snapshot status /root/{{file}}.db && echo readable
+      contains: readable
+      text: { en: The file is a snapshot of etcd, ko: 파일이 etcd의 스냅샷입니다 }
+  hints:
+    - { en: "`/etc/kubernetes/manifests/etcd.yaml` names etcd's address and certificates.", ko: "etcd의 주소와 인증서는 `/etc/kubernetes/manifests/etcd.yaml`에 있습니다." }
+    - { en: "`etcdctl snapshot save` needs `--cacert`, `--cert` and `--key`.", ko: "`etcdctl snapshot save`에는 `--cacert`, `--cert`, `--key`가 필요합니다." }
+  result:
+    en: A snapshot has all objects, including Secrets, but not the files of volumes.
+    ko: 스냅샷에는 시크릿을 포함한 모든 오브젝트가 들어 있지만 볼륨의 파일은 없습니다.
+  solution:
+    - &save
+      ssh: node-1
+      run: >-
+        etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt
+        --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key snapshot save /root/{{file}}.db
+  shortCut: [{ ssh: node-1, run: "kubectl get all -A -o yaml > /root/{{file}}.db" }]
+
+- id: restore-etcd
+  number: 76
+  lesson: etcd-backup
+  minutes: 6
+  values: { <<: *snapshots, name: [prices, licences, routes] }
+  start: [{ make: "ConfigMap {{name}}", data: { edition: "{{suffix}}" } }]
+  setUp:
+    - *save
+    - { ssh: node-1, run: "kubectl -n {{namespace}} delete configmap {{name}}" }
+  title: { en: Restore etcd, ko: etcd 복원하기 }
+  text:
+    en: "The ConfigMap `{{name}}` was deleted by mistake. On `node-1`, restore the snapshot `/root/{{file}}.db` into `/var/lib/etcd-restored`, and run etcd on that data. Use `ssh node-1`."
+    ko: "컨피그맵 `{{name}}`을(를) 실수로 지웠습니다. `node-1`에서 스냅샷 `/root/{{file}}.db`를 `/var/lib/etcd-restored`에 복원하고, etcd가 그 데이터로 실행되게 하세요. `ssh node-1` 명령으로 접속합니다."
+  checks:
+    - id: folder
+      ssh: node-1
+      exec: test -d /var/lib/etcd-restored/member && cat /etc/kubernetes/manifests/etcd.yaml
+      contains: /var/lib/etcd-restored
+      text: { en: The manifest of etcd names the restored data, ko: etcd의 매니페스트가 복원한 데이터를 가리킵니다 }
+    - { id: back, cel: "object.data.edition == '{{suffix}}'", of: "configmaps/{{name}}", text: { en: The ConfigMap is back, ko: 컨피그맵이 돌아왔습니다 } }
+  hints:
+    - { en: "`etcdutl snapshot restore` writes a new data folder. It does not change the running etcd.", ko: "`etcdutl snapshot restore`는 새 데이터 폴더를 만들 뿐, 실행 중인 etcd는 바꾸지 않습니다." }
+    - { en: "Change the `hostPath` of the volume `etcd-data` in `/etc/kubernetes/manifests/etcd.yaml`.", ko: "`/etc/kubernetes/manifests/etcd.yaml`에서 `etcd-data` 볼륨의 `hostPath`를 바꾸세요." }
+  result:
+    en: All changes after the snapshot are lost. In production, stop the API servers first, and restart the other components afterwards.
+    ko: 스냅샷 이후의 변경은 모두 사라집니다. 운영 환경에서는 API 서버를 먼저 멈추고, 복원한 뒤 다른 컴포넌트도 다시 시작합니다.
+  solution:
+    - ssh: node-1
+      run:
+        - &restore etcdutl snapshot restore /root/{{file}}.db --data-dir /var/lib/etcd-restored
+        - "sed -i 's#path: /var/lib/etcd$#path: /var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml"
+  otherSolution: [{ ssh: node-1, run: [*restore, "sed -i 's#/var/lib/etcd#/var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml"] }]
+  shortCut: [{ ssh: node-1, run: *restore }, "kubectl create configmap {{name}} --from-literal=edition={{suffix}}"]
+
+- id: join-a-node
+  number: 77
+  lesson: node-down
+  minutes: 4
+  values: { node: [node-2, node-3] }
+  setUp:
+    - { ssh: "{{node}}", run: kubeadm reset --force }
+    - { ssh: node-1, run: "kubectl delete node {{node}}" }
+  title: { en: Join a node, ko: 노드 조인하기 }
+  text:
+    en: "The machine `{{node}}` has kubeadm and a kubelet, but is not part of the cluster. Join it. The control plane is on `node-1`, and `ssh` reaches both."
+    ko: "`{{node}}` 머신에는 kubeadm과 kubelet이 설치되어 있지만 클러스터에 속해 있지 않습니다. 이 머신을 조인하세요. 컨트롤 플레인은 `node-1`에 있고, 둘 다 `ssh`로 접속할 수 있습니다."
+  checks:
+    - { id: kubelet, cel: "object.status.kubelet.state == 'Running'", of: "nodeconfigs.lab.drydock.dev/{{node}}", text: { en: Its kubelet runs, ko: kubelet이 실행 중입니다 } }
+    - { id: ready, condition: Ready, of: "nodes/{{node}}", text: { en: The node is ready, ko: 노드가 준비되었습니다 } }
+  hints:
+    - { en: "A new node needs a token. See `kubeadm token create --help` on `node-1`.", ko: "새 노드에는 토큰이 필요합니다. `node-1`에서 `kubeadm token create --help`를 보세요." }
+    - { en: "`--print-join-command` prints the line to run on `{{node}}`.", ko: "`--print-join-command`를 붙이면 `{{node}}`에서 실행할 명령이 출력됩니다." }
+  result:
+    en: With the token, the node asks for its certificate. With the hash, it knows that it has reached the right cluster.
+    ko: 노드는 토큰으로 자기 인증서를 요청하고, 해시로 올바른 클러스터에 접속했는지 확인합니다.
+  solution:
+    - { ssh: node-1, run: kubeadm token create --print-join-command }
+    - { ssh: "{{node}}", paste: kubeadm join }

@@ -115,3 +115,81 @@
     - &scaler kubectl autoscale deployment {{name}} --min=2 --max={{most}} --cpu={{percent}}%
   otherSolution: ["kubectl set resources deployment {{name}} --limits=cpu=20m", *scaler]
   shortCut: [*scaler]
+
+- id: reserve-a-node
+  number: 72
+  lesson: scheduler
+  minutes: 5
+  ownLab: true
+  values: { name: *names, node: [node-2, node-3], team: [ml, billing, search] }
+  start: [{ make: "Deployment {{name}}", spec.replicas: 3 }]
+  title: { en: Reserve a node with a taint, ko: 테인트로 전용 노드 만들기 }
+  text:
+    en: "Give `{{node}}` the taint `team={{team}}:NoSchedule`. Then have the scheduler place all 3 pods of the Deployment `{{name}}` there."
+    ko: "`{{node}}` 노드에 테인트 `team={{team}}:NoSchedule`을 추가하세요. 그런 다음 스케줄러가 디플로이먼트 `{{name}}`의 파드 3개를 모두 그 노드에 배치하게 하세요."
+  checks:
+    - id: taint
+      cel: object.spec.taints.exists(t, t.key == 'team' && t.value == '{{team}}' && t.effect == 'NoSchedule')
+      of: nodes/{{node}}
+      text: { en: The node has the taint, ko: 노드에 테인트가 있습니다 }
+    - id: spec
+      cel: >-
+        [object.spec.template.spec].all(p, !has(p.nodeName) && (has(p.nodeSelector) || has(p.affinity.nodeAffinity))
+        && p.tolerations.exists(t, t.?key.orValue('team') == 'team' && t.?effect.orValue('NoSchedule') == 'NoSchedule'
+        && (t.?operator.orValue('') == 'Exists' || t.value == '{{team}}')))
+      of: deployments.apps/{{name}}
+      text: { en: The template tolerates it and selects the node, ko: 템플릿이 테인트를 허용하고 그 노드를 선택합니다 }
+    - { id: placed, after: spec, pods: "app={{name}}", node: "{{node}}", ready: 3, text: { en: 3 pods are ready there, ko: 그 노드에서 파드 3개가 준비되었습니다 } }
+  hints:
+    - { en: "See `kubectl taint --help` and `kubectl explain pod.spec.tolerations`.", ko: "`kubectl taint --help`와 `kubectl explain pod.spec.tolerations`를 보세요." }
+    - { en: "The pods also need a `nodeSelector`. Each node has the label `kubernetes.io/hostname`.", ko: "파드에는 `nodeSelector`도 필요합니다. 모든 노드에는 `kubernetes.io/hostname` 레이블이 있습니다." }
+  result:
+    en: A taint keeps other pods away. A toleration lets yours in, but does not send them there.
+    ko: 테인트는 다른 파드를 막습니다. 톨러레이션은 들어가도록 허용할 뿐, 파드를 그 노드로 보내지는 않습니다.
+  solution:
+    - &taint kubectl taint node {{node}} team={{team}}:NoSchedule
+    - edit: deployment {{name}}
+      set: { pod.tolerations: [{ key: team, value: "{{team}}", effect: NoSchedule }], pod.nodeSelector: &host { kubernetes.io/hostname: "{{node}}" } }
+  otherSolution: [{ edit: "deployment {{name}}", set: { pod.tolerations: [{ key: team, operator: Exists }], pod.nodeSelector: *host } }, *taint]
+  shortCut: [*taint, { edit: "deployment {{name}}", set: { pod.nodeName: "{{node}}" } }]
+
+- id: run-a-static-pod
+  number: 73
+  lesson: cluster-tour
+  minutes: 4
+  ownLab: true
+  values: { name: *names, node: [node-2, node-3] }
+  title: { en: Run a static pod, ko: 스태틱 파드 실행하기 }
+  text:
+    en: "Have the kubelet of `{{node}}` run a static pod `{{name}}` of the image `nginx:1.27`, in the namespace `default`. Use `ssh {{node}}`."
+    ko: "`{{node}}`의 kubelet이 `default` 네임스페이스에서 `nginx:1.27` 이미지로 스태틱 파드 `{{name}}`을(를) 실행하게 하세요. `ssh {{node}}` 명령으로 접속합니다."
+  checks:
+    - id: runs
+      cel: object.status.staticPods.exists(p, p.name in ['{{name}}', '{{name}}-{{node}}'] && p.state == 'Running')
+      of: nodeconfigs.lab.drydock.dev/{{node}}
+      text: { en: The kubelet runs it from a file, ko: kubelet이 파일을 읽어 실행합니다 }
+    - id: mirror
+      cel: object.spec.containers[0].image.endsWith('nginx:1.27')
+      of: pods/{{name}}-{{node}}
+      namespace: default
+      text: { en: Its mirror pod has the image, ko: 미러 파드의 이미지가 맞습니다 }
+  hints:
+    - { en: "Look for `staticPodPath` in the node's `/var/lib/kubelet/config.yaml`.", ko: "노드의 `/var/lib/kubelet/config.yaml`에서 `staticPodPath`를 찾으세요." }
+    - { en: "Save a Pod's manifest in that folder. `kubectl run` with `--dry-run=client -o yaml` prints one.", ko: "그 폴더에 파드 매니페스트를 저장하세요. `kubectl run`에 `--dry-run=client -o yaml`을 붙이면 매니페스트가 출력됩니다." }
+  result:
+    en: The API server has only a mirror of this pod. To delete the pod, remove its file.
+    ko: API 서버에는 미러 파드만 있습니다. 파드를 지우려면 파일을 지워야 합니다.
+  solution:
+    - ssh: "{{node}}"
+      run: |
+        cat > /etc/kubernetes/manifests/{{name}}.yaml <<EOF
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: {{name}}
+        spec:
+          containers:
+            - name: app
+              image: nginx:1.27
+        EOF
+  shortCut: ["kubectl run {{name}}-{{node}} -n default --image=nginx:1.27"]

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { readPracticeCatalog } from '../../../scripts/lesson/course.ts';
 import {
   drawExam,
   examWeights,
@@ -41,4 +42,18 @@ it('has the same clock after it was stored', () => {
   const stored = parseExam(JSON.parse(JSON.stringify(exam))) ?? expect.fail();
   expect([0, 60_000, 119_999, 120_000, 1e9].map((nowMs) => minutesLeftOf(stored, nowMs))).toEqual([2, 1, 1, 0, 0]);
   expect([stored, parseExam(undefined)]).toEqual([exam, undefined]);
+});
+
+it('draws and scores a mock CKA by the weights of its curriculum', async () => {
+  const catalog = await readPracticeCatalog();
+  const take = (count: number) => {
+    const drawn = drawExam(catalog.tasks, count, seededRandom(), 'CKA');
+    const taken = drawn.map(({ domain }) => ({ code: '', domain, isSolved: domain === 'cka-troubleshooting' }));
+    const score = scoreOf({ startedAtMs: 0, tasks: taken });
+    return [score.percent, score.domains.map((domain) => domain.tasks.length)];
+  };
+  expect([take(20), take(5)]).toEqual([
+    [30, [5, 3, 4, 2, 6]],
+    [30, [1, 1, 1, 1, 1]],
+  ]);
 });

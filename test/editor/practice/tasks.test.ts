@@ -1,4 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
+import { connectSession } from '../../../src/editor/extension/connection/session.ts';
+import { runOnNode } from '../../../src/editor/extension/lessons/lesson-reach.ts';
+import { createLessonScene } from '../../../src/editor/extension/lessons/lesson-scene.ts';
+import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { firstSeed, openPracticeLab } from './lab.ts';
 import { playSolution } from './play-task.ts';
 
@@ -11,6 +15,30 @@ const tasks = lab.catalog.tasks.filter(({ id }) => process.env['TASKS'] === 'all
 
 describe.concurrent('the scripted learner', () => {
   for (const task of tasks) it(`solves ${task.id}`, () => playSolution(lab, task, firstSeed));
+
+  it('can resume and clean up a lesson that has left the API server down', () => {
+    const exercise = lab.make({ task: 75, seed: 1 });
+    const lesson = { ...exercise.lesson, nodes: { setUp: [], cleanUp: [{ ssh: 'node-1', run: 'rm /root/away' }] } };
+    return lab.play(exercise, async ({ act, cluster, session }) => {
+      await act([
+        { ssh: 'node-1', run: ['mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/away', '! kubectl get ns'] },
+      ]);
+      const logged: string[] = [];
+      const reloaded = await connectSession(cluster.kubeconfigPath, 0, (line) => logged.push(line));
+      const sceneOf = (other: object) =>
+        createLessonScene(reloaded, { ...lesson, ...other }, '', { cliPath: '', folder: '', onLog() {} });
+      try {
+        const nodes = reloaded.objects.informer(resourceRefs.Node);
+        expect(await sceneOf({}).set()).toBe(session.state.progress.sceneId);
+        await expect(sceneOf({ id: 'other', nodes: undefined }).set()).rejects.toMatchObject({ subject: lesson.id });
+        await sceneOf({}).clear();
+        await nodes.waitForSync();
+        expect([logged, await runOnNode(reloaded, 'node-1', 'ls /root')]).toEqual([[], '']);
+      } finally {
+        reloaded.dispose();
+      }
+    });
+  });
 });
 
 it('has no text that a comma has cut short, as in { en: a, b, ko: c }', () => {

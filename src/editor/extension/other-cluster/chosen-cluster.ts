@@ -55,7 +55,10 @@ function withProxySettings(): NodeJS.ProcessEnv {
 }
 
 /** A window always begins with the lab, so no plugin runs and no cluster is asked before the user chooses it. */
-export function createChosenCluster(lab: WindowLabs, log: vscode.LogOutputChannel): ChosenCluster {
+export function createChosenCluster(
+  lab: Cluster & Partial<Pick<WindowLabs, 'exerciseId'>>,
+  log: vscode.LogOutputChannel,
+): ChosenCluster {
   const changes = new Emitter<ClusterChange>();
   let other: Connection | undefined;
   const tell = ({ state, message }: ClusterChange) => {

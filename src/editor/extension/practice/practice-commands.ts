@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { examSizes } from '../../practice/index.ts';
+import { examSizes, type Level } from '../../practice/index.ts';
 import type { Commands } from '../command-ids.ts';
 import type { Parts } from '../parts.ts';
 import { askText } from '../ui/ask.ts';
@@ -22,7 +22,7 @@ export function practiceCommands({ practice, practiceStore, library, course }: P
         [3, t('One fault hides another')],
         ['nodes', t('A broken node or component')],
       ] as const;
-      const level = await pick(t('New puzzle'), levels, given);
+      const level = await pick<Level | 'nodes'>(t('New puzzle'), levels, given);
       if (level === 'nodes') await practice.openNew({ kind: 'task', domain: 'cka-nodes' });
       else if (level !== undefined) await practice.openNew({ kind: 'puzzle', level });
     },

@@ -6,6 +6,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createDeferred } from '../../../../src/base/index.ts';
 import { createCluster } from '../../../../src/editor/extension/lab/cluster-lifecycle.ts';
 import { type OpenLab, openLab } from '../../../../src/editor/extension/lab/open-lab.ts';
+import { findPlaces } from '../../../../src/editor/extension/lab/window-lab.ts';
 
 vi.mock('vscode', () => ({
   CancellationError: class extends Error {},
@@ -32,7 +33,10 @@ afterEach(async () => {
 
 const log = { info: () => undefined, error: () => undefined, debug: () => undefined } as unknown as LogOutputChannel;
 const create = () =>
-  createCluster({ globalStorageUri: { fsPath: folder }, extensionPath: folder } as ExtensionContext, log);
+  createCluster(
+    () => findPlaces({ globalStorageUri: { fsPath: folder }, extensionPath: folder } as ExtensionContext, log),
+    log,
+  );
 /** The lab of another window, whose process has this id. */
 const joinedLab = (pid: number): OpenLab => ({
   session: { kubeconfigPath: '/kubeconfig', credentials: { server: '' }, dispose: vi.fn() } as never,

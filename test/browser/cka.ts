@@ -1,0 +1,132 @@
+import assert from 'node:assert/strict';
+import { mkdirSync } from 'node:fs';
+import path from 'node:path';
+import type { Page } from 'playwright-core';
+import { closeWelcome, webviewWith } from '../../scripts/browser.ts';
+import { until } from '../../scripts/lesson/learner.ts';
+import { formatCode, formatExamCode, recipesOfExam } from '../../src/editor/practice/index.ts';
+import { isAlive, lockHolder } from '../../src/platform/real/index.ts';
+import { inKorean } from './korean.ts';
+import { agree, openPractice, press, reload, startShortExam, storedIn } from './practice.ts';
+import { terminalOf } from './terminal-parts.ts';
+import { partsOf, startVsCode, type Step, type Walk } from './walk.ts';
+
+/** Numbers of the catalog. The first needs no lab of its own. */
+const [ordinary, drain, backUp] = [1, 74, 75];
+const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
+
+/** Throw-away labs and the mock CKA: in Korean, on a laptop's screen. */
+export async function ckaWalk(walk: Walk): Promise<void> {
+  const workspace = path.join(walk.scratch, 'cka-class');
+  mkdirSync(workspace, { recursive: true });
+  const code = await startVsCode(walk, 'cka', { settings: { 'drydock.language': 'ko' } });
+  try {
+    const page = await code.open(workspace);
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await closeWelcome(page);
+    await exam(page, walk.step, path.join(path.dirname(code.lab), 'exercises'));
+    await alone(page, walk.step);
+  } finally {
+    await code.stop();
+  }
+}
+
+async function openCode(page: Page, code: string): Promise<void> {
+  const map = await openPractice(page);
+  await map.locator('.practice [type=text]').fill(code);
+  await press(map, 'Open the code');
+}
+
+let askCount = 0;
+
+/** Runs a line in the exercise's terminal, and expects its whole output. */
+async function expectLine(page: Page, line: string, output: string): Promise<void> {
+  await press(await webviewWith(page, '.exercise .checks'), 'Open the terminal');
+  await terminalOf(page).prompt();
+  await terminalOf(page).enter(`echo "${++askCount}:$(${line})."`);
+  await terminalOf(page).shows(`${askCount}:${output}.`);
+}
+
+const expectCordoned = (page: Page, count: number): Promise<void> =>
+  expectLine(page, 'kubectl get nodes --no-headers | grep -vc Disabled', String(3 - count));
+
+async function exam(page: Page, step: Step, exercises: string): Promise<void> {
+  const { picture } = partsOf(page);
+  const plan = { tasks: [ordinary, drain, backUp], minutes: 30, seed: 1 };
+  const pids = new Set<number>();
+  const goTo = async (number: number): Promise<void> => {
+    const panel = await webviewWith(page, '.exam-tasks');
+    const button = panel
+      .locator('.exam-tasks button')
+      .nth(recipesOfExam(plan).findIndex(({ task }) => task === number));
+    await button.click();
+    await button.and(panel.locator('[aria-current]')).waitFor();
+    const status = page.locator('.statusbar-item', { hasText: inKorean('Throw-away lab') });
+    await status.waitFor({ state: number === ordinary ? 'hidden' : 'visible' });
+    for (const id of storedIn(exercises)) {
+      const pid = await lockHolder(path.join(exercises, id, 'lab'));
+      if (pid !== undefined) pids.add(pid);
+    }
+    assert([...pids].filter(isAlive).length <= 1, 'several throw-away labs run');
+  };
+  await step('a cluster-wide task disturbs neither other tasks nor the own lab', async () => {
+    await openCode(page, formatExamCode(plan));
+    await agree(page, 'Start the exam');
+    await goTo(drain);
+    await expectLine(page, 'kubectl cordon node-2', 'node/node-2 cordoned');
+    await picture('cka-1-drain');
+    for (const other of [ordinary, backUp]) {
+      await goTo(other);
+      await expectCordoned(page, 0);
+      await picture(`cka-2-task-${other}`);
+    }
+  });
+  await step('work survives a reload, also with the API server down', async () => {
+    await expectLine(page, `ssh node-1 'mv ${manifest} /root; while kubectl get ns; do sleep 1; done' &>/dev/null`, '');
+    await reload(page);
+    await expectLine(page, 'ssh node-1 ls /root', 'kube-apiserver.yaml');
+    await picture('cka-3-down');
+    assert.equal(await page.locator('.notification-toast .codicon-error').count(), 0);
+    await goTo(drain);
+    await expectCordoned(page, 1);
+    await terminalOf(page).enter('kubectl drain node-2 node-3 --ignore-daemonsets --delete-emptydir-data --force');
+    await webviewWith(page, '.checklist.complete');
+  });
+  await step('the end of the exam leaves no process and no folder', async () => {
+    await press(await webviewWith(page, '.exam-tasks'), 'End the exam');
+    await agree(page, 'End the exam');
+    await webviewWith(page, '.verdict:has-text("33%")');
+    await until(
+      () => 'a lab stays',
+      () => storedIn(exercises).length === 0 && ![...pids].some(isAlive),
+    );
+  });
+  await step('the mock CKA has five domains, and says what it leaves out', async () => {
+    const map = await openPractice(page);
+    await map.getByText('CNI').scrollIntoViewIfNeeded();
+    await picture('cka-4-offer');
+    await startShortExam(map, 'CKA');
+    await press(await webviewWith(page, '.exam-tasks'), 'End the exam');
+    await agree(page, 'End the exam');
+    const score = await webviewWith(page, '.score:has-text("CNI")');
+    assert.equal(await score.locator('.score h3', { hasText: 'CKA' }).count(), 5);
+    await picture('cka-5-score');
+  });
+}
+
+async function alone(page: Page, step: Step): Promise<void> {
+  await step('starting over gives a new lab', async () => {
+    await openCode(page, formatCode({ task: drain, seed: 1 }));
+    await expectLine(page, 'kubectl cordon node-2', 'node/node-2 cordoned');
+    const panel = await webviewWith(page, '.own-lab');
+    for (const count of [1, 2, 3]) {
+      await panel.locator('[data-focus=hint]').click();
+      await panel.locator('.hint h2', { hasText: inKorean('Hint {0}', count) }).waitFor();
+    }
+    await press(panel, 'Start over');
+    await agree(page, 'Start over');
+    await panel.locator('[data-focus=hint]').waitFor();
+    await expectCordoned(page, 0);
+    await partsOf(page).picture('cka-6-again');
+  });
+}
