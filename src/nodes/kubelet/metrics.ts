@@ -6,6 +6,7 @@ import type { ContainerStats, MachineStats } from '../../linux/kernel/index.ts';
 import { kubeletVersion, type NodeSettings } from './node/node-status.ts';
 import type { PodDriver } from './pod/pod-driver.ts';
 import { containerSpec } from './pod/pod-facts.ts';
+import { isStaticPod } from './static/mirror-pods.ts';
 
 export interface MetricsSources {
   readonly node: NodeSettings;
@@ -34,9 +35,12 @@ export function kubeletMetrics(path: string, sources: MetricsSources): string | 
   switch (path.replace(/\/$/, '')) {
     case '/metrics': {
       const states = containers.map(({ state }) => state.state);
+      const filePodCount = pods.filter(({ pod }) => isStaticPod(pod)).length;
       return (
         componentWriter(kubeletVersion).text() +
-        tableText(ownTable, [{ node, staticPodCount, podCount: pods.length, sandboxCount: sandboxes.length, states }])
+        tableText(ownTable, [
+          { node, staticPodCount, filePodCount, podCount: pods.length, sandboxCount: sandboxes.length, states },
+        ])
       );
     }
     case '/metrics/resource':
@@ -81,18 +85,22 @@ const groupByPod = (all: readonly Running[]) =>
 const ownTable: MetricTable<{
   readonly node: NodeSettings;
   readonly podCount: number;
+  readonly filePodCount: number;
   readonly sandboxCount: number;
   readonly staticPodCount: number;
   readonly states: readonly string[];
 }> = {
   kubelet_active_pods: [
     'Pods that have not ended.',
-    ({ podCount, staticPodCount }) => [
-      [{ static: '' }, podCount],
-      [{ static: 'true' }, staticPodCount],
+    ({ podCount, filePodCount, staticPodCount }) => [
+      [{ static: '' }, podCount - filePodCount],
+      [{ static: 'true' }, staticPodCount + filePodCount],
     ],
   ],
-  kubelet_mirror_pods: ['Static pods that the API server shows.', ({ staticPodCount }) => staticPodCount],
+  kubelet_mirror_pods: [
+    'Static pods that the API server shows.',
+    ({ staticPodCount, filePodCount }) => staticPodCount + filePodCount,
+  ],
   kubelet_node_name: ['The name of the node. The value is always 1.', ({ node }) => [[{ node: node.name }, 1]]],
   kubelet_running_containers: [
     'Containers, by state.',

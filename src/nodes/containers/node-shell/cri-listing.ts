@@ -34,12 +34,16 @@ export type PodContainer = ListedContainer & { readonly pod: ListedPod; readonly
 
 type Labels = Readonly<Record<string, string>>;
 
+/** Kubernetes: ContainerGCPeriod. */
+const stoppedListedMs = 60_000;
 const stoppedByRuntime = new WeakMap<object, Map<string, ListedPod>>();
 
-/** The built-in components that crictl has stopped, by pod ID. Like containers, they are listed until they are removed. */
-export function stoppedBuiltIns({ runtime }: NodeAccess): Map<string, ListedPod> {
+/** The built-in components that crictl has stopped, by pod ID. Like containers, they are listed for a while. */
+export function stoppedBuiltIns({ runtime, host }: NodeAccess): Map<string, ListedPod> {
   const stopped = stoppedByRuntime.get(runtime) ?? new Map<string, ListedPod>();
   stoppedByRuntime.set(runtime, stopped);
+  for (const { id, containers } of stopped.values())
+    if (host.clock.nowMs() - (containers[0]?.finishedAtMs ?? 0) > stoppedListedMs) stopped.delete(id);
   return stopped;
 }
 

@@ -64,6 +64,8 @@ export function toStaticPod(given: Pod, nodeName: string, source: 'file' | 'http
       name: `${name}-${nodeName}`,
       namespace: namespace || 'default',
       uid,
+      resourceVersion: '1',
+      creationTimestamp: '',
       ...(labels && { labels }),
       annotations: { ...annotations, [hashAnnotation]: uid, [sourceAnnotation]: source },
     },

@@ -9,7 +9,7 @@ export interface FilePodState {
   readonly name: string;
   readonly namespace: string;
   readonly state: 'Running' | 'Waiting' | 'Failed';
-  /** Such as CrashLoopBackOff or FailedMount. Empty if the pod runs and is ready. */
+  /** Such as CrashLoopBackOff, FailedMount or NoMirrorPod. Empty if all is well. */
   readonly reason: string;
   /** After a crash, the last line of the container's log. */
   readonly message: string;
@@ -20,12 +20,18 @@ type Verdict = readonly [state: FilePodState['state'], reason: string, message: 
 const harmlessReasons = new Set(['ContainerCreating', 'PodInitializing', 'WaitingForTrust']);
 
 /** `driver` runs the pod that has this name now, which may be that of an earlier manifest. */
-export async function filePodState({ file, pod }: FilePod, driver: PodDriver | undefined): Promise<FilePodState> {
+export async function filePodState(
+  { file, pod }: FilePod,
+  driver: PodDriver | undefined,
+  mirrorRefusal: string | undefined,
+): Promise<FilePodState> {
   const { name, namespace = '', uid } = pod.metadata;
   const [state, reason, message]: Verdict =
     driver?.pod.metadata.uid === uid
       ? await verdictOf(driver)
       : ['Waiting', 'Terminating', 'the previous pod with this name is still ending'];
+  if (state === 'Running' && mirrorRefusal)
+    return { file, name, namespace, state, reason: 'NoMirrorPod', message: mirrorRefusal };
   return { file, name, namespace, state, reason, message };
 }
 

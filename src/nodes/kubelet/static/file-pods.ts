@@ -79,7 +79,7 @@ export class FilePods implements Disposable {
   mirrored(key: string): Mirrored | undefined {
     const pod = this.drivers.get(key)?.pod;
     if (pod === undefined) return undefined;
-    const { uid, resourceVersion: _version, ...metadata } = pod.metadata;
+    const { uid, resourceVersion: _version, creationTimestamp: _time, ...metadata } = pod.metadata;
     return {
       hash: uid,
       manifest: () => ({ apiVersion: 'v1', kind: 'Pod', metadata, spec: pod.spec }),
@@ -116,7 +116,7 @@ export class FilePods implements Disposable {
         ...pod.metadata.annotations,
         [seenAnnotation]: formatMicroTime(sources.node.clock.nowMs()),
       };
-      manager.add({ ...pod, metadata: { ...pod.metadata, annotations, resourceVersion: '1' } });
+      manager.add({ ...pod, metadata: { ...pod.metadata, annotations } });
       const driver = manager.drivers.get(pod.metadata.uid);
       if (driver !== undefined) drivers.set(key, driver);
     }

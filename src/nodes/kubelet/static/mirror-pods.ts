@@ -17,6 +17,8 @@ export const sourceAnnotation = 'kubernetes.io/config.source';
 /** The hash of a static pod's configuration. */
 export const hashAnnotation = 'kubernetes.io/config.hash';
 const retryMs = 10_000;
+/** Within retryMs. A controller may delete each new mirror pod at once, and the two would never rest. */
+const creationsMax = 5;
 
 /** A static pod as the API server should show it. */
 export interface Mirrored {
@@ -36,6 +38,7 @@ export interface MirrorOptions {
   readonly nodeName: string;
   /** Finds a static pod by namespace/name. */
   readonly find: (key: string) => Mirrored | undefined;
+  readonly onRefusalChanged: (() => void) | undefined;
   readonly onError: (error: unknown) => void;
 }
 
@@ -46,13 +49,14 @@ export function isMirrorPod(pod: Pod): boolean {
 
 /** True for the pod of a manifest. Anybody can copy its annotations, but the API server adds a time to its pods. */
 export function isStaticPod({ metadata }: Pod): boolean {
-  return metadata.creationTimestamp === undefined && metadata.annotations?.[sourceAnnotation] !== undefined;
+  return metadata.creationTimestamp === '' && metadata.annotations?.[sourceAnnotation] !== undefined;
 }
 
 /** Keeps a mirror pod in the API server for each static pod. Kubernetes: kubelet/pod, MirrorClient. */
 export class MirrorPods implements Disposable {
   private readonly options: MirrorOptions;
   private readonly retries = new Map<string, Disposable>();
+  private readonly creations = new Map<string, { timesMs: readonly number[]; refusal?: string | undefined }>();
   private isDisposed = false;
 
   constructor(options: MirrorOptions) {
@@ -75,6 +79,11 @@ export class MirrorPods implements Disposable {
     for (const key of new Set([...keys, ...this.options.lister.list(isMirrorPod).map(objectKey)])) this.sync(key);
   }
 
+  /** Why the API server did not take the mirror pod. */
+  refusalOf(key: string): string | undefined {
+    return this.creations.get(key)?.refusal;
+  }
+
   dispose(): void {
     this.isDisposed = true;
     for (const timer of this.retries.values()) timer.dispose();
@@ -85,6 +94,7 @@ export class MirrorPods implements Disposable {
     const [namespace, name = ''] = key.split('/');
     const mirror = lister.get(namespace, name);
     const wanted = find(key);
+    if (wanted === undefined) this.creations.delete(key);
     if (mirror === undefined || !isMirrorPod(mirror)) return wanted && this.create(key, wanted);
     const { annotations, deletionTimestamp, uid } = mirror.metadata;
     if (!wanted || deletionTimestamp || annotations?.[mirrorAnnotation] !== wanted.hash || wanted.isOutdated(mirror))
@@ -95,7 +105,11 @@ export class MirrorPods implements Disposable {
 
   /** Reads the Node each time: without its owner, a mirror pod is collected at once. Kubernetes: getNodeUID. */
   private async create(key: string, wanted: Mirrored): Promise<void> {
-    const { pods, nodes, nodeName, onError } = this.options;
+    const { pods, nodes, nodeName, clock, onError, onRefusalChanged } = this.options;
+    const history = this.creations.get(key) ?? { timesMs: [] };
+    this.creations.set(key, history);
+    history.timesMs = history.timesMs.filter((atMs) => clock.elapsedMs() - atMs < retryMs);
+    if (history.timesMs.length >= creationsMax) return this.retryLater(key);
     const node = await unlessGone(nodes.get({ name: nodeName }));
     if (node === undefined) return this.retryLater(key);
     const pod = wanted.manifest();
@@ -104,13 +118,18 @@ export class MirrorPods implements Disposable {
       annotations: { ...pod.metadata.annotations, [hashAnnotation]: wanted.hash, [mirrorAnnotation]: wanted.hash },
       ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: nodeName, uid: node.metadata.uid, controller: true }],
     };
+    let refusal: string | undefined;
     try {
       await pods.create({ ...pod, metadata }); // it gets its status when the watch brings it
+      history.timesMs = history.timesMs.concat(clock.elapsedMs());
     } catch (error) {
-      if (!this.isDisposed && !hasReason(error, 'AlreadyExists'))
-        onError(new Error(`"Failed creating a mirror pod" err=${JSON.stringify(messageOf(error))} pod="${key}"`));
+      if (!hasReason(error, 'AlreadyExists')) refusal = messageOf(error);
       this.retryLater(key);
     }
+    if (this.isDisposed || refusal === history.refusal) return;
+    history.refusal = refusal;
+    if (refusal) onError(new Error(`"Failed creating a mirror pod" err=${JSON.stringify(refusal)} pod="${key}"`));
+    onRefusalChanged?.();
   }
 
   private retryLater(key: string): void {

@@ -29,13 +29,13 @@ export class StaticPodManager implements Disposable {
   }
 
   /** Call this when the Node is registered and its pods are listed. */
-  startMirrors(api: Omit<MirrorOptions, 'find' | 'nodeName'>, bootedAtMs: number): void {
-    const { node } = this.options;
+  startMirrors(api: Omit<MirrorOptions, 'find' | 'nodeName' | 'onRefusalChanged'>, bootedAtMs: number): void {
+    const { node, onFilePodsChanged } = this.options;
     const find = (key: string): Mirrored | undefined => {
       const component = this.findComponent(key);
       return component ? mirroredComponent(component, node, bootedAtMs) : this.files?.mirrored(key);
     };
-    this.mirrors = new MirrorPods({ ...api, nodeName: node.name, find });
+    this.mirrors = new MirrorPods({ ...api, nodeName: node.name, find, onRefusalChanged: onFilePodsChanged });
     this.setComponents(this.components);
   }
 
@@ -66,7 +66,9 @@ export class StaticPodManager implements Disposable {
 
   filePodStates(): Promise<readonly FilePodState[]> {
     const { wanted = [], drivers } = this.files ?? {};
-    return Promise.all([...wanted].map(([key, pod]) => filePodState(pod, drivers?.get(key))));
+    return Promise.all(
+      [...wanted].map(([key, pod]) => filePodState(pod, drivers?.get(key), this.mirrors?.refusalOf(key))),
+    );
   }
 
   dispose(): void {
