@@ -1,4 +1,5 @@
 import {
+  configMaps,
   cronJobs,
   daemonSets,
   horizontalPodAutoscalers,
@@ -22,6 +23,8 @@ import {
 } from './certificates/index.ts';
 import { applicationController, applicationInstaller } from './application/index.ts';
 import { startAttachDetachController } from './attachdetach/index.ts';
+import { isClusterInfo, startBootstrapSigner, startBootstrapTokenCleaner } from './bootstrap/index.ts';
+import { isBootstrapSecret } from './bootstrap/tokens.ts';
 import { hasEphemeralVolume, startEphemeralVolumeController } from './ephemeral/index.ts';
 import { startExpandController } from './expand/index.ts';
 import { type DiskService, labDriverControllers } from './labdriver/index.ts';
@@ -200,6 +203,16 @@ export function controllerList(needs: ControllerNeeds): readonly Entry[] {
       start: policyStatusController(resources),
     },
     { name: 'pod-garbage-collector', account: 'pod-garbage-collector', start: startPodGarbageCollector },
+    {
+      name: 'bootstrap-signer',
+      account: 'bootstrap-signer',
+      start: whenNeeded(configMaps, startBootstrapSigner, isClusterInfo),
+    },
+    {
+      name: 'token-cleaner',
+      account: 'token-cleaner',
+      start: whenNeeded(secrets, startBootstrapTokenCleaner, isBootstrapSecret),
+    },
     { name: 'certificatesigningrequest-approving', account: 'certificate-controller', start: startCertificateApprover },
     { name: 'certificatesigningrequest-cleaner', account: 'certificate-controller', start: startCertificateCleaner },
     {

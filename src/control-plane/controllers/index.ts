@@ -12,6 +12,7 @@ import { controllerList, type ControllerNeeds } from './controller-list.ts';
 
 export type { ControllerContext, StartController } from './shared/context.ts';
 export { swapTaints } from './shared/taints.ts';
+export * from './bootstrap/tokens.ts';
 export type { CertificateSigner } from './certificates/index.ts';
 export type { ServedResource, ServedResources } from './shared/served-resources.ts';
 

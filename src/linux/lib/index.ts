@@ -59,6 +59,7 @@ export {
 export { hashPasswordLike, knownPasswordHashes } from './password-hash.ts';
 export { compileExpression, type Expression, PatternMemory, prepareExpression } from './regex/expression.ts';
 export { PatternError } from './regex/posix.ts';
+export { removeTree } from './remove-tree.ts';
 export {
   changeErrorText,
   dropRoot,

@@ -23,6 +23,11 @@ export function sha256(bytes: Uint8Array): string {
   return digest.end();
 }
 
+/** HMAC with SHA-256, of strings in UTF-8. */
+export function hmacSha256(key: string, message: string): Uint8Array {
+  return process.getBuiltinModule('node:crypto').createHmac('sha256', key).update(message).digest();
+}
+
 /** The MD5 of some parts, one after the other, in hexadecimal digits. */
 export function md5(...parts: readonly Uint8Array[]): string {
   const digest = createMd5();

@@ -1,4 +1,4 @@
-import { createPublicKey, webcrypto, X509Certificate } from 'node:crypto';
+import { createPublicKey, KeyObject, webcrypto, X509Certificate } from 'node:crypto';
 import type { UserInfo } from '../../attributes.ts';
 import { certificateUser } from '../authentication.ts';
 import { algorithm, clientAuth, issue, type KeyPair, type Port, serverAuth, signatureUsage } from './certificates.ts';
@@ -49,17 +49,15 @@ export function verifyClientCertificate(
   }
 }
 
-/** A request (PEM) for the subject and key of a pair. */
-export async function createCertificateRequest({ certificatePem, keyPem }: KeyPair): Promise<string> {
+/** Makes a key, and a request for a certificate with this subject. */
+export async function createCertificateRequest({
+  commonName,
+  organization,
+}: LeafSpec): Promise<{ requestPem: string; keyPem: string }> {
   const x509 = await import('./x509.ts');
-  const { subjectName, publicKey } = new x509.X509Certificate(certificatePem);
-  const der = x509.PemConverter.decodeFirst(keyPem);
-  const privateKey = await webcrypto.subtle.importKey('pkcs8', der, algorithm, false, ['sign']);
-  const keys = { privateKey, publicKey: await publicKey.export() };
-  const request = await x509.Pkcs10CertificateRequestGenerator.create({
-    name: subjectName,
-    keys,
-    signingAlgorithm: algorithm,
-  });
-  return `${request.toString('pem')}\n`;
+  const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
+  const name = [...(organization === undefined ? [] : [{ O: [organization] }]), { CN: [commonName] }];
+  const request = await x509.Pkcs10CertificateRequestGenerator.create({ name, keys, signingAlgorithm: algorithm });
+  const keyPem = KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' }).toString();
+  return { requestPem: `${request.toString('pem')}\n`, keyPem };
 }

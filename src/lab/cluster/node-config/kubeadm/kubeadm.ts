@@ -1,0 +1,84 @@
+import { toYaml } from '../../../../formats/index.ts';
+import type { Program } from '../../../../linux/kernel/index.ts';
+import { type Command, defineCommand, defineSubcommand, flag, printResult } from '../../../../linux/lib/index.ts';
+import { version } from '../../version.ts';
+import { checkExpirationCommand } from './check-expiration.ts';
+import { globalFlags, KubeadmError, type KubeadmHost } from './host.ts';
+import { joinCommand } from './join.ts';
+import { resetCommand } from './reset.ts';
+import { tokenCommands } from './token.ts';
+
+/** The part of kubeadm that can be true in the lab. */
+export function kubeadm(host: KubeadmHost): Program {
+  const certs = {
+    'check-expiration': checkExpirationCommand(host),
+    'certificate-key': notInLab('makes the key with which control-plane nodes share certificates'),
+    'generate-csr': notInLab('writes keys and signing requests for an external CA'),
+    renew: notInLab('signs the certificates again, for one more year', 'It renews unchanged ones by itself.'),
+  };
+  return defineCommand({
+    ...commandGroup('kubeadm', 'Join and reset workers, and manage bootstrap tokens', {
+      certs: commandGroup('kubeadm certs', "Check the control plane's certificates", certs),
+      join: joinCommand(host),
+      reset: resetCommand(host),
+      token: commandGroup('kubeadm token', 'Manage bootstrap tokens', tokenCommands(host)),
+      version: versionCommand,
+      completion: notInLab('prints a completion script for a shell'),
+      config: notInLab("prints and converts kubeadm's settings, and lists and pulls images"),
+      init: notInLab(
+        'writes the certificates, kubeconfigs and static pods of a new control plane',
+        'Its control plane exists already: see /etc/kubernetes on node-1.',
+      ),
+      kubeconfig: notInLab(
+        'signs a certificate for a user, and prints a kubeconfig',
+        'Sign one with openssl and /etc/kubernetes/pki/ca.key on node-1.',
+      ),
+      upgrade: notInLab(
+        "moves the static pods and the kubelet's settings to a newer version",
+        `It has only ${version.gitVersion}.`,
+      ),
+    }),
+    rewrite: (args) => (args.length === 0 || args[0] === 'help' ? [...args.slice(1), '--help'] : args),
+    refuse: (process, message) => process.complain(`error: ${message}`),
+  });
+}
+
+function commandGroup(path: string, summary: string, commands: Readonly<Record<string, Command>>): Command {
+  const helpFlags = '-h';
+  return {
+    summary,
+    usage: 'COMMAND',
+    helpFlags,
+    flags: globalFlags,
+    commands: Object.fromEntries(Object.entries(commands).map(([name, command]) => [name, { ...command, helpFlags }])),
+    run(_process, _flags, [word]) {
+      const problem = word === undefined ? 'missing command' : `unknown command "${word}"`;
+      throw new KubeadmError(`${problem} for "${path}"\nhint: see ${path} --help`);
+    },
+  };
+}
+
+/** Answers every command line in the same way. */
+function notInLab(effect: string, instead = ''): Command {
+  return {
+    summary: 'Not in the lab',
+    rewrite: () => [],
+    run: (process) =>
+      process.complain(`On a real machine, this command ${effect}.\nThe lab does not do that. ${instead}`.trimEnd()),
+  };
+}
+
+const versionCommand = defineSubcommand({
+  summary: 'Print the version',
+  flags: { ...globalFlags, format: flag.text('-o --output FORMAT', 'short, json or yaml') },
+  run(process, { format }) {
+    if (format === 'short') return printResult(process, version.gitVersion);
+    if (format === 'json') return printResult(process, JSON.stringify({ clientVersion: version }, undefined, 2));
+    if (format === 'yaml') return printResult(process, toYaml({ clientVersion: version }));
+    if (format) throw new KubeadmError(`invalid output format: ${format}`);
+    const fields = Object.entries(version).map(
+      ([key, value]) => `${key.charAt(0).toUpperCase()}${key.slice(1)}:"${value}"`,
+    );
+    return printResult(process, `kubeadm version: &version.Info{${fields.join(', ')}}`);
+  },
+});
