@@ -1,0 +1,132 @@
+import { X509Certificate } from 'node:crypto';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { decodeText, encodeText } from '../../../../src/base/index.ts';
+import { foldersAnnotation, foldersOfGroups, machines, pods } from '../../../../src/kubernetes/api/index.ts';
+import { DiskError } from '../../../../src/platform/index.ts';
+import { NodeLab, startNodeLab } from './harness.ts';
+
+const printCertificate = "awk '/client-certificate-data/ {print $2}' /root/.kube/config | base64 -d";
+const adminCertificate = async (lab: NodeLab) => new X509Certificate(await lab.ssh('node-1', printCertificate)).raw;
+async function foldersOf(lab: NodeLab, certificate: Uint8Array) {
+  const user = await lab.passUntil(lab.cluster.nodeAuthority.authenticate(certificate));
+  return user === undefined ? 'refused' : foldersOfGroups(user.groups);
+}
+
+async function runPod(lab: NodeLab, name: string, folder: string, source: object) {
+  const metadata = { namespace: 'default', name, annotations: { [foldersAnnotation]: folder } };
+  const volumeMounts = [{ name: 'files', mountPath: '/host', readOnly: true }];
+  const spec = {
+    nodeName: 'node-1',
+    containers: [{ name: 'main', image: 'nginx', volumeMounts }],
+    volumes: [{ name: 'files', ...source }],
+  };
+  await lab.passUntil(lab.client.resource(pods).create({ metadata, spec }));
+  await lab.advance(8000);
+  return metadata;
+}
+
+it("a node's certificate acts for each folder that could read a node, after the reader is gone and the lab has restarted", async () => {
+  const lab = await startNodeLab({ nodes: 1 });
+  await lab.passUntil(lab.client.resource(machines).create({ metadata: { name: 'node-2' }, spec: {} }));
+  await lab.advance(2000);
+  const certificate = await adminCertificate(lab);
+  const hostPath = { hostPath: { path: '/etc/kubernetes' } };
+  await runPod(lab, 'plain', 'bystander', { emptyDir: {} });
+  const trusted = await runPod(lab, 'trusted', '', hostPath);
+  expect(await foldersOf(lab, certificate)).toEqual([]);
+
+  await lab.ssh('node-2', 'true', ['shell']);
+  const reader = await runPod(lab, 'reader', 'mount', hostPath);
+  const kubelet = lab.cluster.kubelets.connect('node-1');
+  await lab.passUntil(Promise.resolve(kubelet?.exec(trusted, 'main', ['true'], { tty: false, folders: ['exec'] })));
+  expect(await foldersOf(lab, certificate)).toEqual(['shell', 'mount', 'exec']);
+
+  await lab.passUntil(lab.client.resource(pods).delete(reader, { gracePeriodSeconds: 0 }));
+  await lab.passUntil(lab.client.resource(machines).delete({ name: 'node-2' }));
+  await lab.repair('node-1');
+  await lab.restart();
+  expect(await foldersOf(lab, certificate)).toEqual(['shell', 'mount', 'exec']);
+  await lab.stop();
+});
+
+it('opens no shell for a reader that it cannot save, and ends the keys if their readers are damaged', async () => {
+  const lab = new NodeLab({ nodes: 1 });
+  const { disk } = lab.world;
+  const write = vi.spyOn(disk, 'writeAtomic');
+  await lab.start();
+  const certificate = await adminCertificate(lab);
+  write.mockRejectedValue(new DiskError('ENOSPC', 'the disk is full'));
+  for (const line of ['echo first', 'echo again'])
+    await expect(lab.ssh('node-1', line, ['stranger'])).rejects.toThrow('the disk is full');
+  write.mockRestore();
+  await lab.ssh('node-1', 'true', ['stranger']);
+  await lab.stop();
+  const file = 'volumes/node-secrets';
+  const saved = decodeText((await disk.read(file)) ?? new Uint8Array());
+  await disk.writeAtomic(file, encodeText(saved.replace('"stranger"', '')));
+  await lab.start();
+  expect(await foldersOf(lab, await adminCertificate(lab))).toEqual([]);
+  expect(await foldersOf(lab, certificate)).toBe('refused');
+  await lab.stop();
+});
+
+it.each([2, 11])('a lab that is %d years old still runs, and renews its certificates', async (years) => {
+  const lab = await startNodeLab({ nodes: 1 });
+  const old = await adminCertificate(lab);
+  await lab.ssh('node-1', "echo '# mine' >> /var/lib/kubelet/pki/kubelet-client-current.pem");
+  vi.spyOn(lab.world.tls, 'nowMs').mockReturnValue(lab.world.tls.nowMs() + years * 365 * 86_400_000);
+  await lab.restart();
+  expect(await foldersOf(lab, old)).toBe('refused');
+  expect(await foldersOf(lab, await adminCertificate(lab))).toEqual([]);
+  expect((await lab.status('node-1')).kubelet.state).toBe('Running');
+  await lab.stop();
+});
+
+describe('on the control-plane node', () => {
+  let lab: NodeLab;
+  beforeAll(async () => {
+    lab = await startNodeLab({ nodes: 1 });
+    return () => lab.stop();
+  });
+
+  it("openssl reads kubeadm's names", async () => {
+    const show =
+      "for f in apiserver apiserver-kubelet-client etcd/server; do openssl x509 -noout -text -in $f.crt; done | grep -oE '(Issuer:|Subject:|DNS|TLS Web).*'";
+    expect(await lab.ssh('node-1', `cd /etc/kubernetes/pki; ${show}`)).toMatchInlineSnapshot(`
+      "Issuer: CN=kubernetes
+      Subject: CN=kube-apiserver
+      DNS:kubernetes, DNS:kubernetes.default, DNS:kubernetes.default.svc, DNS:kubernetes.default.svc.cluster.local, DNS:node-1, IP Address:10.96.0.1, IP Address:172.18.0.2
+      TLS Web Server Authentication
+      Issuer: CN=kubernetes
+      Subject: O=kubeadm:cluster-admins, CN=kube-apiserver-kubelet-client
+      TLS Web Client Authentication
+      Issuer: CN=etcd-ca
+      Subject: CN=node-1
+      DNS:localhost, DNS:node-1, IP Address:172.18.0.2, IP Address:127.0.0.1
+      TLS Web Server Authentication, TLS Web Client Authentication
+      "
+    `);
+  });
+
+  it.each([
+    ['s/:6443/:6553/', 'dial tcp 172.18.0.2:6553: connect: connection refused'],
+    ['/certificate-authority/d', 'x509: certificate signed by unknown authority'],
+    ['s/^current-context:.*/current-context: x/', 'context was not found for specified context: x'],
+    ['s/client-key-data:.*/client-key: gone/', 'unable to read client-key /tmp/gone for kubernetes-admin'],
+    ['s,client-key-data:.*,client-key: /etc/kubernetes/pki/ca.key,', 'tls: private key does not match public key'],
+    ['s,client-certificate-data:.*,token: wrong,', 'error: Unauthorized'],
+    ['/client-/d', 'User "system:anonymous" cannot list'],
+    ['s/^users:/users/', 'error loading config file "/tmp/conf"'],
+  ])('a kubeconfig fails after %s', async (edit, message) => {
+    expect(
+      await lab.ssh('node-1', `sed '${edit}' .kube/config > /tmp/conf; kubeadm token list --kubeconfig /tmp/conf`),
+    ).toContain(message);
+  });
+
+  it("the lab's clock does not end a certificate", async () => {
+    const certificate = await adminCertificate(lab);
+    lab.cluster.clock.putForwardTo(lab.world.tls.nowMs() + 400 * 86_400_000);
+    expect(await foldersOf(lab, certificate)).toEqual([]);
+    expect(await adminCertificate(lab)).toEqual(certificate);
+  });
+});
