@@ -118,6 +118,8 @@ drydock restore FILE | FOLDER | --revision N
                       puts the running cluster back (see drydock restore --help)
 drydock ssh NODE [COMMAND]
                       a shell on a simulated node (see drydock ssh --help)
+drydock repair-nodes [NODE...]
+                      restores the nodes' configuration; objects and volumes stay
 drydock files [--find TEXT] [--data-dir DIR]
                       etcd's files on disk, and where they hold a text
 drydock shell [-c COMMAND]

@@ -1,6 +1,7 @@
 import { decodeText } from '../../base/index.ts';
 import type { Program } from '../../linux/kernel/index.ts';
 import { lazyProgram } from '../../linux/lib/index.ts';
+import type { StaticPod } from '../../nodes/kubelet/index.ts';
 import type { ConfigHooks } from './boot-machine.ts';
 import type { ClusterHandles } from './node-config/cluster-handles.ts';
 import type { NodeConfigs } from './node-config/node-configs.ts';
@@ -53,6 +54,20 @@ export class LazyNodeConfigs {
       this.loaded ??= new NodeConfigs(this.cluster, this.machines, changedNodesFile, this.changedAtStart);
       return this.loaded.open(name);
     });
+  }
+
+  /** Tutorials run etcdctl in etcd's pod. */
+  withExec(name: string, pod: StaticPod): StaticPod {
+    if (pod.name !== 'etcd') return pod;
+    const exec: StaticPod['exec'] = async (...request) => {
+      const loading = import('./node-config/etcd/exec-built-in.ts');
+      this.cluster.machineClock.holdFor?.(loading);
+      const [node, { execInBuiltInEtcd }] = await Promise.all([this.open(name), loading]);
+      const runtime = this.machines.running(name)?.runtimeAccess;
+      if (runtime === undefined) throw new Error(`${name} is off`);
+      return execInBuiltInEtcd({ node, runtime, disks: this.cluster.disks }, ...request);
+    };
+    return { ...pod, exec };
   }
 
   hooksOf(node: string): ConfigHooks {

@@ -1,5 +1,5 @@
 import type { Disposable } from '../../base/index.ts';
-import { newStatusError, nodeNumber, type Pod } from '../../kubernetes/api/index.ts';
+import { newStatusError, nodeNumber, type Pod, uidOnNode } from '../../kubernetes/api/index.ts';
 import type { KubeletConnector } from '../../kubernetes/client/index.ts';
 import type { ImageStore } from '../../nodes/containers/index.ts';
 import { catalog as imageCatalog, createRegistry } from '../../images/index.ts';
@@ -76,7 +76,9 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterH
   const staticPodsOf = (name: string, index: number) => {
     const isStopped = (part: string) =>
       part === 'kube-proxy' ? damage.isProxyStopped(name) : damage.components.has(part);
-    return spec.systemPods === false ? [] : systemPods(index, logs, options.planes(), isStopped);
+    return spec.systemPods === false
+      ? []
+      : systemPods(index, logs, options.planes(), isStopped).map((pod) => configs.withExec(name, pod));
   };
   const componentsOf = (node: string, pods: readonly StaticPod[]) =>
     pods.map(({ name }) => name).concat(damage.isKubeletStopped(node) ? [] : 'kubelet');
@@ -210,7 +212,7 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterH
       if (options.planes().length > 1 && !isStopping)
         secondLook = machineClock.schedule(secondLookMs, () => showStaticPods(controlPlaneNode, true));
     },
-    fillMemory: ({ spec: { nodeName: name = '' }, metadata: { uid } }) => machines.get(name)?.running?.fillMemory(uid),
+    fillMemory: (pod) => machines.get(pod.spec.nodeName ?? '')?.running?.fillMemory(uidOnNode(pod)),
   };
 }
 

@@ -42,7 +42,9 @@ export function terminalPrograms(context: TerminalContext, tools: ToolPool): Rea
     [
       'drydock',
       (process) =>
-        ([...toolNames, 'restore', 'ssh', 'why'].includes(process.args[1] ?? '') ? tool() : drydock)(process),
+        ([...toolNames, 'repair-nodes', 'restore', 'ssh', 'why'].includes(process.args[1] ?? '') ? tool() : drydock)(
+          process,
+        ),
     ],
     [
       'ssh',

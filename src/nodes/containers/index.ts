@@ -9,5 +9,6 @@ export type { Container } from './container.ts';
 export { ContainerLog } from './logs/container-log.ts';
 export type { LogStream } from './logs/log-records.ts';
 // A shell on a node.
+export { runWithStreams } from './run-command.ts';
 export { SystemJournal } from './logs/system-journal.ts';
 export type { KubeletVerb, NodeAccess, RuntimeAccess, ServiceUnit, UnitState } from './node-shell/node-access.ts';

@@ -8,6 +8,7 @@ export { type ClientConfig, readContextConfig } from './config/client-config.ts'
 export { discover } from './server/discovery.ts';
 
 // The lab's terminal runs these itself.
+export { runRepairNodes } from './repair-nodes.ts';
 export { runRestore } from './restore.ts';
 export { runKubectl } from './run-kubectl.ts';
 export { runSsh } from './ssh.ts';

@@ -86,6 +86,20 @@ export class DefaultFiles {
     this.record(paths);
   }
 
+  /** Copies what is missing from the files of a new node, such as /tmp and /etc/hostname. */
+  fillFrom(fresh: FileSystem, folder = ''): void {
+    for (const path of fresh.list(folder || '/').map((name) => `${folder}/${name}`)) {
+      const { node } = fresh.get(path, false);
+      this.disk.volume.beyondLimits(() => {
+        if (this.kindAt(path) !== undefined) return;
+        if (node.kind === 'folder') this.files.makeFolder(path, node.mode);
+        else if (node.kind === 'link') this.files.makeLink(node.target, path);
+        else this.files.writeFile(path, fresh.readFile(path));
+      });
+      if (node.kind === 'folder' && this.kindAt(path) === 'folder') this.fillFrom(fresh, path);
+    }
+  }
+
   /** Takes what is at these paths now as the default. */
   record(paths: readonly string[], users: readonly string[] = []): void {
     for (const path of paths) this.entries.set(path, [path, this.digestOf(path), users.includes(path)]);

@@ -1,8 +1,8 @@
 import { createTurns, type Disposable, toDisposable } from '../../../base/index.ts';
 import { formatTime, type NodeConfig } from '../../../kubernetes/api/index.ts';
-import { FileSystem, type Process, type Program } from '../../../linux/kernel/index.ts';
+import { FileSystem, type Process, type Program, Volume } from '../../../linux/kernel/index.ts';
 import type { LabDisk } from '../../../nodes/containers/index.ts';
-import { loadManifestReader } from '../../../nodes/kubelet/index.ts';
+import { loadManifestReader, nodeFiles } from '../../../nodes/kubelet/index.ts';
 import type { BootedMachine } from '../boot-machine.ts';
 import { DefaultFiles } from './default-files.ts';
 import { deleteKubeletFaults } from './kubelet/kubelet-faults.ts';
@@ -153,6 +153,8 @@ export class OpenedNode implements ConfiguredNode, Disposable {
       const time = formatTime(cluster.world.clock.nowMs()).replace(/[-:Z]/g, '').replace('T', '-');
       this.runningUnit?.stop();
       this.defaults.restore(defaults, this.addedFiles(), time);
+      const machineId = this.runningUnit?.service.kubelet?.machineId ?? cluster.world.random.uuid();
+      this.defaults.fillFrom(nodeFiles(new Volume(), this.name, machineId, 0));
       for (const part of parts) await part.repair?.(this);
       this.staticPods.resetBuiltIn();
       await (this.runningUnit === undefined ? deleteKubeletFaults(cluster, this.name) : this.kubelet.restart());

@@ -1,6 +1,6 @@
 import { componentsPart } from './components/index.ts';
 import { credentialsPart } from './credentials/index.ts';
-import { kubeletFiles } from './kubelet/default-files.ts';
+import { kubeletPart } from './kubelet/part.ts';
 import { etcdPart } from './etcd/index.ts';
 import type { ClusterAccess, NodeConfigPart } from './types.ts';
 
@@ -8,7 +8,7 @@ import type { ClusterAccess, NodeConfigPart } from './types.ts';
 export function createParts(cluster: ClusterAccess): readonly NodeConfigPart[] {
   return [
     // The kubelet
-    { files: kubeletFiles },
+    kubeletPart,
     // Certificates, kubeconfigs and kubeadm
     credentialsPart(cluster),
     // The control plane

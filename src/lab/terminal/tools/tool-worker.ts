@@ -4,7 +4,7 @@ import type { FromTool, ToolStart, ToTool, WindowAction, WindowOutcome } from '.
 import { type DockerMachine, runDocker, runPodman } from '../../../tools/docker/index.ts';
 import { runEtcdctl } from '../../../tools/etcdctl/index.ts';
 import { runHelm } from '../../../tools/helm/index.ts';
-import { runKubectl, runRestore, runSsh } from '../../../tools/kubectl/index.ts';
+import { runKubectl, runRepairNodes, runRestore, runSsh } from '../../../tools/kubectl/index.ts';
 import {
   type ClusterGuard,
   createRemoteMachine,
@@ -27,6 +27,7 @@ const tools: Readonly<Record<string, (machine: DockerMachine, args: readonly str
   podman: runPodman,
   helm: runHelm,
   etcdctl: runEtcdctl,
+  'repair-nodes': runRepairNodes,
   restore: runRestore,
   ssh: runSsh,
   why: runWhy,

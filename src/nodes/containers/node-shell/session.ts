@@ -7,7 +7,7 @@ import { journalctl } from './journalctl.ts';
 import type { NodeAccess } from './node-access.ts';
 import { commandsRoot, sessionFiles } from './session-files.ts';
 import { sudo } from './sudo.ts';
-import { systemctl } from './systemctl.ts';
+import { service, systemctl } from './systemctl.ts';
 
 /** The read-only folders come first, so a pod with a hostPath can't replace a command. */
 const searchPath = '/usr/bin:/bin:/usr/local/sbin:/usr/local/bin';
@@ -51,6 +51,7 @@ export function nodePrograms(node: NodeAccess): ReadonlyMap<string, Program> {
     ['crictl', crictl(node)],
     ['journalctl', journalctl(node)],
     ['systemctl', systemctl(node)],
+    ['service', service(node)],
     ['sudo', sudo],
   ]);
 }

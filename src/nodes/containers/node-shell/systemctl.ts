@@ -1,5 +1,6 @@
+import { decodeText, messageOf } from '../../../base/index.ts';
 import { alignRows } from '../../../formats/index.ts';
-import type { Process, Program } from '../../../linux/kernel/index.ts';
+import { baseName, folderName, type Process, type Program, unlessFileError } from '../../../linux/kernel/index.ts';
 import {
   type Command,
   defineCommand,
@@ -11,7 +12,7 @@ import {
   UsageError,
 } from '../../../linux/lib/index.ts';
 import { journalLine, lastEntries } from './journalctl.ts';
-import type { KubeletVerb, NodeAccess } from './node-access.ts';
+import type { KubeletVerb, NodeAccess, UnitState } from './node-access.ts';
 
 const descriptions: ReadonlyMap<string, string> = new Map([
   ['containerd', 'container runtime (simulated)'],
@@ -20,12 +21,16 @@ const descriptions: ReadonlyMap<string, string> = new Map([
 /** From the Linux Standard Base, as in systemctl(1). */
 const exitCodes = { inactive: 3, unknownUnit: 4, notInstalled: 5 };
 
+const subStates = { active: 'running', activating: 'auto-restart', failed: 'failed', inactive: 'dead' };
+const reloadWarning =
+  "Warning: The unit file, source configuration file or drop-ins of kubelet.service changed on disk. Run 'systemctl daemon-reload' to reload units.";
+
 /** Each verb accepts all flags, and replaces those that it reads. */
 const otherFlags = {
   lineCount: flag.noEffect('-n --lines N', 'only status shows the log'),
   isQuiet: flag.noEffect('-q --quiet', 'it only silences is-active and is-enabled'),
   showsAll: flag.noEffect('-a --all', 'only list-units leaves units out'),
-  startsNow: flag.noEffect('--now', 'it only changes enable'),
+  startsNow: flag.noEffect('--now', 'it only changes enable and disable'),
   pager: flag.noEffect('-l --full, --no-pager', 'there is no pager, and lines are never cut'),
 };
 const listFlags = { ...otherFlags, showsAll: flag.boolean('-a --all', 'List stopped services too') };
@@ -52,12 +57,40 @@ export function systemctl(node: NodeAccess): Program {
   });
 }
 
+/** The older way to say systemctl VERB UNIT. */
+export const service = (node: NodeAccess): Program =>
+  defineCommand({
+    summary: 'Show, stop or start a service',
+    usage: 'UNIT status|start|stop|restart',
+    helpFlags: '-h',
+    flags: {},
+    run(process, _, [name = '', verb]) {
+      if (verb === 'status') return showStatus(node, process, unitOf(name), '10');
+      if (verb === 'start' || verb === 'stop' || verb === 'restart') return control(node, process, unitOf(name), verb);
+      throw new UsageError('give a service and a command, as in: service kubelet status');
+    },
+  });
+
 function verbsOf(node: NodeAccess): Readonly<Record<string, Command>> {
   const change = (verb: KubeletVerb, summary: string): Command => ({
     ...unitVerb,
     summary,
     run: (process, _, names) => forEachUnit(process, verb, names, (unit) => control(node, process, unit, verb)),
   });
+  const atBoot = (verb: 'enable' | 'disable', now: KubeletVerb, summary: string): Command =>
+    defineSubcommand({
+      ...unitVerb,
+      summary,
+      flags: { ...otherFlags, startsNow: flag.boolean('--now', `Also ${now} it now`) },
+      run: (process, { startsNow }, names) =>
+        forEachUnit(
+          process,
+          verb,
+          names,
+          async (unit) =>
+            (await control(node, process, unit, verb)) || (startsNow ? control(node, process, unit, now) : 0),
+        ),
+    });
   return {
     status: defineSubcommand({
       ...unitVerb,
@@ -70,14 +103,14 @@ function verbsOf(node: NodeAccess): Readonly<Record<string, Command>> {
     stop: change('stop', 'Stop the kubelet'),
     restart: change('restart', 'Stop the kubelet, and start it again'),
     'is-active': stateQuery('active', 'Say if a service runs', (unit) => activeState(node, unit)),
-    'is-enabled': stateQuery('enabled', 'Say if a service starts at boot', enabledState),
-    enable: defineSubcommand({
+    'is-enabled': stateQuery('enabled', 'Say if a service starts at boot', (unit) => enabledState(node, unit)),
+    enable: atBoot('enable', 'start', 'Start the kubelet at boot'),
+    disable: atBoot('disable', 'stop', "Don't start the kubelet at boot"),
+    cat: {
       ...unitVerb,
-      summary: 'Start a service at boot, as both do already',
-      flags: { ...otherFlags, startsNow: flag.boolean('--now', 'Also start it now') },
-      run: (process, { startsNow }, names) =>
-        forEachUnit(process, 'enable', names, (unit) => control(node, process, unit, startsNow ? 'start' : 'enable')),
-    }),
+      summary: "Show a service's unit file and drop-ins",
+      run: (process, _, names) => forEachUnit(process, 'cat', names, (unit) => showFiles(node, process, unit)),
+    },
     'list-units': defineSubcommand({
       summary: 'List the running services. This is the default',
       helpFlags: '-h',
@@ -88,11 +121,13 @@ function verbsOf(node: NodeAccess): Readonly<Record<string, Command>> {
       },
     }),
     'daemon-reload': {
-      summary: 'Do nothing, as this node has no unit files',
+      summary: 'Read the unit files again',
       helpFlags: '-h',
       flags: otherFlags,
-      run(_process, _flags, names) {
+      run(process, _flags, names) {
         if (names.length > 0) throw new UsageError('daemon-reload takes no arguments here');
+        if (process.system.spec.user.uid !== 0) return process.complain('Failed to reload daemon: Access denied');
+        node.kubelet.reload();
         return 0;
       },
     },
@@ -110,6 +145,7 @@ function stateQuery(wanted: 'active' | 'enabled', summary: string, stateOf: (uni
       const states = units.map(stateOf);
       if (!isQuiet) await printLines(process, states);
       if (states.includes(wanted)) return 0;
+      if (states.includes('disabled')) return 1;
       return units.some((unit) => descriptions.has(unit)) ? exitCodes.inactive : exitCodes.unknownUnit;
     },
   });
@@ -136,16 +172,28 @@ const unitOf = (name: string): string => name.replace(/\.service$/, '');
 const askForUnit = (process: Process, verb: string): Promise<number> =>
   process.complain(`Too few arguments. Try: systemctl ${verb} kubelet`);
 
-const activeState = ({ processes }: NodeAccess, unit: string) =>
-  descriptions.has(unit) && processes.daemons.has(unit) ? 'active' : 'inactive';
+/** Only the kubelet has unit files. */
+const unitState = (node: NodeAccess, unit: string): UnitState | undefined =>
+  unit === 'kubelet' ? node.kubelet.state() : undefined;
 
-const enabledState = (unit: string) => (descriptions.has(unit) ? 'enabled' : 'not-found');
+function activeState(node: NodeAccess, unit: string): keyof typeof subStates {
+  if (descriptions.has(unit) && node.processes.daemons.has(unit)) return 'active';
+  const failure = unitState(node, unit)?.failure;
+  if (failure === undefined) return 'inactive';
+  return failure.restarts ? 'activating' : 'failed';
+}
+
+function enabledState(node: NodeAccess, unit: string): string {
+  const state = unitState(node, unit);
+  if (!descriptions.has(unit) || state?.load === 'not-found') return 'not-found';
+  return state?.isEnabled === false ? 'disabled' : 'enabled';
+}
 
 function unitTable(node: NodeAccess, showsAll: boolean): string {
   const rows = [...descriptions].flatMap(([unit, description]) => {
     const state = activeState(node, unit);
-    const row = [`  ${unit}.service`, 'loaded', state, state === 'active' ? 'running' : 'dead', description];
-    return showsAll || state === 'active' ? [row] : [];
+    const row = [`  ${unit}.service`, 'loaded', state, subStates[state], description];
+    return showsAll || state !== 'inactive' ? [row] : [];
   });
   return alignRows([['  UNIT', 'LOAD', 'ACTIVE', 'SUB', 'DESCRIPTION'], ...rows], {
     minWidth: 0,
@@ -157,14 +205,44 @@ async function control(
   node: NodeAccess,
   process: Process,
   unit: string,
-  verb: KubeletVerb | 'enable',
+  verb: KubeletVerb | 'enable' | 'disable',
 ): Promise<number> {
   const fail = (reason: string, code = 1) => process.complain(`Failed to ${verb} ${unit}.service: ${reason}`, code);
   if (!descriptions.has(unit)) return fail(`Unit ${unit}.service not found.`, exitCodes.notInstalled);
   if (process.system.spec.user.uid !== 0) return fail('Access denied');
-  if (verb === 'enable') return 0; // both units always are
-  if (unit !== 'kubelet') return verb === 'start' ? 0 : fail('on a simulated node, only the kubelet can be stopped.');
-  await process.block(node.kubelet.control(verb));
+  if (unit !== 'kubelet')
+    return verb === 'start' || verb === 'enable' ? 0 : fail('on a simulated node, only the kubelet can be stopped.');
+  if (verb === 'enable' || verb === 'disable') return setEnabled(node, process, verb === 'enable');
+  if (node.kubelet.state().needsReload) await process.complain(reloadWarning);
+  const reason = await process.block(node.kubelet.control(verb).then(() => undefined, messageOf));
+  return reason === undefined ? 0 : fail(reason);
+}
+
+async function setEnabled({ kubelet }: NodeAccess, process: Process, isWanted: boolean): Promise<number> {
+  kubelet.reload();
+  const { files } = process.system;
+  const link = kubelet.enabledLink;
+  const { paths, isEnabled } = kubelet.state();
+  if (isEnabled === isWanted) return 0;
+  if (!isWanted) {
+    files.remove(link);
+    return process.complain(`Removed "${link}".`, 0);
+  }
+  if (paths[0] === undefined)
+    return process.complain('Failed to enable unit: Unit file kubelet.service does not exist.');
+  files.makeFolders(folderName(link));
+  files.makeLink(paths[0], link);
+  return process.complain(`Created symlink ${link} → ${paths[0]}.`, 0);
+}
+
+async function showFiles(node: NodeAccess, process: Process, unit: string): Promise<number> {
+  const { paths = [], needsReload } = unitState(node, unit) ?? {};
+  if (paths.length === 0) return process.complain(`No files found for ${unit}.service.`);
+  if (needsReload) await process.complain(`# ${reloadWarning}`);
+  for (const [index, path] of paths.entries()) {
+    await printLines(process, [...(index > 0 ? [''] : []), `# ${path}`]);
+    await process.print(decodeText(unlessFileError(() => process.system.files.readFile(path)) ?? new Uint8Array()));
+  }
   return 0;
 }
 
@@ -177,19 +255,43 @@ async function showStatus(node: NodeAccess, process: Process, unit: string, line
   const nowMs = process.system.nowMs();
   const sinceMs = daemon?.startedAtMs ?? entries.findLast(({ pid }) => pid === 1)?.timeMs ?? nowMs;
   const since = `since ${formatCalendar('%a %Y-%m-%d %T', sinceMs)} UTC; ${formatAge(nowMs - sinceMs)} ago`;
+  const state = activeState(node, unit);
+  const files = unitState(node, unit);
+  const failure = files?.failure;
+  const hasExited = failure !== undefined && failure.status !== 'resources';
+  const result = failure === undefined ? '' : ` (Result: ${hasExited ? 'exit-code' : 'resources'})`;
+  if (files?.needsReload) await process.complain(reloadWarning);
   const processLines = daemon && [
     `   Main PID: ${daemon.pid} (${unit})`,
     `     CGroup: /system.slice/${unit}.service`,
     `             └─${daemon.pid} ${daemon.args.join(' ')}`,
   ];
   await printLines(process, [
-    `${daemon ? '●' : '○'} ${unit}.service - ${descriptions.get(unit)}`,
-    '     Loaded: loaded (built into the lab; enabled)',
-    `     Active: ${daemon ? 'active (running)' : 'inactive (dead)'} ${since}`,
+    `${{ active: '●', activating: '●', failed: '×', inactive: '○' }[state]} ${unit}.service - ${descriptions.get(unit)}`,
+    ...loadedLines(files),
+    `     Active: ${state}${state === 'failed' ? '' : ` (${subStates[state]})`}${result} ${since}`,
+    ...(hasExited ? [`    Process: ExecStart=${failure.command} (code=exited, status=${failure.status})`] : []),
     ...(processLines ?? []),
     ...(log.length > 0 ? ['', ...log] : []),
   ]);
   return daemon ? 0 : exitCodes.inactive;
+}
+
+function loadedLines(state: UnitState | undefined): readonly string[] {
+  if (state === undefined) return ['     Loaded: loaded (built into the lab; enabled)'];
+  const [path, ...dropIns] = state.paths;
+  const details = {
+    loaded: `${path}; ${state.isEnabled ? 'enabled' : 'disabled'}; preset: enabled`,
+    'not-found': 'Reason: Unit kubelet.service not found.',
+    'bad-setting': 'Reason: Unit kubelet.service has a bad unit file setting.',
+  };
+  return [
+    `     Loaded: ${state.load} (${details[state.load]})`,
+    ...dropIns.flatMap((file, index) => [
+      `${index === 0 ? '    Drop-In: ' : ' '.repeat(13)}${folderName(file)}`,
+      `             └─${baseName(file)}`,
+    ]),
+  ];
 }
 
 function formatAge(ageMs: number): string {

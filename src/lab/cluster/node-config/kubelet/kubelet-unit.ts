@@ -129,6 +129,7 @@ export class KubeletUnit implements ServiceUnit {
     const run = (this.run = new DisposableStore());
     service.logAsSystemd('Started kubelet.service.');
     const preparing = prepareStart(cluster, this.node, this.machine, this.unit);
+    cluster.machineClock.holdFor?.(preparing.catch(() => undefined));
     const result = await preparing.catch((error: unknown) =>
       error instanceof StartError ? error : new StartError(messageOf(error)),
     );

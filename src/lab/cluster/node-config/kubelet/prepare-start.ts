@@ -1,10 +1,16 @@
-import type { ByteDuplex } from '../../../../base/index.ts';
+import { type ByteDuplex, messageOf } from '../../../../base/index.ts';
+import { type FileSystem, programMark, unlessFileError } from '../../../../linux/kernel/index.ts';
 import type { KubeletOptions } from '../../../../nodes/kubelet/index.ts';
 import type { BootedMachine } from '../../boot-machine.ts';
 import type { ClusterAccess, ConfiguredNode } from '../types.ts';
-import { configFile, manifestsFolder } from './default-files.ts';
-import { readText } from './read-text.ts';
-import { commandOfUnit, type Unit } from './unit-file.ts';
+import { connectKubelet } from './api-connection.ts';
+import { readAsGo, readText } from './read-text.ts';
+import { type KubeletSettings, readSettings } from './settings.ts';
+import { StartError, wrapping } from './start-error.ts';
+import { commandOfUnit, fileWithWord, type Unit } from './unit-file.ts';
+
+const kubeletBinary = /^(?:(?:\/usr)?\/s?bin\/)?kubelet$/;
+const containerdSocket = /^(?:unix:\/\/)?(?:\/var)?\/run\/containerd\/containerd\.sock$/;
 
 /** What a node's files make of its next kubelet. */
 export interface KubeletStart {
@@ -25,12 +31,95 @@ export interface KubeletStart {
 
 /** Reads the files in the order of systemd and the kubelet. Rejects with StartError. */
 export async function prepareStart(
-  _cluster: ClusterAccess,
+  cluster: ClusterAccess,
   node: ConfiguredNode,
-  _machine: BootedMachine,
+  machine: BootedMachine,
   unit: Unit,
 ): Promise<KubeletStart> {
-  const command = commandOfUnit(unit, node.files);
-  readText(node.files, configFile);
-  return { command, options: {}, notes: [], staticPodPath: manifestsFolder, problem: () => undefined };
+  const { files } = node;
+  const fileWith = (word: string) => fileWithWord(unit, files, word);
+  const command = findCommand(unit, files);
+  const settings = readSettings(node, files, command.slice(1), fileWith);
+  checkSettings(cluster, node, settings, fileWith);
+  const connection = await connectKubelet(cluster, node, machine, settings);
+  const { maxPods, labels, taints, clusterDns, clusterDomain, staticPodUrl: url, urlHeaders: headers } = settings;
+  const usual = machine.service.options.node;
+  const connect = (host: string, port: number) => machine.network.host.connect(host, port);
+  return {
+    command,
+    options: {
+      ...connection.options,
+      node: { ...usual, maxPods, labels: { ...usual.labels, ...labels }, ...(taints.length > 0 && { taints }) },
+      dns: { clusterDns: clusterDns.join(' '), clusterDomain },
+    },
+    notes: settings.notes,
+    staticPodPath: settings.staticPodPath,
+    ...(url && { urlSource: { url, headers, connect } }),
+    problem() {
+      const message = connection.problem();
+      return message === undefined ? undefined : { message, file: settings.kubeconfig };
+    },
+  };
+}
+
+function findCommand(unit: Unit, files: FileSystem): readonly string[] {
+  let command: readonly string[];
+  try {
+    command = commandOfUnit(unit, files);
+  } catch (error) {
+    const file = fileWithWord(unit, files, 'EnvironmentFile=/');
+    throw new StartError(`Failed to load environment files: ${messageOf(error)}`, file, 'resources');
+  }
+  const [binary = ''] = command;
+  // The node's commands are not on its disk, but a link to one or a copy of it can be.
+  const found = unlessFileError(() => files.find(binary, false))?.node;
+  const isCopy = unlessFileError(() => readText(files, binary))?.startsWith(`${programMark}kubelet\n`);
+  if (isCopy || kubeletBinary.test(found?.kind === 'link' ? found.target : binary)) return command;
+  const reason = found === undefined ? 'No such file or directory' : 'a simulated node can run only the kubelet here';
+  throw new StartError(
+    `Failed at step EXEC spawning ${binary}: ${reason}`,
+    fileWithWord(unit, files, binary),
+    '203/EXEC',
+  );
+}
+
+function checkSettings(
+  { world }: ClusterAccess,
+  node: ConfiguredNode,
+  settings: KubeletSettings,
+  fileWith: (word: string) => string | undefined,
+): void {
+  const { maxPods, clientCaFile, runtimeEndpoint, nodeName } = settings;
+  const fail = (word: string, message: string) => new StartError(message, fileWith(word) ?? settings.configFile);
+  if (maxPods < 0)
+    throw fail(
+      '--max-pods',
+      `failed to validate kubelet configuration, error: invalid configuration: maxPods (--max-pods) ${maxPods} must not be a negative number, path: &TypeMeta{Kind:,APIVersion:,}`,
+    );
+  if (clientCaFile !== '')
+    wrapping(
+      `failed to construct kubelet dependencies: unable to load client CA file ${clientCaFile}: `,
+      fileWith('--client-ca-file') ?? (node.isDefault(settings.configFile) ? clientCaFile : settings.configFile),
+      () => {
+        if (world.tls.readCertificate(readAsGo(node.files, clientCaFile)) === undefined)
+          throw new Error(
+            `error creating pool from ${clientCaFile}: data does not contain any valid RSA or ECDSA certificates`,
+          );
+      },
+    );
+  if (settings.kubeconfig === '')
+    throw fail(
+      'ExecStart',
+      'failed to run Kubelet: no client provided, cannot use webhook authentication (--kubeconfig is missing, and a simulated node has no standalone mode)',
+    );
+  if (!containerdSocket.test(runtimeEndpoint))
+    throw fail(
+      '--container-runtime-endpoint',
+      `failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint "${runtimeEndpoint}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${runtimeEndpoint.replace('unix://', '')}: connect: no such file or directory"`,
+    );
+  if (nodeName !== node.name)
+    throw fail(
+      '--hostname-override',
+      `--hostname-override=${nodeName}: a simulated node can't be renamed. This one is ${node.name}`,
+    );
 }

@@ -10,3 +10,13 @@ export function readText(files: FileSystem, path: string): string {
   if (bytes.length > fileBytesMax) throw new FileError('EFBIG');
   return decodeText(bytes);
 }
+
+/** Like readText, but throws in the words of Go's os.ReadFile. */
+export function readAsGo(files: FileSystem, path: string): string {
+  try {
+    return readText(files, path);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    throw new Error(`${error.code === 'EISDIR' ? 'read' : 'open'} ${path}: ${error.message.toLowerCase()}`);
+  }
+}

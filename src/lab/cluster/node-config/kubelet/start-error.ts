@@ -1,3 +1,5 @@
+import { messageOf } from '../../../../base/index.ts';
+
 /** Why the kubelet's service has failed at its start, in the words of the kubelet or of systemd. */
 export class StartError extends Error {
   /** The file with the mistake. */
@@ -9,5 +11,14 @@ export class StartError extends Error {
     super(message);
     this.file = file;
     this.status = status;
+  }
+}
+
+/** Does a step of the start. Its error becomes a StartError with this prefix, as Go wraps errors. */
+export function wrapping<T>(prefix: string, file: string | undefined, step: () => T): T {
+  try {
+    return step();
+  } catch (error) {
+    throw new StartError(prefix + messageOf(error), file);
   }
 }

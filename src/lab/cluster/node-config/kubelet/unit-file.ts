@@ -93,6 +93,15 @@ export function commandOfUnit({ service }: Unit, files: FileSystem): readonly st
     .slice(0, wordsMax);
 }
 
+/** The last of the unit's files and environment files that has this word. */
+export function fileWithWord({ sources, service }: Unit, files: FileSystem, word: string): string | undefined {
+  const environment = (service.get('EnvironmentFile') ?? []).slice(0, filesMax).map((path) => path.replace(/^-/, ''));
+  return (
+    environment.findLast((path) => unlessFileError(() => readText(files, path))?.includes(word)) ??
+    sources.findLast(({ text }) => text.includes(word))?.path
+  );
+}
+
 /** Adds a file's settings to those that `service` has a key for. Returns warnings that begin with a line number. */
 function readSettings(text: string, service: Map<string, string[]>): readonly string[] {
   const warnings: string[] = [];
