@@ -10,13 +10,7 @@ import {
 import { installAdminBinding } from './admin-binding.ts';
 import { createClusterLogs } from './cluster-logs.ts';
 import { startNetworkServices } from './network-services.ts';
-import {
-  dockerResourcesOf,
-  leadingComponentsOf,
-  openDisks,
-  serverSettingsOf,
-  serviceCidr,
-} from './component-settings.ts';
+import { dockerResourcesOf, leadingComponentsOf, openDisks, serverSettingsOf } from './component-settings.ts';
 import { podInputResources } from './pod-input-resources.ts';
 import { installStorage } from './storage-addon.ts';
 import type { Store } from '../../control-plane/etcd/index.ts';
@@ -47,11 +41,12 @@ import {
 } from '../controllers/index.ts';
 import { startLab } from '../controllers/index.ts';
 import { openKeyring } from './keyring.ts';
-import { createMachines } from './machines.ts';
+import { createMachines, type Machines } from './machines.ts';
 import { markControlPlane } from './mark-control-plane.ts';
 import { installNetwork } from './network-addon.ts';
 import { createNodeAuthority, type NodeAuthority } from './node-authority.ts';
-import { controlPlaneNode, nodeSourceAfter, podRangeFor } from './node-settings.ts';
+import type { ClusterHandles } from './node-config/cluster-handles.ts';
+import { controlPlaneNode, nodeSourceAfter, podRangeFor, serviceCidr } from './node-settings.ts';
 import { restoreObjects, labFactsOf } from './restore/restore-objects.ts';
 import { runningPlanes } from './system-pods.ts';
 
@@ -111,7 +106,6 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const loadBalancers = components.add(new LoadBalancers(world.sockets, network));
   const decisions = new Decisions();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));
-  const failedCalls = components.add(new FailedCalls(network, clock, machineClock));
   const restores = restoreObjects(world, {
     lab: labFactsOf({ ...spec, encryption: keyring }),
     labFolder: spec.folder,
@@ -127,31 +121,15 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
       await unlessGone(writeClockStatus(labClient, clock, machineClock)); // the time may have jumped
     },
   });
-  const serverOptions: Omit<ApiServerOptions, 'world' | 'store'> = {
-    labResources: new Map<string, ComputedResource>([
-      ['restores.lab.drydock.dev', restores],
-      ['trafficflows.lab.drydock.dev', trafficFlows],
-      ['failedcalls.lab.drydock.dev', failedCalls],
-      ['packettraces.lab.drydock.dev', new PacketTraces(network, clock, () => labClient, machineWorld, loadBalancers)],
-      ...podInputResources(components, machineClock, () => machines, spec.userImages),
-      ...dockerResourcesOf(spec),
-    ]),
-    kubelets: { connect: (name) => machines.kubelets.connect(name) },
-    metricsServers: connectionMetrics(network, clock, () => labClient),
-    onForbidden: (...refusal) => failedCalls.noteRefusal(...refusal),
-    schedulingDecisions: () => decisions,
-    outbound: spec.outbound?.(network),
-    encryption: keyring,
-    flags: () => holds.settingsOf('kube-apiserver'),
-    ...serverSettingsOf(spec),
-  };
+  const parts = { world, machineClock, spec, network, loadBalancers, decisions, holds, keyring, restores };
+  const later = { machines: () => machines, labClient: () => labClient };
   const overTransport = spec.overTransport ?? ((transport: Transport) => transport);
   const started = await startControlPlanes({
     world: { clock, machineClock, random: world.random },
     store,
     count: spec.controlPlanes,
     checkStore: async (opened) => spec.checkStore?.(opened, catchUp, keyring),
-    apiServer: serverOptions,
+    apiServer: serverOptionsOf(components, { ...parts, ...later, machineWorld, trafficFlows }),
     node: controlPlaneNode,
     holds,
     logsOf: logs.ofPlane,
@@ -173,42 +151,28 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   components.add(toDisposable(() => troubles.set(undefined)));
   const proxyTransport = waitingForApi(transportAs('system:kube-proxy'), holds);
   const { catalog, dns } = startNetworkServices(components, {
-    world,
-    spec,
-    network,
+    ...parts,
     logs,
     labClient,
     proxyTransport,
     policyTransport: waitingForApi(transportAs('system:network-policy'), holds),
     onPolicyChange: () => trafficFlows.judgeAgain(),
   });
-  const leading = leadingComponentsOf(spec, {
-    world,
-    loadBalancers,
-    clusterCidr,
-    disks,
-    decisions,
-    holds,
-    nodeAuthority,
-  });
+  const leading = leadingComponentsOf(spec, { ...parts, clusterCidr, disks, nodeAuthority });
+  const handles = { ...parts, disks, planes, labClient, transportFor };
   components.add(toDisposable(() => planes.run({})));
   const machines = await createMachines(
     {
-      world,
-      machineClock,
-      spec,
-      network,
-      disks,
+      ...handles,
       catalog,
       troubles,
       logs,
       planes: () => runningPlanes(planes, spec.nodes),
       proxyTransport,
-      labClient,
       openPorts: componentPorts(world, planes),
       transportOf: (name) => transportAs(`system:node:${name}`, 'system:nodes'),
     },
-    { world, machineClock, spec, network, disks, planes, keyring, restores, labClient, transportFor },
+    handles,
   );
   planes.run(withoutStopped(leading, new Set(lastingFaults.map((fault) => fault.spec.component))));
   components.add(planes.onChange(machines.showPlanes));
@@ -264,6 +228,47 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
       await started.stop();
       await disks.close();
     },
+  };
+}
+
+interface ServerSources
+  extends Pick<ClusterHandles, 'world' | 'machineClock' | 'spec' | 'network' | 'keyring' | 'restores'> {
+  readonly machineWorld: World;
+  readonly loadBalancers: LoadBalancers;
+  readonly decisions: Decisions;
+  readonly holds: Holds;
+  readonly trafficFlows: TrafficFlows;
+  /** These two exist only after the API servers have started. */
+  readonly machines: () => Machines;
+  readonly labClient: () => Client;
+}
+
+/** Connects the API servers to the rest of the lab. */
+function serverOptionsOf(
+  components: DisposableStore,
+  sources: ServerSources,
+): Omit<ApiServerOptions, 'world' | 'store'> {
+  const { machineWorld, machineClock, spec, network, loadBalancers, machines, labClient } = sources;
+  const { decisions, holds, keyring, restores, trafficFlows } = sources;
+  const { clock } = sources.world;
+  const failedCalls = components.add(new FailedCalls(network, clock, machineClock));
+  return {
+    labResources: new Map<string, ComputedResource>([
+      ['restores.lab.drydock.dev', restores],
+      ['trafficflows.lab.drydock.dev', trafficFlows],
+      ['failedcalls.lab.drydock.dev', failedCalls],
+      ['packettraces.lab.drydock.dev', new PacketTraces(network, clock, labClient, machineWorld, loadBalancers)],
+      ...podInputResources(components, machineClock, machines, spec.userImages),
+      ...dockerResourcesOf(spec),
+    ]),
+    kubelets: { connect: (name) => machines().kubelets.connect(name) },
+    metricsServers: connectionMetrics(network, clock, labClient),
+    onForbidden: (...refusal) => failedCalls.noteRefusal(...refusal),
+    schedulingDecisions: () => decisions,
+    outbound: spec.outbound?.(network),
+    encryption: keyring,
+    flags: () => holds.settingsOf('kube-apiserver'),
+    ...serverSettingsOf(spec),
   };
 }
 

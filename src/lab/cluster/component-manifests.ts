@@ -1,6 +1,5 @@
 import type { ComponentName } from './control-planes/index.ts';
-import { apiAddress, controlPlaneNode, podRangeFor } from './node-settings.ts';
-import { serviceCidr } from './component-settings.ts';
+import { apiAddress, controlPlaneNode, podRangeFor, serviceCidr } from './node-settings.ts';
 import { version } from './version.ts';
 
 const etcdTag = '3.6.5-0';

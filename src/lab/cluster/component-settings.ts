@@ -7,10 +7,8 @@ import type { ClusterSpec } from './cluster-spec.ts';
 import { type Holds, leadingComponents } from './control-planes/index.ts';
 import { createDockerLists } from '../controllers/index.ts';
 import type { NodeAuthority } from './node-authority.ts';
-import { apiAddress } from './node-settings.ts';
+import { apiAddress, serviceCidr } from './node-settings.ts';
 import { portabilityRules } from './portability-rules.ts';
-
-export const serviceCidr = '10.96.0.0/12';
 
 /** What a spec means for every API server. */
 export function serverSettingsOf(spec: ClusterSpec): Omit<ApiServerOptions, 'world' | 'store'> {

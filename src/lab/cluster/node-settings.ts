@@ -10,6 +10,7 @@ const nodeCpu = 4;
 const nodeMemoryBytes = 8 * 1024 ** 3;
 /** Where pods reach the API server: on the first node. Kubernetes: --secure-port 6443. */
 export const apiAddress = { ip: nodeIp(0), port: 6443 } as const;
+export const serviceCidr = '10.96.0.0/12';
 export const controlPlaneNode = nodeName(0);
 
 /** The range of all pods' addresses, with a /24 for each node. Kubernetes: --cluster-cidr. */
