@@ -80,12 +80,10 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterH
       ? []
       : systemPods(index, logs, options.planes(), isStopped).map((pod) => configs.withExec(name, pod));
   };
-  const componentsOf = (node: string, pods: readonly StaticPod[]) =>
-    pods.map(({ name }) => name).concat(damage.isKubeletStopped(node) ? [] : 'kubelet');
   const showStaticPods = (name: string, isForced: boolean) => {
     const { index = 0, running } = machines.get(name) ?? {};
     const pods = staticPodsOf(name, index);
-    running?.ports.set(componentsOf(name, pods));
+    running?.ports.set(componentsOf(running, pods));
     const builtIn = pods.filter((pod) => configs.get(name)?.staticPods.released.has(pod.name) !== true);
     if (running === undefined || (namesOf(builtIn) === namesOf(running.service.staticPods) && !isForced)) return;
     running.service.setStaticPods(builtIn);
@@ -95,7 +93,7 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterH
     if (machine === undefined || machine.running !== undefined || isStopping || isOff || damage.isStopped(name)) return;
     const staticPods = staticPodsOf(name, machine.index);
     const onError = (error: unknown) => {
-      if (!isStopping) spec.log?.(`kubelet ${name}: ${String(error)}`);
+      if (!isStopping && cluster.planes.holds.missing === undefined) spec.log?.(`kubelet ${name}: ${String(error)}`);
     };
     const booted = bootMachine(options, {
       ...machine,
@@ -105,10 +103,10 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterH
       onError,
       ...configs.hooksOf(name),
     });
-    booted.ports.set(componentsOf(name, staticPods));
     machine.running = booted;
     configs.get(name)?.attach(booted);
     booted.service.start();
+    showStaticPods(name, false);
     if (damage !== noDamage) breakNode(name);
   };
   const stopNode = async (name: string) => {
@@ -134,19 +132,7 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterH
   await configs.openChanged();
   for (const name of machines.keys()) startNode(name);
   return {
-    kubelets: {
-      connect(name) {
-        const service = machines.get(name)?.running?.service;
-        return service?.isActive && damage.controlDelayMs(name) !== lost ? service.kubelet?.connection : undefined;
-      },
-      connectShell(host) {
-        const machine = findRunning(machines, host);
-        return async (request) => {
-          const config = await configs.open(machine.runtimeAccess.nodeName);
-          return runNodeShell(options, { machine, config, isOnlyNode: machines.size === 1 }, request);
-        };
-      },
-    },
+    kubelets: connectorOf(options, machines, configs, (name) => damage.controlDelayMs(name) === lost),
     async ready() {
       const settled = Promise.all([...machines.values()].map(({ running }) => running?.service.settled.promise));
       await Promise.race([settled, configs.loaded?.reportProblems() ?? settled]);
@@ -216,6 +202,27 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterH
   };
 }
 
+function connectorOf(
+  options: MachinesOptions,
+  machines: ReadonlyMap<string, Machine>,
+  configs: LazyNodeConfigs,
+  isCutOff: (name: string) => boolean,
+): KubeletConnector {
+  return {
+    connect(name) {
+      const service = machines.get(name)?.running?.service;
+      return service?.isActive && !isCutOff(name) ? service.kubelet?.connection : undefined;
+    },
+    connectShell(host) {
+      const machine = findRunning(machines, host);
+      return async (request) => {
+        const config = await configs.open(machine.runtimeAccess.nodeName);
+        return runNodeShell(options, { machine, config, isOnlyNode: machines.size === 1 }, request);
+      };
+    },
+  };
+}
+
 /** The machine with this name or IP. Throws a StatusError in the words of ssh if it is unknown or off. */
 function findRunning(machines: ReadonlyMap<string, Machine>, host: string): BootedMachine {
   const machine =
@@ -231,6 +238,9 @@ function stopPods({ service }: BootedMachine): Promise<void> {
   service.stop();
   return service.removeContainers();
 }
+
+const componentsOf = ({ service }: BootedMachine, pods: readonly StaticPod[]) =>
+  pods.map(({ name }) => name).concat(service.isActive ? 'kubelet' : []);
 
 const namesOf = (pods: readonly StaticPod[]) => pods.map(({ name }) => name).join();
 

@@ -49,7 +49,7 @@ export class NodeConfigs {
       .map((node) => ({
         apiVersion: 'lab.drydock.dev/v1alpha1',
         kind: 'NodeConfig',
-        metadata: { name: node.name },
+        metadata: node.metadata,
         status: node.status(),
       }));
   }

@@ -1,5 +1,5 @@
 import { createTurns, type Disposable, toDisposable } from '../../../base/index.ts';
-import { formatTime, type NodeConfig } from '../../../kubernetes/api/index.ts';
+import { formatTime, type NodeConfig, type StaticPodStatus } from '../../../kubernetes/api/index.ts';
 import { FileSystem, type Process, type Program, Volume } from '../../../linux/kernel/index.ts';
 import type { LabDisk } from '../../../nodes/containers/index.ts';
 import { loadManifestReader, nodeFiles } from '../../../nodes/kubelet/index.ts';
@@ -18,7 +18,7 @@ const settleMs = 300;
 export interface MachineAccess {
   has(name: string): boolean;
   running(name: string): BootedMachine | undefined;
-  /** Shows the built-in pods of a node anew. */
+  /** Updates a node's built-in pods and the ports of its components. */
   showStaticPods(name: string): void;
 }
 
@@ -48,6 +48,8 @@ export class OpenedNode implements ConfiguredNode, Disposable {
   };
   programs: ReadonlyMap<string, Program> = new Map();
   commands: ReadonlyMap<string, Program> = new Map();
+  /** Of its NodeConfig. A repair renews it, because kubectl delete waits until the uid is gone. */
+  metadata: NodeConfig['metadata'];
   staticPods!: StaticPodSource;
   private readonly around: Surroundings;
   private readonly defaults: DefaultFiles;
@@ -65,6 +67,7 @@ export class OpenedNode implements ConfiguredNode, Disposable {
     this.around = around;
     this.files = new FileSystem(disk.volume, new Map(), () => around.cluster.world.clock.nowMs());
     this.defaults = new DefaultFiles(disk, this.files);
+    this.metadata = this.newMetadata();
   }
 
   /** Throws if the node is off. */
@@ -101,7 +104,11 @@ export class OpenedNode implements ConfiguredNode, Disposable {
   }
 
   status(): NodeConfig['status'] {
-    return { kubelet: this.kubelet.status(), staticPods: this.staticPods.status(), changedFiles: this.changedFiles };
+    return {
+      kubelet: this.kubelet.status(),
+      staticPods: this.staticPods.status().map((pod) => this.withServing(pod)),
+      changedFiles: this.changedFiles,
+    };
   }
 
   /** Writes the files if the node never had them, and begins to watch them. Call this first. */
@@ -124,9 +131,9 @@ export class OpenedNode implements ConfiguredNode, Disposable {
 
   /** Takes over a machine that boots, or that has run with the defaults so far. */
   attach(machine: BootedMachine): void {
-    const { cluster, parts } = this.around;
+    const { cluster, machines, parts } = this.around;
     this.staticPods.resetBuiltIn();
-    const unit = new KubeletUnit(cluster, this, machine, this.staticPods);
+    const unit = new KubeletUnit(cluster, this, machine, this.staticPods, () => machines.showStaticPods(this.name));
     this.runningUnit = unit;
     machine.parts.add(toDisposable(() => this.runningUnit === unit && (this.runningUnit = undefined)));
     for (const part of parts) {
@@ -158,6 +165,7 @@ export class OpenedNode implements ConfiguredNode, Disposable {
       for (const part of parts) await part.repair?.(this);
       this.staticPods.resetBuiltIn();
       await (this.runningUnit === undefined ? deleteKubeletFaults(cluster, this.name) : this.kubelet.restart());
+      this.metadata = this.newMetadata();
       await this.disk.volume.sync?.();
       await this.readChanges();
     });
@@ -167,6 +175,21 @@ export class OpenedNode implements ConfiguredNode, Disposable {
     this.watch?.dispose();
     this.watch = undefined;
     this.timer?.dispose();
+  }
+
+  /** A component's container can run without doing its work, for example with a wrong address. */
+  private withServing(pod: StaticPodStatus): StaticPodStatus {
+    const { cluster, machines } = this.around;
+    const { component, state, name, namespace } = pod;
+    if (component === undefined || state !== 'Running' || cluster.planes.holds.isOn(component)) return pod;
+    const sandboxes = [...(machines.running(this.name)?.runtimeAccess.sandboxes.values() ?? [])];
+    const sandbox = sandboxes.findLast(({ config }) => config.name === name && config.namespace === namespace);
+    return { ...pod, state: 'Waiting', reason: 'NotServing', message: sandbox?.containers.at(-1)?.log.lastLine ?? '' };
+  }
+
+  private newMetadata(): NodeConfig['metadata'] {
+    const { random, clock } = this.around.cluster.world;
+    return { name: this.name, uid: random.uuid(), resourceVersion: '', creationTimestamp: formatTime(clock.nowMs()) };
   }
 
   private addedFiles(): readonly string[] {

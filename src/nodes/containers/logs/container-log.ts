@@ -1,4 +1,11 @@
-import { type ByteReader, concatBytes, createDeferred, type Deferred, encodeText } from '../../../base/index.ts';
+import {
+  type ByteReader,
+  concatBytes,
+  createDeferred,
+  type Deferred,
+  decodeText,
+  encodeText,
+} from '../../../base/index.ts';
 import { formatLogTime } from '../../../linux/lib/index.ts';
 import type { ContainerLogOptions } from '../cri.ts';
 import { type LogRecord, LogRecords, type LogStream } from './log-records.ts';
@@ -35,6 +42,13 @@ export class ContainerLog {
   /** The size of the text that is kept. */
   get textBytes(): number {
     return this.totalBytes - this.records.length * recordBytes;
+  }
+
+  /** The last complete line. */
+  get lastLine(): string {
+    const { records } = this;
+    const text = records.length === 0 ? '' : decodeText(records.at(records.end - 1).bytes).trimEnd();
+    return text.slice(text.lastIndexOf('\n') + 1);
   }
 
   append(stream: LogStream, chunk: Uint8Array, timeMs: number): void {

@@ -23,7 +23,10 @@ async function onDisk(name: string, change: (files: ReturnType<typeof nodeFiles>
 }
 
 async function expectRepairs(name: string): Promise<void> {
+  const uid = async () => (await lab.client.resource(nodeConfigs).get({ name })).metadata.uid;
+  const before = await uid();
   await lab.repair(name);
+  expect(await uid()).not.toBe(before);
   await lab.advance(15_000);
   const { kubelet, staticPods, changedFiles } = await lab.status(name);
   expect([kubelet, ...staticPods].filter(({ state }) => state !== 'Running')).toEqual([]);
@@ -72,7 +75,7 @@ it('starts with the API server down, says what is broken, and repairs it', async
   await expect(lab.client.resource(nodes).list()).rejects.toThrow('repair-nodes');
   expect(lab.log.filter((line) => /^node-1|^Fix/.test(line))).toMatchInlineSnapshot(`
     [
-      "node-1: the kubelet does not work: the node has not joined the cluster",
+      "node-1: the kubelet does not work: kubelet.service is disabled",
       "node-1: etcd does not work: there is no /etc/kubernetes/manifests/etcd.yaml",
       "node-1: kube-apiserver does not work: there is no /etc/kubernetes/manifests/kube-apiserver.yaml",
       "node-1: kube-controller-manager does not work: there is no /etc/kubernetes/manifests/kube-controller-manager.yaml",
@@ -94,6 +97,16 @@ it.each([
 ])('repairs `%s`', async (line) => {
   await lab.ssh('node-1', line);
   expect((await lab.status('node-1')).changedFiles).not.toEqual([]);
+  await expectRepairs('node-1');
+});
+
+it('shows a component that runs without serving', async () => {
+  await lab.ssh(
+    'node-1',
+    'sed -i s/:6443/:1/ /etc/kubernetes/scheduler.conf; crictl stop $(crictl ps -q --name sched); sleep 15',
+  );
+  const scheduler = (await lab.status('node-1')).staticPods.find(({ component }) => component === 'kube-scheduler');
+  expect(scheduler).toMatchObject({ reason: 'NotServing', message: expect.stringMatching('connection refused') });
   await expectRepairs('node-1');
 });
 

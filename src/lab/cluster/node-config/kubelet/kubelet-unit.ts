@@ -24,6 +24,7 @@ export class KubeletUnit implements ServiceUnit {
   private readonly node: ConfiguredNode;
   private readonly machine: BootedMachine;
   private readonly staticPods: StaticPodSource;
+  private readonly onActiveChanged: () => void;
   private unit: Unit;
   /** Lasts from one try to start until the next, or until the stop. */
   private run = new DisposableStore();
@@ -32,7 +33,14 @@ export class KubeletUnit implements ServiceUnit {
   private failure: StartError | undefined;
   private isBooting: boolean;
 
-  constructor(cluster: ClusterAccess, node: ConfiguredNode, machine: BootedMachine, staticPods: StaticPodSource) {
+  constructor(
+    cluster: ClusterAccess,
+    node: ConfiguredNode,
+    machine: BootedMachine,
+    staticPods: StaticPodSource,
+    onActiveChanged: () => void,
+  ) {
+    this.onActiveChanged = onActiveChanged;
     this.cluster = cluster;
     this.node = node;
     this.machine = machine;
@@ -57,6 +65,7 @@ export class KubeletUnit implements ServiceUnit {
     this.run.dispose();
     this.failure = undefined;
     this.service.halt();
+    this.onActiveChanged();
   }
 
   reload(): void {
@@ -103,7 +112,12 @@ export class KubeletUnit implements ServiceUnit {
   status(): NodeConfig['status']['kubelet'] {
     const { service, unit } = this;
     const problem = service.isActive ? this.started?.problem() : this.failure;
-    if (!service.isActive && !this.has(configFile) && !this.has('/etc/kubernetes/kubelet.conf'))
+    if (
+      !this.node.isControlPlane &&
+      !service.isActive &&
+      !this.has(configFile) &&
+      !this.has('/etc/kubernetes/kubelet.conf')
+    )
       return { state: 'NotJoined', message: 'the node has not joined the cluster' };
     if (problem !== undefined)
       return { state: 'Failed', message: problem.message.slice(0, 2000), ...(problem.file && { file: problem.file }) };
@@ -147,6 +161,7 @@ export class KubeletUnit implements ServiceUnit {
       ...options,
       filePods: staticPods.follow(service, staticPodPath, urlSource !== undefined),
     });
+    this.onActiveChanged();
     for (const note of notes) service.log('I', note);
     staticPods.read();
     if (start.problem() !== undefined) service.settled.resolve();
