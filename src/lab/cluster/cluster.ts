@@ -24,7 +24,6 @@ import {
   type EtcdHome,
   Holds,
   onApiBack,
-  readyOrDown,
   waitingForApi,
   startControlPlanes,
 } from './control-planes/index.ts';
@@ -191,7 +190,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
       await Promise.all([installNetwork(labClient, network.dnsIp, clusterCidr), installAdminBinding(labClient)]);
   };
   await finishSetup();
-  const ready = readyOrDown(machines.ready(), holds, machineClock, components);
+  const ready = machines.ready();
   void ready.then(() => {
     if (isStopping) return;
     const controllers = startLab({

@@ -161,7 +161,7 @@ export class Balancer {
     const { held } = this;
     void Promise.resolve(held?.promise).then(() => {
       if (isDisposed) return;
-      if (held === undefined) sink.onClose(this.newRefusal());
+      if (held === undefined && pick() === undefined) sink.onClose(this.newRefusal());
       else later = this.watch(pick, request, sink, start);
     });
     return toDisposable(() => {

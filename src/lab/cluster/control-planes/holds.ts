@@ -43,7 +43,8 @@ export class Holds {
   /** The built-in component takes over from a container at once. */
   setBuiltIn(name: ComponentName, isBuiltIn: boolean): void {
     if (isBuiltIn !== this.released.has(name)) return;
-    if (this.held.delete(name)) this.changed.fire(); // it stops first, to lose the container's settings
+    // The controller manager reads its settings only at its start, so it has to stop in between.
+    if (this.held.delete(name) && name === 'kube-controller-manager') this.changed.fire();
     this.released[isBuiltIn ? 'delete' : 'add'](name);
     this.changed.fire();
   }

@@ -1,10 +1,6 @@
 import { type Disposable, DisposableStore } from '../../../base/index.ts';
 import type { Transport } from '../../../kubernetes/client/index.ts';
-import type { Clock } from '../../../platform/index.ts';
 import type { Holds } from './holds.ts';
-
-/** At the lab's start, the containers of changed manifests get so long to bring the API up. */
-const startMsMax = 5000;
 
 /** What a request is told while the API is down. Undefined while it is up. */
 export function outageText({ missing }: Holds, node: string): string | undefined {
@@ -43,13 +39,4 @@ export function waitingForApi(transport: Transport, holds: Holds): Transport {
       return steps;
     },
   };
-}
-
-/** Resolves with `ready`, or when the API stays down, in which case no node can become Ready. */
-export function readyOrDown(ready: Promise<void>, holds: Holds, clock: Clock, owner: DisposableStore): Promise<void> {
-  if (holds.missing === undefined) return ready;
-  return new Promise((resolve, reject) => {
-    owner.add(clock.schedule(startMsMax, resolve));
-    ready.then(resolve, reject);
-  });
 }
