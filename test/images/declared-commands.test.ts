@@ -24,3 +24,11 @@ it.each(['debian', 'alpine'])('in %s, every command answers --help', async (imag
     expect.soft([code, ...stdout.split(/\s/, 2)]).toEqual([0, 'Usage:', name]);
   }
 });
+
+it('reads the help flag of Prometheus like its other switches', async () => {
+  const lab = createLab();
+  const { id } = await lab.run({ image: 'prom/prometheus', command: ['sleep', 'infinity'] });
+  const run = (...args: string[]) => lab.exec(id, ['prometheus', ...args]);
+  expect(await run('--help=true')).toEqual(await run('--help'));
+  expect(await run('--no-help', '--version')).toEqual(await run('--version'));
+});

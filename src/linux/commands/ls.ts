@@ -33,7 +33,7 @@ const layoutFlags = flag.group(
       size: flag.boolean('-S', 'Put the largest first'),
     }),
     reverses: flag.boolean('-r --reverse', 'Turn the order around'),
-    marksAll: flag.boolean('-F --classify', 'Mark directories with /, links with @ and programs with *'),
+    marksAll: flag.boolean('-F --classify', 'Mark directories (/), links (@) and programs (*)'),
     marksFolders: flag.boolean('-p', 'Mark directories with /'),
     color: flag.text('--color [WHEN]', 'Use colors: always, auto or never'),
   },

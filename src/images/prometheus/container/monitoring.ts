@@ -27,5 +27,5 @@ export function monitoringProgram(choose: (all: typeof Programs) => Programs.Mon
 
 function hasHelpFlag(args: readonly string[]): boolean {
   const flags = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
-  return flags.includes('-h') || flags.includes('--help');
+  return ['-h', '--help', '--help=true'].some((flag) => flags.includes(flag));
 }

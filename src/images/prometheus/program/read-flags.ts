@@ -14,7 +14,7 @@ export interface Flags {
 
 /** Reads `--name=value`, `--name value`, `--switch` and `--no-switch`. Returns kingpin's error as a text. */
 export function readFlags(args: readonly string[], table: FlagTable): Flags | string {
-  const defaults = new Map(Object.entries({ version: 'false', ...table.defaults }));
+  const defaults = new Map(Object.entries({ help: 'false', version: 'false', ...table.defaults }));
   const given = new Map<string, string>();
   const withoutEffect: string[] = [];
   for (let index = 0; index < args.length; index++) {
