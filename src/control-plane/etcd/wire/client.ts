@@ -1,4 +1,5 @@
-import type { Duplex } from 'node:stream';
+import type { ClientHttp2Stream } from 'node:http2';
+import { type Duplex, PassThrough } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import { type CallOptions, createClient } from '@connectrpc/connect';
 import { createGrpcTransport, Http2SessionManager } from '@connectrpc/connect-node';
@@ -52,11 +53,26 @@ export function connectEtcd(
       return connectTls({ socket: openStream(host, Number(port || 443)), host, ca, cert, key, ALPNProtocols: ['h2'] });
     },
   };
-  const sessionManager = new Http2SessionManager(endpoint, {}, network ?? { ca, cert, key });
+  const sessionManager = network
+    ? new EagerSessionManager(endpoint, {}, network)
+    : new Http2SessionManager(endpoint, {}, { ca, cert, key });
   const transport = createGrpcTransport({ baseUrl: endpoint, sessionManager, acceptCompression: [] });
   const services = new Set((Object.keys(methods) as MethodName[]).map((name) => describeMethod(name).parent));
   return Object.assign(
     { close: () => sessionManager.abort() },
     ...[...services].map((service) => createClient(service, transport)),
   );
+}
+
+/**
+ * Reads each response from the start. Without a real socket, a whole response can arrive before Connect begins to
+ * iterate it, and Node.js would then report "Premature close".
+ */
+class EagerSessionManager extends Http2SessionManager {
+  override async request(...args: Parameters<Http2SessionManager['request']>): Promise<ClientHttp2Stream> {
+    const stream = await super.request(...args);
+    const body = stream.pipe(new PassThrough());
+    stream.once('close', () => body.end());
+    return Object.assign(stream, { [Symbol.asyncIterator]: () => body[Symbol.asyncIterator]() });
+  }
 }

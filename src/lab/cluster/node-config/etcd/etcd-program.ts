@@ -1,4 +1,5 @@
 import { DisposableStore } from '../../../../base/index.ts';
+import { programs } from '../../../../images/index.ts';
 import { type Process, type Program, unlessFileError } from '../../../../linux/kernel/index.ts';
 import { changedFlags, FlagError, relayLog } from '../components/index.ts';
 import type { ClusterAccess, ConfiguredNode } from '../types.ts';
@@ -8,7 +9,10 @@ import { dataFolderCheckMs, defaultDataFolder, loadDataFolder, stateOfDataFolder
 import { type EtcdUrl, effectiveFlags, parseEtcdFlags } from './etcd-flags.ts';
 import { StartError } from './start-error.ts';
 
-/** Makes the program `etcd` for each node of a cluster. In the static pod, it holds the lab's etcd on while it runs. */
+/**
+ * Makes the program `etcd` for each node of a cluster. In a static pod of the control-plane node, it holds the lab's etcd
+ * on while it runs. In any other pod it is the stand-in that answers gRPC probes.
+ */
 export function etcdPrograms(cluster: ClusterAccess): (node: ConfiguredNode) => Program {
   /** A restore ends the process that has begun it. The next process waits for it, and reports it. */
   let loading: Promise<string | undefined> | undefined;
@@ -23,8 +27,6 @@ export function etcdPrograms(cluster: ClusterAccess): (node: ConfiguredNode) => 
     const flags = parseEtcdFlags(process.args.slice(1));
     if (flags.has('version')) return process.print('etcd Version: 3.6.5 (built into Drydock, not the real etcd)\n');
     if (flags.has('help')) return process.print(`The lab's etcd acts on: --${effectiveFlags.join(', --')}\n`);
-    if (!node.isControlPlane || !node.isStaticPod(process))
-      throw new StartError('refused by the lab', 'this etcd runs only as a static pod of the control-plane node');
     const { files, network } = process.system;
     const settings = readClientSettings(flags, { files, ip: network.ip, tls: cluster.world.tls });
     for (const name of changedFlags(cluster, 'etcd', flags))
@@ -40,7 +42,7 @@ export function etcdPrograms(cluster: ClusterAccess): (node: ConfiguredNode) => 
     await untilReplaced(node, process, folder);
     await log(process, 'warn', 'stopping, because the data directory was replaced', { 'data-dir': folder });
   };
-  return (node) => async (process) => {
+  const runAndReport = async (node: ConfiguredNode, process: Process): Promise<number> => {
     process.handle('TERM', () => process.finish(0));
     try {
       await run(node, process);
@@ -52,6 +54,9 @@ export function etcdPrograms(cluster: ClusterAccess): (node: ConfiguredNode) => 
       return 1;
     }
   };
+  const standIn = programs.get('etcd') as Program;
+  return (node) => (process) =>
+    node.isControlPlane && node.isStaticPod(process) ? runAndReport(node, process) : standIn(process);
 }
 
 const usedBefore = "etcd has used this directory before, so the lab goes on with the cluster's current keys";
@@ -60,7 +65,11 @@ function serve(cluster: ClusterAccess, node: ConfiguredNode, process: Process, s
   const parts = new DisposableStore();
   process.onExit(() => parts.dispose());
   parts.add(openClientPort(cluster, node, process.system.network, settings));
-  const hold = cluster.planes.holds.hold('etcd', { clientUrls: settings.urls.map(({ text }) => text) });
+  const hold = cluster.planes.holds.hold('etcd', {
+    clientUrls: settings.urls.map(({ text }) => text),
+    certificatePem: settings.tls.cert,
+    authoritiesPem: settings.tls.ca,
+  });
   if (hold === undefined) throw addressInUse(settings.urls[0] as EtcdUrl);
   parts.add(hold);
   relayLog(cluster, 'etcd', process);
