@@ -27,7 +27,7 @@ async function runPod(lab: NodeLab, name: string, folder: string, source: object
 
 it("a node's certificate acts for each folder that could read a node, after the reader is gone and the lab has restarted", async () => {
   const lab = await startNodeLab({ nodes: 1 });
-  await lab.passUntil(lab.client.resource(machines).create({ metadata: { name: 'node-2' }, spec: {} }));
+  await lab.passUntil(lab.client.resource(machines).create({ metadata: { name: 'node-2' } }));
   await lab.advance(2000);
   const certificate = await adminCertificate(lab);
   const hostPath = { hostPath: { path: '/etc/kubernetes' } };

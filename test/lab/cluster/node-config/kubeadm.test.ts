@@ -23,7 +23,7 @@ it.each([
 ])('a worker $kind stays out after a reset, and in after a join, across restarts', async ({ count }) => {
   const lab = await startNodeLab({ nodes: count });
   const node = { name: 'node-2' };
-  if (count === 1) await lab.passUntil(lab.client.resource(machines).create({ metadata: node, spec: {} }));
+  if (count === 1) await lab.passUntil(lab.client.resource(machines).create({ metadata: node }));
   await lab.advance(3000);
   const { podCIDR } = (await lab.client.resource(nodes).get(node)).spec;
   await lab.passUntil(lab.client.resource(nodes).delete(node));
