@@ -17,7 +17,10 @@ else if (verb === '--version') process.stdout.write(`drydock ${drydockVersion}\n
 else if (verb === undefined || ['up', 'kubeconfig', 'etcd-env', 'files', 'help', '--help'].includes(verb))
   exit(verb === undefined ? 2 : 0, usage);
 else if (verb === 'etcdutl')
-  exit(2, "Drydock has no etcdutl. As in etcd 3.4, 'snapshot status' and 'snapshot restore' are in: drydock etcdctl");
+  exit(
+    2,
+    "etcdutl is on the node: drydock ssh node-1. Here, 'snapshot status' and 'snapshot restore' are in: drydock etcdctl",
+  );
 else exit(2, `unknown command ${JSON.stringify(verb.slice(0, 80))}; try: drydock up`);
 
 async function printKubeconfig(): Promise<void> {

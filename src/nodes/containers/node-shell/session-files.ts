@@ -18,7 +18,7 @@ import type { NodeAccess } from './node-access.ts';
 
 const nodeCommands = words(`
   crictl journalctl systemctl sudo curl wget dig host nslookup ping nc telnet ip ss bridge brctl ifconfig route arp
-  netstat iptables iptables-save ipvsadm nft pidof time vi vim openssl service`);
+  netstat iptables iptables-save ipvsadm nft pidof time vi vim openssl service whereis`);
 
 const treeOf = (...layers: readonly Layer[]) => buildImage({ config: {}, layers }).root;
 

@@ -8,6 +8,7 @@ import type { NodeAccess } from './node-access.ts';
 import { commandsRoot, sessionFiles } from './session-files.ts';
 import { sudo } from './sudo.ts';
 import { service, systemctl } from './systemctl.ts';
+import { whereis } from './whereis.ts';
 
 /** The read-only folders come first, so a pod with a hostPath can't replace a command. */
 const searchPath = '/usr/bin:/bin:/usr/local/sbin:/usr/local/bin';
@@ -53,6 +54,7 @@ export function nodePrograms(node: NodeAccess): ReadonlyMap<string, Program> {
     ['systemctl', systemctl(node)],
     ['service', service(node)],
     ['sudo', sudo],
+    ['whereis', whereis],
   ]);
 }
 

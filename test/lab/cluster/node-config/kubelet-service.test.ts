@@ -89,6 +89,7 @@ it('takes a changed unit only after daemon-reload, and tries again every 10 s', 
     kubelet.service: Failed with result 'exit-code'.
     "
   `);
+  expect(await ssh('whereis kubelet')).toBe('kubelet: /usr/bin/kubelet\n');
   expect(await ssh('ln -s /usr/bin/kubelet /usr/local/bin; sleep 10; systemctl is-active kubelet')).toBe('active\n');
 });
 
