@@ -13,9 +13,7 @@ import { nginx } from './nginx/nginx.ts';
 const packageManager = (name: 'apt' | 'apk' | 'yum') =>
   lazyProgram(async () => (await import('./apt-apk-yum/package-manager.ts'))[name]);
 
-/** A node whose files are in use has the real program. */
-const onlyStatic: Program = (process) =>
-  process.complain(`the lab's ${process.args[0]} runs only as a static pod of the control-plane node`);
+const onlyStatic = lazyProgram(async () => (await import('./apps/only-static.ts')).onlyStatic);
 
 const software = new Map<string, Program>([
   ['pause', pause],

@@ -260,7 +260,8 @@ describe("the lab's registry", () => {
     expect(missing).toEqual([]);
     const runsNode = (name: string) => /^(?:luksa\/kubia|node$|alpine\/(?:helm|k8s))|\/kubectl|distroless/.test(name);
     for (const name of new Set(specs.map((spec) => spec.names[0] as string))) {
-      if (runsNode(name)) continue;
+      const needsManifest = /\/kube-(?:apiserver|controller-manager|scheduler)$/.test(name);
+      if (runsNode(name) || needsManifest) continue;
       const { id, sandbox } = await lab.run({
         image: name,
         ...(name.startsWith('hashicorp') ? { args: ['-text=x'] } : {}),
