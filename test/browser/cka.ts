@@ -41,7 +41,7 @@ let askCount = 0;
 
 /** Runs a line in the exercise's terminal, and expects its whole output. */
 async function expectLine(page: Page, line: string, output: string): Promise<void> {
-  await press(await webviewWith(page, '.exercise .checks'), 'Open the terminal');
+  await press(await webviewWith(page, '.checks'), 'Open the terminal');
   await terminalOf(page).prompt();
   await terminalOf(page).enter(`echo "${++askCount}:$(${line})."`);
   await terminalOf(page).shows(`${askCount}:${output}.`);
@@ -63,6 +63,7 @@ async function exam(page: Page, step: Step, exercises: string): Promise<void> {
     await button.and(panel.locator('[aria-current]')).waitFor();
     const status = page.locator('.statusbar-item', { hasText: inKorean('Throw-away lab') });
     await status.waitFor({ state: number === ordinary ? 'hidden' : 'visible' });
+    await panel.locator('.checks').waitFor();
     for (const id of storedIn(exercises)) {
       const pid = await lockHolder(path.join(exercises, id, 'lab'));
       if (pid !== undefined) pids.add(pid);

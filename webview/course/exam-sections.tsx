@@ -18,13 +18,21 @@ export const ExamOffer = ({ sizes, post }: Posting & { readonly sizes: PracticeV
       {translate('Mock exam')}
       <span class="muted">{translate('Tasks of all lessons, against the clock and without hints.')}</span>
     </h2>
-    <div class="row">
-      {(['full', 'short', 'cka', 'ckaShort'] as const).map((size) => (
-        <SendButton key={size} post={post} message={{ type: 'startExam', size }}>
-          {sizes[size].curriculum}: {translate('{0} tasks in {1} minutes', sizes[size].taskCount, sizes[size].minutes)}
-        </SendButton>
-      ))}
-    </div>
+    {(
+      [
+        ['full', 'short'],
+        ['cka', 'ckaShort'],
+      ] as const
+    ).map((row) => (
+      <div key={row[0]} class="row">
+        {row.map((size) => (
+          <SendButton key={size} post={post} message={{ type: 'startExam', size }}>
+            {sizes[size].curriculum}:{' '}
+            {translate('{0} tasks in {1} minutes', sizes[size].taskCount, sizes[size].minutes)}
+          </SendButton>
+        ))}
+      </div>
+    ))}
     <CkaLimits />
     <p class="muted">{translate('Not affiliated with the CNCF or the Linux Foundation.')}</p>
   </section>

@@ -29,6 +29,7 @@ export function createWindowLabs(context: vscode.ExtensionContext, log: vscode.L
   const mutex = createTurns();
   const logError = (error: unknown): void => log.error(messageOf(error));
   const announce = (change: ClusterChange): void => {
+    state = change.state;
     void vscode.commands.executeCommand('setContext', 'drydock.clusterState', change.state);
     changes.fire(change);
   };
@@ -40,6 +41,7 @@ export function createWindowLabs(context: vscode.ExtensionContext, log: vscode.L
   const own = create();
   let current = own;
   let exerciseId: string | undefined;
+  let state = own.state;
   let isOver = false;
   const isRunning = async (id: string): Promise<boolean> =>
     (await lockHolder(findPlaces(context, log, id).dataDir)) !== undefined;
@@ -58,7 +60,7 @@ export function createWindowLabs(context: vscode.ExtensionContext, log: vscode.L
       return exerciseId;
     },
     get state() {
-      return current.state;
+      return state;
     },
     get session() {
       return current.session;
@@ -73,7 +75,7 @@ export function createWindowLabs(context: vscode.ExtensionContext, log: vscode.L
       current = id === undefined ? own : create(id);
       if (left !== own) mutex(() => left.shutDown().finally(left.dispose)).catch(logError);
       if (id !== undefined && isFresh) mutex(() => wipe(id)).catch(logError);
-      announce({ state: current.state });
+      announce({ state: current === own ? own.state : 'starting' });
       // After a reload, only the exercise's lab may have been started.
       if (current === own && readSettings().mayAutoStart && !existsSync(findPlaces(context, log).stopMark))
         own.start().catch(logError);

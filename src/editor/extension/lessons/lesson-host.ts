@@ -283,7 +283,8 @@ export class LessonHost {
 
   private state(): LessonState {
     if (this.session !== undefined) return this.session.state;
-    return stateWithoutCluster(this.lesson, this.tools.library.progressOf(this.lesson.id));
+    const state = stateWithoutCluster(this.lesson, this.tools.library.progressOf(this.lesson.id));
+    return needsOwnLab(this.lesson) && this.tools.cluster.state !== 'stopped' ? { ...state, scene: 'setting' } : state;
   }
 
   /** What the panel shows now. */

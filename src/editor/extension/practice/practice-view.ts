@@ -6,6 +6,7 @@ import {
   examTargetPercent,
   examWeights,
   isCkaResult,
+  kindOfTask,
   makeExercise,
   nextUnlock,
   offerOf,
@@ -77,8 +78,11 @@ export async function toPracticeView(
     includesAll,
     unlock: linksTo([unlock ?? ''], lessons)[0],
     open: open && { code: open.code, title: open.lesson.title },
-    faults: { count: offer.faults.length, total: catalog.faults.length },
-    tasks: { count: offer.tasks.length, total: catalog.tasks.length },
+    faults: {
+      count: offer.faults.length + countOf(offer, 'puzzle'),
+      total: catalog.faults.length + countOf(catalog, 'puzzle'),
+    },
+    tasks: { count: countOf(offer, 'task'), total: countOf(catalog, 'task') },
     domains: domainsOf(catalog).map((id) => ({
       id,
       name: sayDomain(id),
@@ -95,6 +99,9 @@ export async function toPracticeView(
     ),
   };
 }
+
+const countOf = ({ tasks }: Pick<Catalog, 'tasks'>, kind: 'puzzle' | 'task'): number =>
+  tasks.filter((task) => kindOfTask(task) === kind).length;
 
 function toScoreView(result: ExamResult, catalog: Catalog, lessons: readonly Lesson[]): Omit<ScoreView, 'isNew'> {
   const { percent, domains } = scoreOf(result);

@@ -82,6 +82,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   }
 
   handleInput(text: string): void {
+    if (this.queue.running === undefined && this.isInOtherLab) return; // the command would go to the wrong lab
     if (this.state !== 'dead') this.shell?.send({ type: 'keys', text });
     else if (text.includes('\r')) this.revive();
   }

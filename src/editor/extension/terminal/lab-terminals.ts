@@ -41,6 +41,13 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
   const disposables = new DisposableStore();
   const places = new Map<LabPseudoterminal, TerminalPlace>();
 
+  /** The window may have changed its lab before the terminal has left its lesson. */
+  const inCurrentLab = (kubeconfig: string | undefined): string => {
+    const current =
+      cluster.session?.kubeconfigPath ??
+      windowKubeconfigPath(findPlaces(context, log, cluster.exerciseId).kubeconfigPath);
+    return kubeconfig?.includes(findPlaces(context, log, cluster.exerciseId).dataDir) ? kubeconfig : current;
+  };
   const toShellPlace = ({ lesson, closedLesson, folder, kubeconfig }: TerminalPlace): ShellPlace => ({
     workspaceFolders: (vscode.workspace.workspaceFolders ?? []).flatMap(({ uri }) =>
       uri.scheme === 'file' ? uri.fsPath : [],
@@ -48,10 +55,7 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
     ...(lesson === undefined ? {} : { lesson }),
     ...(closedLesson === undefined ? {} : { closedLesson }),
     ...(folder === undefined ? {} : { workingFolder: folder }),
-    kubeconfig:
-      kubeconfig ??
-      cluster.session?.kubeconfigPath ??
-      windowKubeconfigPath(findPlaces(context, log, cluster.exerciseId).kubeconfigPath),
+    kubeconfig: inCurrentLab(kubeconfig),
   });
   const create = async (place: TerminalPlace) => {
     const notice = await prepareLab(options);
