@@ -158,6 +158,13 @@ describe('A window whose folder is not trusted', () => {
     await becomes('after', `WaitingForTrust: ${text}: shop`);
   }, 60_000);
 
+  it('can break a node, which one command repairs', async () => {
+    await inTerminal(stranger, 'ssh node-1 rm /etc/default/kubelet');
+    expect(await inTerminal(admin, 'drydock repair-nodes && ssh node-1 cat /etc/default/kubelet')).toMatch(
+      /^node-1: restored .*\n {2}\/etc\/default\/kubelet\nKUBELET_EXTRA_ARGS=\n0\n$/,
+    );
+  }, 60_000);
+
   it("gives no shell on a node to a pod's account, even with the role admin", async () => {
     const script = `{ kubectl create sa pod; kubectl create clusterrolebinding pod --clusterrole=admin --serviceaccount=default:pod
       kubectl config set-credentials pod --token=$(kubectl create token pod); kubectl config set-context --current --user=pod; } >/dev/null
