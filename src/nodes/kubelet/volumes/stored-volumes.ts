@@ -1,5 +1,6 @@
 import {
   claimNameOf,
+  foldersOf,
   foreignClaimText,
   labDriver,
   nodes,
@@ -71,6 +72,8 @@ export async function mountStored(
   const stored = await openBound(pod, bound, claim, storage, hasEnded).catch((error: unknown) => {
     throw MountFailure.of(bound.metadata.name, error);
   });
+  // Whoever wrote the volume or the claim chose which of the node's files the pod serves.
+  if (stored.isOfNode) await storage.disks.nodeSecrets.noteReaders([...foldersOf(bound), ...foldersOf(claim)]);
   const readOnly = stored.readOnly || volume.persistentVolumeClaim?.readOnly === true;
   const { fsGroup, fsGroupChangePolicy } = pod.spec.securityContext ?? {};
   // As upstream, fsGroup changes nothing on a hostPath or on NFS.

@@ -1,7 +1,13 @@
 import { X509Certificate } from 'node:crypto';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { decodeText, encodeText } from '../../../../src/base/index.ts';
-import { foldersAnnotation, foldersOfGroups, machines, pods } from '../../../../src/kubernetes/api/index.ts';
+import {
+  foldersAnnotation,
+  foldersOfGroups,
+  machines,
+  pods,
+  resourceRefs,
+} from '../../../../src/kubernetes/api/index.ts';
 import { DiskError } from '../../../../src/platform/index.ts';
 import { NodeLab, startNodeLab } from './harness.ts';
 
@@ -46,6 +52,22 @@ it("a node's certificate acts for each folder that could read a node, after the 
   await lab.repair('node-1');
   await lab.restart();
   expect(await foldersOf(lab, certificate)).toEqual(['shell', 'mount', 'exec']);
+  await lab.stop();
+});
+
+it("counts a folder as a reader if its PersistentVolume leads a trusted pod to a node's files", async () => {
+  const lab = await startNodeLab({ nodes: 1 });
+  const both = { accessModes: ['ReadWriteOnce'], storageClassName: '' };
+  const size = { storage: '1Gi' };
+  const volume = {
+    metadata: { name: 'keys', annotations: { [foldersAnnotation]: 'stranger' } },
+    spec: { ...both, capacity: size, hostPath: { path: '/etc/kubernetes' } },
+  };
+  const claim = { metadata: { namespace: 'default', name: 'pages' }, spec: { ...both, resources: { requests: size } } };
+  await lab.passUntil(lab.client.resource(resourceRefs.PersistentVolume).create(volume));
+  await lab.passUntil(lab.client.resource(resourceRefs.PersistentVolumeClaim).create(claim));
+  await runPod(lab, 'trusted', '', { persistentVolumeClaim: { claimName: 'pages' } });
+  expect(await foldersOf(lab, await adminCertificate(lab))).toEqual(['stranger']);
   await lab.stop();
 });
 
