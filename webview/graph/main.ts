@@ -11,7 +11,7 @@ import { createInsideView } from './inside/inside-view.tsx';
 import { createLazyView, type LazyView } from './lazy-view.ts';
 import { trackLessons } from './lesson-links.ts';
 import { followLesson } from './lesson-tab.ts';
-import { showContext, showFaults, showFirstSteps, showTrust } from './notices.ts';
+import { showApiOutage, showContext, showFaults, showFirstSteps, showTrust } from './notices.ts';
 import { createObjectsView } from './objects/objects-view.tsx';
 import { createPacket } from './packet/packet.ts';
 import type { PanelPart, ShownPast, ViewContext } from './panel-part.ts';
@@ -35,6 +35,7 @@ const notice = element('div', { class: 'notice', role: 'status', hidden: true })
 const contextNotice = element('div', { class: 'notice context', role: 'note', hidden: true });
 const trust = element('div', { class: 'notice trust', role: 'note', hidden: true });
 const faults = element('div', { class: 'notice faults', role: 'status', hidden: true });
+const outage = element('div', { class: 'notice outage', role: 'status', hidden: true });
 const past = element('div', { class: 'notice past', role: 'status', hidden: true });
 const docker = element('details', { class: 'docker', hidden: true });
 const applications = element('div', { class: 'applications', hidden: true });
@@ -59,7 +60,7 @@ const tellLesson = followLesson({
 /** Builds the page. Called when the language is known, and again if it changes. */
 function build(): void {
   stage.build();
-  for (const box of [faults, docker, applications]) delete box.dataset['shown'];
+  for (const box of [faults, outage, docker, applications]) delete box.dataset['shown'];
   showOwnApplications();
   showFirstSteps(stage.empty, isGuided, post);
   const context: ViewContext = {
@@ -97,6 +98,7 @@ function build(): void {
     contextNotice,
     trust,
     notice,
+    outage,
     faults,
     planes.root,
     past,
@@ -139,6 +141,9 @@ function onMessage(message: GraphHostMessage): void {
       break;
     case 'reasons':
       stage.change(() => stage.reasons.set(message));
+      // Only this view has something to show without objects.
+      if (message.outageNode !== undefined && outage.hidden && !stage.isLoaded) showView('inside');
+      showApiOutage(outage, message, post);
       break;
     case 'cpu':
       stage.showCpu(message.use);

@@ -1,5 +1,5 @@
 import type { FaultItem } from '../../src/editor/graph/index.ts';
-import type { GraphPanelMessage, TrustNotice } from '../../src/editor/protocol/index.ts';
+import type { GraphPanelMessage, GraphReasons, TrustNotice } from '../../src/editor/protocol/index.ts';
 import { button, element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 
@@ -36,6 +36,23 @@ export function showFirstSteps(root: HTMLElement, isGuided: boolean, post: Post)
   root.append(
     button('action primary', translate('Open a lesson'), () => post({ type: 'begin', with: 'openLesson' })),
     button('action secondary', translate('New manifest'), () => post({ type: 'begin', with: 'newManifest' })),
+  );
+}
+
+/** Fills the line that says that the API server is down. During a puzzle it offers only the shell. */
+export function showApiOutage(root: HTMLElement, { outageNode: ref, reasons }: GraphReasons, post: Post): void {
+  const isExplained = reasons.some(({ id, object, down }) => down && id !== 'riddle' && object.name === ref?.name);
+  const now = `${ref?.name} ${isExplained}`;
+  if (root.dataset['shown'] === now) return;
+  root.dataset['shown'] = now;
+  root.hidden = ref === undefined;
+  if (ref === undefined) return;
+  root.replaceChildren(
+    element('span', {}, translate('The API server is down, so objects are missing here or out of date.')),
+    ...(isExplained ? [button('action primary', translate('Why?'), () => post({ type: 'askWhy', ref }))] : []),
+    button('action secondary', translate('Shell on {0}', ref.name), () =>
+      post({ type: 'action', action: 'shell', ref }),
+    ),
   );
 }
 

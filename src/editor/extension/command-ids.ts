@@ -48,6 +48,7 @@ export const commandIds = [
   'drydock.deleteObject',
   'drydock.break',
   'drydock.repairAll',
+  'drydock.restoreNodes',
   'drydock.addNode',
   'drydock.speedUp',
   'drydock.openTerminal',

@@ -64,6 +64,8 @@ export interface GraphReason {
   readonly isAdvice?: true;
   /** The manifest was refused, so the object may not be there. */
   readonly isRefused?: true;
+  /** Of a node: its parts that do not work, such as kubelet or etcd. */
+  readonly down?: readonly string[];
   /** The lesson that explains it. */
   readonly lesson?: { readonly id: string; readonly title: string };
 }
@@ -72,6 +74,8 @@ export interface GraphReason {
 export interface GraphReasons {
   readonly type: 'reasons';
   readonly reasons: readonly GraphReason[];
+  /** The node on which the API server is down. */
+  readonly outageNode?: ObjectRef | undefined;
   /** How many problems there are, as the status bar says it. */
   readonly problemCount: number;
   /** The namespaces of exercises whose causes the learner has to find without the graph. */

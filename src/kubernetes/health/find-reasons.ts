@@ -14,6 +14,7 @@ import {
   type KubernetesObject,
   type NetworkPolicy,
   type Node,
+  type NodeConfig,
   type ObjectRef,
   type PersistentVolume,
   type PersistentVolumeClaim,
@@ -24,6 +25,7 @@ import {
   type StatefulSet,
 } from '../api/index.ts';
 import { accessAdvice, withHiddenFile } from './access/access-advice.ts';
+import { withStaticPodFile } from './mirror-advice.ts';
 import { inheritedCall } from './paths/inherited-call.ts';
 import { podReason } from './pod-reason.ts';
 import type { Reason } from './reason.ts';
@@ -42,6 +44,7 @@ import { idleReason } from './rules/no-controller.ts';
 import { ingressReason } from './rules/ingress.ts';
 import { endlessJobAdvice, failedJobReason } from './rules/job.ts';
 import { policyReason } from './rules/network-policy.ts';
+import { nodeConfigReason } from './rules/node-config.ts';
 import { nodeReason } from './rules/node.ts';
 import { mayHaveSilentMistake, silentMistakeAdvice } from './rules/pod-mistake.ts';
 import { pressureReason } from './rules/pressure.ts';
@@ -73,6 +76,7 @@ export const explainedKinds = [
   'Namespace',
   'NetworkPolicy',
   'Node',
+  'NodeConfig',
   'PersistentVolume',
   'PersistentVolumeClaim',
   'Pod',
@@ -89,7 +93,7 @@ export const explainedCustomKinds = ['Application', 'Gateway', 'HTTPRoute'] as c
 export type ExplainedKind = (typeof explainedKinds | typeof explainedCustomKinds)[number];
 
 /** The lab's records. Their reasons are about other objects. */
-export const recordKinds: readonly ExplainedKind[] = ['AccessReport', 'FailedCall', 'StaleInput'];
+export const recordKinds: readonly ExplainedKind[] = ['AccessReport', 'FailedCall', 'NodeConfig', 'StaleInput'];
 
 /** False if the object alone shows that nothing is wrong. This is so for nearly all objects. */
 export function needsLook(object: KubernetesObject, kind: ExplainedKind): boolean {
@@ -97,7 +101,7 @@ export function needsLook(object: KubernetesObject, kind: ExplainedKind): boolea
   if (kind === 'Service' || kind === 'Ingress' || kind === 'StatefulSet' || kind === 'HorizontalPodAutoscaler')
     return true;
   if (kind === 'NetworkPolicy' || kind === 'PersistentVolumeClaim' || kind === 'FailedCall') return true;
-  if (kind === 'Gateway' || kind === 'HTTPRoute') return true;
+  if (kind === 'Gateway' || kind === 'HTTPRoute' || kind === 'NodeConfig') return true;
   if (kind === 'AccessReport' || hasUnmountedVolume(object, kind)) return true;
   if (kind === 'StaleInput' || hasSecretVariables(object, kind) || hasVariableReferences(object, kind)) return true;
   if (kind === 'Pod' && mayBeKilledAgain(object as Pod)) return true;
@@ -114,6 +118,11 @@ export function needsLook(object: KubernetesObject, kind: ExplainedKind): boolea
 
 /** Why an object is not as it should be. Undefined: nothing is wrong, or it is still on its way. */
 export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: HealthView): Reason | undefined {
+  const reason = reasonOrAdvice(object, kind, view);
+  return reason && withStaticPodFile(reason, view);
+}
+
+function reasonOrAdvice(object: KubernetesObject, kind: ExplainedKind, view: HealthView): Reason | undefined {
   const reason = reasonByKind(object, kind, view);
   if (reason === undefined || reason.advice === 'forecast')
     return (
@@ -182,6 +191,8 @@ function reasonByKind(object: KubernetesObject, kind: ExplainedKind, view: Healt
       return routeReason(object as HttpRoute, view);
     case 'Node':
       return nodeReason(object as Node, view) ?? pressureReason(object as Node, view);
+    case 'NodeConfig':
+      return nodeConfigReason(object as NodeConfig, view);
     case 'PersistentVolume':
       return volumeReason(object as PersistentVolume);
     case 'PersistentVolumeClaim':
@@ -220,7 +231,7 @@ export class ReasonList {
   add(object: KubernetesObject, reason: Reason): void {
     const { kind, uid } = reason.object;
     const owner = kind === 'Pod' ? (controllerOf(object) ?? reason.writtenAs)?.uid : undefined;
-    const key = JSON.stringify([owner ?? uid, reason.id, reason.sentence, reason.more]);
+    const key = JSON.stringify([owner ?? uid, reason.id, reason.sentence, reason.more, reason.next]);
     const group = this.groups.get(key);
     if (group === undefined) this.groups.set(key, { first: reason, alike: [] });
     else if (uid !== group.first.object.uid) group.alike.push(reason.object);

@@ -2,6 +2,7 @@ import type { Pod } from '../api/index.ts';
 import { maskSecrets } from './mask-secrets.ts';
 import { sourceOf } from './pod-source.ts';
 import type { Reason } from './reason.ts';
+import { schedulerDownReason } from './rules/component-down.ts';
 import { tracedCrashReason } from './rules/crash-cause.ts';
 import { withExitCode } from './rules/crash.ts';
 import { deletionReason } from './rules/deletion.ts';
@@ -35,6 +36,7 @@ const rules: readonly ((pod: Pod, view: HealthView) => Reason | undefined)[] = [
   (pod, view) => withExitCode(tracedCrashReason(pod, view), pod),
   sidecarReason,
   gatedReason,
+  schedulerDownReason,
   rolloutDeadlockReason,
   pendingReason,
   schedulerReason,

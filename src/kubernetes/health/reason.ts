@@ -92,6 +92,11 @@ export type Fix =
       readonly names: readonly string[];
     }
   | {
+      /** Asks, and then restores the configuration files of all nodes. */
+      readonly kind: 'restoreNodes';
+      readonly title: Message;
+    }
+  | {
       /** Syncs an Application, shows its diff, or asks the user to share its repository with the lab. */
       readonly kind: 'application';
       readonly title: Message;
@@ -139,6 +144,10 @@ export interface Reason {
   readonly sentence: Message;
   /** More, in one or two sentences: `Did you mean nginx?` */
   readonly more?: Message;
+  /** What to type next, if no button can do it. */
+  readonly next?: Message;
+  /** Of a node: all its parts that do not work, such as kubelet or etcd. The sentence is about the first. */
+  readonly down?: readonly string[];
   /** At most four words for the object's card: `no such image`. */
   readonly short: Message;
   readonly proof?: Proof;

@@ -25,6 +25,7 @@ import {
   type Namespace,
   type NetworkPolicy,
   type Node,
+  type NodeConfig,
   type ObjectRef,
   type PersistentVolume,
   type PersistentVolumeClaim,
@@ -70,6 +71,7 @@ export interface ViewedKinds {
   readonly Namespace: Namespace;
   readonly NetworkPolicy: NetworkPolicy;
   readonly Node: Node;
+  readonly NodeConfig: NodeConfig;
   readonly PersistentVolume: PersistentVolume;
   readonly PersistentVolumeClaim: PersistentVolumeClaim;
   readonly Pod: Pod;

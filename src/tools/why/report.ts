@@ -23,6 +23,7 @@ export interface Findings {
   readonly subject: ObjectRef | undefined;
   /** The request that the user has asked about. */
   readonly request?: FollowedRequest;
+  readonly isApiDown?: true;
   /** What was checked, if nothing was found. */
   readonly coverage?: readonly Message[];
 }
@@ -77,7 +78,7 @@ export function requestSummary({ path, reasons, assumedHost }: FollowedRequest):
 }
 
 function reasonLines(reason: Reason, nameOf: (object: ObjectRef) => string, say: Say): readonly string[] {
-  const { health, object, alike = [], writtenAs, cause, sentence, more, proof, fixes } = reason;
+  const { health, object, alike = [], writtenAs, cause, sentence, more, proof, next, fixes } = reason;
   const level = health === 'error' ? message('Error') : health === 'warning' ? message('Warning') : message('Note');
   const others = alike.length === 0 ? '' : ` +${alike.length}`;
   const proofText = ({ label, parts, but }: Proof): string =>
@@ -87,6 +88,7 @@ function reasonLines(reason: Reason, nameOf: (object: ObjectRef) => string, say:
     say(sentence),
     more && say(more),
     proof && proofText(proof),
+    next && say(next),
     cause && say(message('This follows from {0}.', nameOf(cause))),
     fixes.length === 0 ? undefined : say(message('The editor offers: {0}', titles)),
   ];
@@ -126,7 +128,14 @@ function gapMessages(gaps: Findings['gaps']): readonly Message[] {
   ];
 }
 
-function summaryOf({ reasons, namespace, subject }: Findings, nameOf: (object: ObjectRef) => string): Message {
+function summaryOf(
+  { reasons, namespace, subject, isApiDown }: Findings,
+  nameOf: (object: ObjectRef) => string,
+): Message {
+  if (isApiDown)
+    return message(
+      'The API server is down, so nothing else was checked. To restore the nodes’ configuration: drydock repair-nodes',
+    );
   const count = reasons.filter(isProblem).length;
   if (subject !== undefined) return message('Problems found for {0}: {1}', nameOf(subject), count);
   if (namespace === undefined) return message('Problems found in all namespaces: {0}', count);

@@ -11,7 +11,7 @@ import {
   recordKinds,
   stateOf,
 } from '../../kubernetes/health/index.ts';
-import { findReasons, lookOnce } from '../../kubernetes/health/keeper/index.ts';
+import { findOutage, findReasons, lookOnce } from '../../kubernetes/health/keeper/index.ts';
 import {
   CommandError,
   createKubectl,
@@ -142,6 +142,16 @@ async function connectAndFind(
     throw new CommandError(`${kubeconfig} names no server for this context. Choose another with --context`);
   const snapshot = createSnapshot(kubectl, allNamespaces ? undefined : kubectl.namespace);
   try {
+    const outage = await findOutage(snapshot);
+    if (outage !== undefined)
+      return {
+        reasons: [outage],
+        unexplained: [],
+        gaps: snapshot.gaps,
+        namespace: undefined,
+        subject: undefined,
+        isApiDown: true,
+      };
     if (url !== undefined) return await follow(kubectl, snapshot, url, target);
     const findings = await find(kubectl, snapshot, target);
     const isEmpty = findings.reasons.every(({ advice }) => advice === 'forecast') && findings.unexplained.length === 0;

@@ -1,6 +1,6 @@
 import { type JSX, render } from 'preact';
 import { describeCluster, diagramSize, nodesThatFit, ReplayPlayer } from '../../../src/editor/graph/index.ts';
-import type { GraphHostMessage, GraphMembers, GraphPoint } from '../../../src/editor/protocol/index.ts';
+import type { GraphHostMessage, GraphMembers, GraphPoint, GraphReason } from '../../../src/editor/protocol/index.ts';
 import { addStyles, element } from '../../shared/dom.ts';
 import { toSvgFile } from '../../shared/save-svg.ts';
 import { translate } from '../../shared/translate.ts';
@@ -28,6 +28,7 @@ class InsideView implements ViewPart {
   private room = { width: 0, height: 0 };
   private point: GraphPoint | undefined;
   private members: GraphMembers['members'] = [];
+  private reasons: readonly GraphReason[] = [];
   private selection: Selection | undefined;
   private pinnedNode: string | undefined;
   private isOpen = false;
@@ -69,6 +70,7 @@ class InsideView implements ViewPart {
         this.members = message.members.length > 1 ? message.members : [];
         break;
       case 'reasons':
+        this.reasons = message.reasons;
         this.hasRiddle = message.reasons.some(({ id }) => id === 'riddle') || message.quiet !== undefined;
         break;
       case 'objects':
@@ -196,6 +198,7 @@ class InsideView implements ViewPart {
       hidesFaults,
       nodesMax,
       pinnedNode,
+      reasons: isNow ? this.reasons : [],
       hiddenApps: context.lessonFilter.hiddenIn(context.census()),
     });
     // Nobody knows how the members were in the past.

@@ -124,10 +124,12 @@ function partDetails(scene: InsideScene, part: PartId): Details {
   // These two run in no pod. What they have to say is in the events of their node.
   const events =
     node !== undefined && kind !== 'proxy' ? [describe(translate('Events of {0}', node), nodeRef(node))] : [];
+  const ref = scene.cluster.explained.get(part);
+  const repairs: readonly Link[] = ref ? [[translate('Why?'), { type: 'askWhy', ref }]] : restartLinks(kind);
   return {
     title: state === 'stopped' ? `${title} (${translate('stopped')})` : title,
     text: roleOf(part),
-    links: [...(state === 'stopped' ? restartLinks(kind) : []), ...logs, ...events, learn(lessonOfPart[kind])],
+    links: [...(state === 'stopped' ? repairs : []), ...logs, ...events, learn(lessonOfPart[kind])],
   };
 }
 

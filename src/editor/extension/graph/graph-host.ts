@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { PacketTrace } from '../../../kubernetes/api/index.ts';
+import { type PacketTrace, resourceRefs } from '../../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore, toDisposable } from '../../../base/index.ts';
 import type { Course } from '../../lessons/index.ts';
 import {
@@ -25,6 +25,7 @@ import { type Asked, connectPage, type Page, type PanelTools } from '../ui/panel
 import type { Texts } from '../ui/read-only-texts.ts';
 import type { Reporter } from '../ui/report-errors.ts';
 import type { ManifestPlaces } from '../why/manifest-places.ts';
+import { outageNodeOf } from '../why/outage-node.ts';
 import type { RiddleTools } from '../why/why-sources.ts';
 import { abilitiesOf, actOnObject, choose, findChoices } from './graph-actions.ts';
 import { sendCpu } from './graph-cpu.ts';
@@ -366,7 +367,8 @@ export class GraphHost {
         this.sendReasons();
       });
     }
-    this.post({ ...toGraphReasons(current, this.reasonOptions()), quiet: reasons.riddle?.quiet });
+    const outageNode = outageNodeOf(this.tools.chosen.session);
+    this.post({ ...toGraphReasons(current, this.reasonOptions()), quiet: reasons.riddle?.quiet, outageNode });
     this.why.send();
   }
 
@@ -386,6 +388,7 @@ export class GraphHost {
     objects.setVisible(panel.visible);
     disposables.add(panel.onDidChangeViewState(() => objects.setVisible(panel.visible)));
     this.post(abilitiesOf(session));
+    disposables.add(session.objects.onDidChangeOf([resourceRefs.NodeConfig], () => this.sendReasons()));
     disposables.add(feedFromWatches(session, objects));
     this.followHistory();
   }

@@ -40,7 +40,8 @@ export function toGraphReasons(reasons: readonly Reason[], options: GraphReasonO
 
 /** Translates one reason. */
 export function toGraphReason(reason: Reason, { t, placeOf, isRunning, lessons }: GraphReasonOptions): GraphReason {
-  const { id, health, object, alike = [], sentence, more, short, proof, fixes, cause, isRefused } = reason;
+  const { id, health, object, alike = [], sentence, down, short, proof, fixes, cause, isRefused } = reason;
+  const more = [reason.more, reason.next].flatMap((part) => (part === undefined ? [] : say(part, t))).join(' ');
   const place = placeOf(reason);
   const lesson = lessons.get(id);
   const running = fixes.findIndex(isRunning);
@@ -59,7 +60,8 @@ export function toGraphReason(reason: Reason, { t, placeOf, isRunning, lessons }
     ...(running < 0 ? {} : { running }),
     ...(describeIndex < 0 ? {} : { describeIndex }),
     ...(alike.length === 0 ? {} : { alike: alike.slice(0, alikeMax) }),
-    ...(more === undefined ? {} : { more: say(more, t) }),
+    ...(more === '' ? {} : { more }),
+    ...(down && { down }),
     ...(proof === undefined ? {} : { proof: { label: say(labelOf(proof, place), t), parts: partsOf(proof, t) } }),
     ...(cause === undefined ? {} : { isFollowUp: true }),
     ...(reason.advice === undefined ? {} : { isAdvice: true }),

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { isSystemNamespace } from '../../../kubernetes/api/index.ts';
 import { type HealthView, refOf } from '../../../kubernetes/health/index.ts';
-import { lookOnce } from '../../../kubernetes/health/keeper/index.ts';
+import { findOutage, lookOnce } from '../../../kubernetes/health/keeper/index.ts';
 import { t } from '../ui/l10n.ts';
 import { showInformation } from '../ui/notifications.ts';
 import type { WhyQuestion, WhySources } from '../why/answer-question.ts';
@@ -13,6 +13,8 @@ export const askedKinds = ['Ingress', 'Service', 'Deployment', 'StatefulSet', 'P
 
 /** Asks for a recent failure in the lab, or for one of the user's objects. Undefined: cancelled. */
 export async function pickQuestion({ objects, hidden }: WhySources): Promise<WhyQuestion | undefined> {
+  const outage = await findOutage(objects);
+  if (outage !== undefined) return { type: 'object', ref: outage.object };
   const items = await lookOnce(objects, (view) => [
     ...recentFailureItems(hidden, view),
     ...section(t('Objects'), objectItems(view)),

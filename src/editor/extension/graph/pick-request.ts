@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { type ObjectRef, parseRequestUrl } from '../../../kubernetes/api/index.ts';
 import type { HealthView } from '../../../kubernetes/health/index.ts';
-import { lookOnce } from '../../../kubernetes/health/keeper/index.ts';
+import { findOutage, lookOnce } from '../../../kubernetes/health/keeper/index.ts';
 import {
   isEntrance,
   isHiddenNamespace,
@@ -22,6 +22,8 @@ type Target = WhyQuestion | { readonly type: 'url'; readonly url: string; readon
 
 /** Asks for a recent failure, or for a URL and its sender. The URLs near `ref` come first. Undefined: cancelled. */
 export async function pickRequest(sources: WhySources, ref: ObjectRef | undefined): Promise<WhyQuestion | undefined> {
+  const outage = await findOutage(sources.objects);
+  if (outage !== undefined) return { type: 'object', ref: outage.object };
   const target = await pickOrType(await lookOnce(sources.objects, (view) => targetItems(sources, ref, view)));
   if (target?.type !== 'url') return target;
   const { url, service } = target;

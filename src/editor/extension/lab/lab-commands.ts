@@ -5,6 +5,7 @@ import { hiddenPathMessage, isHiddenNamespace } from '../../../tools/why/index.t
 import { needsRepair, repairAll } from '../break/break-choices.ts';
 import { showBreakMenu, showSpeedMenu } from '../break/break-menu.ts';
 import { addNode } from '../break/node-maintenance.ts';
+import { restoreNodesAfterAsking } from '../break/restore-nodes.ts';
 import type { Commands } from '../command-ids.ts';
 import { refOfEntry } from '../command-target.ts';
 import { pickPacket } from '../graph/pick-packet.ts';
@@ -76,6 +77,7 @@ export function labCommands({
     'drydock.break': (args) =>
       withLab(({ client }) => withObject(args, (_, ref) => showBreakMenu(client, ref), 'Node')),
     'drydock.repairAll': () => withLab(({ client }) => repairAndReport(client)),
+    'drydock.restoreNodes': () => withLab(restoreNodesAfterAsking),
     'drydock.addNode': () => withLab(({ client }) => addNode(client)),
     'drydock.speedUp': () => withLab(({ client }) => showSpeedMenu(client)),
     'drydock.checkComputer': async () =>

@@ -1,4 +1,4 @@
-import { message, type Reason } from '../../../kubernetes/health/index.ts';
+import { isFixedOnNode, message, type Reason } from '../../../kubernetes/health/index.ts';
 import { isLiveFile } from '../../language/index.ts';
 import type { Lesson, LessonStep } from '../../lessons/index.ts';
 import { needsOwnLab, recipeOfLesson } from '../../practice/index.ts';
@@ -115,14 +115,15 @@ export function isSpoiler(reason: Reason, riddle: Riddle | undefined, scope: Les
 }
 
 /** The reason without its cause and its way out, if that would solve the riddle. */
-export function withoutAnswer(reason: Reason, riddle: Riddle): Reason {
-  const isAsked = isAbout(reason, riddle);
+export function withoutAnswer(reason: Reason, riddle: Riddle, scope?: LessonScope): Reason {
+  const isPosedHere = scope?.hasFaults === true && riddle.filesOf !== 'practice';
+  const isAsked = isAbout(reason, riddle) || (isPosedHere && isFixedOnNode(reason));
   if (isAsked && reason.id === 'claim-waits') {
     const { more: _, ...rest } = reason;
     return { ...rest, short: message('no volume yet') };
   }
   if (!isAsked || reason.id === 'trust' || reason.health === 'none') return reason;
-  const { proof: _, ...rest } = reason;
+  const { proof: _, next: _next, ...rest } = reason;
   return {
     ...rest,
     id: 'riddle',

@@ -4,6 +4,7 @@ import type { CommandId } from '../command-ids.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import { t } from '../ui/l10n.ts';
 import { say, sayWhy } from '../ui/translate-health.ts';
+import { outageNodeOf } from '../why/outage-node.ts';
 import type { Reasons } from '../why/reasons.ts';
 
 /** How many problems the menu shows. */
@@ -21,6 +22,8 @@ export async function showQuickMenu(
   const repairs = reasons.problems
     .flatMap(({ fixes }) => fixes.filter(({ kind }) => kind === 'repair'))
     .map((fix) => ({ label: `$(wrench) ${say(fix.title, t)}`, fix }));
+  const restore = reasons.problems.flatMap(({ fixes }) => fixes).find(({ kind }) => kind === 'restoreNodes');
+  if (restore !== undefined) repairs.push({ label: `$(wrench) ${say(restore.title, t)}`, fix: restore });
   const name = cluster.other?.choice.context ?? t('Drydock');
   const title =
     cluster.session === undefined ? name : `${name} ${cluster.session.version} · ${cluster.session.credentials.server}`;
@@ -29,7 +32,9 @@ export async function showQuickMenu(
     placeHolder: t('What do you want to do?'),
   });
   if (picked === undefined) return;
-  if ('reason' in picked) showObject(picked.reason.object);
+  // Without the API server, the graph may have no row to select.
+  if ('reason' in picked && outageNodeOf(cluster.session)) await vscode.commands.executeCommand('drydock.why');
+  else if ('reason' in picked) showObject(picked.reason.object);
   else if ('fix' in picked) await reasons.apply(picked.fix);
   else await vscode.commands.executeCommand(picked.command);
 }

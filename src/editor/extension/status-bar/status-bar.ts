@@ -6,6 +6,7 @@ import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import { onSettingChange } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
 import { say, sayProblems, sayWhy } from '../ui/translate-health.ts';
+import { outageNodeOf } from '../why/outage-node.ts';
 import type { Reasons } from '../why/reasons.ts';
 
 /** How many reasons the tooltip shows. */
@@ -21,8 +22,9 @@ export function createStatusBar(cluster: ChosenCluster, reasons: Reasons, item: 
   const show = () => {
     const { session, state, other } = cluster;
     const outage = reasons.problems.find(({ id }) => id === 'no-quorum');
+    const isApiDown = outageNodeOf(session) !== undefined;
     item.backgroundColor =
-      other !== undefined || state === 'lost' || outage !== undefined
+      other !== undefined || state === 'lost' || outage !== undefined || isApiDown
         ? new vscode.ThemeColor('statusBarItem.warningBackground')
         : undefined;
     if (other !== undefined) return showOther(other);
@@ -41,14 +43,17 @@ export function createStatusBar(cluster: ChosenCluster, reasons: Reasons, item: 
         .lister.list(({ metadata }) => !isSystemNamespace(metadata.namespace)),
     ].length;
     const problemCount = reasons.problems.length;
-    const problems =
-      outage !== undefined ? say(outage.short, t) : problemCount === 0 ? undefined : sayProblems(problemCount, t);
+    const trouble = isApiDown ? t('API server down') : outage && say(outage.short, t);
+    const problems = trouble ?? (problemCount === 0 ? undefined : sayProblems(problemCount, t));
     const [clock] = session.objects.informer(resourceRefs.Clock).lister.list();
     const speed = clock?.spec.speed ?? 1;
-    const facts = [
-      ...(cluster.isThrowAway ? [t('Throw-away lab')] : []),
+    const counts = [
       nodeCount === 1 ? t('1 node') : t('{0} nodes', nodeCount),
       podCount === 1 ? t('1 pod') : t('{0} pods', podCount),
+    ];
+    const facts = [
+      ...(cluster.isThrowAway ? [t('Throw-away lab')] : []),
+      ...(isApiDown ? [t('Drydock')] : counts),
       ...(speed === 1 ? [] : [t('time ×{0}', speed)]),
     ];
     const label = t('Drydock cluster: {0}', facts.join(', '));
@@ -75,7 +80,7 @@ export function createStatusBar(cluster: ChosenCluster, reasons: Reasons, item: 
     item.tooltip = message ?? `${warning}\n${session?.credentials.server ?? ''} ${session?.version ?? ''}`;
   };
   return vscode.Disposable.from(
-    followResources(cluster, [resourceRefs.Pod, resourceRefs.Node, resourceRefs.Clock], show),
+    followResources(cluster, [resourceRefs.Pod, resourceRefs.Node, resourceRefs.Clock, resourceRefs.NodeConfig], show),
     onSettingChange('language', show),
     reasons.onDidChange(show),
   );

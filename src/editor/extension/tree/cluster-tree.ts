@@ -105,7 +105,7 @@ export function createClusterTree(
     reasons.onDidChange(() => {
       const before = explained;
       explained = new Set(reasons.current.flatMap(resourcesOf));
-      refresh(new Set([...before, ...explained, namespacesKey]));
+      refresh(new Set([...before, ...explained, namespacesKey, resourceKey(viewedResources.NodeConfig)]));
     }),
   );
 
@@ -153,6 +153,7 @@ function commandOf(entry: TreeEntry): vscode.Command | undefined {
   const { context, label, ref, expandable } = entry;
   if (context === 'more') return { command: 'drydock.showMore', title: label, arguments: [entry] };
   if (context === 'stoppable') return { command: 'drydock.break', title: label, arguments: [entry] };
+  if (context === 'brokenComponent') return { command: 'drydock.why', title: label, arguments: [entry] };
   if (context === 'otherCluster') return { command: 'drydock.chooseCluster', title: t('Choose Cluster') };
   if (context === 'gap') return { command: 'drydock.chooseNamespace', title: t('Choose Namespace') };
   if (context === 'member') return { command: 'drydock.showRaft', title: label };

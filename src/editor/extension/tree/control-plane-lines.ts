@@ -1,4 +1,4 @@
-import type { ControlPlane, Fault, Lease, RaftMember } from '../../../kubernetes/api/index.ts';
+import type { ControlPlane, Fault, Lease, NodeConfig, RaftMember } from '../../../kubernetes/api/index.ts';
 import {
   type Health,
   leaderOf,
@@ -7,6 +7,7 @@ import {
   memberStates,
   quorumReason,
   roleOf,
+  stopsApi,
 } from '../../../kubernetes/health/index.ts';
 import { labGroup } from '../connection/discovery.ts';
 import { say, sayAll, type Translate } from '../ui/translate-health.ts';
@@ -24,7 +25,9 @@ export function controlPlaneLines(source: TreeSource): readonly TreeEntry[] {
     tooltip,
   });
   const members = membersOf(source);
+  const isDown = hasApiOutage(source);
   const elected = (name: string): TreeEntry => {
+    if (isDown) return component(name, text('waits for the API server'), 'warning', '');
     const trouble = quorumReason(members);
     if (trouble?.health === 'error')
       return component(name, text('waits for a quorum'), 'warning', sayAll(trouble, text));
@@ -56,16 +59,28 @@ export function controlPlaneLines(source: TreeSource): readonly TreeEntry[] {
   return [
     component(
       'kube-apiserver',
-      servers,
-      servingCount < members.length ? 'warning' : 'ok',
+      isDown ? text('stopped') : servers,
+      isDown ? 'error' : servingCount < members.length ? 'warning' : 'ok',
       `${source.server} ${source.version}`,
     ),
     ...memberLines(members, text),
     stoppable('kube-scheduler'),
     stoppable('kube-controller-manager'),
     ...(isStopped('coredns') ? [stoppable('coredns')] : []),
-  ];
+  ].map((line) => withNodeReason(line, source));
 }
+
+/** The line of a component whose static pod does not work. A click asks *Why?*. */
+function withNodeReason(line: TreeEntry, { reasons, text }: TreeSource): TreeEntry {
+  const reason = reasons.find(({ down }) => down?.includes(line.context === 'member' ? 'etcd' : line.label));
+  if (reason === undefined) return line;
+  const broken = leaf(line.id, line.label, text('stopped'), 'error', 'brokenComponent');
+  return { ...broken, tooltip: sayAll(reason, text), ref: reason.object };
+}
+
+/** True if a node's configuration keeps the API server down. */
+export const hasApiOutage = (source: TreeSource): boolean =>
+  ([...objectsOf(source, labGroup, 'NodeConfig')] as NodeConfig[]).some(stopsApi);
 
 /** The members of etcd, if there are several. One alone is not watched. */
 export function membersOf(source: TreeSource): readonly MemberState[] {

@@ -1,7 +1,7 @@
 import { isPodTerminal, isSystemNamespace, type KubernetesObject, type Pod } from '../../../kubernetes/api/index.ts';
 import { quorumReason, stateOf, viewedResources } from '../../../kubernetes/health/index.ts';
 import { say, sayAll } from '../ui/translate-health.ts';
-import { controlPlaneLines, membersOf } from './control-plane-lines.ts';
+import { controlPlaneLines, hasApiOutage, membersOf } from './control-plane-lines.ts';
 import { clusterFolders, customFolders, namespaceFolders } from './kind-folders.ts';
 import { objectLine, objectLines, paged, sortByName } from './object-lines.ts';
 import { clusterLine, gapText, namespacesOf, scopeLines } from './other-cluster-lines.ts';
@@ -42,8 +42,10 @@ function topLevel(source: TreeSource): readonly TreeEntry[] {
   const { text } = source;
   const nodeList = [...objectsOf(source, '', 'Node')];
   const readyCount = nodeList.filter((node) => stateOf(node, 'Node').text.startsWith('Ready')).length;
-  const trouble = quorumReason(membersOf(source));
-  const about = trouble === undefined ? source.version : say(trouble.short, text);
+  const trouble =
+    source.reasons.find(({ down }) => down?.some((part) => part !== 'kubelet')) ?? quorumReason(membersOf(source));
+  const isDown = hasApiOutage(source);
+  const about = isDown ? text('API server down') : trouble === undefined ? source.version : say(trouble.short, text);
   return [
     source.other
       ? clusterLine(source.other, source)

@@ -11,8 +11,8 @@ export const sayState = ({ text, message }: ObjectState, t: Translate): string =
   message === undefined ? text : say(message, t);
 
 /** Why something is wrong, in one line. */
-export const sayWhy = ({ sentence, more }: Reason, t: Translate): string =>
-  more === undefined ? say(sentence, t) : `${say(sentence, t)} ${say(more, t)}`;
+export const sayWhy = ({ sentence, more, next }: Reason, t: Translate): string =>
+  [sentence, more, next].flatMap((part) => (part === undefined ? [] : say(part, t))).join(' ');
 
 /** How many problems there are. */
 export const sayProblems = (count: number, t: Translate): string =>

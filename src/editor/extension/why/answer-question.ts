@@ -10,7 +10,7 @@ import {
   type Reason,
   type RequestPath,
 } from '../../../kubernetes/health/index.ts';
-import { lookOnce } from '../../../kubernetes/health/keeper/index.ts';
+import { findOutage, lookOnce } from '../../../kubernetes/health/keeper/index.ts';
 import {
   checkedMessages,
   followUrl,
@@ -55,6 +55,11 @@ export const plainAnswer = (note: Message): WhyAnswer => ({ path: [], reasons: [
 
 /** Rejects only if the API server fails. */
 export async function answerQuestion(question: WhyQuestion, sources: WhySources): Promise<WhyAnswer> {
+  const outage = await findOutage(sources.objects);
+  if (outage !== undefined)
+    return isHiddenNamespace(sources.hidden)
+      ? plainAnswer(hiddenPathMessage)
+      : { path: [], reasons: [outage], notes: [] };
   if (question.type === 'object') return lookOnce(sources.objects, (view) => aboutObject(question.ref, sources, view));
   if (question.type === 'recorded')
     return lookOnce(sources.objects, (view) => {

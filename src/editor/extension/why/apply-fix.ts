@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { type KubernetesObject, type ObjectRef, resourceRefs, trackedBy } from '../../../kubernetes/api/index.ts';
 import { type FieldChange, type Fix, needsNewObject, restartChange } from '../../../kubernetes/health/index.ts';
 import { repairMembers } from '../break/etcd-members.ts';
+import { restoreNodesAfterAsking } from '../break/restore-nodes.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { unlessGone } from '../../../kubernetes/client/index.ts';
 import { type LanguageService, toVsCodeRange } from '../language/language-service.ts';
@@ -49,6 +50,8 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
       return forRefused(session, tools, fix.object, fix.what);
     case 'repair':
       return repairMembers(session.client, fix.member);
+    case 'restoreNodes':
+      return restoreNodesAfterAsking(session);
     case 'endFaults':
       for (const name of fix.names) await unlessGone(session.client.resource(resourceRefs.Fault).delete({ name }));
       return;

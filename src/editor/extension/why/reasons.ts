@@ -72,7 +72,7 @@ export function createReasons(
 
   const asShown = (reason: Reason): Reason => {
     if (cluster.other !== undefined) return reason;
-    const told = riddle === undefined ? reason : withoutAnswer(reason, riddle);
+    const told = riddle === undefined ? reason : withoutAnswer(reason, riddle, scope);
     return withoutRepair(scope === undefined ? told : withoutShortCut(told, scope), keptDown);
   };
   const current = () => {

@@ -25,6 +25,8 @@ export interface InsideCluster {
   /** The user's pods that have no node. */
   readonly waiting: readonly InsidePod[];
   readonly stopped: ReadonlySet<PartId>;
+  /** The stopped parts that a reason explains, with their nodes. */
+  readonly explained: ReadonlyMap<PartId, ObjectRef>;
   /** The pods that components run in. A part has several if there are several control planes. */
   readonly componentPods: ReadonlyMap<PartId, readonly PodItem[]>;
   /** The part that the lesson's step is about. */
@@ -47,6 +49,8 @@ export interface InsideOptions {
   readonly nodesMax: number;
   /** The node that the user has asked for. */
   readonly pinnedNode: string | undefined;
+  /** The reasons of now. Those of nodes name the parts that are down. */
+  readonly reasons?: readonly { readonly object: ObjectRef; readonly down?: readonly string[] }[];
   /** The ids of apps that are left out. */
   readonly hiddenApps?: ReadonlySet<string>;
 }
@@ -69,6 +73,12 @@ export function describeCluster(census: Census, options: InsideOptions): InsideC
   const stopped = new Set(
     faults.flatMap(({ type, component = '', node }) => (type === 'ComponentStopped' && partOf(component, node)) || []),
   );
+  const explained = new Map<PartId, ObjectRef>();
+  for (const { object, down = [] } of hidesFaults ? [] : (options.reasons ?? []))
+    for (const part of down.flatMap((component) => partOf(component, object.name) ?? [])) {
+      explained.set(part, object);
+      stopped.add(part);
+    }
   const aboutPart = about && partAbout(about, all);
   const aboutNode = about?.kind === 'Node' ? about.name : aboutPart?.split('/')[1];
   const shown = chooseNodes(all, options, aboutNode, stopped);
@@ -77,6 +87,7 @@ export function describeCluster(census: Census, options: InsideOptions): InsideC
     folded: all.filter((node) => !shown.has(node)),
     waiting: byAge(own.get('') ?? []),
     stopped,
+    explained,
     componentPods: podsByPart(system),
     aboutPart,
     ...countWorkloads(apps),

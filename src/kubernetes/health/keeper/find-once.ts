@@ -9,12 +9,14 @@ import {
   type LogFacts,
   logFacts,
   needsLook,
+  nodeConfigReason,
   type Reason,
   ReasonList,
   reasonOf,
   recentLogSeconds,
   repeatedErrorAdvice,
   sourceOf,
+  stopsApi,
   unlikeBackendsAdvice,
   viewedResources,
 } from '../index.ts';
@@ -68,6 +70,15 @@ export async function findReasons(options: FindOptions): Promise<readonly Reason
   };
   const { view, explaining, reasons } = await lookOnce(options, look);
   return [...reasons, ...(await repeatedErrors(options, view, explaining))];
+}
+
+/** Why the lab's API server is down, if it is. Ask this first, because no other kind can be read then. */
+export async function findOutage(options: FindOptions): Promise<Reason | undefined> {
+  if (options.isOtherCluster === true) return undefined;
+  const configs = options.informer(viewedResources.NodeConfig);
+  await configs.waitForSync();
+  const [config] = configs.lister.list(stopsApi);
+  return config && nodeConfigReason(config);
 }
 
 /** Calls `look` until each informer and log that it asks for is there. Resolves with its last result. */

@@ -4,6 +4,7 @@ import { message } from '../message.ts';
 import type { WorkloadKind } from '../pod-source.ts';
 import type { Reason } from '../reason.ts';
 import { type HealthView, isOlderThan, refOf } from '../viewed-objects.ts';
+import { controllersDownReason } from './component-down.ts';
 
 /** A controller looks at a new object within moments. */
 const quietMs = 10_000;
@@ -15,6 +16,8 @@ interface Workload extends KubernetesObject {
 
 /** A workload that no controller has ever looked at: the lab does not have it, or the controller manager is down. */
 export function idleReason(workload: KubernetesObject, kind: WorkloadKind, view: HealthView): Reason | undefined {
+  const down = controllersDownReason(workload, kind, view);
+  if (down !== undefined) return down;
   const { spec, status } = workload as Workload;
   if (status?.observedGeneration !== undefined || status?.startTime !== undefined) return undefined;
   if (spec?.replicas === 0 || spec?.suspend === true) return undefined;

@@ -1,6 +1,7 @@
 import type { Node, Pod } from '../../api/index.ts';
 import { openDescription } from '../fixes.ts';
 import { message } from '../message.ts';
+import { hasBrokenKubelet } from '../node-parts.ts';
 import { nodeRepairs } from '../node-repairs.ts';
 import { kubernetesSays } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
@@ -14,6 +15,8 @@ export function nodeReason(node: Node, view: HealthView): Reason | undefined {
   const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
   if (ready === undefined || ready.status === 'True') return undefined;
   const object = refOf(node, 'Node');
+  const config = view.isOtherCluster ? undefined : view.get('NodeConfig', undefined, object.name);
+  if (config !== undefined && hasBrokenKubelet(config)) return undefined; // node-config.ts knows more
   const about = {
     health: 'error' as const,
     object,

@@ -1,0 +1,140 @@
+import type { NodeConfig, StaticPodStatus } from '../../api/index.ts';
+import { message } from '../message.ts';
+import { brokenComponents, hasBrokenKubelet, nodeRefOf, nodeShellFix } from '../node-parts.ts';
+import { nodeRepairs } from '../node-repairs.ts';
+import { inLog, nodeSays, quote } from '../proofs.ts';
+import type { Fix, Reason } from '../reason.ts';
+import type { HealthView } from '../viewed-objects.ts';
+
+interface Finding extends Pick<Reason, 'id' | 'sentence' | 'more' | 'short' | 'proof' | 'next'> {
+  /** What to type on the node. It has nothing that a user has written. */
+  readonly command: string;
+}
+
+const journal = 'journalctl -u kubelet -n 20';
+/** client-go's words for a request that got no answer, and for one that was refused. */
+const connectionError = /^Post "/;
+const loginError = /^Unauthorized$| is forbidden: /;
+/** The reasons of a container whose program has run, and so has a log. */
+const exitReason = /CrashLoopBackOff|^Error$|Completed|OOMKilled/;
+const runtimeError = /OCI runtime create failed/;
+const restoreFix: Fix = { kind: 'restoreNodes', title: message('Restore the Nodes’ Configuration') };
+
+/** The first thing to repair on a node: its kubelet, a component, or another static pod. It needs no API server. */
+export function nodeConfigReason(config: NodeConfig, view?: HealthView): Reason | undefined {
+  const { kubelet, staticPods, changedFiles } = config.status;
+  const node = config.metadata.name;
+  const components = brokenComponents(config);
+  // A mirror pod has a reason of its own.
+  const isUntold = ({ state, namespace, name }: StaticPodStatus): boolean =>
+    state === 'Invalid' || (state === 'Failed' && view?.get('Pod', namespace, name) === undefined);
+  const pod = components[0] ?? staticPods.find(isUntold);
+  const isKubelet = hasBrokenKubelet(config);
+  const finding = isKubelet ? kubeletFinding(node, kubelet) : pod && staticPodFinding(pod, changedFiles);
+  if (finding === undefined) return undefined;
+  const { command, ...told } = finding;
+  const down = [...(isKubelet ? ['kubelet'] : []), ...components.flatMap(({ component }) => component ?? [])];
+  const isRemoved = kubelet.state === 'NotJoined' && view?.get('Node', undefined, node) === undefined;
+  return {
+    ...(isRemoved ? { health: 'none', advice: 'observation' } : { health: 'error' }),
+    object: nodeRefOf(config),
+    next: message('Type “ssh {0}”, and then: {1}', node, command),
+    ...told,
+    down,
+    fixes: [
+      ...(view !== undefined && kubelet.state === 'Stopped' ? nodeRepairs(node, ['ComponentStopped'], view) : []),
+      nodeShellFix(config),
+      ...(down.length > 0 && changedFiles.length > 0 ? [restoreFix] : []),
+    ],
+  };
+}
+
+function kubeletFinding(node: string, { state, message: line = '', file }: NodeConfig['status']['kubelet']): Finding {
+  if (state === 'Stopped')
+    return {
+      id: 'kubelet-stopped',
+      sentence: message('The kubelet of {0} is stopped.', node),
+      short: message('{0} is stopped', 'kubelet'),
+      proof: nodeSays(line),
+      command: line.endsWith('disabled') ? 'systemctl enable --now kubelet' : 'systemctl start kubelet',
+    };
+  if (state === 'NotJoined') {
+    const command = 'kubeadm token create --print-join-command';
+    return {
+      id: 'kubelet-not-joined',
+      sentence: message('{0} has not joined the cluster.', node),
+      short: message('not joined'),
+      next: message('Type “{0}” on node-1, and then the line that it prints on {1}.', command, node),
+      command,
+    };
+  }
+  const failure = {
+    ...(file && { more: message('Check {0}. After a change, restart the kubelet.', file) }),
+    ...(file?.includes('/systemd/') && {
+      more: message('Check {0}. After a change, run “systemctl daemon-reload” and restart the kubelet.', file),
+    }),
+    short: message('{0} fails', 'kubelet'),
+    proof: quote(inLog, line),
+    command: journal,
+  };
+  if (connectionError.test(line))
+    return {
+      ...failure,
+      id: 'kubelet-no-server',
+      sentence: message('The kubelet of {0} cannot connect to the API server.', node),
+    };
+  if (loginError.test(line))
+    return {
+      ...failure,
+      id: 'kubelet-login',
+      sentence: message('The API server does not accept the kubelet of {0}.', node),
+    };
+  return { ...failure, id: 'kubelet-fails', sentence: message('The kubelet of {0} cannot start.', node) };
+}
+
+function staticPodFinding(pod: StaticPodStatus, changedFiles: readonly string[]): Finding {
+  const { file, state, reason = '', message: line = '', component } = pod;
+  const name = component ?? pod.name;
+  if (reason === 'OtherStaticPodPath')
+    return {
+      id: 'manifest-folder',
+      sentence: message('The kubelet does not read the folder that has {0}.', file),
+      short: message('wrong staticPodPath'),
+      proof: nodeSays(line),
+      command: 'grep staticPodPath /var/lib/kubelet/config.yaml',
+    };
+  if (state === 'Missing')
+    return {
+      id: 'manifest-missing',
+      sentence: message('{0} does not run, because its manifest is missing.', name),
+      more: message('The kubelet starts it as soon as {0} is back.', file),
+      short: message('no manifest'),
+      command: `find /etc /root /tmp -name '*${component}*'`,
+    };
+  if (state === 'Invalid')
+    return {
+      id: 'manifest-invalid',
+      sentence: message('The kubelet cannot make a pod from {0}.', file),
+      short: message('invalid manifest'),
+      proof: nodeSays(line),
+      command: 'journalctl -u kubelet | grep manifest',
+    };
+  const isStartError = runtimeError.test(line);
+  const hasLog = !isStartError && (reason === 'NotServing' || exitReason.test(reason));
+  // If its manifest is as it was, the mistake is in a file that it reads.
+  const isIntact = component !== undefined && !changedFiles.includes(file);
+  const others = isIntact ? changedFiles.filter((path) => !path.includes('/manifests/')).slice(0, 3) : [];
+  const container = `$(crictl ps -a -q --latest --name ${component})`;
+  const look = hasLog ? `crictl logs ${container}` : `crictl inspect ${container} | grep message`;
+  const failure = {
+    more:
+      others.length > 0
+        ? message('Its manifest is {0}. These files were changed: {1}.', file, others.join(', '))
+        : message('Its manifest is {0}.', file),
+    short: message('{0} fails', name),
+    proof: hasLog && line !== '' ? quote(inLog, line) : nodeSays(line || reason),
+    command: component !== undefined && (hasLog || isStartError) ? look : journal,
+  };
+  if (state === 'Failed') return { ...failure, id: 'static-pod-fails', sentence: message('{0} fails to run.', name) };
+  return { ...failure, id: 'component-idle', sentence: message('{0} has not begun its work.', name) };
+}
