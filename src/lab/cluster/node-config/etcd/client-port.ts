@@ -1,4 +1,3 @@
-import type { Duplex } from 'node:stream';
 import { type Disposable, DisposableStore, messageOf, toDisposable } from '../../../../base/index.ts';
 import type { Member, Members } from '../../../../control-plane/etcd/index.ts';
 import { NetworkError, type PodConnection, type PodNetwork } from '../../../../linux/kernel/net/index.ts';
@@ -8,6 +7,8 @@ import type { ClientSettings } from './client-settings.ts';
 import type { EtcdUrl } from './etcd-flags.ts';
 import { userOfNodeClient } from './folder-trust.ts';
 import { StartError } from './start-error.ts';
+
+type Duplex = ReturnType<typeof toNodeDuplex>;
 
 /** Serves the first member of the lab's etcd in the simulated network. Throws a StartError if a port is in use. */
 export function openClientPort(
