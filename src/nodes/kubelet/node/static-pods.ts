@@ -1,4 +1,4 @@
-import type { ByteReader } from '../../../base/index.ts';
+import { type ByteReader, encodeText } from '../../../base/index.ts';
 import {
   type Container,
   formatTime,
@@ -8,6 +8,7 @@ import {
   type PodStatus,
 } from '../../../kubernetes/api/index.ts';
 import type { LogOptions } from '../../../kubernetes/client/index.ts';
+import { sha256 } from '../../../platform/index.ts';
 import type { ExecStreams } from '../../containers/index.ts';
 import { type Mirrored, seenAnnotation, sourceAnnotation } from '../static/mirror-pods.ts';
 import type { NodeSettings } from './node-status.ts';
@@ -53,7 +54,7 @@ export function mirroredComponent(pod: StaticPod, node: NodeSettings, startMs: n
 
 /** The hash of a static pod's configuration, which is also the ID of its container. */
 export function staticPodId(pod: StaticPod, nodeName: string): string {
-  return configHash(`${pod.name}-${nodeName} ${pod.image} ${pod.command.join(' ')}`);
+  return sha256(encodeText(`${pod.name}-${nodeName} ${pod.image} ${pod.command.join(' ')}`)).slice(0, 32);
 }
 
 function mirrorPod(pod: StaticPod, nodeName: string, startMs: number) {
@@ -113,14 +114,4 @@ function mirrorStatus(mirror: Pod, pod: StaticPod, hostIp: string, startMs: numb
     ],
     qosClass: mirror.status?.qosClass ?? 'BestEffort',
   } as PodStatus;
-}
-
-/** FNV-1a twice, as 32 hexadecimal digits. It identifies a configuration, but does not protect it. */
-function configHash(text: string): string {
-  const word = (seed: number) => {
-    let hash = seed >>> 0;
-    for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193) >>> 0;
-    return hash.toString(16).padStart(8, '0');
-  };
-  return word(0x811c9dc5) + word(0x9e3779b9) + word(0x85ebca6b) + word(0xc2b2ae35);
 }
