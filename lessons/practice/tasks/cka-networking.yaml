@@ -34,7 +34,7 @@
   ownLab: true
   values: { name: [shop, docs, tickets], port: { from: 8610, to: 8690 } }
   start:
-    - { apiVersion: gateway.networking.k8s.io/v1, kind: GatewayClass, metadata: { name: edge }, spec: { controllerName: gateway.nginx.org/nginx-gateway-controller } }
+    - { apiVersion: gateway.networking.k8s.io/v1, kind: GatewayClass, metadata: { name: edge }, spec: { controllerName: lab.drydock.dev/gateway } }
     - { make: "Deployment {{name}}" }
     - { make: "Service {{name}}" }
     - *client

@@ -88,3 +88,9 @@ it.each([
   );
   expect(answers).toEqual([false, isInput]);
 });
+
+it('sends all lines between ssh and exit to the node', () => {
+  const lesson = lessonWith(['ssh node-1', 'kubectl get pods', 'exit', 'curl localhost']);
+  const answers = lesson.steps.flatMap(({ commands }) => commands.map((one) => isInputFor(lesson, one, 'ssh node-1')));
+  expect(answers).toEqual([false, true, true, false]);
+});
