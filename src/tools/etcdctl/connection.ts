@@ -1,5 +1,6 @@
 import type { Disposable } from '../../base/index.ts';
 import { Code, ConnectError, connectEtcd, type EtcdClient } from '../../control-plane/etcd/wire/index.ts';
+import { toNodeDuplex } from '../../platform/real/index.ts';
 import { frozenLabAdvice, type Machine } from '../shared/index.ts';
 import { EtcdctlExit, problemOf } from './exit.ts';
 import type { GlobalValues } from './global-flags.ts';
@@ -43,7 +44,8 @@ export function createConnection(
   machine: Machine,
   { endpoints: addresses, cacert, cert, key, 'command-timeout': timeoutMs }: GlobalValues,
 ): Connection {
-  const { clock } = machine;
+  const { clock, openStream } = machine;
+  const dial = openStream && ((host: string, port: number) => toNodeDuplex(openStream(host, port)));
   const clients = new Map<string, EtcdClient>();
   let target: Promise<Target> | undefined;
   const given = { endpoints: addresses.join() || (machine.isContainer ? '127.0.0.1:2379' : ''), cacert, cert, key };
@@ -58,8 +60,7 @@ export function createConnection(
     const url = endpoint.includes('://') ? endpoint : `${tls.ca || tls.cert ? 'https' : 'http'}://${endpoint}`;
     const refusal = await machine.refusalOf?.(url.replace(bracketedIpv4, '$1'));
     if (refusal !== undefined) throw new EtcdctlExit('error', refusal, labHint);
-    const client =
-      clients.get(endpoint) ?? connectEtcd({ endpoint: url.replace(bracketedIpv4, '$1'), ...tls }, machine.openStream);
+    const client = clients.get(endpoint) ?? connectEtcd({ endpoint: url.replace(bracketedIpv4, '$1'), ...tls }, dial);
     clients.set(endpoint, client);
     const { leader } = await client.status({}, { signal });
     if (leader === 0n && !isAlone) await clock.sleep(leaderlessMs);

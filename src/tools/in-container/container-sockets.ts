@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { type Disposable, dialFailure } from '../../base/index.ts';
+import { type ByteDuplex, type Disposable, dialFailure } from '../../base/index.ts';
 import type { ToolNetworkCalls } from '../../formats/messages/index.ts';
 import { realClock, toNodeDuplex } from '../../platform/real/index.ts';
 import { type Listener, listenProblem } from '../shared/index.ts';
@@ -30,7 +30,7 @@ export async function dialInContainer(network: ToolNetworkCalls, host: string, p
 }
 
 /** Like dialInContainer, but returns at once. If it can't connect, the stream fails with Go's text. */
-export function openStreamInContainer(network: ToolNetworkCalls, host: string, port: number): Duplex {
+export function openStreamInContainer(network: ToolNetworkCalls, host: string, port: number): ByteDuplex {
   const connected = network.connect(host, port).then((result) => {
     if ('id' in result) return result.id;
     throw new Error(
@@ -39,14 +39,14 @@ export function openStreamInContainer(network: ToolNetworkCalls, host: string, p
   });
   const ignore = () => undefined;
   connected.catch(ignore); // the first read or write reports it
-  return toNodeDuplex({
+  return {
     reader: { read: async () => network.receive(await connected), cancel: ignore },
     writer: {
       write: async (chunk) => network.send(await connected, chunk),
       end: () => void connected.then((id) => network.endSending(id), ignore),
       abort: () => void connected.then((id) => network.close(id), ignore),
     },
-  });
+  };
 }
 
 /** Listens on a port of the container's network, which has only IPv4. Rejects with Go's text. */

@@ -1,5 +1,4 @@
-import type { Duplex } from 'node:stream';
-import type { Disposable } from '../../base/index.ts';
+import type { ByteDuplex, Disposable } from '../../base/index.ts';
 import type { Clock, Random } from '../../platform/index.ts';
 
 /** Everything that kubectl needs from the computer. Commands use files, terminals and the network only through this. */
@@ -31,7 +30,7 @@ export interface Machine {
   /** Why a server must not be dialled from here. For a tool that connects without `connect`. */
   refusalOf?(url: string): Promise<string | undefined>;
   /** Set in a container: such a tool must open its TCP connections with this. A failure is an error of the stream. */
-  readonly openStream?: (host: string, port: number) => Duplex;
+  readonly openStream?: (host: string, port: number) => ByteDuplex;
   /** Returns a client for one server. It connects at its first request. */
   connect(server: ServerAddress): HttpClient;
   /**
