@@ -32,7 +32,7 @@ export {
 } from './progress.ts';
 export { milestoneId, type ProjectState, type TrialReport } from './project.ts';
 export { parseTrialName, type TrialName } from './trial-names.ts';
-export { isInputFor } from './program-input.ts';
+export { isInputFor, isOnlyInput } from './program-input.ts';
 export { readSceneManifests, type SceneManifest } from './scene-manifests.ts';
 export { listedIn, usualWayOf, waysOf, withOwnWays } from './ways.ts';
 export { type LessonSummary, readSummary } from './summary.ts';

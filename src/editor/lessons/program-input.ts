@@ -3,7 +3,7 @@ import type { Lesson, LessonCommand } from './lesson.ts';
 /** A command that connects the keyboard to a program in a container. */
 const interactive =
   /^(?:kubectl|docker) (?:\S+ )*?(?:exec|run|attach|debug) (?:(?!-- )\S+ )*?(?:-t?it?|--stdin|--interactive)(?:[ =]|$)/;
-const nodeLogin = /^(?:drydock )?ssh \S+$/;
+const nodeLogin = /^(?:drydock )?ssh (\S+)$/;
 const labTool = /^(?:kubectl|docker|docker-compose|helm|etcdctl|drydock|git)(?: |$)/;
 
 /**
@@ -12,14 +12,27 @@ const labTool = /^(?:kubectl|docker|docker-compose|helm|etcdctl|drydock|git)(?: 
  * started on their own never gets a button's text. Without `isInput`, the words of both commands decide.
  */
 export function isInputFor({ steps }: Pick<Lesson, 'steps'>, command: LessonCommand, running: string): boolean {
-  const all = steps.flatMap(({ commands }) => commands);
   const line = normalize(running);
-  const earlier = all.slice(0, all.indexOf(command)).map(({ run }) => normalize(run));
-  const isOfLesson = earlier.includes(line);
+  const earlier = linesBefore(steps, command);
+  const node = nodeLogin.exec(line)?.[1];
   // A node has kubectl too, so all lines up to `exit` are for it.
-  if (nodeLogin.test(line))
-    return isOfLesson && (command.isInput ?? earlier.lastIndexOf(line) > earlier.lastIndexOf('exit'));
+  if (node !== undefined) return command.isInput !== false && node === nodeAfter(earlier);
+  const isOfLesson = earlier.includes(line);
   return isOfLesson && (command.isInput ?? (interactive.test(line) && !labTool.test(command.run)));
 }
+
+/** True if a command must never reach the computer's own prompt, such as a node's `kubeadm reset`. */
+export function isOnlyInput({ steps }: Pick<Lesson, 'steps'>, command: LessonCommand): boolean {
+  return command.isInput ?? nodeAfter(linesBefore(steps, command)) !== undefined;
+}
+
+function linesBefore(steps: Lesson['steps'], command: LessonCommand): readonly string[] {
+  const all = steps.flatMap(({ commands }) => commands);
+  return all.slice(0, all.indexOf(command)).map(({ run }) => normalize(run));
+}
+
+/** The node on which the learner is after these lines. */
+const nodeAfter = (lines: readonly string[]): string | undefined =>
+  nodeLogin.exec(lines.findLast((line) => line === 'exit' || nodeLogin.test(line)) ?? '')?.[1];
 
 const normalize = (command: string): string => command.trim().split(/\s+/).join(' ');

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readLessons } from '../../../scripts/lesson/course.ts';
 import { toDisposable } from '../../../src/base/index.ts';
 import { createExitCodeTracker, needsSuccess } from '../../../src/editor/lessons/exit-codes.ts';
-import { isInputFor, type Lesson, parseLesson } from '../../../src/editor/lessons/index.ts';
+import { isInputFor, isOnlyInput, type Lesson, parseLesson } from '../../../src/editor/lessons/index.ts';
 
 const lessonWith = (commands: readonly unknown[], request: object = { command: 'kubectl top pod' }): Lesson =>
   parseLesson(
@@ -93,4 +93,18 @@ it('sends all lines between ssh and exit to the node', () => {
   const lesson = lessonWith(['ssh node-1', 'kubectl get pods', 'exit', 'curl localhost']);
   const answers = lesson.steps.flatMap(({ commands }) => commands.map((one) => isInputFor(lesson, one, 'ssh node-1')));
   expect(answers).toEqual([false, true, true, false]);
+});
+
+it('sends a line for a node only to that node, however the learner has logged in', () => {
+  const reset = { run: 'kubeadm reset', isInput: true };
+  const lesson = lessonWith(['drydock ssh node-1', 'ls', 'exit', 'drydock ssh node-9', reset, 'exit', 'pwd']);
+  const commands = lesson.steps.flatMap((step) => step.commands);
+  const linesFor = (running: string) => commands.flatMap((one) => (isInputFor(lesson, one, running) ? one.run : []));
+  expect(linesFor('drydock ssh node-1')).toEqual(['ls', 'exit']);
+  expect(linesFor('ssh node-9')).toEqual(['kubeadm reset', 'exit']);
+  expect(commands.flatMap((one) => (isOnlyInput(lesson, one) ? [] : one.run))).toEqual([
+    'drydock ssh node-1',
+    'drydock ssh node-9',
+    'pwd',
+  ]);
 });

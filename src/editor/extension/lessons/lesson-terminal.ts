@@ -1,5 +1,5 @@
 import type * as vscode from 'vscode';
-import { isInputFor, type Lesson, type LessonCommand, type LessonState } from '../../lessons/index.ts';
+import { isInputFor, isOnlyInput, type Lesson, type LessonCommand, type LessonState } from '../../lessons/index.ts';
 import { ProtocolError } from '../../../formats/messages/index.ts';
 import { t } from '../ui/l10n.ts';
 import { isDoneWithFile, saveLessonFiles, terminalPlaceOf } from './lesson-workplace.ts';
@@ -20,7 +20,7 @@ export async function runStepCommand(
   if (command === undefined) throw new ProtocolError('the step has no such command');
   await saveLessonFiles(tools, lesson);
   if (terminal.sendInput(text, lesson.id, (running) => isInputFor(lesson, command, running))) return;
-  if (command.isInput === true)
+  if (isOnlyInput(lesson, command))
     return void showWarning(
       t('Not run: this line is for a program that does not run. Run the lesson’s earlier command first.'),
     );
