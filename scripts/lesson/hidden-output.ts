@@ -38,7 +38,8 @@ export function findHiddenOutput(lesson: Lesson, step: LessonStep, played: Playe
     texts
       .filter((text) => printed.some(({ output }) => hasWord(output, text)))
       .filter((text) => !screens.some((screen) => hasWord(screen, text)));
-  const known = [...step.files, ...printed.map(({ command }) => command.run)].join('\n');
+  const commands = [...step.commands, ...printed.map(({ command }) => command)]; // a node echoes the lines for it
+  const known = [...step.files, ...commands.map(({ run }) => run)].join('\n');
   const quoted = codeSpansOf([step.body, ...step.hints]).filter((text) => !hasWord(known, text));
   const rightOptions = step.questions.flatMap(({ options }) => options.filter(({ isRight }) => isRight));
   const hidden = new Set([

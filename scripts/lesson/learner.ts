@@ -10,6 +10,7 @@ import { wordsOfFound } from '../../src/editor/lessons/found-object.ts';
 import {
   adviceOf,
   isInputFor,
+  isOnlyInput,
   sayMissing,
   type Lesson,
   type LessonScene,
@@ -210,10 +211,9 @@ function inputRoleOf({ sessions, terminal }: Desk, line: string): Pick<Command, 
   const command = step.commands.find(({ run }) => run === line);
   if (command === undefined) return {};
   const next = all[all.indexOf(command) + 1];
-  return {
-    isInput: terminal.program !== undefined && isInputFor(lesson, command, terminal.program),
-    takesInput: next !== undefined && isInputFor(lesson, next, line),
-  };
+  const isInput = terminal.program !== undefined && isInputFor(lesson, command, terminal.program);
+  assert(isInput || !isOnlyInput(lesson, command), `"${line}" is for a program that does not run`);
+  return { isInput, takesInput: next !== undefined && isInputFor(lesson, next, line) };
 }
 
 /** The open step with its {{names}}. */

@@ -62,11 +62,14 @@ const records = [
   'staleinputs',
   'accessreports',
   'csinodes',
+  'nodeconfigs',
   'dockerimages',
 ];
 /** The Gateway API stays installed after a lesson, because the learner's own objects may use it by then. */
 const gatewayApiObject =
   /^(?:(?:CustomResourceDefinition|APIService) \S+\.gateway\.networking\.k8s\.io|GatewayClass \/nginx)$/;
+/** What `kubeadm init` makes in a real cluster. A lab gets it with its first bootstrap token, and keeps it. */
+const bootstrapObject = /^(?:\w*Role\w* \S*\/kubeadm:\S+|ConfigMap kube-public\/cluster-info)$/;
 
 export interface PlayOptions extends InstalledPrograms {
   readonly program: Program;
@@ -349,7 +352,8 @@ async function contentsOf({ client, discovery }: LabSession): Promise<readonly s
       const { namespace = '', name, labels } = object.metadata;
       const key = `${served.kind} ${namespace}/${name}`;
       const compared = [{ ...labels, [gatewayApiLabel]: undefined }, valueAt(object, 'spec')];
-      if (!gatewayApiObject.test(key)) contents.push(`${key} ${JSON.stringify(compared)}`);
+      if (!gatewayApiObject.test(key) && !bootstrapObject.test(key))
+        contents.push(`${key} ${JSON.stringify(compared)}`);
     }
   }
   return contents;

@@ -5,6 +5,7 @@ import { sharedCacheFolder } from '../../test/tools/kubectl/cluster.ts';
 import { typeKeys } from '../../test/electron/type-keys.ts';
 import { canRunHere, runHere } from '../../test/tools/kubectl/run-here.ts';
 import type { Command } from './learner-script.ts';
+import { attachNodeLogin, type NodeLogin } from './node-login.ts';
 
 const commandMsMax = 60_000;
 /** An editor for `kubectl edit`. */
@@ -75,13 +76,17 @@ export function createTerminal(
     DRYDOCK_ETCD_USER: 'guest',
     KUBE_EDITOR: 'node editor.cjs',
   };
+  let login: { readonly line: string; readonly shell: NodeLogin } | undefined;
   const terminal = {
     transcript: '',
     output: '',
+    get program() {
+      return login?.shell.hasEnded === false ? login.line : undefined;
+    },
     clear() {
       terminal.transcript = terminal.output = '';
     },
-    run: ({ run, keepsRunning = false, edit, prompts = [] }: Command) =>
+    run: ({ run, keepsRunning = false, edit, prompts = [], isInput, takesInput }: Command) =>
       new Promise<{ output: string; hasFailed: boolean }>((resolve, reject) => {
         const [name = '', ...words] = (run.match(/(?:"[^"]*"|\S)+/g) ?? []).map((word) => word.replaceAll('"', ''));
         terminal.transcript += `$ ${run}\n`;
@@ -91,6 +96,17 @@ export function createTerminal(
           terminal.output += text;
           terminal.transcript += text;
         };
+        if (isInput && login !== undefined)
+          return void login.shell.enter(run).then((text) => {
+            note(text);
+            resolve({ output, hasFailed: false });
+          }, reject);
+        if (takesInput && run.startsWith('drydock ssh ')) {
+          const child = spawn(process.execPath, ['--', cliPath, ...words], { cwd, env });
+          running.add(child);
+          login = { line: run, shell: attachNodeLogin(child) };
+          return resolve({ output, hasFailed: false });
+        }
         if (prompts.length > 0) {
           const line = [...(programs.get(name) ?? [name]), ...words].map((word) => `'${word}'`).join(' ');
           const dialogue = prompts.map(([prompt, answer]) => [prompt, `${answer}\r`] as const);

@@ -8,6 +8,8 @@ import type { Terminal } from '../../scripts/lesson/terminal.ts';
 import { endsWithPrompt, readXterm, terminalOf, type Xterm } from './terminal-parts.ts';
 
 const lookMs = 100;
+/** A node's prompt, or a question of kubeadm. */
+const awaitsInput = /(?:#|\]:)$/;
 
 /** A command that was entered. `xterm` is kept while it runs. */
 interface Entered {
@@ -24,6 +26,7 @@ export class WindowTerminal implements Terminal {
   private readonly beforeCommand: () => Promise<void>;
   private readonly watcher = setInterval(() => void this.readRunning().catch(() => undefined), 5 * lookMs);
   private entered: Entered[] = [];
+  private login: Entered | undefined;
 
   /** tmpFolder: where the terminal keeps /tmp. beforeCommand: resolves when the lesson's page is up to date. */
   constructor(page: Page, panel: Frame, tmpFolder: string, beforeCommand: () => Promise<void>) {
@@ -41,6 +44,10 @@ export class WindowTerminal implements Terminal {
     return this.entered.map(({ output }) => output).join('');
   }
 
+  get program(): string | undefined {
+    return this.login?.line;
+  }
+
   clear(): void {
     this.entered = this.entered.filter(({ xterm }) => xterm !== undefined);
   }
@@ -48,6 +55,7 @@ export class WindowTerminal implements Terminal {
   async run(command: Command): ReturnType<Terminal['run']> {
     const terminal = terminalOf(this.page);
     await this.beforeCommand();
+    if (command.isInput && this.login !== undefined) return this.sendInput(this.login, command.run);
     const button = this.panel.getByRole('button', { name: command.run }).first();
     if (await button.isVisible()) await button.click();
     else {
@@ -58,6 +66,11 @@ export class WindowTerminal implements Terminal {
     const xterm = await terminal.xterm();
     const entered: Entered = { line: command.run, output: '', xterm };
     this.entered.push(entered);
+    if (command.takesInput) {
+      await terminal.shows(awaitsInput);
+      this.login = entered;
+      return { output: '', hasFailed: false };
+    }
     for (const [prompt, line] of command.prompts ?? []) {
       await terminal.shows(prompt);
       await terminal.enter(line);
@@ -82,6 +95,21 @@ export class WindowTerminal implements Terminal {
 
   dispose(): void {
     clearInterval(this.watcher);
+  }
+
+  private async sendInput(login: Entered, line: string): ReturnType<Terminal['run']> {
+    await read(login);
+    const start = login.output.length;
+    const button = this.panel.locator('.command').getByRole('button', { name: line }).first();
+    await ((await button.isVisible()) ? button.click() : terminalOf(this.page).enter(line));
+    const isAnswered = async () => (await read(login)) || awaitsInput.test(login.output.slice(start));
+    await until(() => `"${line}" does not end`, isAnswered, lookMs);
+    if (await read(login)) {
+      const { xterm } = login;
+      this.login = login.xterm = undefined;
+      await xterm?.evaluate((one) => one.clear());
+    }
+    return { output: login.output.slice(start), hasFailed: false };
   }
 
   private async readRunning(): Promise<void> {
