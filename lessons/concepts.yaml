@@ -122,7 +122,6 @@ documents:
       - title: 도커, 쿠버네티스 책을 통해 얻어 갈 수 있는것!
         en: What you get from the book
         concepts:
-          practice-environment: "practice environment"
           web-service: "web service"
           github-actions: "GitHub Actions"
           argo-cd: "Argo CD"
@@ -185,6 +184,12 @@ documents:
                 en: Controller manager
                 concepts:
                   watches-state-controller: "watches the state, one controller per resource type (Deployment, Service, ReplicaSet)"
+      - title: 8장 쿠버네티스 실습 환경 구축
+        en: "Chapter 8: Setting up a cluster for practice"
+        concepts:
+          practice-environment: "practice environment"
+          control-plane-start: "setting it up: the control plane"
+          joining-nodes: "setting it up: the worker nodes"
   - title: Kubernetes 넓게 바라보기
     en: A broad look at Kubernetes
     concepts:

@@ -4,7 +4,8 @@ chapters:
     lessons: [why-containers, many-containers, desired-state, cluster-tour]
   - title: { en: Kubernetes concepts, ko: 쿠버네티스 개념 }
     lessons:
-      [api-rest, access, admission, etcd-keys, etcd-backup, real-clusters, web-service, gitops, monitoring]
+      [api-rest, access, admission, etcd-keys, etcd-backup, real-clusters, static-pods, join-node, web-service, gitops,
+        monitoring]
   - title: { en: The wide view, ko: 넓게 바라보기 }
     lessons: [raft, quorum, scheduler, requests, probes, node-down, kube-proxy, autoscaling]
   - title: { en: A tour of the resources, ko: 리소스 한 바퀴 }
@@ -93,6 +94,8 @@ path:
     lessons: [pod-network, kube-proxy]
   - title: { en: Towards production, ko: 운영 환경으로 }
     lessons: [real-clusters, web-service, gitops, monitoring, gateway-api]
+  - title: { en: Running the cluster itself, ko: 클러스터 직접 운영하기 }
+    lessons: [static-pods, join-node]
 # Lessons that can be taken in several ways, with the name on each way's button. The lists above have the first way.
 ways:
   - { docker-build: Node.js, docker-build-python: Python }

@@ -170,7 +170,12 @@ network-policy:
   words: netpol, firewall, default deny, 네트워크 정책, 방화벽, 이그레스
 real-clusters:
   words: kubeconfig, kubectl config, context, use-context, current-context, managed cluster, lab, EKS, AKS, GKE,
-    minikube, kubeadm, k3s, 미니큐브, 큐브컨피그
+    minikube, k3s, 미니큐브, 큐브컨피그
+static-pods:
+  kinds: NodeConfig
+  words: static pod, mirror pod, staticPodPath, crictl, repair-nodes, 정적 파드
+join-node:
+  words: kubeadm, kubeadm join, kubeadm reset, kubeadm token, join, bootstrap token, TLS bootstrap, 조인, 노드 추가, 노드 제거
 web-service:
   words: web service, Helm, helm rollback, chart, release, front end, back end, 헬름, 웹 서비스, 프런트엔드, 백엔드
 gitops:

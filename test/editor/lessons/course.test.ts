@@ -116,6 +116,7 @@ describe('the course', () => {
     expect(Object.fromEntries(adding.map(({ id, usesWholeCluster }) => [id, usesWholeCluster]))).toEqual({
       daemonset: true,
       'node-down': true,
+      'join-node': true,
     });
   });
 
@@ -194,6 +195,7 @@ describe('the course', () => {
       if (lesson.id === 'first-app') lessonsWith.clear(); // who knows Docker begins here
       const skills = new Set<string>();
       for (const { run, shown, hasButton } of lesson.steps.flatMap((step) => step.commands)) {
+        if (/^(?:drydock ssh \S+|exit)$/.test(run)) continue; // they show where the other commands run
         const skill = skillOf(run);
         const before = lessonsWith.get(skill) ?? 0;
         const isWhole = shown === run && !hasButton;

@@ -119,6 +119,8 @@ describe('the value of an input box', () => {
       'gitops/word',
       'monitoring/code',
       'monitoring/sick',
+      'join-node/token',
+      'join-node/hash',
     ]);
   });
 
