@@ -219,3 +219,10 @@ explains:
   - lesson: real-clusters
     title: { en: "kubeconfig: on to real clusters", ko: "kubeconfig: 실제 클러스터로" }
     reasons: [image-built-in, image-language, image-not-here, crash-lab-full]
+  - lesson: static-pods
+    title: { en: "Static pods: how the control plane starts", ko: "스태틱 파드: 컨트롤 플레인이 시작되는 방법" }
+    reasons: [manifest-missing, manifest-folder, manifest-invalid, static-pod-fails, component-idle, scheduler-down,
+      controllers-down]
+  - lesson: join-node
+    title: { en: "kubeadm: removing and joining a node", ko: "kubeadm: 노드 제거와 조인" }
+    reasons: [kubelet-stopped, kubelet-fails, kubelet-no-server, kubelet-login, kubelet-not-joined]
