@@ -134,11 +134,12 @@ describe('the files of a user', () => {
       vscode.workspace.getConfiguration('drydock').update('editorHelp', value, vscode.ConfigurationTarget.Global);
     const commands = async () => (await ask<vscode.CodeLens[]>('CodeLens')).map(({ command }) => command?.command);
     await eventually('all help', async () => (await help()).every(Boolean));
-    assert.deepEqual((await commands()).slice(0, 2), ['drydock.fixAll', 'drydock.apply']);
+    assert.deepEqual((await commands()).slice(0, 2), ['drydock.apply', 'drydock.fixAll']);
     try {
       await turn(false);
       assert.deepEqual(await help(), [false, false, false]);
       assert.equal((await commands())[0], 'drydock.apply');
+      assert.equal((await commands()).includes('drydock.fixAll'), false);
     } finally {
       await turn(undefined);
     }
@@ -176,7 +177,10 @@ describe('the files of a user', () => {
       const save = savedForms['utf-16le'] ?? assert.fail();
       const uri = write('why/closed.yaml', save(configMap('why-closed', 'old')));
       await fix('why-closed');
-      assert.deepEqual([readFileSync(uri.fsPath), notices], [save(configMap('why-closed', 'new')), []]);
+      assert.deepEqual(readFileSync(uri.fsPath), save(configMap('why-closed', 'new')));
+      assert.deepEqual(notices, [
+        'configmap/why-closed: not created by Apply or kubectl apply, so fields that the file lacks stay in the cluster. To remove such a field, use kubectl edit.',
+      ]);
     });
 
     it('names two files with the same object, opens one, and changes it on request', async () => {
