@@ -12,7 +12,7 @@ import { terminalOf } from './terminal-parts.ts';
 import { partsOf, startVsCode, type Step, type Walk } from './walk.ts';
 
 /** Numbers of the catalog. The first needs no lab of its own. */
-const [ordinary, drain, backUp] = [1, 74, 75];
+const [ordinary, drain, backUp, stoppedKubelet] = [1, 74, 75, 101];
 const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
 
 /** Throw-away labs and the mock CKA: in Korean, on a laptop's screen. */
@@ -25,7 +25,7 @@ export async function ckaWalk(walk: Walk): Promise<void> {
     await page.setViewportSize({ width: 1366, height: 768 });
     await closeWelcome(page);
     await exam(page, walk.step, path.join(path.dirname(code.lab), 'exercises'));
-    await alone(page, walk.step);
+    await puzzle(page, walk.step);
   } finally {
     await code.stop();
   }
@@ -115,19 +115,20 @@ async function exam(page: Page, step: Step, exercises: string): Promise<void> {
   });
 }
 
-async function alone(page: Page, step: Step): Promise<void> {
-  await step('starting over gives a new lab', async () => {
-    await openCode(page, formatCode({ task: drain, seed: 1 }));
-    await expectLine(page, 'kubectl cordon node-2', 'node/node-2 cordoned');
-    const panel = await webviewWith(page, '.own-lab');
-    for (const count of [1, 2, 3]) {
-      await panel.locator('[data-focus=hint]').click();
-      await panel.locator('.hint h2', { hasText: inKorean('Hint {0}', count) }).waitFor();
-    }
+async function puzzle(page: Page, step: Step): Promise<void> {
+  const { picture } = partsOf(page);
+  await step('the repair command does not solve a puzzle, and starting over gives a new lab', async () => {
+    await openCode(page, formatCode({ task: stoppedKubelet, seed: 1 }));
+    await expectLine(page, 'kubectl get nodes | grep -c NotReady', '1');
+    await picture('cka-6-puzzle');
+    await terminalOf(page).enter('drydock repair-nodes');
+    const panel = await webviewWith(page, '.advice');
+    await picture('cka-7-refused');
     await press(panel, 'Start over');
     await agree(page, 'Start over');
-    await panel.locator('[data-focus=hint]').waitFor();
-    await expectCordoned(page, 0);
-    await partsOf(page).picture('cka-6-again');
+    await panel.locator('.advice').first().waitFor({ state: 'detached' });
+    await expectLine(page, 'for n in 2 3; do ssh -n node-$n systemctl enable --now kubelet; done &>/dev/null', '');
+    await panel.locator('.result').first().waitFor();
+    await picture('cka-8-solved');
   });
 }

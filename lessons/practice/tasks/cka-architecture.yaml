@@ -109,7 +109,7 @@
 
 - id: drain-a-node
   number: 74
-  lesson: node-down
+  lesson: join-node
   minutes: 4
   ownLab: true
   values: { name: [web, front, pages], node: [node-2, node-3] }
@@ -203,7 +203,7 @@
 
 - id: join-a-node
   number: 77
-  lesson: node-down
+  lesson: join-node
   minutes: 4
   values: { node: [node-2, node-3] }
   setUp:

@@ -155,7 +155,7 @@
 
 - id: run-a-static-pod
   number: 73
-  lesson: cluster-tour
+  lesson: static-pods
   minutes: 4
   ownLab: true
   values: { name: *names, node: [node-2, node-3] }

@@ -7,7 +7,7 @@ import { evaluateStep, isDue, renewBaseline, takeBaseline, withFailedRequests } 
 import { createExitCodeTracker, type ExitCodeTracker, needsSuccess } from './exit-codes.ts';
 import { findObject, type FoundObject, objectKey } from './found-object.ts';
 import { withClusterValues, withEmptyBoxes, withTypedValues } from './infer-values.ts';
-import { createInquiry, type LessonReach, listRequests, needsInquiry } from './poll-checks.ts';
+import { type Answers, createInquiry, type LessonReach, listRequests, needsInquiry } from './poll-checks.ts';
 import { withChoice, withCompared, withNextHint, withText } from './learner-input.ts';
 import type { Baseline, CheckResult, LessonCheck, LessonKind } from './lesson-check.ts';
 import { allChecksOf, isBrokenCluster, type Lesson, type LessonStep } from './lesson.ts';
@@ -129,10 +129,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     awaitsExitCode: (check) => exitCodes.isAwaited(check),
     list: (kind, namespace) => watched.list(kind, namespace),
     lacksObjects: (check) => watched.lacks(check),
-    logLines: (uid) => poller.inquiry.logLines(uid),
-    isLogUnreadable: (uid) => poller.inquiry.isLogUnreadable(uid),
-    requests: (checkId) => poller.inquiry.requests(checkId),
-    answer: (checkId) => poller.inquiry.answer(checkId),
+    ...latestAnswers(poller),
     written: (checkId) => progress.texts[keyOf(shownStepOf(lesson, progress), checkId)],
   };
   const state = () =>
@@ -252,6 +249,14 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     },
   };
 }
+
+/** A poller replaces its inquiry at each step. */
+const latestAnswers = (poller: Poller): Answers => ({
+  logLines: (uid) => poller.inquiry.logLines(uid),
+  isLogUnreadable: (uid) => poller.inquiry.isLogUnreadable(uid),
+  requests: (checkId) => poller.inquiry.requests(checkId),
+  answer: (checkId) => poller.inquiry.answer(checkId),
+});
 
 /** The methods of a session that only note what the learner chooses and writes. */
 function inputMethods(
