@@ -8,7 +8,7 @@ export * from './trust.ts';
 export { type HealthView, type PodGroup, refOf, type ViewedKinds, viewedResources } from './viewed-objects.ts';
 export * from './with-changes.ts';
 export { usualPortOf } from './listening-port.ts';
-export { isFixedOnNode, nodeRefOf, stopsApi } from './node-parts.ts';
+export { brokenComponents, isFixedOnNode, nodeRefOf, stopsApi } from './node-parts.ts';
 export { nodeConfigReason } from './rules/node-config.ts';
 export { repairTitle } from './node-repairs.ts';
 export { outsideAddresses } from './outside-address.ts';

@@ -18,7 +18,7 @@ export function withStaticPodFile(reason: Reason, view: HealthView): Reason {
   return {
     ...reason,
     ...(source.component !== undefined && source.state !== 'Running' && { cause: nodeRefOf(config) }),
-    next: message('This is a static pod. To change it, type “ssh {0}”, and edit {1}.', nodeName, source.file),
+    next: message('This is a static pod. To change it, type “{0}”, and edit {1}.', `ssh ${nodeName}`, source.file),
     fixes: [nodeShellFix(config), ...fixes],
   };
 }

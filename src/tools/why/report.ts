@@ -134,7 +134,8 @@ function summaryOf(
 ): Message {
   if (isApiDown)
     return message(
-      'The API server is down, so nothing else was checked. To restore the nodes’ configuration: drydock repair-nodes',
+      'The API server is down, so nothing else was checked. To restore the nodes’ configuration: {0}',
+      'drydock repair-nodes',
     );
   const count = reasons.filter(isProblem).length;
   if (subject !== undefined) return message('Problems found for {0}: {1}', nameOf(subject), count);

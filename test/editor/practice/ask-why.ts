@@ -2,7 +2,7 @@ import { until } from '../../../scripts/lesson/learner.ts';
 import { type ClusterSession, podPath } from '../../../src/editor/extension/connection/session.ts';
 import { type Event, resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { isProblem, type Reason } from '../../../src/kubernetes/health/index.ts';
-import { findReasons } from '../../../src/kubernetes/health/keeper/index.ts';
+import { type FindOptions, findOutage, findReasons } from '../../../src/kubernetes/health/keeper/index.ts';
 
 /** Rules are quiet for up to this long while a pod starts. Asking them as if it were later saves the wait. */
 const aheadMs = 20_000;
@@ -14,7 +14,7 @@ export async function reasonsIn(
   namespace: string | undefined,
   readsAllLogs: boolean,
 ): Promise<readonly Reason[]> {
-  const reasons = await findReasons({
+  const options: FindOptions = {
     ...(namespace !== undefined && { namespace }),
     wantsLogOf: () => readsAllLogs,
     informer: (ref) => informers.informer(ref),
@@ -22,7 +22,9 @@ export async function reasonsIn(
     nowMs: () => transport.nowMs() + aheadMs,
     readLog: async ({ metadata }, container, query) =>
       String(await transport.get(`${podPath(metadata)}/log?container=${container}&${query}`)),
-  });
+  };
+  const outage = await findOutage(options);
+  const reasons = outage === undefined ? await findReasons(options) : [outage];
   return reasons.filter(({ object }) => namespace === undefined || object.namespace === namespace);
 }
 

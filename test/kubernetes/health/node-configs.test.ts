@@ -4,7 +4,7 @@ import { createInformerFactory } from '../../../src/kubernetes/client/index.ts';
 import { isProblem, type Message, type Reason } from '../../../src/kubernetes/health/index.ts';
 import { createReasonKeeper, type FindOptions } from '../../../src/kubernetes/health/keeper/index.ts';
 import { answerQuestion } from '../../../src/editor/extension/why/answer-question.ts';
-import { withoutAnswer } from '../../../src/editor/extension/lessons/riddle.ts';
+import { withoutAnswer, withoutShortCut } from '../../../src/editor/extension/lessons/riddle.ts';
 import { Census, describeCluster } from '../../../src/editor/graph/index.ts';
 import { startNodeLab } from '../../lab/cluster/node-config/harness.ts';
 
@@ -51,7 +51,7 @@ async function breakNode(node: string, line: string, waitMs = 8000): Promise<Rea
 }
 
 /** Types the command that a reason names. */
-const follow = ({ next }: Reason) => lab.ssh(...(next?.values as [string, string]));
+const follow = ({ next }: Reason) => lab.ssh(String(next?.values?.[0]).replace('ssh ', ''), String(next?.values?.[1]));
 
 it.each([
   ['kubelet-fails', 'The kubelet of node-2 cannot start.', 's/^kind:/kind;/', '/var/lib/kubelet/config.yaml', 'yaml:'],
@@ -188,4 +188,9 @@ it('a window that opens without the API server explains that, unless it is a rid
   const own = { namespaces: [], names: [] };
   const told = withoutAnswer(reason, { ...own, filesOf: 'lesson' }, { ...own, hasFaults: true });
   expect(JSON.stringify(told)).not.toMatch(/staticPodPath|manifests/);
+  const inLesson = withoutShortCut(reason, { ...own, hasFaults: true });
+  expect([reason, inLesson].map(({ fixes }) => fixes.map(({ kind }) => kind))).toEqual([
+    ['open', 'restoreNodes'],
+    ['open'],
+  ]);
 });

@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { connectSession } from '../../../src/editor/extension/connection/session.ts';
+import { runOnNode } from '../../../src/editor/extension/lessons/lesson-reach.ts';
 import { createNodeMachine, type Machine } from '../../../src/tools/shared/index.ts';
 import { runWhy } from '../../../src/tools/why/index.ts';
 import { buildProgram, startCluster } from '../kubectl/cluster.ts';
@@ -235,5 +237,22 @@ it('follows no URL while the terminal says that a puzzle hides causes', async ()
   expect(await why('shop.localhost --language ko', { ...env, DRYDOCK_HIDDEN_NAMESPACES: '*' })).toMatchInlineSnapshot(`
     "error: 경로는 힌트를 열거나 시험이 끝나면 보입니다.
     [exit 2]"
+  `);
+});
+
+it('says why the API server is down, whatever it is asked', async () => {
+  const session = await connectSession(lab.kubeconfig, 60_000, () => undefined);
+  await runOnNode(session, 'node-1', 'mv /etc/kubernetes/manifests/etcd.yaml /root').finally(session.dispose);
+  await vi.waitFor(async () => expect(await why('')).toMatch('nothing else'), { timeout: 30_000, interval: 500 });
+  expect(await why('shop.localhost')).toBe(await why('deploy/web'));
+  expect(await why('deploy/web')).toMatchInlineSnapshot(`
+    "Error: node/node-1
+      etcd does not run, because its manifest is missing.
+      The kubelet starts it as soon as /etc/kubernetes/manifests/etcd.yaml is back.
+      Type “ssh node-1”, and then: find /etc /root /tmp -name '*etcd*'
+      The editor offers: Shell on node-1 | Restore the Nodes’ Configuration
+
+    The API server is down, so nothing else was checked. To restore the nodes’ configuration: drydock repair-nodes
+    [exit 1]"
   `);
 });

@@ -67,7 +67,7 @@ export function ofReason(reason: GraphReason, { post }: Pick<Scene, 'post'>): Bo
     hasMain: reason.health !== 'none',
     links: [
       ...buttons.slice(2),
-      ...(more === false || reason.describeIndex !== undefined ? [] : [more]),
+      ...(more === false || reason.describeIndex !== undefined || reason.down !== undefined ? [] : [more]),
       ...lessonLinks(lesson, post),
     ],
     shown: () => post({ type: 'locate', reason: id, object }),

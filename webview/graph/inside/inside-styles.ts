@@ -23,7 +23,7 @@ export const insideStyles = `
 .diagram .part.noted > .note, .diagram .part:is(.is-api, .actor) > .note { fill: var(--ink); }
 .diagram .part.active > .shape { stroke: var(--now); }
 .diagram .part.actor > .shape { fill: color-mix(in srgb, var(--now) calc(22% * var(--tint)), var(--page)); stroke-width: 2; }
-.diagram .part:is(.active, .is-api) > .icon { stroke: var(--vscode-textLink-foreground); }
+.diagram .part:is(.active, .is-api) > .icon:not(.cross) { stroke: var(--vscode-textLink-foreground); }
 .diagram .part.failed > .shape { fill: color-mix(in srgb, var(--red) calc(9% * var(--tint)), var(--page)); stroke: var(--red); }
 .diagram .part.stopped > .shape { fill: color-mix(in srgb, var(--red) calc(9% * var(--tint)), var(--page)); stroke: var(--red); stroke-dasharray: 4 3; }
 .diagram .part.silent > .shape { fill: var(--page); stroke-dasharray: 4 3; }

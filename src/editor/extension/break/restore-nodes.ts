@@ -13,7 +13,10 @@ export async function restoreNodesAfterAsking(session: ClusterSession): Promise<
   if (items.length === 0) return tell(t('No node’s configuration was changed.'));
   const files = items.flatMap(({ metadata, status }) => status.changedFiles.map((file) => `${metadata.name}: ${file}`));
   const detail = [
-    t('Objects, volumes and your own static pods stay. Changed files are moved to /var/backups/drydock on their node.'),
+    t(
+      'Objects, volumes and your own static pods stay. Changed files are moved to {0} on their node.',
+      '/var/backups/drydock',
+    ),
     ...files.slice(0, filesMax),
     ...(files.length > filesMax ? ['…'] : []),
   ].join('\n');

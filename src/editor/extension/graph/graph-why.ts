@@ -10,6 +10,7 @@ import { say } from '../ui/translate-health.ts';
 import { answerQuestion, plainAnswer, type WhyAnswer, type WhyQuestion } from '../why/answer-question.ts';
 import { type ManifestField, manifestFieldOf } from '../why/manifest-field.ts';
 import type { ManifestPlaces } from '../why/manifest-places.ts';
+import { outageNodeOf } from '../why/outage-node.ts';
 import { hiddenNamespacesOf, type RiddleTools, whySourcesOf } from '../why/why-sources.ts';
 import { fieldOfHop, joinPorts, questionTitle, toGraphHops } from './graph-hops.ts';
 
@@ -89,6 +90,9 @@ export class WhyHost {
     const { places, chosen } = this.tools;
     if (this.shown === undefined || this.shown.hidden !== hiddenNamespacesOf(this.tools).join()) return this.close();
     const { question, answer, isBusy, hidden } = this.shown;
+    // A node is repaired in its shell, so no button of the strip would look again.
+    const ofNode = answer?.reasons.find(({ down }) => down !== undefined);
+    if (ofNode && !outageNodeOf(chosen.session) && !this.tools.reasons.of(ofNode.object)) return this.close();
     const view = {
       id: this.questionCount,
       title: questionTitle(question, t),
@@ -101,7 +105,7 @@ export class WhyHost {
         return { reason: this.translateReason(this.withButtons(reason)), line };
       }),
       canResend: answer?.retry !== undefined,
-      canPick: chosen.other === undefined && hidden !== '*',
+      canPick: chosen.other === undefined && hidden !== '*' && outageNodeOf(chosen.session) === undefined,
     };
     this.post({ type: 'why', view });
   }

@@ -93,6 +93,8 @@ function isAbout({ object, writtenAs = object }: Reason, { namespaces, names }: 
  * a step teaches, undo a step, or break what a later one needs.
  */
 export function withoutShortCut(reason: Reason, scope: LessonScope): Reason {
+  if (scope.hasFaults && reason.down !== undefined)
+    return { ...reason, fixes: reason.fixes.filter(({ kind }) => kind === 'open') };
   if (!isAbout(reason, scope)) return reason;
   const fixes = reason.fixes.filter(
     ({ kind }) =>

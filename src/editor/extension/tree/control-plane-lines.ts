@@ -1,5 +1,6 @@
 import type { ControlPlane, Fault, Lease, NodeConfig, RaftMember } from '../../../kubernetes/api/index.ts';
 import {
+  brokenComponents,
   type Health,
   leaderOf,
   memberRef,
@@ -71,7 +72,12 @@ export function controlPlaneLines(source: TreeSource): readonly TreeEntry[] {
 }
 
 /** The line of a component whose static pod does not work. A click asks *Why?*. */
-function withNodeReason(line: TreeEntry, { reasons, text }: TreeSource): TreeEntry {
+function withNodeReason(line: TreeEntry, source: TreeSource): TreeEntry {
+  const { reasons, text } = source;
+  const isBroken = configsOf(source).some((config) => brokenComponents(config).length > 0);
+  // A puzzle hides which component it is, and the tree must not call that one healthy.
+  if (isBroken && !reasons.some(({ id, down }) => down !== undefined && id !== 'riddle'))
+    return leaf(line.id, line.label, '', 'none', 'component');
   const reason = reasons.find(({ down }) => down?.includes(line.context === 'member' ? 'etcd' : line.label));
   if (reason === undefined) return line;
   const broken = leaf(line.id, line.label, text('stopped'), 'error', 'brokenComponent');
@@ -79,8 +85,10 @@ function withNodeReason(line: TreeEntry, { reasons, text }: TreeSource): TreeEnt
 }
 
 /** True if a node's configuration keeps the API server down. */
-export const hasApiOutage = (source: TreeSource): boolean =>
-  ([...objectsOf(source, labGroup, 'NodeConfig')] as NodeConfig[]).some(stopsApi);
+export const hasApiOutage = (source: TreeSource): boolean => configsOf(source).some(stopsApi);
+
+const configsOf = (source: TreeSource): readonly NodeConfig[] =>
+  [...objectsOf(source, labGroup, 'NodeConfig')] as NodeConfig[];
 
 /** The members of etcd, if there are several. One alone is not watched. */
 export function membersOf(source: TreeSource): readonly MemberState[] {

@@ -38,7 +38,7 @@ export function nodeConfigReason(config: NodeConfig, view?: HealthView): Reason 
   return {
     ...(isRemoved ? { health: 'none', advice: 'observation' } : { health: 'error' }),
     object: nodeRefOf(config),
-    next: message('Type “ssh {0}”, and then: {1}', node, command),
+    next: message('Type “{0}”, and then: {1}', `ssh ${node}`, command),
     ...told,
     down,
     fixes: [
@@ -64,14 +64,14 @@ function kubeletFinding(node: string, { state, message: line = '', file }: NodeC
       id: 'kubelet-not-joined',
       sentence: message('{0} has not joined the cluster.', node),
       short: message('not joined'),
-      next: message('Type “{0}” on node-1, and then the line that it prints on {1}.', command, node),
+      next: message('Type “{0}” on {2}, and then the line that it prints on {1}.', command, node, 'node-1'),
       command,
     };
   }
   const failure = {
     ...(file && { more: message('Check {0}. After a change, restart the kubelet.', file) }),
     ...(file?.includes('/systemd/') && {
-      more: message('Check {0}. After a change, run “systemctl daemon-reload” and restart the kubelet.', file),
+      more: message('Check {0}. After a change, run “{1}” and restart the kubelet.', file, 'systemctl daemon-reload'),
     }),
     short: message('{0} fails', 'kubelet'),
     proof: quote(inLog, line),
@@ -99,7 +99,7 @@ function staticPodFinding(pod: StaticPodStatus, changedFiles: readonly string[])
     return {
       id: 'manifest-folder',
       sentence: message('The kubelet does not read the folder that has {0}.', file),
-      short: message('wrong staticPodPath'),
+      short: message('wrong manifest folder'),
       proof: nodeSays(line),
       command: 'grep staticPodPath /var/lib/kubelet/config.yaml',
     };

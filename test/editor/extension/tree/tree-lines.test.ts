@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { KubernetesObject, ObjectRef } from '../../../../src/kubernetes/api/index.ts';
+import type { KubernetesObject, NodeConfig, ObjectRef } from '../../../../src/kubernetes/api/index.ts';
 import type { ServedResource } from '../../../../src/editor/extension/connection/discovery.ts';
 import { pluralOf } from '../../../../src/editor/extension/tree/kind-folders.ts';
 import type { TreeEntry, TreeSource, TreeTarget } from '../../../../src/editor/extension/tree/tree-entry.ts';
 import { treeChildren } from '../../../../src/editor/extension/tree/tree-lines.ts';
-import { message, type Reason } from '../../../../src/kubernetes/health/index.ts';
+import { message, nodeConfigReason, type Reason } from '../../../../src/kubernetes/health/index.ts';
 import { inEnglish } from '../../../../src/editor/language/index.ts';
 
 const resource = (group: string, name: string, kind: string, namespaced = true): ServedResource => ({
@@ -56,6 +56,35 @@ const say = (entry: TreeEntry) =>
   `${entry.icon} ${entry.label}${entry.description === '' ? '' : ` (${entry.description})`}${entry.expandable === 'no' ? '' : ' ▸'}`;
 const check = (target: TreeTarget | undefined, from: TreeSource, expected: readonly string[]) =>
   expect(treeChildren(target, 'id', from).map(say)).toEqual(expected);
+
+it('the tree says that the API server is down, and names the component unless a puzzle hides it', () => {
+  const staticPods = [{ component: 'etcd', state: 'Missing', file: 'etcd.yaml' }];
+  const config = {
+    metadata: { name: 'node-1' },
+    status: { kubelet: { state: 'Running' }, staticPods, changedFiles: [] },
+  };
+  const quiet = {
+    ...source({ NodeConfig: [config] }),
+    resources: [resource('lab.drydock.dev', 'nodeconfigs', 'NodeConfig', false)],
+  };
+  expect(treeChildren(undefined, '', quiet)[0]?.description).toBe('API server down');
+  check({ kind: 'controlPlane' }, quiet, [
+    'none kube-apiserver',
+    'none etcd',
+    'none kube-scheduler',
+    'none kube-controller-manager',
+  ]);
+  check(
+    { kind: 'controlPlane' },
+    { ...quiet, reasons: [nodeConfigReason(config as unknown as NodeConfig) as Reason] },
+    [
+      'error kube-apiserver (stopped)',
+      'error etcd (stopped)',
+      'warning kube-scheduler (waits for the API server)',
+      'warning kube-controller-manager (waits for the API server)',
+    ],
+  );
+});
 
 describe('the Cluster tree', () => {
   const cluster = source({
