@@ -1,8 +1,6 @@
-drain:
-  wrong:
-    - { do: [kubectl cordon node-9], meets: empty }
 delete:
   wrong:
+    - { do: [kubectl cordon node-9], meets: empty }
     - { do: [drydock ssh node-9 kubeadm reset -f], meets: early, undo: [drydock repair-nodes node-9] }
 reset:
   wrong:

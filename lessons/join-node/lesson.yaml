@@ -24,23 +24,18 @@ steps:
     type: predict
     options: [out, back, approval]
     right: back
-  - id: drain
-    type: do
-    commands:
-      - { run: kubectl drain node-9 --ignore-daemonsets, shown: kubectl ___ node-9 --ignore-daemonsets }
-    checks:
-      - { id: empty, pods: app=web, node: node-9, none: true }
-      - { id: ready, pods: app=web, ready: 2, after: empty }
   - id: delete
     type: do
     guess: guess
     commands:
+      - { run: kubectl drain node-9 --ignore-daemonsets, shown: kubectl ___ node-9 --ignore-daemonsets }
       - { run: kubectl delete node node-9, shown: "" }
       - drydock ssh node-9
       - systemctl restart kubelet
       - exit
       - { run: kubectl get nodes, hasButton: true }
     checks:
+      - { id: empty, pods: app=web, node: node-9, none: true }
       - { id: deleted, request: { verb: delete, resource: nodes, name: node-9 } }
       - { id: restarted, after: deleted, condition: Ready, of: nodes/node-9 }
     mistakes:

@@ -22,16 +22,16 @@ away:
     - kubectl scale deployment/web --replicas=3
     - kubectl get pods
   sees: [Pending]
-break:
-  sees: [the API server is down]
 cause:
-  wrong:
-    - do: [drydock repair-nodes]
-      meets: restored
-      undo:
-        - drydock ssh node-1 cp /root/colleague/kube-apiserver.yaml /etc/kubernetes/manifests/
-        - { run: drydock ssh node-1 crictl ps -a --name kube-apiserver, until: Exited }
-  sees: [Exited, "unknown flag: --service-nodeport-range"]
+  instead:
+    - drydock ssh node-1
+    - cp /root/colleague/kube-apiserver.yaml /etc/kubernetes/manifests/
+    - { passed: copied }
+    - kubectl get nodes
+    - crictl ps -a --name kube-apiserver
+    - { run: crictl logs $(crictl ps -a -q --latest --name kube-apiserver), until: unknown flag }
+    - exit
+  sees: [the API server is down, Exited, "unknown flag: --service-nodeport-range"]
 fix:
   wrong:
     - do: [drydock ssh node-1 sed -i s/nodeport/node_prot/ /etc/kubernetes/manifests/kube-apiserver.yaml]

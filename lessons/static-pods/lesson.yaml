@@ -41,7 +41,7 @@ steps:
       - cd /etc/kubernetes/manifests
       - kubectl run beacon --image=nginx -n static-pods --dry-run=client -o yaml > beacon.yaml
       - exit
-      - { run: kubectl get pods, hasButton: true }
+      - { run: kubectl get pods, shown: "" }
     objects:
       - { id: mirror, object: pods/beacon-node-1 }
     checks:
@@ -50,13 +50,8 @@ steps:
       - { id: ordinary, object: pods/beacon }
       - { id: elsewhere, object: pods/beacon-node-1, namespace: default }
       - { id: home, exec: ls /root/beacon.yaml, ssh: node-1, contains: beacon }
-  - id: guess-delete
-    type: predict
-    options: [stays, ends, restarts]
-    right: stays
   - id: mirror
     type: do
-    guess: guess-delete
     commands:
       - { run: kubectl delete pod beacon-node-1, shown: "" }
       - { run: kubectl get pods, hasButton: true }
@@ -97,29 +92,20 @@ steps:
         cel: object.status.staticPods.exists(p, p.name == 'kube-scheduler-node-1' && p.state == 'Running')
         of: *node
       - { id: placed, after: runs, cel: "objects.all(p, has(p.spec.nodeName))", of: pods -l app=web }
-  - id: break
-    type: do
-    leavesRiddle: true
-    commands:
-      - drydock ssh node-1
-      - cp /root/colleague/kube-apiserver.yaml /etc/kubernetes/manifests/
-      - exit
-      - { run: kubectl get pods, hasButton: true }
-    checks:
-      - id: copied
-        cel: object.status.staticPods.exists(p, p.name == 'kube-apiserver-node-1' && p.state == 'Failed')
-        of: *node
   - id: cause
     type: observe
     commands:
       - drydock ssh node-1
+      - cp /root/colleague/kube-apiserver.yaml /etc/kubernetes/manifests/
+      - { run: kubectl get nodes, hasButton: true }
       - crictl ps -a --name kube-apiserver
       - { run: crictl logs $(crictl ps -a -q --latest --name kube-apiserver), shown: crictl logs ___ }
       - exit
     checks:
+      - id: copied
+        cel: object.status.staticPods.exists(p, p.name == 'kube-apiserver-node-1' && p.state == 'Failed')
+        of: *node
       - { id: flag, answer: *node, is: --service-nodeport-range }
-    mistakes:
-      - { id: restored, cel: "!object.status.changedFiles.exists(f, f.endsWith('/kube-apiserver.yaml'))", of: *node }
   - id: fix
     type: do
     commands:

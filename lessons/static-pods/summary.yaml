@@ -3,7 +3,7 @@ definition:
   ko: "**스태틱 파드**(Static Pod)는 kubelet이 API 서버 없이 노드의 파일을 읽어 실행합니다. kubectl에는 사본인 **미러 파드**(Mirror Pod)만 보입니다. kubeadm으로 만든 컨트롤 플레인은 스태틱 파드 네 개입니다."
 atWork:
   en: To change a component's flags, back its manifest up outside the folder, and edit it. If it does not come back, read `crictl logs` on its node. In the lab, `drydock repair-nodes` restores the originals.
-  ko: 컴포넌트의 플래그를 바꿀 때는 매니페스트를 폴더 밖에 백업한 뒤 고칩니다. 다시 뜨지 않으면 그 노드에서 `crictl logs`를 읽습니다. 실습 환경에서는 `drydock repair-nodes`로 원본을 복원합니다.
+  ko: 컴포넌트의 플래그를 바꿀 때는 매니페스트를 폴더 밖에 백업한 뒤 고칩니다. 다시 뜨지 않으면 그 노드에서 `crictl logs`를 읽습니다. 실습 환경에서는 `drydock repair-nodes`로 원본을 복구합니다.
 commands:
   - run: drydock ssh node-1 grep staticPodPath /var/lib/kubelet/config.yaml
     purpose: { en: Find the folder of static pods, ko: 스태틱 파드 폴더 찾기 }

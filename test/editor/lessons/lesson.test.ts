@@ -8,6 +8,7 @@ import {
   allChecksOf,
   type ClusterView,
   evaluateCheck,
+  isOnlyInput,
   type Lesson,
   type LessonCheck,
   LessonError,
@@ -117,7 +118,9 @@ describe.each(lessons)('the lesson %s', (id) => {
   });
 
   it('has commands that PowerShell, cmd, bash, zsh and fish take alike', () => {
-    for (const { run } of load(id, 'en').steps.flatMap((step) => step.commands)) {
+    const lesson = load(id, 'en');
+    // A line for a node never reaches these shells.
+    for (const { run } of lesson.steps.flatMap((step) => step.commands).filter((one) => !isOnlyInput(lesson, one))) {
       // Before `=`, a `!` starts no history expansion.
       expect(
         run
