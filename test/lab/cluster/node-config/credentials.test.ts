@@ -1,13 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { decodeText, encodeText } from '../../../../src/base/index.ts';
-import {
-  foldersAnnotation,
-  foldersOfGroups,
-  machines,
-  pods,
-  resourceRefs,
-} from '../../../../src/kubernetes/api/index.ts';
+import { foldersOfGroups, machines, pods, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { DiskError } from '../../../../src/platform/index.ts';
 import { NodeLab, startNodeLab } from './harness.ts';
 
@@ -19,14 +13,15 @@ async function foldersOf(lab: NodeLab, certificate: Uint8Array) {
 }
 
 async function runPod(lab: NodeLab, name: string, folder: string, source: object) {
-  const metadata = { namespace: 'default', name, annotations: { [foldersAnnotation]: folder } };
+  const metadata = { namespace: 'default', name };
   const volumeMounts = [{ name: 'files', mountPath: '/host', readOnly: true }];
   const spec = {
     nodeName: 'node-1',
     containers: [{ name: 'main', image: 'nginx', volumeMounts }],
     volumes: [{ name: 'files', ...source }],
   };
-  await lab.passUntil(lab.client.resource(pods).create({ metadata, spec }));
+  const client = folder ? lab.clientFor(folder) : lab.client;
+  await lab.passUntil(client.resource(pods).create({ metadata, spec }));
   await lab.advance(8000);
   return metadata;
 }
@@ -55,19 +50,19 @@ it("a node's certificate acts for each folder that could read a node, after the 
   await lab.stop();
 });
 
-it("counts a folder as a reader if its PersistentVolume leads a trusted pod to a node's files", async () => {
+it("counts a folder as a reader if its volume or claim leads a trusted pod to a node's files", async () => {
   const lab = await startNodeLab({ nodes: 1 });
   const both = { accessModes: ['ReadWriteOnce'], storageClassName: '' };
   const size = { storage: '1Gi' };
   const volume = {
-    metadata: { name: 'keys', annotations: { [foldersAnnotation]: 'stranger' } },
+    metadata: { name: 'keys' },
     spec: { ...both, capacity: size, hostPath: { path: '/etc/kubernetes' } },
   };
   const claim = { metadata: { namespace: 'default', name: 'pages' }, spec: { ...both, resources: { requests: size } } };
-  await lab.passUntil(lab.client.resource(resourceRefs.PersistentVolume).create(volume));
-  await lab.passUntil(lab.client.resource(resourceRefs.PersistentVolumeClaim).create(claim));
+  await lab.passUntil(lab.clientFor('volume').resource(resourceRefs.PersistentVolume).create(volume));
+  await lab.passUntil(lab.clientFor('claim').resource(resourceRefs.PersistentVolumeClaim).create(claim));
   await runPod(lab, 'trusted', '', { persistentVolumeClaim: { claimName: 'pages' } });
-  expect(await foldersOf(lab, await adminCertificate(lab))).toEqual(['stranger']);
+  expect(await foldersOf(lab, await adminCertificate(lab))).toEqual(['volume', 'claim']);
   await lab.stop();
 });
 

@@ -1,7 +1,7 @@
 import { decodeText } from '../../../../src/base/index.ts';
 import { reviveStoredValue } from '../../../../src/control-plane/apiserver/index.ts';
 import { openDiskStore, type Store } from '../../../../src/control-plane/etcd/index.ts';
-import { type NodeConfig, nodeConfigs } from '../../../../src/kubernetes/api/index.ts';
+import { folderGroup, type NodeConfig, nodeConfigs } from '../../../../src/kubernetes/api/index.ts';
 import { type Client, createClient } from '../../../../src/kubernetes/client/index.ts';
 import type { ClusterSpec } from '../../../../src/lab/cluster/cluster-spec.ts';
 import { type Cluster, startCluster } from '../../../../src/lab/cluster/index.ts';
@@ -22,6 +22,12 @@ export class NodeLab {
 
   constructor(spec: Partial<ClusterSpec>) {
     this.spec = spec;
+  }
+
+  /** The administrator of a window whose folder is not trusted. */
+  clientFor(folder: string): Client {
+    const groups = ['system:masters', 'system:authenticated', folderGroup(folder)];
+    return createClient(this.cluster.apiServer.transportFor({ name: 'window', groups }));
   }
 
   advance(ms: number): Promise<void> {

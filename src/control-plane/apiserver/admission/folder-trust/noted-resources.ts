@@ -4,14 +4,17 @@ import { hasPodTemplate, podTemplateOf } from '../pod-template.ts';
 
 type Container = PodSpec['containers'][number];
 
-const notedCoreResources: ReadonlySet<string> = new Set(['pods', 'configmaps', 'secrets', 'services']);
+const notedCoreResources: ReadonlySet<string> = new Set(
+  'pods configmaps secrets services persistentvolumes persistentvolumeclaims'.split(' '),
+);
 const rbac = 'rbac.authorization.k8s.io';
 /** CustomResourceDefinitions change what others write: with their defaults, and with conversion webhooks. */
 export const definitions = { group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' } as const;
 
 /**
  * True for pods, objects from which pods are made, files and variables of pods, custom resources (an operator may make
- * pods for them), Services (they open ports of the machine), and RBAC, because rights allow to make all of these.
+ * pods for them), Services (they open ports of the machine), volumes and claims (they can lead a pod to a node's
+ * keys), and RBAC, because rights allow to make all of these.
  */
 export function isNoted(definition: ResourceDefinition): boolean {
   const { group, resource, custom } = definition;
