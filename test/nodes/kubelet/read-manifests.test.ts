@@ -85,3 +85,13 @@ it('notes the writers of a file, and behind a link those of the whole disk', () 
   const { pods } = read({ a: manifest('a'), '.b': manifest('b') }, '/m', (files) => files.makeLink('.b', '/m/b'));
   expect(pods.map(({ pod }) => foldersOf(pod))).toEqual([['writer-of-/m/a'], ['writer-of-/']]);
 });
+
+it('parses a file again only if it has changed', () => {
+  const files = new FileSystem(new Volume(createFolderNode(undefined)));
+  const podOf = (name: string) => {
+    files.writeFile('/a', encodeText(manifest(name)));
+    return readManifests({ files, path: '/a', nodeName: 'n', writersAt: () => [] }).pods[0]?.pod;
+  };
+  expect(podOf('a')).toBe(podOf('a'));
+  expect(podOf('b')?.metadata.name).toBe('b-n');
+});

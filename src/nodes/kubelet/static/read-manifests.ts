@@ -2,6 +2,7 @@ import { messageOf } from '../../../base/index.ts';
 import { type Pod, withFolders } from '../../../kubernetes/api/index.ts';
 import { objectKey } from '../../../kubernetes/client/index.ts';
 import { type FileSystem, resolvePath } from '../../../linux/kernel/index.ts';
+import { sha256 } from '../../../platform/index.ts';
 import {
   decodePod,
   manifestBytesMax,
@@ -34,6 +35,8 @@ export interface ManifestProblem {
 const folderBytesMax = 1024 * 1024;
 const messageLengthMax = 2000;
 const tooManyText = `the lab reads at most ${manifestsMax} manifests with 1 MiB in all, and skips the rest from here`;
+/** By digest and path. The folder is read again whenever any file on the node is made or removed. */
+const lastParsed = new WeakMap<FileSystem, ReadonlyMap<string, Pod | Error>>();
 
 /** Reads every file whose name does not begin with a dot, whatever its extension. Kubernetes: kubelet/config/file.go. */
 export function readManifests({ files, path, nodeName, writersAt }: ManifestFolder): {
@@ -53,6 +56,8 @@ export function readManifests({ files, path, nodeName, writersAt }: ManifestFold
   } catch (error) {
     report(path, 'Unable to read config path', error);
   }
+  const [earlier, parsed] = [lastParsed.get(files), new Map<string, Pod | Error>()];
+  lastParsed.set(files, parsed);
   let bytesRead = 0;
   for (const [index, file] of paths.entries()) {
     if (index >= manifestsMax || bytesRead >= folderBytesMax) {
@@ -67,7 +72,11 @@ export function readManifests({ files, path, nodeName, writersAt }: ManifestFold
       }
       if (node.lengthBytes > manifestBytesMax) throw new Error(tooLargeText);
       bytesRead += node.lengthBytes;
-      const pod = toStaticPod(decodeFile(files.readFile(file), file), nodeName, 'file', file);
+      const bytes = files.readFile(file);
+      const key = sha256(bytes) + file;
+      const pod = earlier?.get(key) ?? podOrError(bytes, file, nodeName);
+      parsed.set(key, pod);
+      if (pod instanceof Error) throw pod;
       const hidden = pods.get(objectKey(pod))?.file;
       // Upstream keeps the last one too, but says nothing.
       if (hidden) report(hidden, 'Ignoring manifest file', new Error(`${file} has a pod with the same name`));
@@ -86,6 +95,14 @@ function listManifests(files: FileSystem, path: string): readonly string[] {
   if (found.node.kind !== 'folder') return [path];
   const names = files.list(path).filter((name) => !name.startsWith('.'));
   return names.sort().map((name) => resolvePath(path, name));
+}
+
+function podOrError(bytes: Uint8Array, file: string, nodeName: string): Pod | Error {
+  try {
+    return toStaticPod(decodeFile(bytes, file), nodeName, 'file', file);
+  } catch (error) {
+    return new Error(messageOf(error));
+  }
 }
 
 function decodeFile(bytes: Uint8Array, file: string): Pod {
