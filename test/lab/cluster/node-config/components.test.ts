@@ -223,10 +223,17 @@ describe('flags', () => {
           source,
           false,
         );
-      record?.noteResponseObject({ padding: 'x'.repeat(400_000), status: { token: 'private' } });
+      const metadata = { annotations: { 'kubectl.kubernetes.io/last-applied-configuration': '{"token":"private"}' } };
+      record?.noteResponseObject({
+        metadata,
+        data: { 'token-secret': 'private' },
+        padding: 'x'.repeat(400_000),
+        status: { token: 'private' },
+      });
       record?.end();
     }
     expect(await lab.ssh('node-1', `cd ${pki}/log; grep -Fc '"token":"REDACTED"' *`)).toBe('audit:1\naudit.1:2\n');
+    expect(await lab.ssh('node-1', `grep -Fc private ${pki}/log/audit`)).toBe('0\n');
   });
 });
 

@@ -6,7 +6,7 @@ import { log, readText, type Run, withPathError, wrapped } from './run.ts';
 /** A node's disk is in memory. A full log becomes PATH.1, in place of the one before. */
 const logMebibytesMax = 2;
 /** A token in a body would let every reader of the node's files act as its owner, whatever folder they come from. */
-const tokenField = /"token":"(?:[^"\\]|\\.)*"/g;
+const tokenField = /("token"|"token-secret"|\/last-applied-configuration"):"(?:[^"\\]|\\.)*"/g;
 
 /** The auditor that the flags ask for. */
 export async function readAuditor(run: Run): Promise<Auditor | undefined> {
@@ -22,7 +22,7 @@ export async function readAuditor(run: Run): Promise<Auditor | undefined> {
   for (const warning of warnings) await log(run, 'W', warning);
   if (!path || policy === undefined || cluster.spec.isAudited) return undefined;
   const append = path === '-' ? (text: string) => run.process.post(1, text) : await openLog(run, path);
-  const write = (line: string) => append(`${line.trimEnd().replace(tokenField, '"token":"REDACTED"')}\n`);
+  const write = (line: string) => append(`${line.trimEnd().replace(tokenField, '$1:"REDACTED"')}\n`);
   return new Auditor(policy, { write }, cluster.machineClock);
 }
 
