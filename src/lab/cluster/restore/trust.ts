@@ -22,8 +22,11 @@ const revisions = '/registry/controllerrevisions/';
  */
 export function notedChanges(changes: readonly KeyChange[], now: readonly KeyValue[], folders: readonly string[]) {
   const brought = new Set(changes.filter(bringsSomething).map(({ key }) => key));
-  const folderOf = (name: string) => objectIn(now.find(({ key }) => key === `/registry/folders/${name}`)?.value);
-  const areTrusted = folders.every((name) => (folderOf(name) as Folder | undefined)?.spec?.trusted === true);
+  const untrusted = folders.flatMap((name) => {
+    const folder = objectIn(now.find(({ key }) => key === `/registry/folders/${name}`)?.value) as Folder | undefined;
+    return folder?.spec?.trusted === true ? [] : [folder?.spec?.path ?? name];
+  });
+  const areTrusted = untrusted.length === 0;
   // An owner keeps its uid without a note if the snapshot leaves it alone, or changes nothing but its uid.
   const notNoted = [...now, ...changes.map(({ key, next }) => ({ key, value: next }))].filter(
     ({ key }) => !brought.has(key),
@@ -34,14 +37,12 @@ export function notedChanges(changes: readonly KeyChange[], now: readonly KeyVal
     if (object === undefined || !brought.has(change.key)) return change;
     const isRollbackOfOthers =
       change.key.startsWith(revisions) && object.metadata.ownerReferences?.some(({ uid }) => trustedOwners.has(uid));
+    const refusal = (why: string) =>
+      newStatusError(403, 'Forbidden', `the snapshot has ${change.key}: ${why}. Not trusted: ${untrusted.join(', ')}`);
     if (!areTrusted && (isRollbackOfOthers || changingOthers.test(change.key)))
-      throw newStatusError(
-        403,
-        'Forbidden',
-        `the snapshot has ${change.key}: what comes from a folder may change other people's objects only after you trust the folder`,
-      );
+      throw refusal("what comes from a folder may change other people's objects only after you trust the folder");
     if (!areTrusted && resourceParts(change.key).some(hasWebhooks) && hasWebhookUrl(object))
-      throw newStatusError(403, 'Forbidden', `the snapshot has ${change.key}: ${webhookUrlRefusal}`);
+      throw refusal(webhookUrlRefusal);
     const mistake = areTrusted ? undefined : mistakeOf(object);
     if (mistake !== undefined)
       throw newStatusError(403, 'Forbidden', `the snapshot has ${change.key}, which is not valid: ${mistake}`);
