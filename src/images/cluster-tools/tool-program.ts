@@ -28,7 +28,7 @@ export function createToolProgram(name: ToolName, world: World, files: ProcessFi
     if (confinement === 'none' && !isTrusted) return refuseUntrusted(process, name);
     if (!(await takeToolSlot(files, process)))
       return process.complain(
-        `${name}: this lab runs at most ${toolsMax} kubectl and helm in containers at a time, because each is a process of your computer. Lower replicas or parallelism, or delete pods that you don't need`,
+        `${name}: this lab runs at most ${toolsMax} kubectl, helm and etcd tools in containers at a time, because each is a process of your computer. Lower replicas or parallelism, or delete pods that you don't need`,
         126,
       );
     process.use({ cores: 0, memoryBytes: reportedBytes });

@@ -56,6 +56,10 @@ export class LazyNodeConfigs {
     });
   }
 
+  async openIfExists(name: string): Promise<void> {
+    if (this.machines.has(name)) await this.open(name);
+  }
+
   /** Tutorials run etcdctl in etcd's pod. */
   withExec(name: string, pod: StaticPod): StaticPod {
     if (pod.name !== 'etcd') return pod;
@@ -65,7 +69,7 @@ export class LazyNodeConfigs {
       const [node, { execInBuiltInEtcd }] = await Promise.all([this.open(name), loading]);
       const runtime = this.machines.running(name)?.runtimeAccess;
       if (runtime === undefined) throw new Error(`${name} is off`);
-      return execInBuiltInEtcd({ node, runtime, disks: this.cluster.disks }, ...request);
+      return execInBuiltInEtcd({ node, runtime, cluster: this.cluster }, ...request);
     };
     return { ...pod, exec };
   }

@@ -18,6 +18,7 @@ export const podInputResources = (
   [
     'nodeconfigs.lab.drydock.dev',
     Object.assign(store.add(new PolledObjects(machineClock, () => machines().configs.loaded?.objects() ?? [])), {
+      beforeDelete: (name: string) => machines().configs.openIfExists(name),
       delete: async (name: string) => machines().configs.get(name)?.repair(),
     }),
   ],

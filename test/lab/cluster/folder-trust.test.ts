@@ -163,6 +163,10 @@ describe('A window whose folder is not trusted', () => {
     expect(await inTerminal(admin, 'drydock repair-nodes && ssh node-1 cat /etc/default/kubelet')).toMatch(
       /^node-1: restored .*\n {2}\/etc\/default\/kubelet\nKUBELET_EXTRA_ARGS=\n0\n$/,
     );
+    const edit = "ssh node-1 'echo >> /etc/kubernetes/manifests/kube-apiserver.yaml'";
+    expect(await inTerminal(admin, `${edit}; drydock repair-nodes node-9 node-1 2>&1`)).toMatch(
+      /^node-9: .* not found\nnode-1: restored .*\n.*\n.*new Secrets are not encrypted.*\n1\n$/,
+    );
   }, 60_000);
 
   it("gives no shell on a node to a pod's account, even with the role admin", async () => {

@@ -5,7 +5,13 @@ import { newMethodNotAllowed, newNotFound, newUnknownResource } from '../errors.
 import { admitted, validated } from './admit.ts';
 import { checkNamespace, objectFromBody, withNamespace } from './body.ts';
 import { scaleComputed, updateComputed } from './computed/update.ts';
-import { type ComputedResource, type ComputedResources, getComputed, listComputed } from './computed/computed.ts';
+import {
+  type ComputedResource,
+  type ComputedResources,
+  deleteComputed,
+  getComputed,
+  listComputed,
+} from './computed/computed.ts';
 import { handleConverted } from './converted.ts';
 import { createObject } from './create.ts';
 import { deleteCollection, deleteObject } from './delete.ts';
@@ -90,11 +96,7 @@ function handleComputed(
     return handleRequest(deps, (_deps, _call, body) => create(body, call.dryRun, call.user), call);
   if ((verb === 'update' || verb === 'patch') && resource.update !== undefined)
     return updateComputed(resource, call, name);
-  if (verb === 'delete' && resource.delete !== undefined) {
-    const object = getComputed(resource, call, name);
-    const inBody = (call.body as { readonly dryRun?: readonly string[] } | undefined)?.dryRun ?? [];
-    return call.dryRun || inBody.length > 0 ? object : resource.delete(name).then(() => object);
-  }
+  if (verb === 'delete' && resource.delete !== undefined) return deleteComputed(resource, call, name);
   throw newMethodNotAllowed(call.definition, verb);
 }
 

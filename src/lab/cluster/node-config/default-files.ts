@@ -42,9 +42,12 @@ export class DefaultFiles {
     return [...this.entries.keys()].filter((path) => !this.isDefault(path));
   }
 
-  /** A file that exists stays, and counts as unchanged: what an older lab has left there must not stop the cluster. */
+  /** A file that exists stays, and counts as unchanged. But an empty file or folder, as a hostPath makes it, is replaced. */
   writeMissing(defaults: readonly NodeFile[]): void {
     const paths = defaults.map(({ path }) => path);
+    const empty: readonly unknown[] = ['folder', digest(new Uint8Array())]; // remove() refuses a folder with entries
+    for (const path of paths)
+      if (!path.endsWith('/') && empty.includes(this.digestOf(path))) unlessFileError(() => this.files.remove(path));
     const users = paths.filter((path) => this.digestOf(path) !== null);
     this.disk.volume.beyondLimits(() => {
       for (const file of defaults) if (!users.includes(file.path)) unlessFileError(() => this.write(file));
@@ -72,7 +75,7 @@ export class DefaultFiles {
       for (const folder of foldersAbove(`${backupsFolder}/`))
         if (isInTheWay(folder)) this.move(folder, this.unusedPath(`${folder}.${backupName}`));
       const backup = this.unusedPath(`${backupsFolder}/${backupName}`);
-      files.makeFolders(backup);
+      files.makeFolders(backupsFolder);
       for (const folder of [...paths, ...added].flatMap(foldersAbove))
         if (isInTheWay(folder)) this.move(folder, backup + folder);
       for (const path of [...paths, ...added]) {

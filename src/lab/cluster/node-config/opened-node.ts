@@ -154,15 +154,14 @@ export class OpenedNode implements ConfiguredNode, Disposable {
 
   /** Restores the default files, and restarts what reads them. It works on a full disk, and on a node that is off. */
   repair(): Promise<void> {
-    const { cluster, parts } = this.around;
+    const { cluster } = this.around;
     return this.inTurn(async () => {
       const defaults = await this.defaultFiles();
       const time = formatTime(cluster.world.clock.nowMs()).replace(/[-:Z]/g, '').replace('T', '-');
-      this.runningUnit?.stop();
       this.defaults.restore(defaults, this.addedFiles(), time);
       const machineId = this.runningUnit?.service.kubelet?.machineId ?? cluster.world.random.uuid();
       this.defaults.fillFrom(nodeFiles(new Volume(), this.name, machineId, 0));
-      for (const part of parts) await part.repair?.(this);
+      this.runningUnit?.stop();
       this.staticPods.resetBuiltIn();
       await (this.runningUnit === undefined ? deleteKubeletFaults(cluster, this.name) : this.kubelet.restart());
       this.metadata = this.newMetadata();

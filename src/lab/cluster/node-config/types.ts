@@ -75,7 +75,5 @@ export interface NodeConfigPart {
   commands?(node: ConfiguredNode): ReadonlyMap<string, Program>;
   /** Called when a node that is on is opened, and at each later boot. The result is disposed when it loses power. */
   attach?(node: ConfiguredNode, network: NetworkNode): Disposable | undefined;
-  /** Called when a repair has written the files, before the kubelet starts again. */
-  repair?(node: ConfiguredNode): void | Promise<void>;
   readonly builtIn?: readonly BuiltInComponent[];
 }

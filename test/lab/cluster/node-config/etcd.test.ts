@@ -1,7 +1,7 @@
-import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { encodeText } from '../../../../src/base/index.ts';
 import { databasePath, walNotes, walPath } from '../../../../src/control-plane/etcd/backup/index.ts';
-import { configMaps, foldersOf } from '../../../../src/kubernetes/api/index.ts';
+import { configMaps, folders, foldersOf, mutatingWebhookConfigurations } from '../../../../src/kubernetes/api/index.ts';
 import { parseEtcdFlags } from '../../../../src/lab/cluster/node-config/etcd/etcd-flags.ts';
 import { fileOf } from '../../../control-plane/etcd/backup-samples.ts';
 import { type NodeLab, startNodeLab } from './harness.ts';
@@ -9,7 +9,7 @@ import { type NodeLab, startNodeLab } from './harness.ts';
 // etcdctl is a process of the computer, so test/long/etcd-on-the-node.test.ts has all that needs it.
 let lab: NodeLab;
 beforeAll(async () => {
-  lab = await startNodeLab({ nodes: 1 });
+  lab = await startNodeLab({ nodes: 1, runtime: { processFiles: {} as never } });
 });
 afterEach(() => lab.repair('node-1').catch(() => undefined));
 afterAll(() => lab.stop());
@@ -98,6 +98,35 @@ it('marks what a snapshot brings if an untrusted folder could have written it', 
   await lab.ssh('node-1', 'rm -r /var/lib/etcd; mv /tmp/theirs /var/lib/etcd', ['download']);
   await lab.advance(10_000);
   expect(foldersOf(await get('brought'))).toEqual(['download']);
+});
+
+it('names the folder that keeps a snapshot out, and loads it once that folder is trusted', async () => {
+  const hooks = lab.client.resource(mutatingWebhookConfigurations);
+  const metadata = { name: 'download' };
+  await lab.passUntil(lab.client.resource(folders).create({ metadata, spec: { path: '/home/shop' } }));
+  await lab.ssh('node-1', 'true', ['download']);
+  await lab.passUntil(hooks.create({ metadata }));
+  await restoreTo('/var/lib/hooks');
+  await lab.passUntil(hooks.delete(metadata));
+  const edit = `sed -i 's#path: /var/lib/etcd#path: /var/lib/hooks#' ${manifest}; sleep 10`;
+  await lab.ssh('node-1', edit);
+  expect((await etcdStatus())?.message).toContain('Not trusted: /home/shop');
+  await lab.repair('node-1');
+  await lab.passUntil(lab.client.resource(folders).patch(metadata, { spec: { trusted: true } }));
+  await lab.ssh('node-1', edit);
+  expect((await hooks.list()).items).toHaveLength(1);
+});
+
+it("starts no unconfined etcdctl in etcd's pod after an untrusted folder was there", async () => {
+  vi.spyOn(lab.world.processes, 'confinement').mockResolvedValue('none');
+  await lab.advance(5000);
+  const pod = { namespace: 'kube-system', name: 'etcd-node-1' };
+  const exec = (command: string, folders: string[]) =>
+    lab.passUntil(
+      lab.cluster.kubelets.connect('node-1')!.exec(pod, 'etcd', ['sh', '-c', command], { tty: false, folders }),
+    );
+  await exec('echo etcdctl version > /tmp/script', ['visitor']);
+  expect(await exec('. /tmp/script', [])).toEqual({ exitCode: 126 });
 });
 
 it.each([

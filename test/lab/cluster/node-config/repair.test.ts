@@ -1,6 +1,7 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { encodeText } from '../../../../src/base/index.ts';
 import { configMaps, isNodeReady, nodeConfigs, nodes, pods } from '../../../../src/kubernetes/api/index.ts';
+import { DefaultFiles } from '../../../../src/lab/cluster/node-config/default-files.ts';
 import { Disks } from '../../../../src/nodes/containers/index.ts';
 import { nodeFiles } from '../../../../src/nodes/kubelet/index.ts';
 import { subDisk } from '../../../../src/platform/index.ts';
@@ -38,6 +39,9 @@ async function expectRepairs(name: string): Promise<void> {
 beforeAll(async () => {
   await onDisk('node-1', (files) => {
     files.makeFolders(manifests);
+    // What hostPaths create.
+    files.makeFolders('/var/lib/kubelet/config.yaml');
+    files.writeFile('/etc/kubernetes/kubelet.conf', new Uint8Array());
     files.writeFile(`${manifests}/kube-apiserver.yaml`, encodeText('my notes\n'));
   });
   await lab.start();
@@ -50,6 +54,8 @@ it("adds the files to an older lab's disk, keeps the user's, and goes on running
     'my notes\n4\n',
   );
   expect((await lab.client.resource(nodes).list()).items).toHaveLength(2);
+  await lab.ssh('node-1', 'systemctl restart kubelet');
+  expect((await lab.status('node-1')).kubelet).toEqual({ state: 'Running' });
   await expectRepairs('node-1');
   expect(await lab.ssh('node-1', 'find /var/backups -type f | xargs cat')).toBe('my notes\n');
   await lab.restart();
@@ -66,6 +72,24 @@ it('runs what a pod writes through a hostPath, and keeps it over a restart and a
   await lab.restart();
   await expectRepairs('node-2');
   expect((await lab.status('node-2')).staticPods).toMatchObject([{ name: 'own-node-2' }]);
+  expect(await lab.ssh('node-2', 'find /var/backups/drydock')).toBe('/var/backups/drydock\n');
+});
+
+it('repairs a node that the list of changed nodes has lost', async () => {
+  await lab.ssh('node-1', 'rm /etc/default/kubelet');
+  await lab.stop();
+  await lab.world.disk.remove('volumes/changed-nodes.txt');
+  await lab.start();
+  await lab.repair('node-1');
+  expect(await lab.ssh('node-1', 'ls /etc/default')).toBe('kubelet\n');
+  await expect(lab.repair('node-3')).rejects.toThrow('not found');
+});
+
+it('leaves the kubelet running if a repair fails', async () => {
+  await lab.ssh('node-1', 'true');
+  vi.spyOn(DefaultFiles.prototype, 'restore').mockImplementationOnce(() => expect.unreachable());
+  await expect(lab.repair('node-1')).rejects.toThrow();
+  expect((await lab.status('node-1')).kubelet.state).toBe('Running');
 });
 
 it('starts with the API server down, says what is broken, and repairs it', async () => {

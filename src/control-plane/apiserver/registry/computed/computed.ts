@@ -25,6 +25,8 @@ export interface ComputedResource {
   create?(object: KubernetesObject, isDryRun: boolean, user: UserInfo): Promise<KubernetesObject>;
   /** Carries out a valid change, or rejects with a StatusError. If missing, objects can't be changed. */
   update?(object: KubernetesObject, isDryRun: boolean): Promise<KubernetesObject>;
+  /** Lets an object that is only made on demand appear, so that it can be deleted. */
+  beforeDelete?(name: string): Promise<unknown>;
   /** Removes the thing that an object stands for. If missing, objects can't be deleted. */
   delete?(name: string): Promise<void>;
   /** Calls listener for every later change, until disposed. If missing, the resource can't be watched. */
@@ -38,6 +40,16 @@ export type ComputedResources = ReadonlyMap<string, ComputedResource>;
 export function getComputed(resource: ComputedResource, call: Call, name: string): KubernetesObject {
   const object = resource.get(name, call.namespace);
   if (object === undefined) throw newNotFound(call.definition, name);
+  return object;
+}
+
+/** DELETE of a computed object. Resolves with its last state. */
+export async function deleteComputed(resource: ComputedResource, call: Call, name: string): Promise<KubernetesObject> {
+  const inBody = (call.body as { readonly dryRun?: readonly string[] } | undefined)?.dryRun ?? [];
+  if (call.dryRun || inBody.length > 0) return getComputed(resource, call, name);
+  if (resource.beforeDelete !== undefined) await resource.beforeDelete(name);
+  const object = getComputed(resource, call, name);
+  await resource.delete?.(name);
   return object;
 }
 

@@ -11,20 +11,16 @@ import {
   unlessFileError,
   Volume,
 } from '../../../../linux/kernel/index.ts';
-import {
-  type Disks,
-  type ExecStreams,
-  type RuntimeAccess,
-  runWithStreams,
-} from '../../../../nodes/containers/index.ts';
+import { type ExecStreams, type RuntimeAccess, runWithStreams } from '../../../../nodes/containers/index.ts';
 import { componentManifest } from '../../component-manifests.ts';
-import type { ConfiguredNode } from '../types.ts';
+import type { ClusterAccess, ConfiguredNode } from '../types.ts';
+import { userOfNodeClient } from './folder-trust.ts';
 
 /** The node on which the built-in etcd is shown. */
 export interface ExecPlace {
   readonly node: ConfiguredNode;
   readonly runtime: RuntimeAccess;
-  readonly disks: Disks;
+  readonly cluster: ClusterAccess;
 }
 
 const sessionsMax = 32;
@@ -39,12 +35,13 @@ const layers = new WeakMap<RuntimeAccess, Volume>();
  * default manifest. `folders` are the untrusted folders that the user acts for. Resolves with the exit code.
  */
 export async function execInBuiltInEtcd(
-  { node, runtime, disks }: ExecPlace,
+  { node, runtime, cluster }: ExecPlace,
   command: readonly string[],
   io: ExecStreams,
   folders: readonly string[],
 ): Promise<number> {
-  await disks.nodeSecrets.noteReaders(folders);
+  await cluster.disks.nodeSecrets.noteReaders(folders);
+  const areFilesTrusted = (await userOfNodeClient(cluster, node)) === 'admin';
   const failure = (reason: string) =>
     newStatusError(500, 'InternalError', `Internal error occurred: error executing command in container: ${reason}`);
   const { shells } = runtime.processes;
@@ -55,7 +52,7 @@ export async function execInBuiltInEtcd(
   try {
     const found = system.findExecutable(command, environment.get('PATH'), '/');
     if ('error' in found) throw failure(`exec: "${command[0]}": executable file not found in $PATH`);
-    const trust = { isGiven: () => io.isTrusted?.() === true };
+    const trust = { isGiven: () => areFilesTrusted && io.isTrusted?.() === true };
     return await runWithStreams(
       system,
       found.program,
