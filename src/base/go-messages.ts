@@ -27,3 +27,10 @@ export function parseBool(text: string | undefined = ''): boolean | undefined {
 export function goQuote(text: string): string {
   return JSON.stringify(text).replace(/\\(?:u00(..)|.)/g, (escape, code) => (code ? `\\x${code}` : escape));
 }
+
+/** What can be wrong with a certificate and its key. Go: tls.X509KeyPair. */
+export const identityErrors = {
+  certificate: 'tls: failed to find any PEM data in certificate input',
+  key: 'tls: failed to find any PEM data in key input',
+  mismatch: 'tls: private key does not match public key',
+} as const;

@@ -1,4 +1,4 @@
-import { decodeText, messageOf, ownValue } from '../../base/index.ts';
+import { decodeText, messageOf, ownValue, identityErrors } from '../../base/index.ts';
 import type { TlsIdentity } from '../../platform/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import { type Flag, flag, type HttpRequest, type HttpResponse, UsageError } from '../../linux/lib/index.ts';
@@ -18,12 +18,6 @@ export interface ReviewApi {
 
 /** A review may hold a whole list of objects. */
 const reviewBytesMax = 32 * 1024 * 1024;
-
-const identityErrors = {
-  certificate: 'tls: failed to find any PEM data in certificate input',
-  key: 'tls: failed to find any PEM data in key input',
-  mismatch: 'tls: private key does not match public key',
-};
 
 interface ServerSettings {
   readonly port: number;

@@ -44,7 +44,7 @@ import { createMachines, type Machines } from './machines.ts';
 import { markControlPlane } from './mark-control-plane.ts';
 import { installNetwork } from './network-addon.ts';
 import { createNodeAuthority, type NodeAuthority } from './node-authority.ts';
-import type { ClusterHandles } from './node-config/cluster-handles.ts';
+import type { ClusterAccess } from './node-config/types.ts';
 import { controlPlaneNode, nodeSourceAfter, podRangeFor, serviceCidr } from './node-settings.ts';
 import { restoreObjects, labFactsOf } from './restore/restore-objects.ts';
 import { runningPlanes } from './system-pods.ts';
@@ -231,7 +231,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
 }
 
 interface ServerSources
-  extends Pick<ClusterHandles, 'world' | 'machineClock' | 'spec' | 'network' | 'keyring' | 'restores'> {
+  extends Pick<ClusterAccess, 'world' | 'machineClock' | 'spec' | 'network' | 'keyring' | 'restores'> {
   readonly machineWorld: World;
   readonly loadBalancers: LoadBalancers;
   readonly decisions: Decisions;

@@ -3,7 +3,8 @@ import type { Program } from '../../linux/kernel/index.ts';
 import { lazyProgram } from '../../linux/lib/index.ts';
 import type { StaticPod } from '../../nodes/kubelet/index.ts';
 import type { ConfigHooks } from './boot-machine.ts';
-import type { ClusterHandles } from './node-config/cluster-handles.ts';
+import { componentNames } from './control-planes/index.ts';
+import type { ClusterAccess } from './node-config/types.ts';
 import type { NodeConfigs } from './node-config/node-configs.ts';
 import type { MachineAccess, OpenedNode } from './node-config/opened-node.ts';
 
@@ -20,16 +21,15 @@ const configPaths = [
   '/var/lib/etcd/',
   '/root/.kube/',
 ];
-const componentNames = new Set(['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler']);
 
 /** Loads the code for the nodes' configuration files when the first node needs it. */
 export class LazyNodeConfigs {
   loaded: NodeConfigs | undefined;
-  private readonly cluster: ClusterHandles;
+  private readonly cluster: ClusterAccess;
   private readonly machines: MachineAccess;
   private changedAtStart: readonly string[] = [];
 
-  constructor(cluster: ClusterHandles, machines: MachineAccess) {
+  constructor(cluster: ClusterAccess, machines: MachineAccess) {
     this.cluster = cluster;
     this.machines = machines;
   }
@@ -94,7 +94,7 @@ export class LazyNodeConfigs {
   /** The program of a control-plane image, for a container on this node. */
   private program(node: string, name: string): Program | undefined {
     const opened = this.get(node);
-    if (opened !== undefined || !componentNames.has(name)) return opened?.programs.get(name);
+    if (opened !== undefined || !componentNames.some((each) => each === name)) return opened?.programs.get(name);
     return lazyProgram(async () => (await this.open(node)).programs.get(name) as Program);
   }
 }

@@ -8,7 +8,7 @@ import { type BootedMachine, bootMachine, type MachinesOptions } from './boot-ma
 import { type Damage, lost, noDamage } from '../controllers/index.ts';
 import { controlPlaneNode, nodeSettings, podRangeFor, smallNodesMax } from './node-settings.ts';
 import { LazyNodeConfigs } from './lazy-node-configs.ts';
-import type { ClusterHandles } from './node-config/cluster-handles.ts';
+import type { ClusterAccess } from './node-config/types.ts';
 import { runNodeShell } from './node-shell.ts';
 import { PrivateFiles } from './private-files.ts';
 import { systemPods } from './system-pods.ts';
@@ -55,7 +55,7 @@ export interface Machines {
 }
 
 /** Creates as many machines as the spec says, and switches them on. */
-export async function createMachines(options: MachinesOptions, cluster: ClusterHandles): Promise<Machines> {
+export async function createMachines(options: MachinesOptions, cluster: ClusterAccess): Promise<Machines> {
   const { machineClock, spec, network, logs } = options;
   const registry = createRegistry(imageCatalog);
   const machines = new Map<string, Machine>();

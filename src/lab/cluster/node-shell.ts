@@ -11,8 +11,6 @@ import { defaultDns, staticPodId } from '../../nodes/kubelet/index.ts';
 import type { BootedMachine, MachinesOptions } from './boot-machine.ts';
 import type { OpenedNode } from './node-config/opened-node.ts';
 
-const sessionsMax = 32;
-
 const banners = {
   en: {
     greeting: (node: string) => `You are root on ${node}, a simulated node. Type exit to leave.`,
@@ -59,7 +57,8 @@ export async function runNodeShell(
   }
   const { parts } = target.machine;
   const closed = (reason: string) => new Error(`Connection to ${node.nodeName} closed${reason}.`);
-  if (node.processes.shells.size >= sessionsMax) throw closed(`: a node takes at most ${sessionsMax} sessions`);
+  const { shells, shellsMax } = node.processes;
+  if (shells.size >= shellsMax) throw closed(`: a node takes at most ${shellsMax} sessions`);
   if (parts.isDisposed || signal.aborted) throw closed(' by remote host');
   informers.start();
   // The shell does not wait for this, because it must open without etcd too.

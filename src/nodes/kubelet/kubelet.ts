@@ -1,5 +1,14 @@
 import { type Disposable, DisposableStore } from '../../base/index.ts';
-import { configMaps, type Node, nodes, type Pod, pods, secrets, services } from '../../kubernetes/api/index.ts';
+import {
+  configMaps,
+  isMirrorPod,
+  type Node,
+  nodes,
+  type Pod,
+  pods,
+  secrets,
+  services,
+} from '../../kubernetes/api/index.ts';
 import {
   type Client,
   type ClusterDialer,
@@ -34,7 +43,6 @@ import { RetryClock } from './retry-clock.ts';
 import { createServiceEnvironment } from './service-environment.ts';
 import type { FilePodState } from './static/file-pod-state.ts';
 import type { FilePod, FilePods } from './static/file-pods.ts';
-import { isMirrorPod } from './static/mirror-pods.ts';
 import { StaticPodManager } from './static/static-pod-manager.ts';
 import { createKubeletConnection } from './streams/kubelet-connection.ts';
 import { AttachedDisks } from './volumes/attached-disks.ts';

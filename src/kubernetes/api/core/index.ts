@@ -9,7 +9,7 @@ export { namespaces, prepareNamespaceFinalize, validateNamespaceFinalize } from 
 export { deprecatedNodeLabels } from './node-label-warnings.ts';
 export { isNodeReady, nodes } from './node.ts';
 export { podTemplates } from './pod-template.ts';
-export { uidOnNode } from './mirror-pod.ts';
+export { isMirrorPod, uidOnNode } from './mirror-pod.ts';
 export { mirrorAnnotation } from './pod-spec/template-validation.ts';
 export { apiReferenceOf, configMapNamesOf, secretNamesOf } from './pod-references.ts';
 export { qosClass } from './pod-qos.ts';

@@ -5,3 +5,8 @@ import { mirrorAnnotation } from './pod-spec/template-validation.ts';
 export function uidOnNode({ metadata }: Pick<KubernetesObject, 'metadata'>): string {
   return metadata.annotations?.[mirrorAnnotation] ?? metadata.uid;
 }
+
+/** True for the object in the API server that shows a static pod. Kubernetes: kubelet/types, IsMirrorPod. */
+export function isMirrorPod({ metadata }: Pick<KubernetesObject, 'metadata'>): boolean {
+  return metadata.annotations?.[mirrorAnnotation] !== undefined;
+}

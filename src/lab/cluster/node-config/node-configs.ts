@@ -2,9 +2,11 @@ import { createTurns, encodeText, messageOf } from '../../../base/index.ts';
 import { type NodeConfig, nodeNumber } from '../../../kubernetes/api/index.ts';
 import { nodeFiles } from '../../../nodes/kubelet/index.ts';
 import { nodeSettings } from '../node-settings.ts';
-import type { ClusterHandles } from './cluster-handles.ts';
+import { componentsPart } from './components/index.ts';
+import { credentialsPart } from './credentials/index.ts';
+import { etcdPart } from './etcd/part.ts';
+import { kubeletPart } from './kubelet/part.ts';
 import { type MachineAccess, OpenedNode } from './opened-node.ts';
-import { createParts } from './parts.ts';
 import type { ClusterAccess, NodeConfigPart } from './types.ts';
 
 /** How long a start waits for a broken cluster, and for one that only seems slow, in real time. */
@@ -24,13 +26,13 @@ export class NodeConfigs {
   private readonly inTurn = createTurns();
   private readonly closed = new AbortController();
 
-  constructor(cluster: ClusterHandles, machines: MachineAccess, changedFile: string, changed: readonly string[]) {
-    this.cluster = { ...cluster, openNode: (name) => this.open(name) };
+  constructor(cluster: ClusterAccess, machines: MachineAccess, changedFile: string, changed: readonly string[]) {
+    this.cluster = cluster;
     this.machines = machines;
     this.changedFile = changedFile;
     this.changed = new Set(changed);
     this.savedText = changed.join('\n');
-    this.parts = createParts(this.cluster);
+    this.parts = [kubeletPart, credentialsPart(cluster), componentsPart(cluster), etcdPart(cluster)];
   }
 
   open(name: string): Promise<OpenedNode> {

@@ -1,14 +1,31 @@
 import type { Disposable } from '../../../base/index.ts';
 import type { NodeConfig } from '../../../kubernetes/api/index.ts';
 import type { FileSystem, Process, Program } from '../../../linux/kernel/index.ts';
-import type { LabDisk } from '../../../nodes/containers/index.ts';
-import type { NetworkNode } from '../../../nodes/network/index.ts';
-import type { ClusterHandles } from './cluster-handles.ts';
+import type { Disks, LabDisk } from '../../../nodes/containers/index.ts';
+import type { Network, NetworkNode } from '../../../nodes/network/index.ts';
+import type { UserInfo } from '../../../control-plane/apiserver/index.ts';
+import type { Client, Transport } from '../../../kubernetes/client/index.ts';
+import type { Clock, World } from '../../../platform/index.ts';
+import type { ClusterSpec } from '../cluster-spec.ts';
+import type { ControlPlanes } from '../control-planes/index.ts';
+import type { Keyring } from '../keyring.ts';
+import type { restoreObjects } from '../restore/restore-objects.ts';
 
-/** The cluster, as the parts see it. There is one object for each cluster. */
-export interface ClusterAccess extends ClusterHandles {
-  /** Writes a node's files if it has none yet, and puts them to use. */
-  openNode(name: string): Promise<ConfiguredNode>;
+/** The parts of a running cluster that the nodes' files act on. */
+export interface ClusterAccess {
+  /** Its clock is the cluster's. */
+  readonly world: World;
+  readonly machineClock: Clock;
+  readonly spec: ClusterSpec;
+  readonly network: Network;
+  readonly disks: Disks;
+  readonly planes: ControlPlanes;
+  readonly keyring: Keyring;
+  readonly restores: ReturnType<typeof restoreObjects>;
+  /** Acts as the lab itself. */
+  readonly labClient: Client;
+  /** Connects a component to the API server. */
+  transportFor(user: UserInfo): Transport;
 }
 
 /** A file that the lab puts on a node. A path that ends with a slash is a folder. */

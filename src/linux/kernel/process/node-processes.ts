@@ -21,6 +21,7 @@ const daemonSystem: ListedProcess['system'] = {
 export class NodeProcesses {
   /** The open shell sessions. */
   readonly shells = new Set<System>();
+  readonly shellsMax = 32;
   /** Components such as the kubelet, by name. */
   readonly daemons = new Map<string, ListedProcess>();
   private nextPid = 1;

@@ -1,6 +1,7 @@
 import { type Disposable, jsonEqual, messageOf } from '../../../base/index.ts';
 import {
   hasReason,
+  isMirrorPod,
   mirrorAnnotation,
   type NewObject,
   type Node,
@@ -40,11 +41,6 @@ export interface MirrorOptions {
   readonly find: (key: string) => Mirrored | undefined;
   readonly onRefusalChanged: (() => void) | undefined;
   readonly onError: (error: unknown) => void;
-}
-
-/** True for the object in the API server that shows a static pod. Kubernetes: kubelet/types, IsMirrorPod. */
-export function isMirrorPod(pod: Pod): boolean {
-  return pod.metadata.annotations?.[mirrorAnnotation] !== undefined;
 }
 
 /** True for the pod of a manifest. Anybody can copy its annotations, but the API server adds a time to its pods. */

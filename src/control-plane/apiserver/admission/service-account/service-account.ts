@@ -1,5 +1,6 @@
 import {
   type Container,
+  isMirrorPod,
   type KubernetesObject,
   newStatusError,
   type Pod,
@@ -14,7 +15,6 @@ import {
 import type { Random } from '../../../../platform/index.ts';
 import { deepFreeze } from '../../../../base/index.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
-import { mirrorPod } from '../../well-known-users.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 import { forbid, forbidEarly } from '../forbidden.ts';
 import { Accounts, defaultAccount, type WaitSources } from './accounts.ts';
@@ -85,10 +85,6 @@ type Refuse = (why: string) => StatusError;
 
 function missingText(namespace: string, name: string): string {
   return `error looking up service account ${namespace}/${name}: serviceaccount "${name}" not found`;
-}
-
-function isMirrorPod({ metadata }: Pod): boolean {
-  return metadata.annotations !== undefined && Object.hasOwn(metadata.annotations, mirrorPod);
 }
 
 /** A mirror pod describes a pod that its kubelet already runs. So it gets nothing, and must not ask for anything. */

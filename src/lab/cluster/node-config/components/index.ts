@@ -1,3 +1,4 @@
 export { FlagError, type FlagTable, itemsOf, parseFlags } from './flags.ts';
 export { componentsPart } from './part.ts';
 export { changedFlags, relayLog } from './running.ts';
+export { withPathError } from './run.ts';

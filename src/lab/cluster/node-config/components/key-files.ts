@@ -1,10 +1,5 @@
+import { identityErrors } from '../../../../base/index.ts';
 import { readText, type Run, wrapped } from './run.ts';
-
-const identityErrors = {
-  certificate: 'tls: failed to find any PEM data in certificate input',
-  key: 'tls: failed to find any PEM data in key input',
-  mismatch: 'tls: private key does not match public key',
-};
 
 /** Checks the certificate and key of two flags, and returns the certificate, or '' without both. Go: tls.LoadX509KeyPair. */
 export function readKeyPair(run: Run, certificateFlag: string, keyFlag: string): string {

@@ -30,17 +30,19 @@ export function log(
 
 /** Reads a file of the container. Throws in the words of Go's os.ReadFile. */
 export function readText({ process }: Run, path: string): string {
-  const bytes = withPathError('open', path, () => process.system.files.readFile(process.path(path)));
+  const bytes = withPathError('read', path, () => process.system.files.readFile(process.path(path)));
   if (bytes.length > fileBytesMax) throw new Error(`read ${path}: the lab reads at most ${fileBytesMax / 1024} KiB`);
   return decodeText(bytes);
 }
 
-/** Turns a FileError into Go's PathError. */
+/** Turns a FileError into Go's PathError. Go opens a folder for reading, so only that fails in `read` itself. */
 export function withPathError<T>(operation: string, path: string, work: () => T): T {
   try {
     return work();
   } catch (error) {
-    throw error instanceof FileError ? new Error(`${operation} ${path}: ${error.message.toLowerCase()}`) : error;
+    if (!(error instanceof FileError)) throw error;
+    const step = operation === 'read' && error.code !== 'EISDIR' ? 'open' : operation;
+    throw new Error(`${step} ${path}: ${error.message.toLowerCase()}`);
   }
 }
 

@@ -1,5 +1,6 @@
 import { encodeBase64, encodeText } from '../../../../base/index.ts';
 import { type KeyPair, publicKeyPem } from '../../../../control-plane/apiserver/http/index.ts';
+import { toYaml } from '../../../../formats/index.ts';
 import type { NodeFile, NodeIdentity } from '../types.ts';
 import {
   authorities,
@@ -64,25 +65,18 @@ async function controlPlaneFiles(pairs: KeyPairs, bundle: string): Promise<NodeF
   return files;
 }
 
-function nodeKubeconfig(bundle: string, userName: string, user: Readonly<Record<string, string>>): string {
-  const fields = Object.entries(user).map(([key, value]) => `    ${key}: ${value}\n`);
-  return `apiVersion: v1
-clusters:
-- cluster:
-    certificate-authority-data: ${toBase64(bundle)}
-    server: https://${apiEndpoint}
-  name: kubernetes
-contexts:
-- context:
-    cluster: kubernetes
-    user: ${userName}
-  name: ${userName}@kubernetes
-current-context: ${userName}@kubernetes
-kind: Config
-users:
-- name: ${userName}
-  user:
-${fields.join('')}`;
+/** A kubeconfig as kubeadm writes it. Without a user, it is that of cluster-info. */
+export function nodeKubeconfig(bundle: string, userName = '', user: object | null = null): string {
+  const [name, context] = user ? ['kubernetes', `${userName}@kubernetes`] : ['', ''];
+  const cluster = { 'certificate-authority-data': toBase64(bundle), server: `https://${apiEndpoint}` };
+  return toYaml({
+    apiVersion: 'v1',
+    clusters: [{ cluster, name }],
+    contexts: user && [{ context: { cluster: name, user: userName }, name: context }],
+    'current-context': context,
+    kind: 'Config',
+    users: user && [{ name: userName, user }],
+  });
 }
 
 /** A string in base64, as in a kubeconfig or a Secret. */

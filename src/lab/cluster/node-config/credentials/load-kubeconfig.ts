@@ -1,4 +1,4 @@
-import { messageOf } from '../../../../base/index.ts';
+import { messageOf, identityErrors } from '../../../../base/index.ts';
 import { verifyClientCertificate } from '../../../../control-plane/apiserver/http/index.ts';
 import { speakingFor, type UserInfo } from '../../../../control-plane/apiserver/index.ts';
 import { certificatePublicKey, readPem } from '../../../../kubernetes/api/index.ts';
@@ -19,11 +19,6 @@ export type KubeconfigResult =
 
 export const anonymousUser: UserInfo = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
 const unauthorized = 'Unauthorized';
-const identityErrors = {
-  certificate: 'tls: failed to find any PEM data in certificate input',
-  key: 'tls: failed to find any PEM data in key input',
-  mismatch: 'tls: private key does not match public key',
-};
 
 /**
  * Judges a kubeconfig for a program that runs in the lab's process, as if the API server were up. It connects nowhere.

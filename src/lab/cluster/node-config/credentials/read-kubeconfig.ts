@@ -1,4 +1,4 @@
-import { decodeBase64, decodeText, messageOf } from '../../../../base/index.ts';
+import { decodeBase64, decodeText, messageOf, aggregateText } from '../../../../base/index.ts';
 import { type Kubeconfig, parseKubeconfig } from '../../../../tools/shared/index.ts';
 
 /** The content of a file of a node or container, or undefined if there is none. */
@@ -71,5 +71,4 @@ function parseFile(readFile: ReadFile, path: string): Kubeconfig {
   }
 }
 
-const invalid = (problems: readonly string[]) =>
-  new Error(`invalid configuration: ${problems.length === 1 ? problems[0] : `[${problems.join(', ')}]`}`);
+const invalid = (problems: readonly string[]) => new Error(`invalid configuration: ${aggregateText(problems)}`);

@@ -1,4 +1,4 @@
-import { decodeText } from '../../../../base/index.ts';
+import { decodeText, identityErrors } from '../../../../base/index.ts';
 import type { ServerTls } from '../../../../control-plane/etcd/wire/server/index.ts';
 import { FileError, type FileSystem } from '../../../../linux/kernel/index.ts';
 import type { Tls } from '../../../../platform/index.ts';
@@ -19,12 +19,6 @@ export interface EtcdPlace {
 }
 
 const pemBytesMax = 256 * 1024;
-
-const identityProblems = {
-  certificate: 'tls: failed to find any PEM data in certificate input',
-  key: 'tls: failed to find any PEM data in key input',
-  mismatch: 'tls: private key does not match public key',
-};
 
 /** Checks the addresses, and reads the certificates that the flags name. Throws a StartError. */
 export function readClientSettings(flags: ReadonlyMap<string, string>, place: EtcdPlace): ClientSettings {
@@ -60,7 +54,7 @@ function readTls(flags: ReadonlyMap<string, string>, prefix: '' | 'peer-', { fil
   };
   const [cert, key] = [read('cert-file'), read('key-file')];
   const problem = tls.checkIdentity({ certificatePem: cert, keyPem: key });
-  if (problem !== undefined) throw failure(identityProblems[problem]);
+  if (problem !== undefined) throw failure(identityErrors[problem]);
   // With an empty string, Node.js would trust the computer's authorities.
   return { cert, key, ca: `${read('trusted-ca-file')}\n` };
 }

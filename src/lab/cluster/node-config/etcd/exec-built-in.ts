@@ -23,7 +23,6 @@ export interface ExecPlace {
   readonly cluster: ClusterAccess;
 }
 
-const sessionsMax = 32;
 const { containers, volumes } = componentManifest('etcd', 1).spec;
 const hostPaths = volumes.map(({ hostPath }) => hostPath.path);
 const image = createRegistry(catalog).resolve(containers[0].image);
@@ -44,8 +43,8 @@ export async function execInBuiltInEtcd(
   const areFilesTrusted = (await userOfNodeClient(cluster, node)) === 'admin';
   const failure = (reason: string) =>
     newStatusError(500, 'InternalError', `Internal error occurred: error executing command in container: ${reason}`);
-  const { shells } = runtime.processes;
-  if (shells.size >= sessionsMax) throw failure(`a node takes at most ${sessionsMax} sessions`);
+  const { shells, shellsMax } = runtime.processes;
+  if (shells.size >= shellsMax) throw failure(`a node takes at most ${shellsMax} sessions`);
   const system = createSystem(node, runtime, folders);
   const environment = new Map(Object.entries({ ...image.config.environment, HOSTNAME: node.name, HOME: '/root' }));
   shells.add(system);

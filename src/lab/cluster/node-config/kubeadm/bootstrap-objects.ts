@@ -2,9 +2,8 @@ import { clusterInfoName } from '../../../../control-plane/controllers/index.ts'
 import { clusterRoles, configMaps, hasReason, roleBindings, roles } from '../../../../kubernetes/api/index.ts';
 import { unlessGone } from '../../../../kubernetes/client/index.ts';
 import { bindGroup } from '../../admin-binding.ts';
-import { toBase64 } from '../credentials/credential-files.ts';
+import { nodeKubeconfig } from '../credentials/credential-files.ts';
 import { authorityBundle, withKeyPairs } from '../credentials/key-pairs.ts';
-import { apiEndpoint } from '../credentials/layout.ts';
 import { anonymousUser } from '../credentials/load-kubeconfig.ts';
 import type { ClusterAccess } from '../types.ts';
 
@@ -19,7 +18,7 @@ export async function installBootstrapObjects(cluster: ClusterAccess): Promise<v
   const client = cluster.labClient;
   const apiGroup = roles.group;
   const data = {
-    kubeconfig: publicKubeconfig(await withKeyPairs(cluster, (pairs) => authorityBundle(cluster, pairs))),
+    kubeconfig: nodeKubeconfig(await withKeyPairs(cluster, (pairs) => authorityBundle(cluster, pairs))),
   };
   // After a restore, it may have another lab's authority.
   const existing = await unlessGone(client.resource(configMaps).patch(clusterInfoName, { data }));
@@ -29,12 +28,10 @@ export async function installBootstrapObjects(cluster: ClusterAccess): Promise<v
   const get = { apiGroups: [''], verbs: ['get'] };
   const nodeClient = 'system:certificates.k8s.io:certificatesigningrequests:nodeclient';
   const creations = [
-    client
-      .resource(roles)
-      .create({
-        metadata: reader,
-        rules: [{ ...get, resources: ['configmaps'], resourceNames: [clusterInfoName.name] }],
-      }),
+    client.resource(roles).create({
+      metadata: reader,
+      rules: [{ ...get, resources: ['configmaps'], resourceNames: [clusterInfoName.name] }],
+    }),
     client.resource(roleBindings).create({
       metadata: reader,
       roleRef: { apiGroup, kind: roles.kind, name: reader.name },
@@ -52,15 +49,3 @@ export async function installBootstrapObjects(cluster: ClusterAccess): Promise<v
 function ignoreExisting(error: unknown): void {
   if (!hasReason(error, 'AlreadyExists')) throw error;
 }
-
-const publicKubeconfig = (authoritiesPem: string) => `apiVersion: v1
-clusters:
-- cluster:
-    certificate-authority-data: ${toBase64(authoritiesPem)}
-    server: https://${apiEndpoint}
-  name: ""
-contexts: null
-current-context: ""
-kind: Config
-users: null
-`;

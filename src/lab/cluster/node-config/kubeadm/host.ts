@@ -1,4 +1,4 @@
-import { decodeText } from '../../../../base/index.ts';
+import { decodeText, aggregateText } from '../../../../base/index.ts';
 import { StatusError } from '../../../../kubernetes/api/index.ts';
 import { FileError, type Process, unlessFileError } from '../../../../linux/kernel/index.ts';
 import { flag, UsageError } from '../../../../linux/lib/index.ts';
@@ -33,7 +33,7 @@ export async function wrapErrors<T>(process: Process, context: string, work: Pro
 /** Throws if there are problems, worded as Kubernetes' aggregate errors. */
 export function throwProblems(checks: readonly (string | false)[]): void {
   const problems = checks.filter((problem) => problem !== false);
-  if (problems.length > 0) throw new KubeadmError(problems.length === 1 ? problems.join() : `[${problems.join(', ')}]`);
+  if (problems.length > 0) throw new KubeadmError(aggregateText(problems));
 }
 
 /** One problem for throwProblems. */

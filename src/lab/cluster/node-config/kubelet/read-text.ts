@@ -1,5 +1,6 @@
 import { decodeText } from '../../../../base/index.ts';
 import { FileError, type FileSystem } from '../../../../linux/kernel/index.ts';
+import { withPathError } from '../components/index.ts';
 
 /** A kubelet that fails parses its files again and again, so they must be small. */
 const fileBytesMax = 64 * 1024;
@@ -13,10 +14,5 @@ export function readText(files: FileSystem, path: string): string {
 
 /** Like readText, but throws in the words of Go's os.ReadFile. */
 export function readAsGo(files: FileSystem, path: string): string {
-  try {
-    return readText(files, path);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    throw new Error(`${error.code === 'EISDIR' ? 'read' : 'open'} ${path}: ${error.message.toLowerCase()}`);
-  }
+  return withPathError('read', path, () => readText(files, path));
 }

@@ -1,1 +1,0 @@
-export { etcdPart } from './part.ts';
