@@ -163,6 +163,9 @@ describe('our etcdctl on our etcd', () => {
       /\nThe running lab has not changed\..* new\n\[exit 0\]$/,
     );
     expect(readFileSync(path.join(folder, 'new/member/snap/db')).equals(snapshot.subarray(0, -32))).toBe(true);
+    expect(await run('snapshot restore s.db --name a --data-dir a --initial-cluster b=http://b:2380')).toMatch(
+      /--initial-cluster .*own members.*\n.*--name .*own members/,
+    );
     writeFileSync(path.join(folder, 's.db'), snapshot.fill(7, 9000, 9001));
     expect(await run('snapshot restore s.db')).toMatch(
       /^Error: expected sha256 \[[\d ]+\], got \[[\d ]+\]\n\[exit 1\]$/,

@@ -46,10 +46,10 @@ export const snapshotStatus = command({
   },
 });
 
-/** Commands from tutorials have these. The lab has its own members. */
+/** Commands from tutorials have these. */
 const clusterFlags = flag.named(
   'initial-advertise-peer-urls initial-cluster initial-cluster-token wal-dir',
-  flag.noEffect(flag.text('it is for the write-ahead log, which this etcdctl does not write')),
+  flag.notSimulated(flag.text('it keeps its own members and their logs')),
 );
 
 export const snapshotRestore = command({
@@ -64,6 +64,8 @@ export const snapshotRestore = command({
   async run(call, { 'data-dir': dataDir, name, 'skip-hash-check': skipHashCheck }) {
     const { files } = call.machine;
     const snapshot = await readSnapshot(call, 'restore');
+    if (dataDir && name !== 'default')
+      await call.warn('WARNING: --name has no effect in the lab: it keeps its own members.');
     const folder = dataDir || `${name}.etcd`;
     if ((await files.list(folder).catch(() => [])).length > 0) throw new Error(`data-dir "${folder}" exists`);
     if (!skipHashCheck) await checkHash(snapshot);
