@@ -94,6 +94,7 @@ steps:
       - { id: placed, after: runs, cel: "objects.all(p, has(p.spec.nodeName))", of: pods -l app=web }
   - id: cause
     type: observe
+    leavesRiddle: true # or the graph would show the flag
     commands:
       - drydock ssh node-1
       - cp /root/colleague/kube-apiserver.yaml /etc/kubernetes/manifests/
