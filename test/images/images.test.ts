@@ -16,6 +16,7 @@ describe('image names', () => {
     ['k8s.gcr.io/busybox:1.24', 'registry.k8s.io/busybox:1.24'],
     ['gcr.io/google_samples/gb-frontend:v4', 'gcr.io/google-samples/gb-frontend:v4'],
     ['gcr.io/kubernetes-e2e-test-images/echoserver:2.1', 'registry.k8s.io/echoserver:1.10'],
+    ['k8s.gcr.io/echoserver:1.8', 'registry.k8s.io/echoserver:1.3'],
     ['public.ecr.aws/docker/library/busybox:1.36', 'busybox:1.36'],
     ['mirror.gcr.io/library/nginx', 'nginx'],
     ['mirror.gcr.io/nginx', 'nginx'],
@@ -29,7 +30,7 @@ describe('image names', () => {
 
   it('under an old address get the tags of the new one as a hint', () => {
     expect(() => createRegistry(imageCatalog).resolve('k8s.gcr.io/echoserver:1.99')).toThrow(
-      /^failed to pull and unpack image "k8s.gcr.io\/echoserver:1.99".* has: registry.k8s.io\/echoserver:/,
+      /^failed to pull and unpack image "k8s.gcr.io\/echoserver:1.99".* has among others: registry.k8s.io\/echoserver:/,
     );
   });
 

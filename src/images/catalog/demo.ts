@@ -61,9 +61,7 @@ export const demoImages: readonly ImageSpec[] = [
   },
   {
     names: [
-      'registry.k8s.io/echoserver:1.0',
-      'registry.k8s.io/echoserver:1.4',
-      'registry.k8s.io/echoserver:1.10',
+      ...Array.from({ length: 11 }, (_, minor) => `registry.k8s.io/echoserver:1.${minor}`),
       'gcr.io/kubernetes-e2e-test-images/echoserver:2.1',
       'kicbase/echo-server:1.0',
     ],
