@@ -5,14 +5,21 @@ import {
   type Command,
   defineCommand,
   defineSubcommand,
+  doWork,
   flag,
   formatCalendar,
   printLines,
   printResult,
   UsageError,
 } from '../../../linux/lib/index.ts';
+import { matchesPattern } from '../../../linux/shell/index.ts';
 import { journalLine, lastEntries } from './journalctl.ts';
 import type { KubeletVerb, NodeAccess, UnitState } from './node-access.ts';
+
+interface UnitFilter {
+  readonly types: readonly string[];
+  readonly states: readonly string[];
+}
 
 const descriptions: ReadonlyMap<string, string> = new Map([
   ['containerd', 'container runtime (simulated)'],
@@ -31,9 +38,16 @@ const otherFlags = {
   isQuiet: flag.noEffect('-q --quiet', 'it only silences is-active and is-enabled'),
   showsAll: flag.noEffect('-a --all', 'only list-units leaves units out'),
   startsNow: flag.noEffect('--now', 'it only changes enable and disable'),
+  types: flag.noEffect('-t --type TYPE', 'it only filters lists'),
+  states: flag.noEffect('--state STATE', 'it only filters lists'),
   pager: flag.noEffect('-l --full, --no-pager', 'there is no pager, and lines are never cut'),
 };
-const listFlags = { ...otherFlags, showsAll: flag.boolean('-a --all', 'List stopped services too') };
+const filterFlags = {
+  ...otherFlags,
+  types: flag.texts('-t --type TYPE', 'List only units of this type. All units here are of the type service'),
+  states: flag.texts('--state STATE', 'List only units in this state'),
+};
+const listFlags = { ...filterFlags, showsAll: flag.boolean('-a --all', 'List stopped services too') };
 const unitVerb = { usage: 'UNIT...', helpFlags: '-h', flags: otherFlags };
 
 /** Shows the node's services, and stops and starts its kubelet. */
@@ -48,9 +62,9 @@ export function systemctl(node: NodeAccess): Program {
     flags: listFlags,
     // In `-ln 5 status`, the 5 must not be taken for the verb.
     rewrite: (args) => args.flatMap((arg) => (/^-[qal]+n$/.test(arg) ? [arg.slice(0, -1), '-n'] : arg)),
-    run: (process, { showsAll }, [verb]) =>
+    run: (process, { showsAll, types, states }, [verb]) =>
       verb === undefined
-        ? printResult(process, unitTable(node, showsAll))
+        ? listUnits(node, process, { showsAll, types, states }, [])
         : process.complain(
             `Unknown command verb '${verb}'. A simulated node has: ${Object.keys(commands).join(', ')}.`,
           ),
@@ -113,12 +127,17 @@ function verbsOf(node: NodeAccess): Readonly<Record<string, Command>> {
     },
     'list-units': defineSubcommand({
       summary: 'List the running services. This is the default',
+      usage: '[PATTERN]...',
       helpFlags: '-h',
       flags: listFlags,
-      run(process, { showsAll }, names) {
-        if (names.length > 0) throw new UsageError('list-units takes no arguments here');
-        return printResult(process, unitTable(node, showsAll));
-      },
+      run: (process, flags, patterns) => listUnits(node, process, flags, patterns),
+    }),
+    'list-unit-files': defineSubcommand({
+      summary: 'List the installed services, and if they start at boot',
+      usage: '[PATTERN]...',
+      helpFlags: '-h',
+      flags: filterFlags,
+      run: (process, flags, patterns) => listUnitFiles(node, process, flags, patterns),
     }),
     'daemon-reload': {
       summary: 'Read the unit files again',
@@ -189,17 +208,58 @@ function enabledState(node: NodeAccess, unit: string): string {
   return state?.isEnabled === false ? 'disabled' : 'enabled';
 }
 
-function unitTable(node: NodeAccess, showsAll: boolean): string {
-  const rows = [...descriptions].flatMap(([unit, description]) => {
+async function listUnits(
+  node: NodeAccess,
+  process: Process,
+  { showsAll, types, states }: UnitFilter & { readonly showsAll: boolean },
+  patterns: readonly string[],
+): Promise<number> {
+  const rows = (await unitsMatching(process, types, patterns)).flatMap(([unit, description]) => {
     const state = activeState(node, unit);
-    const row = [`  ${unit}.service`, 'loaded', state, subStates[state], description];
-    return showsAll || state !== 'inactive' ? [row] : [];
+    const cells = ['loaded', state, subStates[state]];
+    const isShown = states.length > 0 ? selects(states, cells) : showsAll || state !== 'inactive';
+    return isShown ? [[`  ${unit}.service`, ...cells, description]] : [];
   });
-  return alignRows([['  UNIT', 'LOAD', 'ACTIVE', 'SUB', 'DESCRIPTION'], ...rows], {
-    minWidth: 0,
-    padding: 1,
-  }).trimEnd();
+  return printResult(process, table([['  UNIT', 'LOAD', 'ACTIVE', 'SUB', 'DESCRIPTION'], ...rows]));
 }
+
+async function listUnitFiles(
+  node: NodeAccess,
+  process: Process,
+  { types, states }: UnitFilter,
+  patterns: readonly string[],
+): Promise<number> {
+  const rows = (await unitsMatching(process, types, patterns)).flatMap(([unit]) => {
+    const state = enabledState(node, unit);
+    return state !== 'not-found' && selects(states, [state]) ? [[`${unit}.service`, state, 'enabled']] : [];
+  });
+  await printLines(process, [
+    table([['UNIT FILE', 'STATE', 'PRESET'], ...rows]),
+    '',
+    `${rows.length} unit files listed.`,
+  ]);
+  return rows.length > 0 ? 0 : 1;
+}
+
+/** The names and descriptions of the units that have one of the types, and match one of the patterns. */
+async function unitsMatching(
+  process: Process,
+  types: readonly string[],
+  patterns: readonly string[],
+): Promise<readonly [string, string][]> {
+  if (!selects(types, ['service'])) return [];
+  const matched = new Set<string>();
+  for (const pattern of patterns)
+    for (const unit of descriptions.keys())
+      if (await doWork(process, matchesPattern(pattern, `${unit}.service`))) matched.add(unit);
+  return [...descriptions].filter(([unit]) => patterns.length === 0 || matched.has(unit));
+}
+
+/** Each use of a flag gives a list with commas. A flag that is not used selects everything. */
+const selects = (lists: readonly string[], values: readonly string[]): boolean =>
+  lists.length === 0 || lists.some((list) => list.split(',').some((value) => values.includes(value)));
+
+const table = (rows: readonly string[][]): string => alignRows(rows, { minWidth: 0, padding: 1 }).trimEnd();
 
 async function control(
   node: NodeAccess,

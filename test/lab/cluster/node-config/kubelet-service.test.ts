@@ -130,3 +130,21 @@ it('stays off after a reboot while it is disabled', async () => {
   expect(await ssh(states)).toBe('disabled\ninactive\n');
   expect(await ssh(`systemctl enable --now kubelet 2>/dev/null; ${states}`)).toBe('enabled\nactive\n');
 });
+
+it('is listed by type, state and name', async () => {
+  await ssh('systemctl disable --now kubelet');
+  expect(await ssh("systemctl list-unit-files --all -t service 'kube*'")).toBe(
+    'UNIT FILE       STATE    PRESET\nkubelet.service disabled enabled\n\n1 unit files listed.\n',
+  );
+  expect(await ssh('systemctl list-unit-files -t timer; echo $?')).toContain('0 unit files listed.\n1\n');
+  const listed = async (args: string) => (await ssh(`systemctl ${args}`)).match(/\w+(?=\.service)/g);
+  expect(await listed('list-unit-files --state enabled')).toEqual(['containerd']);
+  expect(await listed('--type socket,service')).toEqual(['containerd']);
+  expect(await listed('--state dead list-units')).toEqual(['kubelet']);
+  expect(await listed("list-units -a 'k*'")).toEqual(['kubelet']);
+});
+
+it('gives a node k only together with kubectl', async () => {
+  expect(await lab.ssh('node-1', 'which kubectl k')).toMatch(/\/kubectl\n.*\/k\n$/);
+  expect(await ssh('which kubectl k')).toBe('');
+});

@@ -11,6 +11,8 @@ export function etcdPart(cluster: ClusterAccess): NodeConfigPart {
   const etcdOn = etcdPrograms(cluster);
   const programs = machinePrograms({ world: cluster.world, options: cluster.spec.runtime ?? {} });
   const tools = [...programs].filter(([name]) => toolNames.includes(name));
+  const kubectl = programs.get('kubectl');
+  if (kubectl !== undefined) tools.push(['k', kubectl]);
   return {
     files: ({ isControlPlane }) => (isControlPlane ? [dataFolderFile] : []),
     programs: (node) => new Map([['etcd', etcdOn(node)]]),
