@@ -17,6 +17,9 @@ export async function restoreNodesAfterAsking(session: ClusterSession): Promise<
       'Objects, volumes and your own static pods stay. Changed files are moved to {0} on their node.',
       '/var/backups/drydock',
     ),
+    ...(files.some((file) => file.endsWith('/kube-apiserver.yaml'))
+      ? [t('If the API server’s manifest set up encryption or an audit log, they end.')]
+      : []),
     ...files.slice(0, filesMax),
     ...(files.length > filesMax ? ['…'] : []),
   ].join('\n');
