@@ -194,3 +194,15 @@ it('a window that opens without the API server explains that, unless it is a rid
     ['open'],
   ]);
 });
+
+it('says that a pod had to make room for a static pod', async () => {
+  const metadata = { name: 'large', namespace: 'default' };
+  const containers = [{ name: 'main', image: 'nginx', resources: { requests: { cpu: '3' } } }];
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata, spec: { nodeName: 'node-2', containers } } as const;
+  const pods = lab.client.resource(resourceRefs.Pod);
+  await lab.passUntil(pods.create(pod));
+  const reason = await breakNode('node-2', `sleep 5; echo '${JSON.stringify(pod)}' > ${manifests}/large.json`);
+  await lab.ssh('node-2', `rm ${manifests}/large.json`);
+  await lab.passUntil(pods.delete(metadata));
+  expect(say(reason.sentence)).toBe('This pod was evicted because node-2 was short of resources.');
+});

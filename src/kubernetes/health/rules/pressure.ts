@@ -48,7 +48,7 @@ export function pressureReason(node: Node, view: HealthView): Reason | undefined
 /** A pod that its node has ended or refused. How its programs ended says nothing. */
 export function evictedReason(pod: Pod, view: HealthView): Reason | undefined {
   const { reason, message: said = '' } = pod.status ?? {};
-  if (reason !== 'Evicted' && reason !== 'SysctlForbidden') return undefined;
+  if (reason !== 'Evicted' && reason !== 'Preempting' && reason !== 'SysctlForbidden') return undefined;
   const about = {
     health: 'error',
     object: refOf(pod, 'Pod'),
