@@ -172,7 +172,10 @@ async function compareFiles(
   }
   const steps = await stepsOf(process, a, b, settings);
   if (steps === undefined)
-    return process.complain(`diff: ${left} and ${right} differ, but are too large for the lab to show how`, 2);
+    return process.complain(
+      `diff: ${left} and ${right} differ, but the lab shows how only up to ${linesMax} lines and 1 MiB`,
+      2,
+    );
   const differs = steps.some((step) => step[0] !== ' ');
   if (settings.isBrief) return differs ? printResult(process, `Files ${left} and ${right} differ`).then(() => 1) : 0;
   if (settings.columns !== undefined)

@@ -347,7 +347,7 @@ it('refuses to show the changes of files that would take diff too long', async (
   const { id } = await lab.run({ image: 'busybox', command: ['sleep', '100000'] });
   expect(await lab.exec(id, ['sh', '-c', 'cd /tmp; seq 30000 > a; seq 2 30001 > b; diff -q a b; diff a b'])).toEqual({
     stdout: 'Files a and b differ\n',
-    stderr: 'diff: a and b differ, but are too large for the lab to show how\n',
+    stderr: 'diff: a and b differ, but the lab shows how only up to 20000 lines and 1 MiB\n',
     code: 2,
   });
 });
