@@ -96,3 +96,13 @@ export function fileHint(text: string, name: string): string | undefined {
   }
   return undefined;
 }
+
+/** Calls a parser. If it refuses a text with a pasted character, the error ends with the hint. */
+export function parseWithHint<T>(parse: (text: string) => T, text: string): T {
+  try {
+    return parse(text);
+  } catch (error) {
+    const hint = fileHint(text, 'the file');
+    throw hint === undefined || !(error instanceof Error) ? error : new Error(`${error.message}; ${hint}`);
+  }
+}

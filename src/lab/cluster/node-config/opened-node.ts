@@ -192,7 +192,9 @@ export class OpenedNode implements ConfiguredNode, Disposable {
   }
 
   private addedFiles(): readonly string[] {
-    return unitPaths(this.files).filter((path) => !this.defaults.has(path));
+    return [...unitPaths(this.files), ...this.staticPods.copiesOfManifests()].filter(
+      (path) => !this.defaults.has(path),
+    );
   }
 
   private async defaultFiles(parts = this.around.parts): Promise<readonly NodeFile[]> {

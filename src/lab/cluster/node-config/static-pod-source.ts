@@ -6,7 +6,7 @@ import { manifestsFolder } from './kubelet/default-files.ts';
 import type { BuiltInComponent, ConfiguredNode } from './types.ts';
 
 type Reader = Awaited<ReturnType<typeof loadManifestReader>>;
-type Manifests = ReturnType<Reader['readManifests']>;
+type Manifests = Omit<ReturnType<Reader['readManifests']>, 'keys'>;
 
 const manifestOf = (component: string): string => `${manifestsFolder}/${component}.yaml`;
 
@@ -87,6 +87,15 @@ export class StaticPodSource {
       );
     }
     this.onBuiltInChanged();
+  }
+
+  /** The files, such as etcd.yaml.bak, that name a component's pod besides its own manifest. */
+  copiesOfManifests(): readonly string[] {
+    const { files, name: nodeName } = this.node;
+    const own = new Map(this.components.map(({ name }) => [`kube-system/${name}-${nodeName}`, manifestOf(name)]));
+    if (own.size === 0) return [];
+    const { keys } = this.reader.readManifests({ files, path: manifestsFolder, nodeName, writersAt: () => [] });
+    return [...keys].flatMap(([file, key]) => (own.has(key) && own.get(key) !== file ? [file] : []));
   }
 
   hasOwnManifests(): boolean {

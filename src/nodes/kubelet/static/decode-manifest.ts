@@ -1,5 +1,5 @@
 import { encodeText } from '../../../base/index.ts';
-import { decodeTextFile, readYaml } from '../../../formats/index.ts';
+import { decodeTextFile, parseWithHint, readYaml } from '../../../formats/index.ts';
 import {
   apiReferenceOf,
   decodeStrict,
@@ -24,7 +24,7 @@ export const tooLargeText = `the read limit is reached: in the lab, a manifest h
 
 /** Reads the first YAML or JSON document. Throws the reason if it is no object of Kubernetes. */
 export function parseManifest(bytes: Uint8Array): JsonObject {
-  const value = readYaml(decodeTextFile(bytes, 'the manifest'));
+  const value = parseWithHint(readYaml, decodeTextFile(bytes, 'the manifest'));
   if (value !== null && !isJsonObject(value)) {
     const type = Array.isArray(value) ? 'array' : typeof value;
     throw new Error(

@@ -42,8 +42,11 @@ const lastParsed = new WeakMap<FileSystem, ReadonlyMap<string, Pod | Error>>();
 export function readManifests({ files, path, nodeName, writersAt }: ManifestFolder): {
   readonly pods: readonly FilePod[];
   readonly problems: readonly ManifestProblem[];
+  /** The namespace/name of each valid file's pod, also if another file hides it. */
+  readonly keys: ReadonlyMap<string, string>;
 } {
   const pods = new Map<string, FilePod>();
+  const keys = new Map<string, string>();
   const problems: ManifestProblem[] = [];
   const report = (file: string, what: string, error?: unknown): void => {
     const message = error === undefined ? what : messageOf(error).slice(0, messageLengthMax);
@@ -77,6 +80,7 @@ export function readManifests({ files, path, nodeName, writersAt }: ManifestFold
       const pod = earlier?.get(key) ?? podOrError(bytes, file, nodeName);
       parsed.set(key, pod);
       if (pod instanceof Error) throw pod;
+      keys.set(file, objectKey(pod));
       const hidden = pods.get(objectKey(pod))?.file;
       // Upstream keeps the last one too, but says nothing.
       if (hidden) report(hidden, 'Ignoring manifest file', new Error(`${file} has a pod with the same name`));
@@ -86,7 +90,7 @@ export function readManifests({ files, path, nodeName, writersAt }: ManifestFold
       report(file, 'Could not process manifest file', error);
     }
   }
-  return { pods: [...pods.values()], problems };
+  return { pods: [...pods.values()], problems, keys };
 }
 
 function listManifests(files: FileSystem, path: string): readonly string[] {

@@ -171,3 +171,18 @@ it("starts no program of an untrusted folder's manifest, even after a repair and
   await lab.advance(30_000);
   expect((await lab.status('node-2')).staticPods).toMatchObject([{ message: expect.stringMatching('trust') }]);
 });
+
+it("moves copies of a component's manifest away, which would hide the restored one", async () => {
+  await lab.ssh('node-1', `cd ${manifests}; cp etcd.yaml etcd.yaml.bak; cp etcd.yaml old; sleep 2`);
+  expect((await lab.status('node-1')).changedFiles).toEqual([`${manifests}/etcd.yaml.bak`, `${manifests}/old`]);
+  await expectRepairs('node-1');
+  expect(await lab.ssh('node-1', 'find /var/backups -name etcd.yaml.bak -o -name old | wc -l')).toBe('2\n');
+});
+
+it("names a pasted character in a manifest, and in the kubelet's configuration", async () => {
+  const paste = "printf 'kind:\u00a0Pod\\napiVersion: v1\\n' >";
+  await lab.ssh('node-2', `${paste} ${manifests}/own.yaml; sleep 2`);
+  expect((await lab.status('node-2')).staticPods).toMatchObject([{ message: expect.stringMatching('no-break space') }]);
+  await lab.ssh('node-2', `${paste} /var/lib/kubelet/config.yaml; systemctl restart kubelet`);
+  expect((await lab.status('node-2')).kubelet.message).toMatch('no-break space');
+});

@@ -1,4 +1,4 @@
-import { durationProblem, parseDuration, readYaml } from '../../../../formats/index.ts';
+import { durationProblem, parseDuration, parseWithHint, readYaml } from '../../../../formats/index.ts';
 import { isJsonObject, type JsonObject } from '../../../../kubernetes/api/index.ts';
 import type { FileSystem } from '../../../../linux/kernel/index.ts';
 import { words } from '../../../../linux/lib/index.ts';
@@ -26,7 +26,7 @@ export function loadConfigFile(files: FileSystem, path: string): JsonObject {
   return wrapping(prefix, path, () => {
     const text = wrapping(`failed to read kubelet config file "${path}", error: `, path, () => readAsGo(files, path));
     if (text === '') throw new Error(`kubelet config file "${path}" was empty`);
-    return wrapping('failed to decode: ', path, () => decode(text));
+    return wrapping('failed to decode: ', path, () => parseWithHint(decode, text));
   });
 }
 
