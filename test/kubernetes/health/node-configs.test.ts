@@ -197,7 +197,9 @@ it('a window that opens without the API server explains that, unless it is a rid
 
 it('says that a pod had to make room for a static pod', async () => {
   const metadata = { name: 'large', namespace: 'default' };
-  const containers = [{ name: 'main', image: 'nginx', resources: { requests: { cpu: '3' } } }];
+  const containers = [
+    { name: 'main', image: 'busybox', command: ['sleep', '1d'], resources: { requests: { cpu: '3' } } },
+  ];
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata, spec: { nodeName: 'node-2', containers } } as const;
   const pods = lab.client.resource(resourceRefs.Pod);
   await lab.passUntil(pods.create(pod));
