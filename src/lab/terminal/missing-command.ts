@@ -18,6 +18,7 @@ export function missingCommandHint(texts: Texts, name: string, commands: readonl
   if (name.length > 200) return undefined;
   if (!findPastedCharacters(name).next().done) return texts.pastedCharacter(showInvisible(name));
   if (['nano', 'notepad', 'gedit'].includes(name)) return texts.tryInstead(commands.includes('code') ? 'code' : 'vi');
+  if (['kubeadm', 'crictl', 'etcdutl'].includes(name)) return texts.tryInstead(`ssh node-1 ${name}`);
   // Short names are all alike, and may be programs that are not installed.
   const meant = sameJob.get(name) ?? (name.length < 5 ? undefined : closest(name, commands));
   return meant === undefined ? undefined : texts.tryInstead(meant);

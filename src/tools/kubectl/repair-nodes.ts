@@ -7,12 +7,14 @@ import { createKubectl } from './kubectl.ts';
 
 const usage = `drydock repair-nodes [NODE...]
 
-Restores the configuration of these nodes, or of all: the kubelet's files, the control plane's
-manifests, the certificates and the kubeconfigs. It works while the API server is down.
+Restores the configuration of these nodes, or of all: the kubelet's files, the
+control plane's manifests, the certificates and the kubeconfigs. It works while
+the API server is down.
 Each kubelet starts again, which ends the Faults that stop it.
 
-Objects, volumes and your own static pods stay. The files that you changed are moved to
-/var/backups/drydock on their node. To see what has changed, run: kubectl get nodeconfigs -o yaml
+Objects, volumes and your own static pods stay. The files that you changed are
+moved to /var/backups/drydock on their node. To see what has changed, run:
+kubectl get nodeconfigs -o yaml
 `;
 
 /** Runs `drydock repair-nodes`. Resolves with the exit code. Never rejects. */

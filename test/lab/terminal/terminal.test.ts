@@ -56,6 +56,7 @@ describe("The lab's terminal", () => {
     ['ㅣㄴ', 'keyboard is set to Korean'],
     ['dokcer ps', 'instead: docker'],
     ['cls', 'instead: clear'],
+    ['etcdutl version', 'instead: ssh node-1 etcdutl'],
     ['nano a.yaml', 'instead: code'],
   ])('gives a hint for %s', async (command, hint) => {
     expect((await terminal.run(command)).split('\n').slice(1)).toEqual([expect.stringContaining(hint), '[127]']);

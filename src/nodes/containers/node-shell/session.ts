@@ -81,7 +81,7 @@ function createSystem(node: NodeAccess, folders: readonly string[]): System {
 }
 
 function missingCommandHint(name: string): string | undefined {
-  if (/^(?:kubectl|helm|etcdctl|minikube|ssh)$/.test(name))
+  if (/^(?:kubectl|helm|etcdctl|minikube|ssh|drydock)$/.test(name))
     return `hint: this is a node. Type exit, and run ${name} in the lab's terminal.`;
   if (/^(?:docker|ctr|nerdctl)$/.test(name)) return "hint: list this node's containers with: crictl ps";
   if (/^(?:apt|apt-get|yum|dnf)$/.test(name)) return "hint: a simulated node's software can't be changed.";
