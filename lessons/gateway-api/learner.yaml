@@ -74,6 +74,11 @@ status:
 allow:
   wrong:
     - do:
+        - { file: files/gateway.yaml, replace: "[gateway-shop]", with: "[gateway-shop, default]" }
+        - kubectl apply -f files/gateway.yaml
+      meets: closed
+      undo: [{ file: files/gateway.yaml, replace: ", default]", with: "]" }, kubectl apply -f files/gateway.yaml]
+    - do:
         - { file: files/gateway.yaml, replace: "from: Selector", with: "from: All" }
         - kubectl apply -f files/gateway.yaml
       meets: closed

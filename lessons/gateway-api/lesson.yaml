@@ -147,7 +147,11 @@ steps:
         cel: object.status.parents.exists(p, p.conditions.exists(c, c.type == 'Accepted' && c.status == 'True'))
         of: httproutes.gateway.networking.k8s.io/shop
       - id: closed
-        cel: object.spec.listeners.all(l, l.?allowedRoutes.?namespaces.?from.orValue('Same') != 'All')
+        cel: >-
+          object.spec.listeners.all(l, l.?allowedRoutes.?namespaces.?from.orValue('Same') != 'All' &&
+          l.?allowedRoutes.?namespaces.?selector.?matchExpressions.orValue([]).all(e,
+          e.key != 'kubernetes.io/metadata.name' ||
+          e.operator == 'In' && e.values.all(v, v in ['gateway-shop', 'gateway-blog'])))
         of: gateways.gateway.networking.k8s.io/public
         namespace: gateway-infra
   - id: recap

@@ -183,9 +183,9 @@
   checks:
     - id: folder
       ssh: node-1
-      exec: test -d /var/lib/etcd-restored/member && cat /etc/kubernetes/manifests/etcd.yaml
+      exec: test -d /var/lib/etcd-restored/member && grep -w path /etc/kubernetes/manifests/etcd.yaml
       contains: /var/lib/etcd-restored
-      text: { en: The manifest of etcd names the restored data, ko: etcd의 매니페스트가 복원한 데이터를 가리킵니다 }
+      text: { en: A volume of etcd's pod has the restored data, ko: etcd 파드의 볼륨이 복원한 데이터를 가리킵니다 }
     - { id: back, cel: "object.data.edition == '{{suffix}}'", of: "configmaps/{{name}}", text: { en: The ConfigMap is back, ko: 컨피그맵이 돌아왔습니다 } }
   hints:
     - { en: "`etcdutl snapshot restore` writes a new data folder. It does not change the running etcd.", ko: "`etcdutl snapshot restore`는 새 데이터 폴더를 만들 뿐, 실행 중인 etcd는 바꾸지 않습니다." }
