@@ -52,7 +52,8 @@ const edit = (kind: string, fields: object): Use => ({ kind, value: withFields({
 function usesIn(value: unknown): readonly Use[] {
   if (typeof value === 'string') return usesInString(value);
   if (typeof value !== 'object' || value === null) return [];
-  const object: Readonly<Record<string, unknown>> = { ...fromSketch(value) };
+  const isSketch = 'make' in value && typeof value.make === 'string';
+  const object: Readonly<Record<string, unknown>> = { ...(isSketch ? fromSketch(value) : value) };
   const { kind, apiVersion, edit: edited, set } = object;
   if (typeof kind === 'string' && typeof apiVersion === 'string') return [{ kind, apiVersion, value: object }];
   if (typeof edited === 'string') return [edit(edited.split(/[ /]/)[0] ?? '', set ?? {})];
