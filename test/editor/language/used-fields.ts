@@ -57,7 +57,7 @@ function usesIn(value: unknown): readonly Use[] {
   const { kind, apiVersion, edit: edited, set } = object;
   if (typeof kind === 'string' && typeof apiVersion === 'string') return [{ kind, apiVersion, value: object }];
   if (typeof edited === 'string') return [edit(edited.split(/[ /]/)[0] ?? '', set ?? {})];
-  return Object.values(object).flatMap(usesIn);
+  return Object.values({ ...object, setUp: undefined }).flatMap(usesIn); // no learner sees the lines of a set-up
 }
 
 function usesInString(text: string): readonly Use[] {

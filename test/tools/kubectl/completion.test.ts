@@ -50,7 +50,7 @@ echo "\${COMPREPLY[@]}"`;
   it.each([
     ['helm repo u', 'update'],
     ['kubectl ge', 'get'],
-    ['kubectl get nod', 'nodes nodes.metrics.k8s.io'],
+    ['kubectl get nod', 'nodeconfigs.lab.drydock.dev nodes nodes.metrics.k8s.io'],
     ['kubectl get nodes ', 'node-1 node-2'],
     ['kubectl describe node/', 'node/node-1 node/node-2'],
     ['kubectl get pods --all', '--all-namespaces --allow-missing-template-keys'],
