@@ -19,8 +19,8 @@ export async function typeText(page: Page, text: string, habit: Habit): Promise<
   let hasDash = false;
   for (const line of text.trimEnd().split('\n')) {
     const [, dash = '', key, value = ''] = /^ *(- )?(?:([\w./-]+):(?: |$))?(.*)$/.exec(line) ?? [];
-    // VS Code indents only after it has coloured the lines before, for which it needs 50 ms without a key.
-    await page.evaluate('new Promise((done) => setTimeout(done, 60))');
+    // VS Code indents only after it has coloured the lines before, for which it needs 50 ms without a key, or idle time.
+    await page.evaluate('new Promise((done) => setTimeout(() => requestIdleCallback(done, { timeout: 2000 }), 60))');
     if (hasDash && !(dash && column === indentOf(line))) {
       for (const _ of '- ') await keyboard.press('Backspace');
       hasDash = false;
