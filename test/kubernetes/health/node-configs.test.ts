@@ -1,8 +1,9 @@
 import { afterAll, afterEach, expect, it } from 'vitest';
 import { type Deployment, type Event, resourceRefs } from '../../../src/kubernetes/api/index.ts';
-import { createInformerFactory } from '../../../src/kubernetes/client/index.ts';
+import { createClient, createInformerFactory } from '../../../src/kubernetes/client/index.ts';
 import { isProblem, type Message, type Reason } from '../../../src/kubernetes/health/index.ts';
 import { createReasonKeeper, type FindOptions } from '../../../src/kubernetes/health/keeper/index.ts';
+import { withPatientWatches } from '../../../src/editor/extension/connection/patient-watches.ts';
 import { answerQuestion } from '../../../src/editor/extension/why/answer-question.ts';
 import { withoutAnswer, withoutShortCut } from '../../../src/editor/extension/lessons/riddle.ts';
 import { Census, describeCluster } from '../../../src/editor/graph/index.ts';
@@ -14,7 +15,8 @@ const manifests = '/etc/kubernetes/manifests';
 const restart = '; systemctl restart kubelet';
 
 function openWindow() {
-  const informers = createInformerFactory({ client: lab.client, clock, onError: () => undefined });
+  const client = createClient(withPatientWatches(lab.cluster.adminTransport, clock));
+  const informers = createInformerFactory({ client, clock, onError: () => undefined });
   informers.start();
   const objects = {
     informer: (ref) => informers.informer(ref),
