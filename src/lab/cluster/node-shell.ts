@@ -66,8 +66,9 @@ export async function runNodeShell(
   const exitCode = await runSession(node, commandLine, folders, { ...streams, signal }).finally(() =>
     informers.dispose(),
   );
+  const wasCutOff = parts.isDisposed; // the changes may restore etcd, which restarts the node
   await target.config.readChanges();
-  if (parts.isDisposed) throw closed(' by remote host');
+  if (wasCutOff) throw closed(' by remote host');
   return { exitCode };
 }
 

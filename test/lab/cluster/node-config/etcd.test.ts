@@ -52,6 +52,20 @@ it('loads a restored folder once, and keeps the ssh session', async () => {
   expect([await has('saved'), await has('later')]).toEqual([true, true]);
 });
 
+it('reports no lost connection for a command that has ended before its restore begins', async () => {
+  await restoreTo('/var/lib/earlier');
+  await create('newer');
+  const { disk, clock } = lab.world;
+  const { writeAtomic } = disk;
+  const slowDisk = vi
+    .spyOn(disk, 'writeAtomic')
+    .mockImplementation((...args) => clock.sleep(5000).then(() => writeAtomic(...args)));
+  const edit = `sed -i 's#/var/lib/etcd#/var/lib/earlier#' ${manifest}; echo edited`;
+  expect(await lab.ssh('node-1', edit).finally(() => slowDisk.mockRestore())).toBe('edited\n');
+  await lab.advance(10_000);
+  expect(await has('newer')).toBe(false);
+});
+
 it('notices a replaced /var/lib/etcd, as the built-in etcd and as a container', async () => {
   for (const name of ['first', 'second']) {
     await restoreTo('/tmp/new');
