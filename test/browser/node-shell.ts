@@ -35,7 +35,7 @@ export async function nodeShellWalk(options: Walk): Promise<void> {
       await chooseShell(head);
       await terminal.shows('root@node-2:~#');
       await (await headOf('node-1')).click({ position: { x: 20, y: 10 } });
-      await (await webviewWith(page, '.box')).locator('.box button', { hasText: inKorean('Shell') }).click();
+      await (await webviewWith(page, '.box')).getByRole('button', { name: inKorean('Shell'), exact: true }).click();
       await terminal.shows('root@node-1:~#');
       await picture('node-shell-graph');
     });
