@@ -1,24 +1,29 @@
 /** The beginnings of paths, by folder. What only these modules import is left out too. */
 const byFolder: Readonly<Record<string, string>> = {
   'src/base': 'regexp/',
-  'src/control-plane/apiserver': 'audit/ authentication/oidc/ authorization/explain openapi/documents openapi/schemas',
+  'src/control-plane/apiserver':
+    'audit/ authentication/oidc/ authentication/static-token authorization/explain encryption/configuration openapi/documents openapi/schemas',
   'src/control-plane/apiserver/admission':
     'policy/compile policy/evaluation policy/invocations policy/match policy/patch policy/request webhook/call webhook/conditions webhook/read dynamic/review',
   'src/control-plane/apiserver/apiextensions': 'webhook-conversion',
   'src/control-plane/apiserver/http': 'documents/openapi proxy/forward proxy/pass-on proxy/serve-proxy spdy/ streams/',
   'src/control-plane/controllers':
-    'attachdetach/ cronjob/ daemonset/ expand/ job/controller persistentvolume/ podautoscaler/ statefulset/',
+    'attachdetach/ cronjob/ daemonset/ expand/ job/controller persistentvolume/ podautoscaler/ statefulset/ validatingadmissionpolicystatus/type-checks',
   'src/control-plane/controllers/application': 'desired-objects live-objects reconcile',
   'src/control-plane/controllers/deployment': 'sync write-replica-sets',
   'src/control-plane/controllers/ingress': 'gateway-routes ingress-routes ingress-site nginx-objects',
   'src/formats': 'tar template/ yaml/parser yaml/read yaml/scan yaml/write',
   'src/images': 'agnhost/ apps/demo-servers apps/grpc-health-server nginx/ nodejs/',
   'src/kubernetes': 'cel/',
-  'src/kubernetes/api/apiextensions': 'schema-validation structural/ values/ version-validation go-form',
-  'src/lab/controllers': 'autoscaler/scan',
+  'src/kubernetes/api':
+    'autoscaling/metrics-validation autoscaling/v1-metrics certificates/parse-certificate-request resource/device.ts resource/request-policy-validation',
+  'src/kubernetes/api/apiextensions':
+    'custom-resource-definition-validation custom-resource-strategy published-schema schema-list-rules schema-validation structural/ values/ version-validation go-form',
+  'src/lab/controllers': 'autoscaler/scan packet-question',
   'src/linux':
-    'commands/ shell/ lib/http/ lib/regex/ lib/tool- lib/connections lib/input lib/pa lib/server-start lib/strftime lib/zlib kernel/process/terminal',
-  'src/nodes': 'kubelet/probes/ network/follow-packet network/proxy/ipvs',
+    'commands/ shell/ lib/http/ lib/regex/ lib/tool- lib/connections lib/input lib/pa lib/server-start lib/strftime lib/zlib kernel/net/iptables-text kernel/net/netfilter kernel/process/terminal',
+  'src/nodes':
+    'kubelet/metrics kubelet/probes/ kubelet/static/file-pods network/follow-packet network/proxy/iptables network/proxy/ipvs network/proxy/nftables network/proxy/userspace',
 };
 
 /**

@@ -42,7 +42,7 @@ export const customResourceDefinitionsWith = (ruleChecks?: RuleChecks): Resource
       prepareForStatusUpdate: (next, old) => withGeneration({ ...next, spec: old.spec }, old.metadata.generation),
       validateCreate: (definition) => validateDefinition(definition, ruleChecks),
       validateUpdate: (next, old) => validateDefinitionUpdate(next, old, ruleChecks),
-      validateStatusUpdate: validateDefinitionStatusUpdate,
+      validateStatusUpdate: (next, old) => validateDefinitionStatusUpdate(next, old),
       warnings: definitionWarnings,
       allowUnconditionalUpdate: false,
     },

@@ -38,10 +38,10 @@ export interface NodeRulesOptions {
 }
 
 const rulesets = {
-  iptables: iptablesRuleset,
+  iptables: (node) => iptablesRuleset(node),
   ipvs: (node) => new IpvsRuleset(node),
-  nftables: nftablesRuleset,
-  userspace: userspaceRuleset,
+  nftables: (node) => nftablesRuleset(node),
+  userspace: (node) => userspaceRuleset(node),
 } as const satisfies Record<ProxyConfig['mode'], (node: ProxyNode) => Ruleset>;
 
 /** The Service rules of one node. Nothing is made until a packet or a tool needs it. */
