@@ -54,7 +54,12 @@ export async function clustersWalk(walk: Walk): Promise<void> {
     'eks-seoul': { cluster, user: { exec: { command: 'no-aws', installHint: 'Install the AWS CLI.' } } },
   });
   const kubeconfig = home.read('.kube/config');
-  const settings = { 'drydock.autoStart': 'never', 'window.dialogStyle': 'custom', 'files.autoSave': 'off' };
+  const settings = {
+    'drydock.autoStart': 'never',
+    'window.dialogStyle': 'custom',
+    'files.autoSave': 'off',
+    'workbench.quickOpen.closeOnFocusLost': false, // on a busy machine, a webview gets the focus back after the next list has opened
+  };
   const code = await startVsCode(walk, 'clusters', { settings, environment: { KUBECONFIG: '' } });
   try {
     const page = await code.open(workspace);
