@@ -22,6 +22,8 @@ export function splitChunks(deferred: readonly string[] = []): Plugin {
       const options = withoutSplitting(initialOptions);
       Object.assign(initialOptions, { write: false, metafile: true });
       onEnd(async (result) => {
+        // This is the caller's own object, which may be built again.
+        Object.assign(initialOptions, { write: options.write, metafile: options.metafile });
         const { metafile, outputFiles = [], errors } = result;
         if (metafile === undefined || errors.length > 0) return;
         const programs = await Promise.all(outputFiles.map((file) => split(file, metafile, options, deferred)));

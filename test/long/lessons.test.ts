@@ -63,6 +63,7 @@ it('plays the first lessons on a Windows process', async ({ skip }) => {
   ).toEqual([]);
 });
 
+let packaged: Promise<string> | undefined;
 it.each([
   ['ko', 'Dark', ['why-containers', 'many-containers']],
   ['ko', 'Light', ['cluster-tour', 'no-room', 'rbac']],
@@ -80,7 +81,8 @@ it.each([
     'drydock.terminal': 'system', // the walk whole-course has the lab's terminal
     'workbench.colorTheme': `Default ${theme} Modern`,
   };
-  const code = await startVsCode({ browser, scratch, vsix: await packageVsix() }, 'lessons', { settings });
+  packaged ??= packageVsix();
+  const code = await startVsCode({ browser, scratch, vsix: await packaged }, 'lessons', { settings });
   onTestFinished(() => code.stop());
   const page = await code.open(path.join(scratch, 'work'));
   for (const [at, id] of ids.entries()) await takeLesson(page, code.lab, id, language, ids.slice(0, at));

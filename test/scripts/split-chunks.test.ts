@@ -1,4 +1,4 @@
-import { build } from 'esbuild';
+import { type BuildOptions, build } from 'esbuild';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -23,6 +23,15 @@ function createProject() {
   const root = realpathSync.native(mkdtempSync(path.join(tmpdir(), 'drydock-split-')));
   onTestFinished(() => rmSync(root, { recursive: true, force: true }));
   const dist = path.join(root, 'dist');
+  const options: BuildOptions = {
+    absWorkingDir: root,
+    entryPoints: ['src/main.ts'],
+    outdir: dist,
+    bundle: true,
+    platform: 'node',
+    logLevel: 'silent',
+    plugins: [splitChunks(['src/deferred/'])],
+  };
   return {
     dist,
     start: () => createRequire(import.meta.url)(path.join(dist, 'main.js')),
@@ -31,16 +40,7 @@ function createProject() {
         mkdirSync(path.dirname(path.join(root, 'src', name)), { recursive: true });
         writeFileSync(path.join(root, 'src', name), source);
       }
-      const plugins = [splitChunks(['src/deferred/'])];
-      await build({
-        absWorkingDir: root,
-        entryPoints: ['src/main.ts'],
-        outdir: dist,
-        bundle: true,
-        platform: 'node',
-        logLevel: 'silent',
-        plugins,
-      });
+      await build(options);
     },
   };
 }
@@ -55,6 +55,14 @@ it('makes a file of each folder, whose modules run once, when they are needed, a
   expect(await later()).toBeInstanceOf(Thing);
   expect((await state()).Thing).toBe(Thing);
   expect(ran).toEqual(['make', 'one']);
+});
+
+it('writes the files again in a second build with the same options', async () => {
+  const project = createProject();
+  await project.build();
+  rmSync(project.dist, { recursive: true });
+  await project.build();
+  expect(readdirSync(project.dist).sort()).toEqual(['main.deferred.js', 'main.js', 'main.lazy.js']);
 });
 
 it('refuses a chunk that is gone or from another build, each time, and runs nothing of it', async () => {
