@@ -40,6 +40,7 @@ export interface GraphPage {
   sent(): Promise<readonly { readonly type: string }[]>;
   /** Errors of the page. */
   readonly problems: readonly string[];
+  /** Resolves when the page has received the message. */
   post(message: GraphHostMessage): Promise<void>;
   /** Gives the panel another size, theme and language. */
   change(look: GraphPageOptions): Promise<void>;
@@ -99,7 +100,12 @@ export async function openGraphPage(
   await page.evaluate("dispatchEvent(new Event('load'))"); // only now do VS Code's controls read the theme
   const post = (message: GraphHostMessage) =>
     page.evaluate(
-      (data) => (globalThis as unknown as { postMessage(data: unknown, target: string): void }).postMessage(data, '*'),
+      (data) =>
+        new Promise<void>((resolve) => {
+          const window = globalThis as unknown as EventTarget & { postMessage(data: unknown, target: string): void };
+          window.addEventListener('message', () => resolve(), { once: true });
+          window.postMessage(data, '*');
+        }),
       JSON.stringify(message),
     );
   const korean = () =>
