@@ -156,10 +156,13 @@ export class StaticPodSource {
     const writersAt = (file: string) => node.disk.writersAt(file);
     const { pods, problems } = this.reader.readManifests({ files: node.files, path, nodeName: node.name, writersAt });
     for (const { file } of [...pods, ...problems]) unlessFileError(() => this.seen.add(node.files.get(file).node));
-    const builtIn = this.components.map(({ name }) => name).filter((name) => this.isBuiltIn(name));
-    // A copy of a manifest names the same pod, which runs only once.
-    const isBuiltIn = ({ pod: { metadata } }: FilePod) =>
-      metadata.namespace === 'kube-system' && builtIn.some((name) => metadata.name === `${name}-${node.name}`);
+    const isPodOf = (component: string, { pod: { metadata } }: FilePod) =>
+      metadata.namespace === 'kube-system' && metadata.name === `${component}-${node.name}`;
+    // A copy such as etcd.yaml.bak hides the unchanged manifest.
+    for (const component of this.components)
+      if (pods.some((pod) => isPodOf(component.name, pod) && !pod.file.endsWith(`/${component.name}.yaml`)))
+        this.setBuiltIn(component, false);
+    const isBuiltIn = (pod: FilePod) => this.components.some(({ name }) => this.isBuiltIn(name) && isPodOf(name, pod));
     return { pods: [...pods, ...this.urlPods].filter((pod) => !isBuiltIn(pod)), problems };
   }
 

@@ -41,6 +41,14 @@ const createPod = (name: string) =>
 const phaseOf = async (name: string) => (await lab.passUntil(lab.client.resource(pods).get(named(name)))).status?.phase;
 const isOn = (name: string) => lab.cluster.controlPlanes.holds.isOn(name);
 
+it('runs a copy that hides an unchanged manifest, and the manifest again without it', async () => {
+  await change(`sed s/--leader-elect/--lead/ ${manifest(scheduler)} > ${manifest(scheduler)}.bak`);
+  expect(isOn(scheduler)).toBe(false);
+  expect(await logOf(scheduler)).toContain('unknown flag: --lead');
+  await change(`rm ${manifest(scheduler)}.bak; sleep 10`);
+  expect(isOn(scheduler)).toBe(true);
+});
+
 describe('a mistake in a manifest', () => {
   // The messages and exit codes are those of Kubernetes 1.34.
   it.each([
