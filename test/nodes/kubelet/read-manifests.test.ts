@@ -71,6 +71,14 @@ it.each([
   expect([pods.length, ...problems.map((problem) => problem.message)]).toEqual([1, message]);
 });
 
+it.each([
+  ['cannot be parsed', 'kind:\u00a0Pod\napiVersion: v1', 1],
+  ['has the wrong type', 'kind: Pod\napiVersion: v1\nmetadata:\n  name:\u00a0a', 4],
+  ['is invalid', 'kind: Pod\napiVersion: v1\nmetadata:\n\u00a0\u00a0name: a', 4],
+])('names a pasted character in a manifest that %s', (_, a, line) => {
+  expect(read({ a }).problems[0]?.message).toMatch(new RegExp(`line ${line} of the file has a no-break space`));
+});
+
 it('limits the number and the total size of files, and reports a missing folder', () => {
   const many = (count: number, more: string) =>
     Object.fromEntries(Array.from({ length: count }, (_, at) => [at, manifest(`p${at}`, more)]));

@@ -1,5 +1,5 @@
 import { encodeText } from '../../../base/index.ts';
-import { decodeTextFile, parseWithHint, readYaml } from '../../../formats/index.ts';
+import { decodeTextFile, readYaml } from '../../../formats/index.ts';
 import {
   apiReferenceOf,
   decodeStrict,
@@ -22,9 +22,12 @@ export const manifestsMax = 128;
 /** The first words are upstream's. */
 export const tooLargeText = `the read limit is reached: in the lab, a manifest has at most ${manifestBytesMax / 1024} KiB`;
 
+/** Throws if the encoding is unknown. */
+export const manifestText = (bytes: Uint8Array): string => decodeTextFile(bytes, 'the manifest');
+
 /** Reads the first YAML or JSON document. Throws the reason if it is no object of Kubernetes. */
-export function parseManifest(bytes: Uint8Array): JsonObject {
-  const value = parseWithHint(readYaml, decodeTextFile(bytes, 'the manifest'));
+export function parseManifest(text: string): JsonObject {
+  const value = readYaml(text);
   if (value !== null && !isJsonObject(value)) {
     const type = Array.isArray(value) ? 'array' : typeof value;
     throw new Error(

@@ -1,4 +1,5 @@
 import { type ByteDuplex, concatBytes, type Disposable, messageOf, toDisposable } from '../../../base/index.ts';
+import { parseWithHint } from '../../../formats/index.ts';
 import { unknownFolder, withFolders } from '../../../kubernetes/api/index.ts';
 import { encodeHead, hangUp, hostOf, HttpReader, parseUrl } from '../../../linux/lib/index.ts';
 import type { Clock } from '../../../platform/index.ts';
@@ -6,6 +7,7 @@ import {
   decodePod,
   manifestBytesMax,
   manifestsMax,
+  manifestText,
   parseManifest,
   toStaticPod,
   tooLargeText,
@@ -41,7 +43,7 @@ async function poll(source: ManifestUrl, signal: AbortSignal): Promise<void> {
     try {
       const body = await download(source);
       if (signal.aborted) return;
-      source.onPods(body.length === 0 ? [] : decodePods(body, source));
+      source.onPods(body.length === 0 ? [] : parseWithHint((text) => decodePods(text, source), manifestText(body)));
       if (body.length === 0) throw new Error(`zero-length data received from ${source.url}`);
       if (lastFailure !== undefined) source.log('"Successfully read pods from URL"');
       lastFailure = undefined;
@@ -55,8 +57,8 @@ async function poll(source: ManifestUrl, signal: AbortSignal): Promise<void> {
 }
 
 /** Nobody knows who wrote what a server answers, so such a pod is never trusted. */
-function decodePods(body: Uint8Array, { url, nodeName }: ManifestUrl): readonly FilePod[] {
-  const object = parseManifest(body);
+function decodePods(text: string, { url, nodeName }: ManifestUrl): readonly FilePod[] {
+  const object = parseManifest(text);
   const items = object['kind'] === 'PodList' ? (object['items'] ?? []) : [object];
   if (!Array.isArray(items) || items.length > manifestsMax)
     throw new Error(`invalid pods list: items must be a list of at most ${manifestsMax} pods`);

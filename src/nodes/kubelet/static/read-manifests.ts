@@ -1,4 +1,5 @@
 import { messageOf } from '../../../base/index.ts';
+import { parseWithHint } from '../../../formats/index.ts';
 import { type Pod, withFolders } from '../../../kubernetes/api/index.ts';
 import { objectKey } from '../../../kubernetes/client/index.ts';
 import { type FileSystem, resolvePath } from '../../../linux/kernel/index.ts';
@@ -7,6 +8,7 @@ import {
   decodePod,
   manifestBytesMax,
   manifestsMax,
+  manifestText,
   parseManifest,
   toStaticPod,
   tooLargeText,
@@ -102,16 +104,21 @@ function listManifests(files: FileSystem, path: string): readonly string[] {
 }
 
 function podOrError(bytes: Uint8Array, file: string, nodeName: string): Pod | Error {
+  const toPod = (text: string): Pod => {
+    const pod = parsing(file, () => decodePod(parseManifest(text)));
+    return toStaticPod(pod, nodeName, 'file', file);
+  };
   try {
-    return toStaticPod(decodeFile(bytes, file), nodeName, 'file', file);
+    const text = parsing(file, () => manifestText(bytes));
+    return parseWithHint(toPod, text);
   } catch (error) {
     return new Error(messageOf(error));
   }
 }
 
-function decodeFile(bytes: Uint8Array, file: string): Pod {
+function parsing<T>(file: string, parse: () => T): T {
   try {
-    return decodePod(parseManifest(bytes));
+    return parse();
   } catch (error) {
     throw new Error(`${file}: couldn't parse as pod(${messageOf(error)}), please check config file`);
   }
