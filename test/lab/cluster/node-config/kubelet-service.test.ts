@@ -94,15 +94,16 @@ it('takes a changed unit only after daemon-reload, and tries again every 10 s', 
 });
 
 it('lets each setting act or say that it does not, and a flag wins', async () => {
-  const flags = withFlags('--max-pods=40 --node-labels=disk=ssd --v=2 --cluster-dns=10.9.9.9');
+  const flags = withFlags('--max-pods=40 --node-labels=disk=ssd --v=2 --cluster-dns=banana,10.9.9.9');
   const pod =
     '{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: mine, image: busybox, command: [grep, names, /etc/resolv.conf]}]}}';
   await ssh(`printf 'maxPods: 30\nfailSwapOn: false\nmaxpods: 1\nstaticPodPath: /srv\n' >> ${config}; ${flags}`);
   await ssh(`echo '${pod}' > /srv/a; service kubelet restart; sleep 15`);
   expect(await node()).toMatchObject({ metadata: { labels: { disk: 'ssd' } }, status: { capacity: { pods: '40' } } });
   expect(await ssh('crictl logs $(crictl ps -aq --name mine | head -1)')).toBe('nameserver 10.9.9.9\n');
-  expect(await ssh(`journalctl | grep -E 'effect|lenient' | sed 's/.*kubelet] //'`)).toMatchInlineSnapshot(`
-    "--v has no effect on a simulated node
+  expect(await ssh(`journalctl | grep -E 'effect|lenient|clusterDNS' | sed 's/.*kubelet] //'`)).toMatchInlineSnapshot(`
+    ""Invalid clusterDNS IP" IP="banana"
+    --v has no effect on a simulated node
     failSwapOn has no effect on a simulated node
     "Using lenient decoding as strict decoding failed" err="strict decoding error: unknown field \\"maxpods\\""
     "

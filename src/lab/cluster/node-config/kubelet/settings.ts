@@ -1,6 +1,6 @@
 import { jsonEqual } from '../../../../base/index.ts';
 import { readYaml } from '../../../../formats/index.ts';
-import { isJsonObject, type JsonObject, type Taint } from '../../../../kubernetes/api/index.ts';
+import { isJsonObject, type JsonObject, parseIp, type Taint } from '../../../../kubernetes/api/index.ts';
 import { type FileSystem, folderName, resolvePath } from '../../../../linux/kernel/index.ts';
 import { FlagError, itemsOf, parseFlags } from '../components/index.ts';
 import type { NodeIdentity } from '../types.ts';
@@ -28,7 +28,7 @@ export interface KubeletSettings {
   readonly maxPods: number;
   readonly labels: Readonly<Record<string, string>>;
   readonly taints: readonly Taint[];
-  /** A line for the journal about each other flag and field that differs from the default. */
+  /** A line for the journal about each invalid DNS address, and each other setting that differs from the default. */
   readonly notes: readonly string[];
 }
 
@@ -49,6 +49,11 @@ export function readSettings(
   };
   const besideConfig = (path: unknown) => resolvePath(folderName(resolvePath('/', configFile)), plainText(path));
   const taints = itemsOf(pick('register-with-taints', 'registerWithTaints', taintsAsFlag));
+  const nameServers = itemsOf(pick('cluster-dns', 'clusterDNS'));
+  const isIp = (text: string) => parseIp(text) !== undefined;
+  const dnsNotes = nameServers
+    .filter((ip) => !isIp(ip))
+    .map((ip) => `"Invalid clusterDNS IP" IP=${JSON.stringify(ip)}`);
   return {
     configFile,
     kubeconfig: take(flags, 'kubeconfig') ?? '',
@@ -62,7 +67,7 @@ export function readSettings(
       const [name = '', ...rest] = header.split(':');
       return { name, value: rest.join(':') };
     }),
-    clusterDns: itemsOf(pick('cluster-dns', 'clusterDNS')),
+    clusterDns: nameServers.filter(isIp),
     clusterDomain: pick('cluster-domain', 'clusterDomain'),
     maxPods: Number(pick('max-pods', 'maxPods')) || 110,
     labels: wrapping('failed to validate kubelet flags: ', fileWith('--node-labels'), () =>
@@ -73,7 +78,7 @@ export function readSettings(
       fileWith('--register-with-taints') ?? configFile,
       () => taints.map(parseTaint),
     ),
-    notes: notesOnRest(node, flags, fields).slice(0, notesMax),
+    notes: [...dnsNotes, ...notesOnRest(node, flags, fields)].slice(0, notesMax),
   };
 }
 
