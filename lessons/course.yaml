@@ -222,7 +222,7 @@ explains:
   - lesson: static-pods
     title: { en: "Static pods: how the control plane starts", ko: "스태틱 파드: 컨트롤 플레인이 시작되는 방법" }
     reasons: [manifest-missing, manifest-folder, manifest-invalid, static-pod-fails, component-idle, scheduler-down,
-      controllers-down]
+      controllers-down, component-node-off]
   - lesson: join-node
     title: { en: "kubeadm: removing and joining a node", ko: "kubeadm: 노드 제거와 조인" }
     reasons: [kubelet-stopped, kubelet-fails, kubelet-no-server, kubelet-login, kubelet-not-joined]

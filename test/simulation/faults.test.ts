@@ -560,7 +560,9 @@ describe('A shell on a node', () => {
     await lab.advance(1_000);
     await breakIt({ type: 'NodeStopped', node: 'node-2' });
     expect(await ended).toBe('Error: Connection to node-2 closed by remote host.');
-    await expect(ssh('true', 'node-2')).rejects.toThrow('connect to host node-2 port 22: No route to host');
+    await expect(ssh('true', 'node-2')).rejects.toThrow(
+      /^connect to host node-2 port 22: No route to host\nhint: .*switched off/,
+    );
   });
 
   it("shows a hostPID pod the node's processes, but gives it no power over them", async () => {

@@ -16,9 +16,12 @@ export const brokenComponents = ({ status }: NodeConfig): readonly StaticPodStat
 export const stopsApi = (config: NodeConfig): boolean =>
   brokenComponents(config).some(({ component = '' }) => apiComponents.includes(component));
 
+/** True if the node's machine has no power. */
+export const isSwitchedOff = ({ status }: NodeConfig): boolean => status.kubelet.message === 'the node is off';
+
 /** True if the node is on, and its kubelet does not work. */
-export const hasBrokenKubelet = ({ status: { kubelet } }: NodeConfig): boolean =>
-  kubelet.state !== 'Running' && kubelet.message !== 'the node is off';
+export const hasBrokenKubelet = (config: NodeConfig): boolean =>
+  config.status.kubelet.state !== 'Running' && !isSwitchedOff(config);
 
 /** It has no uid, because the Node may be deleted, or unreadable. */
 export const nodeRefOf = ({ metadata: { name } }: NodeConfig): ObjectRef => ({ apiVersion: 'v1', kind: 'Node', name });

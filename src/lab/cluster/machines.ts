@@ -229,9 +229,9 @@ function findRunning(machines: ReadonlyMap<string, Machine>, host: string): Boot
     machines.get(host) ?? [...machines.values()].find(({ index }) => nodeSettings(index).internalIp === host);
   if (machine === undefined)
     throw newStatusError(404, 'NotFound', `Could not resolve hostname ${host}: the lab has no such node`);
-  if (machine.running === undefined)
-    throw newStatusError(503, 'ServiceUnavailable', `connect to host ${host} port 22: No route to host`);
-  return machine.running;
+  if (machine.running !== undefined) return machine.running;
+  const hint = 'hint: the node is switched off. To find the Fault that stops it: kubectl get faults';
+  throw newStatusError(503, 'ServiceUnavailable', `connect to host ${host} port 22: No route to host\n${hint}`);
 }
 
 function stopPods({ service }: BootedMachine): Promise<void> {

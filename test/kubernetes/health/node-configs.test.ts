@@ -125,6 +125,26 @@ it('a NotReady node has the reason of its kubelet, whose command repairs it', as
   expect(await lab.status('node-2')).toMatchObject({ kubelet: { state: 'Running' } });
 });
 
+it('an edited component whose node is off leads to the Fault, not to ssh', async () => {
+  await lab.ssh(
+    (brokenNode = 'node-1'),
+    `sed -i s/--leader-elect=true/--v=2/ ${manifests}/kube-scheduler.yaml; sleep 5`,
+  );
+  const faults = lab.client.resource(resourceRefs.Fault);
+  await lab.passUntil(faults.create({ metadata: { name: 'off' }, spec: { type: 'NodeStopped', node: 'node-1' } }));
+  await lab.advance(5000);
+  const [reason] = keeper.current.filter(isProblem);
+  await lab.passUntil(faults.delete({ name: 'off' }));
+  expect([reason?.id, say(reason?.sentence)]).toEqual([
+    'component-node-off',
+    'kube-scheduler does not run, because node-1 is switched off.',
+  ]);
+  expect([say(reason?.next), reason?.fixes.map(({ title }) => say(title))]).toEqual([
+    'Type “kubectl get faults”, and delete the Fault that stops the node.',
+    ['Switch node-1 on again'],
+  ]);
+});
+
 it('a node that was reset is a problem until its Node is deleted', async () => {
   const { id, sentence } = await breakNode('node-2', 'kubeadm reset --force');
   expect([id, say(sentence)]).toEqual(['kubelet-not-joined', 'node-2 has not joined the cluster.']);

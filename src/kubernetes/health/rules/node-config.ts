@@ -1,6 +1,6 @@
 import type { NodeConfig, StaticPodStatus } from '../../api/index.ts';
 import { message } from '../message.ts';
-import { brokenComponents, hasBrokenKubelet, nodeRefOf, nodeShellFix } from '../node-parts.ts';
+import { brokenComponents, hasBrokenKubelet, isSwitchedOff, nodeRefOf, nodeShellFix } from '../node-parts.ts';
 import { nodeRepairs } from '../node-repairs.ts';
 import { inLog, nodeSays, quote } from '../proofs.ts';
 import type { Fix, Reason } from '../reason.ts';
@@ -25,6 +25,8 @@ export function nodeConfigReason(config: NodeConfig, view?: HealthView): Reason 
   const { kubelet, staticPods, changedFiles } = config.status;
   const node = config.metadata.name;
   const components = brokenComponents(config);
+  const names = components.flatMap(({ component }) => component ?? []);
+  if (isSwitchedOff(config) && names.length > 0) return switchedOffReason(config, names, view);
   // A mirror pod has a reason of its own.
   const isUntold = ({ state, namespace, name }: StaticPodStatus): boolean =>
     state === 'Invalid' || (state === 'Failed' && view?.get('Pod', namespace, name) === undefined);
@@ -33,7 +35,7 @@ export function nodeConfigReason(config: NodeConfig, view?: HealthView): Reason 
   const finding = isKubelet ? kubeletFinding(node, kubelet) : pod && staticPodFinding(pod, changedFiles);
   if (finding === undefined) return undefined;
   const { command, ...told } = finding;
-  const down = [...(isKubelet ? ['kubelet'] : []), ...components.flatMap(({ component }) => component ?? [])];
+  const down = [...(isKubelet ? ['kubelet'] : []), ...names];
   const isRemoved = kubelet.state === 'NotJoined' && view?.get('Node', undefined, node) === undefined;
   return {
     ...(isRemoved ? { health: 'none', advice: 'observation' } : { health: 'error' }),
@@ -46,6 +48,21 @@ export function nodeConfigReason(config: NodeConfig, view?: HealthView): Reason 
       nodeShellFix(config),
       ...(down.length > 0 && changedFiles.length > 0 ? [restoreFix] : []),
     ],
+  };
+}
+
+/** An edited component runs in a container, so it stops with its node. No shell can be opened there. */
+function switchedOffReason(config: NodeConfig, down: readonly string[], view: HealthView | undefined): Reason {
+  const node = config.metadata.name;
+  return {
+    id: 'component-node-off',
+    health: 'error',
+    object: nodeRefOf(config),
+    sentence: message('{0} does not run, because {1} is switched off.', down[0] ?? '', node),
+    short: message('{0} is stopped', node),
+    next: message('Type “{0}”, and delete the Fault that stops the node.', 'kubectl get faults'),
+    down,
+    fixes: view === undefined ? [] : nodeRepairs(node, ['NodeStopped'], view),
   };
 }
 
