@@ -1,5 +1,11 @@
 import { withoutControls } from '../../base/index.ts';
-import { type KubernetesList, type NodeConfig, resourceRefs } from '../../kubernetes/api/index.ts';
+import {
+  type Fault,
+  type KubernetesList,
+  type NodeConfig,
+  nodesToRepair,
+  resourceRefs,
+} from '../../kubernetes/api/index.ts';
 import { boolean, type Machine, parseFlags } from '../shared/index.ts';
 import { labFlags } from './config/lab-flags.ts';
 import { describeError, fail } from './errors.ts';
@@ -38,9 +44,14 @@ async function repair(machine: Machine, names: readonly string[]): Promise<numbe
   try {
     for (const name of names) if (!/^node-\d+$/.test(name)) fail(`"${name}" is not a node's name, such as node-1`);
     const { items } = await kubectl.api.request<KubernetesList<NodeConfig>>('GET', path);
-    if (names.length + items.length === 0) await say("No node's configuration was changed.");
+    // Faults can't be read while etcd has no quorum. That must not block a repair.
+    const faults = await kubectl.api
+      .request<KubernetesList<Fault>>('GET', `/apis/${group}/${version}/${resourceRefs.Fault.resource}`)
+      .catch(() => undefined);
+    const chosen = names.length > 0 ? [...new Set(names)] : nodesToRepair(items, faults?.items ?? []);
+    if (chosen.length === 0) await say("No node's configuration was changed.");
     let exitCode = 0;
-    for (const name of new Set(names.length > 0 ? names : items.map(({ metadata }) => metadata.name))) {
+    for (const name of chosen) {
       try {
         const { status } = await kubectl.api.request<NodeConfig>('DELETE', `${path}/${name}`);
         for (const line of reportOf(name, status.changedFiles)) await say(line);
@@ -59,7 +70,7 @@ function reportOf(name: string, files: readonly string[]): readonly string[] {
   if (files.length === 0) return [`${name}: no file was changed. Its kubelet starts again.`];
   const warning = 'If that manifest set up encryption or audit, new Secrets are not encrypted now, and the log ends.';
   return [
-    `${name}: restored these files. Your versions are in /var/backups/drydock on the node.`,
+    `${name}: restored the defaults at these paths. Any file of yours there was moved to /var/backups/drydock.`,
     ...files.flatMap((file) => [`  ${file}`, ...(file.endsWith('/kube-apiserver.yaml') ? [`    ${warning}`] : [])]),
   ];
 }

@@ -169,6 +169,20 @@ describe('A window whose folder is not trusted', () => {
     );
   }, 60_000);
 
+  it('can stop the kubelet of a node that nobody has opened, which the repair starts', async () => {
+    const fault = `{apiVersion: lab.drydock.dev/v1alpha1, kind: Fault, metadata: {name: a},
+      spec: {type: ComponentStopped, component: kubelet, node: node-2}}`;
+    const machine = '{apiVersion: lab.drydock.dev/v1alpha1, kind: Machine, metadata: {name: node-2}}';
+    await inTerminal(admin, `echo '${machine}' | kubectl apply -f -; kubectl wait --for=create node/node-2`);
+    await inTerminal(
+      stranger,
+      `echo '${fault}' | kubectl apply -f -; kubectl wait --for=jsonpath={.status.phase}=Active fault/a`,
+    );
+    const output = await inTerminal(admin, 'drydock repair-nodes | grep node-2; kubectl get faults -o name');
+    await inTerminal(admin, 'kubectl delete machine/node-2; kubectl delete node/node-2 --ignore-not-found');
+    expect(output).toBe('node-2: no file was changed. Its kubelet starts again.\n0\n');
+  }, 60_000);
+
   it("gives no shell on a node to a pod's account, even with the role admin", async () => {
     const script = `{ kubectl create sa pod; kubectl create clusterrolebinding pod --clusterrole=admin --serviceaccount=default:pod
       kubectl config set-credentials pod --token=$(kubectl create token pod); kubectl config set-context --current --user=pod; } >/dev/null

@@ -1,6 +1,6 @@
 import { resourceRefs } from '../../../kubernetes/api/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
-import { restoreNodes } from '../lessons/lesson-nodes.ts';
+import { listNodesToRepair, restoreNodes } from '../lessons/lesson-nodes.ts';
 import { agrees } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
 import { tell } from '../ui/short-notices.ts';
@@ -9,8 +9,8 @@ const filesMax = 6;
 
 /** Names the changed files, and restores all nodes if the user agrees. It works while the API server is down. */
 export async function restoreNodesAfterAsking(session: ClusterSession): Promise<void> {
+  if ((await listNodesToRepair(session)).length === 0) return tell(t('No node’s configuration was changed.'));
   const { items } = await session.client.resource(resourceRefs.NodeConfig).list();
-  if (items.length === 0) return tell(t('No node’s configuration was changed.'));
   const files = items.flatMap(({ metadata, status }) => status.changedFiles.map((file) => `${metadata.name}: ${file}`));
   const detail = [
     t(

@@ -1,4 +1,4 @@
-import { resourceRefs } from '../../../kubernetes/api/index.ts';
+import { nodesToRepair, resourceRefs } from '../../../kubernetes/api/index.ts';
 import { unlessGone } from '../../../kubernetes/client/index.ts';
 import type { NodeLine } from '../../lessons/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
@@ -31,9 +31,19 @@ export async function cleanUpNodes(session: ClusterSession, lines: readonly Node
 }
 
 /** Does what `drydock repair-nodes` does. */
-export async function restoreNodes({ client }: ClusterSession): Promise<void> {
-  const configs = client.resource(resourceRefs.NodeConfig);
-  for (const { metadata } of (await configs.list()).items) await unlessGone(configs.delete({ name: metadata.name }));
+export async function restoreNodes(session: ClusterSession): Promise<void> {
+  const configs = session.client.resource(resourceRefs.NodeConfig);
+  for (const name of await listNodesToRepair(session)) await unlessGone(configs.delete({ name }));
+}
+
+/** Faults can't be read while etcd has no quorum, which must not block a repair. */
+export async function listNodesToRepair({ client }: ClusterSession): Promise<readonly string[]> {
+  const configs = await client.resource(resourceRefs.NodeConfig).list();
+  const faults = await client
+    .resource(resourceRefs.Fault)
+    .list()
+    .catch(() => undefined);
+  return nodesToRepair(configs.items, faults?.items ?? []);
 }
 
 async function runLines(session: ClusterSession, lines: readonly NodeLine[]): Promise<void> {

@@ -3,6 +3,7 @@ import type { KubernetesObject } from '../meta.ts';
 import { column, nameColumn } from '../printers/columns.ts';
 import { objectOf, plainList, text, texts } from '../schema/open-api-parts.ts';
 import { defineLabResource } from './define-lab-resource.ts';
+import type { Fault } from './fault.ts';
 
 /** What has become of one manifest on a node. */
 export interface StaticPodStatus {
@@ -29,6 +30,15 @@ export interface NodeConfig extends KubernetesObject {
     readonly staticPods: readonly StaticPodStatus[];
     readonly changedFiles: readonly string[];
   };
+}
+
+/** The nodes that a repair of all nodes covers, in order. A Fault can stop the kubelet of a node without a NodeConfig. */
+export function nodesToRepair(configs: readonly NodeConfig[], faults: readonly Fault[]): readonly string[] {
+  const stopped = faults.flatMap(({ spec, status }) =>
+    spec.component === 'kubelet' && status?.phase === 'Active' ? (spec.node ?? []) : [],
+  );
+  const names = new Set([...configs.map(({ metadata }) => metadata.name), ...stopped]);
+  return [...names].sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
 }
 
 const schema = objectOf("NodeConfig shows what a node's configuration files do. Deleting it restores the files.", {
