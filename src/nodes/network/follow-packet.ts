@@ -169,11 +169,14 @@ class Walk {
     return { verdict, packet, translation, receiver, nodeCount, delayMs };
   }
 
-  /** While the DNS runs, its address leads to it even if its Service has no endpoint: at the start, or without its node. */
+  /**
+   * While the DNS runs, its address leads to it even if its Service has no endpoint: at the start, or without its node.
+   * A Service that selects other pods is a mistake of the user, and has its usual effect.
+   */
   private translationOf(arrival: Arrival): Translation | undefined {
     const { node, packet, trace } = this;
     const { dns } = this.topology;
-    if (packet.destinationIp !== dns?.ip || packet.destinationPort !== 53)
+    if (packet.destinationIp !== dns?.ip || packet.destinationPort !== 53 || !dns.isSelected())
       return node.translator.translate(packet, arrival, trace);
     const hops: Hop[] = [];
     const translation = node.translator.translate(packet, arrival, trace && ((hop) => hops.push(hop)));

@@ -145,7 +145,11 @@ export class Network implements ClusterDialer, Disposable {
     topology.namespaces.delete(namespace.ip);
     if (view === undefined) return;
     topology.namespaces.set(namespace.ip, namespace);
-    topology.dns = { ip: this.dnsIp, pod: namespace };
+    const isSelected = () =>
+      Object.entries(view.service('kube-system', 'kube-dns')?.spec.selector ?? {}).every(
+        ([key, value]) => key === 'k8s-app' && value === 'kube-dns',
+      );
+    topology.dns = { ip: this.dnsIp, pod: namespace, isSelected };
     const sender = {
       namespace,
       owner: '',

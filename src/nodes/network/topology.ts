@@ -27,7 +27,7 @@ export class Topology {
   backend: Backend = 'host-gw';
   filter: PacketFilter | undefined;
   /** The address of the cluster DNS and its pod, while it runs. */
-  dns: { readonly ip: string; readonly pod: NetNamespace } | undefined;
+  dns: { readonly ip: string; readonly pod: NetNamespace; isSelected(): boolean } | undefined;
   recorder: PacketRecorder | undefined;
   trouble: Trouble | undefined;
   /** The real machine. It is the default gateway of the nodes. kind: the gateway of the containers' network. */

@@ -187,6 +187,32 @@ describe('The Corefile', () => {
     ]);
   });
 
+  it.each(['my.lab cluster.local', 'in-addr.arpa cluster.local 10.96.0.0/12 my.lab'])(
+    'serves each of the zones %s',
+    async (zones) => {
+      network.configureDns(defaultCorefile.replace('cluster.local', zones));
+      expect([await lookUp('web'), await lookUp('web.default.svc.my.lab')]).toEqual(
+        Array(2).fill('10.96.0.20 after 0 s'),
+      );
+    },
+  );
+
+  it('needs a zone that is not a reverse one', () => {
+    expect(network.configureDns(defaultCorefile.replace('cluster.local', ''))).toMatch(
+      'non-reverse zone name must be used',
+    );
+  });
+
+  it.each([
+    ['kube-dns', '10.96.0.20 after 0 s'],
+    ['core-dns', expect.stringMatching('EAI_AGAIN')],
+  ])('without endpoints, is reached only if its Service selects it: k8s-app=%s', async (label, result) => {
+    const service = newService('kube-dns', { clusterIP: '10.96.0.10', selector: { 'k8s-app': label } });
+    const system = { ...service, metadata: { ...service.metadata, namespace: 'kube-system' } };
+    network.serveDns(viewOf([...view.services(), system], []));
+    expect(await lookUp('web')).toEqual(result);
+  });
+
   it('may forward to CoreDNS itself without freezing anything', async () => {
     network.configureDns('. {\n forward . 10.96.0.10 10.96.0.10\n}');
     expect(await lookUp('web')).toBe('getaddrinfo EAI_AGAIN web after 0 s');

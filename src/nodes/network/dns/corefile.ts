@@ -31,7 +31,8 @@ export interface ServerBlock {
   logs: boolean;
   readonly rewrites: { readonly from: string; readonly to: string; readonly isSuffix: boolean }[];
   hosts?: { readonly addresses: ReadonlyMap<string, readonly string[]>; readonly fallsThrough: boolean };
-  kubernetes?: { readonly domain: string; readonly ttl: number };
+  /** The first domain is the one in reverse answers. */
+  kubernetes?: { readonly domains: readonly string[]; readonly ttl: number };
   /** No servers: those of /etc/resolv.conf, which are outside of the lab. */
   readonly forwards: { readonly zone: string; readonly servers: readonly { ip: string; port: number }[] }[];
 }
@@ -45,6 +46,8 @@ interface Directive {
 
 /** They make a real CoreDNS faster or easier to watch, but don't change what it answers. */
 const withoutEffect = new Set('errors health ready prometheus cache loop reload loadbalance bufsize debug'.split(' '));
+/** A range of addresses stands for its reverse zone. */
+const reverseZone = /(?:in-addr|ip6)\.arpa\.?$|\/\d+$/i;
 const blocksMax = 100;
 /** A look-up may have to go through all of them. */
 const wordsMax = 5_000;
@@ -153,7 +156,9 @@ function addPlugin(block: ServerBlock, { line, words: [plugin = '', ...args], in
       const ttl = Number(option('ttl')?.[1] ?? ttlDefault);
       if (!Number.isInteger(ttl) || ttl < 0 || ttl > 3600)
         throw new CorefileError(line, 'ttl must be in range [0, 3600]');
-      block.kubernetes = { domain: nameOf(line, args[0] ?? block.zones[0] ?? ''), ttl };
+      const zones = (args.length > 0 ? args : block.zones).filter((zone) => !reverseZone.test(zone));
+      if (zones.length === 0) throw new CorefileError(line, 'non-reverse zone name must be used');
+      block.kubernetes = { domains: zones.map((zone) => nameOf(line, zone)), ttl };
       return;
     }
     case 'hosts':

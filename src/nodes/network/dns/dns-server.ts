@@ -142,7 +142,11 @@ export class DnsServer implements Disposable {
       return asAsked({ rcode: 'NOERROR', answers: type === 'A' ? answers : [], isAuthoritative: true });
     }
     if (hosts?.fallsThrough === false) return serverFailure;
-    const own = kubernetes && answerInZone(this.source.view, kubernetes, name, type, this.clock.nowMs());
+    const zone = kubernetes && {
+      domain: closest(kubernetes.domains, name, (domain) => [domain]) ?? kubernetes.domains[0] ?? '',
+      ttl: kubernetes.ttl,
+    };
+    const own = zone && answerInZone(this.source.view, zone, name, type, this.clock.nowMs());
     if (own !== undefined) return asAsked(own);
     const servers = closest(block.forwards, name, ({ zone }) => [zone])?.servers;
     if (servers === undefined) return serverFailure;
