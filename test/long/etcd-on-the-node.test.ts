@@ -50,6 +50,10 @@ it("runs etcdctl in etcd's pod, which shares only its mounts with the node", asy
   );
 });
 
+it("prints etcd's version in its pod", async () => {
+  expect(await ssh('kubectl -n kube-system exec etcd-node-1 -- etcd --version')).toMatch(/^etcd Version: 3\.6\.5 /);
+});
+
 it.each([
   ['--cert= --key=', 'context deadline exceeded'],
   [`--cert=${pki}/apiserver-kubelet-client.crt --key=${pki}/apiserver-kubelet-client.key`, 'context deadline exceeded'],

@@ -11,7 +11,7 @@ import {
   readHttp2Frames,
 } from '../../base/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
-import { acceptConnections, defineCommand, flag } from '../../linux/lib/index.ts';
+import { acceptConnections, defineCommand, flag, printResult } from '../../linux/lib/index.ts';
 import { lenient } from './lenient-command.ts';
 
 /**
@@ -43,8 +43,10 @@ export const etcdHealth = defineCommand(
     helpFlags: '-h',
     flags: {
       clientUrls: flag.text('--listen-client-urls URLS', 'Listen on the port of the last URL (default: 2379)'),
+      showsVersion: flag.boolean('--version', "Print the version of the lab's etcd"),
     },
-    async run(process, { clientUrls }) {
+    async run(process, { clientUrls, showsVersion }) {
+      if (showsVersion) return printResult(process, 'etcd Version: 3.6.5 (built into Drydock, not the real etcd)');
       const port = Number(/:(\d+)$/.exec(clientUrls ?? '')?.[1] ?? 2379);
       serveGrpcHealth(process, port, '', () => true);
       await process.print(`This is not etcd. The lab's stand-in only answers gRPC health checks, on port ${port}.\n`);

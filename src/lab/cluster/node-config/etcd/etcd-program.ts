@@ -14,6 +14,7 @@ import { StartError } from './start-error.ts';
  * on while it runs. In any other pod it is the stand-in that answers gRPC probes.
  */
 export function etcdPrograms(cluster: ClusterAccess): (node: ConfiguredNode) => Program {
+  const standIn = programs.get('etcd') as Program;
   /** A restore ends the process that has begun it. The next process waits for it, and reports it. */
   let loading: Promise<string | undefined> | undefined;
   const finishLoading = async (process: Process) => {
@@ -25,7 +26,7 @@ export function etcdPrograms(cluster: ClusterAccess): (node: ConfiguredNode) => 
   };
   const run = async (node: ConfiguredNode, process: Process): Promise<void> => {
     const flags = parseEtcdFlags(process.args.slice(1));
-    if (flags.has('version')) return process.print('etcd Version: 3.6.5 (built into Drydock, not the real etcd)\n');
+    if (flags.has('version')) return void (await standIn(process));
     if (flags.has('help')) return process.print(`The lab's etcd acts on: --${effectiveFlags.join(', --')}\n`);
     const { files, network } = process.system;
     const settings = readClientSettings(flags, { files, ip: network.ip, tls: cluster.world.tls });
@@ -54,7 +55,6 @@ export function etcdPrograms(cluster: ClusterAccess): (node: ConfiguredNode) => 
       return 1;
     }
   };
-  const standIn = programs.get('etcd') as Program;
   return (node) => (process) =>
     node.isControlPlane && node.isStaticPod(process) ? runAndReport(node, process) : standIn(process);
 }
