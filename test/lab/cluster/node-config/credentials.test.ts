@@ -106,6 +106,13 @@ describe('on the control-plane node', () => {
     return () => lab.stop();
   });
 
+  it("the kubelet's serving certificate has an authority of its own", async () => {
+    const show = "openssl x509 -noout -text -in kubelet.crt | grep -oE '(Issuer:|Subject:|DNS|TLS Web).*'";
+    expect(await lab.ssh('node-1', `cd /var/lib/kubelet/pki; stat -c '%a %n' kubelet.*; ${show}`)).toMatch(
+      /^644 kubelet.crt\n600 kubelet.key\nIssuer: CN=node-1-ca@(\d+)\nSubject: CN=node-1@\1\nDNS:node-1\nTLS Web Server Authentication\n$/,
+    );
+  });
+
   it("openssl reads kubeadm's names", async () => {
     const show =
       "for f in apiserver apiserver-kubelet-client etcd/server; do openssl x509 -noout -text -in $f.crt; done | grep -oE '(Issuer:|Subject:|DNS|TLS Web).*'";

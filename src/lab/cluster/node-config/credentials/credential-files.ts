@@ -17,6 +17,7 @@ import {
   kubeletConfPath,
   kubeletLeaf,
   kubeletPemPath,
+  kubeletPkiFolder,
   kubernetesFolder,
   leaves,
   pkiFolder,
@@ -29,6 +30,7 @@ export function credentialFiles(cluster: KeyOwner, node: NodeIdentity): Promise<
     const kubelet = kubeletLeaf(node.name);
     return [
       ...kubeletCredentialFiles(node.name, bundle, await pairs.leaf(kubelet.commonName, 'ca', kubelet)),
+      ...(await kubeletServingFiles(pairs, node.name)),
       ...(node.isControlPlane ? await controlPlaneFiles(pairs, bundle) : []),
     ];
   });
@@ -41,6 +43,15 @@ export function kubeletCredentialFiles(node: string, bundle: string, pair: KeyPa
     publicFile(caPath, bundle),
     privateFile(kubeletPemPath, pair.certificatePem + pair.keyPem),
     privateFile(kubeletConfPath, nodeKubeconfig(bundle, kubeletLeaf(node).commonName, user)),
+  ];
+}
+
+/** Nothing reads these, because the lab's API server calls a kubelet without TLS. */
+export async function kubeletServingFiles(pairs: KeyPairs, node: string): Promise<NodeFile[]> {
+  const { certificatePem, keyPem } = await pairs.selfSigned(node);
+  return [
+    publicFile(`${kubeletPkiFolder}/kubelet.crt`, certificatePem),
+    privateFile(`${kubeletPkiFolder}/kubelet.key`, keyPem),
   ];
 }
 

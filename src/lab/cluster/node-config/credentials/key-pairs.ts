@@ -20,6 +20,8 @@ const renewBeforeMs = 30 * 24 * 60 * 60 * 1000;
 export interface KeyPairs {
   authority(name: AuthorityName): Promise<KeyPair>;
   leaf(name: string, signer: AuthorityName, spec: LeafSpec): Promise<KeyPair>;
+  /** A kubelet's serving certificate, followed by that of an authority whose key is thrown away. */
+  selfSigned(node: string): Promise<KeyPair>;
 }
 
 /** Runs `use`, and saves the pairs that were made for it. */
@@ -41,8 +43,22 @@ export function withKeyPairs<T>({ world, disks }: KeyOwner, use: (pairs: KeyPair
     return use({
       authority,
       leaf: (name, signer, spec) => load(name, async (key) => issueLeaf(await authority(signer), spec, port, key)),
+      selfSigned: (node) => load(`kubelet:${node}`, (key) => issueSelfSigned(node, port, key)),
     });
   });
+}
+
+/** Kubernetes: client-go, util/cert, GenerateSelfSignedCertKey. */
+async function issueSelfSigned(
+  node: string,
+  port: ReturnType<typeof certificatePort>,
+  keyPem?: string,
+): Promise<KeyPair> {
+  const seconds = Math.floor(port.clock.nowMs() / 1000);
+  const authority = await createAuthority(`${node}-ca@${seconds}`, port);
+  const spec: LeafSpec = { commonName: `${node}@${seconds}`, purpose: 'server', dnsNames: [node] };
+  const leaf = await issueLeaf(authority, spec, port, keyPem);
+  return { ...leaf, certificatePem: leaf.certificatePem + authority.certificatePem };
 }
 
 /** Certificates are valid in the computer's time, so a faster clock in the lab does not end them. */

@@ -8,8 +8,9 @@ export const kubernetesFolder = '/etc/kubernetes';
 export const pkiFolder = `${kubernetesFolder}/pki`;
 export const caPath = `${pkiFolder}/ca.crt`;
 export const kubeletConfPath = `${kubernetesFolder}/kubelet.conf`;
+export const kubeletPkiFolder = '/var/lib/kubelet/pki';
 /** The kubelet's certificate and key. */
-export const kubeletPemPath = '/var/lib/kubelet/pki/kubelet-client-current.pem';
+export const kubeletPemPath = `${kubeletPkiFolder}/kubelet-client-current.pem`;
 export const apiEndpoint = `${apiAddress.ip}:${apiAddress.port}`;
 
 const client = (commonName: string, organization?: string): LeafSpec => ({

@@ -5,7 +5,8 @@ import { nodes } from '../../../../kubernetes/api/index.ts';
 import { type Client, createClient, unlessGone } from '../../../../kubernetes/client/index.ts';
 import { type Process, unlessFileError } from '../../../../linux/kernel/index.ts';
 import { type Command, defineSubcommand, flag, printResult } from '../../../../linux/lib/index.ts';
-import { kubeletCredentialFiles } from '../credentials/credential-files.ts';
+import { kubeletCredentialFiles, kubeletServingFiles } from '../credentials/credential-files.ts';
+import { withKeyPairs } from '../credentials/key-pairs.ts';
 import { caPath, kubeletConfPath, kubernetesFolder } from '../credentials/layout.ts';
 import { joinFiles } from '../kubelet/default-files.ts';
 import { discover, type Discovery } from './discovery.ts';
@@ -140,7 +141,8 @@ async function startKubelet(host: KubeadmHost, process: Process, token: string, 
     );
   const pair = await requestKubeletCertificate(host, process, client);
   const settings = joinFiles(node);
-  const files = [...settings, ...kubeletCredentialFiles(node.name, authoritiesPem, pair)];
+  const serving = await withKeyPairs(cluster, (pairs) => kubeletServingFiles(pairs, node.name));
+  const files = [...settings, ...kubeletCredentialFiles(node.name, authoritiesPem, pair), ...serving];
   for (const { path } of settings) {
     const content = path.endsWith('.env') ? 'environment file with flags' : 'configuration';
     await process.print(`[kubelet-start] Writing kubelet ${content} to file "${path}"\n`);
