@@ -11,6 +11,9 @@ token:
   values: { token: abcdef.0123456789abcdef, hash: "sha256:0000000000000000000000000000000000000000000000000000000000000000" }
   wrong:
     - { do: [drydock ssh node-9 kubeadm token create], meets: unknown }
+    - do: [drydock ssh node-1 kubeadm token create abcdef.0123456789abcdef]
+      meets: fits
+      undo: [drydock ssh node-1 kubeadm token delete abcdef]
   instead:
     - drydock ssh node-1
     - { run: kubeadm token create --print-join-command, copies: hash }

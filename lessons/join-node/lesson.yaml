@@ -69,6 +69,13 @@ steps:
         cel: objects.exists(s, 'bootstrap-token-{{token}}'.startsWith(s.metadata.name + '.'))
         of: secrets
         namespace: kube-system
+      - id: fits
+        after: made
+        ssh: node-1
+        exec: >-
+          openssl x509 -pubkey -noout -in /etc/kubernetes/pki/ca.crt | grep -v KEY--- | base64 -d | sha256sum |
+          sed s/^/sha256:/
+        contains: "{{hash}}"
     mistakes:
       - id: unknown
         cel: size('{{token}}') > 1 && !objects.exists(s, 'bootstrap-token-{{token}}'.startsWith(s.metadata.name + '.'))

@@ -215,7 +215,8 @@ export function evaluateCheck(
       return evaluateFile(check, view);
     case 'exec':
       if (view.answer(check.id) === undefined) return { passed: false, isPending: true };
-      return { passed: view.answer(check.id)?.includes(check.contains) === true };
+      if (view.answer(check.id)?.includes(check.contains)) return passed;
+      return check.unmet === undefined ? { passed: false } : missing('{0}', check.unmet);
     case 'trial':
       return evaluateTrial(view.project?.state.reports.get(check.trial));
     case 'cel':
