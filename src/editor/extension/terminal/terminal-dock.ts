@@ -86,6 +86,18 @@ export async function undockTerminals(): Promise<boolean> {
   return terminals.length > 0;
 }
 
+/** VS Code ignores `dispose` of a terminal whose tab has changed groups and has not been in front since. Never rejects. */
+export async function closeTerminal(terminal: vscode.Terminal): Promise<void> {
+  terminal.dispose();
+  if (!docked.has(terminal)) return;
+  const isClosed = () => terminal.exitStatus !== undefined;
+  await untilTabs(isClosed);
+  // A tab has only its terminal's name.
+  const tabs = terminalTabs().filter(({ label }) => label === terminal.name);
+  if (!isClosed() && tabs.length === 1)
+    await vscode.window.tabGroups.close(tabs, true).then(undefined, () => undefined);
+}
+
 /** `show` returns before it has acted. VS Code answers in order, so a command's answer comes after that. */
 async function activate(terminal: vscode.Terminal): Promise<void> {
   terminal.show();

@@ -9,7 +9,7 @@ import type { QueuedCommand } from './command-queue.ts';
 import { createLabTerminals, type LabTerminals } from './lab-terminals.ts';
 import { createPanelMemory, type PanelMemory } from './panel-memory.ts';
 import { quoteCommand, syntaxOf } from './quote-command.ts';
-import { dockTerminal } from './terminal-dock.ts';
+import { closeTerminal, dockTerminal } from './terminal-dock.ts';
 import { type CommandEvent, type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 import { warnOfUnsavedFiles } from './unsaved-documents.ts';
 import { createUserTerminal, type UserTerminal } from './user-terminal.ts';
@@ -282,7 +282,7 @@ export class Terminals implements Disposable {
   }
 
   private close({ terminal }: TerminalTab): void {
-    terminal.dispose();
+    void closeTerminal(terminal);
     this.forget(terminal);
   }
 
