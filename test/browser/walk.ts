@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync, openSync } from 'node:fs';
+import { existsSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
+import manifest from '../../package.json' with { type: 'json' };
 import { plainFiles } from '../../scripts/browser.ts';
 import { ensureCodeServer, startCodeServer } from '../../scripts/code-server.ts';
 import { namedDesktopCode } from '../../scripts/desktop-code.ts';
@@ -91,7 +92,17 @@ export async function startVsCode(
   };
 }
 
+/** code-server ignores a setting with the scope `machine` or `machine-overridable` among the user's settings. */
+function writeMachineSettings({ userDataFolder, settings }: DesktopOptions): void {
+  const ofMachine = Object.entries(manifest.contributes.configuration.properties)
+    .filter(([, { scope }]) => scope.startsWith('machine'))
+    .map(([name]) => [name, settings[name]]);
+  mkdirSync(path.join(userDataFolder, 'Machine'), { recursive: true });
+  writeFileSync(path.join(userDataFolder, 'Machine', 'settings.json'), JSON.stringify(Object.fromEntries(ofMachine)));
+}
+
 async function serveTo(browser: Browser, options: DesktopOptions): Promise<Windows> {
+  writeMachineSettings(options);
   const logFile = openSync(`${options.userDataFolder}.log`, 'w');
   const running = await startCodeServer(await ensureCodeServer(console.error), { ...options, logFile });
   const context = await browser.newContext({ viewport, ...plainFiles });
