@@ -191,7 +191,7 @@ describe('multi-stage builds', () => {
     await promisify(execFile)(process.execPath, [program.cliPath, 'docker', 'build', '-t', `reader/${name}`, name], {
       cwd: home,
       env: { HOME: home, DRYDOCK_KUBECONFIG: cluster.kubeconfig },
-    });
+    }).catch((error) => expect.fail(error.stdout + error.stderr));
     await type('docker login -u reader -p secret');
     await type(`docker push reader/${name}`);
     await type(`kubectl run ${name} --image reader/${name} --port 80`);
