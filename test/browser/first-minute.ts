@@ -149,8 +149,19 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await run('curl');
   const terminals = page.locator('.terminal-wrapper.active:visible');
   await terminals.nth(1).getByText('Handling connection').first().waitFor(); // beside the terminal of curl
+  // Joining the two terminals gives each the focus. After the next step has appeared, they would get its answer.
+  await page.evaluate(`addEventListener('focusin', ({ target }) => {
+    if (target.closest('.xterm')) window.terminalFocusMs = Date.now();
+  })`);
+  await lesson.evaluate(`new MutationObserver(() => {
+    if (document.querySelector('h1').textContent.includes('A command from old texts')) window.stepMs ??= Date.now();
+  }).observe(document.body, { subtree: true, childList: true, characterData: true })`);
   await goOn('A command from old texts');
   await terminals.nth(1).waitFor({ state: 'detached' });
+  await page.locator('.editor-group-container.active .tab.active', { hasText: 'your first app' }).waitFor();
+  const lateMs =
+    (await page.evaluate<number>('window.terminalFocusMs ?? 0')) - (await lesson.evaluate<number>('stepMs'));
+  assert.ok(lateMs <= 0, `a terminal took the focus ${lateMs} ms after the step had appeared`);
   await run('kubectl run old');
   await said(page, 'unknown flag');
   await choose('It does not know the flag');

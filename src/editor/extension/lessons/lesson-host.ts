@@ -61,6 +61,8 @@ export class LessonHost {
   private project: LessonScene['project'];
   /** What the panel shows, as JSON. Most changes of the cluster do not change it. */
   private shown = '';
+  /** The page waits while this is true. Otherwise a terminal could get what the learner types into the next step. */
+  private isJoiningTerminals = false;
 
   /** The object in the text at which the learner's pointer or focus is. */
   private pointed: string | undefined;
@@ -289,7 +291,9 @@ export class LessonHost {
 
   /** What the panel shows now. */
   private show(): void {
-    if (!this.page.isReady) return;
+    if (!this.page.isReady || this.isJoiningTerminals) return;
+    const joined = arrangeTerminals(this.tools, this.state());
+    if (joined !== undefined) return void this.showAfter(joined);
     this.loadSummary().catch((error: unknown) => showWarning(sayReadError(error)));
     const { lessons, course, glossary } = this;
     const allButtons = readSettings().lessonButtons === 'all';
@@ -309,13 +313,19 @@ export class LessonHost {
     this.shown = shown;
     this.page.post({ type: 'lesson', lesson: view });
     pointGraph(this.tools, this.state(), view.step, this.pointed);
-    arrangeTerminals(this.tools, this.state()).catch((error: unknown) => this.fail(error));
     const { step, progress } = this.state();
     // The open step's answer stays out of all views and the editor.
     const scope = isLookingBack(this.lesson, progress) ? undefined : scopeOf(this.lesson);
     if (view.obstacle?.button === undefined)
       this.tools.reasons.hide(riddleOf(this.lesson, view.step, step), keptDownBy(step), scope);
     else this.tools.reasons.hide(undefined, []);
+  }
+
+  private async showAfter(joined: Promise<void>): Promise<void> {
+    this.isJoiningTerminals = true;
+    await joined.catch((error: unknown) => this.fail(error));
+    this.isJoiningTerminals = false;
+    this.show();
   }
 
   private initPage(): void {

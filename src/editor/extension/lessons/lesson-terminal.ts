@@ -42,12 +42,15 @@ export async function runInTerminal(
   await tools.terminal.run(text, await terminalPlaceOf(tools, lesson, keepsRunning ? own : undefined));
 }
 
-/** A step whose command keeps running shows two terminals. Other steps need the full width for kubectl's tables. */
-export async function arrangeTerminals(
+/**
+ * A step whose command keeps running shows two terminals. Other steps need the full width for kubectl's tables.
+ * Returns a promise if it joins them. Until that resolves, a terminal may take the focus.
+ */
+export function arrangeTerminals(
   { layout, terminal }: LessonTools,
   { lesson, step }: LessonState,
-): Promise<void> {
+): Promise<void> | undefined {
   layout.giveHeightTo(mainPaneOf(lesson, step.id));
-  if (step.commands.some(({ keepsRunning }) => keepsRunning)) layout.splitNewTerminals();
-  else if (await layout.joinTerminals()) terminal.revealIdle(lesson.id);
+  if (step.commands.some(({ keepsRunning }) => keepsRunning)) return void layout.splitNewTerminals();
+  return layout.joinTerminals()?.then((hasJoined) => (hasJoined ? terminal.revealIdle(lesson.id) : undefined));
 }

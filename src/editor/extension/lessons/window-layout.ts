@@ -140,9 +140,9 @@ export class WindowLayout implements Disposable {
     this.splitsTerminals = true;
   }
 
-  /** Makes the terminals tabs of one group again. Resolves to false if they were not split. */
-  async joinTerminals(): Promise<boolean> {
-    if (!this.splitsTerminals) return false;
+  /** Makes the terminals tabs of one group again. Undefined: they are not split. False: the learner has moved them. */
+  joinTerminals(): Promise<boolean> | undefined {
+    if (!this.splitsTerminals) return undefined;
     this.splitsTerminals = false;
     return this.mutex(async () => {
       const { all } = vscode.window.tabGroups;
