@@ -3,7 +3,6 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { goOn } from './take-lesson.ts';
 import { applyInExplorer, partsOf, startVsCode, type Step, type Walk } from './walk.ts';
 
 const podOf = (name: string, image: string): string =>
@@ -85,8 +84,17 @@ async function mapSteps(page: Page, step: Step): Promise<void> {
     await picture('67-link-later-step');
     const title = await lesson.locator('h1').innerText();
     await lesson.locator('.option').first().click();
-    await goOn(lesson);
-    await lesson.locator('h1', { hasNotText: title }).waitFor(); // a new step takes the focus, also from the palette
+    // On a slow computer, the next step appears when the learner is already elsewhere.
+    const next = lesson.locator('[data-focus=next]:not([aria-disabled])');
+    await next.waitFor();
+    await lesson.locator('.note').scrollIntoViewIfNeeded();
+    await page.keyboard.press('F1');
+    await page.locator('.quick-input-widget input:focus').waitFor();
+    await next.dispatchEvent('click');
+    await lesson.locator('h1', { hasNotText: title }).waitFor();
+    assert.equal(await lesson.evaluate('document.hasFocus()'), false, 'the step takes the focus from the palette');
+    await page.keyboard.press('Escape');
+    await lesson.locator('h1:focus').waitFor();
     const done = (await openMap()).locator('.done .step-link').first();
     await done.waitFor();
     await picture('67-link-documents');

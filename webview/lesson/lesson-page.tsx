@@ -28,8 +28,6 @@ export interface PageState extends Surroundings {
   readonly lesson?: LessonView;
   /** For screen readers: what has just passed. */
   readonly announcement: string;
-  /** The step with which the page opens does not take the focus from other parts of the window. */
-  readonly isFirstStep: boolean;
 }
 
 interface PageProps {
@@ -78,9 +76,6 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
   const notes = useNotes(main, lesson.note);
   /** How often the learner has pressed Next before the step was done. */
   const [tries, setTries] = useState(0);
-  useLayoutEffect(() => {
-    if (!state.isFirstStep) main.current?.querySelector('h1')?.focus({ preventScroll: true });
-  }, []);
   useFocusRecovery(main);
 
   const showsSummary = summary !== undefined;

@@ -10,7 +10,7 @@ import { lessonStyles } from './styles.ts';
 
 addStyles(pageStyles + lessonStyles);
 const send = openChannel<LessonHostMessage, LessonPanelMessage>((message) => show(reduce(state, message)));
-let state: PageState = { cluster: 'starting', announcement: '', isFirstStep: true };
+let state: PageState = { cluster: 'starting', announcement: '' };
 
 function reduce(before: PageState, message: LessonHostMessage): PageState {
   switch (message.type) {
@@ -24,9 +24,7 @@ function reduce(before: PageState, message: LessonHostMessage): PageState {
     case 'lesson': {
       const { lesson } = message;
       const next = { ...before, lesson, problem: undefined };
-      if (before.lesson === undefined) return next;
-      if (before.lesson.id !== lesson.id || before.lesson.step.id !== lesson.step.id)
-        return { ...next, isFirstStep: false };
+      if (before.lesson?.id !== lesson.id || before.lesson.step.id !== lesson.step.id) return next;
       return { ...next, announcement: describeProgress(before.lesson, lesson) || before.announcement };
     }
   }
