@@ -106,7 +106,6 @@ async function takeLesson(page: Page, lab: string, home: string, lesson: Lesson)
   try {
     for (const [index, script] of parseLearnerScript(readCourseFile(lesson.id, 'learner.yaml'), lesson).entries()) {
       await panel.locator('h1', { hasText: own.state.step.title }).waitFor();
-      if (lesson.steps[index - 1]?.commands.some(({ keepsRunning }) => keepsRunning)) await untilFocusRests(page);
       if (own.state.step.checks.length > 0) await untilBaseline(page, lab, lesson.id, own.state.step.id);
       await takeStep(desk, lesson.milestone ? { ...script, wrong: [] } : script);
       await flush();
@@ -125,16 +124,6 @@ async function takeLesson(page: Page, lab: string, home: string, lesson: Lesson)
   } finally {
     store.dispose();
   }
-}
-
-/** While the window joins two terminals, the focus passes through them. Text for the lesson's page would land there. */
-function untilFocusRests(page: Page): Promise<void> {
-  let restingLooks = 0;
-  const rests = async () => {
-    restingLooks = (await page.locator('.xterm:focus-within').count()) === 0 ? restingLooks + 1 : 0;
-    return restingLooks === 15;
-  };
-  return until(() => 'the focus stays in a terminal', rests, 100);
 }
 
 /** Waits until the window has set the lesson's scene. */
