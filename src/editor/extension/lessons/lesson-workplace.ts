@@ -69,27 +69,23 @@ export async function openLessonFile(
   if (!filesOf(lesson).includes(file.path)) throw new ProtocolError('the lesson has no such file');
   const folder = await library.folderOf(lesson);
   const document = await vscode.workspace.openTextDocument(vscode.Uri.file(path.join(folder, file.path)));
-  const editor = await vscode.window.showTextDocument(document, { viewColumn, preview: false });
+  const editor = await layout.showFile(() => vscode.window.showTextDocument(document, { viewColumn, preview: false }));
   const selection = file.lineWith === undefined ? undefined : await prepareMark(file.lineWith, editor);
-  if (selection !== undefined) editor.selection = new vscode.Selection(selection.start, selection.end);
-  await layout.untilResized();
-  // VS Code rebuilds its groups to resize them, and the editor can lose the focus.
-  if (vscode.window.activeTextEditor === editor)
-    await vscode.commands.executeCommand('workbench.action.focusActiveEditorGroup');
   if (selection === undefined) return;
+  editor.selection = new vscode.Selection(selection.start, selection.end);
   // Scrolls as little as it can: the lines above explain the mark, and the Apply link is above the first one.
   if (!editor.visibleRanges.some((range) => range.contains(selection))) editor.revealRange(selection);
 }
 
 /** Opens a file for the learner's own manifests, in the terminal's folder. At first it is empty. */
 export async function openScratchFile(
-  { library }: Workplace,
+  { library, layout }: Workplace & { readonly layout: WindowLayout },
   lesson: Lesson,
   viewColumn: vscode.ViewColumn,
 ): Promise<void> {
   const file = path.join(await library.folderOf(lesson), scratchFile);
   await writeFile(file, '', { flag: 'a' });
-  await vscode.window.showTextDocument(vscode.Uri.file(file), { viewColumn, preview: false });
+  await layout.showFile(() => vscode.window.showTextDocument(vscode.Uri.file(file), { viewColumn, preview: false }));
 }
 
 /** Writes a summary's file into the terminal's folder, and returns its URI. An existing file is kept as it is. */

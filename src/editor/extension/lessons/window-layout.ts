@@ -130,9 +130,15 @@ export class WindowLayout implements Disposable {
     this.resizeRows();
   }
 
-  /** Resolves when the rows have the heights for what they show now. */
-  untilResized(): Promise<void> {
-    return this.mutex(async () => undefined);
+  /**
+   * Gives the rows their heights for a file, and then calls `show`. Resizing afterwards would move the focus to the
+   * active group, and a click in the lesson makes its group the active one up to 250 ms late.
+   */
+  showFile<T>(show: () => PromiseLike<T>): Promise<T> {
+    return this.mutex(async () => {
+      await this.sizeRowsFor(() => (this.stepPane === 'editor' ? 'editor' : 'graph'));
+      return show();
+    });
   }
 
   /** Until `joinTerminals`, a second terminal opens beside the first one. */
@@ -187,21 +193,30 @@ export class WindowLayout implements Disposable {
     return applies ? this.stepPane : 'graph';
   }
 
-  private resizeRows(): void {
-    const isDue = (): boolean =>
+  private needsResizeFor(pane: Pane): boolean {
+    return (
       this.isInPlace &&
-      this.mainPane !== this.sizedFor &&
-      vscode.window.tabGroups.all.some(({ viewColumn, tabs }) => viewColumn === Three && tabs.some(isTerminalTab));
-    if (!isDue()) return;
-    this.mutex(async () => {
-      const before = await getLayout();
-      if (!isDue()) return;
-      this.sizedFor = this.mainPane;
-      const layout = withHeightFor(before, this.sizedFor, terminalRowPx(), this.terminalShare);
-      if (layout === undefined) return;
-      this.terminalShare = terminalShareOf(layout);
-      await setLayout(layout);
-    }).catch((error: unknown) => this.tools.log.error(messageOf(error)));
+      pane !== this.sizedFor &&
+      vscode.window.tabGroups.all.some(({ viewColumn, tabs }) => viewColumn === Three && tabs.some(isTerminalTab))
+    );
+  }
+
+  private resizeRows(): void {
+    if (!this.needsResizeFor(this.mainPane)) return;
+    this.mutex(() => this.sizeRowsFor(() => this.mainPane)).catch((error: unknown) =>
+      this.tools.log.error(messageOf(error)),
+    );
+  }
+
+  /** Asks for the pane after VS Code has answered, because the tabs may change meanwhile. */
+  private async sizeRowsFor(paneNow: () => Pane): Promise<void> {
+    const before = await getLayout();
+    if (!this.needsResizeFor(paneNow())) return;
+    this.sizedFor = paneNow();
+    const layout = withHeightFor(before, this.sizedFor, terminalRowPx(), this.terminalShare);
+    if (layout === undefined) return;
+    this.terminalShare = terminalShareOf(layout);
+    await setLayout(layout);
   }
 
   private async keep(own: OwnLayout | undefined): Promise<void> {
