@@ -151,7 +151,7 @@ async function laterOn(page: Page, lab: string, own: Layout, step: Step): Promis
   await step('it also comes back after a reload, with the lesson’s tab hidden', async () => {
     await openLesson(page);
     await expectLayout(page, inFront, [title, graph, title]);
-    await page.locator('.tab .label-name', { hasText: 'kubia-rc.yaml' }).click(); // the tabs may still scroll
+    await page.locator('.tab .monaco-icon-label', { hasText: 'kubia-rc.yaml' }).click(); // the tabs may still scroll
     // In a browser, VS Code stores a window's state only every few seconds, and not at a reload.
     if (!namedDesktopCode) await untilStored(page, lab, 'memento/workbench.parts.editor', hasHiddenLesson);
     page.once('dialog', (dialog) => void dialog.accept());
