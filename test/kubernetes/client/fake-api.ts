@@ -227,6 +227,7 @@ export class FakeApi implements Transport {
     const object = { ...merged, metadata: { ...merged.metadata, generation } };
     const isGone =
       object.metadata.deletionTimestamp !== undefined &&
+      !object.metadata.deletionGracePeriodSeconds &&
       (object.metadata.finalizers ?? []).length === 0 &&
       (request.resource !== 'namespaces' || request.subresource === 'finalize');
     if (isGone) return this.write('DELETED', request.resource, object);

@@ -120,7 +120,10 @@ it('preempts only the pods that are in the way of a static pod, and never evicts
 it('slows down if something deletes every mirror pod', async () => {
   const harness = await new Harness().start({ filePods: [filePod()] });
   let deletions = 0;
-  for (; deletions < 50 && harness.find(mirror); deletions++) await harness.delete(mirror);
+  for (; deletions < 50 && harness.find(mirror); deletions++) {
+    await harness.delete(mirror);
+    await harness.advance(300);
+  }
   expect(deletions).toBe(5);
   await harness.advance(11_000);
   expect(harness.states(mirror)).toEqual({ c: 'running' });

@@ -1,8 +1,9 @@
 import type { Disposable } from '../../../base/index.ts';
-import { hasReason, type Pod } from '../../../kubernetes/api/index.ts';
+import { controllerOf, hasReason, type Pod } from '../../../kubernetes/api/index.ts';
 import type { ResourceClient } from '../../../kubernetes/client/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import type { PodDriver } from './pod-driver.ts';
+import { removalDelayMs } from './removal-delay.ts';
 
 /**
  * Writes the status of pods to the API server. Each pod has one write at a time; later changes go into the next write.
@@ -28,7 +29,7 @@ export function createStatusManager({ pods, clock, onError }: StatusManagerOptio
   let isDisposed = false;
   const dirty = new Set<PodDriver>();
   const writing = new Set<PodDriver>();
-  const retries = new Set<Disposable>();
+  const timers = new Set<Disposable>();
   let flushing: Disposable | undefined;
 
   /** All changes in one turn of the event loop go into one write. */
@@ -78,20 +79,25 @@ export function createStatusManager({ pods, clock, onError }: StatusManagerOptio
     }
   };
   const finish = (driver: PodDriver) => {
+    if (!driver.worker.isFinished || driver.pod.metadata.deletionTimestamp === undefined) return;
+    if (controllerOf(driver.pod)?.kind === 'StatefulSet') schedule(removalDelayMs(clock), () => remove(driver));
+    else remove(driver);
+  };
+  const remove = (driver: PodDriver): void => {
     const { metadata } = driver.pod;
-    if (!driver.worker.isFinished || metadata.deletionTimestamp === undefined) return;
     pods.delete(metadata, { gracePeriodSeconds: 0, preconditions: { uid: metadata.uid } }).catch((error: unknown) => {
       if (hasReason(error, 'NotFound', 'Conflict') || isDisposed) return;
       onError(error);
       retryLater(driver);
     });
   };
-  const retryLater = (driver: PodDriver) => {
-    const timer = clock.schedule(retryMs, () => {
-      retries.delete(timer);
-      touch(driver);
+  const retryLater = (driver: PodDriver) => schedule(retryMs, () => touch(driver));
+  const schedule = (delayMs: number, run: () => void): void => {
+    const timer = clock.schedule(delayMs, () => {
+      timers.delete(timer);
+      run();
     });
-    retries.add(timer);
+    timers.add(timer);
   };
   const touch = (driver: PodDriver) => {
     if (isDisposed) return;
@@ -103,7 +109,7 @@ export function createStatusManager({ pods, clock, onError }: StatusManagerOptio
     dispose() {
       isDisposed = true;
       flushing?.dispose();
-      for (const timer of retries) timer.dispose();
+      for (const timer of timers) timer.dispose();
       dirty.clear();
     },
   };

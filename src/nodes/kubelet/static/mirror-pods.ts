@@ -10,6 +10,7 @@ import {
 } from '../../../kubernetes/api/index.ts';
 import { type Lister, objectKey, type ResourceClient, unlessGone } from '../../../kubernetes/client/index.ts';
 import type { Clock } from '../../../platform/index.ts';
+import { removalDelayMs } from '../pod/removal-delay.ts';
 
 /** When the kubelet first saw a static pod. */
 export const seenAnnotation = 'kubernetes.io/config.seen';
@@ -53,7 +54,7 @@ export class MirrorPods implements Disposable {
   private readonly options: MirrorOptions;
   private readonly retries = new Map<string, Disposable>();
   private readonly creations = new Map<string, { timesMs: readonly number[]; refusal?: string | undefined }>();
-  private isDisposed = false;
+  private readonly disposal = new AbortController();
 
   constructor(options: MirrorOptions) {
     this.options = options;
@@ -81,18 +82,24 @@ export class MirrorPods implements Disposable {
   }
 
   dispose(): void {
-    this.isDisposed = true;
+    this.disposal.abort();
     for (const timer of this.retries.values()) timer.dispose();
   }
 
+  private get isDisposed(): boolean {
+    return this.disposal.signal.aborted;
+  }
+
   private async write(key: string): Promise<void> {
-    const { pods, lister, find } = this.options;
+    const { pods, lister, find, clock } = this.options;
     const [namespace, name = ''] = key.split('/');
     const mirror = lister.get(namespace, name);
     const wanted = find(key);
     if (wanted === undefined) this.creations.delete(key);
     if (mirror === undefined || !isMirrorPod(mirror)) return wanted && this.create(key, wanted);
     const { annotations, deletionTimestamp, uid } = mirror.metadata;
+    if (wanted && deletionTimestamp) await clock.sleep(removalDelayMs(clock), this.disposal.signal);
+    if (this.isDisposed) return;
     if (!wanted || deletionTimestamp || annotations?.[mirrorAnnotation] !== wanted.hash || wanted.isOutdated(mirror))
       return void (await pods.delete(mirror.metadata, { gracePeriodSeconds: 0, preconditions: { uid } }));
     const status = wanted.status(mirror);

@@ -50,7 +50,7 @@ it('a static pod follows its file, and outlives its mirror pod and its container
   const first = await getMirror();
   expect([first.metadata.labels, foldersOf(first)]).toEqual([{ app: 'shop' }, []]);
   await lab.passUntil(lab.client.resource(pods).delete(mirror));
-  await lab.advance(100);
+  await lab.advance(400);
   expect((await getMirror()).metadata.uid).not.toBe(first.metadata.uid);
   expect(await listed()).toEqual(['shop-node-2 Running 0']);
   expect(await ssh(`crictl stop ${containerId} >/dev/null; sleep 20; ${attempts}`)).toBe('1\n');
