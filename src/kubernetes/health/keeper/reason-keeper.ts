@@ -172,7 +172,8 @@ function suspectsOf(
       hasChanged ||= !jsonEqual(old.metadata.labels, object.metadata.labels);
     },
     onDelete(object) {
-      if (suspects.delete(object.metadata.uid ?? '')) hasChanged = true;
+      suspects.delete(object.metadata.uid ?? '');
+      hasChanged = true; // a healthy object counts too: a finished pod may have been the last to use a claim
     },
     onBatchEnd() {
       if (hasChanged) changed();
