@@ -77,7 +77,9 @@ export async function play(script: string, folder: string, run: (line: string) =
 
 /** Without our hints and warning of unknown images, and without the real one's log lines. */
 export const withoutExtras = (output: string) =>
-  output.replace(/^Hint: [^]*(?=^\[exit)|^WARNING: This lab can't run [^]*?Ctrl-C stops it\.\n|^level=.*\n/gm, '');
+  output
+    .replace(/^Hint: [^]*(?=^\[exit)|^WARNING: This lab can't run [^]*?Ctrl-C stops it\.\n|^level=.*\n/gm, '')
+    .replace(/^I\d{4} .*watch stream: context canceled.*\n/gm, ''); // it sometimes logs that it ended its own watch
 
 const withoutChance = (output: string) =>
   output
