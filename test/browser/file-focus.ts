@@ -4,7 +4,7 @@ import { closeWelcome } from '../../scripts/browser.ts';
 import { until } from '../../scripts/lesson/learner.ts';
 import { openLesson } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
-import { startVsCode, type Walk } from './walk.ts';
+import { startVsCode, type Walk, waitMsMax } from './walk.ts';
 
 /** A learner on a slow laptop opens a lesson's file, for which the rows are resized. */
 export async function fileFocusWalk(walk: Walk): Promise<void> {
@@ -14,29 +14,44 @@ export async function fileFocusWalk(walk: Walk): Promise<void> {
     await page.setViewportSize({ width: 1366, height: 768 });
     await closeWelcome(page);
     const height = async () => (await page.locator('.editor-group-container').nth(1).boundingBox())?.height ?? 0;
+    const lesson = await openLesson(page, "Project 1: the guestbook's front end");
+    const link = lesson.locator('main button, main .link').filter({ hasText: 'web.yaml' }).first();
+    const editor = page.locator('.monaco-editor.focused[data-uri$="/web.yaml"]');
     await walk.step('a file gets the focus, also if VS Code hears late of the click in the lesson', async () => {
-      const lesson = await openLesson(page, "Project 1: the guestbook's front end");
       await terminalOf(page).prompt();
       const before = await height();
       await reportFocusLate(lesson);
-      await lesson.locator('main button, main .link').filter({ hasText: 'web.yaml' }).first().click();
+      await link.click();
       await until(
         () => 'the editor gets no more height',
         async () => (await height()) > before,
       );
-      await page.locator('.monaco-editor.focused[data-uri$="/web.yaml"]').waitFor();
+      await editor.waitFor();
+    });
+    await walk.step('Ctrl+S saves that file, if VS Code hears of the click within half a second', async () => {
+      await reportFocusLate(lesson, 500);
+      await link.click();
+      await editor.waitFor();
+      await page.keyboard.type('# mine');
+      await page.locator('.tab.dirty', { hasText: 'web.yaml' }).waitFor();
+      await page.keyboard.press('Control+S');
+      await page.locator('.tab:not(.dirty)', { hasText: 'web.yaml' }).waitFor({ timeout: 20_000 });
     });
   } finally {
     await code.stop();
   }
 }
 
-/** A webview polls for the focus. This gives it the focus, and holds its report back until it has lost it again. */
-async function reportFocusLate(lesson: Frame): Promise<void> {
+/**
+ * A webview polls for the focus. This gives it the focus, and holds its report back until it has lost it again, but at
+ * most so long after the next click.
+ */
+async function reportFocusLate(lesson: Frame, delayMsMax = waitMsMax): Promise<void> {
   const host = lesson.parentFrame() as Frame;
   await terminalOf(lesson.page()).focus();
   await host.evaluate('new Promise((done) => setTimeout(done, 300))'); // after its next poll
   await host.evaluate(`{
+    window.isReportHeld = false;
     const { prototype } = MessagePort;
     const { postMessage } = prototype;
     prototype.postMessage = function (...args) {
@@ -44,7 +59,10 @@ async function reportFocusLate(lesson: Frame): Promise<void> {
       prototype.postMessage = postMessage;
       window.isReportHeld = true;
       const { contentWindow } = document.querySelector('#active-frame');
-      contentWindow.addEventListener('blur', () => postMessage.apply(this, args), { once: true });
+      new Promise((release) => {
+        contentWindow.addEventListener('blur', release);
+        contentWindow.addEventListener('click', () => setTimeout(release, ${delayMsMax}), true);
+      }).then(() => postMessage.apply(this, args));
     };
   }`);
   await lesson.locator('h1').click();

@@ -94,7 +94,7 @@ export async function takeLesson(
     if ('file' in action) {
       const file = path.join(lab, '..', 'lessons', id, action.file);
       await panel.locator('.link', { hasText: path.basename(file) }).click();
-      await page.locator('.tab.active', { hasText: path.basename(file) }).waitFor();
+      await page.locator(`.monaco-editor.focused[data-uri$="/${path.basename(file)}"]`).waitFor();
       writeFileSync(file, textAfter(action, path.join(lessonsFolder, id), path.join(lab, '..', 'lessons', id)));
     }
     if (!('run' in action)) return;

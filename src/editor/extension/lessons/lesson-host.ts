@@ -380,7 +380,7 @@ export class LessonHost {
         this.pointed = message.object;
         return this.show();
       default: {
-        const shown = { state: this.state(), summary: this.summaries.get(lesson), column: panel.viewColumn };
+        const shown = { state: this.state(), summary: this.summaries.get(lesson), panel };
         return answerWindowRequest(this.tools, shown, message);
       }
     }

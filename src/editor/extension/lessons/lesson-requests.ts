@@ -4,7 +4,7 @@ import type { LessonPanelMessage } from '../../protocol/index.ts';
 import { revealProjectFolder } from '../project/project-folder.ts';
 import { columnBeside } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
-import type { Asked } from '../ui/panel.ts';
+import { type Asked, untilActive } from '../ui/panel.ts';
 import { tell } from '../ui/short-notices.ts';
 import { refOfFound } from './lesson-pointer.ts';
 import { createSummaryFile, openLessonFile, openScratchFile, terminalPlaceOf } from './lesson-workplace.ts';
@@ -15,7 +15,7 @@ import type { LessonTools } from './lesson-tools.ts';
 interface ShownLesson {
   readonly state: LessonState;
   readonly summary: LessonSummary | undefined;
-  readonly column: vscode.ViewColumn | undefined;
+  readonly panel: vscode.WebviewPanel;
 }
 
 /** Does what a lesson's page asks of the rest of the window. None of these requests changes the lesson's session. */
@@ -25,7 +25,8 @@ export async function answerWindowRequest(
   message: Asked<LessonPanelMessage>,
 ): Promise<void> {
   const { cluster, terminal, graph } = tools;
-  const { state, column } = shown;
+  const { state, panel } = shown;
+  const column = panel.viewColumn;
   const { lesson } = state;
   switch (message.type) {
     case 'startCluster':
@@ -56,6 +57,7 @@ export async function answerWindowRequest(
     case 'copyCode':
       return copyCode(tools, lesson);
     case 'openScratchFile':
+      await untilActive(panel);
       await tools.layout.makeRoomAboveTerminal();
       return openScratchFile(tools, lesson, columnBeside(column));
     case 'openExamTask':
@@ -63,6 +65,7 @@ export async function answerWindowRequest(
     case 'endExam':
       return void vscode.commands.executeCommand('drydock.endExam');
     case 'openFile':
+      await untilActive(panel);
       await tools.layout.makeRoomAboveTerminal();
       return openLessonFile(tools, lesson, message, columnBeside(column));
     case 'showProjectFolder':
@@ -80,7 +83,7 @@ export async function answerWindowRequest(
 
 async function handleSummaryFile(
   tools: LessonTools,
-  { state, summary, column }: ShownLesson,
+  { state, summary, panel }: ShownLesson,
   action: `${'create' | 'open' | 'copy'}SummaryFile`,
 ): Promise<void> {
   const { lesson } = state;
@@ -90,6 +93,8 @@ async function handleSummaryFile(
     await vscode.env.clipboard.writeText(`${file.content}\n`);
     return tell(t('Copied: {0}', file.name));
   }
+  const column = panel.viewColumn;
+  if (action === 'openSummaryFile') await untilActive(panel);
   const uri = await createSummaryFile(tools, lesson, file);
   if (action === 'createSummaryFile') return;
   // The clean-up has moved the terminal out of the file's folder.

@@ -10,6 +10,8 @@ type PanelName = 'course' | 'dashboard' | 'graph' | 'lesson' | 'preview' | 'welc
 
 /** A page that is covered at once may never load. */
 const loadMsMax = 3000;
+/** A page may send a request without having the focus. */
+const activationMsMax = 2000;
 
 /** What every panel needs. */
 export interface PanelTools {
@@ -48,14 +50,26 @@ export function uncoverPanel(panel: vscode.WebviewPanel | undefined, besides: vs
 
 /** Resolves at the first message of a new panel's page, when the panel is closed, or after three seconds. */
 export function untilLoaded(panel: vscode.WebviewPanel): Promise<void> {
+  return untilEvent(panel, panel.webview.onDidReceiveMessage, loadMsMax);
+}
+
+/**
+ * Resolves when VS Code has heard of a click in the page, for which it polls every 250 ms. If it hears only after an
+ * editor has opened, the editor keeps the focus but the panel is active, and Ctrl+S saves nothing.
+ */
+export async function untilActive(panel: vscode.WebviewPanel): Promise<void> {
+  if (!panel.active) await untilEvent(panel, panel.onDidChangeViewState, activationMsMax);
+}
+
+function untilEvent(panel: vscode.WebviewPanel, event: vscode.Event<unknown>, waitMsMax: number): Promise<void> {
   return new Promise((resolve) => {
     const end = () => {
       clearTimeout(timer);
       for (const listener of listeners) listener.dispose();
       resolve();
     };
-    const timer = setTimeout(end, loadMsMax);
-    const listeners = [panel.webview.onDidReceiveMessage(end), panel.onDidDispose(end)];
+    const timer = setTimeout(end, waitMsMax);
+    const listeners = [event(end), panel.onDidDispose(end)];
   });
 }
 
