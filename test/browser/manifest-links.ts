@@ -51,10 +51,15 @@ export async function linkSteps(page: Page, step: Step): Promise<void> {
   const rows = page.locator('.codelens-decoration:visible');
   const assertRowsFit = async (): Promise<void> => {
     const edge = await page.locator('.editor-instance .decorationsOverviewRuler').first().boundingBox();
-    for (const row of await rows.all()) {
-      const last = await row.locator('a').last().boundingBox();
-      assert.ok(last !== null && edge !== null && last.x + last.width <= edge.x, await row.innerText());
-    }
+    // In one call, because VS Code replaces a row's links when their texts change.
+    const links = await page.evaluate<{ text: string; right: number }[]>(
+      `[...document.querySelectorAll('.codelens-decoration a')].map((a) => ({ text: a.innerText, right: a.getBoundingClientRect().right }))`,
+    );
+    assert.ok(edge !== null && links.some(({ right }) => right > 0), 'no links are shown');
+    assert.deepEqual(
+      links.filter(({ right }) => right > edge.x),
+      [],
+    );
   };
   await step('one key applies all manifests of a file, and their links fit beside the graph', async () => {
     await runCommand(page, 'View: Close All Editors');
