@@ -1,7 +1,7 @@
 import type { Clock } from '../../../platform/index.ts';
 
 /**
- * How long a deleted pod stays if another pod will take its name: 250 ms of the machine's time. `kubectl delete` 1.34
+ * How long a deleted mirror pod or StatefulSet's pod stays: 250 ms of the machine's time. `kubectl delete` 1.34
  * reads the pod, then lists it by name to watch it. If it is replaced in between, kubectl waits forever for the new
  * pod to go. A real node is too slow for that to be common.
  */
