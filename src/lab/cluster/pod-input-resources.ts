@@ -15,11 +15,16 @@ export const podInputResources = (
 ): readonly (readonly [string, ComputedResource])[] => [
   ['staleinputs.lab.drydock.dev', store.add(new StaleInputs(machineClock, () => machines().podInputs(), images))],
   ['accessreports.lab.drydock.dev', store.add(accessReportsOf(machineClock, machines))],
-  [
-    'nodeconfigs.lab.drydock.dev',
-    Object.assign(store.add(new PolledObjects(machineClock, () => machines().configs.loaded?.objects() ?? [])), {
-      beforeDelete: (name: string) => machines().configs.openIfExists(name),
-      delete: async (name: string) => machines().configs.get(name)?.repair(),
-    }),
-  ],
+  ['nodeconfigs.lab.drydock.dev', store.add(nodeConfigsOf(machineClock, machines))],
 ];
+
+function nodeConfigsOf(machineClock: Clock, machines: () => Machines): PolledObjects & ComputedResource {
+  const objects = new PolledObjects(machineClock, () => machines().configs.loaded?.objects() ?? []);
+  return Object.assign(objects, {
+    beforeDelete: (name: string) => machines().configs.openIfExists(name),
+    async delete(name: string) {
+      await machines().configs.get(name)?.repair();
+      objects.refresh();
+    },
+  });
+}

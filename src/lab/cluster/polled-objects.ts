@@ -44,6 +44,11 @@ export class PolledObjects implements ComputedResource, Disposable {
     });
   }
 
+  /** Tells the watchers of changes now. */
+  refresh(): void {
+    this.shown.set(this.compute().map((object) => ({ object })));
+  }
+
   dispose(): void {
     this.timer?.dispose();
   }
@@ -53,9 +58,5 @@ export class PolledObjects implements ComputedResource, Disposable {
       this.plan();
       this.refresh();
     });
-  }
-
-  private refresh(): void {
-    this.shown.set(this.compute().map((object) => ({ object })));
   }
 }

@@ -186,3 +186,20 @@ it("names a pasted character in a manifest, and in the kubelet's configuration",
   await lab.ssh('node-2', `${paste} /var/lib/kubelet/config.yaml; systemctl restart kubelet`);
   expect((await lab.status('node-2')).kubelet.message).toMatch('no-break space');
 });
+
+it('tells watchers of a repair before it answers', async () => {
+  await lab.ssh('node-2', 'kubeadm reset -f');
+  const states: string[] = [];
+  const watch = lab.client.resource(nodeConfigs).watch(
+    { fieldSelector: 'metadata.name=node-2' },
+    {
+      onEvents: (events) => void states.push(...events.map(({ object }) => object.status.kubelet.state)),
+      onClose: () => undefined,
+    },
+  );
+  await lab.advance(100);
+  expect(states.at(-1)).toBe('NotJoined');
+  await lab.repair('node-2');
+  expect(states.at(-1)).toBe('Running');
+  watch.dispose();
+});
