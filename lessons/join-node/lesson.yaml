@@ -7,7 +7,9 @@ start: [start/machine.yaml, start/web.yaml]
 resources: [machines.lab.drydock.dev/node-9]
 nodes:
   setUp:
-    - { ssh: node-1, run: "kubectl get namespaces,secrets,csr -n kube-system -o name > /var/lib/before-join-node" }
+    # If kubectl fails, there is no file, and the clean-up deletes nothing.
+    - ssh: node-1
+      run: names=$(kubectl get secrets,csr -n kube-system -o name) && echo "$names" > /var/lib/before-join-node
   cleanUp:
     # Tokens and CSRs have random names. Those from before the lesson stay.
     - ssh: node-1

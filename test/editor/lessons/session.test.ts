@@ -10,7 +10,7 @@ import { root } from '../../../scripts/root.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { setControlPlanes } from '../../../src/editor/extension/break/etcd-members.ts';
 import { copyLessonFiles, lessonKubeconfig } from '../../../src/editor/extension/lessons/lesson-files.ts';
-import { createLessonReach } from '../../../src/editor/extension/lessons/lesson-reach.ts';
+import { createLessonReach, runOnNode } from '../../../src/editor/extension/lessons/lesson-reach.ts';
 import { createLessonScene, SceneError } from '../../../src/editor/extension/lessons/lesson-scene.ts';
 import { connectSession } from '../../../src/editor/extension/connection/session.ts';
 import { noProgress, startLessonSession } from '../../../src/editor/lessons/index.ts';
@@ -157,6 +157,18 @@ it('counts a restart of the lab only when the step has asked for it', { timeout 
     return passes('killed');
   };
   expect([await counts([]), await counts(['note'])]).toEqual([false, true]);
+});
+
+it('removes only the tokens made during join-node, also after a failed set-up', { timeout }, async () => {
+  const createToken = async () => (await runOnNode(cluster, 'node-1', 'kubeadm token create')).trim();
+  const old = await createToken();
+  await runOnNode(cluster, 'node-1', 'echo x > /root/.kube/config');
+  const { session } = await open('join-node');
+  expect(session.state.scene).toBeInstanceOf(Error);
+  await session.reset();
+  await createToken();
+  await session.cleanUp();
+  expect((await runOnNode(cluster, 'node-1', 'kubeadm token list')).match(/^\w{6}\.\w{16}/gm)).toEqual([old]);
 });
 
 it('keeps what the learner sets with kubectl config', { timeout }, async () => {
