@@ -26,7 +26,7 @@ export {
   taskInExam,
 } from './exam-code.ts';
 export { exportFileName, pupilNameOf } from './export-name.ts';
-export { kindOfTask, taskTextOf } from './task.ts';
+export { kindOfTask, taskTextOf, withoutEarlierRepair } from './task.ts';
 export { nextUnlock, type Offer, offerOf } from './offer.ts';
 export { type Pupil, readPupil, type Standing } from './pupil.ts';
 export {

@@ -1,3 +1,4 @@
+import type { NodeLine } from '../lessons/index.ts';
 import type { Action, CheckData, Common, Language, Task, Text } from './catalog.ts';
 import { type Recipe, suffixOf } from './code.ts';
 import type { Draft } from './exercise.ts';
@@ -44,11 +45,19 @@ export function draftTask(template: Task, recipe: Recipe, language: Language): D
 /** `drydock repair-nodes` creates this folder on each node that it restores. */
 const repairBackups = '/var/backups/drydock';
 
+const nodesOf = (lines: readonly NodeLine[]): readonly string[] => [...new Set(lines.map(({ ssh }) => ssh))];
+
+/** An interrupted set-up is undone by a repair. These lines first remove its trace, which the guard would count. */
+export const withoutEarlierRepair = (setUp: readonly NodeLine[]): readonly NodeLine[] => [
+  ...nodesOf(setUp).map((ssh) => ({ ssh, run: `rm -rf ${repairBackups}` })),
+  ...setUp,
+];
+
 /** Refuses `drydock repair-nodes` as a solution. The checks count in order, so that the nodes are asked after the last. */
 export function withRepairGuard(draft: Draft, texts: Common['texts'], language: Language): Draft {
   if (draft.setUp === undefined || draft.setUp.length === 0) return draft;
   const checks = draft.checks.map((check, at): CheckData => ({ ...check, after: draft.checks[at - 1]?.id }));
-  const guards = [...new Set(draft.setUp.map(({ ssh }) => ssh))].map(
+  const guards = nodesOf(draft.setUp).map(
     (ssh): CheckData => ({
       id: `unaided.${ssh}`,
       after: checks.at(-1)?.id,
@@ -58,6 +67,6 @@ export function withRepairGuard(draft: Draft, texts: Common['texts'], language: 
       text: fillTemplate(texts['repaired'] as Text, { node: ssh }),
     }),
   );
-  const body = draft.kind === 'puzzle' ? `${draft.body}\n\n${texts['nodeGoal']?.[language]}` : draft.body;
+  const body = `${draft.body}\n\n${texts['nodeGoal']?.[language]}`;
   return { ...draft, body, checks, keeps: [...draft.keeps, ...guards] };
 }

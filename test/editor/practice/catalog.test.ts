@@ -87,6 +87,12 @@ describe('a code', () => {
 });
 
 describe('the catalog', () => {
+  it('says so wherever the repair command does not count', () => {
+    const guarded = tasks.filter(({ setUp = [] }) => setUp.length > 0);
+    const bodyOf = (task: number) => makeExercise(catalog, { task, seed: 1 }, 'en')?.lesson.steps[0]?.body;
+    expect(guarded.filter(({ number }) => !JSON.stringify(bodyOf(number)).includes('repair-nodes'))).toEqual([]);
+  });
+
   it('uses no id and no number twice', () => {
     const twice = (values: readonly unknown[]) => values.filter((value, index) => values.indexOf(value) !== index);
     expect([apps, faults, tasks].flatMap((list) => twice(list.map(({ number }) => number)))).toEqual([]);

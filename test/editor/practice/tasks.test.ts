@@ -39,6 +39,16 @@ describe.concurrent('the scripted learner', () => {
       }
     });
   });
+
+  it('can solve an exercise whose set-up was interrupted', () => {
+    const exercise = lab.make({ task: 106, seed: 1 });
+    return lab.play(exercise, async ({ cluster, solve, expectSolved, session }) => {
+      await runOnNode(cluster, 'node-1', 'rm /var/lib/drydock-lesson'); // the set-up writes it last
+      await session.reset();
+      await solve(exercise.solution);
+      await expectSolved('the solution');
+    });
+  });
 });
 
 it('has no text that a comma has cut short, as in { en: a, b, ko: c }', () => {

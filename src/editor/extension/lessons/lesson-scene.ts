@@ -26,7 +26,7 @@ import {
   readSceneManifests,
   valueAt,
 } from '../../lessons/index.ts';
-import { recipeOfLesson } from '../../practice/index.ts';
+import { needsOwnLab, recipeOfLesson, withoutEarlierRepair } from '../../practice/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import { repairAll } from '../break/break-choices.ts';
 import { repairMembers } from '../break/etcd-members.ts';
@@ -98,7 +98,10 @@ export function createLessonScene(
           await until(async () => (await isServed()) !== undefined, 'not ready', applications.kind);
         await second?.start();
         const sceneId = (await namespaceOf(session, lesson.namespace))?.metadata.uid ?? '';
-        if (lesson.nodes) await setUpNodes(session, lesson.nodes.setUp, { lessonId: lesson.id, sceneId });
+        if (lesson.nodes) {
+          const lines = needsOwnLab(lesson) ? withoutEarlierRepair(lesson.nodes.setUp) : lesson.nodes.setUp;
+          await setUpNodes(session, lines, { lessonId: lesson.id, sceneId });
+        }
         return sceneId;
       }),
     clear: () =>
