@@ -1,4 +1,6 @@
 import { resourceRefs } from '../../../kubernetes/api/index.ts';
+import type { Lesson } from '../../lessons/index.ts';
+import { needsOwnLab } from '../../practice/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { listNodesToRepair, restoreNodes } from '../lessons/lesson-nodes.ts';
 import { agrees } from '../ui/ask.ts';
@@ -10,8 +12,30 @@ const filesMax = 6;
 /** Names the changed files, and restores all nodes if the user agrees. It works while the API server is down. */
 export async function restoreNodesAfterAsking(session: ClusterSession): Promise<void> {
   if ((await listNodesToRepair(session)).length === 0) return tell(t('No node’s configuration was changed.'));
-  const { items } = await session.client.resource(resourceRefs.NodeConfig).list();
-  const files = items.flatMap(({ metadata, status }) => status.changedFiles.map((file) => `${metadata.name}: ${file}`));
+  if (!(await agreesToRestore(await listChangedFiles(session, [])))) return;
+  await restoreNodes(session);
+  tell(t('The nodes’ configuration is restored.'));
+}
+
+/** The clean-up of a lesson on nodes restores them all. Asks first if files have changed, except on its own machines. */
+export async function mayRestoreNodesOf(session: Pick<ClusterSession, 'client'>, lesson: Lesson): Promise<boolean> {
+  if (lesson.nodes === undefined || needsOwnLab(lesson)) return true;
+  const ownNodes = lesson.resources.flatMap(({ resource, name = [] }) => (resource === 'machines' ? name : []));
+  const files = await listChangedFiles(session, ownNodes);
+  return files.length === 0 || agreesToRestore(files);
+}
+
+async function listChangedFiles(
+  { client }: Pick<ClusterSession, 'client'>,
+  exceptNodes: readonly string[],
+): Promise<readonly string[]> {
+  const { items } = await client.resource(resourceRefs.NodeConfig).list();
+  return items
+    .filter(({ metadata }) => !exceptNodes.includes(metadata.name))
+    .flatMap(({ metadata, status }) => status.changedFiles.map((file) => `${metadata.name}: ${file}`));
+}
+
+function agreesToRestore(files: readonly string[]): Promise<boolean> {
   const detail = [
     t(
       'Objects, volumes and your own static pods stay. Changed files are moved to {0} on their node.',
@@ -23,7 +47,5 @@ export async function restoreNodesAfterAsking(session: ClusterSession): Promise<
     ...files.slice(0, filesMax),
     ...(files.length > filesMax ? ['…'] : []),
   ].join('\n');
-  if (!(await agrees({ message: t('Restore the nodes’ configuration?'), detail, yes: t('Restore') }))) return;
-  await restoreNodes(session);
-  tell(t('The nodes’ configuration is restored.'));
+  return agrees({ message: t('Restore the nodes’ configuration?'), detail, yes: t('Restore') });
 }

@@ -19,6 +19,7 @@ import {
 import { type LessonHostMessage, type LessonPanelMessage, parseLessonPanelMessage } from '../../protocol/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import { needsOwnLab } from '../../practice/index.ts';
+import { mayRestoreNodesOf } from '../break/restore-nodes.ts';
 import { asExercise } from '../practice/exercise-view.ts';
 import { readSettings } from '../settings.ts';
 import { trustQuestionNotice } from '../terminal/trust-question.ts';
@@ -273,8 +274,18 @@ export class LessonHost {
     const other = this.lessons.find(
       ({ id }) => scene instanceof SceneError && scene.reason === 'taken' && scene.subject === id,
     );
+    if (other !== undefined && !(await this.mayCleanUp(other))) return;
     if (other !== undefined) await makeRoom(this.tools, other);
     this.startSession();
+  }
+
+  private async mayCleanUp(lesson: Lesson): Promise<boolean> {
+    const { session } = this.tools.cluster;
+    return session === undefined || mayRestoreNodesOf(session, lesson);
+  }
+
+  private async cleanUp(): Promise<void> {
+    if (await this.mayCleanUp(this.lesson)) await this.session?.cleanUp();
   }
 
   private async resumeStep(): Promise<void> {
@@ -368,12 +379,12 @@ export class LessonHost {
       case 'openStep':
         return this.session?.open(message.stepId);
       case 'cleanUp':
-        return this.session?.cleanUp();
+        return this.cleanUp();
       case 'reset':
         return this.resetAfterAsking();
       case 'openLesson':
         if (lesson.usesWholeCluster && !needsOwnLab(lesson) && isFinished(lesson, this.state().progress))
-          await this.session?.cleanUp();
+          await this.cleanUp();
         graph.uncover(panel.viewColumn);
         return void vscode.commands.executeCommand('drydock.openLesson', message.lessonId);
       case 'point':
