@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { parse } from 'yaml';
 import { closeWelcome, openFile, runCommand } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
+import { lockHolder } from '../../src/platform/real/index.ts';
 import { inKorean } from './korean.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { type Habit, typeText } from './typist.ts';
@@ -25,6 +27,7 @@ export const typingWalk = (walk: Walk) =>
 export const typingSummariesWalk = (walk: Walk) =>
   inWindow(walk, 'en', async (window) => {
     await typeApp(walk, window, habits.toReversed(), 'Apply all (4)');
+    if (process.platform !== 'win32') await checkStall(walk, window);
     const summaries = globSync('lessons/*/summary.yaml', { cwd: root })
       .sort()
       .map((file) => ({ file, text: parse(readFileSync(path.join(root, file), 'utf8')).file?.content ?? '' }))
@@ -133,6 +136,36 @@ async function checkKeys({ step }: Walk, { page, saved, clear }: Window) {
   });
 }
 
+/** Stops the extension host with a signal, which Windows does not have. */
+function checkStall({ step }: Walk, { page, saved, clear, lab }: Window) {
+  const { keyboard } = page;
+  const row = (hasText: string) => page.locator('.suggest-widget.visible .monaco-list-row', { hasText }).first();
+  const offerSelector = async () => {
+    await clear();
+    await typeText(page, 'apiVersion: apps/v1\nkind: Deployment\nspec:\n', 'fast');
+    await keyboard.type('  selecto');
+    for (const key of ['Escape', 'Control+Space']) await keyboard.press(key);
+    await row('selector').waitFor();
+  };
+  return step('an accepted field opens the list of its content, but not after more is typed', async () => {
+    await offerSelector();
+    await keyboard.press('Tab');
+    await row('matchExpressions').waitFor();
+    await offerSelector();
+    const host = Number(execFileSync('ps', ['-o', 'ppid=', '-p', String(await lockHolder(lab))], { encoding: 'utf8' }));
+    process.kill(host, 'SIGSTOP');
+    try {
+      await keyboard.press('Tab');
+      await keyboard.type('matchLabels: { app: web }\n', { delay: 20 });
+    } finally {
+      process.kill(host, 'SIGCONT');
+    }
+    await assert.rejects(row('matchExpressions').waitFor({ timeout: 3000 }));
+    await keyboard.press('Enter');
+    assert.match(await saved(), /selector:\n {4}matchLabels: \{ app: web \}\s*$/);
+  });
+}
+
 async function inWindow(walk: Walk, language: 'ko' | 'en', use: (window: Window) => Promise<void>): Promise<void> {
   const workspace = path.join(walk.scratch, `typed-${language}`);
   mkdirSync(workspace);
@@ -146,14 +179,15 @@ async function inWindow(walk: Walk, language: 'ko' | 'en', use: (window: Window)
     await closeWelcome(page);
     await openFile(page, 'app.yaml');
     await partsOf(page).lens(/./).waitFor();
-    await use(windowOf(page, workspace, lineEnd));
+    await use(windowOf(page, workspace, lineEnd, code.lab));
   } finally {
     await code.stop();
   }
 }
 
-const windowOf = (page: Page, workspace: string, lineEnd: string) => ({
+const windowOf = (page: Page, workspace: string, lineEnd: string, lab: string) => ({
   page,
+  lab,
   lineEnd,
   async clear() {
     await page.locator('.tab', { hasText: 'app.yaml' }).click();
