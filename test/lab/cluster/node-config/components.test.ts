@@ -154,6 +154,16 @@ describe('a manifest that is moved away', () => {
 });
 
 describe('flags', () => {
+  it("name the fields of the scheduler's --config that have no effect", async () => {
+    const config = `{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, profiles: [],
+      clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf, qps: 5}}`;
+    const mount = '/[Pp]ath:/s#/scheduler.conf##; s/FileOrCreate/Directory/';
+    await change(`echo '${config}' > /etc/kubernetes/scheduling.yaml; sed -i '${mount}' ${manifest(scheduler)}`);
+    await addFlags(scheduler, '--config=/etc/kubernetes/scheduling.yaml');
+    expect(isOn(scheduler)).toBe(true);
+    expect((await logOf(scheduler)).match(/\S+(?= has no effect)/g)).toEqual(['profiles', 'clientConnection.qps']);
+  });
+
   it('set the admission plugins and node ports until the repair', async () => {
     const createService = (nodePort: number) =>
       lab.passUntil(

@@ -1,5 +1,6 @@
 import { readYaml } from '../../../../formats/index.ts';
 import { newUnauthorizedRequest } from '../../../../control-plane/apiserver/index.ts';
+import { isJsonObject } from '../../../../kubernetes/api/index.ts';
 import type { HeldSettings, LeadingName } from '../../control-planes/index.ts';
 import { type KubeconfigResult, loadKubeconfig, requestError } from '../credentials/index.ts';
 import { controllerSwitches } from './controller-names.ts';
@@ -11,13 +12,15 @@ import { hold, log, readText, type Run, withPathError, wrapped } from './run.ts'
 
 const leaseRetryMs = 10_000;
 const ports = { 'kube-controller-manager': 10_257, 'kube-scheduler': 10_259 };
+const effectiveSchedulerFields = ['apiVersion', 'kind', 'clientConnection', 'clientConnection.kubeconfig'];
+const keysOf = (value: unknown): readonly string[] => (isJsonObject(value) ? Object.keys(value) : []);
 
 type Connection = Exclude<KubeconfigResult, { kind: 'startError' }>;
 
 export const scheduler: Component = {
   name: 'kube-scheduler',
   flags: schedulerFlags,
-  effectiveFlags: ['kubeconfig'],
+  effectiveFlags: ['config', 'kubeconfig'],
   async configure(run) {
     const file = run.flags.get('config');
     const config = (file ? readYaml(readText(run, file)) : null) as {
@@ -25,6 +28,9 @@ export const scheduler: Component = {
     } | null;
     const path = file ? config?.clientConnection?.kubeconfig : run.flags.get('kubeconfig');
     const connection = await connect(run, String(path ?? ''));
+    const fields = [...keysOf(config), ...keysOf(config?.clientConnection).map((key) => `clientConnection.${key}`)];
+    for (const field of fields)
+      if (!effectiveSchedulerFields.includes(field)) await log(run, 'W', `${file}: ${field} has no effect in the lab`);
     return () => lead(run, 'kube-scheduler', connection, {});
   },
 };
