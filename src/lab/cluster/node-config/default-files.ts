@@ -6,7 +6,7 @@ import type { NodeFile } from './types.ts';
 
 /** No default is larger, so a larger file needs no digest. */
 const digestBytesMax = 128 * 1024;
-const backupsFolder = '/var/backups/drydock';
+export const backupsFolder = '/var/backups/drydock';
 const labelName = 'defaults';
 
 /** What a path held when the lab wrote the defaults. isUsers: the user had a file there already. */

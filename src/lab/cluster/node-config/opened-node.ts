@@ -1,10 +1,10 @@
-import { createTurns, type Disposable, toDisposable } from '../../../base/index.ts';
-import { formatTime, type NodeConfig, type StaticPodStatus } from '../../../kubernetes/api/index.ts';
+import { createTurns, type Disposable, messageOf, toDisposable } from '../../../base/index.ts';
+import { formatTime, newStatusError, type NodeConfig, type StaticPodStatus } from '../../../kubernetes/api/index.ts';
 import { FileSystem, type Process, type Program, Volume } from '../../../linux/kernel/index.ts';
 import type { LabDisk } from '../../../nodes/containers/index.ts';
 import { loadManifestReader, nodeFiles } from '../../../nodes/kubelet/index.ts';
 import type { BootedMachine } from '../boot-machine.ts';
-import { DefaultFiles } from './default-files.ts';
+import { backupsFolder, DefaultFiles } from './default-files.ts';
 import { deleteKubeletFaults } from './kubelet/kubelet-faults.ts';
 import { KubeletUnit } from './kubelet/kubelet-unit.ts';
 import { unitPaths } from './kubelet/unit-file.ts';
@@ -163,10 +163,16 @@ export class OpenedNode implements ConfiguredNode, Disposable {
       this.defaults.fillFrom(nodeFiles(new Volume(), this.name, machineId, 0));
       this.runningUnit?.stop();
       this.staticPods.resetBuiltIn();
-      await (this.runningUnit === undefined ? deleteKubeletFaults(cluster, this.name) : this.kubelet.restart());
-      this.metadata = this.newMetadata();
-      await this.disk.volume.sync?.();
-      await this.readChanges();
+      try {
+        await (this.runningUnit === undefined ? deleteKubeletFaults(cluster, this.name) : this.kubelet.restart());
+      } catch (error) {
+        const done = `the files are restored, and yours are in ${backupsFolder}`;
+        throw newStatusError(503, 'ServiceUnavailable', `${done}. The kubelet may stay stopped: ${messageOf(error)}`);
+      } finally {
+        this.metadata = this.newMetadata();
+        await this.disk.volume.sync?.();
+        await this.readChanges();
+      }
     });
   }
 

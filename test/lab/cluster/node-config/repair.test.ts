@@ -1,6 +1,13 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { encodeText } from '../../../../src/base/index.ts';
-import { configMaps, isNodeReady, nodeConfigs, nodes, pods } from '../../../../src/kubernetes/api/index.ts';
+import {
+  configMaps,
+  isNodeReady,
+  nodeConfigs,
+  nodes,
+  pods,
+  resourceRefs,
+} from '../../../../src/kubernetes/api/index.ts';
 import { DefaultFiles } from '../../../../src/lab/cluster/node-config/default-files.ts';
 import { Disks } from '../../../../src/nodes/containers/index.ts';
 import { nodeFiles } from '../../../../src/nodes/kubelet/index.ts';
@@ -146,10 +153,30 @@ it('repairs a node whose disk is full', async () => {
 
 it('brings the API server back while its node is off', async () => {
   await lab.ssh('node-1', `rm ${manifests}/kube-apiserver.yaml`);
+  await lab.advance(3000);
   await lab.passUntil(lab.cluster.stopNode('node-1'));
+  await expect(lab.client.resource(nodes).list()).rejects.toThrow('repair-nodes');
   await lab.repair('node-1');
   expect((await lab.client.resource(nodes).list()).items).toHaveLength(2);
   lab.cluster.startNode('node-1');
+});
+
+it('restores the files without a quorum, and says what is left to do', async () => {
+  const setMembers = async (state: string) => {
+    const members = lab.client.resource(resourceRefs.RaftMember);
+    for (const name of ['etcd-2', 'etcd-3']) await lab.passUntil(members.patch({ name }, { spec: { state } }));
+    await lab.advance(15_000);
+  };
+  await lab.passUntil(lab.cluster.controlPlanes.scale(3));
+  await lab.ssh('node-2', 'echo x > /etc/default/kubelet; systemctl stop kubelet');
+  await setMembers('Stopped');
+  const failure = await lab.repair('node-2').catch((error) => error);
+  const { changedFiles } = await lab.status('node-2');
+  await setMembers('Running');
+  await expectRepairs('node-2');
+  await lab.passUntil(lab.cluster.controlPlanes.scale(1));
+  expect(changedFiles).toEqual([]);
+  expect(failure.message).toMatch(/files are restored.*\/var\/backups\/drydock.*kubelet.*etcd/);
 });
 
 it('leaves a deleted node out after a restart if it has not joined', async () => {
