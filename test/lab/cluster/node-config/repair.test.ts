@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { encodeText } from '../../../../src/base/index.ts';
 import {
   configMaps,
@@ -12,7 +12,7 @@ import { DefaultFiles } from '../../../../src/lab/cluster/node-config/default-fi
 import { Disks } from '../../../../src/nodes/containers/index.ts';
 import { nodeFiles } from '../../../../src/nodes/kubelet/index.ts';
 import { subDisk } from '../../../../src/platform/index.ts';
-import { NodeLab } from './harness.ts';
+import { NodeLab, startNodeLab } from './harness.ts';
 
 const manifests = '/etc/kubernetes/manifests';
 const lab = new NodeLab({});
@@ -162,21 +162,20 @@ it('brings the API server back while its node is off', async () => {
 });
 
 it('restores the files without a quorum, and says what is left to do', async () => {
+  const three = await startNodeLab({ controlPlanes: 3 });
+  onTestFinished(() => three.stop());
   const setMembers = async (state: string) => {
-    const members = lab.client.resource(resourceRefs.RaftMember);
-    for (const name of ['etcd-2', 'etcd-3']) await lab.passUntil(members.patch({ name }, { spec: { state } }));
-    await lab.advance(15_000);
+    const members = three.client.resource(resourceRefs.RaftMember);
+    for (const name of ['etcd-2', 'etcd-3']) await three.passUntil(members.patch({ name }, { spec: { state } }));
+    await three.advance(15_000);
   };
-  await lab.passUntil(lab.cluster.controlPlanes.scale(3));
-  await lab.ssh('node-2', 'echo x > /etc/default/kubelet; systemctl stop kubelet');
+  await three.ssh('node-2', 'echo x > /etc/default/kubelet; systemctl stop kubelet');
   await setMembers('Stopped');
-  const failure = await lab.repair('node-2').catch((error) => error);
-  const { changedFiles } = await lab.status('node-2');
+  await expect(three.repair('node-2')).rejects.toThrow(/files are restored.*\/var\/backups\/drydock.*kubelet.*etcd/);
+  expect((await three.status('node-2')).changedFiles).toEqual([]);
   await setMembers('Running');
-  await expectRepairs('node-2');
-  await lab.passUntil(lab.cluster.controlPlanes.scale(1));
-  expect(changedFiles).toEqual([]);
-  expect(failure.message).toMatch(/files are restored.*\/var\/backups\/drydock.*kubelet.*etcd/);
+  await three.repair('node-2');
+  expect((await three.status('node-2')).kubelet.state).toBe('Running');
 });
 
 it('leaves a deleted node out after a restart if it has not joined', async () => {
