@@ -16,6 +16,9 @@ import { joinApps, type Joined, type SampledSet } from './join-apps.ts';
 import { type Pod, type PodLook, PodSet } from './pod-set.ts';
 import { Traffic } from './traffic.ts';
 
+/** A node counts as lost so long after it last renewed its Lease. The heartbeat in its status can be minutes older. */
+const nodeGraceMs = 50_000;
+
 /** A row must be quiet for this long before its pods move together. */
 const settleMs = 2000;
 /** Pods that wait for a node get a column only if some have waited for this long: most wait for a moment. */
@@ -225,13 +228,13 @@ export class Census {
   silentMs(node: string, nowMs: number): number | undefined {
     if (!this.isSilent(node)) return undefined;
     const { heardAt, lostAt } = this.nodes.find(({ name }) => name === node) ?? {};
-    // The fault comes first: a node's status can be minutes older than its last sign of life, so the count would jump.
-    // But a fault that came after the node was lost has not begun the silence.
+    // A fault has the exact time, unless it came after the node was lost.
     const [stoppedAt] = this.faults
       .flatMap((fault) => (fault.type === 'NodeStopped' && fault.node === node ? [fault.createdAt] : []))
       .filter((createdAt) => lostAt === undefined || createdAt < lostAt)
       .sort();
-    const ms = this.timeMs(nowMs) - Date.parse(stoppedAt ?? heardAt ?? '');
+    const heardMs = Math.max(Date.parse(heardAt ?? ''), lostAt === undefined ? 0 : Date.parse(lostAt) - nodeGraceMs);
+    const ms = this.timeMs(nowMs) - (stoppedAt === undefined ? heardMs : Date.parse(stoppedAt));
     return ms >= 0 ? ms : undefined;
   }
 

@@ -295,6 +295,7 @@ it('counts the silence of a node from its first cause, also if it is stopped aga
   });
   const minutesOf = (...items: readonly GraphItem[]) =>
     Number(censusOf(...items).silentMs('node-1', Date.parse(at(9)))) / 60_000;
-  expect([minutesOf(lost), minutesOf(lost, stop(5))]).toEqual([9, 9]);
+  // It was noticed after 50 s. Until then the node had renewed its Lease, but not its status.
+  expect([minutesOf(lost), minutesOf(lost, stop(5))]).toEqual([410 / 60, 410 / 60]);
   expect([minutesOf(node('node-1'), stop(2)), minutesOf(lost, stop(5), stop(2))]).toEqual([7, 7]);
 });
