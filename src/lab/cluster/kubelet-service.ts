@@ -8,6 +8,7 @@ import {
   type StaticPod,
   startKubelet,
 } from '../../nodes/kubelet/index.ts';
+import { withoutOutageAdvice } from './control-planes/index.ts';
 
 const hairpinMode = 'hairpin-veth';
 const systemdPid = 1;
@@ -41,6 +42,7 @@ export class KubeletService {
   private command: readonly string[] | undefined;
   private pressures: readonly Pressure[] | undefined;
   private hasContainers = false;
+  private lastMessage = '';
 
   constructor(options: KubeletOptions, processes: NodeProcesses) {
     this.options = options;
@@ -99,7 +101,8 @@ export class KubeletService {
         this.log(type === 'Normal' ? 'I' : 'E', [subject, reason, message].join(': '));
       },
       onError: (error) => {
-        this.log('E', messageOf(error));
+        const message = withoutOutageAdvice(messageOf(error));
+        if (message !== this.lastMessage) this.log('E', message); // retries would bury the lines before
         (changes.onError ?? this.options.onError)?.(error);
       },
     });
@@ -120,6 +123,7 @@ export class KubeletService {
   log(severity: 'I' | 'E' | undefined, message: string): void {
     const pid = this.processes.daemons.get('kubelet')?.pid ?? this.processes.allocatePid();
     const timeMs = this.options.world.clock.nowMs();
+    this.lastMessage = message;
     this.journal.append({ timeMs, unit: 'kubelet', pid, message, ...(severity && { severity }) });
   }
 

@@ -2,11 +2,16 @@ import { type Disposable, DisposableStore } from '../../../base/index.ts';
 import type { Transport } from '../../../kubernetes/client/index.ts';
 import type { Holds } from './holds.ts';
 
+const adviceStart = '. To see why: ssh ';
+
 /** What a request is told while the API is down. Undefined while it is up. */
 export function outageText({ missing }: Holds, node: string): string | undefined {
   if (missing === undefined) return undefined;
-  return `the API server is down: ${missing} is not serving on ${node}. To see why: ssh ${node}, then crictl ps -a. To restore the node's configuration: drydock repair-nodes`;
+  return `the API server is down: ${missing} is not serving on ${node}${adviceStart}${node}, then crictl ps -a. To restore the node's configuration: drydock repair-nodes`;
 }
+
+/** An error's message for a component's log, where advice on where to look would mislead. */
+export const withoutOutageAdvice = (message: string): string => message.split(adviceStart, 1).join('');
 
 /** Calls back at the end of each outage. */
 export function onApiBack(holds: Holds, listener: () => void): Disposable {

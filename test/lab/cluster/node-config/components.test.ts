@@ -153,6 +153,12 @@ describe('a manifest that is moved away', () => {
   });
 });
 
+it("says once in the kubelet's journal that the API server is down, without the lab's advice", async () => {
+  await change(`rm ${manifest(api)}; sleep 40`);
+  const lines = (await lab.ssh('node-1', 'journalctl -u kubelet -n 3 | grep -o "the API server is down.*"')).trim();
+  expect(lines).toBe('the API server is down: kube-apiserver is not serving on node-1');
+});
+
 describe('flags', () => {
   it("name the fields of the scheduler's --config that have no effect", async () => {
     const config = `{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, profiles: [],
