@@ -179,7 +179,8 @@ function toStepView(state: LessonState, { allButtons, glossary, terminalNotice }
     ...(isDone && step.result !== undefined ? { result: step.result } : {}),
     today: isDone ? step.today : undefined,
     picture: isDone || step.type === 'predict' ? step.picture : undefined,
-    ownCommands: isDone && isBrokenCluster(lesson) ? progress.commands : undefined,
+    // The API server sees no work on a node, but it does see the kubectl of a check there.
+    ownCommands: isDone && isBrokenCluster(lesson) && lesson.nodes === undefined ? progress.commands : undefined,
     advice,
     project: toProjectView(state),
     terms: termsIn(step, glossary),
