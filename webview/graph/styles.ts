@@ -117,6 +117,7 @@ body:not([data-shows=objects]) .show-all.no-apps, :is([data-shows=request], [dat
 .text { position: absolute; display: flex; gap: 6px; align-items: baseline; line-height: 18px; white-space: nowrap; overflow: hidden; font-size: 12px; }
 .text.gen { font-size: 11px; }
 .text b { font-size: 13px; font-weight: 600; overflow: hidden; text-overflow: ellipsis; flex: 0 1 auto; }
+.text b.whole { flex: none; max-width: 50%; }
 .text span { overflow: hidden; text-overflow: ellipsis; }
 .text .kind { flex: none; margin-right: -3px; overflow: visible; }
 .text .rate { margin-left: auto; overflow: visible; }

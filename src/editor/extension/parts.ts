@@ -145,7 +145,7 @@ function createActions(core: Core) {
   );
   const practiceStore = keep(createPracticeStore(core.context.globalState));
   const allReasons = createReasons(chosen, planes, refused, async (fix) =>
-    applyFix(await chosen.start(), { language, manifests, objects, refused }, fix),
+    applyFix(await chosen.start(), { language, manifests, objects, refused, isThrowAway: chosen.isThrowAway }, fix),
   );
   const reasons: Reasons = keep(withQuietExercises(allReasons, language, practiceStore));
   /** Finds the object of a tree line or a manifest. Otherwise the user picks one by name. */

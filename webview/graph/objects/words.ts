@@ -104,6 +104,7 @@ function relationSentence({ relation, state, rules, value, to: { form } }: Line,
         ? translate('{0} would select {1}, but there is none right now.', from, to)
         : translate('{0} selects {1}, but sends requests only to ready pods.', from, to);
     case 'routes':
+      if (state === 'idle') return translate('{0} routes no requests to {1}.', from, to);
       return rules === undefined
         ? translate('{0} routes requests to {1}.', from, to)
         : translate('{0} routes requests to {1} ({2}).', from, to, rules.map(routeRuleText).join(', '));

@@ -115,7 +115,7 @@ function nameOf({ app, count, shape }: PlannedRow, { plan: { grid }, marks, reas
   if (!grid.isWide) words.push(updateText(shape.bands));
   const state = words.filter((word) => word !== '').join(' · ');
   return [
-    element('b', { class: 'app', title: app.name }, app.name),
+    element('b', { class: app.kind === 'Node' ? 'app whole' : 'app', title: app.name }, app.name),
     ...app.workloads.flatMap((workload) => numberOf(workload, marks)),
     ...(app.kind === '' ? [] : [element('span', { class: 'k kind' }, app.kind)]),
     element(

@@ -77,7 +77,7 @@ export function labCommands({
     'drydock.break': (args) =>
       withLab(({ client }) => withObject(args, (_, ref) => showBreakMenu(client, ref), 'Node')),
     'drydock.repairAll': () => withLab(({ client }) => repairAndReport(client)),
-    'drydock.restoreNodes': () => withLab(restoreNodesAfterAsking),
+    'drydock.restoreNodes': () => withLab((session) => restoreNodesAfterAsking(session, chosen.isThrowAway)),
     'drydock.addNode': () => withLab(({ client }) => addNode(client)),
     'drydock.speedUp': () => withLab(({ client }) => showSpeedMenu(client)),
     'drydock.checkComputer': async () =>

@@ -31,13 +31,13 @@ export async function cleanUpNodes(session: ClusterSession, lines: readonly Node
 }
 
 /** Does what `drydock repair-nodes` does. */
-export async function restoreNodes(session: ClusterSession): Promise<void> {
+export async function restoreNodes(session: Pick<ClusterSession, 'client'>): Promise<void> {
   const configs = session.client.resource(resourceRefs.NodeConfig);
   for (const name of await listNodesToRepair(session)) await unlessGone(configs.delete({ name }));
 }
 
 /** Faults can't be read while etcd has no quorum, which must not block a repair. */
-export async function listNodesToRepair({ client }: ClusterSession): Promise<readonly string[]> {
+export async function listNodesToRepair({ client }: Pick<ClusterSession, 'client'>): Promise<readonly string[]> {
   const configs = await client.resource(resourceRefs.NodeConfig).list();
   const faults = await client
     .resource(resourceRefs.Fault)

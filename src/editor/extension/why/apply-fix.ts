@@ -27,6 +27,8 @@ export interface FixTools {
   readonly manifests: ManifestActions;
   readonly objects: ObjectActions;
   readonly refused: RefusedManifests;
+  /** The lab is an exercise's own. */
+  readonly isThrowAway: boolean;
 }
 
 const applicationFixes = {
@@ -51,7 +53,7 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
     case 'repair':
       return repairMembers(session.client, fix.member);
     case 'restoreNodes':
-      return restoreNodesAfterAsking(session);
+      return restoreNodesAfterAsking(session, tools.isThrowAway);
     case 'endFaults':
       for (const name of fix.names) await unlessGone(session.client.resource(resourceRefs.Fault).delete({ name }));
       return;

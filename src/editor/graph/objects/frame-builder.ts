@@ -95,7 +95,7 @@ export class FrameBuilder {
     }
   }
 
-  private refer(holder: Box, { to, field, relation, isReversed, need, rules }: Reference): void {
+  private refer(holder: Box, { to, field, relation, isReversed, isRefused, need, rules }: Reference): void {
     const entry = this.set.get(to.key);
     if (entry === undefined && holder.isGone) return;
     if (need === 'ifMissing' && (entry !== undefined || !this.options.isListed(to))) return;
@@ -108,7 +108,7 @@ export class FrameBuilder {
       );
     const [from, end] = isReversed ? [target, holder] : [holder, target];
     const value = target.form === 'riddle' ? '' : target.name;
-    this.connect({ from, to: end, relation, holder, field, value, rules });
+    this.connect({ from, to: end, relation, holder, field, value, rules }, isRefused);
   }
 
   private absent(holder: Box, to: ObjectName, need: Reference['need']): Box {

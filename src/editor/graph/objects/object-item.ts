@@ -53,6 +53,8 @@ export interface Reference {
   readonly isReversed?: boolean | undefined;
   /** optional: the target may be missing. implied: drawn only if the target is. ifMissing: drawn only if it is broken. */
   readonly need?: 'optional' | 'implied' | 'ifMissing' | undefined;
+  /** The Gateway has not accepted the route. */
+  readonly isRefused?: boolean | undefined;
   /** For the backend of an Ingress or a route. */
   readonly rules?: readonly RouteRule[] | undefined;
 }

@@ -54,7 +54,19 @@ const rules: Readonly<Record<string, readonly Rule[]>> = {
 
 /** The objects that an object of a known kind names. Those of its pods are not among them. */
 export const referencesOf = (object: unknown, kind: string, namespace: string | undefined): readonly Reference[] =>
-  readRules(object, ownValue(rules, kind) ?? [], namespace);
+  readRules(object, ownValue(rules, kind) ?? [], namespace).map((each) =>
+    each.to.kind === 'Gateway' && isRefusedBy(each.to, object, namespace) ? { ...each, isRefused: true } : each,
+  );
+
+/** A route has one status for each listener that it names. True if none of this Gateway has accepted it. */
+function isRefusedBy(gateway: Reference['to'], route: unknown, namespace: string | undefined): boolean {
+  const verdicts = listAt(route, 'status.parents')
+    .filter((parent) => stringAt(parent, 'parentRef.name') === gateway.name)
+    .filter((parent) => (stringAt(parent, 'parentRef.namespace') || namespace) === gateway.namespace)
+    .flatMap((parent) => listAt(parent, 'conditions'))
+    .filter((condition) => stringAt(condition, 'type') === 'Accepted');
+  return verdicts.length > 0 && verdicts.every((condition) => stringAt(condition, 'status') === 'False');
+}
 
 /** The objects that a pod or a pod template names, without what Kubernetes gives to every pod. */
 export function referencesOfPod(pod: unknown, namespace: string | undefined): readonly Reference[] {

@@ -110,6 +110,22 @@ describe('routes', () => {
     ).toBe('g,a,b,web,web-0');
   });
 
+  it('get no requests from a Gateway that has refused them at every listener', () => {
+    const parent = (name: string, status: string) => ({
+      parentRef: { name },
+      conditions: [{ type: 'Accepted', status }],
+    });
+    const spec = { parentRefs: ['new', 'partly', 'refusing'].map((name) => ({ name })) };
+    const parents = [parent('partly', 'False'), parent('partly', 'True'), parent('refusing', 'False')];
+    const route = manifestToObjectItem({ spec, status: { parents } }, nameObject('HTTPRoute', 'default', 'r'));
+    const { lines } = draw([route, ...spec.parentRefs.map(({ name }) => item('Gateway', name))]);
+    expect(lines.map(({ line }) => `${line.from.name} ${line.state}`).sort()).toEqual([
+      'new fine',
+      'partly fine',
+      'refusing idle',
+    ]);
+  });
+
   it('don’t tell which rule a riddle is about', () => {
     const items = [...shop, ingress('shop', { '/': 'web', '/cart': 'missing' })];
     expect(labelsOf(draw(items, [], 1290, { isRiddle: () => true }))).toEqual(['shop.localhost/ → 80']);
