@@ -20,12 +20,16 @@ export function legendOf({ lines, boxes }: Layout): readonly LegendEntry[] {
     if (line.relation === 'calls') used.add(`calls ${line.state}`);
     else used.add(line.state === 'broken' ? 'broken' : lineStyles[line.relation]);
   }
+  const hasIdleRoute = lines.some(
+    ({ line }) => line.state === 'idle' && line.relation === 'routes' && !line.from.isGone && !line.to.isGone,
+  );
+  if (hasIdleRoute) used.add('idle');
   if (boxes.some(({ box }) => box.form === 'planned')) used.add('planned');
   const hasMissingPort = lines.some(({ line }) => line.relation === 'calls' && line.value !== '');
   const all = [
     ['owns', 'fine', translate('creates and owns')],
     ['requests', 'fine', translate('sends requests to')],
-    ['requests', 'idle', translate('no requests: not ready')],
+    ['requests', 'idle', hasIdleRoute ? translate('gets no requests') : translate('no requests: not ready')],
     ['calls', 'fine', translate('was seen calling')],
     ['calls', 'idle', translate('call of earlier pods')],
     ['calls', 'broken', hasMissingPort ? translate('failing call') : translate('blocked by a policy')],
