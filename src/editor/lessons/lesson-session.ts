@@ -146,7 +146,8 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     });
   }
 
-  function evaluate(): void {
+  /** rereadStep: the id of the step whose keeps have just been read from the API server. */
+  function evaluate(rereadStep?: string): void {
     const { step, scene: shown } = state();
     if (store.isDisposed || shown === 'restarted' || progress.doneSteps.includes(step.id)) return;
     const checks = allChecksOf(step);
@@ -158,8 +159,11 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     const inferred = infer(progress); // first, so that the step does not end with an earlier try's value
     if (inferred !== progress) return keep(inferred);
     const outcome = advance(step, view, progress, known);
+    const isDone = outcome.progress.doneSteps.includes(step.id);
+    if (isDone && rereadStep !== step.id && rereadsKeeps(lesson, step))
+      return void watched.withLatest(step.keeps, options.client, () => evaluate(step.id));
     results = withEmptyBoxes(options.lesson, progress, outcome.results);
-    if (outcome.progress.doneSteps.includes(step.id)) void noteCommands(); // the one that has solved it
+    if (isDone) void noteCommands(); // the one that has solved it
     const next = infer(outcome.progress);
     if (next === progress) changed.fire(state());
     else keep(next);
@@ -249,6 +253,13 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     },
   };
 }
+
+/**
+ * Each kind has its own watch, so the effect of a forbidden change can arrive before the change. A lesson that sets the
+ * number of control planes may have no quorum, and a list would then hang.
+ */
+const rereadsKeeps = ({ controlPlanes }: Lesson, { keeps }: LessonStep): boolean =>
+  keeps.length > 0 && controlPlanes === undefined;
 
 /** A poller replaces its inquiry at each step. */
 const latestAnswers = (poller: Poller): Answers => ({

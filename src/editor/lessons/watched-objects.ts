@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore } from '../../base/index.ts';
-import type { Informer } from '../../kubernetes/client/index.ts';
+import type { Client, Informer } from '../../kubernetes/client/index.ts';
 import { loadCel } from './cel-expression.ts';
 import { eventKind, packetKind, podKind, serviceKind, sliceKind } from './cluster-view.ts';
 import type { LessonCheck, LessonKind } from './lesson-check.ts';
@@ -10,6 +10,8 @@ import { allChecksOf, type Lesson } from './lesson.ts';
 export class WatchedObjects implements Disposable {
   private readonly informers = new Map<string, Informer<KubernetesObject>>();
   private handlers = new DisposableStore();
+  /** What `list` returns in place of an informer's objects, during `withLatest`. */
+  private latest = new Map<string, readonly KubernetesObject[] | undefined>();
 
   /** Starts to watch, or starts anew. Resolves when all objects are known, unless the API server is down. */
   async follow(
@@ -39,8 +41,25 @@ export class WatchedObjects implements Disposable {
 
   /** Objects without a namespace count as objects of every namespace. */
   list(kind: LessonKind, namespace: string): readonly KubernetesObject[] {
-    const all = this.informers.get(kindKey(kind))?.lister.list() ?? [];
+    const key = kindKey(kind);
+    const all = this.latest.get(key) ?? this.informers.get(key)?.lister.list() ?? [];
     return all.filter(({ metadata }) => (metadata.namespace ?? namespace) === namespace);
+  }
+
+  /** Lists the objects of these checks at the API server, and runs `use` with them. Where that fails, the watch counts. */
+  async withLatest(checks: readonly LessonCheck[], client: Client, use: () => void): Promise<void> {
+    const kinds = checks.flatMap(kindsOf).filter(({ inSecondCluster }) => !inSecondCluster);
+    const lists = [...new Set(kinds.map(kindKey))].map(async (key) => {
+      const ref = this.informers.get(key)?.ref;
+      const list = await (ref && client.resource(ref).list())?.catch(() => undefined);
+      return [key, list?.items] as const;
+    });
+    this.latest = new Map(await Promise.all(lists));
+    try {
+      use();
+    } finally {
+      this.latest.clear();
+    }
   }
 
   dispose(): void {
@@ -50,12 +69,15 @@ export class WatchedObjects implements Disposable {
 
 function watchedKinds({ steps }: Lesson): ReadonlyMap<string, LessonKind> {
   const kinds = steps.flatMap((step) => [
-    ...allChecksOf(step).flatMap((check) => (check.kind === 'cel' && check.others) || []),
-    ...allChecksOf(step).flatMap((check) => (check.kind === 'endpoints' ? serviceKind : [])),
     ...step.objects.map(({ resource }) => resource),
-    ...allChecksOf(step).flatMap((check) => kindOf(check) ?? []),
+    ...allChecksOf(step).flatMap(kindsOf),
   ]);
   return new Map(kinds.map((kind) => [kindKey(kind), kind]));
+}
+
+function kindsOf(check: LessonCheck): readonly LessonKind[] {
+  const second = check.kind === 'cel' ? check.others : check.kind === 'endpoints' ? serviceKind : undefined;
+  return [second, kindOf(check)].filter((kind) => kind !== undefined);
 }
 
 function kindOf(check: LessonCheck): LessonKind | undefined {

@@ -1,8 +1,9 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { until } from '../../../scripts/lesson/learner.ts';
 import { toLessonView } from '../../../src/editor/extension/lessons/lesson-view.ts';
 import { fromSketch } from '../../../src/editor/practice/sketch.ts';
 import { chooseValues, fillTemplate } from '../../../src/editor/practice/values.ts';
+import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { openPracticeLab } from './lab.ts';
 
 vi.mock('vscode', () => ({ l10n: { t: (text: string) => text } }));
@@ -64,4 +65,17 @@ describe.concurrent('an answer that passes all checks is refused, and its checkl
         expect(step?.checks.map(({ isPassed }) => isPassed)).toEqual([...checks.map(() => true), false]);
       });
     });
+});
+
+it('refuses a near miss whose change comes later than its effect', async () => {
+  const exercise = lab.make({ task: 6, seed: 1 });
+  const { lesson, shortCut = [] } = exercise;
+  const { lister } = lab.cluster.objects.informer(resourceRefs.Service);
+  await lab.play(exercise, async ({ act, expectAdvice }) => {
+    await expect.poll(() => lister.list().some(({ metadata }) => metadata.namespace === lesson.namespace)).toBe(true);
+    const lateWatch = vi.spyOn(lister, 'list').mockReturnValue(lister.list());
+    onTestFinished(() => lateWatch.mockRestore());
+    await act(shortCut);
+    await expectAdvice('a new label in the selector');
+  });
 });
