@@ -92,7 +92,8 @@ function toQuickFix(uri: string, diagnostic: Diagnostic, fix: FixData): CodeActi
 
 /** A suggestion. Its data says which documentation to load when the user looks at it. */
 export function toCompletionItem(item: Completion, file: TextFile): CompletionItem {
-  // After a field, the suggestions for its content open at once. With `auto`, a list without a match closes.
+  // After a field, the suggestions for its content open at once. With an argument, the command would pass through the
+  // extension host, and could open them on a later line, where Enter then inserts a field.
   const suggestsValue = item.kind === 'field' && item.insert.endsWith(' ');
   return {
     label: item.label,
@@ -105,9 +106,7 @@ export function toCompletionItem(item: Completion, file: TextFile): CompletionIt
     textEdit: { range: file.rangeAt(item.replace), newText: item.insert },
     data: item.documents,
     ...(item.markdown ? { documentation: toMarkdown(item.markdown) } : {}),
-    ...(suggestsValue
-      ? { command: { title: '', command: 'editor.action.triggerSuggest', arguments: [{ auto: true }] } }
-      : {}),
+    ...(suggestsValue ? { command: { title: '', command: 'editor.action.triggerSuggest' } } : {}),
   };
 }
 

@@ -4,9 +4,6 @@ import { completeOrEndLine } from './value-snippet.ts';
 
 type Suggestions = vscode.CompletionItem[] | vscode.CompletionList | null | undefined;
 
-/** Replaces the server's command of a field, which opens the suggestions whatever has been typed since. */
-const suggestContentCommand = 'drydock.suggestContent';
-
 /** What Enter does in the last list of suggestions. */
 let enterAccepts = false;
 /** `stale`: an edit has come since the reset that the window has not answered yet. */
@@ -26,7 +23,6 @@ export async function suggestForTyping(
   const mayEndLine = position.character === line.length && holdsManifest(document);
   const suggestions = await ask();
   const items = Array.isArray(suggestions) ? suggestions : (suggestions?.items ?? []);
-  for (const item of items) item.command &&= { title: '', command: suggestContentCommand };
   const { Class, EnumMember, Reference } = vscode.CompletionItemKind;
   const lineEnd = document.eol === vscode.EndOfLine.CRLF ? '\r\n' : '\n';
   const isValueEmpty = mayEndLine && line.endsWith(' ');
@@ -45,19 +41,6 @@ export async function suggestForTyping(
   // VS Code asks for an incomplete list again at the next key.
   return isValueEmpty && hasNames ? new vscode.CompletionList(items, true) : suggestions;
 }
-
-/**
- * After an accepted field, opens the suggestions for its content, unless more is typed. A busy extension host would open
- * them on a later line, where Enter then inserts a field. With `auto`, a list without a match closes.
- */
-export const registerSuggestContent = (): vscode.Disposable =>
-  vscode.commands.registerCommand(suggestContentCommand, async () => {
-    const editor = vscode.window.activeTextEditor;
-    const version = editor?.document.version;
-    await sendEnter(); // the window's answer comes after the edits that it has sent meanwhile
-    if (editor === vscode.window.activeTextEditor && version === editor?.document.version)
-      await vscode.commands.executeCommand('editor.action.triggerSuggest', { auto: true });
-  });
 
 /**
  * An arrow key makes Enter accept any suggestion. Call this after an edit, which takes that choice back. Only one reset

@@ -5,7 +5,7 @@ import { holdsManifest } from '../manifests/holds-manifest.ts';
 import { onSettingChange, readSettings } from '../settings.ts';
 import { enterRules } from './enter-rules.ts';
 import { outdentSeparator } from './separator.ts';
-import { registerSuggestContent, resetEnter } from './suggestions.ts';
+import { resetEnter } from './suggestions.ts';
 
 /**
  * Makes Enter indent and end lines while the active editor holds a manifest. VS Code has one configuration for all YAML,
@@ -36,7 +36,6 @@ export function followTypedManifest(): Disposable {
   disposables.add(vscode.workspace.onDidChangeTextDocument(({ document }) => updateIfActive(document)));
   disposables.add(vscode.workspace.onDidChangeTextDocument((event) => configuration && outdentSeparator(event)));
   disposables.add(vscode.workspace.onDidOpenTextDocument(updateIfActive)); // also when its language changes
-  disposables.add(registerSuggestContent());
   disposables.add(onSettingChange('editorHelp', update));
   disposables.add({ dispose: () => configuration?.dispose() });
   update();
