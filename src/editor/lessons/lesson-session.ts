@@ -124,12 +124,8 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
   const { project } = options.scene;
   if (project !== undefined) store.add(project.onChange(() => keep(progress)));
   const view: ClusterView = {
-    project,
-    fileText: (path) => options.reach.readFile?.(path),
+    ...viewOfSources(options, watched, poller),
     awaitsExitCode: (check) => exitCodes.isAwaited(check),
-    list: (kind, namespace) => watched.list(kind, namespace),
-    lacksObjects: (check) => watched.lacks(check),
-    ...latestAnswers(poller),
     written: (checkId) => progress.texts[keyOf(shownStepOf(lesson, progress), checkId)],
   };
   const state = () =>
@@ -260,6 +256,19 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
  */
 const rereadsKeeps = ({ controlPlanes }: Lesson, { keeps }: LessonStep): boolean =>
   keeps.length > 0 && controlPlanes === undefined;
+
+/** The part of a session's view that does not depend on its progress. */
+const viewOfSources = (
+  { scene, reach }: LessonSessionOptions,
+  watched: WatchedObjects,
+  poller: Poller,
+): Omit<ClusterView, 'awaitsExitCode' | 'written'> => ({
+  project: scene.project,
+  fileText: (path) => reach.readFile?.(path),
+  list: (kind, namespace) => watched.list(kind, namespace),
+  lacksObjects: (check) => watched.lacks(check),
+  ...latestAnswers(poller),
+});
 
 /** A poller replaces its inquiry at each step. */
 const latestAnswers = (poller: Poller): Answers => ({
