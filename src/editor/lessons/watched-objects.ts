@@ -12,6 +12,9 @@ export class WatchedObjects implements Disposable {
   private handlers = new DisposableStore();
   /** What `list` returns in place of an informer's objects, during `withLatest`. */
   private latest = new Map<string, readonly KubernetesObject[] | undefined>();
+  private onChange = (): void => undefined;
+  /** The calls of `withLatest` since the one in flight began, itself included. */
+  private rereadCalls = 0;
 
   /** Starts to watch, or starts anew. Resolves when all objects are known, unless the API server is down. */
   async follow(
@@ -22,6 +25,7 @@ export class WatchedObjects implements Disposable {
   ): Promise<void> {
     this.handlers.dispose();
     this.handlers = new DisposableStore();
+    this.onChange = onChange;
     for (const [key, kind] of watchedKinds(lesson)) {
       const informer = informerOf(kind);
       this.informers.set(key, informer);
@@ -46,19 +50,26 @@ export class WatchedObjects implements Disposable {
     return all.filter(({ metadata }) => (metadata.namespace ?? namespace) === namespace);
   }
 
-  /** Lists the objects of these checks at the API server, and runs `use` with them. Where that fails, the watch counts. */
+  /**
+   * Lists the objects of these checks at the API server, and runs `use` with them. Where that fails, the watch counts.
+   * Calls that come meanwhile are dropped. The lists may be too old for them, so `onChange` is called afterwards.
+   */
   async withLatest(checks: readonly LessonCheck[], client: Client, use: () => void): Promise<void> {
+    if (++this.rereadCalls > 1) return;
     const kinds = checks.flatMap(kindsOf).filter(({ inSecondCluster }) => !inSecondCluster);
     const lists = [...new Set(kinds.map(kindKey))].map(async (key) => {
       const ref = this.informers.get(key)?.ref;
       const list = await (ref && client.resource(ref).list())?.catch(() => undefined);
       return [key, list?.items] as const;
     });
-    this.latest = new Map(await Promise.all(lists));
     try {
+      this.latest = new Map(await Promise.all(lists));
       use();
     } finally {
       this.latest.clear();
+      const hasDropped = this.rereadCalls > 1;
+      this.rereadCalls = 0;
+      if (hasDropped) this.onChange();
     }
   }
 
