@@ -68,8 +68,8 @@ function objectsOf(file: LessonSummary['file'], namespace: string): readonly Obj
 function runCommand(terminal: Terminal, line: string): Promise<void> {
   const problem = `"${line}" fails`;
   const succeeds = async () => {
-    const { hasFailed } = await terminal.run({ run: line });
-    assert(!hasFailed || isRepeatable(line), problem);
+    const { output, hasFailed } = await terminal.run({ run: line });
+    assert(!hasFailed || isRepeatable(line, output), problem);
     return !hasFailed;
   };
   return until(() => problem, succeeds, inquiryMs);

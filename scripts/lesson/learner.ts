@@ -30,8 +30,9 @@ const refusalMs = 2 * inquiryMs;
 /** Commands that can be run again without changing objects. */
 const looking = /^(kubectl (get|describe|logs|exec|top)|helm (list|history)|etcdctl (get|endpoint|member list)) /;
 
-/** True for a command that may be tried again if it fails. */
-export const isRepeatable = (line: string): boolean => looking.test(line) || line.startsWith('curl ');
+/** True for a failed command that may be tried again: it only reads, or it was refused for coming too soon. */
+export const isRepeatable = (line: string, output: string): boolean =>
+  looking.test(line) || line.startsWith('curl ') || output.includes('please wait before attempting');
 
 /** Waits until something holds. Rejects with `what` after a minute. */
 export async function until(what: () => string, holds: () => boolean | Promise<boolean>, periodMs = 25): Promise<void> {
@@ -198,7 +199,7 @@ async function run(desk: Desk, command: Command, expected: readonly string[]): P
     if (command.copies !== undefined) copyValue(desk, command.copies, output);
     if (command.until !== undefined) return true;
     if (!hasFailed || expected.some((text) => output.includes(text))) return true;
-    assert(isRepeatable(command.run), problem());
+    assert(isRepeatable(command.run, output), problem());
     return false;
   };
   await until(problem, attempt, refusalMs);

@@ -17,8 +17,13 @@ const changeFlags = {
   ...readBy({ changeRollouts }),
 };
 
-/** Returns the patch for one object, or a text that says why it can't be changed. nowMs: the current time. */
-type Change = (kind: string, object: Controller, nowMs: number) => object | string;
+/**
+ * Returns the patch for one object, or why it can't be changed: a text that follows its name, or a whole Error.
+ * nowMs: the current time.
+ */
+type Change = (kind: string, object: Controller, nowMs: number) => object | string | Error;
+
+const restartedAt = 'kubectl.kubernetes.io/restartedAt';
 
 /**
  * Changes each object. Continues after errors. Kubernetes: kubectl/pkg/cmd/rollout, RunPause, RunResume and RunRestart.
@@ -39,6 +44,10 @@ async function changeRollouts(
     const patch = change(groupKind(target.mapping), target.object as Controller, kubectl.machine.clock.nowMs());
     if (typeof patch === 'string') {
       errors.push(new Error(`error: ${groupResource(target.mapping)} ${JSON.stringify(target.name)} ${patch}`));
+      continue;
+    }
+    if (patch instanceof Error) {
+      errors.push(patch);
       continue;
     }
     const options = { fieldManager };
@@ -89,10 +98,15 @@ const restart = command({
   ],
   flags: changeFlags,
   run: (call, { changeRollouts }) =>
-    changeRollouts(call, 'restarted', (kind, { spec }, nowMs) => {
+    changeRollouts(call, 'restarted', (kind, { metadata, spec }, nowMs) => {
       if (!/^(Deployment|DaemonSet|StatefulSet)\.apps$/.test(kind)) return 'restarting is not supported';
       if (spec.paused === true) return "can't restart paused deployment (run rollout resume first)";
-      const annotations = { 'kubectl.kubernetes.io/restartedAt': formatTime(nowMs) };
+      const now = formatTime(nowMs);
+      if (spec.template.metadata?.annotations?.[restartedAt] === now)
+        return new Error(
+          `failed to create patch for ${metadata.name}: if restart has already been triggered within the past second, please wait before attempting to trigger another`,
+        );
+      const annotations = { [restartedAt]: now };
       return { spec: { template: { metadata: { annotations } } } };
     }),
 });
