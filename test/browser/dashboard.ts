@@ -75,6 +75,8 @@ async function walkBuiltIn(code: VsCode, page: Page, { step }: Walk): Promise<vo
       await board.getByText('by the clock of the cluster').waitFor();
       await untilSeries(session, 'monitoring', 'up offset 3m'); // for lines that are worth a picture
       await setSpeed(session.client, 1);
+      // At 20 times the speed, this target's scrapes can time out on a busy machine.
+      await untilSeries(session, 'monitoring', 'rate(apiserver_request_total[1m] offset 15s)');
     } finally {
       session.dispose();
     }
