@@ -113,6 +113,9 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
       await map.locator('.practice [type=text]').fill(text);
       await map.locator('.practice [type=text]').press('Enter');
     };
+    await map.locator('.practice [type=text]').fill('ABC');
+    await map.locator('nav [aria-current=page]').dispatchEvent('click'); // as when the command's message comes late
+    assert.equal(await map.locator('.practice [type=text]:focus').count(), 1, 'the field has lost the focus');
     await enter('ABC');
     await map.getByRole('alert').getByText('8자').waitFor();
     await enter(formatCode({ task: 255, seed: 1 }));

@@ -85,7 +85,10 @@ function render(): void {
   if (course === undefined) return;
   renderHeader();
   const query = search.value.trim();
-  content.replaceChildren(...(query === '' ? pages[shown].render(course) : renderFound(course, query, post)));
+  const children = query === '' ? pages[shown].render(course) : renderFound(course, query, post);
+  // Inserting a page's root again would take the focus from its fields.
+  if (children.length === 1 && children[0]?.parentNode === content) return;
+  content.replaceChildren(...children);
 }
 
 function renderHeader(): void {
