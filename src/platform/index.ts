@@ -1,5 +1,6 @@
 export { type AdjustableClock, createAdjustableClock } from './adjustable-clock.ts';
 export * from './real/hashes.ts';
+export { createSteadyClock } from './steady-clock.ts';
 export { subDisk } from './sub-disk.ts';
 export * from './proxy.ts';
 export * from './tls.ts';

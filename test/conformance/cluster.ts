@@ -83,11 +83,11 @@ export async function startConformanceCluster(
   nodes = 2,
   outbound?: Outbound,
   more: Partial<ClusterSpec> = {},
+  { world = createSimulatedWorld(1), store = openMemoryStore() } = {},
 ): Promise<ConformanceCluster> {
-  const world = createSimulatedWorld(1);
   const cluster = await startCluster({
     world,
-    store: openMemoryStore(),
+    store,
     spec: {
       nodes,
       systemPods: false,

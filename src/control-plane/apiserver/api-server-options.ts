@@ -75,6 +75,8 @@ export interface ApiServerOptions {
   readonly onForbidden?: (user: UserInfo, asked: AuthorizationAttributes, isAllowed: () => boolean) => void;
   /** The folder where its own moments are kept. Default: they end with the process. */
   readonly momentsDisk?: Disk | undefined;
+  /** Called when a request begins to wait for a webhook. */
+  readonly onWebhookCall?: () => void;
   /** Called with one line if something on the disk or in the store can't be read. Default: nobody is told. */
   readonly onProblem?: (line: string) => void;
   /** The scheduler's latest decisions, for schedulingdecisions. Default: there are none. */

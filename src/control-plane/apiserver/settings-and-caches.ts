@@ -1,3 +1,4 @@
+import { createDeferred } from '../../base/index.ts';
 import { builtinResources } from '../../kubernetes/api/index.ts';
 import type { Transport } from '../../kubernetes/client/index.ts';
 import type { ApiServerOptions } from './api-server-options.ts';
@@ -5,7 +6,7 @@ import { withRuleChecks } from './apiextensions/index.ts';
 import { createAuthorizers } from './authorizers.ts';
 import { encryptingStore, noEncryption } from './encryption/index.ts';
 import { Freshness } from './freshness.ts';
-import { noOutbound } from './outbound-types.ts';
+import { noOutbound, type Outbound } from './outbound-types.ts';
 import { parseIpRange } from './registry/services/ip-range.ts';
 import { type CacheOf, Endpoints } from './resource-endpoints.ts';
 import { WatchCache } from './watchcache/index.ts';
@@ -28,6 +29,14 @@ export function createFoundation(options: ApiServerOptions, transport: () => Tra
   const endpoints = new Endpoints(watchCache, encryption ?? noEncryption);
   for (const definition of options.resources ?? builtinResources) endpoints.add(withRuleChecks(definition));
   const cacheOf: CacheOf = (group, resource) => endpoints.cacheOf(group, resource);
+  const webhookCalled = createDeferred<void>();
+  const toWebhooks: Outbound = {
+    send(request) {
+      webhookCalled.resolve();
+      options.onWebhookCall?.();
+      return outbound.send(request);
+    },
+  };
   return {
     options,
     clock,
@@ -42,7 +51,9 @@ export function createFoundation(options: ApiServerOptions, transport: () => Tra
     endpoints,
     cacheOf,
     authorizers: createAuthorizers(cacheOf),
-    webhooks: createWebhookClient(outbound, cacheOf('', 'services')),
+    webhooks: createWebhookClient(toWebhooks, cacheOf('', 'services')),
+    /** Resolves when the first request waits for a webhook. */
+    webhookCalled: webhookCalled.promise,
     serviceRange: parseIpRange(options.serviceRange ?? defaultServiceRange),
     /** The audiences of tokens if a request names none. */
     audiences: options.audiences ?? [options.tokenSigner?.issuer ?? defaultAudience],

@@ -1,5 +1,6 @@
 import type { DisposableStore } from '../../base/index.ts';
 import { formatIpv4 } from '../../formats/index.ts';
+import { RetriedWrites } from '../../kubernetes/client/index.ts';
 import type { RunningAggregator } from './aggregator/index.ts';
 import type { CustomResources } from './apiextensions/index.ts';
 import { bootstrap, type BootstrapOptions, keepKubernetesService } from './bootstrap/index.ts';
@@ -66,12 +67,14 @@ export async function startUp(
   });
   running.add({ dispose: () => keeper.stop() });
   hooks.push('informer-sync');
+  // A webhook's pod runs only after the start, so a step that calls one goes on in the background.
+  const unlessWebhook = (step: Promise<void>): Promise<void> => Promise.race([step, foundation.webhookCalled]);
   if (customResources !== undefined) {
-    await customResources.start();
+    await unlessWebhook(customResources.start());
     hooks.push('poststarthook/start-apiextensions-controllers', 'poststarthook/crd-informer-synced');
   }
-  const bootstrapOptions = bootstrapOptionsOf(foundation);
-  await freshness.persistently(() => bootstrap(bootstrapOptions));
+  const bootstrapOptions = bootstrapOptionsOf(foundation, running.add(new RetriedWrites(clock, foundation.onProblem)));
+  await unlessWebhook(freshness.persistently(() => bootstrap(bootstrapOptions)));
   running.add(keepKubernetesService(cacheOf('', 'services'), bootstrapOptions));
   moments.follow(pods, cacheOf('', 'nodes'));
   const expiry = new EventExpiry({ events: cacheOf('', 'events'), pods, store, clock });
@@ -86,9 +89,8 @@ export async function startUp(
   }
 }
 
-function bootstrapOptionsOf(foundation: Foundation): BootstrapOptions {
-  const { options, transport, store, clock, random, endpoints, serviceRange, watchCache, freshness, onProblem } =
-    foundation;
+function bootstrapOptionsOf(foundation: Foundation, writes: RetriedWrites): BootstrapOptions {
+  const { options, transport, store, clock, random, endpoints, serviceRange, watchCache, freshness } = foundation;
   return {
     transport: transport(),
     store,
@@ -102,6 +104,6 @@ function bootstrapOptionsOf(foundation: Foundation): BootstrapOptions {
     requestHeaderCa: options.frontProxyCa ?? '',
     isEmpty: () => watchCache.isEmpty(),
     catchUp: () => (freshness.isShared ? freshness.catchUp() : undefined),
-    onProblem,
+    writes,
   };
 }

@@ -12,3 +12,4 @@ export * from './http-request.ts';
 export * from './transport.ts';
 export * from './workers.ts';
 export * from './workqueue.ts';
+export * from './retried-writes.ts';

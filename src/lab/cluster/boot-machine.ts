@@ -1,5 +1,4 @@
 import { drydockVersion, type Disposable, DisposableStore, joinDuplexes, toDisposable } from '../../base/index.ts';
-import { hasReason } from '../../kubernetes/api/index.ts';
 import type { Client, Transport } from '../../kubernetes/client/index.ts';
 import {
   createRuntime,
@@ -133,11 +132,8 @@ export function bootMachine(options: MachinesOptions, machine: Hardware): Booted
       onPodRemoved: (inputs) => machine.privateFiles.remember(inputs),
       runtimeVersion: drydockVersion,
       staticPods,
-      onError(error) {
-        // The cure for an unreadable Node needs a running cluster.
-        if (hasReason(error, 'StorageReadError')) service.settled.resolve();
-        machine.onError(error);
-      },
+      onError: machine.onError,
+      onRegistrationRefused: () => service.settled.resolve(), // the cure needs a running cluster
     },
     access.processes,
   );

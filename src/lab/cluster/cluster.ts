@@ -1,22 +1,21 @@
 import { DisposableStore, toDisposable } from '../../base/index.ts';
 import type { ApiServer, ApiServerOptions, ComputedResource, UserInfo } from '../../control-plane/apiserver/index.ts';
-import {
-  type Client,
-  createClient,
-  type KubeletConnector,
-  type Transport,
-  unlessGone,
-} from '../../kubernetes/client/index.ts';
-import { installAdminBinding } from './admin-binding.ts';
+import { type Client, createClient, type KubeletConnector, type Transport } from '../../kubernetes/client/index.ts';
+import { ClusterSetup } from './cluster-setup.ts';
 import { createClusterLogs } from './cluster-logs.ts';
 import { startNetworkServices } from './network-services.ts';
 import { dockerResourcesOf, leadingComponentsOf, openDisks, serverSettingsOf } from './component-settings.ts';
 import { podInputResources } from './pod-input-resources.ts';
-import { installStorage } from './storage-addon.ts';
 import type { Store } from '../../control-plane/etcd/index.ts';
 import { createNetwork, LoadBalancers, type Network, Troubles } from '../../nodes/network/index.ts';
 import { Decisions } from '../../control-plane/scheduler/index.ts';
-import { type AdjustableClock, type Clock, createAdjustableClock, type World } from '../../platform/index.ts';
+import {
+  type AdjustableClock,
+  type Clock,
+  createAdjustableClock,
+  createSteadyClock,
+  type World,
+} from '../../platform/index.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { componentPorts } from './component-ports.ts';
 import {
@@ -41,8 +40,6 @@ import {
 import { startLab } from '../controllers/index.ts';
 import { openKeyring } from './keyring.ts';
 import { createMachines, type Machines } from './machines.ts';
-import { markControlPlane } from './mark-control-plane.ts';
-import { installNetwork } from './network-addon.ts';
 import { createNodeAuthority, type NodeAuthority } from './node-authority.ts';
 import type { ClusterAccess } from './node-config/types.ts';
 import { controlPlaneNode, nodeSourceAfter, podRangeFor, serviceCidr } from './node-settings.ts';
@@ -63,7 +60,7 @@ export interface Cluster {
   readonly kubelets: KubeletConnector;
   /** Connects to the API server as the administrator, in this process. */
   readonly adminTransport: Transport;
-  /** Resolves when all nodes are Ready, or when a node's files keep the API server down. */
+  /** Resolves when all nodes are Ready, or when a node's files or an admission rule may keep them from it. */
   readonly ready: Promise<void>;
   /**
    * Cuts a node's power: its kubelet, proxy and pods end at once, without telling the API server. Does nothing if the
@@ -93,18 +90,20 @@ const labUser: UserInfo = { name: 'system:lab', groups: ['system:masters', authe
 /** Makes a cluster from a world and a store, and starts it. Resolves when the API answers. */
 export async function startCluster({ world: machineWorld, store, spec }: ClusterOptions): Promise<Cluster> {
   const machineClock = machineWorld.clock;
-  const clock = createAdjustableClock(machineClock);
+  const steadyClock = createSteadyClock(machineClock);
+  const clock = createAdjustableClock(steadyClock);
   const world = { ...machineWorld, clock };
   const holds = new Holds();
   const keyring = await openKeyring(spec, holds);
   const components = new DisposableStore();
-  const { keptTime, catchUp } = await continueTime(components, spec, clock, machineClock);
+  const { keptTime, catchUp } = await continueTime(components, spec, clock, steadyClock);
   const logs = createClusterLogs(clock, spec.log ?? (() => undefined));
   const clusterCidr = podRangeFor(spec.nodes).cidr;
   const network = components.add(createNetwork({ world, clusterCidr, serviceCidr }));
   const loadBalancers = components.add(new LoadBalancers(world.sockets, network));
   const decisions = new Decisions();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));
+  const setup = components.add(new ClusterSetup(clock, spec));
   const restores = restoreObjects(world, {
     lab: labFactsOf({ ...spec, encryption: keyring }),
     labFolder: spec.folder,
@@ -115,9 +114,9 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     withoutNodes: (work) => machines.whileOff(work),
     async onRestored(revision) {
       moments.noteRestore(revision);
-      await installStorage(labClient); // the restored state may be older than the add-ons
-      await finishSetup();
-      await unlessGone(writeClockStatus(labClient, clock, machineClock)); // the time may have jumped
+      await setup.installStorage(labTransport); // the restored state may be older than the add-ons
+      await setup.installSystemObjects(labTransport, network.dnsIp);
+      await setup.unlessWebhook(showTime()); // the time may have jumped
     },
   });
   const parts = { world, machineClock, spec, network, loadBalancers, decisions, holds, keyring, restores };
@@ -128,7 +127,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     store,
     count: spec.controlPlanes,
     checkStore: async (opened) => spec.checkStore?.(opened, catchUp, keyring),
-    apiServer: serverOptionsOf(components, { ...parts, ...later, machineWorld, trafficFlows }),
+    apiServer: serverOptionsOf(components, { ...parts, ...later, machineWorld, trafficFlows, setup }),
     node: controlPlaneNode,
     holds,
     logsOf: logs.ofPlane,
@@ -139,10 +138,13 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   });
   const { planes, moments } = started;
   const { apiServer, labServer } = planes;
-  const labClient: Client = createClient(labServer.transportFor(labUser));
+  const labTransport: Transport = labServer.transportFor(labUser);
+  const labClient: Client = createClient(labTransport);
+  const showTime = () => writeClockStatus({ client: labClient, clock, machineClock, writes: setup.writes });
+  components.add(steadyClock.onDateChange(() => void showTime().catch(() => undefined)));
   const disks = openDisks(spec, machineClock);
   const nodeAuthority = createNodeAuthority({ world, spec, disks });
-  await installStorage(labClient);
+  await setup.installStorage(labTransport);
   const lastingFaults = await findLastingFaults(labClient);
   const transportFor = (user: UserInfo) => overTransport(apiServer.transportFor(user), user);
   const transportAs = (name: string, ...groups: string[]) => transportFor({ name, groups: [...groups, authenticated] });
@@ -184,19 +186,15 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     machines.applyDamage(next);
   };
   let isStopping = false;
-  const finishSetup = async () => {
-    components.add(markControlPlane(labServer.transportFor(labUser), controlPlaneNode));
-    if (spec.systemPods !== false)
-      await Promise.all([installNetwork(labClient, network.dnsIp, clusterCidr), installAdminBinding(labClient)]);
-  };
-  await finishSetup();
-  const ready = machines.ready();
+  await setup.installSystemObjects(labTransport, network.dnsIp);
+  const ready = setup.unlessWebhook(machines.ready());
   void ready.then(() => {
     if (isStopping) return;
     const controllers = startLab({
       client: labClient,
       clock,
       machineClock,
+      writes: setup.writes,
       onSpeed: () => keptTime?.save(),
       apply: applyDamage,
       lastingFaults,
@@ -237,6 +235,7 @@ interface ServerSources
   readonly decisions: Decisions;
   readonly holds: Holds;
   readonly trafficFlows: TrafficFlows;
+  readonly setup: ClusterSetup;
   /** These two exist only after the API servers have started. */
   readonly machines: () => Machines;
   readonly labClient: () => Client;
@@ -265,6 +264,7 @@ function serverOptionsOf(
     onForbidden: (...refusal) => failedCalls.noteRefusal(...refusal),
     schedulingDecisions: () => decisions,
     outbound: spec.outbound?.(network),
+    onWebhookCall: sources.setup.onWebhookCall,
     encryption: keyring,
     flags: () => holds.settingsOf('kube-apiserver'),
     ...serverSettingsOf(spec),

@@ -25,7 +25,7 @@ interface Machine {
 /** The machines behind the nodes. */
 export interface Machines {
   readonly kubelets: KubeletConnector;
-  /** Resolves when the nodes that are on now are Ready, except those whose Node in etcd can't be read, or whose files are broken. */
+  /** Resolves when the nodes that are on now are Ready, except those whose Node is refused, or whose files are broken. */
   ready(): Promise<void>;
   /** The pods of all machines that are on. */
   podInputs(): Iterable<PodInputs>;

@@ -3,7 +3,6 @@ import {
   clusterRoles,
   type ConfigMap,
   configMaps,
-  hasReason,
   serviceAccounts,
   services,
 } from '../../kubernetes/api/index.ts';
@@ -19,6 +18,7 @@ import {
   type ServiceCatalog,
 } from '../../nodes/network/index.ts';
 import type { Clock } from '../../platform/index.ts';
+import { type BuiltInObject, builtInObject } from './built-in-object.ts';
 import type { ComponentLog } from './component-log.ts';
 
 const namespace = 'kube-system';
@@ -28,13 +28,13 @@ const proxySettings = 'kube-proxy';
 const proxyKey = 'config.conf';
 const cniKey = 'net-conf.json';
 
-/** Creates the Service of DNS, and the settings of DNS, kube-proxy and the pod network, as kubeadm and flannel do. */
-export async function installNetwork(client: Client, dnsIp: string, clusterCidr: string): Promise<void> {
+/** The Service of DNS, and the settings of DNS, kube-proxy and the pod network, as kubeadm and flannel make them. */
+export function networkObjects(dnsIp: string, clusterCidr: string): readonly BuiltInObject[] {
   const labels = { 'k8s-app': 'kube-dns', 'kubernetes.io/cluster-service': 'true', 'kubernetes.io/name': 'CoreDNS' };
   const settings = (name: string, data: Record<string, string>) =>
-    client.resource(configMaps).create({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace }, data });
-  const creations = [
-    client.resource(services).create({
+    builtInObject(configMaps, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace }, data });
+  return [
+    builtInObject(services, {
       apiVersion: 'v1',
       kind: 'Service',
       metadata: { name: 'kube-dns', namespace, labels },
@@ -48,34 +48,29 @@ export async function installNetwork(client: Client, dnsIp: string, clusterCidr:
       },
     }),
     settings(dnsSettings, { Corefile: defaultCorefile }),
-    ...createDnsAccount(client),
-    createProxySettings(client),
+    ...dnsAccount(),
+    proxyConfigMap(),
     settings(cniSettings, {
       [cniKey]: `${JSON.stringify({ Network: clusterCidr, Backend: { Type: 'host-gw' } }, undefined, 2)}\n`,
     }),
   ];
-  const ignoreExisting = (error: unknown) => {
-    // Another Service may have the address. And etcdctl may have damaged the object or its namespace.
-    if (!hasReason(error, 'AlreadyExists', 'Invalid', 'StorageReadError', 'NotFound')) throw error;
-  };
-  await Promise.all(creations.map((creation) => creation.catch(ignoreExisting)));
 }
 
 /** CoreDNS's ServiceAccount and its permissions. Kubernetes: kubeadm, phases/addons/dns. */
-function createDnsAccount(client: Client): Promise<unknown>[] {
+function dnsAccount(): readonly BuiltInObject[] {
   const account = { name: 'coredns', namespace };
   const name = 'system:coredns';
   const verbs = ['list', 'watch'];
   return [
-    client.resource(serviceAccounts).create({ metadata: account }),
-    client.resource(clusterRoles).create({
+    builtInObject(serviceAccounts, { metadata: account }),
+    builtInObject(clusterRoles, {
       metadata: { name },
       rules: [
         { apiGroups: [''], resources: ['endpoints', 'services', 'pods', 'namespaces'], verbs },
         { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs },
       ],
     }),
-    client.resource(clusterRoleBindings).create({
+    builtInObject(clusterRoleBindings, {
       metadata: { name },
       roleRef: { apiGroup: clusterRoles.group, kind: clusterRoles.kind, name },
       subjects: [{ kind: 'ServiceAccount', ...account }],
@@ -83,9 +78,9 @@ function createDnsAccount(client: Client): Promise<unknown>[] {
   ];
 }
 
-function createProxySettings(client: Client): Promise<ConfigMap> {
+function proxyConfigMap(): BuiltInObject {
   const data = { [proxyKey]: defaultProxyConfigText };
-  return client.resource(configMaps).create({ metadata: { name: proxySettings, namespace }, data });
+  return builtInObject(configMaps, { metadata: { name: proxySettings, namespace }, data });
 }
 
 /** What a real CoreDNS or kube-proxy would do differently with this ConfigMap. */
@@ -142,8 +137,11 @@ export function followNetworkSettings(options: NetworkAddonOptions): Disposable 
   for (const name of Object.keys(appliers)) {
     const informer = informers.informer(configMaps, { namespace, fieldSelector: `metadata.name=${name}` });
     const onDelete = () => {
-      // It fails if somebody has made a new one meanwhile.
-      if (name === proxySettings) createProxySettings(client).catch(() => undefined);
+      // If it is refused, the next start creates it.
+      if (name === proxySettings)
+        proxyConfigMap()
+          .createIfMissing(client)
+          .catch(() => undefined);
     };
     store.add(informer.addEventHandler({ onAdd: apply, onUpdate: (_old, settings) => apply(settings), onDelete }));
   }

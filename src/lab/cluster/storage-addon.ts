@@ -2,15 +2,13 @@ import {
   clusterRoleBindings,
   clusterRoles,
   csiDrivers,
-  hasReason,
-  type KubernetesObject,
   labDriver,
   labDriverAccount,
   labStorageClass,
-  type ResourceRef,
   storageClasses,
 } from '../../kubernetes/api/index.ts';
 import type { Client } from '../../kubernetes/client/index.ts';
+import { builtInObject } from './built-in-object.ts';
 
 const rule = (group: string, resources: string, verbs: string) => ({
   apiGroups: [group],
@@ -19,19 +17,11 @@ const rule = (group: string, resources: string, verbs: string) => ({
 });
 
 /**
- * Installs the lab's CSI driver, as an administrator installs one in other clusters. It happens once: a default class
- * that the learner has deleted stays away. Deleting the CSIDriver brings everything back at the next start.
+ * Installs the lab's CSI driver, as an administrator installs one in other clusters. A default class that the learner
+ * has deleted stays away, unless the CSIDriver is deleted too.
  */
 export async function installStorage(client: Client): Promise<void> {
-  const create = (ref: ResourceRef<KubernetesObject>, metadata: object, rest: object) =>
-    client
-      .resource(ref)
-      .create({ apiVersion: `${ref.group}/${ref.version}`, kind: ref.kind, metadata, ...rest })
-      .catch((error: unknown) => {
-        if (!hasReason(error, 'AlreadyExists', 'StorageReadError', 'NotFound')) throw error; // see installNetwork
-      });
   const { items } = await client.resource(csiDrivers).list({ fieldSelector: `metadata.name=${labDriver}` });
-  if (items.length > 0) return;
   const name = labDriverAccount;
   const rules = [
     rule('', 'persistentvolumes', 'create delete patch update'),
@@ -43,14 +33,14 @@ export async function installStorage(client: Client): Promise<void> {
   const roleRef = { apiGroup: clusterRoles.group, kind: clusterRoles.kind, name };
   const annotations = { 'storageclass.kubernetes.io/is-default-class': 'true' };
   const standard = { provisioner: labDriver, volumeBindingMode: 'WaitForFirstConsumer', allowVolumeExpansion: true };
-  await Promise.all([
-    create(clusterRoles, { name }, { rules }),
-    create(
-      clusterRoleBindings,
-      { name },
-      { roleRef, subjects: [{ kind: 'ServiceAccount', namespace: 'kube-system', name }] },
-    ),
-    create(storageClasses, { name: labStorageClass, annotations }, standard),
-  ]);
-  await create(csiDrivers, { name: labDriver }, { spec: { attachRequired: true, fsGroupPolicy: 'File' } });
+  const subjects = [{ kind: 'ServiceAccount', namespace: 'kube-system', name }];
+  const objects = [
+    builtInObject(clusterRoles, { metadata: { name }, rules }),
+    builtInObject(clusterRoleBindings, { metadata: { name }, roleRef, subjects }),
+  ];
+  if (items.length === 0)
+    objects.push(builtInObject(storageClasses, { metadata: { name: labStorageClass, annotations }, ...standard }));
+  await Promise.all(objects.map((object) => object.createIfMissing(client)));
+  const spec = { attachRequired: true, fsGroupPolicy: 'File' };
+  await builtInObject(csiDrivers, { metadata: { name: labDriver }, spec }).createIfMissing(client);
 }

@@ -75,6 +75,8 @@ export interface KubeletOptions {
   readonly beforeHostPath?: (path: string) => Promise<void> | undefined;
   /** Called for failed requests. The kubelet tries them again by itself. */
   readonly onError?: (error: unknown) => void;
+  /** Called when the API server refuses the Node. `ready` then waits until somebody removes the cause. */
+  readonly onRegistrationRefused?: () => void;
   /** Called for each event that it records, even if the API server can't be reached. */
   readonly onEvent?: EventRecorder['event'];
   /** Called when the object of one of its pods is gone. */
@@ -205,6 +207,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
       retryClock,
       recorder,
       onError,
+      onRegistrationRefused: options.onRegistrationRefused,
       facts: () => ({
         settings,
         machineId,

@@ -18,6 +18,14 @@ export interface RemoteGroupVersion {
   readonly discovery: RemoteDiscovery | undefined;
 }
 
+/** No other server can take these over, because they are needed to open the lab and to undo such a change. */
+const alwaysLocal: ReadonlySet<string> = new Set([
+  'v1.',
+  'v1.apiregistration.k8s.io',
+  'v1.admissionregistration.k8s.io',
+  'v1alpha1.lab.drydock.dev',
+]);
+
 /** The APIServices of other servers, with the last discovery answer of each. */
 export class RemoteApiServices {
   private readonly known = new Map<string, RemoteGroupVersion>();
@@ -54,7 +62,7 @@ export class RemoteApiServices {
   private take(apiService: APIService | undefined, previous: APIService | undefined): void {
     const name = (apiService ?? previous)?.metadata.name ?? '';
     const before = this.known.get(name);
-    if (apiService?.spec.service === undefined) {
+    if (apiService?.spec.service === undefined || alwaysLocal.has(name)) {
       if (before === undefined) return;
       this.known.delete(name);
     } else {

@@ -1,13 +1,12 @@
-import { type Disposable, jsonEqual, messageOf, toDisposable } from '../../../base/index.ts';
+import { type Disposable, jsonEqual, toDisposable } from '../../../base/index.ts';
 import {
   type FlowSchema,
   formatTime,
   hasReason,
   type KubernetesObject,
   type NewObject,
-  StatusError,
 } from '../../../kubernetes/api/index.ts';
-import type { Transport } from '../../../kubernetes/client/index.ts';
+import type { RetriedWrites, Transport } from '../../../kubernetes/client/index.ts';
 import { automanaged, localApiServices } from '../aggregator/index.ts';
 import {
   type AdvertisedAddress,
@@ -19,6 +18,7 @@ import {
   kubernetesEndpointSlice,
   kubernetesService,
   readyServiceCidrStatus,
+  systemNamespaces,
 } from './system-objects.ts';
 import { bootstrapFlowSchemas, bootstrapPriorityLevels, danglingCondition } from '../flowcontrol/index.ts';
 import { serviceIpAddress } from '../registry/services/address-keeper.ts';
@@ -52,7 +52,7 @@ export interface BootstrapOptions extends SeedOptions {
   isEmpty(): boolean;
   /** Resolves when the caches have the writes of all servers. */
   catchUp(): Promise<void> | undefined;
-  onProblem(line: string): void;
+  readonly writes: RetriedWrites;
 }
 
 /** Another server may write the same object at the same time. Then it is looked at again. */
@@ -60,7 +60,7 @@ const attemptsMax = 3;
 
 /**
  * Writes the objects that every cluster needs, if they are missing. It may run at every start, and on several servers
- * at once. Rejects if the store fails.
+ * at once. A refused write is retried in the background. Rejects if the store fails.
  */
 export async function bootstrap(options: BootstrapOptions): Promise<void> {
   const wanted = bootstrapObjects(options);
@@ -68,25 +68,20 @@ export async function bootstrap(options: BootstrapOptions): Promise<void> {
   await options.catchUp();
   if (isSeeded) return;
   for (const each of wanted) {
-    for (let attempt = 1; attempt <= attemptsMax; attempt++) {
-      try {
-        await ensure(options, each);
-        break;
-      } catch (error) {
-        if (!isAboutObject(error)) throw error;
-        const { kind, metadata } = each.object;
-        if (attempt === attemptsMax)
-          options.onProblem(`${kind} ${metadata.name} is missing or wrong: ${messageOf(error)}`);
-      }
-    }
+    const { kind, metadata } = each.object;
+    const name = metadata.namespace === undefined ? metadata.name : `${metadata.namespace}/${metadata.name}`;
+    await options.writes.run(`${kind} ${name}`, () => ensureDespiteRaces(options, each));
   }
 }
 
-/** True if only this object can't be written. The cluster starts without it, so that the user can repair it. */
-function isAboutObject(error: unknown): boolean {
-  return (
-    error instanceof StatusError && error.code !== 429 && (error.code < 500 || error.reason === 'StorageReadError')
-  );
+async function ensureDespiteRaces(options: BootstrapOptions, wanted: BootstrapObject): Promise<void> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await ensure(options, wanted);
+    } catch (error) {
+      if (attempt === attemptsMax || !hasReason(error, 'AlreadyExists', 'Conflict', 'NotFound', 'Invalid')) throw error;
+    }
+  }
 }
 
 /** If the Service kubernetes was deleted, it is created again after this time. */
@@ -95,7 +90,8 @@ const missingMsMax = 1000;
 /**
  * Pods find the API through the Service kubernetes. If somebody deletes it, as `kubectl delete all --all` does, this
  * creates it and its related objects again. Kubernetes: controlplane/controller/kubernetesservice. Only etcdctl can
- * delete the namespace default. Then everything that is missing is created again.
+ * delete the namespace default. Then everything that is missing is created again. A deleted system namespace comes
+ * back too. Kubernetes: controlplane/controller/systemnamespaces.
  */
 export function keepKubernetesService(services: ResourceCache, options: BootstrapOptions): Disposable {
   const namespaces = options.endpoints.cacheOf('', 'namespaces');
@@ -104,11 +100,12 @@ export function keepKubernetesService(services: ResourceCache, options: Bootstra
   const restore = async () => {
     timer = undefined;
     const belonging = bootstrapObjects(options).filter(({ object: { metadata, kind } }) =>
-      kind === 'IPAddress' ? metadata.name === options.kubernetesIp : metadata.name === 'kubernetes',
+      kind === 'IPAddress'
+        ? metadata.name === options.kubernetesIp
+        : kind === 'Namespace' || metadata.name === 'kubernetes',
     );
     try {
-      if (namespaces.objects.get('', 'default') === undefined)
-        await bootstrap({ ...options, onProblem: () => undefined });
+      if (namespaces.objects.get('', 'default') === undefined) await bootstrap(options);
       for (const each of belonging) await ensure(options, each);
       if (namespaces.objects.get('', 'default') === undefined) schedule();
     } catch {
@@ -124,7 +121,7 @@ export function keepKubernetesService(services: ResourceCache, options: Bootstra
     if (name === 'kubernetes' && namespace === 'default') schedule();
   });
   namespaces.onChange((object, previous) => {
-    if (object === undefined && previous?.metadata.name === 'default') schedule();
+    if (object === undefined && systemNamespaces.includes(previous?.metadata.name ?? '')) schedule();
   });
   if (namespaces.objects.get('', 'default') === undefined) schedule();
   return toDisposable(() => {

@@ -18,7 +18,7 @@ export interface AdvertisedAddress {
 }
 
 /** The namespaces that every cluster has. */
-const systemNamespaces: readonly string[] = ['default', 'kube-system', 'kube-public', 'kube-node-lease'];
+export const systemNamespaces: readonly string[] = ['default', 'kube-system', 'kube-public', 'kube-node-lease'];
 
 /** The system namespaces as objects. */
 export function bootstrapNamespaces(): readonly NewObject<Namespace>[] {

@@ -1,6 +1,12 @@
 import { type Disposable, jsonEqual } from '../../../base/index.ts';
 import { hasReason, isNodeReady, type Node, type NodeCondition, nodes } from '../../../kubernetes/api/index.ts';
-import type { Client, EventRecorder, ResourceClient, WatchEvent } from '../../../kubernetes/client/index.ts';
+import {
+  type Client,
+  type EventRecorder,
+  isRefusal,
+  type ResourceClient,
+  type WatchEvent,
+} from '../../../kubernetes/client/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import { startHeartbeat } from './heartbeat.ts';
 import { NodeLease } from './node-lease.ts';
@@ -14,6 +20,7 @@ export interface NodeManagerOptions {
   readonly recorder: EventRecorder;
   readonly facts: () => NodeFacts;
   readonly onError: (error: unknown) => void;
+  readonly onRegistrationRefused?: (() => void) | undefined;
 }
 
 /** Kubernetes: nodeStatusReportFrequency. */
@@ -118,8 +125,12 @@ export class NodeManager implements Disposable {
         try {
           this.node = await this.nodes.create(newNode(facts(), clock.nowMs()));
         } catch (error) {
-          if (!hasReason(error, 'AlreadyExists')) throw error;
-          this.node = await adopt(this.nodes, await this.nodes.get({ name }), facts());
+          if (!isRefusal(error)) throw error;
+          // Admission refuses before the store can say that the Node exists.
+          const existing = await this.nodes.get({ name }).catch((other: unknown) => {
+            throw hasReason(error, 'AlreadyExists') ? other : error;
+          });
+          this.node = await adopt(this.nodes, existing, facts());
         }
         const bootId = this.node.status?.nodeInfo?.bootID;
         const isRebooted = bootId !== undefined && bootId !== '' && bootId !== facts().bootId;
@@ -130,6 +141,7 @@ export class NodeManager implements Disposable {
         return;
       } catch (error) {
         onError(error);
+        if (isRefusal(error)) this.options.onRegistrationRefused?.();
         await retryClock.sleep(Math.min(delayMs, registerRetryMsMax), stopped.signal);
       }
     }

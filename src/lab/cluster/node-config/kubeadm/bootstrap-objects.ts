@@ -1,7 +1,7 @@
 import { clusterInfoName } from '../../../../control-plane/controllers/index.ts';
 import { clusterRoles, configMaps, hasReason, roleBindings, roles } from '../../../../kubernetes/api/index.ts';
 import { unlessGone } from '../../../../kubernetes/client/index.ts';
-import { bindGroup } from '../../admin-binding.ts';
+import { groupBinding } from '../../admin-binding.ts';
 import { nodeKubeconfig } from '../credentials/credential-files.ts';
 import { authorityBundle, withKeyPairs } from '../credentials/key-pairs.ts';
 import { anonymousUser } from '../credentials/load-kubeconfig.ts';
@@ -38,9 +38,9 @@ export async function installBootstrapObjects(cluster: ClusterAccess): Promise<v
       subjects: [{ apiGroup, kind: 'User', name: anonymousUser.name }],
     }),
     client.resource(clusterRoles).create({ metadata: { name: getNodes }, rules: [{ ...get, resources: ['nodes'] }] }),
-    bindGroup(client, getNodes, getNodes, nodeTokenGroup),
-    bindGroup(client, 'kubeadm:kubelet-bootstrap', 'system:node-bootstrapper', nodeTokenGroup),
-    bindGroup(client, 'kubeadm:node-autoapprove-bootstrap', nodeClient, nodeTokenGroup),
+    groupBinding(getNodes, getNodes, nodeTokenGroup).createIfMissing(client),
+    groupBinding('kubeadm:kubelet-bootstrap', 'system:node-bootstrapper', nodeTokenGroup).createIfMissing(client),
+    groupBinding('kubeadm:node-autoapprove-bootstrap', nodeClient, nodeTokenGroup).createIfMissing(client),
   ];
   await Promise.all(creations.map((creation) => creation.catch(ignoreExisting)));
   await client.resource(configMaps).create({ metadata: clusterInfoName, data }).catch(ignoreExisting);

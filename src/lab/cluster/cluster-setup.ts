@@ -1,0 +1,52 @@
+import { createDeferred, type Deferred, type Disposable } from '../../base/index.ts';
+import { createClient, RetriedWrites, type Transport } from '../../kubernetes/client/index.ts';
+import type { Clock } from '../../platform/index.ts';
+import { adminBinding } from './admin-binding.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
+import { markControlPlane } from './mark-control-plane.ts';
+import { networkObjects } from './network-addon.ts';
+import { controlPlaneNode, podRangeFor } from './node-settings.ts';
+import { installStorage } from './storage-addon.ts';
+
+/**
+ * Installs what kubeadm and the add-ons would, at each start and after a restore. Users' admission rules apply to it.
+ * They can delay an object, but never the start.
+ */
+export class ClusterSetup implements Disposable {
+  readonly writes: RetriedWrites;
+  private readonly spec: ClusterSpec;
+  private readonly webhookCalled: Deferred<void> = createDeferred();
+  private marking: Disposable | undefined;
+
+  constructor(clock: Clock, spec: ClusterSpec) {
+    this.spec = spec;
+    this.writes = new RetriedWrites(clock, (line) => spec.log?.(line));
+  }
+
+  readonly onWebhookCall = (): void => this.webhookCalled.resolve();
+
+  /** Waits for a step, unless a webhook has been called. That may hang, so the step then goes on in the background. */
+  async unlessWebhook(step: Promise<unknown>): Promise<void> {
+    await Promise.race([step, this.webhookCalled.promise]);
+  }
+
+  installStorage(transport: Transport): Promise<void> {
+    return this.unlessWebhook(this.writes.run("The lab's CSI driver", () => installStorage(createClient(transport))));
+  }
+
+  async installSystemObjects(transport: Transport, dnsIp: string): Promise<void> {
+    this.marking?.dispose();
+    this.marking = markControlPlane(transport, controlPlaneNode, this.writes);
+    if (this.spec.systemPods === false) return;
+    const client = createClient(transport);
+    const objects = [...networkObjects(dnsIp, podRangeFor(this.spec.nodes).cidr), adminBinding()];
+    await this.unlessWebhook(
+      Promise.all(objects.map((object) => this.writes.run(object.title, () => object.createIfMissing(client)))),
+    );
+  }
+
+  dispose(): void {
+    this.marking?.dispose();
+    this.writes.dispose();
+  }
+}
