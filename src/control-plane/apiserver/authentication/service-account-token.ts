@@ -224,12 +224,12 @@ function boundProblem(
   return isLongGone(object, nowSeconds) ? refuse(invalidated) : undefined;
 }
 
-/** go-jose: jwt.Claims.Validate. */
-function timeProblem(claims: TokenClaims, nowSeconds: number): string | undefined {
-  const { nbf, exp, iat } = claims;
-  if (typeof nbf === 'number' && nowSeconds + leewaySeconds < nbf) return 'is not valid yet';
-  if (typeof exp === 'number' && nowSeconds - leewaySeconds > exp) return 'has expired';
-  return typeof iat === 'number' && nowSeconds + leewaySeconds < iat ? 'is issued in the future' : undefined;
+/**
+ * go-jose: jwt.Claims.Validate, without nbf and iat. This server has signed the token, so these lie in the future only
+ * if the computer's date was set back.
+ */
+function timeProblem({ exp }: TokenClaims, nowSeconds: number): string | undefined {
+  return typeof exp === 'number' && nowSeconds - leewaySeconds > exp ? 'has expired' : undefined;
 }
 
 function isPrivateClaims(value: unknown): value is PrivateClaims {

@@ -17,6 +17,7 @@ const marginMs = 100;
 /** Creates the Jobs of each CronJob on time, and deletes old ones. Kubernetes: controller/cronjob. */
 export const startCronJobController: StartController = (context) => {
   const { client, clock, informers } = context;
+  const startMs = clock.nowMs();
   const loop = new ControlLoop(context);
   const jobInformer = informers.informer(jobs);
   jobInformer.addControllerIndex();
@@ -41,7 +42,7 @@ export const startCronJobController: StartController = (context) => {
     const cronJob = await unlessGone(client.resource(cronJobs).get(splitKey(key)));
     if (cronJob === undefined) return reconciled;
     const children = jobInformer.lister.byIndex(byControllerUid, cronJob.metadata.uid);
-    const nextMs = await new CronJobPass(context, cronJob).run(children);
+    const nextMs = await new CronJobPass(context, cronJob, startMs).run(children);
     return nextMs === undefined ? reconciled : { requeueAfterMs: nextMs + marginMs - clock.nowMs() };
   }
 };

@@ -15,9 +15,22 @@ export interface Starts {
   readonly nextMs: number | undefined;
 }
 
-/** Takes some twenty looks at the schedule, even after years. Kubernetes: cronjob, mostRecentScheduleTime. */
-export function startsOf({ metadata, spec, status }: CronJob, schedule: CronSchedule, nowMs: number): Starts {
-  const sinceMs = parseTime(status?.lastScheduleTime ?? metadata.creationTimestamp);
+/** True for a time that was written before the computer's date was set back. */
+export const isFromFuture = (time: string | undefined, nowMs: number): boolean =>
+  time !== undefined && parseTime(time) > nowMs + minuteMs;
+
+/**
+ * Takes some twenty looks at the schedule, even after years. If the last start lies in the future, the schedule counts
+ * from resumedMs. Kubernetes: cronjob, mostRecentScheduleTime.
+ */
+export function startsOf(
+  { metadata, spec, status }: CronJob,
+  schedule: CronSchedule,
+  nowMs: number,
+  resumedMs: number = nowMs,
+): Starts {
+  const since = status?.lastScheduleTime ?? metadata.creationTimestamp;
+  const sinceMs = isFromFuture(since, nowMs) ? resumedMs : parseTime(since);
   const firstMs = schedule.next(sinceMs);
   if (firstMs === undefined || firstMs > nowMs)
     return { dueMs: undefined, isTooLate: false, hasMissedMany: false, nextMs: firstMs };

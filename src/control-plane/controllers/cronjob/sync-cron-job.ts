@@ -20,17 +20,19 @@ import { objectReference, unlessGone } from '../../../kubernetes/client/index.ts
 import type { ControllerContext } from '../shared/context.ts';
 import { isNamespaceTerminating } from '../shared/errors.ts';
 import { isControlledBy, newControllerReference } from '../shared/owners.ts';
-import { startsOf } from './schedule-times.ts';
+import { isFromFuture, startsOf } from './schedule-times.ts';
 import { observe } from '../shared/metrics.ts';
 
 /** One pass over a CronJob. It collects the changes of the status and writes them once. Kubernetes: syncCronJob. */
 export class CronJobPass {
   private readonly context: ControllerContext;
   private readonly cronJob: CronJob;
+  private readonly controllerStartMs: number;
   private active: readonly ObjectReference[];
   private times: Omit<CronJobStatus, 'active'>;
 
-  constructor(context: ControllerContext, cronJob: CronJob) {
+  constructor(context: ControllerContext, cronJob: CronJob, controllerStartMs: number) {
+    this.controllerStartMs = controllerStartMs;
     this.context = context;
     this.cronJob = cronJob;
     const { active = [], ...times } = cronJob.status ?? {};
@@ -65,8 +67,13 @@ export class CronJobPass {
     if (isActive) this.tell('SawCompletedJob', `Saw completed job: ${name}, condition: ${condition}`);
     this.forget(uid);
     const completionTime = job.status?.completionTime ?? '';
-    if (completionTime > (this.times.lastSuccessfulTime ?? ''))
+    if (this.unlessFuture(completionTime) > this.unlessFuture(this.times.lastSuccessfulTime))
       this.times = { ...this.times, lastSuccessfulTime: completionTime };
+  }
+
+  /** For comparisons: a time from before the date was set back counts as the oldest. */
+  private unlessFuture(time: string | undefined): string {
+    return !time || isFromFuture(time, this.context.clock.nowMs()) ? '' : time;
   }
 
   private async forgetMissing(children: readonly Job[]): Promise<void> {
@@ -80,7 +87,7 @@ export class CronJobPass {
   }
 
   private async trimHistory(children: readonly Job[], condition: string, limit = Number.POSITIVE_INFINITY) {
-    const order = (job: Job) => `${job.status?.startTime} ${job.metadata.name}`;
+    const order = (job: Job) => `${this.unlessFuture(job.status?.startTime)} ${job.metadata.name}`;
     const newestFirst = children
       .filter((job) => hasJobCondition(job, condition) && job.metadata.deletionTimestamp === undefined)
       .sort((a, b) => (order(a) < order(b) ? 1 : -1));
@@ -97,7 +104,12 @@ export class CronJobPass {
         `unparseable schedule: ${JSON.stringify(spec.schedule)} : ${parsed.error}`,
       );
     const nowMs = this.context.clock.nowMs();
-    const { dueMs, nextMs, isTooLate, hasMissedMany } = startsOf(this.cronJob, parsed.schedule, nowMs);
+    const { dueMs, nextMs, isTooLate, hasMissedMany } = startsOf(
+      this.cronJob,
+      parsed.schedule,
+      nowMs,
+      this.controllerStartMs,
+    );
     if (dueMs === undefined && nextMs === undefined) {
       const problem = 'time difference between two schedules is less than 1 second';
       return this.warn('InvalidSchedule', `invalid schedule: ${spec.schedule} : ${problem}`);
