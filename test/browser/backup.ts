@@ -1,5 +1,8 @@
+import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { promisify } from 'node:util';
+import { root } from '../../scripts/root.ts';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
 import { takeLesson } from './take-lesson.ts';
 import { partsOf, startVsCode, type Walk } from './walk.ts';
@@ -67,6 +70,19 @@ export async function backupWalk(walk: Walk): Promise<void> {
       await picture('64-explorer');
       await page.keyboard.press('Enter');
       await agree('오브젝트는 지금과 같습니다', '65-file-question');
+    });
+    await step('a restore on the node offers its undo in the window', async () => {
+      await runCommand(page, 'Notifications: Clear All Notifications');
+      const env = { ...process.env, DRYDOCK_LAB: code.lab, DRYDOCK_KUBECONFIG: path.join(code.lab, 'kubeconfig') };
+      const script = `cd /etc/kubernetes/pki/etcd
+        etcdctl --endpoints=https://127.0.0.1:2379 --cacert=ca.crt --cert=server.crt --key=server.key snapshot save /root/old.db
+        kubectl create secret generic mine
+        rm -rf /var/lib/etcd; etcdutl snapshot restore /root/old.db --data-dir=/var/lib/etcd`;
+      await promisify(execFile)(process.execPath, [path.join(root, 'dist', 'cli.js'), 'ssh', 'node-1', script], {
+        env,
+      });
+      await toast('클러스터를 복구했습니다').locator('.monaco-button', { hasText: '되돌리기' }).click();
+      await agree('Secret default/mine', '66-undo-of-the-node');
     });
   } finally {
     await code.stop();

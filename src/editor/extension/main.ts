@@ -7,6 +7,7 @@ import type { LabSession } from './connection/session.ts';
 import { createChartLenses } from './helm-charts/chart-preview.ts';
 import { applyPlanesSetting } from './lab/control-planes-setting.ts';
 import { showMissingTrust } from './lab/folder-trust.ts';
+import { offerUndoOfNodeRestores } from './lab/undo-restore.ts';
 import { findPlaces } from './lab/window-lab.ts';
 import { followCustomKinds } from './language/custom-kinds.ts';
 import { offerLessHelp } from './language/other-extensions.ts';
@@ -115,6 +116,7 @@ function startWatchers(parts: Parts): void {
   if (context.globalState.keys().some((key) => key.startsWith('lesson.'))) reach('hasLesson');
   keep(showMissingTrust(trust, registered.clusterView));
   keep(tellOfLab(cluster));
+  keep(offerUndoOfNodeRestores(cluster));
   keep(explainRestarts(cluster.own, context.globalState));
   keep(tellOfOtherCluster(chosen));
   keep(tellOfLabTerminal(chosen, parts.terminal.onOwnCommand));

@@ -48,6 +48,8 @@ export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encry
   readonly momentsDisk?: Disk;
   /** The folder for the encryption keys that manifests have named. Default: they end with the cluster. */
   readonly keysDisk?: Disk;
+  /** The folder for the snapshots that undo a restore. Default: they end with the cluster. */
+  readonly undoDisk?: Disk;
   /** True if the HTTPS server has an audit policy, which then counts instead of a manifest's. */
   readonly isAudited?: boolean;
   /** The folder for the files of claims, nodes and NFS servers. Default: they end with the cluster. */

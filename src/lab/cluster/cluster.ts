@@ -107,13 +107,14 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const restores = restoreObjects(world, {
     lab: labFactsOf({ ...spec, encryption: keyring }),
     labFolder: spec.folder,
+    undoDisk: spec.undoDisk,
     clock,
     machineClock,
     catchUp,
     planes: () => planes,
     withoutNodes: (work) => machines.whileOff(work),
-    async onRestored(revision) {
-      moments.noteRestore(revision);
+    async onRestored(revision, undoRevision) {
+      moments.noteRestore(revision, undoRevision);
       await setup.installStorage(labTransport); // the restored state may be older than the add-ons
       await setup.installSystemObjects(labTransport, network.dnsIp);
       await setup.unlessWebhook(showTime()); // the time may have jumped

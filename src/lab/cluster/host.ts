@@ -32,6 +32,7 @@ import { version } from './version.ts';
 
 const dockerFolder = 'docker';
 const keysFolder = 'pki/encryption';
+const undoFolder = 'before-restore';
 const volumesFolder = 'volumes';
 
 /** A running cluster that other programs can reach. */
@@ -234,12 +235,13 @@ function credentialsSpec({
 function disksSpec({
   persistent,
   world: { disk },
-}: HostOptions): Pick<ClusterSpec, 'momentsDisk' | 'clockDisk' | 'volumesDisk' | 'keysDisk'> {
+}: HostOptions): Pick<ClusterSpec, 'momentsDisk' | 'clockDisk' | 'volumesDisk' | 'keysDisk' | 'undoDisk'> {
   if (!persistent) return {};
   return {
     momentsDisk: subDisk(disk, pastFolder),
     clockDisk: disk,
     volumesDisk: subDisk(disk, volumesFolder),
+    undoDisk: subDisk(disk, undoFolder),
     keysDisk: subDisk(disk, keysFolder),
   };
 }
@@ -251,8 +253,15 @@ function storeCheck({ options, certificates }: Start): NonNullable<ClusterSpec['
       const lab = labFactsOf({ ...options, encryption, authorityPem: certificates.authority.certificatePem });
       const { restoreAtStart } = await import('./restore/restorer.ts');
       const machineClock = options.world.clock;
-      const { revision, items } = await restoreAtStart(store, options.snapshot, { lab, machineClock, catchUp });
+      const { undoDisk } = disksSpec(options);
+      const { revision, items, undoRevision } = await restoreAtStart(store, options.snapshot, {
+        lab,
+        undoDisk,
+        machineClock,
+        catchUp,
+      });
       options.log(`restored a snapshot of revision ${revision} with ${items.length} keys`);
+      if (undoRevision !== undefined) options.log(`To go back: drydock restore --revision ${undoRevision}`);
     }
     await checkEncryption(store, { ...options, encryption });
   };

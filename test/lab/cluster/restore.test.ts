@@ -5,6 +5,7 @@ import { readEncryptionConfiguration, type UserInfo } from '../../../src/control
 import { decodeText, encodeBase64, encodeText } from '../../../src/base/index.ts';
 import type { ClusterSpec } from '../../../src/lab/cluster/cluster-spec.ts';
 import { allKeys, type Command, type Etcd, type KeyValue, StoreError } from '../../../src/control-plane/etcd/index.ts';
+import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
 import { admin, type Loose, merge, namesOf, refusal, startConformanceCluster } from '../../conformance/cluster.ts';
 import { fileOf } from '../../control-plane/etcd/backup-samples.ts';
 
@@ -168,6 +169,34 @@ describe('a restore', () => {
     });
     expect((await own.restore({ revision })).keepsSecrets).toBe(true);
     expect(namesOf(await own.resource('v1', 'secrets').list())).toEqual(['default', 'web']);
+  });
+
+  it('can be undone with its Secrets by a later process, and keeps five snapshots for that', async () => {
+    const { disk: undoDisk } = createSimulatedWorld(1);
+    const encryption = encryptionBy('aescbc');
+    const own = await startLab(1, { undoDisk, encryption });
+    const snapshot = await own.snapshot();
+    const undos = [];
+    for (const name of 'abcdef') {
+      await own.create('v1', 'secrets', { metadata: { name }, stringData: { key: 'hidden' } }, 'default');
+      undos.push((await own.restore({ snapshot })).undoRevision);
+    }
+    const files = undos.map((revision, index) => `${index + 1}-revision-${revision}.db`).slice(1);
+    expect(await undoDisk.list('')).toEqual(files);
+    expect(Buffer.from((await undoDisk.read(files[0] ?? '')) ?? []).includes(btoa('hidden'))).toBe(false);
+    const later = await startLab(1, { undoDisk, encryption });
+    expect((await later.restore({ revision: undos[1] })).keepsSecrets).toBe(false);
+    expect(namesOf(await later.resource('v1', 'secrets').list())).toEqual(['b']);
+  });
+
+  it('changes nothing if the state before it cannot be saved', async () => {
+    const { disk: undoDisk } = createSimulatedWorld(1);
+    undoDisk.capacityBytes = 100;
+    const own = await startLab(1, { undoDisk });
+    const revision = own.revision();
+    await own.create('v1', 'secrets', { metadata: { name: 'mine' } }, 'default');
+    expect(await refusal(own.restore({ revision }))).toMatch(/nothing was restored, because the current state can't/);
+    expect(namesOf(await own.resource('v1', 'secrets').list())).toEqual(['mine']);
   });
 
   it('to the first revision gives a new cluster that works', async () => {

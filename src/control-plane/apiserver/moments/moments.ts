@@ -111,8 +111,11 @@ export class Moments implements ComputedResource {
   }
 
   /** Notes that the whole cluster was put back, at the revision of that write. */
-  noteRestore(revision: number): void {
-    if (this.isStarted) this.add(revision, { type: 'Change', verb: 'restore' });
+  noteRestore(revision: number, undoRevision: number): void {
+    if (!this.isStarted) return;
+    if (!this.moments.some((moment) => revisionOf(moment) === undoRevision))
+      this.add(undoRevision, { type: 'Change', verb: 'snapshot' });
+    this.add(revision, { type: 'Change', verb: 'restore' });
   }
 
   /** Notes a request from outside. Only changes by people count. */

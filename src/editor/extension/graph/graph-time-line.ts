@@ -125,6 +125,8 @@ function sayChange(action: string, name: string): string {
     case 'run':
     case 'expose':
       return t('{0} created', name);
+    case 'snapshot':
+      return t('saved before a restore');
     case 'restore':
       return t('cluster restored');
     case 'scale':

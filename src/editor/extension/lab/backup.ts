@@ -5,6 +5,7 @@ import { agrees } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
 import { withProgress } from '../ui/short-notices.ts';
 import { showInformation } from '../ui/notifications.ts';
+import { offerUndo } from './undo-restore.ts';
 
 /** Runs `drydock …` with this window's rights. Resolves with its output, and rejects with its error. */
 export type RunDrydock = (args: readonly string[]) => Promise<string>;
@@ -50,16 +51,7 @@ async function restoreAfterAsking(run: RunDrydock, source: readonly string[], me
   const plan = await restore(run, [...source, '--dry-run'], t('Looking at what would change'));
   if (!(await agrees({ message, detail: detailOf(plan), yes: t('Restore') }))) return false;
   const { undoRevision = '' } = await restore(run, source, t('Restoring the cluster'));
-  const undo = t('Undo');
-  const offerWayBack = async () => {
-    const done = t(
-      'The cluster was restored, and its pods are restarting. Before, it was at revision {0}.',
-      undoRevision,
-    );
-    if ((await showInformation(done, undo)) === undo)
-      await vscode.commands.executeCommand('drydock.restoreRevision', undoRevision);
-  };
-  void offerWayBack();
+  void offerUndo(undoRevision);
   return true;
 }
 

@@ -56,6 +56,9 @@ const schema = objectOf(
   },
 );
 
+/** On a Restore that etcd has made from its data folder: the name of its node. */
+export const restoredOnLabel = 'lab.drydock.dev/restored-on';
+
 /** The latest restores. They are kept in memory. */
 export const restores = defineLabResource<Restore>({
   resource: 'restores',

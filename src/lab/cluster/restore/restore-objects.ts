@@ -51,7 +51,13 @@ export function restoreObjects(
         const restore: Restore = deepFreeze({
           apiVersion: 'lab.drydock.dev/v1alpha1',
           kind: 'Restore',
-          metadata: { name, uid: world.random.uuid(), resourceVersion: String(revision), creationTimestamp },
+          metadata: {
+            name,
+            uid: world.random.uuid(),
+            resourceVersion: String(revision),
+            creationTimestamp,
+            ...(metadata.labels && { labels: metadata.labels }),
+          },
           spec: spec.revision ? { revision: spec.revision } : {},
           status,
         });

@@ -2,18 +2,20 @@ import { decodeBase64 } from '../../../base/index.ts';
 import { formatTime, newStatusError, type Restore } from '../../../kubernetes/api/index.ts';
 import { BackupError } from '../../../control-plane/etcd/backup/index.ts';
 import { type Store, StoreError } from '../../../control-plane/etcd/index.ts';
-import type { Clock } from '../../../platform/index.ts';
+import type { Clock, Disk } from '../../../platform/index.ts';
 import type { ControlPlanes } from '../control-planes/index.ts';
 import type { LabFacts, Source } from './plan.ts';
 import { isFromAnotherLab, sourceAt, sourceIn } from './sources.ts';
 import { timeOf } from './source-time.ts';
 import { summaryOf } from './summary.ts';
+import { openUndoSnapshots } from './undo-snapshots.ts';
 import { planRestore, writeChanges } from './write.ts';
 
 export interface RestorerOptions {
   /** The path of the lab's folder, if it has one. */
   readonly labFolder: string | undefined;
   readonly lab: LabFacts;
+  readonly undoDisk: Disk | undefined;
   /** The cluster's clock, which may run faster than the machine's. */
   readonly clock: Clock;
   readonly machineClock: Clock;
@@ -22,8 +24,8 @@ export interface RestorerOptions {
   readonly planes: () => Pick<ControlPlanes, 'store' | 'refusal' | 'replace'>;
   /** Switches all nodes off for some work. */
   readonly withoutNodes: (work: () => Promise<void>) => Promise<void>;
-  /** Called when all runs again, with the revision of the restore's write. */
-  readonly onRestored: (revision: number) => Promise<void>;
+  /** Called when all runs again, with the revision of the restore's write and the one before it. */
+  readonly onRestored: (revision: number, undoRevision: number) => Promise<void>;
 }
 
 /** Carries out a Restore, for a user who acts for these folders. Rejects with a StatusError. */
@@ -35,11 +37,10 @@ type Status = NonNullable<Restore['status']>;
 export function createRestorer(options: RestorerOptions): Restorer {
   const { lab, clock, machineClock, catchUp, planes, withoutNodes, onRestored } = options;
   const pause = () => machineClock.sleep(0);
-  /** The state before the last restore. The store forgets its Secrets after some minutes. */
-  let wayBack: Source | undefined;
+  const undoSnapshots = openUndoSnapshots(options.undoDisk, pause);
 
-  const sourceOf = ({ revision, snapshot = '' }: Restore['spec']) => {
-    if (revision) return wayBack?.revision === Number(revision) ? wayBack : sourceAt(planes().store, Number(revision));
+  const sourceOf = async ({ revision, snapshot = '' }: Restore['spec']) => {
+    if (revision) return (await undoSnapshots.find(Number(revision))) ?? sourceAt(planes().store, Number(revision));
     return sourceIn(decodeBase64(snapshot) ?? new Uint8Array(0), pause);
   };
   const restore: Restorer = async (spec, folders, isDryRun) => {
@@ -66,8 +67,8 @@ export function createRestorer(options: RestorerOptions): Restorer {
     let moved = {};
     const write = async (store: Store) => {
       plan = await planRestore({ ...job, store });
+      await undoSnapshots.save(plan.before);
       written = await writeChanges({ ...job, store }, plan.changes);
-      wayBack = plan.before;
       // The time never goes back, so a folder that is not trusted may not move it.
       if (spec.revision || folders.length > 0) return;
       const timeMs = timeOf(source, machineClock.nowMs());
@@ -75,7 +76,7 @@ export function createRestorer(options: RestorerOptions): Restorer {
       catchUp(timeMs);
     };
     await withoutNodes(() => planes().replace(write));
-    await onRestored(written);
+    await onRestored(written, plan.before.revision);
     return { ...facts, ...moved, ...summaryOf(plan.changes), undoRevision: String(plan.before.revision) };
   };
   return (spec, folders, isDryRun) =>
@@ -86,14 +87,17 @@ export function createRestorer(options: RestorerOptions): Restorer {
 export async function restoreAtStart(
   store: Store,
   snapshot: Uint8Array,
-  { lab, machineClock, catchUp }: Pick<RestorerOptions, 'lab' | 'machineClock' | 'catchUp'>,
-): Promise<Source> {
+  { lab, undoDisk, machineClock, catchUp }: Pick<RestorerOptions, 'lab' | 'undoDisk' | 'machineClock' | 'catchUp'>,
+): Promise<Source & { readonly undoRevision?: number }> {
   const pause = async () => undefined;
   const source = await sourceIn(snapshot, pause);
   const job = { store, source, lab, pause, folders: [] };
-  await writeChanges(job, (await planRestore(job)).changes);
+  const { before, changes } = await planRestore(job);
+  const isNewLab = before.items.length === 0;
+  if (!isNewLab) await openUndoSnapshots(undoDisk, pause).save(before);
+  await writeChanges(job, changes);
   catchUp(timeOf(source, machineClock.nowMs()));
-  return source;
+  return isNewLab ? source : { ...source, undoRevision: before.revision };
 }
 
 function refusalOf(error: unknown, { revision }: Restore['spec']): unknown {

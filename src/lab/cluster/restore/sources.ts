@@ -18,11 +18,17 @@ export async function sourceAt(store: Store, revision: number): Promise<Source> 
 
 /** What a snapshot holds. Throws BackupError. */
 export async function sourceIn(snapshot: Uint8Array, pause: Pause): Promise<Source> {
-  const { revision, items } = await readBackup(snapshot, pause);
-  if (items.some(({ key, value }) => key.startsWith(prefix.registry) && isProtobuf(value.bytes())))
+  const source = await readSnapshot(snapshot, pause);
+  if (source.items.some(({ key, value }) => key.startsWith(prefix.registry) && isProtobuf(value.bytes())))
     throw new BackupError(
       'this snapshot comes from a real Kubernetes cluster: its objects are protobuf, and Drydock stores JSON. Export what you need there with kubectl get -o yaml, and apply it here',
     );
+  return source;
+}
+
+/** The same for a snapshot that this lab has made. */
+export async function readSnapshot(snapshot: Uint8Array, pause: Pause): Promise<Source> {
+  const { revision, items } = await readBackup(snapshot, pause);
   // A value that is a part of the file would keep the whole file in memory.
   const own = items.map((item) => ({
     ...item,

@@ -1,6 +1,6 @@
 import { decodeText, encodeBase64, encodeText, messageOf } from '../../../../base/index.ts';
 import { databasePath, walNotes, walPath } from '../../../../control-plane/etcd/backup/index.ts';
-import { folderGroup, type Restore } from '../../../../kubernetes/api/index.ts';
+import { folderGroup, type Restore, restoredOnLabel } from '../../../../kubernetes/api/index.ts';
 import { FileError, type FileSystem, unlessFileError } from '../../../../linux/kernel/index.ts';
 import type { ClusterAccess, ConfiguredNode, NodeFile } from '../types.ts';
 import { foldersWithAccess } from './folder-trust.ts';
@@ -54,10 +54,13 @@ async function restore(
 ): Promise<string> {
   const spec = { snapshot: encodeBase64(files.readFile(`${folder}/${databasePath}`)) };
   const groups = ['system:masters', ...(await foldersWithAccess(cluster, node)).map(folderGroup)];
-  const request = { apiVersion: 'lab.drydock.dev/v1alpha1', kind: 'Restore', metadata: {}, spec } as Restore;
+  const metadata: Partial<Restore['metadata']> = { labels: { [restoredOnLabel]: node.name } };
+  const request = { apiVersion: 'lab.drydock.dev/v1alpha1', kind: 'Restore', metadata, spec } as Restore;
   const { status } = (await cluster.restores.create(request, false, { name: 'system:etcd', groups })) as Restore;
   // The API is down until this is saved. So if the lab ends before, a second restore loses nothing.
   files.writeFile(`${folder}/${walPath}`, encodeText(walNotes.inUse));
   await node.disk.volume.sync?.();
-  return `loaded the snapshot of revision ${status?.revision}. To undo this, run: drydock restore --revision ${status?.undoRevision}`;
+  const outcome = `loaded the snapshot of revision ${status?.revision}. To undo this, run: drydock restore --revision ${status?.undoRevision}`;
+  cluster.spec.log?.(`etcd on ${node.name} ${outcome}`);
+  return outcome;
 }
