@@ -1,5 +1,7 @@
 // This file is bundled into each split program, and connects its chunks at run time.
 
+import { retryWhileBusySync } from '../../src/platform/real/systems/busy-files.ts';
+
 type Exports = Readonly<Record<PropertyKey, unknown>>;
 
 /** The modules that a chunk offers, by their paths. A module runs at the first call. */
@@ -35,7 +37,8 @@ export function createLinker(buildId: string, requireChunk: (chunk: string) => C
   };
   function open(chunk: string): ChunkFile {
     try {
-      const file = requireChunk(chunk);
+      // A module whose import has failed would stay half loaded for ever.
+      const file = retryWhileBusySync(() => requireChunk(chunk));
       if (file.buildId === buildId) return file;
     } catch (error) {
       if (!['ENOENT', 'MODULE_NOT_FOUND'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;

@@ -31,6 +31,7 @@ export * from './metrics/writer.ts';
 export * from './own-value.ts';
 export * from './key-exchange.ts';
 export * from './korean-particles.ts';
+export { lazyLoad } from './lazy-load.ts';
 export * from './line-diff.ts';
 export * from './rate-window.ts';
 export { isWordAt } from './regexp/characters.ts';

@@ -1,4 +1,4 @@
-import { encodeText } from '../../base/index.ts';
+import { encodeText, lazyLoad } from '../../base/index.ts';
 import type { TlsIdentity } from '../../platform/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import {
@@ -19,11 +19,11 @@ export const porter = defineSubcommand(
       isJson: flag.boolean('--json-response', "Answer in JSON, with the request's method"),
     },
     async run(process, { isJson }) {
-      let loading: Promise<TlsIdentity | undefined> | undefined;
+      const load = lazyLoad(() => loadIdentity(process));
       for (const [name, value] of process.environment) {
         const [, protocol, port] = /^SERVE_(?:(TLS|SCTP)_)?PORT_(\d+)$/.exec(name) ?? [];
         if (port === undefined) continue;
-        const identity = protocol === 'TLS' ? await (loading ??= loadIdentity(process)) : undefined;
+        const identity = protocol === 'TLS' ? await load() : undefined;
         if (protocol !== undefined && identity === undefined) {
           const cause =
             protocol === 'TLS' ? 'CERT_FILE and KEY_FILE are not a certificate and its key' : 'this lab has no SCTP';

@@ -158,7 +158,10 @@ export class NodeNetwork {
     try {
       outer = await this.network.connect(host, port);
       this.door ??= this.sockets.listen(0, (inner, remotePort) => this.arrive(inner, remotePort));
-      const door = await this.door;
+      const door = await this.door.catch((error: unknown) => {
+        this.door = undefined;
+        throw error;
+      });
       if (this.isOver) throw new StreamClosedError();
       this.expected.set(id, outer);
       this.send({ type: 'answer', id, port: door.port });

@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path';
-import { messageOf } from '../../base/index.ts';
+import { messageOf, lazyLoad } from '../../base/index.ts';
 import type { NodeBinary, PythonIndex, World } from '../../platform/index.ts';
 import type { PythonCalls } from '../nodejs/call-frames.ts';
 import { ChildRun, type ProcessFiles } from '../nodejs/child-run.ts';
@@ -121,12 +121,11 @@ function indexCalls(
   process: Process,
   codeFolder: string,
 ): Pick<PythonCalls, 'listProject' | 'fetchFile'> {
-  let index: Promise<PythonIndex> | undefined;
+  const index = packages && lazyLoad(() => packages.pythonIndex(join(codeFolder, 'default-index.txt')));
   const ask = async <T>(request: (index: PythonIndex) => Promise<T>): Promise<T | string> => {
     if (process.trust?.isOnlyForImage?.() === true) return untrustedText;
-    if (packages === undefined) return 'this lab has no downloads';
-    index ??= packages.pythonIndex(join(codeFolder, 'default-index.txt'));
-    return process.block(index.then(request)).catch(messageOf);
+    if (index === undefined) return 'this lab has no downloads';
+    return process.block(index().then(request)).catch(messageOf);
   };
   return {
     listProject: (project) => ask((one) => one.list(project)),

@@ -16,6 +16,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { constants, Script } from 'node:vm';
 import { crc32 } from 'node:zlib';
+import { retryWhileBusySync } from '../../platform/real/systems/index.ts';
 
 /** A running program. Its compiled code can be kept for the next run. */
 export interface CachedProgram {
@@ -48,12 +49,12 @@ type Module = (
  * in cacheFolder is executed, so no other user may write there. Each chunk (NAME.FOLDER.js) has its own bytecode.
  */
 export function runCached(file: string, cacheFolder: string): CachedProgram {
-  const main = compile(file, cacheFolder);
+  const main = retryWhileBusySync(() => compile(file, cacheFolder));
   const files = [main];
   const chunkPrefix = `./${path.basename(file, '.js')}.`;
   const requireModule = createRequire(file);
   const load = (name: string): unknown => {
-    if (!name.startsWith(chunkPrefix)) return requireModule(name);
+    if (!name.startsWith(chunkPrefix)) return retryWhileBusySync(() => requireModule(name));
     const chunk = compile(path.join(path.dirname(file), name), cacheFolder, main.isCached);
     files.push(chunk);
     return chunk.run(load);

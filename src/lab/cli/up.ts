@@ -20,7 +20,7 @@ import {
   lockHolder,
   realClock,
 } from '../../platform/real/index.ts';
-import { cacheFolder, platform } from '../../platform/real/systems/index.ts';
+import { cacheFolder, platform, retryWhileBusy, retryWhileBusySync } from '../../platform/real/systems/index.ts';
 import { saveLabEntries } from '../../tools/shared/index.ts';
 import { readStoreOptions } from './store-options.ts';
 import type { UpOptions } from './options.ts';
@@ -35,7 +35,7 @@ const tryAgainMs = 200;
 
 /** Runs a cluster until a signal ends it (exit code 0). Rejects with one line for the user if it fails. */
 export async function runUp(options: UpOptions): Promise<void> {
-  const scratchFolder = makeScratchFolder();
+  const scratchFolder = retryWhileBusySync(makeScratchFolder);
   process.once('exit', () => removeScratch(scratchFolder));
   const end = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => end.abort());
@@ -94,8 +94,10 @@ export async function runUp(options: UpOptions): Promise<void> {
   if (host === undefined) return;
   const kubeconfig = options.kubeconfigFile ?? path.join(folder, 'kubeconfig');
   makeFolder(path.dirname(kubeconfig));
-  await saveLabEntries(kubeconfig, host.kubeconfig, (line) => process.stderr.write(`${line}\n`));
-  await chmod(kubeconfig, 0o600); // an existing file has kept its mode
+  await retryWhileBusy(async () => {
+    await saveLabEntries(kubeconfig, host.kubeconfig, (line) => process.stderr.write(`${line}\n`));
+    await chmod(kubeconfig, 0o600); // an existing file has kept its mode
+  });
   await Promise.all([sayReady(host, folder, kubeconfig), rejectIfFailed(host)]);
 }
 
@@ -228,7 +230,7 @@ function makeFolder(folder: string): void {
   if (existsSync(folder)) return;
   makeFolder(path.dirname(folder));
   try {
-    mkdirSync(folder, { mode: 0o700 });
+    retryWhileBusySync(() => mkdirSync(folder, { mode: 0o700 }));
   } catch (error) {
     if (!existsSync(folder)) throw error; // else the cluster of another window has just made it
   }

@@ -7,6 +7,7 @@ import {
   etcdCertificatesFolder,
   etcdEndpointsFile,
   messageOf,
+  lazyLoad,
 } from '../../base/index.ts';
 import { Door } from '../../control-plane/etcd/door/index.ts';
 import type { Members } from '../../control-plane/etcd/index.ts';
@@ -32,8 +33,9 @@ export interface EtcdDoorOptions {
 export function openEtcdDoor({ world, etcd, ready, log }: EtcdDoorOptions): () => Promise<void> {
   const { disk } = world;
   const inTurn = createTurns();
-  let loading: Promise<EtcdCertificates> | undefined;
-  const certificates = () => (loading ??= loadOrCreateEtcdCertificates(disk, etcdCertificatesFolder, world, log));
+  const certificates = lazyLoad<EtcdCertificates>(() =>
+    loadOrCreateEtcdCertificates(disk, etcdCertificatesFolder, world, log),
+  );
   const tls = async () => {
     const { ca, server } = await certificates();
     return { ca: ca.certificatePem, cert: server.certificatePem, key: server.keyPem };

@@ -6,7 +6,7 @@ import {
   formatTime,
 } from '../../kubernetes/api/index.ts';
 import type { Certificates } from '../../control-plane/apiserver/http/index.ts';
-import { type Disposable, DisposableStore, messageOf } from '../../base/index.ts';
+import { type Disposable, DisposableStore, messageOf, lazyLoad } from '../../base/index.ts';
 import { createClient, createFolderTrust, createInformerFactory } from '../../kubernetes/client/index.ts';
 import { familiarName, parseImageReference } from '../../formats/index.ts';
 import type { RuntimeOptions } from '../../nodes/containers/index.ts';
@@ -43,12 +43,16 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
   const lists = createDockerLists();
   const { dockerengines: engines, dockercontainers: containers, dockerimages: images } = lists;
   let running: Engine | undefined;
-  const open = async () => {
-    const { adminTransport, clock } = await options.cluster;
+  const loadTrust = lazyLoad(async () => {
+    const { adminTransport } = await options.cluster;
     const factory = parts.add(createInformerFactory({ client: createClient(adminTransport), clock: world.clock }));
     factory.start();
     const trust = createFolderTrust(factory, () => undefined);
     await trust.known(['any']);
+    return trust;
+  });
+  const open = async () => {
+    const [{ clock }, trust] = await Promise.all([options.cluster, loadTrust()]);
     const opened = await loadEngine({
       ...options,
       openFolder: openMachineFolder,
@@ -64,8 +68,8 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
     return opened;
   };
   let opening: Promise<Engine> | undefined;
-  const engine = () => (opening ??= open());
-  const ifOpen = async () => opening?.catch(() => undefined);
+  const engine = lazyLoad(() => (opening = open()));
+  const ifOpen = async () => opening && engine().catch(() => undefined);
   if ((await world.disk.list('')).includes('blobs')) engine().catch((error: unknown) => options.log(messageOf(error)));
   const { host, socket } = parts.add(
     await openDoor({
@@ -101,7 +105,7 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
       // An unchanged image of the catalog behaves as if the node had pulled it.
       return { ...(await opened.hub.toNodeImage(image)), ...(image.isOfLab && { isPushed: false, isLenient: false }) };
     },
-    stopContainers: async () => (await ifOpen())?.containers.close(),
+    stopContainers: async () => (await opening?.catch(() => undefined))?.containers.close(),
     dispose: () => parts.dispose(),
   };
 }

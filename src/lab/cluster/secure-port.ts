@@ -1,5 +1,5 @@
 import type { ApiServer, AuthorizationAttributes, UserInfo } from '../../control-plane/apiserver/index.ts';
-import { startingWith } from '../../base/index.ts';
+import { startingWith, lazyLoad } from '../../base/index.ts';
 import { answerPage, metricsPage, type Page, textPage } from '../../nodes/network/index.ts';
 import type { PodConnection } from '../../linux/kernel/net/index.ts';
 import type { TlsSide, World } from '../../platform/index.ts';
@@ -25,18 +25,17 @@ const healthPaths = ['/healthz', '/livez', '/readyz'];
  * the API server decide who may read. The certificate is made for the first client.
  */
 export function createSecurePorts({ tls }: Pick<World, 'tls'>, gate: Gate): ServeSecurely {
-  let side: Promise<TlsSide> | undefined;
-  const makeSide = async (): Promise<TlsSide> => {
+  const loadSide = lazyLoad(async (): Promise<TlsSide> => {
     const keyPem = await tls.makeKey();
     const spec = { keyPem, subject: [['CN', 'localhost']], alternativeNames: ['localhost'], days: 365 } as const;
     return { identity: { keyPem, certificatePem: tls.makeCertificate(spec) } };
-  };
+  });
   const serve = async (service: SecureService, connection: PodConnection) => {
     const first = await connection.reader.read();
     const plain = { reader: startingWith(first, connection.reader), writer: connection.writer };
     if (first?.[0] !== handshakeByte)
       return answerPage(plain, () => textPage('Client sent an HTTP request to an HTTPS server.\n', '400 Bad Request'));
-    const own = await (side ??= makeSide());
+    const own = await loadSide();
     return answerPage(await tls.accept(plain, () => own), async ({ path, bearerToken }) => {
       const verdict = bearerToken === undefined ? undefined : await gate.authenticateToken(bearerToken);
       const user = verdict === undefined ? anonymous : verdict.done ? verdict.user : undefined;

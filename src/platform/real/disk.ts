@@ -1,11 +1,12 @@
 import { writeSync } from 'node:fs';
-import { type FileHandle, mkdir, open, readdir, readFile, rm } from 'node:fs/promises';
+import type { FileHandle } from 'node:fs/promises';
 import path from 'node:path';
 import { codeOf, messageOf, toDisposable } from '../../base/index.ts';
 import { type AppendFile, DiskError, type RootDisk } from '../world.ts';
 import { type FolderLock, lockFolder } from './lock.ts';
-import { system as thisSystem } from './systems/index.ts';
+import { retryWhileBusySync, system as thisSystem } from './systems/index.ts';
 import type { System } from './systems/operating-system.ts';
+import { mkdir, open, readdir, readFile, rm } from './systems/retrying-fs.ts';
 
 /** A long file is flushed each time so many bytes were written. One large flush at the end would delay other files. */
 const unsyncedBytesMax = 4 * 1024 * 1024;
@@ -98,7 +99,7 @@ export function createRealDisk(rootFolder: string, system: System = thisSystem):
 async function writeDurably(name: string, content: Uint8Array | AsyncIterable<Uint8Array>): Promise<void> {
   const file = await open(name, 'w', 0o600);
   try {
-    if (content instanceof Uint8Array) await file.writeFile(content);
+    if (content instanceof Uint8Array) await writeWhole(file, content);
     else {
       let unsyncedBytes = 0;
       for await (const part of content) {
@@ -125,7 +126,7 @@ function createAppendFile(file: FileHandle, sizeBytes: number, change: typeof ma
   const writeAtOnce = (bytes: Uint8Array): number => {
     const startMs = performance.now();
     if (bytes.length > atOnce.bytesMax || startMs < slowUntilMs) return 0;
-    const writtenBytes = writeSync(file.fd, bytes);
+    const writtenBytes = retryWhileBusySync(() => writeSync(file.fd, bytes));
     if (performance.now() - startMs > atOnce.msMax) slowUntilMs = startMs + atOnce.pauseMs;
     return writtenBytes;
   };

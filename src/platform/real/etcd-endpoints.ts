@@ -1,9 +1,9 @@
-import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { etcdEndpointsFile } from '../../base/index.ts';
 import { realClock } from './clock.ts';
 import { lockHolder } from './lock.ts';
 import { isAlive } from './is-alive.ts';
+import { readFile } from './systems/retrying-fs.ts';
 
 /** A new lab opens etcd's door a moment after it is ready. */
 const waiting = { stepMs: 50, stepsMax: 200 };

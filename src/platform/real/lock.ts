@@ -1,10 +1,10 @@
 import { rmSync } from 'node:fs';
-import { mkdir, readFile, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type Disposable, toDisposable } from '../../base/index.ts';
 import { DiskError } from '../world.ts';
 import { realClock } from './clock.ts';
 import { system } from './systems/index.ts';
+import { mkdir, readFile, stat, writeFile } from './systems/retrying-fs.ts';
 
 /** This file names the process that has the lock. Other processes need it to join that process, or to end it. */
 const holderName = 'lock';

@@ -2,6 +2,7 @@ import { type ChildProcess as NodeChild, spawn } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import type { Duplex, Readable, Writable } from 'node:stream';
 import { getHeapStatistics } from 'node:v8';
+import { lazyLoad } from '../../base/index.ts';
 import type { ChildProcess, Confinement, ForkSpec, ProcessExit, Processes } from '../world.ts';
 import { readMessages } from './messages.ts';
 import { probeConfinement } from './probe-confinement.ts';
@@ -31,7 +32,6 @@ const ownElectron = process.versions['electron'] === undefined ? undefined : pro
 /** Node.js programs as child processes of this one. They run on the executable `electron`, if there is one. */
 export function createProcesses(system: System, electron: string | undefined = ownElectron): Processes {
   // A plain Node.js obeys the flags that it knows, so it needs no probe.
-  let probed: Promise<Confinement> | undefined = electron === undefined ? Promise.resolve('full') : undefined;
   const executable = electron ?? process.execPath;
   const running = new Map<number, Running>();
   let watch: NodeJS.Timeout | undefined;
@@ -109,11 +109,7 @@ export function createProcesses(system: System, electron: string | undefined = o
   };
 
   return {
-    confinement: () =>
-      (probed ??= probeConfinement(executable).catch((error: unknown) => {
-        probed = undefined; // the next program tries again
-        throw error;
-      })),
+    confinement: lazyLoad<Confinement>(async () => (electron === undefined ? 'full' : probeConfinement(executable))),
     makeFolder: (parent) => makeProgramFolder(system, parent),
     fork,
     ownMemory() {

@@ -1,8 +1,8 @@
 import { constants } from 'node:fs';
-import { mkdir, mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { ProgramFile, ProgramFolder } from '../world.ts';
 import type { System } from './systems/operating-system.ts';
+import { mkdir, mkdtemp, realpath, rm, writeFile } from './systems/retrying-fs.ts';
 
 /** How many files are written at the same time. */
 const filesAtOnce = 16;

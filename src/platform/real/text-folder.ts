@@ -1,5 +1,5 @@
-import { readdir, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
+import { readdir, readFile, stat } from './systems/retrying-fs.ts';
 
 /** Texts that people write by hand are smaller. Parsing a larger one would block the process. */
 const textBytesMax = 64 * 1024;

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import { createTurns, type Disposable, messageOf } from '../../../base/index.ts';
+import { createTurns, type Disposable, messageOf, lazyLoad } from '../../../base/index.ts';
 import type { World } from '../../../platform/index.ts';
 import type { Member, Members } from '../members.ts';
 import type { Room } from '../wire/server/index.ts';
@@ -70,17 +70,16 @@ export class Door {
 
   private async listen(member: Member, members: Members): Promise<Disposable> {
     const sockets = new Set<Socket>();
-    let loading: Promise<(socket: Socket) => void> | undefined;
+    const load = lazyLoad(() => this.load(member, members));
     const endOfBurst = createBurstWait(this.options.world.clock);
     const server = createServer({ pauseOnConnect: true, noDelay: true }, async (socket) => {
       sockets.add(socket);
       socket.on('close', () => sockets.delete(socket)).on('error', () => socket.destroy());
       try {
-        const [accept] = await Promise.all([(loading ??= this.load(member, members)), endOfBurst()]);
+        const [accept] = await Promise.all([load(), endOfBurst()]);
         if (!socket.destroyed) accept(socket);
       } catch (error) {
         this.options.log(`${member.name} can't answer a client: ${messageOf(error)}`);
-        loading = undefined;
         socket.destroy();
       }
     });

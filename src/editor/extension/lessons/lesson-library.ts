@@ -1,7 +1,15 @@
 import { readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { createTurns, type Disposable, DisposableStore, Emitter, type Listen, messageOf } from '../../../base/index.ts';
+import {
+  createTurns,
+  type Disposable,
+  DisposableStore,
+  Emitter,
+  type Listen,
+  messageOf,
+  lazyLoad,
+} from '../../../base/index.ts';
 import {
   carryOver,
   type Course,
@@ -101,19 +109,15 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   const sources = new Map<string, string>();
   /** Files are copied in turn, because a double click asks twice. */
   const inTurn = createTurns();
-  let read: {
-    course?: Promise<Course>;
-    topics?: Promise<Topics>;
-    documents?: Promise<readonly DocumentSection[]>;
-    glossary?: Promise<readonly Term[]>;
-    lessons?: Promise<readonly Lesson[]>;
-    workspace?: Promise<Shelf> | undefined;
-  } = {};
+  const createLoaders = () => ({
+    ...courseFilesIn(builtIn),
+    lessons: lazyLoad((): Promise<readonly Lesson[]> => readBuiltIn()),
+    workspace: lazyLoad((): Promise<Shelf> => readWorkspace()),
+  });
+  let read = createLoaders();
 
-  const parseFile = async <T>(name: string, parse: (text: string, language: 'en' | 'ko') => T) =>
-    parse(await readFile(path.join(builtIn, name), 'utf8'), currentLanguage().language);
-  const course = () => (read.course ??= parseFile('course.yaml', parseCourse));
-  const glossary = () => (read.glossary ??= parseFile('glossary.md', parseGlossary));
+  const course = () => read.course();
+  const glossary = () => read.glossary();
   const readShelf = async (parents: readonly string[], taken: Set<string>): Promise<Shelf> => {
     const lessons: Lesson[] = [];
     const problems = new Map<string, string>();
@@ -147,16 +151,17 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     carryOverProgress(context.globalState, lessons);
     return inPathOrder(await course(), lessons);
   };
-  const workspace = () =>
-    (read.workspace ??= course().then((known) =>
+  const workspace = () => read.workspace();
+  const readWorkspace = () =>
+    course().then((known) =>
       readShelf(
         workspaceLessonFolders(),
         new Set([...known.path.flatMap(({ lessons }) => lessons), ...known.ways.flat().map(({ id }) => id)]),
       ),
-    ));
+    );
   disposables.add(
     watchWorkspaceLessons(() => {
-      read.workspace = undefined;
+      read.workspace = lazyLoad(readWorkspace);
       lessonsChanged.fire();
     }),
   );
@@ -171,7 +176,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     setFolderNamespace(copyOf({ id, milestone }), () =>
       progressOf(id).isCleanedUp && !milestone ? 'default' : namespace,
     );
-  const builtInLessons = () => (read.lessons ??= readBuiltIn());
+  const builtInLessons = () => read.lessons();
   const wholeCourse = async () => withWorkspace(await course(), await workspace());
   const allLessons = async () => [
     ...withRecall(await builtInLessons(), isDone, (await course()).ways),
@@ -194,10 +199,10 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
       await exercises.remove(id);
     },
     glossary,
-    topics: () => (read.topics ??= parseFile('topics.yaml', parseTopics)),
-    documents: () => (read.documents ??= parseFile('concepts.yaml', parseDocuments)),
+    topics: () => read.topics(),
+    documents: () => read.documents(),
     forget() {
-      read = {};
+      read = createLoaders();
       lessonsChanged.fire();
     },
     onDidChangeLessons: lessonsChanged.event,
@@ -264,4 +269,16 @@ function withWorkspace(course: Course, { lessons, problems }: Shelf): Course {
         path: [...course.path, { title: t('Lessons of this folder'), lessons: ids }],
         coming: new Map([...course.coming, ...unread]),
       };
+}
+
+/** The files about the whole course. Each is read at its first use, in the language of that moment. */
+function courseFilesIn(folder: string): Pick<LessonLibrary, 'course' | 'topics' | 'documents' | 'glossary'> {
+  const file = <T>(name: string, parse: (text: string, language: 'en' | 'ko') => T): (() => Promise<T>) =>
+    lazyLoad(async () => parse(await readFile(path.join(folder, name), 'utf8'), currentLanguage().language));
+  return {
+    course: file('course.yaml', parseCourse),
+    topics: file('topics.yaml', parseTopics),
+    documents: file('concepts.yaml', parseDocuments),
+    glossary: file('glossary.md', parseGlossary),
+  };
 }

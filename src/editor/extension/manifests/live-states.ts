@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { lazyLoad } from '../../../base/index.ts';
 import { stateOf } from '../../../kubernetes/health/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import type { ManifestsResult } from '../../language/index.ts';
@@ -31,11 +32,11 @@ export function createLiveStates(
 ): LiveStates {
   // Both keep only what the last call has used.
   let checks = new Map<string, ChangeCheck>();
-  const parsed = new Map<string, Promise<ManifestsResult>>();
+  const parsed = new Map<string, () => Promise<ManifestsResult>>();
   const readBody = async ({ text, item }: LensRow): Promise<unknown> => {
-    const result = parsed.get(text) ?? language.manifests(text, uri);
+    const result = parsed.get(text) ?? lazyLoad(() => language.manifests(text, uri));
     parsed.set(text, result);
-    return (await result).manifests[item]?.body;
+    return (await result()).manifests[item]?.body;
   };
   return (session, rows) => {
     const before = checks;

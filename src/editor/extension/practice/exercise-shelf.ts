@@ -1,6 +1,6 @@
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { createTurnsByKey } from '../../../base/index.ts';
+import { createTurnsByKey, lazyLoad } from '../../../base/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import { openTextFolder } from '../../../platform/real/index.ts';
 import { type Catalog, type Exercise, makeExercise, readCatalog, recipeOfLesson } from '../../practice/index.ts';
@@ -27,8 +27,7 @@ export const isExercise = (lessonId: string): boolean => recipeOfLesson(lessonId
 export function createExerciseShelf(catalogFolder: string, storage: string): ExerciseShelf {
   const made = new Map<string, { readonly language: string; readonly exercise: Exercise }>();
   const mutex = createTurnsByKey();
-  let read: Promise<Catalog> | undefined;
-  const catalog = () => (read ??= openTextFolder(catalogFolder, decodeTextFile).then(readCatalog));
+  const catalog = lazyLoad(() => openTextFolder(catalogFolder, decodeTextFile).then(readCatalog));
   const sourceOf = (lessonId: string) => path.join(storage, lessonId);
   const open = async (lessonId: string) => {
     const { language } = currentLanguage();

@@ -1,8 +1,11 @@
 import { isScalar, parseDocument, visit } from 'yaml';
+import { lazyLoad } from '../../../base/index.ts';
 import type { SchemaSource } from '../schema/schema.ts';
 import { anyKind, type Guide, guideKey } from './guide.ts';
 
-let loaded: Promise<ReadonlyMap<string, Guide>> | undefined;
+const loadGuides = lazyLoad<ReadonlyMap<string, Guide>>(
+  async () => new Map((await import('./all-guides.ts')).allGuides),
+);
 
 /** Adds the guides in one language to a schema. They are loaded when the first one is needed. */
 export function withGuides(schema: SchemaSource, language: 'en' | 'ko'): SchemaSource {
@@ -10,9 +13,8 @@ export function withGuides(schema: SchemaSource, language: 'en' | 'ko'): SchemaS
   return {
     ...schema,
     async guide(type, field) {
-      loaded ??= import('./all-guides.ts').then(({ allGuides }) => new Map(allGuides));
       const key = guideKey(type, field);
-      const guide = (await loaded).get(key);
+      const guide = (await loadGuides()).get(key);
       if (guide !== undefined && !formatted.has(key)) {
         const example = formatExample(field, guide.example, exampleLabels[language]);
         formatted.set(key, `${guide[language]}\n\n\`\`\`yaml\n${example}\`\`\``);

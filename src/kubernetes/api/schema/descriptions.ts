@@ -1,3 +1,4 @@
+import { lazyLoad } from '../../../base/index.ts';
 import { builtInFieldNames, builtInIndex, builtInSchema } from './built-in-schemas.ts';
 import { schemaOf } from './known-schemas.ts';
 
@@ -9,13 +10,10 @@ export interface Descriptions {
   ofField(definition: string, field: string): string;
 }
 
-let loaded: Promise<Descriptions> | undefined;
-
 /** Loads the descriptions (about 370 KB) when they are first needed, for OpenAPI, explain or hover. */
-export function loadDescriptions(): Promise<Descriptions> {
-  loaded ??= import('../generated/descriptions.ts').then(({ descriptionsText }) => readDescriptions(descriptionsText));
-  return loaded;
-}
+export const loadDescriptions: () => Promise<Descriptions> = /* @__PURE__ */ lazyLoad(async () =>
+  readDescriptions((await import('../generated/descriptions.ts')).descriptionsText),
+);
 
 function readDescriptions(source: string): Descriptions {
   const end = source.indexOf('\n\n');

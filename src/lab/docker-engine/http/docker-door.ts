@@ -7,7 +7,7 @@ import path from 'node:path';
 import type { TLSSocket } from 'node:tls';
 import { type Disposable, messageOf } from '../../../base/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
-import { system } from '../../../platform/real/systems/index.ts';
+import { retryWhileBusy, system } from '../../../platform/real/systems/index.ts';
 import type { Engine } from '../engine.ts';
 import { ApiCall } from './api-call.ts';
 
@@ -102,9 +102,11 @@ async function listenIn(folder: string, server: http.Server): Promise<string | u
   if (system.socketPrefix !== undefined) return undefined;
   if (Buffer.byteLength(socket) > socketPathBytesMax)
     throw new Error(`the path ${socket} has over ${socketPathBytesMax} bytes`);
-  await mkdir(folder, { recursive: true });
-  await chmod(folder, 0o700);
-  await rm(socket, { force: true }); // of a host that was killed
+  await retryWhileBusy(async () => {
+    await mkdir(folder, { recursive: true });
+    await chmod(folder, 0o700);
+    await rm(socket, { force: true }); // of a host that was killed
+  });
   await once(server.listen(socket), 'listening');
   return socket;
 }

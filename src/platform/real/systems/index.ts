@@ -15,3 +15,5 @@ export const { platform } = process;
 /** The driver for the system of this machine. */
 export const system: System =
   platform === 'win32' ? windows : platform === 'linux' || platform === 'android' ? linux : macos;
+
+export { retryWhileBusy, retryWhileBusySync } from './busy-files.ts';

@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { readFile, readlink, realpath, stat } from 'node:fs/promises';
+import { readFile, readlink } from 'node:fs/promises';
 import net from 'node:net';
 import { type Disposable, toDisposable } from '../../../base/index.ts';
 import { posixFiles } from './posix-files.ts';
 import { posixProcesses } from './posix-processes.ts';
 import { tryRenewFile } from './renewed-file.ts';
+import { realpath, stat } from './retrying-fs.ts';
 import type { System } from './operating-system.ts';
 
 /**

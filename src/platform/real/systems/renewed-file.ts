@@ -1,8 +1,9 @@
 import { rmSync, statSync } from 'node:fs';
-import { type FileHandle, open, readFile, rm, stat } from 'node:fs/promises';
+import type { FileHandle } from 'node:fs/promises';
 import path from 'node:path';
 import { codeOf, type Disposable, toDisposable } from '../../../base/index.ts';
 import { realClock } from '../clock.ts';
+import { open, readFile, rm, stat } from './retrying-fs.ts';
 
 const fileName = 'lock.held';
 const renewMs = 1_000;
@@ -29,7 +30,7 @@ export async function tryRenewFile(folder: string, place: string): Promise<Dispo
     if (codeOf(error) === 'EEXIST') return undefined; // just now
     return toDisposable(() => undefined); // a full disk can still be read
   }
-  await handle.writeFile(place).catch(() => undefined);
+  await handle.write(place).catch(() => undefined);
   const { ino } = await handle.stat();
   const timer = setInterval(() => {
     const now = new Date();

@@ -1,7 +1,7 @@
 import { constants } from 'node:fs';
 import { copyFile, cp, rename, symlink } from 'node:fs/promises';
-import { codeOf } from '../../../base/index.ts';
 import { realClock } from '../clock.ts';
+import { retryWhileBusy, windowsBusyCodes } from './busy-files.ts';
 import type { System } from './operating-system.ts';
 import { tryLockFile } from './locked-file.ts';
 
@@ -10,7 +10,6 @@ const exclusive = 0x10000000;
 /** Retries, because an antivirus program or an indexer may have opened the file for a moment. */
 const triesMax = 5;
 const tryAgainMs = 100;
-const replaceTries = 50;
 
 /** The driver for Windows. */
 export const windows: System = {
@@ -22,16 +21,7 @@ export const windows: System = {
       await realClock.sleep(tryAgainMs);
     }
   },
-  async replaceFile(from, to) {
-    for (let tries = 1; ; tries++) {
-      try {
-        return await rename(from, to);
-      } catch (error) {
-        if (tries === replaceTries || !['EPERM', 'EACCES', 'EBUSY'].includes(codeOf(error))) throw error;
-        await realClock.sleep(tryAgainMs);
-      }
-    }
-  },
+  replaceFile: (from, to) => retryWhileBusy(() => rename(from, to), windowsBusyCodes),
   /** Windows can't open folders, and does not need this call. */
   async syncFolder() {},
   hasSignals: false,

@@ -1,4 +1,4 @@
-import { type Disposable, DisposableStore } from '../../../base/index.ts';
+import { type Disposable, DisposableStore, lazyLoad } from '../../../base/index.ts';
 import { type Machine, parseFlags } from '../../shared/index.ts';
 import {
   createKubectl,
@@ -59,11 +59,10 @@ export function createConnection(
       );
     return { ...kubectl, now: () => timeNow(machine), pause: createPause(machine, store) };
   };
-  let cluster: Promise<Cluster> | undefined;
   return {
     namespace: async () => (await open()).namespace,
     now: () => timeNow(machine),
-    cluster: () => (cluster ??= connect()),
+    cluster: lazyLoad(connect),
     dispose: () => store.dispose(),
   };
 }

@@ -1,3 +1,4 @@
+import { lazyLoad } from '../../../base/index.ts';
 import { splitApiVersion } from '../../../kubernetes/api/index.ts';
 import { CommandError } from '../errors.ts';
 import type { Api } from './api.ts';
@@ -24,12 +25,12 @@ export interface Mapper {
 
 /** Makes the mapper. It asks the server only for resources that are not in the built-in table. */
 export function createMapper(api: Pick<Api, 'get'>): Mapper {
-  let discovered: Promise<readonly Mapping[]> | undefined;
-  const all = () => (discovered ??= discover(api));
+  let load = lazyLoad(() => discover(api));
+  const all = () => load();
   return {
     all,
     forget() {
-      discovered = undefined;
+      load = lazyLoad(() => discover(api));
     },
     async ofArgument(argument) {
       const known = wellKnown(argument);

@@ -1,4 +1,4 @@
-import { type Disposable, DisposableStore, messageOf, toDisposable } from '../../../../base/index.ts';
+import { type Disposable, DisposableStore, messageOf, toDisposable, lazyLoad } from '../../../../base/index.ts';
 import type { Member, Members } from '../../../../control-plane/etcd/index.ts';
 import { NetworkError, type PodConnection, type PodNetwork } from '../../../../linux/kernel/net/index.ts';
 import { toNodeDuplex } from '../../../../platform/real/index.ts';
@@ -19,7 +19,7 @@ export function openClientPort(
 ): Disposable {
   const parts = new DisposableStore();
   const sockets = new Map<Duplex, Member>();
-  const servers = new WeakMap<Member, Promise<(socket: Duplex) => void>>();
+  const servers = new WeakMap<Member, () => Promise<(socket: Duplex) => void>>();
   const runningMember = () => {
     const first = cluster.planes.members?.list()[0];
     return first?.state() === 'Stopped' ? undefined : first;
@@ -34,9 +34,9 @@ export function openClientPort(
     if (member === undefined) return void socket.destroy();
     sockets.set(socket, member);
     try {
-      const loading = servers.get(member) ?? loadServer(cluster, node, member, settings);
-      servers.set(member, loading);
-      const accept = await loading;
+      const load = servers.get(member) ?? lazyLoad(() => loadServer(cluster, node, member, settings));
+      servers.set(member, load);
+      const accept = await load();
       if (!socket.destroyed) accept(socket);
     } catch (error) {
       cluster.planes.logOfMember(member.name, `can't answer a client: ${messageOf(error)}`);
