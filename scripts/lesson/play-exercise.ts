@@ -58,7 +58,9 @@ export async function attempt(
   const [reach, { client }] = [createLessonReach(cluster), cluster];
   // Each question to a pod costs a TLS connection, so these sessions ask half as often as a window's.
   const schedule = (delayMs: number, run: () => void) => realClock.schedule(2 * delayMs, run);
-  const session = store.add(startLessonSession({ lesson, progress: noProgress, client, scene, reach, schedule }));
+  const session = store.add(
+    startLessonSession({ lesson, progress: noProgress, client, scene, reach, clock: { ...cluster.clock, schedule } }),
+  );
   const kubeconfig = await lessonKubeconfig(home, lesson.namespace, cluster.kubeconfigPath);
   const terminal = { cluster, transcript: '', cwd: home, env: { HOME: path.dirname(home), KUBECONFIG: kubeconfig } };
   try {

@@ -282,7 +282,7 @@ async function openDesk(
         scene,
         reach: createLessonReach(cluster, folder),
         keepsValues: !isOfCourse, // a teacher's wrong turn may differ only in its value
-        schedule: (delayMs, run) => realClock.schedule(Math.min(delayMs, inquiryMs), run),
+        clock: { ...realClock, schedule: (delayMs, run) => realClock.schedule(Math.min(delayMs, inquiryMs), run) },
       }),
     );
   const desk: Desk = {

@@ -92,7 +92,9 @@ async function takeLesson(page: Page, lab: string, home: string, lesson: Lesson)
   const { client } = cluster;
   const schedule = (delayMs: number, run: () => void) => realClock.schedule(Math.min(delayMs, inquiryMs), run);
   const reach = createLessonReach(cluster, folder);
-  const own = store.add(startLessonSession({ lesson, progress: noProgress, client, scene, reach, schedule }));
+  const own = store.add(
+    startLessonSession({ lesson, progress: noProgress, client, scene, reach, clock: { ...cluster.clock, schedule } }),
+  );
   const { session, flush } = mirrorInPanel(own, panel);
   const tmpFolder = path.join(lab, '..', 'terminal', 'own', 'trusted', 'tmp');
   const terminal = store.add(new WindowTerminal(page, panel, tmpFolder, flush));

@@ -1,6 +1,7 @@
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../../base/index.ts';
 import type { KubernetesObject } from '../../kubernetes/api/index.ts';
 import type { Client, Informer } from '../../kubernetes/client/index.ts';
+import type { Clock } from '../../platform/index.ts';
 import { isApiDown } from './api-outage.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { evaluateStep, isDue, renewBaseline, takeBaseline, withFailedRequests } from './evaluate-step.ts';
@@ -43,8 +44,7 @@ export interface LessonSessionOptions {
   readonly reach: LessonReach;
   /** Takes the value of an `ask` only from its box, not from commands and objects. */
   readonly keepsValues?: boolean;
-  /** Calls run after a delay, like Clock.schedule. */
-  readonly schedule: (delayMs: number, run: () => void) => Disposable;
+  readonly clock: Clock;
 }
 
 /** The state of a lesson that the panel shows. */
@@ -83,6 +83,11 @@ export interface LessonSession extends Disposable {
   commandEnded(command: string, exitCode: number | undefined): Promise<void>;
   /** Call this when the step's `afterRestart` commands have been started. */
   resume(): void;
+  /**
+   * Resolves after one whole evaluation of the shown step, with objects and answers that were read after this call, or
+   * when the step is done. It waits for as long as the checks do, such as for the scene.
+   */
+  evaluated(): Promise<void>;
   /** Goes to the next step. Does nothing if this one is not done. */
   next(): void;
   /** Opens a step if it is done, or all steps before it are. */
@@ -104,12 +109,12 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
   const store = new DisposableStore();
   const changed = store.add(new Emitter<LessonState>());
   const watched = store.add(new WatchedObjects());
-  const resumption = store.add(new Resumption(options.client, options.schedule, evaluateSoon));
+  const resumption = store.add(new Resumption(options.client, options.clock.schedule, evaluateSoon));
   const poller: Poller = new Poller({
     create: () => createInquiry(options.client, options.reach),
     ask: (inquiry) => Promise.all([inquiry.ask(checksToAsk(state()), view), noteCommands()]),
     onDue: evaluateSoon,
-    schedule: options.schedule,
+    schedule: options.clock.schedule,
   });
   let newCommands: (() => Promise<readonly string[]>) | undefined;
   let progress = options.progress;
@@ -120,6 +125,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
   /** Counts the calls of setScene. Only the latest one decides. */
   let sceneTurn = 0;
   let scheduled: Disposable | undefined;
+  const waiters = new Set<() => void>();
 
   const { project } = options.scene;
   if (project !== undefined) store.add(project.onChange(() => keep(progress)));
@@ -136,16 +142,17 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
   const exitCodes = store.add(trackExitCodes(options, state, (next) => store.isDisposed || change(next), evaluateSoon));
 
   function evaluateSoon(): void {
-    scheduled ??= options.schedule(0, () => {
+    scheduled ??= options.clock.schedule(0, () => {
       scheduled = undefined;
       evaluate();
     });
   }
 
   /** rereadStep: the id of the step whose keeps have just been read from the API server. */
-  function evaluate(rereadStep?: string): void {
+  function evaluate(rereadStep?: string, served: readonly (() => void)[] = []): void {
     const { step, scene: shown } = state();
-    if (store.isDisposed || shown === 'restarted' || progress.doneSteps.includes(step.id)) return;
+    if (store.isDisposed || progress.doneSteps.includes(step.id)) return release(waiters, [...waiters]);
+    if (shown === 'restarted') return;
     const checks = allChecksOf(step);
     if (scene !== 'set' && checks.length + step.objects.length > 0) return;
     if ((needsInquiry(checks) || newCommands !== undefined) && !poller.poll()) return;
@@ -156,8 +163,11 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     if (inferred !== progress) return keep(inferred);
     const outcome = advance(step, view, progress, known);
     const isDone = outcome.progress.doneSteps.includes(step.id);
-    if (isDone && rereadStep !== step.id && rereadsKeeps(lesson, step))
-      return void watched.withLatest(step.keeps, options.client, () => evaluate(step.id));
+    const waiting = [...waiters];
+    const stale = lesson.controlPlanes !== undefined ? [] : waiting.length > 0 ? checks : step.keeps;
+    if (rereadStep !== step.id && (waiting.length > 0 || (isDone && rereadsKeeps(lesson, step))))
+      return void watched.withLatest(stale, options.client, () => evaluate(step.id, waiting));
+    release(waiters, served);
     results = withEmptyBoxes(options.lesson, progress, outcome.results);
     if (isDone) void noteCommands(); // the one that has solved it
     const next = infer(outcome.progress);
@@ -221,6 +231,13 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
       if (!options.keepsValues) change(withTypedValues(options.lesson, progress, results, command));
     },
     commandEnded: exitCodes.end,
+    async evaluated() {
+      // The first evaluation tells which pages and commands are due.
+      const evaluation = () => new Promise<void>((resolve) => waiters.add(resolve) && evaluateSoon());
+      await evaluation();
+      await poller.refresh();
+      await evaluation();
+    },
     resume() {
       resumption.isAccepted = true;
       keep(progress);
@@ -248,6 +265,10 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
       store.dispose();
     },
   };
+}
+
+function release(waiters: Set<() => void>, served: readonly (() => void)[]): void {
+  for (const resolve of served) if (waiters.delete(resolve)) resolve();
 }
 
 /**
@@ -318,7 +339,7 @@ function advance(
 
 /** Connects a tracker of exit codes to a session. */
 function trackExitCodes(
-  { client, schedule }: LessonSessionOptions,
+  { client, clock: { schedule } }: LessonSessionOptions,
   state: () => LessonState,
   change: (progress: LessonProgress) => void,
   onSettled: () => void,

@@ -1,4 +1,4 @@
-import type { Disposable } from '../../base/index.ts';
+import { createTurns, type Disposable } from '../../base/index.ts';
 import type { Inquiry } from './poll-checks.ts';
 
 /** How often logs and other answers are asked for while a step waits for them, in ms. */
@@ -17,6 +17,7 @@ interface PollerOptions {
 export class Poller implements Disposable {
   inquiry: Inquiry;
   private readonly options: PollerOptions;
+  private mutex = createTurns();
   private hasAsked = false;
   private timer: Disposable | undefined;
 
@@ -31,12 +32,19 @@ export class Poller implements Disposable {
     return this.hasAsked;
   }
 
+  /** Runs one more round, after the one in flight. */
+  async refresh(): Promise<void> {
+    const { inquiry } = this;
+    await this.mutex(() => this.options.ask(inquiry));
+  }
+
   /** Forgets all answers, also those that are still on their way. */
   reset(): void {
     this.inquiry = this.options.create();
     this.timer?.dispose();
     this.timer = undefined;
     this.hasAsked = false;
+    this.mutex = createTurns();
   }
 
   dispose(): void {
@@ -45,7 +53,7 @@ export class Poller implements Disposable {
 
   private async ask(): Promise<void> {
     const { inquiry, options } = this;
-    await options.ask(inquiry);
+    await this.refresh();
     if (inquiry !== this.inquiry) return;
     this.hasAsked = true;
     this.timer = options.schedule(inquiryPeriodMs, () => {

@@ -41,7 +41,10 @@ async function open(id: string, progress = noProgress) {
     progress,
     client: cluster.client,
     reach: createLessonReach(cluster),
-    schedule: (delayMs, run) => realClock.schedule(progress.labStartTime === undefined ? delayMs : delayMs / 5, run),
+    clock: {
+      ...realClock,
+      schedule: (delayMs, run) => realClock.schedule(progress.labStartTime === undefined ? delayMs : delayMs / 5, run),
+    },
   });
   onTestFinished(async () => {
     session.dispose();
@@ -253,7 +256,8 @@ it('does not count a command that has failed, also after a reload', { timeout },
   };
   const failed = { text: 'The command has failed. Read its message in the terminal, and try again.', values: [] };
   await type(first, 'kubectl get pods -l app=kubia -o jsonpath={.items[99]}', 1);
-  await expect.poll(() => first.session.state.results.get('selected')?.missing, { timeout }).toEqual(failed);
+  await first.session.evaluated();
+  expect(first.session.state.results.get('selected')?.missing).toEqual(failed);
   first.session.dispose();
   const second = await open('labels', first.session.state.progress);
   await expect.poll(() => second.session.state.results.get('selected')?.missing, { timeout }).toEqual(failed);

@@ -6,7 +6,7 @@ import {
   type Informer,
   type InformerFactory,
 } from '../../../kubernetes/client/index.ts';
-import { realClock } from '../../../platform/real/index.ts';
+import type { Clock } from '../../../platform/index.ts';
 import type { GroupResource } from './discovery.ts';
 
 /**
@@ -38,6 +38,7 @@ export const resourceKey = (ref: GroupResource): string => `${ref.group}/${ref.r
  */
 export function createObjectStore(
   client: Client,
+  clock: Clock,
   onError: (resource: string, error: unknown) => void,
   { watchList = true } = {},
 ): ObjectStore {
@@ -45,7 +46,7 @@ export function createObjectStore(
   const startFactory = (): InformerFactory => {
     const started = createInformerFactory({
       client,
-      clock: realClock,
+      clock,
       watchList,
       onError: (ref, error) => onError(resourceKey(ref), error),
     });
@@ -59,7 +60,7 @@ export function createObjectStore(
 
   const note = (key: string) => {
     changed.add(key);
-    timer ??= realClock.schedule(refreshMs, () => {
+    timer ??= clock.schedule(refreshMs, () => {
       timer = undefined;
       const now = changed;
       changed = new Set();

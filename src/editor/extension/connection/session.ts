@@ -8,6 +8,7 @@ import {
 } from '../../../kubernetes/api/index.ts';
 import { type Disposable, messageOf, unknownKindHint } from '../../../base/index.ts';
 import { type Client, createClient, type ObjectName } from '../../../kubernetes/client/index.ts';
+import type { Clock } from '../../../platform/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import { isApiDown } from '../../lessons/index.ts';
 import type { BoundedWatches } from '../other-cluster/bounded-watches.ts';
@@ -25,6 +26,8 @@ export interface ClusterSession extends Disposable {
   readonly other: OtherCluster | undefined;
   readonly transport: HttpsTransport;
   readonly client: Client;
+  /** Whatever waits for this cluster waits on this clock. The cluster's own time is `transport.nowMs`. */
+  readonly clock: Clock;
   readonly objects: ObjectStore;
   /**
    * The kinds that the server has. refreshDiscovery reads them again, e.g. after a CustomResourceDefinition was
@@ -85,12 +88,15 @@ export async function connectSession(
     await waitUntilReady(transport, waitMsMax);
     const version = await readVersion(transport);
     const kinds = await keepDiscovery(() => discover(transport));
-    const objects = createObjectStore(createClient(withPatientWatches(transport, realClock)), (resource, error) =>
-      log(`watch of ${resource}: ${messageOf(error)}`),
+    const objects = createObjectStore(
+      createClient(withPatientWatches(transport, realClock)),
+      realClock,
+      (resource, error) => log(`watch of ${resource}: ${messageOf(error)}`),
     );
     const session: ClusterSession = createSession({
       credentials,
       other: undefined,
+      clock: realClock,
       transport,
       objects,
       version,
@@ -108,7 +114,7 @@ export async function connectSession(
 export function createSession({
   kinds,
   ...parts
-}: Pick<ClusterSession, 'credentials' | 'other' | 'transport' | 'objects' | 'version' | 'asOneAction'> & {
+}: Pick<ClusterSession, 'credentials' | 'other' | 'transport' | 'clock' | 'objects' | 'version' | 'asOneAction'> & {
   readonly kinds: Kinds;
 }): ClusterSession {
   const { transport, objects } = parts;

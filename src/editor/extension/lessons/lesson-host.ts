@@ -17,7 +17,6 @@ import {
   type Term,
 } from '../../lessons/index.ts';
 import { type LessonHostMessage, type LessonPanelMessage, parseLessonPanelMessage } from '../../protocol/index.ts';
-import { realClock } from '../../../platform/real/index.ts';
 import { needsOwnLab } from '../../practice/index.ts';
 import { mayRestoreNodesOf } from '../break/restore-nodes.ts';
 import { asExercise } from '../practice/exercise-view.ts';
@@ -233,7 +232,7 @@ export class LessonHost {
           client: cluster.session.client,
           scene,
           reach: createLessonReach(cluster.session, library.folderPathOf(lesson)),
-          schedule: realClock.schedule,
+          clock: cluster.session.clock,
         }),
       );
       let wasSet = false;

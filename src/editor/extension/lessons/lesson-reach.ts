@@ -2,18 +2,23 @@ import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { decodeTextFile } from '../../../formats/index.ts';
 import { resourceRefs } from '../../../kubernetes/api/index.ts';
+import type { Sockets } from '../../../platform/index.ts';
+import { realSockets } from '../../../platform/real/index.ts';
 import type { LessonReach } from '../../lessons/index.ts';
 import { openExec } from '../connection/exec-channel.ts';
 import { type ClusterSession, podPath } from '../connection/session.ts';
 import { askPrometheus } from '../monitoring/prometheus-services.ts';
+import { readLocalPage } from './local-page.ts';
 
-/** A page that a lesson reads may take this long. */
-const pageMsMax = 2000;
 /** Checks read only the start of an answer, in bytes: a server may send without end. */
 const answerBytesMax = 64 * 1024;
 
 /** How the checks of a lesson reach logs, pages on this machine, Prometheus, programs in pods, and the files of `folder`. */
-export function createLessonReach({ transport }: Pick<ClusterSession, 'transport'>, folder?: string): LessonReach {
+export function createLessonReach(
+  { transport, clock }: Pick<ClusterSession, 'transport' | 'clock'>,
+  folder?: string,
+  sockets: Sockets = realSockets,
+): LessonReach {
   return {
     readFile(name) {
       if (folder === undefined) return undefined;
@@ -34,19 +39,7 @@ export function createLessonReach({ transport }: Pick<ClusterSession, 'transport
         ),
       );
     },
-    async readPage(url) {
-      const { hostname } = new URL(url);
-      if (hostname !== 'localhost' && hostname !== '127.0.0.1') throw new Error(`${hostname} is another machine`);
-      const { body } = await fetch(url, { signal: AbortSignal.timeout(pageMsMax) });
-      const start: Uint8Array[] = [];
-      let length = 0;
-      for await (const bytes of body ?? []) {
-        start.push(bytes);
-        length += bytes.length;
-        if (length > answerBytesMax) break;
-      }
-      return Buffer.concat(start).toString('utf8');
-    },
+    readPage: (url) => readLocalPage({ clock, sockets }, url, answerBytesMax),
     async countSeries(namespace, query) {
       const service = { namespace, name: 'prometheus', port: 9090 };
       const answer = await askPrometheus(transport, service, 'query', `query=${encodeURIComponent(query)}`);

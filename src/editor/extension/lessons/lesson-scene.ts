@@ -27,7 +27,6 @@ import {
   valueAt,
 } from '../../lessons/index.ts';
 import { needsOwnLab, recipeOfLesson, withoutEarlierRepair } from '../../practice/index.ts';
-import { realClock } from '../../../platform/real/index.ts';
 import { repairAll } from '../break/break-choices.ts';
 import { repairMembers } from '../break/etcd-members.ts';
 import { findResource } from '../connection/discovery.ts';
@@ -95,7 +94,7 @@ export function createLessonScene(
         const isServed = async () =>
           (await session.refreshDiscovery()).ofGroupKind(applications.group, applications.kind);
         if (lesson.repository)
-          await until(async () => (await isServed()) !== undefined, 'not ready', applications.kind);
+          await until(session, async () => (await isServed()) !== undefined, 'not ready', applications.kind);
         await second?.start();
         const sceneId = (await namespaceOf(session, lesson.namespace))?.metadata.uid ?? '';
         if (lesson.nodes) {
@@ -140,14 +139,15 @@ async function healNodes(session: ClusterSession, id: string, namespace: string)
     (await isApiDown(session.client)) || (await namespaceOf(session, namespace))?.metadata.labels?.[lessonLabel] === id;
   if (mark === undefined ? !(await isBegun()) : mark.lessonId !== id) return false;
   await restoreNodes(session);
-  await until(async () => !(await isApiDown(session.client)), 'not ready', 'kube-apiserver');
+  await until(session, async () => !(await isApiDown(session.client)), 'not ready', 'kube-apiserver');
   return true;
 }
 
 /** Repairs the members of etcd, and waits until all control planes serve: as many as are wanted, or as there are. */
-async function healControlPlanes({ client }: ClusterSession, wanted?: number): Promise<void> {
+async function healControlPlanes(session: ClusterSession, wanted?: number): Promise<void> {
+  const { client } = session;
   await repairMembers(client);
-  await until(() => settleControlPlanes(client, wanted), 'not ready', 'ControlPlane lab');
+  await until(session, () => settleControlPlanes(client, wanted), 'not ready', 'ControlPlane lab');
 }
 
 const namespaceOf = ({ client }: ClusterSession, name: string) =>
@@ -213,7 +213,7 @@ async function setScene(session: ClusterSession, lesson: Lesson, source: string)
       );
     if (lesson.start.includes(file))
       for (const object of applied)
-        await until(() => isReady(session, object), 'not ready', `${object.kind} ${object.metadata.name}`);
+        await until(session, () => isReady(session, object), 'not ready', `${object.kind} ${object.metadata.name}`);
   }
   await applyNamespace(labels);
 }
@@ -288,6 +288,7 @@ async function remove(session: ClusterSession, { name, labelSelector = '', ...ki
   for (const key of names.map((one) => ({ name: one, ...place }))) {
     await unlessGone(objects.delete(key, { propagationPolicy: 'Background' }));
     await until(
+      session,
       async () => (await unlessGone(objects.get(key))) === undefined,
       'not gone',
       `${served.kind} ${key.name}`,
@@ -295,9 +296,14 @@ async function remove(session: ClusterSession, { name, labelSelector = '', ...ki
   }
 }
 
-async function until(holds: () => Promise<boolean>, reason: SceneError['reason'], subject: string): Promise<void> {
+async function until(
+  { clock }: ClusterSession,
+  holds: () => Promise<boolean>,
+  reason: SceneError['reason'],
+  subject: string,
+): Promise<void> {
   for (let waitedMs = 0; !(await holds()); waitedMs += lookPeriodMs) {
     if (waitedMs >= waitMsMax) throw new SceneError(reason, subject);
-    await realClock.sleep(lookPeriodMs);
+    await clock.sleep(lookPeriodMs);
   }
 }

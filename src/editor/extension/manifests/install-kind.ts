@@ -7,7 +7,6 @@ import {
   splitApiVersion,
 } from '../../../kubernetes/api/index.ts';
 import { argoCdNamespace, gatewayApiLabel } from '../../../base/index.ts';
-import { realClock } from '../../../platform/real/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 
 type Kind = Pick<ObjectRef, 'apiVersion' | 'kind'>;
@@ -39,9 +38,10 @@ export async function installKind(session: ClusterSession, kind: Kind): Promise<
     });
   const { group } = splitApiVersion(kind.apiVersion);
   const wanted = addOn === 'Gateway API' ? Object.values(gatewayResources) : [kind];
-  for (const startMs = Date.now(); Date.now() - startMs < installMsMax; ) {
+  const { clock } = session;
+  for (const startMs = clock.elapsedMs(); clock.elapsedMs() - startMs < installMsMax; ) {
     const discovery = await session.refreshDiscovery();
     if (wanted.every((each) => discovery.ofGroupKind(group, each.kind) !== undefined)) return;
-    await realClock.sleep(200);
+    await clock.sleep(200);
   }
 }

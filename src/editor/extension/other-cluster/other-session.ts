@@ -1,6 +1,7 @@
 import { hasReason, resourceRefs } from '../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../base/index.ts';
 import { createClient } from '../../../kubernetes/client/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
 import { discover, findResource, labGroup } from '../connection/discovery.ts';
 import { type HttpsTransport, transportOver } from '../connection/https-transport.ts';
 import { createObjectStore } from '../connection/object-store.ts';
@@ -42,7 +43,8 @@ export async function connectOther(options: OtherSessionOptions): Promise<Cluste
     const shared = {
       credentials: { context, server: config.server.url, namespace: namespace ?? config.namespace },
       other: { name: context, namespace, gapOf: watches.gapOf },
-      objects: createObjectStore(createClient(watches), onError, { watchList: false }),
+      clock: realClock,
+      objects: createObjectStore(createClient(watches), realClock, onError, { watchList: false }),
       kinds,
       version,
     };

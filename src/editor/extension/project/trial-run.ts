@@ -1,6 +1,6 @@
 import { isPodReady, type Pod, podStatusText, resourceRefs } from '../../../kubernetes/api/index.ts';
 import type { Client } from '../../../kubernetes/client/index.ts';
-import { realClock } from '../../../platform/real/index.ts';
+import type { Clock } from '../../../platform/index.ts';
 import { byLesson, type Missing, type TrialReport } from '../../lessons/index.ts';
 import type { LabSession } from '../connection/session.ts';
 import { createLessonReach } from '../lessons/lesson-reach.ts';
@@ -35,6 +35,7 @@ export class TrialFailure extends Error {
 /** One run of a trial: its access to the cluster, and its progress report. Its waits reject once it is stopped. */
 export class TrialRun {
   readonly client: Client;
+  readonly clock: Clock;
   readonly namespace: string;
   private readonly options: TrialOptions;
   private activity: Missing = message('Waiting until the app is ready …');
@@ -43,6 +44,7 @@ export class TrialRun {
 
   constructor(options: TrialOptions) {
     this.options = options;
+    this.clock = options.session.clock;
     this.namespace = options.namespace;
     this.client = clientWithCommand(options.session, `${byLesson}trial`);
   }
@@ -55,9 +57,9 @@ export class TrialRun {
 
   /** Polls until `findProblem` finds none. Fails with the last problem when the time is over. */
   async waitOut(findProblem: () => Promise<Missing | undefined>, msMax: number = waitMsMax): Promise<void> {
-    for (const endMs = realClock.nowMs() + msMax; ; await realClock.sleep(pollMs)) {
+    for (const endMs = this.clock.elapsedMs() + msMax; ; await this.clock.sleep(pollMs)) {
       this.report();
-      const isLast = realClock.nowMs() > endMs;
+      const isLast = this.clock.elapsedMs() > endMs;
       const problem = await findProblem();
       if (problem === undefined) return;
       if (isLast) throw new TrialFailure(problem);

@@ -1,5 +1,4 @@
 import type { Pod } from '../../../kubernetes/api/index.ts';
-import { realClock } from '../../../platform/real/index.ts';
 import type { Missing } from '../../lessons/index.ts';
 import { message, TrialFailure, type TrialRun } from './trial-run.ts';
 
@@ -42,8 +41,8 @@ export class Visitor {
 
   /** Retries a request until it succeeds. Fails the trial with the advice if it never does. */
   async expect(target: string, advice: Missing, body?: object): Promise<Reply> {
-    for (const endMs = realClock.nowMs() + firstReplyMsMax; ; await realClock.sleep(3 * pauseMs)) {
-      const isLast = realClock.nowMs() > endMs;
+    for (const endMs = this.run.clock.elapsedMs() + firstReplyMsMax; ; await this.run.clock.sleep(3 * pauseMs)) {
+      const isLast = this.run.clock.elapsedMs() > endMs;
       const reply = await this.request(target, body);
       if (reply.problem === undefined) return reply;
       if (isLast) throw new TrialFailure(message('The request for {0} failed ({1}).', target, reply.problem), advice);
@@ -55,9 +54,9 @@ export class Visitor {
     let isOver = false;
     let failed = 0;
     const browse = async (target: string, index: number): Promise<void> => {
-      await realClock.sleep(index * pauseMs);
+      await this.run.clock.sleep(index * pauseMs);
       while (!isOver) {
-        const [reply] = await Promise.all([this.request(target), realClock.sleep(streamCount * pauseMs)]);
+        const [reply] = await Promise.all([this.request(target), this.run.clock.sleep(streamCount * pauseMs)]);
         this.replies.push({ ...reply, body: '' });
         if (reply.problem !== undefined) failed++;
         this.run.tally = [message('Requests: {0}. Failed: {1}.', this.replies.length, failed)];

@@ -16,7 +16,7 @@ async function open(id: string, progress: Partial<LessonProgress>, keepsValues =
     progress: { ...noProgress, sceneId: 'old', ...progress },
     client: { resource: () => ({ get: async () => ({ metadata: {} }) }) },
     scene: { set: async () => 'new', informerOf: () => ({ addEventHandler: idle, waitForSync() {} }) },
-    schedule: idle,
+    clock: { schedule: idle } as never,
     keepsValues,
   } as unknown as LessonSessionOptions);
   onTestFinished(() => session.dispose());

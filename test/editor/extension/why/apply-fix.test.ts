@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { realClock } from '../../../../src/platform/real/index.ts';
 import { applications, type KubernetesObject, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { createClient } from '../../../../src/kubernetes/client/index.ts';
 import { applyFix } from '../../../../src/editor/extension/why/apply-fix.ts';
@@ -45,9 +46,10 @@ async function connect() {
     const find = (_: string, kind: string) => resources.find((each) => each.kind === kind);
     return { resources, ofKind: find, ofGroupKind: find };
   });
-  const objects = createObjectStore(createClient(api), () => undefined);
+  const objects = createObjectStore(createClient(api), realClock, () => undefined);
   onTestFinished(() => objects.dispose());
   const session: ReturnType<typeof createSession> = createSession({
+    clock: realClock,
     credentials: { namespace: 'default' } as never,
     other: undefined,
     transport: api as never,
