@@ -3,9 +3,10 @@ import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { root } from './root.ts';
+import { readFingerprints } from './test-fingerprint.ts';
 import { findTestFiles, isInLongSuite } from './test-kinds.ts';
 import { exitStatusOf, runSuite } from './test-process.ts';
-import { fingerprintOf, type Part, runParts } from './test-resume.ts';
+import { type Part, runParts } from './test-resume.ts';
 import { exitWithTallies, tallyArguments, tallyOfVitest } from './test-tally.ts';
 import { findWalks, quickWalks } from './test-walks.ts';
 
@@ -28,9 +29,12 @@ let built: Promise<void> | undefined;
 let packaged: Promise<string> | undefined;
 
 const walks = [
-  ...[...findWalks().keys()]
-    .filter((name) => !quickWalks.includes(name))
-    .map((name) => walkPart(name, 'test/browser/run.ts', name)),
+  ...[...findWalks()]
+    .filter(([name]) => !quickWalks.includes(name))
+    .map(([name, { file }]) => ({
+      ...walkPart(name, 'test/browser/run.ts', name),
+      entries: ['test/browser/run.ts', `test/browser/${file}`],
+    })),
   walkPart('extension-host', 'test/extension-host/run.ts', '(long)'),
   walkPart('npm-start', 'test/browser/start.ts'),
 ].filter(({ name }) => new RegExp(String(values.testNamePattern ?? '')).test(name));
@@ -47,14 +51,20 @@ else if (list) console.log(parts.map(({ name }) => name).join('\n'));
 else {
   for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => interruption.abort());
   const folder = path.join(root, '.vscode-test', 'long');
-  const fingerprint = (): string => [fingerprintOf(root, process.env), ...vitestFlags].join(' ');
-  exitWithTallies(await runParts(parts, { folder, resumes: resume === true, fingerprint, signal, log: console.log }));
+  const readTree = (): ((part: Part) => string) => {
+    const fingerprintOf = readFingerprints(root, process.env);
+    return ({ entries = [] }) => [fingerprintOf(entries), ...vitestFlags].join(' ');
+  };
+  exitWithTallies(
+    await runParts(parts, { folder, resumes: resume === true, readFingerprints: readTree, signal, log: console.log }),
+  );
 }
 
 /** Each file gets its own vitest, which reports unhandled errors only at its end. */
 function filePart(file: string): Part {
   return {
     name: file,
+    entries: [file],
     async run() {
       if (process.env['DRYDOCK_TEST_DIST'] === undefined)
         built ??= import('./build.ts').then(({ buildAll }) => buildAll());
@@ -75,6 +85,7 @@ function walkPart(walk: string, script: string, ...args: readonly string[]): Par
   const name = `walks/${walk}`;
   return {
     name,
+    entries: [script],
     async run() {
       packaged ??= import('./package.ts').then(({ packageVsix }) => packageVsix());
       await packaged;

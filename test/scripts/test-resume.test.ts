@@ -3,7 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, truncateSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { fingerprintOf, type Part, type RunOptions, runParts } from '../../scripts/test-resume.ts';
+import { readFingerprints } from '../../scripts/test-fingerprint.ts';
+import { type Part, type RunOptions, runParts } from '../../scripts/test-resume.ts';
 import { formatTallies } from '../../scripts/test-tally.ts';
 
 let folder: string;
@@ -12,6 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
+const fingerprintOf = (checkout: string, env: NodeJS.ProcessEnv) => readFingerprints(checkout, env)([]);
 const pass = async () => ({ passed: 1, failures: [], skips: [] });
 const fail = async () => ({ passed: 1, failures: ['wrong'], skips: [] });
 const skip = async () => ({ passed: 0, failures: [], skips: ['no helm'] });
@@ -29,7 +31,7 @@ async function play(results: Record<string, Part['run']>, options: Partial<RunOp
   const tallies = await runParts(parts, {
     folder,
     resumes: true,
-    fingerprint: () => 'one',
+    readFingerprints: () => () => 'one',
     signal,
     log: () => undefined,
     ...options,
@@ -65,9 +67,9 @@ it('forgets a pass after a later failure', async () => {
 });
 
 it('trusts no pass of another source tree, or of one that changed during the run', async () => {
-  await play({ a: pass }, { fingerprint: () => 'two' });
+  await play({ a: pass }, { readFingerprints: () => () => 'two' });
   const trees = ['one'];
-  await play({ b: pass }, { fingerprint: () => trees.shift() ?? 'two' });
+  await play({ b: pass }, { readFingerprints: () => () => trees.shift() ?? 'two' });
   expect((await play({ a: pass, b: pass })).ran).toEqual(['a', 'b']);
 });
 
@@ -91,4 +93,27 @@ it('tells source trees apart by their files and by the variables that tests read
     seen.add(fingerprintOf(folder, {}));
   }
   expect(seen.size).toBe(5);
+});
+
+it.each([
+  ['README.md', ['docs.test']],
+  ['docs/cluster.md', ['docs.test']],
+  ['test/plain.test.ts', ['plain.test']],
+  ['test/browser/helper.ts', ['browser/walk']],
+  ['lessons/pods/en.md', ['docs.test', 'plain.test', 'browser/walk']],
+  ['src/a.ts', ['docs.test', 'plain.test', 'browser/walk']],
+])('repeats after a change of %s only %j', (changed, repeated) => {
+  const write = (file: string, text: string) => {
+    mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
+    writeFileSync(path.join(folder, file), text);
+  };
+  execFileSync('git', ['init', '-q'], { cwd: folder });
+  const tests = { 'docs.test': "read('docs', 'a.md')", 'plain.test': '', 'browser/walk': "load('./helper.ts')" };
+  for (const [name, text] of Object.entries(tests)) write(`test/${name}.ts`, text);
+  const before = readFingerprints(folder, {});
+  write(changed, 'new');
+  const after = readFingerprints(folder, {});
+  expect(Object.keys(tests).filter((name) => before([`test/${name}.ts`]) !== after([`test/${name}.ts`]))).toEqual(
+    repeated,
+  );
 });
