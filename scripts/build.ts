@@ -1,11 +1,15 @@
 import { build, type BuildOptions, type Plugin } from 'esbuild';
-import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { spawn } from 'node:child_process';
+import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { system } from '../src/platform/real/systems/index.ts';
+import { openBuildCache, removeAllBut, type StepFiles } from './build-cache.ts';
+import { ended } from './command.ts';
 import { generateSchema } from './generate-schema.ts';
 import { noticeOf } from './notice.ts';
-import { copyPostgresFiles, pgDumpModule } from './postgres-files.ts';
-import { copyPythonFiles, pyodideModules } from './python/python-files.ts';
+import { pgDumpModule } from './postgres-files.ts';
+import { pyodideModules } from './python/python-files.ts';
 import { root } from './root.ts';
 import { notAtStart } from './split/not-at-start.ts';
 import { splitChunks } from './split/split-chunks.ts';
@@ -168,25 +172,104 @@ export const bundles: readonly BuildOptions[] = [
 /** Files of lessons/ that no learner needs. */
 const forAuthors = ['learner.yaml', 'coverage.md'];
 
-/** Deletes dist and builds it again. */
+const dist = path.join(root, 'dist');
+/** What decides how everything is built. */
+const buildSources = [
+  ...[
+    'package.json',
+    'package-lock.json',
+    'tsconfig.json',
+    'webview/tsconfig.json',
+    'src/platform/real/systems/busy-files.ts',
+  ],
+  ...['build.ts', 'postgres-files.ts', 'runtime-files.ts', 'python', 'split'].map((name) => `scripts/${name}`),
+];
+const step = openBuildCache(root, buildSources);
+
+/** Brings dist up to date. Only what has changed is built again. */
 export async function buildAll(): Promise<void> {
-  await prepareDist();
-  const results = await Promise.all(bundles.map((options) => build(options)));
-  const inputs = results.flatMap(({ metafile }) => Object.keys(metafile?.inputs ?? {}));
-  await writeFile(path.join(root, 'dist', 'NOTICE.txt'), noticeOf(inputs));
+  process.env['GOGC'] ??= '400'; // esbuild then needs a fifth less CPU time
+  await mkdir(dist, { recursive: true });
+  const [assets, programs] = await Promise.all([makeAssets(), buildBundles()]);
+  const inputs = programs.flatMap((files) => files.inputs);
+  const notice = await step('notice', async () => {
+    await writeFile(path.join(dist, 'NOTICE.txt'), noticeOf(inputs));
+    return {
+      inputs: ['scripts', ...[...assets, ...programs].flatMap(({ outputs }) => outputs)],
+      outputs: ['dist/NOTICE.txt'],
+    };
+  });
+  const outputs = [...assets, ...programs, notice].flatMap((files) => files.outputs);
+  removeAllBut(dist, new Set(outputs.map((file) => path.resolve(root, file))));
 }
 
 /** Deletes dist, and makes all that is not a bundle. */
 export async function prepareDist(): Promise<void> {
-  await rm(path.join(root, 'dist'), { recursive: true, force: true });
-  await mkdir(path.join(root, 'dist', 'postgres'), { recursive: true });
-  await generateSchema();
-  await copyPostgresFiles(path.join(root, 'dist', 'postgres'));
-  await copyPythonFiles(path.join(root, 'dist', 'python'));
-  // The package is an ES module, but VS Code loads extensions with require().
-  await writeFile(path.join(root, 'dist', 'package.json'), '{"type":"commonjs"}\n');
-  await cp(path.join(root, 'src', 'lab', 'library', 'library.d.ts'), path.join(root, 'dist', 'library.d.ts'));
-  await copyLessons();
+  await rm(dist, { recursive: true, force: true });
+  await mkdir(dist);
+  await Promise.all([makeAssets(), generateSchema()]);
+}
+
+/** One at a time: esbuild uses all cores for each, and all at once take gigabytes. */
+async function buildBundles(): Promise<StepFiles[]> {
+  await step('schema', async () => {
+    await generateSchema();
+    return { inputs: ['scripts', 'src/kubernetes/api/schema/facts.json'], outputs: ['src/kubernetes/api/generated'] };
+  });
+  const built: StepFiles[] = [];
+  for (const options of bundles)
+    built.push(await step(JSON.stringify(options.entryPoints), () => buildBundle(options)));
+  return built;
+}
+
+async function buildBundle(options: BuildOptions): Promise<StepFiles> {
+  const { metafile, outputFiles } = await build(options);
+  return {
+    inputs: Object.keys(metafile?.inputs ?? {}).filter((file) => !file.includes(':')), // plugins make the others
+    outputs: outputFiles?.map((file) => file.path) ?? Object.keys(metafile?.outputs ?? {}),
+  };
+}
+
+function makeAssets(): Promise<StepFiles[]> {
+  return Promise.all([
+    step('postgres', async () => ({ inputs: ['src/images/postgres/server'], outputs: await copyRuntime('postgres') })),
+    // A build that could not download pip is repeated.
+    step('python', async () => ({
+      inputs: ['src/images/python'],
+      outputs: [...(await copyRuntime('python')), 'dist/python/pip.zip'],
+    })),
+    step('copies', async () => {
+      const types = 'src/lab/library/library.d.ts';
+      // The package is an ES module, but VS Code loads extensions with require().
+      await writeFile(path.join(dist, 'package.json'), '{"type":"commonjs"}\n');
+      await cp(path.join(root, types), path.join(dist, 'library.d.ts'));
+      await copyLessons();
+      return { inputs: [types, 'lessons'], outputs: ['dist/package.json', 'dist/library.d.ts', 'dist/lessons'] };
+    }),
+  ]);
+}
+
+/** Resolves with the files. They are made apart, because a bundle goes into the same folder meanwhile. */
+async function copyRuntime(runtime: 'postgres' | 'python'): Promise<string[]> {
+  const made = await mkdtemp(path.join(dist, `${runtime}-`));
+  try {
+    const args = [
+      '--disable-warning=ExperimentalWarning',
+      path.join(root, 'scripts', 'runtime-files.ts'),
+      runtime,
+      made,
+    ];
+    await ended(spawn(process.execPath, args, { stdio: ['ignore', 2, 2] }), `Preparing ${runtime}`);
+    await mkdir(path.join(dist, runtime), { recursive: true });
+    const names = await readdir(made);
+    for (const name of names) {
+      await rm(path.join(dist, runtime, name), { recursive: true, force: true });
+      await system.replaceFile(path.join(made, name), path.join(dist, runtime, name));
+    }
+    return names.map((name) => path.join(dist, runtime, name));
+  } finally {
+    await rm(made, { recursive: true, force: true });
+  }
 }
 
 /** Replaces the lessons in dist. */

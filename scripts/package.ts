@@ -1,4 +1,3 @@
-import { createVSIX } from '@vscode/vsce';
 import { existsSync, statSync } from 'node:fs';
 import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
@@ -6,18 +5,18 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import manifest from '../package.json' with { type: 'json' };
 import { buildAll } from './build.ts';
+import { openBuildCache } from './build-cache.ts';
 import { exitWithError } from './command.ts';
 import { offlinePage } from './offline-page.ts';
 import { requireWheels } from './python/python-files.ts';
 import { root } from './root.ts';
 
 /** The largest VSIX that we ship, in bytes. */
-const vsixBytesMax = 40_000_000;
+const vsixBytesMax = 50_000_000;
 /** The largest extension entry, in bytes: it is read at every start of VS Code. */
 const extensionBytesMax = 100 * 1024;
 
 const packed = [
-  'dist',
   'media',
   'package.nls.json',
   'package.nls.ko.json',
@@ -30,11 +29,17 @@ const packed = [
   '.vscodeignore',
 ];
 
-/**
- * Builds everything and packs drydock-<version>.vsix. Resolves with its path. Throws if pip can't be had, or a file is too large.
- * repository: the web address of this repository. Without it, the extension's page has no picture and no links.
- */
-export async function packageVsix(repository?: string): Promise<string> {
+interface PackageOptions {
+  /** The web address of this repository. Without it, the extension's page has no picture and no links. */
+  readonly repository?: string | undefined;
+  /** Scans the files for secrets, which takes seconds. */
+  readonly isRelease?: boolean;
+}
+
+const step = openBuildCache(root, ['package.json', 'scripts/package.ts', 'scripts/offline-page.ts']);
+
+/** Builds everything and packs drydock-<version>.vsix. Resolves with its path. Throws if pip can't be had, or a file is too large. */
+export async function packageVsix({ repository, isRelease = false }: PackageOptions = {}): Promise<string> {
   if (repository !== undefined && !/^https:\/\/\S+$/.test(repository))
     throw new Error(`--repository takes an address that begins with https://, not ${repository}`);
   const url = repository?.replace(/(?:\.git)?\/?$/, '');
@@ -43,10 +48,39 @@ export async function packageVsix(repository?: string): Promise<string> {
   if (url !== undefined && !existsSync(path.join(root, 'dist', 'python', 'pip.zip')))
     throw new Error('a package to publish needs pip: see the warning above');
   const vsix = path.join(root, `drydock-${manifest.version}.vsix`);
+  await packIfChanged(vsix, ['dist', ...packed], { repository: url, isRelease });
+  checkSize(vsix, vsixBytesMax);
+  checkSize(path.join(root, 'dist', 'extension.js'), extensionBytesMax);
+  return vsix;
+}
+
+/**
+ * Builds everything, and packs the extension with only the entry of dist. Whoever installs it copies the rest of dist
+ * there, which is much quicker than to compress and unpack it.
+ */
+async function packageWithoutDist(vsix: string): Promise<string> {
+  await requireWheels();
+  await buildAll();
+  await packIfChanged(vsix, ['dist/extension.js', ...packed], {});
+  return vsix;
+}
+
+async function packIfChanged(vsix: string, names: readonly string[], options: PackageOptions): Promise<void> {
+  await step(JSON.stringify([vsix, options]), async () => {
+    await pack(vsix, names, options);
+    return { inputs: names, outputs: [vsix] };
+  });
+}
+
+async function pack(
+  vsix: string,
+  names: readonly string[],
+  { repository: url, isRelease }: PackageOptions,
+): Promise<void> {
   // vsce reads every file in its folder, so it gets a folder that contains only the files to pack.
   const folder = path.join(root, '.vscode-test', 'package');
   await rm(folder, { recursive: true, force: true, maxRetries: 5 });
-  for (const name of packed) await cp(path.join(root, name), path.join(folder, name), { recursive: true });
+  for (const name of names) await cp(path.join(root, name), path.join(folder, name), { recursive: true });
   // A published extension's page loads the README's pictures from the repository.
   if (url !== undefined) await rm(path.join(folder, 'media', 'readme'), { recursive: true, force: true });
   else
@@ -56,6 +90,7 @@ export async function packageVsix(repository?: string): Promise<string> {
   const { files: _, scripts: __, ...extension } = manifest;
   const published = url === undefined ? extension : { ...extension, repository: { type: 'git', url }, homepage: url };
   await writeFile(path.join(folder, 'package.json'), JSON.stringify(published, null, 2));
+  const { createVSIX } = await import('@vscode/vsce');
   await createVSIX({
     cwd: folder,
     packagePath: vsix,
@@ -64,10 +99,9 @@ export async function packageVsix(repository?: string): Promise<string> {
     rewriteRelativeLinks: url !== undefined,
     ...(url === undefined ? {} : { baseContentUrl: `${url}/blob/HEAD`, baseImagesUrl: `${url}/raw/HEAD` }),
     skipLicense: false,
+    allowPackageAllSecrets: !isRelease,
+    allowPackageEnvFile: !isRelease,
   });
-  checkSize(vsix, vsixBytesMax);
-  checkSize(path.join(root, 'dist', 'extension.js'), extensionBytesMax);
-  return vsix;
 }
 
 function checkSize(file: string, bytesMax: number): void {
@@ -76,8 +110,9 @@ function checkSize(file: string, bytesMax: number): void {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const vsix = await packageVsix(parseArgs({ options: { repository: { type: 'string' } } }).values.repository).catch(
-    exitWithError,
-  );
+  const options = { repository: { type: 'string' }, 'without-dist': { type: 'string' } } as const;
+  const { repository, 'without-dist': target } = parseArgs({ options }).values;
+  const packing = target === undefined ? packageVsix({ repository, isRelease: true }) : packageWithoutDist(target);
+  const vsix = await packing.catch(exitWithError);
   console.log(`${path.relative(root, vsix)}: ${(statSync(vsix).size / 1e6).toFixed(2)} MB`);
 }

@@ -1,13 +1,15 @@
 import { spawn } from 'node:child_process';
-import { existsSync, openSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { cp, mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import manifest from '../package.json' with { type: 'json' };
 import { defaultDataFolder } from '../src/lab/cli/data-folder.ts';
 import { buildAll } from './build.ts';
 import { type CodeServer, ensureCodeServer, freePort, type RunningCodeServer, startCodeServer } from './code-server.ts';
 import { ended, spawnCommand, waitFor } from './command.ts';
 import { type DesktopCode, findDesktopCode } from './desktop-code.ts';
 import { runDesktopWindow } from './desktop-window.ts';
+import { packageVsix } from './package.ts';
 import { profileFolder } from './profile-folder.ts';
 import { root } from './root.ts';
 import { trustFolder, trustingPage } from './trust.ts';
@@ -30,15 +32,6 @@ const defaultSettings = {
   ),
   'remote.autoForwardPorts': false, // otherwise VS Code shows a message for each port of the cluster
 };
-/** The files and folders that the packed extension is made from. */
-const sources = [
-  'src',
-  'webview',
-  'media',
-  'lessons',
-  'scripts',
-  ...readdirSync(root).filter((name) => /\.(?:json|md)$/.test(name)),
-];
 
 const args = process.argv.slice(2);
 /** The folder for VS Code's data and for the learner's copy of the sample. */
@@ -76,15 +69,16 @@ async function openDesktop({ command, version }: DesktopCode, packed: Promise<st
   }
   const apart = ['--user-data-dir', userData, '--extensions-dir', path.join(profile, 'extensions')];
   if (hasSharedData) apart.push('--shared-data-dir', sharedData);
-  const vsix = await packed.catch(fail);
-  const install = spawnCommand(command, [...apart, '--install-extension', vsix, '--force'], {
-    stdio: ['ignore', 'ignore', 'inherit'],
-  });
-  await waitFor(
-    'Installing Drydock in a profile apart from yours',
-    ended(install, 'The installation'),
-    console.log,
-  ).catch(fail);
+  const install = (vsix: string): Promise<void> => {
+    const child = spawnCommand(command, [...apart, '--install-extension', vsix, '--force'], {
+      stdio: ['ignore', 'ignore', 'inherit'],
+    });
+    return waitFor('Installing Drydock in a profile apart from yours', ended(child, 'The installation'), console.log);
+  };
+  await packed.then(install).catch(fail);
+  // The `code` of a remote window, as in WSL, ignores --extensions-dir.
+  if (existsSync(installedIn('extensions'))) await copyDist('extensions');
+  else await packageVsix().then(install).catch(fail);
   console.log('Opening VS Code. Close its window or press Ctrl-C here to end.');
   process.exit(await runDesktopWindow(command, [...apart, '--new-window', '--wait', workspace], userData));
 }
@@ -111,36 +105,34 @@ async function openInBrowser(packed: Promise<string>): Promise<void> {
   };
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void stop());
   running = await waitFor('Starting VS Code', starting, console.log).catch(fail);
+  await copyDist('server-extensions');
   writeFileSync(path.join(server.folder, 'drydock.html'), trustingPage(workspace));
   console.log(
     `\nDrydock is ready. Open this in your browser:\n\n  ${running.url}_static/drydock.html\n\nIt answers on this machine only. Ctrl-C ends it and everything it started.`,
   );
 }
 
-/** Packs the extension in a process of its own, unless the package is newer than all its sources. */
+/** Builds and packs in a process of its own, whose list of files is not shown. copyDist completes the installation. */
 async function packVsix(): Promise<string> {
-  const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as { version: string };
-  const vsix = path.join(root, `drydock-${version}.vsix`);
-  const packedMs = existsSync(vsix) ? statSync(vsix).mtimeMs : 0;
-  if (sources.some((name) => changedMs(path.join(root, name)) > packedMs)) {
-    const child = spawn(
-      process.execPath,
-      ['--disable-warning=ExperimentalWarning', path.join(root, 'scripts', 'package.ts')],
-      {
-        cwd: root,
-        stdio: ['ignore', 'ignore', 'inherit'],
-      },
-    );
-    await waitFor('Building Drydock', ended(child, 'The build'), console.log);
-  }
+  const vsix = path.join(root, '.vscode-test', 'without-dist.vsix');
+  const args = [
+    '--disable-warning=ExperimentalWarning',
+    path.join(root, 'scripts', 'package.ts'),
+    '--without-dist',
+    vsix,
+  ];
+  const child = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] });
+  await waitFor('Building Drydock', ended(child, 'The build'), console.log);
   return vsix;
 }
 
-/** When a file, or the newest file in a folder, was last changed. */
-function changedMs(file: string): number {
-  const stat = statSync(file);
-  if (!stat.isDirectory()) return stat.mtimeMs;
-  return Math.max(stat.mtimeMs, ...readdirSync(file).map((name) => changedMs(path.join(file, name))));
+/** Drydock's place in a folder of extensions of the profile. */
+function installedIn(extensions: string): string {
+  return path.join(profile, extensions, `${manifest.publisher}.${manifest.name}-${manifest.version}`);
+}
+
+function copyDist(extensions: string): Promise<void> {
+  return cp(path.join(root, 'dist'), path.join(installedIn(extensions), 'dist'), { recursive: true }).catch(fail);
 }
 
 /** The same port as the first time, if it is free: the browser stores the learner's progress for this address. */

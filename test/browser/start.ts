@@ -78,8 +78,10 @@ try {
       `--${name}-dir`,
       path.join(home, name),
     ]);
-    const [install = '', open = ''] = readFileSync(log, 'utf8').split('--force\n');
+    // This stand-in installs nothing, so it is given the whole package next.
+    const [install = '', whole = '', open = ''] = readFileSync(log, 'utf8').split('--force\n');
     assert.deepEqual(install.split('\n').slice(0, 7), [...apart, '--install-extension']);
+    assert.match(whole, /drydock-[\d.]+\.vsix/);
     assert.deepEqual(open.trim().split('\n'), [...apart, '--new-window', '--wait', path.join(home, 'workspace')]);
     const database = new DatabaseSync(path.join(home, 'shared-data', 'sharedStorage', 'state.vscdb'));
     const trusted = database

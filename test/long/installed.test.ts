@@ -66,7 +66,7 @@ PATH=$PWD/bin npm install git+${pathToFileURL(path.join(scratch, 'git', 'clone')
 
 it("the VSIX runs, and its page links to the repository's address", async () => {
   const sh = project('vsix');
-  await sh(`unzip -q ${await packageVsix('https://git.example.com/team/drydock')}`);
+  await sh(`unzip -q ${await packageVsix({ repository: 'https://git.example.com/team/drydock', isRelease: true })}`);
   expect(await sh(kubia('node -- extension/dist/cli.js'))).toBe(answers);
   const targets = [...(await sh('cat extension/readme.md')).matchAll(/\]\(([^)]+)\)/g)].map(([, target]) => target);
   expect(targets).toContain('https://git.example.com/team/drydock/raw/HEAD/media/readme/apply.png');
