@@ -188,7 +188,6 @@ const step = openBuildCache(root, buildSources);
 
 /** Brings dist up to date. Only what has changed is built again. */
 export async function buildAll(): Promise<void> {
-  process.env['GOGC'] ??= '400'; // esbuild then needs a fifth less CPU time
   await mkdir(dist, { recursive: true });
   const [assets, programs] = await Promise.all([makeAssets(), buildBundles()]);
   const inputs = programs.flatMap((files) => files.inputs);
@@ -223,11 +222,23 @@ async function buildBundles(): Promise<StepFiles[]> {
 }
 
 async function buildBundle(options: BuildOptions): Promise<StepFiles> {
-  const { metafile, outputFiles } = await build(options);
+  const { metafile, outputFiles } = await withFewerCollections(() => build(options));
   return {
     inputs: Object.keys(metafile?.inputs ?? {}).filter((file) => !file.includes(':')), // plugins make the others
     outputs: outputFiles?.map((file) => file.path) ?? Object.keys(metafile?.outputs ?? {}),
   };
+}
+
+/** The first call starts esbuild's process, which then needs less CPU time. No other Go program may inherit this. */
+function withFewerCollections<T>(callEsbuild: () => T): T {
+  const { env } = process;
+  if ('GOGC' in env) return callEsbuild();
+  env['GOGC'] = '400';
+  try {
+    return callEsbuild();
+  } finally {
+    delete env['GOGC'];
+  }
 }
 
 function makeAssets(): Promise<StepFiles[]> {
