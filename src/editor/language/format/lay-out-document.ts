@@ -27,7 +27,10 @@ export function layOutDocument(text: string, style: LayoutStyle): string {
   if (/\r(?!\n)|[\x85\u2028\u2029]|^\ufeff/.test(text)) return text; // the reader counts lines or columns differently
   const ended = text.endsWith('\n') ? text : `${text}\n`; // as kubectl does before it reads
   try {
-    return new Layout(ended.split(/\r?\n/), style.listIndent).run().join(style.lineBreak);
+    const layout = new Layout(ended.split(/\r?\n/), style.listIndent);
+    const result = layout.run().join(style.lineBreak);
+    // Unlike kubectl, kustomize and Helm would read a new last line break as a part of the block scalar.
+    return ended !== text && layout.endsInBlock ? result.slice(0, -style.lineBreak.length) : result;
   } catch (error) {
     if (error instanceof YamlError) return text;
     throw error;
@@ -36,6 +39,8 @@ export function layOutDocument(text: string, style: LayoutStyle): string {
 
 /** Follows the tokens of kubectl's reader, and copies the text between their starts. */
 class Layout {
+  /** True if the last line is text of a block scalar. */
+  endsInBlock = false;
   private readonly lines: readonly string[];
   private readonly listIndent: number;
   private readonly scanner: YamlScanner;
@@ -160,6 +165,7 @@ class Layout {
       this.output.push(source.length > indent ? margin + source.slice(indent) : '');
     this.line = last;
     this.followsBlock = true;
+    this.endsInBlock = last >= this.lines.length - 2 && (this.lines.at(-2) ?? '').length > indent;
   }
 
   private lastLineOfBrackets(): number {
