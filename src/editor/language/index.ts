@@ -8,6 +8,7 @@ export * from './documents/locate-field.ts';
 export * from './documents/list-manifests.ts';
 export { isToolFile, mayBeOfChart, startsManifest } from './documents/purpose.ts';
 export { splitDocuments } from './documents/split.ts';
+export * from './links/choose-neighbours.ts';
 export * from './links/navigate.ts';
 export * from './links/neighbourhood.ts';
 export * from './problem.ts';

@@ -11,10 +11,10 @@ import {
   InsertTextMode,
   type MarkupContent,
   MarkupKind,
-  type TextEdit,
+  type WorkspaceEdit,
 } from 'vscode-languageserver/node';
 import type { Completion } from './completion/completion.ts';
-import type { Fix, Problem } from './problem.ts';
+import type { Fix, Problem, TextEdit } from './problem.ts';
 import type { TextFile } from './text-file.ts';
 import { withoutMarkdownLinks } from '../../base/index.ts';
 
@@ -34,60 +34,45 @@ const completionKinds: Readonly<Record<Completion['kind'], CompletionItemKind>> 
   function: CompletionItemKind.Function,
 };
 
-/** What a diagnostic carries along for its quick fix. An edit without a URI is in the diagnostic's own file. */
-interface FixData {
-  readonly title: string;
-  readonly edits: readonly (TextEdit & { readonly uri: string | undefined })[];
-  readonly alternative?: FixData;
-}
-
-/** A shared fix is too large for each diagnostic to carry it. This stands for it. */
-const sharedFix = 'shared';
-
-/** True if the fix of a diagnostic has to be looked up. */
-export const hasSharedFix = ({ data }: Diagnostic): boolean => data === sharedFix;
-
-/** A fix for the file with this URI, as the data of a diagnostic. */
-export function toFixData({ title, edits, alternative }: Fix, uri: string, textOf: (uri: string) => TextFile): FixData {
+/** A problem of a file. `data` tells the extension that it has a fix. */
+export function toDiagnostic({ range, message, code, severity, fix }: Problem, file: TextFile): Diagnostic {
   return {
-    title,
-    edits: edits.map(({ range, newText, file }) => ({ range: textOf(file ?? uri).rangeAt(range), newText, uri: file })),
-    ...(alternative && { alternative: toFixData(alternative, uri, textOf) }),
-  };
-}
-
-/** A problem of the file with this URI. Its fix may change other files too. */
-export function toDiagnostic(problem: Problem, uri: string, textOf: (uri: string) => TextFile): Diagnostic {
-  const { range, message, code, severity, fix } = problem;
-  const data = fix?.isShared === true ? sharedFix : fix && toFixData(fix, uri, textOf);
-  return {
-    range: textOf(uri).rangeAt(range),
+    range: file.rangeAt(range),
     message,
     code,
     source: 'drydock',
     severity: severities[severity],
     ...(severity === 'faded' ? { tags: [DiagnosticTag.Unnecessary] } : {}),
-    data,
+    data: fix !== undefined,
   };
 }
 
-/** The fixes that toDiagnostic has put into a diagnostic, the preferred one first. */
-export function toQuickFixes(uri: string, diagnostic: Diagnostic): readonly CodeAction[] {
-  const fix = diagnostic.data as FixData | undefined;
-  if (diagnostic.source !== 'drydock' || fix === undefined) return [];
-  const preferred = { ...toQuickFix(uri, diagnostic, fix), isPreferred: true };
-  return fix.alternative === undefined ? [preferred] : [preferred, toQuickFix(uri, diagnostic, fix.alternative)];
-}
-
-function toQuickFix(uri: string, diagnostic: Diagnostic, fix: FixData): CodeAction {
-  const changes: Record<string, TextEdit[]> = {};
-  for (const { range, newText, uri: other = uri } of fix.edits) (changes[other] ??= []).push({ range, newText });
-  return {
-    title: fix.title,
+/** The fixes of a diagnostic in the file with this URI. The first is preferred. */
+export function toQuickFixes(
+  fixes: readonly Fix[],
+  diagnostic: Diagnostic,
+  uri: string,
+  textOf: (uri: string) => TextFile,
+): readonly CodeAction[] {
+  return fixes.map(({ title, edits }, index) => ({
+    title,
     kind: CodeActionKind.QuickFix,
     diagnostics: [diagnostic],
-    edit: { changes },
-  };
+    edit: toWorkspaceEdit(edits, uri, textOf),
+    isPreferred: index === 0,
+  }));
+}
+
+/** Edits that name no file are in the one with this URI. */
+export function toWorkspaceEdit(
+  edits: readonly TextEdit[],
+  uri: string,
+  textOf: (uri: string) => TextFile,
+): WorkspaceEdit {
+  const changes: WorkspaceEdit['changes'] = {};
+  for (const { range, newText, file = uri } of edits)
+    (changes[file] ??= []).push({ range: textOf(file).rangeAt(range), newText });
+  return { changes };
 }
 
 /** A suggestion. Its data says which documentation to load when the user looks at it. */

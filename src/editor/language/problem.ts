@@ -1,4 +1,5 @@
 import { fillPlaceholders, withParticles } from '../../base/index.ts';
+import { flowOf } from './documents/stringify.ts';
 
 /** A half-open range of offsets. */
 export interface TextRange {
@@ -19,6 +20,8 @@ export interface Problem {
   readonly message: string;
   /** True if the fields below the marked one could not be checked. */
   readonly hidesFields?: boolean;
+  /** The key of the field that a manifest lacks. */
+  readonly missingField?: string | undefined;
   /** Solves the problem with one click, if there is an obvious way. */
   readonly fix?: Fix | undefined;
 }
@@ -40,6 +43,8 @@ export interface Fix {
   readonly isManual?: boolean;
   /** True if many problems share it. It then has the edits for all of them in the file. */
   readonly isShared?: boolean;
+  /** True if the document's values after it are known to be right, also those of aliases. */
+  readonly isExact?: boolean;
   /** Another way to solve the problem, which the light bulb offers second. */
   readonly alternative?: Fix;
 }
@@ -85,11 +90,11 @@ function shiftFix(fix: Fix, by: number): Fix {
   return { ...fix, edits, ...(fix.alternative && { alternative: shiftFix(fix.alternative, by) }) };
 }
 
-/** The fix that writes another word. Undefined if none is known. */
-export function changeTo(range: TextRange, newText: string | undefined, translate: Translate): Fix | undefined {
-  return newText === undefined
-    ? undefined
-    : { title: translate('Change to {0}', newText), edits: [{ range, newText }] };
+/** The fix that writes another key or value, in quotes if it needs them. Undefined if none is known. */
+export function changeTo(range: TextRange, value: string | number | undefined, translate: Translate): Fix | undefined {
+  if (value === undefined) return undefined;
+  const newText = flowOf(value);
+  return { title: translate('Change to {0}', newText), edits: [{ range, newText }] };
 }
 
 /** An edit that only adds text. */

@@ -76,9 +76,13 @@ export interface LiveObjectsResult {
 /** Asks for the manifests around the open files. */
 export interface NeighboursParams {
   readonly uris: readonly string[];
+  /** The paths that their kustomizations list. These are read however far away they are. */
+  readonly listed: readonly string[];
 }
 
 export interface NeighboursResult {
+  /** True if the workspace has more files. */
+  readonly isPartial?: boolean;
   /** The texts by URI. */
   readonly texts: Readonly<Record<string, string>>;
 }

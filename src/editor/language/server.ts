@@ -6,9 +6,10 @@ import {
   type CompletionItem,
   createConnection,
   FileChangeType,
+  LSPErrorCodes,
   ProposedFeatures,
+  ResponseError,
   TextDocumentSyncKind,
-  type TextEdit,
 } from 'vscode-languageserver/node';
 import { decodeTextFile } from '../../formats/index.ts';
 import { openTextFolder, realClock } from '../../platform/real/index.ts';
@@ -22,10 +23,19 @@ import { stringifyObject } from './documents/stringify.ts';
 import { changeFields } from './fixes/change-fields.ts';
 import { completeLesson, isLessonFile, lessonProblems } from './lesson-file.ts';
 import type { SharedWord } from './links/navigate.ts';
-import { hasSharedFix, toCompletionItem, toDiagnostic, toFixData, toMarkdown, toQuickFixes } from './lsp-forms.ts';
+import { isKustomizationFile } from './links/paths.ts';
+import { toCompletionItem, toDiagnostic, toMarkdown, toQuickFixes, toWorkspaceEdit } from './lsp-forms.ts';
 import type { MeaningHost } from './meanings/subject.ts';
 import { OpenCharts } from './open-charts.ts';
-import { applyEdits, differenceOf, inEnglish, type Problem, type Translate, translateWith } from './problem.ts';
+import {
+  applyEdits,
+  differenceOf,
+  type Fix,
+  inEnglish,
+  type Problem,
+  type Translate,
+  translateWith,
+} from './problem.ts';
 import {
   type ChangeParams,
   type ChangeResult,
@@ -68,7 +78,12 @@ const baseSchema = loadApiSchema();
 let translate: Translate = inEnglish;
 let workspace: LanguageWorkspace = createLanguageWorkspace(baseSchema, translate);
 /** The texts of the files around the open ones, by URI. */
-let neighbours: ReadonlyMap<string, string> = new Map();
+let neighbours: ReadonlyMap<string, TextFile> = new Map();
+/** Counts the requests for them, so that a slow answer does not replace a newer one. */
+let neighboursAsked = 0;
+let neighboursRead = 0;
+/** The open files with a warning that an edit of another file can solve. */
+const linkedFiles = new Set<string>();
 
 /** These open the suggestions only inside the {{ }} of a chart. */
 const templateTriggers = ['.', '"', '$'];
@@ -126,7 +141,7 @@ connection.onDidOpenTextDocument(({ textDocument: { uri, text } }) => {
   setFile(uri, createTextFile(text));
   void charts.read(uri);
   changedFile(uri);
-  if (workspace.manifests(text).length > 0) void readNeighbours();
+  if (isKustomizationFile(uri) || workspace.manifests(text).length > 0) void readNeighbours();
 });
 connection.onDidChangeTextDocument(({ textDocument: { uri }, contentChanges }) => {
   for (const change of contentChanges) {
@@ -152,12 +167,17 @@ connection.onDidCloseTextDocument(({ textDocument: { uri } }) => {
 
 /** Reads the manifests around the open files, which may have what these refer to. */
 async function readNeighbours(): Promise<void> {
-  const params: NeighboursParams = { uris: [...files.keys()].filter((uri) => uri.startsWith('file:')) };
-  if (params.uris.length === 0) return;
-  const { texts } = await connection.sendRequest<NeighboursResult>(questions.neighbours, params);
-  neighbours = new Map(Object.entries(texts));
-  workspace.setNeighbours(neighbours);
+  const uris = [...files.keys()].filter((uri) => uri.startsWith('file:'));
+  if (uris.length === 0) return;
+  const params: NeighboursParams = { uris, listed: workspace.listedPaths() };
+  const number = ++neighboursAsked;
+  const { texts, isPartial } = await connection.sendRequest<NeighboursResult>(questions.neighbours, params);
+  if (number < neighboursRead) return;
+  neighboursRead = number;
+  neighbours = new Map(Object.entries(texts).map(([uri, text]) => [uri, createTextFile(text)]));
+  workspace.setNeighbours(new Map(Object.entries(texts)));
   for (const open of files.keys()) publishSoon(open);
+  if (isPartial && workspace.listedPaths().length > params.listed.length) await readNeighbours();
 }
 
 /** Files whose problems are still to be sent. If several changes arrive together, they are sent once. */
@@ -171,7 +191,7 @@ function setFile(uri: string, file: TextFile): void {
 function changedFile(uri: string): void {
   deleted.delete(uri);
   if (charts.has(uri)) return charts.changed(uri);
-  publishSoon(uri);
+  for (const open of isKustomizationFile(uri) ? files.keys() : [uri, ...linkedFiles]) publishSoon(open);
   if (!isLiveFile(uri)) checks.changed(uri);
 }
 
@@ -205,33 +225,39 @@ async function publishLesson(uri: string, file: TextFile): Promise<void> {
 }
 
 function sendProblems(uri: string, problems: readonly Problem[]): void {
-  void connection.sendDiagnostics({ uri, diagnostics: problems.map((problem) => toDiagnostic(problem, uri, textOf)) });
+  if (problems.some(({ fix }) => fix?.edits.some(({ file = uri }) => file !== uri))) linkedFiles.add(uri);
+  else linkedFiles.delete(uri);
+  void connection.sendDiagnostics({ uri, diagnostics: problems.map((problem) => toDiagnostic(problem, textOf(uri))) });
 }
 
 const featuresOf = (uri: string) => (charts.has(uri) ? charts : workspace);
 
 /** An open file, or one around it. */
-const textOf = (uri: string): TextFile => files.get(uri) ?? createTextFile(neighbours.get(uri) ?? '');
+const textOf = (uri: string): TextFile => files.get(uri) ?? neighbours.get(uri) ?? createTextFile('');
 
 connection.onCodeAction(({ textDocument: { uri }, context }): CodeAction[] => {
   if (context.only?.some((kind) => fixAllKind.startsWith(kind)) === true) return fixAllAction(uri);
-  const sharing = context.diagnostics.filter(hasSharedFix).slice(0, 1);
-  const shared =
-    sharing.length === 0
-      ? undefined
-      : featuresOf(uri)
-          .problems(uri)
-          .find(({ fix }) => fix?.isShared)?.fix;
-  return [
-    ...sharing.map((diagnostic) => ({ ...diagnostic, data: shared && toFixData(shared, uri, textOf) })),
-    ...context.diagnostics.filter((diagnostic) => !hasSharedFix(diagnostic)),
-  ].flatMap((diagnostic) => toQuickFixes(uri, diagnostic));
+  const asked = context.diagnostics.filter(({ source, data }) => source === 'drydock' && data);
+  if (asked.length === 0) return [];
+  // The fixes are made anew, because any file may have changed since the diagnostics were sent.
+  workspace.checkLinks(uri);
+  const problems = featuresOf(uri).problems(uri);
+  const byPlace = new Map(problems.map((problem) => [`${problem.range.start} ${problem.message}`, problem]));
+  const offered = new Set<Fix>();
+  return asked.flatMap((diagnostic) => {
+    const problem = byPlace.get(`${textOf(uri).offsetAt(diagnostic.range.start)} ${diagnostic.message}`);
+    if (problem?.fix === undefined || offered.has(problem.fix)) return [];
+    offered.add(problem.fix);
+    // A template is no YAML, so there is no document to try the fix on.
+    const fixes = workspace.fixes(uri, problem, problems, charts.has(uri) ? [] : undefined);
+    return toQuickFixes(fixes, diagnostic, uri, textOf);
+  });
 });
 
 function fixAllAction(uri: string): CodeAction[] {
   const file = files.get(uri);
   if (file === undefined || charts.has(uri)) return [];
-  const mended = workspace.fixAll(file.text);
+  const mended = workspace.fixAll(uri, file.text);
   if (mended === file.text) return [];
   const { range, newText } = differenceOf(file.text, mended);
   const edits = [{ range: file.rangeAt(range), newText }];
@@ -249,10 +275,9 @@ connection.onPrepareRename(({ textDocument: { uri }, position }) => {
   return word === undefined ? null : { range: textOf(uri).rangeAt(word.range), placeholder: word.text };
 });
 connection.onRenameRequest(({ textDocument: { uri }, position, newName }) => {
-  const changes: Record<string, TextEdit[]> = {};
-  for (const { file, range } of wordAt(uri, position)?.places ?? [])
-    (changes[file] ??= []).push({ range: textOf(file).rangeAt(range), newText: newName });
-  return { changes };
+  const result = workspace.rename(uri, textOf(uri).offsetAt(position), newName);
+  if ('refusal' in result) return new ResponseError(LSPErrorCodes.RequestFailed, result.refusal);
+  return toWorkspaceEdit(result.edits, uri, textOf);
 });
 
 function wordAt(uri: string, position: Place): SharedWord | undefined {

@@ -1,14 +1,16 @@
 import { findProblems, problemsOf } from './checks/diagnostics.ts';
 import { type Answers, type DryRun, findServerProblems, listDryRuns } from './checks/dry-run.ts';
 import { findHiddenDefinition } from './checks/hidden-definition.ts';
+import { isSolvedByBuild, kustomizedSchema } from './checks/kustomized.ts';
 import { fadeStatus, isLiveFile, withoutRules } from './checks/live-file.ts';
 import { complete, type Completion } from './completion/completion.ts';
 import { type ManifestDocument, parseManifestFile, type PlacedDocument } from './documents/document.ts';
 import { type FileContents, listManifests, type Manifest } from './documents/list-manifests.ts';
 import { locateField } from './documents/locate-field.ts';
 import { editFile } from './documents/reparse-file.ts';
-import { fixAll } from './fixes/fix-all.ts';
+import { createSafeEdits, type SafeEdits } from './fixes/safe-edits.ts';
 import { documentSuggestion, hover, type Hover } from './hover.ts';
+import { Builds } from './links/builds.ts';
 import { foreseeFailures } from './links/foreseen-failures.ts';
 import { findLinkProblems } from './links/missing-references.ts';
 import { type SharedWord, wordAt } from './links/navigate.ts';
@@ -21,7 +23,7 @@ import { createCustomSchemas } from './schema/custom-schemas.ts';
 import type { SchemaSource } from './schema/schema.ts';
 
 /** The language features for a set of open files. Returns plain data with offsets. Parses only changed documents. */
-export interface LanguageWorkspace {
+export interface LanguageWorkspace extends SafeEdits {
   /** Sets the whole text of a file. */
   setText(file: string, text: string): void;
   /** Changes a part of a file. This is much quicker than a whole text. `text` returns the new text of the file. */
@@ -57,8 +59,8 @@ export interface LanguageWorkspace {
   locate(text: string, index: number, field: string): TextRange;
   /** How a problem at a field of one document can be mended, if there is an obvious way. */
   fixAt(text: string, index: number, field: string): Fix | undefined;
-  /** The text of a file after the fixes of all its errors. */
-  fixAll(text: string): string;
+  /** The paths that the kustomizations of the open files list. */
+  listedPaths(): readonly string[];
   /** The manifests of a file that the API server should try. */
   toDryRun(file: string): readonly DryRun[];
   /** The cluster may now say something else about manifests. */
@@ -76,27 +78,40 @@ export function createLanguageWorkspace(builtIn: SchemaSource, translate: Transl
   let live: LiveObjects = new Map();
   const answers: Answers = { problems: new WeakMap(), current: new WeakSet() };
   let around: Neighbourhood | undefined; // made again after a change
+  let knownBuilds: Builds | undefined;
   const allFiles = () => [
     ...[...files].filter(([file]) => !isLiveFile(file)),
     ...[...neighbours].filter(([file]) => !files.has(file)),
   ];
   const changed = (): void => {
     around = undefined;
+    knownBuilds = undefined;
     schemas.setFiles(allFiles().reverse()); // an open file wins
   };
-  const neighbourhood = () => (around ??= createNeighbourhood(allFiles(), schemas.of([])));
+  const builds = () => (knownBuilds ??= new Builds(allFiles()));
+  const neighbourhood = () => (around ??= createNeighbourhood(allFiles(), schemas.of([]), builds()));
   const schemaOf = (file: string): SchemaSource =>
     isLiveFile(file) ? schemas.installed : schemas.of(documentsOf(file));
+  const rulesOf = (file: string, documents = documentsOf(file)): SchemaSource =>
+    isLiveFile(file) ? withoutRules(schemas.installed) : kustomizedSchema(schemas.of(documents), file, builds());
+  const shownProblems = (
+    file: string,
+    documents: readonly PlacedDocument[],
+    moreOf?: (document: ManifestDocument) => readonly Problem[],
+  ) =>
+    findProblems(documents, rulesOf(file, documents), translate, moreOf, (problem, document) =>
+      isSolvedByBuild(problem, document, file, builds()),
+    );
   /** What the last comparison with other manifests found. */
   const links = new WeakMap<ManifestDocument, readonly Problem[]>();
   const checkLinks = (file: string) => {
-    const { problems, wantedKinds } = findLinkProblems(file, neighbourhood(), live, translate);
+    const { problems, wantedKinds } = findLinkProblems(file, neighbourhood(), live, schemaOf(file), translate);
     const failures = foreseeFailures(file, { around: neighbourhood(), schema: schemaOf(file), translate });
     for (const { document } of documentsOf(file))
       links.set(document, [...(problems.get(document) ?? []), ...(failures.get(document) ?? [])]);
     return wantedKinds;
   };
-  const documentsOf = (file: string) => files.get(file) ?? [];
+  const documentsOf = (file: string) => files.get(file) ?? neighbours.get(file) ?? [];
   const parse = (text: string) => {
     for (const documents of files.values()) {
       // usually this is the text of an open file
@@ -111,7 +126,9 @@ export function createLanguageWorkspace(builtIn: SchemaSource, translate: Transl
     translate('{0} is missing', 'apiVersion');
   const listFile = (documents: readonly PlacedDocument[], isInChart: boolean) =>
     listManifests(documents, { isInChart, translate, explain });
+  const edits = createSafeEdits({ documentsOf, rulesOf, shownProblems, neighbourhood }, translate);
   return {
+    ...edits,
     setText(file, text) {
       files.set(file, parseManifestFile(text, files.get(file)));
       changed();
@@ -125,7 +142,7 @@ export function createLanguageWorkspace(builtIn: SchemaSource, translate: Transl
       files.delete(file);
       changed();
     },
-    hasManifest: (file) => documentsOf(file).some(({ document }) => document.isManifest),
+    hasManifest: (file) => (files.get(file) ?? []).some(({ document }) => document.isManifest),
     schema: () => schemas.of([]),
     setInstalledKinds(kinds) {
       schemas = createCustomSchemas(builtIn, kinds);
@@ -138,26 +155,20 @@ export function createLanguageWorkspace(builtIn: SchemaSource, translate: Transl
     setLiveObjects(next) {
       live = next;
     },
-    fixAll: (text) =>
-      fixAll(text, (next) => {
-        const documents = parseManifestFile(next);
-        return findProblems(documents, schemas.of(documents), translate);
-      }),
+    listedPaths: () =>
+      [...new Set([...files.keys()].flatMap((file) => builds().around(file)))].flatMap(({ listed }) => listed),
     toDryRun: (file) =>
-      neighbourhood().isPatch(file) ? [] : listDryRuns(documentsOf(file), answers, schemaOf(file), translate),
+      builds().isPatch(file) ? [] : listDryRuns(files.get(file) ?? [], answers, schemaOf(file), translate),
     clusterChanged() {
       answers.current = new WeakSet();
     },
     problems(file) {
       const documents = documentsOf(file);
-      const schema = schemaOf(file);
-      if (isLiveFile(file))
-        return [...findProblems(documents, withoutRules(schema), translate), ...fadeStatus(documents, translate)];
+      if (isLiveFile(file)) return [...shownProblems(file, documents), ...fadeStatus(documents, translate)];
+      if (builds().isPatch(file)) return shownProblems(file, documents);
       if (documents.length <= comparedAtOnceMax) checkLinks(file);
-      if (around?.isPatch(file) === true)
-        return findProblems(documents, withoutRules(schema), translate).filter(({ code }) => code !== 'missing-field');
       const differing = schemas.differingFromCluster(documents);
-      return findProblems(documents, schema, translate, (document) => {
+      return shownProblems(file, documents, (document) => {
         const definition = differing(document.header);
         const ofCluster = definition
           ? findHiddenDefinition(document, definition, translate)
@@ -188,11 +199,12 @@ export function createLanguageWorkspace(builtIn: SchemaSource, translate: Transl
       const documents = parse(text);
       const placed = documents[index];
       if (placed === undefined) return undefined;
-      const { start, end } = locateField(placed.document, field);
-      const problem = problemsOf(placed.document, schemas.of(documents), translate).find(
-        ({ range, fix }) => fix !== undefined && range.start < end && start < range.end,
+      const { start, end } = shiftRange(locateField(placed.document, field), placed.start);
+      const problems = problemsOf(placed.document, schemas.of(documents), translate).map((one) =>
+        shift(one, placed.start),
       );
-      return problem && shift(problem, placed.start).fix;
+      const problem = problems.find(({ range, fix }) => fix !== undefined && range.start < end && start < range.end);
+      return problem && edits.fixes('', problem, problems, documents)[0];
     },
   };
 }

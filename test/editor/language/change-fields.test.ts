@@ -65,3 +65,10 @@ describe('a change of a manifest leaves everything else as it is', () => {
   it('without a field', () => check({ path: ['spec', 'replicas'], value: undefined }, ['- replicas: 3']));
   it('but not where the manifest looks different', () => check({ path: ['kind', 'name'], value: 'x' }, []));
 });
+
+it.each([
+  ['an alias', 'a: &x {b: {c: 1}}\nother: *x\n'],
+  ['a merge', 'other: &x {b: {d: 1}}\na: {<<: *x}\n'],
+])('makes no change that %s would carry to other values', (_, shared) =>
+  expect(changeFields(shared, [{ path: ['a', 'b', 'c'], value: 2 }])).toBe(shared),
+);

@@ -9,7 +9,7 @@ const schema = loadApiSchema();
 parentPort?.on('message', (text: string) => {
   const workspace = createLanguageWorkspace(schema, inEnglish);
   workspace.setText('a.yaml', text);
-  workspace.fixAll(text);
+  workspace.fixAll('a.yaml', text);
   workspace.complete('a.yaml', text.length);
   parentPort?.postMessage(workspace.problems('a.yaml').length);
 });

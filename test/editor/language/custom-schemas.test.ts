@@ -62,7 +62,7 @@ describe.each([
 
   it('guides Fix all, which keeps the new kind', () => {
     const [text, others] = place(crd('Cat'), object('Cat', 'sise: 1'));
-    expect(open(text, others).workspace.fixAll(text)).toBe(text.replace('sise', 'size'));
+    expect(open(text, others).workspace.fixAll('a.yaml', text)).toBe(text.replace('sise', 'size'));
   });
 
   it('wins over the installed one', () => {
@@ -131,7 +131,7 @@ describe('CustomResourceDefinitions in files', () => {
 
   it('do not take the place of a built-in kind with the same name', () => {
     const text = 'kind: Secret\nmetadata: {name: a}\n';
-    expect(open(text, { 'crd.yaml': crd('Secret') }).workspace.fixAll(text)).toBe(`apiVersion: v1\n${text}`);
+    expect(open(text, { 'crd.yaml': crd('Secret') }).workspace.fixAll('a.yaml', text)).toBe(`apiVersion: v1\n${text}`);
   });
 
   it('count in a List', () => {
@@ -145,7 +145,7 @@ describe('CustomResourceDefinitions in files', () => {
     const { workspace } = open(text);
     for (const { document } of mutantsOf(definition('Cat', { size }))) {
       workspace.setNeighbours(new Map([['crd.yaml', JSON.stringify(document)]]));
-      expect(workspace.fixAll(text)).toContain('apiVersion: shop.example.com/v1\nkind: Cat\n');
+      expect(workspace.fixAll('a.yaml', text)).toContain('apiVersion: shop.example.com/v1\nkind: Cat\n');
       await workspace.hover('a.yaml', text.indexOf('size') + 1);
     }
   });
@@ -155,6 +155,6 @@ it.each([object('Cat', 'size: 1'), object('Service', 'size: 1'), object('Hat', '
   'Fix all does not guess a custom kind or version, whose definition may be elsewhere (%#)',
   (text) => {
     const { workspace, marked } = open(text);
-    expect([marked().length, workspace.fixAll(text)]).toEqual([1, text]);
+    expect([marked().length, workspace.fixAll('a.yaml', text)]).toEqual([1, text]);
   },
 );

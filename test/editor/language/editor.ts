@@ -19,7 +19,7 @@ export function inEditor(text: string, file = 'a.yaml') {
         ({ severity, range, message, fix }) =>
           `${severity} <${text.slice(range.start, range.end)}> ${message}${fix === undefined ? '' : ` [${fix.title}]`}`,
       ),
-    fixAll: () => workspace.fixAll(text),
+    fixAll: () => workspace.fixAll(file, text),
     /** What Apply sends. */
     bodies: () => contents().manifests.map(({ body }) => body),
   };

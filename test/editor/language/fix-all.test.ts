@@ -10,5 +10,7 @@ it('mending everything mends errors, and leaves warnings, which may be on purpos
       const fix = { title: '', edits: [{ range, newText: 'mended' }] };
       return start < 0 ? [] : [{ range, severity, code: 'rule', message: '', fix }];
     });
-  expect(fixAll('an error, a warning, another error', problemsOf)).toBe('an mended, a warning, another mended');
+  expect(fixAll('an error, a warning, another error', problemsOf, () => true)).toBe(
+    'an mended, a warning, another mended',
+  );
 });

@@ -59,7 +59,7 @@ describe('the fix for what the API server refuses', () => {
     ['Service', 'ports:\n    - targetPort: 5432', true],
   ])('is part of Fix All only if the manifest suggests the value: %s %j', (kind, spec, isFixed) => {
     const { workspace, text } = open(manifest(kind, `spec:\n  ${spec}\n`), loadApiSchema());
-    expect(workspace.fixAll(text) !== text).toBe(isFixed);
+    expect(workspace.fixAll('a.yaml', text) !== text).toBe(isFixed);
   });
   it('is unknown for most fields', () =>
     expect(open(text).workspace.fixAt(text, 0, 'spec.template.spec.containers[0].image')).toBe(undefined));

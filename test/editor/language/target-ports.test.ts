@@ -44,7 +44,10 @@ describe('a target port that the pods do not declare', () => {
   });
 
   it('may come from a kustomize patch', () => {
-    const overlay = { 'dev/kustomization.yaml': 'patches: [{path: b.yaml}]', 'dev/b.yaml': pod(container(8080)) };
+    const overlay = {
+      'dev/kustomization.yaml': 'resources: [../k8s/a.yaml]\npatches: [{path: b.yaml}]',
+      'dev/b.yaml': pod(container(8080)),
+    };
     expect(problemsOf(pod() + service(), overlay)).toEqual([]);
   });
 

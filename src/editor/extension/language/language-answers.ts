@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { type KubernetesObject, StatusError } from '../../../kubernetes/api/index.ts';
 import { requestPath } from '../../../kubernetes/client/index.ts';
+import { chooseNeighbours } from '../../language/index.ts';
 import type {
   DryRunParams,
   DryRunResult,
@@ -29,8 +30,8 @@ export interface LanguageAnswers {
   neighbours(params: NeighboursParams): Promise<NeighboursResult>;
 }
 
-/** At most this many files around the open ones are read, and none that is longer. */
-const filesMax = 200;
+/** The files to read are chosen from at most this many names. Longer files are not read. */
+const namesMax = 20_000;
 const fileBytesMax = 128 * 1024;
 const objectsMax = 1000;
 /** Reads only metadata. Its annotations can quote a Secret, so `toLive` passes on just names and labels. */
@@ -80,18 +81,24 @@ export function createLanguageAnswers(cluster: ChosenCluster): LanguageAnswers {
       const { items = [] } = list as { readonly items?: readonly KubernetesObject[] };
       return { names: items.map(({ metadata }) => metadata.name) };
     },
-    async neighbours({ uris }) {
+    async neighbours(params) {
       const patterns = new Map(
-        uris
+        params.uris
           .map((uri) => patternAround(vscode.Uri.parse(uri)))
           .map((pattern) => [`${pattern.baseUri.toString()} ${pattern.pattern}`, pattern]),
       );
       const found = await Promise.all(
-        [...patterns.values()].map((pattern) => vscode.workspace.findFiles(pattern, '**/node_modules/**', filesMax)),
+        [...patterns.values()].map((pattern) => vscode.workspace.findFiles(pattern, '**/node_modules/**', namesMax)),
       );
-      const read = async (uri: vscode.Uri) => [uri.toString(), await readSmallFile(uri, fileBytesMax)];
-      const texts = await Promise.all(found.flat().slice(0, filesMax).map(read));
-      return { texts: Object.fromEntries(texts.filter(([, text]) => text !== undefined)) };
+      const byName = new Map(found.flat().map((uri) => [uri.toString(), uri]));
+      const chosen = chooseNeighbours(params, [...byName.keys()]).flatMap((name) => byName.get(name) ?? []);
+      const texts = await Promise.all(
+        chosen.map(async (uri) => [uri.toString(), await readSmallFile(uri, fileBytesMax)]),
+      );
+      return {
+        texts: Object.fromEntries(texts.filter(([, text]) => text !== undefined)),
+        isPartial: chosen.length < byName.size,
+      };
     },
   };
 }
@@ -131,6 +138,6 @@ function toLive({ metadata }: KubernetesObject, podLabels: Readonly<Record<strin
 function patternAround(uri: vscode.Uri): vscode.RelativePattern {
   const folder = vscode.workspace.getWorkspaceFolder(uri);
   return folder === undefined
-    ? new vscode.RelativePattern(vscode.Uri.joinPath(uri, '..'), '*.{yaml,yml}')
-    : new vscode.RelativePattern(folder, '**/*.{yaml,yml}');
+    ? new vscode.RelativePattern(vscode.Uri.joinPath(uri, '..'), '{*.yaml,*.yml,Kustomization}')
+    : new vscode.RelativePattern(folder, '**/{*.yaml,*.yml,Kustomization}');
 }

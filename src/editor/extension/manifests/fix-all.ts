@@ -87,6 +87,6 @@ const commandFor = (uri: vscode.Uri): vscode.Command => ({
 const fixableErrors = (uri: vscode.Uri): readonly vscode.Diagnostic[] =>
   vscode.languages.getDiagnostics(uri).filter(isFixableError);
 
-/** The language server puts the fix of a problem into its `data`. */
+/** The language server sets `data` for a problem with a fix. */
 const isFixableError = ({ source, severity, data }: vscode.Diagnostic & { readonly data?: unknown }): boolean =>
   source === 'drydock' && severity === vscode.DiagnosticSeverity.Error && Boolean(data);

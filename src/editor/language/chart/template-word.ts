@@ -1,5 +1,5 @@
 import { closest } from '../../../base/index.ts';
-import { changeTo, type Problem, problemsMax, quote, type TextRange, type Translate, withMeant } from '../problem.ts';
+import { type Problem, problemsMax, quote, type TextRange, type Translate, withMeant } from '../problem.ts';
 import { actionsOf, chainPattern, type Path, pathOf, withoutStrings, withScopes } from './actions.ts';
 import type { Named, Names } from './names.ts';
 
@@ -71,7 +71,10 @@ export function mistypedValues(text: string, top: Named, translate: Translate): 
           meant,
           translate,
         );
-        const fix = changeTo(range, meant, translate);
+        const fix =
+          meant === undefined
+            ? undefined
+            : { title: translate('Change to {0}', meant), edits: [{ range, newText: meant }] };
         if (problems.push({ range, severity: 'warning', code: 'template', message, fix }) >= problemsMax)
           return problems;
       }

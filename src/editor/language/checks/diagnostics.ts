@@ -30,11 +30,13 @@ export function findProblems(
   schema: SchemaSource,
   translate: Translate,
   moreOf: (document: ManifestDocument) => readonly Problem[] = () => [],
+  isHidden: (problem: Problem, document: ManifestDocument) => boolean = () => false,
 ): readonly Problem[] {
   if (!documents.some(({ document }) => document.isManifest)) return [];
   const problems: Problem[] = [];
   for (const { start, document } of documents) {
-    for (const problem of problemsOf(document, schema, translate)) problems.push(shift(problem, start));
+    for (const problem of problemsOf(document, schema, translate))
+      if (!isHidden(problem, document)) problems.push(shift(problem, start));
     for (const problem of moreOf(document))
       if (!isAboutPlaceholder(problem)) problems.push(shift(keepingLineEnds(document.text, problem), start));
   }
@@ -94,6 +96,35 @@ function findInSteps(document: ManifestDocument, schema: SchemaSource, translate
     if (problems.some(({ severity, code }) => severity === 'error' && code !== 'duplicate-key')) break;
   }
   return problems;
+}
+
+/** The errors of the first step that finds any, without the search for repairs. Step 0 is the syntax. */
+export function errorsOf(
+  document: ManifestDocument,
+  schema: SchemaSource,
+  translate: Translate,
+): { readonly step: number; readonly errors: readonly Problem[] } {
+  const ofYaml = (isDuplicate: boolean): readonly Problem[] =>
+    document.yaml.errors
+      .filter(({ code }) => (code === 'DUPLICATE_KEY') === isDuplicate)
+      .map(({ message, pos: [start, end] }) => ({
+        range: { start, end },
+        severity: 'error',
+        code: 'yaml-syntax',
+        message,
+      }));
+  const steps = [
+    () => ofYaml(false),
+    () => ofYaml(true),
+    () => findHeaderProblems(document, schema, translate),
+    () => fieldProblems(document, schema, translate),
+    () => findRuleProblems(document, schema, translate),
+  ];
+  for (const [step, find] of steps.entries()) {
+    const errors = find().filter((problem) => problem.severity === 'error' && !isAboutPlaceholder(problem));
+    if (errors.length > 0) return { step, errors };
+  }
+  return { step: steps.length, errors: [] };
 }
 
 function fieldProblems(document: ManifestDocument, schema: SchemaSource, translate: Translate): readonly Problem[] {

@@ -13,7 +13,8 @@ import {
   valueOf,
 } from '../documents/nodes.ts';
 import { fieldsBesidesText } from '../documents/reparse-document.ts';
-import { fillField, insertField } from '../fixes/field-edits.ts';
+import { flowOf } from '../documents/stringify.ts';
+import { insertField } from '../fixes/field-edits.ts';
 import { isGuessedValue, newFieldValue } from '../fixes/new-field.ts';
 import { type Fix, type Problem, quote, shift, type TextRange, type Translate } from '../problem.ts';
 import { type FieldType, findKind, type SchemaField, type SchemaSource, shortName } from '../schema/schema.ts';
@@ -94,7 +95,7 @@ class Validation {
     if (isMap(metadata) && (!isEmpty(valueOf(metadata, 'name')) || !isEmpty(valueOf(metadata, 'generateName')))) return;
     if (this.isMisspelt(metadata ?? root, metadata === undefined ? 'metadata' : 'name')) return;
     const key = keyOf(root, 'metadata');
-    const fix = this.newName(root, metadata, key, String(kindNode.value));
+    const fix = this.newName(root, metadata, String(kindNode.value));
     this.add(errorAt(key ?? kindNode, 'missing-field', this.translate('metadata.name is missing'), fix));
   }
 
@@ -109,21 +110,14 @@ class Validation {
   }
 
   /** Offers the value of the label app as a name, or else the kind. */
-  private newName(
-    root: YAMLMap,
-    metadata: YAMLMap | undefined,
-    key: Scalar | undefined,
-    kind: string,
-  ): Fix | undefined {
+  private newName(root: YAMLMap, metadata: YAMLMap | undefined, kind: string): Fix | undefined {
     const { text } = this.document;
     if (valueOf(metadata, 'name') !== undefined) return undefined; // `name:` is there, and the user is writing the value
-    const line = `name: ${stringAt(metadata, 'labels', 'app') ?? kind.toLowerCase()}`;
+    const line = `name: ${flowOf(stringAt(metadata, 'labels', 'app') ?? kind.toLowerCase())}`;
     const edit =
       metadata !== undefined
         ? insertField(text, metadata, [line])
-        : key !== undefined
-          ? fillField(text, key, [line])
-          : insertField(text, root, ['metadata:', `  ${line}`], 'kind');
+        : insertField(text, root, ['metadata:', `  ${line}`], 'kind');
     return { title: this.translate('Add {0}', line), edits: [edit] };
   }
 
@@ -142,12 +136,14 @@ class Validation {
       this.remember(node, type.type, () => this.fields(node, type.type, at, depth + 1));
     } else if (type.kind === 'map' && isMap(node)) {
       for (const pair of type.values.kind === 'string' ? fieldsBesidesText(node) : node.items) {
+        if (this.isDirective(pair)) continue;
         if (isMergeKey(pair.key)) continue; // the merged map is checked where it is written
         this.value(pair.value as Node | null, type.values, undefined, keyText(pair), keyRange(pair) ?? at, depth + 1);
       }
     } else if (type.kind === 'array' && isSeq(node)) {
       for (const item of node.items as readonly (Node | null)[])
-        this.value(item, type.items, field, name, isScalar(item) || isMap(item) ? firstOf(item, at) : at, depth + 1);
+        if (!isMap(item) || item.items.length !== 1 || !this.isDirective(item.items[0]))
+          this.value(item, type.items, field, name, isScalar(item) || isMap(item) ? firstOf(item, at) : at, depth + 1);
     } else {
       const { document, translate } = this;
       const doubt = isScalar(node) ? checkDoubtfulValue(node, type, name, document.text, translate) : undefined;
@@ -189,7 +185,7 @@ class Validation {
     /** The fields that the map does not have. An unknown field may mean one of them. */
     let absent: readonly string[] | undefined;
     for (const pair of map.items) {
-      if (!isScalar(pair.key)) continue;
+      if (!isScalar(pair.key) || this.isDirective(pair)) continue;
       const name = keyText(pair);
       if (isMergeKey(pair.key)) merged = true;
       else if (type.fields.has(name) || !given.has(name)) {
@@ -202,12 +198,22 @@ class Validation {
         } else this.value(pair.value as Node | null, field.type, field, name, rangeOf(pair.key), depth);
       }
     }
-    if (merged) return; // the merged map may have the missing fields
+    if (merged || this.schema.isPatch) return; // the merged map or the base may have the missing fields
     for (const field of type.fields.values()) {
       if (!field.required || given.has(field.name)) continue;
+      if (field.name === 'selector' && this.schema.getsSelector) continue;
       const message = this.translate('{0} is missing', `${shortName(typeName)}.${field.name}`);
-      this.add({ range: at, severity: 'error', code: 'missing-field', message, fix: this.newField(map, field.name) });
+      const fix = this.newField(map, field.name);
+      this.add({ range: at, severity: 'error', code: 'missing-field', message, missingField: field.name, fix });
     }
+  }
+
+  /** Kubernetes: apimachinery/pkg/util/strategicpatch. */
+  private isDirective(pair: Pair | undefined): boolean {
+    return (
+      this.schema.isPatch === true &&
+      /^\$(patch$|retainKeys$|setElementOrder\/|deleteFromPrimitiveList\/)/.test(keyText(pair))
+    );
   }
 
   private newField(map: YAMLMap, name: string): Fix | undefined {

@@ -1,7 +1,13 @@
 import { type ManifestDocument, parseManifestDocument } from '../documents/document.ts';
 import { indentOf, lineStartOf } from '../documents/lines.ts';
 import { findTarget } from '../documents/nodes.ts';
-import { bestRepair, type CountProblems, type Repair, repairCharactersMax } from '../fixes/best-repair.ts';
+import {
+  bestRepair,
+  type CountProblems,
+  hidingErrorCount,
+  type Repair,
+  repairCharactersMax,
+} from '../fixes/best-repair.ts';
 import { moveStrayBlock } from '../fixes/move-block.ts';
 import { dashRepairs, indentationRepairs, lostLineRepairs, signRepairs } from '../fixes/repairs.ts';
 import { applyEdits, type Problem, type Translate } from '../problem.ts';
@@ -38,7 +44,11 @@ export function explainMisplaced(
     const dashes = dashRepairs(text, line, translate).filter(
       (one) => code === 'wrong-type' || makesKnown(text, line, one, schema),
     );
-    const others = isFirstInLine ? [...signRepairs(text, line, translate), ...dashes] : [];
+    count ??= countProblems(text);
+    // Quotes around a map must solve its problem, not make it a string of the wrong type.
+    const limit = problem.hidesFields ? { countToBeat: count - hidingErrorCount } : {};
+    const signs = signRepairs(text, line, translate).map((repair) => ({ ...repair, ...limit }));
+    const others = isFirstInLine ? [...signs, ...dashes] : [];
     const repairs = code === 'unknown-field' ? [...moves, ...others] : [...others, ...(isFirstInLine ? moves : [])];
     // The line above may be the one that has moved. That is believed only if it explains everything.
     const above =
@@ -48,7 +58,7 @@ export function explainMisplaced(
     const unlikely = above.map((other): Repair => ({ ...other, countToBeat: 1 }));
     const mayBeParent = (name: string) => code === 'wrong-type' || fitsBelow(name, document, range.start, schema);
     const lost = fix === undefined && isFirstInLine ? lostLineRepairs(text, line, translate, mayBeParent) : [];
-    const ofLine = bestRepair(text, [...repairs, ...unlikely, ...lost], countProblems, (count ??= countProblems(text)));
+    const ofLine = bestRepair(text, [...repairs, ...unlikely, ...lost], countProblems, count);
     const move = moveStrayBlock(document, range.start, ofLine?.fix ?? fix, schema, countProblems, translate);
     const repair = move ?? ofLine;
     if (repair === undefined) continue;
@@ -106,7 +116,9 @@ function fitsBelow(parent: string, { yaml, header }: ManifestDocument, offset: n
 export function roleOfKey(text: string, offset: number, schema: SchemaSource): 'field' | 'free key' | undefined {
   const { yaml, header } = parseManifestDocument(text);
   const kind = findKind(schema, header);
-  const path = yaml.errors.length > 0 ? undefined : findTarget(yaml.contents, offset)?.path;
+  const target = yaml.errors.length > 0 ? undefined : findTarget(yaml.contents, offset);
+  // A line inside a block scalar has no key.
+  const path = target !== undefined && target.range.start >= lineStartOf(text, offset) ? target.path : undefined;
   if (path === undefined || kind === undefined || resolvePath(schema, kind.type, path) === undefined) return undefined;
   return resolvePath(schema, kind.type, path.slice(0, -1))?.type.kind === 'map' ? 'free key' : 'field';
 }

@@ -25,6 +25,7 @@ export function findRuleProblems(
         severity: 'error',
         code: 'rule',
         message: inPlainWords(fieldErrorBody(error), error.field, translate),
+        missingField: error.type === 'Required' ? field.slice(field.lastIndexOf('.') + 1) : undefined,
         fix: fixRule(document, field, error, translate),
       };
     }),

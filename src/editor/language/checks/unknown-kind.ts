@@ -32,7 +32,7 @@ export function unknownKind(
 function explainUnknownKind(
   document: ManifestDocument,
   root: YAMLMap,
-  { kinds }: SchemaSource,
+  { kinds, isPatch, getsSelector }: SchemaSource,
   translate: Translate,
 ): Problem | undefined {
   const [versionNode, kindNode] = [valueOf(root, 'apiVersion'), valueOf(root, 'kind')] as [Scalar, Scalar];
@@ -80,7 +80,9 @@ function explainUnknownKind(
       ? translate('Kubernetes no longer has {0}. {1} is now in {2}.', apiVersion, kind, meant)
       : withMeant(translate('There is no apiVersion {0}', quote(apiVersion)), meant, translate);
   const change = changeTo(rangeOf(versionNode), meant, translate);
-  const fix = change && { ...change, edits: [...change.edits, ...changesForNewVersion(document, root, kind)] };
+  const hasSelector = (isPatch || getsSelector) && meant === 'apps/v1';
+  const more = hasSelector ? [] : changesForNewVersion(document, root, kind);
+  const fix = change && { ...change, edits: [...change.edits, ...more] };
   return errorAt(versionNode, 'unknown-api-version', message, fix);
 }
 

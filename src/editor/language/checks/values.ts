@@ -1,6 +1,7 @@
 import { isMap, isScalar, isSeq, type Node, type Scalar } from 'yaml';
 import { closest } from '../../../base/index.ts';
 import { errorAt, rangeOf } from '../documents/nodes.ts';
+import { flowOf } from '../documents/stringify.ts';
 import { changeTo, type Fix, type Problem, quote, type Translate } from '../problem.ts';
 import { type FieldType, formatType, type SchemaField } from '../schema/schema.ts';
 import { mistyped } from '../fixes/mistyped.ts';
@@ -66,7 +67,7 @@ function fixType(node: Scalar, fieldType: FieldType, translate: Translate): Fix 
     fieldType.items.kind === 'string' &&
     /^[A-Za-z/][\w./-]*$/.test(source ?? '')
   )
-    return fix(translate('Make it a list'), `[${source}]`);
+    return fix(translate('Make it a list'), flowOf([source]));
   if (kind === 'string' && type === 'PLAIN' && (typeof value === 'number' || typeof value === 'boolean'))
     return fix(translate('Put it in quotes'), JSON.stringify(source ?? String(value)));
   if ((type !== 'QUOTE_DOUBLE' && type !== 'QUOTE_SINGLE') || typeof value !== 'string') return undefined;

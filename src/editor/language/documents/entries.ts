@@ -2,7 +2,7 @@
 export interface Entry {
   /** Without quotes. Undefined for a dash. */
   readonly key: string | undefined;
-  /** The value as far as it is on this line, without anchor, tag and comment. Empty if entries may follow below. */
+  /** The value as far as it is on its first line, without anchor, tag and comment. Empty if entries may follow below. */
   readonly value: string;
   readonly line: number;
   readonly lineStart: number;
@@ -37,6 +37,12 @@ export function scanEntries(text: string): readonly Entry[] {
     const last = entries.at(-1);
     const isInValue = column >= valueColumn;
     if (!isInValue && (content[column] === '#' || content.startsWith('{{', column))) continue;
+    if (last?.value === '' && column > last.column && /[[{]/.test(content.charAt(column))) {
+      // Brackets may open on the line below their key.
+      entries[entries.length - 1] = { ...last, value: valueFrom(content, column), end: lineStart + content.length };
+      valueColumn = last.column + 1;
+      continue;
+    }
     const found = isInValue ? [] : scanLine(content, column, line, lineStart, last);
     const inner = found.at(-1);
     for (const entry of found) entries.push(entry);

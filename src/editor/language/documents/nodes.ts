@@ -114,10 +114,28 @@ export function findTarget(
 const contains = (range: TextRange, offset: number) =>
   offset >= range.start && offset <= range.end && range.end > range.start;
 
+/** The parser's range of a block scalar includes the line breaks after it. */
+const blockLengths = new WeakMap<Scalar, number>();
+
+/** Notes where the last word of a block scalar ends. */
+export function trimBlock(node: Scalar, text: string): void {
+  blockLengths.set(node, text.slice(node.range?.[0], node.range?.[1]).trimEnd().length);
+}
+
+/** True for a scalar after `|` or `>`. */
+export const isBlockScalar = (node: unknown): boolean => isScalar(node) && node.type?.startsWith('BLOCK') === true;
+
+/** The scalar, alias or pair of brackets with which a value ends. */
+export function lastNodeOf(node: unknown): Node | undefined {
+  if (isMap(node) && !node.flow) return lastNodeOf(node.items.at(-1)?.value);
+  return isSeq(node) && !node.flow ? lastNodeOf(node.items.at(-1)) : ((node ?? undefined) as Node | undefined);
+}
+
 /** The place of a node's value in the document. For a map or list, only its first line. */
 export function rangeOf(node: Node): TextRange {
   const [start, end] = node.range ?? [0, 0];
-  if (isScalar(node)) return { start, end };
+  if (isAlias(node)) return { start, end };
+  if (isScalar(node)) return { start, end: start + (blockLengths.get(node) ?? end - start) };
   const first = isMap(node) ? node.items[0]?.key : isSeq(node) ? node.items[0] : undefined;
   const firstEnd = (first as Node | null | undefined)?.range?.[1];
   return { start, end: firstEnd ?? Math.min(end, start + 1) };

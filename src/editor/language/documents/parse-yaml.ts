@@ -11,7 +11,7 @@ import {
 } from 'yaml';
 import { resolvePlain } from '../../../formats/index.ts';
 import { applyEdits, problemsMax, type TextRange } from '../problem.ts';
-import { isMergeKey, linkAlias } from './nodes.ts';
+import { isBlockScalar, isMergeKey, linkAlias, trimBlock } from './nodes.ts';
 import { readDocument, type ReadError } from './read-document.ts';
 import { isInFlow, outlineOf } from './spans.ts';
 import { withoutSeparator } from './split.ts';
@@ -29,7 +29,7 @@ export function parseYaml(text: string): Document.Parsed {
   if (isStricter) yaml = parseShape(withJoinedLines(source));
   if (isStricter && yaml.errors.length > 0) yaml.contents = null;
   yaml.errors = 'error' in read ? [toParseError(read.error)] : [];
-  completeTree(yaml.contents, { text: isStricter ? source : undefined, anchors: new Map(), errors: yaml.errors });
+  completeTree(yaml.contents, { text: source, isJoined: isStricter, anchors: new Map(), errors: yaml.errors });
   return yaml;
 }
 
@@ -65,8 +65,9 @@ function withJoinedLines(text: string): string {
 }
 
 interface TreeWalk {
-  /** The document's text, if the tree is from joined lines. */
-  readonly text: string | undefined;
+  readonly text: string;
+  /** True if the tree is from joined lines. */
+  readonly isJoined: boolean;
   readonly anchors: Map<string, Node>;
   readonly errors: YAMLParseError[];
 }
@@ -76,7 +77,8 @@ function completeTree(node: Node | null, walk: TreeWalk): void {
   if (node === null) return;
   if (isAlias(node)) return linkAlias(node, walk.anchors.get(node.source));
   if (node.anchor !== undefined) walk.anchors.set(node.anchor, node);
-  if (isScalar(node)) node.value = scalarValue(node, walk.text);
+  if (isScalar(node)) node.value = scalarValue(node, walk.isJoined ? walk.text : undefined);
+  if (isBlockScalar(node)) trimBlock(node as Scalar, walk.text);
   if (isSeq(node)) for (const item of node.items) completeTree(item as Node | null, walk);
   if (!isMap(node)) return;
   const keys = new Set<string>();

@@ -32,6 +32,7 @@ export function purposeOf(
   text: string,
 ): Purpose {
   if (toolGroups.test(splitApiVersion(apiVersion ?? '').group)) return 'tool';
+  if (apiVersion === 'builtin') return 'tool'; // a generator or transformer of kustomize
   if (kind === 'Config' && (apiVersion ?? 'v1') === 'v1') return 'tool';
   if (apiVersion === undefined && (kind === 'Kustomization' || kind === 'Component')) return 'tool';
   if (apiVersion !== undefined && kind !== undefined) return 'manifest';

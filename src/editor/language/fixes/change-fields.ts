@@ -1,20 +1,32 @@
 import { isMap, isScalar, isSeq, type Node, type Pair, type Scalar, type YAMLMap, type YAMLSeq } from 'yaml';
 import { jsonEqual } from '../../../base/index.ts';
-import { isJsonObject } from '../../../kubernetes/api/index.ts';
-import { endOfList, type FieldChange, type FieldPath } from '../../../kubernetes/health/index.ts';
+import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
+import { endOfList, type FieldChange, type FieldPath, withChanges } from '../../../kubernetes/health/index.ts';
 import { lineEndOf, lineStartOf } from '../documents/lines.ts';
 import { pairOf } from '../documents/nodes.ts';
 import { parseYaml } from '../documents/parse-yaml.ts';
-import { stringifyObject } from '../documents/stringify.ts';
+import { readDocument } from '../documents/read-document.ts';
+import { flowOf, quotedLike, stringifyObject } from '../documents/stringify.ts';
 import { applyEdits, insertion, type TextEdit } from '../problem.ts';
-import { type FieldLines, fillField, insertField, removeField, replaceField } from './field-edits.ts';
+import { type FieldLines, insertField, removeField, replaceField } from './field-edits.ts';
 import { withLineEndsOf } from './line-ends.ts';
 
 /**
- * Changes fields in the text of one document. Comments and the layout of everything else stay as they are. A change
- * whose parents are of another type than its path says is left out.
+ * Changes fields in the text of one document. Comments and the layout of everything else stay as they are. The text
+ * stays as it is if the edits would do more or less than the changes say, as they can with aliases and merges.
  */
 export function changeFields(text: string, changes: readonly FieldChange[]): string {
+  const changed = editFields(text, changes);
+  const [before, after] = [readDocument(text), readDocument(changed)];
+  if ('error' in before || 'error' in after || changed === text) return text;
+  // `withChanges` leaves an empty map around a removed field, where the text has null or nothing.
+  const removals = changes.filter(({ value }) => value === undefined);
+  const parents = removals.map(({ path }) => ({ path: path.with(-1, ''), value: undefined }));
+  const result = withChanges(after.value as unknown as KubernetesObject, parents);
+  return jsonEqual(result, withChanges(before.value as unknown as KubernetesObject, changes)) ? changed : text;
+}
+
+function editFields(text: string, changes: readonly FieldChange[]): string {
   return changes.reduce((before, { path, value }) => {
     const edit = editFor(before, parseYaml(before).contents, path, value);
     return edit === undefined ? before : applyEdits(before, [withLineEndsOf(before, edit)]);
@@ -45,9 +57,6 @@ function editFor(text: string, node: Node | null, [key, ...rest]: FieldPath, val
     if (node.flow && last !== undefined) return insertion(endOf(last.value ?? last.key), `, ${lines[0]}`);
     return insertField(text, node, lines, last && String((last.key as Scalar).value));
   }
-  const [next, ...below] = rest;
-  if (next !== undefined && next !== endOfList && !isFlow)
-    return fillField(text, pair.key as Scalar, linesOf(next, nested(below, value)));
   if (isScalar(old) && !isEmpty && typeof value !== 'object') return replaceScalar(text, old, value, node);
   return replaceField(text, pair, lines);
 }
@@ -83,18 +92,6 @@ function removeFlowField(text: string, { key, value }: Pair): TextEdit {
   };
 }
 
-/** A value on one line, as it can stand in braces or brackets. */
-function flowOf(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(flowOf).join(', ')}]`;
-  if (isJsonObject(value))
-    return `{${Object.entries(value)
-      .map(([key, field]) => `${flowOf(key)}: ${flowOf(field)}`)
-      .join(', ')}}`;
-  return typeof value === 'string' && /[\n,?[\]{}]/.test(value)
-    ? JSON.stringify(value)
-    : stringifyObject(value).trimEnd();
-}
-
 function replaceScalar(text: string, old: Scalar, value: unknown, parent: YAMLMap | YAMLSeq): TextEdit {
   const newText = asText(value, old, parent.flow === true).replace(/\n(?=.)/g, newLineAt(text, parent));
   return { range: { start: startOf(old), end: contentEndOf(text, old) }, newText };
@@ -109,8 +106,7 @@ function linesOf(key: string | number, value: unknown): FieldLines {
 
 /** A string keeps its quotes. */
 function asText(value: unknown, old: Scalar, isInFlow: boolean): string {
-  if (typeof value === 'string' && old.type === 'QUOTE_DOUBLE') return JSON.stringify(value);
-  if (typeof value === 'string' && old.type === 'QUOTE_SINGLE' && !value.includes('\n'))
-    return `'${value.replaceAll("'", "''")}'`;
+  const quoted = typeof value === 'string' ? quotedLike(old, value) : undefined;
+  if (quoted !== undefined) return quoted;
   return isInFlow ? flowOf(value) : stringifyObject([value]).slice('- '.length).trimEnd();
 }

@@ -1,13 +1,15 @@
-import { isMap, isSeq, type Node, type Pair, type Scalar, type YAMLMap } from 'yaml';
+import { isScalar, type Node, type Pair, type Scalar, type YAMLMap } from 'yaml';
 import { blockAt, lineEndOf, lineStartOf } from '../documents/lines.ts';
-import { keyOf } from '../documents/nodes.ts';
+import { isBlockScalar, keyText, lastNodeOf, pairOf, rangeOf } from '../documents/nodes.ts';
 import { insertion, type TextEdit } from '../problem.ts';
 
 /** Lines of YAML for one field, with two spaces for each level below it. */
 export type FieldLines = readonly [first: string, ...below: string[]];
 
-/** Puts a field into a map: after the field `after`, if it is there, and otherwise first. */
+/** Puts a field into a map: in place of one with its key, or else after the field `after`, or else first. */
 export function insertField(text: string, map: YAMLMap, lines: FieldLines, after?: string): TextEdit {
+  const old = pairOf(map, lines[0].slice(0, lines[0].search(/:( |$)/)));
+  if (old !== undefined) return replaceField(text, old, map.flow ? [flowText(lines)] : lines);
   const first = map.items[0]?.key as Scalar | undefined;
   const at = map.range?.[0] ?? 0;
   if (map.flow === true) {
@@ -16,31 +18,30 @@ export function insertField(text: string, map: YAMLMap, lines: FieldLines, after
   }
   const column = columnOf(text, first?.range?.[0] ?? at);
   const indent = `\n${' '.repeat(column)}`;
-  const before = after === undefined ? undefined : keyOf(map, after);
+  // A new line after a block scalar could change its last line breaks.
+  const upToAfter = map.items.slice(0, map.items.findIndex((pair) => keyText(pair) === after) + 1);
+  const before = upToAfter.findLast(({ value }) => !isBlockScalar(lastNodeOf(value)));
   if (before === undefined) return insertion(first?.range?.[0] ?? at, lines.join(indent) + indent);
-  return insertion(endOfBlock(text, before.range?.[0] ?? 0), indent + lines.join(indent));
-}
-
-/** Gives a key that has no value a map with one field. */
-export function fillField(text: string, key: Scalar, lines: FieldLines): TextEdit {
-  const [start = 0] = key.range ?? [];
-  const indent = `\n${' '.repeat(columnOf(text, start) + 2)}`;
-  return insertion(lineEndOf(text, start), indent + lines.join(indent));
+  return insertion(lineEndOf(text, endOfField(text, before)), indent + lines.join(indent));
 }
 
 /** Replaces a field's value by a plain text. */
 export function replaceValue(node: Node, newText: string): TextEdit {
   const [start = 0, end = 0] = node.range ?? [];
-  return { range: { start, end }, newText };
+  return { range: isScalar(node) ? rangeOf(node) : { start, end }, newText };
 }
 
-/** Replaces a field and everything below it. */
-export function replaceField(text: string, pair: Pair, lines: FieldLines): TextEdit {
-  const [start = 0, keyEnd = 0] = (pair.key as Scalar).range ?? [];
-  const value = pair.value as Node | null;
-  const isBlock = (isMap(value) || isSeq(value)) && value.flow !== true;
-  const end = isBlock ? endOfBlock(text, start) : Math.max(keyEnd, value?.range?.[1] ?? keyEnd);
-  return { range: { start, end }, newText: lines.join(`\n${' '.repeat(columnOf(text, start))}`) };
+/** Replaces a field and everything below it. A comment after it stays on the key's line. */
+export function replaceField(text: string, pair: Pair, [first, ...below]: FieldLines): TextEdit {
+  const [start, end] = [rangeOf(pair.key as Scalar).start, endOfField(text, pair)];
+  const comment = below.length === 0 ? '' : text.slice(end, lineEndOf(text, end)).trimEnd();
+  const newText = [first + comment, ...below].join(`\n${' '.repeat(columnOf(text, start))}`);
+  return { range: { start, end: end + comment.length }, newText };
+}
+
+/** The offset after the last character of a field's value, or after its colon. */
+function endOfField(text: string, { key, value }: Pair): number {
+  return text.slice(0, (lastNodeOf(value) ?? ((value ?? key) as Node)).range?.[1]).trimEnd().length;
 }
 
 /** Removes a field with its lines. */

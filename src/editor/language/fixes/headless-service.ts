@@ -1,4 +1,5 @@
 import { isMap } from 'yaml';
+import { isBlockScalar, lastNodeOf } from '../documents/nodes.ts';
 import { stringifyObject } from '../documents/stringify.ts';
 import type { KnownManifest } from '../links/neighbourhood.ts';
 import type { Fix, Translate } from '../problem.ts';
@@ -13,6 +14,7 @@ export function addHeadlessService(
   // `pods` has the labels of the template, and then those of the selector. The Service takes the selector's.
   const labels = facts.pods.findLast((pod) => pod.labels.size > 0)?.labels;
   if (labels === undefined || (isMap(yaml.contents) && yaml.contents.flow)) return undefined;
+  if (!text.endsWith('\n') && isBlockScalar(lastNodeOf(yaml.contents))) return undefined; // it would gain a line break
   const service = stringifyObject({
     apiVersion: 'v1',
     kind: 'Service',

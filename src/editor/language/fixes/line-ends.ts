@@ -1,8 +1,15 @@
 import type { Fix, Problem, TextEdit } from '../problem.ts';
 
-/** Makes an edit fit a text whose lines end with CRLF. The fixes are written for lines that end with \n. */
-export function withLineEndsOf(text: string, edit: TextEdit): TextEdit {
-  if (edit.file !== undefined || text[text.indexOf('\n') - 1] !== '\r') return edit;
+/** Makes an edit keep what ends the lines of its text: CRLF, and the comment after the `|` of a replaced scalar. */
+export function withLineEndsOf(text: string, given: TextEdit): TextEdit {
+  if (given.file !== undefined) return given;
+  const old = text.slice(given.range.start, given.range.end);
+  const comment = /^(?:\S+: +)?[|>][-+\d]*([ \t]+#.*)\r?\n/.exec(old)?.[1];
+  const edit =
+    comment === undefined || !/^[^#]+$/.test(given.newText)
+      ? given
+      : { ...given, newText: given.newText.replace(/$/m, () => comment) };
+  if (text[text.indexOf('\n') - 1] !== '\r') return edit;
   const beforeBreak = (offset: number): number => (text[offset - 1] === '\r' ? offset - 1 : offset);
   return {
     range: { start: beforeBreak(edit.range.start), end: beforeBreak(edit.range.end) },

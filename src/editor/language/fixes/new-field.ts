@@ -1,6 +1,8 @@
-import { isMap, isScalar, type YAMLMap } from 'yaml';
+import type { YAMLMap } from 'yaml';
 import type { ManifestDocument } from '../documents/document.ts';
-import { textAt, valueOf } from '../documents/nodes.ts';
+import { keyText, mergedPairs, textAt } from '../documents/nodes.ts';
+import { flowOf } from '../documents/stringify.ts';
+import { followPath, scalarAt } from '../links/follow-path.ts';
 
 /** Images that Drydock can run, whose names are also good names for containers. */
 const wellKnownImages = new Set(['nginx', 'redis', 'busybox', 'node', 'httpd', 'postgres', 'mysql']);
@@ -23,7 +25,8 @@ export function newFieldValue(key: string, parent: YAMLMap, document: ManifestDo
         ?.replace(/^.*\/|[:@].*$/g, '')
         .toLowerCase()
         .replace(/[^a-z0-9-]+/g, '-');
-      return image ?? document.header.name;
+      const name = image || document.header.name;
+      return name ? flowOf(name) : undefined;
     }
     case 'port':
       return /^\d+$/.test(text('targetPort') ?? '') ? text('targetPort') : '80';
@@ -50,11 +53,7 @@ export function isGuessedValue(key: string, value: string, parent: YAMLMap): boo
 
 /** The selector that finds a template's pods, in one line. */
 function labelsOfTemplate(spec: YAMLMap): string | undefined {
-  const node = valueOf(spec, 'template', 'metadata', 'labels');
-  if (!isMap(node) || node.items.length === 0) return undefined;
-  const labels = node.items.map((pair) => `${sourceOf(pair.key)}: ${sourceOf(pair.value)}`);
-  return `{matchLabels: {${labels.join(', ')}}}`;
+  const pairs = mergedPairs(followPath(spec, 'template', 'metadata', 'labels'));
+  const matchLabels = Object.fromEntries(pairs.map((pair) => [keyText(pair), scalarAt(pair.value) ?? '']));
+  return pairs.length === 0 ? undefined : flowOf({ matchLabels });
 }
-
-const sourceOf = (node: unknown) =>
-  isScalar(node) ? JSON.stringify(String(node.value)).replace(/^"([\w][\w./-]*[a-zA-Z][\w./-]*)"$/, '$1') : '""';

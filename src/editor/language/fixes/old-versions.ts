@@ -1,9 +1,10 @@
-import { isMap, isScalar, type Scalar, type YAMLMap } from 'yaml';
+import { isMap, isScalar, type YAMLMap } from 'yaml';
 import { ownValue } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { keyOf, mapsAt, pairOf, textAt, valueOf } from '../documents/nodes.ts';
+import { flowOf } from '../documents/stringify.ts';
 import type { Fix, TextEdit, Translate } from '../problem.ts';
-import { type FieldLines, insertField, removeField, replaceField, replaceValue } from './field-edits.ts';
+import { insertField, replaceField, replaceValue } from './field-edits.ts';
 import { newFieldValue } from './new-field.ts';
 
 type Changes = (document: ManifestDocument, spec: YAMLMap) => readonly TextEdit[];
@@ -63,15 +64,20 @@ function backendEdits(text: string, backend: unknown): readonly TextEdit[] {
   if (!isMap(backend) || keyOf(backend, 'service') !== undefined) return [];
   const [namePair, portPair] = [pairOf(backend, 'serviceName'), pairOf(backend, 'servicePort')];
   if (!isScalar(namePair?.value) || (portPair !== undefined && !isScalar(portPair.value))) return [];
-  const name = `name: ${text.slice(...(namePair.value.range?.slice(0, 2) ?? []))}`;
+  const name = `name: ${flowOf(String(namePair.value.value))}`;
   const portValue = textAt(backend, 'servicePort') ?? '80';
-  const port = `${/^\d+$/.test(portValue) ? 'number' : 'name'}: ${portValue}`;
-  if (backend.flow === true)
-    return backend.items.length > (portPair === undefined ? 1 : 2)
-      ? []
-      : [replaceValue(backend, `{service: {${name}, port: {${port}}}}`)];
-  const lines: FieldLines = ['service:', `  ${name}`, '  port:', `    ${port}`];
-  return [replaceField(text, namePair, lines), ...(portPair ? [removeField(text, portPair.key as Scalar)] : [])];
+  const port = /^\d+$/.test(portValue) ? `number: ${portValue}` : `name: ${flowOf(portValue)}`;
+  if (backend.items.length > (portPair === undefined ? 1 : 2)) return [];
+  // Each field is rewritten in its place, so that its comment stays.
+  return backend.items.map((pair, index) => {
+    const portLines = backend.flow ? [`port: {${port}}`] : ['port:', `  ${port}`];
+    const lines = pair === portPair ? portLines : [name, ...(portPair === undefined ? portLines : [])];
+    const [isFirst, isLast] = [index === 0, index === backend.items.length - 1];
+    if (backend.flow)
+      return replaceField(text, pair, [`${isFirst ? 'service: {' : ''}${lines.join(', ')}${isLast ? '}' : ''}`]);
+    const [first = '', ...below] = lines.map((line) => `  ${line}`);
+    return replaceField(text, pair, isFirst ? ['service:', first, ...below] : [first, ...below]);
+  });
 }
 
 /** A metric's target was {targetAverageUtilization} or {targetAverageValue}. */

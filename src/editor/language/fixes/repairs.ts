@@ -52,7 +52,7 @@ export function indentationRepairs(text: string, start: number, translate: Trans
 export function dashRepairs(text: string, start: number, translate: Translate): readonly Repair[] {
   const range = contentRange(text, start);
   const column = range.start - start;
-  if (column === 0 && start === 0) return [];
+  if ((column === 0 && start === 0) || text.startsWith('{}', range.start)) return [];
   if (text[range.start] === '-' && !/^--?\w/.test(text.slice(range.start, range.end))) return [];
   const rest: { readonly at: number; readonly isLevel: boolean }[] = [];
   for (const line of linesOf(text.slice(range.end))) {

@@ -4,6 +4,7 @@ import { closest } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { nodeAt } from '../documents/locate-field.ts';
 import { mapsAt, textAt, valueOf } from '../documents/nodes.ts';
+import { flowOf } from '../documents/stringify.ts';
 import type { Fix, TextEdit, Translate } from '../problem.ts';
 import { insertField, replaceValue } from './field-edits.ts';
 import { isGuessedValue, newFieldValue } from './new-field.ts';
@@ -27,7 +28,7 @@ export function fixRule(
   if (better === undefined || better === String(node.value)) return undefined;
   return {
     title: translate('Change to {0}', better),
-    edits: [replaceValue(node, better), ...usesOfPort(document, field, String(node.value), better)],
+    edits: [replaceValue(node, flowOf(better)), ...usesOfPort(document, field, String(node.value), better)],
     isManual: /[^\0-\x7f]/.test(String(node.value)), // the new name has lost these letters
   };
 }
@@ -73,7 +74,7 @@ function otherPortNames(document: ManifestDocument, field: string): ReadonlySet<
   return taken;
 }
 
-/** Probes and hooks of the same document name the port too. */
+/** Probes and hooks of the same container name the port too. */
 function usesOfPort(document: ManifestDocument, field: string, name: string, better: string): readonly TextEdit[] {
   if (!/\.ports\[\d+\]\.name$/.test(field)) return [];
   const edits: TextEdit[] = [];
@@ -81,9 +82,9 @@ function usesOfPort(document: ManifestDocument, field: string, name: string, bet
     if (isSeq(node)) for (const item of node.items) visit(item as Node | null);
     if (!isMap(node)) return;
     const port = valueOf(node, 'port');
-    if (isScalar(port) && port.value === name) edits.push(replaceValue(port, better));
+    if (isScalar(port) && port.value === name) edits.push(replaceValue(port, flowOf(better)));
     for (const pair of node.items) visit(pair.value as Node | null);
   };
-  visit(document.yaml.contents);
+  visit(nodeAt(document, field.slice(0, field.lastIndexOf('.ports['))) ?? null);
   return edits;
 }

@@ -1,8 +1,9 @@
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, type YAMLMap } from 'yaml';
 import type { ManifestDocument } from '../documents/document.ts';
-import { mapsAt, rangeOf, textAt, valueOf, mergedPairs, resolved } from '../documents/nodes.ts';
+import { rangeOf, textAt, valueOf, mergedPairs, resolved } from '../documents/nodes.ts';
 import type { TextRange } from '../problem.ts';
 import { type FieldType, findKind, type SchemaSource, shortName } from '../schema/schema.ts';
+import { scalarAt } from './follow-path.ts';
 import { type ContainerFacts, readContainers, readServicePort, type ServicePortFacts } from './port-facts.ts';
 
 /** A word of a manifest that other manifests may repeat. */
@@ -33,8 +34,6 @@ export interface Label extends Word {
 export interface PodFacts {
   readonly labels: ReadonlyMap<string, string>;
   readonly containers: readonly ContainerFacts[];
-  /** The containers without a request for CPU, as nodes of the document. */
-  readonly withoutRequests: readonly YAMLMap[];
 }
 
 /** What a manifest says about itself and about others. All ranges are offsets into the document. */
@@ -158,8 +157,7 @@ function readFacts(root: YAMLMap, schema: SchemaSource): readonly Facts[] {
   visit(root, { kind: 'object', type }, 0);
   const meant = labelsOfSelector(root);
   const [pod] = pods;
-  if (pod !== undefined && pods.length === 1 && meant !== undefined)
-    pods.push({ ...pod, labels: meant, withoutRequests: [] });
+  if (pod !== undefined && pods.length === 1 && meant !== undefined) pods.push({ ...pod, labels: meant });
   return [{ root, apiVersion, kind, name, namespace, references, labels, pods, selector, targetPorts, servicePorts }];
 }
 
@@ -177,14 +175,9 @@ function labelValues(labels: Node | undefined): ReadonlyMap<string, string> {
 
 function podFacts(pod: YAMLMap): PodFacts {
   const labels = valueOf(pod, 'metadata', 'labels');
-  const containers = mapsAt(pod, 'spec', 'containers');
   return {
     labels: labelValues(labels),
     containers: readContainers(pod),
-    // Without a request, Kubernetes uses the limit.
-    withoutRequests: containers.filter((container) =>
-      ['requests', 'limits'].every((side) => valueOf(container, 'resources', side, 'cpu') === undefined),
-    ),
   };
 }
 
@@ -200,5 +193,8 @@ function labelsIn(pairs: readonly Pair[], isSelector: boolean): readonly Label[]
 const portOf = (backend: YAMLMap): Word | undefined =>
   wordOf(valueOf(backend, 'port', 'name')) ?? wordOf(valueOf(backend, 'port', 'number'));
 
-const wordOf = (node: Node | null | undefined): Word | undefined =>
-  isScalar(node) && node.value !== null ? { text: String(node.value), range: rangeOf(node) } : undefined;
+/** An alias has the text of its anchor, and its own place. */
+function wordOf(node: Node | null | undefined): Word | undefined {
+  const text = scalarAt(node);
+  return node && text !== undefined ? { text, range: rangeOf(node) } : undefined;
+}

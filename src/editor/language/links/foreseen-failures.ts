@@ -1,7 +1,6 @@
-import { addTo, jsonEqual } from '../../../base/index.ts';
+import { addTo } from '../../../base/index.ts';
 import { type Ingress, isJsonObject, type KubernetesObject, type Service } from '../../../kubernetes/api/index.ts';
 import {
-  type FieldChange,
   type FieldPath,
   findIngressMistakes,
   foreseeMistakes,
@@ -11,16 +10,15 @@ import {
   setupsOf,
   specPath,
   type Surroundings,
-  withChanges,
 } from '../../../kubernetes/health/index.ts';
 import { problemsOf } from '../checks/diagnostics.ts';
 import { validateManifest } from '../checks/fields.ts';
 import { type ManifestDocument, toObject } from '../documents/document.ts';
 import { locateField } from '../documents/locate-field.ts';
-import { readDocument } from '../documents/read-document.ts';
-import { changeFields } from '../fixes/change-fields.ts';
-import { differenceOf, type Fix, type Problem, shiftRange, type TextEdit, type Translate } from '../problem.ts';
+import { fieldFix } from '../fixes/field-fix.ts';
+import type { Fix, Problem, Translate } from '../problem.ts';
 import type { SchemaSource } from '../schema/schema.ts';
+import { isPatched, nearestTo, referredTo } from './nearest.ts';
 import { isSameNamespace, type KnownManifest, type Neighbourhood } from './neighbourhood.ts';
 
 interface Check {
@@ -38,7 +36,7 @@ export function foreseeFailures(file: string, check: Check): ReadonlyMap<Manifes
   const problems = new Map<ManifestDocument, readonly Problem[]>();
   const ingresses = ingressesByHost(file, check);
   for (const manifest of around.manifests) {
-    const { kind, name, namespace, pods } = manifest.facts;
+    const { kind, pods } = manifest.facts;
     if (manifest.file !== file || (kind !== 'Ingress' && pods.length === 0)) continue;
     const object = validObject(manifest, check);
     if (object === undefined) continue;
@@ -48,11 +46,7 @@ export function foreseeFailures(file: string, check: Check): ReadonlyMap<Manifes
         ? findIngressMistakes(object as Ingress, (host) => ingresses.get(host) ?? [])
         : setupsOf(object, base, surroundingsOf(manifest, check)).flatMap(foreseeMistakes);
     // A kustomize patch may add what is missing.
-    if (
-      mistakes.length === 0 ||
-      around.named(kind, name?.text ?? '', namespace).some((other) => around.isPatch(other.file))
-    )
-      continue;
+    if (mistakes.length === 0 || isPatched(manifest, around)) continue;
     problems.set(
       manifest.document,
       mistakes.slice(0, mistakesMax).map((mistake) => warningOf(mistake, manifest, base, check)),
@@ -75,28 +69,21 @@ function ingressesByHost(file: string, check: Check): ReadonlyMap<string, readon
 function surroundingsOf(manifest: KnownManifest, check: Check): Surroundings {
   return {
     dataOf(kind, name) {
-      const found = referredTo(manifest, kind, name, check);
-      const object = found && validObject(found, check);
+      const found = referredTo(manifest, kind, name, check.around);
+      const object = found && !isPatched(found, check.around) ? validObject(found, check) : undefined;
       return object && keysOf(kind, object);
     },
-    services: () =>
-      check.around
-        .ofKind('Service')
-        .filter(({ facts }) => facts.name !== undefined && isSameNamespace(facts.namespace, manifest.facts.namespace))
-        .flatMap((other) => (validObject(other, check) as Service | undefined) ?? []),
+    services() {
+      const byName = new Map<string, KnownManifest[]>();
+      for (const other of check.around.ofKind('Service')) {
+        const { name, namespace } = other.facts;
+        if (name !== undefined && isSameNamespace(namespace, manifest.facts.namespace)) addTo(byName, name.text, other);
+      }
+      return [...byName.values()]
+        .flatMap((copies) => nearestTo(manifest.file, copies, check.around))
+        .flatMap((other) => (validObject(other, check) as Service | undefined) ?? []);
+    },
   };
-}
-
-/** The manifest that a name means: that of the same file, or else the only one. */
-function referredTo(
-  { file, facts }: KnownManifest,
-  kind: string,
-  name: string,
-  { around }: Check,
-): KnownManifest | undefined {
-  const all = around.named(kind, name, facts.namespace);
-  if (around.isGenerated(kind, name) || all.some((other) => around.isPatch(other.file))) return undefined;
-  return all.findLast((other) => other.file === file) ?? (all.length === 1 ? all[0] : undefined);
 }
 
 const objects = new WeakMap<ManifestDocument, KubernetesObject | undefined>();
@@ -139,36 +126,11 @@ function warningOf(mistake: Mistake, manifest: KnownManifest, base: FieldPath, c
 
 function fixOf({ repair }: Mistake, manifest: KnownManifest, base: FieldPath, check: Check): Fix | undefined {
   const target =
-    repair?.configMap === undefined ? manifest : referredTo(manifest, 'ConfigMap', repair.configMap, check);
+    repair?.configMap === undefined ? manifest : referredTo(manifest, 'ConfigMap', repair.configMap, check.around);
   if (repair === undefined || target === undefined) return undefined;
   const changes = repair.changes.map(({ path, value }) => ({
     path: target === manifest ? [...base, ...path] : path,
     value,
   }));
-  const edit = editOf(target.document, changes);
-  if (edit === undefined) return undefined;
-  const range = shiftRange(edit.range, target.start - manifest.start); // offsets start at the marked document
-  return {
-    title: say(repair.title, check),
-    edits: [{ ...edit, range, ...(target.file === manifest.file ? {} : { file: target.file }) }],
-  };
-}
-
-/** The edits of documents by their changes, so that typing in one document does not parse the others. */
-const edits = new WeakMap<ManifestDocument, Map<string, TextEdit | undefined>>();
-
-/** Undefined if the edit would do more or less than the changes say, as it can with aliases. */
-function editOf(document: ManifestDocument, changes: readonly FieldChange[]): TextEdit | undefined {
-  const known = edits.get(document) ?? new Map<string, TextEdit | undefined>();
-  edits.set(document, known);
-  const key = JSON.stringify(changes);
-  if (!known.has(key)) {
-    const text = changeFields(document.text, changes);
-    const read = readDocument(text);
-    const before = objects.get(document);
-    const isExact =
-      before !== undefined && 'value' in read && jsonEqual(withoutNulls(read.value), withChanges(before, changes));
-    known.set(key, isExact ? differenceOf(document.text, text) : undefined);
-  }
-  return known.get(key);
+  return fieldFix(say(repair.title, check), manifest, target, changes);
 }

@@ -1,33 +1,78 @@
-import { isMap, isSeq, type Node } from 'yaml';
-import type { PlacedDocument } from '../documents/document.ts';
-import { stringAt, valueOf } from '../documents/nodes.ts';
+import { isSeq, type Node } from 'yaml';
+import { cleanPath } from '../../../base/index.ts';
+import type { ManifestDocument } from '../documents/document.ts';
+import { keyText, mergedPairs } from '../documents/nodes.ts';
+import { followPath, scalarAt } from './follow-path.ts';
+import { folderOf, isKustomizationFile, pathOfUri } from './paths.ts';
 
-/** What a kustomization.yaml says about the manifests of its folder. */
+/** Labels as pairs of key and value. */
+export type LabelPairs = readonly (readonly [key: string, value: string])[];
+
+/** A patch in a file or inline. Without a target, its own header says what it changes. */
+export interface Patch {
+  readonly path?: string;
+  readonly text?: string;
+  readonly target: { readonly kind: string | undefined; readonly name: string | undefined } | undefined;
+}
+
+/** What a kustomization says about other files. Paths are those of `pathOfUri`. */
 export interface Kustomization {
-  /** Files that only have the changed fields of objects, not whole manifests. */
-  readonly patches: readonly string[];
-  /** Objects that kustomize makes without a manifest. */
-  readonly generated: readonly { readonly kind: string; readonly name: string }[];
+  readonly file: string;
+  /** The files and folders that it reads. */
+  readonly listed: readonly string[];
+  /** Those that are never applied by themselves: patches, and the settings of plugins. */
+  readonly partial: ReadonlySet<string>;
+  readonly patches: readonly Patch[];
+  /** Objects that kustomize makes without a manifest, as `Kind/name`. */
+  readonly generated: ReadonlySet<string>;
+  readonly selectorLabels: LabelPairs;
+  readonly templateLabels: LabelPairs;
 }
 
-/** Reads a file if it is a kustomization. */
-export function readKustomization(file: string, documents: readonly PlacedDocument[]): Kustomization | undefined {
-  if (!/(^|\/)kustomization\.ya?ml$/i.test(file)) return undefined;
-  const root = documents[0]?.document.yaml.contents;
-  if (!isMap(root)) return undefined;
-  const folder = file.slice(0, file.lastIndexOf('/') + 1);
-  const items = (key: string): readonly Node[] => {
-    const list = valueOf(root, key);
-    return isSeq(list) ? (list.items as readonly Node[]) : [];
+/** Reads a kustomization, or the configuration of a built-in transformer, which can name patches too. */
+export function readKustomization(file: string, { yaml, header }: ManifestDocument): Kustomization {
+  const root = yaml.contents;
+  const items = (key: string): readonly unknown[] => {
+    const list = followPath(root, key);
+    return isSeq(list) ? list.items : [];
   };
-  /** An item is a text, or a map with the text in a field. */
-  const texts = (list: string, key: string) =>
-    items(list).flatMap((item) => stringAt(item, key) ?? stringAt(item) ?? []);
-  const names = (list: string, kind: string) => texts(list, 'name').map((name) => ({ kind, name }));
+  const folder = pathOfUri(folderOf(file));
+  const resolve = (path: string): string => cleanPath(`${folder}/${path.replaceAll('\\', '/').normalize()}`);
+  const entries = isKustomizationFile(file)
+    ? ['patches', 'patchesStrategicMerge', 'patchesJson6902'].flatMap(items)
+    : [root, ...items('paths')].filter(() => header.kind?.startsWith('Patch'));
+  const patches = entries.map((entry) => readPatch(entry, resolve));
+  const pathsIn = (...lists: readonly string[]) =>
+    lists
+      .flatMap(items)
+      .flatMap((item) => scalarAt(item) ?? [])
+      .map(resolve);
+  const partial = new Set([
+    ...pathsIn('transformers', 'generators', 'validators'),
+    ...patches.flatMap(({ path }) => path ?? []),
+  ]);
+  const names = (list: string, kind: string) => items(list).map((item) => `${kind}/${scalarAt(item, 'name')}`);
+  const labelsWith = (option: string): LabelPairs =>
+    items('labels').flatMap((item) => (scalarAt(item, option) === 'true' ? labelsIn(followPath(item, 'pairs')) : []));
+  const selectorLabels = [...labelsWith('includeSelectors'), ...labelsIn(followPath(root, 'commonLabels'))];
   return {
-    patches: [...texts('patches', 'path'), ...texts('patchesStrategicMerge', 'path')].map(
-      (path) => folder + path.replace(/^\.\//, ''),
-    ),
-    generated: [...names('configMapGenerator', 'ConfigMap'), ...names('secretGenerator', 'Secret')],
+    file,
+    listed: [...pathsIn('resources', 'bases', 'components'), ...partial],
+    partial,
+    patches,
+    generated: new Set([...names('configMapGenerator', 'ConfigMap'), ...names('secretGenerator', 'Secret')]),
+    selectorLabels,
+    templateLabels: [...labelsWith('includeTemplates'), ...selectorLabels],
   };
 }
+
+function readPatch(entry: unknown, resolve: (path: string) => string): Patch {
+  const selector = followPath(entry, 'target');
+  const target = selector ? { kind: scalarAt(selector, 'kind'), name: scalarAt(selector, 'name') } : undefined;
+  const path = scalarAt(entry, 'path') ?? scalarAt(entry);
+  if (path !== undefined && !path.includes('\n')) return { path: resolve(path), target };
+  return { text: path ?? scalarAt(entry, 'patch') ?? '', target };
+}
+
+const labelsIn = (map: Node | null): LabelPairs =>
+  mergedPairs(map).map((pair) => [keyText(pair), scalarAt(pair.value) ?? '']);

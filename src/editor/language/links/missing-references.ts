@@ -6,25 +6,21 @@ import {
   kindsLike,
   meantName,
   nearReference,
+  specPath,
 } from '../../../kubernetes/health/index.ts';
+import { problemsOf } from '../checks/diagnostics.ts';
 import type { ManifestDocument } from '../documents/document.ts';
-import { textAt } from '../documents/nodes.ts';
-import { stringifyObject } from '../documents/stringify.ts';
-import { insertField } from '../fixes/field-edits.ts';
+import { mapsAt, textAt } from '../documents/nodes.ts';
+import { flowOf } from '../documents/stringify.ts';
+import { fieldFix } from '../fixes/field-fix.ts';
 import { addHeadlessService } from '../fixes/headless-service.ts';
-import {
-  changeTo,
-  type Fix,
-  type Problem,
-  quote,
-  shiftRange,
-  type TextRange,
-  type Translate,
-  withMeant,
-} from '../problem.ts';
-import type { Facts, Reference, Word } from './facts.ts';
-import { declaredPortsOf } from './nearest.ts';
+import { changeTo, type Fix, type Problem, quote, type TextRange, type Translate, withMeant } from '../problem.ts';
+import type { SchemaSource } from '../schema/schema.ts';
+import type { Reference, Word } from './facts.ts';
+import { itemsAt, scalarAt } from './follow-path.ts';
+import { declaredPortsOf, generatorsOf, isPatched, nearestTo, referredTo } from './nearest.ts';
 import { isSameNamespace, type KnownManifest, type LiveObjects, type Neighbourhood } from './neighbourhood.ts';
+import { isPortNumber } from './port-facts.ts';
 import { findMisspelledRules } from './role-rules.ts';
 import { findUndeclaredPorts } from './undeclared-ports.ts';
 
@@ -65,19 +61,20 @@ export function findLinkProblems(
   file: string,
   around: Neighbourhood,
   live: LiveObjects,
+  schema: SchemaSource,
   translate: Translate,
 ): LinkProblems {
   const wantedKinds = new Set<string>();
   const problems = new Map<ManifestDocument, readonly Problem[]>();
-  const check: Check = { around, live, translate, wantedKinds };
+  const check: Check = { around, live, schema, translate, wantedKinds };
   for (const manifest of around.manifests) {
     if (manifest.file !== file) continue;
     const { facts, document } = manifest;
     const found = [
       ...facts.references.map((reference) => missingObject(check, manifest, reference)),
-      ...facts.references.map((reference) => missingServicePort(check, facts, reference)),
+      ...facts.references.map((reference) => missingServicePort(check, manifest, reference)),
       selectsNothing(check, manifest),
-      ...missingTargetPorts(check, facts),
+      ...missingTargetPorts(check, manifest),
       ...findUndeclaredPorts(manifest, around, translate),
       ...findMisspelledRules(facts, translate),
       sameName(check, manifest),
@@ -92,6 +89,7 @@ export function findLinkProblems(
 interface Check {
   readonly around: Neighbourhood;
   readonly live: LiveObjects;
+  readonly schema: SchemaSource;
   readonly translate: Translate;
   readonly wantedKinds: Set<string>;
 }
@@ -101,30 +99,31 @@ function missingObject({ around, live, translate, wantedKinds }: Check, manifest
   const { kind, text } = reference;
   const namespace = reference.namespace ?? facts.namespace;
   if (!checkedKinds.has(kind) || alwaysThere.has(`${kind}/${text}`)) return undefined;
-  if (around.named(kind, text, namespace).length > 0 || around.isGenerated(kind, text)) return undefined;
+  if (around.named(kind, text, namespace).length > 0 || generatorsOf(kind, text, around).length > 0) return undefined;
   wantedKinds.add(kind);
   const inCluster = live.get(kind)?.filter((object) => isSameNamespace(object.namespace, namespace));
   if (inCluster?.some((object) => object.name === text) === true) return undefined;
   const isRole = kindsLike(kind).includes('Role');
   if (isRole) wantedKinds.add('ClusterRole');
   const target = { kind, name: text, namespace };
-  const near = nearReference(
-    target,
-    kindsLike(kind).flatMap((like) => [
-      ...around
-        .ofKind(like)
-        .flatMap(({ facts: other }) =>
-          other.name === undefined ? [] : { kind: like, name: other.name.text, namespace: other.namespace },
-        ),
-      ...(live.get(like) ?? []).map((object) => ({ ...object, kind: like })),
-    ]),
+  const known = kindsLike(kind).flatMap((like) =>
+    around
+      .ofKind(like)
+      .flatMap(({ file, facts: other }) =>
+        other.name === undefined ? [] : { file, kind: like, name: other.name.text, namespace: other.namespace },
+      ),
   );
+  const running = kindsLike(kind).flatMap((like) =>
+    (live.get(like) ?? []).map((object) => ({ ...object, kind: like })),
+  );
+  const beside = nearReference(target, around.builds.nearest(manifest.file, known));
+  const near = beside?.differs === 'typo' ? beside : nearReference(target, [...known, ...running]);
   if (near?.differs !== 'typo' && (inCluster === undefined || reference.isOptional)) return undefined;
   // Clusters and their add-ons bring roles of their own.
   if (isRole && (inCluster === undefined || near === undefined || near.differs === 'affix')) return undefined;
   const message = translate('There is no {0} {1}', kind, quote(text));
   if (near?.differs !== 'typo' && facts.kind === 'StatefulSet' && kind === 'Service') {
-    const headless = headlessServiceOf(facts, around);
+    const headless = headlessServiceOf(manifest, around);
     return headless === undefined
       ? warning('not-there', reference.range, message, addHeadlessService(manifest, text, translate))
       : notThere(reference, message, headless, translate);
@@ -137,32 +136,41 @@ function missingObject({ around, live, translate, wantedKinds }: Check, manifest
 }
 
 /** The name of a headless Service that selects a workload's pods. */
-function headlessServiceOf({ namespace, pods: [pod] }: Facts, around: Neighbourhood): string | undefined {
-  return around
+function headlessServiceOf(workload: KnownManifest, around: Neighbourhood): string | undefined {
+  const { namespace, pods } = workload.facts;
+  const services = around
     .ofKind('Service')
-    .find(
+    .filter(
       ({ facts }) =>
         isSameNamespace(facts.namespace, namespace) &&
         facts.selector.length > 0 &&
-        facts.selector.every(({ key, text }) => pod?.labels.get(key) === text) &&
+        facts.selector.every(({ key, text }) => pods[0]?.labels.get(key) === text) &&
         textAt(facts.root, 'spec', 'clusterIP') === 'None',
-    )?.facts.name?.text;
+    );
+  return nearestTo(workload.file, services, around)[0]?.facts.name?.text;
 }
 
-function missingServicePort({ around, translate }: Check, facts: Facts, { kind, text, namespace, port }: Reference) {
+function missingServicePort({ around, translate }: Check, manifest: KnownManifest, { kind, text, port }: Reference) {
   if (kind !== 'Service' || port === undefined) return undefined;
-  const [service] = around.named('Service', text, namespace ?? facts.namespace);
-  const offered = service?.facts.servicePorts.flatMap((own) => [own.port, own.name ?? '']).filter((own) => own !== '');
-  if (offered === undefined || offered.includes(port.text)) return undefined;
+  const service = referredTo(manifest, kind, text, around);
+  if (service === undefined) return undefined;
+  const offered = service.facts.servicePorts.flatMap((own) => [own.port, own.name ?? '']).filter((own) => own !== '');
+  if (offered.includes(port.text) || isPatched(service, around, 'ports')) return undefined;
   const ports = offered.filter((known) => /^\d+$/.test(known) === /^\d+$/.test(port.text));
   const meant = closestName(port.text, ports) ?? (ports.length === 1 ? ports[0] : undefined);
   const message = translate('The Service {0} has no port {1}', quote(text), quote(port.text));
-  return notThere(port, message, meant, translate);
+  const fix = changeTo(port.range, meant !== undefined && isPortNumber(meant) ? Number(meant) : meant, translate);
+  return { ...notThere(port, message, meant, translate), fix };
 }
 
 function selectsNothing({ around, live, translate, wantedKinds }: Check, { facts, file }: KnownManifest) {
   if (around.unreadable.has(file)) return undefined;
-  const { selector, namespace } = facts;
+  const { namespace } = facts;
+  // kustomize gives these labels to the pods.
+  const added = new Set(
+    [...around.builds.of(file)].flatMap(({ templateLabels }) => templateLabels.map(([key]) => key)),
+  );
+  const selector = facts.selector.filter(({ key }) => !added.has(key));
   const [first] = selector;
   if (first === undefined || around.workloadsWith(selector, namespace).length > 0) return undefined;
   for (const kind of kindsWithPods) wantedKinds.add(kind);
@@ -172,13 +180,15 @@ function selectsNothing({ around, live, translate, wantedKinds }: Check, { facts
     .map((object) => new Map(Object.entries(object.podLabels ?? {})));
   if (inCluster.some((labels) => selector.every(({ key, text }) => labels.get(key) === text))) return undefined;
   const known = around.manifests.flatMap((other) =>
-    isSameNamespace(other.facts.namespace, namespace) ? other.facts.pods.map((pod) => pod.labels) : [],
+    isSameNamespace(other.facts.namespace, namespace)
+      ? other.facts.pods.map(({ labels }) => ({ file: other.file, labels }))
+      : [],
   );
   const wanted = new Map(selector.map(({ key, text }) => [key, text]));
-  const typo = findLabelMisses(
-    wanted,
-    [...known, ...inCluster].map((labels) => ({ labels })),
-  ).find(({ isTypo }) => isTypo);
+  const typoAmong = (pods: readonly { readonly labels: ReadonlyMap<string, string> }[]) =>
+    findLabelMisses(wanted, pods).find(({ isTypo }) => isTypo);
+  const typo =
+    typoAmong(around.builds.nearest(file, known)) ?? typoAmong([...known, ...inCluster.map((labels) => ({ labels }))]);
   const label = selector.find(({ key }) => key === typo?.key);
   if (typo?.has !== undefined && label !== undefined) {
     const { key, value } = typo.has;
@@ -189,8 +199,8 @@ function selectsNothing({ around, live, translate, wantedKinds }: Check, { facts
       `${key}: ${value}`,
     );
     const edits = [
-      ...(key === label.key ? [] : [{ range: label.keyRange, newText: key }]),
-      ...(value === label.text ? [] : [{ range: label.range, newText: value }]),
+      ...(key === label.key ? [] : [{ range: label.keyRange, newText: flowOf(key) }]),
+      ...(value === label.text ? [] : [{ range: label.range, newText: flowOf(value) }]),
     ];
     return warning('selects-nothing', range, message, { title: translate('Change to {0}', `${key}: ${value}`), edits });
   }
@@ -200,7 +210,7 @@ function selectsNothing({ around, live, translate, wantedKinds }: Check, { facts
   const [miss] = beside.length === 1 ? findLabelMisses(wanted, beside) : [];
   const wrong = selector.find(({ key }) => key === miss?.key) ?? first;
   const range = { start: wrong.keyRange.start, end: wrong.range.end };
-  const meant = miss?.has?.key === wrong.key ? stringifyObject(miss.has.value).trimEnd() : undefined;
+  const meant = miss?.has?.key === wrong.key ? miss.has.value : undefined;
   return warning(
     'selects-nothing',
     range,
@@ -209,12 +219,16 @@ function selectsNothing({ around, live, translate, wantedKinds }: Check, { facts
   );
 }
 
-function missingTargetPorts({ around, translate }: Check, facts: Facts): readonly (Problem | undefined)[] {
-  const workloads = facts.targetPorts.length === 0 ? [] : around.workloadsWith(facts.selector, facts.namespace);
+function missingTargetPorts(
+  { around, translate }: Check,
+  { file, facts }: KnownManifest,
+): readonly (Problem | undefined)[] {
+  const selected = facts.targetPorts.length === 0 ? [] : around.workloadsWith(facts.selector, facts.namespace);
+  const workloads = around.builds.nearest(file, selected);
   if (workloads.length === 0) return [];
   const names = new Set(workloads.flatMap(declaredPortsOf).flatMap(({ name }) => name ?? []));
   return facts.targetPorts.map((port: Word) => {
-    if (names.has(port.text)) return undefined;
+    if (names.has(port.text) || workloads.some((each) => isPatched(each, around, port.text))) return undefined;
     const meant = closestName(port.text, names) ?? (names.size === 1 ? [...names][0] : undefined);
     const message = translate('The pods of this Service have no port called {0}', quote(port.text));
     return notThere(port, message, meant, translate);
@@ -249,19 +263,27 @@ function sameName({ around, translate }: Check, { file, start, facts }: KnownMan
 }
 
 /** Kubernetes compares the CPU of pods with their requests. Without requests, it cannot scale. */
-function noRequests({ around, translate }: Check, manifest: KnownManifest) {
-  const { kind, references, namespace } = manifest.facts;
+function noRequests({ around, schema, translate }: Check, manifest: KnownManifest) {
+  const { kind, references } = manifest.facts;
   const [reference] = references;
   if (kind !== 'HorizontalPodAutoscaler' || reference === undefined) return undefined;
   if (/type:\s*(AverageValue|Pods|Object|External)/.test(manifest.document.text)) return undefined; // these compare no requests
-  const [target] = around.named(reference.kind, reference.text, namespace);
-  const containers = target?.facts.pods.flatMap((pod) => pod.withoutRequests) ?? [];
-  if (target === undefined || containers.length === 0) return undefined;
-  const by = target.start - manifest.start; // the edits are offsets into the autoscaler's own document
-  const edits = containers.map((container) => {
-    const edit = insertField(target.document.text, container, ['resources: {requests: {cpu: 100m}}'], 'image');
-    return { ...edit, range: shiftRange(edit.range, by), file: target.file };
-  });
+  const target = referredTo(manifest, reference.kind, reference.text, around);
+  if (target === undefined) return undefined;
+  const { root } = target.facts;
+  const containers = [...specPath(reference.kind), 'containers'];
+  const item = mapsAt(target.document.yaml.contents, 'items').indexOf(root);
+  const base = item < 0 ? containers : ['items', item, ...containers];
+  const changes = itemsAt(root, ...containers).flatMap((container, index) =>
+    // Without a request, Kubernetes uses the limit.
+    ['requests', 'limits'].some((side) => scalarAt(container, 'resources', side, 'cpu') !== undefined)
+      ? []
+      : { path: [...base, index, 'resources', 'requests', 'cpu'], value: '100m' },
+  );
+  const isInPatch = () => around.builds.patches(manifest.file, { kind: reference.kind, name: reference.text }, 'cpu');
+  if (changes.length === 0 || isInPatch()) return undefined;
+  // The request may be there, below a misspelt field.
+  if (problemsOf(target.document, schema, translate).some(({ code }) => code === 'unknown-field')) return undefined;
   return warning(
     'not-there',
     reference.range,
@@ -270,7 +292,7 @@ function noRequests({ around, translate }: Check, manifest: KnownManifest) {
       reference.kind,
       quote(reference.text),
     ),
-    { title: translate('Request CPU in {0}', reference.text), edits },
+    fieldFix(translate('Request CPU in {0}', reference.text), manifest, target, changes),
   );
 }
 

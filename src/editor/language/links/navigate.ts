@@ -1,11 +1,19 @@
+import { addTo } from '../../../base/index.ts';
+import { documentAt, type PlacedDocument } from '../documents/document.ts';
+import { keyText, mergedPairs } from '../documents/nodes.ts';
+import { mayBeOfChart } from '../documents/purpose.ts';
 import { shiftRange, type TextRange } from '../problem.ts';
-import type { Label, Word } from './facts.ts';
+import type { Builds } from './builds.ts';
+import { followPath, scalarAt } from './follow-path.ts';
+import { leavesOf, type Mention, mentionsIn } from './mentions.ts';
+import { manifestTitle } from './nearest.ts';
 import { isSameNamespace, type KnownManifest, type Neighbourhood } from './neighbourhood.ts';
+import { folderOf, isKustomizationFile } from './paths.ts';
 
-/** A word in a file. */
-export interface Location {
+/** A mention in a file. Its range has offsets into the file. */
+export interface Location extends Mention {
   readonly file: string;
-  readonly range: TextRange;
+  readonly placed: PlacedDocument;
 }
 
 /** A name or a label, with every place that means the same. */
@@ -17,62 +25,124 @@ export interface SharedWord {
   readonly definitions: readonly Location[];
   /** All places, with the definitions. */
   readonly places: readonly Location[];
+  /** True if the definitions are copies in several folders that are equally near. */
+  readonly isAmbiguous: boolean;
 }
 
 /** Finds the name or label at an offset of a file. */
 export function wordAt(around: Neighbourhood, file: string, offset: number): SharedWord | undefined {
-  const isHere = ({ range }: Word, start: number) => offset >= range.start + start && offset <= range.end + start;
-  for (const manifest of around.manifests) {
-    if (manifest.file !== file) continue;
-    const { start, facts } = manifest;
-    if (facts.name !== undefined && isHere(facts.name, start))
-      return nameWord(around, manifest, facts.name, facts.kind, facts.namespace);
-    const reference = facts.references.find((word) => isHere(word, start));
-    if (reference !== undefined)
-      return nameWord(around, manifest, reference, reference.kind, reference.namespace ?? facts.namespace);
-    const label = facts.labels.find((word) => isHere(word, start));
-    if (label !== undefined) return labelWord(around, manifest, label);
-  }
-  return undefined;
-}
-
-function nameWord(
-  around: Neighbourhood,
-  at: KnownManifest,
-  word: Word,
-  kind: string,
-  namespace: string | undefined,
-): SharedWord {
-  const definitions = around
-    .named(kind, word.text, namespace)
-    .flatMap((manifest) => (manifest.facts.name === undefined ? [] : place(manifest, manifest.facts.name)));
-  const references = around.manifests.flatMap((manifest) =>
-    manifest.facts.references
-      .filter((other) => other.kind === kind && other.text === word.text)
-      .filter((other) => isSameNamespace(other.namespace ?? manifest.facts.namespace, namespace))
-      .map((other) => place(manifest, other)),
+  const { builds, files } = around;
+  const placed = documentAt(files.find(([other]) => other === file)?.[1] ?? [], offset);
+  const at =
+    placed && locationsIn(file, placed, builds).find(({ range }) => offset >= range.start && offset <= range.end);
+  if (at === undefined || at.text === '' || at.subjects.length === 0) return undefined;
+  const all = locationsOf(at.text, around);
+  const candidates = all.filter((other) => other.isDefinition && isAlike(at, other));
+  const meant = meantBy(file, candidates, builds);
+  // A use may leave the kind or the namespace open, and its definition settles them.
+  const origin = at.isDefinition ? at : (meant.find(({ namespace }) => namespace === at.namespace) ?? meant[0] ?? at);
+  const linked = linkedTo(
+    file,
+    all.filter((other) => isAlike(origin, other)),
+    around,
   );
-  return { ...wordIn(at, word), definitions, places: [...definitions, ...references] };
+  const taken = new Set(linked.flatMap(({ isDefinition, namespace }) => (isDefinition ? [namespace] : [])));
+  const places = linked.filter(
+    ({ namespace }) => isLabel(at) || namespace === origin.namespace || !taken.has(namespace),
+  );
+  const isAmbiguous = areCopies(file, meant, builds);
+  const definitions = isAmbiguous ? meant : places.filter(({ isDefinition }) => isDefinition);
+  return { range: at.range, text: at.text, definitions, places, isAmbiguous };
 }
 
-function labelWord(around: Neighbourhood, at: KnownManifest, label: Label): SharedWord {
-  const uses = around.manifests
-    .filter((manifest) => isSameNamespace(manifest.facts.namespace, at.facts.namespace))
-    .flatMap((manifest) =>
-      manifest.facts.labels
-        .filter((other) => other.key === label.key && other.text === label.text)
-        .map((other) => ({ place: place(manifest, other), isSelector: other.isSelector })),
-    );
-  return {
-    ...wordIn(at, label),
-    definitions: uses.flatMap((use) => (use.isSelector ? [] : use.place)),
-    places: uses.map((use) => use.place),
+/** All names and labels with this text. */
+export function locationsOf(text: string, { files, builds }: Neighbourhood): readonly Location[] {
+  return files
+    .flatMap(([file, documents]) =>
+      documents.flatMap((placed) => (placed.document.text.includes(text) ? locationsIn(file, placed, builds) : [])),
+    )
+    .filter((location) => location.text === text);
+}
+
+/** False for the name of an object. */
+export const isLabel = ({ subjects }: Mention): boolean => subjects[0]?.endsWith('=') === true;
+
+/** True if two mentions can be of the same kind or label, in the same namespace. */
+export function isAlike(a: Mention, b: Mention): boolean {
+  if (!isSameNamespace(a.namespace, b.namespace) || isLabel(a) !== isLabel(b)) return false;
+  return a.subjects.some((one) => b.subjects.some((other) => one === other || one === '*' || other === '*'));
+}
+
+function locationsIn(file: string, placed: PlacedDocument, builds: Builds): readonly Location[] {
+  const { document, start } = placed;
+  const [isKustomization, isPatch] = [isKustomizationFile(file), builds.isPatch(file)];
+  if (!document.isManifest && !isKustomization && !isPatch) return [];
+  if (mayBeOfChart(file) && document.text.includes('{{')) return [];
+  return leavesOf(document, isKustomization)
+    .flatMap((leaf) => mentionsIn(leaf, document.text))
+    .map((mention) => ({
+      ...mention,
+      file,
+      placed,
+      range: shiftRange(mention.range, start),
+      isDefinition: mention.isDefinition && !isPatch && !mention.isInlinePatch,
+    }));
+}
+
+/** The places of a file, and of all files that a chain of uses and their definitions joins to it. */
+function linkedTo(start: string, places: readonly Location[], around: Neighbourhood): readonly Location[] {
+  const { builds } = around;
+  const definitions = places.filter(({ isDefinition }) => isDefinition);
+  // A Service often has the label itself, but looks for it on pods.
+  const ofPods = definitions.filter(
+    ({ path }) => /^(Pod|Kustomization)$/.test(path[0] ?? '') || path.includes('template'),
+  );
+  const targets = ofPods.length > 0 && ofPods.every(isLabel) ? ofPods : definitions;
+  const byFile = new Map<string, Location[]>();
+  for (const place of places) addTo(byFile, place.file, place);
+  const links = new Map<string, string[]>();
+  const link = (file: string, others: readonly { readonly file: string }[]): void => {
+    for (const other of new Set(others.map((each) => each.file))) {
+      addTo(links, file, other);
+      addTo(links, other, file);
+    }
   };
+  for (const [file, own] of byFile) {
+    const meant = targets.length > 0 ? meantBy(file, targets, builds) : builds.nearest(file, places);
+    if (!areCopies(file, meant, builds)) link(file, meant);
+    const near = new Set(meant.map(ownerOf));
+    const selected = own.flatMap((place) => selectedBy(place, around));
+    link(
+      file,
+      selected.filter((other) => !near.has(manifestTitle(other))),
+    );
+  }
+  const reached = new Set([start]);
+  for (const file of reached) for (const other of links.get(file) ?? []) reached.add(other);
+  return places.filter(({ file }) => reached.has(file));
 }
 
-const wordIn = ({ start }: KnownManifest, { text, range }: Word) => ({ text, range: shiftRange(range, start) });
+/** A selector with several labels may pass over nearer pods that have only this one. */
+function selectedBy(place: Location, around: Neighbourhood): readonly KnownManifest[] {
+  if (place.isDefinition || !isLabel(place) || followPath(place.root, 'spec', 'template') !== null) return [];
+  const labels = mergedPairs(place.parent).map((pair) => ({ key: keyText(pair), text: scalarAt(pair.value) ?? '' }));
+  const others = labels.filter(({ key }) => key !== place.path.at(-1));
+  if (others.length === 0) return [];
+  const selected = around.builds.nearest(place.file, around.workloadsWith([...others, ...labels], place.namespace));
+  return selected.length === 1 ? selected : [];
+}
 
-const place = ({ file, start }: KnownManifest, { range }: Word): Location => ({
-  file,
-  range: shiftRange(range, start),
-});
+/** The nearest definitions. An object of the file itself hides its copies in other files. */
+function meantBy(file: string, definitions: readonly Location[], builds: Builds): readonly Location[] {
+  const own = new Set(definitions.filter((other) => other.file === file).map(ownerOf));
+  return builds.nearest(file, definitions).filter((other) => other.file === file || !own.has(ownerOf(other)));
+}
+
+/** True if one object is in several folders, and no kustomization joins them to the file. */
+function areCopies(file: string, definitions: readonly Location[], builds: Builds): boolean {
+  const loose = definitions.filter((other) => !builds.areTogether(file, other.file));
+  return new Set(loose.map((other) => folderOf(other.file) + ownerOf(other))).size > new Set(loose.map(ownerOf)).size;
+}
+
+const ownerOf = (place: Location): string =>
+  isLabel(place) ? `${place.path[0]} ${scalarAt(place.root, 'metadata', 'name')}` : `${place.subjects[0]}`;

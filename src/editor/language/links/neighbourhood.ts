@@ -1,6 +1,6 @@
-import type { ManifestDocument, PlacedDocument } from '../documents/document.ts';
+import type { ManifestDocument } from '../documents/document.ts';
 import { type Facts, factsOf } from './facts.ts';
-import { readKustomization } from './kustomization.ts';
+import { Builds, type KnownFiles } from './builds.ts';
 import { mayBeOfChart } from '../documents/purpose.ts';
 import type { SchemaSource } from '../schema/schema.ts';
 
@@ -25,16 +25,14 @@ export interface KnownManifest {
 
 /** All manifests of the open files and their folders, with quick ways to find them. */
 export interface Neighbourhood {
+  readonly files: KnownFiles;
+  readonly builds: Builds;
   readonly manifests: readonly KnownManifest[];
   /** The files with a manifest whose pods are unknown: its YAML is broken, or its kind or apiVersion is not known. */
   readonly unreadable: ReadonlySet<string>;
   /** Finds manifests by kind and name. */
   named(kind: string, name: string, namespace: string | undefined): readonly KnownManifest[];
   ofKind(kind: string): readonly KnownManifest[];
-  /** True for an object that kustomize makes. */
-  isGenerated(kind: string, name: string): boolean;
-  /** True for a file with a kustomize patch, which has only some fields of its objects. */
-  isPatch(file: string): boolean;
   /** Finds the manifests whose pods have all labels. */
   workloadsWith(
     labels: readonly { readonly key: string; readonly text: string }[],
@@ -44,18 +42,14 @@ export interface Neighbourhood {
 
 /** Reads the facts of all documents. Those of unchanged documents are known already. */
 export function createNeighbourhood(
-  files: Iterable<readonly [file: string, documents: readonly PlacedDocument[]]>,
+  files: KnownFiles,
   schema: SchemaSource,
+  builds: Builds = new Builds(files),
 ): Neighbourhood {
   const manifests: KnownManifest[] = [];
   const unreadable = new Set<string>();
-  const patches = new Set<string>();
-  const generated = new Set<string>();
   for (const [file, documents] of files) {
     const mayBeTemplate = mayBeOfChart(file);
-    const kustomization = readKustomization(file, documents);
-    for (const patch of kustomization?.patches ?? []) patches.add(patch);
-    for (const { kind, name } of kustomization?.generated ?? []) generated.add(`${kind}/${name}`);
     for (const { start, document } of documents) {
       if (mayBeTemplate && document.text.includes('{{')) continue;
       const found = factsOf(document, schema);
@@ -68,6 +62,8 @@ export function createNeighbourhood(
   const byKind = new Map<string, KnownManifest[]>();
   for (const manifest of manifests) push(byKind, manifest.facts.kind, manifest);
   return {
+    files,
+    builds,
     manifests,
     unreadable,
     named: (kind, name, namespace) =>
@@ -75,8 +71,6 @@ export function createNeighbourhood(
         ({ facts }) => facts.kind === kind && facts.name?.text === name && isSameNamespace(facts.namespace, namespace),
       ),
     ofKind: (kind) => byKind.get(kind) ?? [],
-    isGenerated: (kind, name) => generated.has(`${kind}/${name}`),
-    isPatch: (file) => patches.has(file),
     workloadsWith(labels, namespace) {
       const [first] = labels;
       if (first === undefined) return [];

@@ -2,7 +2,7 @@ import { stringifyObject } from '../documents/stringify.ts';
 import { findKind, resolvePath, type SchemaSource, shortName } from '../schema/schema.ts';
 import { referenceFields, selectorFields } from './facts.ts';
 import { itemsAt, type NodePath, scalarAt } from './follow-path.ts';
-import { declaredPortsOf, manifestTitle, nearestTo, preferFolderOf, workloadsBehind } from './nearest.ts';
+import { declaredPortsOf, manifestTitle, nearestTo, workloadsBehind } from './nearest.ts';
 import { isSameNamespace, type KnownManifest, type Neighbourhood } from './neighbourhood.ts';
 import { isPortNumber } from './port-facts.ts';
 
@@ -38,7 +38,7 @@ function offersFor(field: string, own: KnownManifest, path: NodePath, around: Ne
   const { root, namespace, labels, pods } = own.facts;
   const sibling = (key: string): string | undefined => scalarAt(root, ...path.slice(0, -1), key);
   const near = (manifests: readonly KnownManifest[], within = namespace): readonly KnownManifest[] =>
-    preferFolderOf(
+    around.builds.nearest(
       own.file,
       manifests.filter(({ facts }) => isSameNamespace(facts.namespace, within)),
     );
@@ -58,7 +58,7 @@ function offersFor(field: string, own: KnownManifest, path: NodePath, around: Ne
     );
   if (field.startsWith('ServiceBackendPort.')) {
     const services = around.named('Service', scalarAt(root, ...path.slice(0, -2), 'name') ?? '', namespace);
-    return nearestTo(own.file, services).flatMap((other) =>
+    return nearestTo(own.file, services, around).flatMap((other) =>
       other.facts.servicePorts.map(({ name, port }): Offer => [path.at(-1) === 'name' ? name : toPort(port), other]),
     );
   }

@@ -15,7 +15,7 @@ export function findMisspelledRules({ kind, root }: Facts, translate: Translate)
     severity: 'warning',
     code: 'not-there',
     message: withMeant(message, meant, translate),
-    fix: changeTo(range, meant || '""', translate),
+    fix: changeTo(range, meant, translate),
   });
   return mapsAt(root, 'rules').flatMap((rule) => {
     const [groups, resources] = [wordsAt(rule, 'apiGroups'), wordsAt(rule, 'resources')];

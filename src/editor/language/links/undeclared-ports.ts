@@ -4,7 +4,7 @@ import { rangeOf, valueOf } from '../documents/nodes.ts';
 import { insertField } from '../fixes/field-edits.ts';
 import { changeTo, type Fix, type Problem, type Translate } from '../problem.ts';
 import { followPath, scalarAt } from './follow-path.ts';
-import { declaredPortsOf, isSameFolder, workloadsBehind } from './nearest.ts';
+import { declaredPortsOf, isPatched, isSameFolder, workloadsBehind } from './nearest.ts';
 import type { KnownManifest, Neighbourhood } from './neighbourhood.ts';
 import { type ContainerFacts, isPortNumber, leadsTo, type ServicePortFacts } from './port-facts.ts';
 
@@ -51,7 +51,10 @@ export function findUndeclaredPorts(
     const problem: Problem = { range, severity: 'warning', code: 'not-there', message };
     if (meant === undefined || others.length > 0 || !declaresImagePorts) return [problem];
     return [
-      { ...problem, fix: isDefault ? addTarget(service, port, meant, translate) : changeTo(range, meant, translate) },
+      {
+        ...problem,
+        fix: isDefault ? addTarget(service, port, meant, translate) : changeTo(range, Number(meant), translate),
+      },
     ];
   });
 }
@@ -59,9 +62,6 @@ export function findUndeclaredPorts(
 /** False for a Service that is only a DNS name. Its clients choose the port themselves. */
 export const isProxied = ({ facts }: KnownManifest): boolean =>
   scalarAt(facts.root, 'spec', 'clusterIP') !== 'None' && scalarAt(facts.root, 'spec', 'type') !== 'ExternalName';
-
-const isPatched = ({ facts }: KnownManifest, around: Neighbourhood): boolean =>
-  around.named(facts.kind, facts.name?.text ?? '', facts.namespace).some(({ file }) => around.isPatch(file));
 
 function imagePortsOf({ image }: ContainerFacts): readonly string[] {
   const port = usualPortOf({ name: '', image });

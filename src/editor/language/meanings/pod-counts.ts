@@ -67,7 +67,7 @@ export function explainBudget(subject: Subject): Paragraphs {
   const selector = readSelector({ ...subject, path: ['spec', 'selector'] });
   const selected = selector === undefined ? [] : selectedWorkloads(selector, subject);
   // Several files may have versions of one workload. The nearest count, if they agree.
-  const nearest = nearestTo(manifest.file, selected);
+  const nearest = nearestTo(manifest.file, selected, subject.around());
   const replicas = new Map([...selected, ...nearest].map((each) => [manifestTitle(each), replicasOf(each)]));
   if (nearest.some((each) => replicasOf(each) !== replicas.get(manifestTitle(each)))) return [];
   const total = [...replicas.values()].reduce((sum, count) => sum + count, 0);

@@ -1,6 +1,6 @@
 import { isMap } from 'yaml';
 import { followPath, scalarAt } from '../links/follow-path.ts';
-import { declaredPortsOf, manifestTitle, nearestTo, preferFolderOf, workloadsBehind } from '../links/nearest.ts';
+import { declaredPortsOf, manifestTitle, nearestTo, workloadsBehind } from '../links/nearest.ts';
 import { isSameNamespace, type KnownManifest } from '../links/neighbourhood.ts';
 import {
   type DeclaredPort,
@@ -39,6 +39,7 @@ export function explainBackend(subject: Subject): Paragraphs {
   const service = nearestTo(
     manifest.file,
     around().named('Service', scalarAt(backend, 'name') ?? '', manifest.facts.namespace),
+    around(),
   ).at(-1);
   const port = service?.facts.servicePorts.find(({ name, port }) => wanted === port || wanted === name);
   if (wanted === undefined || service === undefined || port === undefined) return [];
@@ -55,14 +56,16 @@ export function explainContainerPort({ manifest, path, around, translate }: Subj
     scalarAt(facts.root, 'spec', 'type') !== 'ExternalName' &&
     isSameNamespace(facts.namespace, namespace) &&
     facts.selector.every(({ key, text }) => pods[0]?.labels.get(key) === text);
-  const routes = preferFolderOf(manifest.file, around().ofKind('Service').filter(selectsPod)).flatMap((service) =>
-    service.facts.servicePorts
-      .filter((own) => leadsTo(own, port))
-      .map(
-        (own) =>
-          `${serviceHop(service, isProxied(service) ? own.port : port.number, translate)} → ${containerHop(port, translate)}`,
-      ),
-  );
+  const routes = around()
+    .builds.nearest(manifest.file, around().ofKind('Service').filter(selectsPod))
+    .flatMap((service) =>
+      service.facts.servicePorts
+        .filter((own) => leadsTo(own, port))
+        .map(
+          (own) =>
+            `${serviceHop(service, isProxied(service) ? own.port : port.number, translate)} → ${containerHop(port, translate)}`,
+        ),
+    );
   return firstFew(routes, translate);
 }
 

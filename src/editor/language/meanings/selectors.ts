@@ -2,7 +2,7 @@ import { isMap, isSeq, type Node } from 'yaml';
 import { type LabelSelector, type Selector, selectorOf, StatusError } from '../../../kubernetes/api/index.ts';
 import { keyText, mergedPairs } from '../documents/nodes.ts';
 import { followPath, itemsAt, scalarAt } from '../links/follow-path.ts';
-import { manifestTitle, preferFolderOf } from '../links/nearest.ts';
+import { manifestTitle } from '../links/nearest.ts';
 import { isSameNamespace, type KnownManifest } from '../links/neighbourhood.ts';
 import { firstFew, inlineCode, type Paragraphs, type Subject } from './subject.ts';
 
@@ -70,7 +70,7 @@ export function selectedWorkloads(selector: Selector, { manifest, around }: Subj
     facts.pods[0] !== undefined &&
     isSameNamespace(facts.namespace, namespace) &&
     selector.matches(Object.fromEntries(facts.pods[0].labels));
-  return preferFolderOf(manifest.file, candidates.filter(matches));
+  return around().builds.nearest(manifest.file, candidates.filter(matches));
 }
 
 const stringsIn = (list: Node | null): readonly string[] =>

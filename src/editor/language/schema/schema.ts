@@ -15,6 +15,10 @@ export interface SchemaSource {
   readonly guide?: (type: string, field: string) => Promise<string | undefined>;
   /** The errors that the rules of an object's kind find, beyond its fields' types. Absent: there are no rules. */
   readonly fieldErrors?: (object: unknown) => readonly FieldError[];
+  /** True for a kustomize patch. It needs no field, and may have directives such as `$patch`. */
+  readonly isPatch?: boolean;
+  /** True if kustomize gives the workloads a selector. */
+  readonly getsSelector?: boolean;
 }
 
 /** A kind that can be used in manifests. */
