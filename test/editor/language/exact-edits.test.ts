@@ -1,0 +1,191 @@
+/** The law of all edits, on random projects. SEED runs one case, and SEEDS sets their number. */
+import { isDeepStrictEqual } from 'node:util';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { formatFile } from '../../../src/editor/language/format/format-file.ts';
+import { readManifestDocuments } from '../../../src/formats/index.ts';
+import { edited, openProject, type Project } from './project.ts';
+import { type Pick, rightObjects, withMistake, writeProject } from './random-projects.ts';
+import { fileSlips, goodFiles, lineSlips } from './slips.ts';
+
+const seedCount = Number(process.env['SEEDS'] ?? (process.env['LONG'] === '1' ? 5000 : 80));
+const seeds = process.env['SEED'] ? [Number(process.env['SEED'])] : [...Array(seedCount).keys()];
+
+interface Difference {
+  readonly path: string;
+  readonly from: unknown;
+  readonly to: unknown;
+}
+
+const isTree = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
+
+function differences(from: unknown, to: unknown, path = ''): readonly Difference[] {
+  if (!isTree(from) || !isTree(to) || Array.isArray(from) !== Array.isArray(to))
+    return from === to ? [] : [{ path, from, to }];
+  return Object.keys({ ...from, ...to }).flatMap((key) => differences(from[key], to[key], `${path}.${key}`));
+}
+
+/** Throws if a file does not parse. */
+const valuesOf = (project: Project): readonly unknown[] =>
+  Object.values(project).flatMap((text) => [...readManifestDocuments(text)]);
+
+function problemsOf(project: Project) {
+  const workspace = openProject(project);
+  return Object.keys(project).flatMap((file) =>
+    workspace
+      .problems(file)
+      .map((problem, _, all) => ({ ...problem, file, fixes: () => workspace.fixes(file, problem, all) })),
+  );
+}
+
+/** True if the title of a fix announces one of its differences. */
+function announces(title: string, { path, from, to }: Difference, all: readonly Difference[]): boolean {
+  const isMoved = all.some((other) => isDeepStrictEqual([other.from, other.to], [to, from]));
+  const written = `${path}${JSON.stringify(to)}`.replace(/\W/g, '');
+  if (title.startsWith('Change to ')) return isMoved || title.replaceAll('"', '').endsWith(` ${to}`);
+  if (title === 'Add a dash') return isDeepStrictEqual([from], to);
+  if (title.startsWith('Add ')) return !from && written.endsWith(title.slice(4).replace(/\W/g, ''));
+  if (title.startsWith('Request CPU')) return !from && written.endsWith('resourcesrequestscpu100m');
+  if (title.startsWith('Give the pods')) return written.includes('templatemetadatalabels') && to !== undefined;
+  if (title.startsWith('Give the selector')) return written.includes('selectormatchLabels') && to !== undefined;
+  return isMoved || String(from) === String(to);
+}
+
+function expectSameLayout(before: Project, after: Project): void {
+  const layoutOf = (text: string) => [text.match(/# note/g)?.length, /(?<!\r)\n/.test(text), /\r(?!\n)/.test(text)];
+  expect(Object.values(after).map(layoutOf), 'comments and line ends').toEqual(Object.values(before).map(layoutOf));
+}
+
+function checkFixes(project: Project, done: Set<string>): void {
+  const problems = problemsOf(project);
+  for (const { fixes, file, message } of problems)
+    for (const fix of fixes()) {
+      const after = edited(project, file, fix.edits);
+      const about = `${fix.title} (${message.split('\n')[0]})`;
+      const isNewService = (object: any) => object?.spec?.clusterIP === 'None';
+      const changed = differences(
+        valuesOf(project),
+        valuesOf(after).filter((object) => !isNewService(object)),
+      );
+      expect(
+        changed.filter((one) => !announces(fix.title, one, changed)),
+        about,
+      ).toEqual([]);
+      if (!/^(Give|Request)/.test(fix.title))
+        expect(changed.filter(({ to }) => to !== undefined).length, about).toBeLessThanOrEqual(problems.length);
+      expectSameLayout(project, after);
+
+      const left = problemsOf(after);
+      const count = (list: typeof problems) => list.filter((other) => other.message === message).length;
+      expect(count(left), about).toBeLessThan(count(problems));
+      const added = left.filter(
+        (one) => one.severity === 'error' && !problems.some((old) => old.message === one.message),
+      );
+      // A later step of the checks may find that more is missing.
+      expect(
+        added.filter((one) => !one.message.includes('Required value')).map((one) => one.message),
+        about,
+      ).toEqual([]);
+      done.add(fix.title.split(' ')[0] ?? '');
+    }
+}
+
+function checkFixAll(project: Project): void {
+  const workspace = openProject(project);
+  for (const [file, text] of Object.entries(project)) {
+    const isOffered = workspace
+      .problems(file)
+      .some(
+        (problem, _, all) =>
+          problem.severity === 'error' &&
+          workspace.fixes(file, problem, all).some((fix) => fix === problem.fix && !fix.isManual),
+      );
+    const fixed = workspace.fixAll(file, text);
+    expect(fixed !== text, `Fix all in ${file}`).toBe(isOffered);
+    expect(valuesOf({ fixed }).length).toBe(valuesOf({ text }).length);
+  }
+}
+
+function checkFormat(project: Project): void {
+  for (const text of Object.values(project)) {
+    const formatted = formatFile(text, false);
+    expect(valuesOf({ formatted }), 'Format').toEqual(valuesOf({ text }));
+    if (/ two$/.test(text)) expect(formatted, 'a last block scalar').toMatch(/ two$/);
+    expectSameLayout({ text }, { formatted });
+  }
+}
+
+/** How often the app has each name or label. */
+const words = [
+  { pattern: /kind: \W*Service[^]*?(?=store)/, from: 'store', count: 3 },
+  { pattern: /kind: \W*Deployment[^]*?(?=store)/, from: 'store', count: 2 },
+  { pattern: /(?=settings)/, from: 'settings', count: 2 },
+  { pattern: /version: [^]*?(?=\b1)/, from: '1', count: 4 },
+];
+
+function checkRename(pick: Pick, done: Set<string>): void {
+  const other = writeProject('week1', rightObjects, pick);
+  const project = { ...other, ...writeProject('week2', rightObjects, pick) };
+  const { pattern, from, count } = pick(words);
+  const to = pick(count === 3 ? ['front', 'no'] : ['front', 'no', '2', '1.10', 'null']);
+  const found = pattern.exec(project['week2/a.yaml'] ?? '');
+  if (found === null) return;
+  const result = openProject(project).rename('week2/a.yaml', found.index + found[0].length, to);
+  const after = edited(project, '', 'edits' in result ? result.edits : expect.fail(result.refusal));
+  expect(after).toMatchObject(other);
+  expect(differences(valuesOf(project), valuesOf(after)), 'Rename').toMatchObject(Array(count).fill({ from, to }));
+  expect(problemsOf(after), 'Rename').toEqual([]);
+  expectSameLayout(project, after);
+  done.add('Rename');
+}
+
+/** A text that does not parse has no values to keep, so those from before the slip count. */
+function checkSyntaxFixes(pick: Pick): void {
+  const good = pick(goodFiles);
+  const lines = good.trimEnd().split('\n');
+  const slip = pick([...lineSlips, ...fileSlips].filter(({ isUndone }) => isUndone));
+  const text = `${slip.make(lines, pick([...lines.keys()])).join('\n')}\n`;
+  const fixed = openProject({ text }).fixAll('text', text);
+  expect(valuesOf({ fixed }).filter(isTree), slip.name).toEqual(valuesOf({ good }));
+}
+
+/** Fix all must give the right app again after a removed apiVersion, or a line that is there twice. */
+function checkRewrites(pick: Pick): void {
+  const [deployment, , ingress] = structuredClone(rightObjects) as any[];
+  deployment.apiVersion = ingress.apiVersion = 'extensions/v1beta1';
+  delete deployment.spec.selector;
+  const path = pick([{}, { path: '/' }]);
+  ingress.spec.rules[0].http.paths = [{ ...path, backend: { serviceName: 'store', servicePort: 81 } }];
+  const objects = pick([rightObjects, rightObjects.with(0, deployment).with(2, ingress)]);
+  const written = writeProject('app', objects, pick)['app/a.yaml'] ?? '';
+  const line = pick(['', ...(written.match(/^ +(?:image|replicas|port|app): [\w:.]+\r?\n(?! *[}\]])/gm) ?? [])]);
+  const text = written.replace(`\n${line}`, `\n${line}${line}`);
+  const fixed = openProject({ text }).fixAll('text', text);
+  expect(valuesOf({ fixed }), 'Fix all').toEqual(rightObjects.slice(0, valuesOf({ written }).length));
+  expectSameLayout({ text }, { fixed });
+}
+
+it('every fix, rename and format changes only what it says', () => {
+  const done = new Set<string>();
+  const failures = seeds.flatMap((seed) => {
+    const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 2000 });
+    let used = 0;
+    const pick: Pick = (items) => items[(numbers[used++ % numbers.length] ?? 0) % items.length] as never;
+    const project = writeProject('app', withMistake(pick), pick);
+    if (seeds.length === 1) console.log(Object.values(project).join('\n=====\n'));
+    try {
+      checkFixes(project, done);
+      checkFixAll(seed % 2 === 0 ? project : { ...project, 'app/kustomization.yaml': 'patches: [{path: a.yaml}]' });
+      checkFormat(project);
+      if (seed % 4 === 0) checkRename(pick, done);
+      if (seed % 4 === 1) checkSyntaxFixes(pick);
+      if (seed % 4 === 2) checkRewrites(pick);
+      return [];
+    } catch (error: any) {
+      return `SEED=${seed} ${error.message} ${JSON.stringify(error.actual)}`;
+    }
+  });
+  expect(failures).toEqual([]);
+  if (seeds.length > 1)
+    expect([...done]).toEqual(expect.arrayContaining(['Add', 'Change', 'Give', 'Rename', 'Request']));
+}, 1_800_000);
