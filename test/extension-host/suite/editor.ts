@@ -147,6 +147,30 @@ describe('the editor, before anything is applied', () => {
     assert.equal(both.getText(), `${deployment.replaceAll('app: editor', 'app: author')}---\n${service('author')}`);
   });
 
+  it('finds the base of a patch beyond 200 nearer files', async () => {
+    const write = (name: string, text: string) =>
+      vscode.workspace.fs.writeFile(file(`crowd/${name}`), Buffer.from(text));
+    try {
+      await Promise.all(Array.from({ length: 210 }, (_, index) => write(`prod/${index}.yaml`, 'a: b')));
+      await write('base/Kustomization', 'resources: [web.yml]');
+      await write('base/web.yml', deployment);
+      await write('prod/kustomization.yaml', 'resources: [../base]\npatches: [{path: patch.yaml}]');
+      await write('prod/patch.yaml', deployment.replace(/spec:[^]*/, 'spec: {replicas: 2}'));
+      const patch = await vscode.workspace.openTextDocument(file('crowd/prod/patch.yaml'));
+      await eventually('the base', async () => {
+        const found = await vscode.commands.executeCommand<vscode.Location[]>(
+          'vscode.executeDefinitionProvider',
+          patch.uri,
+          new vscode.Position(3, 9),
+        );
+        return found.some(({ uri }) => uri.path.endsWith('base/web.yml'));
+      });
+      await eventually('no problem', () => problemsOf(patch).length === 0);
+    } finally {
+      await vscode.workspace.fs.delete(file('crowd'), { recursive: true });
+    }
+  });
+
   it('fades the status of a live object, and describes an object again when it changes', async () => {
     const store = await client();
     const uri = vscode.Uri.parse('drydock:/cluster/namespaces/default.yaml');
