@@ -128,6 +128,7 @@ patches:
 
   it.each<[Project, string, RegExp]>([
     [{ a: service('@') }, 'My Shop', /Invalid value: "My Shop"/],
+    [{ a: service('@'), b: `${ingress('web')}\tc: [` }, 'shop', /^Fix the YAML of b first/],
     [{ a: service('@') }, '', /name is missing/],
     [{ a: service('@'), b: service('shop') }, 'shop', /^Another object is already called "shop"/],
     [{ a: ingress('@'), 'w1/s': service('web'), 'w2/s': service('web') }, 'shop', /^Several folders define "web"/],

@@ -1,5 +1,5 @@
 import { isAlias } from 'yaml';
-import { addTo } from '../../../base/index.ts';
+import { addTo, baseName } from '../../../base/index.ts';
 import type { PlacedDocument } from '../documents/document.ts';
 import { resolved } from '../documents/nodes.ts';
 import { flowOf, quotedLike } from '../documents/stringify.ts';
@@ -8,7 +8,7 @@ import { quote, shiftRange, type TextEdit, type Translate } from '../problem.ts'
 import { leavesOf } from './mentions.ts';
 import { isAlike, isLabel, type Location, locationsOf, type SharedWord } from './navigate.ts';
 import type { Neighbourhood } from './neighbourhood.ts';
-import { folderOf, isKustomizationFile } from './paths.ts';
+import { folderOf, isKustomizationFile, pathOfUri } from './paths.ts';
 
 /** Edits, each with its file, or the reason why there are none. */
 export type Renaming = { readonly edits: readonly TextEdit[] } | { readonly refusal: string };
@@ -19,6 +19,11 @@ export function rename(word: SharedWord, name: string, around: Neighbourhood, tr
   if (word.isAmbiguous)
     return { refusal: translate('Several folders define {0}. Rename it where it is defined.', quote(word.text)) };
   if (isTaken(word, name, around)) return { refusal: translate('Another object is already called {0}.', quote(name)) };
+  const broken = word.places.find(({ placed }) => placed.document.yaml.errors.length > 0);
+  if (broken !== undefined)
+    return {
+      refusal: translate('Fix the YAML of {0} first, so that no use is missed.', baseName(pathOfUri(broken.file))),
+    };
   const byDocument = new Map<PlacedDocument, Location[]>();
   for (const place of word.places) addTo(byDocument, place.placed, place);
   const edits = [...byDocument].map(([placed, places]) => editsIn(placed, places, name));
