@@ -10,6 +10,7 @@ import { afterAll, beforeEach, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { buildRelease, hasReleases } from '../releases/build-release.ts';
 import {
+  checkNodeConfig,
   checkObjects,
   checkPastAndBackup,
   checkPod,
@@ -17,9 +18,10 @@ import {
   checkRaft,
   checkTools,
 } from '../releases/check-lab.ts';
-import { fillPostgres, fillRaft, fillStore, fillTools, noteObjects } from '../releases/fill-lab.ts';
+import { fillNodeConfig, fillPostgres, fillRaft, fillStore, fillTools, noteObjects } from '../releases/fill-lab.ts';
 import { practiseIn } from '../releases/practice.ts';
-import { type Release, recordedFile, releases, releasesSince } from '../releases/releases.ts';
+import { hasNodeConfig, type Release, recordedFile, releases, releasesSince } from '../releases/releases.ts';
+import { removeKeys } from '../releases/remove-keys.ts';
 import { StoredLab } from '../releases/stored-lab.ts';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { addRuntime } from '../../scripts/lesson/runtimes.ts';
@@ -33,8 +35,11 @@ beforeEach(({ skip }) => skip(!hasReleases, 'this clone lacks the released commi
 /** Packs a stopped lab without its keys. */
 function record(lab: StoredLab, release: Release, name: string, parts: readonly string[]): void {
   if (!isRecording) return;
-  const args = ['-c', '-z', '--owner=0', '--group=0', '--exclude=lab/pki', '--exclude=lab/lock*', '-f'];
-  execFileSync('tar', [...args, recordedFile(release, name), 'objects.json', ...parts], { cwd: lab.home });
+  const copy = lab.file('recorded');
+  for (const part of ['objects.json', ...parts]) cpSync(lab.file(part), path.join(copy, part), { recursive: true });
+  removeKeys(path.join(copy, 'lab'));
+  const args = ['-c', '-z', '--owner=0', '--group=0', '--exclude=lab/lock*', '-f'];
+  execFileSync('tar', [...args, recordedFile(release, name), 'objects.json', ...parts], { cwd: copy });
 }
 
 it('opens a lab of d8aef317, and loses nothing on the way back and forward', async () => {
@@ -84,6 +89,7 @@ it.each(releasesSince('b1c1bcab'))(
     const lab = new StoredLab(old);
     await lab.start(old);
     await fillStore(lab, 4);
+    if (hasNodeConfig(release)) await fillNodeConfig(lab);
     await fillTools(lab);
     await noteObjects(lab);
     await lab.stop();
@@ -93,6 +99,7 @@ it.each(releasesSince('b1c1bcab'))(
       await lab.start(program);
       await checkObjects(lab);
       await checkTools(lab);
+      if (hasNodeConfig(release)) await checkNodeConfig(lab);
       await noteObjects(lab, `turn-${index}`);
     }
     await checkPastAndBackup(lab);

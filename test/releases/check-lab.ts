@@ -23,6 +23,15 @@ export async function checkTools(lab: StoredLab): Promise<void> {
   expect(await lab.run('etcdctl get /mine/key')).toBe('/mine/key\n값\n');
 }
 
+/** The static pod comes first: it shows that the node has read its files at the start, without an ssh. */
+export async function checkNodeConfig(lab: StoredLab): Promise<void> {
+  expect(await lab.soon('kubectl exec static-node-2 -- hostname')).toBe('static-node-2\n');
+  expect(await lab.run('kubectl get node node-2 -o jsonpath={.status.capacity.pods}')).toBe('42');
+  expect(await lab.run('kubectl get nodeconfig node-2 -o jsonpath={.status.changedFiles[*]}')).toBe(
+    '/var/lib/kubelet/config.yaml',
+  );
+}
+
 /** Puts the cluster back, so it comes after the other checks. */
 export async function checkPastAndBackup(lab: StoredLab): Promise<void> {
   await lab.run('restore --revision', readFileSync(lab.file('revision'), 'utf8'));

@@ -54,6 +54,14 @@ export async function fillTools(lab: StoredLab): Promise<void> {
   await sleep(11_000); // a replaced log moves to the past after ten seconds
 }
 
+/** An edited configuration of a kubelet, and a static pod. */
+export async function fillNodeConfig(lab: StoredLab): Promise<void> {
+  const pod = await lab.run('kubectl run static --image=nginx --dry-run=client -o json');
+  await lab.run('ssh node-2', `echo '${pod}' >/etc/kubernetes/manifests/static.json`);
+  await lab.run('ssh node-2', 'echo "maxPods: 42" >>/var/lib/kubelet/config.yaml; systemctl restart kubelet');
+  await lab.soon('kubectl exec static-node-2 -- true');
+}
+
 /** A table in PostgreSQL. Its files have several MB. */
 export async function fillPostgres(lab: StoredLab): Promise<void> {
   await lab.run('kubectl apply -f', manifest('postgres.yaml'));

@@ -1,12 +1,15 @@
 import path from 'node:path';
 
 /** The released commits, oldest first. To add one, see docs/testing.md. */
-export const releases = ['d8aef317', 'b1c1bcab', '3bbbc089', '28568722'] as const;
+export const releases = ['d8aef317', 'b1c1bcab', '3bbbc089', '28568722', '2bb8cc2a'] as const;
 
 export type Release = (typeof releases)[number];
 
 /** A release and all later ones. */
 export const releasesSince = (first: Release): readonly Release[] => releases.slice(releases.indexOf(first));
+
+/** True if a release's nodes follow their configuration files. */
+export const hasNodeConfig = (release: Release): boolean => releasesSince('2bb8cc2a').includes(release);
 
 /** The path of a file that was recorded from a release. */
 export const recordedFile = (release: Release, name: string): string =>

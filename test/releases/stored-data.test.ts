@@ -7,8 +7,8 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { carryOver, parseProgress, parseProgressFile } from '../../src/editor/lessons/index.ts';
 import { buildProgram } from '../tools/kubectl/cluster.ts';
-import { checkObjects, checkPastAndBackup, checkPod, checkTools } from './check-lab.ts';
-import { type Release, recordedFile, releasesSince } from './releases.ts';
+import { checkNodeConfig, checkObjects, checkPastAndBackup, checkPod, checkTools } from './check-lab.ts';
+import { hasNodeConfig, type Release, recordedFile, releasesSince } from './releases.ts';
 import { StoredLab } from './stored-lab.ts';
 
 const today = await buildProgram();
@@ -37,6 +37,7 @@ describe('a lab', { timeout: 120_000 }, () => {
     await lab.start(today);
     await checkObjects(lab);
     await checkTools(lab);
+    if (hasNodeConfig(release)) await checkNodeConfig(lab);
     await checkPastAndBackup(lab);
     expect(readdirSync(lab.file('lab', 'older-1', 'etcd'))).toEqual(firstFormatFiles(older.file('lab', 'etcd')));
   });
