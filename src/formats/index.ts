@@ -24,5 +24,6 @@ export { isYamlMap, setKey, type YamlMap, type YamlValue } from './yaml/values.t
 export { writeFloat, writeNumber } from './yaml/write-scalar.ts';
 export * from './yaml/write-yaml.ts';
 export { type Mark, YamlError } from './yaml/yaml-error.ts';
+export * from './administration.ts';
 export { parseSshCommand, type SshCommand } from './ssh-command.ts';
 export type * from './error-response.ts';

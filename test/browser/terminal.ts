@@ -204,8 +204,8 @@ async function onSystemShell(page: Page, step: Step): Promise<void> {
     await page.locator('.terminal-wrapper').first().waitFor({ state: 'detached' });
   };
   await step('a program that needs a console is typed into the system’s shell', async () => {
-    await terminal.enter(`sudo apt "it's here"`);
-    await terminal.shows(/[$#] sudo apt 'it'\\''s here'$/);
+    await terminal.enter(`ssh -V "it's here"`);
+    await terminal.shows(/[$#] ssh -V 'it'\\''s here'$/);
     await closeAll();
   });
   await step('a kubectl that fails in an ordinary terminal brings one offer', async () => {

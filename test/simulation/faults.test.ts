@@ -576,6 +576,22 @@ describe('A shell on a node', () => {
     expect(await inPod('other', 'cat /proc/1/comm; pgrep -c kubelet')).toBe('sleep\n0\n');
   });
 
+  it("says what it does not simulate of a machine's setup, and never pretends to have done it", async () => {
+    await start(1);
+    for (const [line, output] of Object.entries({
+      'sudo ufw disable': /no firewall.*\n127\n$/,
+      'swapoff --all': /no swap.*\n127\n$/,
+      'modprobe overlay': /kernel needs no setup.*\n127\n$/,
+      'sudo apt-mark hold kubelet': /software can't be changed.*\n127\n$/,
+      'sysctl --system': /kernel needs no setup.*\n1\n$/,
+      'sysctl -w net.ipv4.ip_forward=0': /lasts only for this session.*= 0\n0\n$/s,
+      'hostname other': /lasts only for this session.*\n0\n$/,
+      'mount -a': /disks can't be changed.*\n1\n$/,
+      'hostname -s': /^node-1\n0\n$/,
+    }))
+      expect.soft(await ssh(`${line} 2>&1; echo $?`), line).toMatch(output);
+  });
+
   it('refuses what it does not have', async () => {
     await start(1);
     const refusals = {

@@ -1,9 +1,14 @@
-import { labAddressKind } from '../../formats/index.ts';
+import { isNodePath, labAddressKind } from '../../formats/index.ts';
 import { parseSshCommand } from '../../formats/index.ts';
-import { computerPathAt, type Process, type Program } from '../../linux/kernel/index.ts';
+import { computerPathAt, type Process, type Program, unlessFileError } from '../../linux/kernel/index.ts';
 import { defineCommand, execCommand, wrapProgram } from '../../linux/lib/index.ts';
 import { type Layer, programs as labPrograms } from '../../images/index.ts';
-import { computerProgram, computerProgramName, drydockProgram, sendToConsole } from './computer/computer-programs.ts';
+import {
+  computerProgram,
+  computerProgramName,
+  drydockProgram,
+  refuseAdministration,
+} from './computer/computer-programs.ts';
 import type { TerminalContext } from './context.ts';
 import { createJq } from '../jq/index.ts';
 import { parseRequestCommand } from './request-command.ts';
@@ -57,7 +62,7 @@ export function terminalPrograms(context: TerminalContext, tools: ToolPool): Rea
     [
       'sudo',
       defineCommand({
-        summary: "Run a command. The lab's own need no more rights; others go to your system's terminal",
+        summary: "Run one of this terminal's own commands, with no more rights. For a node's, use ssh node-1",
         usage: '[-E] COMMAND [ARGUMENT]...',
         syntax: 'operands',
         run: (process) => sudo(context, process, programs),
@@ -118,7 +123,12 @@ async function help({ texts }: TerminalContext, process: Process): Promise<numbe
 function sudo(context: TerminalContext, process: Process, own: ReadonlyMap<string, Program>): ReturnType<Program> {
   const args = process.args.slice(process.args[1] === '-E' ? 2 : 1);
   const isOwn = args[0] === 'ssh' ? isForNode({ args }) : own.has(args[0] ?? '');
-  if (!isOwn || findInstalled(process, args[0] ?? '') !== undefined) return sendToConsole(context, process);
+  if (!isOwn || findInstalled(process, args[0] ?? '') !== undefined) return refuseAdministration(context, process);
+  const isMissingNodeFile = (arg: string): boolean =>
+    isNodePath(arg) && unlessFileError(() => process.system.files.find(arg)) === undefined;
+  // Paths after these are those of a container or a node.
+  const reachesElsewhere = ['ssh', 'k', 'kubectl', 'docker'].includes(args[0] ?? '');
+  if (!reachesElsewhere && args.some(isMissingNodeFile)) process.post(2, `${context.texts.useNode}\n`);
   return execCommand(process, args, () => `sudo: ${args[0]}: command not found`);
 }
 

@@ -87,7 +87,7 @@ export function createSystem(
       imageRoot,
       beforeRead,
       mapReadPath: (file) => mapLessonFile(mounts, commandLine(), file),
-      missingCommandHint: (name) => missingCommandHint(context.texts, name, files.list('/usr/bin')),
+      missingCommandHint: (name, isTyped) => missingCommandHint(context.texts, name, files.list('/usr/bin'), isTyped),
       checkTypedPath: (word, workingFolder) => checkTypedPath(context.texts, files, word, workingFolder),
       nativeProgram: (file, firstLine) => nativeProgram(context, file, firstLine),
     },

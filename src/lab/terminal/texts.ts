@@ -48,6 +48,9 @@ const en = {
     `${showInvisible(name)}: this program needs the terminal of your system. Run it there.`,
   sentToConsole: (name: string) =>
     `${showInvisible(name)}: this program needs the terminal of your system. The command is ready there: press Enter.`,
+  administersComputer: (name: string) =>
+    `${showInvisible(name)}: not run, because here it would act on your own computer, not on the cluster.`,
+  useNode: "hint: a command that sets up or repairs a node belongs in that node's shell. Open it with: ssh node-1",
   insideCluster: (host: string) =>
     `${showInvisible(host)} is inside the cluster, and this terminal is outside. Use kubectl port-forward, or kubectl exec in a pod.`,
   insideDocker: (ip: string) =>
@@ -114,6 +117,9 @@ const ko: Texts = {
   needsConsole: (name) => `${showInvisible(name)}: 이 프로그램은 시스템 터미널이 필요합니다. 그곳에서 실행하세요.`,
   sentToConsole: (name) =>
     `${showInvisible(name)}: 이 프로그램은 시스템 터미널이 필요합니다. 그곳에 명령을 입력해 두었으니 Enter를 누르세요.`,
+  administersComputer: (name) =>
+    `${showInvisible(name)}: 여기서는 클러스터가 아닌 내 컴퓨터에 적용되므로 실행하지 않았습니다.`,
+  useNode: '힌트: 노드를 설정하거나 고치는 명령은 그 노드의 셸에서 실행하세요. 셸을 열려면: ssh node-1',
   insideCluster: (host) =>
     `${showInvisible(host)}: 클러스터 안의 주소인데, 이 터미널은 클러스터 밖에 있습니다. kubectl port-forward를 쓰거나 kubectl exec으로 파드 안에서 접속하세요.`,
   insideDocker: (ip) =>

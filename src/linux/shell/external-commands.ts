@@ -59,8 +59,8 @@ async function findProgram(shell: Shell, args: readonly string[]): Promise<Execu
   if (!('error' in found)) return isTooLong(args) ? shell.complain(`${name}: Argument list too long`, 126) : found;
   if (found.error === 'exec format error') return name.includes('/') ? name : (shell.findInPath(name) ?? name);
   const [status, ashText, bashText] = refusals[found.error];
-  const isTypo = found.error === 'not found' && shell.isInteractive;
-  const hint = isTypo ? shell.process.system.spec.missingCommandHint?.(name) : undefined;
+  const { missingCommandHint } = shell.process.system.spec;
+  const hint = found.error === 'not found' ? missingCommandHint?.(name, shell.isInteractive) : undefined;
   return shell.complain(`${name}: ${shell.flavor === 'bash' ? bashText : ashText}${hint ? `\n${hint}` : ''}`, status);
 }
 

@@ -50,6 +50,17 @@ describe("The lab's terminal", () => {
     expect(await terminal.run('cp a.txt .')).toBe("cp: 'a.txt' and './a.txt' are the same file\n[1]");
   });
 
+  it('corrects a typed line whose paths have backslashes, and does not run it', async () => {
+    await terminal.run('mkdir -p k8s; echo b > k8s/b.yaml');
+    const hint = 'hint: this shell separates folders with /, not with \\. Try this instead:';
+    for (const line of ['cat k8s\\b.yaml | cat > .\\copy', 'cp .\\k8s\\b.yaml k8s\\c.yaml', "cat 'k8s\\b.yaml'"])
+      expect((await terminal.run(line)).split('\n')).toContain(`${hint} ${line.replaceAll('\\', '/')}`);
+    expect(await terminal.run(String.raw`echo k8s\b.yaml; ls k8s/b\.yaml; \ls k8s; grep -c '.\w' k8s/b.yaml`)).toBe(
+      'k8sb.yaml\nk8s/b.yaml\nb.yaml\n0\n[1]',
+    );
+    await terminal.run('rm -r k8s');
+  });
+
   it.each([
     ['$ kubectl get pods', '"$" is only the prompt'],
     ['kubectl\u00a0get pods', 'special character from a web page'],
@@ -331,6 +342,38 @@ describe.runIf(onPosix)('A program of the computer', () => {
     expect(output).toMatch(/^ssh: this program needs the terminal of your system.*\n\[126\]$/);
   });
 
+  it('does not run, and is not offered, if it administers a machine', async () => {
+    for (const name of ['ufw', 'sudo', 'su', 'kubeadm', 'sysctl', 'ip', 'mkfs.ext4', 'Shutdown.exe', 'tmux', 'emacs'])
+      install(name, 'console.log("ran")');
+    const other = await open();
+    const firstOffer = other.next('console');
+    for (const line of [
+      'sudo ufw disable',
+      'sudo swapoff --all',
+      'sudo -i',
+      'sudo anything',
+      'sudo sh -c "ufw disable"',
+      'sudo sed -i /swap/d /etc/fstab',
+      '/computer/sudo true',
+      'su -',
+      'tmux new "sudo true"',
+      'emacs /etc/fstab',
+      'echo disable | xargs ufw',
+      'kubeadm reset',
+      'sysctl -w a=1',
+      'ip link delete cni0',
+      'mkfs.ext4 disk',
+      'Shutdown.exe /r',
+      'setenforce 0',
+      'sh -c "modprobe overlay"',
+    ])
+      expect.soft(await other.run(line), line).toMatch(/^(?!ran).*: ssh node-1\n.*\[\d+\]$/s);
+    expect(await other.run('sysctl -n hw.ncpu; ip -4 addr show; /computer/ufw status')).toBe('ran\n'.repeat(3));
+    expect(await other.run('echo "127.0.0.1 a" | sudo tee -a /etc/hosts')).toBe('127.0.0.1 a\n');
+    await other.run('tmux');
+    expect((await firstOffer).args).toEqual(['tmux']);
+  });
+
   it.each(['terminal', 'window'])('ends with the %s', async (closed) => {
     const other = await open();
     void other.run('stay');
@@ -357,7 +400,7 @@ describe.runIf(onPosix)('A program of the computer', () => {
     for (const command of [
       'mark',
       'env mark',
-      'sudo mark',
+      'sudo env mark',
       'echo | xargs mark',
       './binary',
       'ssh',
@@ -537,7 +580,7 @@ describe('minikube, kind and podman', () => {
   it.runIf(onPosix).each(['minikube', 'kind', 'podman'])('give way to an installed %s', async (name) => {
     install(name, 'console.log("installed", process.argv[2]); process.exit(3)');
     expect(await shell.run(`${name} version`)).toBe('installed version\n[3]');
-    expect(await shell.run(`sudo ${name} version`)).toMatch(/needs the terminal of your system.*\n\[126\]$/);
+    expect(await shell.run(`sudo ${name} version`)).toMatch(/^sudo: not run.*\[126\]$/s);
     expect(await shell.run(`/usr/bin/${name} version`)).toMatch(/drydock/i);
     shell.send({ type: 'trust', isTrusted: false });
     expect(await shell.run(`${name} version`)).toMatch(/only in a folder that you trust.*\n\[126\]$/);

@@ -17,6 +17,7 @@ import { readKubeconfigText } from '../connection/kubeconfig.ts';
 import type { LabSession } from '../connection/session.ts';
 import type { WindowLabs } from '../lab/window-labs.ts';
 import { findPlaces } from '../lab/window-lab.ts';
+import { findAdministration } from '../../../formats/index.ts';
 import { readProxyVariables, readSettings } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
 import { showWarning } from '../ui/notifications.ts';
@@ -106,6 +107,7 @@ export function createUserTerminal(
         if (unfollowed !== undefined) queueMicrotask(() => queue.onPrompt());
       };
       const queue: CommandQueue = new CommandQueue((command) => {
+        if (refusesAdministration(command.text)) return queueMicrotask(() => queue.onPrompt());
         if (place.pinContext === undefined) return send(command);
         // The context may have been switched while the command waited, and no guard sees this shell's requests.
         place
@@ -126,7 +128,10 @@ export function createUserTerminal(
         queue,
         isOurs,
         lastCommand: () => queue.running ?? unfollowed,
-        sendInput: (line) => terminal.sendText(line),
+        sendInput(line) {
+          // If the program has ended unnoticed, the shell itself gets the line.
+          if (unfollowed === undefined || !refusesAdministration(line)) terminal.sendText(line);
+        },
       };
     },
     async profile() {
@@ -136,6 +141,16 @@ export function createUserTerminal(
     },
     dispose: () => disposables.dispose(),
   };
+}
+
+/** True, after a warning, if a line would administer the user's own computer. */
+function refusesAdministration(line: string): boolean {
+  const name = findAdministration(line);
+  if (name === undefined) return false;
+  void showWarning(
+    t('Not run: {0} would act on your own computer. Type a node’s commands in its shell: drydock ssh node-1', name),
+  );
+  return true;
 }
 
 /** Says which cluster kubectl uses at first. A lesson's terminal always opens on a lab. */

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { administrationKind, isAdministration, isNodePath } from '../../../formats/index.ts';
 import {
   baseName,
   computerPathAt,
@@ -19,7 +20,7 @@ import { runOnPipes } from './run-on-pipes.ts';
 export const computerProgramName = 'computer-program';
 
 /** These draw on a console or ask for passwords there. */
-const alwaysNeedConsole = /^(?:ssh|sftp|su|doas|nano|pico|emacs|nvim|top|htop|btop|k9s|tmux|screen|man|lazygit|tig)$/;
+const alwaysNeedConsole = /^(?:ssh|sftp|nano|pico|emacs|nvim|top|htop|btop|k9s|tmux|screen|man|lazygit|tig)$/;
 /** Without arguments, these read commands from a console. */
 const promptsWhenAlone = /^(?:python[\d.]*|py|node|irb|zsh|fish|pwsh|powershell|cmd|wsl)(?:\.exe)?$/;
 /** With these, git reads the working tree. */
@@ -42,6 +43,8 @@ export function computerFolder(): FolderNode {
 export function computerProgram(context: TerminalContext): (process: Process) => Promise<number> {
   return async (process) => {
     const name = baseName(process.args[0] ?? '');
+    // A path, such as /computer/systemctl, shows that the computer is meant.
+    if (isAdministration(process.args) || becomesRoot(name)) return refuseAdministration(context, process);
     const hasTerminal = process.file(0)?.terminal !== undefined && process.file(1)?.terminal !== undefined;
     if (hasTerminal && (alwaysNeedConsole.test(name) || (process.args.length === 1 && promptsWhenAlone.test(name))))
       return sendToConsole(context, process);
@@ -74,12 +77,22 @@ export function drydockProgram(context: TerminalContext): Program {
   };
 }
 
+/** Points to a node's shell, instead of running a command that would administer the computer. */
+export function refuseAdministration({ texts }: TerminalContext, process: Process): Promise<number> {
+  return process.complain(`${texts.administersComputer(baseName(process.args[0] ?? ''))}\n${texts.useNode}`, 126);
+}
+
+const becomesRoot = (command: string): boolean => administrationKind(baseName(command)) === 'root';
+
 /** Offers the command of a process in the system's terminal. It has not run, so the exit code is not 0. */
-export function sendToConsole(context: TerminalContext, process: Process): Promise<number> {
+function sendToConsole(context: TerminalContext, process: Process): Promise<number> {
   const { window, texts } = context;
   const [command = '', ...args] = process.args;
   const name = baseName(command);
   if (!context.isTrusted) return process.complain(texts.untrusted(name), 126);
+  // Programs such as tmux and ssh run their arguments, and editors save them.
+  if (args.some((arg) => isNodePath(arg) || arg.split(/[\s;&|]/).some(becomesRoot)))
+    return refuseAdministration(context, process);
   window?.showConsole([name, ...args.map((arg) => computerArgument(process, arg))], computerWorkingFolder(process));
   return process.complain(window === undefined ? texts.needsConsole(name) : texts.sentToConsole(name), 126);
 }

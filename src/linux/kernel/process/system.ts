@@ -120,7 +120,7 @@ export interface SystemSpec {
   /** As in Image. */
   readonly isLenient?: boolean | undefined;
   /** A line for a person at the prompt who has typed a command that does not exist. */
-  readonly missingCommandHint?: (name: string) => string | undefined;
+  readonly missingCommandHint?: (name: string, isTyped: boolean) => string | undefined;
   /** Looks at a word that may be a path of Windows, before the shell expands it. */
   readonly checkTypedPath?: (word: TypedWord, workingFolder: string) => TypedPathVerdict | undefined;
   /** What runs an executable file without `#!`, if it is a program for the computer. */

@@ -8,6 +8,7 @@ import type { NodeAccess } from './node-access.ts';
 import { commandsRoot, sessionFiles } from './session-files.ts';
 import { sudo } from './sudo.ts';
 import { service, systemctl } from './systemctl.ts';
+import { missingCommandHint, partlySimulatedPrograms } from './unsimulated.ts';
 import { whereis } from './whereis.ts';
 
 /** The read-only folders come first, so a pod with a hostPath can't replace a command. */
@@ -60,7 +61,7 @@ export function nodePrograms(node: NodeAccess): ReadonlyMap<string, Program> {
 
 function createSystem(node: NodeAccess, folders: readonly string[]): System {
   const id = node.host.random.uuid();
-  const own = new Map([...nodePrograms(node), ...node.commands]);
+  const own = new Map([...nodePrograms(node), ...partlySimulatedPrograms(), ...node.commands]);
   const identity = { namespace: '', name: node.nodeName, uid: id, labels: {} };
   const network = { hostname: node.nodeName, hostNetwork: true, dnsSearches: node.resolvConf, hostAliases: [] };
   // Unlike the runtime's table, this one has no interpreter that runs as a process of the user's computer.
@@ -78,12 +79,4 @@ function createSystem(node: NodeAccess, folders: readonly string[]): System {
     makeFiles: (system) => sessionFiles(node, system, folders),
     missingCommandHint,
   });
-}
-
-function missingCommandHint(name: string): string | undefined {
-  if (/^(?:kubectl|helm|etcdctl|minikube|ssh|drydock)$/.test(name))
-    return `hint: this is a node. Type exit, and run ${name} in the lab's terminal.`;
-  if (/^(?:docker|ctr|nerdctl)$/.test(name)) return "hint: list this node's containers with: crictl ps";
-  if (/^(?:apt|apt-get|yum|dnf)$/.test(name)) return "hint: a simulated node's software can't be changed.";
-  return undefined;
 }

@@ -19,7 +19,7 @@ export const sudo = defineCommand({
     if (name === undefined && !logsIn && !opensShell) throw new UsageError('a command, -i or -s is required');
     if (logsIn) process.workingFolder = '/root';
     const command = name === undefined ? ['bash'] : [...(name.includes('=') ? ['env'] : []), ...operands];
-    const hint = process.system.spec.missingCommandHint?.(name ?? '') ?? [];
+    const hint = process.system.spec.missingCommandHint?.(name ?? '', true) ?? [];
     return execCommand(process, command, () => [`sudo: ${name}: command not found`, hint].flat().join('\n'));
   },
 });

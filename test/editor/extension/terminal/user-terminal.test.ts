@@ -133,6 +133,18 @@ it('keeps a button’s command from the password prompt of the one before it, an
   ]);
 });
 
+it('types no command that administers the computer, also not as input for a program that may have ended', async () => {
+  const { terminals, place } = await setUp();
+  await terminals.openChecked(place);
+  Object.assign(opened[0] ?? {}, { shellIntegration: undefined });
+  const refused = ['sudo ufw disable', 'ls && A=b swapoff -a', 'cat <<E | sudo tee f\na\nE', 'if ls; then reboot; fi'];
+  const allowed = ['cat <<E\nRUN a && apt update\nE', 'drydock ssh node-1 "ls; sudo ls"', 'kubectl get \\\n service'];
+  for (const line of [...refused, ...allowed]) await terminals.run(line, place);
+  await expect.poll(typed).toEqual([allowed]);
+  for (const line of ['systemctl stop kubelet', 'exit']) terminals.sendInput(line, 'gitops', () => true);
+  expect(typed()).toEqual([[...allowed, 'exit']]);
+});
+
 it('goes back to the lab if the context was switched while a button’s command waited', async () => {
   const { terminals, place, folder } = await setUp();
   await terminals.run('sleep 9', place);

@@ -1,0 +1,59 @@
+/** The commands with which books set up a node. On the learner's own computer they would do harm. */
+const programs = {
+  root: 'sudo sudoedit sudo-rs su doas pkexec run0 gsudo runas',
+  kubernetes: 'kubeadm kubelet crictl ctr containerd crio',
+  services: 'systemctl journalctl service chkconfig update-rc.d rc-service rc-update',
+  firewall: 'ufw firewall-cmd iptables ip6tables ebtables nft ipvsadm ipset',
+  network: 'ip ifconfig route ifup ifdown brctl nmcli nmtui netplan',
+  swap: 'swapoff swapon mkswap',
+  kernel: 'sysctl modprobe insmod rmmod setenforce setsebool apparmor_parser aa-teardown update-grub grubby',
+  packages:
+    'apt apt-get apt-mark apt-key add-apt-repository dpkg yum yum-config-manager dnf rpm zypper pacman apk snap',
+  disks: 'mount umount mkfs fdisk parted wipefs exportfs',
+  power: 'reboot shutdown poweroff halt init telinit',
+  settings: 'hostnamectl timedatectl ntpdate useradd adduser usermod userdel groupadd passwd chpasswd visudo',
+} as const;
+
+/** What a command changes on a machine. `root`: it runs any other command as the administrator. */
+export type AdministrationKind = keyof typeof programs;
+
+/** The arguments with which scripts ask these programs about the computer. */
+const queries: ReadonlyMap<string, RegExp> = new Map([
+  ['sysctl', /^(?:-a|(?:-i?n )?\w[\w. ]*)$/],
+  ['ip', /^(?:-(?:[46cjos]|br|brief) )*\w+(?: (?:show|list|get)(?: .*)?)?$/],
+  ['ifconfig', /^\S*$/],
+  ['route', /^(?:-n|print)?$/],
+  ['mount', /^$/],
+  ['dpkg', /^--print-architecture$/],
+]);
+
+/** Takes a program's name, also in forms such as `SUDO.exe`, `mkfs.ext4` and `iptables-restore`. */
+export function administrationKind(name: string): AdministrationKind | undefined {
+  const plain = name.toLowerCase().replace(/\.exe$|(?<=^mkfs)\..*|(?<=tables)-.*/, '');
+  return (Object.keys(programs) as AdministrationKind[]).find((kind) => programs[kind].split(' ').includes(plain));
+}
+
+/** True if a command administers the machine on which it runs. */
+export function isAdministration([name = '', ...args]: readonly string[]): boolean {
+  return administrationKind(name) !== undefined && queries.get(name)?.test(args.join(' ')) !== true;
+}
+
+const hereDocument = /<<-?\s*['"]?(\w+)['"]?(.*)\n[\s\S]*?^\s*\1$/gm;
+const quotedOrComment = /\\[\s\S]|'[^']*'|"(?:\\[\s\S]|[^"\\])*"|(?<!\S)#.*/g;
+const beforeProgram =
+  /^(?:(?:\w+=\S*|[!{]|if|then|elif|else|while|until|do|time|env|exec|nohup|xargs)\s+)*(?:\/\S*\/)?/;
+
+/** The first such program in a shell's command line. Quoted text and here-documents count as data. */
+export function findAdministration(line: string): string | undefined {
+  return line
+    .replace(hereDocument, '$2')
+    .replace(quotedOrComment, (text) => (text === '\\\n' ? ' ' : "''"))
+    .split(/[;&|()`\n]/)
+    .map((command) => command.trim().replace(beforeProgram, '').split(/\s+/))
+    .find(isAdministration)?.[0];
+}
+
+/** True for a path in the folders where a node has its settings and data. */
+export function isNodePath(path: string): boolean {
+  return /^\/(?:etc|var\/(?:lib|log)|proc|sys|boot|opt\/cni)\//.test(path);
+}
