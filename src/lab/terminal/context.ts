@@ -25,6 +25,8 @@ export interface TerminalContext {
   readonly isTrusted: boolean;
   /** Where `drydock why URL` is off. It can change. */
   readonly hiddenNamespaces: readonly string[];
+  /** False for `drydock shell` with a script or with -c. */
+  readonly isInteractive: boolean;
   /** Undefined in `drydock shell`. */
   readonly window: TerminalWindow | undefined;
   readonly unsavedFiles: { beforeReadingFolder(process: Process): Promise<void> };

@@ -107,6 +107,10 @@ export class LabTerminal implements TerminalContext {
     return this.place.kubeconfig;
   }
 
+  get isInteractive(): boolean {
+    return this.interactive !== undefined;
+  }
+
   get isInLesson(): boolean {
     return this.place.lesson !== undefined;
   }

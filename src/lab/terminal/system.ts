@@ -88,7 +88,11 @@ export function createSystem(
       beforeRead,
       mapReadPath: (file) => mapLessonFile(mounts, commandLine(), file),
       missingCommandHint: (name, isTyped) => missingCommandHint(context.texts, name, files.list('/usr/bin'), isTyped),
-      checkTypedPath: (word, workingFolder) => checkTypedPath(context.texts, files, word, workingFolder),
+      checkTypedPath(word, workingFolder) {
+        const verdict = checkTypedPath(context.texts, files, word, workingFolder);
+        // After -c, nobody is there to correct the line.
+        return context.isInteractive || verdict?.kind === 'replace' ? verdict : undefined;
+      },
       nativeProgram: (file, firstLine) => nativeProgram(context, file, firstLine),
     },
   );

@@ -37,32 +37,11 @@ describe("The lab's terminal", () => {
     expect(await run("alias s=sed\necho a > f; s -i '' s/a/b/ f; s -i '' -e s/b/c/ f; cat f")).toBe('c\n');
   });
 
-  it('corrects a line whose paths have backslashes, and does not run it', async () => {
-    const script = String.raw`mkdir -p k8s; echo b > k8s/b.yaml
-      cat k8s\b.yaml | cat > .\copy
-      cp .\k8s\b.yaml k8s\c.yaml
-      cat 'k8s\b.yaml'
-      echo k8s\b.yaml; ls k8s/b\.yaml; \ls k8s; grep -c '.\w' k8s/b.yaml`;
-    const hint = 'hint: this shell separates folders with /, not with \\. Try this instead:';
-    expect((await run(script)).split('\n').filter((line) => !line.startsWith('bash:'))).toEqual([
-      `${hint} cat k8s/b.yaml | cat > ./copy`,
-      `${hint} cat k8s/b.yaml | cat > ./copy`,
-      `${hint} cp ./k8s/b.yaml k8s/c.yaml`,
-      `${hint} cat 'k8s/b.yaml'`,
-      expect.stringMatching(/^cat: .*No such file/),
-      'k8sb.yaml',
-      'k8s/b.yaml',
-      'b.yaml',
-      '0',
-      '[1]',
-    ]);
-  });
-
-  it('reads a backslash in a script as bash does', async () => {
+  it('reads a backslash in a script and after -c as bash does', async () => {
     fs.writeFileSync(path.join(workspace, 's.sh'), 'f() { cat dir\\file; }; f; : C:\\a\n', { mode: 0o755 });
     const script = `mkdir dir; echo slash > dir/file; echo bash > dirfile
-      ./s.sh; bash s.sh; . ./s.sh; f; bash < s.sh; sh -c "$(cat s.sh)"; eval "$(cat s.sh)"`;
-    expect(await run(script)).toBe('bash\n'.repeat(7));
+      ./s.sh; bash s.sh; . ./s.sh; f; bash < s.sh; sh -c "$(cat s.sh)"; eval "$(cat s.sh)"; cat dir\\file`;
+    expect(await run(script)).toBe('bash\n'.repeat(8));
   });
 
   it("goes up from the computer's own path of the workspace", async () => {
