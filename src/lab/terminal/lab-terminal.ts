@@ -13,11 +13,11 @@ import {
 } from '../../linux/kernel/index.ts';
 import { isAlive, lockHolder } from '../../platform/real/index.ts';
 import { computerUmask } from '../../platform/real/systems/index.ts';
+import { maskProxyPassword } from '../../tools/shared/index.ts';
 import type { TerminalContext, TerminalWindow } from './context.ts';
 import { learner, mountFolders, type TerminalFolders } from './folders.ts';
 import { foreignContext } from './foreign-context.ts';
 import { searchPath, terminalPrograms } from './programs.ts';
-import { maskProxyPassword } from './proxy-password.ts';
 import { createSystem } from './system.ts';
 import { type Texts, texts } from './texts.ts';
 import { TerminalGuard } from './tools/terminal-guard.ts';

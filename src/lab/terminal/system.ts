@@ -17,6 +17,7 @@ import {
 import type { Tls } from '../../platform/index.ts';
 import { createRealWorld } from '../../platform/real/index.ts';
 import { trustedAuthorities } from '../../platform/real/outbound/index.ts';
+import { withProxyPassword } from '../../tools/shared/index.ts';
 import { computerFolder, nativeProgram } from './computer/computer-programs.ts';
 import { createComputerNetwork } from './computer/network.ts';
 import { findTerminalProxy } from './computer/proxy.ts';
@@ -25,7 +26,6 @@ import { learner, mapComputerPath } from './folders.ts';
 import { missingCommandHint } from './missing-command.ts';
 import { mapLessonFile } from './lesson-file-names.ts';
 import { commandsLayer, computerBin } from './programs.ts';
-import { withProxyPassword } from './proxy-password.ts';
 import { checkTypedPath } from './windows-paths.ts';
 import type { UnsavedFiles } from './unsaved-files.ts';
 

@@ -24,6 +24,6 @@ export function proxyVariables(
       [name.toUpperCase(), value],
     ]),
   );
-  // With this marker, the lab's terminal hides the password.
+  // With this marker, the lab's terminal and the tools hide the password.
   return { ...inBothCases, DRYDOCK_PROXY_SOURCE: 'setting' };
 }

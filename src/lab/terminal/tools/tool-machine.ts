@@ -13,6 +13,7 @@ import {
   type HttpClient,
   type RemoteParts,
   type ServerAddress,
+  unmaskProxyPassword,
 } from '../../../tools/shared/index.ts';
 
 const computer = createDockerMachine();
@@ -31,7 +32,8 @@ export function toolMachine(parts: RemoteParts, disposables: DisposableStore): D
   const untilEnd = (signal: AbortSignal | undefined) => AbortSignal.any([ended.signal, ...(signal ? [signal] : [])]);
   // The HTTP client reads its proxy from these. Each thread has variables of its own.
   for (const name of Object.keys(process.env)) if (/_proxy$/i.test(name)) delete process.env[name];
-  for (const [name, value] of Object.entries(parts.environment)) if (/_proxy$/i.test(name)) process.env[name] = value;
+  for (const [name, value = ''] of Object.entries(parts.environment))
+    if (/_proxy$/i.test(name)) process.env[name] = unmaskProxyPassword(value);
   return {
     ...computer,
     ...parts,

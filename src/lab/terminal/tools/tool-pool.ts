@@ -5,7 +5,6 @@ import type { FromTool } from '../../../formats/messages/index.ts';
 import type { Process } from '../../../linux/kernel/index.ts';
 import { serveTool } from '../../../linux/lib/index.ts';
 import type { TerminalContext } from '../context.ts';
-import { withProxyPassword } from '../proxy-password.ts';
 import type { TerminalGuard } from './terminal-guard.ts';
 import type { GuardCall, GuardReply, GuardStart, WindowCall, WindowReply } from './window-calls.ts';
 
@@ -44,7 +43,7 @@ export class ToolPool {
     const exited = createDeferred<number>();
     const { settings, isTrusted } = this.context;
     const environment = {
-      ...withProxyPassword(process.environment),
+      ...Object.fromEntries(process.environment),
       DRYDOCK_LAB: settings.labFolder,
       DRYDOCK_LANGUAGE: settings.language,
       DRYDOCK_HIDDEN_NAMESPACES: this.context.hiddenNamespaces.join(),

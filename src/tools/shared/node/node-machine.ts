@@ -8,6 +8,7 @@ import { createNodeFiles } from './files.ts';
 import { createHttpClient } from './http-client.ts';
 import { listenProblem, serveHttp } from './http-server.ts';
 import { keyPairProblem } from './key-pair.ts';
+import { maskedEnvironment } from './proxy-password.ts';
 import { inheritedInput, standardInput } from './standard-input.ts';
 import { toInput, toOutput } from './terminal.ts';
 import { writeAndDrain } from './write-and-drain.ts';
@@ -21,7 +22,7 @@ export function createNodeMachine(): Machine {
   return {
     clock: realClock,
     random: realRandom,
-    environment: process.env,
+    environment: maskedEnvironment,
     platform,
     architecture: goArchitecture,
     processId: process.pid,

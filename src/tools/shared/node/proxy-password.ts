@@ -9,9 +9,20 @@ export function maskProxyPassword(value: string): string {
   return value === real ? masked : value;
 }
 
+/** The variables for a tool, which may print any of them. It is a view, because Windows ignores the case of names. */
+export const maskedEnvironment: NodeJS.ProcessEnv =
+  real === masked
+    ? process.env
+    : new Proxy(process.env, { get: (variables, name) => maskProxyPassword(Reflect.get(variables, name)) });
+
+/** A proxy's address for the code that connects to it. */
+export function unmaskProxyPassword(value: string): string {
+  return value === masked ? real : value;
+}
+
 /** The shell's variables for the code that connects to the proxy. */
 export function withProxyPassword(variables: Iterable<readonly [string, string | undefined]>): Record<string, string> {
   return Object.fromEntries(
-    [...variables].map(([name, value = '']) => [name, value === masked && /_proxy$/i.test(name) ? real : value]),
+    [...variables].map(([name, value = '']) => [name, /_proxy$/i.test(name) ? unmaskProxyPassword(value) : value]),
   );
 }
