@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import { availableParallelism, totalmem } from 'node:os';
 import { decodeText } from '../../base/index.ts';
 import { buildImage, type Layer } from '../../images/index.ts';
@@ -17,10 +18,10 @@ import {
 import type { Tls } from '../../platform/index.ts';
 import { createRealWorld } from '../../platform/real/index.ts';
 import { trustedAuthorities } from '../../platform/real/outbound/index.ts';
-import { withProxyPassword } from '../../tools/shared/index.ts';
+import { unmaskProxyPassword, withProxyPassword } from '../../tools/shared/index.ts';
 import { computerFolder, nativeProgram } from './computer/computer-programs.ts';
 import { createComputerNetwork } from './computer/network.ts';
-import { findTerminalProxy } from './computer/proxy.ts';
+import { findNamedProxy, findTerminalProxy } from './computer/proxy.ts';
 import type { TerminalContext } from './context.ts';
 import { learner, mapComputerPath } from './folders.ts';
 import { missingCommandHint } from './missing-command.ts';
@@ -79,8 +80,10 @@ export function createSystem(
       profile: profiles.terminal,
       kernel: new PodKernel({ hostname, hostNetwork: false }),
       network: createComputerNetwork(context, hostname, readHosts, notify),
-      findProxy: (server, variables) =>
-        findTerminalProxy(server, withProxyPassword(Object.entries(variables)), readHosts()),
+      findProxy: (server, variables, named) =>
+        named !== undefined
+          ? findNamedProxy(server, variables, unmaskProxyPassword(named))
+          : findTerminalProxy(server, withProxyPassword(Object.entries(variables)), readHosts()),
       user,
       coresMax: availableParallelism(),
       makeFiles: () => files,
@@ -102,10 +105,16 @@ export function createSystem(
 function trustingPublicAuthorities(tls: Tls): Tls {
   return {
     ...tls,
-    connect: (connection, options) =>
+    connect: async (connection, options) =>
       tls.connect(connection, {
         ...options,
-        authoritiesPem: options?.authoritiesPem ?? trustedAuthorities(process.env).join('\n'),
+        authoritiesPem: options?.authoritiesPem ?? (await computerAuthorities()),
       }),
   };
+}
+
+/** The shell does not inherit CURL_CA_BUNDLE, because it can't see that file. */
+async function computerAuthorities(): Promise<string> {
+  const bundle = await readFile(process.env['CURL_CA_BUNDLE'] ?? '', 'latin1').catch(() => '');
+  return [...trustedAuthorities(process.env), bundle].join('\n');
 }

@@ -1,8 +1,11 @@
 // Everything that leaves the computer, against a mock resolver and a proxy on loopback.
+import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { rootCertificates } from 'node:tls';
+import { promisify } from 'node:util';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import { decodeText, DisposableStore, messageOf } from '../../../src/base/index.ts';
@@ -142,6 +145,54 @@ it("logs in with the password of VS Code's http.proxy, which the terminal does n
   expect(await terminal.run('curl -s http://files.test; kubectl get --raw / -s http://files.test')).toBe(
     'hello\nhello\n',
   );
+  expect(await terminal.run('curl -x "$https_proxy" files.test')).toBe('hello\n');
+});
+
+it.each([
+  ["the lab's terminal", (line: string) => ['shell', '-c', line]],
+  ["the system's shell", (line: string) => line.split(' ')],
+])('the tools in %s log in with that password, and do not print it', async (_name, argsOf) => {
+  const cwd = fs.mkdtempSync(path.join(folder, 'compose-'));
+  const service = '{image: nginx, environment: [https_proxy, "OTHER=$HTTP_PROXY"]}';
+  fs.writeFileSync(path.join(cwd, 'compose.yaml'), `services: {a: ${service}}`);
+  fs.writeFileSync(path.join(cwd, 'kubeconfig'), '');
+  const env = {
+    ...proxyVariables((name) => (name === 'proxy' ? `http://${login}@${proxy.host}` : undefined), {}),
+    HOME: folder,
+    DRYDOCK_LAB: path.join(folder, 'lab'),
+    DRYDOCK_KUBECONFIG: path.join(cwd, 'kubeconfig'),
+  };
+  const run = async (line: string) =>
+    (await promisify(execFile)(process.execPath, ['-r', mockNetwork, program.cliPath, ...argsOf(line)], { cwd, env }))
+      .stdout;
+  expect((await run('docker compose config')).match(/[^:]*@127/g)).toEqual(['xxxxx@127', 'xxxxx@127']);
+  expect(await run('kubectl get --raw / -s http://files.test')).toBe('hello\n');
+});
+
+it("lets curl trust the computer's CURL_CA_BUNDLE, and the end of a long bundle", async () => {
+  const terminal = await openTerminal({ ...through(school.https_proxy), CURL_CA_BUNDLE: caFile });
+  expect(await terminal.run('curl https://files.test')).toBe('hello\n');
+  const bundle = `${rootCertificates.join('\n')}\n`.repeat(3) + proxy.cert;
+  fs.writeFileSync(path.join(folder, 'own', 'trusted', 'tmp', 'long.pem'), bundle);
+  expect(await terminal.run('curl --cacert /tmp/long.pem https://files.test')).toBe('hello\n');
+});
+
+it('leads curl through the proxy of -x, also to this computer', async () => {
+  const terminal = await openTerminal({ ...trust, ...through('gone.test:1') });
+  const curl = `curl -x '${school.https_proxy}'`;
+  const direct = 'curl: (6) Could not resolve host: files.test\n[6]';
+  for (const [command, output] of Object.entries({
+    [`${curl} https://files.test files.test ${proxy.host}`]: 'hello\n'.repeat(3),
+    [`${curl} --noproxy files.test files.test`]: direct,
+    "curl -x '' files.test": direct,
+    'curl --proxy gone.test files.test': "curl: (5) the proxy gone.test:1080 can't be reached (ENOTFOUND)\n[5]",
+    'curl -x a:b files.test': "curl: (5) the proxy's address is invalid. Use http://HOST:PORT\n[5]",
+    'curl -x service.test:1 files.test':
+      'curl: (7) the proxy service.test:1 is inside the lab. Forward its port to localhost\n[7]',
+    [`${curl} --connect-to ::gone.test: files.test`]:
+      'curl: (4) -x with --resolve or --connect-to is not supported in this lab\n[4]',
+  }))
+    expect.soft(await terminal.run(command), command).toBe(output);
 });
 
 it('leads curl and wget through the proxy, except to the lab and this computer', async () => {

@@ -1,10 +1,12 @@
 import { isIP } from 'node:net';
-import type { ProxyRoute } from '../../../platform/index.ts';
+import { labAddressKind } from '../../../formats/index.ts';
+import { ProxyError, type ProxyRoute } from '../../../platform/index.ts';
 import { realClock, toByteReader, toByteWriter } from '../../../platform/real/index.ts';
 import {
   connectThroughProxy,
   findProxy,
   lowerCaseFirst,
+  matchesNoProxy,
   proxyRequestParts,
   resolveHost,
   trustedAuthorities,
@@ -14,6 +16,7 @@ import { mayBeInLab } from './route.ts';
 
 /** Behind a proxy, DNS may never answer for a public name. */
 const lookupMsMax = 1000;
+const curlProxyPort = '1080';
 
 /**
  * The proxy that the variables of curl or wget name for a server. A proxy can't reach the lab or this computer, so their
@@ -26,6 +29,26 @@ export async function findTerminalProxy(
 ): Promise<ProxyRoute | undefined> {
   const proxy = findProxy(undefined, server, lowerCaseFirst(variables));
   if (proxy === undefined || (await isDirect(server.hostname.replace(/^\[|[\].]$/g, ''), hosts))) return undefined;
+  return routeThrough(proxy, server);
+}
+
+/** The proxy of `curl -x`, which is for every server outside no_proxy. An empty name is none. Rejects with ProxyError. */
+export async function findNamedProxy(
+  server: URL,
+  variables: NodeJS.ProcessEnv,
+  named: string,
+): Promise<ProxyRoute | undefined> {
+  if (matchesNoProxy(lowerCaseFirst(variables)['no_proxy'] ?? '', server)) return undefined;
+  const proxy = findProxy(named, server, {});
+  if (proxy === undefined) return undefined;
+  if (proxy.protocol === 'http:' && !/:\d+(?:\/[^@]*)?$/.test(named)) proxy.port = curlProxyPort;
+  const found = await resolveHost(proxy.hostname).catch(() => []);
+  if (found.some(({ address }) => labAddressKind(address) !== undefined))
+    throw new ProxyError('unreachable', `the proxy ${proxy.host} is inside the lab. Forward its port to localhost`);
+  return routeThrough(proxy, server);
+}
+
+function routeThrough(proxy: URL, server: URL): ProxyRoute {
   const options = { authorities: () => trustedAuthorities(process.env) };
   return {
     ...proxyRequestParts(proxy, server, options),

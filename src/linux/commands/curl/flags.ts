@@ -22,6 +22,7 @@ export interface ConnectionSettings {
   readonly destination: (url: HttpUrl) => { readonly host: string; readonly port: number };
   readonly tls: Omit<TlsOptions, 'say'>;
   readonly source: string | undefined;
+  readonly proxy: string | undefined;
   readonly hostsWithoutProxy: string | undefined;
   /** 0 is no limit. */
   readonly connectMs: number;
@@ -114,6 +115,7 @@ export const connectionFlags = flag.group(
     key: flag.text('--key FILE', 'The private key of that certificate'),
     destination,
     source: flag.text('--interface NAME', 'Send from this interface or address'),
+    proxy: flag.text('-x --proxy URL', "Use this HTTP proxy. Only in the lab's terminal"),
     hostsWithoutProxy: flag.text('--noproxy HOSTS', 'Reach these hosts without a proxy'),
     protocols: flag.noEffect('-4 --ipv4, --http1.1', 'the lab has only IPv4 and HTTP/1.1'),
   },
@@ -126,11 +128,13 @@ export const connectionFlags = flag.group(
     key,
     destination,
     source,
+    proxy,
     hostsWithoutProxy,
   }): ConnectionSettings => ({
     destination,
     tls: { isInsecure, cacert, cert, key },
     source,
+    proxy,
     hostsWithoutProxy,
     connectMs: (connectSeconds ?? 0) * 1000,
     transferMs: seconds ? seconds * 1000 : undefined,

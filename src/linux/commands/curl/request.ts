@@ -1,6 +1,6 @@
 import { StreamClosedError, createDeferred, decodeText } from '../../../base/index.ts';
 import { NetworkError } from '../../kernel/net/errors.ts';
-import { ProxyError, TlsError } from '../../../platform/index.ts';
+import { ProxyError, type ProxyRoute, TlsError } from '../../../platform/index.ts';
 import type { Process } from '../../kernel/process/process.ts';
 import {
   type ClientRequest,
@@ -15,7 +15,7 @@ import { withTimeout } from '../../lib/with-timeout.ts';
 import type { Body } from './body.ts';
 import { CurlError, connectionReset } from './error.ts';
 import { tlsFor, toCurlError } from './tls.ts';
-import type { CurlSettings } from './flags.ts';
+import type { ConnectionSettings, CurlSettings } from './flags.ts';
 
 const proxyExitCodes: Readonly<Record<ProxyError['reason'], number>> = { unresolved: 5, unreachable: 7, refused: 56 };
 
@@ -45,9 +45,9 @@ export async function request(
 ): Promise<ClientResponse> {
   if (url.scheme !== 'http' && url.scheme !== 'https') throw new CurlError(1, `Protocol "${url.scheme}" not supported`);
   const say = (line: string) => void (settings.output.isVerbose && process.post(2, `* ${line}\n`));
-  const { destination, tls, source, hostsWithoutProxy, connectMs } = settings.connection;
+  const { destination, tls, source, connectMs } = settings.connection;
   const { host, port } = destination(url);
-  const proxy = host === url.host && port === url.port ? await proxyFor(process, url, hostsWithoutProxy) : undefined;
+  const proxy = await chooseProxy(process, settings.connection, url);
   if (proxy !== undefined) say(`Uses proxy ${proxy.name}`);
   progress.proxyName = proxy?.name;
   const outgoing: ClientRequest = {
@@ -91,6 +91,24 @@ export async function request(
       `Failed to connect to ${url.host} port ${url.port} after ${afterMs} ms: Could not connect to server`,
     );
   }
+}
+
+/** Throws CurlError. */
+async function chooseProxy(
+  process: Process,
+  { destination, proxy, hostsWithoutProxy }: ConnectionSettings,
+  url: HttpUrl,
+): Promise<ProxyRoute | undefined> {
+  if (proxy && process.system.spec.findProxy === undefined)
+    throw new CurlError(4, "-x is supported only in the lab's terminal");
+  const { host, port } = destination(url);
+  if (host !== url.host || port !== url.port) {
+    if (proxy) throw new CurlError(4, '-x with --resolve or --connect-to is not supported in this lab');
+    return undefined;
+  }
+  return proxyFor(process, url, hostsWithoutProxy, proxy).catch((error: unknown) => {
+    throw error instanceof ProxyError ? new CurlError(proxyExitCodes[error.reason], error.message) : error;
+  });
 }
 
 /** The local address that --interface names, directly or by its device. Throws CurlError. */

@@ -107,8 +107,12 @@ export interface SystemSpec {
   readonly observer?: AccessObserver | undefined;
   /** True for a container of Docker. Its volumes don't have the owners that real Docker gives them. */
   readonly isDocker?: boolean;
-  /** The proxy that a process' variables name for a server. Only the lab's terminal has one. */
-  readonly findProxy?: (server: URL, variables: Record<string, string>) => Promise<ProxyRoute | undefined>;
+  /** The proxy for a server: the named one, or that of a process' variables. Only the lab's terminal has one. */
+  readonly findProxy?: (
+    server: URL,
+    variables: Record<string, string>,
+    named?: string,
+  ) => Promise<ProxyRoute | undefined>;
   /** A process is about to read the file at an absolute path. It waits for the promise. */
   readonly beforeRead?: (process: Process, path: string, isScript: boolean) => Promise<void> | undefined;
   /** See pathToRead. */

@@ -12,7 +12,8 @@ const distrusts: Readonly<Record<string, readonly [number, string]>> = {
   SELF_SIGNED_CERT_IN_CHAIN: [19, 'self-signed certificate in certificate chain'],
   INVALID_PURPOSE: [26, 'unsuitable certificate purpose'],
 };
-const pemBytesMax = 256 * 1024;
+/** A system's bundle has about 220 KiB. */
+const pemBytesMax = 4 * 1024 * 1024;
 
 /** The number and the text for `TlsConnection.distrust`. */
 export function describeDistrust(code: string | undefined): readonly [number, string] {
@@ -24,10 +25,11 @@ export function certificateTime(timeMs: number): string {
   return formatCalendar('%b %e %H:%M:%S %Y GMT', timeMs);
 }
 
-/** The text of a file with keys or certificates. Undefined if it can't be read. */
+/** The text of a file with keys or certificates. Undefined if it can't be read, or is too large. */
 export function readPemFile(process: Process, path: string): string | undefined {
   try {
-    return decodeText(process.system.files.readFile(process.path(path)).subarray(0, pemBytesMax));
+    const bytes = process.system.files.readFile(process.path(path));
+    return bytes.length > pemBytesMax ? undefined : decodeText(bytes);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     return undefined;

@@ -48,17 +48,18 @@ export function hostOf({ scheme, host, port }: HttpUrl): string {
   return port === (scheme === 'https' ? 443 : 80) ? host : `${host}:${port}`;
 }
 
-/** The proxy for a URL, if the process has one. `noProxy` replaces the variable no_proxy. */
+/** The proxy for a URL, if the process has one. `noProxy` replaces the variable no_proxy, and `named` the others. */
 export async function proxyFor(
   process: Process,
   { scheme, host, port }: HttpUrl,
   noProxy?: string,
+  named?: string,
 ): Promise<ProxyRoute | undefined> {
   const { findProxy } = process.system.spec;
   const origin = `${scheme}://${host.includes(':') ? `[${host}]` : host}:${port}`;
   if (findProxy === undefined || !URL.canParse(origin)) return undefined;
   const variables = { ...Object.fromEntries(process.environment), ...(noProxy !== undefined && { no_proxy: noProxy }) };
-  return process.block(findProxy(new URL(origin), variables));
+  return process.block(findProxy(new URL(origin), variables, named));
 }
 
 export interface ClientRequest {
