@@ -57,6 +57,7 @@ async function installCodeServer(folder: string, log: (line: string) => void): P
 export interface RunningCodeServer {
   readonly url: string;
   readonly host: string;
+  readonly cookieName: string;
   stop(): Promise<void>;
 }
 
@@ -69,6 +70,8 @@ export interface CodeServerOptions {
   /** Lets it reach the extension gallery on the internet, which it does at each start. */
   readonly hasGallery?: boolean;
   readonly port?: number;
+  /** A browser must send it in the cookie `cookieName`. Without one, every user of this computer gets in. */
+  readonly secret?: string;
   readonly logFile: number | 'ignore';
   readonly extraArgs?: readonly string[];
   readonly environment?: Readonly<Record<string, string>>;
@@ -81,7 +84,7 @@ export async function startCodeServer(server: CodeServer, options: CodeServerOpt
   const settingsFile = path.join(options.userDataFolder, 'User', 'settings.json');
   if (!existsSync(settingsFile)) await writeFile(settingsFile, JSON.stringify(options.settings, null, 2));
   const config = path.join(options.userDataFolder, 'config.yaml');
-  await writeFile(config, 'auth: none\n');
+  await writeFile(config, `auth: ${options.secret === undefined ? 'none' : 'password'}\n`);
   const port = options.port ?? (await freePort());
   const host = `127.0.0.1:${port}`;
   const folders = [
@@ -96,6 +99,9 @@ export async function startCodeServer(server: CodeServer, options: CodeServerOpt
     ...process.env,
     XDG_DATA_HOME: path.join(options.userDataFolder, 'xdg'),
     ...(options.hasGallery === true ? {} : { EXTENSIONS_GALLERY: '{}' }),
+    // code-server compares its cookie with this variable, and hides it from terminals. Arguments would be public.
+    HASHED_PASSWORD: options.secret,
+    CODE_SERVER_COOKIE_SUFFIX: String(port), // all ports of a host share their cookies
     ...options.environment,
   };
   const child = spawn(
@@ -103,8 +109,6 @@ export async function startCodeServer(server: CodeServer, options: CodeServerOpt
     [
       server.entry,
       ...folders,
-      '--auth',
-      'none',
       '--bind-addr',
       host,
       '--disable-telemetry',
@@ -148,7 +152,7 @@ export async function startCodeServer(server: CodeServer, options: CodeServerOpt
     await stop();
     throw error;
   }
-  return { url: `http://${host}/`, host, stop };
+  return { url: `http://${host}/`, host, cookieName: `code-server-session-${port}`, stop };
 }
 
 function killGroup(pid: number | undefined, signal: NodeJS.Signals): void {

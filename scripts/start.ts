@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { cp, mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
@@ -89,7 +90,9 @@ async function openInBrowser(packed: Promise<string>): Promise<void> {
   const server: CodeServer = await ensureCodeServer(console.log).catch((error: unknown) =>
     fail(`code-server could not be installed: ${String(error)}. Install VS Code, or use npm start -- --headless.`),
   );
+  const secret = randomBytes(32).toString('hex');
   const starting = startCodeServer(server, {
+    secret,
     hasGallery: true, // for the Korean language pack
     userDataFolder: path.join(profile, 'server-data'),
     extensionsFolder: path.join(profile, 'server-extensions'),
@@ -108,7 +111,7 @@ async function openInBrowser(packed: Promise<string>): Promise<void> {
   await copyDist('server-extensions');
   writeFileSync(path.join(server.folder, 'drydock.html'), trustingPage(workspace));
   console.log(
-    `\nDrydock is ready. Open this in your browser:\n\n  ${running.url}_static/drydock.html\n\nIt answers on this machine only. Ctrl-C ends it and everything it started.`,
+    `\nDrydock is ready. Open this in your browser:\n\n  ${running.url}_static/drydock.html#${running.cookieName}=${secret}\n\nKeep this link to yourself: it opens a shell as you. It works on this machine only, until the next start.\nCtrl-C ends it and everything it started.`,
   );
 }
 

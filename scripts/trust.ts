@@ -34,7 +34,8 @@ export function trustFolder(databaseFolder: string, folder: string): void {
 
 /**
  * A page that opens a folder as a trusted one, for VS Code in the browser. There the browser stores the trusted folders
- * for the server's address, so only a page from this address can add one.
+ * for the server's address, so only a page from this address can add one. Everybody can read the page, so the login
+ * cookie comes in the link's fragment.
  */
 export function trustingPage(folder: string): string {
   const data = JSON.stringify({ key: key, path: uriPath(folder) }).replaceAll('<', '\\u003c');
@@ -43,6 +44,8 @@ export function trustingPage(folder: string): string {
 <title>Drydock</title>
 <script>
 const { key, path } = ${data};
+if (/^#code-server-session-\\d+=\\w+$/.test(location.hash))
+  document.cookie = location.hash.slice(1) + '; Path=/; SameSite=Strict';
 const go = () => location.replace('/?folder=' + encodeURIComponent(path));
 const request = indexedDB.open('vscode-web-state-db-global-shared');
 request.onupgradeneeded = () => request.result.createObjectStore('ItemTable');

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -29,6 +29,23 @@ try {
     await page.locator('.activitybar [aria-label^="Drydock"]').first().waitFor();
     await page.locator('.tab', { hasText: 'Welcome' }).waitFor();
   });
+  await step('its webviews load', async () => {
+    await page.frameLocator('iframe.webview').frameLocator('#active-frame').getByRole('heading').first().waitFor();
+  });
+  await step('only the link’s secret gets in, and no file or command line has it', async () => {
+    const { origin, hash } = new URL(started?.url ?? '');
+    const [name, secret = ''] = hash.slice(1).split('=');
+    assert.match(secret, /^[\da-f]{64}$/);
+    const statusWith = async (value: string) =>
+      (await fetch(`${origin}/vscode-remote-resource?path=${manifest}`, { headers: { cookie: `${name}=${value}` } }))
+        .status;
+    assert.deepEqual(await Promise.all(['', '0'.repeat(64), secret].map(statusWith)), [401, 401, 200]);
+    assert.ok(!page.url().includes(secret));
+    assert.ok(!(await (await fetch(started?.url ?? '')).text()).includes(secret));
+    assert.ok(!execFileSync('ps', ['-Aww', '-o', 'args']).includes(secret));
+    const places = [scratch, path.join(root, '.vscode-test', 'start.log')];
+    assert.equal(spawnSync('grep', ['-rlFf', '-', ...places], { input: secret, encoding: 'utf8' }).stdout, '');
+  });
   await step('the sample is trusted, so its first app runs', async () => {
     await page.locator('.monaco-list-row', { hasText: 'kubia-rc.yaml' }).first().dblclick();
     await page.locator('.codelens-decoration a', { hasText: 'Apply' }).first().click();
@@ -49,12 +66,15 @@ try {
     }
     await ours.waitFor();
   });
-  await step('the next start has the same address, and what the learner wrote', async () => {
+  await step('the next start has the same address with a new secret, and what the learner wrote', async () => {
     appendFileSync(manifest, edit);
     const before = started?.url;
     await stop();
     started = await start();
-    assert.equal(started.url, before);
+    assert.equal(started.url.split('#')[0], before?.split('#')[0]);
+    assert.notEqual(started.url, before);
+    await page.goto(started.url);
+    await page.locator('.monaco-list-row', { hasText: 'kubia-rc.yaml' }).first().waitFor();
     assert.ok(readFileSync(manifest, 'utf8').endsWith(edit));
   });
   await step('a VS Code of this machine opens the sample in a profile apart, as the only trusted folder', async () => {
