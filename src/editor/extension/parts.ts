@@ -1,6 +1,8 @@
+import path from 'node:path';
 import * as vscode from 'vscode';
 import type { ObjectRef } from '../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore } from '../../base/index.ts';
+import { createRealWorld } from '../../platform/real/index.ts';
 import { refOfEntry, refOfManifest } from './command-target.ts';
 import type { ClusterSession, LabSession } from './connection/session.ts';
 import { createGraphPanel } from './graph/graph-panel.ts';
@@ -39,6 +41,7 @@ import { createWelcomePanel } from './welcome/welcome-panel.ts';
 import { answerQuestion } from './why/answer-question.ts';
 import { applyFix } from './why/apply-fix.ts';
 import { createManifestPlaces } from './why/manifest-places.ts';
+import { Recreations } from './why/recreations.ts';
 import { createReasons, type Reasons } from './why/reasons.ts';
 import { createRequestOffers } from './why/request-offers.ts';
 import { whySourcesOf } from './why/why-sources.ts';
@@ -144,8 +147,15 @@ function createActions(core: Core) {
       (await answerQuestion({ type: 'object', ref }, whySourcesOf(session, { reasons, practiceStore }))).reasons[0],
   );
   const practiceStore = keep(createPracticeStore(core.context.globalState));
+  const { disk } = createRealWorld(path.join(core.context.globalStorageUri.fsPath, 'recreations'));
+  const recreations = new Recreations(disk, core);
+  keep(chosen.onDidChange(() => void recreations.offerUnfinished()));
   const allReasons = createReasons(chosen, planes, refused, async (fix) =>
-    applyFix(await chosen.start(), { language, manifests, objects, refused, isThrowAway: chosen.isThrowAway }, fix),
+    applyFix(
+      await chosen.start(),
+      { language, manifests, objects, refused, recreations, isThrowAway: chosen.isThrowAway },
+      fix,
+    ),
   );
   const reasons: Reasons = keep(withQuietExercises(allReasons, language, practiceStore));
   /** Finds the object of a tree line or a manifest. Otherwise the user picks one by name. */

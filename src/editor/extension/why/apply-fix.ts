@@ -1,14 +1,17 @@
 import * as vscode from 'vscode';
 import { type KubernetesObject, type ObjectRef, resourceRefs, trackedBy } from '../../../kubernetes/api/index.ts';
-import { type FieldChange, type Fix, needsNewObject, restartChange } from '../../../kubernetes/health/index.ts';
+import { asNew, type FieldChange, type Fix, needsNewObject, restartChange } from '../../../kubernetes/health/index.ts';
+import { withLastApplied, withoutNulls } from '../../../tools/kubectl/index.ts';
 import { repairMembers } from '../break/etcd-members.ts';
 import { restoreNodesAfterAsking } from '../break/restore-nodes.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { unlessGone } from '../../../kubernetes/client/index.ts';
 import { type LanguageService, toVsCodeRange } from '../language/language-service.ts';
+import { rememberAppliedFile } from '../manifests/applied-files.ts';
 import { findManifest } from '../manifests/find-manifest.ts';
 import { installKind } from '../manifests/install-kind.ts';
 import { keepLessonsInLab, type ManifestActions } from '../manifests/manifest-actions.ts';
+import type { ManifestInFile } from '../manifests/manifest-in-file.ts';
 import { readManifests } from '../manifests/read-manifests.ts';
 import type { RefusedManifests } from '../manifests/refused-manifests.ts';
 import { tellSkipped } from '../manifests/skipped-notice.ts';
@@ -16,17 +19,20 @@ import type { ObjectActions } from '../objects/object-actions.ts';
 import { placeOf } from '../other-cluster/confirm.ts';
 import { ask, type Action } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
+import { tell } from '../ui/short-notices.ts';
 import { say } from '../ui/translate-health.ts';
 import { changeFile, editDocument, planFileChange, showDocument } from './change-file.ts';
-import { changeLive, isWritten, removeAndWait } from './change-live.ts';
+import { changeLive, isWritten } from './change-live.ts';
 import { bracketPath } from './manifest-places.ts';
 import { tellOfOldValue } from './old-value-notice.ts';
+import type { Recreations } from './recreations.ts';
 
 export interface FixTools {
   readonly language: LanguageService;
   readonly manifests: ManifestActions;
   readonly objects: ObjectActions;
   readonly refused: RefusedManifests;
+  readonly recreations: Recreations;
   /** The lab is an exercise's own. */
   readonly isThrowAway: boolean;
 }
@@ -42,7 +48,7 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
   const { language, objects } = tools;
   switch (fix.kind) {
     case 'change':
-      return fix.changes.length === 0 ? restart(session, fix) : changeUnlessManaged(session, tools, fix);
+      return fix.changes.length === 0 ? restart(session, tools, fix) : changeUnlessManaged(session, tools, fix);
     case 'create':
       // The user fills in the values, and applies it with the line above it.
       return showDocument(
@@ -94,7 +100,8 @@ async function changeUnlessManaged(session: ClusterSession, tools: FixTools, fix
   const { object: ref, changes } = fix;
   const live = await unlessGone(session.get(ref));
   const manager = live && isWritten(changes) ? managerOf({ ...live, kind: ref.kind }) : undefined;
-  if (manager === undefined) return changeAndRestart(session, fix, (allowed) => change(allowed, tools, ref, changes));
+  if (manager === undefined)
+    return changeAndRestart(session, tools, fix, (allowed) => change(allowed, tools, ref, changes));
   const { language } = tools;
   const found = manager.readsFiles ? await findManifest(language, ref, session.credentials.namespace) : undefined;
   const file = found && (await planFileChange(language, found, changes)) ? found : undefined;
@@ -108,26 +115,27 @@ async function changeUnlessManaged(session: ClusterSession, tools: FixTools, fix
   });
   if (choice === inFile && file !== undefined) await changeFile(language, file, changes);
   if (choice !== anyway) return;
-  await changeAndRestart(session, fix, (allowed) => changeLive(allowed, ref, changes));
+  await changeAndRestart(session, tools, fix, (allowed) => changeObject(allowed, tools, ref, changes));
   if (manager.readsFiles) await tellOfOldValue(language, ref, changes);
 }
 
 /** The restart changes another object, so outside the lab it is confirmed by itself. */
 async function changeAndRestart(
   session: ClusterSession,
+  tools: FixTools,
   fix: Change,
   run: (allowed: ClusterSession) => Promise<void>,
 ): Promise<void> {
   await session.asOneAction(actionOf(fix), run);
-  await restart(session, fix);
+  await restart(session, tools, fix);
 }
 
-async function restart(session: ClusterSession, fix: Change): Promise<void> {
+async function restart(session: ClusterSession, tools: FixTools, fix: Change): Promise<void> {
   const { restart: object } = fix;
   if (object === undefined) return;
   const changes = [restartChange(object, new Date().toISOString())];
   await session.asOneAction(actionOf({ ...fix, object, changes }), (allowed) =>
-    changeLive(allowed, object, changes, false),
+    changeObject(allowed, tools, object, changes, false),
   );
 }
 
@@ -183,23 +191,54 @@ async function forRefused(
 /** Changes the file, and applies it. Without exactly one file that it can change, it changes the live object. */
 async function change(
   session: ClusterSession,
-  { language, manifests }: FixTools,
+  tools: FixTools,
   ref: ObjectRef,
   changes: readonly FieldChange[],
 ): Promise<void> {
+  const { language, manifests } = tools;
   const file = isWritten(changes) ? await findManifest(language, ref, session.credentials.namespace) : undefined;
   if (file !== undefined) keepLessonsInLab(session, [file]); // before anything is deleted
   const changed = file && (await changeFile(language, file, changes));
   if (changed === undefined) {
-    await changeLive(session, ref, changes);
+    await changeObject(session, tools, ref, changes);
     if (isWritten(changes)) await tellOfOldValue(language, ref, changes);
     return;
   }
-  const isNew = needsNewObject(ref, changes);
-  if (isNew) await removeAndWait(session, ref);
+  if (needsNewObject(ref, changes)) return recreateFromFile(session, tools, ref, changed);
   // The user has just asked for this change, also if kubectl owns the field.
   const [outcome] = await manifests.apply(session, [changed], { force: true });
   // An apply keeps a removed field if no earlier apply has set it.
   const removed = changes.filter(({ value }) => value === undefined);
-  if (outcome?.result !== 'failed' && removed.length > 0 && !isNew) await changeLive(session, ref, removed);
+  if (outcome?.result !== 'failed' && removed.length > 0) await changeLive(session, ref, removed);
+}
+
+function changeObject(
+  session: ClusterSession,
+  { recreations }: FixTools,
+  ref: ObjectRef,
+  changes: readonly FieldChange[],
+  isOfFile?: boolean,
+): Promise<void> {
+  return changeLive(session, ref, changes, isOfFile, (...args) => recreations.run(...args));
+}
+
+async function recreateFromFile(
+  session: ClusterSession,
+  { language, recreations }: FixTools,
+  ref: ObjectRef,
+  { uri, manifest }: ManifestInFile,
+): Promise<void> {
+  const live = await session.get(ref);
+  const { uid, namespace } = live.metadata;
+  const body = manifest.body as unknown as KubernetesObject;
+  const placed = { ...body, metadata: { ...body.metadata, ...(namespace && { namespace }) } };
+  await recreations.run(session, {
+    ref,
+    uid,
+    original: asNew(live),
+    replacement: withoutNulls(withLastApplied(placed)) as KubernetesObject,
+  });
+  rememberAppliedFile(ref, uri);
+  language.clusterChanged();
+  tell(t('Recreated {0}', `${ref.kind} ${ref.name}`));
 }

@@ -1,8 +1,8 @@
 import { clientSideManager, hasReason, type ObjectRef } from '../../../kubernetes/api/index.ts';
 import { asNew, type FieldChange, needsNewObject, withChanges } from '../../../kubernetes/health/index.ts';
-import { realClock } from '../../../platform/real/index.ts';
 import { asAppliedChange } from '../../../tools/kubectl/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
+import { recreate, type Recreation } from './recreate.ts';
 
 /** Finalizers are not written by people, but added by programs. */
 export const isWritten = (changes: readonly FieldChange[]): boolean =>
@@ -17,6 +17,7 @@ export async function changeLive(
   ref: ObjectRef,
   changes: readonly FieldChange[],
   isOfFile: boolean = isWritten(changes),
+  recreateObject: (session: ClusterSession, recreation: Recreation) => Promise<void> = recreate,
 ): Promise<void> {
   const client = session.client.resource(await session.resourceOf(ref));
   for (let tries = 1; ; tries++)
@@ -24,29 +25,17 @@ export async function changeLive(
       const live = await session.get(ref);
       const edited = withChanges(live, changes);
       const changed = isOfFile ? asAppliedChange(live, edited) : edited;
-      if (needsNewObject(ref, changes)) {
-        await removeAndWait(session, ref);
-        await client.create(asNew(changed));
-      } else await client.update(changed, { fieldManager: changed === edited ? 'drydock' : clientSideManager });
+      if (needsNewObject(ref, changes))
+        // Not awaited here, because a conflict after the delete must not start it again.
+        return recreateObject(session, {
+          ref,
+          uid: live.metadata.uid,
+          original: asNew(live),
+          replacement: asNew(changed),
+        });
+      await client.update(changed, { fieldManager: changed === edited ? 'drydock' : clientSideManager });
       return;
     } catch (error) {
       if (tries >= triesMax || !hasReason(error, 'Conflict')) throw error;
     }
-}
-
-const goneMsMax = 10_000;
-
-/** Deletes an object, and waits until it is gone. */
-export async function removeAndWait(session: ClusterSession, ref: ObjectRef): Promise<void> {
-  const client = session.client.resource(await session.resourceOf(ref));
-  const name = { name: ref.name, namespace: ref.namespace ?? session.credentials.namespace };
-  await client.delete(name, { gracePeriodSeconds: 1, propagationPolicy: 'Background' });
-  for (const startMs = Date.now(); Date.now() - startMs < goneMsMax; ) {
-    const isGone = await client.get(name).then(
-      () => false,
-      (error: unknown) => hasReason(error, 'NotFound'),
-    );
-    if (isGone) return;
-    await realClock.sleep(100);
-  }
 }
