@@ -192,7 +192,7 @@ export async function buildAll(): Promise<void> {
   const [assets, programs] = await Promise.all([makeAssets(), buildBundles()]);
   const inputs = programs.flatMap((files) => files.inputs);
   const notice = await step('notice', async () => {
-    await writeFile(path.join(dist, 'NOTICE.txt'), noticeOf(inputs));
+    await writeFile(path.join(dist, 'NOTICE.txt'), noticeOf(inputs, path.join(dist, 'python')));
     return {
       inputs: ['scripts', ...[...assets, ...programs].flatMap(({ outputs }) => outputs)],
       outputs: ['dist/NOTICE.txt'],

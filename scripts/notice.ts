@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { descriptionPackages } from './api-descriptions.ts';
+import { type Embedded, embedded } from './licences/embedded.ts';
 import { root } from './root.ts';
 
 /** Drydock's schema and its documentation come from the Kubernetes API, partly through these packages. */
@@ -11,21 +12,22 @@ const heading = `Drydock contains parts of the programs below, under their licen
 It follows the API and the messages of Kubernetes (https://kubernetes.io), Copyright The Kubernetes Authors, under the Apache License 2.0, whose text is in LICENSE.
 `;
 
-/** The package pyodide has no file with its licence. */
-const pythonText = `Pyodide is under the Mozilla Public License 2.0 (https://mozilla.org/MPL/2.0/). Its source is at https://github.com/pyodide/pyodide.
-
-It contains CPython, Copyright (c) 2001 Python Software Foundation; All Rights Reserved, under the PSF License (https://docs.python.org/3/license.html).
-
-python/pip.zip and each wheel in python/drydock-wheels contain their own licence and source.`;
-
-/** Returns the licences of all bundled packages as one text. inputs: the bundled files, from esbuild's metafiles. */
-export function noticeOf(inputs: Iterable<string>): string {
+/**
+ * Returns the licences of all that Drydock ships as one text. inputs: the bundled files, from esbuild's metafiles.
+ * pythonFolder: what copyPythonFiles has filled.
+ */
+export function noticeOf(inputs: Iterable<string>, pythonFolder: string): string {
   const folders = new Set<string>();
   for (const input of inputs) {
     const sources = input.startsWith(generated.from) ? generated.packages : [packageFolder(input)];
     for (const folder of sources) if (folder !== undefined) folders.add(folder);
   }
-  return [heading, ...[...folders].sort().map(section)].join(`\n${'-'.repeat(80)}\n\n`);
+  return [
+    heading,
+    ...[...folders].sort().map(section),
+    ...embedded.map(embeddedSection),
+    ...wheelSections(pythonFolder),
+  ].join(`\n${'-'.repeat(80)}\n\n`);
 }
 
 /** The folder of a file's package: node_modules/a/node_modules/@b/c/d.js → node_modules/a/node_modules/@b/c */
@@ -44,8 +46,23 @@ function section(folder: string): string {
     .sort();
   if (files.length === 0 && license === undefined) throw new Error(`${folder} has no licence`);
   const texts = files.map((file) => readFileSync(path.join(root, folder, file), 'utf8').trim());
-  // The package has only the licence of its JavaScript.
-  if (name === 'jq-wasm') texts.push(readFileSync(path.join(root, 'scripts', 'jq-licences.txt'), 'utf8').trim());
-  if (name === 'pyodide') texts.push(pythonText);
+  const inside = embedded.filter(({ packages }) => packages.includes(name)).map(({ title }) => title);
+  if (inside.length > 0) texts.push(`It contains these programs, whose licences follow below: ${inside.join('; ')}.`);
   return [`${name} ${version} (${license ?? 'see below'})`, ...texts].join('\n\n').concat('\n');
 }
+
+function embeddedSection({ title, packages, notice, licence }: Embedded): string {
+  const texts = [notice, licence && readLicence(licence)].filter(Boolean);
+  return `${[`${title}, in ${packages.join(', ')}`, ...texts].join('\n\n')}\n`;
+}
+
+/** A build without a package index has no wheels. */
+function wheelSections(pythonFolder: string): readonly string[] {
+  const file = path.join(pythonFolder, 'wheel-licences.json');
+  if (!existsSync(file)) return [];
+  const gpl = `The GNU LGPL of the Python packages above refers to this licence. The wheels contain their source.\n\n${readLicence('gpl-3')}\n`;
+  return [...(JSON.parse(readFileSync(file, 'utf8')) as string[]), gpl];
+}
+
+const readLicence = (name: string): string =>
+  readFileSync(path.join(import.meta.dirname, 'licences', `${name}.txt`), 'utf8').trimEnd();

@@ -43,3 +43,15 @@ def default_index(pip_wheel: str) -> str:
     with zipfile.ZipFile(pip_wheel) as archive:
         exec(archive.read("pip/_internal/models/index.py"), namespace)
     return namespace["PyPI"].simple_url
+
+
+def licences(wheel: str) -> str:
+    """A wheel's licence files, also those of the packages that it vendors. Equal ones are given once."""
+    paths_by_text: dict[str, list[str]] = {}
+    with zipfile.ZipFile(wheel) as archive:
+        for name in archive.namelist():
+            if re.search(r"(LICEN[CS]E|COPYING|NOTICE)[^/]*$", name):
+                paths_by_text.setdefault(archive.read(name).decode().strip(), []).append(name)
+    if not paths_by_text:
+        raise ValueError(f"{wheel} has no licence")
+    return "\n\n".join("\n".join([*paths, "", text]) for text, paths in paths_by_text.items())

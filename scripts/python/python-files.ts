@@ -94,6 +94,11 @@ async function makeLibraries(folder: string, script: string, wheels: readonly Wh
   pyodide.FS.writeFile('/tmp/pip.whl', pip.bytes);
   await compile('/tmp/pip.whl', 'pip.zip', '/lib/pip.zip');
   await writeFile(path.join(folder, 'default-index.txt'), archives.default_index('/tmp/pip.whl'));
+  const licences = wheels.map(({ name, bytes }) => {
+    pyodide.FS.writeFile(`/tmp/${name}`, bytes);
+    return `${name}\n\n${archives.licences(`/tmp/${name}`)}\n`;
+  });
+  await writeFile(path.join(folder, 'wheel-licences.json'), JSON.stringify(licences));
   const others = wheels.filter((wheel) => wheel !== pip);
   await mkdir(path.join(folder, 'drydock-wheels'));
   for (const { name, bytes } of others) await writeFile(path.join(folder, 'drydock-wheels', name), bytes);
