@@ -51,12 +51,17 @@ describe("The lab's terminal", () => {
   });
 
   it('corrects a typed line whose paths have backslashes, and does not run it', async () => {
+    const type = async (line: string) => {
+      terminal.type(`${line}\r`);
+      await terminal.next('ended');
+      return terminal.output();
+    };
     await terminal.run('mkdir -p k8s; echo b > k8s/b.yaml');
     const hint = 'hint: this shell separates folders with /, not with \\. Try this instead:';
     for (const line of ['cat k8s\\b.yaml | cat > .\\copy', 'cp .\\k8s\\b.yaml k8s\\c.yaml', "cat 'k8s\\b.yaml'"])
-      expect((await terminal.run(line)).split('\n')).toContain(`${hint} ${line.replaceAll('\\', '/')}`);
-    expect(await terminal.run(String.raw`echo k8s\b.yaml; ls k8s/b\.yaml; \ls k8s; grep -c '.\w' k8s/b.yaml`)).toBe(
-      'k8sb.yaml\nk8s/b.yaml\nb.yaml\n0\n[1]',
+      expect((await type(line)).split('\n')).toContain(`${hint} ${line.replaceAll('\\', '/')}`);
+    expect(await type(String.raw`echo k8s\b.yaml; ls k8s/b\.yaml; \ls k8s; grep -c '.\w' k8s/b.yaml`)).toBe(
+      'k8sb.yaml\nk8s/b.yaml\nb.yaml\n0\n',
     );
     await terminal.run('rm -r k8s');
   });

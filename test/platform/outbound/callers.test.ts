@@ -182,7 +182,8 @@ it('leads curl through the proxy of -x, also to this computer', async () => {
   const curl = `curl -x '${school.https_proxy}'`;
   const direct = 'curl: (6) Could not resolve host: files.test\n[6]';
   for (const [command, output] of Object.entries({
-    [`${curl} https://files.test files.test ${proxy.host}`]: 'hello\n'.repeat(3),
+    [`${curl} https://files.test files.test`]: 'hello\nhello\n',
+    [`${curl} -w '%{http_code}\\n' ${proxy.host}`]: '403\n', // directly, it would lack the login
     [`${curl} --noproxy files.test files.test`]: direct,
     "curl -x '' files.test": direct,
     'curl --proxy gone.test files.test': "curl: (5) the proxy gone.test:1080 can't be reached (ENOTFOUND)\n[5]",

@@ -148,7 +148,11 @@ function refusesAdministration(line: string): boolean {
   const name = findAdministration(line);
   if (name === undefined) return false;
   void showWarning(
-    t('Not run: {0} would act on your own computer. Type a node’s commands in its shell: drydock ssh node-1', name),
+    t(
+      'Not run: {0} would act on your own computer. Type a node’s commands in its shell: {1}',
+      name,
+      'drydock ssh node-1',
+    ),
   );
   return true;
 }

@@ -30,7 +30,7 @@ export class Recreations {
 
   /** Resolves when the replacement exists, however long that takes. */
   async run(session: ClusterSession, recreation: Recreation): Promise<void> {
-    const file = `${folderOf(session)}/${sha256(recreation.uid)}.json`;
+    const file = `${folderOf(session)}/${fileNameOf(recreation.uid)}.json`;
     const save = (): Promise<void> => this.disk.writeAtomic(file, encodeText(JSON.stringify(recreation)));
     await this.follow(file, recreation, recreate(session, recreation, save));
   }
@@ -104,5 +104,7 @@ export class Recreations {
 
 /** One for each cluster. A lab's port can change, so it is known by its kubeconfig. */
 function folderOf(session: ClusterSession): string {
-  return sha256('kubeconfigPath' in session ? String(session.kubeconfigPath) : session.credentials.server).slice(0, 16);
+  return fileNameOf('kubeconfigPath' in session ? String(session.kubeconfigPath) : session.credentials.server);
 }
+
+const fileNameOf = (text: string): string => sha256(encodeText(text)).slice(0, 16);

@@ -2,17 +2,25 @@ import path from 'node:path';
 import { afterAll, beforeEach, expect, it, vi } from 'vitest';
 import { type ClusterSession, connectSession } from '../../../../src/editor/extension/connection/session.ts';
 import { guard } from '../../../../src/editor/extension/other-cluster/write-guard.ts';
+import { applyFix } from '../../../../src/editor/extension/why/apply-fix.ts';
 import { changeLive } from '../../../../src/editor/extension/why/change-live.ts';
 import { recreate, StillDeleting } from '../../../../src/editor/extension/why/recreate.ts';
 import { Recreations } from '../../../../src/editor/extension/why/recreations.ts';
 import { newStatusError, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../../../src/kubernetes/client/index.ts';
+import { message } from '../../../../src/kubernetes/health/index.ts';
 import { createRealWorld } from '../../../../src/platform/real/index.ts';
 import { createSimulatedClock } from '../../../../src/platform/simulated/clock.ts';
 import { startLabServer } from '../other-cluster/lab-server.ts';
 
 const warn = vi.hoisted(() => vi.fn());
-vi.mock('vscode', () => ({ l10n: { t: (text: string) => text }, window: { showWarningMessage: warn } }));
+vi.mock('vscode', () => ({
+  l10n: { t: (text: string) => text },
+  window: { showWarningMessage: warn, setStatusBarMessage: vi.fn() },
+}));
+vi.mock('../../../../src/editor/extension/manifests/find-manifest.ts', () => ({ findManifest: async () => ({}) }));
+const changeFile = vi.hoisted(() => vi.fn());
+vi.mock('../../../../src/editor/extension/why/change-file.ts', () => ({ changeFile }));
 
 const { home, host } = await startLabServer();
 const lab = await connectSession(home.write('lab', host.kubeconfig), 30_000, () => undefined);
@@ -124,4 +132,22 @@ it('is finished by the next window of the same cluster, if its own has closed', 
   expect(await hostname()).toBeUndefined();
   await openWindow(lab).offerUnfinished();
   expect(await hostname()).toBe('new');
+});
+
+it('creates the object from its changed file, unless that has another mistake', async () => {
+  const click = (more: object) => {
+    const spec = { hostname: 'new', containers: [{ name: 'a', image: 'nginx' }], ...more };
+    changeFile.mockResolvedValue({
+      manifest: { body: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec } },
+    });
+    const tools = { recreations: openWindow(undefined), language: { clusterChanged: vi.fn() } };
+    return applyFix(lab, tools as never, { kind: 'change', title: message('New'), object: ref, changes });
+  };
+  await expect(click({ volums: [] })).rejects.toThrow('unknown field');
+  expect((await pods.get(ref)).metadata.uid).toBe(uid);
+  await click({});
+  expect(await hostname()).toBe('new');
+  expect((await pods.get(ref)).metadata.annotations).toHaveProperty([
+    'kubectl.kubernetes.io/last-applied-configuration',
+  ]);
 });
