@@ -6,6 +6,7 @@ import { readPracticeCatalog } from '../../scripts/lesson/course.ts';
 import { createPracticeStore } from '../../src/editor/extension/practice/practice-store.ts';
 import { practiceInFile } from '../../src/editor/lessons/index.ts';
 import {
+  kindOfTask,
   makeExercise,
   parseCode,
   parseRecord,
@@ -39,7 +40,7 @@ describe.each(releasesSince('3bbbc089'))('practice of %s', (release) => {
   it('names only faults and tasks that still exist, also in the exam that runs', () => {
     const known = [
       ...catalog.faults.map(({ id }) => skillId('puzzle', id)),
-      ...catalog.tasks.map(({ id }) => skillId('task', id)),
+      ...catalog.tasks.map((task) => skillId(kindOfTask(task), task.id)),
     ];
     expect(state.record.skills.filter(({ id }) => !known.includes(id))).toEqual([]);
     const tasks = state.exam?.tasks ?? [];
