@@ -4,7 +4,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFile
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { launchChromium, plainFiles, runCommand } from '../../scripts/browser.ts';
+import { launchChromium, plainFiles, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
 import { countSteps, screens, waitMsMax } from './walk.ts';
 
@@ -30,7 +30,7 @@ try {
     await page.locator('.tab', { hasText: 'Welcome' }).waitFor();
   });
   await step('its webviews load', async () => {
-    await page.frameLocator('iframe.webview').frameLocator('#active-frame').getByRole('heading').first().waitFor();
+    await webviewWith(page, 'h1');
   });
   await step('only the link’s secret gets in, and no file or command line has it', async () => {
     const { origin, hash } = new URL(started?.url ?? '');
