@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ShellEvent, ShellPlace } from '../../src/formats/messages/index.ts';
 import { LabShell, type LabShellOptions, type ShellRun } from './lab-shell.ts';
 import type { Command } from './learner-script.ts';
-import { until } from './learner.ts';
+import { until } from './until.ts';
 import type { Terminal } from './terminal.ts';
 
 /** A learner needs a moment between two commands. Scripts count on controllers having worked meanwhile. */

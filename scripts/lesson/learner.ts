@@ -21,8 +21,8 @@ import {
 import { isInferable } from '../../src/editor/lessons/infer-values.ts';
 import { type Action, type Command, type FileAction, type StepScript, textAfter } from './learner-script.ts';
 import type { Terminal } from './terminal.ts';
+import { until } from './until.ts';
 
-const waitMsMax = 60_000;
 /** The scripted learner's sessions ask for logs and requests so often. */
 export const inquiryMs = 300;
 /** A wrong turn has to be refused for so long. */
@@ -33,12 +33,6 @@ const looking = /^(kubectl (get|describe|logs|exec|top)|helm (list|history)|etcd
 /** True for a failed command that may be tried again: it only reads, or it was refused for coming too soon. */
 export const isRepeatable = (line: string, output: string): boolean =>
   looking.test(line) || line.startsWith('curl ') || output.includes('please wait before attempting');
-
-/** Waits until something holds. Rejects with `what` after a minute. */
-export async function until(what: () => string, holds: () => boolean | Promise<boolean>, periodMs = 25): Promise<void> {
-  for (const endMs = performance.now() + waitMsMax; !(await holds()); await sleep(periodMs))
-    if (performance.now() > endMs) throw new Error(what());
-}
 
 /** What a learner has in front of them. */
 export interface Desk {

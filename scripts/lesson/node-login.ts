@@ -1,5 +1,5 @@
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
-import { until } from './learner.ts';
+import { until } from './until.ts';
 
 /** Without a TTY, a node's shell prints no prompt. So each line prints this when it ends. */
 const endMark = '[end of line]';

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { DisposableStore, fillPlaceholders, messageOf } from '../../src/base/index.ts';
 import type { LabSession } from '../../src/editor/extension/connection/session.ts';
 import { lessonKubeconfig } from '../../src/editor/extension/lessons/lesson-files.ts';
@@ -20,9 +19,8 @@ import {
 import { getField, parsePath, withFields } from '../../src/editor/practice/fields.ts';
 import { type Action, type Exercise, needsOwnLab } from '../../src/editor/practice/index.ts';
 import { readManifestDocuments, toYaml } from '../../src/formats/index.ts';
-import { realClock } from '../../src/platform/real/index.ts';
 import { runHere } from '../../test/tools/kubectl/run-here.ts';
-import { until } from './learner.ts';
+import { until } from './until.ts';
 
 /** An exercise that is open in a lab, as its learner has it. */
 export interface Attempt {
@@ -36,7 +34,7 @@ export interface Attempt {
   expectOutput(command: string, wanted: RegExp): Promise<void>;
   /** Rejects if the exercise is not solved within a minute. */
   expectSolved(what: string): Promise<void>;
-  /** Rejects if the exercise is solved now, or within this time. */
+  /** Rejects if the exercise is solved within this time, or by a whole evaluation after it. */
   expectUnsolved(what: string, waitMs: number): Promise<void>;
   /** Waits until a keep tells the learner what has to stay. Rejects if the exercise is solved first. */
   expectAdvice(what: string): Promise<void>;
@@ -44,23 +42,20 @@ export interface Attempt {
 
 const retryMs = 700;
 
-/** Sets an exercise's scene in a namespace of its own, lets `play` work on it, and deletes it. home: an empty folder. */
+/** Sets an exercise's scene in a namespace of its own, lets `play` work on it, and deletes it. home: a new folder. */
 export async function attempt(
   cluster: LabSession,
   { code, lesson, files, skills }: Exercise,
   home: string,
   play: (open: Attempt) => Promise<void>,
 ): Promise<void> {
+  await mkdir(home);
   for (const [file, text] of files) await writeIn(home, file, text);
   const store = new DisposableStore();
   const places = { cliPath: '', folder: home, onLog: () => undefined };
   const scene = store.add(createLessonScene(cluster, lesson, home, places));
-  const [reach, { client }] = [createLessonReach(cluster), cluster];
-  // Each question to a pod costs a TLS connection, so these sessions ask half as often as a window's.
-  const schedule = (delayMs: number, run: () => void) => realClock.schedule(2 * delayMs, run);
-  const session = store.add(
-    startLessonSession({ lesson, progress: noProgress, client, scene, reach, clock: { ...cluster.clock, schedule } }),
-  );
+  const [reach, { client, clock }] = [createLessonReach(cluster), cluster];
+  const session = store.add(startLessonSession({ lesson, progress: noProgress, client, scene, reach, clock }));
   const kubeconfig = await lessonKubeconfig(home, lesson.namespace, cluster.kubeconfigPath);
   const terminal = { cluster, transcript: '', cwd: home, env: { HOME: path.dirname(home), KUBECONFIG: kubeconfig } };
   try {
@@ -139,7 +134,8 @@ function createAttempt(session: LessonSession, scene: LessonScene, terminal: Ter
     },
     expectSolved: (what) => until(() => [`${what} does not count`, ...gaps()].join('\n'), isSolved),
     async expectUnsolved(what, waitMs) {
-      await sleep(waitMs);
+      await terminal.cluster.clock.sleep(waitMs);
+      await session.evaluated();
       assert(!isSolved(), `${what} counts as solved`);
     },
     async expectAdvice(what) {

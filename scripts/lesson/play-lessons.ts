@@ -37,7 +37,8 @@ import { findOtherValues, reportDeadEnds, reportFindings } from './dead-ends.ts'
 import { findHiddenOutput } from './hidden-output.ts';
 import { LabTerminals } from './lab-terminals.ts';
 import { parseLearnerScript } from './learner-script.ts';
-import { act, type Desk, inquiryMs, takeStep, until, waitForStep } from './learner.ts';
+import { act, type Desk, inquiryMs, takeStep, waitForStep } from './learner.ts';
+import { until } from './until.ts';
 import { addRuntimesOfLessons } from './runtimes.ts';
 import { createTerminal, type InstalledPrograms, type Terminal } from './terminal.ts';
 

@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { closeWelcome, webviewWith } from '../../scripts/browser.ts';
-import { until } from '../../scripts/lesson/learner.ts';
+import { until } from '../../scripts/lesson/until.ts';
 import { formatCode, formatExamCode, recipesOfExam } from '../../src/editor/practice/index.ts';
 import { isAlive, lockHolder } from '../../src/platform/real/index.ts';
 import { inKorean } from './korean.ts';

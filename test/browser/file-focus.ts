@@ -1,7 +1,7 @@
 import path from 'node:path';
 import type { Frame } from 'playwright-core';
 import { closeWelcome } from '../../scripts/browser.ts';
-import { until } from '../../scripts/lesson/learner.ts';
+import { until } from '../../scripts/lesson/until.ts';
 import { openLesson } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { startVsCode, type Walk, waitMsMax } from './walk.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser } from 'playwright-core';
-import { until } from '../../scripts/lesson/learner.ts';
+import { until } from '../../scripts/lesson/until.ts';
 import { root } from '../../scripts/root.ts';
 import { apiVersionOf, type KubernetesObject, type ResourceRef, resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { withParticles } from '../../src/base/index.ts';

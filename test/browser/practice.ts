@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { readLessons, readPracticeCatalog } from '../../scripts/lesson/course.ts';
-import { until } from '../../scripts/lesson/learner.ts';
+import { until } from '../../scripts/lesson/until.ts';
 import { formatProgressFile, noProgress } from '../../src/editor/lessons/index.ts';
 import { parsePath } from '../../src/editor/practice/fields.ts';
 import {

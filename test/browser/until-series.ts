@@ -1,4 +1,4 @@
-import { until } from '../../scripts/lesson/learner.ts';
+import { until } from '../../scripts/lesson/until.ts';
 import type { ClusterSession } from '../../src/editor/extension/connection/session.ts';
 import { proxyPath } from '../../src/editor/extension/monitoring/prometheus-services.ts';
 

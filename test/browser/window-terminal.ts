@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Frame, JSHandle, Page } from 'playwright-core';
 import { closeTab, runCommand } from '../../scripts/browser.ts';
 import type { Command } from '../../scripts/lesson/learner-script.ts';
-import { until } from '../../scripts/lesson/learner.ts';
+import { until } from '../../scripts/lesson/until.ts';
 import type { Terminal } from '../../scripts/lesson/terminal.ts';
 import { endsWithPrompt, readXterm, terminalOf, type Xterm } from './terminal-parts.ts';
 

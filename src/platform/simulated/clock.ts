@@ -51,8 +51,11 @@ export interface SimulatedClock extends Clock {
   readonly pendingCount: number;
 }
 
-/** A clock that stays at startMs (milliseconds since 1970) until advance() is called. */
-export function createSimulatedClock(startMs: number): SimulatedClock {
+/**
+ * A clock that stays at startMs (milliseconds since 1970) until advance() is called. It awaits `untilIdle` before it moves
+ * on, which must take at least one turn of the event loop.
+ */
+export function createSimulatedClock(startMs: number, untilIdle: () => Promise<void> = nextTurn): SimulatedClock {
   const moments = new Heap<Moment>((a, b) => a.dueMs < b.dueMs);
   const byTime = new Map<number, Moment>();
   let now = startMs;
@@ -62,12 +65,12 @@ export function createSimulatedClock(startMs: number): SimulatedClock {
 
   /** Lets every promise settle that can: the microtask queue is empty when a macrotask runs. */
   const settle = async (): Promise<void> => {
-    await nextTurn();
+    await untilIdle();
     while (held.length > 0) {
       const work = held;
       held = [];
       await Promise.allSettled(work);
-      await nextTurn();
+      await untilIdle();
     }
   };
   /** Runs the next timer that is due until limitMs. Returns its moment, or undefined if there is none. */

@@ -1,4 +1,4 @@
-import { until } from '../../../scripts/lesson/learner.ts';
+import { until } from '../../../scripts/lesson/until.ts';
 import { type ClusterSession, podPath } from '../../../src/editor/extension/connection/session.ts';
 import { type Event, resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { isProblem, type Reason } from '../../../src/kubernetes/health/index.ts';

@@ -1,21 +1,19 @@
 import { draftPuzzle, placeFaults, type PuzzleRecipe, symptomOf } from '../../../src/editor/practice/puzzle.ts';
 import { toExercise } from '../../../src/editor/practice/exercise.ts';
-import type { openPracticeLab } from './lab.ts';
+import type { PracticeLab } from './lab.ts';
 import { expectNoProblem, expectReason } from './ask-why.ts';
-
-type Lab = Awaited<ReturnType<typeof openPracticeLab>>;
 
 /** A healthy app answers within this time, so a broken one has to stay silent longer. */
 const silenceMs = 6000;
 
-function puzzleOf({ catalog }: Lab, recipe: PuzzleRecipe) {
+function puzzleOf({ catalog }: PracticeLab, recipe: PuzzleRecipe) {
   const puzzle = placeFaults(catalog, recipe);
   if (puzzle === undefined) throw new Error(`there is no puzzle ${JSON.stringify(recipe)}`);
   return puzzle;
 }
 
 /** Without its faults, the puzzle solves itself, and *Why?* has nothing to say. */
-export function playHealthy(lab: Lab, recipe: PuzzleRecipe): Promise<void> {
+export function playHealthy(lab: PracticeLab, recipe: PuzzleRecipe): Promise<void> {
   const broken = puzzleOf(lab, recipe);
   // A fault's keeps may protect what only the fault adds.
   const placements = broken.placements.map((one) => ({ ...one, fault: { ...one.fault, keeps: [] } }));
@@ -24,12 +22,12 @@ export function playHealthy(lab: Lab, recipe: PuzzleRecipe): Promise<void> {
   const exercise = toExercise(recipe, draft, lab.catalog.texts, 'en');
   return lab.play(exercise, async (open) => {
     await open.expectSolved('the healthy app');
-    await expectNoProblem(lab.cluster, exercise.lesson.namespace);
+    await expectNoProblem(open.cluster, exercise.lesson.namespace);
   });
 }
 
 /** It is broken as the visitor says, *Why?* names the reason of a single fault, it stays broken until the last fault is repaired, and is solved then. */
-export function playRepair(lab: Lab, recipe: PuzzleRecipe, restarts = false): Promise<void> {
+export function playRepair(lab: PracticeLab, recipe: PuzzleRecipe, restarts = false): Promise<void> {
   const exercise = lab.make(recipe);
   const { app, placements } = puzzleOf(lab, recipe);
   const shows = new RegExp(lab.catalog.symptoms[symptomOf({ app, placements })]!.shows);
@@ -39,7 +37,7 @@ export function playRepair(lab: Lab, recipe: PuzzleRecipe, restarts = false): Pr
       // One of several faults may hide the reason of another.
       await Promise.all([
         open.expectUnsolved(`an app with the fault ${fault.id}`, silenceMs),
-        placements.length === 1 && expectReason(lab.cluster, exercise.lesson.namespace, fault.reason),
+        placements.length === 1 && expectReason(open.cluster, exercise.lesson.namespace, fault.reason),
       ]);
       if (fault === placements[0]?.fault) await open.expectOutput(`kubectl exec deploy/visitor -- ${app.visit}`, shows);
       await open.act(repair);
@@ -49,7 +47,7 @@ export function playRepair(lab: Lab, recipe: PuzzleRecipe, restarts = false): Pr
 }
 
 /** The short cut, if there is one, makes the app answer or not, but never solves the puzzle. */
-export async function playShortCut(lab: Lab, recipe: PuzzleRecipe): Promise<void> {
+export async function playShortCut(lab: PracticeLab, recipe: PuzzleRecipe): Promise<void> {
   const exercise = lab.make(recipe);
   const { shortCut } = exercise;
   if (shortCut === undefined) return;
@@ -60,7 +58,7 @@ export async function playShortCut(lab: Lab, recipe: PuzzleRecipe): Promise<void
   });
 }
 
-export async function playOtherRepair(lab: Lab, recipe: PuzzleRecipe): Promise<void> {
+export async function playOtherRepair(lab: PracticeLab, recipe: PuzzleRecipe): Promise<void> {
   const exercise = lab.make(recipe);
   const { otherSolution } = exercise;
   if (otherSolution === undefined) return;

@@ -1,9 +1,7 @@
 import { restoreNodes } from '../../../src/editor/extension/lessons/lesson-nodes.ts';
 import { expectReason } from './ask-why.ts';
 import type { Task } from '../../../src/editor/practice/index.ts';
-import type { openPracticeLab } from './lab.ts';
-
-type Lab = Awaited<ReturnType<typeof openPracticeLab>>;
+import type { PracticeLab } from './lab.ts';
 
 /** A scene's pods start within this time, and its checks have been asked. */
 const settleMs = 2500;
@@ -11,7 +9,7 @@ const settleMs = 2500;
 const refusalMs = 25_000;
 
 /** The task is open at the start, and its solution solves it. */
-export function playSolution(lab: Lab, { number, reason }: Task, seed: number): Promise<void> {
+export function playSolution(lab: PracticeLab, { number, reason }: Task, seed: number): Promise<void> {
   const exercise = lab.make({ task: number, seed });
   return lab.play(exercise, async (open) => {
     await open.expectUnsolved('the untouched task', settleMs);
@@ -21,7 +19,7 @@ export function playSolution(lab: Lab, { number, reason }: Task, seed: number): 
   });
 }
 
-export async function playOtherSolution(lab: Lab, { number }: Task, seed: number): Promise<void> {
+export async function playOtherSolution(lab: PracticeLab, { number }: Task, seed: number): Promise<void> {
   const exercise = lab.make({ task: number, seed });
   const { otherSolution } = exercise;
   if (otherSolution === undefined) return;
@@ -32,7 +30,7 @@ export async function playOtherSolution(lab: Lab, { number }: Task, seed: number
 }
 
 /** Without a near miss of its own, the task is tried with the repair command. */
-export function playNearMiss(lab: Lab, { number }: Task, seed: number): Promise<void> {
+export function playNearMiss(lab: PracticeLab, { number }: Task, seed: number): Promise<void> {
   const exercise = lab.make({ task: number, seed });
   return lab.play(exercise, async (open) => {
     await (exercise.shortCut === undefined ? restoreNodes(open.cluster) : open.act(exercise.shortCut));

@@ -5,7 +5,7 @@ import { createSeededRandom } from '../../../src/platform/simulated/index.ts';
 import { firstSeed, openPracticeLab } from './lab.ts';
 import { playHealthy, playRepair, playShortCut } from './play-puzzle.ts';
 
-vi.setConfig({ maxConcurrency: 24, testTimeout: 240_000 });
+vi.setConfig({ testTimeout: 240_000 });
 const lab = await openPracticeLab();
 const { apps, faults } = lab.catalog;
 
@@ -16,7 +16,7 @@ function draw(wanted: Fault | undefined, among = apps, salt = 0) {
   return recipe;
 }
 
-describe.concurrent('the scripted learner', () => {
+describe('the scripted learner', () => {
   for (const app of apps)
     it(`finds the app ${app.id} healthy without a fault`, () => playHealthy(lab, draw(undefined, [app])));
   for (const fault of faults) {

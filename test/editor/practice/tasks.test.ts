@@ -6,14 +6,14 @@ import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { firstSeed, openPracticeLab } from './lab.ts';
 import { playSolution } from './play-task.ts';
 
-vi.setConfig({ maxConcurrency: 24, testTimeout: 240_000 });
+vi.setConfig({ testTimeout: 240_000 });
 const lab = await openPracticeLab();
 
 /** A few with different actions and checks. `test:long` plays all tasks, and so does TASKS=all. */
 const sample = ['create-deployment', 'kustomize-overlay', 'find-in-logs', 'least-rights', 'repair-service'];
 const tasks = lab.catalog.tasks.filter(({ id }) => process.env['TASKS'] === 'all' || sample.includes(id));
 
-describe.concurrent('the scripted learner', () => {
+describe('the scripted learner', () => {
   for (const task of tasks) it(`solves ${task.id}`, () => playSolution(lab, task, firstSeed));
 
   it('can resume and clean up a lesson that has left the API server down', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { until } from '../../../scripts/lesson/learner.ts';
+import { until } from '../../../scripts/lesson/until.ts';
 import { toLessonView } from '../../../src/editor/extension/lessons/lesson-view.ts';
 import { fromSketch } from '../../../src/editor/practice/sketch.ts';
 import { chooseValues, fillTemplate } from '../../../src/editor/practice/values.ts';
@@ -7,7 +7,7 @@ import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { openPracticeLab } from './lab.ts';
 
 vi.mock('vscode', () => ({ l10n: { t: (text: string) => text } }));
-vi.setConfig({ maxConcurrency: 24, testTimeout: 240_000 });
+vi.setConfig({ testTimeout: 240_000 });
 const lab = await openPracticeLab();
 
 const role = 'kubectl create role reader --verb=get,list --resource={{resource}}';
@@ -41,7 +41,7 @@ const answers = [
   ],
 ] as const;
 
-describe.concurrent('an answer that passes all checks is refused, and its checklist stays open:', () => {
+describe('an answer that passes all checks is refused, and its checklist stays open:', () => {
   for (const [seed, [task, what, actions]] of answers.entries())
     it(`${what} in task ${task}`, () => {
       const exercise = lab.make({ task, seed });
@@ -70,9 +70,12 @@ describe.concurrent('an answer that passes all checks is refused, and its checkl
 it('refuses a near miss whose change comes later than its effect', async () => {
   const exercise = lab.make({ task: 6, seed: 1 });
   const { lesson, shortCut = [] } = exercise;
-  const { lister } = lab.cluster.objects.informer(resourceRefs.Service);
-  await lab.play(exercise, async ({ act, expectAdvice }) => {
-    await expect.poll(() => lister.list().some(({ metadata }) => metadata.namespace === lesson.namespace)).toBe(true);
+  await lab.play(exercise, async ({ act, expectAdvice, cluster }) => {
+    const { lister } = cluster.objects.informer(resourceRefs.Service);
+    await until(
+      () => 'the watch has no Service',
+      () => lister.list().some(({ metadata }) => metadata.namespace === lesson.namespace),
+    );
     const lateWatch = vi.spyOn(lister, 'list').mockReturnValue(lister.list());
     onTestFinished(() => lateWatch.mockRestore());
     await act(shortCut);

@@ -1,8 +1,8 @@
 import { createRequire } from 'node:module';
 import { Readable } from 'node:stream';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { ReadStream } from 'node:tty';
 import { toDisposable } from '../../../src/base/index.ts';
+import { realClock } from '../../../src/platform/real/index.ts';
 import { createDockerMachine } from '../../../src/tools/docker/node/docker-machine.ts';
 import { runDocker } from '../../../src/tools/docker/run-docker.ts';
 import { runEtcdctl } from '../../../src/tools/etcdctl/run-etcdctl.ts';
@@ -38,7 +38,7 @@ export const canRunHere = ([name, ...args]: readonly string[]): boolean =>
 
 /** Runs one of them in this process, which needs a tenth of the processor's time. */
 export async function runHere([name, ...args]: readonly string[], { cwd, env, edit, ...shell }: Shell) {
-  await sleep(shell.startMs ?? startMs);
+  await realClock.sleep(shell.startMs ?? startMs);
   const chunks: Buffer[] = [];
   const never = () => toDisposable(() => undefined);
   const write = async (data: string | Uint8Array) => void chunks.push(Buffer.from(data));

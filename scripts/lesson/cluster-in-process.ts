@@ -1,0 +1,38 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { parseUpOptions } from '../../src/lab/cli/options.ts';
+import { startHost } from '../../src/lab/cluster/index.ts';
+import { createJq } from '../../src/lab/jq/index.ts';
+import { createPackages, createRealWorld, createRepoServer } from '../../src/platform/real/index.ts';
+import type { Program } from '../../test/tools/kubectl/cluster.ts';
+import type { LabCluster } from './lab.ts';
+
+/** Starts what `drydock up` starts, in this process. Without a dataFolder, the state stays in memory. */
+export async function startClusterInProcess(
+  { cliPath }: Program,
+  home: string,
+  dataFolder: string | undefined,
+): Promise<LabCluster> {
+  const bundles = path.dirname(cliPath);
+  Object.assign(globalThis, { __dirname: bundles }); // where the product looks for the programs that it starts
+  const scratchFolder = path.join(home, 'scratch');
+  const folder = dataFolder ?? scratchFolder;
+  for (const each of [scratchFolder, folder]) await mkdir(each, { recursive: true, mode: 0o700 });
+  const { nodes, port, unknownImages } = parseUpOptions(['--memory']);
+  const host = await startHost({
+    ...{ nodes, port, unknownImages, folder },
+    world: createRealWorld(folder),
+    persistent: dataFolder !== undefined,
+    preloadPath: path.join(bundles, 'pod-preload.js'),
+    jq: createJq(),
+    repoServer: createRepoServer(path.join(bundles, 'repo-server.js')),
+    programsFolder: path.join(scratchFolder, 'programs'),
+    packages: createPackages({ cacheFolder: scratchFolder, scratchFolder, downloads: false, environment: {} }),
+    log: () => undefined,
+  });
+  const kubeconfig = path.join(home, 'kubeconfig');
+  await writeFile(kubeconfig, host.kubeconfig, { mode: 0o600 });
+  await host.ready;
+  const kill = () => Promise.reject(new Error('only a lab in real time has a process to kill'));
+  return { kubeconfig, folder, stop: host.stop, kill };
+}
