@@ -38,8 +38,6 @@ const noBrowser =
     : (findChromium() ?? installChromium()) === undefined && 'no Chromium, and it could not be installed';
 // VS Code is downloaded while the other tests run. If that fails, the first suite tries again and reports it.
 const download = noBrowser || ensureCodeServer(() => undefined).catch(() => undefined);
-// The lessons come first: their clusters live long enough to save the compiled code, with which later ones start.
-await suite('lessons', 'scripts/lesson.ts', ['check']);
 await vitest('foreground');
 await download;
 // The extension host mostly waits, and the panels need no VS Code, so they share the cores.

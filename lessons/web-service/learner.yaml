@@ -16,7 +16,9 @@ helm:
   wrong:
     - do: [helm install shop ./files/chart]
       meets: one
-      undo: [helm uninstall shop --cascade=foreground --wait]
+      undo:
+        - helm uninstall shop
+        - { run: 'kubectl get pods -l "app in (shop-backend,shop-frontend)"', until: No resources found }
   sees: ["replicas: 2", "STATUS: deployed"]
   instead:
     - helm template shop ./files/chart --set replicas=2

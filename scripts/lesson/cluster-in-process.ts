@@ -5,6 +5,7 @@ import { startHost } from '../../src/lab/cluster/index.ts';
 import { createJq } from '../../src/lab/jq/index.ts';
 import { createPackages, createRealWorld, createRepoServer } from '../../src/platform/real/index.ts';
 import type { Program } from '../../test/tools/kubectl/cluster.ts';
+import { learnerEnvironment } from './lab-shell.ts';
 import type { LabCluster } from './lab.ts';
 
 /** Starts what `drydock up` starts, in this process. Without a dataFolder, the state stays in memory. */
@@ -18,6 +19,9 @@ export async function startClusterInProcess(
   const scratchFolder = path.join(home, 'scratch');
   const folder = dataFolder ?? scratchFolder;
   for (const each of [scratchFolder, folder]) await mkdir(each, { recursive: true, mode: 0o700 });
+  // The lab and its terminals must see neither the user's proxy nor the settings of their git.
+  const { env } = process;
+  process.env = learnerEnvironment(home);
   const { nodes, port, unknownImages } = parseUpOptions(['--memory']);
   const host = await startHost({
     ...{ nodes, port, unknownImages, folder },
@@ -34,5 +38,5 @@ export async function startClusterInProcess(
   await writeFile(kubeconfig, host.kubeconfig, { mode: 0o600 });
   await host.ready;
   const kill = () => Promise.reject(new Error('only a lab in real time has a process to kill'));
-  return { kubeconfig, folder, stop: host.stop, kill };
+  return { kubeconfig, folder, stop: () => host.stop().finally(() => (process.env = env)), kill };
 }

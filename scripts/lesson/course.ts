@@ -5,6 +5,7 @@ import {
   inPathOrder,
   type Lesson,
   type LessonSummary,
+  listedIn,
   parseCourse,
   parseGlossary,
   readLesson,
@@ -51,6 +52,13 @@ export async function readLessons(
     readLessonAt(name, language).catch((cause: unknown) => Promise.reject(new Error(`lesson ${name}`, { cause })));
   const course = readCourse(language);
   return withRecall(inPathOrder(course, await Promise.all(folders.map(read))), isDone, course.ways);
+}
+
+/** The usual variant of each lesson. Of the project only the last milestone, which runs the manifests of all others. */
+export async function usualLessonIds(): Promise<readonly string[]> {
+  return listedIn(readCourse('en'), await readLessons('en'))
+    .filter((lesson, _, all) => !lesson.milestone || lesson === all.findLast(({ milestone }) => milestone))
+    .map(({ id }) => id);
 }
 
 /** The apps, faults and tasks from which exercises are made. */

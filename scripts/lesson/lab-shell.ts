@@ -1,14 +1,17 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
-import { type ShellProcess, startShellProcess } from '../../src/editor/extension/terminal/shell-process.ts';
+import type { ShellProcess, startShellProcess } from '../../src/editor/extension/terminal/shell-process.ts';
 import type { ShellEvent, ShellPlace, ShellSettings } from '../../src/formats/messages/index.ts';
+import { sharedCacheFolder } from '../../test/tools/kubectl/cluster.ts';
 import type { Command } from './learner-script.ts';
+import { noteProgress } from './until.ts';
 
 /** Wide enough that no table is cut. */
 const size = { columns: 250, rows: 50 };
 
 /** Where the scripted learner's shells run. */
 export interface LabShellOptions {
+  readonly start: typeof startShellProcess;
   readonly cliPath: string;
   readonly settings: ShellSettings;
   readonly environment: NodeJS.ProcessEnv;
@@ -50,7 +53,7 @@ export class LabShell {
     const onCrash = (reason: string) => {
       this.crash = reason;
     };
-    this.process = startShellProcess({
+    this.process = options.start({
       ...options,
       onEvent: (event) => this.receive(event),
       onBadMessage: onCrash,
@@ -102,6 +105,7 @@ export class LabShell {
     else if (event.type === 'ended') current.exitCode = event.exitCode;
     else if (event.type === 'output') {
       current.raw += event.text;
+      noteProgress(event.text);
       this.answerPrompt(current);
     } else if (event.type === 'edit') this.edit(event.file, event.id, current.command);
   }
@@ -117,6 +121,12 @@ export class LabShell {
     if (edit !== undefined) writeFileSync(file, readFileSync(file, 'utf8').replaceAll(edit.replace, edit.with));
     if (id !== undefined) this.process.send({ type: 'edited', id });
   }
+}
+
+/** The variables of the scripted learner's computer. */
+export function learnerEnvironment(home: string): NodeJS.ProcessEnv {
+  const { PATH = '', SystemRoot = '' } = process.env;
+  return { PATH, SystemRoot, HOME: home, XDG_CACHE_HOME: sharedCacheFolder, ELECTRON_RUN_AS_NODE: '1' };
 }
 
 const plain = (text: string): string => stripVTControlCharacters(text).replaceAll(/\r+\n?/g, '\n');

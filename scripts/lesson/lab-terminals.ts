@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { ShellEvent, ShellPlace } from '../../src/formats/messages/index.ts';
+import { realClock } from '../../src/platform/real/index.ts';
 import { LabShell, type LabShellOptions, type ShellRun } from './lab-shell.ts';
 import type { Command } from './learner-script.ts';
 import { until } from './until.ts';
@@ -11,7 +11,7 @@ const pauseMs = 150;
 const answerMs = 500;
 const lookMs = 5;
 
-/** The scripted learner's lab terminals. As in a window, one goes along from lesson to lesson. */
+/** The scripted learner's lab terminals. As in a window, one stays open when the lesson is opened again. */
 export class LabTerminals {
   private readonly options: LabShellOptions;
   private main: LabShell | undefined;
@@ -51,7 +51,7 @@ export class LabTerminals {
         cleared = new Map(runs.map((run) => [run, run.output.length]));
       },
       async run(command) {
-        await sleep(pauseMs);
+        await realClock.sleep(pauseMs);
         const receiver = command.isInput === true ? busy() : undefined;
         if (receiver !== undefined) return sendInput(receiver, command);
         const shell = shells.find(({ run }) => run === undefined || run.exitCode !== undefined) ?? open();
@@ -86,7 +86,7 @@ function isUnderWay({ command, output }: ShellRun): boolean {
 async function sendInput(shell: LabShell, { run }: Command): ReturnType<Terminal['run']> {
   const before = shell.run?.output.length;
   shell.sendLine(run);
-  await sleep(answerMs);
+  await realClock.sleep(answerMs);
   // A node's commands, such as kubeadm join, may take longer. They end at a prompt, or at a question.
   if (/^(?:drydock )?ssh /.test(shell.run?.command.run ?? ''))
     await waitAt(shell, `"${run}" does not end`, () => shell.isAtPrompt || /(?:#|\]:) $/.test(shell.run?.output ?? ''));

@@ -1,5 +1,5 @@
 /** Reads learner.yaml: what the scripted learner does besides the commands of a step. docs/writing-lessons.md explains it. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { decodeTextFile } from '../../src/formats/index.ts';
 import {
@@ -107,6 +107,17 @@ export function parseLearnerScript(source: string, { steps }: Lesson): readonly 
       }),
     };
   });
+}
+
+/** True if the script in a lesson's folder has the action `kill`. */
+export function killsTheCluster(source: string): boolean {
+  return readLearnerScript(source).includes('kill: true');
+}
+
+/** The script in a lesson's folder. Empty for a lesson that has none. */
+export function readLearnerScript(source: string): string {
+  const script = path.join(source, 'learner.yaml');
+  return existsSync(script) ? decodeTextFile(readFileSync(script), script) : '';
 }
 
 /** The text of a file after an action. source: the lesson's own folder. folder: the learner's. */

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fillPlaceholders } from '../../src/base/index.ts';
 import type { Client } from '../../src/kubernetes/client/index.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
@@ -19,14 +18,15 @@ import {
   rightAnswersOf,
 } from '../../src/editor/lessons/index.ts';
 import { isInferable } from '../../src/editor/lessons/infer-values.ts';
+import { realClock } from '../../src/platform/real/index.ts';
 import { type Action, type Command, type FileAction, type StepScript, textAfter } from './learner-script.ts';
 import type { Terminal } from './terminal.ts';
 import { until } from './until.ts';
 
-/** The scripted learner's sessions ask for logs and requests so often. */
+/** How often the scripted learner asks the cluster for something that it waits for. */
 export const inquiryMs = 300;
-/** A wrong turn has to be refused for so long. */
-const refusalMs = 2 * inquiryMs;
+/** The controllers get so long to act, before a command is repeated or a wrong turn is judged. */
+const settleMs = 600;
 /** Commands that can be run again without changing objects. */
 const looking = /^(kubectl (get|describe|logs|exec|top)|helm (list|history)|etcdctl (get|endpoint|member list)) /;
 
@@ -135,7 +135,8 @@ function waitFor({ sessions }: Desk, what: string, holds: (state: LessonState) =
 
 async function goWrong(desk: Desk, { actions, meets, undo }: StepScript['wrong'][number]): Promise<void> {
   await act(desk, actions, ['']);
-  await sleep(refusalMs);
+  await realClock.sleep(settleMs);
+  await Promise.all(desk.sessions.map((session) => session.evaluated()));
   await waitFor(desk, `a wrong learner does not meet "${meets}"`, (state) => {
     const { step, results } = state;
     assert(!isDone(state), `the wrong learner who should meet "${meets}" passes`);
@@ -196,7 +197,7 @@ async function run(desk: Desk, command: Command, expected: readonly string[]): P
     assert(isRepeatable(command.run, output), problem());
     return false;
   };
-  await until(problem, attempt, refusalMs);
+  await until(problem, attempt, settleMs);
 }
 
 /** Says if a line is for the program that runs, and if it starts a program that the lesson's next command is for. */
@@ -236,7 +237,7 @@ async function lookUntilSeen(desk: Desk, actions: readonly Action[], sees: reado
     if (unseen() !== undefined) await act(desk, looks, ['']);
     return unseen() === undefined;
   };
-  await until(() => `no command prints "${unseen()}"`, attempt, refusalMs);
+  await until(() => `no command prints "${unseen()}"`, attempt, settleMs);
 }
 
 /** Reads the values that the step asks for in the cluster. */

@@ -3,6 +3,8 @@ import path from 'node:path';
 import { buildParts, type Program } from '../../test/tools/kubectl/cluster.ts';
 import { copyPostgresFiles } from '../postgres-files.ts';
 import { copyPythonFiles } from '../python/python-files.ts';
+import { lessonsFolder, readLessonAt } from './course.ts';
+import { killsTheCluster } from './learner-script.ts';
 
 /** By the name of their image and their folder. They are large, so a program for tests begins without them. */
 const runtimes = {
@@ -10,18 +12,41 @@ const runtimes = {
   postgres: { part: 'postgres/postgres-engine', copyFiles: copyPostgresFiles },
 };
 
+/** By their folder. Lessons that are played side by side share a program. */
+const added = new Map<string, Promise<unknown>>();
+
 /** Lets a program for tests run Python or PostgreSQL. */
 export async function addRuntime({ cliPath }: Program, name: keyof typeof runtimes): Promise<void> {
   const folder = path.join(path.dirname(cliPath), name);
-  await buildParts([runtimes[name].part], folder);
-  await runtimes[name].copyFiles(folder);
+  const { part, copyFiles } = runtimes[name];
+  if (!added.has(folder))
+    added.set(
+      folder,
+      buildParts([part], folder).then(() => copyFiles(folder)),
+    );
+  await added.get(folder);
 }
 
-/** Adds the runtimes that the manifests, Dockerfiles or commands of these lessons name. */
-export async function addRuntimesOfLessons(program: Program, folders: readonly string[]): Promise<void> {
-  const texts = folders.flatMap((cwd) =>
-    globSync(['**/*.{yaml,yml}', '**/Dockerfile'], { cwd }).map((file) => readFileSync(path.join(cwd, file), 'utf8')),
-  );
+/** Adds the runtimes that the manifests, Dockerfiles or commands in a lesson's folder name. */
+export async function addRuntimesOfLesson(program: Program, source: string): Promise<void> {
+  const texts = readManifestsAndDockerfiles(source);
   for (const name of ['python', 'postgres'] as const)
     if (texts.some((text) => text.includes(name))) await addRuntime(program, name);
+}
+
+/**
+ * True if a lesson names an image of Node.js, Python or PostgreSQL, or kills the cluster's process. A milestone runs the
+ * project's Node.js program. `folder` is as for readLessonAt.
+ */
+export async function needsRealTime(folder: string): Promise<boolean> {
+  const source = path.resolve(lessonsFolder, folder);
+  const image = /(?:^FROM |\bimage[:=] ?)(?:node|python|postgres)\b/m;
+  if (killsTheCluster(source) || readManifestsAndDockerfiles(source).some((text) => image.test(text))) return true;
+  return Boolean((await readLessonAt(source, 'en')).milestone);
+}
+
+function readManifestsAndDockerfiles(cwd: string): readonly string[] {
+  return globSync(['**/*.{yaml,yml}', '**/Dockerfile'], { cwd }).map((file) =>
+    readFileSync(path.join(cwd, file), 'utf8'),
+  );
 }

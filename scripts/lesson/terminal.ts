@@ -6,8 +6,8 @@ import { typeKeys } from '../../test/electron/type-keys.ts';
 import { canRunHere, runHere } from '../../test/tools/kubectl/run-here.ts';
 import type { Command } from './learner-script.ts';
 import { attachNodeLogin, type NodeLogin } from './node-login.ts';
+import { noteProgress, waitMsMax } from './until.ts';
 
-const commandMsMax = 60_000;
 /** An editor for `kubectl edit`. */
 const editor = `const fs = require('fs'), file = process.argv[2], edit = JSON.parse(process.env.LEARNER_EDIT);
 fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replaceAll(edit.replace, edit.with));`;
@@ -92,6 +92,7 @@ export function createTerminal(
         terminal.transcript += `$ ${run}\n`;
         let output = '';
         const note = (text: string) => {
+          noteProgress(text);
           output += text;
           terminal.output += text;
           terminal.transcript += text;
@@ -116,7 +117,7 @@ export function createTerminal(
           }, reject);
         }
         if (!keepsRunning && (kubectl ?? helm) === undefined && canRunHere([name, ...words])) {
-          setTimeout(resolve, commandMsMax, { output, hasFailed: true }).unref();
+          setTimeout(resolve, waitMsMax, { output, hasFailed: true }).unref();
           return void runHere([name, ...words], { cwd, env }).then((ended) => {
             note(ended.output);
             resolve({ output, hasFailed: ended.exitCode !== 0 });
@@ -127,7 +128,7 @@ export function createTerminal(
           cwd,
           env: { ...env, LEARNER_EDIT: JSON.stringify(edit ?? {}) },
           stdio: ['ignore', 'pipe', 'pipe'],
-          timeout: keepsRunning ? 0 : commandMsMax,
+          timeout: keepsRunning ? 0 : waitMsMax,
         });
         running.add(child);
         for (const stream of [child.stdout, child.stderr])
@@ -136,8 +137,7 @@ export function createTerminal(
             if (keepsRunning && stream === child.stdout) resolve({ output, hasFailed: false });
           });
         // etcdctl watch prints nothing until a key changes.
-        if (keepsRunning)
-          setTimeout(resolve, name === 'etcdctl' ? 0 : commandMsMax, { output, hasFailed: false }).unref();
+        if (keepsRunning) setTimeout(resolve, name === 'etcdctl' ? 0 : waitMsMax, { output, hasFailed: false }).unref();
         child.on('error', reject).on('close', (code) => {
           running.delete(child);
           resolve({ output, hasFailed: code !== 0 });

@@ -23,7 +23,7 @@ import {
 } from '../../src/editor/lessons/index.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
-import { lockHolder, realClock } from '../../src/platform/real/index.ts';
+import { lockHolder } from '../../src/platform/real/index.ts';
 import { trialsInPanel } from './panel-trials.ts';
 import { goOn, openWay, typeIntoFile } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
@@ -91,10 +91,9 @@ async function takeLesson(page: Page, lab: string, home: string, lesson: Lesson)
     ...(lesson.milestone && { project: await trialsInPanel(panel) }),
   };
   const { client } = cluster;
-  const schedule = (delayMs: number, run: () => void) => realClock.schedule(Math.min(delayMs, inquiryMs), run);
   const reach = createLessonReach(cluster, folder);
   const own = store.add(
-    startLessonSession({ lesson, progress: noProgress, client, scene, reach, clock: { ...cluster.clock, schedule } }),
+    startLessonSession({ lesson, progress: noProgress, client, scene, reach, clock: cluster.clock }),
   );
   const { session, flush } = mirrorInPanel(own, panel);
   const tmpFolder = path.join(lab, '..', 'terminal', 'own', 'trusted', 'tmp');

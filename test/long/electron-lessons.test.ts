@@ -1,12 +1,13 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, expect, it, onTestFinished } from 'vitest';
-import { lessonsFolder, readLessons } from '../../scripts/lesson/course.ts';
-import { playLessons } from '../../scripts/lesson/play-lessons.ts';
+import { afterAll, it, onTestFinished } from 'vitest';
+import { readLessons } from '../../scripts/lesson/course.ts';
+import { playLesson } from '../../scripts/lesson/play-lesson.ts';
 import { electronNodeRanges, installNode } from '../electron/node-versions.ts';
 import { realElectron, writeStandIn } from '../electron/stand-in.ts';
 import { buildProgram } from '../tools/kubectl/cluster.ts';
+import { sampleOf } from './sample.ts';
 
 const program = await buildProgram();
 afterAll(program.remove);
@@ -15,9 +16,13 @@ const electrons = realElectron
   ? [{ name: 'a real Electron', range: '' }]
   : electronNodeRanges.map((range) => ({ name: `the stand-in with Node.js ${range}`, range }));
 
-it.skipIf(process.platform === 'win32').for(electrons)(
-  "plays the first ten lessons in the lab's terminal, on $name",
-  async ({ range }, { skip }) => {
+// SAMPLE=all plays each of the first ten lessons.
+const lessons = sampleOf('Electron', (await readLessons('en')).slice(0, 10), 3);
+const plays = electrons.flatMap((electron) => lessons.map(({ id }) => ({ ...electron, id })));
+
+it.skipIf(process.platform === 'win32').for(plays)(
+  "plays $id in the lab's terminal, on $name",
+  async ({ id, range }, { skip }) => {
     const node = realElectron ?? installNode(range) ?? skip(`npm can't install Node.js ${range}`);
     const folder = await mkdtemp(path.join(tmpdir(), 'drydock-electron-'));
     // As in the extension host, the cluster and the terminals start from process.execPath.
@@ -27,7 +32,6 @@ it.skipIf(process.platform === 'win32').for(electrons)(
       process.execPath = execPath;
       return rm(folder, { recursive: true, force: true });
     });
-    const lessons = (await readLessons('en')).slice(0, 10).map(({ id }) => path.join(lessonsFolder, id));
-    expect(await playLessons(lessons, { program, terminal: 'lab', log: console.log })).toEqual([]);
+    await playLesson(id, { program, time: 'real' });
   },
 );

@@ -1,10 +1,11 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { launchChromium } from '../../scripts/browser.ts';
-import { lessonsFolder, readCourse, readLessons } from '../../scripts/lesson/course.ts';
-import { type PlayOptions, playLessons } from '../../scripts/lesson/play-lessons.ts';
+import { readCourse, readLessons } from '../../scripts/lesson/course.ts';
+import { playLesson } from '../../scripts/lesson/play-lesson.ts';
+import { needsRealTime } from '../../scripts/lesson/runtimes.ts';
 import { packageVsix } from '../../scripts/package.ts';
 import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
 import { takeLesson } from '../browser/take-lesson.ts';
@@ -12,79 +13,84 @@ import { startVsCode } from '../browser/walk.ts';
 import { findWindowsNode, startOnWindows } from '../lab/cli/windows-host.ts';
 import { buildProgram } from '../tools/kubectl/cluster.ts';
 import { findKubectls } from '../tools/kubectl/kubectl.ts';
+import { sampleOf } from './sample.ts';
 
+// SAMPLE=all plays every lesson in each way. The walk whole-course always plays all of them in VS Code.
 const program = await buildProgram();
 afterAll(program.remove);
-const play = (ids: readonly string[], options: Partial<PlayOptions>) =>
-  playLessons(
-    ids.map((id) => path.join(lessonsFolder, id)),
-    { program, log: console.log, ...options },
-  );
+const lessons = await readLessons('en');
+const allIds = lessons.map(({ id }) => id);
+const virtualIds: string[] = [];
+const realIds: string[] = [];
+for (const id of allIds) ((await needsRealTime(id)) ? realIds : virtualIds).push(id);
 
-it('plays the Python ways in the lab’s terminal', async () => {
+for (const id of virtualIds)
+  it(`resumes each step of ${id} after a reload`, () => playLesson(id, { program, reloads: true }));
+
+for (const { id } of lessons.filter(({ steps }) => steps.some(({ added }) => added > 0)))
+  it(`plays the added steps of ${id}, which was finished without them`, () =>
+    playLesson(id, { program, onlyAdded: true }));
+
+// A lesson may use a fixed port, so only different lessons are played side by side.
+describe('the Python variant', () => {
   const ids = readCourse('en').ways.flatMap(([, ...others]) => others.map(({ id }) => id));
-  expect(await play(ids, {})).toEqual([]);
+  it.concurrent.each(ids)('%s is played', (id) => playLesson(id, { program }));
 });
 
-it('plays every lesson with the programs of the system’s terminal', async () => {
-  const ids = (await readLessons('en')).map(({ id }) => id);
-  expect(await play(ids, { terminal: 'system' })).toEqual([]);
+describe('a lab in real time', () => {
+  it.concurrent.each(sampleOf('reloads', realIds, 3))('resumes each step of %s after a reload', (id) =>
+    playLesson(id, { program, reloads: true }),
+  );
 });
 
-it('resumes every step of every lesson after a reload', async () => {
-  const ids = (await readLessons('en')).map(({ id }) => id);
-  expect(await play(ids, { reloads: true })).toEqual([]);
+describe('the system’s terminal', () => {
+  it.concurrent.each(sampleOf('the system’s terminal', allIds, 6))('plays %s', (id) =>
+    playLesson(id, { program, terminal: 'system' }),
+  );
 });
 
-it('plays the added steps of lessons that were finished without them', async () => {
-  const ids = (await readLessons('en')).filter(({ steps }) => steps.some(({ added }) => added > 0)).map(({ id }) => id);
-  expect(await play(ids, { onlyAdded: true })).toEqual([]);
-});
-
-it('plays every lesson with the real kubectl', async ({ skip }) => {
-  const kubectl = findKubectls()[0]?.path ?? skip('there is no kubectl on the PATH');
-  expect(
-    await play(
-      (await readLessons('en')).map(({ id }) => id),
-      { kubectl },
-    ),
-  ).toEqual([]);
+describe('the real kubectl', () => {
+  it.concurrent.for(sampleOf('the real kubectl', allIds, 8))('plays %s', (id, { skip }) =>
+    playLesson(id, { program, kubectl: findKubectls()[0]?.path ?? skip('there is no kubectl on the PATH') }),
+  );
 });
 
 it('plays the lesson about Helm with the real helm', async ({ skip }) => {
   const helm = (await findProgram('helm', process.env['PATH'] ?? '')) ?? skip('there is no helm on the PATH');
-  expect(await play(['web-service'], { helm })).toEqual([]);
+  await playLesson('web-service', { program, helm });
 });
 
-it('plays the first lessons on a Windows process', async ({ skip }) => {
+it.concurrent.for(['first-app', 'docker-build'])('plays %s on a Windows process', async (id, { skip }) => {
   const node = findWindowsNode() ?? skip('there is no Wine with a Node.js for Windows');
-  expect(
-    await play(['first-app', 'docker-build'], { start: (_, home) => startOnWindows(node, program, home) }),
-  ).toEqual([]);
+  await playLesson(id, { program, start: (_, home) => startOnWindows(node, program, home) });
 });
 
 let packaged: Promise<string> | undefined;
-it.each([
+const windows = [
   ['ko', 'Dark', ['why-containers', 'many-containers']],
   ['ko', 'Light', ['cluster-tour', 'no-room', 'rbac']],
   ['ko', 'Dark', ['scheduler', 'access', 'real-clusters']],
   ['en', 'Light', ['pod-network', 'frozen-cluster', 'admission']],
   ['en', 'Dark', ['api-rest', 'kube-proxy', 'node-down']],
-] as const)('takes lessons in VS Code on the system’s shell: %s, %s, %j', async (language, theme, ids) => {
-  const scratch = mkdtempSync(path.join(tmpdir(), 'dw-'));
-  onTestFinished(() => rmSync(scratch, { recursive: true, force: true, maxRetries: 3 }));
-  const browser = await launchChromium();
-  onTestFinished(() => browser.close());
-  const settings = {
-    'drydock.language': language,
-    'drydock.lessonButtons': 'all',
-    'drydock.terminal': 'system', // the walk whole-course has the lab's terminal
-    'workbench.colorTheme': `Default ${theme} Modern`,
-  };
-  packaged ??= packageVsix();
-  const code = await startVsCode({ browser, scratch, vsix: await packaged }, 'lessons', { settings });
-  onTestFinished(() => code.stop());
-  const page = await code.open(path.join(scratch, 'work'));
-  for (const [at, id] of ids.entries()) await takeLesson(page, code.lab, id, language, ids.slice(0, at));
-  expect(existsSync(path.join(code.lab, '..', 'terminal', 'bin')), 'the files of the system’s shell').toBe(true);
-});
+] as const;
+it.each(sampleOf('VS Code', windows, 1))(
+  'takes lessons in VS Code on the system’s shell: %s, %s, %j',
+  async (language, theme, ids) => {
+    const scratch = mkdtempSync(path.join(tmpdir(), 'dw-'));
+    onTestFinished(() => rmSync(scratch, { recursive: true, force: true, maxRetries: 3 }));
+    const browser = await launchChromium();
+    onTestFinished(() => browser.close());
+    const settings = {
+      'drydock.language': language,
+      'drydock.lessonButtons': 'all',
+      'drydock.terminal': 'system', // the walk whole-course has the lab's terminal
+      'workbench.colorTheme': `Default ${theme} Modern`,
+    };
+    packaged ??= packageVsix();
+    const code = await startVsCode({ browser, scratch, vsix: await packaged }, 'lessons', { settings });
+    onTestFinished(() => code.stop());
+    const page = await code.open(path.join(scratch, 'work'));
+    for (const [at, id] of ids.entries()) await takeLesson(page, code.lab, id, language, ids.slice(0, at));
+    expect(existsSync(path.join(code.lab, '..', 'terminal', 'bin')), 'the files of the system’s shell').toBe(true);
+  },
+);

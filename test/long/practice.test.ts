@@ -1,4 +1,4 @@
-import { describe, it, vi } from 'vitest';
+import { describe, it } from 'vitest';
 import { drawPuzzle, formatCode, type Level } from '../../src/editor/practice/index.ts';
 import { placementsOf } from '../../src/editor/practice/placement.ts';
 import { placeFaults, type PuzzleRecipe } from '../../src/editor/practice/puzzle.ts';
@@ -6,9 +6,11 @@ import { createSeededRandom } from '../../src/platform/simulated/index.ts';
 import { firstSeed, openPracticeLab } from '../editor/practice/lab.ts';
 import { playHealthy, playOtherRepair, playRepair, playShortCut } from '../editor/practice/play-puzzle.ts';
 import { playNearMiss, playOtherSolution, playSolution } from '../editor/practice/play-task.ts';
+import { sampleOf } from './sample.ts';
 
-vi.setConfig({ maxConcurrency: 20 });
+// SEEDS says how many puzzles are drawn. SAMPLE=all plays all of them, and everything in real time too.
 const lab = await openPracticeLab();
+const realLab = await openPracticeLab('real');
 const { catalog } = lab;
 const { apps, faults, tasks } = catalog;
 const seeds = Number(process.env['SEEDS'] ?? 500);
@@ -32,15 +34,15 @@ async function playAll(recipe: PuzzleRecipe) {
   await playOtherRepair(lab, recipe);
 }
 
-describe.concurrent('every place', () => {
+describe('every place', () => {
   for (const fault of faults)
     for (const app of apps)
       for (const recipe of recipesOfPlaces(app.number, fault))
         it(`${fault.id} in ${app.id}: ${formatCode(recipe)}`, () => playAll(recipe));
 });
 
-describe.concurrent('drawn puzzles', () => {
-  for (let seed = 0; seed < seeds; seed++) {
+describe('drawn puzzles', () => {
+  for (const seed of sampleOf('drawn puzzles', [...Array(seeds).keys()], Math.ceil(seeds / 10))) {
     const random = createSeededRandom(firstSeed * 10_000 + seed);
     const level = ((seed % 3) + 1) as Level;
     const recipe = drawPuzzle(catalog, { level, apps, faults }, () => random.next()) as PuzzleRecipe;
@@ -51,7 +53,7 @@ describe.concurrent('drawn puzzles', () => {
   }
 });
 
-describe.concurrent('every task', () => {
+describe('every task', () => {
   for (const task of tasks) {
     it(`${task.id} refuses a near miss`, () => playNearMiss(lab, task, firstSeed + 1));
     if (task.otherSolution !== undefined)
@@ -60,4 +62,12 @@ describe.concurrent('every task', () => {
       for (let seed = 3; seed < 6; seed++) await playSolution(lab, task, firstSeed + seed);
     });
   }
+});
+
+describe.concurrent('in real time', () => {
+  for (const task of sampleOf('tasks in real time', tasks, 5))
+    it(`${task.id} is solved`, () => playSolution(realLab, task, firstSeed));
+  for (const fault of sampleOf('puzzles in real time', faults, 5))
+    for (const recipe of apps.flatMap((app) => recipesOfPlaces(app.number, fault)).slice(0, 1))
+      it(`${fault.id} is repaired: ${formatCode(recipe)}`, () => playRepair(realLab, recipe));
 });

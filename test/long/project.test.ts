@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { lessonsFolder, readLessonAt } from '../../scripts/lesson/course.ts';
-import { playLessons } from '../../scripts/lesson/play-lessons.ts';
+import { playLesson } from '../../scripts/lesson/play-lesson.ts';
 import { connectSession } from '../../src/editor/extension/connection/session.ts';
 import { runDrydock } from '../../src/editor/extension/lab/cluster-process.ts';
 import { copyProjectFiles, readReference } from '../../src/editor/extension/project/project-files.ts';
@@ -23,9 +23,10 @@ const namespace = 'guestbook';
 const milestones = [1, 2, 3, 4, 5, 6, 7, 8];
 const sourceOf = (milestone: number): string => path.join(lessonsFolder, milestoneId(milestone));
 
-it('fails the trial of each near miss, and passes other solutions', async () => {
-  expect(await playLessons(milestones.map(sourceOf), { program, withAllTrials: true, log: console.log })).toEqual([]);
-});
+it.concurrent.each(milestones)(
+  'fails the trial of each near miss in milestone %i, and passes other solutions',
+  (milestone) => playLesson(sourceOf(milestone), { program, withAllTrials: true }),
+);
 
 it('has manifests that Kubernetes’ own API server accepts with strict validation', async ({ skip }) => {
   if (!hasKubernetes) skip('Kubernetes’ control plane and etcd are not on the PATH');

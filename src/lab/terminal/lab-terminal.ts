@@ -21,7 +21,7 @@ import { searchPath, terminalPrograms } from './programs.ts';
 import { createSystem } from './system.ts';
 import { type Texts, texts } from './texts.ts';
 import { TerminalGuard } from './tools/terminal-guard.ts';
-import { ToolPool } from './tools/tool-pool.ts';
+import { ToolPool, type ToolThread } from './tools/tool-pool.ts';
 import { UnsavedFiles } from './unsaved-files.ts';
 
 /** The variables of the computer that the shell starts with. */
@@ -42,6 +42,8 @@ export interface LabTerminalSpec {
   readonly isTrusted: boolean;
   readonly screen: Pick<ByteWriter, 'write'>;
   readonly window?: TerminalWindow;
+  /** Default: a worker thread. */
+  readonly startToolThread?: (() => ToolThread) | undefined;
 }
 
 /** The containers' shell on the learner's computer, with its files, its network and the lab's tools. */
@@ -71,7 +73,7 @@ export class LabTerminal implements TerminalContext {
   private shell: Shell | undefined;
   private interactive: InteractiveShell | undefined;
 
-  constructor({ settings, place, isTrusted, screen, window }: LabTerminalSpec) {
+  constructor({ settings, place, isTrusted, screen, window, startToolThread }: LabTerminalSpec) {
     this.settings = settings;
     this.texts = texts[settings.language];
     this.window = window;
@@ -80,7 +82,7 @@ export class LabTerminal implements TerminalContext {
     // What an untrusted folder writes into ~/.bashrc must never run in a trusted one.
     this.ownFolder = path.join(settings.ownFolder, isTrusted ? 'trusted' : 'untrusted');
     this.variables = firstVariables(window !== undefined);
-    this.tools = new ToolPool(this);
+    this.tools = new ToolPool(this, startToolThread);
     const notify = (text: string): void =>
       this.interactive === undefined
         ? void this.terminal.write(encodeText(`${text}\n`))
@@ -97,11 +99,14 @@ export class LabTerminal implements TerminalContext {
     this.terminal = new Terminal(this.system, screen);
     this.guard = new TerminalGuard(this, this.terminal, () => this.place.lesson);
     this.mount(place);
-    // A killed command removes its temporary files.
-    process.once('exit', () => {
-      for (const running of [...this.system.processes]) running.signal('KILL');
-    });
+    process.once('exit', this.dispose);
   }
+
+  /** Kills the shell and its commands, which then remove their temporary files. */
+  readonly dispose = (): void => {
+    process.off('exit', this.dispose);
+    for (const running of [...this.system.processes]) running.signal('KILL');
+  };
 
   get kubeconfig(): string {
     return this.place.kubeconfig;

@@ -1,10 +1,18 @@
 import { once } from 'node:events';
-import { createBytePipe, encodeText } from '../../base/index.ts';
+import { createBytePipe, type Disposable, encodeText } from '../../base/index.ts';
 import type { ShellEvent, ShellHttpRequest, ShellRequest, WindowOutcome } from '../../formats/messages/index.ts';
 import { realClock } from '../../platform/real/index.ts';
 import { LabTerminal } from './lab-terminal.ts';
 import { LessonHints } from './lesson-hints.ts';
 import { PacedScreen } from './paced-screen.ts';
+import type { ToolThread } from './tools/tool-pool.ts';
+
+/** The shell of one of a window's terminals. */
+export interface WindowShell extends Disposable {
+  receive(request: ShellRequest): void;
+  /** Resolves with the exit code, after the last output was posted. */
+  readonly exited: Promise<number>;
+}
 
 /** Runs the lab's terminal for the window that has started this process. Resolves with the shell's exit code. */
 export async function serveWindow(): Promise<number> {
@@ -21,6 +29,20 @@ export async function serveWindow(): Promise<number> {
   const post = (event: ShellEvent): void => {
     sent = new Promise((resolve) => process.send?.(event, () => resolve()));
   };
+  const shell = startWindowShell(start, post);
+  onRequest = shell.receive;
+  for (const request of requests) onRequest(request);
+  const exitCode = await shell.exited;
+  await sent;
+  return exitCode;
+}
+
+/** Starts an interactive shell that takes a window's requests, and posts events to it. */
+export function startWindowShell(
+  start: Extract<ShellRequest, { type: 'start' }>,
+  post: (event: ShellEvent) => void,
+  startToolThread?: () => ToolThread,
+): WindowShell {
   const screen = new PacedScreen(realClock, (text) => post({ type: 'output', text }));
   const send = (event: ShellEvent): void => {
     screen.flush(); // an event comes after the output that has led to it
@@ -35,6 +57,7 @@ export async function serveWindow(): Promise<number> {
   const lab = new LabTerminal({
     ...start,
     screen,
+    startToolThread,
     window: {
       open: (file) => send({ type: 'edit', file }),
       edit: (file) =>
@@ -73,7 +96,7 @@ export async function serveWindow(): Promise<number> {
       hints.endCommand();
     },
   });
-  onRequest = (request) => {
+  const receive = (request: ShellRequest): void => {
     if (request.type === 'keys') {
       hints.noteKeys(request.text);
       void keys.writer.write(encodeText(request.text));
@@ -92,9 +115,5 @@ export async function serveWindow(): Promise<number> {
       actions.delete(request.id);
     }
   };
-  for (const request of requests) onRequest(request);
-  const exitCode = await ended;
-  screen.flush();
-  await sent;
-  return exitCode;
+  return { receive, exited: ended.finally(() => screen.flush()), dispose: lab.dispose };
 }

@@ -3,6 +3,7 @@ import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import { type Disposable, toDisposable } from '../../base/index.ts';
 import type { RepoServer } from '../repo-server.ts';
+import { realClock } from './clock.ts';
 
 const runSecondsMax = 30;
 const heapMiBMax = 512;
@@ -55,16 +56,16 @@ function run(entryPath: string, input: string): Promise<string> {
  * Windows, miss a repository that is made anew, and fail on shared drives.
  */
 function whenChanged(stamps: Stamps, onChange: () => void): Disposable {
-  let timer: NodeJS.Timeout | undefined;
+  let timer: Disposable | undefined;
   const look = async () => {
     const now = await Promise.all(stamps.map(([file]) => stampOf(file)));
     if (timer === undefined) return;
     if (stamps.some(([, stamp], index) => stamp !== now[index])) onChange();
-    else timer.refresh();
+    else timer = realClock.schedule(lookEveryMs, look);
   };
-  if (stamps.length > 0) timer = setTimeout(look, lookEveryMs).unref();
+  if (stamps.length > 0) timer = realClock.schedule(lookEveryMs, look);
   return toDisposable(() => {
-    clearTimeout(timer);
+    timer?.dispose();
     timer = undefined;
   });
 }

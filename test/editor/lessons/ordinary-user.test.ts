@@ -29,6 +29,6 @@ it.for(['gitops'])(
         resolve(stdout + (error?.message ?? '')),
       ),
     );
-    expect(output.replace(/\d+ ms/, 'N ms')).toBe(`  ✔ ${id} (N ms)\n`);
+    expect(output).toBe('finished\n');
   },
 );

@@ -1,7 +1,7 @@
 /** play-as-user.ts NODE LESSON: plays a lesson as the owner of its folder, with the lab, the terminal and the editor's part. */
 import assert from 'node:assert/strict';
 import { statSync } from 'node:fs';
-import { playLessons } from '../../../scripts/lesson/play-lessons.ts';
+import { playLesson } from '../../../scripts/lesson/play-lesson.ts';
 import { buildProgram } from '../../tools/kubectl/cluster.ts';
 
 const [nodePath = '', lesson = ''] = process.argv.slice(2);
@@ -14,5 +14,6 @@ if (process.getuid?.() === 0) {
 }
 assert.notEqual(process.getuid?.(), 0);
 process.execPath = nodePath;
-const failed = await playLessons([lesson], { program: await buildProgram(), log: console.log });
-process.exit(failed.length);
+await playLesson(lesson, { program: await buildProgram(), time: 'real' });
+console.log('finished');
+process.exit(0);

@@ -1,12 +1,10 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { assertNoDiagnostics, trySummary } from '../../../scripts/lesson/check-summary.ts';
 import { lessonsFolder, readLessonAt } from '../../../scripts/lesson/course.ts';
-import { playLessons } from '../../../scripts/lesson/play-lessons.ts';
 import { createTerminal } from '../../../scripts/lesson/terminal.ts';
-import { root } from '../../../scripts/root.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { setControlPlanes } from '../../../src/editor/extension/break/etcd-members.ts';
 import { copyLessonFiles, lessonKubeconfig } from '../../../src/editor/extension/lessons/lesson-files.ts';
@@ -178,28 +176,6 @@ it('keeps what the learner sets with kubectl config', { timeout }, async () => {
   const { run } = await open('namespaces');
   await run('kubectl config set-context --current --namespace=team-a');
   expect(await run('kubectl get pods')).toBe('No resources found in team-a namespace.\n');
-});
-
-it('plays a teacher’s lesson, and says what is wrong with one', { timeout }, async () => {
-  const template = path.join(root, 'media', 'my-lesson');
-  const changed = (name: string, from: string, to: string) => {
-    const folder = path.join(home, 'teacher', name);
-    cpSync(template, folder, { recursive: true });
-    const file = path.join(folder, 'lesson.yaml');
-    writeFileSync(file, readFileSync(file, 'utf8').replaceAll('my-lesson', name).replace(from, to));
-    return folder;
-  };
-  const folders = [
-    template,
-    path.join(import.meta.dirname, 'testdata', 'checks'),
-    changed('early', 'ready: 3', 'ready: 1'),
-    changed('typo', 'scale deployment', 'scael deployment'),
-  ];
-  const failed = await playLessons(folders, { program, log: () => undefined });
-  expect(failed.map((report) => report.split('\n')[0]).toSorted()).toEqual([
-    'early: step scale: the step passes before the learner does anything',
-    'typo: step scale: "kubectl scael deployment/web --replicas=3" fails',
-  ]);
 });
 
 it('refuses a summary with a wrong field, a pod that does not start, or a failing command', { timeout }, async () => {

@@ -1,3 +1,4 @@
+import type { EventEmitter } from 'node:events';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { createDeferred, messageOf } from '../../../base/index.ts';
@@ -16,17 +17,25 @@ const heapMiBMax = 1024;
 /** A tool that has waited for so long says why. */
 const quietWaitMs = 5000;
 
+/** The part of a Worker that the pool uses. Its other end is serveTools. */
+export interface ToolThread extends EventEmitter {
+  postMessage(message: unknown): void;
+  terminate(): unknown;
+}
+
 /** Runs kubectl, docker, helm and etcdctl in worker threads, where they can't hold up the echo or Ctrl-C. */
 export class ToolPool {
   /** Only an interactive terminal has one. */
   guard: TerminalGuard | undefined;
   private readonly context: TerminalContext;
-  private readonly idle: Worker[] = [];
+  private readonly startThread: () => ToolThread;
+  private readonly idle: ToolThread[] = [];
   private readonly waiting = new Set<() => void>();
   private runningCount = 0;
   private staysWarm = false;
 
-  constructor(context: TerminalContext) {
+  constructor(context: TerminalContext, startThread: () => ToolThread = startWorkerThread) {
+    this.startThread = startThread;
     this.context = context;
   }
 
@@ -74,12 +83,12 @@ export class ToolPool {
     }
   }
 
-  private async askWindow(worker: Worker, { action }: WindowCall): Promise<void> {
+  private async askWindow(worker: ToolThread, { action }: WindowCall): Promise<void> {
     const outcome = (await this.context.window?.perform(action)) ?? { isDone: false };
     worker.postMessage({ type: 'window', outcome } satisfies WindowReply);
   }
 
-  private async askGuard(worker: Worker, process: Process, { id, request }: GuardCall): Promise<void> {
+  private async askGuard(worker: ToolThread, process: Process, { id, request }: GuardCall): Promise<void> {
     const refusal = await this.guard?.refusalOf(process, request).catch(messageOf);
     worker.postMessage({ type: 'guard', id, refusal } satisfies GuardReply);
   }
@@ -102,13 +111,17 @@ export class ToolPool {
     next();
   }
 
-  private startWorker(): Worker {
-    const worker = new Worker(path.join(__dirname, 'shell-tools.js'), {
-      resourceLimits: { maxOldGenerationSizeMb: heapMiBMax, stackSizeMb: 8 },
-    });
+  private startWorker(): ToolThread {
+    const worker = this.startThread();
     // An error ends the thread. The command that runs there reports it.
     return worker.on('error', () => {
       if (this.idle.includes(worker)) this.idle.splice(this.idle.indexOf(worker), 1);
     });
   }
+}
+
+function startWorkerThread(): ToolThread {
+  return new Worker(path.join(__dirname, 'shell-tools.js'), {
+    resourceLimits: { maxOldGenerationSizeMb: heapMiBMax, stackSizeMb: 8 },
+  });
 }

@@ -1,0 +1,235 @@
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import { DisposableStore, messageOf } from '../../src/base/index.ts';
+import {
+  copyLessonFiles,
+  lessonKubeconfig,
+  terminalFolderOf,
+} from '../../src/editor/extension/lessons/lesson-files.ts';
+import { createLessonReach } from '../../src/editor/extension/lessons/lesson-reach.ts';
+import { copyProjectFiles } from '../../src/editor/extension/project/project-files.ts';
+import { createScene } from '../../src/editor/extension/project/project-scene.ts';
+import { startShellProcess } from '../../src/editor/extension/terminal/shell-process.ts';
+import type { ShellEvent } from '../../src/formats/messages/index.ts';
+import {
+  isBrokenCluster,
+  keyOf,
+  type Lesson,
+  type LessonProgress,
+  type LessonSession,
+  noProgress,
+  parseProgress,
+  startLessonSession,
+} from '../../src/editor/lessons/index.ts';
+import { expectNoWarning } from '../../test/editor/practice/ask-why.ts';
+import { assertNoDiagnostics, trySummary } from './check-summary.ts';
+import { assertContents, restingContents } from './cluster-contents.ts';
+import { lessonsFolder, readLessonAt, readSummaryAt } from './course.ts';
+import { findOtherValues, reportDeadEnds, reportFindings } from './dead-ends.ts';
+import { findHiddenOutput } from './hidden-output.ts';
+import { type Lab, type LabOptions, withLab } from './lab.ts';
+import { learnerEnvironment } from './lab-shell.ts';
+import { LabTerminals } from './lab-terminals.ts';
+import { killsTheCluster, parseLearnerScript, readLearnerScript } from './learner-script.ts';
+import { act, type Desk, takeStep, waitForStep } from './learner.ts';
+import { addRuntimesOfLesson, needsRealTime } from './runtimes.ts';
+import { createTerminal, type InstalledPrograms, type Terminal } from './terminal.ts';
+
+export interface PlayOptions extends InstalledPrograms, Pick<LabOptions, 'program' | 'start'> {
+  /** Default: virtual, unless the lesson, the terminal or `start` needs real time. */
+  readonly time?: LabOptions['time'];
+  /** `system`: each command is a program of the computer. Default: the lab's terminal, unless a program is named. */
+  readonly terminal?: 'lab' | 'system';
+  /** Restarts the lab, the terminals and the lesson when a step has begun, as a reload of the window does. */
+  readonly reloads?: boolean;
+  /** Plays as a learner who has finished and cleaned up the lesson before steps were added. */
+  readonly onlyAdded?: boolean;
+  /** Also plays the near misses and other solutions of the project. Each of them takes a whole trial. */
+  readonly withAllTrials?: boolean;
+}
+
+/** A lab, and its terminals unless the learner uses the system's. */
+interface Computer {
+  readonly lab: Lab;
+  readonly terminals: LabTerminals | undefined;
+}
+
+/** A lesson's own folder, the learner's copy of it, and the lesson in English and in Korean. */
+interface LessonCopy {
+  readonly source: string;
+  readonly folder: string;
+  readonly lesson: Lesson;
+  readonly korean: Lesson;
+}
+
+/** Plays a lesson in a new lab, and prints its warnings. Rejects with what did not hold. `folder` is as for readLessonAt. */
+export async function playLesson(folder: string, options: PlayOptions): Promise<void> {
+  const source = path.resolve(lessonsFolder, folder);
+  const isLab = (options.terminal ?? ((options.kubectl ?? options.helm) === undefined ? 'lab' : 'system')) === 'lab';
+  const mayBeVirtual = isLab && options.start === undefined && !(await needsRealTime(source));
+  const time = options.time ?? (mayBeVirtual ? 'virtual' : 'real');
+  const start = time === 'real' ? startShellProcess : (await import('./shell-in-process.ts')).startShellInProcess;
+  await addRuntimesOfLesson(options.program, source);
+  await withLab({ ...options, time, isOnDisk: options.reloads === true || killsTheCluster(source) }, async (lab) => {
+    const settings = { labFolder: lab.folder, ownFolder: path.join(lab.home, 'terminal'), language: 'en' } as const;
+    const shell = { start, cliPath: options.program.cliPath, settings, environment: learnerEnvironment(lab.home) };
+    const terminals = isLab ? new LabTerminals(shell) : undefined;
+    const before = await restingContents(lab.session);
+    await takeLesson(source, { lab, terminals }, options).finally(() => terminals?.stop());
+    await assertContents(lab.session, before);
+  });
+}
+
+async function takeLesson(source: string, computer: Computer, options: PlayOptions): Promise<void> {
+  const { lab, terminals } = computer;
+  const folder = path.join(lab.home, path.basename(source));
+  const lesson = await readLessonAt(source, 'en');
+  const korean = await readLessonAt(source, 'ko');
+  reportDeadEnds(source, [lesson, korean], console.log);
+  const [summary] = await Promise.all([readSummaryAt(source, 'en'), readSummaryAt(source, 'ko')]);
+  if (summary !== undefined) assertNoDiagnostics(summary);
+  const scripts = parseLearnerScript(readLearnerScript(source), lesson).map((script) =>
+    lesson.milestone && !options.withAllTrials ? { ...script, wrong: [], also: [] } : script,
+  );
+  await (lesson.milestone
+    ? copyProjectFiles(source, folder)
+    : copyLessonFiles(source, folder, true, lesson.repository));
+  if (path.dirname(source) !== lessonsFolder)
+    for (const line of findOtherValues(lesson, scripts)) console.log(`  ⚠ ${lesson.id}: ${line}`);
+  const copy = { source, folder, lesson, korean };
+  const doneSteps = options.onlyAdded ? lesson.steps.filter(({ added }) => added === 0).map(({ id }) => id) : [];
+  const progress = { ...noProgress, doneSteps, isCleanedUp: doneSteps.length > 0 };
+  let desk = await openDesk(copy, computer, options, [progress, progress]);
+  let { terminal } = desk;
+  let stage: 'summary.yaml' | 'clean-up' | undefined;
+  const hidden: string[] = [];
+  const reopen = async (stored: readonly LessonProgress[]) => {
+    desk = await openDesk(copy, computer, options, stored);
+    terminal = desk.terminal;
+  };
+  try {
+    for (const script of scripts.filter((_, index) => !doneSteps.includes(lesson.steps[index]?.id ?? ''))) {
+      for (const { actions, undo } of options.reloads ? [] : script.also) {
+        const stored = await storedProgress(desk);
+        await takeStep(
+          { ...desk, typed: undefined },
+          { ...script, wrong: [], first: [], instead: actions, more: [], sees: [] },
+        );
+        assert(
+          undo !== undefined || isBrokenCluster(lesson),
+          '"also" needs "do" and "undo", except in a broken cluster',
+        );
+        await (undo === undefined ? desk.scene.clear() : act(desk, undo, []));
+        await desk.close();
+        await reopen(stored.map((one) => ({ ...one, baseline: undefined })));
+      }
+      if (options.reloads) {
+        const stored = await storedProgress(desk);
+        await desk.close();
+        await terminals?.stop();
+        await lab.restart();
+        await reopen(stored);
+      }
+      await takeStep(desk, script);
+      hidden.push(...hiddenOutputOf(desk, scripts.indexOf(script)));
+    }
+    if (path.dirname(source) === lessonsFolder) await expectNoWarning(lab.session, lesson.namespace);
+    terminal.dispose();
+    if (summary !== undefined && !options.onlyAdded) {
+      stage = 'summary.yaml';
+      terminal = await desk.openTerminal();
+      await trySummary(summary, { cluster: lab.session, lesson, terminal, folder: terminalFolderOf(lesson, folder) });
+      terminal.dispose();
+    }
+    stage = 'clean-up';
+    await desk.sessions[0].cleanUp();
+  } catch (error) {
+    const where = stage ?? `step ${desk.sessions[0].state.step.id}`;
+    throw new Error([`${where}: ${messageOf(error)}`, ...terminal.transcript.split('\n').slice(-12)].join('\n'));
+  } finally {
+    await desk.close();
+  }
+  reportFindings(source, hidden, console.log);
+}
+
+/** What has scrolled out of sight in the step that was just taken, in each language. */
+function hiddenOutputOf({ sessions, terminal: { printed = [] } }: Desk, index: number): readonly string[] {
+  return sessions.flatMap(({ state: { lesson, progress } }) => {
+    const step = lesson.steps[index];
+    if (step === undefined) return [];
+    const answers = step.checks.flatMap(({ id }) => progress.texts[keyOf(step, id)] ?? []);
+    return findHiddenOutput(lesson, step, { printed, answers });
+  });
+}
+
+/** The progress in each language, as it is stored when the open step has begun. */
+async function storedProgress(desk: Desk): Promise<readonly LessonProgress[]> {
+  await waitForStep(desk);
+  return desk.sessions.map(({ state }) => parseProgress(JSON.parse(JSON.stringify(state.progress))));
+}
+
+/** Opens a lesson as a window does. stored: the progress in each language, if there is any. */
+async function openDesk(
+  { source, folder, lesson, korean }: LessonCopy,
+  { lab, terminals }: Computer,
+  { program: { cliPath }, ...installed }: PlayOptions,
+  stored: readonly LessonProgress[],
+): Promise<Desk & { openTerminal(): Promise<Terminal>; close(): Promise<void> }> {
+  const { session: cluster, killAndRestart } = lab;
+  const { client, clock, kubeconfigPath } = cluster;
+  const store = new DisposableStore();
+  const kubeconfig = await lessonKubeconfig(folder, lesson.namespace, kubeconfigPath);
+  const isOfCourse = path.dirname(source) === lessonsFolder;
+  const told: Promise<void>[] = [];
+  const workingFolder = terminalFolderOf(lesson, folder);
+  const openTerminal = async () =>
+    store.add(
+      terminals?.enter(
+        { workspaceFolders: [], lesson: { id: lesson.id, folder }, workingFolder, kubeconfig },
+        lesson.repository || !isOfCourse, // the course has to work in folders that are not trusted, unless it needs git
+        (event) => told.push(...desk.sessions.map((one) => tellCommand(one, event))),
+      ) ?? createTerminal(folder, cliPath, kubeconfig, installed, lab.folder, workingFolder),
+    );
+  const terminal = await openTerminal();
+  const scene = createScene(cluster, lesson, source, {
+    isTrusted: () => true,
+    cliPath,
+    folder,
+    onLog: () => undefined,
+  });
+  const open = (inLanguage: Lesson, progress = noProgress) =>
+    store.add(
+      startLessonSession({
+        lesson: inLanguage,
+        progress,
+        client,
+        scene,
+        reach: createLessonReach(cluster, folder),
+        keepsValues: !isOfCourse, // a teacher's wrong turn may differ only in its value
+        clock,
+      }),
+    );
+  const desk: Desk = {
+    lesson,
+    sessions: [open(lesson, stored[0]), open(korean, stored[1])],
+    scene,
+    client,
+    terminal,
+    source,
+    folder,
+    typed: isOfCourse ? new Set() : undefined,
+    unwritten: isOfCourse && terminals !== undefined ? new Map() : undefined,
+    settled: () => Promise.all(told.splice(0)),
+    killAndRestart,
+  };
+  const close = async () => {
+    store.dispose();
+    await scene.dispose();
+  };
+  return { ...desk, openTerminal, close };
+}
+
+async function tellCommand(session: LessonSession, event: ShellEvent): Promise<void> {
+  if (event.type === 'started') session.commandStarted(event.command);
+  if (event.type === 'ended') await session.commandEnded(event.command, event.exitCode);
+}

@@ -1,0 +1,96 @@
+import { type Disposable, DisposableStore, ownValue, toDisposable } from '../../../base/index.ts';
+import type { FromTool, ToolStart, ToTool, WindowAction, WindowOutcome } from '../../../formats/messages/index.ts';
+import { type DockerMachine, runDocker, runPodman } from '../../../tools/docker/index.ts';
+import { runEtcdctl } from '../../../tools/etcdctl/index.ts';
+import { runHelm } from '../../../tools/helm/index.ts';
+import { runKubectl, runRepairNodes, runRestore, runSsh } from '../../../tools/kubectl/index.ts';
+import {
+  type ClusterGuard,
+  createRemoteMachine,
+  type ForeignRequest,
+  type RemoteMachine,
+} from '../../../tools/shared/index.ts';
+import { runWhy } from '../../../tools/why/index.ts';
+import { isLabProxy, registerLabProxy } from './lab-proxies.ts';
+import { toolMachine } from './tool-machine.ts';
+import type { GuardCall, GuardReply, GuardStart, WindowCall, WindowReply } from './window-calls.ts';
+
+/** A thread's channel to its ToolPool. */
+interface ToolPort {
+  on(event: 'message', listener: (message: ToTool | WindowReply | GuardStart | GuardReply) => void): unknown;
+  postMessage(message: FromTool | WindowCall | GuardCall): void;
+}
+
+type Tool = (machine: DockerMachine, args: readonly string[]) => Promise<number>;
+
+const loadMinikube = () => import('../../../tools/minikube/index.ts');
+
+const toolsOf = (askWindow: (action: WindowAction) => Promise<boolean>): Readonly<Record<string, Tool>> => ({
+  kubectl: runKubectl,
+  docker: runDocker,
+  podman: runPodman,
+  helm: runHelm,
+  etcdctl: runEtcdctl,
+  'repair-nodes': runRepairNodes,
+  restore: runRestore,
+  ssh: runSsh,
+  why: runWhy,
+  minikube: async (machine, args) => (await loadMinikube()).runMinikube(machine, args, askWindow),
+  kind: async (machine, args) => (await loadMinikube()).runKind(machine, args, askWindow),
+});
+
+/** Runs the tools that a port asks for, one after the other. Disposing closes what the running one has opened. */
+export function serveTools(port: ToolPort): Disposable {
+  const tools = toolsOf(askWindow);
+  let current: RemoteMachine | undefined;
+  let opened: Disposable | undefined;
+  let onWindowReply: ((outcome: WindowOutcome) => void) | undefined;
+  let labAuthorities: readonly string[] | undefined;
+  const guardCalls = new Map<number, (refusal: string | undefined) => void>();
+  let lastGuardId = 0;
+  port.on('message', (message) => {
+    if (message.type === 'start') void run(message.start);
+    else if (message.type === 'window') onWindowReply?.(message.outcome);
+    else if (message.type === 'authorities') labAuthorities = message.authorities;
+    else if (message.type === 'guard') guardCalls.get(message.id)?.(message.refusal);
+    else current?.receive(message);
+  });
+  return toDisposable(() => opened?.dispose());
+
+  async function run(start: ToolStart): Promise<void> {
+    const [name = '', ...args] = start.args;
+    const disposables = new DisposableStore();
+    const remote: RemoteMachine = createRemoteMachine(start, (call) => current === remote && port.postMessage(call));
+    [current, opened] = [remote, disposables];
+    const guard = labAuthorities && createGuard(labAuthorities, disposables);
+    const machine = { ...toolMachine(remote.parts, disposables), ...(guard && { guard }) };
+    const exitCode = (await ownValue(tools, name)?.(machine, args)) ?? 127;
+    current = undefined;
+    disposables.dispose();
+    port.postMessage({ type: 'exit', exitCode });
+  }
+
+  function createGuard(authorities: readonly string[], disposables: DisposableStore): ClusterGuard {
+    return {
+      authorities,
+      refusalOf: askGuard,
+      registerLabProxy: async (...args) => void disposables.add(await registerLabProxy(...args)),
+      isLabProxy: (proxyPort) => isLabProxy(proxyPort, authorities),
+    };
+  }
+
+  function askWindow(action: WindowAction): Promise<boolean> {
+    return new Promise((resolve, reject) => {
+      onWindowReply = (outcome) => ('error' in outcome ? reject(new Error(outcome.error)) : resolve(outcome.isDone));
+      port.postMessage({ type: 'window', action });
+    });
+  }
+
+  function askGuard(request: ForeignRequest): Promise<string | undefined> {
+    const id = ++lastGuardId;
+    port.postMessage({ type: 'guard', id, request });
+    return new Promise<string | undefined>((resolve) => guardCalls.set(id, resolve)).finally(() =>
+      guardCalls.delete(id),
+    );
+  }
+}

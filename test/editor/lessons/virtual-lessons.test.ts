@@ -1,0 +1,36 @@
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { readLessons } from '../../../scripts/lesson/course.ts';
+import { playLesson } from '../../../scripts/lesson/play-lesson.ts';
+import { needsRealTime } from '../../../scripts/lesson/runtimes.ts';
+import { root } from '../../../scripts/root.ts';
+import { buildProgram } from '../../tools/kubectl/cluster.ts';
+
+vi.setConfig({ testTimeout: 600_000 });
+const program = await buildProgram();
+afterAll(program.remove);
+
+for (const { id } of await readLessons('en'))
+  if (!(await needsRealTime(id))) it(`plays ${id} in virtual time`, () => playLesson(id, { program }));
+
+const template = path.join(root, 'media', 'my-lesson');
+
+it('plays the template of a teacher’s lesson', () => playLesson(template, { program }));
+
+it('plays a teacher’s lesson with other kinds of checks', () =>
+  playLesson(path.join(import.meta.dirname, 'testdata', 'checks'), { program }));
+
+it.each([
+  ['ready: 3', 'ready: 1', 'step scale: the step passes before the learner does anything'],
+  ['scale deployment', 'scael deployment', 'step scale: "kubectl scael deployment/web --replicas=3" fails'],
+])('says what is wrong with a teacher’s lesson in which "%s" is "%s"', async (from, to, report) => {
+  const home = mkdtempSync(path.join(tmpdir(), 'drydock-teacher-'));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  const folder = path.join(home, 'my-lesson');
+  cpSync(template, folder, { recursive: true });
+  const file = path.join(folder, 'lesson.yaml');
+  writeFileSync(file, readFileSync(file, 'utf8').replace(from, to));
+  await expect(playLesson(folder, { program })).rejects.toThrow(`${report}\n`);
+});
