@@ -51,12 +51,14 @@ export function mocksForExtension(file: string): boolean {
 /**
  * A test file needs a process of its own if it replaces modules, may end while one loads, or measures the memory or the
  * time of its process. The transcripts of kubectl are with them, because some of their commands have a timeout.
- * So is a file that sets how many of its tests run at once: a shared worker keeps the number of its first file.
+ * So is a file that sets how many of its tests run at once: a shared worker keeps the number of its first file. Lessons and
+ * exercises replace the clock of their process.
  */
 export function needsOwnProcess(file: string): boolean {
   return (
     file === 'test/tools/kubectl/transcripts.test.ts' ||
     mocksModules(file) ||
+    /\b(inVirtualTime|playLesson|openPracticeLab)\(/.test(sourceOf(file)) ||
     /\bvi\.(dynamicImportSettled|setConfig)\(|\bperformance\.now\(|Usage\(|ActiveResources|EventLoopDelay|\/(heap|holds|cpu-time)\.ts'/.test(
       sourceOf(file),
     )

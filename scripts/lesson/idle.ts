@@ -8,9 +8,9 @@ import type { Disposable } from '../../src/base/index.ts';
 export interface IdleDetector extends Disposable {
   /**
    * Resolves after a turn of the event loop in which nothing has run, and no request to the system was pending. The
-   * result is true if a child process, a thread or zlib is still at work. They may wait for us, so we can't wait for them.
+   * result counts the child processes, threads and jobs of zlib. They may wait for us, so we can't wait for them.
    */
-  untilIdle(): Promise<boolean>;
+  untilIdle(): Promise<number>;
 }
 
 /** Node.js' own handle of a job in its thread pool. Crypto has `ondone` if it is asynchronous, zlib `buffer` while it works. */
@@ -54,7 +54,7 @@ export function createIdleDetector(): IdleDetector {
         for (const [id, { ondone }] of cryptoJobs) if (ondone === undefined) cryptoJobs.delete(id);
         const active = process.getActiveResourcesInfo();
         if (cryptoJobs.size === 0 && !active.some((name) => requests.has(name)))
-          return active.some((name) => programs.has(name)) || zlibJobs.some(({ buffer }) => buffer);
+          return active.filter((name) => programs.has(name)).length + zlibJobs.filter(({ buffer }) => buffer).length;
         await new Promise<void>((resolve) => (onCallback = resolve));
         await nextTurn();
       }

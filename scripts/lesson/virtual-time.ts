@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleepInRealTime } from 'node:timers/promises';
 import { realClock } from '../../src/platform/real/index.ts';
 import { createSimulatedClock } from '../../src/platform/simulated/clock.ts';
+import { watchChildActivity } from './child-activity.ts';
 import { createIdleDetector } from './idle.ts';
 
 /** Work that takes longer hangs. */
@@ -14,16 +15,19 @@ const stepMs = 10;
 /**
  * Runs `work` while `realClock` and `Date.now` of the whole process follow a simulated clock. It jumps to the next timer
  * whenever the process is idle, so computing, files and sockets take no time, however busy the machine is. While a child
- * process or a thread runs, the clock is no faster than real time. Tokio: `time::pause`, with auto-advance.
+ * process or a thread works, the clock is no faster than real time, nor than the child's CPU time.
+ * Tokio: `time::pause`, with auto-advance.
  */
 export async function inVirtualTime<T>(work: () => Promise<T>): Promise<T> {
   assert(realClock.holdFor === undefined, 'a process has only one virtual time at once');
   const idle = createIdleDetector();
+  const children = watchChildActivity();
   let isPaced = false;
   const clock = createSimulatedClock(Date.now() - startsEarlierMs, async () => {
-    if (!(await idle.untilIdle()) || isPaced) return;
+    const othersCount = await idle.untilIdle();
+    if (isPaced || othersCount <= children.countSleepingPods()) return;
     isPaced = true;
-    clock.holdFor?.(sleepInRealTime(stepMs));
+    clock.holdFor?.(Promise.all([sleepInRealTime(stepMs), children.letCompute(stepMs)]));
     clock.schedule(stepMs, () => (isPaced = false));
   });
   const [machineClock, machineNow] = [{ ...realClock, holdFor: undefined }, Date.now];
@@ -40,5 +44,6 @@ export async function inVirtualTime<T>(work: () => Promise<T>): Promise<T> {
     Object.assign(realClock, machineClock);
     Date.now = machineNow;
     idle.dispose();
+    children.dispose();
   }
 }
