@@ -38,6 +38,11 @@ export function isInLongSuite(file: string): boolean {
   return file.startsWith('test/long/') || slowFiles.includes(file) || /\benv(\.|\[')LONG\b/.test(sourceOf(file));
 }
 
+/** True if a test file may put its whole process into virtual time. */
+export function replacesClock(file: string): boolean {
+  return /\b(inVirtualTime|playLesson|openPracticeLab)\(/.test(sourceOf(file));
+}
+
 /** True if a test file replaces modules. */
 export function mocksModules(file: string): boolean {
   return /\bvi\.mock\(/.test(sourceOf(file));
@@ -49,16 +54,15 @@ export function mocksForExtension(file: string): boolean {
 }
 
 /**
- * A test file needs a process of its own if it replaces modules, may end while one loads, or measures the memory or the
- * time of its process. The transcripts of kubectl are with them, because some of their commands have a timeout.
- * So is a file that sets how many of its tests run at once: a shared worker keeps the number of its first file. Lessons and
- * exercises replace the clock of their process.
+ * A test file needs a process of its own if it replaces modules or the clock, may end while a module loads, or measures the
+ * memory or the time of its process. The transcripts of kubectl are with them, because some of their commands have a timeout.
+ * So is a file that sets how many of its tests run at once: a shared worker keeps the number of its first file.
  */
 export function needsOwnProcess(file: string): boolean {
   return (
     file === 'test/tools/kubectl/transcripts.test.ts' ||
     mocksModules(file) ||
-    /\b(inVirtualTime|playLesson|openPracticeLab)\(/.test(sourceOf(file)) ||
+    replacesClock(file) ||
     /\bvi\.(dynamicImportSettled|setConfig)\(|\bperformance\.now\(|Usage\(|ActiveResources|EventLoopDelay|\/(heap|holds|cpu-time)\.ts'/.test(
       sourceOf(file),
     )

@@ -1,14 +1,25 @@
 import { defineConfig } from 'vitest/config';
 import { root } from '../../scripts/root.ts';
-import { findTestFiles, isInLongSuite } from '../../scripts/test-kinds.ts';
+import { findTestFiles, isInLongSuite, replacesClock } from '../../scripts/test-kinds.ts';
 
 /** One file at a time: each of these tests keeps the machine busy by itself. */
 const common = { root, env: { LONG: '1' }, fileParallelism: false, testTimeout: 1_800_000, hookTimeout: 120_000 };
+
+/** Virtual time can't tell that a thread is idle, or that it waits for Vite. So Node.js loads these itself, in a process. */
+const lessons = {
+  ...common,
+  name: 'lessons',
+  include: findTestFiles().filter((file) => file.startsWith('test/long/') && replacesClock(file)),
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  setupFiles: ['test/compile-cache.ts', 'test/resolve-sources.ts'],
+  pool: 'forks',
+};
 
 const long = {
   ...common,
   name: 'long',
   include: ['test/long/**/*.test.ts'],
+  exclude: lessons.include,
   pool: 'threads',
 };
 
@@ -25,5 +36,5 @@ const slow = {
 
 export default defineConfig({
   root,
-  test: { globalSetup: ['test/generate-first.ts'], projects: [{ test: long }, { test: slow }] },
+  test: { globalSetup: ['test/generate-first.ts'], projects: [{ test: lessons }, { test: long }, { test: slow }] },
 });
