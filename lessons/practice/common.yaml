@@ -71,6 +71,10 @@ symptoms:
     shows: "404"
     en: "“My link worked yesterday. Today I get 404 Not Found.”"
     ko: "“어제는 되던 링크인데 오늘은 404 Not Found가 나와요.”"
+  noSite:
+    shows: "404|Could not resolve host" # the lab's nginx runs only while it serves some Ingress
+    en: "“My link worked yesterday. Today the site can't be found.”"
+    ko: "“어제는 되던 링크인데 오늘은 사이트를 찾을 수 없다고 나와요.”"
   forbidden:
     shows: "403 Forbidden"
     en: "“I get 403 Forbidden, though the page is meant for everyone.”"

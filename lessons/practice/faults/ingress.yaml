@@ -35,6 +35,7 @@
 - id: ingress-class
   number: 42
   title: { en: Unknown Ingress class, ko: 없는 인그레스 클래스 }
+  symptoms: { notFound: noSite }
   lesson: ingress
   reason: ingress-class
   kind: Ingress
