@@ -25,15 +25,15 @@ import { saveLabEntries } from '../../tools/shared/index.ts';
 import { readStoreOptions } from './store-options.ts';
 import type { UpOptions } from './options.ts';
 import { tellWindow } from './tell-window.ts';
+import { waitForStop } from './wait-for-stop.ts';
 import { createJq } from '../jq/index.ts';
-
-/** The process ends after this time, even if something is still running. */
-const stopMsMax = 1800;
 
 /** How often to try again if another process uses the folder. */
 const tryAgainMs = 200;
 
-/** Runs a cluster until a signal ends it (exit code 0). Rejects with one line for the user if it fails. */
+const log = (line: string): void => void process.stderr.write(`${line}\n`);
+
+/** Runs a cluster until a signal ends it. Rejects with one line for the user if it fails. */
 export async function runUp(options: UpOptions): Promise<void> {
   const scratchFolder = retryWhileBusySync(makeScratchFolder);
   process.once('exit', () => removeScratch(scratchFolder));
@@ -76,7 +76,7 @@ export async function runUp(options: UpOptions): Promise<void> {
         downloads: options.downloads,
         environment: process.env,
       }),
-      log: (line) => process.stderr.write(`${line}\n`),
+      log,
       authentication,
       ...(policy === undefined
         ? {}
@@ -84,9 +84,8 @@ export async function runUp(options: UpOptions): Promise<void> {
     });
   const starting = options.wait ? whenFree(folder, start, end.signal) : start();
   const stop = async () => {
-    setTimeout(() => process.exit(0), stopMsMax);
-    await starting.then((host) => host?.stop()).catch(() => undefined);
-    process.exit(0);
+    const stopped = starting.catch(() => undefined).then((host) => host?.stop());
+    process.exit(await waitForStop(stopped, realClock, log));
   };
   if (end.signal.aborted) return stop();
   end.signal.addEventListener('abort', () => void stop());
@@ -95,7 +94,7 @@ export async function runUp(options: UpOptions): Promise<void> {
   const kubeconfig = options.kubeconfigFile ?? path.join(folder, 'kubeconfig');
   makeFolder(path.dirname(kubeconfig));
   await retryWhileBusy(async () => {
-    await saveLabEntries(kubeconfig, host.kubeconfig, (line) => process.stderr.write(`${line}\n`));
+    await saveLabEntries(kubeconfig, host.kubeconfig, log);
     await chmod(kubeconfig, 0o600); // an existing file has kept its mode
   });
   await Promise.all([sayReady(host, folder, kubeconfig), rejectIfFailed(host)]);
@@ -125,7 +124,7 @@ function toolsAdvice(folder: string, kubeconfig: string): string {
 async function rejectIfFailed(host: Pick<ClusterHost, 'failed' | 'stop'>): Promise<void> {
   const failure = await host.failed;
   if (failure === undefined) return;
-  await Promise.race([host.stop(), realClock.sleep(stopMsMax)]);
+  await waitForStop(host.stop(), realClock, log);
   throw failure;
 }
 
@@ -193,7 +192,7 @@ function readAuditPolicy(file: string): AuditPolicy {
     );
   }
   try {
-    return parseAuditPolicy(text, (line) => process.stderr.write(`${line}\n`));
+    return parseAuditPolicy(text, log);
   } catch (error) {
     throw new Error(`loading audit policy file: ${messageOf(error)}: from file ${file}`);
   }

@@ -174,9 +174,8 @@ export function createCluster(places: () => WindowPlaces, log: vscode.LogOutputC
         other?.session.dispose();
         if (other !== undefined) await endJoinedLab(places(), other.pid);
       }
-      if (!own.isDisposed) rest();
     };
-    const ended = end();
+    const ended = end().finally(() => own.isDisposed || rest());
     enter({ name: 'stopping', own, ended });
     return ended;
   };

@@ -21,6 +21,8 @@ const readyMsMax = 20_000;
 const tryAgainMs = 200;
 /** If another window has not ended its cluster host after this time, this window ends it. */
 const endMsMax = 8000;
+/** Longer than the host's own limit for a stop. */
+const signalMsMax = 20_000;
 const endedPeriodMs = 50;
 
 /**
@@ -89,11 +91,12 @@ async function join({ dataDir, kubeconfigPath, onLog }: LabPlaces, pid: number):
 
 /**
  * Waits until the process that another window has started no longer uses the folder. If this takes too long, ends the
- * process from here.
+ * process from here. Rejects if even that does not end it.
  */
 export async function endJoinedLab({ dataDir }: LabPlaces, pid: number): Promise<void> {
   for (let waitedMs = 0; isAlive(pid) && (await lockHolder(dataDir)) === pid; waitedMs += endedPeriodMs) {
-    if (waitedMs >= endMsMax) return void process.kill(pid, 'SIGTERM');
+    if (waitedMs === endMsMax) process.kill(pid, 'SIGTERM');
+    if (waitedMs >= endMsMax + signalMsMax) throw new Error(`the cluster host (process ${pid}) does not end`);
     await realClock.sleep(endedPeriodMs);
   }
 }
