@@ -135,7 +135,7 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterA
     kubelets: connectorOf(options, machines, configs, (name) => damage.controlDelayMs(name) === lost),
     async ready() {
       const settled = Promise.all([...machines.values()].map(({ running }) => running?.service.settled.promise));
-      await Promise.race([settled, configs.loaded?.reportProblems() ?? settled]);
+      await Promise.race([settled, configs.loaded?.reportProblems(settled) ?? settled]);
     },
     configs,
     reconnect() {

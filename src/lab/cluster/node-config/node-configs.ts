@@ -57,12 +57,19 @@ export class NodeConfigs {
   }
 
   /** Logs what is broken after a start. Resolves when the start should no longer wait for Ready nodes. */
-  async reportProblems(): Promise<void> {
+  async reportProblems(settled: Promise<unknown>): Promise<void> {
     const { machineClock, spec } = this.cluster;
     await machineClock.sleep(brokenWaitMs, this.closed.signal);
     if (this.closed.signal.aborted) return;
     const problems = this.objects().flatMap(problemsOf);
-    if (problems.length === 0) return machineClock.sleep(slowWaitMs, this.closed.signal);
+    if (problems.length === 0) {
+      const isSettled = await Promise.race([
+        settled.then(() => true),
+        machineClock.sleep(slowWaitMs, this.closed.signal),
+      ]);
+      if (!isSettled && !this.closed.signal.aborted) spec.log?.('Not all nodes are Ready yet. See: kubectl get nodes');
+      return;
+    }
     for (const problem of problems) spec.log?.(problem.replace(/\p{Cc}+/gu, ' ').slice(0, 400));
     spec.log?.("Fix this in `drydock ssh NODE`, or restore the nodes' configuration with: drydock repair-nodes");
   }

@@ -11,8 +11,8 @@ import { unitPaths } from './kubelet/unit-file.ts';
 import { StaticPodSource } from './static-pod-source.ts';
 import type { ClusterAccess, ConfiguredNode, KubeletControl, NodeConfigPart, NodeFile, NodeIdentity } from './types.ts';
 
-/** The files are read so long after a change, in real time. By then a program has usually written all of one. */
-const settleMs = 300;
+/** The files are read at most so often, in real time. */
+const readPeriodMs = 300;
 
 /** What the configuration needs from the machines. */
 export interface MachineAccess {
@@ -124,7 +124,7 @@ export class OpenedNode implements ConfiguredNode, Disposable {
     this.commands = new Map(parts.flatMap((part) => [...(part.commands?.(this) ?? [])]));
     this.watch = this.disk.watch((file) => {
       if (file !== undefined && !this.defaults.seen.has(file) && !this.staticPods.seen.has(file)) return;
-      this.timer ??= cluster.machineClock.schedule(settleMs, () => void this.readChanges());
+      this.readSoon();
     });
     await this.readChanges();
   }
@@ -142,11 +142,25 @@ export class OpenedNode implements ConfiguredNode, Disposable {
     }
   }
 
-  /** Acts on the files as they are now. Never rejects. */
+  /** Acts on the files as they are now, or as soon as no program is writing one. Never rejects. */
   async readChanges(): Promise<void> {
     if (this.watch === undefined) return;
     this.timer?.dispose();
     this.timer = undefined;
+    if (this.isBeingWritten()) return this.readSoon();
+    await this.read();
+  }
+
+  private readSoon(): void {
+    this.timer ??= this.around.cluster.machineClock.schedule(readPeriodMs, () => void this.readChanges());
+  }
+
+  private isBeingWritten(): boolean {
+    const writers = [...(this.disk.volume.writers ?? [])];
+    return writers.some(({ node }) => this.defaults.seen.has(node) || this.staticPods.isManifest(node));
+  }
+
+  private async read(): Promise<void> {
     this.changedFiles = [...this.defaults.changed(), ...this.addedFiles()].sort();
     this.staticPods.read();
     await this.around.noteChanged(this.changedFiles.length > 0 || this.staticPods.hasOwnManifests());
@@ -171,7 +185,7 @@ export class OpenedNode implements ConfiguredNode, Disposable {
       } finally {
         this.metadata = this.newMetadata();
         await this.disk.volume.sync?.();
-        await this.readChanges();
+        if (this.watch !== undefined) await this.read();
       }
     });
   }

@@ -68,6 +68,12 @@ export class StaticPodSource {
     return this.pods.some(({ pod }) => pod.metadata.uid === uid);
   }
 
+  /** True for the inode of a YAML or JSON file in the kubelet's staticPodPath, also before its first read. */
+  isManifest(inode: object): boolean {
+    const children = unlessFileError(() => [...this.node.files.children(this.path)]) ?? [];
+    return children.some(([name, child]) => child === inode && /\.(?:ya?ml|json)$/.test(name));
+  }
+
   isBuiltIn(name: string): boolean {
     return !this.released.has(name) && this.components.some((component) => component.name === name);
   }

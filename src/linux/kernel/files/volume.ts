@@ -48,6 +48,8 @@ export class Volume {
   bytesMax: number;
   usedBytes = 0;
   watcher: VolumeWatcher | undefined;
+  /** The open files that write here, except those that append, as a log's does. Kept only while there is a watcher. */
+  writers: Set<{ readonly node: FileNode }> | undefined;
   /** Resolves when all changes so far are on the machine's disk. Undefined: the volume is only in memory. */
   sync: (() => Promise<void>) | undefined;
   /** Is told before the volume grows, and when it refuses to. */

@@ -230,6 +230,7 @@ export class FileHandle extends OpenFile {
     this.volume = volume;
     this.appends = options.appends;
     this.nowMs = options.nowMs;
+    if (volume?.watcher !== undefined && !options.appends) (volume.writers ??= new Set()).add(this);
   }
 
   override read(): PendingRead {
@@ -253,6 +254,7 @@ export class FileHandle extends OpenFile {
   }
 
   protected override onLastRelease(): void {
+    this.volume?.writers?.delete(this);
     this.node.close?.();
   }
 }

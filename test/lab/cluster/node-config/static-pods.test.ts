@@ -44,6 +44,14 @@ beforeAll(async () => {
 beforeEach(async () => void (await ssh(`rm -f ${file}; sleep 35`)));
 afterAll(() => lab.stop());
 
+it('reads a manifest only when its writer has closed it', async () => {
+  const writeSlowly = (first: string, rest: string) =>
+    ssh(`{ echo '${first}'; sleep 40; crictl ps -q --name front | wc -l >&2; echo '${rest}'; } >${file}; sleep 20`);
+  expect(await writeSlowly(manifest(), '')).toBe('0\n');
+  expect(await writeSlowly('', manifest())).toBe('1\n');
+  expect(await listed()).toEqual(['shop-node-2 Running 0']);
+});
+
 it('a static pod follows its file, and outlives its mirror pod and its container', async () => {
   await save(manifest());
   await setFlags('--pod-manifest-path=/etc/kubernetes/manifests/');
