@@ -1,10 +1,8 @@
 import { stat } from 'node:fs/promises';
+import path from 'node:path';
 import * as vscode from 'vscode';
-import { realClock } from '../../../platform/real/index.ts';
-
-/** How long a closed file may take to be saved. */
-const saveMsMax = 10_000;
-const lookMs = 25;
+import { t } from '../ui/l10n.ts';
+import { withProgress } from '../ui/short-notices.ts';
 
 /**
  * Opens a file that a terminal has named, or shows a folder in the Explorer. With `waits`, resolves only when the file's
@@ -25,8 +23,23 @@ export async function openForEditing(file: string, waits: boolean): Promise<void
     });
   });
   // VS Code closes a tab without waiting for a save that is under way, or for Auto Save.
-  for (let waitedMs = 0; document.isDirty && !document.isClosed && waitedMs < saveMsMax; waitedMs += lookMs)
-    await realClock.sleep(lookMs);
+  if (isUnsaved(document))
+    await withProgress(t('Waiting until {0} is saved', path.basename(file)), () => untilSaved(document));
+}
+
+const isUnsaved = ({ isDirty, isClosed }: vscode.TextDocument): boolean => isDirty && !isClosed;
+
+/** Resolves when the changes are saved or discarded. VS Code reports a change of `isDirty` as one of the document. */
+function untilSaved(document: vscode.TextDocument): Promise<void> {
+  return new Promise((resolve) => {
+    const look = (): void => {
+      if (isUnsaved(document)) return;
+      for (const listener of listeners) listener.dispose();
+      resolve();
+    };
+    const listeners = [vscode.workspace.onDidChangeTextDocument(look), vscode.workspace.onDidCloseTextDocument(look)];
+    look();
+  });
 }
 
 const shows = ({ input }: vscode.Tab, uri: vscode.Uri): boolean =>

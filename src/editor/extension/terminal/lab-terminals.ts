@@ -1,9 +1,8 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { type Disposable, DisposableStore, messageOf } from '../../../base/index.ts';
+import { type Disposable, DisposableStore } from '../../../base/index.ts';
 import type { ShellPlace } from '../../../formats/messages/index.ts';
-import { realClock } from '../../../platform/real/index.ts';
 import type { WindowLabs } from '../lab/window-labs.ts';
 import { childEnvironment } from '../lab/cluster-process.ts';
 import { windowKubeconfigPath } from '../lab/folder-trust.ts';
@@ -13,14 +12,11 @@ import { currentLanguage, t } from '../ui/l10n.ts';
 import { reach } from '../welcome/walkthrough.ts';
 import { openForEditing } from './edit-file.ts';
 import type { LabPseudoterminal, LabTerminalWindow } from './lab-pseudoterminal.ts';
+import { prepareLab } from './prepare-lab.ts';
 import { createTerminal } from './terminal-dock.ts';
 import { type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 import { listUnsavedFiles, onDidChangeUnsavedFiles } from './unsaved-documents.ts';
 import { performAction } from './window-actions.ts';
-
-/** A terminal waits so long for the lab to start, and then for its answer. After that it opens without the lab. */
-const startMsMax = 10_000;
-const answerMsMax = 2000;
 
 /** What lab terminals need of the extension. */
 export interface LabTerminalsOptions extends Pick<LabTerminalWindow, 'onCommand' | 'openConsole' | 'offers'> {
@@ -58,7 +54,8 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
     kubeconfig: inCurrentLab(kubeconfig),
   });
   const create = async (place: TerminalPlace) => {
-    const notice = await prepareLab(options);
+    const mayStart = readSettings().mayAutoStart && !existsSync(findPlaces(context, log, cluster.exerciseId).stopMark);
+    const notice = await prepareLab(cluster, mayStart);
     const file = './extension-terminal.js'; // the bundler must not follow this name
     const bundle = require(file) as typeof import('./lab-pseudoterminal.ts');
     const pty = new bundle.LabPseudoterminal(describeWindow(options), toShellPlace(place), notice);
@@ -143,22 +140,4 @@ function describeWindow({
     openConsole,
     perform: (action) => performAction(cluster, action),
   };
-}
-
-/** Starts the lab if that is wanted. Returns a sentence for the terminal if the lab runs but does not answer. */
-async function prepareLab({ context, cluster, log }: LabTerminalsOptions): Promise<string | undefined> {
-  const mayStart = readSettings().mayAutoStart && !existsSync(findPlaces(context, log, cluster.exerciseId).stopMark);
-  if (mayStart || cluster.state === 'starting') {
-    const started = cluster.start().catch((error: unknown) => log.error(messageOf(error)));
-    await Promise.race([started, realClock.sleep(startMsMax)]);
-  }
-  if (cluster.state === 'stopped' || cluster.state === 'stopping') return undefined; // the shell says so
-  // An error is an answer too, such as that of a cluster without a quorum.
-  const answered = cluster.session?.transport.get('/version').then(
-    () => true,
-    () => true,
-  );
-  return (await Promise.race([answered, realClock.sleep(answerMsMax)])) === true
-    ? undefined
-    : t('The cluster does not answer. If this lasts, run “Drydock: Restart Cluster” from the Command Palette.');
 }

@@ -9,6 +9,7 @@ import type { QueuedCommand } from './command-queue.ts';
 import { createLabTerminals, type LabTerminals } from './lab-terminals.ts';
 import { createPanelMemory, type PanelMemory } from './panel-memory.ts';
 import { quoteCommand, syntaxOf } from './quote-command.ts';
+import { ShellCommands } from './shell-commands.ts';
 import { closeTerminal, dockTerminal } from './terminal-dock.ts';
 import { type CommandEvent, type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 import { warnOfUnsavedFiles } from './unsaved-documents.ts';
@@ -70,10 +71,14 @@ export class Terminals implements Disposable {
         return 'pty' in terminal.creationOptions ? 'lab' : 'system';
       }),
     );
+    const shellCommands = new ShellCommands((event) => this.commands.fire(event));
     for (const listener of [
       // VS Code does not wait for a profile's terminal, and so gives the focus to the one before it.
       window.onDidOpenTerminal((terminal) => this.profileOptions.has(terminal.creationOptions) && terminal.show()),
-      window.onDidCloseTerminal((terminal) => this.forget(terminal)),
+      window.onDidCloseTerminal((terminal) => {
+        shellCommands.end(terminal, undefined);
+        this.forget(terminal);
+      }),
       window.onDidStartTerminalShellExecution(({ terminal, execution }) => {
         if ('pty' in terminal.creationOptions) return;
         tabOf(terminal)?.queue.onStart(execution.commandLine.value);
@@ -81,11 +86,11 @@ export class Terminals implements Disposable {
           this.ownCommands.fire(execution.commandLine.value);
           void warnOfUnsavedFiles(execution);
         }
-        this.commands.fire({ type: 'started', command: execution.commandLine.value });
+        shellCommands.start(terminal, execution.commandLine.value);
       }),
       window.onDidEndTerminalShellExecution(({ terminal, execution, exitCode }) => {
         if ('pty' in terminal.creationOptions) return;
-        this.commands.fire({ type: 'ended', command: execution.commandLine.value, exitCode });
+        shellCommands.end(terminal, exitCode, execution.commandLine.value);
         tabOf(terminal)?.queue.onPrompt();
       }),
     ])

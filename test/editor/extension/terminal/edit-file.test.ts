@@ -3,9 +3,11 @@ import { openForEditing } from '../../../../src/editor/extension/terminal/edit-f
 
 const editor = vi.hoisted(() => ({
   document: { isDirty: true, isClosed: false },
+  changeDocument: (): void => undefined,
   closeTab: undefined as (() => void) | undefined,
 }));
 
+vi.mock('../../../../src/editor/extension/ui/l10n.ts', () => ({ t: String }));
 vi.mock('vscode', () => {
   class TabInputText {
     readonly uri = 'the file';
@@ -13,7 +15,16 @@ vi.mock('vscode', () => {
   return {
     TabInputText,
     Uri: { file: () => 'the file' },
+    ProgressLocation: {},
+    workspace: {
+      onDidChangeTextDocument(listener: () => void) {
+        editor.changeDocument = listener;
+        return { dispose: () => undefined };
+      },
+      onDidCloseTextDocument: () => ({ dispose: () => undefined }),
+    },
     window: {
+      withProgress: (_: unknown, work: () => unknown) => work(),
       showTextDocument: async () => editor,
       tabGroups: {
         all: [],
@@ -32,10 +43,10 @@ it('lets kubectl edit read its file only after a save that outlasts the tab', as
   await expect.poll(() => editor.closeTab).toBeDefined();
   vi.useFakeTimers();
   editor.closeTab?.();
-  await vi.advanceTimersByTimeAsync(5000);
+  await vi.advanceTimersByTimeAsync(60_000);
+  vi.useRealTimers();
   expect(done).not.toHaveBeenCalled();
   editor.document.isDirty = false;
-  await vi.runOnlyPendingTimersAsync();
-  vi.useRealTimers();
+  editor.changeDocument();
   await editing;
 });
