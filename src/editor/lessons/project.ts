@@ -6,6 +6,7 @@ import type { TrialName } from './trial-names.ts';
 
 /** What a trial is doing, or what it has found. */
 export interface TrialReport {
+  /** stopped: there is no verdict, because the learner has stopped it or a wait took too long. */
   readonly phase: 'running' | 'passed' | 'failed' | 'stopped';
   readonly sentences: readonly Missing[];
 }

@@ -14,6 +14,8 @@ export interface TrialOptions {
   onReport(report: TrialReport): void;
 }
 
+const healthCheck = 'wget -q -T 5 -O /dev/null http://127.0.0.1:8080/healthz; echo $?';
+const commandNotFound = '127';
 const pollMs = 200;
 const hopelessPollsMax = 10;
 /** A wait ends as soon as its condition holds, so the limit is generous for slow computers. */
@@ -31,6 +33,9 @@ export class TrialFailure extends Error {
     this.sentences = sentences;
   }
 }
+
+/** Ends a trial without a verdict: the app may be wrong, or the computer slow. */
+export class TrialTimeout extends TrialFailure {}
 
 /** One run of a trial: its access to the cluster, and its progress report. Its waits reject once it is stopped. */
 export class TrialRun {
@@ -55,14 +60,21 @@ export class TrialRun {
     this.options.onReport({ phase: 'running', sentences: [activity, ...this.tally] });
   }
 
-  /** Polls until `findProblem` finds none. Fails with the last problem when the time is over. */
+  /** Polls until `findProblem` finds none. Rejects with a TrialTimeout that names the last problem when the time is over. */
   async waitOut(findProblem: () => Promise<Missing | undefined>, msMax: number = waitMsMax): Promise<void> {
     for (const endMs = this.clock.elapsedMs() + msMax; ; await this.clock.sleep(pollMs)) {
       this.report();
       const isLast = this.clock.elapsedMs() > endMs;
       const problem = await findProblem();
       if (problem === undefined) return;
-      if (isLast) throw new TrialFailure(problem);
+      if (isLast)
+        throw new TrialTimeout(
+          message(
+            'No result after {0} seconds of waiting. If your computer is busy, run the trial again.',
+            msMax / 1000,
+          ),
+          problem,
+        );
     }
   }
 
@@ -77,7 +89,7 @@ export class TrialRun {
   async settle(...apps: readonly string[]): Promise<void> {
     for (const app of apps) {
       const absent = message('No pod has the label app={0}. Apply its Deployment.', app);
-      await this.waitOut(async () => ((await this.listPods(app)).length === 0 ? absent : undefined), 10_000);
+      if (!(await this.isApplied(app))) throw new TrialFailure(absent);
       let hopelessPolls = 0;
       let calmPolls = 0; // a rollout looks complete for a moment between its rounds
       await this.waitOut(async () => {
@@ -92,6 +104,35 @@ export class TrialRun {
         return describeUnready(waiting);
       });
     }
+  }
+
+  /** True if a part has pods, or a workload that will create them. */
+  private async isApplied(app: string): Promise<boolean> {
+    if ((await this.listPods(app)).length > 0) return true;
+    const { client, namespace } = this;
+    const deployments = await client.resource(resourceRefs.Deployment).list({ namespace });
+    const sets = await client.resource(resourceRefs.StatefulSet).list({ namespace });
+    return [...deployments.items, ...sets.items].some(
+      ({ spec }) => spec.replicas !== 0 && spec.template.metadata?.labels?.['app'] === app,
+    );
+  }
+
+  /**
+   * Waits until each ready API pod answers on its own loopback, where no Service or policy is in the way. A pod without
+   * a probe is ready before that.
+   */
+  async waitForApi(): Promise<void> {
+    const { activity } = this;
+    await this.waitOut(async () => {
+      for (const pod of (await this.listPods('api')).filter(isServing)) {
+        const exitCode = await this.exec(pod, healthCheck).catch(() => ''); // its container may be restarting
+        if (['0', commandNotFound].includes(exitCode.trim())) continue;
+        this.report(message('Waiting until the pod {0} is ready …', pod.metadata.name));
+        return message('The API in {0} has not started. Look at: kubectl logs {0}', pod.metadata.name);
+      }
+      return undefined;
+    });
+    this.report(activity);
   }
 
   /** Starts a pod that sends requests on command. By itself it is idle, so no load outlasts the extension. */

@@ -2,7 +2,7 @@ import { messageOf } from '../../../base/index.ts';
 import { type Pod, resourceRefs } from '../../../kubernetes/api/index.ts';
 import type { Missing, TrialName, TrialReport } from '../../lessons/index.ts';
 import { drainNodes } from './drain-nodes.ts';
-import { isServing, message, TrialFailure, type TrialOptions, TrialRun } from './trial-run.ts';
+import { isServing, message, TrialFailure, type TrialOptions, TrialRun, TrialTimeout } from './trial-run.ts';
 import { type Reply, Visitor } from './visitor.ts';
 
 /** Resolves with what it has shown. Rejects with TrialFailure. */
@@ -30,6 +30,7 @@ export async function runTrial(name: TrialName, options: TrialOptions): Promise<
     return { phase: 'passed', sentences: [finding, ...run.tally] };
   } catch (error) {
     if (options.signal.aborted) return { phase: 'stopped', sentences: [] };
+    if (error instanceof TrialTimeout) return { phase: 'stopped', sentences: error.sentences };
     if (error instanceof TrialFailure) return { phase: 'failed', sentences: [...error.sentences, ...run.tally] };
     return { phase: 'failed', sentences: [message('The trial could not finish: {0}', messageOf(error))] };
   }
@@ -173,7 +174,9 @@ async function reachApp(run: TrialRun, visitor: Visitor): Promise<void> {
   await run.waitOut(async () => {
     const { items } = await run.client.resource(resourceRefs.Ingress).list({ namespace: run.namespace });
     const hasAddress = items.some(({ status }) => status?.loadBalancer?.ingress?.length);
-    return hasAddress ? undefined : message('No Ingress has an address. Apply one with the class nginx.');
+    const problem = message('No Ingress has an address. Apply one with the class nginx.');
+    if (items.length === 0) throw new TrialFailure(problem);
+    return hasAddress ? undefined : problem;
   }, 30_000);
   for (const path of [webPath, apiPath, workPath]) await visitor.expect(path, ingressAdvice);
 }

@@ -17,8 +17,10 @@ const curl = `curl -sS -m 15 -H 'Host: guestbook.localhost' -w '\\n%{http_code}'
 const pauseMs = 100;
 /** Together they send one request per `pauseMs`. Several keep that rate up when responses are slow. */
 const streamCount = 6;
-/** A ready pod may still be starting if it has no probe, and new routes take a moment. */
-const firstReplyMsMax = 12_000;
+/** New routes take a moment. These retries get slower with the cluster, which a time limit would not. */
+const retriesMax = 15;
+/** A policy that drops packets shows only as a timeout, and each one takes seconds. */
+const timeoutsMax = 3;
 const problemLengthMax = 140;
 
 /** A client of the guestbook inside the cluster. A target is a URL, or a path behind the Ingress. */
@@ -39,13 +41,17 @@ export class Visitor {
     return parseReply(await this.run.exec(this.pod, curl, body ? ['-d', JSON.stringify(body), url] : [url]));
   }
 
-  /** Retries a request until it succeeds. Fails the trial with the advice if it never does. */
+  /** Retries a request until it succeeds. Fails the trial with the advice if the app has started and it never does. */
   async expect(target: string, advice: Missing, body?: object): Promise<Reply> {
-    for (const endMs = this.run.clock.elapsedMs() + firstReplyMsMax; ; await this.run.clock.sleep(3 * pauseMs)) {
-      const isLast = this.run.clock.elapsedMs() > endMs;
+    let timeouts = 0;
+    for (let retries = 0; ; retries++) {
       const reply = await this.request(target, body);
       if (reply.problem === undefined) return reply;
-      if (isLast) throw new TrialFailure(message('The request for {0} failed ({1}).', target, reply.problem), advice);
+      if (reply.problem.includes('timed out')) timeouts++;
+      if (retries === retriesMax || timeouts === timeoutsMax)
+        throw new TrialFailure(message('The request for {0} failed ({1}).', target, reply.problem), advice);
+      await this.run.waitForApi();
+      await this.run.clock.sleep(3 * pauseMs);
     }
   }
 
