@@ -140,6 +140,14 @@ describe('the code keeps to its own rules', () => {
     expect(wrong.map((source) => source.path)).toEqual([]);
   });
 
+  it('lets lessons wait only on the clock that they are given', () => {
+    const layer =
+      /^src\/editor\/(lessons|practice|extension\/(lessons|project|connection\/object-store|manifests\/install-kind|terminal\/(edit-file|prepare-lab)))\b/;
+    const realTime = /\b(realClock|Date\.now|performance\.now|AbortSignal\.timeout|set(Timeout|Interval|Immediate))\b/;
+    const wrong = sources.filter((source) => layer.test(source.path) && realTime.test(source.code));
+    expect(wrong.map((source) => source.path)).toEqual([]);
+  });
+
   it('imports vscode only in the extension', () => {
     const wrong = sources.filter(
       (source) =>

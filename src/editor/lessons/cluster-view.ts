@@ -20,8 +20,8 @@ export interface ClusterView {
   isLogUnreadable?(podUid: string): boolean;
   /** The latest requests to the API server that a check asks for, oldest first. */
   requests(checkId: string): readonly RequestTrace[];
-  /** True while a command runs whose exit code decides about a check. */
-  awaitsExitCode?(check: LessonCheck): boolean;
+  /** See ExitCodeTracker. */
+  awaitedCommand?(check: LessonCheck, requestKeys: readonly string[]): string | undefined;
   /** What was answered to the question of a check: a page, a number of series, or `yes` and `no`. */
   answer(checkId: string): string | undefined;
   /** The saved text of a file of the lesson. See LessonReach. */

@@ -23,6 +23,8 @@ import { evaluateTrial } from './project.ts';
 import { wasEarly, withVerdict } from './work-order.ts';
 
 const passed: CheckResult = { passed: true };
+/** A typed line may be a whole script. */
+const quotedLengthMax = 120;
 
 /** Why a check has not passed: an English sentence with {0}, {1}, … */
 function missing(text: string, ...values: Missing['values']): CheckResult {
@@ -83,7 +85,8 @@ export function evaluateStep(
   }
   for (const { id, unmet } of step.checks) {
     const result = results.get(id);
-    if (unmet !== undefined && result?.missing && !result.order) results.set(id, missing('{0}', unmet));
+    if (unmet !== undefined && result?.missing && !result.order && !result.isPending)
+      results.set(id, missing('{0}', unmet));
   }
   return results;
 }
@@ -445,11 +448,15 @@ function evaluateRequest(check: CheckOf<'request'>, view: ClusterView, seen: rea
   const found = here.filter(
     ({ spec }) => labelSelector === undefined || isSameSelector(labelSelector, spec.labelSelector ?? ''),
   );
-  const counts = found.some((request) => !failed.includes(requestKey(request)));
-  if (counts && view.awaitsExitCode?.(check) !== true) return passed;
-  if (found.length > 0 && !counts)
-    return missing('The command has failed. Read its message in the terminal, and try again.');
-  if (found.length === 0 && here.length > 0) return missing('No command has used this goal’s label selector yet.');
+  const counted = found.map(requestKey).filter((key) => !failed.includes(key));
+  if (counted.length > 0) {
+    const awaited = view.awaitedCommand?.(check, counted);
+    return awaited === undefined
+      ? passed
+      : { ...missing('Waiting for the result of: {0}', awaited.slice(0, quotedLengthMax)), isPending: true };
+  }
+  if (found.length > 0) return missing('The command has failed. Read its message in the terminal, and try again.');
+  if (here.length > 0) return missing('No command has used this goal’s label selector yet.');
   const elsewhere = here.length === 0 ? sent.at(-1)?.spec.namespace : undefined;
   // The check's fields are not quoted: they would look like a command, and are only a part of one.
   return elsewhere === undefined

@@ -1,8 +1,9 @@
-import { createTurns, type Disposable } from '../../base/index.ts';
+import { createTurns } from '../../base/index.ts';
+import type { RequestTrace } from '../../kubernetes/api/index.ts';
+import { endsWithCommand } from './command-line.ts';
 import type { CheckOf, LessonCheck } from './lesson-check.ts';
+import { requestKey } from './own-commands.ts';
 
-/** A check waits so long for a command's exit code. After that the command counts, as `kubectl get -w` must. */
-const exitCodeWaitMsMax = 5000;
 /** The exit code after Ctrl-C, which is the normal end of a watch. */
 const interrupted = 130;
 
@@ -14,18 +15,27 @@ export interface ExitCodeTrackerOptions {
   listRequests(check: CheckOf<'request'>): Promise<readonly string[]>;
   /** These requests were sent by a command that failed. */
   discount(check: CheckOf<'request'>, requestKeys: readonly string[]): void;
-  /** Called when checks no longer wait for a command. */
-  onSettled(): void;
-  schedule(delayMs: number, run: () => void): Disposable;
 }
 
 /** Follows the commands of all terminals, so that the requests of a failed one pass no check. */
-export interface ExitCodeTracker extends Disposable {
-  start(command: string): void;
+export interface ExitCodeTracker {
+  /** isEndless: it runs until the learner ends it, so no check can wait for its exit code. */
+  start(command: string, isEndless: boolean): void;
   /** Resolves when the command's requests are sorted out. Never rejects. Undefined: the shell told no exit code. */
   end(command: string, exitCode: number | undefined): Promise<void>;
-  /** True while a command runs whose exit code decides about this check. */
-  isAwaited(check: LessonCheck): boolean;
+  /**
+   * Call this before each poll, with the requests that the last poll has found. An endless command counts if the API
+   * server has accepted its latest request, and it still runs. Never rejects.
+   */
+  review(requestsOf: (checkId: string) => readonly RequestTrace[]): Promise<void>;
+  /** The running command on which it depends whether any of these requests counts for a check. */
+  awaitedCommand(check: LessonCheck, requestKeys: readonly string[]): string | undefined;
+}
+
+interface Run {
+  readonly command: string;
+  readonly isEndless: boolean;
+  exitCode?: number;
 }
 
 /** True for a check that names a kubectl command, and does not ask for a failure. */
@@ -35,53 +45,48 @@ export function needsSuccess(check: LessonCheck): check is CheckOf<'request'> {
 
 /** Creates a tracker that knows no command yet. */
 export function createExitCodeTracker(options: ExitCodeTrackerOptions): ExitCodeTracker {
-  const running = new Map<{ readonly command: string; hasEnded: boolean }, Disposable>();
+  const runs = new Set<Run>();
   /** The requests of commands that succeeded. A later failure does not take them back. */
   const accepted = new Set<string>();
-  const inOrder = createTurns();
+  const mutex = createTurns();
+  const runsOf = ({ command = '' }: CheckOf<'request'>): readonly Run[] =>
+    [...runs].filter((run) => endsWithCommand(run.command, command));
 
-  const sortOut = async (command: string, exitCode: number) => {
-    for (const check of options.checks().filter((one) => decides(command, one))) {
-      const keys = await options.listRequests(check).catch(() => []); // without an answer, the requests count
-      const undecided = keys.filter((key) => !accepted.has(key));
+  async function sortOut(run: Run, exitCode: number): Promise<void> {
+    for (const check of options.checks().filter((one) => runsOf(one).includes(run))) {
+      const undecided = (await options.listRequests(check)).filter((key) => !accepted.has(key));
       if (isFailure(check, exitCode)) options.discount(check, undecided);
       else for (const key of undecided) accepted.add(key);
     }
-  };
-  return {
-    start(command) {
-      const run = { command, hasEnded: false };
-      const giveUp = () => !run.hasEnded && running.delete(run) && options.onSettled();
-      running.set(run, options.schedule(exitCodeWaitMsMax, giveUp));
-    },
-    async end(command, exitCode) {
-      const run = [...running.keys()].find((one) => one.command === command && !one.hasEnded);
-      if (run !== undefined) run.hasEnded = true;
-      await inOrder(() => sortOut(command, exitCode ?? 0));
-      if (run !== undefined) {
-        running.get(run)?.dispose();
-        running.delete(run);
-      }
-      options.onSettled();
-    },
-    isAwaited: (check) =>
-      options
-        .checks()
-        .some((one) => one.id === check.id && [...running.keys()].some((run) => decides(run.command, one))),
-    dispose() {
-      for (const timer of running.values()) timer.dispose();
-    },
-  };
-}
+    runs.delete(run);
+  }
+  const sortOutEnded = (): Promise<void> =>
+    mutex(async () => {
+      for (const run of runs) if (run.exitCode !== undefined) await sortOut(run, run.exitCode);
+    }).catch(() => undefined); // the next review tries again
 
-/**
- * True if the exit code of a command line may be that of the check's kubectl command. It looks for the subcommand,
- * because kubectl may have an alias. In a pipeline or a list, only the last command has its exit code told.
- */
-function decides(commandLine: string, { command = '' }: CheckOf<'request'>): boolean {
-  const [unquoted = ''] = commandLine.replaceAll(/"[^"]*"|'[^']*'|\\\n/g, ' ').split('<<');
-  const last = unquoted.split(/[|;\n]/).findLast((part) => part.trim() !== '') ?? '';
-  return last.split(/\s+/).includes(command.split(' ')[1] ?? command);
+  return {
+    start: (command, isEndless) => void runs.add({ command, isEndless }),
+    end(command, exitCode = 0) {
+      const started = [...runs].find((run) => run.command === command && run.exitCode === undefined);
+      runs.add(Object.assign(started ?? { command, isEndless: false }, { exitCode }));
+      return sortOutEnded();
+    },
+    review(requestsOf) {
+      for (const check of options.checks()) {
+        const [open, requests] = [runsOf(check), requestsOf(check.id)];
+        const areEndless = open.length > 0 && open.every((run) => run.isEndless && run.exitCode === undefined);
+        const isRefused = (requests.at(-1)?.status.code ?? 0) >= 400;
+        if (areEndless && !isRefused) for (const request of requests) accepted.add(requestKey(request));
+      }
+      return sortOutEnded();
+    },
+    awaitedCommand({ id }, requestKeys) {
+      const check = options.checks().find((one) => one.id === id);
+      if (check === undefined || requestKeys.some((key) => accepted.has(key))) return undefined;
+      return runsOf(check).at(-1)?.command;
+    },
+  };
 }
 
 /** `diff` and `can-i` give their answer with the exit code 1. */

@@ -38,14 +38,9 @@ export { listedIn, usualWayOf, waysOf, withOwnWays } from './ways.ts';
 export { type LessonSummary, readSummary } from './summary.ts';
 export { isFinished, isLookingBack, newStepsOf } from './new-steps.ts';
 export { withRecall } from './recap.ts';
-export {
-  type LessonScene,
-  type LessonSession,
-  type LessonSessionOptions,
-  type LessonState,
-  startLessonSession,
-  stateWithoutCluster,
-} from './lesson-session.ts';
+export { type LessonSession, startLessonSession } from './lesson-session.ts';
+export type { LessonScene, LessonSessionOptions } from './session-options.ts';
+export { type LessonState, stateWithoutCluster } from './session-state.ts';
 export {
   adviceOf,
   isHeldByKeep,

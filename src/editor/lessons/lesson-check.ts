@@ -193,7 +193,7 @@ export interface Baseline {
 
 export interface CheckResult {
   readonly passed: boolean;
-  /** The cluster has not been asked yet, so a keep is not known to be broken. */
+  /** The result is not known yet, so a keep is not known to be broken. */
   readonly isPending?: true;
   /** For a check with `inOrder` whose work is done: if that came before its turn. */
   readonly order?: 'early' | 'right';

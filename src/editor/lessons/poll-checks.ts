@@ -30,7 +30,7 @@ export interface LessonReach {
 }
 
 /** The answers that have been collected so far. */
-export type Answers = Required<Pick<ClusterView, 'logLines' | 'isLogUnreadable' | 'requests' | 'answer'>>;
+type Answers = Required<Pick<ClusterView, 'logLines' | 'isLogUnreadable' | 'requests' | 'answer'>>;
 
 /** Collects what the checks of one step need beyond objects. */
 export interface Inquiry extends Answers {

@@ -26,6 +26,14 @@ export function isOnlyInput({ steps }: Pick<Lesson, 'steps'>, command: LessonCom
   return command.isInput ?? nodeAfter(linesBefore(steps, command)) !== undefined;
 }
 
+/** True if a lesson has this line as a command that keeps running, or that opens a prompt. */
+export function keepsRunningIn({ steps }: Pick<Lesson, 'steps'>, running: string): boolean {
+  const line = normalize(running);
+  return steps
+    .flatMap(({ commands }) => commands)
+    .some(({ run, keepsRunning }) => normalize(run) === line && (keepsRunning || interactive.test(line)));
+}
+
 function linesBefore(steps: Lesson['steps'], command: LessonCommand): readonly string[] {
   const all = steps.flatMap(({ commands }) => commands);
   return all.slice(0, all.indexOf(command)).map(({ run }) => normalize(run));

@@ -1,18 +1,18 @@
 import type { Disposable } from '../../base/index.ts';
 import { controlPlaneName, type Pod, resourceRefs } from '../../kubernetes/api/index.ts';
-import type { Client } from '../../kubernetes/client/index.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { evaluateStep, takeBaseline } from './evaluate-step.ts';
 import { findObject } from './found-object.ts';
-import type { Baseline, LessonCheck } from './lesson-check.ts';
+import type { Baseline, LessonCheck, Missing } from './lesson-check.ts';
 import { allChecksOf, type Lesson, type LessonStep } from './lesson.ts';
 import type { LessonProgress } from './progress.ts';
+import type { LessonSessionOptions } from './session-options.ts';
+import { baselineOf, hasRestarted, isResuming, type SessionStore, shownSceneOf } from './session-state.ts';
+import type { StepEvaluator } from './step-evaluator.ts';
 
-const pollMs = 200;
-/** Each wait ends after so many polls, because the lesson or the learner may have broken something on purpose. */
-const pollsMax = 75;
-/** The effect of `afterRestart` shows only at the next probe or scrape. So the results must hold for so many polls. */
-const steadyPollsMin = 35;
+const pollMs = 300;
+/** After this time the learner may skip a wait, because they may have broken something on purpose. */
+const skipAfterMs = 15_000;
 /** A restart erases the evidence for these checks, or makes evidence that is not the learner's. */
 const volatileKinds: readonly LessonCheck['kind'][] = [
   'logs',
@@ -24,83 +24,136 @@ const volatileKinds: readonly LessonCheck['kind'][] = [
   'answer',
 ];
 
-type Schedule = (delayMs: number, run: () => void) => Disposable;
+const message = (text: string, ...values: Missing['values']): Missing => ({ text, values });
 
 /**
- * Takes a lesson over a restart of the lab. It waits for the pods, offers the step's `afterRestart` commands, waits
- * until the checks have their earlier results, and renews the baseline.
+ * Takes a lesson over a restart of the lab. It waits for the pods, for the step's `afterRestart` commands and their
+ * effect, and until the checks have their earlier results. Then it renews the baseline. No wait has a deadline.
  */
 export class Resumption implements Disposable {
-  /** True once the learner has started the step's `afterRestart` commands. */
-  isAccepted = false;
-  private readonly client: Client;
-  private readonly schedule: Schedule;
-  private readonly onPoll: () => void;
-  private labStartTime: string | undefined;
-  private polls = 0;
-  private steadySincePoll = 0;
-  private timer: Disposable | undefined;
-  private isDisposed = false;
+  private readonly options: LessonSessionOptions;
+  private readonly store: SessionStore;
+  private readonly evaluator: StepEvaluator;
+  private readonly endedCommands = new Set<string>();
+  private resuming = new AbortController();
+  private isWaitSkipped = false;
 
-  /** onPoll: time to call `tryFinish` again. */
-  constructor(client: Client, schedule: Schedule, onPoll: () => void) {
-    this.client = client;
-    this.schedule = schedule;
-    this.onPoll = onPoll;
+  constructor(options: LessonSessionOptions, store: SessionStore, evaluator: StepEvaluator) {
+    this.options = options;
+    this.store = store;
+    this.evaluator = evaluator;
   }
 
   /** Resolves with the time of the lab's start. After a restart, it first waits for the pods. */
-  async begin({ namespace }: Lesson, progress: LessonProgress, isApiDown: boolean): Promise<string | undefined> {
-    const { metadata, status } = await this.client.resource(resourceRefs.ControlPlane).get({ name: controlPlaneName });
-    this.labStartTime = metadata.creationTimestamp;
-    if (!this.isPending(progress) || !status.hasQuorum || isApiDown) return this.labStartTime;
-    for (let polls = 0; polls < pollsMax && !this.isDisposed; polls++) {
-      const { items } = await this.client.resource(resourceRefs.Pod).list({ namespace });
-      if (!items.some((pod) => isComingBack(pod, this.labStartTime ?? ''))) break;
-      await new Promise<void>((resolve) => this.schedule(pollMs, resolve));
-    }
-    return this.labStartTime;
-  }
-
-  /** `restarted`: the step waits for the learner. `setting`: it waits for the cluster. */
-  sceneOf(step: LessonStep, progress: LessonProgress): 'restarted' | 'setting' | 'set' {
-    if (!this.isPending(progress) || progress.doneSteps.includes(step.id)) return 'set';
-    return step.afterRestart.length > 0 && !this.isAccepted ? 'restarted' : 'setting';
-  }
-
-  /** The progress with which the step goes on. The same progress while the cluster is not yet as it was. */
-  tryFinish(lesson: Lesson, step: LessonStep, view: ClusterView, progress: LessonProgress): LessonProgress {
-    const value = rebase(step, view, progress.baseline?.stepId === step.id ? progress.baseline.value : undefined);
-    if (!isAsBefore(step, view, value)) this.steadySincePoll = Math.min(this.polls + 1, pollsMax);
-    if (this.polls >= this.steadySincePoll + (step.afterRestart.length > 0 ? steadyPollsMin : 0)) {
-      const found = refreshFound(lesson, view, progress);
-      return { ...progress, found, labStartTime: this.labStartTime, baseline: { stepId: step.id, value } };
-    }
-    this.timer ??= this.schedule(pollMs, () => {
-      this.timer = undefined;
-      this.polls++;
-      this.onPoll();
+  async waitForLab(isApiDown: boolean, signal: AbortSignal): Promise<string | undefined> {
+    const { client, lesson } = this.options;
+    const { metadata, status } = await client.resource(resourceRefs.ControlPlane).get({ name: controlPlaneName });
+    const startTime = metadata.creationTimestamp;
+    if (!hasRestarted(this.store.state().progress, startTime) || !status.hasQuorum || isApiDown) return startTime;
+    await this.waitFor(signal, async () => {
+      const { items } = await client.resource(resourceRefs.Pod).list({ namespace: lesson.namespace });
+      const pod = items.find((one) => isComingBack(one, startTime ?? ''));
+      return pod && message('Waiting until the pod {0} is ready …', pod.metadata.name);
     });
-    return progress;
+    return startTime;
+  }
+
+  /** Begins anew with the shown step, if it needs that and does not wait for the learner. */
+  followStep(): void {
+    this.resuming.abort();
+    const state = this.store.state();
+    if (!isResuming(state) || shownSceneOf(state) === 'restarted') return;
+    this.resuming = new AbortController();
+    const { signal } = this.resuming;
+    this.resumeStep(signal).catch(
+      (error: Error) => signal.aborted || this.store.dispatch({ type: 'sceneFailed', error }),
+    );
+  }
+
+  commandEnded(command: string): void {
+    if (isResuming(this.store.state())) this.endedCommands.add(command.trim());
+  }
+
+  skipWait(): void {
+    this.isWaitSkipped = this.store.state().wait?.canSkip === true;
   }
 
   dispose(): void {
-    this.isDisposed = true;
-    this.timer?.dispose();
+    this.resuming.abort();
   }
 
-  private isPending({ labStartTime }: LessonProgress): boolean {
-    return labStartTime !== undefined && this.labStartTime !== undefined && labStartTime !== this.labStartTime;
+  private async resumeStep(signal: AbortSignal): Promise<void> {
+    const { view, poller } = this.evaluator;
+    const { lesson, step, labStartTime } = this.store.state();
+    if (step.afterRestart.length > 0) {
+      await this.waitForCommands(step, signal);
+      await this.waitForScrapes(step, signal);
+    }
+    const rebased = (): Baseline => rebase(step, view, baselineOf(this.store.state()));
+    await this.waitFor(signal, async () => {
+      await poller.refresh();
+      return isAsBefore(step, view, rebased())
+        ? undefined
+        : message('Waiting until this step’s checks give the same results as before …');
+    });
+    const { progress } = this.store.state();
+    const renewed = {
+      labStartTime,
+      found: refreshFound(lesson, view, progress),
+      baseline: { stepId: step.id, value: rebased() },
+    };
+    this.store.dispatch({ type: 'progressChanged', progress: { ...progress, ...renewed } });
+  }
+
+  private waitForCommands({ afterRestart }: LessonStep, signal: AbortSignal): Promise<void> {
+    return this.waitFor(signal, async () => {
+      const open = afterRestart.find(({ run, keepsRunning }) => !keepsRunning && !this.endedCommands.has(run.trim()));
+      return open && message('Waiting for the result of: {0}', open.run);
+    });
+  }
+
+  /** Until each target is scraped again, a query may mix samples from before and after the commands. */
+  private async waitForScrapes(step: LessonStep, signal: AbortSignal): Promise<void> {
+    const { clock, reach } = this.options;
+    const startMs = clock.elapsedMs();
+    for (const namespace of new Set(
+      allChecksOf(step).flatMap((check) => (check.kind === 'promql' ? check.namespace : [])),
+    ))
+      await this.waitFor(signal, async () => {
+        const query = `time() - min(timestamp(up)) < ${Math.floor(clock.elapsedMs() - startMs) / 1000}`;
+        const count = await reach.countSeries(namespace, query).catch(() => 0);
+        return count > 0 ? undefined : message('Waiting for the next scrape of Prometheus …');
+      });
+  }
+
+  /** Polls, and shows what is missing, until nothing is or the learner skips it. Rejects once the signal has aborted. */
+  private async waitFor(signal: AbortSignal, findMissing: () => Promise<Missing | undefined>): Promise<void> {
+    const { clock } = this.options;
+    const startMs = clock.elapsedMs();
+    this.isWaitSkipped = false;
+    for (;;) {
+      const what = this.isWaitSkipped ? undefined : await findMissing();
+      signal.throwIfAborted();
+      this.store.dispatch({
+        type: 'waitChanged',
+        wait: what && { what, canSkip: clock.elapsedMs() - startMs >= skipAfterMs },
+      });
+      if (what === undefined) return;
+      await clock.sleep(pollMs, signal);
+      signal.throwIfAborted();
+    }
   }
 }
 
 /** True if a pod's status is from before the lab's start, or a container of it is starting. */
 function isComingBack({ metadata, status }: Pod, labStartTime: string): boolean {
   if (metadata.deletionTimestamp !== undefined || status?.phase !== 'Running') return false;
+  const readiness = status.conditions?.find(({ type }) => type === 'Ready');
+  const wasUnready = readiness?.status === 'False' && (readiness.lastTransitionTime ?? '') < labStartTime;
   return (status.containerStatuses ?? []).some(({ state, ready }) =>
     state?.running === undefined
       ? !/BackOff|Err/.test(state?.waiting?.reason ?? '')
-      : !ready || (state.running.startedAt ?? '') < labStartTime,
+      : (!ready && !wasUnready) || (state.running.startedAt ?? '') < labStartTime,
   );
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readLessons } from '../../../scripts/lesson/course.ts';
-import { toDisposable } from '../../../src/base/index.ts';
+import { isEndless } from '../../../src/editor/lessons/command-line.ts';
 import { createExitCodeTracker, needsSuccess } from '../../../src/editor/lessons/exit-codes.ts';
 import { isInputFor, isOnlyInput, type Lesson, parseLesson } from '../../../src/editor/lessons/index.ts';
 
@@ -13,18 +13,13 @@ const lessonWith = (commands: readonly unknown[], request: object = { command: '
 describe('the exit code of a command', () => {
   const track = (request: object) => {
     const checks = lessonWith([], request).steps.flatMap((step) => step.checks);
-    const state = { requests: ['1'], discounted: [] as string[], timers: [] as (() => void)[] };
+    const state = { requests: ['1'], discounted: [] as string[], isDown: false };
     const tracker = createExitCodeTracker({
       checks: () => checks.filter(needsSuccess),
-      listRequests: async () => state.requests,
+      listRequests: async () => (state.isDown ? Promise.reject(new Error('down')) : state.requests),
       discount: (_, keys) => state.discounted.push(...keys),
-      onSettled: () => undefined,
-      schedule(_, run) {
-        state.timers.push(run);
-        return toDisposable(() => undefined);
-      },
     });
-    return { tracker, state, isAwaited: () => checks.some(tracker.isAwaited) };
+    return { tracker, state, isAwaited: () => checks.some((check) => tracker.awaitedCommand(check, state.requests)) };
   };
   const top = { command: 'kubectl top pod' };
 
@@ -44,7 +39,7 @@ describe('the exit code of a command', () => {
     [{ command: 'kubectl diff' }, 'kubectl diff -f a.yaml', 2, false],
   ])('for %j, “%s” with %s counts: %s', async (request, command, exitCode, counts) => {
     const { tracker, state, isAwaited } = track(request);
-    tracker.start(command);
+    tracker.start(command, false);
     await tracker.end(command, exitCode);
     expect([state.discounted, isAwaited()]).toEqual([counts ? [] : ['1'], false]);
   });
@@ -55,13 +50,37 @@ describe('the exit code of a command', () => {
     await tracker.end('kubectl top pods', 1);
     expect(state.discounted).toEqual(['2']);
   });
-  it('is not awaited for ever', () => {
-    const { tracker, state, isAwaited } = track({ command: 'kubectl get' });
-    tracker.start('kubectl get pods -w');
+  it('is not lost while the API server gives no answer', async () => {
+    const { tracker, state, isAwaited } = track(top);
+    state.isDown = true;
+    await tracker.end('kubectl top pods', 1);
     expect(isAwaited()).toBe(true);
-    for (const run of state.timers) run();
+    state.isDown = false;
+    await tracker.review(() => []);
+    expect([state.discounted, isAwaited()]).toEqual([['1'], false]);
+  });
+  it('is not awaited once another command has done the work', async () => {
+    const { tracker, isAwaited } = track(top);
+    tracker.start('top', false);
+    expect(isAwaited()).toBe(true);
+    await tracker.end('kubectl top pods', 0);
     expect(isAwaited()).toBe(false);
   });
+  it.each([
+    ['k get pods -Aw', true],
+    ['kubectl get --watch=true pods', true],
+    ['watch -n1 kubectl get pods', true],
+    ['kubectl -n shop logs -f web', true],
+    ['kubectl port-forward web 8080', true],
+    ['kubectl exec -it web -- sh', true],
+    ['kubectl run a --image=busybox -i --tty', true],
+    ['kubectl get pods -owide', false],
+    ['kubectl get pods --watch=false', false],
+    ['kubectl get -f pod.yaml', false],
+    ['kubectl rollout status -w deployment/web', false],
+    ['kubectl exec -it web -- cat "/no file"', false],
+    ['kubectl exec web -- ls -t', false],
+  ])('never comes by itself for “%s”: %s', (line, expected) => expect(isEndless(line)).toBe(expected));
   it('matters in each lesson of the course that checks a command', async () => {
     const lessons = await readLessons('en');
     const lax = lessons.filter((one) => !one.needsSuccess && one.steps.some(({ checks }) => checks.some(needsSuccess)));

@@ -267,6 +267,7 @@ export class LessonHost {
   private async setSceneAgain(): Promise<void> {
     const { scene } = this.state();
     if (scene === 'lost') return this.resetAfterAsking();
+    if (scene === 'setting' || scene === 'set') return this.session?.resume();
     if (scene === 'restarted') return this.resumeStep();
     if (scene instanceof SceneError && scene.reason === 'not trusted')
       return void vscode.commands.executeCommand('drydock.trustFolder');
@@ -323,10 +324,10 @@ export class LessonHost {
     this.shown = shown;
     this.page.post({ type: 'lesson', lesson: view });
     pointGraph(this.tools, this.state(), view.step, this.pointed);
-    const { step, progress } = this.state();
+    const { step, progress, scene } = this.state();
     // The open step's answer stays out of all views and the editor.
     const scope = isLookingBack(this.lesson, progress) ? undefined : scopeOf(this.lesson);
-    if (view.obstacle?.button === undefined)
+    if (scene === 'setting' || view.obstacle?.button === undefined)
       this.tools.reasons.hide(riddleOf(this.lesson, view.step, step), keptDownBy(step), scope);
     else this.tools.reasons.hide(undefined, []);
   }

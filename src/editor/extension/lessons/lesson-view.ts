@@ -79,7 +79,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
 }
 
 function obstacleOf(
-  { scene, step }: LessonState,
+  { scene, step, wait }: LessonState,
   { lessons, missingPackages = [] }: LessonViewOptions,
 ): LessonView['obstacle'] {
   if (missingPackages.length > 0)
@@ -90,6 +90,10 @@ function obstacleOf(
       ),
     };
   if (scene === 'set') return undefined;
+  if (scene === 'setting' && wait !== undefined) {
+    const text = t('The cluster has restarted. {0}', sayMissing(wait.what, t));
+    return wait.canSkip ? { text, button: t('Go on without waiting') } : { text };
+  }
   if (scene === 'setting')
     return step.type === 'predict' ? undefined : { text: t('Getting the cluster ready for this lesson …') };
   if (scene === 'lost')

@@ -23,7 +23,7 @@ export function missingAddOn({ other, discovery }: ClusterSession, { apiVersion,
   return isGateway ? 'Gateway API' : undefined;
 }
 
-/** Asks the lab for the add-on of a kind, as one does with kubectl. Waits until its kinds are there, or for some time. */
+/** Asks the lab for the add-on of a kind, as one does with kubectl. Waits for its kinds. Rejects if they don't come. */
 export async function installKind(session: ClusterSession, kind: Kind): Promise<void> {
   const addOn = missingAddOn(session, kind);
   if (addOn === undefined) return;
@@ -44,4 +44,5 @@ export async function installKind(session: ClusterSession, kind: Kind): Promise<
     if (wanted.every((each) => discovery.ofGroupKind(group, each.kind) !== undefined)) return;
     await clock.sleep(200);
   }
+  await session.resourceOf(kind);
 }

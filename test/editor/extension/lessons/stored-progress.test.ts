@@ -1,8 +1,13 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { readLessonAt } from '../../../../scripts/lesson/course.ts';
 import { toLessonView } from '../../../../src/editor/extension/lessons/lesson-view.ts';
-import { type LessonProgress, type LessonSession, noProgress } from '../../../../src/editor/lessons/index.ts';
-import { type LessonSessionOptions, startLessonSession } from '../../../../src/editor/lessons/lesson-session.ts';
+import {
+  type LessonProgress,
+  type LessonSession,
+  type LessonSessionOptions,
+  noProgress,
+  startLessonSession,
+} from '../../../../src/editor/lessons/index.ts';
 
 vi.mock('vscode', () => import('../real-cluster/fake-vscode.ts'));
 

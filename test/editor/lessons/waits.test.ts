@@ -1,0 +1,153 @@
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { DisposableStore } from '../../../src/base/index.ts';
+import { createObjectStore } from '../../../src/editor/extension/connection/object-store.ts';
+import {
+  type LessonReach,
+  type LessonSession,
+  noProgress,
+  parseLesson,
+  startLessonSession,
+} from '../../../src/editor/lessons/index.ts';
+import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
+import { createClient } from '../../../src/kubernetes/client/index.ts';
+import { admin } from '../../conformance/cluster.ts';
+import { type NodeLab, startNodeLab } from '../../lab/cluster/node-config/harness.ts';
+
+const minuteMs = 60_000;
+const namespace = 'default';
+let lab: NodeLab;
+let store: DisposableStore;
+
+beforeEach(async () => {
+  store = new DisposableStore();
+  lab = await startNodeLab({ nodes: 1 });
+});
+afterEach(() => {
+  store.dispose();
+  return lab.stop();
+});
+
+/** Opens a lesson of one step with one check. */
+async function open(check: object, step = {}, progress = noProgress, reach = {}): Promise<LessonSession> {
+  const steps = [{ id: 'a', type: 'do', checks: [{ id: 'a', ...check }], ...step }];
+  const lesson = parseLesson(
+    JSON.stringify({ id: 'a', minutes: 5, namespace, needsSuccess: true, steps }),
+    '# A\n\nA.\n\n## a: A\n\nA.\n\n- check a: A\n',
+  );
+  const [{ client }, { clock }] = [lab, lab.world];
+  const objects = store.add(createObjectStore(client, clock, () => undefined));
+  const scene = {
+    set: async () => 'scene',
+    clear: async () => undefined,
+    informerOf: () => objects.informer(resourceRefs.Pod),
+  };
+  const session = store.add(
+    startLessonSession({ lesson, progress, client, clock, scene, reach: reach as LessonReach }),
+  );
+  await lab.advance(1000);
+  return session;
+}
+
+const isDone = ({ state }: LessonSession): boolean => state.progress.doneSteps.length > 0;
+
+async function createPod(readinessProbe: object = { tcpSocket: { port: 80 } }): Promise<void> {
+  const spec = { containers: [{ name: 'web', image: 'nginx', readinessProbe }] };
+  await lab.passUntil(lab.client.resource(resourceRefs.Pod).create({ metadata: { namespace, name: 'web' }, spec }));
+  await lab.advance(2 * minuteMs);
+}
+
+describe('a command', () => {
+  /** Starts a command line that reads a Service, and lets it run for a minute. */
+  async function start(line: string, subcommand: string, name = 'kubernetes', step = {}): Promise<LessonSession> {
+    const command = `kubectl ${subcommand}`;
+    const session = await open({ request: { command } }, step);
+    session.commandStarted(line);
+    const transport = lab.cluster.apiServer.transportFor(admin);
+    const client = createClient({ ...transport, request: (request) => transport.request({ ...request, command }) });
+    await lab.passUntil(Promise.allSettled([client.resource(resourceRefs.Service).get({ namespace, name })]));
+    await lab.advance(minuteMs);
+    return session;
+  }
+
+  it.each([0, 1])('is awaited until it ends with %d, and the check names it', async (exitCode) => {
+    const line = 'kubectl exec web -- sh -c "sleep 60"';
+    const session = await start(line, 'exec');
+    expect(session.state.results.get('a')).toMatchObject({ passed: false, missing: { values: [line] } });
+    await lab.passUntil(session.commandEnded(line, exitCode).then(session.evaluated));
+    expect(isDone(session)).toBe(exitCode === 0);
+  });
+
+  it.each([
+    ['kubernetes', true],
+    ['missing', false],
+  ])('that watches %s counts while it runs: %s', async (name, counts) => {
+    expect(isDone(await start(`kubectl get service ${name} -w`, 'get', name))).toBe(counts);
+  });
+
+  it('counts while it runs if the lesson says that it keeps running', async () => {
+    const run = 'kubectl exec web -- tail -f log';
+    expect(isDone(await start(run, 'exec', 'kubernetes', { commands: [{ run, keepsRunning: true }] }))).toBe(true);
+  });
+});
+
+describe('after a restart of the lab', () => {
+  const unmet = { object: 'pods/other' };
+  const afterRestart = ['kubectl exec web -- rm /ready'];
+
+  async function reopen(check: object, step = {}, reach = {}, meanwhile?: () => Promise<void>): Promise<LessonSession> {
+    const { progress } = (await open(check, step, noProgress, reach)).state;
+    store.dispose();
+    store = new DisposableStore();
+    await meanwhile?.();
+    await lab.restart();
+    return open(check, step, progress, reach);
+  }
+  async function sceneAfter(ms: number, session: LessonSession): Promise<unknown> {
+    await lab.advance(ms);
+    return session.state.scene;
+  }
+
+  it('the step waits for a slow pod, and names it', async () => {
+    await createPod({ tcpSocket: { port: 80 }, initialDelaySeconds: 90 });
+    const session = await reopen(unmet);
+    expect(await sceneAfter(minuteMs, session)).toBe('setting');
+    expect(session.state.wait?.what.values).toEqual(['web']);
+    expect(await sceneAfter(minuteMs, session)).toBe('set');
+  });
+
+  it('the step does not wait for a pod that was not ready before', async () => {
+    await createPod({ tcpSocket: { port: 81 } });
+    expect(await sceneAfter(5000, await reopen(unmet))).toBe('set');
+  });
+
+  it('only the learner ends the wait for results that stay different', async () => {
+    const session = await reopen({ object: 'pods/web' }, {}, {}, createPod);
+    expect(session.state.wait?.canSkip).toBe(false);
+    await lab.advance(minuteMs);
+    expect([isDone(session), session.state.wait?.canSkip]).toEqual([false, true]);
+    session.resume();
+    await lab.passUntil(session.evaluated());
+    expect(isDone(session)).toBe(true);
+  });
+
+  it('the step waits for the end of its commands, and then for a new scrape', async () => {
+    let scrapes = 0;
+    const countSeries = async (_: string, query: string) => (query === 'broken' ? 0 : scrapes);
+    const session = await reopen({ promql: 'broken' }, { afterRestart }, { countSeries });
+    expect(await sceneAfter(minuteMs, session)).toBe('restarted');
+    session.resume();
+    expect([await sceneAfter(minuteMs, session), session.state.wait?.what.values]).toEqual(['setting', afterRestart]);
+    for (const command of afterRestart) await session.commandEnded(command, 0);
+    expect(await sceneAfter(minuteMs, session)).toBe('setting');
+    scrapes = 1;
+    expect(await sceneAfter(1000, session)).toBe('set');
+  });
+});
+
+it('evaluated() uses no answer that was asked for before its call', async () => {
+  let page = 'old';
+  const readPage = () => Promise.all([page, lab.world.clock.sleep(5000)]).then(([read]) => read);
+  const session = await open({ http: 'http://localhost', contains: 'new' }, {}, noProgress, { readPage });
+  page = 'new';
+  expect(await lab.passUntil(session.evaluated().then(() => isDone(session)))).toBe(true);
+});
