@@ -40,7 +40,7 @@ export async function readSummaryAt(folder: string, language: Language): Promise
   return readSummary(await openTextFolder(path.resolve(lessonsFolder, folder), decodeTextFile), language);
 }
 
-/** All lessons with all their ways, in the recommended order, with the questions from earlier ones that are done. */
+/** All lessons with all their variants, in the recommended order, with the questions from earlier ones that are done. */
 export async function readLessons(
   language: Language,
   isDone: (lesson: Lesson) => boolean = () => true,
@@ -51,7 +51,7 @@ export async function readLessons(
   const read = ({ name }: { readonly name: string }) =>
     readLessonAt(name, language).catch((cause: unknown) => Promise.reject(new Error(`lesson ${name}`, { cause })));
   const course = readCourse(language);
-  return withRecall(inPathOrder(course, await Promise.all(folders.map(read))), isDone, course.ways);
+  return withRecall(inPathOrder(course, await Promise.all(folders.map(read))), isDone, course.variants);
 }
 
 /** The usual variant of each lesson. Of the project only the last milestone, which runs the manifests of all others. */

@@ -43,7 +43,7 @@ export * from './sharing.ts';
 export * from './sorted-map.ts';
 export * from './ssl-reason.ts';
 export * from './text.ts';
-export * from './turns.ts';
+export * from './mutex.ts';
 export * from './unified-diff.ts';
 export * from './variable-lines.ts';
 export { otherLanguage, otherLanguageIn, otherLanguageText } from './other-languages.ts';

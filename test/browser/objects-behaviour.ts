@@ -105,10 +105,10 @@ async function checkLesson(panel: GraphPage, items: readonly ObjectItem[]): Prom
   const { y = -1, height = 0 } = (await box.boundingBox()) ?? {};
   assert.ok(y > 36 && y + height < 374, `the pod is at ${y}`);
 
-  // A riddle's cause is in no text of the page.
+  // A hidden cause is in no text of the page.
   assert.match((await page.locator('.ob-pane').textContent()) ?? '', /setings/);
-  await post({ ...noLimits, riddles: ['shop'] });
-  await page.locator('.ob-riddle[data-key^=ConfigMap]').click();
+  await post({ ...noLimits, hiddenCauses: ['shop'] });
+  await page.locator('.ob-hidden-cause[data-key^=ConfigMap]').click();
   await page.locator('.ob-details', { hasText: 'The lesson asks you to find out what.' }).waitFor();
   assert.doesNotMatch((await page.locator('.ob-pane').textContent()) ?? '', /setings|pods have/);
   await post({ ...noLimits, forbidden: ['Secret', 'Role'] });

@@ -9,7 +9,7 @@ import { until } from '../../scripts/lesson/until.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
 import { type ClusterSession, connectSession } from '../../src/editor/extension/connection/session.ts';
 import { fillIn } from '../../src/editor/lessons/fill-in.ts';
-import { type Lesson, type LessonCheck, valueAt, waysOf } from '../../src/editor/lessons/index.ts';
+import { type Lesson, type LessonCheck, valueAt, variantsOf } from '../../src/editor/lessons/index.ts';
 import { untilBaseline } from './stored-state.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { typeText } from './typist.ts';
@@ -26,7 +26,7 @@ export async function openLesson(page: Page, title: string): Promise<Frame> {
 
 /** Opens a lesson that is not begun. For another way than the usual one, it presses that way's button. */
 export async function openWay(page: Page, { id, title }: Lesson, language: 'en' | 'ko'): Promise<Frame> {
-  const [usual, ...others] = waysOf(readCourse(language).ways, id);
+  const [usual, ...others] = variantsOf(readCourse(language).variants, id);
   const way = others.find((other) => other.id === id);
   if (usual === undefined || way === undefined) return openLesson(page, title);
   const panel = await openLesson(page, (await readLessonAt(usual.id, language)).title);

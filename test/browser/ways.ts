@@ -12,7 +12,7 @@ export async function waysWalk(walk: Walk): Promise<void> {
     const page = await code.open(path.join(scratch, 'work'));
     await page.setViewportSize({ width: 1366, height: 768 });
     const { picture } = partsOf(page);
-    const chosen = (name: string) => webviewWith(page, `.way-choice [aria-pressed=true]:has-text("${name}")`);
+    const chosen = (name: string) => webviewWith(page, `.variant-choice [aria-pressed=true]:has-text("${name}")`);
     await step('a click chooses the other way of a lesson', async () => {
       await closeWelcome(page);
       await openLesson(page, '웹 서비스: 프런트엔드와 백엔드');
@@ -32,7 +32,7 @@ export async function waysWalk(walk: Walk): Promise<void> {
       await lesson.locator('.option').first().click();
       await goOn(lesson);
       await lesson.locator('.link', { hasText: 'app.py' }).waitFor();
-      assert.equal(await lesson.locator('.way-choice').count(), 0);
+      assert.equal(await lesson.locator('.variant-choice').count(), 0);
     });
     await step('the course map lists the way that the learner has begun', async () => {
       await runCommand(page, 'Drydock: Open Course Map');

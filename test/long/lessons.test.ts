@@ -33,7 +33,7 @@ for (const { id } of lessons.filter(({ steps }) => steps.some(({ added }) => add
 
 // A lesson may use a fixed port, so only different lessons are played side by side.
 describe('the Python variant', () => {
-  const ids = readCourse('en').ways.flatMap(([, ...others]) => others.map(({ id }) => id));
+  const ids = readCourse('en').variants.flatMap(([, ...others]) => others.map(({ id }) => id));
   it.concurrent.each(ids)('%s is played', (id) => playLesson(id, { program }));
 });
 

@@ -41,7 +41,9 @@ export function showFirstSteps(root: HTMLElement, isGuided: boolean, post: Post)
 
 /** Fills the line that says that the API server is down. During a puzzle it offers only the shell. */
 export function showApiOutage(root: HTMLElement, { outageNode: ref, reasons }: GraphReasons, post: Post): void {
-  const isExplained = reasons.some(({ id, object, down }) => down && id !== 'riddle' && object.name === ref?.name);
+  const isExplained = reasons.some(
+    ({ id, object, down }) => down && id !== 'hidden-cause' && object.name === ref?.name,
+  );
   const now = `${ref?.name} ${isExplained}`;
   if (root.dataset['shown'] === now) return;
   root.dataset['shown'] = now;

@@ -16,7 +16,7 @@ import { type Post, PostContext } from './post.tsx';
 import { useReadOn, useRepliesInSight } from './scrolling.ts';
 import { Step } from './step.tsx';
 import { Summary } from './summary.tsx';
-import { WayChoice } from './way-choice.tsx';
+import { VariantChoice } from './variant-choice.tsx';
 
 /** After this time without progress, the page points to the hints. */
 const offerHintMs = 60_000;
@@ -97,7 +97,7 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
         <main ref={main} class={kind && 'exercise'}>
           <div>
             <Notice {...state} obstacle={obstacle} />
-            <WayChoice lesson={lesson} />
+            <VariantChoice lesson={lesson} />
             {obstacle === undefined && (showsSummary ? <Summary {...summary} /> : <Step step={step} kind={kind} />)}
             {obstacle === undefined && exercise && <ExerciseLessons lessons={exercise.lessons} />}
             {obstacle === undefined && <Note note={lesson.note} isOpen={notes.isOpen} />}

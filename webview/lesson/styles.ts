@@ -27,13 +27,13 @@ header { flex: none; padding: 4px var(--side) 0; }
 .bar [aria-current]::after { background: var(--vscode-focusBorder); height: 6px; }
 .bar :disabled { cursor: default; }
 main { position: relative; flex: 1; overflow: auto; padding: 4px var(--side) 0; }
-.way-choice { display: flex; flex-wrap: wrap; align-items: center; gap: 4px; margin: 2px 0 12px; font-size: 13px; }
-.way-choice span { margin-right: 6px; }
-.way-choice button { min-height: 28px; padding: 0 12px; border: 1px solid var(--line); border-radius: 3px; }
-.way-choice button:last-of-type { margin-right: 6px; }
-.way-choice button:hover { background: var(--vscode-list-hoverBackground); }
-.way-choice button[aria-pressed=true] { border-color: var(--vscode-focusBorder); background: color-mix(in srgb, var(--vscode-focusBorder) 10%, var(--vscode-editor-background)); font-weight: 600; cursor: default; }
-.way-choice [aria-pressed=true]::before { content: "✓ " / ""; }
+.variant-choice { display: flex; flex-wrap: wrap; align-items: center; gap: 4px; margin: 2px 0 12px; font-size: 13px; }
+.variant-choice span { margin-right: 6px; }
+.variant-choice button { min-height: 28px; padding: 0 12px; border: 1px solid var(--line); border-radius: 3px; }
+.variant-choice button:last-of-type { margin-right: 6px; }
+.variant-choice button:hover { background: var(--vscode-list-hoverBackground); }
+.variant-choice button[aria-pressed=true] { border-color: var(--vscode-focusBorder); background: color-mix(in srgb, var(--vscode-focusBorder) 10%, var(--vscode-editor-background)); font-weight: 600; cursor: default; }
+.variant-choice [aria-pressed=true]::before { content: "✓ " / ""; }
 .title { display: flex; align-items: flex-start; justify-content: space-between; gap: 12px; margin: 0 0 8px; }
 .title h1 { margin: 0; font-size: 19px; line-height: 26px; }
 .title .type { flex: none; margin-top: 3px; padding: 0 9px; border: 1px solid var(--line); border-radius: 10px; color: var(--vscode-descriptionForeground); font-size: 12px; line-height: 18px; }

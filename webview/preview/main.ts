@@ -28,7 +28,7 @@ function onMessage(message: PreviewHostMessage): void {
   pane.show(sourceOf(message));
 }
 
-function sourceOf({ leftOutCount, isRiddle }: PreviewManifests): DiagramSource {
+function sourceOf({ leftOutCount, isCauseHidden }: PreviewManifests): DiagramSource {
   const broken = manifests.find(({ isBroken }) => isBroken);
   return {
     set: new ObjectSet(manifests.flatMap(({ item }) => item ?? [])),
@@ -45,7 +45,7 @@ function sourceOf({ leftOutCount, isRiddle }: PreviewManifests): DiagramSource {
     ],
     emptyText: leftOutCount > 0 ? '' : translate('It has no Kubernetes manifest.'),
     isListed: () => false, // another file or the cluster may have it
-    isRiddle: () => isRiddle,
+    isCauseHidden: () => isCauseHidden,
     reasonOf: () => undefined,
     whyOf: () => undefined,
     actionsOf: () => ({ buttons: [], links: [] }),

@@ -1,4 +1,4 @@
-import { createTurnsByKey, DisposableStore } from '../../base/index.ts';
+import { createMutexByKey, DisposableStore } from '../../base/index.ts';
 import { useExpressionCompiler } from '../../kubernetes/api/index.ts';
 import type { Transport } from '../../kubernetes/client/index.ts';
 import { AdmissionChain, defaultPlugins, folderNotes, policyExpressionCompiler } from './admission/index.ts';
@@ -125,7 +125,7 @@ function createRegistry(foundation: Foundation): RegistryDeps {
     folderNotes: folderNotes({ cacheOf, resources: endpoints }),
     authorizeCreate: (call, name) => void checkAllowed(call.user, { ...infoOf(call), verb: 'create', name }),
     pastReads: new PastReads(),
-    retryInTurn: createTurnsByKey(),
+    retryInTurn: createMutexByKey(),
     onWrite: options.onWrite,
     hooks: defaultWriteHooks({
       endpoints,

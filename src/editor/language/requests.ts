@@ -32,7 +32,7 @@ export const questions = {
   /** SelectPodsParams → SelectPodsResult */
   selectPods: 'drydock/selectPods',
   /** FileParams → boolean: a lesson asks what is wrong in this file. */
-  isRiddle: 'drydock/isRiddle',
+  isCauseHidden: 'drydock/isCauseHidden',
   /** NeighboursParams → NeighboursResult */
   neighbours: 'drydock/neighbours',
   /** FileParams → ChartResult */

@@ -324,7 +324,8 @@ connection.onHover(async ({ textDocument: { uri }, position }) => {
 const meaningHost = (uri: string): MeaningHost => ({
   nowMs: realClock.nowMs(),
   timeZone: () => Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC',
-  isRiddle: async () => (await connection.sendRequest(questions.isRiddle, { uri } satisfies FileParams)) === true,
+  isCauseHidden: async () =>
+    (await connection.sendRequest(questions.isCauseHidden, { uri } satisfies FileParams)) === true,
   async selectPods(selector, namespace) {
     const params: SelectPodsParams = { uri, selector, namespace };
     return (await connection.sendRequest<SelectPodsResult>(questions.selectPods, params)).names;

@@ -6,15 +6,15 @@ export interface Course {
   readonly chapters: readonly CourseGroup[];
   /** The recommended order, in parts. */
   readonly path: readonly CourseGroup[];
-  /** For each lesson that can be taken in several ways: those ways. Path and chapters list only one of them. */
-  readonly ways: readonly (readonly Way[])[];
+  /** For each lesson that can be taken in several variants: those variants. Path and chapters list only one of them. */
+  readonly variants: readonly (readonly Variant[])[];
   /** Lessons that do not exist yet, by id. */
   readonly coming: ReadonlyMap<string, ComingLesson>;
   /** Which lesson explains a reason of `src/kubernetes/health`, by the reason's id. */
   readonly explanations: ReadonlyMap<string, Explanation>;
 }
 
-export interface Way {
+export interface Variant {
   /** The id of its lesson. */
   readonly id: string;
   /** What its button says, in every language. */
@@ -71,16 +71,17 @@ export function parseCourse(source: string, language: 'en' | 'ko'): Course {
   return {
     chapters: groupsAt(course.at('chapters')),
     path: groupsAt(course.at('path')),
-    ways: course.at('ways').map((ways) => ways.keys().map((id) => ({ id, name: ways.at(id).text() }))),
+    variants: course.at('ways').map((variants) => variants.keys().map((id) => ({ id, name: variants.at(id).text() }))),
     explanations: new Map(course.at('explains').items().flatMap(explanationsAt)),
     coming: new Map(coming.keys().map((id) => [id, comingAt(coming.at(id))])),
   };
 }
 
-/** All lessons in the recommended order. The ways of a lesson follow each other. */
+/** All lessons in the recommended order. The variants of a lesson follow each other. */
 export function inPathOrder<T extends { readonly id: string }>(course: Course, lessons: readonly T[]): readonly T[] {
-  const withWays = (id: string) => course.ways.find(([usual]) => usual?.id === id)?.map((way) => way.id) ?? id;
-  const order = course.path.flatMap((part) => part.lessons).flatMap(withWays);
+  const withVariants = (id: string) =>
+    course.variants.find(([usual]) => usual?.id === id)?.map((variant) => variant.id) ?? id;
+  const order = course.path.flatMap((part) => part.lessons).flatMap(withVariants);
   const place = ({ id }: T) => (order.includes(id) ? order.indexOf(id) : order.length);
   return lessons.toSorted((a, b) => place(a) - place(b));
 }

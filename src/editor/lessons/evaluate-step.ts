@@ -72,7 +72,7 @@ export function evaluateStep(
   const tellsAnswer = step.type === 'do';
   const results = new Map<string, CheckResult>();
   for (const check of allChecksOf(step))
-    results.set(check.id, evaluateInTurn(check, isDue(check, results), view, baseline, tellsAnswer));
+    results.set(check.id, evaluateInOrder(check, isDue(check, results), view, baseline, tellsAnswer));
   for (const check of step.checks.filter(({ id }) => results.get(id)?.missing !== undefined)) {
     const nearMiss = describeNearMiss(check, step.checks, view, baseline.seen[check.id] ?? []);
     if (nearMiss !== undefined) results.set(check.id, { passed: false, missing: nearMiss });
@@ -91,7 +91,7 @@ export function evaluateStep(
   return results;
 }
 
-function evaluateInTurn(
+function evaluateInOrder(
   check: LessonCheck,
   due: boolean,
   view: ClusterView,

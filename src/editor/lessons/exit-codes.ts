@@ -1,4 +1,4 @@
-import { createTurns } from '../../base/index.ts';
+import { createMutex } from '../../base/index.ts';
 import type { RequestTrace } from '../../kubernetes/api/index.ts';
 import { endsWithCommand } from './command-line.ts';
 import type { CheckOf, LessonCheck } from './lesson-check.ts';
@@ -48,7 +48,7 @@ export function createExitCodeTracker(options: ExitCodeTrackerOptions): ExitCode
   const runs = new Set<Run>();
   /** The requests of commands that succeeded. A later failure does not take them back. */
   const accepted = new Set<string>();
-  const mutex = createTurns();
+  const mutex = createMutex();
   const runsOf = ({ command = '' }: CheckOf<'request'>): readonly Run[] =>
     [...runs].filter((run) => endsWithCommand(run.command, command));
 

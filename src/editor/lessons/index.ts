@@ -34,7 +34,7 @@ export { milestoneId, type ProjectState, type TrialReport } from './project.ts';
 export { parseTrialName, type TrialName } from './trial-names.ts';
 export { isInputFor, isOnlyInput } from './program-input.ts';
 export { readSceneManifests, type SceneManifest } from './scene-manifests.ts';
-export { listedIn, usualWayOf, waysOf, withOwnWays } from './ways.ts';
+export { listedIn, usualVariantOf, variantsOf, withOwnVariants } from './variants.ts';
 export { type LessonSummary, readSummary } from './summary.ts';
 export { isFinished, isLookingBack, newStepsOf } from './new-steps.ts';
 export { withRecall } from './recap.ts';
@@ -43,7 +43,7 @@ export type { LessonScene, LessonSessionOptions } from './session-options.ts';
 export { type LessonState, stateWithoutCluster } from './session-state.ts';
 export {
   adviceOf,
-  isHeldByKeep,
+  isHeldByInvariant,
   hasNoOpenStep,
   personalLesson,
   choiceOf,

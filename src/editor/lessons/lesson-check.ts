@@ -185,7 +185,7 @@ export interface Baseline {
   readonly seen: Readonly<Record<string, readonly string[]>>;
   /** The number of matching log lines, by check id. */
   readonly logLines: Readonly<Record<string, number>>;
-  /** The ids of the checks, keeps and mistakes that passed at the last evaluation. */
+  /** The ids of the checks, invariants and mistakes that passed at the last evaluation. */
   readonly passed?: readonly string[];
   /** The ids of the checks that stay passed, because a restart of the lab has erased their evidence. */
   readonly carriedOver?: readonly string[];
@@ -193,7 +193,7 @@ export interface Baseline {
 
 export interface CheckResult {
   readonly passed: boolean;
-  /** The result is not known yet, so a keep is not known to be broken. */
+  /** The result is not known yet, so an invariant is not known to be broken. */
   readonly isPending?: true;
   /** For a check with `inOrder` whose work is done: if that came before its turn. */
   readonly order?: 'early' | 'right';

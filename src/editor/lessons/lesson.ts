@@ -64,7 +64,7 @@ export interface LessonStep {
   readonly files: readonly string[];
   readonly checks: readonly LessonCheck[];
   /** What has to stay true. While one fails, the learner sees its text, and the step does not pass. */
-  readonly keeps: readonly LessonCheck[];
+  readonly invariants: readonly LessonCheck[];
   /** Wrong turns. While one passes, the learner sees its text. */
   readonly mistakes: readonly LessonCheck[];
   /** The learner's own objects that the texts speak of, from this step on. */
@@ -88,9 +88,9 @@ export interface LessonStep {
   /** The id of the predict step whose guess this step confirms or refutes. */
   readonly guess: string | undefined;
   /** It causes a problem that the next step is about. No view tells its cause or offers a fix. */
-  readonly leavesRiddle: boolean;
+  readonly leavesHiddenCause: boolean;
   /** The step's question is not about a problem, so the graph tells causes and offers fixes. */
-  readonly hasNoRiddle: boolean;
+  readonly showsCauses: boolean;
   /** The id of this step in the old, long lesson `first-app`. Its progress is carried over. */
   readonly was: string | undefined;
   /** The revision of the lesson that has brought this step. 0: it has always been there. */
@@ -169,8 +169,8 @@ export interface LessonCommand {
 }
 
 /** Everything that a step asks the cluster. */
-export function allChecksOf({ checks, keeps, mistakes }: LessonStep): readonly LessonCheck[] {
-  return [...checks, ...keeps, ...mistakes];
+export function allChecksOf({ checks, invariants, mistakes }: LessonStep): readonly LessonCheck[] {
+  return [...checks, ...invariants, ...mistakes];
 }
 
 /** True for a broken cluster: only a symptom is told, and the learner finds the way. */

@@ -1,4 +1,4 @@
-import { createTurns, type Disposable } from '../../base/index.ts';
+import { createMutex, type Disposable } from '../../base/index.ts';
 import type { Inquiry } from './poll-checks.ts';
 
 /** How often logs and other answers are asked for while a step waits for them, in ms. */
@@ -17,7 +17,7 @@ interface PollerOptions {
 export class Poller implements Disposable {
   inquiry: Inquiry;
   private readonly options: PollerOptions;
-  private mutex = createTurns();
+  private mutex = createMutex();
   private hasAsked = false;
   private timer: Disposable | undefined;
 
@@ -44,7 +44,7 @@ export class Poller implements Disposable {
     this.timer?.dispose();
     this.timer = undefined;
     this.hasAsked = false;
-    this.mutex = createTurns();
+    this.mutex = createMutex();
   }
 
   dispose(): void {

@@ -1,7 +1,7 @@
 import type { Course } from './course.ts';
 import type { Lesson, LessonQuestion, LessonStep } from './lesson.ts';
 import type { LessonProgress } from './progress.ts';
-import { usualWayOf } from './ways.ts';
+import { usualVariantOf } from './variants.ts';
 
 /** A recap repeats a question of the lesson that was so many lessons ago. */
 const recallDistance = 5;
@@ -15,15 +15,15 @@ const recalling = new WeakMap<Lesson, Lesson>();
 /**
  * Gives each recap two quick questions: one of its own, and one from five lessons back. The first five lessons have both
  * from their own texts. If the learner has not done that earlier lesson, the recap keeps its own questions. The
- * ways of a lesson count as one lesson.
+ * variants of a lesson count as one lesson.
  */
 export function withRecall(
   lessons: readonly Lesson[],
   isDone: (lesson: Lesson) => boolean,
-  ways: Course['ways'] = [],
+  variants: Course['variants'] = [],
 ): readonly Lesson[] {
   const withRecap = lessons.filter(({ steps }) => steps.at(-1)?.type === 'recap'); // broken clusters have none
-  const usualOf = ({ id }: Lesson) => usualWayOf(ways, id);
+  const usualOf = ({ id }: Lesson) => usualVariantOf(variants, id);
   const order = [...new Set(withRecap.map(usualOf))];
   return lessons.map((lesson) => {
     const earlierId = order[order.indexOf(usualOf(lesson)) - recallDistance];

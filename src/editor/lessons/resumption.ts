@@ -161,7 +161,7 @@ function isComingBack({ metadata, status }: Pod, labStartTime: string): boolean 
 function rebase(step: LessonStep, view: ClusterView, old: Baseline | undefined): Baseline {
   const fresh = takeBaseline(step, view);
   const volatile = allChecksOf(step).flatMap(({ id, kind }) => (volatileKinds.includes(kind) ? id : []));
-  const passed = old?.passed ?? step.keeps.map(({ id }) => id);
+  const passed = old?.passed ?? step.invariants.map(({ id }) => id);
   const awaited = step.checks.flatMap((check) => (isAwaited(check, passed) ? check.id : []));
   const lasting = Object.entries(old?.seen ?? {}).filter(([id]) => !volatile.includes(id) || awaited.includes(id));
   return {
@@ -176,7 +176,7 @@ function rebase(step: LessonStep, view: ClusterView, old: Baseline | undefined):
 const isAwaited = ({ kind, after }: LessonCheck, passed: readonly string[] = []): boolean =>
   ['restarts', 'event', 'order'].includes(kind) && after !== undefined && passed.includes(after);
 
-/** False while the restart itself passes a check, makes a mistake or breaks a keep. */
+/** False while the restart itself passes a check, makes a mistake or breaks an invariant. */
 function isAsBefore(step: LessonStep, view: ClusterView, baseline: Baseline): boolean {
   const results = evaluateStep(step, view, baseline);
   const passes = ({ id }: LessonCheck) => results.get(id)?.passed === true;
@@ -184,7 +184,7 @@ function isAsBefore(step: LessonStep, view: ClusterView, baseline: Baseline): bo
   return (
     [...step.checks, ...step.mistakes]
       .filter((check) => passes(check) && !isAwaited(check, baseline.passed))
-      .every(hadPassed) && step.keeps.filter(hadPassed).every(passes)
+      .every(hadPassed) && step.invariants.filter(hadPassed).every(passes)
   );
 }
 

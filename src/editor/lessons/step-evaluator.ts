@@ -118,7 +118,7 @@ export class StepEvaluator implements Disposable {
     const outcome = advance(step, this.view, progress, baselineOf(state));
     const isDone = outcome.progress.doneSteps.includes(step.id);
     // Each kind has its own watch, so the effect of a forbidden change can arrive before the change.
-    const needsLatest = (isDone && step.keeps.length > 0) || this.waiters.size > 0;
+    const needsLatest = (isDone && step.invariants.length > 0) || this.waiters.size > 0;
     if (needsLatest && reread?.stepId !== step.id) return this.evaluateLatest(state);
 
     if (isDone) void this.noteCommands(); // the one that has solved it
@@ -140,7 +140,7 @@ export class StepEvaluator implements Disposable {
     const reread = { stepId: step.id, waiters: [...this.waiters] };
     // Such a lesson may have no quorum, and a list would then hang.
     if (lesson.controlPlanes !== undefined) return this.evaluate(reread);
-    const checks = this.waiters.size > 0 ? allChecksOf(step) : step.keeps;
+    const checks = this.waiters.size > 0 ? allChecksOf(step) : step.invariants;
     void this.watched.withLatest(checks, this.options.client, () => this.evaluate(reread));
   }
 

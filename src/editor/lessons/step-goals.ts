@@ -50,28 +50,31 @@ export function isStepDone(
 ): boolean {
   return (
     gapOf(step, progress) === undefined &&
-    [...step.checks, ...step.keeps].every(({ id }) => results.get(id)?.passed === true)
+    [...step.checks, ...step.invariants].every(({ id }) => results.get(id)?.passed === true)
   );
 }
 
 /** What the learner should hear now: what had to stay and is broken, and wrong turns. */
 export function adviceOf(
-  { checks, keeps, mistakes }: LessonStep,
+  { checks, invariants, mistakes }: LessonStep,
   results: ReadonlyMap<string, CheckResult>,
 ): readonly LessonCheck[] {
   return [
     ...checks.flatMap((check) =>
       results.get(check.id)?.order === 'early' ? { ...check, text: check.ifEarly ?? '' } : [],
     ),
-    ...keeps.filter((keep) => isDue(keep, results) && isBroken(results.get(keep.id))),
+    ...invariants.filter((invariant) => isDue(invariant, results) && isBroken(results.get(invariant.id))),
     ...mistakes.filter(({ id }) => results.get(id)?.passed === true),
   ];
 }
 
-/** True if all checks of a step pass, and only a broken keep holds it up. */
-export function isHeldByKeep({ checks, keeps }: LessonStep, results: ReadonlyMap<string, CheckResult>): boolean {
+/** True if all checks of a step pass, and only a broken invariant holds it up. */
+export function isHeldByInvariant(
+  { checks, invariants }: LessonStep,
+  results: ReadonlyMap<string, CheckResult>,
+): boolean {
   return (
-    checks.every(({ id }) => results.get(id)?.passed === true) && keeps.some(({ id }) => isBroken(results.get(id)))
+    checks.every(({ id }) => results.get(id)?.passed === true) && invariants.some(({ id }) => isBroken(results.get(id)))
   );
 }
 

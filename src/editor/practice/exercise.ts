@@ -39,7 +39,7 @@ export interface Draft extends Omit<Exercise, 'code' | 'lesson' | 'files'> {
   readonly resources: readonly string[];
   readonly nodeLabels: readonly string[];
   readonly checks: readonly CheckData[];
-  readonly keeps: readonly CheckData[];
+  readonly invariants: readonly CheckData[];
   /** All but the last one, which is the solution. */
   readonly hints: readonly string[];
   /** What the result says before the solution. */
@@ -55,7 +55,7 @@ const exerciseStep = 'solve';
 
 /** Makes a lesson that the lesson engine plays like any other. */
 export function toExercise(recipe: Recipe, draft: Draft, texts: Common['texts'], language: Language): Exercise {
-  const { namespace, minutes, resources, nodeLabels, title, body, checks, keeps, hints, result } = draft;
+  const { namespace, minutes, resources, nodeLabels, title, body, checks, invariants, hints, result } = draft;
   const files = new Map(Object.entries(draft.learnerFiles ?? {}).map(([path, text]) => [`files/${path}`, text]));
   const addFile = (path: string, objects: readonly KubernetesObject[]) => {
     if (objects.length === 0) return [];
@@ -68,13 +68,13 @@ export function toExercise(recipe: Recipe, draft: Draft, texts: Common['texts'],
     ...(draft.setUp && { usesWholeCluster: true, nodes: { setUp: draft.setUp } }),
     start: addFile('start/first.yaml', draft.start),
     broken: addFile('start/app.yaml', draft.broken),
-    steps: [{ id: exerciseStep, type: 'repair', checks: checks.map(withoutText), keeps: keeps.map(withoutText) }],
+    steps: [{ id: exerciseStep, type: 'repair', checks: checks.map(withoutText), keeps: invariants.map(withoutText) }],
   };
   const words = [
     `# ${title}`,
     `## ${exerciseStep}: ${title}`,
     ...checks.map(({ id, text }) => `- check ${id}: ${text[language]}`),
-    ...keeps.map(({ id, text }) => `- keep ${id}: ${text[language]}`),
+    ...invariants.map(({ id, text }) => `- keep ${id}: ${text[language]}`),
   ];
   const lesson = parseLesson(JSON.stringify(structure), words.join('\n'), files);
   const solution = sayActions(draft.solution, texts, language);

@@ -8,26 +8,26 @@ import {
   noProgress,
   parseProgressFile,
   practiceInFile,
-  usualWayOf,
+  usualVariantOf,
 } from '../lessons/index.ts';
 import { type PracticeRecord, parseRecord } from './record.ts';
 
 /** How far a pupil is in one lesson. */
 export interface Standing {
-  /** Of a lesson with several ways, the one in which the pupil has come farthest. */
+  /** Of a lesson with several variants, the one in which the pupil has come farthest. */
   readonly lesson: Lesson;
   readonly state: 'new' | 'skipped' | 'begun' | 'done';
   /** The share of the steps that are done. A finished lesson has 100, even if it has gained steps since. */
   readonly percent: number;
   /** In a begun lesson: the first step that is not done, counted from 1. */
   readonly stop: { readonly number: number; readonly title: string; readonly hintCount: number } | undefined;
-  /** The pupil's own sentences, from all ways. */
+  /** The pupil's own sentences, from all variants. */
   readonly answers: readonly { readonly step: LessonStep; readonly text: string }[];
 }
 
 /** What a teacher reads from one export. The pupil's notes are left out. */
 export interface Pupil {
-  /** For every lesson, by the id of its usual way. */
+  /** For every lesson, by the id of its usual variant. */
   readonly standings: ReadonlyMap<string, Standing>;
   /** The ids of begun lessons that the teacher's Drydock does not have. */
   readonly unknownLessons: readonly string[];
@@ -39,12 +39,16 @@ const idLengthMax = 100;
 const answerLengthMax = 4000;
 
 /** Reads the text of an export. Returns 'newer' for one of a newer Drydock, and undefined for every other text. */
-export function readPupil(text: string, lessons: readonly Lesson[], ways: Course['ways']): Pupil | 'newer' | undefined {
+export function readPupil(
+  text: string,
+  lessons: readonly Lesson[],
+  variants: Course['variants'],
+): Pupil | 'newer' | undefined {
   const progress = parseProgressFile(text);
   if (progress === undefined || progress === 'newer') return progress;
   const standings = new Map<string, Standing>();
   for (const lesson of lessons) {
-    const id = usualWayOf(ways, lesson.id);
+    const id = usualVariantOf(variants, lesson.id);
     const [own, other] = [standingIn(lesson, progress.get(lesson.id) ?? noProgress), standings.get(id)];
     const farthest = other === undefined || other.state === 'new' || own.percent > other.percent ? own : other;
     standings.set(id, { ...farthest, answers: [...(other?.answers ?? []), ...own.answers] });

@@ -90,13 +90,15 @@ export function draftPuzzle(catalog: Catalog, { app, values, placements, level }
       { id: 'answers', exec: app.visit, from: 'app=visitor', contains: app.answer, text: textOf('answers') },
       { id: 'ready', after: 'answers', cel: allReady, of: 'deployments.apps', text: textOf('ready') },
     ],
-    keeps: [
+    invariants: [
       { id: 'visitor', object: 'deployments.apps/visitor', text: textOf('visitor') },
-      // Before the app answers, a broken keep could point at the fault.
-      ...[...guardsOf(catalog, app.objects), ...[app, ...faults].flatMap(({ keeps = [] }) => keeps)].map((keep) => ({
-        ...keep,
-        after: 'answers',
-      })),
+      // Before the app answers, a broken invariant could point at the fault.
+      ...[...guardsOf(catalog, app.objects), ...[app, ...faults].flatMap(({ keeps = [] }) => keeps)].map(
+        (invariant) => ({
+          ...invariant,
+          after: 'answers',
+        }),
+      ),
     ],
     hints: [
       joined([level === 1 ? undefined : textOf(`level${level}`), ...faults.map(({ look }) => catalog.looks[look])]),

@@ -24,7 +24,7 @@ export function draftTask(template: Task, recipe: Recipe, language: Language): D
   const task = fillTemplate(template, { ...chooseValues(template.values ?? {}, recipe.seed), suffix, namespace });
   const { minutes, checks, start = [], broken = [], files = {}, resources = [], nodeLabels = [], keeps = [] } = task;
   return {
-    ...{ namespace, minutes, resources, nodeLabels, checks, keeps },
+    ...{ namespace, minutes, resources, nodeLabels, checks, invariants: keeps },
     start: start.map(toSceneObject),
     broken: broken.map(toSceneObject),
     setUp: task.setUp ?? (task.ownLab ? [] : undefined),
@@ -68,5 +68,5 @@ export function withRepairGuard(draft: Draft, texts: Common['texts'], language: 
     }),
   );
   const body = `${draft.body}\n\n${texts['nodeGoal']?.[language]}`;
-  return { ...draft, body, checks, keeps: [...draft.keeps, ...guards] };
+  return { ...draft, body, checks, invariants: [...draft.invariants, ...guards] };
 }

@@ -131,8 +131,8 @@ export interface LessonChapterView {
 export interface LessonView {
   readonly id: string;
   readonly title: string;
-  /** The lessons that are ways of taking this one, itself included. Most lessons have none. */
-  readonly ways?: readonly { readonly id: string; readonly name: string }[];
+  /** The lessons that are variants of this one, itself included. Most lessons have none. */
+  readonly variants?: readonly { readonly id: string; readonly name: string }[];
   readonly steps: readonly {
     readonly id: string;
     readonly title: string;

@@ -23,7 +23,7 @@ export interface DiagramLimits {
   /** The kinds of which only some objects are sent, or none, because there are too many. */
   readonly tooMany: readonly string[];
   /** The namespaces in which a lesson asks the learner to find a mistake. */
-  readonly riddles: readonly string[];
+  readonly hiddenCauses: readonly string[];
   /** Those of them in which even the place of the mistake is not shown. */
   readonly quiet?: readonly string[] | undefined;
 }

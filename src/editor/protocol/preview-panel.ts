@@ -10,7 +10,7 @@ export interface PreviewManifests {
   /** How many more the file has. */
   readonly leftOutCount: number;
   /** A lesson asks the learner to find a mistake in this file. */
-  readonly isRiddle: boolean;
+  readonly isCauseHidden: boolean;
 }
 
 /** Extension → preview. After `init`, the panel forgets the file before. */

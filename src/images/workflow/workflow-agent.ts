@@ -2,7 +2,7 @@
  * The two programs that connect the container of a workflow's job with its runner (src/tools/workflow). They only pass
  * messages on. The runner decides what a call may do.
  */
-import { createDeferred, createTurns, decodeBase64, encodeBase64 } from '../../base/index.ts';
+import { createDeferred, createMutex, decodeBase64, encodeBase64 } from '../../base/index.ts';
 import type { AgentMessage, RunnerMessage } from '../../formats/messages/index.ts';
 import type { Process, Program } from '../../linux/kernel/index.ts';
 import { linesOf, programName } from '../../linux/lib/index.ts';
@@ -36,7 +36,7 @@ export const workflowCall: Program = (process) => {
     else if ('data' in message) await process.write(message.descriptor, decodeBase64(message.data) ?? '');
     else await tell({ id, input: encodeBase64(await process.readAll(0, inputBytesMax)) });
   };
-  const inTurn = createTurns();
+  const inTurn = createMutex();
   calls.set(id, (message) => void inTurn(() => obey(message)).catch(ended.reject));
   process.onExit(() => calls.delete(id));
   const args = [programName(process), ...process.args.slice(1)];

@@ -1,6 +1,6 @@
 import { type EtcdCertificates, loadOrCreateEtcdCertificates } from '../../control-plane/apiserver/http/index.ts';
 import {
-  createTurns,
+  createMutex,
   type Disposable,
   decodeText,
   encodeText,
@@ -32,7 +32,7 @@ export interface EtcdDoorOptions {
 /** Lets clients of etcd reach its members, and tells them where by a file in the lab's folder. Returns how to close. */
 export function openEtcdDoor({ world, etcd, ready, log }: EtcdDoorOptions): () => Promise<void> {
   const { disk } = world;
-  const inTurn = createTurns();
+  const inTurn = createMutex();
   const certificates = lazyLoad<EtcdCertificates>(() =>
     loadOrCreateEtcdCertificates(disk, etcdCertificatesFolder, world, log),
   );

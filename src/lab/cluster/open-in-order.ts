@@ -1,4 +1,4 @@
-import { createTurns } from '../../base/index.ts';
+import { createMutex } from '../../base/index.ts';
 import { StoreError } from '../../control-plane/etcd/index.ts';
 
 type Closer = () => Promise<void> | void;
@@ -21,7 +21,7 @@ export class DamagedDataError extends Error {
 /** Opens the parts of a host. If one fails, those before it are closed. */
 export async function openInOrder<T>(open: (onOpen: OnOpen) => Promise<T>): Promise<T & { stop(): Promise<void> }> {
   const closers: Closer[] = [];
-  const inTurn = createTurns();
+  const inTurn = createMutex();
   /** Closes what was opened, the last first. A second call waits for the first. */
   const stop = () =>
     inTurn(async () => {

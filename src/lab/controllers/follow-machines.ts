@@ -1,4 +1,4 @@
-import { createTurnsByKey, type Disposable } from '../../base/index.ts';
+import { createMutexByKey, type Disposable } from '../../base/index.ts';
 import { hasReason, type Machine, machines, nodes } from '../../kubernetes/api/index.ts';
 import type { Client, InformerFactory } from '../../kubernetes/client/index.ts';
 
@@ -25,7 +25,7 @@ export function runMachines({ client, informers, add, remove, onError }: Machine
   const end = async ({ metadata: { name } }: Machine) => {
     if (await remove(name)) await client.resource(nodes).delete({ name });
   };
-  const inTurnOf = createTurnsByKey();
+  const inTurnOf = createMutexByKey();
   /** Handles the changes of each name in order: a new Machine may have the name of one that is still being removed. */
   const inTurn = (handle: (machine: Machine) => Promise<void>) => (machine: Machine) =>
     void inTurnOf(machine.metadata.name, () => handle(machine)).catch((error: unknown) => {

@@ -1,4 +1,4 @@
-import { createTurns, decodeText, type Disposable, encodeText } from '../../base/index.ts';
+import { createMutex, decodeText, type Disposable, encodeText } from '../../base/index.ts';
 import type { AdjustableClock, Clock, Disk } from '../../platform/index.ts';
 
 const fileName = 'clock';
@@ -38,7 +38,7 @@ export async function keepTime(
 
   let hasFile = before.aheadMs > 0;
   let timer: Disposable | undefined;
-  const inTurn = createTurns();
+  const inTurn = createMutex();
   /** Writes what is true for the next forMs milliseconds of the machine. So the end of the process needs no entry. */
   const write = (forMs: number) => {
     const nowMs = machineClock.nowMs();

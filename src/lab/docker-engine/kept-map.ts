@@ -1,4 +1,4 @@
-import { createTurns, decodeText, encodeText } from '../../base/index.ts';
+import { createMutex, decodeText, encodeText } from '../../base/index.ts';
 import { sha256 } from '../../platform/index.ts';
 import { type EngineOptions, salvageCommand } from './engine-options.ts';
 
@@ -22,7 +22,7 @@ export async function openKeptMap<T>(
   const isWhole = Array.isArray(parsed) && parsed.every(isWholeRow);
   const rows = Array.isArray(parsed) ? parsed : text.split('\n').map((line) => parseJson(line.replace(/,$/, '')));
   const map = new Map(rows.filter(isWholeRow<T>).map(([key, value]) => [key, value]));
-  const inTurn = createTurns();
+  const inTurn = createMutex();
   let waiting: Promise<void> | undefined;
   const save = () =>
     (waiting ??= inTurn(() => {

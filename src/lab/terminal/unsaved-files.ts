@@ -1,6 +1,6 @@
 import { realpathSync } from 'node:fs';
 import path from 'node:path';
-import { createDeferred, createTurns } from '../../base/index.ts';
+import { createDeferred, createMutex } from '../../base/index.ts';
 import { showInvisible } from '../../formats/index.ts';
 import type { UnsavedFile } from '../../formats/messages/index.ts';
 import { computerPathAt, type Process, type Terminal } from '../../linux/kernel/index.ts';
@@ -16,7 +16,7 @@ export class UnsavedFiles {
   private readonly context: Context;
   private readonly notify: (text: string) => void;
   /** The commands of a pipeline ask one after the other. */
-  private readonly mutex = createTurns();
+  private readonly mutex = createMutex();
   /** By real path. */
   private files: ReadonlyMap<string, UnsavedFile> = new Map();
   /** The files that were mentioned since the last command line. */

@@ -1,5 +1,5 @@
 import { hash as bcryptHash } from 'bcryptjs';
-import { createTurns, decodeHex, encodeBase64, encodeText } from '../../base/index.ts';
+import { createMutex, decodeHex, encodeBase64, encodeText } from '../../base/index.ts';
 import { md5 } from '../../platform/index.ts';
 import type { Process } from '../kernel/process/process.ts';
 import { doWork, type Work } from './cpu-and-memory.ts';
@@ -16,7 +16,7 @@ export const bcryptCostMax = 12;
 /** What hashPasswordLike knows, for messages. */
 export const knownPasswordHashes = `$apr1$, $1$, {SHA} and bcrypt up to cost ${bcryptCostMax}`;
 /** bcryptjs pauses every 100 ms. Many hashes at once would add up to one long stall. */
-const bcryptMutex = createTurns();
+const bcryptMutex = createMutex();
 /** A client sends its password with every request. Hashing each would leave a backlog of minutes after a load test. */
 const bcryptCaches = new WeakMap<Process, Map<string, Promise<string | undefined>>>();
 const cachedHashesMax = 64;

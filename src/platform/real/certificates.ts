@@ -10,7 +10,7 @@ import {
 } from 'node:crypto';
 import { isIP, isIPv4 } from 'node:net';
 import { promisify } from 'node:util';
-import { createTurns, encodeDer as der } from '../../base/index.ts';
+import { createMutex, encodeDer as der } from '../../base/index.ts';
 import { type Certificate, type CertificateSpec, type KeyKind, type Tls, TlsError } from '../tls.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
@@ -59,7 +59,7 @@ export const checkIdentity: Tls['checkIdentity'] = ({ certificatePem, keyPem }) 
 };
 
 /** Keys are made one after the other: the threads that make them also serve the disk. */
-const inTurn = createTurns();
+const inTurn = createMutex();
 
 /** See Tls.makeKey. */
 export function makeKey(kind: KeyKind = 'P-256'): Promise<string> {

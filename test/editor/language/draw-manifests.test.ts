@@ -23,7 +23,7 @@ function draw(text: string): readonly DrawnManifest[] {
 
 function boxesOf(items: readonly (ObjectItem | undefined)[]) {
   const none = new Set<string>();
-  const options = { pinned: none, unfolded: none, isPreview: true, isListed: () => false, isRiddle: () => false };
+  const options = { pinned: none, unfolded: none, isPreview: true, isListed: () => false, isCauseHidden: () => false };
   const frames = buildFrames(new ObjectSet(items.flatMap((item) => item ?? [])), options);
   return layOut(frames, 800, { boxHeight: () => 56, textWidth: () => 0 }, () => false).boxes.map(({ box }) => box);
 }

@@ -10,7 +10,7 @@ const schema = loadApiSchema();
 const quietHost: MeaningHost = {
   nowMs: Date.UTC(2026, 2, 7),
   timeZone: () => 'Asia/Seoul',
-  isRiddle: async () => false,
+  isCauseHidden: async () => false,
   selectPods: async () => undefined,
   schedule: () => ({ dispose() {} }),
 };
@@ -137,8 +137,8 @@ describe('what a value means here', () => {
     budget('|minAvailable: 50%'),
   ])('is not guessed (%#)', async (marked) => expect(await meaning(marked)).toBeUndefined());
 
-  it('is hidden in a riddle', async () =>
-    expect(await meaning(selecting, { isRiddle: async () => true })).toBeUndefined());
+  it('is hidden while a lesson hides the cause', async () =>
+    expect(await meaning(selecting, { isCauseHidden: async () => true })).toBeUndefined());
 
   it('prefers the workloads of the same folder', async () => {
     const far = { 'other/b.yaml': deployment('', undefined, 'far') };

@@ -22,7 +22,7 @@ describe('a target port that the pods do not declare', () => {
     ['{port: 80, targetPort: 8080}', '{port: 80, targetPort: 80}'],
     ['port: 8080', 'port: 8080\n      targetPort: 80'],
     ['{port: 8080}', '{targetPort: 80, port: 8080}'],
-  ])('gets a warning with a fix, under a code that riddles hide: %s', (ports, fixed) => {
+  ])('gets a warning with a fix, under a code that lessons can hide: %s', (ports, fixed) => {
     const text = pod() + service(ports);
     expect(
       problemsOf(text).map(({ range, severity, code, message, fix }) => [

@@ -1,7 +1,7 @@
 import { readCourse, readCourseFile, readGlossary, readLessons } from '../../../scripts/lesson/course.ts';
 import { type CourseSources, toCourseView } from '../../../src/editor/extension/lessons/course-view.ts';
 import { inEnglish } from '../../../src/editor/language/problem.ts';
-import { noProgress, parseDocuments, parseTopics, withOwnWays } from '../../../src/editor/lessons/index.ts';
+import { noProgress, parseDocuments, parseTopics, withOwnVariants } from '../../../src/editor/lessons/index.ts';
 import type { CourseView } from '../../../src/editor/protocol/index.ts';
 
 /** Reads all files of the course in one language. */
@@ -19,7 +19,7 @@ export async function readSources(language: 'en' | 'ko'): Promise<CourseSources>
 export function mapOf(sources: CourseSources, done: Readonly<Record<string, readonly string[]>> = {}): CourseView {
   const progressOf = (id: string) => ({ ...noProgress, doneSteps: done[id] ?? [] });
   return toCourseView(
-    { ...sources, course: withOwnWays(sources.course, sources.lessons, progressOf) },
+    { ...sources, course: withOwnVariants(sources.course, sources.lessons, progressOf) },
     progressOf,
     inEnglish,
   );

@@ -10,10 +10,16 @@ import {
   readSummaryAt,
 } from '../../../scripts/lesson/course.ts';
 import { coverageOf } from '../../../scripts/lesson/coverage.ts';
-import { isBrokenCluster, type Lesson, listedIn, usualWayOf, withRecall } from '../../../src/editor/lessons/index.ts';
+import {
+  isBrokenCluster,
+  type Lesson,
+  listedIn,
+  usualVariantOf,
+  withRecall,
+} from '../../../src/editor/lessons/index.ts';
 
-const allWays = await readLessons('en');
-const course = listedIn(readCourse('en'), allWays);
+const allVariants = await readLessons('en');
+const course = listedIn(readCourse('en'), allVariants);
 
 /** What a learner learns with a command: the verb and its flags, and the program that it runs in a pod. */
 function skillOf(command: string): string {
@@ -53,11 +59,11 @@ const resourcesByLesson = {
 
 describe('the course', () => {
   it.each(['en', 'ko'] as const)('knows each lesson once: it exists, or it says what is missing (%s)', (language) => {
-    const { chapters, path, coming, ways } = readCourse(language);
-    const existing = allWays.map(({ id }) => id);
-    const otherWays = ways.flatMap((group) => group.slice(1)).map(({ id }) => id);
+    const { chapters, path, coming, variants } = readCourse(language);
+    const existing = allVariants.map(({ id }) => id);
+    const otherVariants = variants.flatMap((group) => group.slice(1)).map(({ id }) => id);
     const inPath = path.flatMap(({ lessons }) => lessons);
-    expect([...existing, ...coming.keys()].toSorted()).toEqual([...inPath, ...otherWays].toSorted());
+    expect([...existing, ...coming.keys()].toSorted()).toEqual([...inPath, ...otherVariants].toSorted());
     const inChapters = chapters.flatMap(({ lessons }) => lessons);
     expect(new Set(inChapters).size).toBe(inChapters.length);
     const broken = inPath.filter((id) => !inChapters.includes(id));
@@ -75,7 +81,7 @@ describe('the course', () => {
       for (const name of names[language]) expect(titles.get(id), id).toContain(name);
   });
 
-  it.each(allWays.filter(({ milestone }) => !milestone).map(({ id }) => id))(
+  it.each(allVariants.filter(({ milestone }) => !milestone).map(({ id }) => id))(
     'has a complete summary of %s in both languages',
     async (id) => {
       for (const language of ['en', 'ko'] as const) {
@@ -89,7 +95,7 @@ describe('the course', () => {
   );
 
   it('gives no summary’s file the name of a file in the terminal’s folder', async () => {
-    for (const { id, repository } of allWays) {
+    for (const { id, repository } of allVariants) {
       const name = (await readSummaryAt(id, 'en'))?.file?.name;
       if (name !== undefined)
         expect(() => readCourseFile(id, repository ? `files/${name}` : name), id).toThrow('ENOENT');
@@ -97,7 +103,7 @@ describe('the course', () => {
   });
 
   it('deletes in each summary what its commands create, because they may run after the clean-up', async () => {
-    for (const { id } of allWays) {
+    for (const { id } of allVariants) {
       const lines = (await readSummaryAt(id, 'en'))?.commands.map(({ run }) => run) ?? [];
       for (const line of lines) {
         const [, kind, name] = /^kubectl (?:apply|create) (\S+) (?:generic )?(\S+)/.exec(line) ?? [];
@@ -107,7 +113,7 @@ describe('the course', () => {
   });
 
   it('has a home for every concept of the documents, which coverage.md lists', () => {
-    expect(readCourseFile('coverage.md'), 'npm run lesson -- coverage').toBe(coverageOf(readCourse('en'), allWays));
+    expect(readCourseFile('coverage.md'), 'npm run lesson -- coverage').toBe(coverageOf(readCourse('en'), allVariants));
     expect(() => coverageOf(readCourse('en'), course.slice(1))).toThrow(/^concepts\.yaml: no lesson covers/);
   });
 
@@ -156,7 +162,7 @@ describe('the course', () => {
     const reasons = [...(health.match(/(?<=^\| `)[a-z-]+(?=` \|)/gm) ?? []), 'refused-manifest'];
     expect([...explanations.keys()].toSorted()).toEqual(reasons.toSorted());
     expect([...explanations].filter(([, { lesson }]) => !lessons.has(lesson))).toEqual([]);
-    expect(explanations.get('riddle')).toBeUndefined();
+    expect(explanations.get('hidden-cause')).toBeUndefined();
     expect(explanations.get('service-label')?.lesson).toBe('expose');
   });
 
@@ -166,13 +172,13 @@ describe('the course', () => {
   });
 
   it('never silences the errors of curl', () => {
-    const commands = allWays.flatMap(({ steps }) => steps).flatMap((step) => step.commands);
+    const commands = allVariants.flatMap(({ steps }) => steps).flatMap((step) => step.commands);
     expect(commands.filter(({ run }) => /curl -s\b/.test(run))).toEqual([]);
   });
 
   it('says to delete an object that was created with a mistyped option', () => {
     const creates = /^kubectl (create|run|expose|autoscale) [^-].* --/;
-    const unhelpful = allWays
+    const unhelpful = allVariants
       .filter((lesson) => !isBrokenCluster(lesson))
       .flatMap(({ id, steps }) =>
         steps
@@ -187,11 +193,11 @@ describe('the course', () => {
   it('lets the learner type what is new, and gives less help each time', () => {
     const lessonsWith = new Map<string, number>();
     const wrong: string[] = [];
-    const { ways } = readCourse('en');
-    // Another way builds on the lessons before its usual way, and no later lesson builds on it.
-    const otherWaysOf = (usual: Lesson) =>
-      allWays.filter((one) => one !== usual && usualWayOf(ways, one.id) === usual.id);
-    for (const lesson of course.flatMap((usual) => [...otherWaysOf(usual), usual])) {
+    const { variants } = readCourse('en');
+    // Another variant builds on the lessons before its usual variant, and no later lesson builds on it.
+    const otherVariantsOf = (usual: Lesson) =>
+      allVariants.filter((one) => one !== usual && usualVariantOf(variants, one.id) === usual.id);
+    for (const lesson of course.flatMap((usual) => [...otherVariantsOf(usual), usual])) {
       if (lesson.id === 'first-app') lessonsWith.clear(); // who knows Docker begins here
       const skills = new Set<string>();
       for (const { run, shown, hasButton } of lesson.steps.flatMap((step) => step.commands)) {

@@ -65,7 +65,7 @@ describe('an exec check', () => {
     const view = viewOf(pods, { answer: inquiry.answer });
     const advice = () => adviceOf(stepWith(check), resultsOf(check, view)).length;
     const adviceBefore = advice();
-    await inquiry.ask(stepWith(check).keeps, view);
+    await inquiry.ask(stepWith(check).invariants, view);
     return { calls, passed: resultsOf(check, view).get('k')?.passed, advice: [adviceBefore, advice()] };
   }
 

@@ -21,7 +21,7 @@ async function watch() {
   const list = vi.fn(() => answered);
   const client = { resource: () => ({ list }) } as unknown as Client;
   const use = vi.fn();
-  const reread = () => watched.withLatest(lesson.steps[0]?.keeps ?? [], client, use);
+  const reread = () => watched.withLatest(lesson.steps[0]?.invariants ?? [], client, use);
   const counts = () => ({
     lists: list.mock.calls.length,
     uses: use.mock.calls.length,

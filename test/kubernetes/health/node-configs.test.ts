@@ -5,7 +5,7 @@ import { isProblem, type Message, type Reason } from '../../../src/kubernetes/he
 import { createReasonKeeper, type FindOptions } from '../../../src/kubernetes/health/keeper/index.ts';
 import { withPatientWatches } from '../../../src/editor/extension/connection/patient-watches.ts';
 import { answerQuestion } from '../../../src/editor/extension/why/answer-question.ts';
-import { withoutAnswer, withoutShortCut } from '../../../src/editor/extension/lessons/riddle.ts';
+import { withoutAnswer, withoutShortCut } from '../../../src/editor/extension/lessons/hidden-cause.ts';
 import { Census, describeCluster } from '../../../src/editor/graph/index.ts';
 import { startNodeLab } from '../../lab/cluster/node-config/harness.ts';
 
@@ -189,7 +189,7 @@ it('a mirror pod leads to its file', async () => {
   ]);
 });
 
-it('a window that opens without the API server explains that, unless it is a riddle', async () => {
+it('a window that opens without the API server explains that, unless it is a hidden cause', async () => {
   const reason = await breakNode('node-1', `sed -i /staticPodPath/d /var/lib/kubelet/config.yaml${restart}`);
   expect([reason.id, say(reason.sentence)]).toEqual([
     'manifest-folder',

@@ -32,7 +32,7 @@ export interface InsideScene {
   readonly isOtherCluster: boolean;
   readonly hidesFaults: boolean;
   /** A lesson asks for a cause that the view must not give away. */
-  readonly hasRiddle: boolean;
+  readonly hasHiddenCause: boolean;
 }
 
 /** The other parts have something better to say once their step is over. */

@@ -33,7 +33,7 @@ class InsideView implements ViewPart {
   private pinnedNode: string | undefined;
   private isOpen = false;
   private isOtherCluster = false;
-  private hasRiddle = false;
+  private hasHiddenCause = false;
   private showsText = false;
   private showsTimeLine = false;
   private animationFrame = 0;
@@ -71,7 +71,7 @@ class InsideView implements ViewPart {
         break;
       case 'reasons':
         this.reasons = message.reasons;
-        this.hasRiddle = message.reasons.some(({ id }) => id === 'riddle') || message.quiet !== undefined;
+        this.hasHiddenCause = message.reasons.some(({ id }) => id === 'hidden-cause') || message.quiet !== undefined;
         break;
       case 'objects':
         if (message.more) return;
@@ -203,7 +203,7 @@ class InsideView implements ViewPart {
     });
     // Nobody knows how the members were in the past.
     const members = isNow ? this.members : [];
-    const hasRiddle = this.hasRiddle || hidesFaults;
+    const hasHiddenCause = this.hasHiddenCause || hidesFaults;
     return {
       cluster,
       frame,
@@ -213,7 +213,7 @@ class InsideView implements ViewPart {
       selection,
       isOtherCluster,
       hidesFaults,
-      hasRiddle,
+      hasHiddenCause,
     };
   }
 

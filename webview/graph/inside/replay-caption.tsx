@@ -82,7 +82,7 @@ interface CaptionProps {
 
 /** The sentence of the current step. Without a step, it offers the latest change or says how to make one. */
 export function ReplayCaption({ scene, offered, explainChoice }: CaptionProps): JSX.Element {
-  const { frame, steps, isOtherCluster, hasRiddle } = scene;
+  const { frame, steps, isOtherCluster, hasHiddenCause } = scene;
   const step = steps.at(-1);
   if (frame === undefined || step === undefined)
     return (
@@ -94,8 +94,8 @@ export function ReplayCaption({ scene, offered, explainChoice }: CaptionProps): 
       </>
     );
   const { choice } = step;
-  // The user has seen the answer to their own request. That to a controller's request may be a lesson's riddle.
-  const error = hasRiddle && step.id !== 'refusal' ? undefined : step.error;
+  // The user has seen the answer to their own request. That to a controller's request may be a lesson's hidden cause.
+  const error = hasHiddenCause && step.id !== 'refusal' ? undefined : step.error;
   const where = translate('Step {0} of {1}', steps.length, frame.replay.steps.length);
   const when = translate('{0} after {1}', shortDuration(step.atMs), sayOrigins(frame.replay));
   return (

@@ -7,7 +7,7 @@ import { type LegendEntry, legendOf } from './legend.tsx';
 import { nextBox } from './next-box.ts';
 import { PanePage, type Tip } from './pane-page.tsx';
 import { diagramToSvg } from './save-diagram.tsx';
-import { type DiagramSource, withoutQuietRiddles } from './source.ts';
+import { type DiagramSource, withoutQuietHiddenCauses } from './source.ts';
 import { diagramStyles } from './styles.ts';
 
 /** So much above and below the screen is drawn too. Scrolling by less than this draws nothing. */
@@ -125,7 +125,7 @@ export class DiagramPane {
     const startMs = performance.now();
     const { namespace: first, namespaces: wanted, pinned } = source.point;
     const whole = buildFrames(source.set, { ...source, pinned, unfolded: this.unfolded }, { first, wanted });
-    const frames = whole.map((frame) => withoutQuietRiddles(frame, source));
+    const frames = whole.map((frame) => withoutQuietHiddenCauses(frame, source));
     const isFolded = (name: string): boolean =>
       this.folds.get(name) ?? (first !== undefined && name !== first && name !== '' && !wanted.includes(name));
     const layout = layOut(frames, this.view.width - scrollBarWidth, measures, isFolded);

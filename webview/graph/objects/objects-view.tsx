@@ -56,7 +56,7 @@ class ObjectsView implements ViewPart {
 
   setOpen(isOpen: boolean): void {
     this.isOpen = isOpen;
-    if (!isOpen) this.set = undefined; // at the next opening it would be old, and might solve a riddle
+    if (!isOpen) this.set = undefined; // at the next opening it would be old, and might reveal a hidden cause
     this.context.post({ type: 'watchObjects', isOpen, revision: this.context.pastRevision() });
     this.show();
   }
@@ -161,7 +161,7 @@ class ObjectsView implements ViewPart {
       isListed: (object) =>
         limits?.listed.includes(keyOfKind(object)) === true &&
         (limits.namespace === undefined || (object.namespace ?? limits.namespace) === limits.namespace),
-      isRiddle: (namespace) => limits?.riddles.includes(namespace) === true,
+      isCauseHidden: (namespace) => limits?.hiddenCauses.includes(namespace) === true,
       quiet: limits?.quiet,
       reasonOf,
       whyOf: (box) => {

@@ -21,7 +21,9 @@ export interface Pointing {
 export const pointingNowhere: Pointing = { namespaces: [], marks: new Map(), lit: new Set(), pinned: new Set() };
 
 /** Where a picture comes from: a cluster or a file. */
-export interface DiagramSource extends Wording, Pick<DiagramOptions, 'isListed' | 'isRiddle' | 'lesson' | 'calls'> {
+export interface DiagramSource
+  extends Wording,
+    Pick<DiagramOptions, 'isListed' | 'isCauseHidden' | 'lesson' | 'calls'> {
   readonly set: ObjectSet;
   readonly point: Pointing;
   /** In these namespaces, a reference that leads nowhere is not drawn. */
@@ -44,8 +46,8 @@ export interface DiagramSource extends Wording, Pick<DiagramOptions, 'isListed' 
 }
 
 /** Leaves out the broken lines of quiet namespaces and their ends, because they point at a puzzle's fault. */
-export function withoutQuietRiddles(frame: Frame, { quiet }: DiagramSource): Frame {
+export function withoutQuietHiddenCauses(frame: Frame, { quiet }: DiagramSource): Frame {
   if (quiet?.includes(frame.namespace) !== true) return frame;
-  const boxes = frame.boxes.filter(({ form }) => form !== 'riddle');
+  const boxes = frame.boxes.filter(({ form }) => form !== 'hidden-cause');
   return { ...frame, boxes, lines: frame.lines.filter(({ state }) => state !== 'broken') };
 }

@@ -40,14 +40,14 @@ export const diagramStyles = `
 .ob-glyph { fill: none; stroke: var(--hue); stroke-width: 1.2; stroke-linecap: round; stroke-linejoin: round; }
 .ob-kind { fill: color-mix(in srgb, var(--hue) 40%, var(--ink)); }
 :is(.ob-gone, .ob-emptied, .ob-planned, .ob-optional, .ob-unknown) .ob-card { fill: var(--page); }
-:is(.ob-gone, .ob-planned, .ob-optional, .ob-unknown, .ob-missing, .ob-riddle) .ob-card { stroke-dasharray: 4 3; }
+:is(.ob-gone, .ob-planned, .ob-optional, .ob-unknown, .ob-missing, .ob-hidden-cause) .ob-card { stroke-dasharray: 4 3; }
 :is(.ob-gone, .ob-emptied, .ob-optional, .ob-unknown) .ob-name { fill: var(--muted); }
 .ob-gone .ob-name { text-decoration: line-through; }
 .ob-box.ob-warning { --tone: var(--yellow); }
 .ob-box.ob-error { --tone: var(--red); }
 .ob-box:is(.ob-warning, .ob-error) .ob-card { fill: color-mix(in srgb, var(--tone) var(--tint), var(--page)); stroke: var(--tone); stroke-width: 1.5; }
 :is(.ob-warning, .ob-error) .ob-state { fill: color-mix(in srgb, var(--tone) 75%, var(--ink)); }
-:is(.ob-missing, .ob-riddle).ob-box { --hue: var(--red); }
+:is(.ob-missing, .ob-hidden-cause).ob-box { --hue: var(--red); }
 .ob-missing .ob-note { fill: var(--ink); }
 .ob-sign { fill: none; stroke: var(--tone, var(--hue)); stroke-width: 1.4; }
 .ob-ok .ob-sign, .ob-half { fill: var(--hue); }

@@ -25,7 +25,7 @@ export const podTones: Readonly<Record<PodState, Tone>> = {
 
 /** `Service web`, `Pod web-* (30)`. */
 export function titleOf({ form, kind, name, items, isSelector }: Box): string {
-  if (form === 'riddle') return translate('something unknown');
+  if (form === 'hidden-cause') return translate('something unknown');
   if (isSelector) return translate('pods with {0}', name);
   return form === 'stack' ? `${kind} ${name} (${numberText(items.length)})` : `${kind} ${name}`;
 }
@@ -51,7 +51,7 @@ export function stateOfBox(box: Box, { isPreview, reasonOf }: Wording): { readon
 }
 
 function absentState({ form, isSelector }: Box, isPreview: boolean): ReturnType<typeof stateOfBox> {
-  if (form === 'riddle') return { text: translate('something is wrong'), tone: 'error' };
+  if (form === 'hidden-cause') return { text: translate('something is wrong'), tone: 'error' };
   const tone = form === 'missing' ? 'error' : 'none';
   if (isPreview) return { text: translate('not in this file'), tone };
   if (form === 'unknown') return { text: translate('not listed here'), tone };
@@ -76,7 +76,7 @@ export function nearText({ near, isSelector }: Box): string | undefined {
 
 /** For a box that stands in a frame but is not of its namespace. */
 export function elsewhereText({ namespace, form }: Box, frame: string): string | undefined {
-  if ((namespace ?? '') === frame || form === 'riddle') return undefined;
+  if ((namespace ?? '') === frame || form === 'hidden-cause') return undefined;
   return namespace === undefined ? translate('cluster-scoped') : translate('in namespace {0}', namespace);
 }
 
@@ -84,7 +84,7 @@ export function elsewhereText({ namespace, form }: Box, frame: string): string |
 export function sentenceOf(line: Line): string {
   const { from, to, holder, state } = line;
   const target = holder === from ? to : from;
-  if (target.form === 'riddle') return translate('The lesson asks you to find out what. It has hints.');
+  if (target.form === 'hidden-cause') return translate('The lesson asks you to find out what. It has hints.');
   if (state === 'broken' && line.relation !== 'calls')
     return target.isSelector
       ? translate('{0} selects pods with {1}, but none match.', titleOf(holder), target.name)
@@ -135,7 +135,7 @@ export function proofOf({
   field,
   value,
 }: Line): { readonly label: string; readonly code: string } | undefined {
-  if (field === '' || from.form === 'riddle' || to.form === 'riddle') return undefined;
+  if (field === '' || from.form === 'hidden-cause' || to.form === 'hidden-cause') return undefined;
   return { label: titleOf(holder), code: `${field}: ${value === '' ? '{}' : value}` };
 }
 

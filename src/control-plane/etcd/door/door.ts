@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import { createTurns, type Disposable, messageOf, lazyLoad } from '../../../base/index.ts';
+import { createMutex, type Disposable, messageOf, lazyLoad } from '../../../base/index.ts';
 import type { World } from '../../../platform/index.ts';
 import type { Member, Members } from '../members.ts';
 import type { Room } from '../wire/server/index.ts';
@@ -29,7 +29,7 @@ export class Door {
   private readonly listeners = new Map<Member, Disposable>();
   /** By the member's name. A stopped member keeps its port. */
   private readonly ports = new Map<string, number>();
-  private readonly inTurn = createTurns();
+  private readonly inTurn = createMutex();
   private room: Room | undefined;
 
   constructor(options: DoorOptions) {

@@ -1,4 +1,4 @@
-import { createTurns, type Disposable, messageOf } from '../../../base/index.ts';
+import { createMutex, type Disposable, messageOf } from '../../../base/index.ts';
 import type { Clock, Disk } from '../../../platform/index.ts';
 import type { ReviveValue } from '../commands.ts';
 import { Mvcc } from '../mvcc/mvcc.ts';
@@ -58,7 +58,7 @@ export function openPast(options: PastOptions, live: Disk, revive: ReviveValue):
   let timer: Disposable | undefined;
   let isClosing = false;
   /** Everything here runs one after the other. */
-  const inTurn = createTurns();
+  const inTurn = createMutex();
 
   const fail = (error: unknown) => onProblem(`the past can't be kept: ${messageOf(error)}`);
 

@@ -1,4 +1,4 @@
-import { createTurns, DisposableStore } from '../../../base/index.ts';
+import { createMutex, DisposableStore } from '../../../base/index.ts';
 import type { Member, Members } from '../members.ts';
 import { StoreError } from '../store.ts';
 import { Group } from './group.ts';
@@ -53,7 +53,7 @@ export async function openMembers({ contents, ...options }: MembersOptions): Pro
 
 /** Runs changes of the group one after the other. One that has timed out may still happen: then it cleans up later. */
 function changesInTurn(group: Group): <T>(change: () => Promise<T>) => Promise<T> {
-  const inTurn = createTurns();
+  const inTurn = createMutex();
   let isCleaning = false;
   const cleanUp = () => {
     if (isCleaning || strangers(group).length === 0) return;

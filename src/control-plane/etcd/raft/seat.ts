@@ -1,4 +1,4 @@
-import { createTurns, messageOf } from '../../../base/index.ts';
+import { createMutex, messageOf } from '../../../base/index.ts';
 import { type Disk, DiskError } from '../../../platform/index.ts';
 import { reviveAsBytes } from '../machine/machine.ts';
 import type { MemberTrouble } from '../members.ts';
@@ -25,7 +25,7 @@ export class Seat {
   last: { readonly trace: Trace; readonly store: StoreStatus } | undefined;
   private readonly diskOf: (name: string) => Disk;
   private readonly around: Surroundings;
-  private readonly inTurn = createTurns();
+  private readonly inTurn = createMutex();
   /** The disk of its last start, and the closing of its files there. */
   private used: { readonly disk: Disk; closing?: Promise<void> } | undefined;
 

@@ -1,4 +1,4 @@
-import { createTurns, sslReason } from '../../../base/index.ts';
+import { createMutex, sslReason } from '../../../base/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import type { ReviveValue } from '../commands.ts';
 import { type KeyValue, type Store, storeErrorOf } from '../store.ts';
@@ -140,7 +140,7 @@ function explain({ url, failure = '' }: Endpoint): string {
 
 /** Each caller gets a run that starts after its call. All who call during one run share the next. */
 function shareRuns<T>(run: () => Promise<T>): () => Promise<T> {
-  const inTurn = createTurns();
+  const inTurn = createMutex();
   let next: Promise<T> | undefined;
   return () =>
     (next ??= inTurn(() => {

@@ -3,7 +3,7 @@ import { type Disposable, DisposableStore, messageOf } from '../../../base/index
 import { realClock } from '../../../platform/real/index.ts';
 import type { GraphHostMessage } from '../../protocol/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
-import type { Riddle } from '../lessons/riddle.ts';
+import type { HiddenCause } from '../lessons/hidden-cause.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import type { PanelTools } from '../ui/panel.ts';
 import type { Reasons } from '../why/reasons.ts';
@@ -40,8 +40,8 @@ export function followObjects(
       new ObjectsFeed(session, wish.revision, {
         clock: realClock,
         post,
-        riddles: () => namespacesOf(reasons.riddle),
-        quiet: () => reasons.riddle?.quiet,
+        hiddenCauses: () => namespacesOf(reasons.hiddenCause),
+        quiet: () => reasons.hiddenCause?.quiet,
         onError: (error) => log.warn(`objects: ${messageOf(error)}`),
       });
   };
@@ -60,5 +60,5 @@ export function followObjects(
   };
 }
 
-const namespacesOf = (riddle: Riddle | undefined): readonly string[] =>
-  riddle === undefined ? [] : [...riddle.namespaces, ...(riddle.names.length > 0 ? ['default'] : [])];
+const namespacesOf = (hiddenCause: HiddenCause | undefined): readonly string[] =>
+  hiddenCause === undefined ? [] : [...hiddenCause.namespaces, ...(hiddenCause.names.length > 0 ? ['default'] : [])];

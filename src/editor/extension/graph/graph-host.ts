@@ -26,7 +26,7 @@ import type { Texts } from '../ui/read-only-texts.ts';
 import type { Reporter } from '../ui/report-errors.ts';
 import type { ManifestPlaces } from '../why/manifest-places.ts';
 import { outageNodeOf } from '../why/outage-node.ts';
-import type { RiddleTools } from '../why/why-sources.ts';
+import type { HiddenCauseTools } from '../why/why-sources.ts';
 import { abilitiesOf, actOnObject, choose, findChoices } from './graph-actions.ts';
 import { sendCpu } from './graph-cpu.ts';
 import { GraphFeed } from './graph-feed.ts';
@@ -42,7 +42,7 @@ import { followObjects, type ObjectsFollower } from './follow-objects.ts';
 import { savePicture } from './save-picture.ts';
 
 /** The parts of the extension that the graph shows or uses. */
-export interface GraphTools extends PanelTools, Reporter, RiddleTools {
+export interface GraphTools extends PanelTools, Reporter, HiddenCauseTools {
   readonly chosen: ChosenCluster;
   readonly trust: MissingTrust;
   readonly planes: ControlPlanes;
@@ -368,7 +368,7 @@ export class GraphHost {
       });
     }
     const outageNode = outageNodeOf(this.tools.chosen.session);
-    this.post({ ...toGraphReasons(current, this.reasonOptions()), quiet: reasons.riddle?.quiet, outageNode });
+    this.post({ ...toGraphReasons(current, this.reasonOptions()), quiet: reasons.hiddenCause?.quiet, outageNode });
     this.why.send();
   }
 

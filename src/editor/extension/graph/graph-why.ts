@@ -11,10 +11,10 @@ import { answerQuestion, plainAnswer, type WhyAnswer, type WhyQuestion } from '.
 import { type ManifestField, manifestFieldOf } from '../why/manifest-field.ts';
 import type { ManifestPlaces } from '../why/manifest-places.ts';
 import { outageNodeOf } from '../why/outage-node.ts';
-import { hiddenNamespacesOf, type RiddleTools, whySourcesOf } from '../why/why-sources.ts';
+import { hiddenNamespacesOf, type HiddenCauseTools, whySourcesOf } from '../why/why-sources.ts';
 import { fieldOfHop, joinPorts, questionTitle, toGraphHops } from './graph-hops.ts';
 
-interface WhyTools extends RiddleTools {
+interface WhyTools extends HiddenCauseTools {
   readonly chosen: ChosenCluster;
   readonly places: ManifestPlaces;
 }
@@ -85,7 +85,7 @@ export class WhyHost {
     }
   }
 
-  /** Sends the strip again. It closes when a riddle begins or ends. */
+  /** Sends the strip again. It closes when a cause is hidden or revealed. */
   send(): void {
     const { places, chosen } = this.tools;
     if (this.shown === undefined || this.shown.hidden !== hiddenNamespacesOf(this.tools).join()) return this.close();

@@ -24,7 +24,7 @@ export interface ObjectsFeedTools {
   readonly clock: Clock;
   post(message: DiagramItems | DiagramLimits): void;
   /** The namespaces in which a lesson hides the cause of a problem. */
-  riddles(): readonly string[];
+  hiddenCauses(): readonly string[];
   /** Those of them that hide its place, too. */
   quiet(): readonly string[] | undefined;
   onError(error: unknown): void;
@@ -52,7 +52,7 @@ export class ObjectsFeed implements Disposable {
     this.session = session;
     this.tools = tools;
     const post = (batch: Omit<DiagramItems, 'type'>): void => {
-      if (!batch.more) this.sendLimits(); // before the picture, so that a riddle is never shown solved
+      if (!batch.more) this.sendLimits(); // before the picture, so that a hidden cause is never shown
       tools.post({ ...batch, type: 'diagramItems', revision });
     };
     this.feed = this.disposables.add(new BatchFeed(tools.clock, new ItemQueue(toObjectItem), post));
@@ -71,7 +71,7 @@ export class ObjectsFeed implements Disposable {
       namespace: other?.namespace,
       forbidden: withGap('forbidden'),
       tooMany: [...withGap('tooMany'), ...this.leftOut],
-      riddles: this.tools.riddles(),
+      hiddenCauses: this.tools.hiddenCauses(),
       quiet: this.tools.quiet(),
     };
     const text = JSON.stringify(limits);

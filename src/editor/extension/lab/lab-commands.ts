@@ -55,7 +55,7 @@ export function labCommands({
     'drydock.showRaft': () => withLab(async () => graph.show(memberRef('etcd-1'))),
     'drydock.followPacket': (args) =>
       withLab(async (session) => {
-        if (isExercise(reasons.riddle?.filesOf ?? '') || practiceStore.get().exam !== undefined)
+        if (isExercise(reasons.hiddenCause?.filesOf ?? '') || practiceStore.get().exam !== undefined)
           return void showWarning(say(hiddenPathMessage, t));
         const trace = await pickPacket(session, refOfEntry(args[0]));
         if (trace !== undefined) graph.showPacket(trace);

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import * as vscode from 'vscode';
-import { createTurns, Emitter, messageOf } from '../../../base/index.ts';
+import { createMutex, Emitter, messageOf } from '../../../base/index.ts';
 import { lockHolder } from '../../../platform/real/index.ts';
 import type { LabSession } from '../connection/session.ts';
 import { readSettings } from '../settings.ts';
@@ -26,7 +26,7 @@ export interface WindowLabs extends Cluster {
 export function createWindowLabs(context: vscode.ExtensionContext, log: vscode.LogOutputChannel): WindowLabs {
   const changes = new Emitter<ClusterChange>();
   /** A throw-away lab starts only when the one before it has ended, and its folder is ready. */
-  const mutex = createTurns();
+  const mutex = createMutex();
   const logError = (error: unknown): void => log.error(messageOf(error));
   const announce = (change: ClusterChange): void => {
     state = change.state;

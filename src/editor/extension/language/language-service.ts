@@ -23,7 +23,7 @@ import {
   structureRequests,
 } from '../../language/index.ts';
 import { readChart } from '../helm-charts/chart-folder.ts';
-import { givesAnswer, type Riddle } from '../lessons/riddle.ts';
+import { givesAnswer, type HiddenCause } from '../lessons/hidden-cause.ts';
 import { currentLanguage } from '../ui/l10n.ts';
 import { editorText } from '../ui/user-text.ts';
 import { createEditorHelp, type EditorHelp } from './editor-help.ts';
@@ -54,8 +54,8 @@ export interface LanguageService extends Disposable, Pick<EditorHelp, 'onDidChec
   clusterChanged(): void;
   /** Call this when the user has chosen another language. A server that runs starts again. */
   retell(): void;
-  /** From now on, the editor does not show the problems that would solve this riddle. */
-  hide(riddle: Riddle | undefined): void;
+  /** From now on, the editor does not show the problems that would reveal this hidden cause. */
+  hide(hiddenCause: HiddenCause | undefined): void;
 }
 
 /** Creates the service. Its process starts on first use. It asks `answers` about the cluster and the workspace. */
@@ -67,8 +67,8 @@ export function createLanguageService(
   let client: LanguageClient | undefined;
   let started: Promise<LanguageClient> | undefined;
   let customKinds: readonly CustomKind[] = [];
-  let riddle: Riddle | undefined;
-  const help = createEditorHelp((uri, { code }) => !givesAnswer(riddle, uri.toString(), code));
+  let hiddenCause: HiddenCause | undefined;
+  const help = createEditorHelp((uri, { code }) => !givesAnswer(hiddenCause, uri.toString(), code));
 
   const start = (): Promise<LanguageClient> => {
     started ??= (async () => {
@@ -98,7 +98,7 @@ export function createLanguageService(
       client.onRequest(questions.dryRun, answers.dryRun);
       client.onRequest(questions.liveObjects, answers.liveObjects);
       client.onRequest(questions.selectPods, answers.selectPods);
-      client.onRequest(questions.isRiddle, ({ uri }: FileParams) => givesAnswer(riddle, uri, 'not-there'));
+      client.onRequest(questions.isCauseHidden, ({ uri }: FileParams) => givesAnswer(hiddenCause, uri, 'not-there'));
       client.onRequest(questions.neighbours, answers.neighbours);
       client.onRequest(questions.chart, ({ uri }: FileParams) => readChart(vscode.Uri.parse(uri)));
       client.onNotification(structureRequests.manifestFiles, structure.setFiles);
@@ -141,8 +141,8 @@ export function createLanguageService(
       started?.catch(() => (started = undefined)); // the next call tries again
     },
     hide(next) {
-      if (next?.filesOf === riddle?.filesOf) return;
-      riddle = next;
+      if (next?.filesOf === hiddenCause?.filesOf) return;
+      hiddenCause = next;
       this.clusterChanged(); // the server then sends all problems again
     },
     async setCustomKinds(kinds) {

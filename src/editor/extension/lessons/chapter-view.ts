@@ -1,14 +1,14 @@
-import { type Course, isFinished, type Lesson, type LessonProgress, usualWayOf } from '../../lessons/index.ts';
+import { type Course, isFinished, type Lesson, type LessonProgress, usualVariantOf } from '../../lessons/index.ts';
 import type { LessonChapterView } from '../../protocol/index.ts';
 
 /** The progress in a lesson's part of the path, without skipped lessons. Undefined for a lesson outside the course. */
 export function toChapterView(
   lessonId: string,
-  { path, ways }: Pick<Course, 'path' | 'ways'>,
+  { path, variants }: Pick<Course, 'path' | 'variants'>,
   lessons: readonly Lesson[],
   progressOf: (lessonId: string) => LessonProgress,
 ): LessonChapterView | undefined {
-  const isSame = (a: string, b: string) => usualWayOf(ways, a) === usualWayOf(ways, b);
+  const isSame = (a: string, b: string) => usualVariantOf(variants, a) === usualVariantOf(variants, b);
   const index = path.findIndex((part) => part.lessons.some((id) => isSame(id, lessonId)));
   const chapter = path[index];
   if (chapter === undefined) return undefined;

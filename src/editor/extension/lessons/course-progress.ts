@@ -98,7 +98,7 @@ export async function importProgress(
   await lessonPanel.close(); // it would write its own progress over the new one
   const known = (await library.lessons()).filter(({ id }) => imported.has(id));
   for (const { id } of known)
-    library.keepProgress(id, mergeProgress(library.progressOf(id), imported.get(id) ?? noProgress));
+    library.saveProgress(id, mergeProgress(library.progressOf(id), imported.get(id) ?? noProgress));
   store.update({ record: mergeRecords(store.get().record, parseRecord(practiceInFile(text))) });
   tell(t('Lessons imported: {0} of {1}', known.length, imported.size));
 }
@@ -127,7 +127,7 @@ export async function resetProgress(
   for (const lesson of lessons) {
     await library.sceneOf(lesson, await cluster.start()).clear();
     if (lesson.milestone === undefined) await deleteBackup(await library.folderOf(lesson, true));
-    library.keepProgress(lesson.id, noProgress);
+    library.saveProgress(lesson.id, noProgress);
   }
   await practice.reset();
 }

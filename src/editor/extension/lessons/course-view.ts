@@ -13,7 +13,7 @@ import {
   type Term,
   termsIn,
   type Topics,
-  usualWayOf,
+  usualVariantOf,
 } from '../../lessons/index.ts';
 import type { CourseLessonView, CourseView, LessonRecord } from '../../protocol/index.ts';
 import type { Translate } from '../ui/translate-health.ts';
@@ -36,16 +36,18 @@ export function toCourseView(
   progressOf: (lessonId: string) => LessonProgress,
   text: Translate,
 ): CourseView {
-  const { path, chapters, coming, ways } = course;
+  const { path, chapters, coming, variants } = course;
   const listed = listedIn(course, lessons);
   const entryOf = (lesson: Lesson) => toLessonEntry(lesson, progressOf(lesson.id), glossary);
-  /** The search finds a lesson by the words of all its ways. */
+  /** The search finds a lesson by the words of all its variants. */
   const withAllWords = (lesson: Lesson) => {
-    const others = lessons.filter((one) => one !== lesson && usualWayOf(ways, one.id) === usualWayOf(ways, lesson.id));
+    const others = lessons.filter(
+      (one) => one !== lesson && usualVariantOf(variants, one.id) === usualVariantOf(variants, lesson.id),
+    );
     const entry = entryOf(lesson);
     return {
       ...entry,
-      keywords: keywordsOf(topics, usualWayOf(ways, lesson.id)),
+      keywords: keywordsOf(topics, usualVariantOf(variants, lesson.id)),
       words: [entry, ...others.map(entryOf)].map(({ words }) => words).join(' '),
     };
   };

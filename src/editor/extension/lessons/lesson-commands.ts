@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { isBrokenCluster, keywordsOf, type Term, usualWayOf } from '../../lessons/index.ts';
+import { isBrokenCluster, keywordsOf, type Term, usualVariantOf } from '../../lessons/index.ts';
 import { formatCode, recipeOfLesson } from '../../practice/index.ts';
 import type { Commands } from '../command-ids.ts';
 import type { Parts } from '../parts.ts';
@@ -32,9 +32,9 @@ export function lessonCommands({
 }: Parts) {
   const pickLesson = async (): Promise<string | undefined> => {
     const [lessons, glossary, topics] = await Promise.all([library.lessons(), library.glossary(), library.topics()]);
-    const { ways } = await library.course();
+    const { variants } = await library.course();
     const topicsOf = (id: string) =>
-      [...keywordsOf(topics, usualWayOf(ways, id)), id.replaceAll('-', ' ')]
+      [...keywordsOf(topics, usualVariantOf(variants, id)), id.replaceAll('-', ' ')]
         .filter(isInUserLanguage)
         .map((keyword) => withTranslation(keyword, glossary));
     return (
@@ -71,8 +71,8 @@ export function lessonCommands({
     'drydock.openCourse': ([page]) => course.open(page === 'record' ? page : undefined),
     'drydock.saveSummaries': () => saveSummaries(library),
     'drydock.newLesson': async () => {
-      const { path, ways } = await library.course();
-      const taken = [...path.flatMap(({ lessons }) => lessons), ...ways.flat().map((way) => way.id)];
+      const { path, variants } = await library.course();
+      const taken = [...path.flatMap(({ lessons }) => lessons), ...variants.flat().map((variant) => variant.id)];
       const id = await createWorkspaceLesson(context.extensionPath, [...taken, ...library.allProgress().keys()]);
       if (id === undefined) return;
       library.forget();

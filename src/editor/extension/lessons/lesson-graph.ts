@@ -5,7 +5,7 @@ import type { LessonStepView } from '../../protocol/index.ts';
 import { checkedObjects, pointAt, pointNowhere, refOfFound, stageOf } from './lesson-pointer.ts';
 import { lessonNamespaces, namesInDefault } from './lesson-namespaces.ts';
 import { isDoneWithFile } from './lesson-workplace.ts';
-import { riddleOf } from './riddle.ts';
+import { hiddenCauseOf } from './hidden-cause.ts';
 import type { LessonTools } from './lesson-tools.ts';
 
 /** Tells the graph what the visible texts speak of. pointed: the object in the text under the learner's pointer. */
@@ -19,7 +19,7 @@ export function pointGraph(
   const { lesson, progress } = state;
   if (progress.isCleanedUp) return graph.point(pointNowhere);
   const refOf = (id: string) => refOfFound(progress.found[id], session?.discovery);
-  const hidesFaults = isBrokenCluster(lesson) && riddleOf(lesson, step, state.step) !== undefined;
+  const hidesFaults = isBrokenCluster(lesson) && hiddenCauseOf(lesson, step, state.step) !== undefined;
   const [namespace, ...moreNamespaces] = lessonNamespaces(lesson);
   const point = pointAt(step, namespace, pointed, refOf);
   const checked = checkedObjects(state.step.checks, session?.discovery);

@@ -31,7 +31,7 @@ import { createLessonReach } from './lesson-reach.ts';
 import { SceneError } from './lesson-scene.ts';
 import { toLessonView } from './lesson-view.ts';
 import { closeLessonFiles, showsOneOf, terminalPlaceOf } from './lesson-workplace.ts';
-import { keptDownBy, riddleOf, scopeOf } from './riddle.ts';
+import { keptDownBy, hiddenCauseOf, scopeOf } from './hidden-cause.ts';
 import { makeRoom, mayStartOver } from './start-over.ts';
 import { hideErrorToasts, showInformation, showWarning } from '../ui/notifications.ts';
 import { pointGraph, readLessonStartMs, showsInGraph, uncoverGraph } from './lesson-graph.ts';
@@ -128,7 +128,7 @@ export class LessonHost {
     if (wanted === undefined) return;
     const firstOpen = lesson.steps.find(({ id }) => !progress.doneSteps.includes(id)) ?? wanted;
     const shown = mayOpen(lesson, stepId, progress) ? wanted : firstOpen;
-    if (this.session === undefined) this.tools.library.keepProgress(lesson.id, { ...progress, shownStep: shown.id });
+    if (this.session === undefined) this.tools.library.saveProgress(lesson.id, { ...progress, shownStep: shown.id });
     else this.session.open(shown.id);
     this.show();
     if (shown === wanted) return;
@@ -146,13 +146,13 @@ export class LessonHost {
       const { lesson, session } = this; // the learner may open another lesson meanwhile
       if (needsOwnLab(lesson)) {
         this.running.dispose();
-        this.tools.library.keepProgress(lesson.id, noProgress);
+        this.tools.library.saveProgress(lesson.id, noProgress);
         await Promise.all([this.tools.cluster.reset(), this.tools.library.folderOf(lesson, true)]);
         return;
       }
       await session?.reset();
       if (session?.state.progress.doneSteps.length !== 0) return; // it has failed, and the page says why
-      this.tools.library.keepProgress(lesson.id, session.state.progress);
+      this.tools.library.saveProgress(lesson.id, session.state.progress);
       await this.tools.library.folderOf(lesson, true);
       await terminalPlaceOf(this.tools, this.lesson); // a terminal that is open needs its kubeconfig again
       await this.bringTerminal();
@@ -217,8 +217,8 @@ export class LessonHost {
     const { cluster, library } = this.tools;
     const isItsLab = cluster.exerciseId === (needsOwnLab(lesson) ? lesson.id : undefined);
     if (isItsLab && cluster.session !== undefined && !this.page.disposables.isDisposed) {
-      let kept = library.progressOf(lesson.id);
-      const isBehind = () => workOf(library.progressOf(lesson.id)) !== workOf(kept);
+      let saved = library.progressOf(lesson.id);
+      const isBehind = () => workOf(library.progressOf(lesson.id)) !== workOf(saved);
       // The lesson may be open in another window, too. The window that the learner works in decides.
       this.running.add(
         vscode.window.onDidChangeWindowState(({ focused }) => focused && isBehind() && this.startSession()),
@@ -228,7 +228,7 @@ export class LessonHost {
       this.session = this.running.add(
         startLessonSession({
           lesson,
-          progress: kept,
+          progress: saved,
           client: cluster.session.client,
           scene,
           reach: createLessonReach(cluster.session, library.folderPathOf(lesson)),
@@ -239,12 +239,13 @@ export class LessonHost {
       this.session.onChange(({ progress, scene: phase }) => {
         if (phase === 'set' && !wasSet) void this.tellGraphOfStart();
         wasSet = phase === 'set';
-        if (progress === kept || (!vscode.window.state.focused && isBehind())) return this.show();
-        if (progress.isCleanedUp && !kept.isCleanedUp) this.leaveNamespace();
-        library.keepProgress(lesson.id, progress);
-        if (kept.isCleanedUp && !progress.isCleanedUp) this.bringTerminal().catch((error: unknown) => this.fail(error));
-        kept = progress;
-        this.show(); // after that, because an exam's view reads what is kept
+        if (progress === saved || (!vscode.window.state.focused && isBehind())) return this.show();
+        if (progress.isCleanedUp && !saved.isCleanedUp) this.leaveNamespace();
+        library.saveProgress(lesson.id, progress);
+        if (saved.isCleanedUp && !progress.isCleanedUp)
+          this.bringTerminal().catch((error: unknown) => this.fail(error));
+        saved = progress;
+        this.show(); // after that, because an exam's view reads what is saved
       });
       this.bringTerminal().catch((error: unknown) => this.fail(error));
     }
@@ -328,7 +329,7 @@ export class LessonHost {
     // The open step's answer stays out of all views and the editor.
     const scope = isLookingBack(this.lesson, progress) ? undefined : scopeOf(this.lesson);
     if (scene === 'setting' || view.obstacle?.button === undefined)
-      this.tools.reasons.hide(riddleOf(this.lesson, view.step, step), keptDownBy(step), scope);
+      this.tools.reasons.hide(hiddenCauseOf(this.lesson, view.step, step), keptDownBy(step), scope);
     else this.tools.reasons.hide(undefined, []);
   }
 
@@ -357,7 +358,7 @@ export class LessonHost {
         return this.setSceneAgain();
       case 'note':
         if (this.session !== undefined) return this.session.writeNote(message.text);
-        return library.keepProgress(lesson.id, { ...library.progressOf(lesson.id), note: message.text });
+        return library.saveProgress(lesson.id, { ...library.progressOf(lesson.id), note: message.text });
       case 'choose':
         return this.session?.choose(message.question, message.option);
       case 'write':

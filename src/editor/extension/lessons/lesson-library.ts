@@ -2,7 +2,7 @@ import { readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import * as vscode from 'vscode';
 import {
-  createTurns,
+  createMutex,
   type Disposable,
   DisposableStore,
   Emitter,
@@ -30,7 +30,7 @@ import {
   readSummary,
   type Term,
   type Topics,
-  withOwnWays,
+  withOwnVariants,
   withRecall,
   withTerms,
 } from '../../lessons/index.ts';
@@ -53,9 +53,9 @@ import { watchWorkspaceLessons, workspaceLessonFolders } from './workspace-lesso
 export interface LessonLibrary extends Disposable {
   /** The chapters, the recommended order, and the lessons that can't be taken, with the reason. */
   course(): Promise<Course>;
-  /** The same, but with the way of each lesson that the learner has taken. It reads all lessons. */
+  /** The same, but with the variant of each lesson that the learner has taken. It reads all lessons. */
   ownCourse(): Promise<Course>;
-  /** All lessons with all their ways, in the recommended order. Those of the workspace come last. */
+  /** All lessons with all their variants, in the recommended order. Those of the workspace come last. */
   lessons(): Promise<readonly Lesson[]>;
   /** One of `lessons`, or the lesson of a puzzle or a task, which no list has. */
   find(lessonId: string): Promise<Lesson | undefined>;
@@ -74,7 +74,7 @@ export interface LessonLibrary extends Disposable {
   progressOf(lessonId: string): LessonProgress;
   /** The progress of every lesson that was begun, also in other workspaces. Without exercises. */
   allProgress(): ReadonlyMap<string, LessonProgress>;
-  keepProgress(lessonId: string, progress: LessonProgress): void;
+  saveProgress(lessonId: string, progress: LessonProgress): void;
   readonly onDidChangeProgress: Listen<string>;
   sceneOf(lesson: Lesson, session: LabSession): LessonScene & Disposable;
   /** Reads a lesson's summary from disk. Undefined if it has none. */
@@ -108,7 +108,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   /** The folder of each lesson, by id. */
   const sources = new Map<string, string>();
   /** Files are copied in turn, because a double click asks twice. */
-  const inTurn = createTurns();
+  const mutex = createMutex();
   const createLoaders = () => ({
     ...courseFilesIn(builtIn),
     lessons: lazyLoad((): Promise<readonly Lesson[]> => readBuiltIn()),
@@ -156,7 +156,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     course().then((known) =>
       readShelf(
         workspaceLessonFolders(),
-        new Set([...known.path.flatMap(({ lessons }) => lessons), ...known.ways.flat().map(({ id }) => id)]),
+        new Set([...known.path.flatMap(({ lessons }) => lessons), ...known.variants.flat().map(({ id }) => id)]),
       ),
     );
   disposables.add(
@@ -179,12 +179,12 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   const builtInLessons = () => read.lessons();
   const wholeCourse = async () => withWorkspace(await course(), await workspace());
   const allLessons = async () => [
-    ...withRecall(await builtInLessons(), isDone, (await course()).ways),
+    ...withRecall(await builtInLessons(), isDone, (await course()).variants),
     ...(await workspace()).lessons,
   ];
   return {
     course: wholeCourse,
-    ownCourse: async () => withOwnWays(await wholeCourse(), await builtInLessons(), progressOf),
+    ownCourse: async () => withOwnVariants(await wholeCourse(), await builtInLessons(), progressOf),
     lessons: allLessons,
     async find(lessonId) {
       const lesson = (await exercises.open(lessonId))?.lesson;
@@ -195,7 +195,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     exercises,
     async discardExercise(id) {
       await context.globalState.update(keyPrefix + id, undefined);
-      await inTurn(() => rm(copyOf({ id }), { recursive: true, force: true }));
+      await mutex(() => rm(copyOf({ id }), { recursive: true, force: true }));
       await exercises.remove(id);
     },
     glossary,
@@ -213,7 +213,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
         .flatMap((key) => (key.startsWith(keyPrefix) ? key.slice(keyPrefix.length) : []));
       return new Map(ids.filter((id) => !isExercise(id)).map((id) => [id, progressOf(id)]));
     },
-    keepProgress(lessonId, progress) {
+    saveProgress(lessonId, progress) {
       void context.globalState.update(keyPrefix + lessonId, progress);
       progressChanged.fire(lessonId);
     },
@@ -232,7 +232,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     missingPackagesOf: (lesson) => packagesMissingFor(sourceOf(lesson), path.dirname(builtIn)),
     folderPathOf: copyOf,
     async folderOf(lesson, fresh = false) {
-      await inTurn(() =>
+      await mutex(() =>
         lesson.milestone
           ? copyProjectFiles(sourceOf(lesson), copyOf(lesson))
           : copyLessonFiles(sourceOf(lesson), copyOf(lesson), fresh, lesson.repository),

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { createTurns, type Disposable } from '../../../base/index.ts';
+import { createMutex, type Disposable } from '../../../base/index.ts';
 import type { Lesson } from '../../lessons/index.ts';
 import { isExercise } from '../practice/exercise-shelf.ts';
 import type { TerminalPlace } from '../terminal/terminal-tab.ts';
@@ -41,7 +41,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPan
   const layout = new WindowLayout(parts);
   const tools = { ...parts, layout };
   /** Two quick clicks must not open two panels. */
-  const mutex = createTurns();
+  const mutex = createMutex();
   const { context, cluster, library, terminal, graph } = tools;
   let host: LessonHost | undefined;
 

@@ -13,7 +13,7 @@ import {
   StatusError,
   wholeClusterLabel,
 } from '../../../kubernetes/api/index.ts';
-import { argoCdLabel, createTurnsByKey } from '../../../base/index.ts';
+import { argoCdLabel, createMutexByKey } from '../../../base/index.ts';
 import { type Client, createClient, unlessGone } from '../../../kubernetes/client/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import {
@@ -62,7 +62,7 @@ export class SceneError extends Error {
  * In a cluster, the changes of all lessons' scenes wait for each other. Those of an exercise wait only for its own: it
  * shares no name with others, and the next one must not wait until its namespace is gone.
  */
-const mutexes = new WeakMap<ClusterSession, ReturnType<typeof createTurnsByKey>>();
+const mutexes = new WeakMap<ClusterSession, ReturnType<typeof createMutexByKey>>();
 
 /** What a lesson has in a cluster. `source` is the lesson's own folder. Disposing stops its second cluster. */
 export function createLessonScene(
@@ -72,12 +72,12 @@ export function createLessonScene(
   places: SecondClusterPlaces,
 ): LessonScene & { dispose(): Promise<void> } {
   const second = lesson.secondCluster === undefined ? undefined : createSecondCluster(lesson.secondCluster, places);
-  const mutex = mutexes.get(session) ?? createTurnsByKey();
-  mutexes.set(session, mutex);
-  const inTurn = <T>(change: () => Promise<T>) => mutex(recipeOfLesson(lesson.id) ? lesson.id : '', change);
+  const mutexByKey = mutexes.get(session) ?? createMutexByKey();
+  mutexes.set(session, mutexByKey);
+  const mutex = <T>(change: () => Promise<T>) => mutexByKey(recipeOfLesson(lesson.id) ? lesson.id : '', change);
   return {
     set: () =>
-      inTurn(async () => {
+      mutex(async () => {
         const mark = lesson.nodes && (await readNodeMark(session));
         if (mark?.lessonId === lesson.id) return mark.sceneId;
         const room = await findWholeClusterNamespace(session);
@@ -104,7 +104,7 @@ export function createLessonScene(
         return sceneId;
       }),
     clear: () =>
-      inTurn(async () => {
+      mutex(async () => {
         await second?.remove();
         await clearScene(session, lesson);
       }),
@@ -117,7 +117,7 @@ export function createLessonScene(
         `The cluster has no resource "${kind.resource}" in the group "${kind.group}". Write it like deployments.apps.`,
       );
     },
-    dispose: () => inTurn(async () => second?.stop()),
+    dispose: () => mutex(async () => second?.stop()),
   };
 }
 

@@ -1,6 +1,6 @@
 import {
   adviceOf,
-  isHeldByKeep,
+  isHeldByInvariant,
   type Course,
   isBrokenCluster,
   type Term,
@@ -22,7 +22,7 @@ import {
   mayOpen,
   newStepsOf,
   type StepGap,
-  waysOf,
+  variantsOf,
 } from '../../lessons/index.ts';
 import type { LessonCheckView, LessonQuestionView, LessonStepView, LessonView } from '../../protocol/index.ts';
 import { toProjectView } from '../project/project-view.ts';
@@ -39,7 +39,7 @@ export interface LessonViewOptions {
   readonly allButtons: boolean;
   /** All lessons, in the recommended order. */
   readonly lessons: readonly Lesson[];
-  /** With the learner's own ways. Undefined until it is read. */
+  /** With the learner's own variants. Undefined until it is read. */
   readonly course: Course | undefined;
   readonly glossary: readonly Term[];
   readonly terminalNotice: string | undefined;
@@ -53,14 +53,14 @@ export interface LessonViewOptions {
 export function toLessonView(state: LessonState, options: LessonViewOptions): LessonView {
   const { lesson, progress } = state;
   const { course, lessons, progressOf } = options;
-  const ways = waysOf(course?.ways ?? [], lesson.id);
-  const later = lessons.slice(lessons.findIndex(({ id }) => id === (ways.at(-1) ?? lesson).id) + 1);
+  const variants = variantsOf(course?.variants ?? [], lesson.id);
+  const later = lessons.slice(lessons.findIndex(({ id }) => id === (variants.at(-1) ?? lesson).id) + 1);
   const [next] = course === undefined ? [] : listedIn(course, later);
   const isAtEnd = state.step.id === lesson.steps.at(-1)?.id && progress.doneSteps.includes(state.step.id);
   return {
     id: lesson.id,
     title: lesson.title,
-    ways,
+    variants,
     steps: lesson.steps.map(({ id, title }) => ({
       id,
       title,
@@ -138,7 +138,7 @@ function toStepView(state: LessonState, { allButtons, glossary, terminalNotice }
   const gap = gapText(gapOf(step, progress));
   // Without a row for what else holds the step up, the list would look complete.
   const looksComplete = !isDone && checks.length > 0 && checks.every(({ isPassed }) => isPassed);
-  const remaining = isHeldByKeep(step, state.results) ? t('The note above is dealt with') : gap;
+  const remaining = isHeldByInvariant(step, state.results) ? t('The note above is dealt with') : gap;
   const advice = adviceOf(step, state.results).map(({ text }) => text);
   const guess = guessOf(lesson, state);
   /** The hidden command of a repair is its answer, so it never gets a button. */

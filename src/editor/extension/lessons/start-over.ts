@@ -9,7 +9,7 @@ import type { Workplace } from './lesson-workplace.ts';
 export async function forgetLesson({ cluster, library }: Workplace, lesson: Lesson): Promise<void> {
   if (!needsOwnLab(lesson)) await library.sceneOf(lesson, await cluster.own.start()).clear();
   await library.folderOf(lesson, true);
-  library.keepProgress(lesson.id, { ...noProgress, note: library.progressOf(lesson.id).note });
+  library.saveProgress(lesson.id, { ...noProgress, note: library.progressOf(lesson.id).note });
 }
 
 /** Removes what a lesson has in the cluster, because another one needs the room. If it is not done, it starts over. */
@@ -18,7 +18,7 @@ export async function makeRoom({ cluster, library }: Workplace, lesson: Lesson):
   if (!isFinished(lesson, progress)) return forgetLesson({ cluster, library }, lesson);
   if (needsOwnLab(lesson)) return;
   await library.sceneOf(lesson, await cluster.own.start()).clear();
-  library.keepProgress(lesson.id, { ...progress, isCleanedUp: true });
+  library.saveProgress(lesson.id, { ...progress, isCleanedUp: true });
 }
 
 /** Asks before a lesson starts over. Says what is deleted. */

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { createTurns, type Disposable, DisposableStore, messageOf } from '../../../base/index.ts';
+import { createMutex, type Disposable, DisposableStore, messageOf } from '../../../base/index.ts';
 import type { GraphPanel } from '../graph/graph-panel.ts';
 import { dockTerminalsIn, undockTerminals } from '../terminal/terminal-dock.ts';
 import { columnOfPanel, isPanelTab, isTerminalTab, tabsOfPanel, untilTabs } from '../ui/editor-column.ts';
@@ -48,7 +48,7 @@ const setLayout = (layout: EditorLayout) => run('vscode.setEditorLayout', layout
 export class WindowLayout implements Disposable {
   private readonly tools: PanelTools & { readonly graph: GraphPanel };
   private readonly disposables = new DisposableStore();
-  private readonly mutex = createTurns();
+  private readonly mutex = createMutex();
   /** The terminal that the user's panel showed. */
   private ownTerminal: vscode.Terminal | undefined;
   private splitsTerminals = false;
@@ -86,7 +86,7 @@ export class WindowLayout implements Disposable {
       this.ownTerminal = vscode.window.activeTerminal;
       await setLayout(probeLayout);
       const { closed, area } = await closeBars();
-      await this.keep({ editors, graphColumn, closed });
+      await this.save({ editors, graphColumn, closed });
       const loaded = open();
       if (graphColumn !== Two) await closeTabs('graph');
       await untilTabs(() => columnOfPanel('lesson') === One && (columnOfPanel('graph') ?? Two) === Two);
@@ -219,7 +219,7 @@ export class WindowLayout implements Disposable {
     await setLayout(layout);
   }
 
-  private async keep(own: OwnLayout | undefined): Promise<void> {
+  private async save(own: OwnLayout | undefined): Promise<void> {
     await this.tools.context.workspaceState.update(ownLayoutKey, own);
   }
 
@@ -264,7 +264,7 @@ export class WindowLayout implements Disposable {
   private async giveBack(): Promise<void> {
     const { own, tools } = this;
     if (own === undefined) return;
-    await this.keep(undefined);
+    await this.save(undefined);
     await run('workbench.action.focusFirstEditorGroup');
     await run('workbench.action.unlockEditorGroup');
     if (own.graphColumn === undefined) await closeTabs('graph');

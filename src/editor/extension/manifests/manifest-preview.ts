@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { type PreviewHostMessage, type PreviewPanelMessage, parsePreviewPanelMessage } from '../../protocol/index.ts';
 import type { Commands } from '../command-ids.ts';
 import { savePicture } from '../graph/save-picture.ts';
-import { givesAnswer } from '../lessons/riddle.ts';
+import { givesAnswer } from '../lessons/hidden-cause.ts';
 import type { Parts } from '../parts.ts';
 import { onSettingChange } from '../settings.ts';
 import { afterPause } from '../ui/after-pause.ts';
@@ -43,16 +43,16 @@ class ManifestPreview {
     const panel = createPanel(parts, 'preview', this.title, vscode.ViewColumn.Beside, true);
     this.page = connectPage(parts, 'preview', panel, parsePreviewPanelMessage, (message) => this.answer(message));
     const pause = afterPause(pauseMs, () => this.send());
-    let wasRiddle = this.isRiddle;
+    let wasCauseHidden = this.isCauseHidden;
     for (const listener of [
       pause,
       vscode.workspace.onDidChangeTextDocument(({ document }) => this.isOwn(document) && pause.soon()),
       panel.onDidChangeViewState(() => pause.soon()),
       onSettingChange('language', () => this.begin()),
-      // The server sends the problems again when a riddle begins or ends.
+      // The server sends the problems again when a cause is hidden or revealed.
       parts.language.onDidCheck(() => {
-        if (wasRiddle !== this.isRiddle) pause.soon();
-        wasRiddle = this.isRiddle;
+        if (wasCauseHidden !== this.isCauseHidden) pause.soon();
+        wasCauseHidden = this.isCauseHidden;
       }),
     ])
       this.page.disposables.add(listener);
@@ -73,8 +73,8 @@ class ManifestPreview {
     return t('Picture of {0}', path.posix.basename(this.uri.path));
   }
 
-  private get isRiddle(): boolean {
-    return givesAnswer(this.parts.reasons.riddle, this.uri.toString(), 'selects-nothing');
+  private get isCauseHidden(): boolean {
+    return givesAnswer(this.parts.reasons.hiddenCause, this.uri.toString(), 'selects-nothing');
   }
 
   private isOwn({ uri }: vscode.TextDocument): boolean {
@@ -105,7 +105,8 @@ class ManifestPreview {
     void this.parts.report(async () => {
       const text = editorText(await vscode.workspace.openTextDocument(uri));
       const picture = await this.parts.language.picture({ text, namespace: namespaceOfFile(uri) ?? 'default' });
-      if (turn === this.requestCount) this.page.post({ type: 'manifests', ...picture, isRiddle: this.isRiddle });
+      if (turn === this.requestCount)
+        this.page.post({ type: 'manifests', ...picture, isCauseHidden: this.isCauseHidden });
     });
   }
 

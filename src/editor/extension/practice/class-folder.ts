@@ -42,13 +42,13 @@ async function readEntry(
   uri: vscode.Uri,
   type: vscode.FileType,
   lessons: readonly Lesson[],
-  { ways }: Course,
+  { variants }: Course,
 ): Promise<Pupil | string> {
   if (type & vscode.FileType.Directory) return t('It is a folder. Only the files beside it are read.');
   const noExport = t('It is not a file that “Export…” has saved, or it was damaged since.');
   if (!(type & vscode.FileType.File) || !/\.(json|txt)$|^[^.]*$/i.test(path.posix.basename(uri.path))) return noExport;
   if ((await vscode.workspace.fs.stat(uri)).size > progressFileBytesMax)
     return t('It is larger than {0} MB.', progressFileBytesMax / 1024 / 1024);
-  const pupil = readPupil(await readUserText(uri), lessons, ways);
+  const pupil = readPupil(await readUserText(uri), lessons, variants);
   return pupil === 'newer' ? t('A newer Drydock made it. Update Drydock to read it.') : (pupil ?? noExport);
 }

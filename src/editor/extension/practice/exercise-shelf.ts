@@ -1,6 +1,6 @@
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { createTurnsByKey, lazyLoad } from '../../../base/index.ts';
+import { createMutexByKey, lazyLoad } from '../../../base/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import { openTextFolder } from '../../../platform/real/index.ts';
 import { type Catalog, type Exercise, makeExercise, readCatalog, recipeOfLesson } from '../../practice/index.ts';
@@ -26,7 +26,7 @@ export const isExercise = (lessonId: string): boolean => recipeOfLesson(lessonId
 /** Reads nothing yet. storage: the folder below which the exercises' files are written. */
 export function createExerciseShelf(catalogFolder: string, storage: string): ExerciseShelf {
   const made = new Map<string, { readonly language: string; readonly exercise: Exercise }>();
-  const mutex = createTurnsByKey();
+  const mutex = createMutexByKey();
   const catalog = lazyLoad(() => openTextFolder(catalogFolder, decodeTextFile).then(readCatalog));
   const sourceOf = (lessonId: string) => path.join(storage, lessonId);
   const open = async (lessonId: string) => {

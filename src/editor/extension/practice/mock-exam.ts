@@ -1,5 +1,5 @@
 import type * as vscode from 'vscode';
-import { createTurns, type Disposable, DisposableStore, messageOf } from '../../../base/index.ts';
+import { createMutex, type Disposable, DisposableStore, messageOf } from '../../../base/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import {
   drawExam,
@@ -50,7 +50,7 @@ export interface MockExam extends Disposable {
 export function createMockExam(tools: PracticeTools, cleaner: ExerciseCleaner): MockExam {
   const { library, lessonPanel, chosen, cluster, log, practiceStore: store } = tools;
   const disposables = new DisposableStore();
-  const mutex = createTurns();
+  const mutex = createMutex();
   const unsolvedOf = ({ tasks }: Exam) => tasks.filter(({ lessonId }) => !isSolved(library, lessonId));
 
   const open = async (lessonId?: string) => {

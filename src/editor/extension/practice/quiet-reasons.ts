@@ -1,6 +1,6 @@
 import type { Reason } from '../../../kubernetes/health/index.ts';
 import type { LanguageService } from '../language/language-service.ts';
-import { isKeptQuiet, withQuietNamespaces } from '../lessons/riddle.ts';
+import { isKeptQuiet, withQuietNamespaces } from '../lessons/hidden-cause.ts';
 import type { Reasons } from '../why/reasons.ts';
 import type { PracticeState, PracticeStore } from './practice-store.ts';
 
@@ -22,7 +22,7 @@ export function withQuietExercises(reasons: Reasons, language: LanguageService, 
   };
   const listener = store.onDidChange(hide);
   hide();
-  const isTold = (reason: Reason) => !isKeptQuiet(reason, reasons.riddle);
+  const isTold = (reason: Reason) => !isKeptQuiet(reason, reasons.hiddenCause);
   return {
     get current() {
       return reasons.current.filter(isTold);
@@ -30,8 +30,8 @@ export function withQuietExercises(reasons: Reasons, language: LanguageService, 
     get problems() {
       return reasons.problems.filter(isTold);
     },
-    get riddle() {
-      return reasons.riddle;
+    get hiddenCause() {
+      return reasons.hiddenCause;
     },
     of(ref) {
       const reason = reasons.of(ref);

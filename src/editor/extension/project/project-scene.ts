@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { createTurns, Emitter, messageOf } from '../../../base/index.ts';
+import { createMutex, Emitter, messageOf } from '../../../base/index.ts';
 import {
   byLesson,
   type Lesson,
@@ -20,7 +20,7 @@ interface ProjectOptions extends SecondClusterPlaces {
 }
 
 /** The learner may open another milestone while one is being set up. */
-const mutexes = new WeakMap<LabSession, ReturnType<typeof createTurns>>();
+const mutexes = new WeakMap<LabSession, ReturnType<typeof createMutex>>();
 
 /** The scene of any lesson. All milestones share the namespace of the first one. Disposing stops a running trial. */
 export function createScene(
@@ -34,8 +34,8 @@ export function createScene(
   const scene = createLessonScene(session, { ...lesson, id: milestoneId(1) }, source, options);
   const cleaner = clientWithCommand(session, `${byLesson}trial`);
   const changed = new Emitter<void>();
-  const inTurn = mutexes.get(session) ?? createTurns();
-  mutexes.set(session, inTurn);
+  const mutex = mutexes.get(session) ?? createMutex();
+  mutexes.set(session, mutex);
   const folder = path.join(options.folder, 'files');
   let state: ProjectState = { folder, supplied: [], fileErrors: [], reports: new Map() };
   let running: { readonly abort: AbortController; readonly ended: Promise<void> } | undefined;
@@ -58,7 +58,7 @@ export function createScene(
   return {
     informerOf: scene.informerOf,
     set: () =>
-      inTurn(async () => {
+      mutex(async () => {
         if (!options.isTrusted()) throw new SceneError('not trusted', 'This folder');
         const sceneId = await scene.set();
         await removeTrialLeftovers(cleaner);
@@ -72,7 +72,7 @@ export function createScene(
         return sceneId;
       }),
     clear: () =>
-      inTurn(async () => {
+      mutex(async () => {
         await stopTrial();
         state = { folder, supplied: [], fileErrors: [], reports: new Map() };
         await removeTrialLeftovers(cleaner);

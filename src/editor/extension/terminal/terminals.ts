@@ -1,6 +1,6 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { createTurns, type Disposable, DisposableStore, Emitter, type Listen, messageOf } from '../../../base/index.ts';
+import { createMutex, type Disposable, DisposableStore, Emitter, type Listen, messageOf } from '../../../base/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import type { WindowLabs } from '../lab/window-labs.ts';
 import { readSettings } from '../settings.ts';
@@ -34,7 +34,7 @@ export class Terminals implements Disposable {
   private readonly panel: PanelMemory;
   private readonly log: vscode.LogOutputChannel;
   /** Two quick clicks must not open two terminals. */
-  private readonly mutex = createTurns();
+  private readonly mutex = createMutex();
   /** The options that profiles have handed to VS Code. */
   private readonly profileOptions = new WeakSet<object>();
   /** The newest comes first. */

@@ -76,7 +76,7 @@ function withNodeReason(line: TreeEntry, source: TreeSource): TreeEntry {
   const { reasons, text } = source;
   const isBroken = configsOf(source).some((config) => brokenComponents(config).length > 0);
   // A puzzle hides which component it is, and the tree must not call that one healthy.
-  if (isBroken && !reasons.some(({ id, down }) => down !== undefined && id !== 'riddle'))
+  if (isBroken && !reasons.some(({ id, down }) => down !== undefined && id !== 'hidden-cause'))
     return leaf(line.id, line.label, '', 'none', 'component');
   const reason = reasons.find(({ down }) => down?.includes(line.context === 'member' ? 'etcd' : line.label));
   if (reason === undefined) return line;

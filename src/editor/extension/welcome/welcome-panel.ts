@@ -46,7 +46,7 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
   const skipDocker = async (isSkipped: boolean) => {
     const ids = (await library.lessons()).map(({ id }) => id);
     for (const id of ids.slice(0, ids.indexOf(firstLesson)))
-      library.keepProgress(id, { ...library.progressOf(id), isSkipped });
+      library.saveProgress(id, { ...library.progressOf(id), isSkipped });
   };
   const appNow = () => cluster.session && firstAppOf(cluster.session, labReasons, t);
   const postApp = () => {

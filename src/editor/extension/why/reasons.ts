@@ -14,11 +14,11 @@ import type { ControlPlanes } from '../lab/control-planes.ts';
 import {
   isSpoiler,
   type LessonScope,
-  type Riddle,
+  type HiddenCause,
   withoutAnswer,
   withoutRepair,
   withoutShortCut,
-} from '../lessons/riddle.ts';
+} from '../lessons/hidden-cause.ts';
 import type { RefusedManifests } from '../manifests/refused-manifests.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import { createRunningFixes } from './running-fixes.ts';
@@ -34,17 +34,17 @@ export interface Reasons extends Disposable {
   of(ref: Pick<ObjectRef, 'apiVersion' | 'kind' | 'namespace' | 'name'>): Reason | undefined;
   /** A reason that was found elsewhere, without what the open lesson keeps back. */
   asShown(reason: Reason): Reason;
-  /** The riddle that `hide` has set. */
-  readonly riddle: Riddle | undefined;
+  /** The hidden cause that `hide` has set. */
+  readonly hiddenCause: HiddenCause | undefined;
   /** Does what the button of a fix says. Rejects with an error for the user. */
   apply(fix: Fix): Promise<void>;
   /** True until `apply` has ended. */
   isRunning(fix: Fix): boolean;
   /**
-   * From now on, all parts say that something is wrong with the objects of the riddle, but not what. Without a riddle
+   * From now on, all parts say that something is wrong with the objects of the hidden cause, but not what. Without a hidden cause
    * they say it all. They offer no repair for what is in keptDown, and no change of the objects in scope.
    */
-  hide(riddle: Riddle | undefined, keptDown: readonly string[], scope?: LessonScope): void;
+  hide(hiddenCause: HiddenCause | undefined, keptDown: readonly string[], scope?: LessonScope): void;
 }
 
 /** The reasons are first looked for so long after the cluster is running, because its start comes first. */
@@ -65,21 +65,21 @@ export function createReasons(
   let keeper: ReasonKeeper | undefined;
   let timer: Disposable | undefined;
   let byObject: ReadonlyMap<string, Reason> = new Map();
-  let riddle: Riddle | undefined;
+  let hiddenCause: HiddenCause | undefined;
   let keptDown: readonly string[] = [];
   let scope: LessonScope | undefined;
   let members = planes.reason;
 
   const asShown = (reason: Reason): Reason => {
     if (cluster.other !== undefined) return reason;
-    const told = riddle === undefined ? reason : withoutAnswer(reason, riddle, scope);
+    const told = hiddenCause === undefined ? reason : withoutAnswer(reason, hiddenCause, scope);
     return withoutRepair(scope === undefined ? told : withoutShortCut(told, scope), keptDown);
   };
   const current = () => {
     const found = [...refused.reasons, ...(keeper?.current ?? [])];
     const all = members === undefined ? found : members.health === 'error' ? [members, ...found] : [...found, members];
     if (cluster.other !== undefined) return all;
-    return all.filter((reason) => !isSpoiler(reason, riddle, scope)).map(asShown);
+    return all.filter((reason) => !isSpoiler(reason, hiddenCause, scope)).map(asShown);
   };
   const tell = () => {
     const reasons = current().toReversed(); // of several reasons of an object, the first one counts
@@ -140,16 +140,16 @@ export function createReasons(
       want();
       return byObject.get(refKey(ref));
     },
-    get riddle() {
-      return cluster.other === undefined ? riddle : undefined;
+    get hiddenCause() {
+      return cluster.other === undefined ? hiddenCause : undefined;
     },
     asShown,
     apply: fixes.apply,
     isRunning: fixes.isRunning,
     hide(...next) {
-      const before = JSON.stringify([riddle, keptDown, scope]);
-      [riddle, keptDown, scope] = next;
-      if (JSON.stringify([riddle, keptDown, scope]) === before) return;
+      const before = JSON.stringify([hiddenCause, keptDown, scope]);
+      [hiddenCause, keptDown, scope] = next;
+      if (JSON.stringify([hiddenCause, keptDown, scope]) === before) return;
       tell();
     },
     dispose() {

@@ -12,7 +12,7 @@ import type { WhyQuestion } from './answer-question.ts';
 import { CommandOutcomes } from './command-outcomes.ts';
 import { questionAboutCommand } from './failed-command.ts';
 import { healthSourcesOf } from './reasons.ts';
-import { hiddenNamespacesOf, type RiddleTools } from './why-sources.ts';
+import { hiddenNamespacesOf, type HiddenCauseTools } from './why-sources.ts';
 
 /** What the lab's terminals need of “Why?”. */
 export interface RequestOffers extends Disposable {
@@ -33,7 +33,7 @@ const titleLengthMax = 80;
 
 /** Creates the offers. Each printed line is a link that calls `show`. */
 export function createRequestOffers(
-  tools: RiddleTools & { readonly chosen: ChosenCluster },
+  tools: HiddenCauseTools & { readonly chosen: ChosenCluster },
   show: (question: WhyQuestion) => void,
 ): RequestOffers {
   const questionsByLine = new Map<string, WhyQuestion>();

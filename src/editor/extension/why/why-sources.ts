@@ -6,19 +6,19 @@ import type { WhySources } from './answer-question.ts';
 import { healthSourcesOf, type Reasons } from './reasons.ts';
 
 /** The parts that know what a learner has to find out. */
-export interface RiddleTools {
+export interface HiddenCauseTools {
   readonly reasons: Reasons;
   readonly practiceStore: PracticeStore;
 }
 
-/** An open riddle or an exam hides all paths. An exercise that the learner has left hides those in its namespace. */
-export function hiddenNamespacesOf({ reasons: { riddle }, practiceStore }: RiddleTools): HiddenNamespaces {
-  if (riddle === undefined) return [];
-  return riddle.filesOf === 'practice' && practiceStore.get().exam === undefined ? riddle.namespaces : ['*'];
+/** A hidden cause or an exam hides all paths. An exercise that the learner has left hides those in its namespace. */
+export function hiddenNamespacesOf({ reasons: { hiddenCause }, practiceStore }: HiddenCauseTools): HiddenNamespaces {
+  if (hiddenCause === undefined) return [];
+  return hiddenCause.filesOf === 'practice' && practiceStore.get().exam === undefined ? hiddenCause.namespaces : ['*'];
 }
 
 /** Reads a cluster from the window's watches. */
-export function whySourcesOf(session: ClusterSession, tools: RiddleTools): WhySources {
+export function whySourcesOf(session: ClusterSession, tools: HiddenCauseTools): WhySources {
   return {
     objects: healthSourcesOf(session),
     hidden: hiddenNamespacesOf(tools),

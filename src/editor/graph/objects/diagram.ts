@@ -7,9 +7,9 @@ export interface Box extends ObjectName {
   /**
    * object: one that exists. stack: several equal ones. planned: what a workload would make. The others stand at the
    * end of a reference. missing: it does not exist. optional: the same, but it need not. unknown: nobody has listed it.
-   * riddle: a lesson asks what is wrong.
+   * hidden-cause: a lesson asks what is wrong.
    */
-  readonly form: 'object' | 'stack' | 'planned' | 'missing' | 'optional' | 'unknown' | 'riddle';
+  readonly form: 'object' | 'stack' | 'planned' | 'missing' | 'optional' | 'unknown' | 'hidden-cause';
   /** The first one speaks for a stack. Empty at the end of a reference that leads to nothing. */
   readonly items: readonly ObjectItem[];
   /** Boxes with a lower number are older, and stand higher. */
@@ -75,7 +75,7 @@ export interface DiagramOptions {
   /** True if an object of this kind that is not in the set does not exist. */
   isListed(object: ObjectName): boolean;
   /** True if a lesson asks the learner to find a mistake in this namespace. */
-  isRiddle(namespace: string): boolean;
+  isCauseHidden(namespace: string): boolean;
 }
 
 /** The box of one object. */

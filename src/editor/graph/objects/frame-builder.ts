@@ -107,15 +107,15 @@ export class FrameBuilder {
         entry ? boxOfItem(entry.item, entry.order, entry.goneAtMs !== undefined) : this.absent(holder, to, need),
       );
     const [from, end] = isReversed ? [target, holder] : [holder, target];
-    const value = target.form === 'riddle' ? '' : target.name;
+    const value = target.form === 'hidden-cause' ? '' : target.name;
     this.connect({ from, to: end, relation, holder, field, value, rules }, isRefused);
   }
 
   private absent(holder: Box, to: ObjectName, need: Reference['need']): Box {
-    const { isPreview, isListed, isRiddle } = this.options;
+    const { isPreview, isListed, isCauseHidden } = this.options;
     const box = { ...to, items: [], order: holder.order };
     if (need === 'optional') return { ...box, form: isListed(to) ? 'optional' : 'unknown' };
-    if (isRiddle(this.namespace)) return isListed(to) ? { ...box, ...riddle } : { ...box, form: 'unknown' };
+    if (isCauseHidden(this.namespace)) return isListed(to) ? { ...box, ...hiddenCause } : { ...box, form: 'unknown' };
     const others = [...(this.set.spaces.get(to.namespace ?? '')?.objects.values() ?? [])]
       .filter(({ item, goneAtMs }) => item.kind === to.kind && goneAtMs === undefined)
       .map(({ item }) => item.name);
@@ -140,7 +140,7 @@ export class FrameBuilder {
   }
 
   private select(holder: Box, selector: PodSelector, pods: PodIndex): void {
-    const { isPreview, isListed, isRiddle } = this.options;
+    const { isPreview, isListed, isCauseHidden } = this.options;
     const { field, relation, text: value, takesUnready } = selector;
     const found = pods.select(selector);
     for (const to of found) {
@@ -150,12 +150,12 @@ export class FrameBuilder {
     }
     if (found.length > 0 || value === '' || holder.isGone) return;
     const pod = { ...nameObject('Pod', holder.namespace, value), key: `selected/${holder.key}` };
-    const isHidden = isRiddle(this.namespace);
+    const isHidden = isCauseHidden(this.namespace);
     const near = isHidden ? undefined : pods.nearest(selector, !isPreview);
     const form = isListed(pod) || (isPreview && near !== undefined) ? 'missing' : 'unknown';
     // It stands last, so that a typo does not push the app down.
     const box = { ...pod, form, items: [], order: Number.MAX_SAFE_INTEGER, isSelector: true, near } as const;
-    const to = this.add(isHidden && form === 'missing' ? { ...box, ...riddle } : box);
+    const to = this.add(isHidden && form === 'missing' ? { ...box, ...hiddenCause } : box);
     this.connect({ from: holder, to, relation, holder, field, value });
   }
 
@@ -192,14 +192,14 @@ export class FrameBuilder {
     const { from, to, relation, holder } = line;
     const { form } = holder === from ? to : from;
     const key = `${from.key} ${relation} ${to.key}`;
-    const isBroken = form === 'missing' || form === 'riddle';
+    const isBroken = form === 'missing' || form === 'hidden-cause';
     const state = isBroken ? 'broken' : isIdle || form === 'optional' || from.isGone || to.isGone ? 'idle' : 'fine';
     if (from !== to) this.lines.set(key, { ...line, key, state });
   }
 }
 
 /** Says that something is wrong, but not what. */
-const riddle = { form: 'riddle', apiVersion: '', kind: '', name: '?' } as const;
+const hiddenCause = { form: 'hidden-cause', apiVersion: '', kind: '', name: '?' } as const;
 
 const fieldsOf = (item: ObjectItem | undefined): readonly Reference[] =>
   (item?.kind === 'Pod' ? item.pod?.references : item?.references) ?? [];

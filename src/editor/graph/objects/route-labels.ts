@@ -56,9 +56,9 @@ export function stackInlets(
   return { byLine, height: y && y + (labelWidth > 0 ? 12 : 2) };
 }
 
-/** A rule that is too long breaks after its host. A riddle does not tell which rule is broken. */
+/** A rule that is too long breaks after its host. While the cause is hidden, the broken rule is too. */
 function rowsOf({ rules = [], to }: Line, fits: (text: string) => boolean): readonly string[] {
-  if (to.form === 'riddle') return [];
+  if (to.form === 'hidden-cause') return [];
   const rows = rules.slice(0, rulesShownMax).flatMap((rule) => {
     const text = routeRuleText(rule);
     return rule.host === '' || fits(text) ? text : [rule.host, text.slice(rule.host.length)];

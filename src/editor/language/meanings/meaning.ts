@@ -50,10 +50,10 @@ const explainers: Readonly<Record<string, (subject: Subject) => Paragraphs | Pro
   'PodDisruptionBudgetSpec.maxUnavailable': explainBudget,
 };
 
-/** What the field at an offset means with its value here, as Markdown. Undefined for most fields, and in a riddle. */
+/** What the field at an offset means with its value here, as Markdown. Undefined for most fields, and while a cause is hidden. */
 export async function meaningAt(offset: number, context: MeaningContext): Promise<string | undefined> {
   const paragraphs = await explainAt(offset, context);
-  return paragraphs.length === 0 || (await context.host.isRiddle()) ? undefined : paragraphs.join('\n\n');
+  return paragraphs.length === 0 || (await context.host.isCauseHidden()) ? undefined : paragraphs.join('\n\n');
 }
 
 /** An edit changes the tree, so an explainer must read all it needs before it waits. */

@@ -9,7 +9,7 @@ export interface MeaningHost {
   /** The learner's zone, by its IANA name. */
   timeZone(): string;
   /** True while a lesson asks what is wrong in the file. */
-  isRiddle(): Promise<boolean>;
+  isCauseHidden(): Promise<boolean>;
   /** The names of the cluster's pods that match. No namespace means that of Apply. Undefined without a cluster. */
   selectPods(selector: string, namespace: string | undefined): Promise<readonly string[] | undefined>;
   schedule(delayMs: number, run: () => void): Disposable;

@@ -1,4 +1,4 @@
-import { createTurns, type Disposable, type MetricTable, messageOf, tableParts } from '../../../base/index.ts';
+import { createMutex, type Disposable, type MetricTable, messageOf, tableParts } from '../../../base/index.ts';
 import { createApi, metricsResponse, textResponse } from '../api/index.ts';
 import { durationText, requireDuration } from '../duration.ts';
 import { majorOf } from '../promql/index.ts';
@@ -54,7 +54,7 @@ class Server {
   private readonly log: Log;
   private readonly loader: ConfigLoader;
   /** Reloads and evaluations take turns. */
-  private readonly inTurn = createTurns();
+  private readonly inTurn = createMutex();
   private loaded: Loaded | undefined;
   private evaluation: Disposable | undefined;
 

@@ -1,4 +1,4 @@
-import { createTurns, type Disposable, DisposableStore, Emitter } from '../../../base/index.ts';
+import { createMutex, type Disposable, DisposableStore, Emitter } from '../../../base/index.ts';
 import { quorumAmong } from '../../../kubernetes/api/index.ts';
 import type { ApiServer } from '../../../control-plane/apiserver/index.ts';
 import type { Etcd, Member, Members, MemberTrouble, MessageView, Store } from '../../../control-plane/etcd/index.ts';
@@ -53,9 +53,9 @@ export class ControlPlanes {
   private readonly clock: Clock;
   private readonly deps: PlaneDeps;
   /** Changes run one after the other. */
-  private readonly inTurn = createTurns();
+  private readonly inTurn = createMutex();
   /** Troubles keep their order, also those that do not wait for a change. */
-  private readonly troublesInTurn = createTurns();
+  private readonly troublesInTurn = createMutex();
   private components: Partial<LeadingComponents> = {};
   /** The health checks and the log of elections. They run only with Raft. */
   private checking: DisposableStore | undefined;

@@ -1,4 +1,4 @@
-import { createTurns, encodeText, messageOf } from '../../../base/index.ts';
+import { createMutex, encodeText, messageOf } from '../../../base/index.ts';
 import { type NodeConfig, nodeNumber } from '../../../kubernetes/api/index.ts';
 import { nodeFiles } from '../../../nodes/kubelet/index.ts';
 import { nodeSettings } from '../node-settings.ts';
@@ -23,7 +23,7 @@ export class NodeConfigs {
   private readonly changedFile: string;
   private readonly changed: Set<string>;
   private savedText: string;
-  private readonly inTurn = createTurns();
+  private readonly inTurn = createMutex();
   private readonly closed = new AbortController();
 
   constructor(cluster: ClusterAccess, machines: MachineAccess, changedFile: string, changed: readonly string[]) {

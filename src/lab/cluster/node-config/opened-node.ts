@@ -1,4 +1,4 @@
-import { createTurns, type Disposable, messageOf, toDisposable } from '../../../base/index.ts';
+import { createMutex, type Disposable, messageOf, toDisposable } from '../../../base/index.ts';
 import { formatTime, newStatusError, type NodeConfig, type StaticPodStatus } from '../../../kubernetes/api/index.ts';
 import { FileSystem, type Process, type Program, Volume } from '../../../linux/kernel/index.ts';
 import type { LabDisk } from '../../../nodes/containers/index.ts';
@@ -53,7 +53,7 @@ export class OpenedNode implements ConfiguredNode, Disposable {
   staticPods!: StaticPodSource;
   private readonly around: Surroundings;
   private readonly defaults: DefaultFiles;
-  private readonly inTurn = createTurns();
+  private readonly inTurn = createMutex();
   private runningUnit: KubeletUnit | undefined;
   private changedFiles: readonly string[] = [];
   private watch: Disposable | undefined;

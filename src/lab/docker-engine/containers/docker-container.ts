@@ -1,5 +1,5 @@
 import {
-  createTurns,
+  createMutex,
   type Disposable,
   DisposableStore,
   Emitter,
@@ -50,7 +50,7 @@ export class DockerContainer {
   readonly events = new Emitter<string>();
   readonly resized = new Emitter<{ readonly columns: number; readonly rows: number }>();
   /** Starts, ends and the removal happen one after the other. */
-  readonly inTurn = createTurns();
+  readonly inTurn = createMutex();
   /** The current run. */
   task: Container | undefined;
   /** Resolves when the current run has ended, and its files are on disk. */

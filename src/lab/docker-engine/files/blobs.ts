@@ -1,4 +1,4 @@
-import { createTurns } from '../../../base/index.ts';
+import { createMutex } from '../../../base/index.ts';
 import { createHash } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { refuse } from '../docker-error.ts';
@@ -37,7 +37,7 @@ export async function openBlobs({ world: { disk, clock }, pause }: Surroundings)
     if (name.endsWith('.tmp')) await disk.remove(`blobs/${name}`);
     else known.set(`sha256:${hash}`, { size: Number(size), keptUntilMs: 0 });
   }
-  const inTurn = createTurns();
+  const inTurn = createMutex();
   return {
     async put(chunks) {
       const parts: Uint8Array[] = await Readable.from(chunks).toArray();

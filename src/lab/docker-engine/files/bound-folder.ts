@@ -1,4 +1,4 @@
-import { createTurns, type Disposable, messageOf, toDisposable } from '../../../base/index.ts';
+import { createMutex, type Disposable, messageOf, toDisposable } from '../../../base/index.ts';
 import {
   createFileNode,
   createFolderNode,
@@ -154,7 +154,7 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
     refuse(409, `the lab can't write to the mounted folder: ${messageOf(first[1].error)}`);
   };
   await carryIn();
-  const inTurn = createTurns();
+  const inTurn = createMutex();
   const save = async () => {
     const left = neighbours.size === 0 ? [] : await inTurn(async () => leaving(await listInside()));
     // Not in a turn: a neighbour may be waiting for this folder. Its own saves report its errors.

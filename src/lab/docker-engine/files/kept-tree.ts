@@ -1,4 +1,4 @@
-import { createTurns } from '../../../base/index.ts';
+import { createMutex } from '../../../base/index.ts';
 import { type FolderNode, Volume } from '../../../linux/kernel/index.ts';
 import { DockerError, refuse } from '../docker-error.ts';
 import { type Pause, salvageCommand, type Surroundings } from '../engine-options.ts';
@@ -59,7 +59,7 @@ export async function openKeptTree(
       yield path + JSON.stringify(node, ['modifiedAtMs', 'lengthBytes', 'mode', 'uid', 'gid', 'target']);
   };
   let saved = await digestOf(marks(), pause);
-  const inTurn = createTurns();
+  const inTurn = createMutex();
   return {
     volume,
     save: () =>

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { createTurns } from '../../../base/index.ts';
+import { createMutex } from '../../../base/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import type { ShellPlace } from '../../../formats/messages/index.ts';
 import { baseName, type Process, type Terminal } from '../../../linux/kernel/index.ts';
@@ -22,7 +22,7 @@ export class TerminalGuard {
   private readonly terminal: Terminal;
   private readonly lesson: () => ShellPlace['lesson'];
   /** The tools of a pipeline must not ask at the same time. */
-  private readonly mutex = createTurns();
+  private readonly mutex = createMutex();
   /** The answers for the current command line, by server. */
   private readonly answers = new Map<string, boolean>();
   /** Set while a lesson's command runs: the process groups that are not part of it. */

@@ -1,4 +1,4 @@
-import { concatBytes, createTurns, type Disposable } from '../../../base/index.ts';
+import { concatBytes, createMutex, type Disposable } from '../../../base/index.ts';
 import { crc32, type Clock, type Disk } from '../../../platform/index.ts';
 import type { Volume } from '../../../linux/kernel/index.ts';
 import { ChangeLog, type ChangeRecord } from './change-log.ts';
@@ -38,7 +38,7 @@ export class Journal {
   private readonly file: string;
   private readonly place: JournalPlace;
   private readonly log: ChangeLog;
-  private readonly inTurn = createTurns();
+  private readonly inTurn = createMutex();
   /** Undefined: the file is missing, damaged or has a torn end, so nothing may be appended. */
   private lengthBytes: number | undefined;
   private damage: string | undefined;

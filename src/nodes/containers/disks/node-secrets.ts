@@ -1,4 +1,4 @@
-import { createTurns, decodeText, encodeText } from '../../../base/index.ts';
+import { createMutex, decodeText, encodeText } from '../../../base/index.ts';
 import { type Disk, sha256, type TlsIdentity } from '../../../platform/index.ts';
 
 const file = 'node-secrets';
@@ -12,7 +12,7 @@ export class NodeSecrets {
   private readonly onDamage: ((text: string) => void) | undefined;
   private readonly pairs = new Map<string, TlsIdentity>();
   private readonly folders = new Set<string>();
-  private readonly mutex = createTurns();
+  private readonly mutex = createMutex();
   private isLoaded = false;
   private isSaved = true;
 

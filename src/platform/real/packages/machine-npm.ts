@@ -1,4 +1,4 @@
-import { createTurns } from '../../../base/index.ts';
+import { createMutex } from '../../../base/index.ts';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, mkdtemp, readFile, readdir, realpath, rm, stat, writeFile } from 'node:fs/promises';
@@ -25,7 +25,7 @@ const hiddenLine =
 
 /** Runs the machine's npm, one job at a time. */
 export function createMachineNpm(options: PackageOptions): Packages['runNpm'] {
-  const inTurn = createTurns();
+  const inTurn = createMutex();
   return (job) => inTurn(() => run(job, options));
 }
 

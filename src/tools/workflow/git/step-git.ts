@@ -1,4 +1,4 @@
-import { createTurns, messageOf } from '../../../base/index.ts';
+import { createMutex, messageOf } from '../../../base/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import type { Call } from '../container/agent-calls.ts';
 import { pathInside, resolveIn } from '../container/paths.ts';
@@ -20,7 +20,7 @@ export class StepGit {
   readonly clones: Clone[] = [];
   /** What steps have set. Only the name and the address ever reach git. */
   private readonly settings = new Map<string, string>();
-  private readonly inTurn = createTurns();
+  private readonly inTurn = createMutex();
   private readonly clock: Clock;
   private readonly repositoryName: string;
 

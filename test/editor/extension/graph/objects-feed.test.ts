@@ -38,7 +38,7 @@ function follow(session: ClusterSession) {
   const messages: GraphHostMessage[] = [];
   const changes = new Emitter<void>();
   const panel = { visible: true, onDidChangeViewState: changes.event };
-  const reasons = { riddle: undefined as object | undefined, onDidChange: changes.event };
+  const reasons = { hiddenCause: undefined as object | undefined, onDidChange: changes.event };
   const tools = { chosen: { session, onDidChange: changes.event }, reasons, log: { warn: expect.unreachable } };
   const follower = followObjects(tools as never, panel as never, (message) => messages.push(message));
   onTestFinished(() => follower.dispose());
@@ -113,7 +113,7 @@ it('finds a custom kind that comes later, and the owner among its objects', asyn
   await expect.poll(() => view.items().at(-1)?.owner?.key).toBe('Backup.example.com/default/nightly');
 });
 
-it('says which kinds a user may not list, and where a lesson has a riddle', async () => {
+it('says which kinds a user may not list, and where a lesson has a hidden cause', async () => {
   const token = await addRestrictedUser((await open(server, 'admin')).session);
   home.setContexts({ admin, mina: { cluster: admin.cluster, user: { token }, namespace: 'team' } });
   const view = follow((await open(server, 'mina')).session);
@@ -122,7 +122,7 @@ it('says which kinds a user may not list, and where a lesson has a riddle', asyn
   await expect.poll(() => view.limits().listed.toSorted()).toEqual(['Deployment', 'Pod', 'Service']);
   expect(view.limits().namespace).toBe('team');
   await expect.poll(() => view.limits().forbidden).toEqual(expect.arrayContaining(['ReplicaSet', 'Secret']));
-  view.reasons.riddle = { namespaces: ['team'], names: [] };
+  view.reasons.hiddenCause = { namespaces: ['team'], names: [] };
   view.changed();
-  expect(view.limits().riddles).toEqual(['team']);
+  expect(view.limits().hiddenCauses).toEqual(['team']);
 });

@@ -7,7 +7,7 @@ const course = {
     { title: 'One', lessons: ['intro', 'node'] },
     { title: 'Two', lessons: ['pods'] },
   ],
-  ways: [['node', 'python'].map((id) => ({ id, name: id }))],
+  variants: [['node', 'python'].map((id) => ({ id, name: id }))],
 };
 const lessons = ['intro', 'node', 'python', 'pods', 'own'].map(
   (id) => ({ id, title: id, steps: [{ id: 'only', added: 0 }] }) as unknown as Lesson,
@@ -19,7 +19,7 @@ const afterFinishing = (finished: string, skipped?: string) =>
     isSkipped: id === skipped,
   }));
 
-it('counts a lesson that was finished in any of its ways', () =>
+it('counts a lesson that was finished in any of its variants', () =>
   expect(afterFinishing('python')).toEqual({
     title: 'One',
     lessons: [

@@ -36,13 +36,16 @@ const lessonOf = (id: string): Lesson => ({
 });
 const lessons = ['a', 'b', 'b-python'].map(lessonOf);
 const real = readCourse('en');
-const ways = [['b', 'b-python'].map((id) => ({ ...(real.ways[0]?.[0] ?? expect.fail()), id }))];
-const course = { ...real, ways, path: [{ title: '', lessons: ['a', 'b'] }] };
+const variants = [['b', 'b-python'].map((id) => ({ ...(real.variants[0]?.[0] ?? expect.fail()), id }))];
+const course = { ...real, variants, path: [{ title: '', lessons: ['a', 'b'] }] };
 
 const exportOf = (progress: Record<string, Partial<LessonProgress>>, practice?: object) =>
   formatProgressFile(new Map(Object.entries(progress).map(([id, own]) => [id, { ...noProgress, ...own }])), practice);
 function classOf(files: Record<string, string>) {
-  const pupils = Object.entries(files).map(([name, text]) => ({ ...(readPupil(text, lessons, ways) as Pupil), name }));
+  const pupils = Object.entries(files).map(([name, text]) => ({
+    ...(readPupil(text, lessons, variants) as Pupil),
+    name,
+  }));
   return { folder: '', skipped: [], ...toClassView(pupils, { course, lessons, catalog }) };
 }
 
@@ -64,7 +67,7 @@ describe('a class', () => {
     }),
   });
 
-  it('has one column for all ways of a lesson, which stays finished when it gains a step', () =>
+  it('has one column for all variants of a lesson, which stays finished when it gains a step', () =>
     expect(view.pupils.map(({ standings }) => standings.map(({ state }) => state).join())).toEqual([
       'done,stuck',
       'skipped,begun',

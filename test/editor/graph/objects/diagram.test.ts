@@ -81,11 +81,11 @@ describe('the lines', () => {
   });
 
   it('don’t name what is missing while a lesson asks for it', () => {
-    expect(brokenOf(framesOf(shop, { isRiddle: () => true }))).toMatchInlineSnapshot(`
+    expect(brokenOf(framesOf(shop, { isCauseHidden: () => true }))).toMatchInlineSnapshot(`
       [
-        "Ingress shop routes  ? (riddle): spec.rules[0].http.paths[1].backend.service.name",
-        "Pod alone uses  ? (riddle): spec.containers[0].envFrom[0].configMapRef.name",
-        "Service typo selects  ? (riddle): spec.selector",
+        "Ingress shop routes  ? (hidden-cause): spec.rules[0].http.paths[1].backend.service.name",
+        "Pod alone uses  ? (hidden-cause): spec.containers[0].envFrom[0].configMapRef.name",
+        "Service typo selects  ? (hidden-cause): spec.selector",
       ]
     `);
   });

@@ -11,7 +11,7 @@ export const usual: DiagramOptions = {
   unfolded: new Set(),
   isPreview: false,
   isListed: () => true,
-  isRiddle: () => false,
+  isCauseHidden: () => false,
 };
 
 export const measures = {

@@ -126,9 +126,9 @@ describe('routes', () => {
     ]);
   });
 
-  it('don’t tell which rule a riddle is about', () => {
+  it('don’t tell which rule a hidden cause is about', () => {
     const items = [...shop, ingress('shop', { '/': 'web', '/cart': 'missing' })];
-    expect(labelsOf(draw(items, [], 1290, { isRiddle: () => true }))).toEqual(['shop.localhost/ → 80']);
+    expect(labelsOf(draw(items, [], 1290, { isCauseHidden: () => true }))).toEqual(['shop.localhost/ → 80']);
   });
 
   it.each([490, 790])('read from left to right, and leave no column empty at %i px', (width) => {

@@ -1,5 +1,5 @@
 import { constants, createInflate, type Inflate } from 'node:zlib';
-import { createTurns } from '../../../../base/index.ts';
+import { createMutex } from '../../../../base/index.ts';
 import { spdyDictionary } from './dictionary.ts';
 
 /** The largest header block. Real clients send much less. */
@@ -8,7 +8,7 @@ const headerBlockBytesMax = 1024 * 1024;
 /** Decompresses header blocks. All blocks of a connection share one compression context. Call close() once. */
 export class HeaderReader {
   private readonly inflate: Inflate = createInflate({ dictionary: spdyDictionary });
-  private readonly inTurn = createTurns();
+  private readonly inTurn = createMutex();
   private chunks: Buffer[] = [];
   private length = 0;
   private failure: Error | undefined;

@@ -1,4 +1,4 @@
-import { createTurns, encodeText } from '../../../../base/index.ts';
+import { createMutex, encodeText } from '../../../../base/index.ts';
 import { StatusError } from '../../../../kubernetes/api/index.ts';
 import type { Operation, TxnRequest, TxnResult } from '../../../etcd/index.ts';
 
@@ -27,7 +27,7 @@ export function createSharedRanges(): (
   isFree: () => boolean,
   send: SendTxn,
 ) => Promise<TxnResult> {
-  const inTurn = createTurns();
+  const inTurn = createMutex();
   /** The caches have at least this revision of the key. */
   let modRevision = 0;
   return ({ compare, operations }, isFree, send) =>

@@ -1,4 +1,4 @@
-import { createTurnsByKey } from '../../../../base/index.ts';
+import { createMutexByKey } from '../../../../base/index.ts';
 import {
   disruptionAllowedCondition,
   formatTime,
@@ -33,7 +33,7 @@ export interface DisruptionBudgetSources {
 export class DisruptionBudgets {
   private readonly sources: DisruptionBudgetSources;
   private readonly clock: Clock;
-  private readonly inTurn = createTurnsByKey();
+  private readonly inTurn = createMutexByKey();
 
   constructor(sources: DisruptionBudgetSources, clock: Clock) {
     this.sources = sources;

@@ -1,4 +1,4 @@
-import { createTurns } from '../../../../base/index.ts';
+import { createMutex } from '../../../../base/index.ts';
 import type { Clock, Processes } from '../../../../platform/index.ts';
 
 /** How much all clients together may hold at one time. */
@@ -25,7 +25,7 @@ const measureAfterBytes = 1024 * 1024;
 /** Shares the host's memory and time among etcd's clients, so that none of them can fill or freeze it. */
 export class Room {
   private readonly left = { ...limits };
-  private readonly turns = createTurns();
+  private readonly turns = createMutex();
   private readonly clock: Clock;
   private readonly memory: Processes['ownMemory'];
   private unmeasuredBytes = 0;

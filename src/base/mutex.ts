@@ -1,5 +1,5 @@
 /** Returns a function that runs pieces of work one after the other. */
-export function createTurns(): <T>(work: () => Promise<T>) => Promise<T> {
+export function createMutex(): <T>(work: () => Promise<T>) => Promise<T> {
   let last: Promise<unknown> = Promise.resolve();
   return (work) => {
     const result = last.then(work);
@@ -8,8 +8,8 @@ export function createTurns(): <T>(work: () => Promise<T>) => Promise<T> {
   };
 }
 
-/** Like createTurns, but work waits only for earlier work with the same key. A key needs memory only while it has work. */
-export function createTurnsByKey(): <T>(key: string, work: () => Promise<T>) => Promise<T> {
+/** Like createMutex, but work waits only for earlier work with the same key. A key needs memory only while it has work. */
+export function createMutexByKey(): <T>(key: string, work: () => Promise<T>) => Promise<T> {
   const lasts = new Map<string, Promise<unknown>>();
   return (key, work) => {
     const result = (lasts.get(key) ?? Promise.resolve()).then(work);

@@ -3,15 +3,15 @@ import type { LessonView } from '../../src/editor/protocol/index.ts';
 import { translate } from '../shared/translate.ts';
 import { usePost } from './post.tsx';
 
-/** At the first step, a button for each way of the lesson. They are no radio buttons, because each opens another page. */
-export function WayChoice({ lesson }: { readonly lesson: LessonView }): JSX.Element | null {
+/** At the first step, a button for each variant of the lesson. They are no radio buttons, because each opens another page. */
+export function VariantChoice({ lesson }: { readonly lesson: LessonView }): JSX.Element | null {
   const post = usePost();
-  const { ways = [], steps, step } = lesson;
-  if (ways.length === 0 || step.id !== steps[0]?.id) return null;
+  const { variants = [], steps, step } = lesson;
+  if (variants.length === 0 || step.id !== steps[0]?.id) return null;
   return (
-    <nav class="way-choice" aria-labelledby="way-label">
-      <span id="way-label">{translate('Take this lesson with')}</span>
-      {ways.map(({ id, name }) => (
+    <nav class="variant-choice" aria-labelledby="variant-label">
+      <span id="variant-label">{translate('Take this lesson with')}</span>
+      {variants.map(({ id, name }) => (
         <button
           key={id}
           type="button"

@@ -19,7 +19,7 @@ export interface LessonScope extends OwnObjects {
 }
 
 /** The objects with a mistake that the learner looks for. */
-export interface Riddle extends OwnObjects {
+export interface HiddenCause extends OwnObjects {
   /** The id of the lesson. The mistake may be in one of its files. */
   readonly filesOf: string;
   /** The lesson has not asked for the mistake yet: a later step does. */
@@ -31,17 +31,17 @@ export interface Riddle extends OwnObjects {
 }
 
 /**
- * The riddle of a step, until the learner solves it or opens a hint. Most steps have none. One that a step leaves for
+ * The hidden cause of a step, until the learner solves it or opens a hint. Most steps have none. One that a step leaves for
  * the next step is kept all the time.
  */
-export function riddleOf(
+export function hiddenCauseOf(
   lesson: Pick<Lesson, 'id' | 'namespace' | 'resources'> & { readonly usesWholeCluster?: boolean },
   { type, isDone, hints, questions }: Pick<LessonStepView, 'type' | 'isDone' | 'hints' | 'questions'>,
-  { leavesRiddle, hasNoRiddle }: Pick<LessonStep, 'leavesRiddle' | 'hasNoRiddle'>,
-): Riddle | undefined {
+  { leavesHiddenCause, showsCauses }: Pick<LessonStep, 'leavesHiddenCause' | 'showsCauses'>,
+): HiddenCause | undefined {
   const asksForCause = type === 'repair' || ((type === 'do' || type === 'observe') && questions.length > 0);
-  const isPosed = asksForCause && !hasNoRiddle && !isDone && hints.length === 0;
-  if (!leavesRiddle && !isPosed) return undefined;
+  const isPosed = asksForCause && !showsCauses && !isDone && hints.length === 0;
+  if (!leavesHiddenCause && !isPosed) return undefined;
   const own = { ...ownObjectsOf(lesson), filesOf: lesson.id };
   if (needsOwnLab({ usesWholeCluster: false, ...lesson }))
     return { ...own, quiet: [...own.namespaces, 'kube-system'], isWholeLab: true };
@@ -49,21 +49,24 @@ export function riddleOf(
   return isPosed ? own : { ...own, isForLater: true };
 }
 
-/** Adds the namespaces of exercises that stay a riddle while the panel shows something else. */
+/** Adds the namespaces of exercises whose causes stay hidden while the panel shows something else. */
 export function withQuietNamespaces(
-  riddle: Riddle | undefined,
+  hiddenCause: HiddenCause | undefined,
   more: readonly string[] | undefined,
-): Riddle | undefined {
-  if (more === undefined) return riddle;
-  const { namespaces = [], quiet = [], names = [], filesOf = 'practice' } = riddle ?? {};
-  return { ...riddle, names, filesOf, namespaces: [...namespaces, ...more], quiet: [...quiet, ...more] };
+): HiddenCause | undefined {
+  if (more === undefined) return hiddenCause;
+  const { namespaces = [], quiet = [], names = [], filesOf = 'practice' } = hiddenCause ?? {};
+  return { ...hiddenCause, names, filesOf, namespaces: [...namespaces, ...more], quiet: [...quiet, ...more] };
 }
 
 /** True for a reason about an exercise, also for quiet advice. Missing trust and the learner's refused files are told. */
-export function isKeptQuiet(reason: Reason, riddle: Riddle | undefined): boolean {
-  if (riddle?.quiet === undefined || reason.id === 'trust' || reason.isRefused === true) return false;
-  if (riddle.isWholeLab) return true;
-  return isAbout(reason, { namespaces: riddle.quiet, names: recipeOfLesson(riddle.filesOf) ? riddle.names : [] });
+export function isKeptQuiet(reason: Reason, hiddenCause: HiddenCause | undefined): boolean {
+  if (hiddenCause?.quiet === undefined || reason.id === 'trust' || reason.isRefused === true) return false;
+  if (hiddenCause.isWholeLab) return true;
+  return isAbout(reason, {
+    namespaces: hiddenCause.quiet,
+    names: recipeOfLesson(hiddenCause.filesOf) ? hiddenCause.names : [],
+  });
 }
 
 /** The scope of a lesson. */
@@ -107,19 +110,23 @@ export function withoutShortCut(reason: Reason, scope: LessonScope): Reason {
 }
 
 /**
- * True for advice that a lesson is better without. Any advice could solve a riddle, and a forecast could answer a
+ * True for advice that a lesson is better without. Any advice could reveal a hidden cause, and a forecast could answer a
  * question about what will happen.
  */
-export function isSpoiler(reason: Reason, riddle: Riddle | undefined, scope: LessonScope | undefined): boolean {
+export function isSpoiler(
+  reason: Reason,
+  hiddenCause: HiddenCause | undefined,
+  scope: LessonScope | undefined,
+): boolean {
   if (reason.advice === undefined) return false;
-  const hidden = [riddle, reason.advice === 'forecast' ? scope : undefined];
+  const hidden = [hiddenCause, reason.advice === 'forecast' ? scope : undefined];
   return hidden.some((objects) => objects !== undefined && isAbout(reason, objects));
 }
 
-/** The reason without its cause and its way out, if that would solve the riddle. */
-export function withoutAnswer(reason: Reason, riddle: Riddle, scope?: LessonScope): Reason {
-  const isPosedHere = scope?.hasFaults === true && riddle.filesOf !== 'practice';
-  const isAsked = isAbout(reason, riddle) || (isPosedHere && isFixedOnNode(reason));
+/** The reason without its cause and its way out, if that would reveal the hidden cause. */
+export function withoutAnswer(reason: Reason, hiddenCause: HiddenCause, scope?: LessonScope): Reason {
+  const isPosedHere = scope?.hasFaults === true && hiddenCause.filesOf !== 'practice';
+  const isAsked = isAbout(reason, hiddenCause) || (isPosedHere && isFixedOnNode(reason));
   if (isAsked && reason.id === 'claim-waits') {
     const { more: _, ...rest } = reason;
     return { ...rest, short: message('no volume yet') };
@@ -128,9 +135,9 @@ export function withoutAnswer(reason: Reason, riddle: Riddle, scope?: LessonScop
   const { proof: _, next: _next, ...rest } = reason;
   return {
     ...rest,
-    id: 'riddle',
+    id: 'hidden-cause',
     sentence: message('Something is wrong here.'),
-    more: riddle.isForLater
+    more: hiddenCause.isForLater
       ? message('That is part of the lesson, which comes to it soon. Just go on.')
       : message('The lesson asks you to find out what. It has hints.'),
     short: message('something is wrong'),
@@ -146,8 +153,8 @@ const quorum = '(quorum)';
  * What the checks of a step need to be down: nodes and members of etcd by their names, and the quorum.
  * Also a quorum that the learner must bring back, because the button may start another member than the step names.
  */
-export function keptDownBy({ checks, keeps }: Pick<LessonStep, 'checks' | 'keeps'>): readonly string[] {
-  return [...checks, ...keeps].flatMap((check) => {
+export function keptDownBy({ checks, invariants }: Pick<LessonStep, 'checks' | 'invariants'>): readonly string[] {
+  return [...checks, ...invariants].flatMap((check) => {
     if (check.kind !== 'condition' && check.kind !== 'object') return [];
     const { resource, name = [] } = check.resource;
     if (check.kind === 'condition')
@@ -176,8 +183,8 @@ const answerCodes: ReadonlySet<unknown> = new Set([
   'rejected',
 ]);
 
-/** True if the editor would solve the riddle by showing a problem with this code in a lesson's file or a live object. */
-export function givesAnswer(riddle: Riddle | undefined, uri: string, code: unknown): boolean {
-  if (riddle === undefined || !answerCodes.has(code)) return false;
-  return uri.includes(`/lessons/${riddle.filesOf}/`) || isLiveFile(uri);
+/** True if the editor would reveal the hidden cause by showing a problem with this code in a lesson's file or a live object. */
+export function givesAnswer(hiddenCause: HiddenCause | undefined, uri: string, code: unknown): boolean {
+  if (hiddenCause === undefined || !answerCodes.has(code)) return false;
+  return uri.includes(`/lessons/${hiddenCause.filesOf}/`) || isLiveFile(uri);
 }

@@ -6,7 +6,7 @@ import {
   listedIn,
   noProgress,
   parseTopics,
-  withOwnWays,
+  withOwnVariants,
   withRecall,
 } from '../../../src/editor/lessons/index.ts';
 
@@ -15,14 +15,14 @@ const ids =
   'docker-build-python why-containers docker-build docker-push many-containers first-app heal-and-scale desired-state';
 const lessons = inPathOrder(course, await Promise.all(ids.split(' ').map((id) => readLessonAt(id, 'en'))));
 const [, node, python] = lessons;
-/** A learner who has done so many steps of each way. */
+/** A learner who has done so many steps of each variant. */
 const learner = (inNode: number, inPython: number) => (id: string) => {
   const steps =
     id === node?.id ? node.steps.slice(0, inNode) : id === python?.id ? python.steps.slice(0, inPython) : [];
   return { ...noProgress, doneSteps: steps.map((step) => step.id) };
 };
 
-describe('a lesson with two ways', () => {
+describe('a lesson with two variants', () => {
   it.each([
     [0, 0, 'docker-build'],
     [0, 1, 'docker-build-python'],
@@ -30,16 +30,16 @@ describe('a lesson with two ways', () => {
     [7, 6, 'docker-build'],
     [3, 7, 'docker-build-python'],
   ])('is listed once after %i steps with Node.js and %i with Python, as %s', (inNode, inPython, id) => {
-    const own = withOwnWays(course, lessons, learner(inNode, inPython));
+    const own = withOwnVariants(course, lessons, learner(inNode, inPython));
     const listed = listedIn(own, lessons).map((lesson) => lesson.id);
     expect([listed.slice(0, 3), own.chapters.at(-1)?.lessons[0]]).toEqual([['why-containers', id, 'docker-push'], id]);
   });
 
-  it('is done on the course map after either way, which finds it by the words of both', () => {
+  it('is done on the course map after either variant, which finds it by the words of both', () => {
     const progressOf = learner(1, 7);
     const sources = { lessons, glossary: [], topics: parseTopics('docker-build: { words: image }'), documents: [] };
     const view = toCourseView(
-      { ...sources, course: withOwnWays(course, lessons, progressOf) },
+      { ...sources, course: withOwnVariants(course, lessons, progressOf) },
       progressOf,
       (text) => text,
     );
@@ -52,8 +52,8 @@ describe('a lesson with two ways', () => {
     ]);
   });
 
-  it('comes back five lessons later in a recap, whichever way was done', () => {
-    const recalled = withRecall(lessons, (lesson) => lesson === python, course.ways)
+  it('comes back five lessons later in a recap, whichever variant was done', () => {
+    const recalled = withRecall(lessons, (lesson) => lesson === python, course.variants)
       .filter(({ steps }) => steps.at(-1)?.questions.at(-1)?.id === 'recall')
       .map(({ id }) => id);
     expect(recalled).toEqual(['desired-state']);

@@ -5,20 +5,20 @@ import {
   isKeptQuiet,
   isSpoiler,
   keptDownBy,
-  riddleOf,
+  hiddenCauseOf,
   scopeOf,
   withQuietNamespaces,
   withoutAnswer,
   withoutRepair,
   withoutShortCut,
-} from '../../../../src/editor/extension/lessons/riddle.ts';
+} from '../../../../src/editor/extension/lessons/hidden-cause.ts';
 import { lessonIdOf } from '../../../../src/editor/practice/index.ts';
 import { message, quorumReason, type Reason } from '../../../../src/kubernetes/health/index.ts';
 import { membersWith } from '../../graph/members.ts';
 
 const shop = { id: 'shop', namespace: 'quiet-shop', resources: [] };
 const step = { type: 'repair' as const, isDone: false, hints: [], questions: [] };
-const plain = { leavesRiddle: false, hasNoRiddle: false };
+const plain = { leavesHiddenCause: false, showsCauses: false };
 const service = { apiVersion: 'v1', kind: 'Service', namespace: 'quiet-shop', name: 'shop' };
 const reason: Reason = {
   id: 'service-label',
@@ -31,24 +31,24 @@ const reason: Reason = {
   fixes: [{ kind: 'change', title: message('Change to {0}', 'app=shop'), object: service, changes: [] }],
 };
 
-it('advice waits until a riddle is over, and a forecast until the lesson is', () => {
-  const riddle = riddleOf(shop, step, plain);
+it('advice waits until a hidden cause is revealed, and a forecast until the lesson is over', () => {
+  const hiddenCause = hiddenCauseOf(shop, step, plain);
   const scope = scopeOf({ ...shop, usesWholeCluster: false });
   const observation: Reason = { ...reason, health: 'none', advice: 'observation' };
   const forecast: Reason = { ...observation, advice: 'forecast' };
   const elsewhere: Reason = { ...forecast, object: { ...service, namespace: 'mine' } };
   const all = [reason, observation, forecast, elsewhere];
-  expect(all.map((each) => isSpoiler(each, riddle, scope))).toEqual([false, true, true, false]);
+  expect(all.map((each) => isSpoiler(each, hiddenCause, scope))).toEqual([false, true, true, false]);
   expect(all.map((each) => isSpoiler(each, undefined, scope))).toEqual([false, false, true, false]);
   expect(all.map((each) => isSpoiler(each, undefined, undefined))).toEqual([false, false, false, false]);
 });
 
 describe('while a lesson asks the learner to find a mistake', () => {
-  const riddle = riddleOf(shop, step, plain) ?? expect.fail();
+  const hiddenCause = hiddenCauseOf(shop, step, plain) ?? expect.fail();
 
   it('the object is marked, but nothing says why or offers to mend it', () =>
-    expect(withoutAnswer(reason, riddle)).toEqual({
-      id: 'riddle',
+    expect(withoutAnswer(reason, hiddenCause)).toEqual({
+      id: 'hidden-cause',
       health: 'error',
       object: service,
       sentence: message('Something is wrong here.'),
@@ -59,9 +59,9 @@ describe('while a lesson asks the learner to find a mistake', () => {
 
   it('the editor marks only mistakes of spelling in the files of the lesson', () => {
     const file = 'file:///storage/lessons/shop/files/shop.yaml';
-    expect(givesAnswer(riddle, file, 'selects-nothing')).toBe(true);
-    expect(givesAnswer(riddle, file, 'unknown-field')).toBe(false);
-    expect(givesAnswer(riddle, 'file:///work/shop.yaml', 'selects-nothing')).toBe(false);
+    expect(givesAnswer(hiddenCause, file, 'selects-nothing')).toBe(true);
+    expect(givesAnswer(hiddenCause, file, 'unknown-field')).toBe(false);
+    expect(givesAnswer(hiddenCause, 'file:///work/shop.yaml', 'selects-nothing')).toBe(false);
     expect(givesAnswer(undefined, file, 'selects-nothing')).toBe(false);
   });
 
@@ -71,8 +71,8 @@ describe('while a lesson asks the learner to find a mistake', () => {
     'file:///c%3A/Temp/kubectl.exe-edit-123.yaml',
     'drydock:/quiet-shop/services/shop.yaml',
   ])('nor does it tell the answer in an object that is open as %s', (uri) => {
-    expect(givesAnswer(riddle, uri, 'selects-nothing')).toBe(true);
-    expect(givesAnswer(riddle, uri, 'yaml-syntax')).toBe(false);
+    expect(givesAnswer(hiddenCause, uri, 'selects-nothing')).toBe(true);
+    expect(givesAnswer(hiddenCause, uri, 'yaml-syntax')).toBe(false);
   });
 
   it.each([
@@ -81,43 +81,47 @@ describe('while a lesson asks the learner to find a mistake', () => {
   ])('nor in the file of a step that asks for a cause or leaves one (ingress: %s)', async (id, file) => {
     const lesson = (await readLessons('en')).find((each) => each.id === 'ingress') ?? expect.fail();
     const asking = lesson.steps.find((each) => each.id === id) ?? expect.fail();
-    const posed = riddleOf(lesson, { ...step, type: asking.type }, asking);
+    const posed = hiddenCauseOf(lesson, { ...step, type: asking.type }, asking);
     expect(givesAnswer(posed, `file:///storage/lessons/ingress/files/${file}`, 'not-there')).toBe(true);
   });
 
   it('a claim does not say what it waits for, and stays no problem', () => {
-    const { health, more, short } = withoutAnswer({ ...reason, id: 'claim-waits', health: 'none' }, riddle);
+    const { health, more, short } = withoutAnswer({ ...reason, id: 'claim-waits', health: 'none' }, hiddenCause);
     expect([health, more, short]).toEqual(['none', undefined, message('no volume yet')]);
   });
 
   it('objects elsewhere tell all', () => {
     const other = { ...reason, object: { ...service, namespace: 'default' } };
-    expect(withoutAnswer(other, riddle)).toBe(other);
+    expect(withoutAnswer(other, hiddenCause)).toBe(other);
   });
 
   it('in the namespace default, only the objects of the lesson keep silent', () => {
     const typo = { group: '', resource: 'pods', name: 'typo', labelSelector: undefined };
-    const inDefault = riddleOf({ id: 'first', namespace: 'default', resources: [typo] }, step, plain);
+    const inDefault = hiddenCauseOf({ id: 'first', namespace: 'default', resources: [typo] }, step, plain);
     expect(inDefault).toEqual({ namespaces: [], names: ['typo'], filesOf: 'first' });
     const idOf = (name: string) =>
-      withoutAnswer({ ...reason, object: { ...service, namespace: 'default', name } }, inDefault ?? riddle).id;
-    expect(['typo', 'web'].map(idOf)).toEqual(['riddle', 'service-label']);
+      withoutAnswer({ ...reason, object: { ...service, namespace: 'default', name } }, inDefault ?? hiddenCause).id;
+    expect(['typo', 'web'].map(idOf)).toEqual(['hidden-cause', 'service-label']);
   });
 
   it.each([false, true])('the step that causes the mistake neither tells it nor asks for it (done: %s)', (isDone) => {
-    const left = riddleOf(shop, { ...step, type: 'do', isDone, hints: ['Wait.'] }, { ...plain, leavesRiddle: true });
+    const left = hiddenCauseOf(
+      shop,
+      { ...step, type: 'do', isDone, hints: ['Wait.'] },
+      { ...plain, leavesHiddenCause: true },
+    );
     expect(left && withoutAnswer(reason, left)).toEqual({
-      ...withoutAnswer(reason, riddle),
+      ...withoutAnswer(reason, hiddenCause),
       more: message('That is part of the lesson, which comes to it soon. Just go on.'),
     });
   });
 
   it('a hint, the solution and other steps tell all', () =>
     expect([
-      riddleOf(shop, { ...step, hints: ['Whom does the Service know?'] }, plain),
-      riddleOf(shop, { ...step, isDone: true }, plain),
-      riddleOf(shop, { ...step, type: 'do' }, plain),
-      riddleOf(shop, step, { ...plain, hasNoRiddle: true }),
+      hiddenCauseOf(shop, { ...step, hints: ['Whom does the Service know?'] }, plain),
+      hiddenCauseOf(shop, { ...step, isDone: true }, plain),
+      hiddenCauseOf(shop, { ...step, type: 'do' }, plain),
+      hiddenCauseOf(shop, step, { ...plain, showsCauses: true }),
     ]).toEqual([undefined, undefined, undefined, undefined]));
 });
 
@@ -184,17 +188,22 @@ describe('in an exercise', () => {
   const exercise = { ...shop, id: lessonIdOf({ task: 1, seed: 1 }) };
   const advice: Reason = { ...reason, health: 'none' };
   const elsewhere = { ...reason, object: { ...service, namespace: 'other' } };
-  const quietOf = (riddle: ReturnType<typeof riddleOf>) =>
-    [reason, advice, elsewhere, { ...reason, id: 'trust' }].map((one) => isKeptQuiet(one, riddle));
+  const quietOf = (hiddenCause: ReturnType<typeof hiddenCauseOf>) =>
+    [reason, advice, elsewhere, { ...reason, id: 'trust' }].map((one) => isKeptQuiet(one, hiddenCause));
 
   it('problems and quiet advice are not even marked, until a hint is opened', () => {
-    expect(quietOf(riddleOf(exercise, step, plain))).toEqual([true, true, false, false]);
-    expect(quietOf(riddleOf(exercise, { ...step, hints: ['Look.'] }, plain))).not.toContain(true);
-    expect(quietOf(riddleOf(shop, step, plain))).not.toContain(true);
+    expect(quietOf(hiddenCauseOf(exercise, step, plain))).toEqual([true, true, false, false]);
+    expect(quietOf(hiddenCauseOf(exercise, { ...step, hints: ['Look.'] }, plain))).not.toContain(true);
+    expect(quietOf(hiddenCauseOf(shop, step, plain))).not.toContain(true);
   });
 
   it('an exam keeps quiet whatever the panel shows', () => {
     expect(quietOf(withQuietNamespaces(undefined, ['quiet-shop']))).toEqual([true, true, false, false]);
-    expect(quietOf(withQuietNamespaces(riddleOf(shop, step, plain), ['other']))).toEqual([false, false, true, false]);
+    expect(quietOf(withQuietNamespaces(hiddenCauseOf(shop, step, plain), ['other']))).toEqual([
+      false,
+      false,
+      true,
+      false,
+    ]);
   });
 });
