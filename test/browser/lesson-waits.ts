@@ -46,9 +46,10 @@ export async function lessonWaitsWalk(walk: Walk): Promise<void> {
     await walk.step('a check waits for kubectl edit, which ends when its changes are discarded', async () => {
       await lesson.locator('.checks .missing').first().waitFor(); // an earlier request would be in the baseline
       await terminal.shows(/[$#]$/);
-      await terminal.enter('kubectl edit node node-1');
+      // On a busy machine, VS Code may report a command's start only after its first request.
+      await terminal.enter('sleep 5; kubectl edit node node-1');
       await page.locator('.view-line', { hasText: 'apiVersion' }).first().click();
-      await lesson.getByText('결과를 기다리고 있습니다: kubectl edit').first().waitFor();
+      await lesson.getByText('결과를 기다리고 있습니다: sleep 5; kubectl edit').first().waitFor();
       assert.equal(await passed.count(), 0);
       await picture('96-wait-command');
       await page.keyboard.type('x');
