@@ -150,7 +150,10 @@ function isComingBack({ metadata, status }: Pod, labStartTime: string): boolean 
   if (metadata.deletionTimestamp !== undefined || status?.phase !== 'Running') return false;
   const readiness = status.conditions?.find(({ type }) => type === 'Ready');
   const wasUnready = readiness?.status === 'False' && (readiness.lastTransitionTime ?? '') < labStartTime;
-  return (status.containerStatuses ?? []).some(({ state, ready }) =>
+  const containers = status.containerStatuses ?? [];
+  // The node controller has marked it, and no kubelet will report it while its node is down.
+  if (wasUnready && containers.every(({ ready }) => ready)) return false;
+  return containers.some(({ state, ready }) =>
     state?.running === undefined
       ? !/BackOff|Err/.test(state?.waiting?.reason ?? '')
       : (!ready && !wasUnready) || (state.running.startedAt ?? '') < labStartTime,
