@@ -1,4 +1,4 @@
-import { get, type IncomingMessage } from 'node:http';
+import { ClientRequest, type IncomingMessage } from 'node:http';
 import type { World } from '../../../platform/index.ts';
 import { toNodeDuplex } from '../../../platform/real/index.ts';
 
@@ -20,7 +20,8 @@ export async function readLocalPage(
     try {
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
         const headers = { host: url.host, accept: '*/*' };
-        get(url, { headers, createConnection: () => socket }, resolve).on('error', reject);
+        // VS Code patches http.get with its own agent, which would ignore this socket.
+        new ClientRequest(url, { headers, createConnection: () => socket }, resolve).on('error', reject).end();
       });
       const { statusCode = 0, headers } = response;
       if (Math.floor(statusCode / 100) !== 3 || headers.location === undefined)

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
-import { createServer, type RequestListener } from 'node:http';
+import http, { createServer, type RequestListener } from 'node:http';
+import { syncBuiltinESMExports } from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { readLocalPage } from '../../../../src/editor/extension/lessons/local-page.ts';
@@ -30,6 +31,13 @@ it('gives up on a redirect loop', async () => {
   await expect(read((_, response) => response.writeHead(302, { location: '/' }).end())).rejects.toThrow('redirects');
 });
 
-it('gives up on a server that does not answer', async () => {
+it('gives up on a server that does not answer, also where VS Code gives requests its own agent', async () => {
+  const { get } = http;
+  const patch = (patched: unknown) => {
+    Object.assign(http, { get: patched });
+    syncBuiltinESMExports();
+  };
+  patch((url: URL, options: object, listener: never) => get(url, { ...options, agent: new http.Agent() }, listener));
+  onTestFinished(() => patch(get));
   await expect(read(() => clock.advance(2000))).rejects.toThrow('does not answer');
 });
