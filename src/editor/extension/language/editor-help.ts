@@ -9,7 +9,9 @@ import { trackTyping } from '../typing/typed-line.ts';
 
 /** The part of the language client that follows the setting `drydock.editorHelp`. */
 export interface EditorHelp extends Disposable {
-  readonly middleware: Required<Pick<Middleware, 'handleDiagnostics' | 'provideCompletionItem' | 'provideHover'>>;
+  readonly middleware: Required<
+    Pick<Middleware, 'handleDiagnostics' | 'provideCompletionItem' | 'provideHover' | 'provideCodeActions'>
+  >;
   /** The server has checked a file. Unlike VS Code's event, it also fires if the file still has no problems. */
   readonly onDidCheck: Listen<vscode.Uri>;
 }
@@ -48,6 +50,9 @@ export function createEditorHelp(isShown: (uri: vscode.Uri, diagnostic: vscode.D
       },
       provideCompletionItem: (document, position, context, token, next) =>
         isOn() ? suggestForTyping(document, position, () => next(document, position, context, token)) : undefined,
+      // Otherwise Fix all on save would change a file for problems that are not shown.
+      provideCodeActions: (document, range, context, token, next) =>
+        isOn() || !context.only?.value.startsWith('source') ? next(document, range, context, token) : undefined,
       provideHover: (document, position, token, next) => (isOn() ? next(document, position, token) : undefined),
     },
     dispose() {

@@ -1,5 +1,5 @@
 /** The terminal's echo waits behind every message that a key in the editor sends to the window. */
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type * as vscode from 'vscode';
 import { createEditorHelp } from '../../../../src/editor/extension/language/editor-help.ts';
 import { createApplyProblems } from '../../../../src/editor/extension/manifests/apply-problems.ts';
@@ -11,6 +11,7 @@ const fake = vi.hoisted(() => {
   const collection = { set: vi.fn(), dispose() {} };
   return {
     collection,
+    settings: { editorHelp: true },
     TabInputText: class {},
     Uri: { file: (file: string) => file },
     commands: { executeCommand: vi.fn(async () => undefined) },
@@ -33,7 +34,7 @@ const fake = vi.hoisted(() => {
 });
 vi.mock('vscode', () => fake);
 vi.mock('../../../../src/editor/extension/settings.ts', () => ({
-  readSettings: () => ({ editorHelp: true }),
+  readSettings: () => fake.settings,
   onSettingChange: () => ({ dispose() {} }),
 }));
 
@@ -78,4 +79,13 @@ it('a lesson’s file has problems only while it has a tab', () => {
   tabGroups.all = [];
   tabGroups.onDidChangeTabs.mock.lastCall?.[0]({ opened: [], closed: tabs });
   expect(show.mock.calls.map(([, shown]) => shown)).toEqual([[problem], []]);
+});
+
+it('a save fixes nothing while the problems are not shown', () => {
+  const { provideCodeActions } = createEditorHelp(() => true).middleware;
+  const [none, onSave] = [{} as never, { only: { value: 'source.fixAll' } } as never];
+  expect(provideCodeActions(none, none, onSave, none, () => [])).toEqual([]);
+  fake.settings.editorHelp = false;
+  onTestFinished(() => void (fake.settings.editorHelp = true));
+  expect(provideCodeActions(none, none, onSave, none, () => [])).toBeUndefined();
 });
