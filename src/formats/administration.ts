@@ -20,7 +20,7 @@ export type AdministrationKind = keyof typeof programs;
 /** The arguments with which scripts ask these programs about the computer. */
 const queries: ReadonlyMap<string, RegExp> = new Map([
   ['sysctl', /^(?:-a|(?:-i?n )?\w[\w. ]*)$/],
-  ['ip', /^(?:-(?:[46cjos]|br|brief) )*\w+(?: (?:show|list|get)(?: .*)?)?$/],
+  ['ip', /^(?:-(?:[46cjos]|br|brief) )*\w+(?: s| (?:sh|show|ls|list|get)(?: .*)?)?$/],
   ['ifconfig', /^\S*$/],
   ['route', /^(?:-n|print)?$/],
   ['mount', /^$/],
@@ -40,14 +40,20 @@ export function isAdministration([name = '', ...args]: readonly string[]): boole
 
 const hereDocument = /<<-?\s*['"]?(\w+)['"]?(.*)\n[\s\S]*?^\s*\1$/gm;
 const quotedOrComment = /\\[\s\S]|'[^']*'|"(?:\\[\s\S]|[^"\\])*"|(?<!\S)#.*/g;
+const substitution = /\$\(([^()]*)\)/g;
+const redirection = /(?<!\S)[\d&]?>>?&? ?[^\s;&|()`]+/g;
 const beforeProgram =
-  /^(?:(?:\w+=\S*|[!{]|if|then|elif|else|while|until|do|time|env|exec|nohup|xargs)\s+)*(?:\/\S*\/)?/;
+  /^(?:(?:\w+=\S*|[!{]|if|then|elif|else|while|until|do|time|env|exec|nohup|xargs|timeout|watch|nice|command|-(?!v\b)\S+|\d\S*)\s+)*(?:\/\S*\/)?/;
 
 /** The first such program in a shell's command line. Quoted text and here-documents count as data. */
 export function findAdministration(line: string): string | undefined {
-  return line
+  const code = line
     .replace(hereDocument, '$2')
     .replace(quotedOrComment, (text) => (text === '\\\n' ? ' ' : "''"))
+    .replace(redirection, '');
+  const substituted = [...code.matchAll(substitution)].map(([, inner]) => inner);
+  return [code.replace(substitution, "''"), ...substituted]
+    .join('\n')
     .split(/[;&|()`\n]/)
     .map((command) => command.trim().replace(beforeProgram, '').split(/\s+/))
     .find(isAdministration)?.[0];

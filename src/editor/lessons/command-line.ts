@@ -3,11 +3,11 @@
 /** Commands that run until the learner ends them. */
 const endless: readonly RegExp[] = [
   /^watch /,
-  / (?:port-forward|proxy|attach) /,
-  / (?:get|events) (?:\S+ )*?(?:-A?wA?|--watch(?:-only)?)(?:=true)? /,
+  /^\S+ (?:-\S+ (?:[^\s-]\S* )?)*(?:port-forward|proxy|attach) /,
+  / (?:get|events) (?:\S+ )*?(?:-A?wA?(?:[lno]\S*)?|--watch(?:-only)?)(?:=true)? /,
   / logs (?:\S+ )*?(?:-p?fp?|--follow)(?:=true)? /,
   // A prompt, such as `exec -it web -- sh`. A program with arguments, such as `ls /data`, usually ends by itself.
-  / (?:exec|run|debug) (?:(?!-- )\S+ )*?(?:-i?ti?|--tty)(?:=true)? (?:(?!-- )\S+ )*(?:-- \S+ )?$/,
+  / (?:exec|run|debug) (?:(?!-- )\S+ )*?(?:-i?ti?|--tty)(?:=true)? (?:(?!-- )\S+ )*(?:-- \S+ |-- \S*sh (?:(?:-[il]+|--login) )+)?$/,
 ];
 
 /** True if the line's exit code may be that of a kubectl command, such as `kubectl get`. */

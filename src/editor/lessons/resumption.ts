@@ -62,6 +62,7 @@ export class Resumption implements Disposable {
   followStep(): void {
     this.resuming.abort();
     const state = this.store.state();
+    if (!isResuming(state)) this.endedCommands.clear();
     if (!isResuming(state) || shownSceneOf(state) === 'restarted') return;
     this.resuming = new AbortController();
     const { signal } = this.resuming;

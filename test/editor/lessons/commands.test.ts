@@ -127,3 +127,8 @@ it('sends a line for a node only to that node, however the learner has logged in
     'pwd',
   ]);
 });
+
+it('tells an endless command by its subcommand and flags, not by the names in it', () => {
+  const endless = ['k get pods -wo wide', 'k exec -it web -- bash -l', 'k -n shop port-forward web 80'];
+  expect([...endless, 'k logs proxy', 'k exec -it web -- ls -l'].filter(isEndless)).toEqual(endless);
+});

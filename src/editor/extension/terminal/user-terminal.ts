@@ -130,7 +130,10 @@ export function createUserTerminal(
         lastCommand: () => queue.running ?? unfollowed,
         sendInput(line) {
           // If the program has ended unnoticed, the shell itself gets the line.
-          if (unfollowed === undefined || !refusesAdministration(line)) terminal.sendText(line);
+          if (unfollowed === undefined || findAdministration(line) === undefined) return terminal.sendText(line);
+          void showWarning(
+            t('This terminal does not tell whether the node’s shell is still open. If it is, type there: {0}', line),
+          );
         },
       };
     },
