@@ -15,7 +15,7 @@ import { installStorage } from './storage-addon.ts';
 export class ClusterSetup implements Disposable {
   readonly writes: RetriedWrites;
   private readonly spec: ClusterSpec;
-  private readonly webhookCalled: Deferred<void> = createDeferred();
+  private webhookCalled: Deferred<void> = createDeferred();
   private marking: Disposable | undefined;
 
   constructor(clock: Clock, spec: ClusterSpec) {
@@ -30,7 +30,10 @@ export class ClusterSetup implements Disposable {
     await Promise.race([step, this.webhookCalled.promise]);
   }
 
+  /** The first step of a start or a restore. Earlier calls of webhooks no longer count. */
   installStorage(transport: Transport): Promise<void> {
+    this.webhookCalled.resolve();
+    this.webhookCalled = createDeferred();
     return this.unlessWebhook(this.writes.run("The lab's CSI driver", () => installStorage(createClient(transport))));
   }
 

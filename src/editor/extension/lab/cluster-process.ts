@@ -62,7 +62,7 @@ export class DamagedLabError extends Error {
  * A cluster host that is still running after this time is killed. This loses no data, because its log on disk can
  * recover.
  */
-const stopMsMax = 5000;
+const stopMsMax = 20_000; // longer than the host's own limit, in wait-for-stop.ts
 const readyMsMax = 60_000;
 
 /**

@@ -147,8 +147,9 @@ export class OpenedNode implements ConfiguredNode, Disposable {
     if (this.watch === undefined) return;
     this.timer?.dispose();
     this.timer = undefined;
-    if (this.isBeingWritten()) return this.readSoon();
-    await this.read();
+    if (!this.isBeingWritten()) return this.read();
+    this.readSoon();
+    await this.around.noteChanged(true); // the lab may end before the writer does
   }
 
   private readSoon(): void {

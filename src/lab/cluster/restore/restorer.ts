@@ -69,6 +69,7 @@ export function createRestorer(options: RestorerOptions): Restorer {
       plan = await planRestore({ ...job, store });
       await undoSnapshots.save(plan.before);
       written = await writeChanges({ ...job, store }, plan.changes);
+      await undoSnapshots.prune();
       // The time never goes back, so a folder that is not trusted may not move it.
       if (spec.revision || folders.length > 0) return;
       const timeMs = timeOf(source, machineClock.nowMs());
@@ -94,8 +95,10 @@ export async function restoreAtStart(
   const job = { store, source, lab, pause, folders: [] };
   const { before, changes } = await planRestore(job);
   const isNewLab = before.items.length === 0;
-  if (!isNewLab) await openUndoSnapshots(undoDisk, pause).save(before);
+  const undoSnapshots = openUndoSnapshots(undoDisk, pause);
+  if (!isNewLab) await undoSnapshots.save(before);
   await writeChanges(job, changes);
+  await undoSnapshots.prune();
   catchUp(timeOf(source, machineClock.nowMs()));
   return isNewLab ? source : { ...source, undoRevision: before.revision };
 }

@@ -10,6 +10,8 @@ const snapshotsMax = 5;
 export interface UndoSnapshots {
   /** Resolves when it is durable. Rejects with a BackupError. */
   save(before: Source): Promise<void>;
+  /** Deletes the oldest. Call it only after the restore, which may have come from one of them. Never rejects. */
+  prune(): Promise<void>;
   find(revision: number): Promise<Source | undefined>;
 }
 
@@ -30,9 +32,15 @@ export function openUndoSnapshots(disk: Disk | undefined, pause: Pause): UndoSna
         const unleased = items.filter(({ lease }) => lease === undefined); // a restore ignores the others
         const { chunks } = await writeBackup({ revision, items: unleased, leases: [] }, pause);
         await disk.writeAtomic(`${(files[0]?.sequence ?? 0) + 1}-revision-${revision}.db`, chunks);
-        for (const { name } of files.slice(snapshotsMax - 1)) await disk.remove(name);
       } catch (error) {
         throw new BackupError(`nothing was restored, because the current state can't be saved: ${messageOf(error)}`);
+      }
+    },
+    async prune() {
+      try {
+        for (const { name } of (await listNewestFirst(disk)).slice(snapshotsMax)) await disk.remove(name);
+      } catch {
+        // The next restore tries again.
       }
     },
     async find(revision) {
@@ -55,7 +63,10 @@ function inMemory(): UndoSnapshots {
   let saved: readonly Source[] = [];
   return {
     async save(before) {
-      saved = [before, ...saved].slice(0, snapshotsMax);
+      saved = [before, ...saved];
+    },
+    async prune() {
+      saved = saved.slice(0, snapshotsMax);
     },
     find: async (revision) => saved.find((each) => each.revision === revision),
   };
