@@ -9,6 +9,7 @@ import {
   structureRequests,
 } from '../../language/index.ts';
 import { onSettingChange, readSettings } from '../settings.ts';
+import { watchOtherFormatters } from './other-formatters.ts';
 
 /** The outline and Format Document. */
 export interface StructureProviders extends Disposable {
@@ -35,29 +36,27 @@ export function createStructureProviders(
       return token.isCancellationRequested ? undefined : toSymbols(outline, document);
     },
     async provideDocumentFormattingEdits(document) {
+      if (others.areAsked(document)) return [];
       const { version } = document;
       const edits = await request<FormatResult>(structureRequests.format, { uri: document.uri.toString() });
       if (document.version !== version) return [];
       return edits.map(({ range, newText }) => new vscode.TextEdit(rangeIn(document, range.start, range.end), newText));
     },
   };
-  const registered = new Map<string, readonly Disposable[]>();
+  const outlines = new Map<string, Disposable>();
+  const formatters = new Map<string, Disposable>();
   let files: readonly string[] = [];
   const update = (): void => {
-    const wanted = new Set(readSettings().editorHelp ? files : []);
-    for (const [uri, registrations] of registered) {
-      if (wanted.delete(uri)) continue;
-      for (const registration of registrations) registration.dispose();
-      registered.delete(uri);
-    }
-    for (const uri of wanted) {
-      const selector = selectorOfFile(vscode.Uri.parse(uri));
-      registered.set(uri, [
-        vscode.languages.registerDocumentSymbolProvider(selector, provider, { label: 'Drydock' }),
-        vscode.languages.registerDocumentFormattingEditProvider(selector, provider),
-      ]);
-    }
+    const wanted = readSettings().editorHelp ? files : [];
+    registerOnly(wanted, outlines, (selector) =>
+      vscode.languages.registerDocumentSymbolProvider(selector, provider, { label: 'Drydock' }),
+    );
+    const formatted = wanted.filter((uri) => !others.conflict(vscode.Uri.parse(uri)));
+    registerOnly(formatted, formatters, (selector) =>
+      vscode.languages.registerDocumentFormattingEditProvider(selector, provider),
+    );
   };
+  const others = watchOtherFormatters((uri) => formatters.has(uri.toString()), update);
   const setFiles = ({ uris }: ManifestFilesParams): void => {
     files = uris;
     update();
@@ -67,9 +66,24 @@ export function createStructureProviders(
     setFiles,
     dispose() {
       listener.dispose();
+      others.dispose();
       setFiles({ uris: [] });
     },
   };
+}
+
+function registerOnly(
+  uris: readonly string[],
+  registered: Map<string, Disposable>,
+  register: (selector: vscode.DocumentFilter) => Disposable,
+): void {
+  const wanted = new Set(uris);
+  for (const [uri, registration] of registered) {
+    if (wanted.delete(uri)) continue;
+    registration.dispose();
+    registered.delete(uri);
+  }
+  for (const uri of wanted) registered.set(uri, register(selectorOfFile(vscode.Uri.parse(uri))));
 }
 
 /** A glob has no escape character, so `?` stands for its special characters. */
