@@ -20,7 +20,8 @@ const dashes: readonly (readonly [pattern: string, width: number])[] = [
 
 /**
  * The first rule that matches counts. Without one, the indentation stays. They are patterns, because VS Code applies
- * those at once, while an answer of the extension could come after the next key.
+ * those at once, while an answer of the extension could come after the next key. The snippet for Enter in package.json
+ * has the same rules.
  */
 export const enterRules: readonly EnterRule[] = [
   ...dashes.map(([dash, spaces]) => rule(`${dash}${key}${anchorOrTag}(?: +${blockScalar})?${lineEnd}`, spaces, true)),
@@ -28,10 +29,10 @@ export const enterRules: readonly EnterRule[] = [
   rule(`-${anchorOrTag}(?: +${blockScalar})?${lineEnd}`, 2, false),
 ];
 
-/** The indentation after a line that ends in a value. */
-export function indentationAfterValue(line: string): string {
-  const spaces = enterRules.find(({ beforeText }) => beforeText.test(line))?.spaces ?? 0;
-  return ' '.repeat(line.length - line.trimStart().length + spaces);
+/** The indentation of the line after this one. */
+export function indentationAfter(line: string, indentSize = 2): string {
+  const { spaces = 0, opens = false } = enterRules.find(({ beforeText }) => beforeText.test(line)) ?? {};
+  return ' '.repeat(line.length - line.trimStart().length + spaces + (opens ? indentSize : 0));
 }
 
 /** Whether the last of these lines belongs to a block scalar. Undefined if they don't reach up to a top-level key. */

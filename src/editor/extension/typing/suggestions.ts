@@ -26,7 +26,9 @@ export async function suggestForTyping(
   const { Class, EnumMember, Reference } = vscode.CompletionItemKind;
   const lineEnd = document.eol === vscode.EndOfLine.CRLF ? '\r\n' : '\n';
   const isValueEmpty = mayEndLine && line.endsWith(' ');
-  for (const item of mayEndLine ? items : []) {
+  // The snippet fits only this line, and VS Code would insert it at each cursor.
+  const hasOneCursor = vscode.window.activeTextEditor?.selections.length === 1;
+  for (const item of mayEndLine && hasOneCursor ? items : []) {
     const { kind, range, filterText: value = '' } = item;
     const isFixed = kind === Class || kind === EnumMember;
     if (!(isFixed || (kind === Reference && isValueEmpty)) || !(range instanceof vscode.Range)) continue;

@@ -3,7 +3,9 @@ import { type Disposable, DisposableStore } from '../../../base/index.ts';
 import { mayBeOfChart } from '../../language/index.ts';
 import { holdsManifest } from '../manifests/holds-manifest.ts';
 import { onSettingChange, readSettings } from '../settings.ts';
+import { bindEnter } from './enter-binding.ts';
 import { enterRules } from './enter-rules.ts';
+import { addMissedIndents } from './missed-indent.ts';
 import { outdentSeparator } from './separator.ts';
 import { resetEnter } from './suggestions.ts';
 
@@ -27,7 +29,7 @@ export function followTypedManifest(): Disposable {
     if (isHelped === (configuration !== undefined) && isTemplate === wasTemplate) return;
     wasTemplate = isTemplate;
     configuration?.dispose();
-    configuration = isHelped ? configureYaml(isTemplate) : undefined;
+    configuration = isHelped ? vscode.Disposable.from(configureYaml(isTemplate), addMissedIndents()) : undefined;
   };
   const updateIfActive = (document: vscode.TextDocument): void => {
     if (document === vscode.window.activeTextEditor?.document) update();
@@ -35,6 +37,7 @@ export function followTypedManifest(): Disposable {
   disposables.add(vscode.window.onDidChangeActiveTextEditor(update));
   disposables.add(vscode.workspace.onDidChangeTextDocument(({ document }) => updateIfActive(document)));
   disposables.add(vscode.workspace.onDidChangeTextDocument((event) => configuration && outdentSeparator(event)));
+  disposables.add(bindEnter());
   disposables.add(vscode.workspace.onDidOpenTextDocument(updateIfActive)); // also when its language changes
   disposables.add(onSettingChange('editorHelp', update));
   disposables.add({ dispose: () => configuration?.dispose() });

@@ -1,4 +1,4 @@
-import { indentationAfterValue } from './enter-rules.ts';
+import { indentationAfter } from './enter-rules.ts';
 
 /**
  * The snippet for a suggested value at the end of a line, which begins with `before`. It fills in an empty value, and
@@ -12,7 +12,7 @@ export function completeOrEndLine(before: string, value: string, lineEnd: string
   // With `?`, repeated letters would take exponential time.
   const optional = letters.map((letter) => `(?:${letter}|(?!${letter}))`);
   const abbreviation = `(?!${escapeSymbols(value)}$)${optional.join('')}$`;
-  const newLine = lineEnd + indentationAfterValue(before + value);
+  const newLine = lineEnd + indentationAfter(before + value);
   const completed = value.replace(/[$}\\]/g, '\\$&');
   return `\${TM_CURRENT_LINE/^.{${before.length}}(?:${abbreviation}|(.*))/$1\${1:?${newLine}:${completed}}/}`;
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import manifest from '../../../../package.json' with { type: 'json' };
 import { problemsWhileTyping } from '../../../../src/editor/extension/typing/held-problems.ts';
-import { enterRules, isInBlockScalar } from '../../../../src/editor/extension/typing/enter-rules.ts';
+import { indentationAfter, isInBlockScalar } from '../../../../src/editor/extension/typing/enter-rules.ts';
 import { completeOrEndLine } from '../../../../src/editor/extension/typing/value-snippet.ts';
 import { startsManifest } from '../../../../src/editor/language/index.ts';
 
@@ -13,6 +14,7 @@ it.each([
   ['  - name: web', 2],
   ['  -   name: web', 4],
   ['  - podSelector:', 4],
+  ['  - - name:', 6],
   ['  - script: >', 4],
   ['  - |', 2],
   ['  -', 2],
@@ -26,9 +28,17 @@ it.each([
   ['    cat a |', 0],
   ['---', 0],
 ])('Enter after %j goes %i columns deeper', (line, columns) => {
-  const rule = enterRules.find(({ beforeText }) => beforeText.test(line));
-  expect((rule?.spaces ?? 0) + (rule?.opens ? 2 : 0)).toBe(columns);
+  expect([indentationAfter(line).length - line.search(/\S/), addedByBinding(line).length]).toEqual([columns, columns]);
 });
+
+/** Evaluates the transform in the snippet that package.json binds to Enter. */
+function addedByBinding(line: string): string {
+  const [json = ''] = /"\\n\$\{TM_CURRENT_LINE.*?\/\}"/.exec(JSON.stringify(manifest.contributes.keybindings)) ?? [];
+  const [, pattern = '', format = ''] = String(JSON.parse(json)).split('/');
+  return line.replace(new RegExp(pattern), (...groups: string[]) =>
+    format.replace(/\$\{(\d):\+( +)\}/g, (_, group: string, spaces: string) => (groups[Number(group)] ? spaces : '')),
+  );
+}
 
 describe('the help for typing', () => {
   it.each([
