@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { closeWelcome, openFile, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { inCp949 } from '../editor/extension/saved-forms.ts';
 import { inKorean as t } from './korean.ts';
+import { installStandIn, redHatYaml } from './stand-ins.ts';
 import { drydockKey, untilStored } from './stored-state.ts';
 import { applyInExplorer, partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
 
@@ -62,7 +63,7 @@ export async function pastedWalk(walk: Walk): Promise<void> {
     const offer = toast('YAML (Red Hat)');
     await step('beside another YAML extension, the setting is offered once', async () => {
       assert.equal(await offer.count(), 0);
-      addStandIn(path.join(scratch, 'extensions'));
+      installStandIn(scratch, redHatYaml);
       await reloadWindow(page);
       await offer.waitFor();
       await picture('pasted-7-offer');
@@ -137,21 +138,4 @@ async function applyWithSkips(page: Page, { step }: Walk): Promise<void> {
     await toast('CP949').waitFor();
     await picture('pasted-6-cp949');
   });
-}
-
-/** Installs an extension that has the id of Red Hat's, becomes active with YAML, and does nothing. */
-function addStandIn(extensions: string): void {
-  const [id, version] = ['redhat.vscode-yaml', '0.0.1'];
-  const folder = path.join(extensions, `${id}-${version}`);
-  const manifest = { publisher: 'redhat', name: 'vscode-yaml', version, engines: { vscode: '^1.100.0' } };
-  mkdirSync(folder);
-  writeFileSync(
-    path.join(folder, 'package.json'),
-    JSON.stringify({ ...manifest, main: 'main.js', activationEvents: ['onLanguage:yaml'] }),
-  );
-  writeFileSync(path.join(folder, 'main.js'), 'exports.activate = () => undefined;');
-  const list = path.join(extensions, 'extensions.json');
-  const location = { $mid: 1, scheme: 'file', path: folder };
-  const entry = { identifier: { id }, version, location, relativeLocation: path.basename(folder) };
-  writeFileSync(list, JSON.stringify([...(JSON.parse(readFileSync(list, 'utf8')) as unknown[]), entry]));
 }

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Page } from 'playwright-core';
 import { parse } from 'yaml';
-import { closeWelcome, openFile, runCommand } from '../../scripts/browser.ts';
+import { openFile, runCommand } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
 import { lockHolder } from '../../src/platform/real/index.ts';
 import { inKorean } from './korean.ts';
 import { terminalOf } from './terminal-parts.ts';
+import { inWindow, type Window } from './typing-window.ts';
 import { type Habit, typeText } from './typist.ts';
-import { partsOf, startVsCode, type Walk } from './walk.ts';
+import { partsOf, type Walk } from './walk.ts';
 
 const habits: readonly Habit[] = ['pausing', 'Enter', 'fast', 'Tab'];
 /** A Service, an Ingress, a Deployment and a ConfigMap. */
@@ -18,15 +18,17 @@ const app = readFileSync(path.join(import.meta.dirname, 'testdata', 'typed-app.y
 
 /** An app is typed into an empty file, each manifest with another habit, and applied with one click. In Korean. */
 export const typingWalk = (walk: Walk) =>
-  inWindow(walk, 'ko', async (window) => {
-    await typeApp(walk, window, habits, inKorean('Apply all ({0})', 4));
+  inWindow(walk, { language: 'ko' }, async (window) => {
+    await typeApp(walk, window, habits);
+    await applyApp(walk, window, inKorean('Apply all ({0})', 4));
     await checkKeys(walk, window);
   });
 
 /** The same app in English, and then the manifest of each lesson's summary. SEED shifts the habits. */
 export const typingSummariesWalk = (walk: Walk) =>
-  inWindow(walk, 'en', async (window) => {
-    await typeApp(walk, window, habits.toReversed(), 'Apply all (4)');
+  inWindow(walk, { language: 'en' }, async (window) => {
+    await typeApp(walk, window, habits.toReversed());
+    await applyApp(walk, window, 'Apply all (4)');
     if (process.platform !== 'win32') await checkStall(walk, window);
     const summaries = globSync('lessons/*/summary.yaml', { cwd: root })
       .sort()
@@ -43,10 +45,12 @@ export const typingSummariesWalk = (walk: Walk) =>
     }
   });
 
-type Window = ReturnType<typeof windowOf>;
-
-async function typeApp({ step }: Walk, { page, saved, lineEnd }: Window, order: readonly Habit[], applyAll: string) {
-  const { lens, picture } = partsOf(page);
+/** Types the app into the empty file, each manifest with the next habit. */
+export async function typeApp(
+  { step }: Walk,
+  { page, saved, lineEnd }: Window,
+  order: readonly Habit[],
+): Promise<void> {
   let typed = '';
   for (const [index, manifest] of app.split(/^(?=---)/m).entries()) {
     const habit = order[index] ?? 'fast';
@@ -57,6 +61,11 @@ async function typeApp({ step }: Walk, { page, saved, lineEnd }: Window, order: 
       assert.equal(accepted > 0, habit === 'Enter' || habit === 'Tab');
     });
   }
+}
+
+/** Clicks the link `applyAll`, and waits for the app's answer. */
+export async function applyApp({ step }: Walk, { page, name }: Window, applyAll: string): Promise<void> {
+  const { lens, picture } = partsOf(page);
   await step('one click applies the four manifests, and the app answers', async () => {
     await lens(applyAll).click();
     await runCommand(page, 'Drydock: Open Drydock Terminal');
@@ -65,12 +74,13 @@ async function typeApp({ step }: Walk, { page, saved, lineEnd }: Window, order: 
     const port = "$(kubectl get ingress web -o 'jsonpath={.status..port}' | cut -d ' ' -f 1)";
     await terminal.enter(`until p=${port} && [ "$p" ] && curl -sf web.localhost:$p; do sleep 1; done`);
     await terminal.shows('typed by hand');
-    await picture(`typing-applied-${order[0]}`);
+    await picture(`typing-applied-${name}`);
     await runCommand(page, 'View: Toggle Panel Visibility');
   });
 }
 
-async function checkKeys({ step }: Walk, { page, saved, clear }: Window) {
+/** What Enter does beside a list of suggestions. It ends in another file. */
+export async function checkKeys({ step }: Walk, { page, saved, clear }: Window) {
   const { keyboard } = page;
   const suggestion = (hasText: string) => page.locator('.suggest-widget.visible .monaco-list-row', { hasText }).first();
   const typeUntil = async (keys: string, suggested: string) => {
@@ -165,39 +175,3 @@ function checkStall({ step }: Walk, { page, saved, clear, lab }: Window) {
     assert.match(await saved(), /selector:\n {4}matchLabels: \{ app: web \}\s*$/);
   });
 }
-
-async function inWindow(walk: Walk, language: 'ko' | 'en', use: (window: Window) => Promise<void>): Promise<void> {
-  const workspace = path.join(walk.scratch, `typed-${language}`);
-  mkdirSync(workspace);
-  for (const name of ['app.yaml', 'compose.yaml']) writeFileSync(path.join(workspace, name), '');
-  const lineEnd = language === 'ko' ? '\r\n' : '\n';
-  const settings = { 'drydock.language': language, 'files.eol': lineEnd, 'files.autoSave': 'off' };
-  const code = await startVsCode(walk, `typing-${language}`, { settings });
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await closeWelcome(page);
-    await openFile(page, 'app.yaml');
-    await partsOf(page).lens(/./).waitFor();
-    await use(windowOf(page, workspace, lineEnd, code.lab));
-  } finally {
-    await code.stop();
-  }
-}
-
-const windowOf = (page: Page, workspace: string, lineEnd: string, lab: string) => ({
-  page,
-  lab,
-  lineEnd,
-  async clear() {
-    await page.locator('.tab', { hasText: 'app.yaml' }).click();
-    for (const key of ['Escape', 'ControlOrMeta+A', 'Delete']) await page.keyboard.press(key);
-  },
-  async saved(name = 'app.yaml') {
-    const unsaved = page.locator('.tab.active.dirty');
-    await unsaved.waitFor();
-    await page.keyboard.press('ControlOrMeta+S');
-    await unsaved.waitFor({ state: 'detached' });
-    return readFileSync(path.join(workspace, name), 'utf8');
-  },
-});

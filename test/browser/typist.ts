@@ -19,8 +19,6 @@ export async function typeText(page: Page, text: string, habit: Habit): Promise<
   let hasDash = false;
   for (const line of text.trimEnd().split('\n')) {
     const [, dash = '', key, value = ''] = /^ *(- )?(?:([\w./-]+):(?: |$))?(.*)$/.exec(line) ?? [];
-    // VS Code indents only after it has coloured the lines before, for which it needs 50 ms without a key, or idle time.
-    await page.evaluate('new Promise((done) => setTimeout(() => requestIdleCallback(done, { timeout: 2000 }), 60))');
     if (hasDash && !(dash && column === indentOf(line))) {
       for (const _ of '- ') await keyboard.press('Backspace');
       hasDash = false;
@@ -38,7 +36,7 @@ export async function typeText(page: Page, text: string, habit: Habit): Promise<
     await accepts(value);
     if (habit === 'pausing') await page.waitForTimeout(suggestionsMs);
     await keyboard.press('Enter');
-    if (/[{[(]$/.test(value)) column = await cursorColumn(page); // VS Code indents there, but not in a block scalar
+    if (/[{[(]$/.test(value)) column = await cursorColumn(page); // only a key's bracket indents
   }
   await moveTo(page, column, 0);
   return result;

@@ -1,0 +1,57 @@
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Page } from 'playwright-core';
+import { closeWelcome, openFile } from '../../scripts/browser.ts';
+import { installStandIn, type StandIn } from './stand-ins.ts';
+import { partsOf, startVsCode, type Walk } from './walk.ts';
+
+export type Window = ReturnType<typeof windowOf> & { readonly name: string };
+
+interface Profile {
+  readonly language: 'ko' | 'en';
+  readonly beside?: StandIn;
+  readonly settings?: Readonly<Record<string, unknown>>;
+}
+
+/** Opens an empty app.yaml in a new VS Code. In Korean, lines end with CRLF. */
+export async function inWindow(walk: Walk, profile: Profile, use: (window: Window) => Promise<void>): Promise<void> {
+  const { language, beside } = profile;
+  const name = beside?.name ?? language;
+  // The profiles of a scratch folder share their extensions.
+  const scratch = beside ? mkdtempSync(path.join(walk.scratch, 'e')) : walk.scratch;
+  const workspace = path.join(scratch, `typed-${language}`);
+  mkdirSync(workspace);
+  for (const file of ['app.yaml', 'compose.yaml']) writeFileSync(path.join(workspace, file), '');
+  const lineEnd = language === 'ko' ? '\r\n' : '\n';
+  const settings = { 'drydock.language': language, 'files.eol': lineEnd, 'files.autoSave': 'off', ...profile.settings };
+  const code = await startVsCode({ ...walk, scratch }, `typing-${language}`, { settings });
+  try {
+    if (beside) installStandIn(scratch, beside);
+    const page = await code.open(workspace);
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await closeWelcome(page);
+    await openFile(page, 'app.yaml');
+    await partsOf(page).lens(/./).waitFor();
+    await use({ name, ...windowOf(page, workspace, lineEnd, code.lab) });
+  } finally {
+    await code.stop();
+  }
+}
+
+const windowOf = (page: Page, workspace: string, lineEnd: string, lab: string) => ({
+  page,
+  lab,
+  workspace,
+  lineEnd,
+  async clear() {
+    await page.locator('.tab', { hasText: 'app.yaml' }).click();
+    for (const key of ['Escape', 'ControlOrMeta+A', 'Delete']) await page.keyboard.press(key);
+  },
+  async saved(name = 'app.yaml') {
+    const unsaved = page.locator('.tab.active.dirty');
+    await unsaved.waitFor();
+    await page.keyboard.press('ControlOrMeta+S');
+    await unsaved.waitFor({ state: 'detached' });
+    return readFileSync(path.join(workspace, name), 'utf8');
+  },
+});
