@@ -17,9 +17,10 @@ const everywhere: readonly Case[] = [
   ['the other formatter runs at the first save', "metadata:\n  name: 'a", ["'"], 'metadata:\n  name: "a"'],
   ['the other formatter runs at the next save', "metadata:\n  name: 'b", ["'"], 'metadata:\n  name: "b"'],
   ['Enter leaves no spaces on a blank line', 'spec:', ['\n\n#'], 'spec:\n\n  #'],
-  ['Enter before a key does not indent it', 'spec:', ['<Home>', '\n'], '\nspec:'],
+  ['Enter before a key does not indent it', 'spec:', ['<Home>', '\n'], '\nspec:\n'],
   ['Enter before a value indents it', 'spec: a', ['<ArrowLeft>', '=', '\n', '@3'], 'spec: \n  a'],
-  ['Ctrl+Enter indents', 'spec:', ['<ControlOrMeta+Enter>', '=', '@3', '#'], 'spec:\n  #'],
+  ['Ctrl+Enter indents', 'a:\n  b:', ['<ControlOrMeta+Enter>', '=', '@5', '#'], 'a:\n  b:\n    #'],
+  ['a formatter’s final line break is no Enter', 'status', [':', '='], 'status:\n'],
   ['one undo takes Enter back', 'spec:', ['\n', '<ControlOrMeta+Z>', ' #'], 'spec: #'],
   ['Enter indents at each cursor', 'a:\n  - aa:\naa:', [...twoCursors, '=', '\n#'], 'a:\n  - aa:\n      #\naa:\n  #'],
   [
@@ -63,7 +64,7 @@ export const besideHelpersWalk = (walk: Walk) =>
 export const besideModalKeysWalk = (walk: Walk) =>
   inWindow(walk, { language: 'en', beside: modalKeys, settings }, (window) =>
     checkCases(walk, window, [
-      ['Enter types nothing in its normal mode', 'spec:', ['~\n~ #', '@8'], 'spec: #\n'],
+      ['Enter types nothing in its normal mode', 'spec:', ['~\n~ a', '@8'], 'spec: a\n'],
       ['Enter indents in its insert mode', '', ['spec:\n', '=', '@3', '#', '@4'], 'spec:\n  #\n'],
       ['Drydock formats on save if no other does', 'a:   1\nspec', [':', '@6'], 'a: 1\nspec:\n'],
     ]),

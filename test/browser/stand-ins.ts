@@ -19,10 +19,10 @@ vscode.commands.registerCommand('standIn.ping', () => {
   shown = shown ? void shown.dispose() : vscode.window.setStatusBarMessage('answered');
 });`;
 
-/** It changes quotes, which Drydock's formatter never does. */
+/** It changes quotes, which Drydock's formatter never does, and ends the line of a last key. */
 const formatter = `vscode.languages.registerDocumentFormattingEditProvider('yaml', {
   provideDocumentFormattingEdits: (document) =>
-    [new vscode.TextEdit(new vscode.Range(0, 0, document.lineCount, 0), document.getText().replaceAll("'", '"'))],
+    [new vscode.TextEdit(new vscode.Range(0, 0, document.lineCount, 0), document.getText().replaceAll("'", '"').replace(/:$/, ':\\n'))],
 });`;
 
 /** What version 1.25 contributes to typing: editor defaults, closing pairs, words with punctuation, and a formatter. */

@@ -10,7 +10,7 @@ import { wantsIndent } from './missed-indent.ts';
  * The bindings end with `acceptSelectedSuggestion`, which has no list to accept. It makes VS Code ask for inline
  * suggestions, as after a typed Enter. On a blank line they remove the indentation, as VS Code does with its own.
  */
-export function bindEnter(): Disposable {
+export function bindEnter(): Disposable & { isBound(): boolean } {
   const disposables = new DisposableStore();
   let wasBound: boolean | undefined;
   let isIntercepted = false;
@@ -30,7 +30,7 @@ export function bindEnter(): Disposable {
   disposables.add(vscode.window.onDidChangeTextEditorOptions(update));
   disposables.add(vscode.workspace.onDidChangeConfiguration(update));
   onEditorChange();
-  return disposables;
+  return { isBound: () => wasBound === true, dispose: () => disposables.dispose() };
 }
 
 function fitsSnippet({ document, selections, options }: vscode.TextEditor): boolean {

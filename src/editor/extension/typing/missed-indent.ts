@@ -6,7 +6,7 @@ import { indentationAfter } from './enter-rules.ts';
  * Indents after an Enter that neither its key binding nor VS Code has indented, such as one inside a line beside Red
  * Hat's YAML. VS Code drops the edit if another key comes first.
  */
-export function addMissedIndents(): Disposable {
+export function addMissedIndents(isEnterBound: () => boolean): Disposable {
   /** The topmost line break of the last edit, if it made nothing else. */
   let newLine: vscode.TextDocumentContentChangeEvent | undefined;
   return vscode.Disposable.from(
@@ -14,6 +14,9 @@ export function addMissedIndents(): Disposable {
       if (document !== vscode.window.activeTextEditor?.document || contentChanges.length === 0) return;
       const isEnter = reason === undefined && contentChanges.every(({ text }) => /^\r?\n *$/.test(text));
       newLine = isEnter ? contentChanges.at(-1) : undefined;
+      // A formatter's final line break looks like Enter. Skip it wherever a real Enter indents by itself.
+      const endsFile = newLine?.range.start.line === document.lineCount - 2 && newLine.text.endsWith('\n');
+      if (endsFile && (isEnterBound() || followsRules(editorSettings(document).get('autoIndent')))) newLine = undefined;
     }),
     // The cursor follows a typed line break, unlike a formatter's. The event has no `kind` after Enter.
     vscode.window.onDidChangeTextEditorSelection(({ textEditor, selections }) => {
@@ -43,7 +46,12 @@ function indentAtCursors(editor: vscode.TextEditor): void {
 
 /** False if the user has turned automatic indentation down for YAML. An extension's default does not count. */
 export function wantsIndent(document: vscode.TextDocument): boolean {
-  const setting = vscode.workspace.getConfiguration('editor', document).inspect<string>('autoIndent');
+  const setting = editorSettings(document).inspect<string>('autoIndent');
   const own = setting?.workspaceFolderLanguageValue ?? setting?.workspaceLanguageValue ?? setting?.globalLanguageValue;
-  return own === undefined || own === 'advanced' || own === 'full';
+  return own === undefined || followsRules(own);
 }
+
+const editorSettings = (document: vscode.TextDocument): vscode.WorkspaceConfiguration =>
+  vscode.workspace.getConfiguration('editor', document);
+
+const followsRules = (autoIndent: unknown): boolean => autoIndent === 'advanced' || autoIndent === 'full';

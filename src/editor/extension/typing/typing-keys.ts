@@ -15,6 +15,7 @@ import { resetEnter } from './suggestions.ts';
  */
 export function followTypedManifest(): Disposable {
   const disposables = new DisposableStore();
+  const { isBound } = disposables.add(bindEnter());
   let configuration: vscode.Disposable | undefined;
   let wasManifest = false;
   let wasTemplate = false;
@@ -29,7 +30,7 @@ export function followTypedManifest(): Disposable {
     if (isHelped === (configuration !== undefined) && isTemplate === wasTemplate) return;
     wasTemplate = isTemplate;
     configuration?.dispose();
-    configuration = isHelped ? vscode.Disposable.from(configureYaml(isTemplate), addMissedIndents()) : undefined;
+    configuration = isHelped ? vscode.Disposable.from(configureYaml(isTemplate), addMissedIndents(isBound)) : undefined;
   };
   const updateIfActive = (document: vscode.TextDocument): void => {
     if (document === vscode.window.activeTextEditor?.document) update();
@@ -37,7 +38,6 @@ export function followTypedManifest(): Disposable {
   disposables.add(vscode.window.onDidChangeActiveTextEditor(update));
   disposables.add(vscode.workspace.onDidChangeTextDocument(({ document }) => updateIfActive(document)));
   disposables.add(vscode.workspace.onDidChangeTextDocument((event) => configuration && outdentSeparator(event)));
-  disposables.add(bindEnter());
   disposables.add(vscode.workspace.onDidOpenTextDocument(updateIfActive)); // also when its language changes
   disposables.add(onSettingChange('editorHelp', update));
   disposables.add({ dispose: () => configuration?.dispose() });
@@ -51,6 +51,8 @@ function configureYaml(isTemplate: boolean): vscode.Disposable {
       beforeText,
       action: { indentAction: vscode.IndentAction[opens ? 'Indent' : 'None'], appendText: ' '.repeat(spaces) },
     })),
+    // Suggestions open at the end of a word. For Red Hat's YAML even `---` is one, and Enter would accept a field there.
+    wordPattern: /-?\d*\.\d\w*|[\p{L}\p{M}\p{N}_]+/u,
     // A bracket that VS Code has closed is doubled when the learner closes it on a later line, as in nginx.conf.
     // A chart's template keeps them, because its preview needs each {{ closed.
     ...(isTemplate ? {} : { autoClosingPairs: [] }),
