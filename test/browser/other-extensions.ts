@@ -110,11 +110,12 @@ function checkBusyWindow({ step }: Walk, window: Window): Promise<void> {
   const { page, clear, saved, name } = window;
   return step(`${name}: no indent drops out in a busy window`, async () => {
     const text = `${head}${'a:\n  b:\n    - c:\n        d: 1\n      e: 2\n'.repeat(3)}`;
-    await clear();
+    await page.keyboard.press('ControlOrMeta+Home');
     await roundTrip(window);
     const session = await page.context().newCDPSession(page);
     await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-    await typeText(page, text, 'fast');
+    await clear();
+    await typeText(page, text, 'nonstop');
     await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
     assert.equal(await saved(), text);
   });

@@ -1,7 +1,10 @@
 import type { Page } from 'playwright-core';
 
-/** `fast` does not wait between keys. `pausing` waits for suggestions and ignores them. The others accept them with that key. */
-export type Habit = 'fast' | 'pausing' | 'Enter' | 'Tab';
+/**
+ * `nonstop` never waits, and `fast` only between lines. `pausing` waits for suggestions and ignores them. The others
+ * accept them with that key.
+ */
+export type Habit = 'nonstop' | 'fast' | 'pausing' | 'Enter' | 'Tab';
 
 const suggestionsMs = 350;
 const indentOf = (line: string) => line.length - line.trimStart().length;
@@ -19,6 +22,9 @@ export async function typeText(page: Page, text: string, habit: Habit): Promise<
   let hasDash = false;
   for (const line of text.trimEnd().split('\n')) {
     const [, dash = '', key, value = ''] = /^ *(- )?(?:([\w./-]+):(?: |$))?(.*)$/.exec(line) ?? [];
+    // Keys go before the extension's messages, such as that a newly opened file holds a manifest.
+    if (habit !== 'nonstop')
+      await page.evaluate('new Promise((done) => setTimeout(() => requestIdleCallback(done, { timeout: 2000 }), 60))');
     if (hasDash && !(dash && column === indentOf(line))) {
       for (const _ of '- ') await keyboard.press('Backspace');
       hasDash = false;

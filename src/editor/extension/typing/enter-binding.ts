@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../../base/index.ts';
+import { indentationAfter } from './enter-rules.ts';
 import { wantsIndent } from './missed-indent.ts';
 
 /**
@@ -33,10 +34,16 @@ export function bindEnter(): Disposable & { isBound(): boolean } {
   return { isBound: () => wasBound === true, dispose: () => disposables.dispose() };
 }
 
+/** False as seldom as possible, because a busy window learns late that it is true again. */
 function fitsSnippet({ document, selections, options }: vscode.TextEditor): boolean {
-  const isAtLineEnd = ({ end }: vscode.Selection): boolean =>
-    document.validatePosition(end.translate(0, 1)).isBeforeOrEqual(end);
-  return options.insertSpaces === true && options.indentSize === 2 && selections.every(isAtLineEnd);
+  const fitsAt = ({ end }: vscode.Selection): boolean => {
+    const { text } = document.lineAt(end);
+    const before = text.slice(0, end.character);
+    // The bindings know by themselves whether the first cursor is in the indentation.
+    if (before === text || (before.trim() === '' && selections.length === 1)) return true;
+    return !/[[{]$/.test(before) && indentationAfter(before) === indentationAfter(text);
+  };
+  return options.insertSpaces === true && options.indentSize === 2 && selections.every(fitsAt);
 }
 
 /**
