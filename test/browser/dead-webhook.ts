@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { runCommand } from '../../scripts/browser.ts';
-import { until } from '../../scripts/lesson/learner.ts';
+import { until } from '../../scripts/lesson/until.ts';
 import { lockHolder } from '../../src/platform/real/index.ts';
 import { redHatYaml } from './stand-ins.ts';
 import { terminalOf } from './terminal-parts.ts';
