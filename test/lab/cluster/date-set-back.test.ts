@@ -21,6 +21,13 @@ async function startAhead() {
     .resource('v1', 'serviceaccounts', 'default')
     .sub('token')
     .createFor('default', { spec: {} });
+  const labels = { app: 'web' };
+  const web = { metadata: { labels }, spec: { containers: [{ name: 'a', image: 'nginx' }] } };
+  const deployments = () => lab.resource('apps/v1', 'deployments', 'default');
+  await deployments().create({
+    metadata: { name: 'web' },
+    spec: { minReadySeconds: 2, selector: { matchLabels: labels }, template: web },
+  });
   await lab.advance(260_000);
   const jobs = async () =>
     (await lab.resource('batch/v1', 'jobs', 'default').list()).items.map((job) => job.metadata.name);
@@ -33,6 +40,7 @@ async function startAhead() {
     async afterTwoMinutes() {
       const before = await jobs();
       await lab.advance(120_000);
+      expect((await deployments().get('web')).status.availableReplicas).toBe(1);
       const { time, realTime } = (await lab.resource('lab.drydock.dev/v1alpha1', 'clocks').get('cluster')).status;
       return {
         newJobs: (await jobs()).filter((name) => !before.includes(name)).length,

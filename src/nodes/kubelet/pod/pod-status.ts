@@ -127,7 +127,8 @@ function withTimes(
   nowMs: number,
 ): PodCondition {
   const old = before?.find((condition) => condition.type === type);
-  const isSame = old?.status === status && old.lastTransitionTime !== undefined;
+  // After the computer's date was set back, minReadySeconds would count from a time in the future.
+  const isSame = old?.status === status && Date.parse(old.lastTransitionTime ?? '') <= nowMs + 1000;
   if (isSame && old.reason === reason && old.message === message && old.observedGeneration === generation) return old;
   const condition: Mutable<PodCondition> = { type, status };
   if (generation !== undefined) condition.observedGeneration = generation;
