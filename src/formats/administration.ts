@@ -3,10 +3,11 @@ const programs = {
   root: 'sudo sudoedit sudo-rs su doas pkexec run0 gsudo runas',
   kubernetes: 'kubeadm kubelet crictl ctr containerd crio',
   services: 'systemctl journalctl service chkconfig update-rc.d rc-service rc-update',
-  firewall: 'ufw firewall-cmd iptables ip6tables ebtables nft ipvsadm ipset',
-  network: 'ip ifconfig route ifup ifdown brctl nmcli nmtui netplan',
+  firewall: 'ufw firewall-cmd iptables ip6tables ebtables nft ipvsadm ipset conntrack',
+  network: 'ip ifconfig route ifup ifdown brctl nmcli nmtui netplan resolvectl tc',
   swap: 'swapoff swapon mkswap',
-  kernel: 'sysctl modprobe insmod rmmod setenforce setsebool apparmor_parser aa-teardown update-grub grubby',
+  kernel:
+    'sysctl modprobe insmod rmmod setenforce setsebool apparmor_parser aa-enforce aa-complain aa-disable aa-teardown update-grub grubby',
   packages:
     'apt apt-get apt-mark apt-key add-apt-repository dpkg yum yum-config-manager dnf rpm zypper pacman apk snap',
   disks: 'mount umount mkfs fdisk parted wipefs exportfs',
@@ -27,6 +28,11 @@ const queries: ReadonlyMap<string, RegExp> = new Map([
   ['dpkg', /^--print-architecture$/],
 ]);
 
+/** These run the program among their arguments. */
+const wrappers = ['nice', 'ionice', 'stdbuf', 'setsid', 'chroot', 'nsenter'];
+/** These administer a machine only if they are given one of its system's paths. */
+const fileTools = ['chown', 'chgrp', 'install', 'etcdutl'];
+
 /** Takes a program's name, also in forms such as `SUDO.exe`, `mkfs.ext4` and `iptables-restore`. */
 export function administrationKind(name: string): AdministrationKind | undefined {
   const plain = name.toLowerCase().replace(/\.exe$|(?<=^mkfs)\..*|(?<=tables)-.*/, '');
@@ -35,6 +41,8 @@ export function administrationKind(name: string): AdministrationKind | undefined
 
 /** True if a command administers the machine on which it runs. */
 export function isAdministration([name = '', ...args]: readonly string[]): boolean {
+  if (wrappers.includes(name)) return args.some((arg) => administrationKind(arg) !== undefined);
+  if (fileTools.includes(name)) return args.some((arg) => isNodePath(arg.replace(/^-[\w-]+=/, '')));
   return administrationKind(name) !== undefined && queries.get(name)?.test(args.join(' ')) !== true;
 }
 
