@@ -12,7 +12,6 @@ import { createLessonReach, runOnNode } from '../../../src/editor/extension/less
 import { createLessonScene, SceneError } from '../../../src/editor/extension/lessons/lesson-scene.ts';
 import { connectSession } from '../../../src/editor/extension/connection/session.ts';
 import { noProgress, startLessonSession } from '../../../src/editor/lessons/index.ts';
-import { realClock } from '../../../src/platform/real/index.ts';
 import { buildProgram, startCluster } from '../../tools/kubectl/cluster.ts';
 
 const timeout = 90_000;
@@ -39,10 +38,7 @@ async function open(id: string, progress = noProgress) {
     progress,
     client: cluster.client,
     reach: createLessonReach(cluster),
-    clock: {
-      ...realClock,
-      schedule: (delayMs, run) => realClock.schedule(progress.labStartTime === undefined ? delayMs : delayMs / 5, run),
-    },
+    clock: cluster.clock,
   });
   onTestFinished(async () => {
     session.dispose();
