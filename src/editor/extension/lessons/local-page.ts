@@ -21,7 +21,9 @@ export async function readLocalPage(
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
         const headers = { host: url.host, accept: '*/*' };
         // VS Code patches http.get with its own agent, which would ignore this socket.
-        new ClientRequest(url, { headers, createConnection: () => socket }, resolve).on('error', reject).end();
+        new ClientRequest({ path: url.pathname + url.search, headers, createConnection: () => socket }, resolve)
+          .on('error', reject)
+          .end();
       });
       const { statusCode = 0, headers } = response;
       if (Math.floor(statusCode / 100) !== 3 || headers.location === undefined)
