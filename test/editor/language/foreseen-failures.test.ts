@@ -90,3 +90,12 @@ it('keeps the script of sh -c in one piece when it splits a command', () => {
   const fixed = applyEdits(text, inEditor(text).problems()[0]?.fix?.edits ?? []);
   expect(parse(fixed).spec.containers[0].command).toEqual(['sh', '-c', 'sleep 3600']);
 });
+
+it('a probe gets the number of a port whose name is empty', () => {
+  const container =
+    '{name: a, image: nginx, ports: [{name: "", containerPort: 80}], readinessProbe: {httpGet: {port: h}}}';
+  const problems = inEditor(
+    `apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {containers: [${container}]}`,
+  ).problems();
+  expect(problems.map(({ fix }) => fix?.title)).toEqual(['Change to 80']);
+});

@@ -46,11 +46,11 @@ export const probePortName: MistakeRule = probeRule(({ httpGet, tcpSocket }, pro
   const port = (httpGet ?? tcpSocket)?.port;
   if (typeof port !== 'string' || port.includes('$') || portNumberIn(container, port) !== undefined) return undefined;
   const { ports = [] } = container;
-  const only = ports.length === 1 ? (ports[0]?.name ?? ports[0]?.containerPort) : undefined;
+  const only = ports.length === 1 ? ports[0]?.name || ports[0]?.containerPort : undefined;
   const meant =
     nearName(
       port,
-      ports.flatMap(({ name }) => name ?? []),
+      ports.flatMap(({ name }) => name || []),
     ) ??
     only ??
     usualPortOf(container);

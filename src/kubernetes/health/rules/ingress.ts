@@ -113,7 +113,7 @@ function backendReason(
   const ports = backend.spec.ports ?? [];
   const meant = nearName(
     String(wanted),
-    ports.flatMap(({ name }) => name ?? []),
+    ports.flatMap(({ name }) => name || []),
   );
   // The usual mistake is the port of the pods instead of the Service's.
   const right = (
