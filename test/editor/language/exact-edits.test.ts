@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatFile } from '../../../src/editor/language/format/format-file.ts';
 import { readManifestDocuments } from '../../../src/formats/index.ts';
-import { edited, openProject, type Project } from './project.ts';
+import { deployment, edited, ingress, object, openProject, type Project, policy, service } from './project.ts';
 import { type Pick, rightObjects, withMistake, writeProject } from './random-projects.ts';
 import { fileSlips, goodFiles, lineSlips } from './slips.ts';
 
@@ -139,6 +139,63 @@ function checkRename(pick: Pick, done: Set<string>): void {
   done.add('Rename');
 }
 
+/** One copy of an app, in two namespaces and several folders. */
+function writeWeek(week: string, pick: Pick): Project {
+  const files = ['dev', 'prod'].flatMap((namespace) => {
+    const named = (name: string): string => `${name}\n  namespace: ${namespace}`;
+    const scope = pick([
+      '',
+      ', namespaceSelector: {}',
+      ', namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: prod}}',
+    ]);
+    return [
+      deployment(named('web'), 'app: web', 'envFrom: [{configMapRef: {name: web}}]'),
+      deployment(named(pick(['canary', week])), pick(['app: web', 'app: web, tier: b', 'app: db'])),
+      service(named('web'), 80, pick(['app: web', 'app: web, tier: b'])),
+      object('v1', 'ConfigMap', named('web')),
+      ingress('web').replace('entry', named('entry')),
+      policy(named('allow'), `podSelector: {matchLabels: {app: web}}${scope}`),
+    ].map((text, index) => [`${week}/${pick(['', 'a/', 'a/b/', 'c/'])}${namespace}${index}.yaml`, text]);
+  });
+  return Object.fromEntries(files);
+}
+
+/** True if a cluster resolves a selector or a reference of one object to the other. */
+function refersTo({ spec, metadata }: any, to: any): boolean {
+  const peer = spec?.ingress?.[0].from[0];
+  const namespace = peer?.namespaceSelector
+    ? peer.namespaceSelector.matchLabels?.['kubernetes.io/metadata.name']
+    : metadata.namespace;
+  if (namespace !== undefined && namespace !== to.metadata.namespace) return false;
+  if (to.kind === 'Service') return spec?.defaultBackend?.service.name === to.metadata.name;
+  if (to.kind === 'ConfigMap')
+    return spec?.template?.spec.containers[0].envFrom?.[0].configMapRef.name === to.metadata.name;
+  // A Deployment manages only its own pods.
+  const selector = peer?.podSelector.matchLabels ?? (spec === to.spec ? spec.selector?.matchLabels : spec?.selector);
+  const labels = to.spec.template?.metadata.labels;
+  return selector !== undefined && Object.entries(selector).every(([key, value]) => labels?.[key] === value);
+}
+
+function linksOf(project: Project): readonly string[] {
+  const [files, objects] = [Object.keys(project), valuesOf(project)];
+  return files.map((file, from) => `${file}: ${files.filter((_, to) => refersTo(objects[from], objects[to]))}`);
+}
+
+/** Each selector and reference resolves to the same objects before and after a rename. */
+function checkLinks(pick: Pick): void {
+  const [own, other] = [writeWeek('week1', pick), writeWeek('week2', pick)];
+  const workspace = openProject({ ...own, ...other });
+  for (const [file, text] of Object.entries(own)) {
+    const offsets = [...text.matchAll(/web/g)].map(({ index }) => index);
+    if (offsets.length === 0) continue;
+    const result = workspace.rename(file, pick(offsets), 'shop');
+    const edits = 'edits' in result ? result.edits : expect.fail(result.refusal);
+    expect(edited(own, file, edits)[file], `Rename in ${file}`).toContain('shop');
+    expect(edited(other, file, edits), `Rename in ${file}`).toEqual(other);
+    expect(linksOf(edited(own, file, edits)), `Rename in ${file}`).toEqual(linksOf(own));
+  }
+}
+
 /** A text that does not parse has no values to keep, so those from before the slip count. */
 function checkSyntaxFixes(pick: Pick): void {
   const good = pick(goodFiles);
@@ -178,6 +235,7 @@ it('every fix, rename and format changes only what it says', () => {
       checkFixAll(seed % 2 === 0 ? project : { ...project, 'app/kustomization.yaml': 'patches: [{path: a.yaml}]' });
       checkFormat(project);
       if (seed % 4 === 0) checkRename(pick, done);
+      if (seed % 2 === 1) checkLinks(pick);
       if (seed % 4 === 1) checkSyntaxFixes(pick);
       if (seed % 4 === 2) checkRewrites(pick);
       return [];

@@ -63,3 +63,6 @@ export const autoscaler = object(
   'web',
   'spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}',
 );
+
+export const policy = (name: string, peer: string): string =>
+  object('networking.k8s.io/v1', 'NetworkPolicy', name, `spec: {podSelector: {}, ingress: [{from: [{${peer}}]}]}`);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { deployment, edited, ingress, object, openProject, type Project, service } from './project.ts';
+import { deployment, edited, ingress, object, openProject, type Project, policy, service } from './project.ts';
 
 /** `@` stands for the places that must change. They have the word `web`. */
 const filled = (project: Project, word: string): Project =>
@@ -14,6 +14,9 @@ const usesConfig = deployment('web', 'app: web', 'envFrom: [{configMapRef: {name
 const rbac = 'rbac.authorization.k8s.io/v1';
 const binding = (namespace: string) =>
   object(rbac, 'RoleBinding', 'web', `  namespace: ${namespace}\nroleRef: {kind: ClusterRole, name: @}`);
+const config = (name: string): string => object('v1', 'ConfigMap', name);
+const unclosed = usesConfig.replace('nginx:1.27', '"nginx').replace('@', 'web');
+const [inDev, inProd] = ['\n  namespace: dev', '\n  namespace: prod'];
 
 describe('Rename', () => {
   it.each<[string, Project]>([
@@ -109,6 +112,62 @@ patches:
         ),
       },
     ],
+    [
+      'a canary in a subfolder, but no workload of another week',
+      {
+        'w1/s': service('web', 80, 'app: @'),
+        'w1/d': deployment('web', 'app: @'),
+        'w1/canary/d': deployment('canary', 'app: @'),
+        'w2/s': service('web', 80, 'app: web'),
+        'w2/d': deployment('web'),
+        'w2/e': deployment('extra'),
+        'w2/more/d': deployment('more'),
+      },
+    ],
+    [
+      'a canary of an overlay',
+      {
+        'base/s': service('web', 80, 'app: @'),
+        'base/d': deployment('web', 'app: @'),
+        'base/kustomization.yaml': 'resources: [s, d]',
+        'prod/d': deployment('canary', 'app: @'),
+        'prod/kustomization.yaml': 'resources: [../base, d]',
+      },
+    ],
+    [
+      'only the peers that look into its namespace',
+      {
+        d: deployment(`web${inProd}`, 'app: @'),
+        own: policy(`a${inProd}`, 'podSelector: {matchLabels: {app: @}}'),
+        other: policy(`a${inDev}`, 'podSelector: {matchLabels: {app: web}}'),
+        all: policy(`b${inDev}`, 'podSelector: {matchLabels: {app: @}}, namespaceSelector: {}'),
+        named: policy(
+          `c${inProd}`,
+          'podSelector: {matchLabels: {app: web}}, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: dev}}',
+        ),
+      },
+    ],
+    [
+      'no label of a namespace',
+      { d: deployment('web', 'app: @'), p: policy('a', 'namespaceSelector: {matchLabels: {app: web}}') },
+    ],
+    ['no broken file of another week', { 'w1/c': config('@'), 'w2/c': config('web'), 'w2/d': unclosed }],
+    [
+      'no extra workload of a week with other labels',
+      {
+        'w1/s': service('web', 80, 'app: @'),
+        'w1/d': deployment('web', 'app: @'),
+        'w2/d': deployment('web', 'app: b'),
+        'w2/e': deployment('extra'),
+      },
+    ],
+    [
+      'no extra workload in a copy of the file',
+      {
+        a: `${service('web', 80, 'app: @')}---\n${deployment('web', 'app: @')}`,
+        b: `${deployment('web')}---\n${deployment('extra')}`,
+      },
+    ],
     ['no other namespace', { a: service('@'), b: service('web\n  namespace: b') }],
     [
       'no other week',
@@ -117,7 +176,6 @@ patches:
         'w1/edge/i': ingress('web'),
         'w2/app/s': service('@'),
         'w2/edge/i': ingress('@'),
-        'w3/i': ingress('web'),
       },
     ],
     ['no copy of the file', { a: `${service('@')}---\n${ingress('@')}`, b: `${service('web')}---\n${ingress('web')}` }],
@@ -126,12 +184,31 @@ patches:
       if (text.includes('@')) expect(renamed(project, file), file).toEqual(filled(project, 'shop'));
   });
 
+  it.each([
+    ['', ''],
+    [inDev, inProd],
+  ])('refuses to rename one of two copies that share a use: %#', (dev, prod) => {
+    const project = { 'app/d': usesConfig, 'dev/c': config(`@${dev}`), 'prod/c': config(`@${prod}`) };
+    for (const file of Object.keys(project))
+      expect(renamed(project, file), file).toMatch(/^"web" in app\/d can mean several/);
+  });
+
   it.each<[Project, string, RegExp]>([
+    [{ a: config('@'), 'app/b': unclosed }, 'shop', /^Fix the YAML of b first/],
+    [
+      {
+        a: deployment('@'),
+        'kustomization.yaml': 'namePrefix: a-\nresources: [a]',
+        'prod/kustomization.yaml': 'resources: [..]\npatches: [{target: {name: a-web}}]',
+      },
+      'shop',
+      /^prod\/kustomization.yaml calls this object "a-web"/,
+    ],
     [{ a: service('@') }, 'My Shop', /Invalid value: "My Shop"/],
     [{ a: service('@'), b: `${ingress('web')}\tc: [` }, 'shop', /^Fix the YAML of b first/],
     [{ a: service('@') }, '', /name is missing/],
     [{ a: service('@'), b: service('shop') }, 'shop', /^Another object is already called "shop"/],
-    [{ a: ingress('@'), 'w1/s': service('web'), 'w2/s': service('web') }, 'shop', /^Several folders define "web"/],
+    [{ a: ingress('@'), 'w1/s': service('web'), 'w2/s': service('web') }, 'shop', /^"web" in a can mean several/],
     [{ a: service('a\n  labels: &l {app: @}\n  annotations: *l') }, 'shop', /^A YAML alias shares "web"/],
   ])('refuses to do harm, and says why: %#', (project, name, reason) =>
     expect(renamed(project, 'a', name)).toMatch(reason),

@@ -1,6 +1,6 @@
 import { type Alias, isAlias, isMap, isScalar, isSeq, type Node, type Scalar } from 'yaml';
 import { resourceRefs } from '../../../kubernetes/api/index.ts';
-import type { ManifestDocument } from '../documents/document.ts';
+import type { ManifestDocument, PlacedDocument } from '../documents/document.ts';
 import { keyText, mergedPairs, rangeOf, resolved } from '../documents/nodes.ts';
 import { parseYaml } from '../documents/parse-yaml.ts';
 import { shiftRange, type TextRange } from '../problem.ts';
@@ -16,6 +16,8 @@ export interface Leaf {
   readonly path: readonly string[];
   /** The nearest map. */
   readonly parent: Node | null;
+  /** The peer of a NetworkPolicy or the affinity term whose selector has it. */
+  readonly term?: Node | undefined;
   /** The object that has it. */
   readonly root: Node | null;
   readonly isInlinePatch: boolean;
@@ -23,20 +25,32 @@ export interface Leaf {
 
 /** The name of an object, or the value of a label. */
 export interface Mention extends Leaf {
-  /** What it can name: kinds, `*` for any kind, or `key=` for a label. */
+  /** What it can name: kinds, `*` for any kind, `key=` for a label, or `Namespace key=` for a namespace's. */
   readonly subjects: readonly string[];
   readonly namespace: string | undefined;
+  /** True in a selector that looks into several namespaces at once. */
+  readonly isInAnyNamespace?: true;
   /** True where an object gets the name or the label. */
   readonly isDefinition: boolean;
   /** True if it is only a part of its scalar, as in `app=web,tier=db`. */
   readonly isPart?: true;
 }
 
+/** A mention in a file. Its range has offsets into the file. */
+export interface Location extends Mention {
+  readonly file: string;
+  readonly placed: PlacedDocument;
+}
+
 type Position = Omit<Leaf, 'node' | 'text' | 'range'> & { readonly offset: number; readonly depth: number };
 
+const namespaceNameLabel = 'kubernetes.io/metadata.name';
 const depthMax = 64;
 /** Aliases can make a small document endless. */
 const nodesPerCharacterMax = 4;
+
+/** False for the name of an object. */
+export const isLabel = ({ subjects }: Mention): boolean => subjects[0]?.endsWith('=') === true;
 
 /** All scalars of a document, with those of a kustomization's inline patches. */
 export function leavesOf({ text, yaml, header }: ManifestDocument, isKustomization: boolean): readonly Leaf[] {
@@ -52,7 +66,10 @@ export function leavesOf({ text, yaml, header }: ManifestDocument, isKustomizati
       for (const item of node.items) visit(item, hasObjects ? { ...at, ...top(resolved(item)) } : at);
     } else if (isMap(node)) {
       const fields = new Map(mergedPairs(node).map((pair) => [keyText(pair), pair.value]));
-      for (const [key, value] of fields) visit(value, { ...at, parent: node, path: [...at.path, key] });
+      for (const [key, value] of fields) {
+        const term = key === 'podSelector' || key === 'labelSelector' ? node : at.term;
+        visit(value, { ...at, parent: node, term, path: [...at.path, key] });
+      }
     } else if (isScalar(node) && isInlinePatch(node, at.path)) {
       const offset = text.indexOf('\n', rangeOf(node).start) + 1;
       const patch = parseYaml(text.slice(offset, rangeOf(node).end)).contents;
@@ -85,12 +102,12 @@ export function mentionsIn(leaf: Leaf, source: string): readonly Mention[] {
       namespace: subjects[0] === 'Namespace' ? undefined : (sibling('namespace') ?? own),
     },
   ];
+  const isOfNamespace = path[0] === 'Namespace' || path.includes('namespaceSelector');
   const label = (labelKey: string | undefined, isDefinition = false): Mention => ({
     ...leaf,
-    subjects: [`${labelKey}=`],
+    subjects: [isOfNamespace ? `Namespace ${labelKey}=` : `${labelKey}=`],
     isDefinition,
-    // A peer of a NetworkPolicy may be in any namespace.
-    namespace: /\.(from|to)\.podSelector\./.test(field) ? undefined : own,
+    ...(isOfNamespace ? { namespace: undefined } : searchedNamespace(leaf.term, own)),
   });
 
   const kind = key === 'name' ? sibling('kind') : undefined;
@@ -101,13 +118,28 @@ export function mentionsIn(leaf: Leaf, source: string): readonly Mention[] {
   if (field.endsWith('.rules.resourceNames')) return name(kindOfRule(parent));
   if (/^(labels|commonLabels|pairs)$/.test(path.at(-2) ?? '')) return [label(key, true)];
   if (/^(matchLabels|selector)$/.test(path.at(-2) ?? '')) return [label(key)];
-  if (/[sS]elector\.matchExpressions\.values$/.test(field)) return [label(sibling('key'))];
+  if (/[sS]elector\.matchExpressions\.values$/.test(field))
+    return sibling('key') === namespaceNameLabel ? name(['Namespace']) : [label(sibling('key'))];
   if (key !== 'labelSelector' || path[0] !== 'Kustomization') return [];
   const terms = source.slice(leaf.range.start, leaf.range.end).matchAll(/(?<![\w./-])([\w./-]+) *[!=]?= *([\w.-]+)/g);
   return [...terms].map(({ 0: term, 1: termKey, 2: text = '', index }) => {
     const end = leaf.range.start + index + term.length;
     return { ...label(termKey), text, range: { start: end - text.length, end }, isPart: true };
   });
+}
+
+/** A selector looks into the namespace of its object, unless its term names others. */
+function searchedNamespace(
+  term: Node | undefined,
+  own: string | undefined,
+): Pick<Mention, 'namespace' | 'isInAnyNamespace'> {
+  const [list, selector] = [followPath(term, 'namespaces'), followPath(term, 'namespaceSelector')];
+  const names = isSeq(list) ? list.items.map((item) => scalarAt(item)) : [];
+  if (isMap(selector)) names.push(scalarAt(selector, 'matchLabels', namespaceNameLabel));
+  if (names.length === 0) return { namespace: own };
+  return names.length === 1 && names[0] !== undefined
+    ? { namespace: names[0] }
+    : { namespace: undefined, isInAnyNamespace: true };
 }
 
 /** The path that an operation of a JSON patch sets to this scalar. */

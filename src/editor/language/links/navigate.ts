@@ -1,20 +1,12 @@
-import { addTo } from '../../../base/index.ts';
 import { documentAt, type PlacedDocument } from '../documents/document.ts';
-import { keyText, mergedPairs } from '../documents/nodes.ts';
 import { mayBeOfChart } from '../documents/purpose.ts';
 import { shiftRange, type TextRange } from '../problem.ts';
 import type { Builds } from './builds.ts';
-import { followPath, scalarAt } from './follow-path.ts';
-import { leavesOf, type Mention, mentionsIn } from './mentions.ts';
-import { manifestTitle } from './nearest.ts';
-import { isSameNamespace, type KnownManifest, type Neighbourhood } from './neighbourhood.ts';
-import { folderOf, isKustomizationFile } from './paths.ts';
-
-/** A mention in a file. Its range has offsets into the file. */
-export interface Location extends Mention {
-  readonly file: string;
-  readonly placed: PlacedDocument;
-}
+import { scalarAt } from './follow-path.ts';
+import { areCopies, type CopyFinder, joinPlaces, meantBy } from './join-places.ts';
+import { isLabel, type Location, leavesOf, type Mention, mentionsIn } from './mentions.ts';
+import { isSameNamespace, type Neighbourhood } from './neighbourhood.ts';
+import { isKustomizationFile } from './paths.ts';
 
 /** A name or a label, with every place that means the same. */
 export interface SharedWord {
@@ -25,8 +17,8 @@ export interface SharedWord {
   readonly definitions: readonly Location[];
   /** All places, with the definitions. */
   readonly places: readonly Location[];
-  /** True if the definitions are copies in several folders that are equally near. */
-  readonly isAmbiguous: boolean;
+  /** A use that can mean several copies of an object, which are equally near. */
+  readonly ambiguousUse: Location | undefined;
 }
 
 /** Finds the name or label at an offset of a file. */
@@ -38,21 +30,13 @@ export function wordAt(around: Neighbourhood, file: string, offset: number): Sha
   if (at === undefined || at.text === '' || at.subjects.length === 0) return undefined;
   const all = locationsOf(at.text, around);
   const candidates = all.filter((other) => other.isDefinition && isAlike(at, other));
-  const meant = meantBy(file, candidates, builds);
-  // A use may leave the kind or the namespace open, and its definition settles them.
+  const meant = meantBy(at, candidates, builds);
+  // A use may leave the kind open, and its definition settles it.
   const origin = at.isDefinition ? at : (meant.find(({ namespace }) => namespace === at.namespace) ?? meant[0] ?? at);
-  const linked = linkedTo(
-    file,
-    all.filter((other) => isAlike(origin, other)),
-    around,
-  );
-  const taken = new Set(linked.flatMap(({ isDefinition, namespace }) => (isDefinition ? [namespace] : [])));
-  const places = linked.filter(
-    ({ namespace }) => isLabel(at) || namespace === origin.namespace || !taken.has(namespace),
-  );
-  const isAmbiguous = areCopies(file, meant, builds);
-  const definitions = isAmbiguous ? meant : places.filter(({ isDefinition }) => isDefinition);
-  return { range: at.range, text: at.text, definitions, places, isAmbiguous };
+  const alike = all.filter((other) => isAlike({ ...origin, namespace: undefined }, other));
+  const { places, ambiguousUse } = joinPlaces(at, alike, createCopyFinder(around), builds);
+  const definitions = areCopies(file, meant, builds) ? meant : places.filter(({ isDefinition }) => isDefinition);
+  return { range: at.range, text: at.text, definitions, places, ambiguousUse };
 }
 
 /** All names and labels with this text. */
@@ -64,21 +48,28 @@ export function locationsOf(text: string, { files, builds }: Neighbourhood): rea
     .filter((location) => location.text === text);
 }
 
-/** False for the name of an object. */
-export const isLabel = ({ subjects }: Mention): boolean => subjects[0]?.endsWith('=') === true;
-
 /** True if two mentions can be of the same kind or label, in the same namespace. */
 export function isAlike(a: Mention, b: Mention): boolean {
   if (!isSameNamespace(a.namespace, b.namespace) || isLabel(a) !== isLabel(b)) return false;
   return a.subjects.some((one) => b.subjects.some((other) => one === other || one === '*' || other === '*'));
 }
 
+function createCopyFinder(around: Neighbourhood): CopyFinder {
+  const byName = new Map<string, readonly Location[]>();
+  return ({ root, path }) => {
+    const name = scalarAt(root, 'metadata', 'name');
+    if (name === undefined) return [];
+    const named = byName.get(name) ?? locationsOf(name, around);
+    byName.set(name, named);
+    return named.filter(({ isDefinition, subjects }) => isDefinition && subjects[0] === path[0]);
+  };
+}
+
 function locationsIn(file: string, placed: PlacedDocument, builds: Builds): readonly Location[] {
   const { document, start } = placed;
-  const [isKustomization, isPatch] = [isKustomizationFile(file), builds.isPatch(file)];
-  if (!document.isManifest && !isKustomization && !isPatch) return [];
-  if (mayBeOfChart(file) && document.text.includes('{{')) return [];
-  return leavesOf(document, isKustomization)
+  if (!isSearched(file, placed, builds)) return [];
+  const isPatch = builds.isPatch(file);
+  return leavesOf(document, isKustomizationFile(file))
     .flatMap((leaf) => mentionsIn(leaf, document.text))
     .map((mention) => ({
       ...mention,
@@ -89,60 +80,8 @@ function locationsIn(file: string, placed: PlacedDocument, builds: Builds): read
     }));
 }
 
-/** The places of a file, and of all files that a chain of uses and their definitions joins to it. */
-function linkedTo(start: string, places: readonly Location[], around: Neighbourhood): readonly Location[] {
-  const { builds } = around;
-  const definitions = places.filter(({ isDefinition }) => isDefinition);
-  // A Service often has the label itself, but looks for it on pods.
-  const ofPods = definitions.filter(
-    ({ path }) => /^(Pod|Kustomization)$/.test(path[0] ?? '') || path.includes('template'),
-  );
-  const targets = ofPods.length > 0 && ofPods.every(isLabel) ? ofPods : definitions;
-  const byFile = new Map<string, Location[]>();
-  for (const place of places) addTo(byFile, place.file, place);
-  const links = new Map<string, string[]>();
-  const link = (file: string, others: readonly { readonly file: string }[]): void => {
-    for (const other of new Set(others.map((each) => each.file))) {
-      addTo(links, file, other);
-      addTo(links, other, file);
-    }
-  };
-  for (const [file, own] of byFile) {
-    const meant = targets.length > 0 ? meantBy(file, targets, builds) : builds.nearest(file, places);
-    if (!areCopies(file, meant, builds)) link(file, meant);
-    const near = new Set(meant.map(ownerOf));
-    const selected = own.flatMap((place) => selectedBy(place, around));
-    link(
-      file,
-      selected.filter((other) => !near.has(manifestTitle(other))),
-    );
-  }
-  const reached = new Set([start]);
-  for (const file of reached) for (const other of links.get(file) ?? []) reached.add(other);
-  return places.filter(({ file }) => reached.has(file));
+/** True for manifests, kustomizations and patches, but not for templates. */
+export function isSearched(file: string, { document }: PlacedDocument, builds: Builds): boolean {
+  if (mayBeOfChart(file) && document.text.includes('{{')) return false;
+  return document.isManifest || isKustomizationFile(file) || builds.isPatch(file);
 }
-
-/** A selector with several labels may pass over nearer pods that have only this one. */
-function selectedBy(place: Location, around: Neighbourhood): readonly KnownManifest[] {
-  if (place.isDefinition || !isLabel(place) || followPath(place.root, 'spec', 'template') !== null) return [];
-  const labels = mergedPairs(place.parent).map((pair) => ({ key: keyText(pair), text: scalarAt(pair.value) ?? '' }));
-  const others = labels.filter(({ key }) => key !== place.path.at(-1));
-  if (others.length === 0) return [];
-  const selected = around.builds.nearest(place.file, around.workloadsWith([...others, ...labels], place.namespace));
-  return selected.length === 1 ? selected : [];
-}
-
-/** The nearest definitions. An object of the file itself hides its copies in other files. */
-function meantBy(file: string, definitions: readonly Location[], builds: Builds): readonly Location[] {
-  const own = new Set(definitions.filter((other) => other.file === file).map(ownerOf));
-  return builds.nearest(file, definitions).filter((other) => other.file === file || !own.has(ownerOf(other)));
-}
-
-/** True if one object is in several folders, and no kustomization joins them to the file. */
-function areCopies(file: string, definitions: readonly Location[], builds: Builds): boolean {
-  const loose = definitions.filter((other) => !builds.areTogether(file, other.file));
-  return new Set(loose.map((other) => folderOf(other.file) + ownerOf(other))).size > new Set(loose.map(ownerOf)).size;
-}
-
-const ownerOf = (place: Location): string =>
-  isLabel(place) ? `${place.path[0]} ${scalarAt(place.root, 'metadata', 'name')}` : `${place.subjects[0]}`;

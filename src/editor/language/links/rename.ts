@@ -5,8 +5,10 @@ import { resolved } from '../documents/nodes.ts';
 import { flowOf, quotedLike } from '../documents/stringify.ts';
 import { withLineEndsOf } from '../fixes/line-ends.ts';
 import { quote, shiftRange, type TextEdit, type Translate } from '../problem.ts';
-import { leavesOf } from './mentions.ts';
-import { isAlike, isLabel, type Location, locationsOf, type SharedWord } from './navigate.ts';
+import { scalarAt } from './follow-path.ts';
+import { meantBy } from './join-places.ts';
+import { isLabel, type Location, leavesOf } from './mentions.ts';
+import { isAlike, isSearched, locationsOf, type SharedWord } from './navigate.ts';
 import type { Neighbourhood } from './neighbourhood.ts';
 import { folderOf, isKustomizationFile, pathOfUri } from './paths.ts';
 
@@ -16,14 +18,8 @@ export type Renaming = { readonly edits: readonly TextEdit[] } | { readonly refu
 /** Writes a new string at all places of a word, and changes no other value. */
 export function rename(word: SharedWord, name: string, around: Neighbourhood, translate: Translate): Renaming {
   if (name === word.text) return { edits: [] };
-  if (word.isAmbiguous)
-    return { refusal: translate('Several folders define {0}. Rename it where it is defined.', quote(word.text)) };
-  if (isTaken(word, name, around)) return { refusal: translate('Another object is already called {0}.', quote(name)) };
-  const broken = word.places.find(({ placed }) => placed.document.yaml.errors.length > 0);
-  if (broken !== undefined)
-    return {
-      refusal: translate('Fix the YAML of {0} first, so that no use is missed.', baseName(pathOfUri(broken.file))),
-    };
+  const refusal = refusalOf(word, name, around, translate);
+  if (refusal !== undefined) return { refusal };
   const byDocument = new Map<PlacedDocument, Location[]>();
   for (const place of word.places) addTo(byDocument, place.placed, place);
   const edits = [...byDocument].map(([placed, places]) => editsIn(placed, places, name));
@@ -32,6 +28,65 @@ export function rename(word: SharedWord, name: string, around: Neighbourhood, tr
       refusal: translate('A YAML alias shares {0} with another field, which would change too.', quote(word.text)),
     };
   return { edits: edits.flatMap((each) => each ?? []) };
+}
+
+function refusalOf(word: SharedWord, name: string, around: Neighbourhood, translate: Translate): string | undefined {
+  const broken = brokenFileWith(word, around);
+  if (broken !== undefined)
+    return translate('Fix the YAML of {0} first, so that no use is missed.', baseName(pathOfUri(broken)));
+  if (word.ambiguousUse !== undefined)
+    return translate(
+      '{0} in {1} can mean several objects. Use Replace in Files, or list the files that belong together in a kustomization.',
+      quote(word.text),
+      shortPathOf(word.ambiguousUse),
+    );
+  const built = useOfBuiltName(word, around);
+  if (built !== undefined)
+    return translate(
+      '{0} calls this object {1}, with a prefix or suffix from kustomize. Use Replace in Files.',
+      shortPathOf(built),
+      quote(built.text),
+    );
+  return isTaken(word, name, around) ? translate('Another object is already called {0}.', quote(name)) : undefined;
+}
+
+const shortPathOf = ({ file }: Location): string => pathOfUri(file).split('/').filter(Boolean).slice(-2).join('/');
+
+/** A syntax error can hide a use from the tree, so the text is searched. Other copies of the app do not count. */
+function brokenFileWith({ text, places }: SharedWord, around: Neighbourhood): string | undefined {
+  const { files, builds } = around;
+  const edited = new Set(places.map(({ file }) => file));
+  const mayHideUse = (file: string, placed: PlacedDocument): boolean => {
+    const { yaml, header, text: source } = placed.document;
+    if ((yaml.errors.length === 0 && yaml.contents !== null) || !isSearched(file, placed, builds)) return false;
+    if (edited.has(file)) return source.includes(text);
+    if (!source.split(text.includes(':') ? /[^\w.:-]+/ : /[^\w.-]+/).includes(text)) return false;
+    const alike = locationsOf(text, around).filter(
+      (other) => other.file !== file && places.some((own) => isAlike(own, other)),
+    );
+    const definitions = alike.filter(({ isDefinition }) => isDefinition);
+    const meant = meantBy({ file, namespace: header.namespace }, definitions.length > 0 ? definitions : alike, builds);
+    return meant.some((other) => edited.has(other.file));
+  };
+  return files.find(([file, documents]) => documents.some((placed) => mayHideUse(file, placed)))?.[0];
+}
+
+/** An overlay may call an object by the name that `namePrefix` and `nameSuffix` give it. */
+function useOfBuiltName({ definitions }: SharedWord, around: Neighbourhood): Location | undefined {
+  const documents = new Map(around.files);
+  return definitions
+    .filter((own) => !isLabel(own))
+    .flatMap((own) => {
+      const names = new Map<string, string>([[own.file, own.text]]);
+      for (const outer of around.builds.of(own.file)) {
+        const root = documents.get(outer.file)?.at(-1)?.document.yaml.contents;
+        const inner = [...names].findLast(([file]) => around.builds.of(file).has(outer))?.[1];
+        names.set(outer.file, [scalarAt(root, 'namePrefix'), inner, scalarAt(root, 'nameSuffix')].join(''));
+      }
+      return [...new Set(names.values())]
+        .flatMap((name) => (name === own.text ? [] : locationsOf(name, around)))
+        .filter((use) => !use.isDefinition && isAlike(own, use) && around.builds.areTogether(own.file, use.file));
+    })[0];
 }
 
 function isTaken({ definitions }: SharedWord, name: string, around: Neighbourhood): boolean {
