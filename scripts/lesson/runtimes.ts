@@ -35,13 +35,16 @@ export async function addRuntimesOfLesson(program: Program, source: string): Pro
 }
 
 /**
- * True if a lesson names an image of Node.js, Python or PostgreSQL, or kills the cluster's process. A milestone runs the
- * project's Node.js program. `folder` is as for readLessonAt.
+ * True if a lesson names an image of Node.js, Python or PostgreSQL, has a Node.js program of its own, or kills the
+ * cluster's process. A milestone runs the project's Node.js program. `folder` is as for readLessonAt.
  */
 export async function needsRealTime(folder: string): Promise<boolean> {
   const source = path.resolve(lessonsFolder, folder);
   const image = /(?:^FROM |\bimage[:=] ?)(?:node|python|postgres)\b/m;
-  if (killsTheCluster(source) || readManifestsAndDockerfiles(source).some((text) => image.test(text))) return true;
+  // Virtual time takes a sleeping Node.js program for a server that waits, but a lesson's own may wait for a timer.
+  const ownProgram = /\b(?:command|args):\s*[-[]\s*["']?node\b|\bset(?:Interval|Timeout)\(/;
+  const runsProgram = (text: string): boolean => image.test(text) || ownProgram.test(text);
+  if (killsTheCluster(source) || readManifestsAndDockerfiles(source).some(runsProgram)) return true;
   return Boolean((await readLessonAt(source, 'en')).milestone);
 }
 
