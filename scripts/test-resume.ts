@@ -38,7 +38,9 @@ export async function runParts(parts: readonly Part[], options: RunOptions): Pro
       continue;
     }
     rmSync(file, { force: true });
+    const startMs = performance.now();
     const tally = await run().catch((error: unknown) => failure(`${name}: ${String(error)}`));
+    log(`${name} took ${Math.round((performance.now() - startMs) / 1000)} s`);
     tallies.push(tally);
     if (tally.failures.length > 0 || tally.passed === 0) continue;
     if (options.readFingerprints()(part) === fingerprint) writeFileSync(file, JSON.stringify({ fingerprint, tally }));
