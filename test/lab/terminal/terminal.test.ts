@@ -60,8 +60,8 @@ describe("The lab's terminal", () => {
     const hint = 'hint: this shell separates folders with /, not with \\. Try this instead:';
     for (const line of ['cat k8s\\b.yaml | cat > .\\copy', 'cp .\\k8s\\b.yaml k8s\\c.yaml', "cat 'k8s\\b.yaml'"])
       expect((await type(line)).split('\n')).toContain(`${hint} ${line.replaceAll('\\', '/')}`);
-    expect(await type(String.raw`echo k8s\b.yaml; ls k8s/b\.yaml; \ls k8s; grep -c '.\w' k8s/b.yaml`)).toBe(
-      'k8sb.yaml\nk8s/b.yaml\nb.yaml\n0\n',
+    expect(await type(String.raw`echo k8s\b.yaml; ls k8s/b\.yaml; \ls k8s; grep -c '.\w' k8s/b.yaml`)).toMatch(
+      /^k8sb.yaml\nk8s\/b.yaml\nb.yaml\n0\n.*$/, // the prompt may have come too
     );
     await terminal.run('rm -r k8s');
   });
