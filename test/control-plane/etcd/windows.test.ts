@@ -15,7 +15,7 @@ vi.mock('node:fs/promises', async (original) => {
   const real = await original<typeof import('node:fs/promises')>();
   const refuse = (code: string, call: string) =>
     Promise.reject(Object.assign(new Error(`${code}: operation not permitted, ${call}`), { code, syscall: call }));
-  const changed = {
+  return {
     ...real,
     async open(name: string, flags: string, mode: number) {
       if ((await real.stat(name).catch(() => undefined))?.isDirectory()) return refuse('EPERM', 'open');
@@ -28,7 +28,6 @@ vi.mock('node:fs/promises', async (original) => {
       return code === undefined ? real.rename(from, to) : refuse(code, 'rename');
     },
   };
-  return { ...changed, default: changed };
 });
 
 let folder: string;

@@ -1,16 +1,16 @@
-import fs from 'node:fs/promises';
+import * as fs from 'node:fs/promises';
 import { retryWhileBusy } from './busy-files.ts';
 
 /* The functions of node:fs/promises for the lab's own files. Each outlasts a program that holds its file. */
 
-export const mkdir = retrying('mkdir');
-export const mkdtemp = retrying('mkdtemp');
-export const readdir = retrying('readdir');
-export const readFile = retrying('readFile');
-export const realpath = retrying('realpath');
-export const rm = retrying('rm');
-export const stat = retrying('stat');
-export const writeFile = retrying('writeFile');
+export const mkdir = retrying(fs.mkdir);
+export const mkdtemp = retrying(fs.mkdtemp);
+export const readdir = retrying(fs.readdir);
+export const readFile = retrying(fs.readFile);
+export const realpath = retrying(fs.realpath);
+export const rm = retrying(fs.rm);
+export const stat = retrying(fs.stat);
+export const writeFile = retrying(fs.writeFile);
 
 /** Also retries the handle's calls that do nothing if they fail. */
 export async function open(...args: Parameters<typeof fs.open>): Promise<fs.FileHandle> {
@@ -22,8 +22,6 @@ export async function open(...args: Parameters<typeof fs.open>): Promise<fs.File
   return handle;
 }
 
-function retrying<Name extends keyof typeof fs>(name: Name): (typeof fs)[Name] {
-  const call = (...args: unknown[]): Promise<unknown> =>
-    retryWhileBusy(() => (fs[name] as (...given: unknown[]) => Promise<unknown>)(...args));
-  return call as (typeof fs)[Name];
+function retrying<Call extends (...args: never[]) => Promise<unknown>>(call: Call): Call {
+  return ((...args) => retryWhileBusy(() => call(...args))) as Call;
 }
