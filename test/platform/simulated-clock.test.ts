@@ -1,4 +1,5 @@
 import { getEventListeners } from 'node:events';
+import { createSimulatedClock } from '../../src/platform/simulated/clock.ts';
 import { describe, expect, it } from 'vitest';
 import { createSimulatedWorld } from '../../src/platform/simulated/index.ts';
 
@@ -45,4 +46,13 @@ describe('A simulated clock', () => {
     await clock.advanceUntil(() => runs === 2, 10);
     expect([runs, clock.pendingCount]).toEqual([2, 1]);
   });
+});
+
+it('moves on for a delay that is too small to change a date', async () => {
+  const clock = createSimulatedClock(Date.UTC(2027, 0));
+  const startMs = clock.nowMs();
+  let firedMs = 0;
+  clock.schedule(0.00005, () => (firedMs = clock.nowMs()));
+  await clock.advance(1);
+  expect(firedMs).toBeGreaterThan(startMs);
 });

@@ -2,6 +2,9 @@ import { type Disposable, Heap } from '../../base/index.ts';
 import type { Clock } from '../world.ts';
 import { sleepOn } from '../sleep.ts';
 
+/** Added to a date, a shorter delay may be rounded away. A timer that waits for its remaining time would then spin. */
+const delayMsMin = 0.001;
+
 class Timer implements Disposable {
   /** Undefined after it has run or was cancelled. */
   private run: (() => void) | undefined;
@@ -105,7 +108,7 @@ export function createSimulatedClock(startMs: number, untilIdle: () => Promise<v
     nowMs: () => now + jumpedMs,
     elapsedMs: () => now,
     schedule(delayMs, run) {
-      const dueMs = now + Math.max(0, delayMs);
+      const dueMs = delayMs > 0 ? now + Math.max(delayMs, delayMsMin) : now;
       const timer = new Timer(run, pending);
       if (byTime.get(dueMs)?.timers.push(timer) === undefined) {
         const moment = { dueMs, timers: [timer], taken: 0, turnLength: 0 };
