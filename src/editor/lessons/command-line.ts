@@ -1,14 +1,7 @@
 // What a typed line tells about its end. The subcommand decides, because kubectl may have an alias.
 
-/** Commands that run until the learner ends them. */
-const endless: readonly RegExp[] = [
-  /^watch /,
-  /^\S+ (?:-\S+ (?:[^\s-]\S* )?)*(?:port-forward|proxy|attach) /,
-  / (?:get|events) (?:\S+ )*?(?:-A?wA?(?:[lno]\S*)?|--watch(?:-only)?)(?:=true)? /,
-  / logs (?:\S+ )*?(?:-p?fp?|--follow)(?:=true)? /,
-  // A prompt, such as `exec -it web -- sh`. A program with arguments, such as `ls /data`, usually ends by itself.
-  / (?:exec|run|debug) (?:(?!-- )\S+ )*?(?:-i?ti?|--tty)(?:=true)? (?:(?!-- )\S+ )*(?:-- \S+ |-- \S*sh (?:(?:-[il]+|--login) )+)?$/,
-];
+/** A prompt, such as that of `exec -it web -- sh`. A program with arguments, such as `ls /data`, usually ends by itself. */
+const prompt = /^(?:\S*|\S*sh(?: -[il]+| --login)+)$/;
 
 /** True if the line's exit code may be that of a kubectl command, such as `kubectl get`. */
 export function endsWithCommand(line: string, command: string): boolean {
@@ -17,8 +10,27 @@ export function endsWithCommand(line: string, command: string): boolean {
 
 /** True if the line's last command does not end by itself, such as `kubectl get pods -w`. */
 export function isEndless(line: string): boolean {
-  const command = `${lastWordsOf(line).join(' ')} `;
-  return endless.some((pattern) => pattern.test(command));
+  const words = lastWordsOf(line);
+  const end = words.includes('--') ? words.indexOf('--') : words.length;
+  const hasTerminal = hasFlagAfter(words.slice(0, end), ['exec', 'run', 'debug'], /^(?:-i?ti?|--tty)(?:=true)?$/);
+  return (
+    words[0] === 'watch' ||
+    hasSubcommand(words, ['port-forward', 'proxy', 'attach']) ||
+    hasFlagAfter(words, ['get', 'events'], /^(?:-A?wA?(?:[lno].*)?|--watch(?:-only)?)(?:=true)?$/) ||
+    hasFlagAfter(words, ['logs'], /^(?:-p?fp?|--follow)(?:=true)?$/) ||
+    (hasTerminal && prompt.test(words.slice(end + 1).join(' ')))
+  );
+}
+
+/** Only flags and their values may stand between the program and its subcommand. */
+function hasSubcommand([, ...args]: readonly string[], names: readonly string[]): boolean {
+  const isOfFlag = (at: number): boolean => [args[at], args[at - 1]].some((word) => word?.startsWith('-'));
+  return names.includes(args.find((word, at) => names.includes(word) || !isOfFlag(at)) ?? '');
+}
+
+function hasFlagAfter(words: readonly string[], subcommands: readonly string[], flag: RegExp): boolean {
+  const at = words.findIndex((word) => subcommands.includes(word));
+  return at > 0 && words.slice(at + 1).some((word) => flag.test(word));
 }
 
 /** In a pipeline or a list, the shell reports only the last command's exit code. Quoted strings become `_`. */

@@ -132,3 +132,7 @@ it('tells an endless command by its subcommand and flags, not by the names in it
   const endless = ['k get pods -wo wide', 'k exec -it web -- bash -l', 'k -n shop port-forward web 80'];
   expect([...endless, 'k logs proxy', 'k exec -it web -- ls -l'].filter(isEndless)).toEqual(endless);
 });
+
+it('reads a line of 100,000 words without backtracking', () => {
+  expect(isEndless(`k exec ${'run -t '.repeat(50_000)}-- ls /data`)).toBe(false);
+});
