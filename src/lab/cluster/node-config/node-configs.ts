@@ -7,6 +7,7 @@ import { credentialsPart } from './credentials/index.ts';
 import { etcdPart } from './etcd/part.ts';
 import { kubeletPart } from './kubelet/part.ts';
 import { type MachineAccess, OpenedNode } from './opened-node.ts';
+import { osPart } from './os/part.ts';
 import type { ClusterAccess, NodeConfigPart } from './types.ts';
 
 /** How long a start waits for a broken cluster, and for one that only seems slow, in real time. */
@@ -32,7 +33,7 @@ export class NodeConfigs {
     this.changedFile = changedFile;
     this.changed = new Set(changed);
     this.savedText = changed.join('\n');
-    this.parts = [kubeletPart, credentialsPart(cluster), componentsPart(cluster), etcdPart(cluster)];
+    this.parts = [osPart(), kubeletPart, credentialsPart(cluster), componentsPart(cluster), etcdPart(cluster)];
   }
 
   open(name: string): Promise<OpenedNode> {

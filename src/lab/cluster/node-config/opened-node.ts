@@ -8,6 +8,7 @@ import { backupsFolder, DefaultFiles } from './default-files.ts';
 import { deleteKubeletFaults } from './kubelet/kubelet-faults.ts';
 import { KubeletUnit } from './kubelet/kubelet-unit.ts';
 import { unitPaths } from './kubelet/unit-file.ts';
+import { NodeOs } from './os/node-os.ts';
 import { StaticPodSource } from './static-pod-source.ts';
 import type { ClusterAccess, ConfiguredNode, KubeletControl, NodeConfigPart, NodeFile, NodeIdentity } from './types.ts';
 
@@ -50,6 +51,7 @@ export class OpenedNode implements ConfiguredNode, Disposable {
   commands: ReadonlyMap<string, Program> = new Map();
   /** Of its NodeConfig. A repair renews it, because kubectl delete waits until the uid is gone. */
   metadata: NodeConfig['metadata'];
+  os!: NodeOs;
   staticPods!: StaticPodSource;
   private readonly around: Surroundings;
   private readonly defaults: DefaultFiles;
@@ -120,6 +122,8 @@ export class OpenedNode implements ConfiguredNode, Disposable {
     this.staticPods = new StaticPodSource(this, await loading, builtIn, () => machines.showStaticPods(this.name));
     if (this.defaults.areWritten) await this.renew();
     else this.defaults.writeMissing(await this.defaultFiles());
+    const added = parts.filter(({ addedWith }) => addedWith !== undefined && !this.defaults.has(addedWith));
+    if (added.length > 0) this.defaults.writeMissing(await this.defaultFiles(added));
     this.programs = new Map(parts.flatMap((part) => [...(part.programs?.(this) ?? [])]));
     this.commands = new Map(parts.flatMap((part) => [...(part.commands?.(this) ?? [])]));
     this.watch = this.disk.watch((file) => {
@@ -133,6 +137,7 @@ export class OpenedNode implements ConfiguredNode, Disposable {
   attach(machine: BootedMachine): void {
     const { cluster, machines, parts } = this.around;
     this.staticPods.resetBuiltIn();
+    this.os = new NodeOs(this.name, this.files);
     const unit = new KubeletUnit(cluster, this, machine, this.staticPods, () => machines.showStaticPods(this.name));
     this.runningUnit = unit;
     machine.parts.add(toDisposable(() => this.runningUnit === unit && (this.runningUnit = undefined)));

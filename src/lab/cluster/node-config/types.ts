@@ -10,6 +10,7 @@ import type { ClusterSpec } from '../cluster-spec.ts';
 import type { ControlPlanes } from '../control-planes/index.ts';
 import type { Keyring } from '../keyring.ts';
 import type { restoreObjects } from '../restore/restore-objects.ts';
+import type { NodeOs } from './os/node-os.ts';
 
 /** The parts of a running cluster that the nodes' files act on. */
 export interface ClusterAccess {
@@ -50,6 +51,8 @@ export interface ConfiguredNode extends NodeIdentity {
   /** The disk, as root. A program writes through its own process instead, which records untrusted writers. */
   readonly files: FileSystem;
   readonly kubelet: KubeletControl;
+  /** Swap, kernel settings and services. Each boot makes a new one. */
+  readonly os: NodeOs;
   /** True if the file has the content that the lab gave it. */
   isDefault(path: string): boolean;
   /** Ends a built-in component, as `crictl stop` does. The kubelet then runs its manifest. */
@@ -86,6 +89,8 @@ export interface NodeConfigPart {
   files?(node: NodeIdentity): readonly NodeFile[] | Promise<readonly NodeFile[]>;
   /** If true, its unchanged files are brought up to date whenever the node is opened. */
   readonly renewable?: true;
+  /** One of its paths. A node from an earlier version, whose defaults lack this path, gets the part's files. */
+  readonly addedWith?: string;
   /** Programs for the node's containers, by their name in an image. */
   programs?(node: ConfiguredNode): ReadonlyMap<string, Program>;
   /** Programs for the node's shell. */

@@ -1,0 +1,8 @@
+import type { NodeConfigPart } from '../types.ts';
+import { emptyMachineFiles, preparedMachineFiles } from './default-files.ts';
+
+/** The files of a node's operating system. While `isEmpty` is true for a node, a new or repaired one is not set up for kubeadm. */
+export const osPart = (isEmpty: (nodeName: string) => boolean = () => false): NodeConfigPart => ({
+  files: ({ name }) => (isEmpty(name) ? emptyMachineFiles : preparedMachineFiles),
+  addedWith: '/etc/fstab',
+});
