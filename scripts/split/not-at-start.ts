@@ -13,7 +13,7 @@ const byFolder: Readonly<Record<string, string>> = {
   'src/control-plane/controllers/deployment': 'sync write-replica-sets',
   'src/control-plane/controllers/ingress': 'gateway-routes ingress-routes ingress-site nginx-objects',
   'src/formats': 'tar template/ yaml/parser yaml/read yaml/scan yaml/write',
-  'src/images': 'agnhost/ apps/demo-servers apps/grpc-health-server nginx/ nodejs/',
+  'src/images': 'add-ons/ agnhost/ apps/demo-servers apps/grpc-health-server nginx/ nodejs/',
   'src/kubernetes': 'cel/',
   'src/kubernetes/api':
     'autoscaling/metrics-validation autoscaling/v1-metrics certificates/parse-certificate-request resource/device.ts resource/request-policy-validation',

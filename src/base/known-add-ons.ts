@@ -18,13 +18,6 @@ Its address is 127.0.0.1. 'kubectl describe ingress' names the port if that is n
 
 const knownAddOns: readonly AddOn[] = [
   {
-    name: 'ingress-nginx',
-    images:
-      /(?:^|\/)ingress-nginx\/controller(?:-chroot)?$|(?:bitnami\w*|rancher|-controller)\/nginx-ingress-controller$/,
-    builtIn: 'ingress-nginx',
-    advice: ingressAdvice,
-  },
-  {
     name: 'an ingress controller',
     images:
       /(?:^|\/)(?:nginx\/nginx-ingress|haproxytech\/kubernetes-ingress|jcmoraisjr\/haproxy-ingress|kong\/kubernetes-ingress-controller|(?:projectcontour|bitnami\w*)\/contour)$|^(?:docker\.io\/(?:library\/)?)?traefik$/,
@@ -32,41 +25,8 @@ const knownAddOns: readonly AddOn[] = [
     advice: ingressAdvice,
   },
   {
-    name: 'MetalLB',
-    images: /(?:^|\/)(?:metallb\/|bitnami\w*\/metallb-)(?:controller|speaker)$/,
-    groups: ['metallb.io'],
-    builtIn: 'LoadBalancer',
-    advice: `Skip its IPAddressPool and L2Advertisement too.
-Each Service of type LoadBalancer gets the address 127.0.0.1. Use that where your book has an address of the pool.`,
-  },
-  {
-    name: 'metrics-server',
-    images: /(?:k8s(?:\.gcr)?\.io|google.containers|bitnami\w*)\/(?:metrics-server\/)?metrics-server(?:-amd64)?$/,
-    builtIn: 'metrics-server',
-    advice: "Go on with 'kubectl top nodes' and 'kubectl top pods'. Autoscalers work too.",
-  },
-  {
-    name: 'Argo CD',
-    images: /(?:^|\/)(?:argoproj\/argocd|bitnami\w*\/argo-cd)$/,
-    builtIn: 'Argo CD',
-    advice: `Switch it on with: kubectl create namespace argocd
-It has no web page and no password. Apply an Application whose repoURL is the path of a git repository on this computer.
-Run 'git config drydock.shared true' in that repository, and watch with: kubectl get applications -n argocd`,
-  },
-  {
-    name: 'the Prometheus Operator (kube-prometheus-stack)',
-    images: /(?:^|\/)(?:prometheus-operator|coreos|bitnami\w*)\/prometheus-operator$/,
-    groups: ['monitoring.coreos.com'],
-    builtIn: 'Prometheus',
-    advice: `In VS Code, run "Drydock: Open Dashboard" and click "Install Prometheus". The dashboards take the place of Grafana.
-Prometheus, node-exporter and kube-state-metrics then run in the namespace monitoring.
-There is no ServiceMonitor: give a pod the annotations prometheus.io/scrape and prometheus.io/port.`,
-  },
-  {
     name: 'a network plugin',
-    images:
-      /(?:^|\/)(?:tigera\/operator|calico\/node|(?:flannel|flannel-io|coreos)\/flannel|cilium\/cilium|weaveworks\/weave-kube)$/,
-    groups: ['operator.tigera.io'],
+    images: /(?:^|\/)(?:cilium\/cilium|weaveworks\/weave-kube)$/,
     builtIn: 'CNI',
     advice: 'Pods reach each other already, and NetworkPolicies work.',
   },

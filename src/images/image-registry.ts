@@ -1,5 +1,6 @@
 import { placeholderPrefix } from '../base/index.ts';
 import { ImageError, type ImageReference, parseImageReference } from '../formats/index.ts';
+import type { AddOnImage } from './add-ons/add-on-image.ts';
 import { type ImageFamily, openFamily } from './family.ts';
 import { type Image, type ImageSpec, buildImage } from './image.ts';
 import { notFoundText } from './not-found.ts';
@@ -32,6 +33,8 @@ export interface Catalog {
   readonly openToPush?: readonly string[];
   /** The image for a name that follows `placeholderPrefix`. */
   readonly placeholder?: (name: string) => Pick<ImageSpec, 'config' | 'layers'>;
+  /** Finds an add-on's repository. Any version and any digest can be pulled from it, and users may push to it. */
+  readonly addOn?: (repository: string) => AddOnImage | undefined;
   readonly families: readonly ImageFamily[];
   readonly images: readonly ImageSpec[];
 }
@@ -49,7 +52,14 @@ export function createRegistry(catalog: Catalog): ImageRegistry {
   };
 }
 
-function readCatalog({ listed, mirrors = {}, openToPush = [], placeholder, families, images }: Catalog): ImageRegistry {
+/** Add-ons release often, so their tags are not listed. Undefined for a tag that is no version. */
+function buildAddOnImage({ newest, image }: AddOnImage, { tag = 'latest' }: ImageReference): Image | undefined {
+  const version = /^(?:latest|stable|main|master)$/.test(tag) ? newest : tag;
+  return /^v?\d+(?:\.\d+){0,3}(?:-|$)/.test(version) ? buildImage(image(version)) : undefined;
+}
+
+function readCatalog(catalog: Catalog): ImageRegistry {
+  const { listed, mirrors = {}, openToPush = [], placeholder, families, images } = catalog;
   const open = new Map(
     families.map((family) => [parseImageReference(family.repository).repository, openFamily(family)]),
   );
@@ -111,10 +121,11 @@ function readCatalog({ listed, mirrors = {}, openToPush = [], placeholder, famil
       const original = originalOf(reference) ?? reference;
       const image = find(reference) ?? find(original);
       if (image !== undefined) return image;
-      throw new ImageError(
-        'NotFound',
-        notFoundText({ ...original, name: reference.name }, this.repositories(), [...shown]),
-      );
+      const addOn = catalog.addOn?.(original.repository);
+      const addOnImage = addOn && buildAddOnImage(addOn, original);
+      if (addOnImage !== undefined) return addOnImage;
+      const repositories = addOn ? new Map([[original.repository, listTags([addOn.newest])]]) : this.repositories();
+      throw new ImageError('NotFound', notFoundText({ ...original, name: reference.name }, repositories, [...shown]));
     },
     repositories() {
       const repositories = new Map<string, TagList>();

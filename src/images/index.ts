@@ -1,3 +1,4 @@
+export { findAddOnProgram } from './add-ons/programs.ts';
 export { commandsIn, gnuLayer } from './catalog/base-layers.ts';
 export { catalog } from './catalog/catalog.ts';
 export { nameOfFormerDigest } from './former-digests.ts';

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { StatusError } from '../../src/kubernetes/api/index.ts';
-import type { ApiServer } from '../../src/control-plane/apiserver/index.ts';
-import { type ByteDuplex, decodeText, encodeText } from '../../src/base/index.ts';
+import { encodeText } from '../../src/base/index.ts';
+import { serveApi, simulatedOutbound } from './simulated-https.ts';
+import type { ClusterSpec } from '../../src/lab/cluster/index.ts';
 import { readText } from '../nodes/containers/lab.ts';
 import { testCertificates } from '../control-plane/apiserver/http/harness.ts';
+import { newTestCertificate } from '../control-plane/apiserver/http/outbound/tls-server.ts';
 import { startConformanceCluster } from '../conformance/cluster.ts';
 import { openScriptShell } from '../control-plane/controllers/script-shell.ts';
 
@@ -11,11 +12,19 @@ export const stack = readFileSync(new URL('../../media/monitoring/stack.yaml', i
 
 export type MonitoringLab = Awaited<ReturnType<typeof startMonitoringLab>>;
 
-/** A cluster of two nodes in virtual time, whose pods can list and watch objects. */
-export async function startMonitoringLab() {
+/** A cluster of two nodes in virtual time, whose pods reach the API server, and can be called by it. */
+export async function startMonitoringLab(more: Partial<ClusterSpec> = {}) {
   const { authority, server } = await testCertificates();
   const apiPort = 6443;
-  const spec = { systemPods: true, authorityPem: authority.certificatePem, apiPort: () => apiPort };
+  const frontProxy = await newTestCertificate(['front-proxy-client']);
+  const spec: Partial<ClusterSpec> = {
+    systemPods: true,
+    authorityPem: authority.certificatePem,
+    frontProxyCa: frontProxy.certificatePem,
+    apiPort: () => apiPort,
+    outbound: (dialer) => simulatedOutbound(() => fixture.world, dialer, frontProxy),
+    ...more,
+  };
   const fixture = await startConformanceCluster(2, undefined, spec);
   const { world, cluster } = fixture;
   const side = { identity: server };
@@ -31,7 +40,7 @@ export async function startMonitoringLab() {
   async function ask(url: string, token?: string, method = 'GET'): Promise<readonly [number, string]> {
     const { protocol, hostname, port, pathname, search } = new URL(url);
     const exchange = async () => {
-      const plain = await cluster.network.dial(hostname, Number(port));
+      const plain = await cluster.network.dial(hostname, Number(port || (protocol === 'https:' ? 443 : 80)));
       const { reader, writer } = protocol === 'https:' ? await world.tls.connect(plain) : plain;
       const login = token === undefined ? '' : `Authorization: Bearer ${token}\r\n`;
       await writer.write(encodeText(`${method} ${pathname}${search} HTTP/1.0\r\n${login}\r\n`));
@@ -67,38 +76,4 @@ export async function startMonitoringLab() {
       await fixture.stop();
     },
   };
-}
-
-/** Serves one list or watch. The real HTTP server would need real time. */
-async function serveApi(apiServer: ApiServer, { reader, writer }: ByteDuplex): Promise<void> {
-  const head = decodeText((await reader.read()) ?? new Uint8Array());
-  const { pathname, searchParams } = new URL(head.split(' ')[1] ?? '', 'https://api');
-  const verdict = await apiServer.authenticateToken(/Bearer (\S+)/.exec(head)?.[1] ?? '');
-  if (!verdict.done) throw new Error(verdict.message);
-  const send = (text: string) => void writer.write(encodeText(text)).catch(() => undefined);
-  const answer = (status: string, body: string) => {
-    send(`HTTP/1.1 ${status}\r\nContent-Type: text/plain\r\n\r\n${body}`);
-    writer.end();
-  };
-  if (pathname === '/metrics')
-    return answer(
-      apiServer.authorize(verdict.user, { verb: 'get', path: pathname }).allowed ? '200 OK' : '403 Forbidden',
-      '',
-    );
-  const [, group = '', version = '', namespace = '', resource = ''] =
-    /^\/api(?:s\/([^/]+))?\/(\w+)(?:\/namespaces\/([^/]+))?\/(\w+)$/.exec(pathname) ?? [];
-  const { watch, timeoutSeconds: _, limit, ...query } = Object.fromEntries(searchParams);
-  const request = { group, version, resource, namespace, query: { ...query, ...(limit && { limit: Number(limit) }) } };
-  const transport = apiServer.transportFor(verdict.user);
-  if (watch === undefined)
-    return transport.request({ ...request, verb: 'list' }).then(
-      (list) => answer('200 OK', JSON.stringify(list)),
-      (error) => answer('403 Forbidden', JSON.stringify(error instanceof StatusError ? error.status : error)),
-    );
-  send('HTTP/1.1 200 OK\r\n\r\n');
-  const watching = transport.watch(request, {
-    onEvents: (events) => send(events.map((event) => `${JSON.stringify(event)}\n`).join('')),
-    onClose: () => writer.end(),
-  });
-  await reader.read().finally(() => watching.dispose());
 }

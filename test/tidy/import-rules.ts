@@ -38,7 +38,7 @@ const parts: Readonly<Record<string, string>> = {
   'control-plane/etcd': 'platform',
   'control-plane/scheduler': 'api client platform',
   linux: 'messages platform',
-  images: 'linux template api messages platform',
+  images: 'linux template api client messages platform',
   'nodes/containers': 'linux images network platform template',
   'nodes/kubelet': 'linux images containers network api client platform',
   'nodes/network': 'linux api client platform',

@@ -1,3 +1,4 @@
+import { findAddOnImage } from '../add-ons/images.ts';
 import type { Catalog } from '../image-registry.ts';
 import { words } from '../../linux/lib/index.ts';
 import { account, centosAccounts } from './accounts.ts';
@@ -47,6 +48,7 @@ export const catalog: Catalog = {
     config: { entrypoint: ['/placeholder', name] },
     layers: [busyboxLayer, { '/placeholder': { program: 'named-placeholder' } }],
   }),
+  addOn: (repository) => findAddOnImage(repository),
   families: [
     nginxFamily,
     unprivilegedNginxFamily,

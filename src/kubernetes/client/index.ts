@@ -9,6 +9,7 @@ export * from './kubelet-connection.ts';
 export * from './leader-election.ts';
 export * from './reflector.ts';
 export * from './http-request.ts';
+export * from './http-response.ts';
 export * from './transport.ts';
 export * from './workers.ts';
 export * from './workqueue.ts';

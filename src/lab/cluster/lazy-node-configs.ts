@@ -2,6 +2,7 @@ import { decodeText } from '../../base/index.ts';
 import type { Program } from '../../linux/kernel/index.ts';
 import { lazyProgram } from '../../linux/lib/index.ts';
 import type { StaticPod } from '../../nodes/kubelet/index.ts';
+import { findControllerProgram } from './add-ons/programs.ts';
 import type { ConfigHooks } from './boot-machine.ts';
 import { componentNames } from './control-planes/index.ts';
 import type { ClusterAccess } from './node-config/types.ts';
@@ -76,7 +77,7 @@ export class LazyNodeConfigs {
 
   hooksOf(node: string): ConfigHooks {
     return {
-      clusterProgram: (name) => this.program(node, name),
+      clusterProgram: (name) => this.program(node, name) ?? findControllerProgram(name, this.cluster),
       hooks: {
         beforeHostPath: (path) => this.beforeHostPath(node, path),
         onFilePodsChanged: () => void this.get(node)?.staticPods.readStates(),

@@ -1,18 +1,14 @@
-import {
-  isJsonObject,
-  type KubernetesObject,
-  newStatusError,
-  StatusError,
-  type StatusReason,
-} from '../../../kubernetes/api/index.ts';
+import { type KubernetesObject, newStatusError, StatusError } from '../../../kubernetes/api/index.ts';
 import { createDeferred, type Deferred, type Disposable, messageOf, toDisposable } from '../../../base/index.ts';
 import {
   type ApiRequest,
   methodOf,
   clusterAheadMs,
   clusterTimeHeader,
+  parseOrText,
   parseWarnings,
   requestPath,
+  toStatusError,
   type Transport,
   type WatchEvent,
   type WatchSink,
@@ -201,38 +197,7 @@ function asStatusError(error: unknown): StatusError {
   return error instanceof StatusError ? error : unavailable(messageOf(error));
 }
 
-function toStatusError(code: number, answer: unknown): StatusError {
-  const fields = isJsonObject(answer) ? answer : undefined;
-  if (fields?.['kind'] !== 'Status')
-    return newStatusError(
-      code,
-      reasonsByCode[code] ?? 'InternalError',
-      [answer, fields?.['error']].find((text): text is string => typeof text === 'string' && text !== '') ??
-        `the server answered ${code}`,
-    );
-  return new StatusError({
-    ...(fields as ConstructorParameters<typeof StatusError>[0]),
-    code: typeof fields['code'] === 'number' ? fields['code'] : code,
-  });
-}
-
-const reasonsByCode: Readonly<Record<number, StatusReason>> = {
-  401: 'Unauthorized',
-  403: 'Forbidden',
-  404: 'NotFound',
-  410: 'Expired',
-  429: 'TooManyRequests',
-  503: 'ServiceUnavailable',
-};
 const unavailable = (message: string) => newStatusError(503, 'ServiceUnavailable', message);
-
-function parseOrText(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return text;
-  }
-}
 
 /** Headers can't have other characters. Whoever shows the command decodes it again. */
 const inAscii = (text: string) => encodeURI(text).replaceAll('%20', ' ');

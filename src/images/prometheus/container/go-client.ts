@@ -1,5 +1,5 @@
 // Requests with the errors of Go's net/http.
-import { connectFailure, messageOf } from '../../../base/index.ts';
+import { connectFailure, encodeText, messageOf } from '../../../base/index.ts';
 import { NetworkError } from '../../../linux/kernel/net/index.ts';
 import type { ClientTls, GetRequest, GetResponse, Host } from '../index.ts';
 import { type TlsConnection, TlsError } from '../../../platform/index.ts';
@@ -33,7 +33,8 @@ export function createGet(process: Process): Host['get'] {
       if (!/^https?$/.test(url.scheme)) throw new Error(`unsupported protocol scheme "${url.scheme}"`);
       return await get(process, url, request, url.scheme === 'https' ? sideFor(request.tls, url.host) : undefined);
     } catch (error) {
-      throw new Error(`Get "${request.url}": ${goError(error, process, url)}`);
+      const { method = 'GET' } = request;
+      throw new Error(`${method[0]}${method.slice(1).toLowerCase()} "${request.url}": ${goError(error, process, url)}`);
     }
   };
 }
@@ -41,7 +42,7 @@ export function createGet(process: Process): Host['get'] {
 async function get(
   process: Process,
   url: HttpUrl,
-  { headers, signal }: GetRequest,
+  { method = 'GET', body: content, headers, signal }: GetRequest,
   tls: ClientRequest['tls'],
 ): Promise<GetResponse> {
   let close: (() => void) | undefined;
@@ -57,11 +58,14 @@ async function get(
       process.block(waiting).then(resolve, reject);
       if (signal.aborted) onAbort();
     });
+  const bytes = content === undefined ? undefined : encodeText(content);
+  const length = bytes === undefined ? [] : [['Content-Length', `${bytes.length}`] as const];
   const { status, head, body } = await untilAborted(
     sendRequest(process, {
       ...url,
-      method: 'GET',
-      headers: [['Host', hostOf(url)], ...headers, ['Connection', 'close']],
+      method,
+      body: bytes,
+      headers: [['Host', hostOf(url)], ...headers, ...length, ['Connection', 'close']],
       tls,
       onConnected(closeIt) {
         close = closeIt;

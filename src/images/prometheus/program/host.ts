@@ -35,6 +35,9 @@ export interface Host {
 }
 
 export interface GetRequest {
+  /** Default: GET. */
+  readonly method?: string;
+  readonly body?: string;
   readonly url: string;
   readonly headers: readonly (readonly [string, string])[];
   readonly tls: ClientTls;

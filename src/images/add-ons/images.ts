@@ -1,0 +1,20 @@
+import { parseImageReference } from '../../formats/index.ts';
+import { words } from '../../linux/lib/index.ts';
+import type { AddOnImage } from './add-on-image.ts';
+import { metricsServerImages } from './metrics-server/images.ts';
+
+// biome-ignore format: one add-on in each line
+const addOnImages: readonly AddOnImage[] = [
+  ...metricsServerImages,
+];
+
+const byRepository = new Map(
+  addOnImages.flatMap((image) =>
+    words(image.repositories).map((name) => [parseImageReference(name).repository, image] as const),
+  ),
+);
+
+/** The add-on's image in a repository, whose name includes the registry. */
+export function findAddOnImage(repository: string): AddOnImage | undefined {
+  return byRepository.get(repository);
+}

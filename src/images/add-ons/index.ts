@@ -1,0 +1,2 @@
+export { type AddOnContext, defineAddOn } from './define-add-on.ts';
+export { connectInCluster, type InCluster } from './in-cluster.ts';

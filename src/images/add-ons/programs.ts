@@ -1,0 +1,14 @@
+import { ownValue } from '../../base/index.ts';
+import type { Program } from '../../linux/kernel/index.ts';
+import { lazyProgram } from '../../linux/lib/index.ts';
+
+const loaders: Readonly<Record<string, () => Promise<Program>>> = {
+  'add-on-placeholder': async () => (await import('./placeholder.ts')).addOnPlaceholder,
+  'metrics-server': async () => (await import('./metrics-server/metrics-server.ts')).metricsServer,
+};
+
+/** The program of an add-on, by the name in the first line of its executable. */
+export function findAddOnProgram(name: string): Program | undefined {
+  const load = ownValue(loaders, name);
+  return load && lazyProgram(load);
+}
