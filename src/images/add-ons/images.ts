@@ -1,10 +1,12 @@
 import { parseImageReference } from '../../formats/index.ts';
 import { words } from '../../linux/lib/index.ts';
 import type { AddOnImage } from './add-on-image.ts';
+import { certgenImages } from './certgen/images.ts';
 import { metricsServerImages } from './metrics-server/images.ts';
 
 // biome-ignore format: one add-on in each line
 const addOnImages: readonly AddOnImage[] = [
+  ...certgenImages,
   ...metricsServerImages,
 ];
 

@@ -4,6 +4,7 @@ import { lazyProgram } from '../../linux/lib/index.ts';
 
 const loaders: Readonly<Record<string, () => Promise<Program>>> = {
   'add-on-placeholder': async () => (await import('./placeholder.ts')).addOnPlaceholder,
+  'kube-webhook-certgen': async () => (await import('./certgen/certgen.ts')).certgen,
   'metrics-server': async () => (await import('./metrics-server/metrics-server.ts')).metricsServer,
 };
 
