@@ -29,6 +29,8 @@ describe('what users read', () => {
     ...textsIn('src/kubernetes/health', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/editor/lessons', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/tools/why', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
+    ...textsIn('src/images/add-ons', /\bt\(\s*'((?:\\'|[^'])*)'/g),
+    ...textsIn('src/lab/cluster', /\bt\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/editor/graph', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/editor/dashboard', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/editor/traces', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
