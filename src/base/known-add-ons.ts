@@ -1,60 +1,129 @@
-// Courses begin by installing add-ons. Their images can't run in the lab, and their Services and webhooks do harm.
+// The well-known add-ons that the lab cannot run. src/images/add-ons has those that it can.
 
 /** A well-known add-on of Kubernetes. */
 export interface AddOn {
   readonly name: string;
-  /** Matches an image without its tag. It names the publisher, because a learner's own app may have the same name. */
-  readonly images: RegExp;
+  /** Matches its main image without the tag. It names the publisher, because a learner's app may have the same name. */
+  readonly main: RegExp;
+  /** Matches its other images. */
+  readonly parts?: RegExp;
   /** The API groups of the kinds that it brings. */
   readonly groups?: readonly string[];
-  /** What the lab has in its place. Unset if it needs a real cluster. */
-  readonly builtIn?: string;
-  /** How the reader of a book goes on without it. One sentence a line. */
+  /** How the reader of a book goes on without it. */
   readonly advice: string;
 }
 
-const ingressAdvice = `Go on with your Ingress. The lab serves "ingressClassName: nginx", and Ingresses without a class.
-Its address is 127.0.0.1. 'kubectl describe ingress' names the port if that is not 80.`;
+/** What to do instead, by the add-on's purpose. The Korean bundle translates each sentence. */
+export const addOnAdvice = {
+  ingress: 'Use an Ingress of the class nginx instead. It needs no installation.',
+  network: 'If the nodes are not ready, install Flannel or Calico instead. Otherwise the pod network works already.',
+  logs: 'Read logs with kubectl logs instead.',
+  certificates: 'Make a certificate with openssl instead, and store it in a Secret of type TLS.',
+  mesh: 'To split requests by weight, use an HTTPRoute instead.',
+  dashboard: 'Use the graph and the Cluster tree of Drydock instead.',
+  storage: 'Use the default StorageClass instead. It creates volumes, also for ReadWriteMany.',
+  scaling: 'Use a HorizontalPodAutoscaler instead.',
+  gitOps: 'Install Argo CD instead.',
+} as const;
 
 const knownAddOns: readonly AddOn[] = [
   {
-    name: 'an ingress controller',
-    images:
-      /(?:^|\/)(?:nginx\/nginx-ingress|haproxytech\/kubernetes-ingress|jcmoraisjr\/haproxy-ingress|kong\/kubernetes-ingress-controller|(?:projectcontour|bitnami\w*)\/contour)$|^(?:docker\.io\/(?:library\/)?)?traefik$/,
-    builtIn: 'ingress-nginx',
-    advice: ingressAdvice,
+    name: 'Traefik',
+    main: /^(?:docker\.io\/(?:library\/)?)?traefik$/,
+    groups: ['traefik.io', 'traefik.containo.us'],
+    advice: addOnAdvice.ingress,
   },
   {
-    name: 'a network plugin',
-    images: /(?:^|\/)(?:cilium\/cilium|weaveworks\/weave-kube)$/,
-    builtIn: 'CNI',
-    advice: 'Pods reach each other already, and NetworkPolicies work.',
+    name: 'NGINX Ingress Controller (F5)',
+    main: /\bnginx\/nginx-ingress$/,
+    groups: ['k8s.nginx.org'],
+    advice: addOnAdvice.ingress,
   },
+  {
+    name: 'HAProxy Ingress',
+    main: /\b(?:haproxytech\/kubernetes-ingress|jcmoraisjr\/haproxy-ingress)$/,
+    advice: addOnAdvice.ingress,
+  },
+  { name: 'Kong', main: /\bkong\/kubernetes-ingress-controller$/, advice: addOnAdvice.ingress },
+  {
+    name: 'Contour',
+    main: /\b(?:projectcontour|bitnami\w*)\/contour$/,
+    groups: ['projectcontour.io'],
+    advice: addOnAdvice.ingress,
+  },
+  {
+    name: 'Cilium',
+    main: /\bcilium\/cilium$/,
+    parts: /\bcilium\//,
+    groups: ['cilium.io'],
+    advice: addOnAdvice.network,
+  },
+  { name: 'Weave Net', main: /\bweaveworks\/weave-kube$/, parts: /\bweaveworks\/weave-/, advice: addOnAdvice.network },
   {
     name: 'Loki',
-    images: /(?:^|\/)(?:grafana\/|bitnami\w*\/grafana-)loki$/,
-    advice: "In the lab, read logs with 'kubectl logs'.",
+    main: /\b(?:grafana\/|bitnami\w*\/grafana-)loki$/,
+    parts: /\bgrafana\/(?:loki-|promtail)/,
+    advice: addOnAdvice.logs,
   },
   {
     name: 'cert-manager',
-    images: /(?:^|\/)jetstack\/cert-manager-controller$/,
+    main: /\bjetstack\/cert-manager-controller$/,
+    parts: /\bjetstack\/cert-manager-/,
     groups: ['cert-manager.io'],
-    advice: "In the lab, make a certificate with openssl, and store it with 'kubectl create secret tls'.",
+    advice: addOnAdvice.certificates,
   },
   {
     name: 'Istio',
-    images: /(?:^|\/)istio(?:-release)?\/pilot$/,
+    main: /\bistio(?:-release)?\/pilot$/,
+    parts: /\bistio(?:-release)?\/(?:proxyv2|install-cni|ztunnel)/,
     groups: ['networking.istio.io', 'security.istio.io'],
-    advice: 'In the lab, an HTTPRoute of the Gateway API can split requests by weight.',
+    advice: addOnAdvice.mesh,
+  },
+  {
+    name: 'Kubernetes Dashboard',
+    main: /\bkubernetesui\/dashboard(?:-web)?$|\/kubernetes-dashboard-amd64$/,
+    parts: /\bkubernetesui\//,
+    advice: addOnAdvice.dashboard,
+  },
+  { name: 'Local Path Provisioner', main: /\brancher\/local-path-provisioner$/, advice: addOnAdvice.storage },
+  {
+    name: 'NFS Subdir External Provisioner',
+    main: /\b(?:sig-storage\/nfs-subdir-external|external_storage\/nfs-client)-provisioner$/,
+    advice: addOnAdvice.storage,
+  },
+  {
+    name: 'Longhorn',
+    main: /\blonghornio\/longhorn-ui$/,
+    parts: /\blonghornio\//,
+    groups: ['longhorn.io'],
+    advice: addOnAdvice.storage,
+  },
+  {
+    name: 'KEDA',
+    main: /\bkedacore\/keda$/,
+    parts: /\bkedacore\/keda-/,
+    groups: ['keda.sh'],
+    advice: addOnAdvice.scaling,
+  },
+  {
+    name: 'Flux',
+    main: /\bfluxcd\/source-controller$/,
+    parts: /\bfluxcd\//,
+    groups: ['source.toolkit.fluxcd.io', 'kustomize.toolkit.fluxcd.io'],
+    advice: addOnAdvice.gitOps,
   },
 ];
 
-const withoutTag = (image: string): string => image.replace(/@.*/s, '').replace(/:[^/:]*$/, '');
+const withoutTag = (image: string): string =>
+  image
+    .slice(0, 1024)
+    .replace(/@.*/s, '')
+    .replace(/:[^/:]*$/, '');
 
 /** The add-on that an image belongs to. */
 export function addOnOfImage(image: string): AddOn | undefined {
-  const repository = withoutTag(image.slice(0, 1024));
-  return knownAddOns.find(({ images }) => images.test(repository));
+  const repository = withoutTag(image);
+  return knownAddOns.find(({ main, parts }) => main.test(repository) || parts?.test(repository));
 }
 
 /** The add-on that brings the kinds of an apiVersion. */
@@ -62,36 +131,12 @@ export function addOnOfApiVersion(apiVersion: string): AddOn | undefined {
   return knownAddOns.find(({ groups }) => groups?.some((group) => apiVersion.startsWith(`${group}/`)));
 }
 
-/** What a learner reads in place of installing an add-on. It has several lines. */
-export function addOnAdvice({ builtIn, advice }: AddOn): string {
-  const first =
-    builtIn === undefined
-      ? 'It needs a real cluster, such as one of minikube or kind.'
-      : `The lab has its own ${builtIn} built in, so skip this step.`;
-  return `${first}\n${advice}`;
-}
-
-/** Where objects have the spec of a pod: a Pod, a workload, and a CronJob. */
-const podSpecPaths = ['spec', 'spec.template.spec', 'spec.jobTemplate.spec.template.spec'];
-
-/** The images of the pods that an object makes. The object may have any form. */
-export function imagesInObject(object: unknown): readonly string[] {
-  const valueAt = (start: unknown, path: string): unknown =>
-    path.split('.').reduce((value, key) => (value as Readonly<Record<string, unknown>> | undefined)?.[key], start);
-  return podSpecPaths
-    .flatMap((path) => [valueAt(object, `${path}.initContainers`), valueAt(object, `${path}.containers`)])
-    .flatMap((containers): readonly unknown[] => (Array.isArray(containers) ? containers : []))
-    .map((container) => valueAt(container, 'image'))
-    .filter((image): image is string => typeof image === 'string' && image !== '');
-}
-
-/** The first add-on that these objects would install, and the file with its image. */
-export function findAddOn(
-  manifests: readonly { readonly object: unknown; readonly source: string }[],
-): { readonly addOn: AddOn; readonly source: string } | undefined {
-  for (const { object, source } of manifests) {
-    const addOn = imagesInObject(object).map(addOnOfImage).find(Boolean);
-    if (addOn !== undefined) return { addOn, source };
-  }
-  return undefined;
+/** The warning for a pod with these images. Only the main image counts, so that an installation gets one warning. */
+export function addOnWarning(images: readonly string[]): string | undefined {
+  const repositories = images.map(withoutTag);
+  const addOn = knownAddOns.find(({ main }) => repositories.some((repository) => main.test(repository)));
+  return (
+    addOn &&
+    `This lab cannot run ${addOn.name}. Remove it with helm uninstall, or with kubectl delete -f and the same file. ${addOn.advice}`
+  );
 }

@@ -1,4 +1,4 @@
-import { builtInAddOn, builtInAddOnText, closest, otherLanguage, otherLanguageText } from '../base/index.ts';
+import { addOnOfImage, closest, otherLanguage, otherLanguageText } from '../base/index.ts';
 import { familiarName, type ImageReference } from '../formats/index.ts';
 import type { TagList } from './tags.ts';
 
@@ -22,8 +22,8 @@ export function notFoundText(
   const notFound = `failed to pull and unpack image "${name}": failed to resolve reference "${name}": ${name}: not found`;
   const language = own === undefined ? otherLanguage('image', familiarName(repository)) : undefined;
   if (language !== undefined) return `${otherLanguageText(language)}; ${notFound}`;
-  const addOn = own === undefined ? builtInAddOn(repository) : undefined;
-  if (addOn !== undefined) return `${notFound}; ${builtInAddOnText(addOn)}`;
+  const addOn = own === undefined ? addOnOfImage(repository) : undefined;
+  if (addOn !== undefined) return `${notFound}; this lab cannot run ${addOn.name}. ${addOn.advice}`;
   let meant: string | undefined;
   let has: readonly string[];
   let some = '';

@@ -144,16 +144,10 @@ describe('the images of courses', () => {
   });
 
   it.each([
-    ['registry.k8s.io/ingress-nginx/controller:v1.13.0', 'ingress-nginx'],
-    ['k8s.gcr.io/metrics-server-amd64:v0.3.6', 'metrics-server'],
-  ])('lack %s, and say that it is built in', async (image, addOn) => {
-    await expect(start(image)).rejects.toThrow(`not found; this lab has its own ${addOn} built in`);
-  });
-
-  it('do not blame ingress-nginx for the image of a hook that other add-ons have too', async () => {
-    await expect(start('registry.k8s.io/ingress-nginx/kube-webhook-certgen:v1.6.9')).rejects.toThrow(
-      /not found; this lab has its own ingress-nginx & Prometheus built in, .* Undo it with helm uninstall, or /,
-    );
+    ['traefik:v3.7.11', 'Traefik'],
+    ['quay.io/jetstack/cert-manager-webhook:v1.21.1', 'cert-manager'],
+  ])('lack %s, and name its add-on', async (image, addOn) => {
+    await expect(start(image)).rejects.toThrow(`not found; this lab cannot run ${addOn}. `);
   });
 
   it('have the entrypoint of an old postgres also in the root folder', async () => {

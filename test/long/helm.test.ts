@@ -90,14 +90,10 @@ describe.each([
   ['the built-in helm', ours],
   ['the real helm', helm4],
 ])('in a lab, %s', (_, helm) => {
-  it.skipIf(helm === undefined)('refuses an add-on, unless the values switch it off', async () => {
-    const { run } = await openLab(helm);
-    expect(await run('helm install watch ./watchers')).toMatch(/^Error: .*installs the Prometheus Operator/);
-    expect(await run('helm upgrade -i door ./front-door -o json')).toMatch(/^Error: .*installs ingress-nginx/);
-    expect(await run('kubectl get crds,jobs,secrets -o name')).toBe('');
-    await run('helm dependency update shop-with-door');
-    expect(await run('helm install shop ./shop-with-door --set door.enabled=false')).toContain('STATUS: deployed');
-    expect(await run('helm upgrade shop ./shop-with-door')).toContain('REVISION: 2');
+  it.skipIf(helm === undefined)('warns once of an add-on that the lab cannot run', async () => {
+    const { runWithHints } = await openLab(helm);
+    const output = await runWithHints('helm install door ./front-door');
+    expect(output.match(/This lab can\S+ run \w+/g)).toEqual(['This lab cannot run Traefik']);
   });
 
   it.skipIf(helm === undefined)('names the images that the lab lacks, and installs', async () => {

@@ -38,6 +38,8 @@ export class IncomingCall implements RequestInfo {
   patchType: PatchType | undefined;
   /** The kubectl command that sends the request. */
   readonly command: string | undefined;
+  /** '' for a component in this process. */
+  userAgent = '';
   /** The kind and its storage, if it is served. */
   endpoint: Endpoint | undefined;
   /** Set if the door has refused the user without reading the body. The entrance then only leaves a trace. */

@@ -123,7 +123,7 @@ function createRegistry(foundation: Foundation): RegistryDeps {
       () => options.flags?.()?.plugins,
     ),
     folderNotes: folderNotes({ cacheOf, resources: endpoints }),
-    authorizeCreate: (call, name) => void checkAllowed(call.user, { ...infoOf(call), verb: 'create', name }),
+    authorizeAs: (call, verb, name) => void checkAllowed(call.user, { ...infoOf(call), verb, name }),
     pastReads: new PastReads(),
     retryInTurn: createMutexByKey(),
     onWrite: options.onWrite,

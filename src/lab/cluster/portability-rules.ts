@@ -1,4 +1,4 @@
-import { argoCdLabel, argoCdNamespace } from '../../base/index.ts';
+import { addOnWarning, argoCdLabel, argoCdNamespace } from '../../base/index.ts';
 import type { PortabilityRule, PortabilityRules } from '../../control-plane/apiserver/index.ts';
 import {
   type Application,
@@ -36,7 +36,14 @@ const claimSpec: PortabilityRule<PersistentVolumeClaimSpec | undefined> = (spec,
   ];
 };
 
-const podSpec: PortabilityRule<PodSpec> = ({ nodeName, nodeSelector, tolerations = [], resourceClaims = [] }) => [
+const podSpec: PortabilityRule<PodSpec> = ({
+  nodeName,
+  nodeSelector,
+  tolerations = [],
+  resourceClaims = [],
+  containers,
+}) => [
+  addOnWarning(containers.map(({ image = '' }) => image)),
   !nodeName &&
     nodeSelector?.[controlPlaneLabel] !== undefined &&
     !tolerations.some(

@@ -24,7 +24,6 @@ export { takeOverFields } from './commands/apply/server-side.ts';
 export { acceptTable, toTable } from './commands/get/print-tables.ts';
 export { CommandError, describeError, isAboutLab, textInside } from './errors.ts';
 export { createKubectl, type Kubectl } from './kubectl.ts';
-export { isDrydockLab } from './manifests/refuse-add-ons.ts';
 export { createLocalTimes } from './printers/local-times.ts';
 export { TablePrinter } from './printers/table.ts';
 export { patchSchemaOf } from './resources/patch-schema.ts';

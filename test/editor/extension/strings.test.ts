@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../../scripts/root.ts';
+import { addOnAdvice } from '../../../src/base/index.ts';
 import { commandIds } from '../../../src/editor/extension/command-ids.ts';
 
 const readJson = (file: string) => JSON.parse(readFileSync(path.join(root, file), 'utf8')) as Record<string, unknown>;
@@ -22,6 +23,7 @@ function textsIn(folder: string, call: RegExp): readonly string[] {
 describe('what users read', () => {
   const korean = readJson('media/l10n/bundle.l10n.ko.json') as Record<string, string>;
   const english = new Set([
+    ...Object.values(addOnAdvice),
     ...textsIn('src/editor/extension', /\bt\('((?:\\'|[^'])*)'/g),
     ...textsIn('src/editor/extension', /\btext\('((?:\\'|[^'])*)'/g),
     ...textsIn('src/editor/lessons', /\bmissing\(\s*'((?:\\'|[^'])*)'/g),

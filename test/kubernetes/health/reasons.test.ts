@@ -126,12 +126,12 @@ describe('an image', () => {
       (await told('image-not-here', pod('own', 'containers: [{name: main, image: "caddy:2.10"}]'))).split('\n')[1],
     ).toMatchInlineSnapshot(`"This lab does not have the image caddy. It has nginx, which serves a similar purpose."`);
   });
-  it('of an add-on that this lab has built in', async () => {
-    const containers = 'containers: [{name: main, image: "k8s.gcr.io/metrics-server/metrics-server:v0.3.7"}]';
+  it('of an add-on that this lab cannot run', async () => {
+    const containers = 'containers: [{name: main, image: "kubernetesui/metrics-scraper:v1.0.8"}]';
     expect(await told('image-built-in', pod('own', containers))).toMatchInlineSnapshot(`
-      "error Pod own (already built in)
-      This lab has its own metrics-server built in, so nothing needs installing. The installed one cannot run, and gets in the way. Undo it with helm uninstall, or with kubectl delete -f and the same file.
-      It is set to: image: k8s.gcr.io/metrics-server/metrics-server:v0.3.7
+      "error Pod own (add-on not in this lab)
+      This lab cannot run Kubernetes Dashboard. Remove it with helm uninstall, or with kubectl delete -f and the same file. Use the graph and the Cluster tree of Drydock instead.
+      It is set to: image: kubernetesui/metrics-scraper:v1.0.8
       (Open manifest) manifest of Pod at spec.containers.0.image"
     `);
   });

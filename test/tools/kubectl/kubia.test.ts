@@ -128,12 +128,12 @@ describe('the course, typed into our kubectl', () => {
       .toBe('No resources found in default namespace.\n');
   }, 90_000);
 
-  it('warns in a dry run who installs what the lab has built in', async () => {
-    const create = 'kubectl create deployment ms --image=registry.k8s.io/metrics-server/metrics-server:v0.8.0';
+  it('warns in a dry run of an add-on that the lab cannot run', async () => {
+    const create = 'kubectl create deployment ms --image=grafana/loki:2.6.1';
     const input = await run(`${create} --dry-run=client -o yaml`);
     const apply = ['apply', '--dry-run=server', '-f', '-'];
     expect(await kubectlOutput(ourKubectl(program), apply, { ...place, input })).toMatch(
-      /^Warning: STDIN installs metrics-server, which this lab can't run.\n.* built in, [^]*^deployment.apps\/ms created \(server dry run\)$/m,
+      /^Warning: This lab cannot run Loki. [^]*^deployment.apps\/ms created \(server dry run\)$/m,
     );
   });
 });

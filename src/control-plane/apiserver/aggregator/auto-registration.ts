@@ -1,13 +1,12 @@
 import type { Disposable } from '../../../base/index.ts';
 import { type APIService, type KubernetesObject, type NewObject, StatusError } from '../../../kubernetes/api/index.ts';
 import type { ApiRequest, Transport } from '../../../kubernetes/client/index.ts';
+import { metricsApiServiceName } from '../registry/replace-built-in.ts';
 import type { ResourceTable } from '../served-resources.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
 import { automanaged, localApiServices } from './local-api-services.ts';
 
 const target = { group: 'apiregistration.k8s.io', version: 'v1', resource: 'apiservices' } as const;
-/** The manifests of metrics-server take this APIService over, and `kubectl delete -f` then deletes it. */
-const metricsName = 'v1beta1.metrics.k8s.io';
 
 /**
  * Keeps an APIService for every group version of a CustomResourceDefinition, as long as the definition exists. The
@@ -47,12 +46,13 @@ export function startAutoRegistration(
     running = false;
   };
   const restoreMetrics = (): void => {
-    const body = localApiServices(resources.all()).get(metricsName);
+    const body = localApiServices(resources.all()).get(metricsApiServiceName);
     if (body !== undefined) void attempt({ ...target, verb: 'create', body });
   };
   apiServices.onChange((object, previous) => {
     if (!disposed && isKept(object ?? previous)) queueMicrotask(() => void run());
-    if (!disposed && object === undefined && previous?.metadata.name === metricsName) queueMicrotask(restoreMetrics);
+    if (!disposed && object === undefined && previous?.metadata.name === metricsApiServiceName)
+      queueMicrotask(restoreMetrics);
   });
   const subscription = resources.onChange(() => void run());
   void run();

@@ -26,6 +26,7 @@ export class HttpCall extends IncomingCall {
   constructor(asked: Asked, exchange: Exchange, urlPath: string, parameters: QueryParameters, rest: string) {
     super(nobody, asked, true);
     this.exchange = exchange;
+    this.userAgent = exchange.headers['user-agent'] ?? '';
     this.urlPath = urlPath;
     this.parameters = parameters;
     this.rest = rest;

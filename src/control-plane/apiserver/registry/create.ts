@@ -33,7 +33,7 @@ export function createNamed(
   name: string,
 ): Promise<KubernetesObject> {
   checkNamespace(call, body);
-  deps.authorizeCreate(call, name);
+  deps.authorizeAs(call, 'create', name);
   return createAdmitted(deps, call, { ...body, metadata: { ...body.metadata, name } }, 1);
 }
 

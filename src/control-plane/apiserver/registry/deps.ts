@@ -22,6 +22,6 @@ export interface RegistryDeps {
   /** Writes that have lost against another one try again one after the other, so that they don't lose again. */
   readonly retryInTurn: <T>(key: string, write: () => Promise<T>) => Promise<T>;
   readonly onWrite: ((key: string, modRevision: number, user: UserInfo, command?: string) => void) | undefined;
-  /** Throws Forbidden if the user of an update or patch may not create objects. */
-  readonly authorizeCreate: (call: Call, name: string) => void;
+  /** Throws Forbidden unless the user may also use this verb, such as create for a patch that finds no object. */
+  readonly authorizeAs: (call: Call, verb: 'create' | 'update', name: string) => void;
 }

@@ -21,6 +21,7 @@ import type { RequestHandler, SpecialHandlers, SubresourceHandler, SubresourceHa
 import { listObjects } from './list.ts';
 import { patchObject } from './patch.ts';
 import { getObject } from './get-and-watch.ts';
+import { replaceBuiltIn } from './replace-built-in.ts';
 import { updateObject } from './update.ts';
 
 const status: SubresourceHandler = { get: getObject, update: updateObject, patch: patchObject };
@@ -41,6 +42,8 @@ function handleNow(deps: RegistryDeps, special: SpecialHandlers, call: Call): Pr
     return scaleComputed(computedOf(special.computed, call), call, name);
   if (subresource !== undefined) return handleSubresource(deps, special.subresources, call, subresource);
   if (definition.computed === true) return handleComputed(deps, special.computed, call, name);
+  const replacing = replaceBuiltIn(deps, call);
+  if (replacing !== undefined) return replacing;
   switch (verb) {
     case 'get':
       return getObject(deps, call, name);

@@ -1,5 +1,5 @@
 import type { Pod } from '../../api/index.ts';
-import { builtInAddOn, closest, otherLanguageIn, placeholderFor } from '../../../base/index.ts';
+import { addOnOfImage, closest, otherLanguageIn, placeholderFor } from '../../../base/index.ts';
 import { familiarName, ownImageIn } from '../../../formats/index.ts';
 import { type ContainerView, containersOf, fieldIn } from '../containers-of.ts';
 import { changeField, changeTo, openSource } from '../fixes.ts';
@@ -89,19 +89,20 @@ export const imageRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
       sentence: message('There is no image called “{0}”.', image),
       short: message('no such image'),
     };
-  const addOn = builtInAddOn(image);
+  const addOn = addOnOfImage(image);
   if (addOn !== undefined)
     return {
       ...about,
       id: 'image-built-in',
       lesson: 'real-clusters/beyond-the-lab',
-      sentence: message('This lab has its own {0} built in, so nothing needs installing.', addOn),
-      more: message(
-        'The installed one cannot run, and gets in the way. Undo it with {0}, or with {1} and the same file.',
+      sentence: message(
+        'This lab cannot run {0}. Remove it with {1}, or with {2} and the same file.',
+        addOn.name,
         'helm uninstall',
         'kubectl delete -f',
       ),
-      short: message('already built in'),
+      more: message(addOn.advice),
+      short: message('add-on not in this lab'),
       proof: quote(inManifest, `image: ${image}`),
     };
   return { ...about, ...missingImage(pod, container, source, said) };

@@ -183,10 +183,6 @@ export const koreanHints: readonly Translation[] = [
     '이 {0}은(는) 이 릴리스가 만든 것이 아닙니다. 지우거나, 다른 이름을 쓰거나, --take-ownership을 붙이세요.',
   ],
   [
-    'This lab has its own {0} built in, so nothing needs installing. Skip this step, and leave the {1} as it is.',
-    '실습 환경에 {0}이(가) 내장되어 있어 설치할 필요가 없습니다. {1}은(는) 그대로 두고 이 단계를 건너뛰세요.',
-  ],
-  [
     'If the repository is private, add --username and --password.',
     '비공개 저장소라면 --username과 --password를 붙이세요.',
   ],

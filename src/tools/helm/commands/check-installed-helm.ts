@@ -23,8 +23,8 @@ const skippingFlag = /^(?:help|dry-run|kube.*|.*reuse-values)$/;
 const readsPipe = /[=,](?:-|\/dev\/[^,]*)(?:,|$)/;
 
 /**
- * Before an install or an upgrade, lets that helm render the chart, and checks the result. Rejects for an add-on. If
- * anything else fails, the real command goes on, and says what is wrong.
+ * Before an install or an upgrade, lets that helm render the chart, and checks the result. If that fails,
+ * the real command goes on, and says what is wrong.
  */
 export async function checkBeforeInstalledHelm(machine: Machine, call: ProgramCall): Promise<void> {
   const { name, flags, args } = findCommand(root, call.args);

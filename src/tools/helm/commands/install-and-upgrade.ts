@@ -1,4 +1,3 @@
-import { isDrydockLab } from '../../kubectl/index.ts';
 import { flag, type FlagValues } from '../../shared/index.ts';
 import type { Chart, Values } from '../chart/chart.ts';
 import { fillTable } from '../chart/coalesce.ts';
@@ -11,7 +10,7 @@ import { historyOf, systemLabels } from '../release/secret-storage.ts';
 import { computedValues, contentOf } from '../release/content.ts';
 import { baseOfUpgrade, methodAfter, upgrade as upgradeRelease } from '../release/upgrade-and-rollback.ts';
 import { type Call, command } from './command.ts';
-import { checkForLab, refuseAddOn } from './check-for-lab.ts';
+import { checkForLab } from './check-for-lab.ts';
 import { releaseFlags, revisionFlags } from './change-flags.ts';
 import { checkFormat, outputFlag } from './output.ts';
 import { capabilitiesOf, nameAndChart, renderFlags, renderWith } from './render-chart.ts';
@@ -108,25 +107,18 @@ async function installChart(
   checkNameForm(name);
   const replaced = cluster && !manner.isDryRun ? await checkName(cluster, name, replaces) : undefined;
   const namespace = await call.namespace();
-  const render = async (tell: SharedCall['tell']) => {
-    const given = {
-      ...renderChoices(),
-      release: { name, namespace },
-      values,
-      ...(cluster && { capabilities: await capabilitiesOf(cluster) }),
-    };
-    return renderWith({ tell }, given, cluster, (options) => renderChart(chart, options));
-  };
   if (cluster && !manner.isDryRun && !skipCrds) {
     const resolved = resolveDependencies(chart, values, () => undefined); // rendering will warn
     const crds = crdsOf(resolved, chart.metadata.name);
-    // An add-on must not leave its definitions behind. A chart that needs them to render is checked below.
-    const mayRefuse = crds.length > 0 && (await isDrydockLab(cluster));
-    const early = mayRefuse ? await render(async () => undefined).catch(() => undefined) : undefined;
-    if (early !== undefined) await refuseAddOn(cluster, early);
     await installDefinitions(cluster, crds, manner.isServerSide ?? true);
   }
-  const rendered = await render(call.tell);
+  const given = {
+    ...renderChoices(),
+    release: { name, namespace },
+    values,
+    ...(cluster && { capabilities: await capabilitiesOf(cluster) }),
+  };
+  const rendered = await renderWith(call, given, cluster, (options) => renderChart(chart, options));
   if (cluster) await checkForLab(cluster, rendered, manner);
   const now = call.now();
   const release: Release = {

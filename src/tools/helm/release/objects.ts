@@ -1,6 +1,6 @@
 /** The objects of a manifest, and who owns them. Helm: pkg/kube, Build; pkg/action/validate.go. */
 import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
-import { builtInAddOnOf, messageOf, unknownKindHint } from '../../../base/index.ts';
+import { messageOf, unknownKindHint } from '../../../base/index.ts';
 import { isYamlMap, readManifestDocuments } from '../../../formats/index.ts';
 import { CommandError, type Place, placePath } from '../../kubectl/index.ts';
 import { fail, failWith, wrapped } from '../errors.ts';
@@ -107,18 +107,11 @@ export async function adoptable(
     if (problems.length > 0)
       fail(
         `${what} exists and cannot be imported into the current release: invalid ownership metadata; ${problems.join('; ')}`,
-        ownershipHint(item, live),
+        `This release did not create the ${item.mapping.kind}. Delete it, give yours another name, or add --take-ownership.`,
       );
     existing.push(item);
   }
   return existing;
-}
-
-function ownershipHint({ name, mapping }: Item, live: KubernetesObject): string {
-  const addOn = builtInAddOnOf(name, live.metadata.labels);
-  return addOn === undefined
-    ? `This release did not create the ${mapping.kind}. Delete it, give yours another name, or add --take-ownership.`
-    : `This lab has its own ${addOn} built in, so nothing needs installing. Skip this step, and leave the ${mapping.kind} as it is.`;
 }
 
 function ownershipProblems({ metadata }: KubernetesObject, release: Release): readonly string[] {

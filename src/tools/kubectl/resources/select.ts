@@ -39,8 +39,6 @@ export interface Selection extends ManifestSources, ListOptions {
   readonly local?: boolean;
   /** Each page of a list is one target. Otherwise each item is one. */
   readonly wholeLists?: boolean;
-  /** Gets the objects of all files before the first one is used. If it rejects, so does the selection. */
-  readonly checkFiles?: (objects: readonly ManifestObject[]) => Promise<void>;
   /** Continues after an error, and throws all errors at the end. */
   readonly continueOnError?: boolean;
 }
@@ -209,13 +207,8 @@ async function fromFiles(kubectl: Kubectl, selection: Selection): Promise<Target
       }
     }
   }
-  const checked: FileEntry[] = [];
-  if (selection.checkFiles !== undefined) {
-    for await (const entry of readEntries()) checked.push(entry);
-    await selection.checkFiles(checked.filter((entry) => 'object' in entry));
-  }
   return targets(kubectl, selection, isSingle, async function* () {
-    for await (const entry of selection.checkFiles === undefined ? readEntries() : checked) {
+    for await (const entry of readEntries()) {
       if ('error' in entry) yield entry;
       else
         yield await targetOf(kubectl, entry.object, entry.source, selection.local === true).catch((error) => ({

@@ -4,12 +4,10 @@ import path from 'node:path';
 import { onTestFinished } from 'vitest';
 import { toDisposable } from '../../../../src/base/index.ts';
 import { runHelm } from '../../../../src/tools/helm/commands/run-helm.ts';
-import { runKubectl } from '../../../../src/tools/kubectl/run-kubectl.ts';
 import type { Machine } from '../../../../src/tools/shared/machine.ts';
 import { createNodeFiles } from '../../../../src/tools/shared/node/files.ts';
 import { startConformanceCluster } from '../../../conformance/cluster.ts';
 import { openScriptShell, type ScriptShell } from '../../../control-plane/controllers/script-shell.ts';
-import { createFakeMachine } from '../../kubectl/fake-machine.ts';
 import { type Exchange, formatTranscript, parseTranscript } from '../../kubectl/transcript.ts';
 
 export const testdata = path.join(import.meta.dirname, 'testdata');
@@ -32,9 +30,6 @@ export async function openHelmShell(folder: string): Promise<ScriptShell> {
   };
   const shell = await openScriptShell(cluster, undefined, {
     helm,
-    // The same cluster, which says of itself what a real one says.
-    'other-helm': (machine, args) => helm(asOtherCluster(machine), args),
-    'other-kubectl': (machine, args) => runKubectl(asOtherCluster(machine), args),
     interrupted: (machine, args) => helm(machine, args, { onInterrupt: (run) => machine.clock.schedule(5000, run) }),
     killed: (machine, args) =>
       new Promise((resolve) => {
@@ -47,20 +42,6 @@ export async function openHelmShell(folder: string): Promise<ScriptShell> {
     await cluster.stop();
   });
   return shell;
-}
-
-function asOtherCluster(machine: Machine): Machine {
-  const other = createFakeMachine({ answers: { 'GET /version': { gitVersion: 'v1.36.0', compiler: 'gc' } } });
-  return {
-    ...machine,
-    connect(server) {
-      const client = machine.connect(server);
-      return {
-        ...client,
-        send: (request) => (request.path.startsWith('/version') ? other.connect(server) : client).send(request),
-      };
-    },
-  };
 }
 
 /** Plays a script, and returns it with what was printed. `cat FILE` shows a file of the folder. */

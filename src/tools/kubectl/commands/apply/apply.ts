@@ -12,7 +12,6 @@ import {
 import { dryRunFlag, printFlags } from '../../command-line/print-flags.ts';
 import { recordFlag } from '../../command-line/record-flag.ts';
 import { fail, isAboutLab, throwErrors, usageError } from '../../errors.ts';
-import { refuseAddOns } from '../../manifests/refuse-add-ons.ts';
 import type { DryRun } from '../../printers/name.ts';
 import { deleteObject } from '../../server/write-objects.ts';
 import { deletionFlags, readCascade } from '../delete/delete-flags.ts';
@@ -96,7 +95,6 @@ export const apply = command({
     const selected = await selectByFlags(call, {
       all: false,
       isValidated: fieldValidation !== 'Ignore',
-      checkFiles: (objects) => refuseAddOns(kubectl, objects, dryRun),
     });
     const { found: targets, error } = await selected.collect();
     const errors: unknown[] = error === undefined ? [] : [error];

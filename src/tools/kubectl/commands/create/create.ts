@@ -13,7 +13,6 @@ import {
 import { dryRunFlag, printFlags, type ResultPrinter } from '../../command-line/print-flags.ts';
 import { recordFlag } from '../../command-line/record-flag.ts';
 import { describeError, fail, throwWithSource, unmarked, usageError } from '../../errors.ts';
-import { refuseAddOns } from '../../manifests/refuse-add-ons.ts';
 import { withLastApplied, withSavedConfig } from '../../resources/last-applied.ts';
 import type { Targets } from '../../resources/select.ts';
 import { type ChangeOptions, createObject } from '../../server/write-objects.ts';
@@ -126,7 +125,6 @@ async function createFromFiles(
   if (raw !== '') return createRaw(call);
   const targets = await selectByFlags(call, {
     isValidated: fieldValidation !== 'Ignore',
-    checkFiles: (objects) => refuseAddOns(kubectl, objects, dryRun),
   });
   const options = { dryRun, fieldValidation, fieldManager };
   if (edit) return createEdited(call, targets, options, print);

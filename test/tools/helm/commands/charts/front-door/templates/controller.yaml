@@ -14,4 +14,4 @@ spec:
     spec:
       containers:
         - name: main
-          image: {{ .Values.image | default "docker.io/bitnami/nginx-ingress-controller:1.9.3" }}
+          image: {{ .Values.image | default "traefik:v3.7.11" }}
