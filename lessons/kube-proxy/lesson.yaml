@@ -62,7 +62,7 @@ steps:
     options: [rule, through, name]
     right: rule
     checks:
-      - { id: stopped, absent: pods/kube-proxy-node-2, namespace: kube-system }
+      - { id: stopped, pods: k8s-app=kube-proxy, node: node-2, ready: 0, namespace: kube-system }
       - { id: service, endpoints: "{{name}}", ready: 3, after: stopped, inOrder: true }
       - { id: asked, packet: "to={{name}},sent=true,verdict=Delivered", after: service }
   - id: rule-writer
@@ -80,7 +80,7 @@ steps:
     options: [chance, turn, first]
     right: turn
     checks:
-      - { id: running, object: pods/kube-proxy-node-2, namespace: kube-system }
+      - { id: running, pods: k8s-app=kube-proxy, node: node-2, ready: 1, namespace: kube-system }
       - id: ipvs
         object: configmaps/kube-proxy
         namespace: kube-system

@@ -8,9 +8,8 @@ const byFolder: Readonly<Record<string, string>> = {
   'src/control-plane/apiserver/apiextensions': 'webhook-conversion',
   'src/control-plane/apiserver/http': 'documents/openapi proxy/forward proxy/pass-on proxy/serve-proxy spdy/ streams/',
   'src/control-plane/controllers':
-    'attachdetach/ cronjob/ daemonset/ expand/ job/controller persistentvolume/ podautoscaler/ statefulset/ validatingadmissionpolicystatus/type-checks',
+    'attachdetach/ cronjob/ expand/ job/controller persistentvolume/ podautoscaler/ statefulset/ validatingadmissionpolicystatus/type-checks',
   'src/control-plane/controllers/application': 'desired-objects live-objects reconcile',
-  'src/control-plane/controllers/deployment': 'sync write-replica-sets',
   'src/control-plane/controllers/ingress': 'gateway-routes ingress-routes ingress-site nginx-objects',
   'src/formats': 'tar template/ yaml/parser yaml/read yaml/scan yaml/write',
   'src/images': 'add-ons/ agnhost/ apps/demo-servers apps/grpc-health-server nginx/ nodejs/',

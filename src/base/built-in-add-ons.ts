@@ -27,15 +27,6 @@ export function unknownKindHint(apiVersion: string): string {
     : '';
 }
 
-/** A further line for the error that the workload of CoreDNS or kube-proxy is missing. Otherwise empty. */
-export function missingWorkloadHint(message: string): string {
-  const name =
-    /^(?:deployments\.apps "coredns"|daemonsets\.apps "kube-proxy") not found$/.test(message) && message.split('"')[1];
-  return name
-    ? `\nA Drydock lab runs ${name} by itself. It needs no restart: a change of the ConfigMap kube-system/${name} takes effect at once.`
-    : '';
-}
-
 /** minikube's ingress addon. Its controller runs while the namespace kube-system has `label` with the value `on`. */
 export const ingressAddon = {
   label: 'lab.drydock.dev/ingress-addon',

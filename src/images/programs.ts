@@ -14,6 +14,7 @@ const packageManager = (name: 'apt' | 'apk' | 'yum') =>
   lazyProgram(async () => (await import('./apt-apk-yum/package-manager.ts'))[name]);
 
 const onlyStatic = lazyProgram(async () => (await import('./apps/only-static.ts')).onlyStatic);
+const onlyInCluster = lazyProgram(async () => (await import('./apps/only-static.ts')).onlyInCluster);
 
 const software = new Map<string, Program>([
   ['pause', pause],
@@ -30,6 +31,7 @@ const software = new Map<string, Program>([
   ['echoserver', deferredProgram(() => echoserver)],
   ['etcd', deferredProgram(() => etcdHealth)],
   ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((name) => [name, onlyStatic] as const),
+  ...['coredns', 'kube-proxy'].map((name) => [name, onlyInCluster] as const),
   ['agnhost', deferredProgram(() => agnhost)],
   ['redis-server', lazyProgram(async () => (await import('./redis/redis-server.ts')).redisServer)],
   ['redis-cli', lazyProgram(async () => (await import('./redis/redis-cli.ts')).redisCli)],

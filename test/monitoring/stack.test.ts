@@ -58,7 +58,7 @@ describe('the monitoring stack', () => {
     expect(await lab.query('sum by (job) (up)')).toEqual([
       'apiserver 1',
       'cadvisor 2',
-      'coredns 1',
+      'coredns 2',
       'kube-state-metrics 1',
       'kubelet 2',
       'node-exporter 2',

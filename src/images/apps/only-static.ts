@@ -10,3 +10,12 @@ export const onlyStatic = defineCommand(
       process.complain(`the lab's ${process.args[0]} runs only as a static pod of the control-plane node`),
   }),
 );
+
+/** CoreDNS or kube-proxy in Docker. */
+export const onlyInCluster = defineCommand(
+  lenient({
+    summary: "Run a component of the cluster's network, in a pod of kube-system",
+    flags: {},
+    run: (process) => process.complain(`the lab's ${process.args[0]} runs only in a pod of kube-system`),
+  }),
+);

@@ -14,7 +14,7 @@ import {
 } from './base-layers.ts';
 import { bookImages } from './book-images.ts';
 import { clusterToolFamilies, kubectlProxyImage } from './cluster-tools.ts';
-import { controlPlaneFamilies, etcdImage } from './control-plane.ts';
+import { controlPlaneFamilies, etcdImage, networkFamilies } from './control-plane.ts';
 import { courseImages } from './course-images.ts';
 import { databaseFamilies } from './databases.ts';
 import { demoFamilies, demoImages } from './demo.ts';
@@ -59,6 +59,7 @@ export const catalog: Catalog = {
     ...monitoringFamilies,
     ...clusterToolFamilies,
     ...controlPlaneFamilies,
+    ...networkFamilies,
     {
       repository: 'centos',
       published: publishedVersions.centos,

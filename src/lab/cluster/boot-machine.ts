@@ -11,28 +11,22 @@ import {
 } from '../../nodes/containers/index.ts';
 import type { ImageRegistry } from '../../images/index.ts';
 import type { KubeletOptions, StaticPod } from '../../nodes/kubelet/index.ts';
-import {
-  type Network,
-  type NetworkNode,
-  type ServiceCatalog,
-  startProxy,
-  type Troubles,
-} from '../../nodes/network/index.ts';
+import type { Network, NetworkNode, Troubles } from '../../nodes/network/index.ts';
 import type { Clock, World } from '../../platform/index.ts';
 import type { ComponentPorts, OpenPorts } from './component-ports.ts';
 import { ControlWire, type Damage } from '../controllers/index.ts';
 import { KubeletService } from './kubelet-service.ts';
+import type { NetworkPods } from './network-pods.ts';
 import { apiAddress, nodeSettings } from './node-settings.ts';
 import type { PrivateFiles } from './private-files.ts';
-import { createSwitch, type Switch } from './switch.ts';
-import type { RunningPlane, SystemLogs } from './system-pods.ts';
+import type { RunningPlane } from './system-pods.ts';
 
 /** The part of a cluster's spec that describes its nodes. */
 export interface MachinesSpec {
   /** From 1 to 5,000. The nodes are called node-1, node-2, …, and the control plane runs on the first one. */
   readonly nodes: number;
   readonly runtime?: RuntimeOptions;
-  /** Shows the components of the control plane as pods in kube-system. Default true. */
+  /** Shows the control plane, CoreDNS and kube-proxy as pods in kube-system. Default true. */
   readonly systemPods?: boolean;
   /** The port of the real machine on which the API is served. Pods reach it as kubernetes.default. */
   readonly apiPort?: () => number | undefined;
@@ -46,11 +40,9 @@ export interface MachinesOptions {
   readonly spec: MachinesSpec;
   readonly network: Network;
   readonly disks: Disks;
-  readonly catalog: ServiceCatalog;
+  readonly networkPods: NetworkPods;
   readonly troubles: Troubles<Damage>;
-  readonly logs: SystemLogs;
   readonly planes: () => readonly RunningPlane[];
-  readonly proxyTransport: Transport;
   /** Acts as the lab itself. */
   readonly labClient: Client;
   readonly openPorts: OpenPorts;
@@ -67,7 +59,6 @@ export interface BootedMachine {
   readonly network: NetworkNode;
   /** Makes a connection to the API server suffer the faults of this node's network. */
   overWire(transport: Transport): Transport;
-  readonly proxy: Switch;
   readonly parts: DisposableStore;
   readonly fillMemory: (podUid: string) => string | undefined;
 }
@@ -89,23 +80,13 @@ interface Hardware extends ConfigHooks {
 
 /** Connects a machine to the network, and starts its container runtime and proxy. The caller starts the kubelet. */
 export function bootMachine(options: MachinesOptions, machine: Hardware): BootedMachine {
-  const { world, machineClock, spec, network, catalog, troubles, logs, proxyTransport, transportOf } = options;
+  const { world, machineClock, spec, network, networkPods, troubles, transportOf } = options;
   const { registry, staticPods } = machine;
   const settings = nodeSettings(machine.index);
   const { name } = settings;
   const parts = new DisposableStore();
   const node = network.addNode(settings);
   if (machine.index === 0) parts.add(exposeApi(node, options));
-  const proxy = createSwitch(() =>
-    startProxy({
-      transport: proxyTransport,
-      world,
-      network,
-      nodeName: name,
-      catalog,
-      log: (line) => logs.proxy.info(line),
-    }),
-  );
   const { runtime, images, access, fillMemory } = createRuntime({
     world,
     cni: node.cni,
@@ -114,7 +95,7 @@ export function bootMachine(options: MachinesOptions, machine: Hardware): Booted
     registry,
     images: machine.images,
     options: spec.runtime ?? {},
-    clusterProgram: machine.clusterProgram,
+    clusterProgram: (program) => networkPods.program(name, program) ?? machine.clusterProgram(program),
   });
   const overWire = (transport: Transport) =>
     new ControlWire(transport, name, `${apiAddress.ip}:${apiAddress.port}`, troubles);
@@ -142,9 +123,9 @@ export function bootMachine(options: MachinesOptions, machine: Hardware): Booted
       for (const shell of access.processes.shells) shell.main?.signal('KILL');
     }),
   );
-  parts.add(proxy);
+  parts.add(networkPods.addNode(access));
   const ports = parts.add(options.openPorts(node, { metrics: (path) => service.kubelet?.connection.metrics(path) }));
-  return { service, runtimeAccess: access, images, ports, network: node, overWire, proxy, parts, fillMemory };
+  return { service, runtimeAccess: access, images, ports, network: node, overWire, parts, fillMemory };
 }
 
 /** Connects the Service default/kubernetes to the real API server, through the API's port on the first node. */

@@ -15,7 +15,7 @@ export function createClusterLogs(clock: Clock, onLine: (line: string) => void):
   const log = (component: string) => createComponentLog(component, clock, onLine);
   const planeLogs: PlaneLogs[] = [];
   return {
-    dns: createComponentLog(undefined, clock, () => undefined), // its own format, and maybe a line for each question
+    dns: createComponentLog(undefined, clock, () => undefined), // its own format
     proxy: log('kube-proxy'),
     ofPlane(number) {
       const own = (component: string) => log(number === 1 ? component : `${component}-${number}`);

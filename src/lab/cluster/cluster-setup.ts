@@ -2,9 +2,10 @@ import { createDeferred, type Deferred, type Disposable } from '../../base/index
 import { createClient, RetriedWrites, type Transport } from '../../kubernetes/client/index.ts';
 import type { Clock } from '../../platform/index.ts';
 import { adminBinding } from './admin-binding.ts';
+import type { BuiltInObject } from './built-in-object.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { markControlPlane } from './mark-control-plane.ts';
-import { networkObjects } from './network-addon.ts';
+import { networkObjects, networkWorkloads } from './network-addon.ts';
 import { controlPlaneNode, podRangeFor } from './node-settings.ts';
 import { installStorage } from './storage-addon.ts';
 
@@ -40,9 +41,17 @@ export class ClusterSetup implements Disposable {
   async installSystemObjects(transport: Transport, dnsIp: string): Promise<void> {
     this.marking?.dispose();
     this.marking = markControlPlane(transport, controlPlaneNode, this.writes);
+    await this.install(transport, [...networkObjects(dnsIp, podRangeFor(this.spec.nodes).cidr), adminBinding()]);
+  }
+
+  /** Call this when the nodes are ready, so that CoreDNS's pods find the node that they prefer. */
+  installWorkloads(transport: Transport): Promise<void> {
+    return this.install(transport, networkWorkloads());
+  }
+
+  private async install(transport: Transport, objects: readonly BuiltInObject[]): Promise<void> {
     if (this.spec.systemPods === false) return;
     const client = createClient(transport);
-    const objects = [...networkObjects(dnsIp, podRangeFor(this.spec.nodes).cidr), adminBinding()];
     await this.unlessWebhook(
       Promise.all(objects.map((object) => this.writes.run(object.title, () => object.createIfMissing(client)))),
     );

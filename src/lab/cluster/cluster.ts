@@ -117,6 +117,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
       moments.noteRestore(revision, undoRevision);
       await setup.installStorage(labTransport); // the restored state may be older than the add-ons
       await setup.installSystemObjects(labTransport, network.dnsIp);
+      await setup.installWorkloads(labTransport);
       await setup.unlessWebhook(showTime()); // the time may have jumped
     },
   });
@@ -152,7 +153,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const troubles = new Troubles<Damage>(clock);
   components.add(toDisposable(() => troubles.set(undefined)));
   const proxyTransport = waitingForApi(transportAs('system:kube-proxy'), holds);
-  const { catalog, dns } = startNetworkServices(components, {
+  const networkPods = startNetworkServices(components, {
     ...parts,
     logs,
     labClient,
@@ -166,11 +167,9 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const machines = await createMachines(
     {
       ...handles,
-      catalog,
+      networkPods,
       troubles,
-      logs,
       planes: () => runningPlanes(planes, spec.nodes),
-      proxyTransport,
       openPorts: componentPorts(world, planes),
       transportOf: (name) => transportAs(`system:node:${name}`, 'system:nodes'),
     },
@@ -182,7 +181,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const applyDamage = (next: Damage) => {
     troubles.set(next === noDamage ? undefined : next);
     network.setTrouble(next.network);
-    dns.set(!next.components.has('coredns'));
+    networkPods.applyDamage(next);
     planes.run(withoutStopped(leading, next.components));
     machines.applyDamage(next);
   };
@@ -191,6 +190,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const ready = setup.unlessWebhook(machines.ready());
   void ready.then(() => {
     if (isStopping) return;
+    setup.installWorkloads(labTransport).catch(() => undefined); // the store reports its own failure
     const controllers = startLab({
       client: labClient,
       clock,

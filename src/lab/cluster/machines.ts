@@ -56,7 +56,7 @@ export interface Machines {
 
 /** Creates as many machines as the spec says, and switches them on. */
 export async function createMachines(options: MachinesOptions, cluster: ClusterAccess): Promise<Machines> {
-  const { machineClock, spec, network, logs } = options;
+  const { machineClock, spec, network, networkPods } = options;
   const registry = createRegistry(imageCatalog);
   const machines = new Map<string, Machine>();
   const privateFiles = new PrivateFiles();
@@ -74,11 +74,8 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterA
     showStaticPods: (name) => showStaticPods(name, true),
   });
   const staticPodsOf = (name: string, index: number) => {
-    const isStopped = (part: string) =>
-      part === 'kube-proxy' ? damage.isProxyStopped(name) : damage.components.has(part);
-    return spec.systemPods === false
-      ? []
-      : systemPods(index, logs, options.planes(), isStopped).map((pod) => configs.withExec(name, pod));
+    if (spec.systemPods === false || index > 0) return [];
+    return systemPods(options.planes(), damage.components).map((pod) => configs.withExec(name, pod));
   };
   const showStaticPods = (name: string, isForced: boolean) => {
     const { index = 0, running } = machines.get(name) ?? {};
@@ -114,6 +111,7 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterA
     const running = machine?.running;
     if (machine === undefined || running === undefined) return;
     machine.running = undefined;
+    networkPods.beforePowerOff(name);
     await stopPods(running);
     running.parts.dispose();
     if (machine.running === undefined) network.removeNode(name);
@@ -123,7 +121,6 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterA
     const running = machines.get(name)?.running;
     if (running === undefined) return;
     if (damage.isStopped(name)) return void stopNode(name);
-    running.proxy.set(!damage.isProxyStopped(name));
     if (damage.isKubeletStopped(name)) running.service.stop();
     else if (!isOff) running.service.start();
     running.service.forcePressures(damage.pressuresOf(name));

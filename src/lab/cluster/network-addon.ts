@@ -4,7 +4,11 @@ import {
   clusterRoles,
   type ConfigMap,
   configMaps,
+  daemonSets,
+  deployments,
+  dnsDeployment,
   lessonLabel,
+  proxyDaemonSet,
   serviceAccounts,
   services,
 } from '../../kubernetes/api/index.ts';
@@ -16,6 +20,7 @@ import {
   parseProxyConfig,
   proxyConfigWarnings,
   type ServiceCatalog,
+  upgradedProxyConfigText,
 } from '../../nodes/network/index.ts';
 import type { Clock } from '../../platform/index.ts';
 import { type BuiltInObject, builtInObject } from './built-in-object.ts';
@@ -50,10 +55,16 @@ export function networkObjects(dnsIp: string, clusterCidr: string): readonly Bui
     dnsConfigMap(),
     ...dnsAccount(),
     proxyConfigMap(),
+    builtInObject(serviceAccounts, { metadata: { name: 'kube-proxy', namespace } }),
     settings(cniSettings, {
       [cniKey]: `${JSON.stringify({ Network: clusterCidr, Backend: { Type: 'host-gw' } }, undefined, 2)}\n`,
     }),
   ];
+}
+
+/** The Deployment of CoreDNS and the DaemonSet of kube-proxy. Their pods need the `networkObjects`. */
+export function networkWorkloads(): readonly BuiltInObject[] {
+  return [builtInObject(deployments, dnsDeployment()), builtInObject(daemonSets, proxyDaemonSet())];
 }
 
 /** CoreDNS's ServiceAccount and its permissions. Kubernetes: kubeadm, phases/addons/dns. */
@@ -90,7 +101,10 @@ function replacementOf({ metadata: { name, labels } }: ConfigMap): BuiltInObject
 
 function proxyConfigMap(): BuiltInObject {
   const data = { [proxyKey]: defaultProxyConfigText };
-  return builtInObject(configMaps, { metadata: { name: proxySettings, namespace }, data });
+  return builtInObject(configMaps, { metadata: { name: proxySettings, namespace }, data }, (stored) => {
+    const text = upgradedProxyConfigText(stored.data?.[proxyKey] ?? '');
+    return text === undefined ? undefined : { ...stored, data: { ...stored.data, [proxyKey]: text } };
+  });
 }
 
 /** What a real CoreDNS or kube-proxy would do differently with this ConfigMap. */
@@ -117,7 +131,6 @@ export function followNetworkSettings(options: NetworkAddonOptions): Disposable 
   const { client, clock, network, dnsLog } = options;
   const store = new DisposableStore();
   let corefile = defaultCorefile;
-  options.proxyLog.info(`Using ${options.catalog.table.config.mode} Proxier`);
   const recorder = store.add(createEventRecorder({ client, clock, component: 'network' }));
   const applyCorefile = (text = '') => {
     if (text === corefile) return undefined;

@@ -1,14 +1,15 @@
-import { type DisposableStore, toDisposable } from '../../base/index.ts';
+import type { DisposableStore } from '../../base/index.ts';
 import type { Client, Transport } from '../../kubernetes/client/index.ts';
 import type { ClusterLogs } from './cluster-logs.ts';
 import { createServiceCatalog, type Network, startPolicyAgent } from '../../nodes/network/index.ts';
-import type { World } from '../../platform/index.ts';
+import type { Clock, World } from '../../platform/index.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { followNetworkSettings } from './network-addon.ts';
-import { createSwitch } from './switch.ts';
+import { NetworkPods } from './network-pods.ts';
 
 interface Sources {
   readonly world: World;
+  readonly machineClock: Clock;
   readonly spec: ClusterSpec;
   readonly network: Network;
   readonly logs: ClusterLogs;
@@ -19,7 +20,7 @@ interface Sources {
 }
 
 /** Starts what the network needs once for all nodes: the list of Services, the network's settings, policies and DNS. */
-export function startNetworkServices(components: DisposableStore, sources: Sources) {
+export function startNetworkServices(components: DisposableStore, sources: Sources): NetworkPods {
   const { world, spec, network, logs, labClient, proxyTransport } = sources;
   const { clock } = world;
   const catalog = components.add(
@@ -43,11 +44,7 @@ export function startNetworkServices(components: DisposableStore, sources: Sourc
       onError: (error) => spec.log?.(`network-policy: ${String(error)}`),
     }),
   );
-  const dns = components.add(
-    createSwitch(() => {
-      network.serveDns(catalog, (line) => logs.dns.info(line));
-      return toDisposable(() => network.serveDns(undefined));
-    }),
-  );
-  return { catalog, dns };
+  const networkPods = components.add(new NetworkPods({ ...sources, catalog }));
+  if (spec.systemPods !== false) networkPods.followWorkloads();
+  return networkPods;
 }

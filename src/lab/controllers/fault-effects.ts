@@ -21,7 +21,6 @@ export interface Damage {
   readonly components: ReadonlySet<string>;
   isStopped(node: string): boolean;
   isKubeletStopped(node: string): boolean;
-  /** True if the node's rules for Services stay as they are. */
   isProxyStopped(node: string): boolean;
   pressuresOf(node: string): readonly Pressure[];
   /** How much longer the way between a node and the control plane is, in milliseconds. lost: it is cut. */
@@ -62,7 +61,7 @@ function sumOf(faults: readonly ActiveFault[]): Damage {
     ),
     isStopped: (node) => has(node, 'NodeStopped'),
     isKubeletStopped: (node) => has(node, 'ComponentStopped', 'kubelet'),
-    isProxyStopped: (node) => has(node, 'ComponentStopped', 'kube-proxy') || delayMs(node, undefined) === lost,
+    isProxyStopped: (node) => has(node, 'ComponentStopped', 'kube-proxy'),
     pressuresOf: (node) => pressures.filter((type) => has(node, type)),
     controlDelayMs: (node) => delayMs(node, undefined),
     network: wires.some(({ spec }) => spec.peer !== undefined) || slowPods.length > 0 ? network : undefined,

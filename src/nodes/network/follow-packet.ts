@@ -170,7 +170,7 @@ class Walk {
   }
 
   /**
-   * While the DNS runs, its address leads to it even if its Service has no endpoint: at the start, or without its node.
+   * While the DNS runs, its address leads to it even if the node's rules lead to no pod, as at the start.
    * A Service that selects other pods is a mistake of the user, and has its usual effect.
    */
   private translationOf(arrival: Arrival): Translation | undefined {
@@ -180,11 +180,13 @@ class Walk {
       return node.translator.translate(packet, arrival, trace);
     const hops: Hop[] = [];
     const translation = node.translator.translate(packet, arrival, trace && ((hop) => hops.push(hop)));
-    if (translation?.kind === 'forward') {
+    const target = translation?.kind === 'forward' ? this.topology.namespaces.get(translation.ip) : undefined;
+    const [pod] = dns.pods;
+    if (target !== undefined || pod === undefined) {
       for (const hop of hops) trace?.(hop);
       return translation;
     }
-    const { ip } = dns.pod;
+    const { ip } = pod;
     const after = { ...packet, destinationIp: ip };
     trace?.({ node: node.name, place: 'PREROUTING', before: packet, after, rule: "the lab's own way to CoreDNS" });
     return { kind: 'forward', servicePortName: 'kube-system/kube-dns:dns', ip, port: 53, masquerade: false };

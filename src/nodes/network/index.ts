@@ -11,7 +11,6 @@ export type { NetworkNode } from './network-node.ts';
 export type * from './packet.ts';
 export { type HttpExchange, HttpTap, parseExchange } from './http-tap.ts';
 export type { Flow, HttpFlow, PodCall } from './wire.ts';
-export { dnsPodIp } from './pod-view.ts';
 export { UdpSocket } from './udp.ts';
 export { containerInterfaces } from './interfaces.ts';
 export { answerPage, metricsPage, type Page, textPage } from './status-page.ts';

@@ -1,9 +1,23 @@
 import type { PolicyDecision } from '../../kubernetes/api/index.ts';
-import { type ByteDuplex, type Disposable, DisposableStore, Emitter, type Listen } from '../../base/index.ts';
+import {
+  type ByteDuplex,
+  type Disposable,
+  DisposableStore,
+  Emitter,
+  type Listen,
+  toDisposable,
+} from '../../base/index.ts';
 import type { ClusterDialer } from '../../kubernetes/client/index.ts';
 import type { World } from '../../platform/index.ts';
 import { formatIpv4, parseIpv4, defaultBlocks, parseCorefile } from '../../formats/index.ts';
-import { connectError, type DnsAnswer, type DnsType, isLoopback, notFoundError } from '../../linux/kernel/net/index.ts';
+import {
+  connectError,
+  type DnsAnswer,
+  type DnsType,
+  isLoopback,
+  notFoundError,
+  type PodNetwork,
+} from '../../linux/kernel/net/index.ts';
 import { DnsServer } from './dns/dns-server.ts';
 import { resolveName, type ServiceView } from './dns/cluster-zone.ts';
 import { NetNamespace } from './net-namespace.ts';
@@ -56,9 +70,15 @@ export class Network implements ClusterDialer, Disposable {
   private readonly nodesByName = new Map<string, NetworkNode>();
   private readonly store = new DisposableStore();
   private readonly gateway: NodePortGateway | undefined;
-  private readonly dnsPod = new NetNamespace(dnsPodIp, 'node-1', { namespace: 'kube-system', name: 'coredns-node-1' });
+  private readonly dnsPod = new NetNamespace(dnsPodIp, 'node-1', {
+    namespace: 'kube-system',
+    name: 'coredns',
+    labels: { 'k8s-app': 'kube-dns' },
+  });
   private dnsBlocks = defaultBlocks();
-  private dns: { readonly view: ServiceView; readonly server: DnsServer } | undefined;
+  /** What each running DNS server knows. */
+  private readonly dnsViews = new Map<NetNamespace, ServiceView>();
+  private standIn: Disposable | undefined;
 
   constructor({ world, clusterCidr, serviceCidr, exposeNodePorts = true }: NetworkOptions) {
     const { store, clusterDomain } = this;
@@ -144,20 +164,15 @@ export class Network implements ClusterDialer, Disposable {
     return this.wire.connect({ node, namespace: undefined, owner: '' }, node.internalIp, port);
   }
 
-  /** Starts the cluster DNS in its pod. undefined stops it, and every name fails. Kubernetes: CoreDNS. */
+  /** Starts a server of the cluster DNS that needs no pod and no node. undefined stops it. */
   serveDns(view: ServiceView | undefined, log?: (line: string) => void): void {
     const { topology, parts, dnsPod: namespace, nodesByName } = this;
-    this.dns?.server.dispose();
+    this.standIn?.dispose();
     namespace.endAll();
-    this.dns = topology.dns = undefined;
+    this.standIn = undefined;
     topology.namespaces.delete(namespace.ip);
     if (view === undefined) return;
     topology.namespaces.set(namespace.ip, namespace);
-    const isSelected = () =>
-      Object.entries(view.service('kube-system', 'kube-dns')?.spec.selector ?? {}).every(
-        ([key, value]) => key === 'k8s-app' && value === 'kube-dns',
-      );
-    topology.dns = { ip: this.dnsIp, pod: namespace, isSelected };
     const sender = {
       namespace,
       owner: '',
@@ -167,7 +182,29 @@ export class Network implements ClusterDialer, Disposable {
       },
     };
     const pod = new PodView(parts, sender, 'coredns', resolverConfig([], '', parts));
-    this.dns = { view, server: new DnsServer(pod, parts.world.clock, { view, log, blocks: () => this.dnsBlocks }) };
+    this.standIn = this.serveDnsIn(pod, view, log);
+  }
+
+  /** Starts a server of the cluster DNS in a pod. Throws if a port is taken. Kubernetes: CoreDNS. */
+  serveDnsIn(pod: PodNetwork, view: ServiceView, log?: (line: string) => void): Disposable {
+    const { topology, dnsViews } = this;
+    const namespace = topology.namespaces.get(pod.ip);
+    const server = new DnsServer(pod, this.parts.world.clock, { view, log, blocks: () => this.dnsBlocks });
+    if (namespace === undefined) return server;
+    const isSelected = () =>
+      Object.entries(view.service('kube-system', 'kube-dns')?.spec.selector ?? {}).every(
+        ([key, value]) => key === 'k8s-app' && value === 'kube-dns',
+      );
+    const publish = () => {
+      topology.dns = dnsViews.size === 0 ? undefined : { ip: this.dnsIp, pods: [...dnsViews.keys()], isSelected };
+    };
+    dnsViews.set(namespace, view);
+    publish();
+    return toDisposable(() => {
+      server.dispose();
+      dnsViews.delete(namespace);
+      publish();
+    });
   }
 
   /** Gives the DNS another Corefile. If it has a problem, returns that, and the old one stays. */
@@ -180,9 +217,8 @@ export class Network implements ClusterDialer, Disposable {
 
   /** Reads the answer for a name of the cluster, without a packet. */
   query(name: string, type: DnsType): DnsAnswer {
-    return this.dns === undefined
-      ? { rcode: 'NXDOMAIN', answers: [] }
-      : resolveName(this.dns.view, this.clusterDomain, name, type);
+    const [view] = this.dnsViews.values();
+    return view === undefined ? { rcode: 'NXDOMAIN', answers: [] } : resolveName(view, this.clusterDomain, name, type);
   }
 
   /** Changes how packets for pods travel between nodes. Open connections go on. */

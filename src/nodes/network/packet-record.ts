@@ -9,7 +9,8 @@ export function newRecord(
   fate: Fate,
   way: readonly Hop[],
 ): PacketRecord {
-  const trouble = fate.packet.destinationIp === topology.dns?.pod.ip ? undefined : topology.trouble; // no cut hits the DNS
+  const isForDns = topology.dns?.pods.some(({ ip }) => ip === fate.packet.destinationIp);
+  const trouble = isForDns ? undefined : topology.trouble; // no cut hits the DNS
   const cut = way.findIndex(({ node }, index) => {
     const next = way[index + 1]?.node ?? node;
     return next !== node && trouble?.linkDelayMs(node, next) === Number.POSITIVE_INFINITY;

@@ -28,7 +28,7 @@ import type { Sender, Topology } from './topology.ts';
 import type { Wire } from './wire.ts';
 import { bindAddress, checkSource } from './bind-address.ts';
 
-/** The address of CoreDNS's pod: the last of the first node. */
+/** The address of the DNS server that stands in for CoreDNS's pods: the last of the first node. */
 export const dnsPodIp = '10.244.0.254';
 
 const unknownNamesMax = 16;

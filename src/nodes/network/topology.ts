@@ -26,8 +26,8 @@ export interface Router {
 export class Topology {
   backend: Backend = 'host-gw';
   filter: PacketFilter | undefined;
-  /** The address of the cluster DNS and its pod, while it runs. */
-  dns: { readonly ip: string; readonly pod: NetNamespace; isSelected(): boolean } | undefined;
+  /** The address of the cluster DNS and its pods, while one of them runs. */
+  dns: { readonly ip: string; readonly pods: readonly NetNamespace[]; isSelected(): boolean } | undefined;
   recorder: PacketRecorder | undefined;
   trouble: Trouble | undefined;
   /** The real machine. It is the default gateway of the nodes. kind: the gateway of the containers' network. */

@@ -148,8 +148,8 @@ export class Wire {
 
   /** The trouble of the link between two nodes. The DNS is part of the control plane, which has ways of its own. */
   private troubleBetween(from: Place, to: Place): Trouble | undefined {
-    const dns = this.topology.dns?.pod;
-    return from.nodeName === to.nodeName || from === dns || to === dns ? undefined : this.troubles.current;
+    if (from.nodeName === to.nodeName || this.troubles.current === undefined) return undefined;
+    return this.topology.dns?.pods.some((pod) => pod === from || pod === to) ? undefined : this.troubles.current;
   }
 
   private delayMs(from: Place, to: Place): number {

@@ -1,5 +1,5 @@
 import { hasReason, StatusError } from '../../kubernetes/api/index.ts';
-import { messageOf, missingWorkloadHint } from '../../base/index.ts';
+import { messageOf } from '../../base/index.ts';
 import { type ConnectionError, LabUnreachable } from '../shared/index.ts';
 
 /** Ends a command. `error: ` is printed before the message, unless standsAlone is true. */
@@ -101,7 +101,7 @@ function textOfError(error: unknown): string {
 function knownText(error: unknown): string | undefined {
   if (error instanceof StatusError) {
     if (error.reason === 'Unauthorized') return `error: You must be logged in to the server (${error.message})`;
-    return `Error from server${error.reason === '' ? '' : ` (${error.reason})`}: ${error.message}${missingWorkloadHint(error.message)}`;
+    return `Error from server${error.reason === '' ? '' : ` (${error.reason})`}: ${error.message}`;
   }
   if (isAboutLab(error)) return `error: ${messageOf(error)}`;
   if (error instanceof ServerUnreachable) {

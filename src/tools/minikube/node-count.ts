@@ -67,11 +67,13 @@ async function mayHaveData(session: Session, names: readonly string[]): Promise<
   const isOnNodes = ({ spec }: PersistentVolume) =>
     spec?.hostPath !== undefined ||
     names.some((name) => JSON.stringify(spec?.nodeAffinity ?? {}).includes(`"${name}"`));
-  const isMirror = ({ metadata }: Pod) => metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
+  const belongsToNode = ({ metadata }: Pod) =>
+    metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined ||
+    (metadata.namespace === 'kube-system' && metadata.labels?.['k8s-app'] === 'kube-proxy');
   return (
     machines.some(({ metadata }) => names.includes(metadata.name)) ||
     volumes.some(isOnNodes) ||
-    !(await podsOn(session, names)).every(isMirror)
+    !(await podsOn(session, names)).every(belongsToNode)
   );
 }
 

@@ -40,7 +40,9 @@ async function openLab() {
     log,
     run: (lines: string) => running.shell.run(lines),
     keys: async () =>
-      (await store.range(allKeys)).items.map(({ key }) => key).filter((key) => !/\/events\/|kube-dns-/.test(key)),
+      (await store.range(allKeys)).items
+        .map(({ key }) => key)
+        .filter((key) => !/\/events\/|kube-dns-|pods\/kube-system\/(coredns|kube-proxy)-/.test(key)),
     async restart() {
       await stop();
       running = await start();

@@ -202,7 +202,9 @@ describe('a restore', () => {
   it('to the first revision gives a new cluster that works', async () => {
     const own = await startLab(1, { systemPods: true });
     const system = async () =>
-      (await own.keys()).map(({ key }) => key).filter((key) => !/events|csinodes|kube-dns-/.test(key));
+      (await own.keys())
+        .map(({ key }) => key)
+        .filter((key) => !/events|csinodes|kube-dns-|pods\/kube-system\/(coredns|kube-proxy)-/.test(key));
     await own.advance(15_000);
     const before = await system();
     await own.openShop(1);

@@ -11,23 +11,16 @@ it('the pod of a stopped component is gone from kube-system, and comes back with
   const client = createClient(cluster.adminTransport);
   const names = async () => {
     await world.clock.advance(5_000);
-    return (await client.resource(pods).list({ namespace: 'kube-system' })).items.map(({ metadata }) => metadata.name);
+    return (await client.resource(pods).list({ namespace: 'kube-system', labelSelector: 'tier' })).items.map(
+      ({ metadata }) => metadata.name,
+    );
   };
   const breakIt = (name: string, spec: Fault['spec']) =>
     client.resource(faults).create({ metadata: { name }, spec } as NewObject<Fault>);
-  const all = [
-    'coredns-node-1',
-    'etcd-node-1',
-    'kube-apiserver-node-1',
-    'kube-controller-manager-node-1',
-    'kube-proxy-node-1',
-    'kube-proxy-node-2',
-    'kube-scheduler-node-1',
-  ];
+  const all = ['etcd-node-1', 'kube-apiserver-node-1', 'kube-controller-manager-node-1', 'kube-scheduler-node-1'];
   expect(await names()).toEqual(all);
   await breakIt('scheduler', { type: 'ComponentStopped', component: 'kube-scheduler' });
-  await breakIt('proxy', { type: 'ComponentStopped', component: 'kube-proxy', node: 'node-2' });
-  expect(await names()).toEqual(all.filter((name) => name !== 'kube-scheduler-node-1' && name !== 'kube-proxy-node-2'));
+  expect(await names()).toEqual(all.filter((name) => name !== 'kube-scheduler-node-1'));
   await client.resource(faults).deleteCollection({});
   expect(await names()).toEqual(all);
   const stopped = cluster.stop();

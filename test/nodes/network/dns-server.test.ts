@@ -92,7 +92,7 @@ describe('The cluster DNS', () => {
     let isAllowed = false;
     network.setFilter({
       allows: ({ protocol, destinationPort }, _from, to) =>
-        isAllowed && `${protocol} ${to?.pod?.name}:${destinationPort}` === 'UDP coredns-node-1:53',
+        isAllowed && `${protocol} ${to?.pod?.name}:${destinationPort}` === 'UDP coredns:53',
     });
     expect(await lookUp('web')).toBe('getaddrinfo EAI_AGAIN web after 5 s');
     isAllowed = true;

@@ -1,6 +1,6 @@
 import { type Fault, type ObjectRef, resourceRefs, type StoppableComponent } from '../../../kubernetes/api/index.ts';
 import type { Disposable } from '../../../base/index.ts';
-import type { Client } from '../../../kubernetes/client/index.ts';
+import { type Client, unlessGone } from '../../../kubernetes/client/index.ts';
 import { repairTitle } from '../../../kubernetes/health/index.ts';
 import { say, type Translate } from '../ui/translate-health.ts';
 import type { BreakChoice } from './choice.ts';
@@ -24,7 +24,7 @@ export async function faultChoices(client: Client, ref: ObjectRef, text: Transla
   const breakages =
     ref.kind === 'Node'
       ? nodeBreakages(ref.name, nodeNames, text)
-      : (componentBreakages(ref, text) ?? podBreakages(ref, text));
+      : (componentBreakages(await namedAfterNode(client, ref), text) ?? podBreakages(ref, text));
   const choices = breakages.map((breakage): BreakChoice => {
     const { spec, label, detail } = breakage;
     const existing = active.filter((fault) => isSame(fault.spec, spec));
@@ -104,6 +104,15 @@ const proxyBreakage = (node: string, text: Translate): Breakage => ({
   label: text('Stop kube-proxy on {0}', node),
   detail: text('The node keeps its old rules for Services, and learns of no new pods.'),
 });
+
+/** The pods of CoreDNS and kube-proxy have random names. This names them as static pods are named. */
+async function namedAfterNode(client: Client, ref: ObjectRef): Promise<ObjectRef> {
+  const { kind, namespace, name } = ref;
+  const component = /^(coredns|kube-proxy)-/.exec(name)?.[1];
+  if (kind !== 'Pod' || namespace !== 'kube-system' || component === undefined) return ref;
+  const node = (await unlessGone(client.resource(resourceRefs.Pod).get({ namespace, name })))?.spec.nodeName;
+  return node === undefined ? ref : { ...ref, name: `${component}-${node}` };
+}
 
 /** For a part of Kubernetes itself, or for its pod, which is named after it and its node. Otherwise undefined. */
 function componentBreakages({ kind, namespace, name }: ObjectRef, text: Translate): readonly Breakage[] | undefined {

@@ -6,3 +6,4 @@ export * from './replica-set-family.ts';
 export * from './replica-set.ts';
 export * from './stateful-set-ordinals.ts';
 export * from './stateful-set.ts';
+export * from './system-workloads.ts';

@@ -15,6 +15,7 @@ import type { Reason } from '../reason.ts';
 import type { ClusterReason, ClusterRule } from '../rule.ts';
 import { type HealthView, isOlderThan, refOf, type ViewedKinds, viewedResources } from '../viewed-objects.ts';
 import { labClass } from './claim.ts';
+import { dnsDownReason, proxyDownReason } from './network-workloads.ts';
 
 /** Only the lab's defaults are known. */
 const inLab =
@@ -26,7 +27,7 @@ const inLab =
 export const damageRules: readonly ClusterRule[] = [
   deadWebhooks,
   deadApiServices,
-  ...[deletedRoles, deletedNodes, brokenCorefile, noDefaultClass].map(inLab),
+  ...[deletedRoles, deletedNodes, dnsDown, proxyDown, brokenCorefile, noDefaultClass].map(inLab),
 ].map((find) => ({ isClusterWide: true, find }));
 
 /** An installation creates its objects one by one, and then its pods need time to start. */
@@ -219,13 +220,33 @@ function deletedNodes(view: HealthView): ClusterReason | undefined {
 
 const failedLookup = /bad address|resolve|ENOTFOUND|EAI_AGAIN|SERVFAIL|host not found|no such host|name resolution/i;
 
-/** Why no lookup of a Service can succeed, if the Corefile is at fault. */
+/** Why no lookup of a Service can succeed, if CoreDNS or its Corefile is at fault. */
 export function dnsOutageReason(view: HealthView): Reason | undefined {
-  const found = brokenCorefile(view);
+  const found = dnsDown(view) ?? brokenCorefile(view);
   if (found?.health !== 'error') return undefined;
   const { explains: _, ...reason } = found;
   return reason;
 }
+
+function dnsDown(view: HealthView): ClusterReason | undefined {
+  const reason = dnsDownReason(view);
+  if (reason === undefined) return undefined;
+  const explains = (other: Reason): boolean =>
+    other.object.namespace === 'kube-system'
+      ? other.object.name === 'kube-dns' || isCrashByFault(other, reason)
+      : failedLookup.test(quoted(other));
+  return { ...reason, explains };
+}
+
+function proxyDown(view: HealthView): ClusterReason | undefined {
+  const reason = proxyDownReason(view);
+  return reason && { ...reason, explains: (other) => isCrashByFault(other, reason) };
+}
+
+const isCrashByFault = ({ object }: Reason, workload: Reason): boolean =>
+  workload.fixes[0]?.kind === 'endFaults' &&
+  object.namespace === workload.object.namespace &&
+  object.name.startsWith(`${workload.object.name}-`);
 
 function brokenCorefile(view: HealthView): ClusterReason | undefined {
   const settings = view.get('ConfigMap', 'kube-system', 'coredns');

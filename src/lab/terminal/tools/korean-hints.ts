@@ -129,10 +129,6 @@ export const koreanHints: readonly Translation[] = [
   ],
   ['A Drydock lab installs the Gateway API with:', '실습 환경에 Gateway API를 설치하려면:'],
   [
-    'A Drydock lab runs {0} by itself. It needs no restart: a change of the ConfigMap kube-system/{1} takes effect at once.',
-    '{0}은(는) 실습 환경이 직접 실행합니다. 컨피그맵 kube-system/{1}의 변경은 재시작 없이 바로 적용됩니다.',
-  ],
-  [
     'Type etcdctl in a Drydock terminal, or drydock etcdctl elsewhere. It needs no address and no certificates',
     'Drydock 터미널에서는 etcdctl을, 다른 곳에서는 drydock etcdctl을 입력하세요. 주소와 인증서는 필요 없습니다',
   ],

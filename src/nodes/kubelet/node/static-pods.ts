@@ -24,8 +24,6 @@ export interface StaticPod {
   readonly command: readonly string[];
   /** Default: component and tier=control-plane, as with kubeadm. */
   readonly labels?: Readonly<Record<string, string>>;
-  /** Its address in the pod network. Default: it uses the node's network. */
-  readonly podIp?: string;
   /** More for its mirror pod to show, such as mounts and volumes. */
   readonly container?: Partial<Container>;
   readonly spec?: Partial<PodSpec>;
@@ -48,7 +46,7 @@ export function mirroredComponent(pod: StaticPod, node: NodeSettings, startMs: n
     hash: staticPodId(pod, node.name),
     manifest: () => mirrorPod(pod, node.name, startMs),
     status: (mirror) => mirrorStatus(mirror, pod, node.internalIp, startMs),
-    isOutdated: (mirror) => (mirror.spec.hostNetwork === true) !== (pod.podIp === undefined),
+    isOutdated: () => false,
   };
 }
 
@@ -72,7 +70,7 @@ function mirrorPod(pod: StaticPod, nodeName: string, startMs: number) {
       containers: [
         { ...pod.container, name: pod.name, image: pod.image, command: pod.command, imagePullPolicy: 'IfNotPresent' },
       ],
-      ...(pod.podIp === undefined ? { hostNetwork: true } : {}),
+      hostNetwork: true,
       nodeName,
       priorityClassName: 'system-node-critical',
       restartPolicy: 'Always',
@@ -96,8 +94,8 @@ function mirrorStatus(mirror: Pod, pod: StaticPod, hostIp: string, startMs: numb
     conditions,
     hostIP: hostIp,
     hostIPs: [{ ip: hostIp }],
-    podIP: pod.podIp ?? hostIp,
-    podIPs: [{ ip: pod.podIp ?? hostIp }],
+    podIP: hostIp,
+    podIPs: [{ ip: hostIp }],
     startTime: time,
     containerStatuses: [
       {

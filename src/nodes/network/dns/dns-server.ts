@@ -61,7 +61,6 @@ export class DnsServer implements Disposable {
     const page = ({ path }: { path: string }) => metricsPage(path === '/metrics' ? this.metrics.text() : undefined);
     this.store.add(pod.listen(metricsPort, (connection) => void answerPage(connection, page)));
     for (const zone of source.blocks().flatMap(({ zones }) => zones)) source.log?.(`${zone}.:${dnsPort}`);
-    source.log?.('CoreDNS, as simulated by Drydock');
   }
 
   dispose(): void {

@@ -100,7 +100,7 @@ export function startPolicyAgent({ transport, world, network, onChange, onError 
   });
 }
 
-/** True if the object stands for the pod that has an address. CoreDNS has only its name. */
+/** True if the object stands for the pod that has an address. The stand-in for CoreDNS has no uid. */
 function isPodOf({ namespace, name, uid }: PodIdentity, { metadata }: Pod): boolean {
   if (metadata.namespace !== namespace || metadata.name !== name) return false;
   return uid === undefined || uid === uidOnNode({ metadata });

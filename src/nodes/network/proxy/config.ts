@@ -13,16 +13,25 @@ export interface ProxyConfig {
 /** What empty settings mean. */
 export const defaultProxyConfig: ProxyConfig = { mode: 'iptables', scheduler: 'rr' };
 
+const strictArp = '  # MetalLB asks for true. The lab needs no ARP, so both values work.\n  strictARP: false\n';
+
 /** The file config.conf of a new cluster. Kubernetes: kubeadm's add-on kube-proxy. */
 export const defaultProxyConfigText = `apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration
-# In this lab, only these two settings have an effect, and at once. kube-proxy needs no restart.
+# In this lab, only mode and scheduler have an effect, and at once. kube-proxy needs no restart.
 # iptables (the default), ipvs, nftables, or userspace (which Kubernetes 1.26 removed)
 mode: ""
 ipvs:
   # rr (the default), wrr, lc, wlc, sh, dh, sed or nq
   scheduler: ""
-`;
+${strictArp}`;
+
+/** Adds strictARP to the file of releases up to 0.4, whatever its two values are. Undefined for any other file. */
+export function upgradedProxyConfigText(text: string): string | undefined {
+  const oldWords = 'only these two settings';
+  if (!text.includes(oldWords) || text.includes('strictARP') || !/\n {2}scheduler: .*\n$/.test(text)) return undefined;
+  return text.replace(oldWords, 'only mode and scheduler') + strictArp;
+}
 
 /** Reads a KubeProxyConfiguration. Returns the settings, or what is wrong with them. */
 export function parseProxyConfig(text: string): ProxyConfig | { readonly problem: string } {
@@ -49,7 +58,7 @@ export function proxyConfigWarnings(text: string): readonly string[] {
   const { ipvs, ...others } = (readYaml(text) ?? {}) as { readonly ipvs?: unknown };
   const ofIpvs = typeof ipvs === 'object' ? Object.keys(ipvs ?? {}) : [];
   const ignored = [...Object.keys(others), ...ofIpvs.map((key) => `ipvs.${key}`)].filter(
-    (field) => !['apiVersion', 'kind', 'mode', 'ipvs.scheduler'].includes(field),
+    (field) => !['apiVersion', 'kind', 'mode', 'ipvs.scheduler', 'ipvs.strictARP'].includes(field),
   );
   const warnings: string[] = [];
   if (config.mode === 'userspace')

@@ -1,4 +1,10 @@
-export { defaultProxyConfigText, type ProxyConfig, parseProxyConfig, proxyConfigWarnings } from './config.ts';
+export {
+  defaultProxyConfigText,
+  type ProxyConfig,
+  parseProxyConfig,
+  proxyConfigWarnings,
+  upgradedProxyConfigText,
+} from './config.ts';
 export * from './kube-proxy.ts';
 export { emptyRuleTable, type RuleTable, updateRuleTable } from './rule-table.ts';
 export * from './service-catalog.ts';
