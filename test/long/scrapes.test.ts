@@ -52,7 +52,7 @@ describe.skipIf(['prometheus', 'promtool'].some((name) => spawnSync(name, ['--ve
         const root = body.apiVersion === 'v1' ? '/api/v1' : `/apis/${body.apiVersion}`;
         await lab.client.send('POST', `${root}${scope}/${body.kind.toLowerCase()}s`, body);
       }
-      await vi.waitFor(async () => expect(await labQuery('sum(up) == 13')).toHaveLength(1), patience);
+      await vi.waitFor(async () => expect(await labQuery('sum(up) == 14')).toHaveLength(1), patience);
     });
     afterAll(() => lab.stop());
 
@@ -81,10 +81,11 @@ describe.skipIf(['prometheus', 'promtool'].some((name) => spawnSync(name, ['--ve
     }
 
     it("promtool finds only upstream's own faults in the texts of the API server, a kubelet, etcd, the DNS and the exporters", async () => {
+      const dns = await lab.client.text('GET', '/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-dns');
       const paths = [
         '/metrics',
         ...['', '/resource', '/cadvisor'].map((below) => `/api/v1/nodes/node-1/proxy/metrics${below}`),
-        ...['etcd-node-1:2381', 'coredns-node-1:9153'].map(
+        ...['etcd-node-1:2381', `${JSON.parse(dns).items[0].metadata.name}:9153`].map(
           (pod) => `/api/v1/namespaces/kube-system/pods/${pod}/proxy/metrics`,
         ),
         `${monitoring}/services/kube-state-metrics:8080/proxy/metrics`,

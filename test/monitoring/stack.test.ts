@@ -103,7 +103,7 @@ describe('the monitoring stack', () => {
       'Succeeded 1',
     ]);
     expect(await shown('kube_pod_container_resource_requests', 'pod, resource, unit')).toEqual(['busy cpu core 0.25']);
-    expect(await shown('kube_daemonset_status_number_ready', 'daemonset')).toEqual(['node-exporter 2']);
+    expect(await shown('kube_daemonset_status_number_ready', 'daemonset')).toEqual(['kube-proxy 2', 'node-exporter 2']);
     expect(await shown('kube_job_complete > 0', 'condition, job_name')).toEqual(['true once 1']);
   });
 
@@ -220,8 +220,9 @@ describe('the ports of the components', () => {
   it('count the work of kube-proxy and of the DNS', async () => {
     const [, proxy] = await lab.ask('http://127.0.0.1:10249/metrics');
     expect(proxy).toMatch(/^kubeproxy_sync_proxy_rules_service_changes_total 4$/m);
-    const [, dns] = await lab.ask('http://10.244.0.254:9153/metrics');
-    expect(dns.match(/(?<=^coredns_dns_responses_total\{rcode=")\w+/gm)).toEqual(['NOERROR', 'NXDOMAIN']);
+    const pages = await Promise.all([2, 3].map((host) => lab.ask(`http://10.244.0.${host}:9153/metrics`)));
+    const codes = pages.join().match(/(?<=^coredns_dns_responses_total\{rcode=")\w+/gm);
+    expect(new Set(codes)).toEqual(new Set(['NOERROR', 'NXDOMAIN']));
   });
 
   it('close while their component is stopped', async () => {
