@@ -127,7 +127,7 @@ describe('the error for an image that the registry does not have', () => {
     ['nginx:1.25-alpin', 'nginx:1.25-alpine'],
     ['luska/kubia', 'luksa/kubia'],
     ['kubia', 'luksa/kubia'],
-    ['bitnami/nginx', 'nginx'],
+    ['someone/nginx', 'nginx'],
     ['registry.example.com/test-images/busybox', 'busybox'],
     ['curl', 'curlimages/curl'],
     ['hello-app', 'gcr.io/google-samples/hello-app:2.0'],

@@ -1,11 +1,13 @@
 import { parseImageReference } from '../../formats/index.ts';
 import { words } from '../../linux/lib/index.ts';
 import type { AddOnImage } from './add-on-image.ts';
+import { bitnamiImages } from './bitnami/images.ts';
 import { certgenImages } from './certgen/images.ts';
 import { metricsServerImages } from './metrics-server/images.ts';
 
 // biome-ignore format: one add-on in each line
 const addOnImages: readonly AddOnImage[] = [
+  ...bitnamiImages,
   ...certgenImages,
   ...metricsServerImages,
 ];

@@ -15,7 +15,11 @@ exec "$@"`),
 /** Old images of postgres have their entrypoint in the root folder too, and scripts of courses call it there. */
 const oldEntrypoint: Layer = { '/docker-entrypoint.sh': { link: 'usr/local/bin/docker-entrypoint.sh' } };
 
-const firstScripts = `set -e
+/** The server and its clients. */
+export const postgresPrograms: readonly string[] = ['postgres', 'psql', 'pg_isready', 'pg_dump', 'createdb', 'dropdb'];
+
+/** Runs the user's scripts on a new database. */
+export const firstScripts = `set -e
 sql() { psql -v ON_ERROR_STOP=1 -d "$POSTGRES_DB" "$@"; }
 for file in /docker-entrypoint-initdb.d/*; do
   case "$file" in
@@ -27,7 +31,7 @@ done
 echo 'PostgreSQL init process complete; ready for start up.'`;
 
 /** Programs of the real image that the lab does not have. Each fails, and says what to do instead. */
-const missingPostgresTools: Layer = Object.fromEntries(
+export const missingPostgresTools: Layer = Object.fromEntries(
   Object.entries({
     pg_basebackup: "the lab's PostgreSQL has no replication, so nothing was copied. To copy a database, use pg_dump",
     pg_restore:
@@ -83,7 +87,7 @@ const postgresFamily: ImageFamily = {
         baseLayer(variant),
         account(baseLayer(variant), 'postgres', owner, owner),
         {
-          ...commandsIn('/usr/local/bin', ['postgres', 'psql', 'pg_isready', 'pg_dump', 'createdb', 'dropdb']),
+          ...commandsIn('/usr/local/bin', postgresPrograms),
           ...missingPostgresTools,
           '/bin/bash': { program: 'bash' },
           '/usr/local/bin/docker-init-scripts.sh': script(firstScripts),

@@ -5,6 +5,7 @@ import { fromUnicode, splitLine } from './resp.ts';
 import { directiveProblem, isKnownDirective } from './redis-directives.ts';
 
 const settingsMax = 500;
+const filesMax = 32;
 
 const defaults = {
   port: '6379',
@@ -32,9 +33,20 @@ const refused = ['cluster-enabled', 'sentinel', 'tls-port', 'aclfile', 'user', '
 /** Redis' configuration. Settings that the lab does not know are kept, but have no effect. */
 export class RedisSettings {
   readonly values = new Map<string, string>(Object.entries(defaults));
+  /** The commands of `rename-command`, by the name that clients send. '': that name is gone. */
+  readonly renamed = new Map<string, string>();
 
   get(name: keyof typeof defaults): string {
     return this.values.get(name) ?? '';
+  }
+
+  /** An empty name disables the command. Throws RedisError. */
+  renameCommand(words: readonly string[]): void {
+    const [from = '', to = ''] = words.map((word) => word.toLowerCase());
+    if (words.length !== 2) refuse('wrong number of arguments');
+    if (this.renamed.size > settingsMax) refuse('the configuration is too long');
+    this.renamed.set(from, '');
+    if (to !== '') this.renamed.set(to, from);
   }
 
   /** Throws RedisError. */
@@ -50,7 +62,7 @@ export class RedisSettings {
 }
 
 /** The settings that the command line may name without a warning. */
-export const settingNames: readonly string[] = Object.keys(defaults);
+export const settingNames: readonly string[] = [...Object.keys(defaults), 'include', 'rename-command'];
 
 /** Reads `redis-server [file] [--name value…]…`. Throws RedisError, FileError or StartFailure. */
 export async function readRedisSettings(process: Process): Promise<RedisSettings> {
@@ -58,17 +70,22 @@ export async function readRedisSettings(process: Process): Promise<RedisSettings
   settings.set('dir', process.workingFolder);
   let saves = '';
   let number = 0;
-  const apply = ([name, ...words]: readonly string[]) => {
+  let fileCount = 0;
+  const apply = async ([name, ...words]: readonly string[]): Promise<void> => {
     number++;
     if (name !== undefined) checkLine(process, number, name, words);
+    if (name?.toLowerCase() === 'include') return readFile(words[0] ?? '');
+    if (name?.toLowerCase() === 'rename-command') return settings.renameCommand(words);
     if (name === 'save') saves = words[0] === '' ? '' : `${saves} ${words.join(' ')}`.trim();
     if (name !== undefined) settings.set(name, name === 'save' ? saves : words.join(' '));
   };
   const split = (line: string) => splitLine(fromUnicode(line)) ?? refuse('Unbalanced quotes in configuration line');
+  const readFile = async (path: string): Promise<void> => {
+    if (++fileCount > filesMax) refuse(`the configuration includes more than ${filesMax} files`);
+    for await (const line of scriptLinesOf(process, path)) await apply(/^\s*#/.test(line) ? [] : split(line));
+  };
   const args = process.args.slice(1);
-  if (args[0]?.startsWith('--') === false) {
-    for await (const line of scriptLinesOf(process, args.shift() ?? '')) apply(/^\s*#/.test(line) ? [] : split(line));
-  }
+  if (args[0]?.startsWith('--') === false) await readFile(args.shift() ?? '');
   const lines: string[][] = [];
   for (const arg of args) {
     if (arg.startsWith('--')) lines.push(split(arg.slice(2)));
@@ -76,9 +93,9 @@ export async function readRedisSettings(process: Process): Promise<RedisSettings
   }
   number++; // Redis puts an empty line before those of the command line
   for (const line of lines) {
-    apply(line);
+    await apply(line);
     const [name = ''] = line;
-    if (!Object.hasOwn(defaults, modernName(name))) warnOfFlag(process, `--${name}`);
+    if (!settingNames.includes(modernName(name))) warnOfFlag(process, `--${name}`);
   }
   return settings;
 }

@@ -111,7 +111,9 @@ export class RedisState {
 
   /** Runs a command. Call it only inside `alone`. */
   *execute(session: RedisSession, words: string[]): Work<Reply> {
-    const name = words[0]?.toLowerCase() ?? '';
+    const sent = words[0]?.toLowerCase() ?? '';
+    // Files and replication use the original names.
+    const name = (session.connection && this.settings.renamed.get(sent)) ?? sent;
     const nowMs = Math.floor(this.process.system.nowMs());
     // Commands that are repeated must find the keys that they found the first time.
     this.expiredUntilMs = session.connection === undefined ? -Infinity : nowMs;
@@ -125,7 +127,8 @@ export class RedisState {
         return { kind: 'status', text: 'QUEUED' };
       }
       const keys = this.databases[session.database] as Keyspace;
-      const call: Call = { server: this, session, keys, nowMs, name, repeatAs: words };
+      const repeatAs = name === sent ? words : words.with(0, name);
+      const call: Call = { server: this, session, keys, nowMs, name, repeatAs };
       const { changes } = this;
       const result = run(call, ...words.slice(1));
       const reply = result instanceof Object && 'next' in result ? yield* result : result;

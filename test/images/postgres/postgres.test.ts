@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import pg from 'pg';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { logHas } from '../../nodes/containers/lab.ts';
 import { machinePort } from '../nodejs/machine-port.ts';
 import {
   isRecording,
@@ -21,6 +22,18 @@ describe('postgres', { timeout: 60_000 }, () => {
       1,
       'Error: Database is uninitialized and superuser password is not specified.',
     ]);
+  });
+
+  it("gives the user of Bitnami's image a database, but not the superuser's rights or password", async () => {
+    const environment = { POSTGRESQL_USERNAME: 'my-app', POSTGRESQL_PASSWORD: "it's", POSTGRESQL_DATABASE: 'shop' };
+    const { id, sandbox } = await lab.run({ image: 'bitnami/postgresql:16.4.0-debian-12-r1', environment });
+    onTestFinished(() => lab.runtime.removePodSandbox(sandbox.id));
+    await logHas(lab, id, 'ready to accept connections');
+    expect(
+      await sh(`export PGHOST=${sandbox.ip} PGPASSWORD="it's"
+psql -U my-app -At -c 'create table a (b int)' -c 'select rolsuper from pg_roles where rolname = current_user'
+psql -U postgres -c 'select 1'`),
+    ).toMatch(/^CREATE TABLE\nf\n.*password authentication failed for user "postgres"/);
   });
 
   it('says that it ignores a rule in pg_hba.conf', async () => {

@@ -115,7 +115,7 @@ describe('an image', () => {
     `);
   });
   it.each([
-    ['image-name', 'bitnami/redis', true],
+    ['image-name', 'someone/redis', true],
     ['image-name', 'luksa/kubai', false],
     ['image-not-here', 'nginx:sometag', false],
   ])('that leads to a real cluster unless it is a mistake: %s %s', async (id, image, isOffered) => {

@@ -102,6 +102,9 @@ export const trustsAll = (process: Process): boolean => process.variable('POSTGR
 export const portOf = (process: Process, settings: Settings): number =>
   Number(settings.get('port') ?? (process.variable('PGPORT') || 5432));
 
+/** Bitnami's image has its socket in a folder that needs no preparation. */
+const otherSocketFolder = (process: Process): string | undefined => process.variable('DRYDOCK_SOCKET_FOLDER');
+
 const exists = ({ system }: Process, path: string): boolean =>
   unlessFileError(() => system.files.find(path)) !== undefined;
 const hasDatabase = (process: Process, data: string): boolean => exists(process, `${data}/PG_VERSION`);
@@ -111,6 +114,7 @@ const isUnversioned = (process: Process, data: string): boolean =>
 async function prepareFolders(process: Process, data: string): Promise<void> {
   const { files } = process.system;
   requireFolder(process, data);
+  if (otherSocketFolder(process) !== undefined) return void (await dropRoot(process, 'postgres', [data]));
   fileErrorOf(() => files.makeFolders(socketFolder));
   for (const [path, mode] of [
     [data, 0o700],
@@ -197,7 +201,9 @@ function checkSocketFolders(process: Process, settings: Settings): void {
     throw new StartFailure(
       `FATAL:  invalid value for parameter "port": "${settings.get('port') ?? process.variable('PGPORT')}"`,
     );
-  for (const folder of (settings.get('unix_socket_directories') ?? socketFolder).match(/[^\s,'"]+/g) ?? []) {
+  for (const folder of (settings.get('unix_socket_directories') ?? otherSocketFolder(process) ?? socketFolder).match(
+    /[^\s,'"]+/g,
+  ) ?? []) {
     const error = writeErrorIn(process, folder);
     if (error)
       throw new StartFailure(`FATAL:  could not create lock file "${folder}/.s.PGSQL.${port}.lock": ${error.message}`);
