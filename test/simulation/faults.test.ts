@@ -580,12 +580,8 @@ describe('A shell on a node', () => {
     await start(1);
     for (const [line, output] of Object.entries({
       'sudo ufw disable': /no firewall.*\n127\n$/,
-      'swapoff --all': /no swap.*\n127\n$/,
-      'modprobe overlay': /kernel needs no setup.*\n127\n$/,
-      'sudo apt-mark hold kubelet': /software can't be changed.*\n127\n$/,
-      'sysctl --system': /kernel needs no setup.*\n1\n$/,
-      'sysctl -w net.ipv4.ip_forward=0': /lasts only for this session.*= 0\n0\n$/s,
-      'hostname other': /lasts only for this session.*\n0\n$/,
+      'netplan apply': /network needs no setup.*\n127\n$/,
+      'yum install kubelet': /downloads no packages.*\n127\n$/,
       'mount -a': /disks can't be changed.*\n1\n$/,
       'hostname -s': /^node-1\n0\n$/,
     }))
@@ -599,8 +595,6 @@ describe('A shell on a node', () => {
       'crictl ps --wide': "crictl: unrecognized option '--wide'",
       'crictl logs web': 'crictl: container "web" not found. Take its ID from: crictl ps -a',
       'systemctl status docker': 'Unit docker.service could not be found.',
-      'systemctl stop containerd':
-        'Failed to stop containerd.service: on a simulated node, only the kubelet can be stopped.',
       'journalctl -n x': "journalctl: Failed to parse lines 'x'",
       'sudo node': 'sudo: node: command not found',
     };

@@ -74,6 +74,8 @@ export interface KubeletConnector {
 export interface ShellRequest {
   /** Empty: the shell reads its commands from stdin. */
   readonly commandLine: string;
+  /** Throws if the user may not go on to this node with ssh or scp. Default: all nodes are allowed. */
+  readonly authorize?: (node: string) => void;
   /** The language of the banner. */
   readonly language: string | undefined;
   readonly streams: ProcessStreams;

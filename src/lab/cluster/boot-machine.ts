@@ -66,7 +66,7 @@ export interface BootedMachine {
 /** Where a machine calls its configuration. */
 export interface ConfigHooks {
   readonly clusterProgram: NonNullable<RuntimeSpec['clusterProgram']>;
-  readonly hooks: Pick<KubeletOptions, 'beforeHostPath' | 'onFilePodsChanged'>;
+  readonly hooks: Pick<KubeletOptions, 'beforeHostPath' | 'askNfsServer' | 'onFilePodsChanged'>;
 }
 
 interface Hardware extends ConfigHooks {

@@ -39,6 +39,7 @@ export class KubeletService {
   /** Set once the node's files are in use. It then decides when to call launch() and halt(). */
   unit: { start(): void; stop(): void } | undefined;
   private readonly processes: NodeProcesses;
+  private readonly otherDaemons = new Map<string, readonly string[]>([['containerd', ['/usr/bin/containerd']]]);
   private command: readonly string[] | undefined;
   private pressures: readonly Pressure[] | undefined;
   private hasContainers = false;
@@ -77,6 +78,13 @@ export class KubeletService {
   setStaticPods(pods: readonly StaticPod[]): void {
     this.staticPods = pods;
     this.kubelet?.setStaticPods(pods);
+    this.updateDaemons();
+  }
+
+  /** Lists another service's process. Without a command, the service has stopped. */
+  setDaemon(name: string, command: readonly string[] | undefined): void {
+    if (command === undefined) this.otherDaemons.delete(name);
+    else this.otherDaemons.set(name, command);
     this.updateDaemons();
   }
 
@@ -132,7 +140,7 @@ export class KubeletService {
   }
 
   private updateDaemons(): void {
-    const commands = new Map<string, readonly string[]>([['containerd', ['/usr/bin/containerd']]]);
+    const commands = new Map(this.otherDaemons);
     if (this.command !== undefined) commands.set('kubelet', this.command);
     for (const pod of this.staticPods) commands.set(pod.name, pod.command);
     this.processes.setDaemons(commands);

@@ -13,7 +13,9 @@ import type { MachineAccess, OpenedNode } from './node-config/opened-node.ts';
 const changedNodesFile = 'changed-nodes.txt';
 const configPaths = [
   '/etc/kubernetes/',
+  '/etc/containerd/',
   '/etc/default/',
+  '/etc/fstab/',
   '/etc/systemd/',
   '/usr/lib/systemd/',
   '/var/lib/kubelet/config.yaml/',
@@ -80,6 +82,12 @@ export class LazyNodeConfigs {
       clusterProgram: (name) => this.program(node, name) ?? findControllerProgram(name, this.cluster),
       hooks: {
         beforeHostPath: (path) => this.beforeHostPath(node, path),
+        askNfsServer: async (source) => {
+          const host = source.server.toLowerCase();
+          const ip = /^[\d.]+$/.test(host) ? host : (await this.open(node)).resolveHost(host);
+          const server = this.machines.find(ip ?? '');
+          return server === undefined ? undefined : (await this.open(server)).answerMount(node, source);
+        },
         onFilePodsChanged: () => void this.get(node)?.staticPods.readStates(),
       },
     };

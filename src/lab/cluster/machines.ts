@@ -9,7 +9,7 @@ import { type Damage, lost, noDamage } from '../controllers/index.ts';
 import { controlPlaneNode, nodeSettings, podRangeFor, smallNodesMax } from './node-settings.ts';
 import { LazyNodeConfigs } from './lazy-node-configs.ts';
 import type { ClusterAccess } from './node-config/types.ts';
-import { runNodeShell } from './node-shell.ts';
+import { runNodeShell, type ShellTarget } from './node-shell.ts';
 import { PrivateFiles } from './private-files.ts';
 import { systemPods } from './system-pods.ts';
 
@@ -70,7 +70,9 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterA
   let isOff = false;
   const configs = new LazyNodeConfigs(cluster, {
     has: (name) => machines.has(name),
+    find: (host) => findName(machines, host),
     running: (name) => machines.get(name)?.running,
+    reboot: (name): Promise<void> => stopNode(name).then(() => startNode(name)),
     showStaticPods: (name) => showStaticPods(name, true),
   });
   const staticPodsOf = (name: string, index: number) => {
@@ -205,6 +207,13 @@ function connectorOf(
   configs: LazyNodeConfigs,
   isCutOff: (name: string) => boolean,
 ): KubeletConnector {
+  const targetOf = async (machine: BootedMachine): Promise<ShellTarget> => ({
+    machine,
+    config: await configs.open(machine.runtimeAccess.nodeName),
+    isOnlyNode: machines.size === 1,
+    nameAt: (ip) => findName(machines, ip),
+    open: (name) => targetOf(findRunning(machines, name)),
+  });
   return {
     connect(name) {
       const service = machines.get(name)?.running?.service;
@@ -212,18 +221,17 @@ function connectorOf(
     },
     connectShell(host) {
       const machine = findRunning(machines, host);
-      return async (request) => {
-        const config = await configs.open(machine.runtimeAccess.nodeName);
-        return runNodeShell(options, { machine, config, isOnlyNode: machines.size === 1 }, request);
-      };
+      return async (request) => runNodeShell(options, await targetOf(machine), request);
     },
   };
 }
 
+const findName = (machines: ReadonlyMap<string, Machine>, host: string): string | undefined =>
+  machines.has(host) ? host : [...machines].find(([, { index }]) => nodeSettings(index).internalIp === host)?.[0];
+
 /** The machine with this name or IP. Throws a StatusError in the words of ssh if it is unknown or off. */
 function findRunning(machines: ReadonlyMap<string, Machine>, host: string): BootedMachine {
-  const machine =
-    machines.get(host) ?? [...machines.values()].find(({ index }) => nodeSettings(index).internalIp === host);
+  const machine = machines.get(findName(machines, host) ?? '');
   if (machine === undefined)
     throw newStatusError(404, 'NotFound', `Could not resolve hostname ${host}: the lab has no such node`);
   if (machine.running !== undefined) return machine.running;

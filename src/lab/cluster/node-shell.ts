@@ -6,6 +6,7 @@ import {
   type FolderTrust,
   type ShellRequest,
 } from '../../kubernetes/client/index.ts';
+import type { Program } from '../../linux/kernel/index.ts';
 import { loadNodeShell, type NodeAccess } from '../../nodes/containers/index.ts';
 import { defaultDns, staticPodId } from '../../nodes/kubelet/index.ts';
 import type { BootedMachine, MachinesOptions } from './boot-machine.ts';
@@ -27,13 +28,19 @@ export interface ShellTarget {
   readonly machine: BootedMachine;
   readonly isOnlyNode: boolean;
   readonly config: OpenedNode;
+  /** For ssh to another machine. `open` throws if that one is off. */
+  nameAt(ip: string): string | undefined;
+  open(name: string): Promise<ShellTarget>;
 }
+
+/** scp runs a program in place of a command line. */
+type SessionRequest = Omit<ShellRequest, 'commandLine'> & { readonly commandLine: string | Program };
 
 /** Runs a shell session on a node. Rejects if the node has too many, or loses its power. */
 export async function runNodeShell(
   options: MachinesOptions,
   target: ShellTarget,
-  request: ShellRequest,
+  request: SessionRequest,
 ): Promise<ExitResult> {
   const { commandLine, streams, signal } = request;
   const loading = loadNodeShell();
@@ -48,7 +55,7 @@ export async function runNodeShell(
     onError: () => undefined,
   });
   const trust = createFolderTrust(informers, () => undefined);
-  const node = accessTo(target, trust);
+  const node = accessTo(target, trust, (ip) => shellAt(options, target, request, ip));
   if (streams.tty && commandLine === '') {
     const { greeting, ownFiles } = request.language === 'ko' ? banners.ko : banners.en;
     await streams.stdout?.write(
@@ -72,8 +79,31 @@ export async function runNodeShell(
   return { exitCode };
 }
 
-function accessTo({ machine, config }: ShellTarget, trust: FolderTrust): NodeAccess {
+/** A session on another node, with the rights of the user of this one. */
+function shellAt(
+  options: MachinesOptions,
+  from: ShellTarget,
+  request: SessionRequest,
+  ip: string,
+): ReturnType<NodeAccess['shellAt']> {
+  const name = from.nameAt(ip);
+  if (name === undefined) return undefined;
+  return async (commandLine, io, signal) => {
+    request.authorize?.(name);
+    const target = await from.open(name);
+    // Files can travel both ways, so their untrusted writers do too.
+    const { disk } = from.config;
+    const folders = [...new Set([...(request.streams.folders ?? []), ...disk.writersAt('/')])];
+    const noteWriters = () => disk.noteWriters('/', target.config.disk.writersAt('/'));
+    noteWriters();
+    const session = runNodeShell(options, target, { ...request, commandLine, streams: { ...io, folders }, signal });
+    return (await session.finally(noteWriters)).exitCode;
+  };
+}
+
+function accessTo({ machine, config }: ShellTarget, trust: FolderTrust, shellAt: NodeAccess['shellAt']): NodeAccess {
   const { service, images, runtimeAccess } = machine;
+  const { os, unit } = config;
   return {
     ...runtimeAccess,
     disk: config.disk,
@@ -87,7 +117,11 @@ function accessTo({ machine, config }: ShellTarget, trust: FolderTrust): NodeAcc
         stop: config.staticPods.isBuiltIn(pod.name) ? () => config.stopBuiltIn(pod.name) : undefined,
       })),
     commands: config.commands,
-    kubelet: config.unit,
+    units: () => new Map([...os.units(), ['kubelet', unit]]),
+    kernel: os.kernel,
+    runtimeProblem: () => os.runtimeProblem(),
+    resolveHost: (name) => config.resolveHost(name),
+    shellAt,
     isTrusted: trust.isTrusted,
   };
 }

@@ -22,8 +22,8 @@ export const free = defineCommand({
   run(process, { unit, isHuman }) {
     const power = { bytes: 0, KiB: 1, MiB: 2, GiB: 3 }[unit ?? 'KiB'];
     const info = readProc(process, 'meminfo');
-    const [total = 0, unused = 0] = [/^MemTotal:\s*(\d+)/m, /^MemFree:\s*(\d+)/m].map((line) =>
-      Number(line.exec(info)?.[1] ?? '0'),
+    const [total = 0, unused = 0, swap = 0] = [/^MemTotal:\s*(\d+)/m, /^MemFree:\s*(\d+)/m, /^SwapTotal:\s*(\d+)/m].map(
+      (line) => Number(line.exec(info)?.[1] ?? '0'),
     );
     const inUnit = (kibibytes: number) =>
       isHuman ? humanSize(kibibytes * 1024) : Math.floor((kibibytes * 1024) / 1024 ** power);
@@ -31,7 +31,7 @@ export const free = defineCommand({
     return printResult(process, [
       '              total        used        free      shared  buff/cache   available',
       `Mem:    ${cells(total, total - unused, unused, 0, 0, unused)}`,
-      `Swap:   ${cells(0, 0, 0)}`,
+      `Swap:   ${cells(swap, 0, swap)}`,
     ]);
   },
 });

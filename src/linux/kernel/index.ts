@@ -6,6 +6,7 @@ export {
   contentStamp,
   createFileNode,
   createFolderNode,
+  createGeneratedFile,
   createGeneratedFolder,
   fileBytes,
   FileError,

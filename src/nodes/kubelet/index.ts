@@ -7,4 +7,5 @@ export type { ManifestProblem } from './static/read-manifests.ts';
 export { kubeletVersion, nodeAllocatable, nodeLabels, type NodeSettings } from './node/node-status.ts';
 export { type Pressure, pressures } from './eviction/thresholds-and-ranking.ts';
 export { nodeFiles } from './volumes/node-files.ts';
+export type { NfsAnswer } from './volumes/stored-volumes.ts';
 export { httpGet } from './probes/http-get.ts';

@@ -46,6 +46,7 @@ import type { FilePod, FilePods } from './static/file-pods.ts';
 import { StaticPodManager } from './static/static-pod-manager.ts';
 import { createKubeletConnection } from './streams/kubelet-connection.ts';
 import { AttachedDisks } from './volumes/attached-disks.ts';
+import type { NodeStorage } from './volumes/stored-volumes.ts';
 import { createTokenManager } from './volumes/token-manager.ts';
 
 export interface KubeletOptions {
@@ -73,6 +74,7 @@ export interface KubeletOptions {
   readonly onFilePodsChanged?: () => void;
   /** A volume with this path of the node is mounted only after the promise. */
   readonly beforeHostPath?: (path: string) => Promise<void> | undefined;
+  readonly askNfsServer?: NodeStorage['askNfsServer'];
   /** Called for failed requests. The kubelet tries them again by itself. */
   readonly onError?: (error: unknown) => void;
   /** Called when the API server refuses the Node. `ready` then waits until somebody removes the cause. */
@@ -165,7 +167,13 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   );
 
   const context: NodeContext = {
-    storage: { ...storage, attached, machineId, beforeHostPath: options.beforeHostPath },
+    storage: {
+      ...storage,
+      attached,
+      machineId,
+      beforeHostPath: options.beforeHostPath,
+      askNfsServer: options.askNfsServer,
+    },
     clock,
     machineClock: options.machineClock ?? clock,
     runtime,

@@ -24,6 +24,8 @@ export interface Cni {
     readonly hostNetwork: boolean;
     readonly dnsSearches: readonly string[];
     readonly hostAliases: readonly { readonly ip: string; readonly hostnames: readonly string[] }[];
+    /** In place of hostAliases, for an /etc/hosts that can change. Names are in lower case. */
+    readonly hosts?: { get(name: string): string | undefined };
     readonly portMappings?: readonly PortMapping[];
   }): PodNetwork;
   /** DEL: closes listeners, resets connections and frees the IP. Idempotent. */

@@ -28,6 +28,8 @@ export class NetworkNode implements Router {
   readonly translator: NodeRules;
   /** The node's own network namespace, for components on the node and for hostNetwork pods. */
   readonly host: PodNetwork;
+  /** The node's /etc/hosts for `host`, once the node's files are in use. Names are in lower case. */
+  resolveHost: ((name: string) => string | undefined) | undefined;
   /** Connects from the node. The kubelet's probes use it to reach pods. */
   readonly dialer: ClusterDialer;
   /** For the container runtime. */
@@ -62,7 +64,7 @@ export class NetworkNode implements Router {
     });
     const sender = { node: this, namespace: this.namespace, owner: '' };
     const resolver = resolverConfig([`nameserver ${parts.topology.machineIp}`], '', parts);
-    this.host = new PodView(parts, sender, name, resolver);
+    this.host = new PodView(parts, sender, name, resolver, { get: (host) => this.resolveHost?.(host) });
     const system = { ...sender, origin: 'system' } as const;
     // A node's resolver knows no names of the cluster.
     this.dialer = {
@@ -136,7 +138,7 @@ export class NetworkNode implements Router {
       { node: this, namespace, owner: sandbox.sandboxId },
       sandbox.hostNetwork ? this.name : sandbox.hostname,
       resolverConfig(sandbox.dnsSearches, sandbox.namespace, parts),
-      aliases.size === 0 ? undefined : aliases,
+      sandbox.hosts ?? (aliases.size === 0 ? undefined : aliases),
     );
     this.views.set(sandbox.sandboxId, { uid: sandbox.uid, view });
     return view;

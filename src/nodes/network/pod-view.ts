@@ -53,14 +53,14 @@ export class PodView implements PodNetwork {
   private readonly sender: Sender & { readonly namespace: NetNamespace };
   private readonly resolver: ResolverConfig;
   /** What /etc/hosts says, by name in lower case. */
-  private readonly aliases: ReadonlyMap<string, string> | undefined;
+  private readonly aliases: Pick<ReadonlyMap<string, string>, 'get'> | undefined;
 
   constructor(
     parts: NetworkParts,
     sender: PodView['sender'],
     hostname: string,
     resolver: ResolverConfig,
-    aliases?: ReadonlyMap<string, string>,
+    aliases?: PodView['aliases'],
   ) {
     this.ip = sender.namespace.ip;
     this.hostname = hostname;

@@ -230,3 +230,26 @@ it('says that a pod had to make room for a static pod', async () => {
   await lab.passUntil(pods.delete(metadata));
   expect(say(reason.sentence)).toBe('This pod was evicted because node-2 was short of resources.');
 });
+
+const configureContainerd = (line: string) =>
+  `echo '${line}' > /etc/containerd/config.toml; systemctl restart containerd`;
+
+it.each([
+  ['kubelet-swap', `swapon /swap.img${restart}`],
+  ['containerd-stopped', 'systemctl stop containerd'],
+])('%s names the command that brings the kubelet back', async (id, line) => {
+  const reason = await breakNode('node-2', line);
+  expect(reason.id).toBe(id);
+  await follow(reason);
+  await lab.advance(11_000);
+  expect((await lab.status('node-2')).kubelet.state).toBe('Running');
+});
+
+it.each([
+  ['disabled_plugins = ["cri"]', 'containerd’s CRI plugin is disabled', 'Disabled plugins: cri'],
+  ['[broken', 'containerd cannot read its configuration', 'failed to load TOML'],
+])('containerd-config explains %s', async (line, cause, logged) => {
+  const reason = await breakNode('node-2', configureContainerd(line));
+  expect(say(reason.sentence)).toBe(`The kubelet of node-2 cannot start, because ${cause}.`);
+  expect(await follow(reason)).toContain(logged);
+});

@@ -105,6 +105,8 @@ function kubeletFinding(node: string, { state, message: line = '', file }: NodeC
     proof: quote(inLog, line),
     command: journal,
   };
+  const ofMachine = machineFinding(node, line, file);
+  if (ofMachine !== undefined) return { ...failure, ...ofMachine };
   if (connectionError.test(line))
     return {
       ...failure,
@@ -124,6 +126,36 @@ function kubeletFinding(node: string, { state, message: line = '', file }: NodeC
     id: 'kubelet-fails',
     lesson: 'join-node/what-makes-a-node',
     sentence: message('The kubelet of {0} cannot start.', node),
+  };
+}
+
+/** A cause outside the kubelet's own files. */
+function machineFinding(node: string, line: string, file: string | undefined): Omit<Finding, 'short'> | undefined {
+  if (line.includes('running with swap on'))
+    return {
+      id: 'kubelet-swap',
+      lesson: 'join-node/what-makes-a-node',
+      sentence: message('The kubelet of {0} cannot start, because swap is on.', node),
+      more: message('To keep swap off after a reboot, put # before its line in {0}.', '/etc/fstab'),
+      command: 'swapoff -a',
+    };
+  if (!line.includes('validate CRI v1 runtime API')) return undefined;
+  if (file === undefined)
+    return {
+      id: 'containerd-stopped',
+      lesson: 'join-node/what-makes-a-node',
+      sentence: message('The kubelet of {0} cannot start, because containerd is stopped.', node),
+      command: 'systemctl enable --now containerd',
+    };
+  if (file !== '/etc/containerd/config.toml') return undefined;
+  return {
+    id: 'containerd-config',
+    lesson: 'join-node/what-makes-a-node',
+    sentence: line.includes('Unimplemented')
+      ? message('The kubelet of {0} cannot start, because containerd’s CRI plugin is disabled.', node)
+      : message('The kubelet of {0} cannot start, because containerd cannot read its configuration.', node),
+    more: message('Check {0}. After a change, run “{1}”.', file, 'systemctl restart containerd'),
+    command: 'journalctl -u containerd -n 20',
   };
 }
 

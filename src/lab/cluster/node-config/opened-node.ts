@@ -2,12 +2,15 @@ import { createMutex, type Disposable, messageOf, toDisposable } from '../../../
 import { formatTime, newStatusError, type NodeConfig, type StaticPodStatus } from '../../../kubernetes/api/index.ts';
 import { FileSystem, type Process, type Program, Volume } from '../../../linux/kernel/index.ts';
 import type { LabDisk } from '../../../nodes/containers/index.ts';
-import { loadManifestReader, nodeFiles } from '../../../nodes/kubelet/index.ts';
+import { loadManifestReader, type NfsAnswer, nodeFiles } from '../../../nodes/kubelet/index.ts';
 import type { BootedMachine } from '../boot-machine.ts';
 import { backupsFolder, DefaultFiles } from './default-files.ts';
 import { deleteKubeletFaults } from './kubelet/kubelet-faults.ts';
 import { KubeletUnit } from './kubelet/kubelet-unit.ts';
 import { unitPaths } from './kubelet/unit-file.ts';
+import { addressInHosts, addressOfMachine } from './os/hosts.ts';
+import { answerMount } from './os/nfs-mount.ts';
+import { filesAgainstForwarding } from './os/node-kernel.ts';
 import { NodeOs } from './os/node-os.ts';
 import { StaticPodSource } from './static-pod-source.ts';
 import type { ClusterAccess, ConfiguredNode, KubeletControl, NodeConfigPart, NodeFile, NodeIdentity } from './types.ts';
@@ -18,7 +21,10 @@ const readPeriodMs = 300;
 /** What the configuration needs from the machines. */
 export interface MachineAccess {
   has(name: string): boolean;
+  /** The name of the machine with this name or IP. */
+  find(host: string): string | undefined;
   running(name: string): BootedMachine | undefined;
+  reboot(name: string): Promise<void>;
   /** Updates a node's built-in pods and the ports of its components. */
   showStaticPods(name: string): void;
 }
@@ -51,6 +57,7 @@ export class OpenedNode implements ConfiguredNode, Disposable {
   commands: ReadonlyMap<string, Program> = new Map();
   /** Of its NodeConfig. A repair renews it, because kubectl delete waits until the uid is gone. */
   metadata: NodeConfig['metadata'];
+  /** Set when the node is first on. */
   os!: NodeOs;
   staticPods!: StaticPodSource;
   private readonly around: Surroundings;
@@ -80,6 +87,22 @@ export class OpenedNode implements ConfiguredNode, Disposable {
 
   isDefault(path: string): boolean {
     return this.defaults.isDefault(path);
+  }
+
+  resolveHost(name: string): string | undefined {
+    const machine = name === this.os.kernel.hostname.toLowerCase() ? this.name : name;
+    return (
+      addressInHosts(this.files, name) ?? (this.around.machines.has(machine) ? addressOfMachine(machine) : undefined)
+    );
+  }
+
+  async reboot(): Promise<void> {
+    await this.readChanges();
+    await this.around.machines.reboot(this.name);
+  }
+
+  answerMount(client: string, source: { readonly server: string; readonly path: string }): NfsAnswer | undefined {
+    return answerMount(this, this.runningUnit !== undefined, client, source);
   }
 
   stopBuiltIn(name: string): void {
@@ -137,7 +160,8 @@ export class OpenedNode implements ConfiguredNode, Disposable {
   attach(machine: BootedMachine): void {
     const { cluster, machines, parts } = this.around;
     this.staticPods.resetBuiltIn();
-    this.os = new NodeOs(this.name, this.files);
+    this.os = new NodeOs(this.files, machine, () => unit.loseRuntime());
+    machine.network.resolveHost = (name) => this.resolveHost(name);
     const unit = new KubeletUnit(cluster, this, machine, this.staticPods, () => machines.showStaticPods(this.name));
     this.runningUnit = unit;
     machine.parts.add(toDisposable(() => this.runningUnit === unit && (this.runningUnit = undefined)));
@@ -182,6 +206,7 @@ export class OpenedNode implements ConfiguredNode, Disposable {
       const machineId = this.runningUnit?.service.kubelet?.machineId ?? cluster.world.random.uuid();
       this.defaults.fillFrom(nodeFiles(new Volume(), this.name, machineId, 0));
       this.runningUnit?.stop();
+      if (this.runningUnit !== undefined) this.os.boot();
       this.staticPods.resetBuiltIn();
       try {
         await (this.runningUnit === undefined ? deleteKubeletFaults(cluster, this.name) : this.kubelet.restart());
@@ -218,9 +243,11 @@ export class OpenedNode implements ConfiguredNode, Disposable {
   }
 
   private addedFiles(): readonly string[] {
-    return [...unitPaths(this.files), ...this.staticPods.copiesOfManifests()].filter(
-      (path) => !this.defaults.has(path),
-    );
+    return [
+      ...unitPaths(this.files),
+      ...filesAgainstForwarding(this.files),
+      ...this.staticPods.copiesOfManifests(),
+    ].filter((path) => !this.defaults.has(path));
   }
 
   private async defaultFiles(parts = this.around.parts): Promise<readonly NodeFile[]> {

@@ -53,6 +53,10 @@ export interface ConfiguredNode extends NodeIdentity {
   readonly kubelet: KubeletControl;
   /** Swap, kernel settings and services. Each boot makes a new one. */
   readonly os: NodeOs;
+  /** The address of a name in lower case: from the node's /etc/hosts, or else of the machine with that name. */
+  resolveHost(name: string): string | undefined;
+  /** Switches the machine off and on. */
+  reboot(): Promise<void>;
   /** True if the file has the content that the lab gave it. */
   isDefault(path: string): boolean;
   /** Ends a built-in component, as `crictl stop` does. The kubelet then runs its manifest. */

@@ -6,8 +6,8 @@ export const koreanHints: readonly Translation[] = [
   // A node's shell
   ['you are root already.', '이미 root입니다.'],
   [
-    "a simulated node's container runtime needs no setup. List its containers with:",
-    '시뮬레이션된 노드의 컨테이너 런타임은 설정할 필요가 없습니다. 컨테이너를 보려면:',
+    "a simulated node's only container runtime is containerd. List its containers with:",
+    '시뮬레이션된 노드의 컨테이너 런타임은 containerd뿐입니다. 컨테이너를 보려면:',
   ],
   ["control this node's kubelet with systemctl.", '이 노드의 kubelet은 systemctl로 제어하세요.'],
   [
@@ -18,21 +18,62 @@ export const koreanHints: readonly Translation[] = [
     "a simulated node's network needs no setup. Skip this step.",
     '시뮬레이션된 노드의 네트워크는 설정할 필요가 없습니다. 이 단계는 건너뛰세요.',
   ],
-  ['a simulated node has no swap. Skip this step.', '시뮬레이션된 노드에는 스왑이 없습니다. 이 단계는 건너뛰세요.'],
   [
-    "a simulated node's kernel needs no setup. Skip this step.",
-    '시뮬레이션된 노드의 커널은 설정할 필요가 없습니다. 이 단계는 건너뛰세요.',
+    'a simulated node has a swap file already. Use it with: swapon /swap.img',
+    '시뮬레이션된 노드에는 스왑 파일이 이미 있습니다. 사용하려면: swapon /swap.img',
   ],
-  ["a simulated node's software can't be changed.", '시뮬레이션된 노드의 소프트웨어는 바꿀 수 없습니다.'],
+  [
+    "a simulated node's kernel is set up only with sysctl and modprobe. Skip this step.",
+    '시뮬레이션된 노드의 커널은 sysctl과 modprobe로만 설정합니다. 이 단계는 건너뛰세요.',
+  ],
+  [
+    'a simulated node downloads no packages. List those that it has with: apt list',
+    '시뮬레이션된 노드는 패키지를 내려받지 않습니다. 들어 있는 패키지를 보려면: apt list',
+  ],
   ["a simulated node's disks can't be changed.", '시뮬레이션된 노드의 디스크는 바꿀 수 없습니다.'],
   ["switch a node off and on in the lab's terminal, with:", '노드는 실습 터미널에서 끄고 켭니다:'],
   [
-    "a simulated node's name, clock and users can't be changed. Skip this step.",
-    '시뮬레이션된 노드의 이름, 시계, 사용자는 바꿀 수 없습니다. 이 단계는 건너뛰세요.',
+    "a simulated node's clock and users can't be changed. Skip this step.",
+    '시뮬레이션된 노드의 시계와 사용자는 바꿀 수 없습니다. 이 단계는 건너뛰세요.',
   ],
   [
-    'this change lasts only for this session, and has no effect on the cluster.',
-    '이 변경은 지금 세션에서만 유지되고, 클러스터에는 영향을 주지 않습니다.',
+    'a simulated node has no internet, and needs no package key. Go on with the next step.',
+    '시뮬레이션된 노드는 인터넷에 연결되지 않고, 패키지 키도 필요 없습니다. 다음 단계로 넘어가세요.',
+  ],
+  [
+    'no key has arrived, so the keyring is empty. A simulated node needs none. Go on with the next step.',
+    '받은 키가 없어서 키링이 비어 있습니다. 시뮬레이션된 노드에는 키가 필요 없으니 다음 단계로 넘어가세요.',
+  ],
+  [
+    '{0} was not installed. A simulated node has one version, so go on with that.',
+    '{0} 버전은 설치하지 않았습니다. 시뮬레이션된 노드에는 버전이 하나뿐이니 그대로 진행하세요.',
+  ],
+  [
+    "{0} is built into a simulated node, and can't be removed.",
+    '{0} 패키지는 시뮬레이션된 노드에 내장되어 있어 지울 수 없습니다.',
+  ],
+  ['{0} is not needed on a simulated node.', '{0} 패키지는 시뮬레이션된 노드에 필요하지 않습니다.'],
+  [
+    "the lab's network goes on working. On a real node, pods would lose connections.",
+    '실습 환경의 네트워크는 계속 동작합니다. 실제 노드라면 파드의 통신이 끊깁니다.',
+  ],
+  [
+    'a simulated node has only some settings. List them with:',
+    '시뮬레이션된 노드에는 일부 설정만 있습니다. 목록을 보려면:',
+  ],
+  ['load its module first, with:', '먼저 모듈을 로드하세요:'],
+  [
+    "in the cluster and in the lab's terminal, this node keeps the name:",
+    '클러스터와 실습 터미널에서는 이 노드의 원래 이름을 그대로 씁니다:',
+  ],
+  [
+    'a simulated node restarts only at once, with:',
+    '시뮬레이션된 노드는 재부팅을 예약할 수 없습니다. 바로 재부팅하려면:',
+  ],
+  ['no NFS server runs on this node. Type:', '이 노드에서 NFS 서버가 실행 중이 아닙니다. 다음을 입력하세요:'],
+  [
+    "this node has no ~/.kube/config. Copy it from node-1 with scp, or type exit and use the lab's terminal.",
+    '이 노드에는 ~/.kube/config가 없습니다. scp로 node-1에서 복사하거나, exit로 나가 실습 터미널을 쓰세요.',
   ],
   [
     "this is a node. Type exit, and run {0} in the lab's terminal.",

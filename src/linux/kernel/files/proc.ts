@@ -19,6 +19,8 @@ import type { MountPoint } from './walk-path.ts';
 export interface Machine {
   readonly cpus: number;
   readonly memoryBytes: number;
+  /** Only a node's shell sees swap. None of it is ever used. */
+  readonly swapKiB?: () => number;
 }
 
 /** What `uname -r` prints. */
@@ -77,7 +79,9 @@ const cgroupFiles = new Map<string, (system: System, machine: Machine) => string
 function memoryInfo(machine: Machine, usedBytes: number): string {
   const total = Math.floor(machine.memoryBytes / 1024);
   const free = Math.max(0, total - Math.ceil(usedBytes / 1024));
-  return `MemTotal:       ${total} kB\nMemFree:        ${free} kB\nMemAvailable:   ${free} kB\n`;
+  const swap = machine.swapKiB?.();
+  const swapLines = swap === undefined ? '' : `SwapTotal:      ${swap} kB\nSwapFree:       ${swap} kB\n`;
+  return `MemTotal:       ${total} kB\nMemFree:        ${free} kB\nMemAvailable:   ${free} kB\n${swapLines}`;
 }
 
 /** The lines of /proc/mounts. */

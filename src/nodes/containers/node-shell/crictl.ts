@@ -34,7 +34,9 @@ export function crictl(node: NodeAccess): Program {
     summary: "Ask the node's container runtime what it runs",
     syntax: 'operands',
     helpFlags: '-h',
-    commands,
+    commands: Object.fromEntries(
+      Object.entries(commands).map(([name, command]) => [name, needingRuntime(node, command)]),
+    ),
     rewrite(line) {
       const [name = 'help', ...args] = withoutEndpoints(line);
       return [ownValue({ help: '--help', image: 'images', img: 'images' }, name) ?? name, ...args];
@@ -45,6 +47,15 @@ export function crictl(node: NodeAccess): Program {
       ),
   });
 }
+
+const needingRuntime = (node: NodeAccess, command: Command): Command => ({
+  ...command,
+  rewrite(args, process) {
+    const problem = args.includes('-h') || args.includes('--help') ? undefined : node.runtimeProblem();
+    if (problem !== undefined) throw new UsageError(problem);
+    return command.rewrite?.(args, process) ?? args;
+  },
+});
 
 /** A node has one runtime, so it does not matter which socket a guide names. */
 function withoutEndpoints(line: readonly string[]): readonly string[] {

@@ -1,8 +1,8 @@
 import type { ByteReader } from '../../../base/index.ts';
 import type { Cni } from '../../network/index.ts';
-import type { ImageState, RuntimeService } from '../cri.ts';
+import type { ExecStreams, ImageState, RuntimeService } from '../cri.ts';
 import type { LabDisk } from '../disks/disks.ts';
-import type { NodeProcesses, Program, SystemHost, Volume } from '../../../linux/kernel/index.ts';
+import type { NodeProcesses, PodKernel, Program, SystemHost, Volume } from '../../../linux/kernel/index.ts';
 import type { SystemJournal } from '../logs/system-journal.ts';
 import type { Sandbox } from '../sandbox.ts';
 
@@ -28,15 +28,34 @@ export interface NodeAccess extends RuntimeAccess {
   staticContainers(): readonly StaticContainer[];
   /** More programs for /usr/bin, such as kubeadm. */
   readonly commands: ReadonlyMap<string, Program>;
-  readonly kubelet: ServiceUnit;
+  /** The installed services, by name. */
+  units(): ReadonlyMap<string, ServiceUnit>;
+  readonly kernel: KernelAccess;
+  /** Why a client can't use the container runtime. */
+  runtimeProblem(): string | undefined;
+  /** The address that a name in lower case has without DNS. */
+  resolveHost(name: string): string | undefined;
+  /** Undefined if the address is no node's. The session resolves with its exit code, and rejects if it is refused or cut off. */
+  shellAt(
+    ip: string,
+  ): ((command: string | Program, io: ExecStreams, signal: AbortSignal) => Promise<number>) | undefined;
   /** True if all these folders are trusted. */
   isTrusted(folders: readonly string[]): boolean;
+}
+
+/** The kernel that all sessions of a node share. */
+export interface KernelAccess extends PodKernel {
+  /** Returns the error code if it refuses. */
+  writeSysctl(name: string, value: string): 'ENOENT' | 'EINVAL' | undefined;
+  swapKiB(): number;
+  /** The text of /proc/swaps. */
+  procSwaps(): string;
 }
 
 /** What systemd knows of a service. */
 export interface UnitState {
   readonly load: 'loaded' | 'not-found' | 'bad-setting';
-  /** The unit file, and then its drop-ins. */
+  /** The unit file, and then its drop-ins. A service that is built into the lab has none. */
   readonly paths: readonly string[];
   readonly isEnabled: boolean;
   readonly needsReload: boolean;
@@ -44,18 +63,19 @@ export interface UnitState {
   readonly failure?: { readonly command: string; readonly status: string; readonly restarts: boolean } | undefined;
 }
 
-/** A service with unit files. */
+/** A service of systemd. */
 export interface ServiceUnit {
+  readonly description: string;
   /** While this link exists, the service starts at boot. */
   readonly enabledLink: string;
   state(): UnitState;
   /** Reads the unit files again. */
-  reload(): void;
+  reload?(): void;
   /** Resolves when it has stopped, started or failed. Rejects with the reason if it does not get there. */
   control(verb: KubeletVerb): Promise<void>;
 }
 
-/** What systemctl can do to the kubelet. */
+/** What systemctl can do to a service. */
 export type KubeletVerb = 'start' | 'stop' | 'restart';
 
 /** A component that is shown as a container in kube-system, but runs in the lab's own process. */

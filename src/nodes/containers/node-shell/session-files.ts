@@ -1,6 +1,7 @@
-import { encodeText } from '../../../base/index.ts';
+import { decodeText, encodeText } from '../../../base/index.ts';
 import {
   around,
+  createGeneratedFile,
   createGeneratedFolder,
   deviceMount,
   fileMount,
@@ -15,9 +16,10 @@ import {
 import { buildImage, commandsIn, gnuLayer, type Layer } from '../../../images/index.ts';
 import { words } from '../../../linux/lib/index.ts';
 import type { NodeAccess } from './node-access.ts';
+import { sysctlMount } from './sysctl-mount.ts';
 
 const nodeCommands = words(`
-  crictl journalctl systemctl sudo curl wget dig host nslookup ping nc telnet ip ss bridge brctl ifconfig route arp
+  crictl journalctl systemctl scp ssh sudo curl wget dig host nslookup ping nc telnet ip ss bridge brctl ifconfig route arp
   netstat iptables iptables-save ipvsadm nft pidof time vi vim openssl service whereis`);
 
 const treeOf = (...layers: readonly Layer[]) => buildImage({ config: {}, layers }).root;
@@ -33,26 +35,34 @@ const accounts = {
 
 /** The node's disk, which hostPath volumes share, with commands, devices and logs mounted on it. */
 export function sessionFiles(node: NodeAccess, system: System, folders: readonly string[]): FileSystem {
-  const { disk } = node;
+  const { disk, kernel } = node;
   const commands = readOnlyMount(system.spec.imageRoot, 'overlay', 'usr/bin');
   const logs = node.openLogs().root;
   const generatedFile = (text: string) => ({ ...fileMount('tmpfs', text), readOnly: true });
   const mounts = new Map<string, MountPoint>([
     ...['/bin', '/sbin', '/usr/bin', '/usr/sbin'].map((path) => [path, commands] as const),
     ['/dev', deviceMount],
-    ['/proc', procMount(system, system.host.machine())],
+    ['/proc', procMount(system, { ...system.host.machine(), swapKiB: () => kernel.swapKiB() })],
+    ['/proc/swaps', { ...commands, source: 'proc', node: createGeneratedFile(() => encodeText(kernel.procSwaps())) }],
+    ['/proc/sys', sysctlMount(kernel)],
     ['/sys', bridgePortsMount(system)],
-    ['/etc/hosts', generatedFile(`127.0.0.1\tlocalhost\n${system.network.ip}\t${node.nodeName}\n`)],
     ['/etc/resolv.conf', generatedFile(system.network.resolvConf)],
     ...['pods', 'containers'].map((name) => [`/var/log/${name}`, readOnlyMount(logs, 'tmpfs', name)] as const),
   ]);
   const files = new FileSystem(disk.volume, mounts, () => system.nowMs());
   for (const [path, text] of Object.entries(accounts))
     unlessFileError(() => files.find(path, false) ?? files.writeFile(path, encodeText(text)));
+  unlessFileError(() => addOwnName(files, `${system.network.ip}\t${node.nodeName}\n`));
   files.user = system.spec.user;
   // As for a pod that mounts /: the shell can copy or link any file of the node to any other path.
   files.beforeRootChange = () => disk.noteWriters('/', [...new Set([...folders, ...disk.writersAt('/')])]);
   return files;
+}
+
+/** A new disk's /etc/hosts names only localhost. */
+function addOwnName(files: FileSystem, line: string): void {
+  const text = decodeText(files.readFile('/etc/hosts').subarray(0, 64));
+  if (text === '127.0.0.1\tlocalhost\n') files.writeFile('/etc/hosts', encodeText(text + line));
 }
 
 /** /sys with the ports of the pods' bridge. Each is in hairpin mode: a pod can reach itself through a Service. */

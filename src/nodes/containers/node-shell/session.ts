@@ -1,11 +1,13 @@
 import type { ExecStreams } from '../cri.ts';
-import { capabilityNames, PodKernel, profiles, type Program, rootUser, System } from '../../../linux/kernel/index.ts';
+import { capabilityNames, profiles, type Program, rootUser, System } from '../../../linux/kernel/index.ts';
 import { programs } from '../../../images/index.ts';
 import { runWithStreams } from '../run-command.ts';
 import { crictl } from './crictl.ts';
 import { journalctl } from './journalctl.ts';
 import type { NodeAccess } from './node-access.ts';
+import { scp } from './scp.ts';
 import { commandsRoot, sessionFiles } from './session-files.ts';
+import { ssh } from './ssh.ts';
 import { sudo } from './sudo.ts';
 import { service, systemctl } from './systemctl.ts';
 import { missingCommandHint, partlySimulatedPrograms } from './unsimulated.ts';
@@ -15,28 +17,28 @@ import { whereis } from './whereis.ts';
 const searchPath = '/usr/bin:/bin:/usr/local/sbin:/usr/local/bin';
 
 /**
- * Runs a command line, or else an interactive shell, as root on a node. All its processes end with it. `folders` are the
+ * Runs a program, a command line, or else an interactive shell, as root on a node. All its processes end with it. `folders` are the
  * untrusted folders that the user acts for. Resolves with the exit code.
  */
 export async function runSession(
   node: NodeAccess,
-  commandLine: string,
+  command: string | Program,
   folders: readonly string[],
   io: ExecStreams,
 ): Promise<number> {
   const system = createSystem(node, folders);
   const variables = { PATH: searchPath, HOME: '/root', USER: 'root', LOGNAME: 'root', SHELL: '/bin/bash' };
   const environment = new Map(
-    Object.entries({ ...variables, HOSTNAME: node.nodeName, ...(io.tty && { TERM: 'xterm' }) }),
+    Object.entries({ ...variables, HOSTNAME: node.kernel.hostname, ...(io.tty && { TERM: 'xterm' }) }),
   );
-  const args = commandLine === '' ? ['bash'] : ['bash', '-c', commandLine];
+  const args = typeof command !== 'string' ? ['sshd'] : command === '' ? ['bash'] : ['bash', '-c', command];
   const trust = { isGiven: () => node.isTrusted([...folders, ...node.disk.writersAt('/')]) };
   node.processes.shells.add(system);
   try {
     const workingFolder = system.files.find('/root', false)?.node.kind === 'folder' ? '/root' : '/';
     return await runWithStreams(
       system,
-      programs.get('bash') as Program,
+      typeof command === 'string' ? (programs.get('bash') as Program) : command,
       { args, environment, workingFolder, trust },
       io,
     );
@@ -54,6 +56,8 @@ export function nodePrograms(node: NodeAccess): ReadonlyMap<string, Program> {
     ['journalctl', journalctl(node)],
     ['systemctl', systemctl(node)],
     ['service', service(node)],
+    ['scp', scp(node)],
+    ['ssh', ssh(node)],
     ['sudo', sudo],
     ['whereis', whereis],
   ]);
@@ -69,8 +73,8 @@ function createSystem(node: NodeAccess, folders: readonly string[]): System {
   return new System(host, {
     id,
     profile: profiles.node,
-    kernel: new PodKernel(network),
-    network: node.cni.add({ ...identity, ...network, sandboxId: id }),
+    kernel: node.kernel,
+    network: node.cni.add({ ...identity, ...network, sandboxId: id, hosts: { get: node.resolveHost } }),
     user: { ...rootUser, capabilities: capabilityNames },
     privileges: { isPrivileged: true, add: [], drop: [], noNewPrivileges: false },
     hostPid: true,

@@ -14,17 +14,13 @@ import {
 } from '../../../linux/lib/index.ts';
 import { matchesPattern } from '../../../linux/shell/index.ts';
 import { journalLine, lastEntries } from './journalctl.ts';
-import type { KubeletVerb, NodeAccess, UnitState } from './node-access.ts';
+import type { KubeletVerb, NodeAccess, ServiceUnit, UnitState } from './node-access.ts';
 
 interface UnitFilter {
   readonly types: readonly string[];
   readonly states: readonly string[];
 }
 
-const descriptions: ReadonlyMap<string, string> = new Map([
-  ['containerd', 'container runtime (simulated)'],
-  ['kubelet', 'Kubernetes node agent (simulated)'],
-]);
 /** From the Linux Standard Base, as in systemctl(1). */
 const exitCodes = { inactive: 3, unknownUnit: 4, notInstalled: 5 };
 
@@ -50,13 +46,14 @@ const filterFlags = {
 const listFlags = { ...filterFlags, showsAll: flag.boolean('-a --all', 'List stopped services too') };
 const unitVerb = { usage: 'UNIT...', helpFlags: '-h', flags: otherFlags };
 
-/** Shows the node's services, and stops and starts its kubelet. */
+/** Shows, stops and starts the node's services. */
 export function systemctl(node: NodeAccess): Program {
   const commands = verbsOf(node);
   return defineCommand({
-    summary: "Show the node's services, and stop and start its kubelet",
+    summary: "Show, stop and start the node's services",
     usage: '[COMMAND [UNIT]...]',
-    details: `Units: ${[...descriptions.keys()].join(', ')}\nSome commands do read -n, -q or --now. See systemctl COMMAND --help.`,
+    details:
+      'Units: containerd, kubelet, and nfs-server once it is installed\nSome commands do read -n, -q or --now. See systemctl COMMAND --help.',
     helpFlags: '-h',
     commands,
     flags: listFlags,
@@ -113,13 +110,13 @@ function verbsOf(node: NodeAccess): Readonly<Record<string, Command>> {
       run: (process, { lineCount = '10' }, names) =>
         forEachUnit(process, 'status', names, (unit) => showStatus(node, process, unit, lineCount)),
     }),
-    start: change('start', 'Start the kubelet'),
-    stop: change('stop', 'Stop the kubelet'),
-    restart: change('restart', 'Stop the kubelet, and start it again'),
-    'is-active': stateQuery('active', 'Say if a service runs', (unit) => activeState(node, unit)),
-    'is-enabled': stateQuery('enabled', 'Say if a service starts at boot', (unit) => enabledState(node, unit)),
-    enable: atBoot('enable', 'start', 'Start the kubelet at boot'),
-    disable: atBoot('disable', 'stop', "Don't start the kubelet at boot"),
+    start: change('start', 'Start a service'),
+    stop: change('stop', 'Stop a service'),
+    restart: change('restart', 'Stop a service, and start it again'),
+    'is-active': stateQuery(node, 'active', 'Say if a service runs', (unit) => activeState(node, unit)),
+    'is-enabled': stateQuery(node, 'enabled', 'Say if a service starts at boot', (unit) => enabledState(node, unit)),
+    enable: atBoot('enable', 'start', 'Start a service at boot'),
+    disable: atBoot('disable', 'stop', "Don't start a service at boot"),
     cat: {
       ...unitVerb,
       summary: "Show a service's unit file and drop-ins",
@@ -146,14 +143,19 @@ function verbsOf(node: NodeAccess): Readonly<Record<string, Command>> {
       run(process, _flags, names) {
         if (names.length > 0) throw new UsageError('daemon-reload takes no arguments here');
         if (process.system.spec.user.uid !== 0) return process.complain('Failed to reload daemon: Access denied');
-        node.kubelet.reload();
+        for (const unit of node.units().values()) unit.reload?.();
         return 0;
       },
     },
   };
 }
 
-function stateQuery(wanted: 'active' | 'enabled', summary: string, stateOf: (unit: string) => string): Command {
+function stateQuery(
+  node: NodeAccess,
+  wanted: 'active' | 'enabled',
+  summary: string,
+  stateOf: (unit: string) => string,
+): Command {
   return defineSubcommand({
     ...unitVerb,
     summary,
@@ -165,7 +167,7 @@ function stateQuery(wanted: 'active' | 'enabled', summary: string, stateOf: (uni
       if (!isQuiet) await printLines(process, states);
       if (states.includes(wanted)) return 0;
       if (states.includes('disabled')) return 1;
-      return units.some((unit) => descriptions.has(unit)) ? exitCodes.inactive : exitCodes.unknownUnit;
+      return units.some((unit) => node.units().has(unit)) ? exitCodes.inactive : exitCodes.unknownUnit;
     },
   });
 }
@@ -186,17 +188,15 @@ async function forEachUnit(
   return exitCode;
 }
 
-const unitOf = (name: string): string => name.replace(/\.service$/, '');
+const unitOf = (name: string): string => name.replace(/\.service$/, '').replace(/^nfs-kernel-server$/, 'nfs-server');
 
 const askForUnit = (process: Process, verb: string): Promise<number> =>
   process.complain(`Too few arguments. Try: systemctl ${verb} kubelet`);
 
-/** Only the kubelet has unit files. */
-const unitState = (node: NodeAccess, unit: string): UnitState | undefined =>
-  unit === 'kubelet' ? node.kubelet.state() : undefined;
+const unitState = (node: NodeAccess, unit: string): UnitState | undefined => node.units().get(unit)?.state();
 
 function activeState(node: NodeAccess, unit: string): keyof typeof subStates {
-  if (descriptions.has(unit) && node.processes.daemons.has(unit)) return 'active';
+  if (node.units().has(unit) && node.processes.daemons.has(unit)) return 'active';
   const failure = unitState(node, unit)?.failure;
   if (failure === undefined) return 'inactive';
   return failure.restarts ? 'activating' : 'failed';
@@ -204,7 +204,7 @@ function activeState(node: NodeAccess, unit: string): keyof typeof subStates {
 
 function enabledState(node: NodeAccess, unit: string): string {
   const state = unitState(node, unit);
-  if (!descriptions.has(unit) || state?.load === 'not-found') return 'not-found';
+  if (!node.units().has(unit) || state?.load === 'not-found') return 'not-found';
   return state?.isEnabled === false ? 'disabled' : 'enabled';
 }
 
@@ -214,7 +214,7 @@ async function listUnits(
   { showsAll, types, states }: UnitFilter & { readonly showsAll: boolean },
   patterns: readonly string[],
 ): Promise<number> {
-  const rows = (await unitsMatching(process, types, patterns)).flatMap(([unit, description]) => {
+  const rows = (await unitsMatching(node, process, types, patterns)).flatMap(([unit, description]) => {
     const state = activeState(node, unit);
     const cells = ['loaded', state, subStates[state]];
     const isShown = states.length > 0 ? selects(states, cells) : showsAll || state !== 'inactive';
@@ -229,7 +229,7 @@ async function listUnitFiles(
   { types, states }: UnitFilter,
   patterns: readonly string[],
 ): Promise<number> {
-  const rows = (await unitsMatching(process, types, patterns)).flatMap(([unit]) => {
+  const rows = (await unitsMatching(node, process, types, patterns)).flatMap(([unit]) => {
     const state = enabledState(node, unit);
     return state !== 'not-found' && selects(states, [state]) ? [[`${unit}.service`, state, 'enabled']] : [];
   });
@@ -243,6 +243,7 @@ async function listUnitFiles(
 
 /** The names and descriptions of the units that have one of the types, and match one of the patterns. */
 async function unitsMatching(
+  node: NodeAccess,
   process: Process,
   types: readonly string[],
   patterns: readonly string[],
@@ -250,9 +251,11 @@ async function unitsMatching(
   if (!selects(types, ['service'])) return [];
   const matched = new Set<string>();
   for (const pattern of patterns)
-    for (const unit of descriptions.keys())
+    for (const unit of node.units().keys())
       if (await doWork(process, matchesPattern(pattern, `${unit}.service`))) matched.add(unit);
-  return [...descriptions].filter(([unit]) => patterns.length === 0 || matched.has(unit));
+  return [...node.units()]
+    .filter(([unit]) => patterns.length === 0 || matched.has(unit))
+    .map(([unit, { description }]) => [unit, description]);
 }
 
 /** Each use of a flag gives a list with commas. A flag that is not used selects everything. */
@@ -268,31 +271,30 @@ async function control(
   verb: KubeletVerb | 'enable' | 'disable',
 ): Promise<number> {
   const fail = (reason: string, code = 1) => process.complain(`Failed to ${verb} ${unit}.service: ${reason}`, code);
-  if (!descriptions.has(unit)) return fail(`Unit ${unit}.service not found.`, exitCodes.notInstalled);
+  const service = node.units().get(unit);
+  if (service === undefined) return fail(`Unit ${unit}.service not found.`, exitCodes.notInstalled);
   if (process.system.spec.user.uid !== 0) return fail('Access denied');
-  if (unit !== 'kubelet')
-    return verb === 'start' || verb === 'enable' ? 0 : fail('on a simulated node, only the kubelet can be stopped.');
-  if (verb === 'enable' || verb === 'disable') return setEnabled(node, process, verb === 'enable');
-  if (node.kubelet.state().needsReload) await process.complain(reloadWarning);
-  const reason = await process.block(node.kubelet.control(verb).then(() => undefined, messageOf));
+  if (verb === 'enable' || verb === 'disable') return setEnabled(service, process, verb === 'enable');
+  if (service.state().needsReload) await process.complain(reloadWarning);
+  const reason = await process.block(service.control(verb).then(() => undefined, messageOf));
   return reason === undefined ? 0 : fail(reason);
 }
 
-async function setEnabled({ kubelet }: NodeAccess, process: Process, isWanted: boolean): Promise<number> {
-  kubelet.reload();
+async function setEnabled(service: ServiceUnit, process: Process, isWanted: boolean): Promise<number> {
+  service.reload?.();
   const { files } = process.system;
-  const link = kubelet.enabledLink;
-  const { paths, isEnabled } = kubelet.state();
+  const link = service.enabledLink;
+  const { load, paths, isEnabled } = service.state();
+  const [unitFile = `/usr/lib/systemd/system/${baseName(link)}`] = paths;
   if (isEnabled === isWanted) return 0;
   if (!isWanted) {
     files.remove(link);
     return process.complain(`Removed "${link}".`, 0);
   }
-  if (paths[0] === undefined)
-    return process.complain('Failed to enable unit: Unit file kubelet.service does not exist.');
+  if (load === 'not-found') return process.complain('Failed to enable unit: Unit file kubelet.service does not exist.');
   files.makeFolders(folderName(link));
-  files.makeLink(paths[0], link);
-  return process.complain(`Created symlink ${link} → ${paths[0]}.`, 0);
+  files.makeLink(unitFile, link);
+  return process.complain(`Created symlink ${link} → ${unitFile}.`, 0);
 }
 
 async function showFiles(node: NodeAccess, process: Process, unit: string): Promise<number> {
@@ -307,8 +309,8 @@ async function showFiles(node: NodeAccess, process: Process, unit: string): Prom
 }
 
 async function showStatus(node: NodeAccess, process: Process, unit: string, lineCount: string): Promise<number> {
-  if (!descriptions.has(unit))
-    return process.complain(`Unit ${unit}.service could not be found.`, exitCodes.unknownUnit);
+  const service = node.units().get(unit);
+  if (service === undefined) return process.complain(`Unit ${unit}.service could not be found.`, exitCodes.unknownUnit);
   const daemon = node.processes.daemons.get(unit);
   const entries = node.journal.read().filter((entry) => entry.unit === unit);
   const log = lastEntries(entries, lineCount).map((entry) => journalLine(node, entry));
@@ -316,18 +318,18 @@ async function showStatus(node: NodeAccess, process: Process, unit: string, line
   const sinceMs = daemon?.startedAtMs ?? entries.findLast(({ pid }) => pid === 1)?.timeMs ?? nowMs;
   const since = `since ${formatCalendar('%a %Y-%m-%d %T', sinceMs)} UTC; ${formatAge(nowMs - sinceMs)} ago`;
   const state = activeState(node, unit);
-  const files = unitState(node, unit);
-  const failure = files?.failure;
+  const files = service.state();
+  const { failure } = files;
   const hasExited = failure !== undefined && failure.status !== 'resources';
   const result = failure === undefined ? '' : ` (Result: ${hasExited ? 'exit-code' : 'resources'})`;
-  if (files?.needsReload) await process.complain(reloadWarning);
+  if (files.needsReload) await process.complain(reloadWarning);
   const processLines = daemon && [
     `   Main PID: ${daemon.pid} (${unit})`,
     `     CGroup: /system.slice/${unit}.service`,
     `             └─${daemon.pid} ${daemon.args.join(' ')}`,
   ];
   await printLines(process, [
-    `${{ active: '●', activating: '●', failed: '×', inactive: '○' }[state]} ${unit}.service - ${descriptions.get(unit)}`,
+    `${{ active: '●', activating: '●', failed: '×', inactive: '○' }[state]} ${unit}.service - ${service.description}`,
     ...loadedLines(files),
     `     Active: ${state}${state === 'failed' ? '' : ` (${subStates[state]})`}${result} ${since}`,
     ...(hasExited ? [`    Process: ExecStart=${failure.command} (code=exited, status=${failure.status})`] : []),
@@ -337,9 +339,8 @@ async function showStatus(node: NodeAccess, process: Process, unit: string, line
   return daemon ? 0 : exitCodes.inactive;
 }
 
-function loadedLines(state: UnitState | undefined): readonly string[] {
-  if (state === undefined) return ['     Loaded: loaded (built into the lab; enabled)'];
-  const [path, ...dropIns] = state.paths;
+function loadedLines(state: UnitState): readonly string[] {
+  const [path = 'built into the lab', ...dropIns] = state.paths;
   const details = {
     loaded: `${path}; ${state.isEnabled ? 'enabled' : 'disabled'}; preset: enabled`,
     'not-found': 'Reason: Unit kubelet.service not found.',

@@ -1,5 +1,5 @@
 import { type Mount, resolvePath } from '../../../linux/kernel/index.ts';
-import type { StoredVolume } from './stored-volumes.ts';
+import { nodeDevice, type StoredVolume } from './stored-volumes.ts';
 
 const logFolders = ['pods', 'containers'];
 /** The log folders, and what the kubelet puts there: those names have a `_` between pod and namespace. */
@@ -14,7 +14,7 @@ export function storedMounts(
 ): readonly Mount[] {
   const path = resolvePath(stored.path, subPath);
   const own = { containerPath, readOnly, volume: stored.disk.volume, source: stored.source, subPath: path };
-  if (!stored.isOfNode) return [own];
+  if (stored.source !== nodeDevice) return [own];
   const logs = (at: string, folder: string): Mount => ({
     containerPath: at,
     readOnly: true,

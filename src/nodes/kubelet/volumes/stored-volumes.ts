@@ -30,9 +30,15 @@ export interface StoredVolume {
   readonly readOnly: boolean;
   /** What `df` shows. */
   readonly source: string;
-  /** True if it is a part of the node's own file system. */
+  /** True if it is a part of a node's own file system. */
   readonly isOfNode?: true;
 }
+
+/** A node's folder with a note for an event, or what mount.nfs says if the node refuses. */
+export type NfsAnswer =
+  (Pick<StoredVolume, 'disk' | 'path' | 'readOnly'> & { readonly note?: string }) | { readonly refusal: string };
+
+type NfsSource = NonNullable<Volume['nfs']>;
 
 /** What mounting needs from the kubelet. */
 export interface NodeStorage {
@@ -45,6 +51,8 @@ export interface NodeStorage {
   readonly disks: Disks;
   readonly attached: AttachedDisks;
   readonly beforeHostPath?: ((path: string) => Promise<void> | undefined) | undefined;
+  /** Resolves with undefined if no node serves this volume. */
+  readonly askNfsServer?: ((source: NfsSource) => Promise<NfsAnswer | undefined>) | undefined;
 }
 
 /** The node's disk, as `mount` and `df` name it. */
@@ -143,16 +151,33 @@ async function openPlace(
     return { disk, path: resolveHostPath(files, hostPath), readOnly: false, ...ofNode };
   }
   if (nfs === undefined) throw unavailableError(Object.keys(source).find((key) => !otherFields.has(key)));
+  return openNfs(pod, nfs, storage);
+}
+
+/** Data on the lab's simulated server stays in use, even if a node would serve that path now. */
+async function openNfs(pod: Pod, nfs: NfsSource, storage: NodeStorage): Promise<StoredVolume> {
+  const source = `${nfs.server}:${nfs.path}`;
+  const readOnly = nfs.readOnly === true;
+  const report = (note: string) => storage.recorder.event(objectReference(pods, pod), 'Normal', 'StandIn', note);
   const disk = await storage.disks.open('nfs', nfs.server);
   const files = filesOf(disk, storage);
-  if (files.find(nfs.path) === undefined) {
+  const found = files.find(nfs.path)?.node;
+  const hasData = found !== undefined && (found.kind !== 'folder' || found.entries.size > 0);
+
+  const answer = hasData ? undefined : await storage.askNfsServer?.(nfs);
+  if (answer !== undefined) {
+    if ('refusal' in answer)
+      throw new VolumeError(`mount failed: exit status 32\nOutput: mount.nfs: ${answer.refusal}`);
+    if (answer.note !== undefined) report(answer.note);
+    return { disk: answer.disk, path: answer.path, readOnly: readOnly || answer.readOnly, source, isOfNode: true };
+  }
+
+  if (found === undefined) {
     files.makeFolders(nfs.path);
     files.changeMode(nfs.path, 0o777);
   }
-  const address = `${nfs.server}:${nfs.path}`;
-  const message = `${address} is a folder of the lab's simulated NFS server. Nothing connects to ${nfs.server}`;
-  storage.recorder.event(objectReference(pods, pod), 'Normal', 'StandIn', message);
-  return { disk, path: files.get(nfs.path).path, readOnly: nfs.readOnly === true, source: address };
+  report(`${source} is a folder of the lab's simulated NFS server. Nothing connects to ${nfs.server}`);
+  return { disk, path: files.get(nfs.path).path, readOnly, source };
 }
 
 /** The fields of a PersistentVolume that don't say its kind. */

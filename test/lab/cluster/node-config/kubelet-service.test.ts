@@ -97,14 +97,14 @@ it('lets each setting act or say that it does not, and a flag wins', async () =>
   const flags = withFlags('--max-pods=40 --node-labels=disk=ssd --v=2 --cluster-dns=banana,10.9.9.9');
   const pod =
     '{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: mine, image: busybox, command: [grep, names, /etc/resolv.conf]}]}}';
-  await ssh(`printf 'maxPods: 30\nfailSwapOn: false\nmaxpods: 1\nstaticPodPath: /srv\n' >> ${config}; ${flags}`);
+  await ssh(`printf 'maxPods: 30\ncpuCFSQuota: false\nmaxpods: 1\nstaticPodPath: /srv\n' >> ${config}; ${flags}`);
   await ssh(`echo '${pod}' > /srv/a; service kubelet restart; sleep 15`);
   expect(await node()).toMatchObject({ metadata: { labels: { disk: 'ssd' } }, status: { capacity: { pods: '40' } } });
   expect(await ssh('crictl logs $(crictl ps -aq --name mine | head -1)')).toBe('nameserver 10.9.9.9\n');
   expect(await ssh(`journalctl | grep -E 'effect|lenient|clusterDNS' | sed 's/.*kubelet] //'`)).toMatchInlineSnapshot(`
     ""Invalid clusterDNS IP" IP="banana"
     --v has no effect on a simulated node
-    failSwapOn has no effect on a simulated node
+    cpuCFSQuota has no effect on a simulated node
     "Using lenient decoding as strict decoding failed" err="strict decoding error: unknown field \\"maxpods\\""
     "
   `);
@@ -145,7 +145,6 @@ it('is listed by type, state and name', async () => {
   expect(await listed("list-units -a 'k*'")).toEqual(['kubelet']);
 });
 
-it('gives a node k only together with kubectl', async () => {
-  expect(await lab.ssh('node-1', 'which kubectl k')).toMatch(/\/kubectl\n.*\/k\n$/);
-  expect(await ssh('which kubectl k')).toBe('');
+it('gives a worker k and kubectl, but not the tools of etcd', async () => {
+  expect(await ssh('which k kubectl etcdctl')).toBe('/usr/bin/k\n/usr/bin/kubectl\n');
 });

@@ -1,6 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { foldersOfGroups, StatusError } from '../../../../kubernetes/api/index.ts';
 import { newBadRequest, newUnknownResource } from '../../errors.ts';
+import { authorizeOrThrow } from '../authorization.ts';
 import type { HttpDeps } from '../deps.ts';
 import type { Upgrade } from '../exchange.ts';
 import type { HttpCall } from '../http-call.ts';
@@ -57,10 +58,9 @@ export async function serveRemoteCommand(
 }
 
 /** Serves machines/exec, a shell on a node. The caller has checked the permission. */
-export async function serveNodeShell(
-  deps: HttpDeps,
-  { exchange: { upgrade }, name, parameters, user }: HttpCall,
-): Promise<void> {
+export async function serveNodeShell(deps: HttpDeps, call: HttpCall): Promise<void> {
+  const { name, parameters, user } = call;
+  const { upgrade } = call.exchange;
   const options = streamOptions(parameters);
   if (upgrade === undefined) throw newBadRequest('Upgrade request required');
   const runShell = deps.kubelets.connectShell?.(name);
@@ -71,6 +71,7 @@ export async function serveNodeShell(
   upgrade.socket.once('close', () => disconnected.abort());
   const result = runShell({
     commandLine: (parameters.get('command') ?? []).join(' '),
+    authorize: (node) => authorizeOrThrow(deps, call, { ...call, verb: 'create', name: node }),
     language: textParameter(parameters, 'language'),
     streams: { ...streams.process, folders: foldersOfGroups(user.groups) },
     signal: disconnected.signal,

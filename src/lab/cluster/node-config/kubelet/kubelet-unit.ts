@@ -19,6 +19,7 @@ const waitMsMax = 10_000;
 /** kubelet.service on a node that is on: starts the kubelet from its files, and again after each failure. */
 export class KubeletUnit implements ServiceUnit {
   readonly service: KubeletService;
+  readonly description = 'Kubernetes node agent (simulated)';
   readonly enabledLink = enabledLink;
   private readonly cluster: ClusterAccess;
   private readonly node: ConfiguredNode;
@@ -66,6 +67,14 @@ export class KubeletUnit implements ServiceUnit {
     this.failure = undefined;
     this.service.halt();
     this.onActiveChanged();
+  }
+
+  /** A running kubelet exits, and fails at each start until the runtime is back. Its containers go on. */
+  async loseRuntime(): Promise<void> {
+    if (!this.service.isActive) return;
+    this.stop();
+    this.start();
+    await this.starting;
   }
 
   reload(): void {

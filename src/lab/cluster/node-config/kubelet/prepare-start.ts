@@ -2,6 +2,8 @@ import { type ByteDuplex, messageOf } from '../../../../base/index.ts';
 import { type FileSystem, programMark, unlessFileError } from '../../../../linux/kernel/index.ts';
 import type { KubeletOptions } from '../../../../nodes/kubelet/index.ts';
 import type { BootedMachine } from '../../boot-machine.ts';
+import { containerdConfigPath } from '../os/containerd-config.ts';
+import { isContainerdSocket } from '../os/node-os.ts';
 import type { ClusterAccess, ConfiguredNode } from '../types.ts';
 import { connectKubelet } from './api-connection.ts';
 import { readAsGo, readText } from './read-text.ts';
@@ -10,7 +12,6 @@ import { StartError, wrapping } from './start-error.ts';
 import { commandOfUnit, fileWithWord, type Unit } from './unit-file.ts';
 
 const kubeletBinary = /^(?:(?:\/usr)?\/s?bin\/)?kubelet$/;
-const containerdSocket = /^(?:unix:\/\/)?(?:\/var)?\/run\/containerd\/containerd\.sock$/;
 
 /** What a node's files make of its next kubelet. */
 export interface KubeletStart {
@@ -112,10 +113,16 @@ function checkSettings(
       'ExecStart',
       'failed to run Kubelet: no client provided, cannot use webhook authentication (--kubeconfig is missing, and a simulated node has no standalone mode)',
     );
-  if (!containerdSocket.test(runtimeEndpoint))
-    throw fail(
-      '--container-runtime-endpoint',
-      `failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint "${runtimeEndpoint}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${runtimeEndpoint.replace('unix://', '')}: connect: no such file or directory"`,
+  const runtimeProblem = node.os.runtimeProblem(runtimeEndpoint);
+  if (runtimeProblem !== undefined) {
+    const message = `failed to run Kubelet: ${runtimeProblem}`;
+    if (!isContainerdSocket(runtimeEndpoint)) throw fail('--container-runtime-endpoint', message);
+    const { config, hasFailed } = node.os.containerd;
+    throw new StartError(message, hasFailed || config !== undefined ? containerdConfigPath : undefined);
+  }
+  if (settings.failsOnSwap && node.os.kernel.swaps.size > 0)
+    throw new StartError(
+      'failed to run Kubelet: running with swap on is not supported, please disable swap or set --fail-swap-on flag to false',
     );
   if (nodeName !== node.name)
     throw fail(

@@ -26,6 +26,7 @@ export interface KubeletSettings {
   readonly clusterDns: readonly string[];
   readonly clusterDomain: string;
   readonly maxPods: number;
+  readonly failsOnSwap: boolean;
   readonly labels: Readonly<Record<string, string>>;
   readonly taints: readonly Taint[];
   /** A line for the journal about each invalid DNS address, and each other setting that differs from the default. */
@@ -70,6 +71,7 @@ export function readSettings(
     clusterDns: nameServers.filter(isIp),
     clusterDomain: pick('cluster-domain', 'clusterDomain'),
     maxPods: Number(pick('max-pods', 'maxPods')) || 110,
+    failsOnSwap: pick('fail-swap-on', 'failSwapOn') !== 'false',
     labels: wrapping('failed to validate kubelet flags: ', fileWith('--node-labels'), () =>
       parseNodeLabels(itemsOf(take(flags, 'node-labels'))),
     ),

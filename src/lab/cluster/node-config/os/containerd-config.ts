@@ -39,13 +39,25 @@ disabled_plugins = []
       conf_dir = '/etc/cni/net.d'
 `;
 
+/** The default after the edit that the guides ask for. */
+export const preparedContainerdConfig: string = defaultContainerdConfig.replace(
+  'SystemdCgroup = false',
+  'SystemdCgroup = true',
+);
+
 const criPlugin = /^(?:cri|io\.containerd\.(?:grpc\.v1\.cri|cri\.v1\.(?:runtime|images)))$/;
 
+/** What config.toml decides on a simulated node. */
+export interface ContainerdConfig {
+  readonly servesCri: boolean;
+}
+
 /** Reads config.toml, which may be missing. Throws the error with which containerd exits. */
-export function readContainerdConfig(files: FileSystem): { readonly servesCri: boolean } {
+export function readContainerdConfig(files: FileSystem, log: (line: string) => void): ContainerdConfig {
   if (!exists(files, containerdConfigPath)) return { servesCri: true };
   try {
-    const { version = 1, disabled_plugins: disabled = [] } = parse(readAsGo(files, containerdConfigPath));
+    const text = readAsGo(files, containerdConfigPath);
+    const { version = 1, disabled_plugins: disabled = [], ...rest } = parse(text);
     if (typeof version !== 'number') throw new Error('version must be a number');
     if (version > 3)
       throw new Error(`expected containerd config version equal to or less than \`3\`, got \`${version}\``);
@@ -53,6 +65,9 @@ export function readContainerdConfig(files: FileSystem): { readonly servesCri: b
       throw new Error('disabled_plugins must be a list of strings');
     const short = disabled.find((name) => version > 1 && name.split('.').length < 4);
     if (short !== undefined) throw new Error(`invalid disabled plugin URI "${short}" expect io.containerd.x.vx`);
+    if (Object.keys(rest).length > 0 && text !== preparedContainerdConfig)
+      log('Of config.toml, only version and disabled_plugins have an effect on a simulated node');
+    if (disabled.length > 0) log(`Disabled plugins: ${disabled.join(', ')}`);
     return { servesCri: !disabled.some((name) => criPlugin.test(name)) };
   } catch (error) {
     const { line } = error as { line?: number };

@@ -1,5 +1,5 @@
 import type { NodeFile } from '../types.ts';
-import { containerdConfigPath, defaultContainerdConfig } from './containerd-config.ts';
+import { containerdConfigPath, preparedContainerdConfig } from './containerd-config.ts';
 import { ipForward, swapSignature } from './node-kernel.ts';
 
 /** While this link exists, the service starts at boot. */
@@ -31,7 +31,7 @@ export const emptyMachineFiles: readonly NodeFile[] = [
 export const preparedMachineFiles: readonly NodeFile[] = [
   ...commonFiles,
   file('/etc/fstab', `${rootLine}#${swapLine}`),
-  file(containerdConfigPath, defaultContainerdConfig.replace('SystemdCgroup = false', 'SystemdCgroup = true')),
+  file(containerdConfigPath, preparedContainerdConfig),
   file('/etc/modules-load.d/10-drydock.conf', 'overlay\nbr_netfilter\n'),
   file('/etc/sysctl.d/10-drydock.conf', `${ipForward} = 1\n`),
 ];

@@ -8,7 +8,7 @@ export const ipForward = 'net.ipv4.ip_forward';
 /** The whole content of a swap file. A real one would fill the node's disk. */
 export const swapSignature = 'SWAPSPACE2 (simulated)\n';
 /** The size that each swap file reports. */
-export const swapKiB = 2_097_148;
+const swapFileKiB = 2_097_148;
 /** Linux: MAX_SWAPFILES. */
 const swapsMax = 32;
 
@@ -36,11 +36,20 @@ export class NodeKernel extends PodKernel {
   readonly modules = new Set<string>();
   /** The paths of the swap files in use. */
   readonly swaps = new Set<string>();
+  private readonly nodeName: string;
+  private readonly defaults = this.sysctls;
 
-  /** Boots from the files. As systemd does, it skips the lines that fail. */
-  constructor(nodeName: string, files: FileSystem) {
-    const hostname = configLines(files, '/etc/hostname').find(isHostname) ?? nodeName;
-    super({ hostname, hostNetwork: true, sysctls: bootSysctls });
+  constructor(nodeName: string) {
+    super({ hostname: nodeName, hostNetwork: true, sysctls: bootSysctls });
+    this.nodeName = nodeName;
+  }
+
+  /** Starts anew from the files. As systemd does, it skips the lines that fail. */
+  boot(files: FileSystem): void {
+    this.hostname = configLines(files, '/etc/hostname').find(isHostname) ?? this.nodeName;
+    this.sysctls = this.defaults;
+    this.modules.clear();
+    this.swaps.clear();
     const linesOf = (paths: readonly string[]) => paths.flatMap((path) => configLines(files, path));
     for (const name of linesOf(modulePaths(files))) this.loadModule(name);
     for (const { name, value = '' } of linesOf(sysctlPaths(files)).map(parseSysctl)) this.writeSysctl(name, value);
@@ -74,6 +83,17 @@ export class NodeKernel extends PodKernel {
       this.sysctls = new Map([...this.sysctls].filter(([key]) => !bridgeSysctls.includes(key)));
   }
 
+  swapKiB(): number {
+    return this.swaps.size * swapFileKiB;
+  }
+
+  procSwaps(): string {
+    const rows = [...this.swaps].map(
+      (path, index) => `${path.padEnd(39)} file\t\t${swapFileKiB}\t\t0\t\t${-2 - index}\n`,
+    );
+    return `Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n${rows.join('')}`;
+  }
+
   /** Returns swapon's complaint if it fails. */
   swapOn(files: FileSystem, path: string): string | undefined {
     const realPath = unlessFileError(() => files.find(path))?.path;
@@ -93,9 +113,16 @@ export const isHostname = (name: string): boolean => /^[a-z\d](?:[a-z\d.-]{0,62}
 export const sysctlPaths = (files: FileSystem): readonly string[] =>
   configPaths(files, '/etc/sysctl.d', '/etc/sysctl.conf');
 
+/** The files that a repair must remove to turn forwarding on. */
+export const filesAgainstForwarding = (files: FileSystem): readonly string[] =>
+  sysctlPaths(files).filter((path) =>
+    configLines(files, path)
+      .map(parseSysctl)
+      .some(({ name, value = '' }) => name === ipForward && !/^1\b/.test(value)),
+  );
+
 /** The files that name modules to load at boot. */
-export const modulePaths = (files: FileSystem): readonly string[] =>
-  configPaths(files, '/etc/modules-load.d', '/etc/modules');
+const modulePaths = (files: FileSystem): readonly string[] => configPaths(files, '/etc/modules-load.d', '/etc/modules');
 
 /** Splits `NAME = VALUE` or `NAME`. A dash before the name says that a failure does not count. */
 export function parseSysctl(line: string): { name: string; value: string | undefined; isOptional: boolean } {
