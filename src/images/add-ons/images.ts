@@ -4,12 +4,14 @@ import type { AddOnImage } from './add-on-image.ts';
 import { bitnamiImages } from './bitnami/images.ts';
 import { certgenImages } from './certgen/images.ts';
 import { metricsServerImages } from './metrics-server/images.ts';
+import { prometheusImages } from './prometheus-operator/images.ts';
 
 // biome-ignore format: one add-on in each line
 const addOnImages: readonly AddOnImage[] = [
   ...bitnamiImages,
   ...certgenImages,
   ...metricsServerImages,
+  ...prometheusImages,
 ];
 
 const byRepository = new Map(

@@ -6,6 +6,10 @@ const loaders: Readonly<Record<string, () => Promise<Program>>> = {
   'add-on-placeholder': async () => (await import('./placeholder.ts')).addOnPlaceholder,
   'kube-webhook-certgen': async () => (await import('./certgen/certgen.ts')).certgen,
   'metrics-server': async () => (await import('./metrics-server/metrics-server.ts')).metricsServer,
+  'prometheus-operator': async () => (await import('./prometheus-operator/operator.ts')).prometheusOperator,
+  'prometheus-admission-webhook': async () => (await import('./prometheus-operator/webhook.ts')).admissionWebhook,
+  'prometheus-config-reloader': async () => (await import('./prometheus-operator/config-reloader.ts')).configReloader,
+  'configmap-reload': async () => (await import('./prometheus-operator/config-reloader.ts')).configMapReload,
 };
 
 /** The program of an add-on, by the name in the first line of its executable. */

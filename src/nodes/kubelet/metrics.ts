@@ -145,6 +145,9 @@ const limitOf = ({ pod, state }: Running, name: string) => containerSpec(pod, st
 const containerTable: MetricTable<Running> = {
   container_cpu_usage_seconds_total: [cpuHelp, ({ stats }) => [[{ cpu: 'total' }, stats.cpuMs / 1000]]],
   container_fs_usage_bytes: ['The log, and the files outside of volumes, in bytes.', ({ stats }) => stats.diskBytes],
+  container_memory_cache: ['Always 0: a node of the lab has no page cache.', () => 0],
+  container_memory_rss: [memoryHelp, ({ stats }) => stats.memoryBytes],
+  container_memory_swap: ['Always 0: the lab never swaps a container out.', () => 0],
   container_memory_usage_bytes: [memoryHelp, ({ stats }) => stats.memoryBytes],
   container_memory_working_set_bytes: [memoryHelp, ({ stats }) => stats.memoryBytes],
   container_processes: ['The processes of the container.', ({ stats }) => stats.processes],

@@ -2,12 +2,12 @@ import { Composer, type Document, Lexer, LineCounter, Parser } from 'yaml';
 import type { Work } from '../storage/index.ts';
 
 /** The last step of reading YAML can't be paused. */
-const textLengthMax = 128 * 1024;
+export const yamlLengthMax = 128 * 1024;
 
 /** Parses a file of configuration or of rules. Returns the problem as a text if it is not YAML. */
 export function* parseYaml(text: string, schema?: 'failsafe'): Work<[Document, LineCounter] | string> {
-  if (text.length > textLengthMax)
-    return `the lab's Prometheus reads files of at most ${textLengthMax / 1024} KiB: split this one`;
+  if (text.length > yamlLengthMax)
+    return `the lab's Prometheus reads files of at most ${yamlLengthMax / 1024} KiB: split this one`;
   const lines = new LineCounter();
   lines.addNewLine(0);
   const parser = new Parser(lines.addNewLine);

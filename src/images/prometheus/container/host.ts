@@ -95,7 +95,7 @@ function* findFiles(process: Process, pattern: string): Work<string[]> {
 }
 
 function serve(process: Process, address: string, answer: Parameters<Host['serve']>[1]): void {
-  const [, host = '', port] = /^(.*):(\d{1,5})$/.exec(address) ?? [];
+  const [, host = '', port] = /^\[?(.*?)\]?:(\d{1,5})$/.exec(address) ?? [];
   if (port === undefined) throw new Error(`listen tcp: address ${address}: missing port in address`);
   try {
     serveHttp(process, Number(port), {

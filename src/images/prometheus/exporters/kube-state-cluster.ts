@@ -2,7 +2,9 @@ import {
   type Namespace,
   type Node,
   type PersistentVolumeClaim,
+  quantityMilliValue,
   quantityValue,
+  type ResourceQuota,
   type Service,
 } from '../../../kubernetes/api/index.ts';
 import { amounts, conditions, info, oneOf, statesOf } from './kube-state-shared.ts';
@@ -43,6 +45,17 @@ export const clusterStates = [
   }),
   statesOf<Namespace>('v1/Namespace/namespaces', {
     status_phase: ['The phase of the namespace.', ({ status }) => oneOf('phase', 'Active Terminating', status?.phase)],
+  }),
+  statesOf<ResourceQuota>('v1/ResourceQuota/resourcequotas', {
+    '': [
+      'What the quota allows, and what is used.',
+      ({ status }) =>
+        (['hard', 'used'] as const).flatMap((type) =>
+          Object.entries(status?.[type] ?? {}).map(
+            ([resource, amount]) => [{ resource, type }, quantityMilliValue(amount) / 1000] as const,
+          ),
+        ),
+    ],
   }),
   statesOf<Service>('v1/Service/services', {
     info: [

@@ -10,6 +10,8 @@ import { workloadStates } from './kube-state-workloads.ts';
 
 const notice = "This is the lab's own kube-state-metrics. It has the main metrics of pods, nodes and workloads";
 const known = new Map([podStates, ...workloadStates, ...clusterStates].map((states) => [states.plural, states]));
+/** Quotas are watched only on request, because the roles of stacks that are installed already do not allow it. */
+const defaultResources = [...known.keys()].filter((name) => name !== 'resourcequotas').sort();
 const namespacesMax = 20;
 
 /** The image kube-state-metrics: turns objects into metrics. */
@@ -23,7 +25,7 @@ export const kubeStateMetrics = defineServer({
       'telemetry-port': '8081',
       host: '',
       'telemetry-host': '',
-      resources: [...known.keys()].sort().join(','),
+      resources: defaultResources.join(','),
       namespaces: '',
       'metric-labels-allowlist': '',
     },

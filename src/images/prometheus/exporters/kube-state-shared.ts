@@ -37,7 +37,7 @@ export function statesOf<T extends KubernetesObject>(type: string, table: Metric
         labels: ['Its labels.', (object) => (keys.length === 0 ? [] : info(Object.fromEntries(shownLabels(object))))],
         ...table,
       };
-      const named = Object.entries(all).map(([name, family]) => [`kube_${kind}_${name}`, family]);
+      const named = Object.entries(all).map(([name, family]) => [`kube_${kind}${name && '_'}${name}`, family]);
       return tableParts(Object.fromEntries(named), objects as readonly T[], labelsOf);
     },
   };

@@ -53,6 +53,8 @@ const table: MetricTable<Facts> = {
   ],
   node_cpu_seconds_total: ['The time of each processor in each mode, in seconds.', cpuSeconds],
   node_exporter_build_info: ['The version. The value is always 1.', ({ version }) => [[{ version }, 1]]],
+  node_memory_Buffers_bytes: ['Always 0: a node of the lab has no disk buffers.', () => 0],
+  node_memory_Cached_bytes: ['Always 0: a node of the lab has no page cache.', () => 0],
   node_memory_MemAvailable_bytes: ['The memory that programs can still get.', freeBytes],
   node_memory_MemFree_bytes: ['The memory that nothing uses.', freeBytes],
   node_memory_MemTotal_bytes: ['The memory of the node.', ({ memoryBytes }) => memoryBytes],

@@ -12,7 +12,8 @@ export interface Loaded {
   readonly groups: readonly RuleGroup[];
 }
 
-const ruleFilesMax = 100;
+/** Further rule files are not read. */
+export const ruleFilesMax = 100;
 
 /** Reads the configuration file and its rule files, and knows when they have changed. */
 export class ConfigLoader {

@@ -1,6 +1,6 @@
 import { QueryError, type ResultSeries } from '../promql/index.ts';
 import { type Labels, type SeriesId, type Work, identify, nameLabel } from '../storage/index.ts';
-import { type TemplateData, parseTemplate } from './alert-text.ts';
+import { type AlertTemplate, type TemplateData, parseTemplate } from './alert-text.ts';
 import type { Alert, Rule } from './types.ts';
 
 /** What one evaluation of an alerting rule knows. */
@@ -8,11 +8,12 @@ export interface AlertRound {
   readonly rule: Rule;
   readonly nowMs: number;
   readonly externalLabels: Labels;
+  readonly query: TemplateData['query'];
   /** Counts the memory of a text. Throws QueryError if there is too much. */
   hold(text: string): void;
 }
 
-type Texts = readonly (readonly [name: string, expand: (data: TemplateData) => string])[];
+type Texts = readonly (readonly [name: string, template: AlertTemplate])[];
 
 /** The alerts of a rule after its query gave these series. Prometheus: AlertingRule.Eval. */
 export function* nextAlerts(
@@ -27,7 +28,7 @@ export function* nextAlerts(
   for (const found of series) {
     const { labels } = found.id;
     const [value = 0] = found.values;
-    const data = { labels, externalLabels, value };
+    const data = { labels, externalLabels, value, query: round.query };
     const own = yield* expandAll(round, labelTexts, data);
     const id = identify([...labels, [nameLabel, ''], ...own, ['alertname', rule.name]]);
     if (alerts.has(id.key))
@@ -68,8 +69,8 @@ function* parseAll(rule: Rule, texts: Labels): Work<Texts> {
 
 function* expandAll(round: AlertRound, texts: Texts, data: TemplateData): Work<Labels> {
   const expanded = new Map<string, string>();
-  for (const [name, expand] of texts) {
-    const text = expand(data);
+  for (const [name, template] of texts) {
+    const text = typeof template === 'string' ? template : yield* template(data);
     round.hold(text);
     expanded.set(name, text);
     yield;

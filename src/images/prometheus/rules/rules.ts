@@ -96,7 +96,8 @@ export class Rules {
   private *evaluate(group: RuleGroup, state: RuleState, nowMs: number): Work<void> {
     const { rule } = state;
     const timeMs = nowMs - group.queryOffsetMs;
-    const series = yield* this.query(rule, timeMs);
+    const query = (text: string) => this.query(text, timeMs);
+    const series = yield* query(rule.query);
     let roomBytes = bytesMax + state.sizeBytes;
     for (const { rules } of this.groups) for (const other of rules) roomBytes -= other.sizeBytes;
     let sizeBytes = 0;
@@ -113,7 +114,11 @@ export class Rules {
     };
     const isAlerting = rule.kind === 'alerting';
     const { externalLabels } = this.settings;
-    const alerts = yield* nextAlerts({ rule, nowMs, externalLabels, hold }, state.alerts, isAlerting ? series : []);
+    const alerts = yield* nextAlerts(
+      { rule, nowMs, externalLabels, hold, query },
+      state.alerts,
+      isAlerting ? series : [],
+    );
     for (const alert of alerts.values()) {
       alertSamples(alert).forEach(add);
       yield;
@@ -130,10 +135,10 @@ export class Rules {
     yield* this.write(state, samples, timeMs);
   }
 
-  private *query(rule: Rule, timeMs: number): Work<readonly ResultSeries[]> {
+  private *query(text: string, timeMs: number): Work<readonly ResultSeries[]> {
     const { storage, version } = this.options;
     const engine: Engine = { storage, major: majorOf(version), subqueryStepMs: this.settings.evaluationIntervalMs };
-    const result = yield* instantQuery(engine, yield* parseQuery(rule.query, engine.major), timeMs);
+    const result = yield* instantQuery(engine, yield* parseQuery(text, engine.major), timeMs);
     return result.type === 'vector' || result.type === 'scalar'
       ? result.series
       : fail('rule result is not a vector or scalar');

@@ -1,0 +1,164 @@
+import { messageOf, type MetricTable, tableText } from '../../../base/index.ts';
+import { nodes, parseLabelSelector } from '../../../kubernetes/api/index.ts';
+import {
+  createEventRecorder,
+  RateLimitedQueue,
+  reconciled,
+  type ReconcileResult,
+  retryLater,
+  runWorkers,
+} from '../../../kubernetes/client/index.ts';
+import type { Program } from '../../../linux/kernel/index.ts';
+import { type AddOnContext, defineAddOn } from '../define-add-on.ts';
+import { connectInCluster, type InCluster } from '../in-cluster.ts';
+import { ClusterCache, type Scope } from './cluster-cache.ts';
+import { ConfigGenerator } from './configuration.ts';
+import { newestVersions } from './images.ts';
+import { internalIpOf, parseKubeletService, writeKubeletService } from './kubelet-service.ts';
+import { reconcileServer, type ServerDependencies } from './reconcile-server.ts';
+import { Reporter } from './reporter.ts';
+import { alertmanagers, type Fields, kindsWithoutEffect, prometheuses } from './resources.ts';
+import { serveWebhook, webFlags } from './webhook.ts';
+
+const defaults = {
+  ...webFlags,
+  'kubelet-service': '',
+  'kubelet-selector': '',
+  namespaces: '',
+  'deny-namespaces': '',
+  'prometheus-instance-namespaces': '',
+  'prometheus-instance-selector': '',
+  'alertmanager-instance-namespaces': '',
+  'alertmanager-instance-selector': '',
+  'secret-field-selector': '',
+  'prometheus-config-reloader': `quay.io/prometheus-operator/prometheus-config-reloader:${newestVersions.operator}`,
+  'config-reloader-cpu-request': '10m',
+  'config-reloader-cpu-limit': '10m',
+  'config-reloader-memory-request': '50Mi',
+  'config-reloader-memory-limit': '50Mi',
+};
+type Context = AddOnContext<keyof typeof defaults>;
+
+/** A chart creates dozens of objects at once. One pass handles all that change within this time. */
+const debounceMs = 1000;
+const retryLimits = { baseDelayMs: 1000, maxDelayMs: 300_000, tokensPerSecond: 1, burst: 10 };
+/** The charts do not let the operator watch Services, so it looks for a deleted one at this interval. */
+const kubeletResyncMs = 180_000;
+
+const metrics: MetricTable<boolean> = {
+  prometheus_operator_ready: [
+    '1 if the operator has read the cluster.',
+    (isReady) => [[{ controller: 'prometheus' }, isReady]],
+  ],
+};
+
+/** Runs the lab's Prometheus as the objects of monitoring.coreos.com describe it. */
+export const prometheusOperator: Program = defineAddOn({
+  name: 'the Prometheus operator',
+  flags: defaults,
+  withoutEffect:
+    /^(?:localhost|labels|annotations|cluster-domain|controller-id|feature-gates|secret-label-selector|\w+-default-base-image|alertmanager-config-namespaces|kubelet-(?:endpoint\w+|node-address-priority|sync-period|http-metrics)|(?:log|web\.|thanos-|auto-|enable-|disable-|watch-|repair-|config-reloader-).*)$/,
+  async start(context) {
+    const { process, flags, disposables, log } = context;
+    const cluster = connectInCluster(context);
+    const { client, informers } = cluster;
+    let isReady = false;
+    serveWebhook(context, () => tableText(metrics, [isReady]));
+
+    const recorder = createEventRecorder({ client, clock: process.system.clock, component: 'prometheus-operator' });
+    const reporter = new Reporter(disposables.add(recorder), log);
+    const requestPass = createLoop(context, () => (isReady ? reconcileAll(dependencies, cache) : reconciled));
+    const cache: ClusterCache = new ClusterCache(informers, scopeOf(context), requestPass);
+    const generator = new ConfigGenerator(cache, reporter);
+    const dependencies: ServerDependencies = { process, client, reporter, generator, reloader: reloaderOf(context) };
+    await informers.waitForSync();
+    isReady = true;
+    requestPass();
+
+    for (const ref of kindsWithoutEffect)
+      informers.informer(ref).addEventHandler({
+        onAdd: (object) => reporter.report(object, 'Warning', 'NoEffect', 'has no effect in the lab'),
+      });
+    if (flags['kubelet-service'] !== '') maintainKubeletServices(context, cluster);
+    return undefined;
+  },
+});
+
+/** Returns a function that requests a pass. Passes never overlap, and a failed one is retried. */
+function createLoop(
+  { process, disposables, log }: Context,
+  reconcile: () => ReconcileResult | Promise<ReconcileResult>,
+): () => void {
+  const { clock } = process.system;
+  const queue = new RateLimitedQueue<'all'>(clock, retryLimits);
+  const onError = (_key: string, error: unknown): void => {
+    if (error !== undefined) log(`Sync failed: ${messageOf(error)}`);
+  };
+  disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError }));
+  return () => queue.addAfter('all', debounceMs);
+}
+
+async function reconcileAll(dependencies: ServerDependencies, cache: ClusterCache): Promise<ReconcileResult> {
+  let result = reconciled;
+  cache.forgetReferences();
+  for (const server of [...cache.list(prometheuses), ...cache.list(alertmanagers)]) {
+    try {
+      if (!(await reconcileServer(dependencies, server))) result = retryLater(undefined);
+    } catch (error) {
+      result = retryLater(error);
+    }
+  }
+  return result;
+}
+
+function maintainKubeletServices(context: Context, { client, informers }: InCluster): void {
+  const services = context.flags['kubelet-service'].split(',').map(parseKubeletService);
+  const informer = informers.informer(nodes, { labelSelector: context.flags['kubelet-selector'] });
+  const requestPass = createLoop(context, async () => {
+    for (const service of services) await writeKubeletService(client, service, informer.lister.list());
+    return { requeueAfterMs: kubeletResyncMs };
+  });
+  informer.addEventHandler({
+    onAdd: requestPass,
+    onDelete: requestPass,
+    onUpdate(old, node) {
+      if (internalIpOf(old) !== internalIpOf(node)) requestPass();
+    },
+  });
+}
+
+function scopeOf({ flags }: Context): Scope {
+  if (flags.namespaces && flags['deny-namespaces'])
+    throw new Error('--namespaces and --deny-namespaces are mutually exclusive');
+  const instances = new Map(
+    (['prometheus', 'alertmanager'] as const).map((app) => [
+      app as string,
+      {
+        namespaces: flags[`${app}-instance-namespaces`],
+        selector: parseLabelSelector(flags[`${app}-instance-selector`]),
+      },
+    ]),
+  );
+  return {
+    secretFieldSelector: flags['secret-field-selector'],
+    includes({ kind, metadata: { namespace = '', labels } }) {
+      const own = instances.get(kind.toLowerCase());
+      if (own?.selector.matches(labels) === false) return false;
+      const allowed = own?.namespaces || flags.namespaces;
+      return allowed
+        ? allowed.split(',').includes(namespace)
+        : !flags['deny-namespaces'].split(',').includes(namespace);
+    },
+  };
+}
+
+function reloaderOf({ flags }: Context): Fields {
+  const amounts = (kind: 'request' | 'limit'): Fields => {
+    const entries = (['cpu', 'memory'] as const).map((name) => [name, flags[`config-reloader-${name}-${kind}`]]);
+    return Object.fromEntries(entries.filter(([, amount]) => amount !== '0'));
+  };
+  return {
+    image: flags['prometheus-config-reloader'],
+    resources: { requests: amounts('request'), limits: amounts('limit') },
+  };
+}
