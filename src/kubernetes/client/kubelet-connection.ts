@@ -12,7 +12,7 @@ export interface KubeletConnection {
   portForward(pod: PodName, port: number): Promise<ByteDuplex>;
   /** What the running containers of a pod use. Kubernetes: /metrics/resource. */
   usage(pod: PodName): readonly ContainerUsage[];
-  /** The text of /metrics, /metrics/resource or /metrics/cadvisor. Undefined for other paths. */
+  /** The text of /metrics, or of `resource`, `cadvisor` or `probes` below it. Undefined for other paths. */
   metrics(path: string): string | undefined;
 }
 

@@ -6,6 +6,8 @@ import type { ContainerStats, MachineStats } from '../../linux/kernel/index.ts';
 import { kubeletVersion, type NodeSettings } from './node/node-status.ts';
 import type { PodDriver } from './pod/pod-driver.ts';
 import { containerSpec } from './pod/pod-facts.ts';
+import { probeTitles } from './probes/probe-results.ts';
+import type { Prober } from './probes/prober.ts';
 import { isStaticPod } from './static/mirror-pods.ts';
 
 export interface MetricsSources {
@@ -22,7 +24,7 @@ interface Running {
   readonly stats: ContainerStats;
 }
 
-/** The text of /metrics, /metrics/resource or /metrics/cadvisor. Undefined for other paths. */
+/** The text of /metrics, or of `resource`, `cadvisor` or `probes` below it. Undefined for other paths. */
 export function kubeletMetrics(path: string, sources: MetricsSources): string | undefined {
   const { node, runtime, staticPodCount } = sources;
   const pods = [...sources.pods];
@@ -74,6 +76,14 @@ export function kubeletMetrics(path: string, sources: MetricsSources): string | 
         tableText(machineTable, [node])
       );
     }
+    case '/metrics/probes':
+      return tableText(
+        probeTable,
+        pods.flatMap(({ pod, probers = [] }) =>
+          [...probers].map(([container, { counts }]) => ({ pod, container, counts })),
+        ),
+        ({ pod, container }) => ({ ...podLabels(pod), container, pod_uid: pod.metadata.uid }),
+      );
     default:
       return undefined;
   }
@@ -166,6 +176,18 @@ const containerTable: MetricTable<Running> = {
 const networkTable: MetricTable<{ readonly receivedBytes?: number; readonly sentBytes?: number }> = {
   container_network_receive_bytes_total: ['Bytes that the pod got over TCP.', ({ receivedBytes }) => receivedBytes],
   container_network_transmit_bytes_total: ['Bytes that the pod sent over TCP.', ({ sentBytes }) => sentBytes],
+};
+
+const probeTable: MetricTable<Pick<Prober, 'counts'>> = {
+  prober_probe_total: [
+    'The probes since the container started, by result.',
+    ({ counts }) =>
+      (['liveness', 'readiness', 'startup'] as const).flatMap((kind) =>
+        (['failed', 'successful'] as const).map(
+          (result) => [{ probe_type: probeTitles[kind], result }, counts[kind]?.[result] || undefined] as const,
+        ),
+      ),
+  ],
 };
 
 const machineTable: MetricTable<NodeSettings> = {

@@ -1,7 +1,7 @@
 import { type Disposable, jsonEqual, messageOf } from '../../../base/index.ts';
 import { type Pod, pods, type PodStatus } from '../../../kubernetes/api/index.ts';
 import { objectReference } from '../../../kubernetes/client/index.ts';
-import { startProber } from '../probes/prober.ts';
+import { type Prober, startProber } from '../probes/prober.ts';
 import { volumesShowMetadata } from '../volumes/projected-volumes.ts';
 import type { PodEffect, PodInput } from './effects.ts';
 import type { DrivenPod, NodeContext } from './node-context.ts';
@@ -35,7 +35,8 @@ export class PodDriver implements DrivenPod {
   podIp = '';
   /** The kubelet sends events of these containers to this pod. */
   containerIds: readonly string[] = [];
-  private probers: Map<string, Disposable> | undefined;
+  /** By container name. */
+  probers: Map<string, Prober> | undefined;
   private timer: Disposable | undefined;
   /** Set while no kubelet drives the pod: the inputs that wait for the next one. */
   private backlog: PodInput[] | undefined;

@@ -12,13 +12,25 @@ export interface ProberOptions {
   readonly onWarning: (message: string) => void;
 }
 
+/** How often a probe has had each result. */
+export interface ProbeCounts {
+  successful: number;
+  failed: number;
+}
+
+/** The running probes of a container. */
+export interface Prober extends Disposable {
+  readonly counts: Readonly<Partial<Record<ProbeKind, ProbeCounts>>>;
+}
+
 /**
  * Runs the probes of one run of a container until it is disposed: the startup probe first, the others once it has
  * succeeded. Kubernetes: kubelet/prober, Manager and worker.
  */
-export function startProber({ target, tools, onResult, onUnhealthy, onWarning }: ProberOptions): Disposable {
+export function startProber({ target, tools, onResult, onUnhealthy, onWarning }: ProberOptions): Prober {
   const store = new DisposableStore();
   const { startupProbe, livenessProbe, readinessProbe } = target.container;
+  const counts: Partial<Record<ProbeKind, ProbeCounts>> = {};
   const startedMs = tools.clock.elapsedMs();
 
   const run = (kind: ProbeKind, probe: Probe, onOver?: () => void) => {
@@ -34,6 +46,8 @@ export function startProber({ target, tools, onResult, onUnhealthy, onWarning }:
       const outcome = await runProbe(probe, (probe.timeoutSeconds ?? 1) * 1_000, target, tools);
       if (store.isDisposed) return;
       if (outcome.result === 'warning') onWarning(`${probeTitles[kind]} probe warning: ${outcome.output}`);
+      counts[kind] ??= { successful: 0, failed: 0 };
+      counts[kind][outcome.result === 'success' || outcome.result === 'warning' ? 'successful' : 'failed']++;
       const verdict = results.count(outcome);
       if (verdict.unhealthy !== undefined) onUnhealthy(kind, verdict.unhealthy);
       if (!verdict.isOver) runAt(begunMs + periodMs);
@@ -49,5 +63,5 @@ export function startProber({ target, tools, onResult, onUnhealthy, onWarning }:
   };
   if (startupProbe !== undefined) run('startup', startupProbe, runOthers);
   else runOthers();
-  return store;
+  return { counts, dispose: () => store.dispose() };
 }
