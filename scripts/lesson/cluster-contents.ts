@@ -31,6 +31,8 @@ const gatewayApiObject =
   /^(?:(?:CustomResourceDefinition|APIService) \S+\.gateway\.networking\.k8s\.io|GatewayClass \/nginx)$/;
 /** What `kubeadm init` makes in a real cluster. A lab gets it with its first bootstrap token, and keeps it. */
 const bootstrapObject = /^(?:\w*Role\w* \S*\/kubeadm:\S+|ConfigMap kube-public\/cluster-info)$/;
+/** After a drain or a Fault, these come back under other names. */
+const replaceablePod = /^Pod kube-system\/(?:coredns|kube-proxy)-/;
 
 /** The contents of a new cluster, once it has made its own objects. */
 export async function restingContents(session: LabSession): Promise<readonly string[]> {
@@ -77,7 +79,8 @@ async function contentsOf({ client, discovery }: LabSession): Promise<readonly s
       const { namespace = '', name, labels } = object.metadata;
       const key = `${served.kind} ${namespace}/${name}`;
       const compared = [{ ...labels, [gatewayApiLabel]: undefined }, valueAt(object, 'spec')];
-      if (!gatewayApiObject.test(key) && !bootstrapObject.test(key))
+      if (replaceablePod.test(key)) contents.push(key.slice(0, key.lastIndexOf('-')));
+      else if (!gatewayApiObject.test(key) && !bootstrapObject.test(key))
         contents.push(`${key} ${JSON.stringify(compared)}`);
     }
   }

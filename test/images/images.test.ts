@@ -262,7 +262,7 @@ describe("the lab's registry", () => {
     expect(missing).toEqual([]);
     const runsNode = (name: string) => /^(?:luksa\/kubia|node$|alpine\/(?:helm|k8s))|\/kubectl|distroless/.test(name);
     for (const name of new Set(specs.map((spec) => spec.names[0] as string))) {
-      const needsManifest = /\/kube-(?:apiserver|controller-manager|scheduler)$/.test(name);
+      const needsManifest = /\/(?:kube-(?:apiserver|controller-manager|scheduler|proxy)|coredns)$/.test(name);
       if (runsNode(name) || needsManifest) continue;
       const { id, sandbox } = await lab.run({
         image: name,

@@ -31,7 +31,7 @@ describe('postgres', { timeout: 60_000 }, () => {
     await logHas(lab, id, 'ready to accept connections');
     expect(
       await sh(`export PGHOST=${sandbox.ip} PGPASSWORD="it's"
-psql -U my-app -At -c 'create table a (b int)' -c 'select rolsuper from pg_roles where rolname = current_user'
+psql "user='my-app' dbname=shop" -At -c 'create table a (b int)' -c 'select rolsuper from pg_roles where rolname = current_user'
 psql -U postgres -c 'select 1'`),
     ).toMatch(/^CREATE TABLE\nf\n.*password authentication failed for user "postgres"/);
   });

@@ -4,6 +4,8 @@ import { passwordIn, readPasswordFile } from './password-file.ts';
 import { PostgresError, type PostgresTarget, connectToPostgres } from './postgres-client.ts';
 import { refuseAsCalled } from '../../refuse-as-called.ts';
 
+const connectionStringMax = 4096;
+
 /** When a client asks for a password. */
 interface Prompting {
   readonly always: boolean;
@@ -26,7 +28,10 @@ export const targetFlags = {
   host: flag.text('-h --host HOST', 'The server (default: $PGHOST, or this pod)'),
   port: flag.text('-p --port PORT', 'Its port (default: $PGPORT, or 5432)'),
   user: flag.text('-U --username --user NAME', 'The user to log in as (default: $PGUSER)'),
-  database: flag.text('-d --dbname NAME', 'The database, or a postgresql:// URL'),
+  database: flag.text(
+    '-d --dbname NAME',
+    'The database, a postgresql:// URL, or settings such as "host=db dbname=shop"',
+  ),
 };
 
 const never = flag.boolean('-w --no-password', 'Never ask for a password');
@@ -40,19 +45,30 @@ export const promptFlags: Flag<Prompting> = flag.group(
   ({ never, last }) => ({ always: last === 'always', ifMissing: !never }),
 );
 
-/** Where to connect: from options, a URL and the PG… variables. The local socket is the loopback address here. */
+/** Where to connect: from options, a connection string and the PG… variables. The local socket is the loopback address here. */
 export function readTarget(process: Process, given: GivenTarget, fixedDatabase?: string): PostgresTarget {
   const operands = fixedDatabase === undefined ? [...(given.operands ?? [])] : [];
   const named = given.database ?? operands.shift() ?? process.variable('PGDATABASE');
   const url = named?.includes('://') === true ? parseUrl(named) : undefined;
   const [urlUser, urlPassword] = url?.userInfo?.split(':').map(decodeURIComponent) ?? [];
-  const user = urlUser ?? given.user ?? operands[0] ?? process.variable('PGUSER') ?? ownUserName(process);
-  let password = urlPassword ?? process.variable('PGPASSWORD');
+  const pairs = readPairs(url === undefined ? named : undefined);
+  for (const key of pairs.keys())
+    if (!/^(?:host|port|user|password|dbname)$/.test(key))
+      process.post(2, `warning: ${key} has no effect in this lab\n`);
+  const user =
+    urlUser ?? pairs.get('user') ?? given.user ?? operands[0] ?? process.variable('PGUSER') ?? ownUserName(process);
+  let password = urlPassword ?? pairs.get('password') ?? process.variable('PGPASSWORD');
   let prompts = given.prompting?.always;
-  const host = (url?.host ?? given.host ?? process.variable('PGHOST') ?? '/').replace(/^\/.*/, 'localhost');
+  const host = (url?.host ?? pairs.get('host') ?? given.host ?? process.variable('PGHOST') ?? '/').replace(
+    /^\/.*/,
+    'localhost',
+  );
   const port =
-    url !== undefined && url.port !== 80 ? url.port : Number(given.port ?? process.variable('PGPORT') ?? 5432);
-  const database = fixedDatabase ?? ((url === undefined ? named : url.target.slice(1).split('?')[0]) || user);
+    url !== undefined && url.port !== 80
+      ? url.port
+      : Number(pairs.get('port') ?? given.port ?? process.variable('PGPORT') ?? 5432);
+  const plain = pairs.size === 0 ? named : pairs.get('dbname');
+  const database = fixedDatabase ?? ((url === undefined ? plain : url.target.slice(1).split('?')[0]) || user);
   return {
     host,
     port,
@@ -67,6 +83,14 @@ export function readTarget(process: Process, given: GivenTarget, fixedDatabase?:
       return password;
     },
   };
+}
+
+/** The settings of a connection string such as `host=db password='a b'`. */
+function readPairs(text = ''): ReadonlyMap<string, string> {
+  const found = text.slice(0, connectionStringMax).matchAll(/\b(\w+)\s*=\s*(?:'((?:\\.|[^\\'])*)'|(\S*))/g);
+  return new Map(
+    [...found].map(([, key = '', quoted, plain = '']) => [key, (quoted ?? plain).replace(/\\(.)/g, '$1')]),
+  );
 }
 
 /** pg_isready. A server that refuses the login is ready too. */

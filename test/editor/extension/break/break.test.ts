@@ -103,7 +103,11 @@ it('stops a part of the control plane and starts it again, from its line in the 
   await pick('Start kube-scheduler again', line);
   expect((await client.resource(faults).list()).items).toEqual([]);
   await pick('Stop kube-proxy on node-2');
-  expect(await labelsOf({ ...pod, name: 'kube-proxy-node-2' })).toEqual(['Start kube-proxy on node-2 again']);
+  const proxy = { namespace: 'kube-system', name: 'kube-proxy-x7k2p' };
+  const spec = { nodeName: 'node-2', containers: [{ name: 'c', image: 'nginx:1.27' }] };
+  await client.resource(pods).create({ metadata: proxy, spec });
+  expect(await labelsOf({ ...pod, ...proxy })).toEqual(['Start kube-proxy on node-2 again']);
+  await client.resource(pods).delete(proxy, { gracePeriodSeconds: 0 });
 });
 
 it('empties a node, and repairs everything at once', async () => {
