@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
@@ -8,30 +8,27 @@ import { exitWithError } from './command.ts';
 import { packageVsix } from './package.ts';
 import { applySettings, recordApply } from './pictures/apply.ts';
 import { captureLesson } from './pictures/lesson.ts';
+import { captureTabs } from './pictures/tabs.ts';
+import { captureWhy } from './pictures/why.ts';
 import { root } from './root.ts';
 
 /*
- * pictures [apply] [apply.ko] [screenshot]: takes these pictures of the packaged extension in a real VS Code; without a
+ * pictures [NAME …]: takes these pictures of the packaged extension in a real VS Code; without a
  * name, all. Each step waits for what the picture has to show, so the script fails if the product no longer shows it.
  */
 interface Picture {
   readonly name: string;
   readonly folder: string;
   readonly settings: Readonly<Record<string, unknown>>;
-  take(page: Page, workspace: string): Promise<Buffer>;
+  /** Resolves with the picture, or with several by the names of their files. */
+  take(page: Page, workspace: string): Promise<Buffer | Record<string, Buffer>>;
 }
 
 const bytesMax = 700_000;
-const animation = (name: string, language: 'en' | 'ko'): Picture => ({
-  name,
-  folder: path.join('media', 'readme'),
-  settings: { ...applySettings, 'drydock.language': language },
-  take: (page, workspace) => recordApply(page, workspace, language),
-});
 const pictures: readonly Picture[] = [
-  animation('apply', 'en'),
-  animation('apply.ko', 'ko'),
-  { name: 'screenshot', folder: 'media', settings: {}, take: captureLesson },
+  ...readmePictures('en', ''),
+  ...readmePictures('ko', '.ko'),
+  { name: 'tabs', folder: path.join('media', 'graph'), settings: applySettings, take: captureTabs },
 ];
 
 const wanted = process.argv.length > 2 ? [...new Set(process.argv.slice(2))].map(pictureNamed) : pictures;
@@ -43,6 +40,16 @@ try {
 } finally {
   await browser.close();
   rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
+}
+
+function readmePictures(language: 'en' | 'ko', suffix: string): Picture[] {
+  const settings = { 'drydock.language': language };
+  const besideGraph = { folder: path.join('media', 'readme'), settings: { ...applySettings, ...settings } };
+  return [
+    { ...besideGraph, name: `apply${suffix}`, take: (page, workspace) => recordApply(page, workspace, language) },
+    { ...besideGraph, name: `why${suffix}`, take: (page, workspace) => captureWhy(page, workspace, language) },
+    { name: `screenshot${suffix}`, folder: 'media', settings, take: (page) => captureLesson(page, language) },
+  ];
 }
 
 function pictureNamed(name: string): Picture {
@@ -61,11 +68,14 @@ async function save({ name, folder, settings, take }: Picture): Promise<void> {
     const page = await code.open(workspace);
     await page.setViewportSize({ width: 1366, height: 768 });
     await closeWelcome(page);
-    const png = await take(page, workspace);
-    const file = path.join(folder, `${name}.png`);
-    writeFileSync(path.join(root, file), png);
-    console.log(`${file}: ${Math.round(png.length / 1000)} KB`);
-    if (png.length > bytesMax) throw new Error(`${file} has ${png.length} bytes; the budget is ${bytesMax}`);
+    const taken = await take(page, workspace);
+    mkdirSync(path.join(root, folder), { recursive: true });
+    for (const [each, png] of Object.entries(Buffer.isBuffer(taken) ? { [name]: taken } : taken)) {
+      const file = path.join(folder, `${each}.png`);
+      writeFileSync(path.join(root, file), png);
+      console.log(`${file}: ${Math.round(png.length / 1000)} KB`);
+      if (png.length > bytesMax) throw new Error(`${file} has ${png.length} bytes; the budget is ${bytesMax}`);
+    }
   } finally {
     await code.stop();
   }

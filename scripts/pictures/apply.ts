@@ -7,7 +7,7 @@ import { runCommand, webviewWith } from '../browser.ts';
 import { Animation } from './animation.ts';
 
 /** Without minReadySeconds, the rolling update would be over between two frames. */
-const manifest = `apiVersion: apps/v1
+export const manifest = `apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: web
@@ -49,7 +49,7 @@ export const applySettings = {
 
 /** Records how a Deployment is scaled and gets a new image: each time an edit, a click on Apply, and the graph. */
 export async function recordApply(page: Page, workspace: string, language: 'en' | 'ko'): Promise<Buffer> {
-  await openBesideGraph(page, workspace);
+  await openBesideGraph(page, workspace, manifest);
   const graph = await webviewWith(page, '.summary');
   const apply = partsOf(page).lens(language === 'ko' ? inKorean('Apply') : 'Apply');
   const untilReady = async (count: number) => {
@@ -95,8 +95,9 @@ export async function recordApply(page: Page, workspace: string, language: 'en' 
   return animation.toPng();
 }
 
-async function openBesideGraph(page: Page, workspace: string): Promise<void> {
-  writeFileSync(path.join(workspace, 'web.yaml'), manifest);
+/** Opens a file with this content on the left, and the graph on the right. */
+export async function openBesideGraph(page: Page, workspace: string, content: string): Promise<void> {
+  writeFileSync(path.join(workspace, 'web.yaml'), content);
   await partsOf(page).row('web.yaml').dblclick();
   await page.locator('.view-line').first().waitFor();
   await page.keyboard.press('ControlOrMeta+B');

@@ -5,9 +5,9 @@ import { runCommand, webviewWith } from '../browser.ts';
 import { readLessonAt } from '../lesson/course.ts';
 
 /** Takes a screenshot of a lesson beside the graph and the terminal. */
-export async function captureLesson(page: Page): Promise<Buffer> {
-  await rollOut(page);
-  await webviewWith(page, '.summary:has-text("4 of 4 pods ready")');
+export async function captureLesson(page: Page, language: 'en' | 'ko'): Promise<Buffer> {
+  await rollOut(page, language);
+  await (await webviewWith(page, '.summary')).locator('.summary', { hasText: /4\D+4/ }).waitFor();
   await runCommand(page, 'Notifications: Clear All Notifications');
   await page.mouse.move(0, 0); // no hover in the picture
   await page.waitForTimeout(4000); // the deleted pods give up their places
@@ -15,8 +15,8 @@ export async function captureLesson(page: Page): Promise<Buffer> {
 }
 
 /** Takes the lesson on rolling updates until the new version runs. */
-async function rollOut(page: Page): Promise<void> {
-  const lesson = await openLesson(page, (await readLessonAt('rollout', 'en')).title);
+async function rollOut(page: Page, language: 'en' | 'ko'): Promise<void> {
+  const lesson = await openLesson(page, (await readLessonAt('rollout', language)).title);
   const terminal = terminalOf(page);
   const type = async (line: string): Promise<void> => {
     await terminal.prompt();
@@ -24,11 +24,11 @@ async function rollOut(page: Page): Promise<void> {
   };
   await lesson.locator('.option', { hasText: '4' }).click();
   await goOn(lesson);
-  await lesson.locator('h1', { hasText: 'Who made the pods?' }).waitFor();
+  await lesson.locator('h1', { hasText: /Who made the pods|파드는 누가/ }).waitFor();
   await type('kubectl get replicasets');
-  await lesson.locator('.option', { hasText: 'The ReplicaSet' }).click();
+  await lesson.locator('.option', { hasText: /The ReplicaSet|레플리카셋/ }).click();
   await goOn(lesson);
-  await lesson.locator('h1', { hasText: 'Release a new version' }).waitFor();
+  await lesson.locator('h1', { hasText: /Release a new version|새 버전 배포하기/ }).waitFor();
   await type('clear');
   await terminal.shows(/^rollout \$$/);
   await type('kubectl set image deployment/kubia kubia=luksa/kubia:v2');
