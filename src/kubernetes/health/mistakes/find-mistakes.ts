@@ -13,6 +13,7 @@ import {
 } from './commands.ts';
 import { missingPassword, postgresFolder, postgresMount, postgresVersion } from './databases.ts';
 import { handlerArguments, longPreStop, probeTimeout, probeVariable } from './handlers.ts';
+import { untrustedKubelets } from './metrics-server.ts';
 import type { ContainerRule, Mistake, Occasion, Setup, Surroundings, Symptom } from './mistake.ts';
 import { coveredEtc, blockedMountPoint, folderOnFile, hiddenFile, misplacedFile, unknownSubPath } from './mounts.ts';
 import { nginxIndex, nginxPageMode, nginxResolver, nginxTemplates, nginxUnreadSite } from './nginx-requests.ts';
@@ -83,6 +84,7 @@ const containerRules: readonly ContainerRule[] = [
   emptyFolder,
   mistypedFolder,
   nginxUnreadSite,
+  untrustedKubelets,
   probeStatus,
   probeTimeout,
   longPreStop,
