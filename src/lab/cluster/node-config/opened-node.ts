@@ -7,6 +7,7 @@ import type { BootedMachine } from '../boot-machine.ts';
 import { backupsFolder, DefaultFiles } from './default-files.ts';
 import { deleteKubeletFaults } from './kubelet/kubelet-faults.ts';
 import { KubeletUnit } from './kubelet/kubelet-unit.ts';
+import { strictLabel } from './kubelet/prepare-start.ts';
 import { unitPaths } from './kubelet/unit-file.ts';
 import { addressInHosts, addressOfMachine } from './os/hosts.ts';
 import { answerMount } from './os/nfs-mount.ts';
@@ -143,6 +144,7 @@ export class OpenedNode implements ConfiguredNode, Disposable {
     cluster.machineClock.holdFor?.(loading);
     const builtIn = this.isControlPlane ? parts.flatMap((part) => part.builtIn ?? []) : [];
     this.staticPods = new StaticPodSource(this, await loading, builtIn, () => machines.showStaticPods(this.name));
+    if (!this.defaults.areWritten) this.disk.setLabel(strictLabel, 'true');
     if (this.defaults.areWritten) await this.renew();
     else this.defaults.writeMissing(await this.defaultFiles());
     const added = parts.filter(({ addedWith }) => addedWith !== undefined && !this.defaults.has(addedWith));

@@ -1,5 +1,6 @@
-import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { isNodeReady, nodes } from '../../../../src/kubernetes/api/index.ts';
+import { LabDisk } from '../../../../src/nodes/containers/disks/disks.ts';
 import { type NodeLab, startNodeLab } from './harness.ts';
 
 const config = '/var/lib/kubelet/config.yaml';
@@ -147,4 +148,55 @@ it('is listed by type, state and name', async () => {
 
 it('gives a worker k and kubectl, but not the tools of etcd', async () => {
   expect(await ssh('which k kubectl etcdctl')).toBe('/usr/bin/k\n/usr/bin/kubectl\n');
+});
+
+const withField = (line: string) => `echo '${line}' >> ${config}`;
+
+it.each([
+  [
+    `sed -i s/false/flase/ ${config}`,
+    'string into Go struct field KubeletAnonymousAuthentication.authentication.anonymous.enabled of type bool',
+  ],
+  [withField('kubeReserved: {cpu: 1}'), 'number into Go struct field KubeletConfiguration.kubeReserved of type string'],
+  [withField('registerWithTaints: [{value: 1}]'), 'field Taint.registerWithTaints.value of type string'],
+  [withField('featureGates: {Nope: true}'), 'unrecognized feature gate: Nope'],
+  [withFlags('--feature-gates=NodeSwap=false'), 'feature is locked to true'],
+  [withField('imageGCHighThresholdPercent: 50'), '80 must be less than imageGCHighThresholdPercent'],
+  [withFlags('--port=70000'), 'port (--port) 70000 must be between 1 and 65535, inclusive'],
+  [withField('maxPods: -1'), 'maxPods (--max-pods) -1 must not be a negative number'],
+  [withField('memorySwap: {swapBehavior: UnlimitedSwap}'), '"UnlimitedSwap" must be one of'],
+  [`sed -i s/Webhook/RBAC/ ${config}`, 'unknown authorization mode RBAC'],
+  [withField('systemReserved: {memory: 1GB}'), 'failed to parse quantity "1GB" for "memory" resource'],
+  [withField('evictionSoft: {memory.available: 5%}'), 'grace period must be specified'],
+])('validates settings that have no effect too: %s', async (edit, words) => {
+  await ssh(`${edit}; ${restart}`);
+  const file = edit.includes(extra) ? extra : config;
+  expect((await lab.status('node-2')).kubelet).toEqual({
+    state: 'Failed',
+    file,
+    message: expect.stringContaining(words),
+  });
+});
+
+it('starts with valid values, and validates the flag where it overrides a field', async () => {
+  const fields =
+    'kubeReserved: {cpu: "1"}\nfeatureGates: {NodeSwap: true}\nimageGCHighThresholdPercent: 50\nreadOnlyPort: 0';
+  await ssh(
+    `${withField(fields)}; ${withFlags('--image-gc-high-threshold=90 --eviction-hard=nodefs.available<5%')}; ${restart}`,
+  );
+  expect((await lab.status('node-2')).kubelet).toEqual({ state: 'Running' });
+});
+
+it('a node of version 0.4 gets the new files, and keeps starting with a setting that was not checked then', async () => {
+  await ssh(
+    `${withField('kubeReserved: {cpu: 1}')}; rm -r /etc/fstab /etc/sysctl.d /etc/systemd/system/*/containerd.service`,
+  );
+  const { label } = LabDisk.prototype;
+  const oldDisk = vi.spyOn(LabDisk.prototype, 'label').mockImplementation(function (this: LabDisk, name) {
+    return name === 'defaults' ? label.call(this, name)?.replace(/\["\/etc\/fstab".*?\],/, '') : undefined;
+  });
+  await lab.restart().finally(() => oldDisk.mockRestore());
+  expect(await ssh('systemctl is-active containerd kubelet; sysctl -n net.ipv4.ip_forward')).toBe(
+    'active\nactive\n1\n',
+  );
 });

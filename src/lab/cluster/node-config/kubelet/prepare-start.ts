@@ -13,6 +13,12 @@ import { commandOfUnit, fileWithWord, type Unit } from './unit-file.ts';
 
 const kubeletBinary = /^(?:(?:\/usr)?\/s?bin\/)?kubelet$/;
 
+/**
+ * A label of the node's disk. Version 0.4 checked fewer settings, so a node that it has left goes on starting with them
+ * until someone starts its kubelet by hand.
+ */
+export const strictLabel = 'strict-kubelet';
+
 /** What a node's files make of its next kubelet. */
 export interface KubeletStart {
   readonly command: readonly string[];
@@ -40,7 +46,7 @@ export async function prepareStart(
   const { files } = node;
   const fileWith = (word: string) => fileWithWord(unit, files, word);
   const command = findCommand(unit, files);
-  const settings = readSettings(node, files, command.slice(1), fileWith);
+  const settings = readSettings(node, files, command.slice(1), fileWith, node.disk.label(strictLabel) !== undefined);
   checkSettings(cluster, node, settings, fileWith);
   const connection = await connectKubelet(cluster, node, machine, settings);
   const { maxPods, labels, taints, clusterDns, clusterDomain, staticPodUrl: url, urlHeaders: headers } = settings;
@@ -90,13 +96,8 @@ function checkSettings(
   settings: KubeletSettings,
   fileWith: (word: string) => string | undefined,
 ): void {
-  const { maxPods, clientCaFile, runtimeEndpoint, nodeName } = settings;
+  const { clientCaFile, runtimeEndpoint, nodeName } = settings;
   const fail = (word: string, message: string) => new StartError(message, fileWith(word) ?? settings.configFile);
-  if (maxPods < 0)
-    throw fail(
-      '--max-pods',
-      `failed to validate kubelet configuration, error: invalid configuration: maxPods (--max-pods) ${maxPods} must not be a negative number, path: &TypeMeta{Kind:,APIVersion:,}`,
-    );
   if (clientCaFile !== '')
     wrapping(
       `failed to construct kubelet dependencies: unable to load client CA file ${clientCaFile}: `,

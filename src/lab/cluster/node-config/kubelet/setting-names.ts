@@ -55,9 +55,10 @@ export const configFields: Readonly<Record<string, string>> = {
     fileCheckFrequency httpCheckFrequency imageMaximumGCAge imageMinimumGCAge nodeStatusReportFrequency
     nodeStatusUpdateFrequency runtimeRequestTimeout shutdownGracePeriod shutdownGracePeriodCriticalPods
     streamingConnectionIdleTimeout syncFrequency volumeStatsAggPeriod`,
-  map: `authentication authorization cpuManagerPolicyOptions crashLoopBackOff evictionHard
-    evictionMinimumReclaim evictionSoft evictionSoftGracePeriod featureGates kubeReserved logging memorySwap
-    qosReserved staticPodURLHeader systemReserved topologyManagerPolicyOptions tracing userNamespaces`,
+  'map[string]string': `cpuManagerPolicyOptions evictionHard evictionMinimumReclaim evictionSoft
+    evictionSoftGracePeriod kubeReserved qosReserved systemReserved topologyManagerPolicyOptions`,
+  'map[string]bool': 'featureGates',
+  'map[string][]string': 'staticPodURLHeader',
   int32: `containerLogMaxFiles containerLogMaxWorkers eventBurst eventRecordQPS evictionMaxPodGracePeriod
     healthzPort imageGCHighThresholdPercent imageGCLowThresholdPercent iptablesDropBit iptablesMasqueradeBit
     kubeAPIBurst kubeAPIQPS maxParallelImagePulls maxPods nodeLeaseDurationSeconds nodeStatusMaxImages
@@ -65,6 +66,37 @@ export const configFields: Readonly<Record<string, string>> = {
   '[]string': `allowedUnsafeSysctls clusterDNS enforceNodeAllocatable preloadedImagesVerificationAllowlist
     tlsCipherSuites`,
   int64: 'maxOpenFiles podPidsLimit',
-  slice: 'registerWithTaints reservedMemory shutdownGracePeriodByPodPriority',
   float64: 'memoryThrottlingFactor',
+  '[]v1.Taint': 'registerWithTaints',
+  '[]v1beta1.MemoryReservation': 'reservedMemory',
+  '[]v1beta1.ShutdownGracePeriodByPodPriority': 'shutdownGracePeriodByPodPriority',
+  'v1.LoggingConfiguration': 'logging',
+  'v1.TracingConfiguration': 'tracing',
+  'v1beta1.CrashLoopBackOffConfig': 'crashLoopBackOff',
+  'v1beta1.KubeletAuthentication': 'authentication',
+  'v1beta1.KubeletAuthorization': 'authorization',
+  'v1beta1.MemorySwapConfiguration': 'memorySwap',
+  'v1beta1.UserNamespaces': 'userNamespaces',
+};
+
+/** The types of the nested fields, by their struct in Go. */
+export const configStructs: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  'v1.LoggingConfiguration': { format: 'string', verbosity: 'v1.VerbosityLevel' },
+  'v1.Taint': { key: 'string', value: 'string', effect: 'string' },
+  'v1.TracingConfiguration': { endpoint: 'string', samplingRatePerMillion: 'int32' },
+  'v1beta1.CrashLoopBackOffConfig': { maxContainerRestartPeriod: 'duration' },
+  'v1beta1.KubeletAnonymousAuthentication': { enabled: 'bool' },
+  'v1beta1.KubeletAuthentication': {
+    anonymous: 'v1beta1.KubeletAnonymousAuthentication',
+    webhook: 'v1beta1.KubeletWebhookAuthentication',
+    x509: 'v1beta1.KubeletX509Authentication',
+  },
+  'v1beta1.KubeletAuthorization': { mode: 'string', webhook: 'v1beta1.KubeletWebhookAuthorization' },
+  'v1beta1.KubeletWebhookAuthentication': { enabled: 'bool', cacheTTL: 'duration' },
+  'v1beta1.KubeletWebhookAuthorization': { cacheAuthorizedTTL: 'duration', cacheUnauthorizedTTL: 'duration' },
+  'v1beta1.KubeletX509Authentication': { clientCAFile: 'string' },
+  'v1beta1.MemoryReservation': { numaNode: 'int32', limits: 'v1.ResourceList' },
+  'v1beta1.MemorySwapConfiguration': { swapBehavior: 'string' },
+  'v1beta1.ShutdownGracePeriodByPodPriority': { priority: 'int32', shutdownGracePeriodSeconds: 'int64' },
+  'v1beta1.UserNamespaces': { idsPerPod: 'int64' },
 };

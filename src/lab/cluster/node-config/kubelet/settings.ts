@@ -4,11 +4,13 @@ import { isJsonObject, type JsonObject, parseIp, type Taint } from '../../../../
 import { type FileSystem, folderName, resolvePath } from '../../../../linux/kernel/index.ts';
 import { FlagError, itemsOf, parseFlags } from '../components/index.ts';
 import type { NodeIdentity } from '../types.ts';
-import { fieldTypes, loadConfigFile } from './config-file.ts';
+import { loadConfigFile } from './config-file.ts';
 import { defaultConfig, runtimeEndpoint } from './default-files.ts';
+import { fieldTypes } from './field-types.ts';
 import { parseNodeLabels, parseTaint } from './registration-flags.ts';
 import { kubeletFlags } from './setting-names.ts';
 import { StartError, wrapping } from './start-error.ts';
+import { createSettingReader, validateSettings } from './validate-settings.ts';
 
 const notesMax = 50;
 
@@ -39,10 +41,12 @@ export function readSettings(
   files: FileSystem,
   args: readonly string[],
   fileWith: (word: string) => string | undefined,
+  isStrict: boolean,
 ): KubeletSettings {
   const flags = readFlags(args, fileWith);
   const configFile = take(flags, 'config') ?? '';
-  const config = configFile === '' ? {} : loadConfigFile(files, resolvePath('/', configFile));
+  const config = configFile === '' ? {} : loadConfigFile(files, resolvePath('/', configFile), isStrict ? 'all' : 'top');
+  if (isStrict) validateSettings(createSettingReader(flags, config, configFile, fileWith));
   const fields = new Map(fieldsOf(config));
   const pick = (flag: string, field: string, fromField = (value: unknown) => plainText(value)): string => {
     const value = take(fields, field) ?? '';
@@ -70,7 +74,7 @@ export function readSettings(
     }),
     clusterDns: nameServers.filter(isIp),
     clusterDomain: pick('cluster-domain', 'clusterDomain'),
-    maxPods: Number(pick('max-pods', 'maxPods')) || 110,
+    maxPods: Math.max(0, Number(pick('max-pods', 'maxPods'))) || 110,
     failsOnSwap: pick('fail-swap-on', 'failSwapOn') !== 'false',
     labels: wrapping('failed to validate kubelet flags: ', fileWith('--node-labels'), () =>
       parseNodeLabels(itemsOf(take(flags, 'node-labels'))),
