@@ -48,6 +48,7 @@ export const workflowMessages = [
 /** What the lab adds to a step's log. The output of programs stays as they print it. */
 export const logRemarks: readonly KnownMessage[] = [
   message('The steps run in a container of the lab, from the image {0}.'),
+  message("As on GitHub, the job's containers end with it. Removed: {0}"),
   message('kubectl and helm act as the ServiceAccount {0} of the namespace {1}.'),
   message("Node.js comes from the lab's image {0}."),
   message('The lab keeps no cache of packages between runs.'),

@@ -43,11 +43,13 @@ interface JobPlace {
 
 /** The container in which the steps of one job run. It is removed when the runner ends, however that happens. */
 export class JobContainer {
+  readonly id: string;
   private readonly engine: EngineClient;
   private readonly path: string;
   private runCount = 0;
 
   private constructor(engine: EngineClient, id: string) {
+    this.id = id;
     this.engine = engine;
     this.path = `/containers/${id}`;
   }

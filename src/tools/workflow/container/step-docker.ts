@@ -5,6 +5,7 @@ import type { Call } from './agent-calls.ts';
 import { containerFiles } from './container-files.ts';
 import type { JobContainer } from './job-container.ts';
 import type { PublishedPorts } from './published-ports.ts';
+import { withJobLabel } from './step-containers.ts';
 
 /** The user's machine, and the way from there to the lab. */
 export interface Lab {
@@ -76,7 +77,7 @@ function stepMachine({ machine, access }: Lab, { container, ports }: Caller, cal
       const client = machine.connect(server);
       return {
         async send(request) {
-          const answer = await client.send({ ...withoutBinds(request), signal });
+          const answer = await client.send({ ...withJobLabel(withoutBinds(request), container), signal });
           const started = /\/containers\/(\w+)\/start\b/.exec(request.path)?.[1];
           if (started !== undefined) await ports.open(started, call.print);
           return answer;

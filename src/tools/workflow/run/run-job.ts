@@ -3,6 +3,7 @@ import { pullImage } from '../container/images.ts';
 import { folderEntry, JobContainer, runnerFolder } from '../container/job-container.ts';
 import { PublishedPorts } from '../container/published-ports.ts';
 import { requestClusterAccess, serviceAccountText } from '../container/service-account.ts';
+import { removeStepContainers } from '../container/step-containers.ts';
 import { stepDocker } from '../container/step-docker.ts';
 import { expand, expandTexts, type Scope } from '../file/expressions.ts';
 import type { Job } from '../file/workflow.ts';
@@ -38,6 +39,7 @@ export async function runJob(run: Run, job: Job, key: string, scope: Scope): Pro
   const limit = timeLimit(machine.clock, expand(job['timeout-minutes'], scope), run.signal, words);
   const git = new StepGit(machine.clock, contexts.github.repository);
   const current = { signal: limit.signal };
+  const isSelfHosted = /self-hosted/i.test(JSON.stringify(expand(job['runs-on'], scope)));
   let container: JobContainer | undefined;
   try {
     log.say(`The steps run in a container of the lab, from the image ${image}.`);
@@ -60,8 +62,15 @@ export async function runJob(run: Run, job: Job, key: string, scope: Scope): Pro
   } finally {
     limit.dispose();
     await container?.remove();
+    if (container !== undefined && !isSelfHosted) await discardMachine(run, container, log);
     await git.dispose();
   }
+}
+
+/** GitHub gives each job a new machine, so the next run finds no name or port in use. */
+async function discardMachine({ engine }: Run, container: JobContainer, log: PartLog): Promise<void> {
+  const names = await removeStepContainers(engine, container).catch(() => []); // the lab may have stopped
+  if (names.length > 0) log.say(`As on GitHub, the job's containers end with it. Removed: ${names.join(', ')}`);
 }
 
 async function runSteps(running: RunningJob, key: string, outer: Scope, signal: AbortSignal): Promise<JobEnd> {
