@@ -53,6 +53,7 @@ export function mountFolders(place: ShellPlace, ownFolder: string, isTrusted: ()
       ),
       ...[...sources].map(([at, folder]) => direct(at, folder)),
       direct('/tmp', own('tmp')),
+      direct('/root', own('root')), // practice exams ask for answers there
       direct(learner.home, own('home')),
       direct(`${learner.home}/.kube`, own('kube'), inKube),
     ]),

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, expect, it } from 'vitest';
-import { type Deployment, type Event, resourceRefs } from '../../../src/kubernetes/api/index.ts';
+import { type Deployment, type Event, type Pod, pods, resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { createClient, createInformerFactory } from '../../../src/kubernetes/client/index.ts';
 import { isProblem, type Message, type Reason } from '../../../src/kubernetes/health/index.ts';
 import { createReasonKeeper, type FindOptions } from '../../../src/kubernetes/health/keeper/index.ts';
@@ -252,4 +252,17 @@ it.each([
   const reason = await breakNode('node-2', configureContainerd(line));
   expect(say(reason.sentence)).toBe(`The kubelet of node-2 cannot start, because ${cause}.`);
   expect(await follow(reason)).toContain(logged);
+});
+
+it('volume-nfs says which node the exports must allow', async () => {
+  await lab.ssh('node-1', 'apt install nfs-kernel-server');
+  const metadata = { name: 'client', namespace: 'default' };
+  const containers = [{ name: 'main', image: 'nginx', volumeMounts: [{ name: 'v', mountPath: '/data' }] }];
+  const spec = { nodeName: 'node-2', containers, volumes: [{ name: 'v', nfs: { server: 'node-1', path: '/srv' } }] };
+  await lab.passUntil(
+    lab.client.resource(pods).create({ apiVersion: 'v1', kind: 'Pod', metadata, spec } as unknown as Pod),
+  );
+  const reason = await breakNode('node-2', 'true', 20_000);
+  await lab.passUntil(lab.client.resource(pods).delete(metadata));
+  expect([reason.id, reason.more?.values?.[0]]).toEqual(['volume-nfs', 'node-2']);
 });

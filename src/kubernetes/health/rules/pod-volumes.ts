@@ -129,6 +129,19 @@ function aboutVolume(said: string, pod: Pod): Finding | undefined {
       short: message('volume is elsewhere'),
     };
   const failed = { health: 'error', short: message('no volume') } as const;
+  if (said.includes('mount.nfs: '))
+    return {
+      ...failed,
+      id: 'volume-nfs',
+      lesson: 'volumes/by-hand',
+      sentence: message('The NFS server does not give this pod its folder.'),
+      more: message(
+        'On the serving node, the folder must exist, and {2} must allow {0}. Then run “{1}” there.',
+        pod.spec.nodeName ?? '',
+        'systemctl restart nfs-server',
+        '/etc/exports',
+      ),
+    };
   const [, checked, local] = /hostPath type check failed: (.+) is not a|path "(.+)" does not exist/.exec(said) ?? [];
   if ((checked ?? local) !== undefined)
     return {

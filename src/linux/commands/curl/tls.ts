@@ -10,6 +10,7 @@ export interface TlsOptions {
   readonly cert: string | undefined;
   readonly key: string | undefined;
   readonly isInsecure: boolean;
+  readonly versionMin: 'TLSv1.2' | 'TLSv1.3' | undefined;
   /** Writes a line of -v. */
   readonly say: (line: string) => void;
 }
@@ -33,6 +34,8 @@ export function tlsFor(process: Process, host: string, options: TlsOptions): Cli
     authoritiesPem,
     identity: identityOf(process, options),
     check(connection) {
+      if (connection.version < (options.versionMin ?? ''))
+        throw new CurlError(35, 'TLS connect error: error:0A00042E:SSL routines::tlsv1 alert protocol version');
       options.say('ALPN: curl offers http/1.1');
       if (authoritiesPem !== undefined) options.say(` CAfile: ${cacert}`);
       check(connection, host, options);
