@@ -130,7 +130,7 @@ export interface Kubelet extends Disposable {
 export function startKubelet(options: KubeletOptions): Kubelet {
   const { transport, world, node: settings, runtime } = options;
   const { clock } = world;
-  const { onError = () => undefined } = options;
+  const { onError = () => undefined, beforeHostPath, askNfsServer } = options;
   const store = new DisposableStore();
   const client = createClient(transport);
   const retryClock = new RetryClock(clock);
@@ -167,13 +167,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   );
 
   const context: NodeContext = {
-    storage: {
-      ...storage,
-      attached,
-      machineId,
-      beforeHostPath: options.beforeHostPath,
-      askNfsServer: options.askNfsServer,
-    },
+    storage: { ...storage, attached, machineId, beforeHostPath, askNfsServer },
     clock,
     machineClock: options.machineClock ?? clock,
     runtime,

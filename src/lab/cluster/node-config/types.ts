@@ -10,7 +10,10 @@ import type { ClusterSpec } from '../cluster-spec.ts';
 import type { ControlPlanes } from '../control-planes/index.ts';
 import type { Keyring } from '../keyring.ts';
 import type { restoreObjects } from '../restore/restore-objects.ts';
+import type { NodeFile, NodeIdentity } from './node-file.ts';
 import type { NodeOs } from './os/node-os.ts';
+
+export type { NodeFile, NodeIdentity };
 
 /** The parts of a running cluster that the nodes' files act on. */
 export interface ClusterAccess {
@@ -27,22 +30,6 @@ export interface ClusterAccess {
   readonly labClient: Client;
   /** Connects a component to the API server. */
   transportFor(user: UserInfo): Transport;
-}
-
-/** A file that the lab puts on a node. A path that ends with a slash is a folder. */
-export interface NodeFile {
-  readonly path: string;
-  readonly text: string;
-  readonly mode: number;
-  /** If true, the text is the target of a symbolic link. */
-  readonly isLink?: boolean;
-}
-
-/** What a node's default files depend on. */
-export interface NodeIdentity {
-  readonly name: string;
-  readonly ip: string;
-  readonly isControlPlane: boolean;
 }
 
 /** A node whose files are in use. The object outlives the node's reboots. */

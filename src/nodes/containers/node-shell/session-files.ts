@@ -15,6 +15,7 @@ import {
 } from '../../../linux/kernel/index.ts';
 import { buildImage, commandsIn, gnuLayer, type Layer } from '../../../images/index.ts';
 import { words } from '../../../linux/lib/index.ts';
+import { sha256 } from '../../../platform/index.ts';
 import type { NodeAccess } from './node-access.ts';
 import { sysctlMount } from './sysctl-mount.ts';
 
@@ -46,6 +47,7 @@ export function sessionFiles(node: NodeAccess, system: System, folders: readonly
     ['/proc/swaps', { ...commands, source: 'proc', node: createGeneratedFile(() => encodeText(kernel.procSwaps())) }],
     ['/proc/sys', sysctlMount(kernel)],
     ['/sys', bridgePortsMount(system)],
+    ['/sys/class', readOnlyMount(treeOf({ '/dmi/id/product_uuid': `${productUuid(node)}\n` }), 'sysfs')],
     ['/etc/resolv.conf', generatedFile(system.network.resolvConf)],
     ...['pods', 'containers'].map((name) => [`/var/log/${name}`, readOnlyMount(logs, 'tmpfs', name)] as const),
   ]);
@@ -58,6 +60,10 @@ export function sessionFiles(node: NodeAccess, system: System, folders: readonly
   files.beforeRootChange = () => disk.noteWriters('/', [...new Set([...folders, ...disk.writersAt('/')])]);
   return files;
 }
+
+/** kubeadm's guide has the reader check that it differs on each node. */
+const productUuid = ({ nodeName }: NodeAccess): string =>
+  sha256(encodeText(nodeName)).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5');
 
 /** A new disk's /etc/hosts names only localhost. */
 function addOwnName(files: FileSystem, line: string): void {

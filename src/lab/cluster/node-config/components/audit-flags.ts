@@ -1,7 +1,8 @@
 import { encodeText, messageOf } from '../../../../base/index.ts';
 import { Auditor, parseAuditPolicy } from '../../../../control-plane/apiserver/index.ts';
 import { folderName } from '../../../../linux/kernel/index.ts';
-import { log, readText, type Run, withPathError, wrapped } from './run.ts';
+import { withPathError } from '../path-error.ts';
+import { log, readText, type Run, wrapped } from './run.ts';
 
 /** A node's disk is in memory. A full log becomes PATH.1, in place of the one before. */
 const logMebibytesMax = 2;

@@ -1,4 +1,3 @@
 export { FlagError, type FlagTable, itemsOf, parseFlags } from './flags.ts';
 export { componentsPart } from './part.ts';
 export { changedFlags, relayLog } from './running.ts';
-export { withPathError } from './run.ts';

@@ -8,7 +8,8 @@ import { controllerManagerFlags, schedulerFlags } from './flag-tables.ts';
 import { itemsOf } from './flags.ts';
 import { checkAuthority, checkPrivateKey, checkServingFiles, readKeyPair } from './key-files.ts';
 import type { Component } from './program.ts';
-import { hold, log, readText, type Run, withPathError, wrapped } from './run.ts';
+import { withPathError } from '../path-error.ts';
+import { hold, log, readText, type Run, wrapped } from './run.ts';
 
 const leaseRetryMs = 10_000;
 const ports = { 'kube-controller-manager': 10_257, 'kube-scheduler': 10_259 };

@@ -1,7 +1,8 @@
 import { decodeText, type Disposable, messageOf } from '../../../../base/index.ts';
-import { FileError, type Process, ProcessKilled } from '../../../../linux/kernel/index.ts';
+import { type Process, ProcessKilled } from '../../../../linux/kernel/index.ts';
 import { klogTime } from '../../component-log.ts';
 import type { ComponentName, HeldSettings } from '../../control-planes/index.ts';
+import { withPathError } from '../path-error.ts';
 import type { ClusterAccess, ConfiguredNode } from '../types.ts';
 
 /** A larger file would hold up the lab while it is parsed. */
@@ -33,17 +34,6 @@ export function readText({ process }: Run, path: string): string {
   const bytes = withPathError('read', path, () => process.system.files.readFile(process.path(path)));
   if (bytes.length > fileBytesMax) throw new Error(`read ${path}: the lab reads at most ${fileBytesMax / 1024} KiB`);
   return decodeText(bytes);
-}
-
-/** Turns a FileError into Go's PathError. Go opens a folder for reading, so only that fails in `read` itself. */
-export function withPathError<T>(operation: string, path: string, work: () => T): T {
-  try {
-    return work();
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    const step = operation === 'read' && error.code !== 'EISDIR' ? 'open' : operation;
-    throw new Error(`${step} ${path}: ${error.message.toLowerCase()}`);
-  }
 }
 
 /** Puts text around the message of an error. */

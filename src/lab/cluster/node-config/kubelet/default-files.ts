@@ -1,5 +1,5 @@
 import { defaultDns } from '../../../../nodes/kubelet/index.ts';
-import type { NodeFile, NodeIdentity } from '../types.ts';
+import type { NodeFile, NodeIdentity } from '../node-file.ts';
 
 /** Where kubeadm puts the static pods. */
 export const manifestsFolder = '/etc/kubernetes/manifests';

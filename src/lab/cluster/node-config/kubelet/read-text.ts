@@ -1,6 +1,6 @@
 import { decodeText } from '../../../../base/index.ts';
 import { FileError, type FileSystem } from '../../../../linux/kernel/index.ts';
-import { withPathError } from '../components/index.ts';
+import { withPathError } from '../path-error.ts';
 
 /** A kubelet that fails parses its files again and again, so they must be small. */
 const fileBytesMax = 64 * 1024;

@@ -1,4 +1,4 @@
-import type { NodeFile } from '../types.ts';
+import type { NodeFile } from '../node-file.ts';
 import { containerdConfigPath, preparedContainerdConfig } from './containerd-config.ts';
 import { ipForward, swapSignature } from './node-kernel.ts';
 
