@@ -45,7 +45,7 @@ export const koreanHints: readonly Translation[] = [
     '받은 키가 없어서 키링이 비어 있습니다. 시뮬레이션된 노드에는 키가 필요 없으니 다음 단계로 넘어가세요.',
   ],
   [
-    '{0} was not installed. A simulated node has one version, so go on with that.',
+    'version {0} was not installed. A simulated node has one version, so go on with that.',
     '{0} 버전은 설치하지 않았습니다. 시뮬레이션된 노드에는 버전이 하나뿐이니 그대로 진행하세요.',
   ],
   [

@@ -107,7 +107,7 @@ it('the package steps of a guide say what they have done', async () => {
     hint: a simulated node has no internet, and needs no package key. Go on with the next step.
     hint: no key has arrived, so the keyring is empty. A simulated node needs none. Go on with the next step.
     kubelet is already the newest version (1.36.0-1.1).
-    hint: kubelet=1.29.1-1.1 was not installed. A simulated node has one version, so go on with that.
+    hint: version 1.29.1-1.1 was not installed. A simulated node has one version, so go on with that.
     kubeadm is already the newest version (1.36.0-1.1).
     0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.
     kubelet set on hold.

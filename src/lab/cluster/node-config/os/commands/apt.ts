@@ -73,7 +73,7 @@ async function install(node: ConfiguredNode, process: Process, operands: readonl
     }
     if (version?.startsWith(pinned.replace(/\*$/, '')) === false)
       await process.complain(
-        `hint: ${name}=${pinned} was not installed. A simulated node has one version, so go on with that.`,
+        `hint: version ${pinned} was not installed. A simulated node has one version, so go on with that.`,
       );
   }
   return printResult(process, summaryLine(added, 0));
