@@ -161,6 +161,8 @@ export const bundles: readonly BuildOptions[] = [
     logOverride: { 'direct-eval': 'silent' },
     outdir: 'dist',
   },
+  // The Grafana pod serves it, so it is not in dist/webview, which the npm package leaves out.
+  { ...browser, entryPoints: { 'dashboard-site': 'webview/dashboard/site/main.ts' }, outdir: 'dist' },
   {
     ...browser,
     entryPoints: {

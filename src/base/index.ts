@@ -33,6 +33,7 @@ export * from './key-exchange.ts';
 export * from './korean-particles.ts';
 export { lazyLoad } from './lazy-load.ts';
 export * from './line-diff.ts';
+export * from './loose-json.ts';
 export * from './rate-window.ts';
 export { isWordAt } from './regexp/characters.ts';
 export { type Regex, compileRegex, patternProblem } from './regexp/regex.ts';

@@ -9,6 +9,7 @@ import { readSourceFiles, type SourceFile } from './source-files.ts';
 /** Folders that may use Node's own modules. */
 const mayUseNode = [
   'src/images/python/',
+  'src/images/add-ons/grafana/pages/page-script.ts',
   'src/images/add-ons/web-page/sessions.ts',
   'src/platform/real/',
   'src/control-plane/etcd/door/',

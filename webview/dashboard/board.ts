@@ -1,4 +1,10 @@
-import { type Choice, type Dashboard, resolveVariables, type Scope } from '../../src/editor/dashboard/index.ts';
+import {
+  type Choice,
+  createMetricCheck,
+  type Dashboard,
+  resolveVariables,
+  type Scope,
+} from '../../src/editor/dashboard/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { variableControl } from './controls.ts';
@@ -34,6 +40,10 @@ export class Board {
       return element('details', { class: 'section', open: !isCollapsed }, summary, grid);
     });
     this.nothing.textContent = translate('Prometheus has none of these metrics yet. A rate needs two scrapes.');
+    if (dashboard.variables.some(({ isHidden }) => !isHidden))
+      this.nothing.textContent = translate(
+        'Nothing was found for this selection. Choose other values above, or wait: a rate needs two scrapes.',
+      );
     const { leftOut } = dashboard;
 
     this.root = element('div', {}, this.variables, leftOutNote(leftOut), this.nothing, ...sections);
@@ -45,8 +55,9 @@ export class Board {
     if (turn !== this.turn) return;
     this.showVariables(choices);
     const open = this.views.filter(({ root }) => root.closest('.section:not([open])') === null);
-    const found = await Promise.all(open.map((view) => view.load({ ...scope, choices })));
-    this.nothing.hidden = found.length === 0 || found.includes(true);
+    const findMissing = createMetricCheck(scope.ask, scope.range);
+    const found = await Promise.all(open.map((view) => view.load({ ...scope, choices }, findMissing)));
+    this.nothing.hidden = found.includes(true) || !open.some(({ data }) => data !== undefined);
   }
 
   dispose(): void {

@@ -39,3 +39,18 @@ export function timeText(timeMs: number, parts: 'seconds' | 'minutes' | 'days' =
   const clock = date.toTimeString().slice(0, parts === 'seconds' ? 8 : 5);
   return parts === 'days' ? `${date.getMonth() + 1}/${date.getDate()} ${clock}` : clock;
 }
+
+/** A clock that differs from this machine's by more is pointed out. */
+const skewMsMax = 60_000;
+
+/** Says where and when the values of a page were read. */
+export function readAtText(source: string, nowMs: number): string {
+  return Math.abs(nowMs - Date.now()) > skewMsMax
+    ? translate('Read from {0} at {1}, by the clock of the cluster.', source, timeText(nowMs))
+    : translate('Read from {0} at {1}.', source, timeText(nowMs));
+}
+
+/** Changes a live region only if the text is new. A screen reader would read the same text again. */
+export function setText(region: HTMLElement, text: string): void {
+  if (region.textContent !== text) region.textContent = text;
+}

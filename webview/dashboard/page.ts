@@ -1,31 +1,16 @@
-import { messageOf } from '../../src/base/index.ts';
-import {
-  type Ask,
-  durationMs,
-  rangeAt,
-  readAlertRules,
-  readNowMs,
-  readScrapeMs,
-} from '../../src/editor/dashboard/index.ts';
+import { type Ask, rangeAt, readAlertRules, readNowMs, readScrapeMs } from '../../src/editor/dashboard/index.ts';
 import type { DashboardPanelMessage, PrometheusService } from '../../src/editor/protocol/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { alertsSummary, alertsView } from './alerts.ts';
 import { Board } from './board.ts';
 import { select } from './controls.ts';
-import { refill, timeText } from './drawing.ts';
+import { readAtText, refill, setText } from './drawing.ts';
 import { QueryBox } from './query-box.ts';
+import { Refresher } from './refresher.ts';
 import type { Requests } from './requests.ts';
 import { Shelf } from './dashboard-chooser.ts';
 import { type Tab, tabList, type Times, timeControls } from './tools.ts';
-
-const retryMs = 2000;
-/** Grafana's own lower limit. */
-const refreshMsMin = 5000;
-/** A timer with a much longer delay would run at once. */
-const refreshMsMax = 86_400_000;
-/** A clock that differs from this machine's by more is pointed out. */
-const skewMsMax = 60_000;
 
 const idOf = ({ namespace, name }: PrometheusService) => `${namespace}/${name}`;
 
@@ -55,9 +40,7 @@ export class Page {
   private tab: Tab = 'board';
   private times: Times = { from: 'now-15m', to: 'now', refresh: '5s' };
   private isActive = false;
-  private timer: number | undefined;
-  /** Counts the refreshes. Only the latest one goes on. */
-  private turn = 0;
+  private readonly refresher = new Refresher((problem) => setText(this.trouble, problem));
 
   constructor(requests: Requests, post: (message: DashboardPanelMessage) => void) {
     this.requests = requests;
@@ -147,26 +130,15 @@ export class Page {
 
   /** Reads everything now, and plans the next time. */
   private readonly refresh = (): void => {
-    const turn = ++this.turn;
-    clearTimeout(this.timer);
+    this.refresher.stop();
     if (!this.isActive || this.source === '') return;
-    const finish = (trouble: string, againMs: number | undefined) => {
-      if (turn !== this.turn) return;
-      setText(this.trouble, trouble && `✕ ${trouble}`);
-      if (againMs !== undefined) this.timer = setTimeout(this.refresh, againMs);
-    };
-    const periodMs = durationMs(this.times.refresh);
-    this.load(turn).then(
-      () =>
-        finish(
-          this.tab === 'board' ? this.shelf.problem : '',
-          periodMs === undefined ? undefined : Math.min(Math.max(periodMs, refreshMsMin), refreshMsMax),
-        ),
-      (error) => finish(translate('Prometheus does not answer yet: {0}', messageOf(error)), retryMs),
-    );
+    this.refresher.start(this.times.refresh, async (isLatest) => {
+      await this.load(isLatest);
+      return this.tab === 'board' ? this.shelf.problem : '';
+    });
   };
 
-  private async load(turn: number): Promise<void> {
+  private async load(isLatest: () => boolean): Promise<void> {
     const { source } = this;
     const ask: Ask = (path, parameters) =>
       this.requests.make((id) =>
@@ -176,20 +148,12 @@ export class Page {
     const scrapeMs = this.scrapeMs ?? (await readScrapeMs(ask));
     const rules = await readAlertRules(ask).catch(() => []); // a server without rules can still show dashboards
     const range = rangeAt(this.times.from, this.times.to, nowMs);
-    if (turn !== this.turn || range === undefined) return;
+    if (!isLatest() || range === undefined) return;
     this.scrapeMs = scrapeMs;
     setText(this.badge, alertsSummary(rules));
     this.badge.classList.toggle('firing', rules[0]?.state === 'firing');
     this.alerts.replaceChildren(...alertsView(rules, nowMs));
-    const isSkewed = Math.abs(nowMs - Date.now()) > skewMsMax;
-    this.foot.textContent = isSkewed
-      ? translate('Read from {0} at {1}, by the clock of the cluster.', source, timeText(nowMs))
-      : translate('Read from {0} at {1}.', source, timeText(nowMs));
+    this.foot.textContent = readAtText(source, nowMs);
     await { board: this.board, query: this.query, alerts: undefined }[this.tab]?.load({ ask, range, scrapeMs });
   }
-}
-
-/** A screen reader would read the same text again. */
-function setText(region: HTMLElement, text: string): void {
-  if (region.textContent !== text) region.textContent = text;
 }

@@ -1,6 +1,13 @@
 import { h, render } from 'preact';
-import { fillText, loadPanel, type Panel, type PanelData, type Scope } from '../../src/editor/dashboard/index.ts';
-import { element } from '../shared/dom.ts';
+import {
+  fillText,
+  loadPanel,
+  type MetricCheck,
+  type Panel,
+  type PanelData,
+  type Scope,
+} from '../../src/editor/dashboard/index.ts';
+import { element, withCode } from '../shared/dom.ts';
 import { Markdown } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
 import { type Drawing, moreNote, note } from './drawing.ts';
@@ -10,6 +17,8 @@ import { TimeSeries } from './time-series.ts';
 
 /** Translates a text of a dashboard, if it is one of Drydock's own. */
 export type Say = (text: string) => string;
+
+const missingMax = 3;
 
 /** The frame of one panel: its title, what went wrong, and behind ⓘ its description and its queries. */
 export class PanelView {
@@ -22,6 +31,7 @@ export class PanelView {
   private readonly notes = element('div', { class: 'notes' });
   /** What the latest load has found. */
   data: PanelData | undefined;
+  private missingMetrics: readonly string[] = [];
   /** Counts the loads. The answer to an older one may come later. */
   private turn = 0;
 
@@ -58,16 +68,20 @@ export class PanelView {
   }
 
   /** Resolves with false if its queries have found nothing. */
-  async load(scope: Scope): Promise<boolean> {
+  async load(scope: Scope, findMissing?: MetricCheck): Promise<boolean> {
     this.title.textContent = fillText(this.say(this.panel.title), scope.choices, translate('All'));
     if (this.drawing === undefined) return false;
     const turn = ++this.turn;
     const data = await loadPanel(this.panel, scope);
+    const hasResult = data.lines.length + data.errors.length > 0;
+    // A panel with its own words for no data expects to be empty.
+    const missing = hasResult || this.panel.look.noValue ? [] : await findMissing?.(data.queries);
     if (turn === this.turn) {
+      this.missingMetrics = missing ?? [];
       this.data = { ...data, lines: data.lines.map((line) => ({ ...line, name: this.say(line.name) })) };
       this.draw();
     }
-    return data.lines.length + data.errors.length > 0;
+    return hasResult;
   }
 
   dispose(): void {
@@ -84,10 +98,16 @@ export class PanelView {
       panel.kind === undefined
         ? note(translate('Drydock does not draw panels of the type “{0}”. Grafana does.', panel.type))
         : '',
+      panel.otherSource === undefined
+        ? ''
+        : note(translate('Drydock cannot query a data source of the type “{0}”.', panel.otherSource)),
       ...errors.map((error) => element('p', { class: 'error' }, `✕ ${error}`)),
-      panel.kind === undefined ? '' : leftOutNote(panel.leftOut),
+      panel.kind === undefined || panel.otherSource !== undefined ? '' : leftOutNote(panel.leftOut),
       moreNote(moreCount),
       isEmpty ? element('p', { class: 'empty' }, this.say(panel.look.noValue ?? '') || translate('No data')) : '',
+      ...this.missingMetrics
+        .slice(0, missingMax)
+        .map((name) => note(...withCode(translate('Prometheus has no metric `{0}`.', name)))),
     );
     if (this.queries.textContent !== queries.join('\n')) this.queries.textContent = queries.join('\n'); // keeps a selection
     if (drawing === undefined) return;
@@ -101,7 +121,7 @@ export const leftOutNote = (names: readonly string[]): HTMLElement | '' =>
   names.length === 0 ? '' : note(translate('Only Grafana does this: {0}', names.join(', ')));
 
 function drawingOf(panel: Panel, title: string, say: Say): Drawing | undefined {
-  if (panel.kind === undefined || panel.kind === 'text') return undefined;
+  if (panel.kind === undefined || panel.kind === 'text' || panel.otherSource !== undefined) return undefined;
   if (panel.kind === 'timeseries') return new TimeSeries(title);
   return panel.kind === 'table' ? table(panel, title, say) : numbers(panel);
 }

@@ -32,6 +32,8 @@ export interface Panel {
   /** In its section, on Grafana's grid of 24 columns. */
   readonly place: { readonly x: number; readonly y: number; readonly w: number; readonly h: number };
   readonly targets: readonly Target[];
+  /** If none of its queries is for a Prometheus: the type of their data source. */
+  readonly otherSource: string | undefined;
   readonly look: Look;
   readonly overrides: readonly Override[];
   /** How a series becomes one number, e.g. `lastNotNull`. */
@@ -92,6 +94,8 @@ export interface Override {
 
 /** What the transformation `organize` does to a table, by the names of columns. */
 export interface Columns {
+  /** An old table may have one column, `Metric`, with the name of each series, in place of the labels. */
+  readonly listsSeries: boolean;
   readonly hidden: ReadonlySet<string>;
   readonly names: ReadonlyMap<string, string>;
   readonly order: ReadonlyMap<string, number>;

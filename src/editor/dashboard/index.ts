@@ -1,8 +1,10 @@
 export type * from './dashboard.ts';
+export * from './fit-start.ts';
 export * from './panel-data.ts';
 export * from './parse-dashboard.ts';
 export * from './parse-panel.ts';
 export * from './prometheus.ts';
+export type { KnownSource } from './source-types.ts';
 export * from './table.ts';
 export * from './time-range.ts';
 export * from './units.ts';

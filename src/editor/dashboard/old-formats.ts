@@ -1,5 +1,5 @@
 /** Brings what old dashboards have into today's shape. Grafana: DashboardMigrator. */
-import { type Fields, numberOf, objectsOf, textOf, within } from './loose-json.ts';
+import { type Fields, numberOf, objectsOf, textOf, within } from '../../base/index.ts';
 
 /** One step of `gridPos.h`, with its gap. */
 const stepPixels = 38;
@@ -25,9 +25,31 @@ export function panelsOfRows(rows: readonly Fields[]): readonly Fields[] {
 
 /** What `graph` and `singlestat` have in other places than `fieldConfig.defaults`. */
 export function oldDefaults(panel: Fields): Fields {
-  const { format = panel['format'], min, max } = objectsOf(panel['yaxes'])[0] ?? {};
-  const stacking = panel['stack'] === true ? { mode: 'normal' } : undefined;
-  return { unit: format, min, max, decimals: panel['decimals'], custom: { stacking } };
+  const axis = panel['type'] === 'singlestat' ? undefined : objectsOf(panel['yaxes'])[0];
+  const { format = panel['format'], min, max } = axis ?? {};
+  return { unit: format, min, max, decimals: panel['decimals'], custom: oldLineStyle(panel) };
+}
+
+/** The `seriesOverrides` of a `graph` as overrides. With them, a limit is not stacked on top of the usage. */
+export function oldSeriesOverrides(panel: Fields): readonly Fields[] {
+  return objectsOf(panel['seriesOverrides']).map((series) => ({
+    matcher: matcherOf(series['alias']),
+    properties: [
+      ...Object.entries(oldLineStyle(series)).map(([id, value]) => ({ id: `custom.${id}`, value })),
+      { id: 'color', value: series['color'] && { mode: 'fixed', fixedColor: series['color'] } },
+    ],
+  }));
+}
+
+function oldLineStyle({ stack, fill }: Fields): Fields {
+  return {
+    stacking: stack === undefined ? undefined : { mode: stack ? 'normal' : 'none' },
+    fillOpacity: typeof fill === 'number' ? fill * 10 : undefined,
+  };
+}
+
+function matcherOf(pattern: unknown): Fields {
+  return { id: textOf(pattern).startsWith('/') ? 'byRegexp' : 'byName', options: pattern };
 }
 
 const calculations = new Map(Object.entries({ avg: 'mean', current: 'lastNotNull', total: 'sum' }));
@@ -42,7 +64,7 @@ export function oldCalculation(panel: Fields): string {
 export function oldOverrides(panel: Fields): readonly Fields[] {
   return objectsOf(panel['styles'])
     .map(({ pattern, alias, unit, decimals }) => ({
-      matcher: { id: textOf(pattern).startsWith('/') ? 'byRegexp' : 'byName', options: pattern },
+      matcher: matcherOf(pattern),
       properties: Object.entries({ displayName: alias, unit, decimals }).map(([id, value]) => ({ id, value })),
     }))
     .reverse();

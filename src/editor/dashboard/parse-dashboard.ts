@@ -1,16 +1,19 @@
-import { messageOf } from '../../base/index.ts';
 import { type Message, message } from '../../kubernetes/health/index.ts';
 import type { Dashboard, Panel, Section, Variable } from './dashboard.ts';
-import { type Fields, fieldsOf, listOf, numberOf, objectsOf, textOf } from './loose-json.ts';
+import { type Fields, fieldsOf, listOf, messageOf, numberOf, objectsOf, textOf } from '../../base/index.ts';
 import { panelsOfRows } from './old-formats.ts';
 import { parsePanel } from './parse-panel.ts';
+import { collectSourceTypes, type KnownSource, type SourceTypes } from './source-types.ts';
 
 const panelsMax = 300;
 const variablesMax = 30;
 const variableTypes = ['query', 'custom', 'interval', 'constant', 'textbox'];
 
 /** Reads a dashboard as Grafana exports it, or as its HTTP API returns it. Never throws. */
-export function parseDashboard(text: string): { readonly dashboard: Dashboard } | { readonly problem: Message } {
+export function parseDashboard(
+  text: string,
+  sources: readonly KnownSource[] = [],
+): { readonly dashboard: Dashboard } | { readonly problem: Message } {
   let json: Fields;
   try {
     json = fieldsOf(JSON.parse(text.replace(/^\uFEFF/, '')));
@@ -34,8 +37,11 @@ export function parseDashboard(text: string): { readonly dashboard: Dashboard } 
     from: textOf(from) || 'now-6h',
     to: textOf(to) || 'now',
     refresh: textOf(root['refresh']),
-    variables: variables.filter(isKnown).slice(0, variablesMax).map(parseVariable),
-    sections: sectionsOf(all.slice(0, panelsMax)),
+    variables: variables
+      .filter(isKnown)
+      .slice(0, variablesMax)
+      .map((variable) => parseVariable(variable, objectsOf(root['__inputs']))),
+    sections: sectionsOf(all.slice(0, panelsMax), collectSourceTypes(root, sources)),
     leftOut: [
       ...variables.filter((variable) => !isKnown(variable)).map(({ type }) => `variable ${textOf(type)}`),
       ...[from, to].flatMap((time) => (textOf(time).includes('/') ? `time ${textOf(time)}` : [])),
@@ -53,11 +59,11 @@ function inReadingOrder(panels: readonly Fields[]): readonly Fields[] {
   return panels.toSorted((a, b) => at(a, 'y') - at(b, 'y') || at(a, 'x') - at(b, 'x'));
 }
 
-function sectionsOf(all: readonly Fields[]): readonly Section[] {
+function sectionsOf(all: readonly Fields[], sourceTypes: SourceTypes): readonly Section[] {
   let panels: Panel[] = [];
   const sections: Section[] = [{ title: undefined, isCollapsed: false, panels }];
   for (const fields of all) {
-    if (fields['type'] !== 'row') panels.push(parsePanel(fields));
+    if (fields['type'] !== 'row') panels.push(parsePanel(fields, sourceTypes));
     else {
       panels = [];
       sections.push({ title: textOf(fields['title']), isCollapsed: fields['collapsed'] === true, panels });
@@ -79,14 +85,16 @@ function movedUp(panels: readonly Panel[]): readonly Panel[] {
   });
 }
 
-function parseVariable(variable: Fields): Variable {
+/** An export for sharing moves the value of a constant into `inputs`. */
+function parseVariable(variable: Fields, inputs: readonly Fields[]): Variable {
   const { name, query } = variable;
+  const input = inputs.find((each) => query === `\${${textOf(each['name'])}}`);
   const { value } = fieldsOf(variable, 'current');
   return {
     name: textOf(name),
     label: textOf(variable['label']) || textOf(name),
     type: textOf(variable['type']),
-    query: textOf(query) || textOf(fieldsOf(query)['query']),
+    query: textOf(input?.['value'] ?? query) || textOf(fieldsOf(query)['query']),
     regex: textOf(variable['regex']),
     isMulti: variable['multi'] === true,
     hasAll: variable['includeAll'] === true,

@@ -1,5 +1,5 @@
 import type { Look, Mapping, Override } from './dashboard.ts';
-import { type Fields, fieldsOf, numberOf, objectsOf, textOf, within } from './loose-json.ts';
+import { type Fields, fieldsOf, numberOf, objectsOf, textOf, within } from '../../base/index.ts';
 import { parseRegex } from './variables.ts';
 
 /** How each property of a fieldConfig is read, by the id that an override gives it. */

@@ -1,8 +1,9 @@
 import type { Columns, Panel, PanelKind, Target } from './dashboard.ts';
-import { type Fields, fieldsOf, listOf, numberOf, objectsOf, textOf, within } from './loose-json.ts';
-import { oldCalculation, oldDefaults, oldHiddenColumns, oldOverrides } from './old-formats.ts';
+import { type Fields, fieldsOf, listOf, numberOf, objectsOf, textOf, within } from '../../base/index.ts';
+import { oldCalculation, oldDefaults, oldHiddenColumns, oldOverrides, oldSeriesOverrides } from './old-formats.ts';
 import { parseLook, parseOverride } from './parse-field-config.ts';
 import { isCalculation } from './calculations-and-thresholds.ts';
+import { otherSourceType, type SourceTypes } from './source-types.ts';
 
 /** `graph` and `singlestat` are the names before Grafana 8. Many shared dashboards still have them. */
 const kinds = new Map<string, PanelKind>([
@@ -13,6 +14,7 @@ const kinds = new Map<string, PanelKind>([
   ['gauge', 'gauge'],
   ['bargauge', 'bargauge'],
   ['table', 'table'],
+  ['table-old', 'table'],
   ['text', 'text'],
 ]);
 /** A table always joins the rows that have the same labels, so these need no work of their own. */
@@ -21,19 +23,25 @@ const targetsMax = 26;
 const heightMax = 60;
 
 /** Reads a panel. Its place is still that in the whole dashboard. */
-export function parsePanel(panel: Fields): Panel {
+export function parsePanel(panel: Fields, sourceTypes: SourceTypes = new Map()): Panel {
   const type = textOf(panel['type']) || 'libraryPanel';
   const kind = kinds.get(type);
   const { reduceOptions, content } = fieldsOf(panel, 'options');
   const calculation = textOf(listOf(fieldsOf(reduceOptions)['calcs'])[0]) || oldCalculation(panel) || 'lastNotNull';
-  const overrides = [...oldOverrides(panel), ...objectsOf(fieldsOf(panel, 'fieldConfig')['overrides'])].map(
-    parseOverride,
-  );
+  const overrides = [
+    ...oldOverrides(panel),
+    ...oldSeriesOverrides(panel),
+    ...objectsOf(fieldsOf(panel, 'fieldConfig')['overrides']),
+  ].map(parseOverride);
   const transformations = objectsOf(panel['transformations']).filter(({ disabled }) => disabled !== true);
-  const targets = kind === 'text' ? [] : objectsOf(panel['targets']).filter(({ hide }) => hide !== true);
-  const sourceOf = (target: Fields) => otherSource(target['datasource'] ?? panel['datasource']);
+  const targets = kind === 'text' ? [] : withRefIds(objectsOf(panel['targets'])).filter(({ hide }) => hide !== true);
+  const sourceOf = (target: Fields) => otherSourceType(target['datasource'] ?? panel['datasource'], sourceTypes);
+  const otherSources = targets.flatMap((target) => sourceOf(target) ?? []);
   const leftOut = [
-    ...targets.flatMap((target) => sourceOf(target) ?? []),
+    ...otherSources.map((source) => `datasource ${source}`),
+    ...(/^(|table|timeseries_to_rows)$/.test(textOf(panel['transform']))
+      ? []
+      : [`transform ${textOf(panel['transform'])}`]),
     ...transformations
       .map(({ id }) => textOf(id))
       .filter((id) => kind !== 'table' || !tableTransformations.includes(id))
@@ -54,6 +62,7 @@ export function parsePanel(panel: Fields): Panel {
       .slice(0, targetsMax)
       .filter((target) => sourceOf(target) === undefined && textOf(target['expr']).trim() !== '')
       .map((target) => parseTarget(target, textOf(panel['interval']))),
+    otherSource: otherSources.length === targets.length ? otherSources[0] : undefined,
     look: { ...parseLook(oldDefaults(panel)), ...parseLook(fieldsOf(panel, 'fieldConfig', 'defaults')) },
     overrides: overrides.filter((override) => typeof override !== 'string'),
     calculation,
@@ -62,23 +71,23 @@ export function parsePanel(panel: Fields): Panel {
         transformations.find(({ id }) => id === 'organize'),
         'options',
       ),
-      oldHiddenColumns(panel),
+      panel,
     ),
     content: textOf(content ?? panel['content']),
     leftOut: [...new Set(leftOut)],
   };
 }
 
-/** Names a data source that is not a Prometheus. One that has only a name is taken for a Prometheus. */
-function otherSource(source: unknown): string | undefined {
-  const type = textOf(fieldsOf(source)['type']);
-  return type === '' || type.includes('prometheus') ? undefined : `datasource ${type}`;
+/** Gives each query without a refId the first free letter. A table names its columns by them. */
+function withRefIds(targets: readonly Fields[]): readonly Fields[] {
+  const free = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ'].filter((letter) => !targets.some(({ refId }) => refId === letter));
+  return targets.map((target) => ({ ...target, refId: textOf(target['refId']) || free.shift() }));
 }
 
 function parseTarget(target: Fields, panelInterval: string): Target {
   const legendFormat = textOf(target['legendFormat']);
   return {
-    refId: textOf(target['refId']) || 'A',
+    refId: textOf(target['refId']),
     expr: textOf(target['expr']),
     legendFormat: legendFormat === '__auto' ? '' : legendFormat,
     isInstant: target['instant'] === true && target['range'] !== true,
@@ -112,11 +121,12 @@ function axisOptions(panel: Fields): readonly string[] {
   return Object.entries(has).flatMap(([name, isSet]) => (isSet ? name : []));
 }
 
-function parseColumns(options: Fields, hidden: readonly string[]): Columns {
+function parseColumns(options: Fields, panel: Fields): Columns {
   const entries = (name: string) => Object.entries(fieldsOf(options, name));
   return {
+    listsSeries: textOf(panel['transform']).startsWith('timeseries_'),
     hidden: new Set([
-      ...hidden,
+      ...oldHiddenColumns(panel),
       ...entries('excludeByName').flatMap(([name, isHidden]) => (isHidden === true ? name : [])),
     ]),
     names: new Map(entries('renameByName').map(([name, other]) => [name, textOf(other) || name])),

@@ -1,8 +1,11 @@
-import { type Fields, fieldsOf, listOf, numberOf, objectsOf, textOf } from './loose-json.ts';
+import { type Fields, fieldsOf, lazyLoad, listOf, numberOf, objectsOf, textOf } from '../../base/index.ts';
 import { durationMs, type TimeRange } from './time-range.ts';
 
 /** Sends a GET to a path below Prometheus' /api/v1/. Resolves with its JSON. Rejects with Prometheus' own words. */
 export type Ask = (path: string, parameters: Readonly<Record<string, string>>) => Promise<unknown>;
+
+/** Resolves with the metrics of these queries that Prometheus lacks. */
+export type MetricCheck = (queries: readonly string[]) => Promise<readonly string[]>;
 
 export type Labels = ReadonlyMap<string, string>;
 
@@ -72,6 +75,8 @@ export async function readLabels(
   selector: string,
   { fromMs, toMs }: TimeRange,
 ): Promise<readonly string[]> {
+  // The name comes from a dashboard, and becomes part of a URL.
+  if (label !== undefined && !/^\w+$/.test(label)) throw new Error(`invalid label name: ${JSON.stringify(label)}`);
   const match = selector === '' ? {} : { 'match[]': selector };
   const parameters = { ...match, start: `${fromMs / 1000}`, end: `${toMs / 1000}` };
   return listOf(fieldsOf(await ask(label === undefined ? 'labels' : `label/${label}/values`, parameters))['data']).map(
@@ -103,6 +108,15 @@ export function metricNamesIn(query: string): readonly string[] {
     .replace(/\{[^{}]*\}|\[[^[\]]*\]|\b(by|without|on|ignoring|group_left|group_right)\s*\([^()]*\)/gi, ' ');
   const keyword = /^(and|or|unless|bool|offset|atan2|group_left|group_right|inf|nan)$/i;
   return (bare.match(/(?<![\w:.])[a-z_:][\w:]*(?![\w:]|\s*\()/gi) ?? []).filter((name) => !keyword.test(name));
+}
+
+/** Makes a function that names the metrics of some queries that Prometheus lacks. It asks at most once, and never rejects. */
+export function createMetricCheck(ask: Ask, range: TimeRange): MetricCheck {
+  const readNames = lazyLoad(() => readLabels(ask, '__name__', '', range).catch(() => undefined));
+  return async (queries) => {
+    const known = await readNames();
+    return [...new Set(queries.flatMap(metricNamesIn))].filter((name) => known?.includes(name) === false);
+  };
 }
 
 /** A series as PromQL writes it: `up{job="node"}`. */

@@ -22,7 +22,9 @@ export function tableOf(panel: Panel, lines: readonly Line[]): Table {
   const isJoined = targets.length > 1;
   const rows = new Map<string, { readonly labels: Line['labels']; readonly values: Map<string, number | undefined> }>();
   for (const line of lines) {
-    const labels = new Map([...line.labels].filter(([name]) => !isJoined || name !== '__name__'));
+    const labels = wishes.listsSeries
+      ? new Map([['Metric', line.name]])
+      : new Map([...line.labels].filter(([name]) => !isJoined || name !== '__name__'));
     const row = rows.get(seriesText(labels)) ?? { labels, values: new Map() };
     rows.set(seriesText(labels), row);
     row.values.set(line.refId, line.points.at(-1)?.[1]);

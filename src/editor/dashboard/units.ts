@@ -36,6 +36,7 @@ const scales = new Map<string, Scale>(
     deckbytes: powers(1000, decimal, 1),
     decmbytes: powers(1000, decimal, 2),
     decgbytes: powers(1000, decimal, 3),
+    bits: powers(1024, ' b, Kib, Mib, Gib, Tib'),
     binBps: powers(1024, ' B/s, KiB/s, MiB/s, GiB/s'),
     Bps: powers(1000, ' B/s, kB/s, MB/s, GB/s'),
     bps: powers(1000, ' b/s, kb/s, Mb/s, Gb/s'),
@@ -68,7 +69,7 @@ export function formatValue(value: number, unit = '', decimals?: number): string
 }
 
 /** True if the round numbers of a unit are powers of two. */
-export const isBinaryUnit = (unit = ''): boolean => /^([kmg]?bytes|binBps)$/.test(unit);
+export const isBinaryUnit = (unit = ''): boolean => /^([kmg]?bytes|bits|binBps)$/.test(unit);
 
 /** Without `decimals`: three digits that matter, and all before the point. */
 function digits(value: number, decimals: number | undefined): string {

@@ -1,3 +1,4 @@
+import { encodeBase64, encodeText } from '../../base/index.ts';
 import { type Process, readAllBytesMax } from '../../linux/kernel/index.ts';
 import { createGet } from '../prometheus/container/go-client.ts';
 import type { GetRequest, GetResponse } from '../prometheus/index.ts';
@@ -34,6 +35,11 @@ export function createHttpClient(process: Process): HttpClient {
       }
     },
   };
+}
+
+/** The header for basic authentication. */
+export function basicAuthorization(user: string, password: string): readonly [string, string] {
+  return ['Authorization', `Basic ${encodeBase64(encodeText(`${user}:${password}`))}`];
 }
 
 async function* readStrings(response: GetResponse): AsyncGenerator<string> {

@@ -3,6 +3,8 @@ import { words } from '../../linux/lib/index.ts';
 import type { AddOnImage } from './add-on-image.ts';
 import { bitnamiImages } from './bitnami/images.ts';
 import { certgenImages } from './certgen/images.ts';
+import { grafanaImages } from './grafana/images.ts';
+import { sidecarImages } from './k8s-sidecar/images.ts';
 import { metricsServerImages } from './metrics-server/images.ts';
 import { prometheusImages } from './prometheus-operator/images.ts';
 
@@ -10,6 +12,8 @@ import { prometheusImages } from './prometheus-operator/images.ts';
 const addOnImages: readonly AddOnImage[] = [
   ...bitnamiImages,
   ...certgenImages,
+  ...grafanaImages,
+  ...sidecarImages,
   ...metricsServerImages,
   ...prometheusImages,
 ];

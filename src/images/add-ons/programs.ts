@@ -4,6 +4,8 @@ import { lazyProgram } from '../../linux/lib/index.ts';
 
 const loaders: Readonly<Record<string, () => Promise<Program>>> = {
   'add-on-placeholder': async () => (await import('./placeholder.ts')).addOnPlaceholder,
+  grafana: async () => (await import('./grafana/grafana.ts')).grafana,
+  'k8s-sidecar': async () => (await import('./k8s-sidecar/sidecar.ts')).sidecar,
   'kube-webhook-certgen': async () => (await import('./certgen/certgen.ts')).certgen,
   'metrics-server': async () => (await import('./metrics-server/metrics-server.ts')).metricsServer,
   'prometheus-operator': async () => (await import('./prometheus-operator/operator.ts')).prometheusOperator,

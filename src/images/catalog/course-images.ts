@@ -129,12 +129,6 @@ export const courseImages: readonly ImageSpec[] = [
     'It collects no logs.',
   ),
   placeholder(
-    'latest 5.2.3 6.2.2 6.7.4 7.0.0'.replace(/\S+/g, 'grafana/grafana:$&'),
-    'Grafana',
-    'In VS Code, run "Drydock: Open Dashboard". It shows the JSON files of Grafana.',
-    3000,
-  ),
-  placeholder(
     'registry.k8s.io/volume-nfs:0.8 arisu1000/nfs-server',
     'an NFS server',
     'Volumes of the kind nfs work without one, with any address.',

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../../scripts/root.ts';
-import { fieldsOf } from '../../../src/editor/dashboard/loose-json.ts';
+import { fieldsOf } from '../../../src/base/loose-json.ts';
 import { loadPanel, parseDashboard, parsePanel, resolveVariables } from '../../../src/editor/dashboard/index.ts';
 import { lookOf } from '../../../src/editor/dashboard/panel-data.ts';
 import { builtInDashboards } from '../../../src/editor/protocol/index.ts';

@@ -7,7 +7,7 @@ import { t } from '../ui/l10n.ts';
 
 const kindsWithPods = /^(Pod|Deployment|StatefulSet|DaemonSet|ReplicaSet|ReplicationController|Job|CronJob)$/;
 /** Well-known servers whose images in the lab's catalog are only placeholders. */
-const catalogPlaceholders = /^(mysql|mariadb|mongo|wordpress|grafana\/grafana)$/;
+const catalogPlaceholders = /^(mysql|mariadb|mongo|wordpress)$/;
 const imageField = /(?:^|[\s{,])"?image"?: +["']?([^\s"',}]+)/g;
 
 /**
