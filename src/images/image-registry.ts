@@ -53,8 +53,9 @@ export function createRegistry(catalog: Catalog): ImageRegistry {
 }
 
 /** Add-ons release often, so their tags are not listed. Undefined for a tag that is no version. */
-function buildAddOnImage({ newest, image }: AddOnImage, { tag = 'latest' }: ImageReference): Image | undefined {
+function buildAddOnImage({ newest, tags, image }: AddOnImage, { tag = 'latest' }: ImageReference): Image | undefined {
   const version = /^(?:latest|stable|main|master)$/.test(tag) ? newest : tag;
+  if (tags?.test(version) === false) return undefined;
   return /^v?\d+(?:\.\d+){0,3}(?:-|$)/.test(version) ? buildImage(image(version)) : undefined;
 }
 

@@ -142,13 +142,18 @@ describe('the error for an image that the registry does not have', () => {
   it.each([
     'gcr.io/google-samples/gb-frontend:v5',
     'prom/prometheus:v2.19.2',
+    'quay.io/prometheus/node-exporter:v1.12.1-distroless',
+    `registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.20.0@sha256:${'ab'.repeat(32)}`,
     'quay.io/prometheus/node-exporter:v0.18.1',
     'quay.io/coreos/kube-state-metrics:v1.9.7',
     'grafana/grafana',
   ])('does not come for %s, which books use', (name) => expect(complaint(name)).toBe('there it is'));
 
+  it('comes for a version of Prometheus without its v', () =>
+    expect(complaint('prom/prometheus:3.5.0')).toMatch(/has: prom\/prometheus:v3/));
+
   it('suggests no image if none has a similar name', () => {
-    const others = 'haproxy traefik vault prom/alertmanager quay.io/coreos/etcd app web node:99 nginx:9.99';
+    const others = 'haproxy traefik vault prom/blackbox quay.io/coreos/etcd app web node:99 nginx:9.99';
     expect(others.split(' ').filter((name) => meant(name) !== undefined)).toEqual([]);
   });
 

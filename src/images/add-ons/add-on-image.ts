@@ -7,6 +7,8 @@ export interface AddOnImage {
   readonly repositories: string;
   /** The tag that `latest` and a digest alone stand for. */
   readonly newest: string;
+  /** Which versions exist. Default: all. */
+  readonly tags?: RegExp;
   readonly image: (tag: string) => Pick<ImageSpec, 'config' | 'layers'>;
 }
 

@@ -59,6 +59,23 @@ function lab(externalLabels: Texts = {}) {
 }
 
 describe('rules', () => {
+  it.each([
+    ['{{ printf "size{disk=%q}" $labels.disk | query | first | value }}', /^7$/],
+    ['{{ range query "sort(size)" | sortByLabel "disk" }}{{ label "disk" . }}={{ .Value }} {{ end }}', /^a=7 b=3 $/],
+    ['{{ with query "nothing" }}some{{ else }}none{{ end }}', /^none$/],
+    ['{{ query "nothing" | first }}', /error calling first: first\(\) called on vector with no elements>$/],
+    ['{{ query "sum(" }}', /error calling query: .*parse error/],
+    [[1, 2, 3, 4, 5, 6].map((number) => `{{ query "${number}" | len }}`).join(''), /at most 5 queries/],
+  ])('run the queries of the template %s', (template, expected) => {
+    const { storage, load, evaluate, rules } = lab();
+    storage.append(identify(Object.entries(labelsOf('size{disk="a"}'))), 0, 7);
+    storage.append(identify(Object.entries(labelsOf('size{disk="b"}'))), 0, 3);
+    load(`groups: [{name: g, rules: [{alert: A, expr: size > 5, annotations: {says: '${template}'}}]}]`);
+    evaluate(0);
+    const [alert] = rules.groups[0]?.rules[0]?.alerts.values() ?? [];
+    expect(alert?.annotations.get('says')).toMatch(expected);
+  });
+
   it('pass the test file that the real promtool passes', async () => {
     const [test] = (parse(read('rules.test.yml')) as { tests: [RuleTest] }).tests;
     const { storage, rules, errors, load, evaluate, query } = lab(test.external_labels);

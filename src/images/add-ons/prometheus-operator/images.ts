@@ -50,16 +50,19 @@ export const prometheusImages: readonly AddOnImage[] = [
   {
     repositories: 'prom/prometheus quay.io/prometheus/prometheus',
     newest: newestVersions.prometheus,
+    tags: /^v/,
     image: (tag) => fromCatalog('prom/prometheus', tag),
   },
   {
     repositories: 'prom/node-exporter quay.io/prometheus/node-exporter',
     newest: 'v1.12.1',
+    tags: /^v/,
     image: (tag) => fromCatalog('prom/node-exporter', tag),
   },
   {
     repositories: 'registry.k8s.io/kube-state-metrics/kube-state-metrics',
     newest: 'v2.20.0',
+    tags: /^v/,
     image: (tag) => fromCatalog('registry.k8s.io/kube-state-metrics/kube-state-metrics', tag),
   },
 ];
@@ -73,5 +76,5 @@ function imageWith(path: string, executable: LayerEntry): ReturnType<AddOnImage[
 
 function fromCatalog(name: string, tag: string): ReturnType<AddOnImage['image']> {
   const family = monitoringFamilies.find(({ repository }) => repository === name) as ImageFamily;
-  return family.image({ version: tag.replace(/^v?([\d.]+).*/, 'v$1'), variant: '' });
+  return family.image({ version: tag.replace(/-.*/, ''), variant: '' });
 }

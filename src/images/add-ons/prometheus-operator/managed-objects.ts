@@ -4,6 +4,7 @@ import {
   type KubernetesObject,
   type ObjectMeta,
   type ResourceRef,
+  withFolders,
 } from '../../../kubernetes/api/index.ts';
 import { type Client, type ObjectName, unlessGone } from '../../../kubernetes/client/index.ts';
 
@@ -13,7 +14,10 @@ const managedByLabel = 'app.kubernetes.io/managed-by';
 export const managedLabels = { [managedByLabel]: 'prometheus-operator' } as const;
 
 /** The part of an object's metadata that the operator decides. */
-export type ManagedMetadata = ObjectName & Pick<ObjectMeta, 'labels' | 'ownerReferences'>;
+export interface ManagedMetadata extends ObjectName, Pick<ObjectMeta, 'labels' | 'ownerReferences'> {
+  /** The untrusted folders that its content comes from. The API server copies an owner's only into a new object. */
+  readonly folders?: readonly string[];
+}
 
 /** True if the operator has made this object. */
 export function isManaged({ metadata }: KubernetesObject): boolean {
@@ -27,7 +31,7 @@ export function isManaged({ metadata }: KubernetesObject): boolean {
 export async function createOrUpdate<T extends KubernetesObject>(
   client: Client,
   ref: ResourceRef<T>,
-  wanted: ManagedMetadata,
+  { folders = [], ...wanted }: ManagedMetadata,
   content: (current: T | undefined) => object,
 ): Promise<T> {
   const resource = client.resource(ref);
@@ -40,7 +44,8 @@ export async function createOrUpdate<T extends KubernetesObject>(
   const ownerReferences = [...new Map(owners.map((owner) => [`${owner.kind}/${owner.name}`, owner])).values()];
   const labels = { ...current?.metadata.labels, ...wanted.labels, ...managedLabels };
   const metadata = { ...current?.metadata, ...wanted, labels, ...(owners.length > 0 && { ownerReferences }) };
-  const next = { apiVersion: apiVersionOf(ref), kind: ref.kind, ...current, metadata, ...content(current) } as T;
+  const object = { apiVersion: apiVersionOf(ref), kind: ref.kind, ...current, metadata, ...content(current) } as T;
+  const next = withFolders(object, folders);
   if (current === undefined) return resource.create(next);
   return jsonEqual(current, next) ? current : resource.update(next);
 }

@@ -1,5 +1,11 @@
 import { messageOf, type MetricTable, tableText } from '../../../base/index.ts';
-import { nodes, parseLabelSelector } from '../../../kubernetes/api/index.ts';
+import {
+  events,
+  nodes,
+  parseLabelSelector,
+  type ResourceName,
+  selfSubjectAccessReviews,
+} from '../../../kubernetes/api/index.ts';
 import {
   createEventRecorder,
   RateLimitedQueue,
@@ -66,23 +72,46 @@ export const prometheusOperator: Program = defineAddOn({
     serveWebhook(context, () => tableText(metrics, [isReady]));
 
     const recorder = createEventRecorder({ client, clock: process.system.clock, component: 'prometheus-operator' });
-    const reporter = new Reporter(disposables.add(recorder), log);
-    const requestPass = createLoop(context, () => (isReady ? reconcileAll(dependencies, cache) : reconciled));
+    const reporter = new Reporter(
+      (await isAllowed(cluster, 'create', events)) ? disposables.add(recorder) : undefined,
+      log,
+    );
+    const requestPass = createLoop(context, () => (isReady ? reconcileAll(dependencies) : reconciled));
     const cache: ClusterCache = new ClusterCache(informers, scopeOf(context), requestPass);
     const generator = new ConfigGenerator(cache, reporter);
-    const dependencies: ServerDependencies = { process, client, reporter, generator, reloader: reloaderOf(context) };
+    const dependencies: ServerDependencies = {
+      process,
+      client,
+      cache,
+      reporter,
+      generator,
+      reloader: reloaderOf(context),
+    };
     await informers.waitForSync();
     isReady = true;
     requestPass();
 
     for (const ref of kindsWithoutEffect)
-      informers.informer(ref).addEventHandler({
-        onAdd: (object) => reporter.report(object, 'Warning', 'NoEffect', 'has no effect in the lab'),
-      });
+      if (await isAllowed(cluster, 'watch', ref))
+        informers.informer(ref).addEventHandler({
+          onAdd: (object) => reporter.report(object, 'Warning', 'NoEffect', 'has no effect in the lab'),
+        });
     if (flags['kubelet-service'] !== '') maintainKubeletServices(context, cluster);
     return undefined;
   },
 });
+
+/** The roles of older charts lack some permissions that the operator can do without. */
+async function isAllowed({ client }: InCluster, verb: string, { group, resource }: ResourceName): Promise<boolean> {
+  const spec = { resourceAttributes: { verb, group, resource } };
+  const review = {
+    apiVersion: 'authorization.k8s.io/v1',
+    kind: 'SelfSubjectAccessReview',
+    metadata: {},
+    spec,
+  } as const;
+  return (await client.resource(selfSubjectAccessReviews).create(review)).status?.allowed === true;
+}
 
 /** Returns a function that requests a pass. Passes never overlap, and a failed one is retried. */
 function createLoop(
@@ -98,7 +127,8 @@ function createLoop(
   return () => queue.addAfter('all', debounceMs);
 }
 
-async function reconcileAll(dependencies: ServerDependencies, cache: ClusterCache): Promise<ReconcileResult> {
+async function reconcileAll(dependencies: ServerDependencies): Promise<ReconcileResult> {
+  const { cache } = dependencies;
   let result = reconciled;
   cache.forgetReferences();
   for (const server of [...cache.list(prometheuses), ...cache.list(alertmanagers)]) {

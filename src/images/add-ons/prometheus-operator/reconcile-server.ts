@@ -1,6 +1,7 @@
 import { encodeBase64, encodeText, messageOf } from '../../../base/index.ts';
 import {
   configMaps,
+  foldersOf,
   formatTime,
   hasReason,
   secrets,
@@ -11,6 +12,7 @@ import {
 import { type Client, unlessGone } from '../../../kubernetes/client/index.ts';
 import type { Process } from '../../../linux/kernel/index.ts';
 import { doWork } from '../../../linux/lib/index.ts';
+import type { ClusterCache } from './cluster-cache.ts';
 import { type ConfigGenerator, configurationFields } from './configuration.ts';
 import { findOtherFields } from './fields.ts';
 import { createOrUpdate, type ManagedMetadata } from './managed-objects.ts';
@@ -22,6 +24,7 @@ import { flagFields, layoutOf, makeStatefulSetSpec, workloadFields } from './sta
 export interface ServerDependencies {
   readonly process: Process;
   readonly client: Client;
+  readonly cache: ClusterCache;
   readonly generator: ConfigGenerator;
   readonly reporter: Reporter;
   /** The image and the resources of the sidecar. */
@@ -51,23 +54,25 @@ export async function reconcileServer(dependencies: ServerDependencies, server: 
 }
 
 async function writeObjects(dependencies: ServerDependencies, server: Server): Promise<void> {
-  const { process, client, generator, reporter } = dependencies;
+  const { process, client, cache, generator, reporter } = dependencies;
   const { app, name, rulesName } = layoutOf(server);
   const known = [...workloadFields, ...(server.spec['shards'] === 1 ? ['shards'] : [])];
   if (app === 'prometheus') {
     known.push(...flagFields, ...configurationFields);
+    cache.takeFoldersRead(); // those of a server that has failed
     const files = Object.entries(await doWork(process, generator.configFiles(server)));
     const data = Object.fromEntries(files.map(([key, content]) => [key, encodeBase64(encodeText(content))]));
     const rules = await doWork(process, generator.ruleFiles(server));
-    await createOrUpdate(client, secrets, ownedBy(server, name), () => ({ data }));
-    await createOrUpdate(client, configMaps, ownedBy(server, rulesName), () => ({ data: rules }));
+    const folders = [...foldersOf(server), ...cache.takeFoldersRead()];
+    await createOrUpdate(client, secrets, { ...ownedBy(server, name), folders }, () => ({ data }));
+    await createOrUpdate(client, configMaps, { ...ownedBy(server, rulesName), folders }, () => ({ data: rules }));
   }
   reporter.noteWithoutEffect(server, findOtherFields('spec', server.spec, known));
   if (server.spec.serviceName === undefined) await writeService(client, server);
   await writeStatefulSet(dependencies, server);
 }
 
-/** Through its owner, an object is collected with the server, and inherits the server's folders. */
+/** The garbage collector deletes such an object after the server. */
 function ownedBy({ apiVersion, kind, metadata }: Server, name: string, controller = true): ManagedMetadata {
   const owner = { apiVersion, kind, name: metadata.name, uid: metadata.uid, ...(controller && { controller }) };
   return { name, namespace: metadata.namespace ?? '', ownerReferences: [owner] };
@@ -82,7 +87,11 @@ async function writeService(client: Client, server: Server): Promise<void> {
 
 async function writeStatefulSet({ client, reloader, reporter }: ServerDependencies, server: Server): Promise<void> {
   const { name, selector } = layoutOf(server);
-  const metadata = { ...ownedBy(server, name), labels: { ...server.metadata.labels, ...selector } };
+  const metadata = {
+    ...ownedBy(server, name),
+    folders: foldersOf(server),
+    labels: { ...server.metadata.labels, ...selector },
+  };
   try {
     await createOrUpdate(client, statefulSets, metadata, (current) => ({
       spec: makeStatefulSetSpec(server, reloader, current),

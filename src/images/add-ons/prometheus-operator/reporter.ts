@@ -6,11 +6,11 @@ const messageLengthMax = 1000;
 
 /** Tells the user about an object, once for each generation. It also logs, because older charts allow no events. */
 export class Reporter {
-  private readonly recorder: EventRecorder;
+  private readonly recorder: EventRecorder | undefined;
   private readonly log: (line: string) => void;
   private readonly reported = new Set<string>();
 
-  constructor(recorder: EventRecorder, log: (line: string) => void) {
+  constructor(recorder: EventRecorder | undefined, log: (line: string) => void) {
     this.recorder = recorder;
     this.log = log;
   }
@@ -36,6 +36,6 @@ export class Reporter {
     if (this.reported.size >= rememberedMax) this.reported.clear();
     this.reported.add(key);
     this.log(message);
-    this.recorder.event({ apiVersion, kind, namespace, name, uid }, type, reason, message);
+    this.recorder?.event({ apiVersion, kind, namespace, name, uid }, type, reason, message);
   }
 }
