@@ -252,6 +252,13 @@ it('passes the folders of rules and Secrets on to the files that it makes of the
   expect(await kubectl('get configmap prometheus-one-rulefiles-0 -o jsonpath={..annotations}')).toMatch(/of-rule/);
 });
 
+it('waits for an API server that it cannot reach yet', async () => {
+  const env = [{ name: 'KUBERNETES_SERVICE_HOST', value: '127.0.0.1' }];
+  await lab.apply(manifest(workload('early', 'quay.io/prometheus-operator/prometheus-operator', 8080, { env })));
+  await lab.run('sleep 5s');
+  expect(await kubectl('get pod -l app=early')).toMatch(/1\/1 +Running +0 /);
+});
+
 it('leaves nothing behind when the servers are deleted', async () => {
   await kubectl('delete prometheus,alertmanager one');
   await lab.run('sleep 40s');

@@ -68,27 +68,20 @@ export const prometheusOperator: Program = defineAddOn({
     const { process, flags, disposables, log } = context;
     const cluster = connectInCluster(context);
     const { client, informers } = cluster;
-    let isReady = false;
-    serveWebhook(context, () => tableText(metrics, [isReady]));
+    let dependencies: ServerDependencies | undefined;
+    serveWebhook(context, () => tableText(metrics, [dependencies !== undefined]));
 
-    const recorder = createEventRecorder({ client, clock: process.system.clock, component: 'prometheus-operator' });
-    const reporter = new Reporter(
-      (await isAllowed(cluster, 'create', events)) ? disposables.add(recorder) : undefined,
-      log,
-    );
-    const requestPass = createLoop(context, () => (isReady ? reconcileAll(dependencies) : reconciled));
-    const cache: ClusterCache = new ClusterCache(informers, scopeOf(context), requestPass);
-    const generator = new ConfigGenerator(cache, reporter);
-    const dependencies: ServerDependencies = {
-      process,
-      client,
-      cache,
-      reporter,
-      generator,
-      reloader: reloaderOf(context),
-    };
+    const requestPass = createLoop(context, () => (dependencies ? reconcileAll(dependencies) : reconciled));
+    const cache = new ClusterCache(informers, scopeOf(context), requestPass);
+    // This comes before any other request: after a restart of the lab, the API server is not reachable at once.
     await informers.waitForSync();
-    isReady = true;
+
+    const recorder = (await isAllowed(cluster, 'create', events))
+      ? disposables.add(createEventRecorder({ client, clock: process.system.clock, component: 'prometheus-operator' }))
+      : undefined;
+    const reporter = new Reporter(recorder, log);
+    const generator = new ConfigGenerator(cache, reporter);
+    dependencies = { process, client, cache, reporter, generator, reloader: reloaderOf(context) };
     requestPass();
 
     for (const ref of kindsWithoutEffect)
