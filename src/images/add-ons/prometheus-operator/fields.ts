@@ -25,5 +25,5 @@ function isSet(value: unknown): boolean {
 
 /** Writes YAML in the order of the fields, without those that are undefined. */
 export function toConfigYaml(value: object): string {
-  return toYaml(JSON.parse(JSON.stringify(value)), 2, { keepsOrder: true, folds: false });
+  return toYaml(value, 2, { keepsOrder: true, folds: false });
 }

@@ -44,8 +44,8 @@ export async function createOrUpdate<T extends KubernetesObject>(
   const ownerReferences = [...new Map(owners.map((owner) => [`${owner.kind}/${owner.name}`, owner])).values()];
   const labels = { ...current?.metadata.labels, ...wanted.labels, ...managedLabels };
   const metadata = { ...current?.metadata, ...wanted, labels, ...(owners.length > 0 && { ownerReferences }) };
-  const object = { apiVersion: apiVersionOf(ref), kind: ref.kind, ...current, metadata, ...content(current) } as T;
-  const next = withFolders(object, folders);
+  const object = { apiVersion: apiVersionOf(ref), kind: ref.kind, ...current, metadata, ...content(current) };
+  const next = withFolders(object as unknown as T, folders);
   if (current === undefined) return resource.create(next);
   return jsonEqual(current, next) ? current : resource.update(next);
 }

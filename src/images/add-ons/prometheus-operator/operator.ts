@@ -164,7 +164,7 @@ function scopeOf({ flags }: Context): Scope {
   );
   return {
     secretFieldSelector: flags['secret-field-selector'],
-    includes({ kind, metadata: { namespace = '', labels } }) {
+    includes({ kind = '', metadata: { namespace = '', labels } }) {
       const own = instances.get(kind.toLowerCase());
       if (own?.selector.matches(labels) === false) return false;
       const allowed = own?.namespaces || flags.namespaces;

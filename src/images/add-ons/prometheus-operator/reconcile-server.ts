@@ -73,7 +73,7 @@ async function writeObjects(dependencies: ServerDependencies, server: Server): P
 }
 
 /** The garbage collector deletes such an object after the server. */
-function ownedBy({ apiVersion, kind, metadata }: Server, name: string, controller = true): ManagedMetadata {
+function ownedBy({ apiVersion = '', kind = '', metadata }: Server, name: string, controller = true): ManagedMetadata {
   const owner = { apiVersion, kind, name: metadata.name, uid: metadata.uid, ...(controller && { controller }) };
   return { name, namespace: metadata.namespace ?? '', ownerReferences: [owner] };
 }

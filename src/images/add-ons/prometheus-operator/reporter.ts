@@ -28,7 +28,7 @@ export class Reporter {
 
   /** Writes a sentence that begins with the object's kind and name. */
   report(object: KubernetesObject, type: 'Normal' | 'Warning', reason: string, predicate: string): void {
-    const { apiVersion, kind } = object;
+    const { apiVersion = '', kind = '' } = object;
     const { namespace = '', name, uid, generation } = object.metadata;
     const message = `${kind} ${namespace}/${name} ${predicate}`.slice(0, messageLengthMax);
     const key = `${uid} ${generation} ${message}`;
