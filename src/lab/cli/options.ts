@@ -6,10 +6,14 @@ import { defaultDataFolder } from './data-folder.ts';
 
 /** The largest cluster that Kubernetes supports. */
 const nodesMax = 5000;
+/** Each of them keeps its files in memory. */
+const emptyMachinesMax = 20;
 
 /** The options of `drydock up`. */
 export interface UpOptions {
   readonly nodes: number;
+  /** If true, the machines begin without a cluster. */
+  readonly emptyMachines: boolean;
   /** Undefined: as many as the last time. */
   readonly controlPlanes: number | undefined;
   /** Undefined: the state stays in memory. */
@@ -63,7 +67,7 @@ drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig F
            [--unknown-images error|placeholder] [--bin-packing] [--strict-init]
            [--untrusted] [--audit-policy-file FILE [--audit-log-path FILE]]
            [--token-auth-file FILE] [--authentication-config FILE]
-           [--encryption-provider-config FILE]
+           [--encryption-provider-config FILE] [--empty-machines]
            [--etcd-servers URL,… [--etcd-cafile FILE]
             [--etcd-certfile FILE --etcd-keyfile FILE]]
 
@@ -71,6 +75,8 @@ drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig F
   --control-planes N  1, 3 or 5 members of etcd, each with an API server, a scheduler
                       and a controller manager (default: as the last time, at first 1)
   --data-dir DIR      where the cluster's state lives (default ~/.drydock/lab)
+  --empty-machines    start machines without a cluster, to build one with kubeadm.
+                      They are a lab of their own (default ~/.drydock/machines)
   --memory            keep no state
   --port PORT         the API server's port on 127.0.0.1 (default 0: that of the last start, or a free one)
   --kubeconfig FILE   where to write the kubeconfig (default: in the data folder)
@@ -189,6 +195,7 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     'control-planes': { type: 'string' },
     'data-dir': { type: 'string' },
     memory: { type: 'boolean' },
+    'empty-machines': { type: 'boolean' },
     port: { type: 'string' },
     'token-auth-file': { type: 'string' },
     'authentication-config': { type: 'string' },
@@ -223,10 +230,14 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     throw new UsageError('--control-planes and --etcd-servers exclude each other');
   if (values.restore !== undefined && values['etcd-servers'] !== undefined)
     throw new UsageError('--restore and --etcd-servers exclude each other: restore that etcd with its own etcdctl');
+  const emptyMachines = values['empty-machines'] === true;
+  for (const other of ['control-planes', 'etcd-servers', 'restore'] as const)
+    if (emptyMachines && values[other] !== undefined) throw new UsageError(`--empty-machines and --${other} exclude each other`);
   return {
-    nodes: parseNumber('--nodes', values.nodes ?? '3', values['etcd-servers'] === undefined ? 1 : 0, nodesMax),
+    emptyMachines,
+    nodes: parseNumber('--nodes', values.nodes ?? '3', values['etcd-servers'] === undefined ? 1 : 0, emptyMachines ? emptyMachinesMax : nodesMax),
     controlPlanes: planes === undefined ? undefined : Number(planes),
-    dataFolder: values.memory === true ? undefined : path.resolve(values['data-dir'] ?? defaultDataFolder()),
+    dataFolder: values.memory === true ? undefined : path.resolve(values['data-dir'] ?? defaultDataFolder(emptyMachines ? 'machines' : 'lab')),
     port: parseNumber('--port', values.port ?? '0', 0, portMax),
     kubeconfigFile: fileOf(values.kubeconfig),
     wait: values.wait === true,

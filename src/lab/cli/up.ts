@@ -61,6 +61,7 @@ export async function runUp(options: UpOptions): Promise<void> {
       ...(options.restoreFrom === undefined ? {} : { snapshot: readSnapshot(options.restoreFrom) }),
       port: options.port,
       nodes: options.nodes,
+      emptyMachines: options.emptyMachines,
       controlPlanes: options.controlPlanes,
       binPacking: options.binPacking,
       strictInit: options.strictInit,
@@ -97,6 +98,7 @@ export async function runUp(options: UpOptions): Promise<void> {
     await saveLabEntries(kubeconfig, host.kubeconfig, log);
     await chmod(kubeconfig, 0o600); // an existing file has kept its mode
   });
+  if (options.emptyMachines && process.send === undefined) log(machinesAdvice(options.dataFolder));
   await Promise.all([sayReady(host, folder, kubeconfig), rejectIfFailed(host)]);
 }
 
@@ -118,6 +120,11 @@ function toolsAdvice(folder: string, kubeconfig: string): string {
   const variables = { DRYDOCK_LAB: folder, DRYDOCK_KUBECONFIG: kubeconfig };
   const command = variableLines(variables, platform === 'win32' ? 'powershell' : 'sh').join('; ');
   return `To use this lab with drydock kubectl, helm, docker and etcdctl, run:\n  ${command}\n`;
+}
+
+function machinesAdvice(dataFolder: string | undefined): string {
+  return `These machines are a lab of their own. Set the variables below, and log in with: drydock ssh node-1
+To start over, stop this program${dataFolder === undefined ? '' : ` and delete ${dataFolder}`}. A terminal without the variables uses your usual lab.`;
 }
 
 /** Gives a host that has failed the time to save its state. */

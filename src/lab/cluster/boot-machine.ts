@@ -25,6 +25,8 @@ import type { RunningPlane } from './system-pods.ts';
 export interface MachinesSpec {
   /** From 1 to 5,000. The nodes are called node-1, node-2, …, and the control plane runs on the first one. */
   readonly nodes: number;
+  /** If true, the machines begin without a cluster, and the user builds it with kubeadm. */
+  readonly emptyMachines?: boolean;
   readonly runtime?: RuntimeOptions;
   /** Shows the control plane, CoreDNS and kube-proxy as pods in kube-system. Default true. */
   readonly systemPods?: boolean;

@@ -57,6 +57,13 @@ export class ClusterSetup implements Disposable {
     );
   }
 
+  /** For a store whose content was replaced. */
+  async reinstall(transport: Transport, dnsIp: string): Promise<void> {
+    await this.installStorage(transport);
+    await this.installSystemObjects(transport, dnsIp);
+    await this.installWorkloads(transport);
+  }
+
   dispose(): void {
     this.marking?.dispose();
     this.writes.dispose();

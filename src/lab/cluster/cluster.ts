@@ -104,6 +104,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const decisions = new Decisions();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));
   const setup = components.add(new ClusterSetup(clock, spec));
+  const reinstall = (): Promise<void> => setup.reinstall(labTransport, network.dnsIp);
   const restores = restoreObjects(world, {
     lab: labFactsOf({ ...spec, encryption: keyring }),
     labFolder: spec.folder,
@@ -115,9 +116,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     withoutNodes: (work) => machines.whileOff(work),
     async onRestored(revision, undoRevision) {
       moments.noteRestore(revision, undoRevision);
-      await setup.installStorage(labTransport); // the restored state may be older than the add-ons
-      await setup.installSystemObjects(labTransport, network.dnsIp);
-      await setup.installWorkloads(labTransport);
+      await reinstall(); // the restored state may be older than the add-ons
       await setup.unlessWebhook(showTime()); // the time may have jumped
     },
   });
@@ -173,7 +172,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
       openPorts: componentPorts(world, planes),
       transportOf: (name) => transportAs(`system:node:${name}`, 'system:nodes'),
     },
-    handles,
+    await withEmptyMachines(handles, reinstall),
   );
   planes.run(withoutStopped(leading, new Set(lastingFaults.map((fault) => fault.spec.component))));
   components.add(planes.onChange(machines.showPlanes));
@@ -273,6 +272,14 @@ function serverOptionsOf(
     flags: () => holds.settingsOf('kube-apiserver'),
     ...serverSettingsOf(spec),
   };
+}
+
+/** Loads the state of a lab whose cluster the user builds. */
+async function withEmptyMachines(cluster: ClusterAccess, installAddOns: () => Promise<void>): Promise<ClusterAccess> {
+  if (!cluster.spec.emptyMachines) return cluster;
+  const loading = import('./node-config/empty-machines/empty-machines.ts');
+  cluster.machineClock.holdFor?.(loading);
+  return { ...cluster, emptyMachines: await (await loading).openEmptyMachines(cluster, installAddOns) };
 }
 
 const withoutStopped = <T>(components: Readonly<Record<string, T>>, stopped: ReadonlySet<string | undefined>) =>

@@ -11,9 +11,9 @@ interface HostMount {
 }
 
 /** The static pod of a component, as kubeadm writes it, but without probes and resource requests. */
-export function componentManifest(name: ComponentName, nodeCount: number) {
+export function componentManifest(name: ComponentName, nodeCount: number, podSubnet: string = podRangeFor(nodeCount).cidr) {
   const mounts = mountsOf(name);
-  const flags = flagsOf(name, nodeCount).split(/\s+/);
+  const flags = flagsOf(name, podSubnet).trim().split(/\s+/);
   const container = {
     command: [name, ...flags.map((flag) => `--${flag}`)],
     image: `drydock/${name}:${name === 'etcd' ? etcdTag : version.gitVersion}`,
@@ -63,7 +63,7 @@ function mountsOf(name: ComponentName): readonly HostMount[] {
   return [...(name === 'kube-scheduler' ? [] : certificates), { name: 'kubeconfig', path: kubeconfigOf(name) }];
 }
 
-function flagsOf(name: ComponentName, nodeCount: number): string {
+function flagsOf(name: ComponentName, podSubnet: string): string {
   const { ip, port } = apiAddress;
   const kubeconfig = kubeconfigOf(name);
   const serving = `authentication-kubeconfig=${kubeconfig} authorization-kubeconfig=${kubeconfig} bind-address=127.0.0.1`;
@@ -90,7 +90,7 @@ function flagsOf(name: ComponentName, nodeCount: number): string {
         service-account-signing-key-file=${pki}/sa.key service-cluster-ip-range=${serviceCidr}
         tls-cert-file=${pki}/apiserver.crt tls-private-key-file=${pki}/apiserver.key`;
     case 'kube-controller-manager':
-      return `allocate-node-cidrs=true ${serving} client-ca-file=${pki}/ca.crt cluster-cidr=${podRangeFor(nodeCount).cidr}
+      return `${podSubnet && 'allocate-node-cidrs=true'} ${serving} client-ca-file=${pki}/ca.crt ${podSubnet && `cluster-cidr=${podSubnet}`}
         cluster-name=kubernetes cluster-signing-cert-file=${pki}/ca.crt cluster-signing-key-file=${pki}/ca.key
         controllers=*,bootstrapsigner,tokencleaner kubeconfig=${kubeconfig} leader-elect=true
         requestheader-client-ca-file=${pki}/front-proxy-ca.crt root-ca-file=${pki}/ca.crt

@@ -50,7 +50,7 @@ export function leadingComponentsOf(spec: ClusterSpec, surroundings: Surrounding
     controllers: {
       rootCertificatePem: spec.authorityPem ?? '',
       loadBalancers,
-      clusterCidr,
+      ...(!spec.emptyMachines && { clusterCidr }),
       isEnabled: (name) => holds.settingsOf('kube-controller-manager')?.isEnabled?.(name) ?? true,
       repoServer: spec.repoServer,
       disks: { remove: (handle) => disks.remove('claim', handle), grow: (handle) => disks.grown.fire(handle) },

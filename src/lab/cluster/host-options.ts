@@ -16,6 +16,8 @@ export interface HostOptions extends OuterEtcdOptions, Pick<ApiServerOptions, 'e
   readonly snapshot?: Uint8Array;
   readonly port: number;
   readonly nodes: number;
+  /** Makes a new lab one of empty machines. Its folder remembers that. */
+  readonly emptyMachines?: boolean;
   /** 1, 3 or 5. Default: as many as the last time, or one. */
   readonly controlPlanes?: number | undefined;
   /** Whether the default scheduler prefers the fullest node. Default: the emptiest. */

@@ -27,6 +27,7 @@ import type { HostOptions } from './host-options.ts';
 import { listenAsBefore, portFile } from './host-port.ts';
 import { createDialFromComputer } from './dial-from-computer.ts';
 import { type LabDocker, type LabDockerOptions, startLabDocker } from './lab-docker.ts';
+import { hasEmptyMachines } from './lab-kind.ts';
 import { type OnOpen, openInOrder } from './open-in-order.ts';
 import { labFactsOf } from './restore/restore-objects.ts';
 import { version } from './version.ts';
@@ -196,6 +197,7 @@ async function startKubernetes(
     ...{ nodes, controlPlanes, encryption, repoServer, log },
     ...credentialsSpec(start),
     ...disksSpec(options),
+    emptyMachines: await hasEmptyMachines(options, hasRun),
     folder: options.folder,
     binPacking: options.binPacking === true,
     isAudited: options.audit !== undefined,

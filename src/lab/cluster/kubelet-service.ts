@@ -42,6 +42,7 @@ export class KubeletService {
   private readonly otherDaemons = new Map<string, readonly string[]>([['containerd', ['/usr/bin/containerd']]]);
   private command: readonly string[] | undefined;
   private pressures: readonly Pressure[] | undefined;
+  private networkProblem: string | undefined;
   private hasContainers = false;
   private lastMessage = '';
 
@@ -94,6 +95,12 @@ export class KubeletService {
     this.kubelet?.forcePressures(pressures);
   }
 
+  setNetworkProblem(problem: string | undefined): void {
+    if (problem === this.networkProblem) return;
+    this.networkProblem = problem;
+    this.kubelet?.reportStatus();
+  }
+
   launch(command: readonly string[], changes: Partial<KubeletOptions> = {}): void {
     this.command = command;
     this.updateDaemons();
@@ -102,6 +109,7 @@ export class KubeletService {
     this.kubelet = startKubelet({
       ...this.options,
       ...changes,
+      networkProblem: () => this.networkProblem,
       staticPods: this.staticPods,
       checkpoint: this.hasContainers ? checkpoint : checkpoint && { ...checkpoint, drivers: [], filePods: undefined },
       onEvent: ({ kind, namespace, name }, type, reason, message) => {

@@ -8,6 +8,7 @@ import { componentNames } from './control-planes/index.ts';
 import type { ClusterAccess } from './node-config/types.ts';
 import type { NodeConfigs } from './node-config/node-configs.ts';
 import type { MachineAccess, OpenedNode } from './node-config/opened-node.ts';
+import { nodeSettings } from './node-settings.ts';
 
 /** Names the nodes that must read their files before they boot, one a line. It is beside the nodes' disks. */
 const changedNodesFile = 'changed-nodes.txt';
@@ -37,13 +38,14 @@ export class LazyNodeConfigs {
     this.machines = machines;
   }
 
-  /** Opens the nodes whose files were changed. One that can't be opened runs with the defaults. */
+  /** Opens the nodes whose files were changed, and all empty machines. A changed one that can't be opened runs with the defaults. */
   async openChanged(): Promise<void> {
-    const { volumesDisk, log } = this.cluster.spec;
+    const { volumesDisk, log, emptyMachines, nodes } = this.cluster.spec;
     const report = (error: unknown) => void log?.(`the configuration of a node can't be read: ${String(error)}`);
     const bytes = await volumesDisk?.read(changedNodesFile).catch(report);
     this.changedAtStart = (bytes && decodeText(bytes).match(/^node-[1-9]\d{0,3}$/gm)) ?? [];
     for (const name of this.changedAtStart) await this.open(name).catch(report);
+    for (let index = 0; emptyMachines && index < nodes; index++) await this.open(nodeSettings(index).name);
   }
 
   get(name: string): OpenedNode | undefined {
@@ -57,6 +59,14 @@ export class LazyNodeConfigs {
       this.loaded ??= new NodeConfigs(this.cluster, this.machines, changedNodesFile, this.changedAtStart);
       return this.loaded.open(name);
     });
+  }
+
+  /** An empty machine must not boot with the defaults. If this returns true, it calls `boot` once the machine is opened. */
+  opensFirst(name: string, boot: () => void): boolean {
+    const { emptyMachines, log } = this.cluster.spec;
+    if (!emptyMachines || this.get(name) !== undefined) return false;
+    this.open(name).then(boot, (error: unknown) => log?.(`${name} can't be started: ${String(error)}`));
+    return true;
   }
 
   async openIfExists(name: string): Promise<void> {

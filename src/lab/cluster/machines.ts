@@ -90,6 +90,7 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterA
   const startNode = (name: string) => {
     const machine = machines.get(name);
     if (machine === undefined || machine.running !== undefined || isStopping || isOff || damage.isStopped(name)) return;
+    if (configs.opensFirst(name, () => startNode(name))) return;
     const staticPods = staticPodsOf(name, machine.index);
     const onError = (error: unknown) => {
       if (!isStopping && cluster.planes.holds.missing === undefined) spec.log?.(`kubelet ${name}: ${String(error)}`);

@@ -75,6 +75,8 @@ export interface KubeletOptions {
   /** A volume with this path of the node is mounted only after the promise. */
   readonly beforeHostPath?: (path: string) => Promise<void> | undefined;
   readonly askNfsServer?: NodeStorage['askNfsServer'];
+  /** Why the runtime has no pod network. The Node is not Ready then. Call reportStatus() after a change. */
+  readonly networkProblem?: () => string | undefined;
   /** Called for failed requests. The kubelet tries them again by itself. */
   readonly onError?: (error: unknown) => void;
   /** Called when the API server refuses the Node. `ready` then waits until somebody removes the cause. */
@@ -113,6 +115,8 @@ export interface Kubelet extends Disposable {
   podInputs(): Iterable<PodInputs>;
   /** Says of which resources the node has nothing left, whatever its pods use. Then the kubelet evicts pods. */
   forcePressures(pressures: readonly Pressure[]): void;
+  /** Writes the Node's status now, if it has changed. */
+  reportStatus(): void;
   /** Replaces the components that are shown as pods. */
   setStaticPods(pods: readonly StaticPod[]): void;
   /** Replaces the pods of the node's manifests. */
@@ -218,6 +222,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
         images: options.images.listImages(),
         pressures: eviction.reported,
         volumesInUse: attached.inUse,
+        networkProblem: options.networkProblem?.(),
       }),
     }),
   );
@@ -258,6 +263,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     forcePressures(pressures) {
       if (!store.isDisposed) eviction.force(pressures);
     },
+    reportStatus: () => nodeManager.reportSoon(),
     setStaticPods: (wanted) => statics.setComponents(wanted),
     setFilePods(wanted) {
       if (!store.isDisposed) statics.setFilePods(wanted);

@@ -22,8 +22,10 @@ export interface NetworkNodeOptions {
 export class NetworkNode implements Router {
   readonly name: string;
   readonly internalIp: string;
-  readonly podCidr: string;
-  readonly bridgeIp: string;
+  podCidr: string;
+  bridgeIp: string;
+  /** Why the node's network plugin can give a pod no address now. Unset if the node needs no plugin. */
+  pluginProblem: (() => string | undefined) | undefined;
   readonly namespace: NetNamespace;
   readonly translator: NodeRules;
   /** The node's own network namespace, for components on the node and for hostNetwork pods. */
@@ -40,7 +42,7 @@ export class NetworkNode implements Router {
   private readonly views = new Map<string, { readonly uid: string | undefined; readonly view: PodNetwork }>();
   /** By sandbox, for those that have host ports. */
   private readonly hostPorts = new Map<string, { readonly ip: string; readonly mappings: readonly PortMapping[] }>();
-  private readonly ipam: Ipam;
+  private ipam: Ipam;
   private readonly parts: NetworkParts;
   private readonly onRules: (table: RuleTable) => void;
 
@@ -84,6 +86,17 @@ export class NetworkNode implements Router {
   setRules(table: RuleTable): void {
     this.translator.setTable(table);
     this.onRules(table);
+  }
+
+  /** Gives the node another range for its pods. None may have an address now. */
+  renumber(podCidr: string): void {
+    const { topology } = this.parts;
+    topology.remove(this);
+    this.podCidr = podCidr;
+    this.ipam = createIpam(podCidr, dnsPodIp);
+    this.bridgeIp = this.ipam.gatewayIp;
+    this.translator.setClusterCidr(topology.pods);
+    topology.add(this);
   }
 
   /** How many pod addresses are in use. */
@@ -145,6 +158,8 @@ export class NetworkNode implements Router {
   }
 
   private newNamespace(pod: PodIdentity): NetNamespace {
+    const problem = this.pluginProblem?.();
+    if (problem !== undefined) throw new Error(`failed to setup network for sandbox: ${problem}`);
     const ip = this.ipam.allocate();
     if (ip === undefined)
       throw new NetworkError(

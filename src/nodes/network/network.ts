@@ -221,6 +221,12 @@ export class Network implements ClusterDialer, Disposable {
     return view === undefined ? { rcode: 'NXDOMAIN', answers: [] } : resolveName(view, this.clusterDomain, name, type);
   }
 
+  /** Gives the pods another range, and each node its part of it. No pod may have an address now. */
+  renumber(clusterCidr: string, podCidrOf: (node: string) => string): void {
+    this.topology.setPodRange(clusterCidr);
+    for (const node of this.nodes) node.renumber(podCidrOf(node.name));
+  }
+
   /** Changes how packets for pods travel between nodes. Open connections go on. */
   setBackend(backend: Backend): void {
     this.topology.backend = backend;

@@ -33,7 +33,7 @@ export class Topology {
   /** The real machine. It is the default gateway of the nodes. kind: the gateway of the containers' network. */
   readonly machineIp = '172.18.0.1';
   readonly services: Cidr;
-  readonly pods: Cidr;
+  pods: Cidr;
   /** The namespace behind each address of a pod or a node. */
   readonly namespaces = new Map<string, NetNamespace>();
   private readonly nodes = new Map<string, { readonly router: Router; readonly pods: Cidr }>();
@@ -41,6 +41,10 @@ export class Topology {
   constructor(clusterCidr: string, serviceCidr: string) {
     this.pods = parseCidr(clusterCidr);
     this.services = parseCidr(serviceCidr);
+  }
+
+  setPodRange(clusterCidr: string): void {
+    this.pods = parseCidr(clusterCidr);
   }
 
   add(router: Router): void {

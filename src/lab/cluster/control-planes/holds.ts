@@ -20,6 +20,8 @@ export interface HeldSettings {
 
 /** Says which components are on. Each is built in at first. Once released, it is on only while a container holds it. */
 export class Holds {
+  /** True in a lab of empty machines, while `kubeadm init` has not made a control plane. */
+  awaitsInit = false;
   private readonly released = new Set<string>();
   private readonly held = new Map<string, object>();
   private readonly changed = new Emitter<void>();

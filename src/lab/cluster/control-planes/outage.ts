@@ -5,8 +5,9 @@ import type { Holds } from './holds.ts';
 const adviceStart = '. To see why: ssh ';
 
 /** What a request is told while the API is down. Undefined while it is up. */
-export function outageText({ missing }: Holds, node: string): string | undefined {
+export function outageText({ missing, awaitsInit }: Holds, node: string): string | undefined {
   if (missing === undefined) return undefined;
+  if (awaitsInit) return `these machines have no cluster yet. To create one: ssh ${node}, then kubeadm init`;
   return `the API server is down: ${missing} is not serving on ${node}${adviceStart}${node}, then crictl ps -a. To restore the node's configuration: drydock repair-nodes`;
 }
 

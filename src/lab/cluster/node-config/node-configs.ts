@@ -5,6 +5,7 @@ import { nodeSettings } from '../node-settings.ts';
 import { componentsPart } from './components/index.ts';
 import { credentialsPart } from './credentials/index.ts';
 import { etcdPart } from './etcd/part.ts';
+import { joinFiles } from './kubelet/default-files.ts';
 import { kubeletPart } from './kubelet/part.ts';
 import { type MachineAccess, OpenedNode } from './opened-node.ts';
 import { osPart } from './os/part.ts';
@@ -33,7 +34,12 @@ export class NodeConfigs {
     this.changedFile = changedFile;
     this.changed = new Set(changed);
     this.savedText = changed.join('\n');
-    this.parts = [osPart(), kubeletPart, credentialsPart(cluster), componentsPart(cluster), etcdPart(cluster)];
+    const { emptyMachines } = cluster;
+    const isEmpty = (name: string): boolean => emptyMachines?.isMember(name) === false;
+    const ofKubeadm = [{ files: joinFiles }, credentialsPart(cluster), componentsPart(cluster), etcdPart(cluster)].map(
+      (part): NodeConfigPart => ({ ...part, files: (node) => (isEmpty(node.name) ? [] : (part.files?.(node) ?? [])) }),
+    );
+    this.parts = [osPart(isEmpty), kubeletPart, ...ofKubeadm, ...(emptyMachines ? [emptyMachines.part] : [])];
   }
 
   open(name: string): Promise<OpenedNode> {
@@ -62,7 +68,7 @@ export class NodeConfigs {
     const { machineClock, spec } = this.cluster;
     await machineClock.sleep(brokenWaitMs, this.closed.signal);
     if (this.closed.signal.aborted) return;
-    const problems = this.objects().flatMap(problemsOf);
+    const problems = this.objects().filter(({ metadata }) => this.cluster.emptyMachines?.isMember(metadata.name) !== false).flatMap(problemsOf);
     if (problems.length === 0) {
       const isSettled = await Promise.race([
         settled.then(() => true),
@@ -81,6 +87,7 @@ export class NodeConfigs {
     this.opened.get(name)?.dispose();
     this.opened.delete(name);
     this.opening.delete(name);
+    await this.cluster.emptyMachines?.setMember(name, false);
     await this.noteChanged(name, false);
   }
 

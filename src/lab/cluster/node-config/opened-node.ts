@@ -1,7 +1,7 @@
 import { createMutex, type Disposable, messageOf, toDisposable } from '../../../base/index.ts';
 import { formatTime, newStatusError, type NodeConfig, type StaticPodStatus } from '../../../kubernetes/api/index.ts';
 import { FileSystem, type Process, type Program, Volume } from '../../../linux/kernel/index.ts';
-import type { LabDisk } from '../../../nodes/containers/index.ts';
+import type { ImageService, LabDisk } from '../../../nodes/containers/index.ts';
 import { loadManifestReader, type NfsAnswer, nodeFiles } from '../../../nodes/kubelet/index.ts';
 import type { BootedMachine } from '../boot-machine.ts';
 import { backupsFolder, DefaultFiles } from './default-files.ts';
@@ -53,6 +53,7 @@ export class OpenedNode implements ConfiguredNode, Disposable {
       return this.unit.control('restart');
     },
     removeContainers: () => this.unit.service.removeContainers(),
+    setNetworkProblem: (problem) => this.runningUnit?.service.setNetworkProblem(problem),
   };
   programs: ReadonlyMap<string, Program> = new Map();
   commands: ReadonlyMap<string, Program> = new Map();
@@ -84,6 +85,10 @@ export class OpenedNode implements ConfiguredNode, Disposable {
   get unit(): KubeletUnit {
     if (this.runningUnit === undefined) throw new Error(`Connection to ${this.name} closed by remote host.`);
     return this.runningUnit;
+  }
+
+  get images(): ImageService {
+    return this.unit.service.options.images;
   }
 
   isDefault(path: string): boolean {
@@ -133,7 +138,8 @@ export class OpenedNode implements ConfiguredNode, Disposable {
     return {
       kubelet: this.kubelet.status(),
       staticPods: this.staticPods.status().map((pod) => this.withServing(pod)),
-      changedFiles: this.changedFiles,
+      // Preparing an empty machine is no damage that a repair should undo.
+      changedFiles: this.around.cluster.emptyMachines?.isMember(this.name) === false ? [] : this.changedFiles,
     };
   }
 

@@ -89,7 +89,7 @@ export class StaticPodSource {
       const paths = [manifestOf(component.name), ...component.usedFiles];
       this.setBuiltIn(
         component,
-        paths.every((path) => this.node.isDefault(path)),
+        !component.needsContainer && paths.every((path) => this.node.isDefault(path)),
       );
     }
     this.onBuiltInChanged();

@@ -1,7 +1,7 @@
 import type { Disposable } from '../../../base/index.ts';
 import type { NodeConfig } from '../../../kubernetes/api/index.ts';
 import type { FileSystem, Process, Program } from '../../../linux/kernel/index.ts';
-import type { Disks, LabDisk } from '../../../nodes/containers/index.ts';
+import type { Disks, ImageService, LabDisk } from '../../../nodes/containers/index.ts';
 import type { Network, NetworkNode } from '../../../nodes/network/index.ts';
 import type { UserInfo } from '../../../control-plane/apiserver/index.ts';
 import type { Client, Transport } from '../../../kubernetes/client/index.ts';
@@ -10,6 +10,7 @@ import type { ClusterSpec } from '../cluster-spec.ts';
 import type { ControlPlanes } from '../control-planes/index.ts';
 import type { Keyring } from '../keyring.ts';
 import type { restoreObjects } from '../restore/restore-objects.ts';
+import type { EmptyMachines } from './empty-machines/empty-machines.ts';
 import type { NodeFile, NodeIdentity } from './node-file.ts';
 import type { NodeOs } from './os/node-os.ts';
 
@@ -26,6 +27,8 @@ export interface ClusterAccess {
   readonly planes: ControlPlanes;
   readonly keyring: Keyring;
   readonly restores: ReturnType<typeof restoreObjects>;
+  /** Set in a lab whose cluster the user builds with kubeadm. */
+  readonly emptyMachines?: EmptyMachines | undefined;
   /** Acts as the lab itself. */
   readonly labClient: Client;
   /** Connects a component to the API server. */
@@ -37,6 +40,8 @@ export interface ConfiguredNode extends NodeIdentity {
   readonly disk: LabDisk;
   /** The disk, as root. A program writes through its own process instead, which records untrusted writers. */
   readonly files: FileSystem;
+  /** Throws if the node is off. */
+  readonly images: ImageService;
   readonly kubelet: KubeletControl;
   /** Swap, kernel settings and services. Each boot makes a new one. */
   readonly os: NodeOs;
@@ -62,6 +67,8 @@ export interface KubeletControl {
   restart(): Promise<void>;
   /** Ends all containers of the node. Stop the kubelet first. */
   removeContainers(): Promise<void>;
+  /** While there is one, the Node is not Ready. */
+  setNetworkProblem(problem: string | undefined): void;
 }
 
 /** A component that runs in the lab's process, without a container, until its manifest changes or it is stopped. */
@@ -70,6 +77,8 @@ export interface BuiltInComponent {
   readonly name: string;
   /** The files that it reads at its start. If one has changed when the node boots, the component is released. */
   readonly usedFiles: readonly string[];
+  /** If true, it is released from the start. */
+  readonly needsContainer: boolean;
   /** False: released, so it runs only while a container holds it. True again after a repair or a reboot. */
   setBuiltIn(isBuiltIn: boolean): void;
 }

@@ -52,6 +52,14 @@ export class NodeSecrets {
     });
   }
 
+  /** Makes all keys invalid. Their readers stay noted, because files of theirs may still be on the nodes. */
+  forgetKeys(): Promise<void> {
+    return this.update(async () => {
+      this.pairs.clear();
+      this.isSaved = false;
+    });
+  }
+
   /** Resolves when no write is under way. */
   idle(): Promise<void> {
     return this.mutex(async () => undefined);

@@ -71,6 +71,7 @@ const underPressure: Readonly<Record<Pressure, Verdict>> = {
 };
 
 export interface NodeFacts {
+  readonly networkProblem?: string | undefined;
   readonly volumesInUse?: readonly string[];
   readonly pressures: readonly Pressure[];
   readonly settings: NodeSettings;
@@ -88,7 +89,9 @@ export function buildNodeStatus(facts: NodeFacts, before: NodeStatus | undefined
   const time = formatTime(nowMs);
   const conditions = Object.entries(healthy).map(([type, usual]): NodeCondition => {
     const pressure = facts.pressures.find((each) => each === type);
-    const [status, reason, message] = pressure === undefined ? usual : underPressure[pressure];
+    const problem = type === 'Ready' ? facts.networkProblem : undefined;
+    const verdict: Verdict = problem === undefined ? usual : ['False', 'KubeletNotReady', problem];
+    const [status, reason, message] = pressure === undefined ? verdict : underPressure[pressure];
     const old = before?.conditions?.find((condition) => condition.type === type);
     const lastTransitionTime = (old?.status === status ? old.lastTransitionTime : undefined) ?? time;
     return { type, status, lastHeartbeatTime: time, lastTransitionTime, reason, message };
@@ -151,8 +154,7 @@ export function newNode(facts: NodeFacts, nowMs: number): NewObject<Node> {
       annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
     },
     spec: {
-      podCIDR: settings.podCidr,
-      podCIDRs: [settings.podCidr],
+      ...(settings.podCidr !== '' && { podCIDR: settings.podCidr, podCIDRs: [settings.podCidr] }),
       ...(settings.taints === undefined || settings.taints.length === 0 ? {} : { taints: settings.taints }),
     },
     status: buildNodeStatus(facts, undefined, nowMs),

@@ -49,7 +49,7 @@ export class NodeRules implements Translator, ShownRules {
   table = emptyRuleTable;
   /** Only the mode userspace needs the process for packets. */
   isProxyRunning = true;
-  private readonly options: NodeRulesOptions;
+  private options: NodeRulesOptions;
   private made: { readonly node: ProxyNode; readonly ruleset: Ruleset } | undefined;
 
   constructor(options: NodeRulesOptions) {
@@ -62,6 +62,11 @@ export class NodeRules implements Translator, ShownRules {
     if (table.config.mode !== this.mode || table.zones.get(name) !== this.table.zones.get(name)) this.made = undefined;
     this.table = table;
     this.made?.ruleset.tableChanged?.();
+  }
+
+  setClusterCidr(clusterCidr: Cidr): void {
+    this.options = { ...this.options, clusterCidr };
+    this.made = undefined;
   }
 
   get mode(): ProxyConfig['mode'] {

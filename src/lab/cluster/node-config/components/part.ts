@@ -1,8 +1,8 @@
 import { toYaml } from '../../../../formats/index.ts';
 import { componentManifest } from '../../component-manifests.ts';
-import { componentNames } from '../../control-planes/index.ts';
+import { type ComponentName, componentNames } from '../../control-planes/index.ts';
 import { dataFolderFile } from '../etcd/data-folder.ts';
-import type { ClusterAccess, NodeConfigPart } from '../types.ts';
+import type { ClusterAccess, NodeConfigPart, NodeFile } from '../types.ts';
 import { apiServer } from './api-server.ts';
 import { controllerManager, scheduler } from './leading.ts';
 import { componentProgram } from './program.ts';
@@ -11,12 +11,7 @@ import { componentProgram } from './program.ts';
 export function componentsPart(cluster: ClusterAccess): NodeConfigPart {
   const manifests = componentNames.map((name) => componentManifest(name, cluster.spec.nodes));
   return {
-    files: ({ isControlPlane }) =>
-      (isControlPlane ? manifests : []).map((manifest) => ({
-        path: `/etc/kubernetes/manifests/${manifest.metadata.name}.yaml`,
-        text: toYaml(manifest),
-        mode: 0o600,
-      })),
+    files: ({ isControlPlane }) => (isControlPlane ? componentNames.map((name) => manifestFile(cluster, name)) : []),
     programs: (node) =>
       new Map(
         [apiServer, controllerManager, scheduler].map((each) => [each.name, componentProgram(cluster, node, each)]),
@@ -27,7 +22,14 @@ export function componentsPart(cluster: ClusterAccess): NodeConfigPart {
         ...new Set(spec.containers[0].command.flatMap((arg) => /=(\/etc\/.*)/.exec(arg)?.[1] ?? [])),
         ...(name === 'etcd' ? [dataFolderFile.path] : []),
       ],
+      needsContainer: cluster.emptyMachines !== undefined,
       setBuiltIn: (isBuiltIn) => cluster.planes.holds.setBuiltIn(name, isBuiltIn),
     })),
   };
+}
+
+/** The default manifest of a component. */
+export function manifestFile({ spec, emptyMachines }: ClusterAccess, name: ComponentName): NodeFile {
+  const text = toYaml(componentManifest(name, spec.nodes, emptyMachines?.podSubnet));
+  return { path: `/etc/kubernetes/manifests/${name}.yaml`, text, mode: 0o600 };
 }

@@ -5,11 +5,11 @@ import type { ClusterAccess } from '../types.ts';
 
 /** The names of the flags that were added to the default manifest, changed or removed. */
 export function changedFlags(
-  { spec }: ClusterAccess,
+  { spec, emptyMachines }: ClusterAccess,
   name: ComponentName,
   flags: ReadonlyMap<string, string>,
 ): readonly string[] {
-  const defaults = componentManifest(name, spec.nodes).spec.containers[0].command.slice(1);
+  const defaults = componentManifest(name, spec.nodes, emptyMachines?.podSubnet).spec.containers[0].command.slice(1);
   const names = new Set([...flags.keys(), ...defaults.map((arg) => arg.slice(2, arg.indexOf('=')))]);
   return [...names].filter((flag) => !defaults.includes(`--${flag}=${flags.get(flag)}`));
 }

@@ -31,7 +31,7 @@ export function credentialFiles(cluster: KeyOwner, node: NodeIdentity): Promise<
     return [
       ...kubeletCredentialFiles(node.name, bundle, await pairs.leaf(kubelet.commonName, 'ca', kubelet)),
       ...(await kubeletServingFiles(pairs, node.name)),
-      ...(node.isControlPlane ? await controlPlaneFiles(pairs, bundle) : []),
+      ...(node.isControlPlane ? await controlPlaneFiles(cluster, pairs, bundle) : []),
     ];
   });
 }
@@ -55,7 +55,7 @@ export async function kubeletServingFiles(pairs: KeyPairs, node: string): Promis
   ];
 }
 
-async function controlPlaneFiles(pairs: KeyPairs, bundle: string): Promise<NodeFile[]> {
+async function controlPlaneFiles(cluster: KeyOwner, pairs: KeyPairs, bundle: string): Promise<NodeFile[]> {
   const files: NodeFile[] = [];
   const addPair = (name: string, { certificatePem, keyPem }: KeyPair) => {
     if (name !== 'ca') files.push(publicFile(`${pkiFolder}/${name}.crt`, certificatePem));
@@ -71,7 +71,7 @@ async function controlPlaneFiles(pairs: KeyPairs, bundle: string): Promise<NodeF
     const user = { 'client-certificate-data': toBase64(pair.certificatePem), 'client-key-data': toBase64(pair.keyPem) };
     const text = nodeKubeconfig(bundle, spec.commonName, user);
     files.push(privateFile(`${kubernetesFolder}/${name}`, text));
-    if (name === 'admin.conf') files.push(privateFile('/root/.kube/config', text));
+    if (name === 'admin.conf' && !cluster.spec.emptyMachines) files.push(privateFile('/root/.kube/config', text));
   }
   return files;
 }

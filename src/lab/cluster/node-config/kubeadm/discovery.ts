@@ -13,7 +13,7 @@ import { parseKubeconfig } from '../../../../tools/shared/index.ts';
 import { anonymousUser, dialError, publicKeyHashes, requestError } from '../credentials/load-kubeconfig.ts';
 import { fromBase64 } from '../credentials/read-kubeconfig.ts';
 import { installBootstrapObjects } from './bootstrap-objects.ts';
-import { KubeadmError, type KubeadmHost, poll, wrapErrors } from './host.ts';
+import { KubeadmError, type KubeadmHost, poll, resolveEndpoint, wrapErrors } from './host.ts';
 
 /** The original waits for five minutes, without a word. */
 const signatureWaitMs = 5000;
@@ -51,7 +51,7 @@ export async function discover(host: KubeadmHost, process: Process, discovery: D
 
 async function readSignedInfo(host: KubeadmHost, process: Process, { endpoint, token }: Discovery) {
   const server = `https://${endpoint}`;
-  const message = dialError(host.node, server);
+  const message = dialError(host.node, `https://${await resolveEndpoint(process, endpoint)}`);
   if (message !== undefined)
     throw new KubeadmError(
       requestError({ server, message }, 'Get', '/api/v1/namespaces/kube-public/configmaps/cluster-info?timeout=10s'),

@@ -1,9 +1,9 @@
-import { decodeText, aggregateText } from '../../../../base/index.ts';
+import { decodeText, encodeText, aggregateText } from '../../../../base/index.ts';
 import { StatusError } from '../../../../kubernetes/api/index.ts';
 import { FileError, type Process, unlessFileError } from '../../../../linux/kernel/index.ts';
 import { flag, UsageError } from '../../../../linux/lib/index.ts';
 import type { ReadFile } from '../credentials/read-kubeconfig.ts';
-import type { ClusterAccess, ConfiguredNode } from '../types.ts';
+import type { ClusterAccess, ConfiguredNode, NodeFile } from '../types.ts';
 
 /** Where kubeadm runs. */
 export interface KubeadmHost {
@@ -13,7 +13,7 @@ export interface KubeadmHost {
 
 /** Every command accepts these. */
 export const globalFlags = { verbosity: flag.noEffect('-v --v LEVEL', 'the lab has no more to say') };
-/** For join and reset. */
+/** For the commands that use the container runtime. */
 export const runtimeFlags = { criSocket: flag.noEffect('--cri-socket PATH', 'a node has only one runtime') };
 
 /** kubeadm reports every error in the same way, so all take the path of usage errors. */
@@ -48,6 +48,25 @@ export const splitValues = (values: readonly string[]): string[] =>
 export function fileReader(process: Process): ReadFile {
   return (path) => unlessFileError(() => decodeText(process.system.files.readFile(process.path(path))));
 }
+
+/** Writes files as this process. They become the node's defaults. */
+export function writeFiles({ node }: KubeadmHost, { system }: Process, files: readonly NodeFile[]): void {
+  for (const { path, text, mode } of files) {
+    system.files.makeFolders(path.slice(0, path.lastIndexOf('/')));
+    system.files.writeFile(path, encodeText(text), mode);
+  }
+  node.markDefault(files.map(({ path }) => path));
+}
+
+/** Replaces the name in HOST or HOST:PORT by its address, if the node knows one. */
+export async function resolveEndpoint({ system }: Process, endpoint: string): Promise<string> {
+  const [name = '', ...port] = endpoint.split(':');
+  const [ip = name] = await system.network.lookup(name).catch(() => []);
+  return [ip, ...port].join(':');
+}
+
+/** Where init and a reset of the control plane work. */
+export const emptyMachinesHint = 'hint: to build a cluster yourself, run "Drydock: Build a Cluster with kubeadm" in VS Code, or: drydock up --empty-machines';
 
 const pollMs = 250;
 

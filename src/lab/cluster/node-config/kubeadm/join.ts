@@ -1,29 +1,29 @@
 // Kubernetes: cmd/kubeadm/app/cmd/phases/join.
-import { encodeText } from '../../../../base/index.ts';
 import { type BootstrapToken, parseBootstrapToken } from '../../../../control-plane/controllers/index.ts';
 import { nodes } from '../../../../kubernetes/api/index.ts';
 import { type Client, createClient, unlessGone } from '../../../../kubernetes/client/index.ts';
-import { type Process, unlessFileError } from '../../../../linux/kernel/index.ts';
+import type { Process } from '../../../../linux/kernel/index.ts';
 import { type Command, defineSubcommand, flag, printResult } from '../../../../linux/lib/index.ts';
 import { kubeletCredentialFiles, kubeletServingFiles } from '../credentials/credential-files.ts';
 import { withKeyPairs } from '../credentials/key-pairs.ts';
 import { caPath, kubeletConfPath, kubernetesFolder } from '../credentials/layout.ts';
-import { joinFiles } from '../kubelet/default-files.ts';
+import type { PreflightCheck } from '../os/preflight.ts';
 import { discover, type Discovery } from './discovery.ts';
 import {
   globalFlags,
   invalidValue,
   KubeadmError,
   type KubeadmHost,
-  poll,
   runtimeFlags,
   splitValues,
   throwProblems,
   wrapErrors,
+  writeFiles,
 } from './host.ts';
+import { startKubelet, waitForNode } from './kubelet-start.ts';
+import { fileCheck, portCheck, preflightFlags, runPreflight } from './preflight.ts';
 import { requestKubeletCertificate } from './tls-bootstrap.ts';
 
-const registrationWaitMs = 30_000;
 const joinedText = `
 This node has joined the cluster:
 * Certificate signing request was sent to apiserver and a response was received.
@@ -43,8 +43,7 @@ export function joinCommand(host: KubeadmHost): Command {
       token: flag.text('--token --discovery-token TOKEN', "A bootstrap token from 'kubeadm token create'"),
       pins: flag.texts('--discovery-token-ca-cert-hash HASH', "sha256: and the hash of the CA's public key"),
       skipsPins: flag.boolean('--discovery-token-unsafe-skip-ca-verification', 'Join without that hash'),
-      ignored: flag.texts('--ignore-preflight-errors LIST', "Checks that only warn, or 'all'"),
-      name: flag.text('--node-name NAME', "In the lab, only the machine's own name"),
+      ...preflightFlags,
       isControlPlane: flag.boolean('--control-plane', 'Not in the lab'),
     },
     async run(process, { token = '', pins, skipsPins, ignored, name = host.node.name, isControlPlane }, [endpoint]) {
@@ -56,7 +55,7 @@ export function joinCommand(host: KubeadmHost): Command {
       if (name !== host.node.name) throw new KubeadmError(`in the lab, this node can join only as ${host.node.name}`);
       const discovery = checkDiscovery(endpoint, token, splitValues(pins), skipsPins);
       const preflight = 'error execution phase preflight';
-      await wrapErrors(process, preflight, runChecks(host, process, splitValues(ignored)));
+      await runPreflight(host.node, process, joinChecks(host), ignored);
       const authoritiesPem = await wrapErrors(
         process,
         `${preflight}: couldn't validate the identity of the API Server`,
@@ -65,7 +64,7 @@ export function joinCommand(host: KubeadmHost): Command {
       await wrapErrors(
         process,
         'error execution phase kubelet-start',
-        startKubelet(host, process, token, authoritiesPem),
+        bootstrapKubelet(host, process, token, authoritiesPem),
       );
       return printResult(process, joinedText);
     },
@@ -105,32 +104,14 @@ function checkDiscovery(
   return { endpoint, pins, token: token as BootstrapToken };
 }
 
-async function runChecks({ node }: KubeadmHost, process: Process, ignored: readonly string[]): Promise<void> {
-  await process.print('[preflight] Running pre-flight checks\n');
-  const fileCheck = (path: string) => ({
-    name: `FileAvailable-${path.replaceAll('/', '-')}`,
-    fails: unlessFileError(() => process.system.files.find(path)) !== undefined,
-    message: `${path} already exists`,
-  });
-  const checks = [
-    fileCheck(kubeletConfPath),
-    fileCheck(`${kubernetesFolder}/bootstrap-kubelet.conf`),
-    { name: 'Port-10250', fails: node.kubelet.status().state === 'Running', message: 'Port 10250 is in use' },
-    fileCheck(caPath),
-  ];
-  let errors = '';
-  for (const { name, message } of checks.filter(({ fails }) => fails)) {
-    if (ignored.some((each) => ['all', name.toLowerCase()].includes(each.toLowerCase())))
-      await process.write(2, `\t[WARNING ${name}]: ${message}\n`);
-    else errors += `\t[ERROR ${name}]: ${message}\n`;
-  }
-  if (errors === '') return;
-  const advice = 'If you know what you are doing, you can make a check non-fatal with `--ignore-preflight-errors=...`';
-  await process.write(2, `[preflight] Some fatal errors occurred:\n${errors}[preflight] ${advice}\n`);
-  throw new KubeadmError('preflight checks failed');
-}
+const joinChecks = ({ node }: KubeadmHost): readonly PreflightCheck[] => [
+  fileCheck(node, kubeletConfPath),
+  fileCheck(node, `${kubernetesFolder}/bootstrap-kubelet.conf`),
+  portCheck(10_250, node.kubelet.status().state === 'Running'),
+  fileCheck(node, caPath),
+];
 
-async function startKubelet(host: KubeadmHost, process: Process, token: string, authoritiesPem: string): Promise<void> {
+async function bootstrapKubelet(host: KubeadmHost, process: Process, token: string, authoritiesPem: string): Promise<void> {
   const { cluster, node } = host;
   const verdict = await cluster.planes.apiServer.authenticateToken(token);
   if (!verdict.done) throw new KubeadmError(`cannot get Node "${node.name}": Unauthorized`);
@@ -140,25 +121,10 @@ async function startKubelet(host: KubeadmHost, process: Process, token: string, 
       `a Node with name "${node.name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
     );
   const pair = await requestKubeletCertificate(host, process, client);
-  const settings = joinFiles(node);
   const serving = await withKeyPairs(cluster, (pairs) => kubeletServingFiles(pairs, node.name));
-  const files = [...settings, ...kubeletCredentialFiles(node.name, authoritiesPem, pair), ...serving];
-  for (const { path } of settings) {
-    const content = path.endsWith('.env') ? 'environment file with flags' : 'configuration';
-    await process.print(`[kubelet-start] Writing kubelet ${content} to file "${path}"\n`);
-  }
-  for (const { path, text, mode } of files) {
-    process.system.files.makeFolders(path.slice(0, path.lastIndexOf('/')));
-    process.system.files.writeFile(path, encodeText(text), mode);
-  }
-  node.markDefault(files.map(({ path }) => path));
-  await process.print('[kubelet-start] Starting the kubelet\n');
-  await node.kubelet.restart();
-  const { state, message } = node.kubelet.status();
-  const advice = "\nhint: see 'systemctl status kubelet' and 'journalctl -u kubelet'";
-  if (state !== 'Running') throw new KubeadmError(`the kubelet is not running: ${message}${advice}`);
-  if ((await poll(host, process, registrationWaitMs, () => isNodeReady(client, node.name))) === undefined)
-    throw new KubeadmError(`the kubelet has not registered the node${advice}`);
+  writeFiles(host, process, [...kubeletCredentialFiles(node.name, authoritiesPem, pair), ...serving]);
+  await startKubelet(host, process);
+  await waitForNode(host, process, client);
 }
 
 /** Undefined if there is no such Node. */

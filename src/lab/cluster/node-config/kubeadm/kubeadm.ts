@@ -4,6 +4,9 @@ import { type Command, defineCommand, defineSubcommand, flag, printResult } from
 import { version } from '../../version.ts';
 import { checkExpirationCommand } from './check-expiration.ts';
 import { globalFlags, KubeadmError, type KubeadmHost } from './host.ts';
+import { imageCommands } from './images.ts';
+import { initCommand } from './init.ts';
+import { defaultInitFile } from './init-settings.ts';
 import { joinCommand } from './join.ts';
 import { resetCommand } from './reset.ts';
 import { tokenCommands } from './token.ts';
@@ -16,19 +19,25 @@ export function kubeadm(host: KubeadmHost): Program {
     'generate-csr': notInLab('writes keys and signing requests for an external CA'),
     renew: notInLab('signs the certificates again, for one more year', 'It renews unchanged ones by itself.'),
   };
+  const config = {
+    images: commandGroup('kubeadm config images', "List or pull the images of 'kubeadm init'", imageCommands(host)),
+    print: commandGroup('kubeadm config print', 'Print default settings', {
+      'init-defaults': { summary: "Print a file for 'kubeadm init --config'", flags: globalFlags, run: (process) => printResult(process, defaultInitFile()) },
+      'join-defaults': notInLab("prints a file for 'kubeadm join --config'"),
+    }),
+    migrate: notInLab('converts a file of settings to the newest version'),
+    validate: notInLab('checks a file of settings'),
+  };
   return defineCommand({
-    ...commandGroup('kubeadm', 'Join and reset workers, and manage bootstrap tokens', {
+    ...commandGroup('kubeadm', 'Create a cluster, join and reset nodes, and manage bootstrap tokens', {
       certs: commandGroup('kubeadm certs', "Check the control plane's certificates", certs),
+      config: commandGroup('kubeadm config', 'List and pull images, and print settings', config),
+      init: initCommand(host),
       join: joinCommand(host),
       reset: resetCommand(host),
       token: commandGroup('kubeadm token', 'Manage bootstrap tokens', tokenCommands(host)),
       version: versionCommand,
       completion: notInLab('prints a completion script for a shell'),
-      config: notInLab("prints and converts kubeadm's settings, and lists and pulls images"),
-      init: notInLab(
-        'writes the certificates, kubeconfigs and static pods of a new control plane',
-        'Its control plane exists already: see /etc/kubernetes on node-1.',
-      ),
       kubeconfig: notInLab(
         'signs a certificate for a user, and prints a kubeconfig',
         'Sign one with openssl and /etc/kubernetes/pki/ca.key on node-1.',

@@ -9,10 +9,11 @@ import {
   scriptLinesOf,
 } from '../../../../linux/lib/index.ts';
 import { kubernetesFolder, pkiFolder } from '../credentials/layout.ts';
+import { defaultDataFolder } from '../etcd/data-folder.ts';
 import { manifestsFolder } from '../kubelet/default-files.ts';
-import { globalFlags, KubeadmError, type KubeadmHost, runtimeFlags, wrapErrors } from './host.ts';
+import { emptyMachinesHint, globalFlags, KubeadmError, type KubeadmHost, runtimeFlags, wrapErrors } from './host.ts';
 
-const folders = [manifestsFolder, '/var/lib/kubelet', pkiFolder];
+const commonFolders = [manifestsFolder, '/var/lib/kubelet', pkiFolder];
 const kubeconfigs = ['admin', 'super-admin', 'kubelet', 'bootstrap-kubelet', 'controller-manager', 'scheduler'].map(
   (name) => `${kubernetesFolder}/${name}.conf`,
 );
@@ -20,10 +21,10 @@ const leftoversText = `
 The reset process does not perform cleanup of CNI plugin configuration,
 network filtering rules and kubeconfig files.`;
 
-/** `kubeadm reset`, for a worker. */
+/** `kubeadm reset`. It removes a control plane only if the user has built it. */
 export function resetCommand(host: KubeadmHost): Command {
   return defineSubcommand({
-    summary: "Undo 'kubeadm join' on this worker. Its Node object stays",
+    summary: "Undo 'kubeadm init' or 'kubeadm join' on this machine. Its Node object stays",
     flags: {
       ...globalFlags,
       ...runtimeFlags,
@@ -33,9 +34,9 @@ export function resetCommand(host: KubeadmHost): Command {
     async run(process, { isForced }, [operand]) {
       if (operand === 'phase') throw new KubeadmError('the lab does not run single phases of reset');
       if (operand !== undefined) throw new KubeadmError(`unknown command "${operand}" for "kubeadm reset"`);
-      if (host.node.isControlPlane)
+      if (host.node.isControlPlane && host.cluster.emptyMachines === undefined)
         throw new KubeadmError(
-          "on a real control-plane node, reset deletes the control plane, its keys and etcd's data. The lab resets only workers.\nhint: to restore this node's files, type exit and run: drydock repair-nodes",
+          `on a real control-plane node, reset deletes the control plane, its keys and etcd's data. This lab resets only workers.\nhint: to restore this node's files, type exit and run: drydock repair-nodes\n${emptyMachinesHint}`,
         );
       if (!isForced) await confirm(process);
       await wrapErrors(process, 'error execution phase cleanup-node', cleanUp(host, process));
@@ -57,8 +58,9 @@ async function confirm(process: Process): Promise<void> {
     );
 }
 
-async function cleanUp({ node }: KubeadmHost, process: Process): Promise<void> {
+async function cleanUp({ cluster, node }: KubeadmHost, process: Process): Promise<void> {
   const { files } = process.system;
+  const folders = node.isControlPlane ? [defaultDataFolder, ...commonFolders] : commonFolders;
   await process.print('[reset] Stopping the kubelet service\n');
   await node.kubelet.stop();
   await node.kubelet.removeContainers();
@@ -67,4 +69,5 @@ async function cleanUp({ node }: KubeadmHost, process: Process): Promise<void> {
     for (const name of unlessFileError(() => files.list(folder)) ?? []) await removeTree(process, `${folder}/${name}`);
   await process.print(`[reset] Deleting files: [${kubeconfigs.join(' ')}]\n`);
   for (const path of kubeconfigs) if (files.find(path, false) !== undefined) await removeTree(process, path);
+  await cluster.emptyMachines?.setMember(node.name, false);
 }

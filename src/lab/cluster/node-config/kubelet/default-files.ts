@@ -61,17 +61,16 @@ rotateCertificates: true
 staticPodPath: ${manifestsFolder}
 `;
 
-/** The kubelet's files, without its credentials. */
-export const kubeletFiles = (node: NodeIdentity): readonly NodeFile[] => [
+/** The files of the kubelet's package. */
+export const kubeletFiles = (): readonly NodeFile[] => [
   { path: unitFile, text: unit, mode: 0o644 },
   { path: `${unitFile}.d/10-kubeadm.conf`, text: dropIn, mode: 0o644 },
   { path: enabledLink, text: unitFile, mode: 0o777, isLink: true },
   { path: '/etc/default/kubelet', text: 'KUBELET_EXTRA_ARGS=\n', mode: 0o644 },
   { path: `${manifestsFolder}/`, text: '', mode: 0o755 },
-  ...joinFiles(node),
 ];
 
-/** Those that `kubeadm join` writes. */
+/** The kubelet's settings, which kubeadm writes. */
 export const joinFiles = ({ name, ip }: NodeIdentity): readonly NodeFile[] => [
   { path: configFile, text: defaultConfig, mode: 0o644 },
   {

@@ -123,7 +123,7 @@ export class KubeletUnit implements ServiceUnit {
     const { service, unit } = this;
     const problem = service.isActive ? this.started?.problem() : this.failure;
     if (
-      !this.node.isControlPlane &&
+      (!this.node.isControlPlane || this.cluster.emptyMachines !== undefined) &&
       !service.isActive &&
       !this.has(configFile) &&
       !this.has('/etc/kubernetes/kubelet.conf')

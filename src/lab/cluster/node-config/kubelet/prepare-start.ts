@@ -50,7 +50,8 @@ export async function prepareStart(
   checkSettings(cluster, node, settings, fileWith);
   const connection = await connectKubelet(cluster, node, machine, settings);
   const { maxPods, labels, taints, clusterDns, clusterDomain, staticPodUrl: url, urlHeaders: headers } = settings;
-  const usual = machine.service.options.node;
+  const { node: hardware } = machine.service.options;
+  const usual = { ...hardware, podCidr: cluster.emptyMachines?.podCidrOf(node.name) ?? hardware.podCidr };
   const connect = (host: string, port: number) => machine.network.host.connect(host, port);
   return {
     command,
