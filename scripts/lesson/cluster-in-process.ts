@@ -13,6 +13,7 @@ export async function startClusterInProcess(
   { cliPath }: Program,
   home: string,
   dataFolder: string | undefined,
+  emptyMachines = false,
 ): Promise<LabCluster> {
   const bundles = path.dirname(cliPath);
   Object.assign(globalThis, { __dirname: bundles }); // where the product looks for the programs that it starts
@@ -24,7 +25,7 @@ export async function startClusterInProcess(
   process.env = learnerEnvironment(home);
   const { nodes, port, unknownImages } = parseUpOptions(['--memory']);
   const host = await startHost({
-    ...{ nodes, port, unknownImages, folder },
+    ...{ nodes, port, unknownImages, folder, emptyMachines },
     world: createRealWorld(folder),
     persistent: dataFolder !== undefined,
     preloadPath: path.join(bundles, 'pod-preload.js'),

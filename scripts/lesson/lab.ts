@@ -14,6 +14,7 @@ export interface LabOptions {
   readonly time: 'virtual' | 'real';
   /** True if its state has to survive a restart. */
   readonly isOnDisk: boolean;
+  readonly emptyMachines?: boolean;
   /** Starts the process of a lab in real time. */
   readonly start?: typeof startCluster;
 }
@@ -45,7 +46,7 @@ export async function withLab(options: LabOptions, play: (lab: Lab) => Promise<v
   if (options.time === 'real')
     return withProgress(() => runLab((...places) => startProcess(options, ...places), options, play));
   const { startClusterInProcess } = await import('./cluster-in-process.ts'); // it loads most of src
-  return inVirtualTime(() => runLab((...places) => startClusterInProcess(options.program, ...places), options, play));
+  return inVirtualTime(() => runLab((...places) => startClusterInProcess(options.program, ...places, options.emptyMachines), options, play));
 }
 
 async function runLab(startIn: StartCluster, options: LabOptions, play: (lab: Lab) => Promise<void>): Promise<void> {
@@ -85,11 +86,12 @@ async function connect({ kubeconfig }: LabCluster, { time }: LabOptions): Promis
 }
 
 async function startProcess(
-  { program, start = startCluster }: LabOptions,
+  { program, start = startCluster, emptyMachines }: LabOptions,
   home: string,
   dataFolder: string | undefined,
 ): Promise<LabCluster> {
-  const running = await start(program, home, dataFolder === undefined ? undefined : ['--data-dir', dataFolder]);
+  const args = dataFolder === undefined ? undefined : ['--data-dir', dataFolder];
+  const running = await start(program, home, emptyMachines ? [...(args ?? ['--memory']), '--empty-machines'] : args);
   // A cluster in memory keeps its certificates in a temporary folder.
   const temporary = (await readdir(home)).find((name) => name.startsWith('drydock-run-')) ?? '';
   return {

@@ -83,13 +83,15 @@ export async function playLesson(folder: string, options: PlayOptions): Promise<
   const time = options.time ?? (mayBeVirtual ? 'virtual' : 'real');
   const start = time === 'real' ? startShellProcess : (await import('./shell-in-process.ts')).startShellInProcess;
   await addRuntimesOfLesson(options.program, source);
-  await withLab({ ...options, time, isOnDisk: options.reloads === true || killsTheCluster(source) }, async (lab) => {
+  const { emptyMachines = false } = await readLessonAt(source, 'en');
+  const isOnDisk = options.reloads === true || killsTheCluster(source);
+  await withLab({ ...options, time, isOnDisk, emptyMachines }, async (lab) => {
     const settings = { labFolder: lab.folder, ownFolder: path.join(lab.home, 'terminal'), language: 'en' } as const;
     const shell = { start, cliPath: options.program.cliPath, settings, environment: learnerEnvironment(lab.home) };
     const terminals = isLab ? new LabTerminals(shell) : undefined;
-    const before = await restingContents(lab.session);
+    const before = emptyMachines ? undefined : await restingContents(lab.session);
     await takeLesson(source, { lab, terminals }, options).finally(() => terminals?.stop());
-    await assertContents(lab.session, before);
+    if (before !== undefined) await assertContents(lab.session, before);
   });
 }
 

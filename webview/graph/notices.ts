@@ -45,13 +45,15 @@ export function showApiOutage(root: HTMLElement, { outageNode: ref, reasons }: G
   const isExplained = reasons.some(
     ({ id, object, down }) => down && id !== 'hidden-cause' && object.name === ref?.name,
   );
-  const now = `${ref?.name} ${isExplained}`;
+  const unbuilt = reasons.find(({ id }) => id === 'no-cluster');
+  const now = `${ref?.name} ${isExplained} ${unbuilt?.id}`;
   if (root.dataset['shown'] === now) return;
   root.dataset['shown'] = now;
   root.hidden = ref === undefined;
   if (ref === undefined) return;
+  root.classList.toggle('expected', unbuilt !== undefined);
   root.replaceChildren(
-    element('span', {}, translate('The API server is down, so objects are missing here or out of date.')),
+    element('span', {}, unbuilt?.sentence ?? translate('The API server is down, so objects are missing here or out of date.')),
     ...(isExplained ? [button('action primary', translate('Why?'), () => post({ type: 'askWhy', ref }))] : []),
     button('action secondary', translate('Shell on {0}', ref.name), () =>
       post({ type: 'action', action: 'shell', ref }),

@@ -55,7 +55,7 @@ body:not([data-shows=objects]) .show-all.no-apps, :is([data-shows=request], [dat
 .docker .pod { position: static; max-width: 100%; padding: 3px 8px; cursor: default; }
 .docker .link { flex: none; margin-left: 4px; }
 .docker .image { padding: 0 8px; border: 1px solid var(--line); border-radius: 10px; }
-.notice.outage { box-shadow: inset 3px 0 var(--red); }
+.notice.outage:not(.expected) { box-shadow: inset 3px 0 var(--red); }
 .notice.outage button { flex: none; }
 .notice.context { justify-content: space-between; box-shadow: inset 3px 0 var(--yellow); overflow-wrap: anywhere; }
 .notice { display: flex; align-items: center; gap: 12px; flex: none; min-height: 36px; padding: 4px 12px; border-bottom: 1px solid var(--line); }

@@ -8,6 +8,7 @@ export const commandIds = [
   'drydock.chooseCluster',
   'drydock.chooseNamespace',
   'drydock.chooseLab',
+  'drydock.buildCluster',
   'drydock.runOnRealCluster',
   'drydock.reconnect',
   'drydock.backUp',

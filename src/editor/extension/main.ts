@@ -18,7 +18,7 @@ import { createParts, type Parts, type Registered } from './parts.ts';
 import { onSettingChange, readSettings } from './settings.ts';
 import { tellOfLab, tellOfLabTerminal, tellOfOtherCluster } from './status-bar/cluster-notices.ts';
 import { explainRestarts } from './status-bar/restart-notice.ts';
-import { createStatusBar } from './status-bar/status-bar.ts';
+import { createStatusBar, labNameOf } from './status-bar/status-bar.ts';
 import { offerTerminal } from './terminal/terminal-offer.ts';
 import { type Answer, answerQuestionsWith } from './ui/ask.ts';
 import { followTypedManifest } from './typing/typing-keys.ts';
@@ -103,7 +103,7 @@ function startWatchers(parts: Parts): void {
   keep(createStatusBar(chosen, reasons, registered.status));
   keep(
     chosen.onDidChange(() => {
-      registered.clusterView.description = chosen.isThrowAway ? t('Throw-away lab') : '';
+      registered.clusterView.description = labNameOf(chosen) ?? '';
     }),
   );
   keep(

@@ -15,6 +15,7 @@ export const fields = {
     'nodes',
     'nodeLabels',
     'secondCluster',
+    'emptyMachines',
     'repository',
     'milestone',
     'needsSuccess',

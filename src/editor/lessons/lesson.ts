@@ -16,6 +16,8 @@ export interface Lesson {
   readonly converts?: readonly LessonConversion[];
   /** The lesson fills or adds nodes, or stops parts of the cluster. No other one begins until it is cleaned up. */
   readonly usesWholeCluster: boolean;
+  /** It runs in a lab of its own, whose cluster the learner builds with kubeadm. */
+  readonly emptyMachines?: true;
   /** How many control planes it begins with. A reset brings the earlier number back. Undefined: any number will do. */
   readonly controlPlanes: number | undefined;
   /** Only for a lesson that changes the nodes' configuration. A reset restores that. */

@@ -81,6 +81,7 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
     usesWholeCluster: structure.at('usesWholeCluster').flag(),
     controlPlanes: structure.has('controlPlanes') ? controlPlanesOf(structure) : undefined,
     nodes: structure.has('nodes') ? parseNodes(structure) : undefined,
+    ...(structure.at('emptyMachines').flag() && parseEmptyMachines(structure)),
     nodeLabels: structure.at('nodeLabels').texts(),
     secondCluster: structure.has('secondCluster')
       ? structure.at('secondCluster').like(plainName, 'harbour')
@@ -116,9 +117,15 @@ function controlPlanesOf(structure: Place): number {
   return [1, 3, 5].find((count) => count === place.value) ?? place.fail('controlPlanes has to be 1, 3 or 5');
 }
 
+function parseEmptyMachines(structure: Place): Pick<Lesson, 'emptyMachines' | 'nodes'> {
+  for (const field of ['namespace', 'resources', 'nodeLabels', 'secondCluster', 'milestone'])
+    if (structure.has(field)) structure.at(field).fail(`${field} needs a cluster, and emptyMachines begins without one`);
+  return { emptyMachines: true, nodes: structure.has('nodes') ? parseNodes(structure) : { setUp: [], cleanUp: [] } };
+}
+
 function parseNodes(structure: Place): Lesson['nodes'] {
   const place = structure.at('nodes');
-  if (!structure.at('usesWholeCluster').flag()) place.fail('nodes needs usesWholeCluster');
+  if (!structure.at('usesWholeCluster').flag() && !structure.at('emptyMachines').flag()) place.fail('nodes needs usesWholeCluster');
   place.onlyHas(fields.nodes);
   const parseLine = (line: Place): NodeLine => {
     line.onlyHas(['ssh', line.has('until') ? 'until' : 'run']);

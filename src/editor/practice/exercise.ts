@@ -46,9 +46,9 @@ export interface Draft extends Omit<Exercise, 'code' | 'lesson' | 'files'> {
   readonly result: string;
 }
 
-/** True for the lesson of an exercise that changes the whole cluster. It runs in a throw-away lab. */
-export const needsOwnLab = ({ id, usesWholeCluster }: Pick<Lesson, 'id' | 'usesWholeCluster'>): boolean =>
-  usesWholeCluster && recipeOfLesson(id) !== undefined;
+/** True for the lesson of an exercise that changes the whole cluster, and for one on empty machines. */
+export const needsOwnLab = ({ id, usesWholeCluster, emptyMachines }: Pick<Lesson, 'id' | 'usesWholeCluster' | 'emptyMachines'>): boolean =>
+  emptyMachines === true || (usesWholeCluster && recipeOfLesson(id) !== undefined);
 
 /** The id of an exercise's step. */
 const exerciseStep = 'solve';

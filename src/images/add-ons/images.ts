@@ -6,6 +6,7 @@ import { certgenImages } from './certgen/images.ts';
 import { grafanaImages } from './grafana/images.ts';
 import { sidecarImages } from './k8s-sidecar/images.ts';
 import { metricsServerImages } from './metrics-server/images.ts';
+import { networkPluginImages } from './network-plugins/images.ts';
 import { prometheusImages } from './prometheus-operator/images.ts';
 
 // biome-ignore format: one add-on in each line
@@ -15,6 +16,7 @@ const addOnImages: readonly AddOnImage[] = [
   ...grafanaImages,
   ...sidecarImages,
   ...metricsServerImages,
+  ...networkPluginImages,
   ...prometheusImages,
 ];
 

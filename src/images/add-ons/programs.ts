@@ -4,6 +4,10 @@ import { lazyProgram } from '../../linux/lib/index.ts';
 
 const loaders: Readonly<Record<string, () => Promise<Program>>> = {
   'add-on-placeholder': async () => (await import('./placeholder.ts')).addOnPlaceholder,
+  'calico-install': async () => (await import('./network-plugins/calico.ts')).calicoInstall,
+  'calico-node': async () => (await import('./network-plugins/calico.ts')).calicoNode,
+  flanneld: async () => (await import('./network-plugins/flanneld.ts')).flanneld,
+  'tigera-operator': async () => (await import('./network-plugins/tigera-operator.ts')).tigeraOperator,
   grafana: async () => (await import('./grafana/grafana.ts')).grafana,
   'k8s-sidecar': async () => (await import('./k8s-sidecar/sidecar.ts')).sidecar,
   'kube-webhook-certgen': async () => (await import('./certgen/certgen.ts')).certgen,

@@ -15,7 +15,7 @@ export {
 } from './viewed-objects.ts';
 export * from './with-changes.ts';
 export { usualPortOf } from './listening-port.ts';
-export { brokenComponents, isFixedOnNode, nodeRefOf, stopsApi } from './node-parts.ts';
+export { awaitsInit, brokenComponents, isFixedOnNode, nodeRefOf, stopsApi } from './node-parts.ts';
 export { nodeConfigReason } from './rules/node-config.ts';
 export { repairTitle } from './node-repairs.ts';
 export { outsideAddresses } from './outside-address.ts';

@@ -133,6 +133,7 @@ function summaryOf(
   { reasons, namespace, subject, isApiDown }: Findings,
   nameOf: (object: ObjectRef) => string,
 ): Message {
+  if (reasons[0]?.id === 'no-cluster') return message('Without a cluster, there is nothing else to check.');
   if (isApiDown)
     return message(
       'The API server is down, so nothing else was checked. To restore the nodes’ configuration: {0}',

@@ -26,8 +26,8 @@ export const insideStyles = `
 .diagram .part:is(.active, .is-api) > .icon:not(.cross) { stroke: var(--vscode-textLink-foreground); }
 .diagram .part.failed > .shape { fill: color-mix(in srgb, var(--red) calc(9% * var(--tint)), var(--page)); stroke: var(--red); }
 .diagram .part.stopped > .shape { fill: color-mix(in srgb, var(--red) calc(9% * var(--tint)), var(--page)); stroke: var(--red); stroke-dasharray: 4 3; }
-.diagram .part.silent > .shape { fill: var(--page); stroke-dasharray: 4 3; }
-.diagram .part.silent > text { fill: var(--muted); }
+.diagram :is(.part.silent, .part.absent, .node.absent) > .shape { fill: var(--page); stroke: var(--edge); stroke-dasharray: 4 3; }
+.diagram .part:is(.silent, .absent) > text { fill: var(--muted); }
 .diagram :is([role=button], .inside-pod):hover > .shape { stroke: var(--ink); }
 .diagram .is-about.is-about > .shape { stroke: var(--vscode-charts-purple); stroke-width: 3; }
 .diagram :is([aria-pressed=true], :focus-visible, .selected):is(.part, .node, .inside-pod) > .shape.shape { stroke: var(--ink); stroke-width: 2; }

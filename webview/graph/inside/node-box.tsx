@@ -30,6 +30,7 @@ export function NodeFrame({ node, layout: { name, frame, foot }, ...props }: Nod
     'node',
     isInTrouble(node) && 'troubled',
     node.isSilent && 'silent',
+    node.isOutside === true && 'absent',
     about?.kind === 'Node' && about.name === name && 'is-about',
   );
   return (

@@ -16,8 +16,8 @@ export interface PartWords {
   readonly title: string;
   /** What it does now: the same thing in ever shorter words. */
   readonly now: readonly string[];
-  /** stopped: it is known not to run. silent: nobody hears from its node. */
-  readonly state: 'well' | 'stopped' | 'silent';
+  /** stopped: it is known not to run. silent: nobody hears from its node. absent: kubeadm has not set it up. */
+  readonly state: 'well' | 'stopped' | 'silent' | 'absent';
 }
 
 type PartKind = ClusterPart | NodePart;
@@ -28,6 +28,7 @@ export const nodeOfPart = (part: PartId): string | undefined => part.split('/')[
 /** Describes a part as it is in the scene. node: the one that the part is on. */
 export function wordsOf(scene: InsideScene, part: PartId, node?: InsideNode): PartWords {
   const title = titleOf(scene, kindOfPart(part));
+  if (scene.cluster.absent.has(part)) return { title, now: [translate('not yet')], state: 'absent' };
   if (scene.cluster.stopped.has(part)) return { title, now: [translate('stopped')], state: 'stopped' };
   if (node?.isSilent === true) return { title, now: [translate('unreachable'), '?'], state: 'silent' };
   const note = scene.notes.get(part);
@@ -127,6 +128,7 @@ export function checkWords(check: ApiCheck, isRoomy: boolean): { readonly questi
 /** What is wrong with a node, or else how many pods it has. In ever shorter words. */
 export function nodeWords(node: InsideNode): readonly string[] {
   const { item, fault, isSilent, pods } = node;
+  if (node.isOutside) return [translate('not joined')];
   if (isSilent) return [translate('unreachable')];
   if (isInTrouble(node))
     return [fault === undefined ? translate('not ready') : faultWord(fault, item.name), translate('unhealthy')];

@@ -81,7 +81,7 @@ function detailsOf(scene: InsideScene, selection: Selection): Details {
       const node = all.find(({ item }) => item.name === selection.name);
       if (node === undefined) return { title: selection.name, text: translate('Deleted'), links: [] };
       const links = [
-        describe(translate('Describe'), nodeRef(selection.name)),
+        node.isOutside ? shellOn(selection.name) : describe(translate('Describe'), nodeRef(selection.name)),
         learn({ lesson: node.isSilent ? 'node-down' : 'cluster-tour', topic: 'Node' }),
       ];
       return {
@@ -108,6 +108,8 @@ function detailsOf(scene: InsideScene, selection: Selection): Details {
   }
 }
 
+const shellOn = (name: string): Link => [translate('Shell on {0}', name), { type: 'action', action: 'shell', ref: nodeRef(name) }];
+
 function partDetails(scene: InsideScene, part: PartId): Details {
   const [kind, node] = [kindOfPart(part), nodeOfPart(part)];
   const { title, state } = wordsOf(scene, part);
@@ -116,9 +118,10 @@ function partDetails(scene: InsideScene, part: PartId): Details {
   const logs = pods.map((pod, index) =>
     openLog(pods.length === 1 ? translate('Open log') : translate('Log {0}', index + 1), pod),
   );
+  const isOutside = scene.cluster.absent.has(`kubelet/${node}`);
   // These two run in no pod. What they have to say is in the events of their node.
   const events =
-    node !== undefined && kind !== 'proxy' ? [describe(translate('Events of {0}', node), nodeRef(node))] : [];
+    node !== undefined && kind !== 'proxy' && !isOutside ? [describe(translate('Events of {0}', node), nodeRef(node))] : [];
   const ref = scene.cluster.explained.get(part);
   const repairs: readonly Link[] = ref ? [[translate('Why?'), { type: 'askWhy', ref }]] : restartLinks(kind);
   return {

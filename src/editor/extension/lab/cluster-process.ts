@@ -12,6 +12,7 @@ export interface ClusterProcessOptions {
   readonly kubeconfigPath: string;
   readonly nodes: number;
   readonly unknownImages: 'error' | 'placeholder';
+  readonly emptyMachines?: boolean;
   readonly binPacking?: boolean;
   readonly strictInit?: boolean;
   /** If false, the host fetches nothing from the npm registry. */
@@ -83,6 +84,7 @@ export function startClusterProcess(options: ClusterProcessOptions): ClusterProc
     options.unknownImages,
     '--wait',
     ...(options.downloads === false ? ['--no-downloads'] : []),
+    ...(options.emptyMachines === true ? ['--empty-machines'] : []),
     ...(options.binPacking === true ? ['--bin-packing'] : []),
     ...(options.strictInit === true ? ['--strict-init'] : []),
     ...(options.salvage === true ? ['--salvage'] : []),

@@ -20,7 +20,9 @@ import { say } from '../ui/translate-health.ts';
 import { whySourcesOf } from '../why/why-sources.ts';
 import { backUp, restoreFile, restoreRevision, type RunDrydock } from './backup.ts';
 import { runDrydock } from './cluster-process.ts';
+import { emptyAfterAsking, openEmptyMachines } from './empty-machines.ts';
 import { askForTrust } from './folder-trust.ts';
+import { isMachinesLab } from './lab-ids.ts';
 import { resetAfterAsking } from './reset-lab.ts';
 import { findPlaces } from './window-lab.ts';
 
@@ -38,6 +40,7 @@ export function labCommands({
   withObject,
   reasons,
   practiceStore,
+  lessonPanel,
 }: Parts) {
   const drydock: RunDrydock = (args) =>
     withLab(({ kubeconfigPath }) =>
@@ -47,7 +50,8 @@ export function labCommands({
     'drydock.startCluster': ready,
     'drydock.stopCluster': () => cluster.stop(),
     'drydock.restartCluster': () => withProgress(t('Restarting the cluster'), cluster.restart),
-    'drydock.resetCluster': () => resetAfterAsking(cluster),
+    'drydock.resetCluster': () => (isMachinesLab(cluster.exerciseId) ? emptyAfterAsking : resetAfterAsking)(cluster),
+    'drydock.buildCluster': () => openEmptyMachines({ cluster, chosen, lessonPanel }),
     'drydock.killCluster': () => cluster.pid !== undefined && process.kill(cluster.pid, 'SIGKILL'),
     'drydock.backUp': ([file]) => backUp(drydock, asFile(file)),
     'drydock.restoreFile': ([file]) => restoreFile(drydock, asFile(file)),

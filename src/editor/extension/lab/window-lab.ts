@@ -9,6 +9,7 @@ import { removeTrialLeftovers } from '../project/trial-leftovers.ts';
 import { t } from '../ui/l10n.ts';
 import { type ClusterProcess, type DamagedLabError, NewerLabError, readFolderKubeconfig } from './cluster-process.ts';
 import { windowKubeconfig } from './folder-trust.ts';
+import { isMachinesLab } from './lab-ids.ts';
 import type { LabPlaces, OpenLab } from './open-lab.ts';
 import { openOrSalvageLab } from './salvage-lab.ts';
 
@@ -17,6 +18,7 @@ const readyMsMax = 20_000;
 /** Where this user's lab is. */
 export interface WindowPlaces extends LabPlaces {
   readonly cliPath: string;
+  readonly emptyMachines?: boolean;
   /** What holds for this lab whatever the settings say. */
   readonly fixed?: { readonly nodes: number; readonly binPacking: boolean };
   /**
@@ -35,9 +37,11 @@ export function findPlaces(
   const { dataDir: configured } = readSettings();
   const ownDir =
     configured === '' ? path.join(context.globalStorageUri.fsPath, 'lab') : path.join(configured, 'drydock-lab');
+  const emptyMachines = isMachinesLab(exerciseId);
   const dataDir =
-    exerciseId === undefined ? ownDir : path.join(context.globalStorageUri.fsPath, 'exercises', exerciseId, 'lab');
+    exerciseId === undefined ? ownDir : path.join(context.globalStorageUri.fsPath, emptyMachines ? '' : 'exercises', exerciseId, 'lab');
   return {
+    emptyMachines,
     ...(exerciseId !== undefined && { fixed: { nodes: 3, binPacking: false } }),
     cliPath: path.join(context.extensionPath, 'dist', 'cli.js'),
     dataDir,

@@ -6,10 +6,11 @@ import { lockHolder } from '../../../platform/real/index.ts';
 import type { LabSession } from '../connection/session.ts';
 import { readSettings } from '../settings.ts';
 import { type Cluster, type ClusterChange, createCluster } from './cluster-lifecycle.ts';
+import { freeMachinesId, isMachinesLab } from './lab-ids.ts';
 import { findPlaces } from './window-lab.ts';
 
 /**
- * The lab that a window works with: the user's own, or the throw-away lab of the exercise in its panel. The own one
+ * The lab that a window works with: the user's own, empty machines, or the throw-away lab of an exercise. The own one
  * runs on meanwhile. A throw-away lab runs only while it is in use, and keeps its data until its exercise is deleted.
  */
 export interface WindowLabs extends Cluster {
@@ -22,7 +23,9 @@ export interface WindowLabs extends Cluster {
   isInUse(exerciseId: string): Promise<boolean>;
 }
 
-/** Begins with the user's own lab, and starts nothing. */
+const machinesKey = 'drydock.usesEmptyMachines';
+
+/** Begins with the user's own lab, or with the empty machines if the window was closed on them. Starts nothing. */
 export function createWindowLabs(context: vscode.ExtensionContext, log: vscode.LogOutputChannel): WindowLabs {
   const changes = new Emitter<ClusterChange>();
   /** A throw-away lab starts only when the one before it has ended, and its folder is ready. */
@@ -31,6 +34,7 @@ export function createWindowLabs(context: vscode.ExtensionContext, log: vscode.L
   const announce = (change: ClusterChange): void => {
     state = change.state;
     void vscode.commands.executeCommand('setContext', 'drydock.clusterState', change.state);
+    void vscode.commands.executeCommand('setContext', 'drydock.emptyMachines', isMachinesLab(exerciseId));
     changes.fire(change);
   };
   const create = (id?: string): Cluster => {
@@ -39,8 +43,8 @@ export function createWindowLabs(context: vscode.ExtensionContext, log: vscode.L
     return lab;
   };
   const own = create();
-  let current = own;
-  let exerciseId: string | undefined;
+  let exerciseId = context.workspaceState.get(machinesKey) === true ? freeMachinesId : undefined;
+  let current = exerciseId === undefined ? own : create(exerciseId);
   let state = own.state;
   let isOver = false;
   const isRunning = async (id: string): Promise<boolean> =>
@@ -72,6 +76,7 @@ export function createWindowLabs(context: vscode.ExtensionContext, log: vscode.L
       if (id === exerciseId || isOver) return;
       const left = current;
       exerciseId = id;
+      void context.workspaceState.update(machinesKey, id === freeMachinesId || undefined);
       current = id === undefined ? own : create(id);
       if (left !== own) mutex(() => left.shutDown().finally(left.dispose)).catch(logError);
       if (id !== undefined && isFresh) mutex(() => wipe(id)).catch(logError);

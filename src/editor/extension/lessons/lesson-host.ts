@@ -22,6 +22,7 @@ import { type LessonHostMessage, type LessonPanelMessage, parseLessonPanelMessag
 import { needsOwnLab } from '../../practice/index.ts';
 import { mayRestoreNodesOf } from '../break/restore-nodes.ts';
 import type { LabSession } from '../connection/session.ts';
+import { labIdOf } from '../lab/lab-ids.ts';
 import { asExercise } from '../practice/exercise-view.ts';
 import { readSettings } from '../settings.ts';
 import { trustQuestionNotice } from '../terminal/trust-question.ts';
@@ -123,7 +124,7 @@ export class LessonHost {
   private chooseLab(): void {
     const { cluster, library } = this.tools;
     const { id } = this.lesson;
-    cluster.use(needsOwnLab(this.lesson) ? id : undefined, library.progressOf(id).sceneId === undefined);
+    cluster.use(labIdOf(this.lesson), library.progressOf(id).sceneId === undefined);
   }
 
   async reset(): Promise<void> {
@@ -131,7 +132,7 @@ export class LessonHost {
       const { lesson, session } = this; // the learner may open another lesson meanwhile
       if (needsOwnLab(lesson)) {
         this.running.dispose();
-        this.tools.library.saveProgress(lesson.id, noProgress);
+        this.tools.library.saveProgress(lesson.id, { ...noProgress, note: this.tools.library.progressOf(lesson.id).note });
         await Promise.all([this.tools.cluster.reset(), this.tools.library.folderOf(lesson, true)]);
         return;
       }
@@ -201,7 +202,7 @@ export class LessonHost {
     this.unappliedFiles = undefined;
     const { lesson } = this;
     const { cluster, library } = this.tools;
-    const isItsLab = cluster.exerciseId === (needsOwnLab(lesson) ? lesson.id : undefined);
+    const isItsLab = cluster.exerciseId === labIdOf(lesson);
     if (isItsLab && cluster.session !== undefined && !this.page.disposables.isDisposed) {
       let saved = library.progressOf(lesson.id);
       const isBehind = () => workOf(library.progressOf(lesson.id)) !== workOf(saved);

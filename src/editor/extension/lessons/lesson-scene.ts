@@ -82,6 +82,7 @@ export function createLessonScene(
       mutex(async () => {
         const mark = lesson.nodes && (await readNodeMark(session));
         if (mark?.lessonId === lesson.id) return mark.sceneId;
+        if (lesson.emptyMachines) return setUpMachines(session, lesson);
         const room = await findWholeClusterNamespace(session);
         const { labels = {}, uid = '' } = room?.metadata ?? {};
         const owner = labels[wholeClusterLabel];
@@ -116,7 +117,7 @@ export function createLessonScene(
     clear: () =>
       mutex(async () => {
         await second?.remove();
-        await clearScene(session, lesson);
+        if (!lesson.emptyMachines) await clearScene(session, lesson);
       }),
     informerOf(kind) {
       const cluster = kind.inSecondCluster === true ? second?.session : session;
@@ -129,6 +130,13 @@ export function createLessonScene(
     },
     dispose: () => mutex(async () => second?.stop()),
   };
+}
+
+/** Without a cluster there is no namespace, so the scene gets its id from the first machine. */
+async function setUpMachines(session: ClusterSession, { id, nodes }: Lesson): Promise<string> {
+  const { metadata } = await session.client.resource(resourceRefs.NodeConfig).get({ name: 'node-1' });
+  await setUpNodes(session, nodes?.setUp ?? [], { lessonId: id, sceneId: metadata.uid });
+  return metadata.uid;
 }
 
 /** If a lesson has left the API server down, this rejects with its id, so that the panel offers to clean it up. */

@@ -4,6 +4,7 @@ import { type Disposable, Emitter } from '../../../base/index.ts';
 import { platform } from '../../../platform/real/systems/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import type { Cluster, ClusterChange } from '../lab/cluster-lifecycle.ts';
+import { isMachinesLab } from '../lab/lab-ids.ts';
 import type { WindowLabs } from '../lab/window-labs.ts';
 import { readProxyVariables } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
@@ -18,6 +19,8 @@ export interface ChosenCluster extends Pick<Cluster, 'state' | 'onDidChange'>, D
   readonly other: Pick<Connection, 'choice' | 'message'> | undefined;
   /** True for the lab of an exercise. */
   readonly isThrowAway: boolean;
+  /** True while it is a lab whose cluster the user builds with kubeadm. */
+  readonly hasEmptyMachines: boolean;
   readonly session: ClusterSession | undefined;
   /** Starts the lab if it is the chosen one. Tries another cluster again if it is not connected. */
   start(): Promise<ClusterSession>;
@@ -96,7 +99,10 @@ export function createChosenCluster(
       return other;
     },
     get isThrowAway() {
-      return other === undefined && lab.exerciseId !== undefined;
+      return other === undefined && lab.exerciseId !== undefined && !isMachinesLab(lab.exerciseId);
+    },
+    get hasEmptyMachines() {
+      return other === undefined && isMachinesLab(lab.exerciseId);
     },
     get state() {
       return (other ?? lab).state;

@@ -39,16 +39,17 @@ export async function showQuickMenu(
   else await vscode.commands.executeCommand(picked.command);
 }
 
-function commandItems({ other, session, state }: ChosenCluster) {
+function commandItems({ other, session, state, hasEmptyMachines }: ChosenCluster) {
   const item = (icon: string, label: string, command: CommandId) => ({ label: `$(${icon}) ${label}`, command });
   const choose = item('cloud', t('Choose Cluster'), 'drydock.chooseCluster');
   const graph = item('type-hierarchy', t('Open Graph'), 'drydock.openGraph');
   const forwards = item('debug-disconnect', t('Show Port-forwards'), 'drydock.stopPortForward');
   const log = item('output', t('Show Log'), 'drydock.showLog');
+  const back = item('server', t('Back to the Lab'), 'drydock.chooseLab');
   if (other !== undefined)
     return [
       ...(session === undefined ? [item('refresh', t('Try Again'), 'drydock.reconnect')] : []),
-      item('server', t('Back to the Lab'), 'drydock.chooseLab'),
+      back,
       choose,
       item('symbol-namespace', t('Choose Namespace'), 'drydock.chooseNamespace'),
       graph,
@@ -59,8 +60,11 @@ function commandItems({ other, session, state }: ChosenCluster) {
     item('map', t('Course Map'), 'drydock.openCourse'),
     item('mortar-board', t('Open Lesson'), 'drydock.openLesson'),
   ];
-  if (state === 'stopped') return [item('play', t('Start Cluster'), 'drydock.startCluster'), ...course, choose, log];
+  const ofMachines = hasEmptyMachines ? [back, item('trash', t('Start Over with Empty Machines'), 'drydock.resetCluster')] : [];
+  const ofLab = hasEmptyMachines ? [] : [item('trash', t('Reset Cluster'), 'drydock.resetCluster'), item('tools', t('Build a Cluster with kubeadm'), 'drydock.buildCluster')];
+  if (state === 'stopped') return [...ofMachines, item('play', t('Start Cluster'), 'drydock.startCluster'), ...course, choose, log];
   return [
+    ...ofMachines,
     graph,
     item('graph-line', t('Open Dashboard'), 'drydock.openDashboard'),
     item('terminal', t('Open Drydock Terminal'), 'drydock.openTerminal'),
@@ -70,7 +74,7 @@ function commandItems({ other, session, state }: ChosenCluster) {
     choose,
     item('debug-restart', t('Restart Cluster'), 'drydock.restartCluster'),
     item('debug-stop', t('Stop Cluster'), 'drydock.stopCluster'),
-    item('trash', t('Reset Cluster'), 'drydock.resetCluster'),
+    ...ofLab,
     log,
   ];
 }

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { isSystemNamespace, resourceRefs } from '../../../kubernetes/api/index.ts';
 import type { Disposable } from '../../../base/index.ts';
+import { awaitsInit } from '../../../kubernetes/health/index.ts';
 import { followResources } from '../connection/follow-session.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import { onSettingChange } from '../settings.ts';
@@ -12,6 +13,12 @@ import type { Reasons } from '../why/reasons.ts';
 /** How many reasons the tooltip shows. */
 const reasonsMax = 5;
 
+/** What the window calls a lab that is not the user's own. */
+export function labNameOf({ isThrowAway, hasEmptyMachines }: ChosenCluster): string | undefined {
+  if (hasEmptyMachines) return t('kubeadm lab');
+  return isThrowAway ? t('Throw-away lab') : undefined;
+}
+
 /**
  * Shows in the status bar how many nodes, user's pods and problems there are, or that the cluster is not running.
  * A clock that was sped up shows its speed. Another cluster has its name there, in the colour of a warning.
@@ -22,7 +29,8 @@ export function createStatusBar(cluster: ChosenCluster, reasons: Reasons, item: 
   const show = () => {
     const { session, state, other } = cluster;
     const outage = reasons.problems.find(({ id }) => id === 'no-quorum');
-    const isApiDown = outageNodeOf(session) !== undefined;
+    const isUnbuilt = cluster.hasEmptyMachines && session?.objects.informer(resourceRefs.NodeConfig).lister.list(awaitsInit).length === 1;
+    const isApiDown = !isUnbuilt && outageNodeOf(session) !== undefined;
     item.backgroundColor =
       other !== undefined || state === 'lost' || outage !== undefined || isApiDown
         ? new vscode.ThemeColor('statusBarItem.warningBackground')
@@ -52,8 +60,8 @@ export function createStatusBar(cluster: ChosenCluster, reasons: Reasons, item: 
       podCount === 1 ? t('1 pod') : t('{0} pods', podCount),
     ];
     const facts = [
-      ...(cluster.isThrowAway ? [t('Throw-away lab')] : []),
-      ...(isApiDown ? [t('Drydock')] : counts),
+      ...[labNameOf(cluster) ?? []].flat(),
+      ...(isUnbuilt ? [t('no cluster yet')] : isApiDown ? [t('Drydock')] : counts),
       ...(speed === 1 ? [] : [t('time ×{0}', speed)]),
     ];
     const label = t('Drydock cluster: {0}', facts.join(', '));

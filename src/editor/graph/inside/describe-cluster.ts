@@ -10,6 +10,8 @@ export interface InsideNode {
   readonly pods: readonly InsidePod[];
   /** Nobody hears from it: it is lost, or the user has stopped it. */
   readonly isSilent: boolean;
+  /** It is only a machine: it has not joined the cluster. */
+  readonly isOutside?: boolean;
   /** Its wire to the control plane is cut. */
   readonly isCut: boolean;
   /** Something else that the user has broken on it. */
@@ -25,6 +27,8 @@ export interface InsideCluster {
   /** The user's pods that have no node. */
   readonly waiting: readonly InsidePod[];
   readonly stopped: ReadonlySet<PartId>;
+  /** The parts that kubeadm has not set up yet. */
+  readonly absent: ReadonlySet<PartId>;
   /** The stopped parts that a reason explains, with their nodes. */
   readonly explained: ReadonlyMap<PartId, ObjectRef>;
   /** The pods that components run in. A part has several if there are several control planes. */
@@ -50,7 +54,7 @@ export interface InsideOptions {
   /** The node that the user has asked for. */
   readonly pinnedNode: string | undefined;
   /** The reasons of now. Those of nodes name the parts that are down. */
-  readonly reasons?: readonly { readonly object: ObjectRef; readonly down?: readonly string[] }[];
+  readonly reasons?: readonly { readonly id?: string; readonly object: ObjectRef; readonly down?: readonly string[] }[];
   /** The ids of apps that are left out. */
   readonly hiddenApps?: ReadonlySet<string>;
 }
@@ -69,7 +73,8 @@ export function describeCluster(census: Census, options: InsideOptions): InsideC
   const chosen = new Set([...(frame?.replay.pods ?? []), ...(about?.kind === 'Pod' ? [about] : [])].map(podKeyOf));
   const { own, system } = podsByNode(census, { frame: options.showsLivePods ? undefined : frame, chosen, hiddenApps });
   const faults = hidesFaults ? [] : census.faults;
-  const all = census.nodes.map((item) => describeNode(item, own.get(item.name) ?? [], faults));
+  const joined = census.nodes.map((item) => describeNode(item, own.get(item.name) ?? [], faults));
+  const { all, absent } = withOutsiders(joined, hidesFaults ? [] : options.reasons);
   const stopped = new Set(
     faults.flatMap(({ type, component = '', node }) => (type === 'ComponentStopped' && partOf(component, node)) || []),
   );
@@ -86,6 +91,7 @@ export function describeCluster(census: Census, options: InsideOptions): InsideC
     nodes: all.filter((node) => shown.has(node)).map((node) => ({ ...node, pods: byAge(node.pods) })),
     folded: all.filter((node) => !shown.has(node)),
     waiting: byAge(own.get('') ?? []),
+    absent,
     stopped,
     explained,
     componentPods: podsByPart(system),
@@ -93,6 +99,22 @@ export function describeCluster(census: Census, options: InsideOptions): InsideC
     ...countWorkloads(apps),
     serviceCount: apps.flatMap(({ services }) => services).filter(isUsersService).length,
   };
+}
+
+/** Adds the machines that have no Node. Without a cluster, the Nodes that the window still knows are out of date. */
+function withOutsiders(joined: readonly InsideNode[], reasons: InsideOptions['reasons'] = []): { readonly all: readonly InsideNode[]; readonly absent: ReadonlySet<PartId> } {
+  const hasCluster = !reasons.some(({ id }) => id === 'no-cluster');
+  const names = reasons
+    .flatMap(({ id, object }) => (id === 'no-cluster' || id === 'kubelet-not-joined' ? object.name : []))
+    .filter((name) => !hasCluster || !joined.some(({ item }) => item.name === name));
+  if (names.length === 0) return { all: joined, absent: new Set() };
+  const blank = { apiVersion: 'v1', kind: 'Node', createdAt: '', state: 'ready', isCordoned: false, cpuMilli: 0, memoryBytes: 0 } as const;
+  const all = [
+    ...joined.filter(({ item }) => !names.includes(item.name)),
+    ...names.map((name) => ({ ...describeNode({ ...blank, name, uid: name }, [], []), isOutside: true })),
+  ].sort((a, b) => a.item.name.localeCompare(b.item.name, 'en', { numeric: true }));
+  const ofMachines = names.flatMap((name): PartId[] => [`kubelet/${name}`, `proxy/${name}`]);
+  return { all, absent: new Set([...ofMachines, ...(hasCluster ? [] : partsByComponent.values())]) };
 }
 
 const isUsersService = ({ namespace = '', name }: ServiceItem): boolean =>

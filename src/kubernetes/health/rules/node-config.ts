@@ -1,6 +1,6 @@
 import type { NodeConfig, StaticPodStatus } from '../../api/index.ts';
 import { message } from '../message.ts';
-import { brokenComponents, hasBrokenKubelet, isSwitchedOff, nodeRefOf, nodeShellFix } from '../node-parts.ts';
+import { awaitsInit, brokenComponents, hasBrokenKubelet, isSwitchedOff, nodeRefOf, nodeShellFix } from '../node-parts.ts';
 import { nodeRepairs } from '../node-repairs.ts';
 import { inLog, nodeSays, quote } from '../proofs.ts';
 import type { Diagnosis, Fix, Reason } from '../reason.ts';
@@ -35,6 +35,7 @@ export function nodeConfigReason(config: NodeConfig, view?: HealthView): Reason 
   const components = brokenComponents(config);
   const names = components.flatMap(({ component }) => component ?? []);
   if (isSwitchedOff(config) && names.length > 0) return switchedOffReason(config, names, view);
+  if (awaitsInit(config)) return noClusterReason(config, names);
   // A mirror pod has a reason of its own.
   const isUntold = ({ state, namespace, name }: StaticPodStatus): boolean =>
     state === 'Invalid' || (state === 'Failed' && view?.get('Pod', namespace, name) === undefined);
@@ -56,6 +57,21 @@ export function nodeConfigReason(config: NodeConfig, view?: HealthView): Reason 
       nodeShellFix(config),
       ...(down.length > 0 && changedFiles.length > 0 ? [restoreFix] : []),
     ],
+  };
+}
+
+function noClusterReason(config: NodeConfig, down: readonly string[]): Reason {
+  return {
+    id: 'no-cluster',
+    lesson: 'build-cluster/init',
+    health: 'none',
+    advice: 'observation',
+    object: nodeRefOf(config),
+    sentence: message('These machines have no cluster yet.'),
+    short: message('no cluster yet'),
+    next: message('Type “{0}”, and then: {1}', `ssh ${config.metadata.name}`, 'kubeadm init --pod-network-cidr=10.244.0.0/16'),
+    down,
+    fixes: [nodeShellFix(config)],
   };
 }
 

@@ -34,6 +34,16 @@ export const nodeRule: Rule<'Node'> = stateRule('Node', (node, view) => {
       short: message('unreachable'),
       fixes: [...nodeRepairs(object.name, ['NodeStopped', 'NetworkCut', 'ComponentStopped'], view), ...about.fixes],
     };
+  if (ready.message?.includes('NetworkPluginNotReady'))
+    return {
+      ...about,
+      id: 'node-no-network',
+      lesson: 'build-cluster/plugin',
+      health: 'warning',
+      sentence: message('{0} is not ready, because it has no network plugin yet.', object.name),
+      more: message('Apply the manifest of Flannel or Calico. If you have done that, look at its pod on this node.'),
+      short: message('no network plugin'),
+    };
   if (!isOlderThan(node, startMs, view)) return undefined;
   return {
     ...about,

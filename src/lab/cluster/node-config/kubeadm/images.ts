@@ -24,7 +24,7 @@ export async function pullImage({ node }: KubeadmHost, process: Process, image: 
 export function imageCommands(host: KubeadmHost): Readonly<Record<string, Command>> {
   return {
     list: defineSubcommand({
-      summary: "List the images. They are the lab's own; the originals are at registry.k8s.io",
+      summary: "List the images, which are all built into the lab",
       flags: { ...globalFlags, ...imageFlags },
       async run(process, flags) {
         await readInitSettings(process, flags);

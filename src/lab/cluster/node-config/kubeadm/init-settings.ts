@@ -1,6 +1,6 @@
 // Kubernetes: cmd/kubeadm/app/util/config, and apis/kubeadm/validation.
 import { messageOf } from '../../../../base/index.ts';
-import { parseIpv4, readYaml, toYaml } from '../../../../formats/index.ts';
+import { parseIpv4, readYamlStream, toYaml } from '../../../../formats/index.ts';
 import { isJsonObject } from '../../../../kubernetes/api/index.ts';
 import type { Process } from '../../../../linux/kernel/index.ts';
 import { addressRange, isLoopback } from '../../../../linux/kernel/net/index.ts';
@@ -111,8 +111,8 @@ type Field = readonly [path: string, value: string];
 /** Each path begins with its document's kind. */
 function readFields(process: Process, file: string): readonly Field[] {
   try {
-    const texts = readAsGo(process.system.files, process.path(file)).split(/^---.*$/m);
-    const documents = texts.map((text): unknown => readYaml(text)).filter((document) => document !== null);
+    const text = readAsGo(process.system.files, process.path(file));
+    const documents: unknown[] = [...readYamlStream(text)].filter((document) => document !== null);
     if (documents.length === 0) throw new Error('no InitConfiguration or ClusterConfiguration kind was found in the YAML file');
     return documents.flatMap((document) => {
       if (!isJsonObject(document) || !document['apiVersion'] || typeof document['kind'] !== 'string')
