@@ -4,8 +4,8 @@ chapters:
     lessons: [why-containers, many-containers, desired-state, cluster-tour]
   - title: { en: Kubernetes concepts, ko: 쿠버네티스 개념 }
     lessons:
-      [api-rest, access, admission, etcd-keys, etcd-backup, real-clusters, static-pods, join-node, web-service, gitops,
-        monitoring, helm, kustomize, operators]
+      [api-rest, access, admission, etcd-keys, etcd-backup, real-clusters, static-pods, join-node, build-cluster,
+        web-service, gitops, monitoring, helm, kustomize, operators]
   - title: { en: The wide view, ko: 넓게 바라보기 }
     lessons: [raft, quorum, scheduler, requests, probes, node-down, kube-proxy, autoscaling, release-strategies]
   - title: { en: A tour of the resources, ko: 리소스 한 바퀴 }
@@ -104,7 +104,7 @@ path:
   - title: { en: Towards production, ko: 운영 환경으로 }
     lessons: [real-clusters, release-strategies, helm, kustomize, web-service, operators, gitops, monitoring, gateway-api]
   - title: { en: Running the cluster itself, ko: 클러스터 직접 운영하기 }
-    lessons: [static-pods, join-node]
+    lessons: [static-pods, join-node, build-cluster]
 # What a beginner needs, in the order of the path.
 core: [why-containers, docker-build, docker-push, many-containers, first-app, heal-and-scale, desired-state, expose,
   quiet-shop, cluster-tour, manifest, pods, labels, rollout, configuration, namespaces, debugging, service-types,

@@ -28,6 +28,7 @@ export function Wires({ scene, layout }: WiresProps): JSX.Element {
     <g>
       {layout.wires.map((wire) => {
         const { part, x, fromY, toY } = wire;
+        if (scene.cluster.absent.has(part) || scene.cluster.absent.has(`kubelet/${nodeOfPart(part)}`)) return null;
         const way = Math.sign(toY - fromY);
         const number = numbers.get(part);
         const isDead = isWireDead(scene, wire);

@@ -1,0 +1,148 @@
+id: build-cluster
+minutes: 30
+added: 2
+needsSuccess: true
+emptyMachines: true
+nodes:
+  # The learner prepares node-1 with help, and node-3 alone.
+  setUp:
+    - ssh: node-2
+      run: >-
+        containerd config default | sed /SystemdCgroup/s/false/true/ > /etc/containerd/config.toml &&
+        systemctl restart containerd && echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf && sysctl --system &&
+        swapoff -a && sed -i /swap/d /etc/fstab
+# Each step logs in and out, so none depends on a terminal that may have been closed.
+steps:
+  - id: guess
+    type: predict
+    view: inside
+    options: [ready, not-ready, none]
+    right: not-ready
+  - id: three-tools
+    type: read
+  - id: preflight
+    type: observe
+    hasNoRiddle: true
+    commands:
+      - drydock ssh node-1
+      - kubeadm init
+      - exit
+    options: [runtime, swap, ports]
+    right: runtime
+  - id: runtime
+    type: do
+    commands:
+      - drydock ssh node-1
+      - containerd config default > /etc/containerd/config.toml
+      - { run: sed -i /SystemdCgroup/s/false/true/ /etc/containerd/config.toml, hasButton: true }
+      - systemctl restart containerd
+      - exit
+    checks:
+      - { id: cgroup, ssh: node-1, exec: "grep -E 'SystemdCgroup *= *true' /etc/containerd/config.toml" }
+      - { id: answers, ssh: node-1, exec: crictl ps }
+  - id: forwarding
+    type: do
+    commands:
+      - drydock ssh node-1
+      - echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf
+      - sysctl --system
+      - exit
+    checks:
+      - id: saved
+        ssh: node-1
+        exec: &forwards cat /etc/sysctl.conf /etc/sysctl.d/*.conf | grep -E '^ *net.ipv4.ip_forward *= *1'
+      - { id: active, ssh: node-1, exec: grep 1 /proc/sys/net/ipv4/ip_forward }
+  - id: swap
+    type: do
+    commands:
+      - drydock ssh node-1
+      - swapoff -a
+      - sed -i /swap/d /etc/fstab
+      - free -h
+      - exit
+    checks:
+      - { id: unused, ssh: node-1, exec: "! grep ^/ /proc/swaps" }
+      - { id: saved, ssh: node-1, exec: &noSwap "! grep '^[^#]*swap' /etc/fstab" }
+  - id: init
+    type: do
+    commands:
+      - drydock ssh node-1
+      - kubeadm init --pod-network-cidr=10.244.0.0/16
+      - exit
+    checks:
+      - id: range
+        ssh: node-1
+        exec: grep cluster-cidr=10.244.0.0/16 /etc/kubernetes/manifests/kube-controller-manager.yaml
+      - { id: done, after: range, object: configmaps/cluster-info, namespace: kube-public }
+    mistakes:
+      - id: other
+        ssh: node-1
+        exec: >-
+          cd /etc/kubernetes/manifests && test -f kube-controller-manager.yaml &&
+          ! grep cluster-cidr=10.244.0.0/16 kube-controller-manager.yaml
+    covers: [control-plane-start]
+  - id: what-init-did
+    type: read
+  - id: kubeconfig
+    type: do
+    guess: guess
+    commands:
+      - drydock ssh node-1
+      - { run: kubectl version, isInput: true, hasButton: true }
+      - mkdir -p ~/.kube
+      - cp /etc/kubernetes/admin.conf ~/.kube/config
+      - { run: kubectl get nodes, isInput: true, hasButton: true }
+      - exit
+    checks:
+      - { id: copied, ssh: node-1, exec: cmp /etc/kubernetes/admin.conf /root/.kube/config }
+  - id: pending
+    type: observe
+    hasNoRiddle: true
+    commands:
+      - { run: kubectl get pods -n kube-system, hasButton: true }
+    options: [dns, proxy, etcd]
+    right: dns
+  - id: plugin
+    type: read
+  - id: flannel
+    type: do
+    files: [files/flannel.yaml]
+    commands:
+      - { run: kubectl apply -f files/flannel.yaml, hasButton: true }
+      - { run: kubectl get nodes, hasButton: true }
+    checks:
+      - { id: ready, condition: Ready, of: nodes/node-1 }
+      - { id: dns, pods: k8s-app=kube-dns, namespace: kube-system, ready: 2 }
+  - id: join
+    type: do
+    view: inside
+    commands:
+      - drydock ssh node-2
+      - { run: ssh node-1 kubeadm token create --print-join-command > join.sh, hasButton: true }
+      - cat join.sh
+      - sh join.sh
+      - exit
+    checks:
+      - { id: ready, condition: Ready, of: nodes/node-2 }
+  - id: own
+    type: do
+    checks:
+      - { id: forwards, ssh: node-3, exec: *forwards }
+      - { id: swap, ssh: node-3, exec: *noSwap }
+      - { id: ready, condition: Ready, of: nodes/node-3 }
+    mistakes:
+      - { id: failed, object: nodeconfigs.lab.drydock.dev/node-3, equals: { status.kubelet.state: Failed } }
+  - id: first-pods
+    type: do
+    hasNoRiddle: true
+    commands:
+      - { run: kubectl create deployment web --image=nginx --replicas=4, hasButton: true }
+    options: [all, workers, first]
+    right: workers
+    checks:
+      - { id: running, pods: app=web, ready: 4 }
+  - id: recap
+    type: recap
+    questions:
+      - { id: refused, options: [config, port, plugin], right: config }
+      - { id: scenario, options: [swap, token, init], right: swap }
