@@ -46,7 +46,9 @@ export async function withLab(options: LabOptions, play: (lab: Lab) => Promise<v
   if (options.time === 'real')
     return withProgress(() => runLab((...places) => startProcess(options, ...places), options, play));
   const { startClusterInProcess } = await import('./cluster-in-process.ts'); // it loads most of src
-  return inVirtualTime(() => runLab((...places) => startClusterInProcess(options.program, ...places, options.emptyMachines), options, play));
+  return inVirtualTime(() =>
+    runLab((...places) => startClusterInProcess(options.program, ...places, options.emptyMachines), options, play),
+  );
 }
 
 async function runLab(startIn: StartCluster, options: LabOptions, play: (lab: Lab) => Promise<void>): Promise<void> {

@@ -11,6 +11,7 @@ import { root } from '../../scripts/root.ts';
 import { DisposableStore, messageOf } from '../../src/base/index.ts';
 import { connectSession, type LabSession } from '../../src/editor/extension/connection/session.ts';
 import { secondKubeconfigIn } from '../../src/editor/extension/lessons/lesson-files.ts';
+import { readNodeMark } from '../../src/editor/extension/lessons/lesson-nodes.ts';
 import { createLessonReach } from '../../src/editor/extension/lessons/lesson-reach.ts';
 import { createLessonScene } from '../../src/editor/extension/lessons/lesson-scene.ts';
 import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
@@ -81,7 +82,13 @@ async function takeLesson(page: Page, lab: string, home: string, lesson: Lesson)
   const store = new DisposableStore();
   const folder = lesson.milestone ? path.join(home, 'drydock-guestbook') : path.join(lab, '..', 'lessons', lesson.id);
   const panel = await openWay(page, lesson, 'ko');
-  const cluster = store.add(await connectSession(path.join(lab, 'kubeconfig'), waitMsMax, () => undefined));
+  const kubeconfig = path.join(lab, lesson.emptyMachines ? `../machines/${lesson.id}/lab` : '', 'kubeconfig');
+  await until(
+    () => 'the window starts no lab',
+    () => existsSync(kubeconfig),
+    inquiryMs,
+  );
+  const cluster = store.add(await connectSession(kubeconfig, waitMsMax, () => undefined));
   await waitForScene(cluster, lesson, folder);
   // The learner reads values and checks in a session of its own, which the page has to agree with.
   const places = { cliPath: path.join(root, 'dist', 'cli.js'), folder, onLog: () => undefined };
@@ -118,7 +125,7 @@ async function takeLesson(page: Page, lab: string, home: string, lesson: Lesson)
     }
     store.dispose();
     await panel.locator('.note').scrollIntoViewIfNeeded();
-    await cleanUp(panel);
+    await (lesson.emptyMachines ? runCommand(page, 'Drydock: Back to the Lab') : cleanUp(panel));
     await terminalOf(page).shows(/\bwork \$$/); // the terminal stays, and leaves the lesson
   } catch (error) {
     throw new Error(`step ${own.state.step.id}: ${messageOf(error)}\n${terminal.transcript.slice(-300)}`);
@@ -128,9 +135,10 @@ async function takeLesson(page: Page, lab: string, home: string, lesson: Lesson)
 }
 
 /** Waits until the window has set the lesson's scene. */
-function waitForScene({ client }: LabSession, lesson: Lesson, folder: string): Promise<void> {
+function waitForScene(session: LabSession, lesson: Lesson, folder: string): Promise<void> {
   const isSet = async () => {
-    const found = await unlessGone(client.resource(resourceRefs.Namespace).get({ name: lesson.namespace }));
+    if (lesson.emptyMachines) return (await readNodeMark(session)) !== undefined;
+    const found = await unlessGone(session.client.resource(resourceRefs.Namespace).get({ name: lesson.namespace }));
     const isComplete = found !== undefined && found.metadata.labels?.['lab.drydock.dev/unfinished-scene'] === undefined;
     return isComplete && (lesson.secondCluster === undefined || existsSync(secondKubeconfigIn(folder)));
   };

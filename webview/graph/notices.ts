@@ -53,7 +53,11 @@ export function showApiOutage(root: HTMLElement, { outageNode: ref, reasons }: G
   if (ref === undefined) return;
   root.classList.toggle('expected', unbuilt !== undefined);
   root.replaceChildren(
-    element('span', {}, unbuilt?.sentence ?? translate('The API server is down, so objects are missing here or out of date.')),
+    element(
+      'span',
+      {},
+      unbuilt?.sentence ?? translate('The API server is down, so objects are missing here or out of date.'),
+    ),
     ...(isExplained ? [button('action primary', translate('Why?'), () => post({ type: 'askWhy', ref }))] : []),
     button('action secondary', translate('Shell on {0}', ref.name), () =>
       post({ type: 'action', action: 'shell', ref }),

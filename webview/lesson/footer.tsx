@@ -80,7 +80,7 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
       )}
       <span class="space" />
       <HintButton step={step} isOffered={offersHint} />
-      {isFinished && <CleanUp isCleanedUp={isCleanedUp} />}
+      {isFinished && !lesson.hasOwnLab && <CleanUp isCleanedUp={isCleanedUp} />}
       {isFinished && !nextLesson && !isSummaryNext ? (
         <PostButton name="next" look="button primary" message={{ type: 'openRecord' }}>
           {translate('What I have done')}

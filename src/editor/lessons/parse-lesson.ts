@@ -119,13 +119,15 @@ function controlPlanesOf(structure: Place): number {
 
 function parseEmptyMachines(structure: Place): Pick<Lesson, 'emptyMachines' | 'nodes'> {
   for (const field of ['namespace', 'resources', 'nodeLabels', 'secondCluster', 'milestone'])
-    if (structure.has(field)) structure.at(field).fail(`${field} needs a cluster, and emptyMachines begins without one`);
+    if (structure.has(field))
+      structure.at(field).fail(`${field} needs a cluster, and emptyMachines begins without one`);
   return { emptyMachines: true, nodes: structure.has('nodes') ? parseNodes(structure) : { setUp: [], cleanUp: [] } };
 }
 
 function parseNodes(structure: Place): Lesson['nodes'] {
   const place = structure.at('nodes');
-  if (!structure.at('usesWholeCluster').flag() && !structure.at('emptyMachines').flag()) place.fail('nodes needs usesWholeCluster');
+  if (!structure.at('usesWholeCluster').flag() && !structure.at('emptyMachines').flag())
+    place.fail('nodes needs usesWholeCluster');
   place.onlyHas(fields.nodes);
   const parseLine = (line: Place): NodeLine => {
     line.onlyHas(['ssh', line.has('until') ? 'until' : 'run']);

@@ -47,7 +47,11 @@ export interface Draft extends Omit<Exercise, 'code' | 'lesson' | 'files'> {
 }
 
 /** True for the lesson of an exercise that changes the whole cluster, and for one on empty machines. */
-export const needsOwnLab = ({ id, usesWholeCluster, emptyMachines }: Pick<Lesson, 'id' | 'usesWholeCluster' | 'emptyMachines'>): boolean =>
+export const needsOwnLab = ({
+  id,
+  usesWholeCluster,
+  emptyMachines,
+}: Pick<Lesson, 'id' | 'usesWholeCluster' | 'emptyMachines'>): boolean =>
   emptyMachines === true || (usesWholeCluster && recipeOfLesson(id) !== undefined);
 
 /** The id of an exercise's step. */

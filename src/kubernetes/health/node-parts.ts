@@ -17,7 +17,8 @@ export const stopsApi = (config: NodeConfig): boolean =>
   brokenComponents(config).some(({ component = '' }) => apiComponents.includes(component));
 
 /** True for the first of the empty machines, until `kubeadm init` has run on it. */
-export const awaitsInit = (config: NodeConfig): boolean => config.status.kubelet.state === 'NotJoined' && stopsApi(config);
+export const awaitsInit = (config: NodeConfig): boolean =>
+  config.status.kubelet.state === 'NotJoined' && stopsApi(config);
 
 /** True if the node's machine has no power. */
 export const isSwitchedOff = ({ status }: NodeConfig): boolean => status.kubelet.message === 'the node is off';

@@ -232,12 +232,21 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     throw new UsageError('--restore and --etcd-servers exclude each other: restore that etcd with its own etcdctl');
   const emptyMachines = values['empty-machines'] === true;
   for (const other of ['control-planes', 'etcd-servers', 'restore'] as const)
-    if (emptyMachines && values[other] !== undefined) throw new UsageError(`--empty-machines and --${other} exclude each other`);
+    if (emptyMachines && values[other] !== undefined)
+      throw new UsageError(`--empty-machines and --${other} exclude each other`);
   return {
     emptyMachines,
-    nodes: parseNumber('--nodes', values.nodes ?? '3', values['etcd-servers'] === undefined ? 1 : 0, emptyMachines ? emptyMachinesMax : nodesMax),
+    nodes: parseNumber(
+      '--nodes',
+      values.nodes ?? '3',
+      values['etcd-servers'] === undefined ? 1 : 0,
+      emptyMachines ? emptyMachinesMax : nodesMax,
+    ),
     controlPlanes: planes === undefined ? undefined : Number(planes),
-    dataFolder: values.memory === true ? undefined : path.resolve(values['data-dir'] ?? defaultDataFolder(emptyMachines ? 'machines' : 'lab')),
+    dataFolder:
+      values.memory === true
+        ? undefined
+        : path.resolve(values['data-dir'] ?? defaultDataFolder(emptyMachines ? 'machines' : 'lab')),
     port: parseNumber('--port', values.port ?? '0', 0, portMax),
     kubeconfigFile: fileOf(values.kubeconfig),
     wait: values.wait === true,

@@ -6,7 +6,7 @@ import type { BuiltInObject } from './built-in-object.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { markControlPlane } from './mark-control-plane.ts';
 import { networkObjects, networkWorkloads } from './network-addon.ts';
-import { controlPlaneNode, podRangeFor } from './node-settings.ts';
+import { controlPlaneNode } from './node-settings.ts';
 import { installStorage } from './storage-addon.ts';
 
 /**
@@ -41,7 +41,7 @@ export class ClusterSetup implements Disposable {
   async installSystemObjects(transport: Transport, dnsIp: string): Promise<void> {
     this.marking?.dispose();
     this.marking = markControlPlane(transport, controlPlaneNode, this.writes);
-    await this.install(transport, [...networkObjects(dnsIp, podRangeFor(this.spec.nodes).cidr), adminBinding()]);
+    await this.install(transport, [...networkObjects(dnsIp, this.spec), adminBinding()]);
   }
 
   /** Call this when the nodes are ready, so that CoreDNS's pods find the node that they prefer. */

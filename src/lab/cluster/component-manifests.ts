@@ -11,7 +11,11 @@ interface HostMount {
 }
 
 /** The static pod of a component, as kubeadm writes it, but without probes and resource requests. */
-export function componentManifest(name: ComponentName, nodeCount: number, podSubnet: string = podRangeFor(nodeCount).cidr) {
+export function componentManifest(
+  name: ComponentName,
+  nodeCount: number,
+  podSubnet: string = podRangeFor(nodeCount).cidr,
+) {
   const mounts = mountsOf(name);
   const flags = flagsOf(name, podSubnet).trim().split(/\s+/);
   const container = {

@@ -23,8 +23,10 @@ import {
   upgradedProxyConfigText,
 } from '../../nodes/network/index.ts';
 import type { Clock } from '../../platform/index.ts';
+import type { MachinesSpec } from './boot-machine.ts';
 import { type BuiltInObject, builtInObject } from './built-in-object.ts';
 import type { ComponentLog } from './component-log.ts';
+import { podRangeFor } from './node-settings.ts';
 
 const namespace = 'kube-system';
 const dnsSettings = 'coredns';
@@ -34,10 +36,8 @@ const proxyKey = 'config.conf';
 const cniKey = 'net-conf.json';
 
 /** The Service of DNS, and the settings of DNS, kube-proxy and the pod network, as kubeadm and flannel make them. */
-export function networkObjects(dnsIp: string, clusterCidr: string): readonly BuiltInObject[] {
+export function networkObjects(dnsIp: string, spec: MachinesSpec): readonly BuiltInObject[] {
   const labels = { 'k8s-app': 'kube-dns', 'kubernetes.io/cluster-service': 'true', 'kubernetes.io/name': 'CoreDNS' };
-  const settings = (name: string, data: Record<string, string>) =>
-    builtInObject(configMaps, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace }, data });
   return [
     builtInObject(services, {
       apiVersion: 'v1',
@@ -56,9 +56,7 @@ export function networkObjects(dnsIp: string, clusterCidr: string): readonly Bui
     ...dnsAccount(),
     proxyConfigMap(),
     builtInObject(serviceAccounts, { metadata: { name: 'kube-proxy', namespace } }),
-    settings(cniSettings, {
-      [cniKey]: `${JSON.stringify({ Network: clusterCidr, Backend: { Type: 'host-gw' } }, undefined, 2)}\n`,
-    }),
+    ...cniConfigMaps(spec),
   ];
 }
 
@@ -93,8 +91,16 @@ function dnsConfigMap(): BuiltInObject {
   return builtInObject(configMaps, { metadata: { name: dnsSettings, namespace }, data: { Corefile: defaultCorefile } });
 }
 
+/** Empty machines have none until the user installs Flannel. */
+function cniConfigMaps({ nodes, emptyMachines }: MachinesSpec): readonly BuiltInObject[] {
+  const settings = { Network: podRangeFor(nodes).cidr, Backend: { Type: 'host-gw' } };
+  const data = { [cniKey]: `${JSON.stringify(settings, undefined, 2)}\n` };
+  return emptyMachines ? [] : [builtInObject(configMaps, { metadata: { name: cniSettings, namespace }, data })];
+}
+
 /** What replaces a deleted ConfigMap. A lesson's clean-up deletes the Corefile that it has changed. */
-function replacementOf({ metadata: { name, labels } }: ConfigMap): BuiltInObject | undefined {
+function replacementOf({ metadata: { name, labels } }: ConfigMap, spec: MachinesSpec): BuiltInObject | undefined {
+  if (name === cniSettings) return cniConfigMaps(spec)[0]; // an older Flannel's manifest has the same ConfigMap
   if (name === proxySettings) return proxyConfigMap();
   return name === dnsSettings && labels?.[lessonLabel] !== undefined ? dnsConfigMap() : undefined;
 }
@@ -115,6 +121,7 @@ export function networkSettingsWarnings({ metadata, data = {} }: ConfigMap): rea
 }
 
 export interface NetworkAddonOptions {
+  readonly spec: MachinesSpec;
   readonly client: Client;
   readonly clock: Clock;
   readonly network: Network;
@@ -145,7 +152,7 @@ export function followNetworkSettings(options: NetworkAddonOptions): Disposable 
     [proxySettings]: (data) => applyProxyConfig(options, data[proxyKey]),
     [cniSettings]: (data) => applyBackend(network, data[cniKey]),
   };
-  const apply = ({ metadata: { name, uid }, data = {} }: ConfigMap) => {
+  const apply = ({ metadata: { namespace = '', name, uid }, data = {} }: ConfigMap) => {
     const problem = appliers[name]?.(data);
     if (problem === undefined) return;
     const message = `${problem}. The old settings stay.`;
@@ -157,11 +164,13 @@ export function followNetworkSettings(options: NetworkAddonOptions): Disposable 
     );
   };
   const informers = store.add(createInformerFactory({ client, clock }));
-  for (const name of Object.keys(appliers)) {
+  const followed = Object.keys(appliers).map((name) => ({ namespace, name }));
+  if (options.spec.emptyMachines) followed.push({ namespace: 'kube-flannel', name: cniSettings });
+  for (const { namespace, name } of followed) {
     const informer = informers.informer(configMaps, { namespace, fieldSelector: `metadata.name=${name}` });
     const onDelete = (deleted: ConfigMap) => {
       // If it is refused, the next start creates it.
-      replacementOf(deleted)
+      replacementOf(deleted, options.spec)
         ?.createIfMissing(client)
         .catch(() => undefined);
     };

@@ -33,7 +33,15 @@ export function startNetworkServices(components: DisposableStore, sources: Sourc
   );
   if (spec.systemPods !== false)
     components.add(
-      followNetworkSettings({ client: labClient, clock, network, catalog, dnsLog: logs.dns, proxyLog: logs.proxy }),
+      followNetworkSettings({
+        spec,
+        client: labClient,
+        clock,
+        network,
+        catalog,
+        dnsLog: logs.dns,
+        proxyLog: logs.proxy,
+      }),
     );
   components.add(
     startPolicyAgent({

@@ -108,7 +108,10 @@ function detailsOf(scene: InsideScene, selection: Selection): Details {
   }
 }
 
-const shellOn = (name: string): Link => [translate('Shell on {0}', name), { type: 'action', action: 'shell', ref: nodeRef(name) }];
+const shellOn = (name: string): Link => [
+  translate('Shell on {0}', name),
+  { type: 'action', action: 'shell', ref: nodeRef(name) },
+];
 
 function partDetails(scene: InsideScene, part: PartId): Details {
   const [kind, node] = [kindOfPart(part), nodeOfPart(part)];
@@ -121,7 +124,9 @@ function partDetails(scene: InsideScene, part: PartId): Details {
   const isOutside = scene.cluster.absent.has(`kubelet/${node}`);
   // These two run in no pod. What they have to say is in the events of their node.
   const events =
-    node !== undefined && kind !== 'proxy' && !isOutside ? [describe(translate('Events of {0}', node), nodeRef(node))] : [];
+    node !== undefined && kind !== 'proxy' && !isOutside
+      ? [describe(translate('Events of {0}', node), nodeRef(node))]
+      : [];
   const ref = scene.cluster.explained.get(part);
   const repairs: readonly Link[] = ref ? [[translate('Why?'), { type: 'askWhy', ref }]] : restartLinks(kind);
   return {

@@ -39,7 +39,9 @@ export function findPlaces(
     configured === '' ? path.join(context.globalStorageUri.fsPath, 'lab') : path.join(configured, 'drydock-lab');
   const emptyMachines = isMachinesLab(exerciseId);
   const dataDir =
-    exerciseId === undefined ? ownDir : path.join(context.globalStorageUri.fsPath, emptyMachines ? '' : 'exercises', exerciseId, 'lab');
+    exerciseId === undefined
+      ? ownDir
+      : path.join(context.globalStorageUri.fsPath, emptyMachines ? '' : 'exercises', exerciseId, 'lab');
   return {
     emptyMachines,
     ...(exerciseId !== undefined && { fixed: { nodes: 3, binPacking: false } }),

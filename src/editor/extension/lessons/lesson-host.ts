@@ -132,7 +132,10 @@ export class LessonHost {
       const { lesson, session } = this; // the learner may open another lesson meanwhile
       if (needsOwnLab(lesson)) {
         this.running.dispose();
-        this.tools.library.saveProgress(lesson.id, { ...noProgress, note: this.tools.library.progressOf(lesson.id).note });
+        this.tools.library.saveProgress(lesson.id, {
+          ...noProgress,
+          note: this.tools.library.progressOf(lesson.id).note,
+        });
         await Promise.all([this.tools.cluster.reset(), this.tools.library.folderOf(lesson, true)]);
         return;
       }

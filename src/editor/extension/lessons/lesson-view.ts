@@ -91,6 +91,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
       figures: figures.map(toPictureView),
     })),
     isCleanedUp: progress.isCleanedUp,
+    ...(lesson.emptyMachines && { hasOwnLab: true }),
     newStep: isAtEnd ? newStepsOf(lesson, progress).map(({ id, title }) => ({ id, title }))[0] : undefined,
     note: progress.note,
     summary: isAtEnd ? options.summary : undefined,

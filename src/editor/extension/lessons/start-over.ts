@@ -35,7 +35,13 @@ export function mayStartOver({
 }: Lesson): Promise<boolean> {
   const question = { message: t('Start the lesson “{0}” over?', title), yes: t('Start over') };
   if (emptyMachines)
-    return agrees({ ...question, detail: [t('This deletes your progress in this lesson and your changes to its files.'), t('This deletes the cluster that you built, and all files on its machines. Your own lab is untouched.')].join('\n') });
+    return agrees({
+      ...question,
+      detail: [
+        t('This deletes your progress in this lesson and your changes to its files.'),
+        t('This deletes the cluster that you built, and all files on its machines. Your own lab is untouched.'),
+      ].join('\n'),
+    });
   if (needsOwnLab({ id, usesWholeCluster }))
     return agrees({
       ...question,

@@ -13,7 +13,12 @@ import { readUserKubeconfig } from './contexts.ts';
 const namespacesMax = 2000;
 
 /** The commands that choose a cluster. Each takes its answer as an argument too. */
-export function chooseCommands({ chosen, cluster, lessonPanel, ready }: Pick<Parts, 'chosen' | 'cluster' | 'lessonPanel' | 'ready'>) {
+export function chooseCommands({
+  chosen,
+  cluster,
+  lessonPanel,
+  ready,
+}: Pick<Parts, 'chosen' | 'cluster' | 'lessonPanel' | 'ready'>) {
   /** A failure is told by cluster-notices.ts, like one that comes later. */
   const choose = (choice: Choice) => chosen.choose(choice).catch(() => undefined);
   const chooseLab = async () => {

@@ -60,9 +60,17 @@ function commandItems({ other, session, state, hasEmptyMachines }: ChosenCluster
     item('map', t('Course Map'), 'drydock.openCourse'),
     item('mortar-board', t('Open Lesson'), 'drydock.openLesson'),
   ];
-  const ofMachines = hasEmptyMachines ? [back, item('trash', t('Start Over with Empty Machines'), 'drydock.resetCluster')] : [];
-  const ofLab = hasEmptyMachines ? [] : [item('trash', t('Reset Cluster'), 'drydock.resetCluster'), item('tools', t('Build a Cluster with kubeadm'), 'drydock.buildCluster')];
-  if (state === 'stopped') return [...ofMachines, item('play', t('Start Cluster'), 'drydock.startCluster'), ...course, choose, log];
+  const ofMachines = hasEmptyMachines
+    ? [back, item('trash', t('Start Over with Empty Machines'), 'drydock.resetCluster')]
+    : [];
+  const ofLab = hasEmptyMachines
+    ? []
+    : [
+        item('trash', t('Reset Cluster'), 'drydock.resetCluster'),
+        item('tools', t('Build a Cluster with kubeadm'), 'drydock.buildCluster'),
+      ];
+  if (state === 'stopped')
+    return [...ofMachines, item('play', t('Start Cluster'), 'drydock.startCluster'), ...course, choose, log];
   return [
     ...ofMachines,
     graph,

@@ -29,7 +29,9 @@ export function createStatusBar(cluster: ChosenCluster, reasons: Reasons, item: 
   const show = () => {
     const { session, state, other } = cluster;
     const outage = reasons.problems.find(({ id }) => id === 'no-quorum');
-    const isUnbuilt = cluster.hasEmptyMachines && session?.objects.informer(resourceRefs.NodeConfig).lister.list(awaitsInit).length === 1;
+    const isUnbuilt =
+      cluster.hasEmptyMachines &&
+      session?.objects.informer(resourceRefs.NodeConfig).lister.list(awaitsInit).length === 1;
     const isApiDown = !isUnbuilt && outageNodeOf(session) !== undefined;
     item.backgroundColor =
       other !== undefined || state === 'lost' || outage !== undefined || isApiDown

@@ -102,13 +102,24 @@ export function describeCluster(census: Census, options: InsideOptions): InsideC
 }
 
 /** Adds the machines that have no Node. Without a cluster, the Nodes that the window still knows are out of date. */
-function withOutsiders(joined: readonly InsideNode[], reasons: InsideOptions['reasons'] = []): { readonly all: readonly InsideNode[]; readonly absent: ReadonlySet<PartId> } {
+function withOutsiders(
+  joined: readonly InsideNode[],
+  reasons: InsideOptions['reasons'] = [],
+): { readonly all: readonly InsideNode[]; readonly absent: ReadonlySet<PartId> } {
   const hasCluster = !reasons.some(({ id }) => id === 'no-cluster');
   const names = reasons
     .flatMap(({ id, object }) => (id === 'no-cluster' || id === 'kubelet-not-joined' ? object.name : []))
     .filter((name) => !hasCluster || !joined.some(({ item }) => item.name === name));
   if (names.length === 0) return { all: joined, absent: new Set() };
-  const blank = { apiVersion: 'v1', kind: 'Node', createdAt: '', state: 'ready', isCordoned: false, cpuMilli: 0, memoryBytes: 0 } as const;
+  const blank = {
+    apiVersion: 'v1',
+    kind: 'Node',
+    createdAt: '',
+    state: 'ready',
+    isCordoned: false,
+    cpuMilli: 0,
+    memoryBytes: 0,
+  } as const;
   const all = [
     ...joined.filter(({ item }) => !names.includes(item.name)),
     ...names.map((name) => ({ ...describeNode({ ...blank, name, uid: name }, [], []), isOutside: true })),

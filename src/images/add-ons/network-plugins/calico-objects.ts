@@ -10,7 +10,10 @@ const imageOf = (name: string): string => `docker.io/calico/${name}:v3.28.0`;
 function workload(name: string, spec: PodSpec) {
   const labels = { 'k8s-app': name };
   const template = { metadata: { labels }, spec: { ...spec, automountServiceAccountToken: false } };
-  return { metadata: { name, namespace: calicoNamespace, labels }, spec: { selector: { matchLabels: labels }, template } };
+  return {
+    metadata: { name, namespace: calicoNamespace, labels },
+    spec: { selector: { matchLabels: labels }, template },
+  };
 }
 
 /** The DaemonSet that puts Calico's files on each node. */
@@ -22,7 +25,12 @@ export function calicoDaemonSet(): NewObject<DaemonSet> {
     priorityClassName: 'system-node-critical',
     tolerations: [{ operator: 'Exists' }],
     initContainers: [
-      { name: 'install-cni', image: imageOf('cni'), env: [{ name: 'SLEEP', value: 'false' }], volumeMounts: [mount('cni-bin-dir', '/host'), mount('cni-net-dir', '/host')] },
+      {
+        name: 'install-cni',
+        image: imageOf('cni'),
+        env: [{ name: 'SLEEP', value: 'false' }],
+        volumeMounts: [mount('cni-bin-dir', '/host'), mount('cni-net-dir', '/host')],
+      },
     ],
     containers: [{ name: 'calico-node', image: imageOf('node'), volumeMounts: [mount('var-lib-calico')] }],
     volumes: Object.entries(paths).map(([name, path]) => ({ name, hostPath: { path } })),
@@ -44,7 +52,17 @@ export function operatorDefinitions(): readonly NewObject[] {
     const additionalPrinterColumns = (kind === 'TigeraStatus' ? ['Available', 'Progressing', 'Degraded'] : []).map(
       (name) => ({ name, type: 'string', jsonPath: `.status.conditions[?(@.type=='${name}')].status` }),
     );
-    const version = { name: 'v1', served: true, storage: true, schema, subresources: { status: {} }, additionalPrinterColumns };
-    return { metadata: { name: `${plural}.${operatorGroup}` }, spec: { group: operatorGroup, scope: 'Cluster', names: { kind, plural }, versions: [version] } };
+    const version = {
+      name: 'v1',
+      served: true,
+      storage: true,
+      schema,
+      subresources: { status: {} },
+      additionalPrinterColumns,
+    };
+    return {
+      metadata: { name: `${plural}.${operatorGroup}` },
+      spec: { group: operatorGroup, scope: 'Cluster', names: { kind, plural }, versions: [version] },
+    };
   });
 }

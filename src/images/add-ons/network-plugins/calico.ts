@@ -7,7 +7,8 @@ const nameFile = `${stateFolder}/nodename`;
 const defaultConfig = '{"name": "k8s-pod-network", "cniVersion": "0.3.1", "plugins": [{"type": "calico"}]}';
 const probeFlags = { 'felix-live': 'false', 'felix-ready': 'false', 'bird-live': 'false', 'bird-ready': 'false' };
 
-const nodeNameOf = (process: Process, variable: string): string => process.variable(variable) || process.system.spec.kernel.hostname;
+const nodeNameOf = (process: Process, variable: string): string =>
+  process.variable(variable) || process.system.spec.kernel.hostname;
 
 /** Copies Calico's plugin and its network configuration to the node, whose folders are mounted below /host. */
 export const calicoInstall: Program = defineAddOn({
@@ -46,8 +47,12 @@ export const calicoNode: Program = defineAddOn({
     }
     files.makeFolders(stateFolder);
     files.writeFile(nameFile, encodeText(nodeNameOf(process, 'NODENAME')));
-    log(`Wrote ${nameFile}. The lab's simulated network carries the packets, and enforces Kubernetes' NetworkPolicies.`);
-    log("The CALICO_ and FELIX_ variables have no effect, nor do Calico's own kinds, such as IPPool and GlobalNetworkPolicy.");
+    log(
+      `Wrote ${nameFile}. The lab's simulated network carries the packets, and enforces Kubernetes' NetworkPolicies.`,
+    );
+    log(
+      "The CALICO_ and FELIX_ variables have no effect, nor do Calico's own kinds, such as IPPool and GlobalNetworkPolicy.",
+    );
     return undefined;
   },
 });

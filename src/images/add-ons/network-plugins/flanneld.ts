@@ -15,14 +15,17 @@ export const flanneld: Program = defineAddOn({
     'subnet-file': '/run/flannel/subnet.env',
     'healthz-port': '0',
   },
-  withoutEffect: /^(?:ip-.*|iface.*|iptables-.*|public-ip.*|kube-a.*|kubeconfig-file|healthz-ip|set-node-network-unavailable|subnet-lease-renew-margin|v)$/,
+  withoutEffect:
+    /^(?:ip-.*|iface.*|iptables-.*|public-ip.*|kube-a.*|kubeconfig-file|healthz-ip|set-node-network-unavailable|subnet-lease-renew-margin|v)$/,
   async start(context) {
     const { process, flags, log } = context;
     if (flags['kube-subnet-mgr'] !== 'true') throw new Error("the lab's flanneld needs --kube-subnet-mgr");
     const { network, backend } = readSettings(process, flags['net-config-path']);
     const subnet = await readPodCidr(context);
     if (!containsRange(network, subnet))
-      throw leaseError(`subnet "${network}" specified in the flannel net config doesn't contain "${subnet}" PodCIDR of this node`);
+      throw leaseError(
+        `subnet "${network}" specified in the flannel net config doesn't contain "${subnet}" PodCIDR of this node`,
+      );
 
     const path = process.path(flags['subnet-file']);
     const values = { NETWORK: network, SUBNET: subnet.replace('.0/', '.1/'), MTU: backend === 'vxlan' ? 1450 : 1500 };
@@ -50,9 +53,12 @@ function readSettings(process: Process, path: string): { readonly network: strin
 
 async function readPodCidr(context: AddOnContext): Promise<string> {
   const { client } = connectInCluster(context);
-  const [given, name, namespace] = ['NODE_NAME', 'POD_NAME', 'POD_NAMESPACE'].map((key) => context.process.variable(key));
+  const [given, name, namespace] = ['NODE_NAME', 'POD_NAME', 'POD_NAMESPACE'].map((key) =>
+    context.process.variable(key),
+  );
   const nodeName = given || (name && namespace && (await client.resource(pods).get({ name, namespace })).spec.nodeName);
-  if (!nodeName) throw new Error('Failed to create SubnetManager: env variables POD_NAME and POD_NAMESPACE must be set');
+  if (!nodeName)
+    throw new Error('Failed to create SubnetManager: env variables POD_NAME and POD_NAMESPACE must be set');
   // Older manifests allow only to list nodes.
   const [node] = (await client.resource(nodes).list({ fieldSelector: `metadata.name=${nodeName}` })).items;
   if (!node?.spec.podCIDR) throw leaseError(`node "${nodeName}" pod cidr not assigned`);

@@ -8,11 +8,15 @@ const newestCalico = 'v3.32.1';
 /** The images of Flannel, also under their older names, and those of Calico and its operator. */
 export const networkPluginImages: readonly AddOnImage[] = [
   {
-    repositories: 'ghcr.io/flannel-io/flannel flannel/flannel flannelcni/flannel rancher/mirrored-flannelcni-flannel quay.io/coreos/flannel',
+    repositories:
+      'ghcr.io/flannel-io/flannel flannel/flannel flannelcni/flannel rancher/mirrored-flannelcni-flannel quay.io/coreos/flannel',
     newest: 'v0.28.9',
     image: () => ({
       config: { entrypoint: ['/opt/bin/flanneld'] },
-      layers: [alpineLayer, { '/opt/bin/flanneld': { program: 'flanneld' }, '/opt/bin/install-conf': script('exec cp -f "$@"') }],
+      layers: [
+        alpineLayer,
+        { '/opt/bin/flanneld': { program: 'flanneld' }, '/opt/bin/install-conf': script('exec cp -f "$@"') },
+      ],
     }),
   },
   {
@@ -40,7 +44,10 @@ export const networkPluginImages: readonly AddOnImage[] = [
   {
     repositories: calico('node'),
     newest: newestCalico,
-    image: () => ({ config: { command: ['calico-node'] }, layers: [busyboxLayer, { '/bin/calico-node': { program: 'calico-node' } }] }),
+    image: () => ({
+      config: { command: ['calico-node'] },
+      layers: [busyboxLayer, { '/bin/calico-node': { program: 'calico-node' } }],
+    }),
   },
   {
     repositories: calico('kube-controllers'),
@@ -51,7 +58,10 @@ export const networkPluginImages: readonly AddOnImage[] = [
         busyboxLayer,
         {
           ...placeholderLayer,
-          '/usr/bin/kube-controllers': placeholderScript('calico-kube-controllers', 'The lab frees the addresses of pods itself.'),
+          '/usr/bin/kube-controllers': placeholderScript(
+            'calico-kube-controllers',
+            'The lab frees the addresses of pods itself.',
+          ),
           '/usr/bin/check-status': placeholderScript('check-status', 'There is nothing to check.', 'once'),
         },
       ],
@@ -62,12 +72,21 @@ export const networkPluginImages: readonly AddOnImage[] = [
     newest: newestCalico,
     image: () => ({
       config: { entrypoint: ['/flexvol.sh'] },
-      layers: [busyboxLayer, { ...placeholderLayer, '/flexvol.sh': placeholderScript('flexvol-driver', 'The lab has no FlexVolumes.', 'once') }],
+      layers: [
+        busyboxLayer,
+        {
+          ...placeholderLayer,
+          '/flexvol.sh': placeholderScript('flexvol-driver', 'The lab has no FlexVolumes.', 'once'),
+        },
+      ],
     }),
   },
   {
     repositories: 'quay.io/tigera/operator',
     newest: 'v1.34.0',
-    image: () => ({ config: { entrypoint: ['operator'] }, layers: [{ '/usr/bin/operator': { program: 'tigera-operator' } }] }),
+    image: () => ({
+      config: { entrypoint: ['operator'] },
+      layers: [{ '/usr/bin/operator': { program: 'tigera-operator' } }],
+    }),
   },
 ];

@@ -1,10 +1,26 @@
 import { createMutex, type Disposable, jsonEqual, messageOf, toDisposable } from '../../../base/index.ts';
-import { configMaps, customResourceDefinitions, daemonSets, deployments, formatTime, type KubernetesObject, namespaces, type NewObject, type ResourceRef } from '../../../kubernetes/api/index.ts';
+import {
+  configMaps,
+  customResourceDefinitions,
+  daemonSets,
+  deployments,
+  formatTime,
+  type KubernetesObject,
+  namespaces,
+  type NewObject,
+  type ResourceRef,
+} from '../../../kubernetes/api/index.ts';
 import { type Client, unlessGone } from '../../../kubernetes/client/index.ts';
 import type { Program } from '../../../linux/kernel/index.ts';
 import { defineAddOn } from '../define-add-on.ts';
 import { connectInCluster } from '../in-cluster.ts';
-import { calicoControllers, calicoDaemonSet, calicoNamespace, operatorDefinitions, operatorGroup } from './calico-objects.ts';
+import {
+  calicoControllers,
+  calicoDaemonSet,
+  calicoNamespace,
+  operatorDefinitions,
+  operatorGroup,
+} from './calico-objects.ts';
 import { containsRange } from './ranges.ts';
 
 interface Installation extends KubernetesObject {
@@ -35,7 +51,8 @@ export const tigeraOperator: Program = defineAddOn({
     log('It runs calico-node and calico-kube-controllers, but no Typha, CSI driver, APIServer, Goldmane or Whisker.');
     log("An Installation's ipPools are only checked against kubeadm's pod network. Its other fields have no effect.");
     if (flags['manage-crds'] === 'true')
-      for (const definition of operatorDefinitions()) await ensure<KubernetesObject>(client, customResourceDefinitions, definition);
+      for (const definition of operatorDefinitions())
+        await ensure<KubernetesObject>(client, customResourceDefinitions, definition);
 
     const wanted = informers.informer(installations);
     const mutex = createMutex();
@@ -64,16 +81,21 @@ export const tigeraOperator: Program = defineAddOn({
 });
 
 async function install(client: Client, installation: Installation): Promise<Outcome> {
-  const kubeadm = await unlessGone(client.resource(configMaps).get({ namespace: 'kube-system', name: 'kubeadm-config' }));
+  const kubeadm = await unlessGone(
+    client.resource(configMaps).get({ namespace: 'kube-system', name: 'kubeadm-config' }),
+  );
   if (kubeadm !== undefined) {
     const podSubnet = /podSubnet: (\S+)/.exec(kubeadm.data?.['ClusterConfiguration'] ?? '')?.[1];
     if (podSubnet === undefined) return ['Degraded', 'kubeadm configuration is missing required podSubnet field'];
     const outside = installation.spec?.calicoNetwork?.ipPools?.find(({ cidr = '' }) => !containsRange(podSubnet, cidr));
     if (outside !== undefined)
-      return ['Degraded', `IPPool ${outside.cidr} is not within the platform's configured pod network CIDR(s) [${podSubnet}]`];
+      return [
+        'Degraded',
+        `IPPool ${outside.cidr} is not within the platform's configured pod network CIDR(s) [${podSubnet}]`,
+      ];
   }
   const labels = { 'pod-security.kubernetes.io/enforce': 'privileged' };
-  await ensure(client, namespaces, { metadata: { name: calicoNamespace, labels, ...ownedBy(installation) } });
+  await ensure(client, namespaces, { metadata: { name: calicoNamespace, labels, ...ownedBy(installation) }, spec: {} });
   const { status } = await ensure(client, daemonSets, calicoDaemonSet());
   await ensure(client, deployments, calicoControllers());
   return status?.numberReady && status.numberReady === status.desiredNumberScheduled
@@ -85,7 +107,11 @@ async function install(client: Client, installation: Installation): Promise<Outc
 async function report(client: Client, owner: Installation, [state, message]: Outcome, nowMs: number): Promise<boolean> {
   const stored = await ensure(client, statuses, { metadata: { name: 'calico', ...ownedBy(owner) } });
   const conditionsAt = (lastTransitionTime = '') =>
-    states.map((type) => ({ type, lastTransitionTime, ...(type === state ? { status: 'True', message } : { status: 'False' }) }));
+    states.map((type) => ({
+      type,
+      lastTransitionTime,
+      ...(type === state ? { status: 'True', message } : { status: 'False' }),
+    }));
   const old = stored.status?.conditions;
   if (jsonEqual(old, conditionsAt(old?.[0]?.lastTransitionTime))) return false;
   await client.resource(statuses).updateStatus({ ...stored, status: { conditions: conditionsAt(formatTime(nowMs)) } });
@@ -97,7 +123,11 @@ const ownedBy = ({ metadata: { name, uid } }: Installation) => ({
 });
 
 /** Reads an object, or creates it. */
-async function ensure<T extends KubernetesObject>(client: Client, ref: ResourceRef<T>, object: NewObject<T>): Promise<T> {
+async function ensure<T extends KubernetesObject>(
+  client: Client,
+  ref: ResourceRef<T>,
+  object: NewObject<T>,
+): Promise<T> {
   const { name = '', namespace } = object.metadata;
   const resource = client.resource(ref);
   return (await unlessGone(resource.get({ name, ...(namespace && { namespace }) }))) ?? resource.create(object);

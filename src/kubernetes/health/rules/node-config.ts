@@ -1,6 +1,13 @@
 import type { NodeConfig, StaticPodStatus } from '../../api/index.ts';
 import { message } from '../message.ts';
-import { awaitsInit, brokenComponents, hasBrokenKubelet, isSwitchedOff, nodeRefOf, nodeShellFix } from '../node-parts.ts';
+import {
+  awaitsInit,
+  brokenComponents,
+  hasBrokenKubelet,
+  isSwitchedOff,
+  nodeRefOf,
+  nodeShellFix,
+} from '../node-parts.ts';
 import { nodeRepairs } from '../node-repairs.ts';
 import { inLog, nodeSays, quote } from '../proofs.ts';
 import type { Diagnosis, Fix, Reason } from '../reason.ts';
@@ -69,7 +76,11 @@ function noClusterReason(config: NodeConfig, down: readonly string[]): Reason {
     object: nodeRefOf(config),
     sentence: message('These machines have no cluster yet.'),
     short: message('no cluster yet'),
-    next: message('Type “{0}”, and then: {1}', `ssh ${config.metadata.name}`, 'kubeadm init --pod-network-cidr=10.244.0.0/16'),
+    next: message(
+      'Type “{0}”, and then: {1}',
+      `ssh ${config.metadata.name}`,
+      'kubeadm init --pod-network-cidr=10.244.0.0/16',
+    ),
     down,
     fixes: [nodeShellFix(config)],
   };

@@ -68,7 +68,9 @@ export class NodeConfigs {
     const { machineClock, spec } = this.cluster;
     await machineClock.sleep(brokenWaitMs, this.closed.signal);
     if (this.closed.signal.aborted) return;
-    const problems = this.objects().filter(({ metadata }) => this.cluster.emptyMachines?.isMember(metadata.name) !== false).flatMap(problemsOf);
+    const problems = this.objects()
+      .filter(({ metadata }) => this.cluster.emptyMachines?.isMember(metadata.name) !== false)
+      .flatMap(problemsOf);
     if (problems.length === 0) {
       const isSettled = await Promise.race([
         settled.then(() => true),

@@ -87,10 +87,7 @@ export class StaticPodSource {
   resetBuiltIn(): void {
     for (const component of this.components) {
       const paths = [manifestOf(component.name), ...component.usedFiles];
-      this.setBuiltIn(
-        component,
-        !component.needsContainer && paths.every((path) => this.node.isDefault(path)),
-      );
+      this.setBuiltIn(component, !component.needsContainer && paths.every((path) => this.node.isDefault(path)));
     }
     this.onBuiltInChanged();
   }

@@ -101,12 +101,27 @@ export const koreanHints: readonly Translation[] = [
     '워커에는 admin.conf가 없습니다. 컨트롤 플레인 노드에서 실행하세요.',
   ],
   ['this lab has its control plane already.', '이 실습 환경에는 이미 컨트롤 플레인이 있습니다.'],
-  ['to build a cluster yourself, run "Drydock: Build a Cluster with kubeadm" in VS Code, or:', '클러스터를 직접 구축하려면 VS Code에서 "Drydock: Build a Cluster with kubeadm"을 실행하세요. 또는:'],
-  ["in the lab, only {0} can run the control plane. Run 'kubeadm init' there, and 'kubeadm join' here.", "실습 환경에서는 {0}만 컨트롤 플레인이 될 수 있습니다. 'kubeadm init'은 그곳에서, 여기서는 'kubeadm join'을 실행하세요."],
+  [
+    'to build a cluster yourself, run "Drydock: Build a Cluster with kubeadm" in VS Code, or:',
+    '클러스터를 직접 구축하려면 VS Code에서 "Drydock: Build a Cluster with kubeadm"을 실행하세요. 또는:',
+  ],
+  [
+    "in the lab, only {0} can run the control plane. Run 'kubeadm init' there, and 'kubeadm join' here.",
+    "실습 환경에서는 {0}만 컨트롤 플레인이 될 수 있습니다. 'kubeadm init'은 그곳에서, 여기서는 'kubeadm join'을 실행하세요.",
+  ],
   ["use this machine's address in place of your guide's:", '교재의 주소 대신 이 머신의 주소를 쓰세요:'],
-  ["remove the cause, run 'kubeadm reset', and try again.", "원인을 해결하고 'kubeadm reset'을 실행한 뒤 다시 시도하세요."],
-  ["these machines have no internet. Apply Flannel's or Calico's manifest in the lab's terminal.", '이 머신은 인터넷에 연결되지 않습니다. Flannel이나 Calico의 매니페스트는 실습 터미널에서 적용하세요.'],
-  ['these machines have no cluster yet. To create one: ssh {0}, then kubeadm init', '아직 클러스터가 없습니다. ssh {0} 명령으로 접속해 kubeadm init으로 만드세요.'],
+  [
+    "remove the cause, run 'kubeadm reset', and try again.",
+    "원인을 해결하고 'kubeadm reset'을 실행한 뒤 다시 시도하세요.",
+  ],
+  [
+    "these machines have no internet. Apply Flannel's or Calico's manifest in the lab's terminal.",
+    '이 머신은 인터넷에 연결되지 않습니다. Flannel이나 Calico의 매니페스트는 실습 터미널에서 적용하세요.',
+  ],
+  [
+    'these machines have no cluster yet. To create one: ssh {0}, then kubeadm init',
+    '아직 클러스터가 없습니다. ssh {0} 명령으로 접속해 kubeadm init으로 만드세요.',
+  ],
   // Outages and repair-nodes
   [
     "the API server is down: {0} is not serving on {1}. To see why: ssh {2}, then crictl ps -a. To restore the node's configuration:",

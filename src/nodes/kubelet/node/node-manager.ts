@@ -233,7 +233,8 @@ export class NodeManager implements Disposable {
     for (const reason of ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID'])
       this.tell(reason, `Node ${this.name} status is now: ${reason}`);
     this.tell('NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
-    if (this.options.facts().networkProblem === undefined) this.tell('NodeReady', `Node ${this.name} status is now: NodeReady`);
+    if (this.options.facts().networkProblem === undefined)
+      this.tell('NodeReady', `Node ${this.name} status is now: NodeReady`);
   }
 }
 

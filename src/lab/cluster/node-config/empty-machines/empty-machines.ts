@@ -90,11 +90,15 @@ export class EmptyMachines {
       const lab = labFactsOf({ ...spec, encryption: keyring });
       const job = { store, source, lab, folders: [], pause: () => machineClock.sleep(0) };
       const { changes } = await planRestore(job);
-      await writeChanges(job, changes.filter(({ key }) => !key.startsWith(prefix.faults)));
+      await writeChanges(
+        job,
+        changes.filter(({ key }) => !key.startsWith(prefix.faults)),
+      );
     });
     await disks.nodeSecrets.forgetKeys();
     await this.save({ podSubnet, members: [] });
     this.renumber();
+    this.cluster.network.setBackend('host-gw');
 
     // A worker that was not reset now finds that its certificate is refused.
     for (const { kubelet, isControlPlane } of active) if (!isControlPlane) await kubelet.restart();

@@ -21,7 +21,11 @@ const daemonFiles: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Keeps a node NotReady while it has no network configuration, and its pods without an address while the plugin fails. */
-export function followNetworkPlugin(clock: Clock, { files, kubelet }: ConfiguredNode, network: NetworkNode): Disposable {
+export function followNetworkPlugin(
+  clock: Clock,
+  { files, kubelet }: ConfiguredNode,
+  network: NetworkNode,
+): Disposable {
   let timer: Disposable;
   const check = (): void => {
     timer = clock.schedule(checkMs, check);
@@ -39,7 +43,9 @@ function pluginProblem(files: FileSystem): string | undefined {
   if (!standardPlugins.includes(type) && !exists(files, `${binFolder}/${type}`))
     return `${failed}: failed to find plugin "${type}" in path [${binFolder}]`;
   const needed = daemonFiles.get(type);
-  return needed === undefined || exists(files, needed) ? undefined : `${failed}: open ${needed}: no such file or directory`;
+  return needed === undefined || exists(files, needed)
+    ? undefined
+    : `${failed}: open ${needed}: no such file or directory`;
 }
 
 /** The type of the first plugin in the first file by name. Undefined if there is no such file, or it is invalid. */
@@ -48,7 +54,10 @@ function configuredPlugin(files: FileSystem): string | undefined {
   const name = names.toSorted().find((each) => /\.(?:conf|conflist|json)$/.test(each));
   if (name === undefined) return undefined;
   try {
-    const config = JSON.parse(readText(files, `${configFolder}/${name}`)) as { type?: unknown; plugins?: { type?: unknown }[] };
+    const config = JSON.parse(readText(files, `${configFolder}/${name}`)) as {
+      type?: unknown;
+      plugins?: { type?: unknown }[];
+    };
     const type = name.endsWith('.conflist') ? config.plugins?.[0]?.type : config.type;
     return typeof type === 'string' && /^[\w.-]{1,64}$/.test(type) ? type : undefined;
   } catch {

@@ -66,7 +66,8 @@ export async function resolveEndpoint({ system }: Process, endpoint: string): Pr
 }
 
 /** Where init and a reset of the control plane work. */
-export const emptyMachinesHint = 'hint: to build a cluster yourself, run "Drydock: Build a Cluster with kubeadm" in VS Code, or: drydock up --empty-machines';
+export const emptyMachinesHint =
+  'hint: to build a cluster yourself, run "Drydock: Build a Cluster with kubeadm" in VS Code, or: drydock up --empty-machines';
 
 const pollMs = 250;
 

@@ -10,13 +10,18 @@ import { imageFlags, readInitSettings } from './init-settings.ts';
 
 /** The images that the control plane and the two add-ons run. */
 export function clusterImages(): readonly string[] {
-  const pods = [...componentNames.map((name) => componentManifest(name, 1)), proxyDaemonSet().spec?.template, dnsDeployment().spec?.template];
+  const pods = [
+    ...componentNames.map((name) => componentManifest(name, 1)),
+    proxyDaemonSet().spec?.template,
+    dnsDeployment().spec?.template,
+  ];
   return [...pods.flatMap((pod) => pod?.spec?.containers[0]?.image ?? []), 'registry.k8s.io/pause:3.10.1'];
 }
 
 /** Puts an image on the node. Rejects with KubeadmError. */
 export async function pullImage({ node }: KubeadmHost, process: Process, image: string): Promise<void> {
-  const problem = node.os.runtimeProblem() ?? (await process.block(node.images.pullImage(image).then(() => undefined, messageOf)));
+  const problem =
+    node.os.runtimeProblem() ?? (await process.block(node.images.pullImage(image).then(() => undefined, messageOf)));
   if (problem !== undefined) throw new KubeadmError(`failed to pull image "${image}": ${problem}`);
 }
 
@@ -24,7 +29,7 @@ export async function pullImage({ node }: KubeadmHost, process: Process, image: 
 export function imageCommands(host: KubeadmHost): Readonly<Record<string, Command>> {
   return {
     list: defineSubcommand({
-      summary: "List the images, which are all built into the lab",
+      summary: 'List the images, which are all built into the lab',
       flags: { ...globalFlags, ...imageFlags },
       async run(process, flags) {
         await readInitSettings(process, flags);

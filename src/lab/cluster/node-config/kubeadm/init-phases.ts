@@ -55,7 +55,8 @@ async function beginCluster({ machines, node, process, podSubnet }: InitRun): Pr
     if (podSubnet === machines.podSubnet) return;
     throw new KubeadmError(`the cluster in ${defaultDataFolder} has another pod network. Run 'kubeadm reset' first`);
   }
-  if (exists(node.files, caPath)) await process.write(2, `[certs] WARNING: the lab can't use an existing CA, and replaces ${caPath}\n`);
+  if (exists(node.files, caPath))
+    await process.write(2, `[certs] WARNING: the lab can't use an existing CA, and replaces ${caPath}\n`);
   await machines.beginCluster(podSubnet);
 }
 
@@ -64,13 +65,16 @@ async function writeCredentials(run: InitRun): Promise<void> {
   const files = await loaded(process, credentialFiles(cluster, node));
   writeFiles(run, process, files);
   const namesIn = (folder: string, ending: string) =>
-    files.flatMap(({ path }) => (path.startsWith(folder) && path.endsWith(ending) ? path.slice(folder.length + 1, -ending.length) : []));
+    files.flatMap(({ path }) =>
+      path.startsWith(folder) && path.endsWith(ending) ? path.slice(folder.length + 1, -ending.length) : [],
+    );
   const verb = machines.isMember(node.name) ? 'Using existing' : 'Generating';
   await process.print(`[certs] Using certificateDir folder "${pkiFolder}"\n`);
   for (const name of namesIn(pkiFolder, '.key'))
     await process.print(`[certs] ${verb} "${name}" ${name === 'sa' ? 'key and public key' : 'certificate and key'}\n`);
   await process.print(`[kubeconfig] Using kubeconfig folder "${kubernetesFolder}"\n`);
-  for (const name of namesIn(kubernetesFolder, '.conf')) await process.print(`[kubeconfig] Writing "${name}.conf" kubeconfig file\n`);
+  for (const name of namesIn(kubernetesFolder, '.conf'))
+    await process.print(`[kubeconfig] Writing "${name}.conf" kubeconfig file\n`);
 }
 
 async function writeManifests(run: InitRun): Promise<void> {
@@ -89,10 +93,14 @@ async function writeManifests(run: InitRun): Promise<void> {
 async function startControlPlane(run: InitRun): Promise<void> {
   const { cluster, process } = run;
   await startKubelet(run, process);
-  await process.print(`[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${manifestsFolder}"\n`);
+  await process.print(
+    `[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${manifestsFolder}"\n`,
+  );
   for (const name of componentNames) {
     if (!(await poll(run, process, waitMs, async () => cluster.planes.holds.isOn(name) || undefined)))
-      throw new KubeadmError(`${name} is not healthy after ${waitMs / 1000}s\nhint: list this node's containers with: crictl ps -a`);
+      throw new KubeadmError(
+        `${name} is not healthy after ${waitMs / 1000}s\nhint: list this node's containers with: crictl ps -a`,
+      );
     await process.print(`[control-plane-check] ${name} is healthy\n`);
   }
 }
@@ -100,7 +108,9 @@ async function startControlPlane(run: InitRun): Promise<void> {
 async function uploadConfig({ process, client, podSubnet }: InitRun): Promise<void> {
   const store = (name: string, data: Record<string, string>) =>
     builtInObject(configMaps, { metadata: { name, namespace: 'kube-system' }, data }).createIfMissing(client);
-  await process.print('[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace\n');
+  await process.print(
+    '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace\n',
+  );
   await store('kubeadm-config', { ClusterConfiguration: clusterConfiguration(podSubnet) });
   await store('kubelet-config', { kubelet: defaultConfig });
 }
@@ -110,10 +120,15 @@ async function markNode(run: InitRun): Promise<void> {
   const { name } = run.node;
   await waitForNode(run, process, client);
   const marking = `[mark-control-plane] Marking the node ${name} as control-plane by adding the`;
-  await process.print(`${marking} labels: [${controlPlaneLabel}]\n${marking} taints [${controlPlaneLabel}:NoSchedule]\n`);
+  await process.print(
+    `${marking} labels: [${controlPlaneLabel}]\n${marking} taints [${controlPlaneLabel}:NoSchedule]\n`,
+  );
   // The node controller writes taints too.
   const marked = await poll(run, process, waitMs, async () => {
-    const { metadata: { resourceVersion }, spec } = await client.resource(nodes).get({ name });
+    const {
+      metadata: { resourceVersion },
+      spec,
+    } = await client.resource(nodes).get({ name });
     const others = (spec.taints ?? []).filter(({ key }) => key !== controlPlaneLabel);
     const patch = {
       metadata: { resourceVersion, labels: { [controlPlaneLabel]: '' } },
@@ -127,7 +142,10 @@ async function markNode(run: InitRun): Promise<void> {
 async function createToken({ cluster, process, client, tokenSecret, shownToken }: InitRun): Promise<void> {
   await process.print(`[bootstrap-token] Using token: ${shownToken}\n`);
   await process.print('[bootstrap-token] Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles\n');
-  await ignoring(['NotFound'], client.resource(secrets).delete({ namespace: 'kube-system', name: tokenSecret.metadata.name ?? '' }));
+  await ignoring(
+    ['NotFound'],
+    client.resource(secrets).delete({ namespace: 'kube-system', name: tokenSecret.metadata.name ?? '' }),
+  );
   await client.resource(secrets).create(tokenSecret);
   await installBootstrapObjects(cluster);
 }

@@ -37,7 +37,8 @@ export type InitSettings = Partial<FlagValues<typeof settingFlags>> & { readonly
 const apiVersion = 'kubeadm.k8s.io/v1beta4';
 const machineCidr = '172.18.0.0/16';
 /** The last word of each is its key in InitSettings. */
-const knownFields = /^(?:ClusterConfiguration\.(?:kubernetesVersion|imageRepository|controlPlaneEndpoint|networking\.(?:podSubnet|serviceSubnet|dnsDomain))|InitConfiguration\.(?:localAPIEndpoint\.(?:advertiseAddress|bindPort)|nodeRegistration\.name|bootstrapTokens\.0\.(?:token|ttl)))$/;
+const knownFields =
+  /^(?:ClusterConfiguration\.(?:kubernetesVersion|imageRepository|controlPlaneEndpoint|networking\.(?:podSubnet|serviceSubnet|dnsDomain))|InitConfiguration\.(?:localAPIEndpoint\.(?:advertiseAddress|bindPort)|nodeRegistration\.name|bootstrapTokens\.0\.(?:token|ttl)))$/;
 /** The settings that have only one value in the lab. */
 const fixed = {
   kubernetesVersion: version.gitVersion,
@@ -52,16 +53,22 @@ const fixed = {
 export async function readInitSettings(process: Process, flags: InitSettings): Promise<InitSettings> {
   const warn = (text: string) => process.write(2, `[config] WARNING: ${text}\n`);
   const fields = flags.file === undefined ? [] : readFields(process, flags.file);
-  const isMixed = Object.keys(settingFlags).some((key) => key !== 'file' && flags[key as keyof InitSettings] !== undefined);
-  if (flags.file !== undefined && isMixed) throw new KubeadmError("can not mix '--config' with arguments that the file can hold");
-  const known = fields.filter(([path]) => knownFields.test(path)).map(([path, value]) => [path.split('.').at(-1), value]);
+  const isMixed = Object.keys(settingFlags).some(
+    (key) => key !== 'file' && flags[key as keyof InitSettings] !== undefined,
+  );
+  if (flags.file !== undefined && isMixed)
+    throw new KubeadmError("can not mix '--config' with arguments that the file can hold");
+  const known = fields
+    .filter(([path]) => knownFields.test(path))
+    .map(([path, value]) => [path.split('.').at(-1), value]);
   const unused = fields.flatMap(([path]) => (knownFields.test(path) ? [] : path));
   if (unused.length > 0) await warn(`these fields have no effect in the lab: ${unused.join(', ')}`);
   const settings: InitSettings = { ...flags, ...Object.fromEntries(known) };
 
   for (const [key, value] of Object.entries(fixed)) {
     const given = settings[key as keyof typeof fixed];
-    if (given && given !== value && `v${given}` !== value) await warn(`${key} ${JSON.stringify(given)} has no effect. The lab always uses ${value}`);
+    if (given && given !== value && `v${given}` !== value)
+      await warn(`${key} ${JSON.stringify(given)} has no effect. The lab always uses ${value}`);
   }
   const { advertiseAddress, controlPlaneEndpoint: endpoint, podSubnet } = settings;
   if (advertiseAddress && ![apiAddress.ip, '0.0.0.0'].includes(advertiseAddress)) throw otherAddress(advertiseAddress);
@@ -88,7 +95,9 @@ export function defaultInitFile(): string {
 }
 
 const otherAddress = (given: string): KubeadmError =>
-  new KubeadmError(`the API server could not be reached at ${JSON.stringify(given)}\nhint: use this machine's address in place of your guide's: ${apiAddress.ip}`);
+  new KubeadmError(
+    `the API server could not be reached at ${JSON.stringify(given)}\nhint: use this machine's address in place of your guide's: ${apiAddress.ip}`,
+  );
 
 /** Returns the range in its normal form. */
 function checkPodSubnet(text: string): string {
@@ -98,7 +107,12 @@ function checkPodSubnet(text: string): string {
   if (parseIpv4(ip) === undefined || Number(bits) > 32) throw refuse("couldn't parse subnet");
   if (Number(bits) > 16) throw refuse('the lab needs a /16 or a larger range, such as 10.244.0.0/16');
   const range = addressRange(text);
-  const taken = { [machineCidr]: 'the machines', [serviceCidr]: 'Services', '0.0.0.0/8': 'no network', '127.0.0.0/8': 'loopback' };
+  const taken = {
+    [machineCidr]: 'the machines',
+    [serviceCidr]: 'Services',
+    '0.0.0.0/8': 'no network',
+    '127.0.0.0/8': 'loopback',
+  };
   for (const [cidr, owner] of Object.entries(taken)) {
     const { first, last } = addressRange(cidr);
     if (range.first <= last && first <= range.last) throw refuse(`it overlaps with ${cidr}, the range of ${owner}`);
@@ -113,7 +127,8 @@ function readFields(process: Process, file: string): readonly Field[] {
   try {
     const text = readAsGo(process.system.files, process.path(file));
     const documents: unknown[] = [...readYamlStream(text)].filter((document) => document !== null);
-    if (documents.length === 0) throw new Error('no InitConfiguration or ClusterConfiguration kind was found in the YAML file');
+    if (documents.length === 0)
+      throw new Error('no InitConfiguration or ClusterConfiguration kind was found in the YAML file');
     return documents.flatMap((document) => {
       if (!isJsonObject(document) || !document['apiVersion'] || typeof document['kind'] !== 'string')
         throw new Error('kind and apiVersion is mandatory information that must be specified');

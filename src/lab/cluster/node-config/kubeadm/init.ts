@@ -10,7 +10,15 @@ import { publicKeyHashes } from '../credentials/load-kubeconfig.ts';
 import { defaultDataFolder } from '../etcd/data-folder.ts';
 import { manifestsFolder } from '../kubelet/default-files.ts';
 import type { PreflightCheck } from '../os/preflight.ts';
-import { emptyMachinesHint, fileReader, globalFlags, KubeadmError, type KubeadmHost, runtimeFlags, wrapErrors } from './host.ts';
+import {
+  emptyMachinesHint,
+  fileReader,
+  globalFlags,
+  KubeadmError,
+  type KubeadmHost,
+  runtimeFlags,
+  wrapErrors,
+} from './host.ts';
 import { initPhases } from './init-phases.ts';
 import { readInitSettings, settingFlags } from './init-settings.ts';
 import { fileCheck, portCheck, preflightFlags, runPreflight } from './preflight.ts';
@@ -33,11 +41,14 @@ export function initCommand(host: KubeadmHost): Command {
     },
     async run(process, flags, [operand]) {
       const machines = cluster.emptyMachines;
-      if (machines === undefined) throw new KubeadmError(`this lab has its control plane already.\n${emptyMachinesHint}`);
+      if (machines === undefined)
+        throw new KubeadmError(`this lab has its control plane already.\n${emptyMachinesHint}`);
       if (operand === 'phase') throw new KubeadmError('the lab does not run single phases of init');
       if (operand !== undefined) throw new KubeadmError(`unknown command "${operand}" for "kubeadm init"`);
       if (!node.isControlPlane)
-        throw new KubeadmError(`in the lab, only ${controlPlaneNode} can run the control plane. Run 'kubeadm init' there, and 'kubeadm join' here.`);
+        throw new KubeadmError(
+          `in the lab, only ${controlPlaneNode} can run the control plane. Run 'kubeadm init' there, and 'kubeadm join' here.`,
+        );
       const { podSubnet = '', ...settings } = await readInitSettings(process, flags);
       const token = firstToken(host, settings.token, settings.ttl);
       const shownToken = flags.hidesToken ? '<value withheld>' : token.text;

@@ -111,7 +111,12 @@ const joinChecks = ({ node }: KubeadmHost): readonly PreflightCheck[] => [
   fileCheck(node, caPath),
 ];
 
-async function bootstrapKubelet(host: KubeadmHost, process: Process, token: string, authoritiesPem: string): Promise<void> {
+async function bootstrapKubelet(
+  host: KubeadmHost,
+  process: Process,
+  token: string,
+  authoritiesPem: string,
+): Promise<void> {
   const { cluster, node } = host;
   const verdict = await cluster.planes.apiServer.authenticateToken(token);
   if (!verdict.done) throw new KubeadmError(`cannot get Node "${node.name}": Unauthorized`);

@@ -22,7 +22,11 @@ export function kubeadm(host: KubeadmHost): Program {
   const config = {
     images: commandGroup('kubeadm config images', "List or pull the images of 'kubeadm init'", imageCommands(host)),
     print: commandGroup('kubeadm config print', 'Print default settings', {
-      'init-defaults': { summary: "Print a file for 'kubeadm init --config'", flags: globalFlags, run: (process) => printResult(process, defaultInitFile()) },
+      'init-defaults': {
+        summary: "Print a file for 'kubeadm init --config'",
+        flags: globalFlags,
+        run: (process) => printResult(process, defaultInitFile()),
+      },
       'join-defaults': notInLab("prints a file for 'kubeadm join --config'"),
     }),
     migrate: notInLab('converts a file of settings to the newest version'),

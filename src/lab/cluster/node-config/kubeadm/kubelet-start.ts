@@ -23,7 +23,9 @@ export async function startKubelet(host: KubeadmHost, process: Process): Promise
   await node.kubelet.restart();
   const { state, message } = node.kubelet.status();
   if (state !== 'Running')
-    throw new KubeadmError(`the kubelet is not running: ${message}${advice}\nhint: remove the cause, run 'kubeadm reset', and try again.`);
+    throw new KubeadmError(
+      `the kubelet is not running: ${message}${advice}\nhint: remove the cause, run 'kubeadm reset', and try again.`,
+    );
 }
 
 /** Resolves when the kubelet has created its Node. */

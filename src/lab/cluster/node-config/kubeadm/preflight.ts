@@ -20,10 +20,19 @@ export const fileCheck = ({ files }: ConfiguredNode, path: string): PreflightChe
 });
 
 /** Fails if the port is in use. */
-export const portCheck = (port: number, fails: boolean): PreflightCheck => ({ name: `Port-${port}`, fails, message: `Port ${port} is in use` });
+export const portCheck = (port: number, fails: boolean): PreflightCheck => ({
+  name: `Port-${port}`,
+  fails,
+  message: `Port ${port} is in use`,
+});
 
 /** Runs the checks of the operating system, and these. Prints what fails, and rejects if one of those is fatal. */
-export async function runPreflight(node: ConfiguredNode, process: Process, checks: readonly PreflightCheck[], ignoredLists: readonly string[]): Promise<void> {
+export async function runPreflight(
+  node: ConfiguredNode,
+  process: Process,
+  checks: readonly PreflightCheck[],
+  ignoredLists: readonly string[],
+): Promise<void> {
   await process.print('[preflight] Running pre-flight checks\n');
   const ignored = splitValues(ignoredLists).map((name) => name.toLowerCase());
   const { hostname } = node.os.kernel;
@@ -34,7 +43,9 @@ export async function runPreflight(node: ConfiguredNode, process: Process, check
     message: `a real Node would be named "${hostname}". In the lab it is always ${node.name}`,
   };
   let errors = '';
-  for (const { name, message, isWarning } of [...machineChecks(node), renamed, ...checks].filter(({ fails }) => fails)) {
+  for (const { name, message, isWarning } of [...machineChecks(node), renamed, ...checks].filter(
+    ({ fails }) => fails,
+  )) {
     if (isWarning || ignored.includes('all') || ignored.includes(name.toLowerCase()))
       await process.write(2, `\t[WARNING ${name}]: ${message}\n`);
     else errors += `\t[ERROR ${name}]: ${message}\n`;
