@@ -12,7 +12,6 @@ forwarding:
 swap:
   wrong:
     - { do: [drydock ssh node-1 swapoff -a], meets: saved, undo: [drydock ssh node-1 swapon -a] }
-  sees: [0B]
 init:
   wrong:
     - { do: [drydock ssh node-2 kubeadm init], meets: range }

@@ -38,8 +38,8 @@ steps:
       - systemctl restart containerd
       - exit
     checks:
-      - { id: cgroup, ssh: node-1, exec: "grep -E 'SystemdCgroup *= *true' /etc/containerd/config.toml" }
-      - { id: answers, ssh: node-1, exec: crictl ps }
+      - { id: cgroup, ssh: node-1, exec: grep SystemdCgroup /etc/containerd/config.toml, contains: "true" }
+      - { id: answers, ssh: node-1, exec: crictl ps, contains: CONTAINER }
   - id: forwarding
     type: do
     commands:
@@ -51,7 +51,8 @@ steps:
       - id: saved
         ssh: node-1
         exec: &forwards cat /etc/sysctl.conf /etc/sysctl.d/*.conf | grep -E '^ *net.ipv4.ip_forward *= *1'
-      - { id: active, ssh: node-1, exec: grep 1 /proc/sys/net/ipv4/ip_forward }
+        contains: ip_forward
+      - { id: active, ssh: node-1, exec: cat /proc/sys/net/ipv4/ip_forward, contains: "1" }
   - id: swap
     type: do
     commands:
@@ -61,8 +62,8 @@ steps:
       - free -h
       - exit
     checks:
-      - { id: unused, ssh: node-1, exec: "! grep ^/ /proc/swaps" }
-      - { id: saved, ssh: node-1, exec: &noSwap "! grep '^[^#]*swap' /etc/fstab" }
+      - { id: unused, ssh: node-1, exec: grep -q ^/ /proc/swaps || echo none, contains: none }
+      - { id: saved, ssh: node-1, exec: &noSwap "grep -q '^[^#]*swap' /etc/fstab || echo none", contains: none }
   - id: init
     type: do
     commands:
@@ -72,14 +73,16 @@ steps:
     checks:
       - id: range
         ssh: node-1
-        exec: grep cluster-cidr=10.244.0.0/16 /etc/kubernetes/manifests/kube-controller-manager.yaml
+        exec: grep cluster-cidr /etc/kubernetes/manifests/kube-controller-manager.yaml
+        contains: 10.244.0.0/16
       - { id: done, after: range, object: configmaps/cluster-info, namespace: kube-public }
     mistakes:
       - id: other
         ssh: node-1
         exec: >-
           cd /etc/kubernetes/manifests && test -f kube-controller-manager.yaml &&
-          ! grep cluster-cidr=10.244.0.0/16 kube-controller-manager.yaml
+          ! grep cluster-cidr=10.244.0.0/16 kube-controller-manager.yaml && echo other
+        contains: other
     covers: [control-plane-start]
   - id: what-init-did
     type: read
@@ -94,7 +97,7 @@ steps:
       - { run: kubectl get nodes, isInput: true, hasButton: true }
       - exit
     checks:
-      - { id: copied, ssh: node-1, exec: cmp /etc/kubernetes/admin.conf /root/.kube/config }
+      - { id: copied, ssh: node-1, exec: cmp /etc/kubernetes/admin.conf /root/.kube/config && echo same, contains: same }
   - id: pending
     type: observe
     hasNoRiddle: true
@@ -127,8 +130,8 @@ steps:
   - id: own
     type: do
     checks:
-      - { id: forwards, ssh: node-3, exec: *forwards }
-      - { id: swap, ssh: node-3, exec: *noSwap }
+      - { id: forwards, ssh: node-3, exec: *forwards, contains: ip_forward }
+      - { id: swap, ssh: node-3, exec: *noSwap, contains: none }
       - { id: ready, condition: Ready, of: nodes/node-3 }
     mistakes:
       - { id: failed, object: nodeconfigs.lab.drydock.dev/node-3, equals: { status.kubelet.state: Failed } }
