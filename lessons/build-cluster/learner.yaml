@@ -42,17 +42,11 @@ own:
     - do: [drydock ssh node-3 "swapoff -a; systemctl restart kubelet", { passed: ready }]
       meets: swap
       undo: [drydock ssh node-3 kubeadm reset -f, kubectl delete node node-3]
-  instead:
-    - drydock ssh node-3
-    - scp node-1:/etc/containerd/config.toml /etc/containerd/
-    - systemctl restart containerd
-    - echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf
-    - sysctl --system
-    - swapoff -a
-    - sed -i /swap/d /etc/fstab
-    - ssh node-1 kubeadm token create --print-join-command > join.sh
-    - sh join.sh
-    - exit
+  first:
+    - drydock ssh node-3 "scp node-1:/etc/containerd/config.toml /etc/containerd/ && systemctl restart containerd"
+    - drydock ssh node-3 "echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf && sysctl --system"
+    - drydock ssh node-3 "swapoff -a && sed -i /swap/d /etc/fstab"
+  more: [*join]
   also:
     - do:
         - drydock ssh node-3 "mv /etc/containerd/config.toml .; systemctl restart containerd"

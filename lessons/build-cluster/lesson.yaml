@@ -15,11 +15,11 @@ nodes:
 steps:
   - id: guess
     type: predict
-    view: inside
     options: [ready, not-ready, none]
     right: not-ready
   - id: three-tools
     type: read
+    view: inside
   - id: preflight
     type: observe
     hasNoRiddle: true
@@ -35,7 +35,7 @@ steps:
       - drydock ssh node-1
       - containerd config default > /etc/containerd/config.toml
       - { run: sed -i /SystemdCgroup/s/false/true/ /etc/containerd/config.toml, hasButton: true }
-      - systemctl restart containerd
+      - { run: systemctl restart containerd, shown: systemctl ___ containerd }
       - exit
     checks:
       - { id: cgroup, ssh: node-1, exec: grep SystemdCgroup /etc/containerd/config.toml, contains: "true" }
@@ -58,7 +58,7 @@ steps:
     commands:
       - drydock ssh node-1
       - swapoff -a
-      - sed -i /swap/d /etc/fstab
+      - { run: sed -i /swap/d /etc/fstab, hasButton: true }
       - free -h
       - exit
     checks:
@@ -91,9 +91,9 @@ steps:
     guess: guess
     commands:
       - drydock ssh node-1
-      - { run: kubectl version, isInput: true, hasButton: true }
+      - { run: kubectl get pods, isInput: true, hasButton: true }
       - mkdir -p ~/.kube
-      - cp /etc/kubernetes/admin.conf ~/.kube/config
+      - { run: cp /etc/kubernetes/admin.conf ~/.kube/config, shown: cp /etc/kubernetes/___ ~/.kube/config }
       - { run: kubectl get nodes, isInput: true, hasButton: true }
       - exit
     checks:
@@ -121,7 +121,7 @@ steps:
     view: inside
     commands:
       - drydock ssh node-2
-      - { run: ssh node-1 kubeadm token create --print-join-command > join.sh, hasButton: true }
+      - ssh node-1 kubeadm token create --print-join-command > join.sh
       - cat join.sh
       - sh join.sh
       - exit
@@ -129,6 +129,9 @@ steps:
       - { id: ready, condition: Ready, of: nodes/node-2 }
   - id: own
     type: do
+    commands:
+      - drydock ssh node-3
+      - exit
     checks:
       - { id: forwards, ssh: node-3, exec: *forwards, contains: ip_forward }
       - { id: swap, ssh: node-3, exec: *noSwap, contains: none }

@@ -5,7 +5,7 @@ import { nodeSettings } from '../node-settings.ts';
 import { componentsPart } from './components/index.ts';
 import { credentialsPart } from './credentials/index.ts';
 import { etcdPart } from './etcd/part.ts';
-import { joinFiles } from './kubelet/default-files.ts';
+import { kubeadmPart } from './kubeadm/part.ts';
 import { kubeletPart } from './kubelet/part.ts';
 import { type MachineAccess, OpenedNode } from './opened-node.ts';
 import { osPart } from './os/part.ts';
@@ -36,7 +36,7 @@ export class NodeConfigs {
     this.savedText = changed.join('\n');
     const { emptyMachines } = cluster;
     const isEmpty = (name: string): boolean => emptyMachines?.isMember(name) === false;
-    const ofKubeadm = [{ files: joinFiles }, credentialsPart(cluster), componentsPart(cluster), etcdPart(cluster)].map(
+    const ofKubeadm = [kubeadmPart(cluster), credentialsPart(cluster), componentsPart(cluster), etcdPart(cluster)].map(
       (part): NodeConfigPart => ({ ...part, files: (node) => (isEmpty(node.name) ? [] : (part.files?.(node) ?? [])) }),
     );
     this.parts = [osPart(isEmpty), kubeletPart, ...ofKubeadm, ...(emptyMachines ? [emptyMachines.part] : [])];
@@ -68,8 +68,9 @@ export class NodeConfigs {
     const { machineClock, spec } = this.cluster;
     await machineClock.sleep(brokenWaitMs, this.closed.signal);
     if (this.closed.signal.aborted) return;
+    // On empty machines, a control plane that is missing or still starting is normal.
     const problems = this.objects()
-      .filter(({ metadata }) => this.cluster.emptyMachines?.isMember(metadata.name) !== false)
+      .filter(({ status }) => !spec.emptyMachines || status.kubelet.state === 'Failed')
       .flatMap(problemsOf);
     if (problems.length === 0) {
       const isSettled = await Promise.race([

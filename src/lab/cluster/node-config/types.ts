@@ -10,7 +10,6 @@ import type { ClusterSpec } from '../cluster-spec.ts';
 import type { ControlPlanes } from '../control-planes/index.ts';
 import type { Keyring } from '../keyring.ts';
 import type { restoreObjects } from '../restore/restore-objects.ts';
-import type { EmptyMachines } from './empty-machines/empty-machines.ts';
 import type { NodeFile, NodeIdentity } from './node-file.ts';
 import type { NodeOs } from './os/node-os.ts';
 
@@ -33,6 +32,23 @@ export interface ClusterAccess {
   readonly labClient: Client;
   /** Connects a component to the API server. */
   transportFor(user: UserInfo): Transport;
+}
+
+/** The state of a lab whose cluster the user builds. */
+export interface EmptyMachines {
+  /** Gives each machine its pods' addresses, and makes it depend on a network plugin. */
+  readonly part: NodeConfigPart;
+  /** The value of --pod-network-cidr, or an empty string. */
+  readonly podSubnet: string;
+  /** The podCIDR of a Node. It is empty if the cluster has no podSubnet. */
+  podCidrOf(name: string): string;
+  /** True from init or join until a reset, or until another cluster replaces this one. */
+  isMember(name: string): boolean;
+  setMember(name: string, isMember: boolean): Promise<void>;
+  /** Forgets the objects, keys and members of the last cluster, and ends its containers. */
+  beginCluster(podSubnet: string): Promise<void>;
+  /** Installs CoreDNS, kube-proxy and what else every lab has. */
+  installAddOns(): Promise<void>;
 }
 
 /** A node whose files are in use. The object outlives the node's reboots. */

@@ -163,8 +163,8 @@ describe('kubeadm', () => {
     expect(
       await lab.ssh('node-1', commands.map((each) => `kubeadm ${each}; echo $?`).join('\n')),
     ).toMatchInlineSnapshot(`
-      "On a real machine, this command writes the certificates, kubeconfigs and static pods of a new control plane.
-      The lab does not do that. Its control plane exists already: see /etc/kubernetes on node-1.
+      "error: this lab has its control plane already.
+      hint: to build a cluster yourself, run "Drydock: Build a Cluster with kubeadm" in VS Code, or: drydock up --empty-machines
       1
       On a real machine, this command moves the static pods and the kubelet's settings to a newer version.
       The lab does not do that. It has only v1.36.0.
@@ -172,8 +172,9 @@ describe('kubeadm', () => {
       On a real machine, this command signs the certificates again, for one more year.
       The lab does not do that. It renews unchanged ones by itself.
       1
-      error: on a real control-plane node, reset deletes the control plane, its keys and etcd's data. The lab resets only workers.
+      error: on a real control-plane node, reset deletes the control plane, its keys and etcd's data. This lab resets only workers.
       hint: to restore this node's files, type exit and run: drydock repair-nodes
+      hint: to build a cluster yourself, run "Drydock: Build a Cluster with kubeadm" in VS Code, or: drydock up --empty-machines
       1
       error: unknown command "frob" for "kubeadm"
       hint: see kubeadm --help

@@ -1,15 +1,7 @@
-import { lazyProgram } from '../../../../linux/lib/index.ts';
 import type { ClusterAccess, NodeConfigPart } from '../types.ts';
 import { credentialFiles } from './credential-files.ts';
 
-/** The nodes' certificates and kubeconfigs, and kubeadm. */
+/** The nodes' certificates and kubeconfigs. */
 export function credentialsPart(cluster: ClusterAccess): NodeConfigPart {
-  return {
-    files: (node) => credentialFiles(cluster, node),
-    renewable: true,
-    commands(node) {
-      const load = async () => (await import('../kubeadm/kubeadm.ts')).kubeadm({ cluster, node });
-      return new Map([['kubeadm', lazyProgram(load)]]);
-    },
-  };
+  return { files: (node) => credentialFiles(cluster, node), renewable: true };
 }

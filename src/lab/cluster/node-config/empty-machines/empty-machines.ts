@@ -7,7 +7,7 @@ import { controlPlaneNode } from '../../node-settings.ts';
 import { prefix } from '../../restore/keys.ts';
 import { labFactsOf } from '../../restore/restore-objects.ts';
 import { planRestore, writeChanges } from '../../restore/write.ts';
-import type { ClusterAccess, ConfiguredNode, NodeConfigPart } from '../types.ts';
+import type { ClusterAccess, ConfiguredNode, EmptyMachines, NodeConfigPart } from '../types.ts';
 import { followNetworkPlugin } from './network-plugin.ts';
 
 /** What `kubeadm init` has decided, and the machines that belong to its cluster. */
@@ -26,14 +26,11 @@ export async function openEmptyMachines(
   cluster: ClusterAccess,
   installAddOns: () => Promise<void>,
 ): Promise<EmptyMachines> {
-  return new EmptyMachines(cluster, await cluster.disks.open('node', controlPlaneNode), installAddOns);
+  return new SavedMachines(cluster, await cluster.disks.open('node', controlPlaneNode), installAddOns);
 }
 
-/** The state of a lab whose cluster the user builds. */
-export class EmptyMachines {
-  /** Installs CoreDNS, kube-proxy and what else every lab has. */
+class SavedMachines implements EmptyMachines {
   readonly installAddOns: () => Promise<void>;
-  /** Gives each machine its pods' addresses, and makes it depend on a network plugin. */
   readonly part: NodeConfigPart = {
     attach: (node, network) => {
       const parts = new DisposableStore();
@@ -58,17 +55,14 @@ export class EmptyMachines {
     this.renumber();
   }
 
-  /** The value of --pod-network-cidr, or an empty string. */
   get podSubnet(): string {
     return this.built?.podSubnet ?? '';
   }
 
-  /** The podCIDR of a Node. It is empty if the cluster has no podSubnet. */
   podCidrOf(name: string): string {
     return this.podSubnet && this.rangeOf(name);
   }
 
-  /** True from init or join until a reset, or until another cluster replaces this one. */
   isMember(name: string): boolean {
     return this.built?.members.includes(name) === true;
   }
@@ -78,7 +72,6 @@ export class EmptyMachines {
     await this.save({ podSubnet: this.podSubnet, members: isMember ? [...others, name] : others });
   }
 
-  /** Forgets the objects, keys and members of the last cluster, and ends its containers. */
   async beginCluster(podSubnet: string): Promise<void> {
     const { planes, disks, spec, keyring, machineClock } = this.cluster;
     const active = [...this.running].filter(({ kubelet }) => kubelet.status().state === 'Running');
