@@ -8,14 +8,14 @@ const byFolder: Readonly<Record<string, string>> = {
   'src/control-plane/apiserver/apiextensions': 'webhook-conversion',
   'src/control-plane/apiserver/http': 'documents/openapi proxy/forward proxy/pass-on proxy/serve-proxy spdy/ streams/',
   'src/control-plane/controllers':
-    'attachdetach/ cronjob/ expand/ job/controller persistentvolume/ podautoscaler/ statefulset/ validatingadmissionpolicystatus/type-checks',
+    'attachdetach/ cronjob/ expand/ job/controller persistentvolume/ podautoscaler/ service/address-pools shared/installations statefulset/ validatingadmissionpolicystatus/type-checks',
   'src/control-plane/controllers/application': 'desired-objects live-objects reconcile',
-  'src/control-plane/controllers/ingress': 'gateway-routes ingress-routes ingress-site nginx-objects',
+  'src/control-plane/controllers/ingress': 'default-certificate gateway-routes ingress-events ingress-nginx/ ingress-owners ingress-routes ingress-site nginx-objects',
   'src/formats': 'tar template/ yaml/parser yaml/read yaml/scan yaml/write',
   'src/images': 'add-ons/ agnhost/ apps/demo-servers apps/grpc-health-server nginx/ nodejs/',
   'src/kubernetes': 'cel/',
   'src/kubernetes/api':
-    'autoscaling/metrics-validation autoscaling/v1-metrics certificates/parse-certificate-request resource/device.ts resource/request-policy-validation',
+    'autoscaling/metrics-validation autoscaling/v1-metrics certificates/parse-certificate-request metallb/ resource/device.ts resource/request-policy-validation',
   'src/kubernetes/api/apiextensions':
     'custom-resource-definition-validation custom-resource-strategy published-schema schema-list-rules schema-validation structural/ values/ version-validation go-form',
   'src/lab/controllers': 'autoscaler/scan packet-question',

@@ -3,6 +3,7 @@ export * from './assert.ts';
 export * from './base64.ts';
 export * from './built-in-add-ons.ts';
 export * from './known-add-ons.ts';
+export * from './network-add-ons.ts';
 export * from './byte-stream.ts';
 export * from './bytes.ts';
 export * from './calendar.ts';

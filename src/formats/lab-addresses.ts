@@ -37,3 +37,18 @@ export function embeddedIpv4(host: string): string {
   const words = groups?.map((group) => Number.parseInt(group, 16));
   return words?.flatMap((word) => [word >> 8, word & 255]).join('.') ?? host;
 }
+
+/** IPv4 addresses as numbers. Both ends belong to it. */
+export interface Ipv4Range {
+  readonly first: number;
+  readonly last: number;
+}
+
+/** The file in the lab's folder that lists the ranges of MetalLB's pools, as JSON. */
+export const addressPoolsFile: string = 'address-pools.json';
+
+/** True if the host is an address in one of the ranges. */
+export function rangesContain(ranges: readonly Ipv4Range[], host: string): boolean {
+  const address = parseIpv4(host) ?? parseIpv4(embeddedIpv4(host));
+  return address !== undefined && ranges.some(({ first, last }) => first <= address && address <= last);
+}

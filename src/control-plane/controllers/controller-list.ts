@@ -52,7 +52,7 @@ import { startReplicationController } from './replicationcontroller/index.ts';
 import { startResourceClaimController, usesClaimTemplate } from './resourceclaim/index.ts';
 import { resourceQuotaController } from './resourcequota/index.ts';
 import { rootCaCertificatePublisher } from './root-ca-certificate-publisher/index.ts';
-import { involvesLoadBalancer, type LoadBalancerProvider, serviceController } from './service/index.ts';
+import { addressPoolController, involvesLoadBalancer, type LoadBalancerProvider, serviceController } from './service/index.ts';
 import { startServiceCidrController } from './servicecidrs/index.ts';
 import { type SecretTokens, serviceAccountTokens, startServiceAccountController } from './serviceaccount/index.ts';
 import { startTtlAfterFinishedController } from './ttlafterfinished/index.ts';
@@ -144,6 +144,7 @@ export function controllerList(needs: ControllerNeeds): readonly Entry[] {
       account: 'service-controller',
       start: loadBalancers && whenNeeded(services, serviceController(loadBalancers), involvesLoadBalancer),
     },
+    { name: 'address-pools', asManager: true, start: loadBalancers && addressPoolController(resources, loadBalancers) },
     {
       name: 'service-cidr',
       account: 'service-cidrs-controller',

@@ -5,6 +5,8 @@ import { bitnamiImages } from './bitnami/images.ts';
 import { certgenImages } from './certgen/images.ts';
 import { grafanaImages } from './grafana/images.ts';
 import { sidecarImages } from './k8s-sidecar/images.ts';
+import { ingressNginxImages } from './ingress-nginx/images.ts';
+import { metalLbImages } from './metallb/images.ts';
 import { metricsServerImages } from './metrics-server/images.ts';
 import { networkPluginImages } from './network-plugins/images.ts';
 import { prometheusImages } from './prometheus-operator/images.ts';
@@ -15,6 +17,8 @@ const addOnImages: readonly AddOnImage[] = [
   ...certgenImages,
   ...grafanaImages,
   ...sidecarImages,
+  ...ingressNginxImages,
+  ...metalLbImages,
   ...metricsServerImages,
   ...networkPluginImages,
   ...prometheusImages,

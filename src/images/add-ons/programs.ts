@@ -11,6 +11,7 @@ const loaders: Readonly<Record<string, () => Promise<Program>>> = {
   grafana: async () => (await import('./grafana/grafana.ts')).grafana,
   'k8s-sidecar': async () => (await import('./k8s-sidecar/sidecar.ts')).sidecar,
   'kube-webhook-certgen': async () => (await import('./certgen/certgen.ts')).certgen,
+  'metallb-controller': async () => (await import('./metallb/controller.ts')).metalLbController,
   'metrics-server': async () => (await import('./metrics-server/metrics-server.ts')).metricsServer,
   'prometheus-operator': async () => (await import('./prometheus-operator/operator.ts')).prometheusOperator,
   'prometheus-admission-webhook': async () => (await import('./prometheus-operator/webhook.ts')).admissionWebhook,

@@ -103,7 +103,7 @@ function workerFailure({ system }: Process, { runtime: { worker }, hasWorkers }:
 }
 
 /** Returns a function that opens the ports of a configuration, unless they are open. It throws NginxConfigError. */
-function createListeners(process: Process, current: () => Config): (config: Config) => void {
+export function createListeners(process: Process, current: () => Config): (config: Config) => void {
   const ports = new Set<number>();
   const exchanges = new WeakMap<HttpRequest, Exchange>();
   let requests = 0;

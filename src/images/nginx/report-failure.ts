@@ -18,7 +18,9 @@ const urlOf = (request: HttpRequest): string =>
 
 /** Reports a response that a mistake in a manifest can cause, and the first good one after it. */
 export function reportFailure(exchange: Exchange, sent: HttpResponse): void {
-  const { process, block, request, backendTarget } = exchange;
+  const { process, block, request, variables } = exchange;
+  // No rule has matched a request that goes to the default backend of ingress-nginx.
+  const backendTarget = variables.has('lab_default_backend') ? undefined : exchange.backendTarget;
   const { status } = sent;
   const agent = request.header('user-agent');
   const finding =

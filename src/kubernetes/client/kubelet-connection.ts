@@ -87,4 +87,6 @@ export interface ShellRequest {
 export interface ClusterDialer {
   /** Rejects with an error like SocketError (code ECONNREFUSED or EHOSTUNREACH) if it can't connect. */
   dial(ip: string, port: number): Promise<ByteDuplex>;
+  /** True for an address of MetalLB's pools. It is in the cluster's network, although outside of its fixed ranges. */
+  isInPool?(ip: string): boolean;
 }

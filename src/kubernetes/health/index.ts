@@ -18,7 +18,7 @@ export { usualPortOf } from './listening-port.ts';
 export { awaitsInit, brokenComponents, isFixedOnNode, nodeRefOf, stopsApi } from './node-parts.ts';
 export { nodeConfigReason } from './rules/node-config.ts';
 export { repairTitle } from './node-repairs.ts';
-export { outsideAddresses } from './outside-address.ts';
+export { outsideAddresses, servicesAtExternalIp } from './outside-address.ts';
 export * from './new-object.ts';
 export { findLabelMisses } from './near-miss/labels.ts';
 export { misspellsGroup, misspellsResource } from './near-miss/policy-rules.ts';

@@ -1,4 +1,4 @@
-import { compileRegex, ingressAddon } from '../../base/index.ts';
+import { compileRegex, ingressAddon, ingressNginxRepositories, isImageOf } from '../../base/index.ts';
 import { type CallPod, type Ingress, type IngressBackend, oldestFirst } from '../api/index.ts';
 import type { FieldPath } from './reason.ts';
 import type { HealthView } from './viewed-objects.ts';
@@ -23,11 +23,15 @@ const patternSizeMax = 4096;
 export const nginxAnnotation = ({ metadata }: Ingress, name: string): string | undefined =>
   metadata.annotations?.[nginxPrefix + name];
 
-/** True for a pod of the lab's ingress controller. */
-export const isIngressController = (pod: CallPod): boolean =>
-  [{ namespace: 'kube-system', name: 'lab-ingress' }, ingressAddon].some(
+/** True for a pod of the lab's ingress controller, or of an installed ingress-nginx. */
+export function isIngressController(pod: CallPod, view: HealthView): boolean {
+  const isBuiltIn = [{ namespace: 'kube-system', name: 'lab-ingress' }, ingressAddon].some(
     ({ namespace, name }) => pod.namespace === namespace && pod.name.startsWith(name),
   );
+  if (isBuiltIn) return true;
+  const containers = view.get('Pod', pod.namespace, pod.name)?.spec.containers ?? [];
+  return containers.some(({ image }) => isImageOf(ingressNginxRepositories, image));
+}
 
 /** The host or closest wildcard whose rules get a request. */
 export function servedHost(host: string, view: HealthView): string | undefined {

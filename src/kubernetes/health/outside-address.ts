@@ -1,4 +1,5 @@
 import type { Ingress, KubernetesObject, Service } from '../api/index.ts';
+import type { HealthView } from './viewed-objects.ts';
 
 /**
  * Where the user's own computer reaches a Service or an Ingress of the lab, as `host:port`, perhaps with a path, and
@@ -41,4 +42,10 @@ function addressesOfIngress({ spec, status }: Ingress): readonly string[] {
       return `${hasTls ? `https://${host}:${https.port}` : `${host || 'localhost'}:${http.port}`}${start}`;
     });
   return [...new Set(addresses)];
+}
+
+/** The Services that have this address from a load balancer other than the built-in one, such as MetalLB. */
+export function servicesAtExternalIp(host: string, view: HealthView): readonly Service[] {
+  if (host === '127.0.0.1') return [];
+  return [...(view.list('Service') ?? [])].filter(({ status }) => status?.loadBalancer?.ingress?.some(({ ip }) => ip === host));
 }

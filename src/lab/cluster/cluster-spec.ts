@@ -1,3 +1,4 @@
+import type { Ipv4Range } from '../../formats/index.ts';
 import type {
   ApiServerOptions,
   Encryption,
@@ -71,6 +72,8 @@ export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encry
    * network. Default: it can't call them.
    */
   readonly outbound?: (dialer: ClusterDialer) => Outbound;
+  /** Saves the ranges of MetalLB's pools for the lab's terminal. Calls do not overlap. */
+  readonly savePools?: (ranges: readonly Ipv4Range[]) => Promise<void>;
   /**
    * Wraps the connection of every component to the API server, but not the administrator's: to slow it down, cut it or
    * trace it.

@@ -100,7 +100,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const logs = createClusterLogs(clock, spec.log ?? (() => undefined));
   const clusterCidr = podRangeFor(spec.nodes).cidr;
   const network = components.add(createNetwork({ world, clusterCidr, serviceCidr }));
-  const loadBalancers = components.add(new LoadBalancers(world.sockets, network));
+  const loadBalancers = components.add(new LoadBalancers(world.sockets, network, spec.savePools));
   const decisions = new Decisions();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));
   const setup = components.add(new ClusterSetup(clock, spec));
@@ -266,7 +266,7 @@ function serverOptionsOf(
     metricsServers: connectionMetrics(network, clock, labClient),
     onForbidden: (...refusal) => failedCalls.noteRefusal(...refusal),
     schedulingDecisions: () => decisions,
-    outbound: spec.outbound?.({ dial: (host, port) => network.dial(host, port, 'system') }),
+    outbound: spec.outbound?.({ dial: (host, port) => network.dial(host, port, 'system'), isInPool: (ip) => loadBalancers.isInPool(ip) }),
     onWebhookCall: sources.setup.onWebhookCall,
     encryption: keyring,
     flags: () => holds.settingsOf('kube-apiserver'),

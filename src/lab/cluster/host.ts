@@ -1,4 +1,4 @@
-import { createDeferred, messageOf } from '../../base/index.ts';
+import { createDeferred, encodeText, messageOf } from '../../base/index.ts';
 import {
   type Certificates,
   createCertificateSigner,
@@ -13,6 +13,7 @@ import {
   startHttpServer,
   verifySignature,
 } from '../../control-plane/apiserver/http/index.ts';
+import { addressPoolsFile } from '../../formats/index.ts';
 import { connectError } from '../../linux/kernel/net/index.ts';
 import { DiskError, subDisk } from '../../platform/index.ts';
 import { checkEncryption } from './check-encryption.ts';
@@ -213,6 +214,7 @@ async function startKubernetes(
     localPort: (port) => docker.publishedPort(port) ?? portForwards.get(port),
     userImages: docker.userImages,
     apiPort: () => https.port,
+    savePools: (ranges) => ranges.length === 0 ? world.disk.remove(addressPoolsFile) : world.disk.writeAtomically(addressPoolsFile, encodeText(JSON.stringify(ranges))),
     outbound(dialer) {
       const opened = createOutbound({ clock: world.clock, dialer, frontProxy: certificates.frontProxy.client });
       onOpen(() => opened.dispose());

@@ -9,6 +9,7 @@ import {
   uidOnNode,
 } from '../../kubernetes/api/index.ts';
 import { httpGet } from '../../nodes/kubelet/index.ts';
+import { embeddedIpv4 } from '../../formats/index.ts';
 import type { Flow, LoadBalancers, Network } from '../../nodes/network/index.ts';
 import { type PodNetwork, traceUserAgent } from '../../linux/kernel/net/index.ts';
 import { TlsError, type World } from '../../platform/index.ts';
@@ -16,7 +17,7 @@ import { attemptOf, identityOf } from './connection-attempt.ts';
 
 /** What a request needs besides the network. The clock shows real time, because real programs answer. */
 export interface RequestTools extends Pick<World, 'clock' | 'tls'> {
-  readonly loadBalancers: Pick<LoadBalancers, 'dial'>;
+  readonly loadBalancers: Pick<LoadBalancers, 'dial' | 'isInPool' | 'dialPoolAddress'>;
   readonly localPort?: ((port: number) => LocalPort | undefined) | undefined;
 }
 
@@ -54,7 +55,7 @@ export async function tryRequest(
     if (outcome === 'connected' && target !== undefined) reached.add(target.pod.uid);
   };
   const isLocal = client === undefined && network.nodes.every(({ internalIp }) => internalIp !== url.host);
-  const local = isLocal ? tools.localPort?.(url.port) : undefined;
+  const local = isLocal && !tools.loadBalancers.isInPool(url.host) ? tools.localPort?.(url.port) : undefined;
   let address: string | undefined;
   const isOwn = ({ sourceIp, ip, port, servicePortName }: Flow): boolean =>
     client === undefined
@@ -127,7 +128,9 @@ function dialFromOutside(
   { loadBalancers }: RequestTools,
 ): Promise<ByteDuplex> {
   const node = network.nodes.find(({ internalIp }) => internalIp === host);
-  return node === undefined ? (loadBalancers.dial(port) ?? network.dialNodePort(port)) : network.dialNode(node, port);
+  if (node !== undefined) return network.dialNode(node, port);
+  if (loadBalancers.isInPool(host)) return loadBalancers.dialPoolAddress(embeddedIpv4(host), port);
+  return loadBalancers.dial(port) ?? network.dialNodePort(port);
 }
 
 async function get(url: RequestUrl, plain: ByteDuplex, { tls }: RequestTools): Promise<Answer> {

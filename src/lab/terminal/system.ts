@@ -82,7 +82,7 @@ export function createSystem(
       network: createComputerNetwork(context, hostname, readHosts, notify),
       findProxy: (server, variables, named) =>
         named !== undefined
-          ? findNamedProxy(server, variables, unmaskProxyPassword(named))
+          ? findNamedProxy(server, variables, unmaskProxyPassword(named), context.settings.labFolder)
           : findTerminalProxy(server, withProxyPassword(Object.entries(variables)), readHosts()),
       user,
       coresMax: availableParallelism(),

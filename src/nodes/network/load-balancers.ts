@@ -1,7 +1,8 @@
 import { type ByteDuplex, type Disposable, messageOf } from '../../base/index.ts';
+import { type Ipv4Range, rangesContain } from '../../formats/index.ts';
 import type { Service } from '../../kubernetes/api/index.ts';
 import { SocketError, type SocketListener, type Sockets } from '../../platform/index.ts';
-import { rangeContains } from '../../linux/kernel/net/index.ts';
+import { connectError, rangeContains } from '../../linux/kernel/net/index.ts';
 import type { Network } from './network.ts';
 import { forwardConnection } from './node-port-gateway.ts';
 import { sourceRangesOf } from './proxy/service-ports.ts';
@@ -14,6 +15,8 @@ interface PortProblem {
   readonly reason: string;
   readonly message: string;
 }
+
+type SavePools = (ranges: readonly Ipv4Range[]) => Promise<void>;
 
 interface Balancer {
   service: Service;
@@ -31,9 +34,14 @@ export class LoadBalancers implements Disposable {
   private readonly balancers = new Map<string, Balancer>();
   /** The key of the Service that has each port. */
   private readonly owners = new Map<number, string>();
+  private readonly savePools: SavePools | undefined;
+  private pools: readonly Ipv4Range[] = [];
+  private announced: readonly Ipv4Range[] = [];
+  private saving: Promise<void> = Promise.resolve();
   private isDisposed = false;
 
-  constructor(sockets: Sockets, network: Network) {
+  constructor(sockets: Sockets, network: Network, savePools?: SavePools) {
+ this.savePools = savePools;
     this.sockets = sockets;
     this.network = network;
   }
@@ -61,6 +69,26 @@ export class LoadBalancers implements Disposable {
   dial(port: number, key: string | undefined = this.owners.get(port)): Promise<ByteDuplex> | undefined {
     const found = [...this.balancers].find(([name, { service }]) => name === (key ?? name) && tcpPort(service, port));
     return found && this.connect(found[1].service, port);
+  }
+
+  /** Takes the ranges of MetalLB's pools, and those of them that are announced. Resolves when they are saved. */
+  setPools(all: readonly Ipv4Range[], announced: readonly Ipv4Range[]): Promise<void> {
+    this.pools = all;
+    this.announced = announced;
+    const save = (): Promise<void> | undefined => this.savePools?.(all);
+    this.saving = this.saving.then(save, save);
+    return this.saving;
+  }
+
+  /** True for an address of a pool, whether a Service has it or not. */
+  isInPool(ip: string): boolean {
+    return rangesContain(this.pools, ip);
+  }
+
+  /** Connects to an address of a pool from outside. No socket is opened for it. Rejects unless it is announced and in use. */
+  dialPoolAddress(ip: string, port: number): Promise<ByteDuplex> {
+    if (!rangesContain(this.announced, ip)) return Promise.reject(connectError('EHOSTUNREACH', ip, port));
+    return this.network.dialLoadBalancerIp(ip, port);
   }
 
   /** Closes the ports of a Service. Open connections go on. */

@@ -146,17 +146,26 @@ export class Network implements ClusterDialer, Disposable {
 
   /** Connects to a node port like a client outside of the cluster. */
   dialNodePort(port: number): Promise<ByteDuplex> {
-    // The machine acts as the load balancer in front of the nodes: it picks a node that has an endpoint.
-    const candidates = [...this.nodesByName.values()].filter((node) => node.rules.byNodePort.has(port));
-    const has = (isReady: boolean) => (node: NetworkNode) =>
-      node.rules.byNodePort
-        .get(port)
-        ?.some(({ isExternalLocal, endpoints }) =>
-          endpoints.some((each) => !isExternalLocal || (each.nodeName === node.name && each.isReady === isReady)),
-        );
-    const node = candidates.find(has(true)) ?? candidates.find(has(false)) ?? candidates[0];
+    const node = this.entryNode(({ rules }) => rules.byNodePort.get(port));
     if (node === undefined) return Promise.reject(connectError('ECONNREFUSED', '127.0.0.1', port));
     return this.dialNode(node, port);
+  }
+
+  /** Connects to the address in a Service's status like a client outside of the cluster. */
+  dialLoadBalancerIp(ip: string, port: number): Promise<ByteDuplex> {
+    const node = this.entryNode(({ rules }) => rules.byIp.get(ip)?.filter((rule) => rule.port === port));
+    if (node === undefined) return Promise.reject(connectError('EHOSTUNREACH', ip, port));
+    return this.wire.connect({ node, namespace: undefined, owner: '' }, ip, port);
+  }
+
+  /** The machine acts as the load balancer in front of the nodes: it picks a node that has an endpoint. */
+  private entryNode(rulesOn: (node: NetworkNode) => readonly ProxiedPort[] | undefined): NetworkNode | undefined {
+    const candidates = this.nodes.filter((node) => rulesOn(node)?.length);
+    const has = (isReady: boolean) => (node: NetworkNode) =>
+      rulesOn(node)?.some(({ isExternalLocal, endpoints }) =>
+        endpoints.some((each) => !isExternalLocal || (each.nodeName === node.name && each.isReady === isReady)),
+      );
+    return candidates.find(has(true)) ?? candidates.find(has(false)) ?? candidates[0];
   }
 
   /** Connects to a port of one node like a client outside of the cluster. */

@@ -21,6 +21,7 @@ import {
   message,
   type Reason,
   type RequestPath,
+  servicesAtExternalIp,
   sourceOf,
   triedCauses,
   triedPath,
@@ -163,6 +164,7 @@ function runningPodOf({ kind, name, namespace = '' }: ObjectRef, view: HealthVie
 export function isEntrance({ host, path }: RequestUrl, view: HealthView): boolean {
   if (localHost.test(host) || matchIngressRule(host, path, view)?.host || view.ingressesOf(host).length > 0)
     return true;
+  if (servicesAtExternalIp(host, view).length > 0) return true;
   const addresses = [...(view.list('Node') ?? [])].flatMap(({ status }) => status?.addresses ?? []);
   return addresses.some(({ type, address }) => type === 'InternalIP' && address === host);
 }

@@ -1,7 +1,6 @@
 // The requests that can be offered to a user: those that the objects invite, and those that have failed lately.
-import { ingressAddon } from '../../base/index.ts';
-import { type FailedCall, isSystemNamespace, type ObjectRef, type Service } from '../../kubernetes/api/index.ts';
-import { type HealthView, recordedPath, type RequestPath, sourceOf } from '../../kubernetes/health/index.ts';
+import { type FailedCall, isSystemNamespace, type ObjectRef } from '../../kubernetes/api/index.ts';
+import { type HealthView, matchIngressRule, recordedPath, type RequestPath, servicesAtExternalIp, sourceOf } from '../../kubernetes/health/index.ts';
 
 /** A request that the lab can send. Without `from`, it enters as one of the computer does. */
 export interface RequestSpec {
@@ -97,13 +96,11 @@ export function recordedRequests(calls: readonly FailedCall['spec'][], view: Hea
 
 const isSystem = ({ namespace = '' }: ObjectRef): boolean => isSystemNamespace(namespace);
 
-/** If the lab could not open port 80 of the computer, the controller is reached at its node port. */
+/** An Ingress's status has the port of the computer at which its controller is reached. */
 function ingressUrl(host: string, path: string, view: HealthView): string {
-  const controller: Service | undefined =
-    view.get('Service', ingressAddon.namespace, ingressAddon.name) ?? view.get('Service', 'kube-system', 'lab-ingress');
-  const isClosed = controller?.status?.loadBalancer?.ingress?.[0]?.ports?.some(
-    ({ port, error }) => port === 80 && error,
-  );
-  const nodePort = isClosed && controller?.spec.ports?.find(({ port }) => port === 80)?.nodePort;
-  return `http://${host}${nodePort ? `:${nodePort}` : ''}${path}`;
+  const candidates = [matchIngressRule(host, path, view)?.ingress, ...(view.list('Ingress') ?? [])];
+  const [port = 80] = candidates.flatMap((each) => each?.status?.loadBalancer?.ingress?.[0]?.ports?.[0]?.port ?? []);
+  // A load balancer's own address has the usual port.
+  const isUsual = port === 80 || servicesAtExternalIp(host, view).length > 0;
+  return `http://${host}${isUsual ? '' : `:${port}`}${path}`;
 }

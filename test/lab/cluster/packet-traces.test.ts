@@ -9,7 +9,7 @@ it('keeps few traces of a flood, and tells watchers which ones come and go', asy
   const network = createNetwork({ world, clusterCidr: '10.244.0.0/16', serviceCidr: '10.96.0.0/12' });
   const node = network.addNode({ name: 'node-1', internalIp: '172.18.0.2', podCidr: '10.244.0.0/24' });
   const traces = new PacketTraces(network, world.clock, () => ({}) as Client, world, {
-    loadBalancers: { dial: () => undefined },
+    loadBalancers: { dial: () => undefined, isInPool: () => false, dialPoolAddress: () => Promise.reject() },
   });
   const pods = Array.from({ length: 20 }, (_, index) => {
     const name = `pod-${index}`;

@@ -27,7 +27,10 @@ const startInstaller: StartController = (context) => {
   /** The class can be made only when its definition is served. Until then, the pass fails and is tried again. */
   async function reconcile(): Promise<ReconcileResult> {
     const definitions = client.resource(customResourceDefinitions);
-    for (const each of gatewayDefinitions)
+    const existing = informers.informer(customResourceDefinitions);
+    await existing.waitForSync();
+    // The official definitions come with a policy that denies the request, even if the name is taken.
+    for (const each of gatewayDefinitions.filter(({ metadata }) => !existing.lister.getByKey(metadata.name)))
       await createUnlessThere(definitions.create(each as Parameters<typeof definitions.create>[0]));
     const head = { apiVersion: `${gatewayGroup}/v1`, kind: 'GatewayClass', metadata: { name: ownGatewayClass } };
     await createUnlessThere(client.resource(gatewayResources.classes).create({ ...head, spec: { controllerName } }));

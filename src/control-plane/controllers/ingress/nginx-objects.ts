@@ -11,7 +11,7 @@ import {
   type Service,
   services,
 } from '../../../kubernetes/api/index.ts';
-import { encodeText } from '../../../base/index.ts';
+import { encodeText, isOfLabNginx } from '../../../base/index.ts';
 import { type InformerFactory, unlessGone } from '../../../kubernetes/client/index.ts';
 import { crc32 } from '../../../platform/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
@@ -23,6 +23,7 @@ import { bytesOfRoutes, configBytesMax, filesFolder, type Site } from './route.t
 /** The label of the objects that the lab's ingress and gateway controllers have made. */
 const managedBy = { 'app.kubernetes.io/managed-by': 'lab-ingress' } as const;
 
+    const applyOptions = { type: 'application/apply-patch+yaml', fieldManager: 'lab-ingress', force: true } as const;
 const nginxKinds: readonly ResourceRef<KubernetesObject>[] = [services, deployments, configMaps, secrets];
 /** Each new configuration costs a pod, so changes are collected for a moment. */
 export const collectMs = 100;
@@ -41,11 +42,6 @@ export interface Served {
   readonly waitsForTrust: boolean;
 }
 
-/** True if one of these controllers has made the object. */
-function isOfNginx({ metadata }: KubernetesObject): boolean {
-  return metadata.labels?.['app.kubernetes.io/managed-by'] === managedBy['app.kubernetes.io/managed-by'];
-}
-
 /**
  * Runs an nginx for a site, as a pod behind a load balancer. A new configuration gets a new pod. Resolves with
  * the load balancer's address once the configuration is served. Rejects if somebody else's object has the name.
@@ -62,10 +58,9 @@ export async function applyNginx(
   const metadata = { namespace, name, labels, ...(gateway && belongingTo(gateway)) };
   const apply = <T extends KubernetesObject>(ref: ResourceRef<T>, apiVersion: string, content: object): Promise<T> => {
     const existing = informers.informer(ref).lister.get(namespace, name);
-    if (existing !== undefined && !isOfNginx(existing))
+    if (existing !== undefined && !isOfLabNginx(existing))
       throw new Error(`the ${ref.kind} ${namespace}/${name} exists already, and is not the lab's`);
-    const options = { type: 'application/apply-patch+yaml', fieldManager: 'lab-ingress', force: true } as const;
-    return client.resource(ref).patch(metadata, { apiVersion, kind: ref.kind, metadata, ...content }, options);
+    return client.resource(ref).patch(metadata, { apiVersion, kind: ref.kind, metadata, ...content }, applyOptions);
   };
   // The Service comes first, because redirects need to know its ports.
   const ports = listeners
@@ -115,11 +110,22 @@ export function ownerOfPort(all: readonly Service[], port: number): string | und
 }
 
 /** Deletes what applyNginx has made. */
-export async function deleteNginx({ client, informers }: ControllerContext, name: NginxName): Promise<void> {
-  for (const ref of nginxKinds) {
+export async function deleteNginx({ client, informers }: ControllerContext, name: NginxName, kinds = nginxKinds): Promise<void> {
+  for (const ref of kinds) {
     const existing = informers.informer(ref).lister.get(name.namespace, name.name);
-    if (existing !== undefined && isOfNginx(existing)) await unlessGone(client.resource(ref).delete(name));
+    if (existing !== undefined && isOfLabNginx(existing)) await unlessGone(client.resource(ref).delete(name));
   }
+}
+
+/** Deletes an nginx, and lets its DNS name lead to another Service. The checks of lessons call that name. */
+export async function replaceNginxByAlias(context: ControllerContext, name: NginxName, target: Service): Promise<void> {
+  await deleteNginx(context, name, [deployments, configMaps, secrets]);
+  const externalName = `${target.metadata.name}.${target.metadata.namespace}.svc.cluster.local`;
+  const existing = context.informers.informer(services).lister.get(name.namespace, name.name);
+  if (existing !== undefined && (!isOfLabNginx(existing) || existing.spec.externalName === externalName)) return;
+  const metadata = { ...name, labels: managedBy };
+  const alias = { apiVersion: 'v1', kind: 'Service', metadata, spec: { type: 'ExternalName', externalName } };
+  await context.client.resource(services).patch(name, alias, applyOptions);
 }
 
 /**
@@ -133,7 +139,7 @@ export async function onRoutingChange(
 ): Promise<void> {
   const watched = [...kinds, ...nginxKinds].map((ref) => {
     const onChange = (object: KubernetesObject): void => {
-      if (ref === services || ref === secrets || kinds.includes(ref) || isOfNginx(object))
+      if (ref === services || ref === secrets || kinds.includes(ref) || isOfLabNginx(object))
         loop.queue.addAfter('', collectMs);
     };
     const informer = informers.informer(ref);

@@ -11,28 +11,41 @@ const refused = `${onRealCluster} be refused by ingress-nginx:`;
  * has each host and path.
  */
 export function portabilityWarnings(ingress: Ingress, owners: Map<string, string>): readonly string[] {
-  const { namespace, name, annotations = {} } = ingress.metadata;
-  const self = `${namespace}/${name}`;
-  const isOn = (annotation: string) => annotations[annotationPrefix + annotation] === 'true';
-  const warnings: string[] = [];
-  for (const { host, http } of ingress.spec?.rules ?? [])
-    for (const { path, pathType } of http?.paths ?? []) {
-      if (pathType !== 'ImplementationSpecific' && /[^\w./-]/.test(path ?? ''))
-        warnings.push(
-          `${refused} ingress contains invalid paths: path ${path} cannot be used with pathType ${pathType}`,
-        );
-      if (isOn('canary')) continue;
-      const rule = `host "${host || '_'}" and path "${path || '/'}"`;
-      const owner = owners.get(rule) ?? self;
-      owners.set(rule, owner);
-      if (owner !== self) warnings.push(`${refused} ${rule} is already defined in ingress ${owner}`);
-    }
-  for (const key of Object.keys(annotations).filter((each) => each.endsWith('-snippet')))
-    warnings.push(
-      `${refused} ${key} annotation cannot be used. Snippet directives are disabled by the Ingress administrator`,
-    );
-  if (isOn('ssl-passthrough')) warnings.push(`${onRealCluster} need ingress-nginx's flag --enable-ssl-passthrough.`);
+  const { annotations = {} } = ingress.metadata;
+  const refusals = [...invalidPaths(ingress), ...duplicateRules(ingress, owners), ...usedSnippets(ingress)];
+  const warnings = refusals.map((refusal) => `${refused} ${refusal}`);
+  if (annotations[`${annotationPrefix}ssl-passthrough`] === 'true')
+    warnings.push(`${onRealCluster} need ingress-nginx's flag --enable-ssl-passthrough.`);
   if ((ingress.spec?.ingressClassName ?? annotations['kubernetes.io/ingress.class']) === undefined)
     warnings.push(`${onRealCluster} need an ingressClassName, unless that cluster has a default.`);
   return warnings;
+}
+
+/** The webhook's messages for regular expressions under Prefix or Exact. */
+export function invalidPaths({ spec }: Ingress): readonly string[] {
+  return (spec?.rules ?? [])
+    .flatMap(({ http }) => http?.paths ?? [])
+    .filter(({ path = '', pathType }) => pathType !== 'ImplementationSpecific' && /[^\w./-]/.test(path))
+    .map(({ path, pathType }) => `ingress contains invalid paths: path ${path} cannot be used with pathType ${pathType}`);
+}
+
+/** The webhook's messages for the rules that another Ingress has. Adds the remaining rules to `owners`. */
+export function duplicateRules({ metadata, spec }: Ingress, owners: Map<string, string>): readonly string[] {
+  if (metadata.annotations?.[`${annotationPrefix}canary`] === 'true') return [];
+  const self = `${metadata.namespace}/${metadata.name}`;
+  return (spec?.rules ?? []).flatMap(({ host, http }) =>
+    (http?.paths ?? []).flatMap(({ path }) => {
+      const rule = `host "${host || '_'}" and path "${path || '/'}"`;
+      const owner = owners.get(rule) ?? self;
+      owners.set(rule, owner);
+      return owner === self ? [] : `${rule} is already defined in ingress ${owner}`;
+    }),
+  );
+}
+
+/** The webhook's messages for snippets. */
+export function usedSnippets({ metadata }: Ingress): readonly string[] {
+  return Object.keys(metadata.annotations ?? {})
+    .filter((key) => key.endsWith('-snippet'))
+    .map((key) => `${key} annotation cannot be used. Snippet directives are disabled by the Ingress administrator`);
 }

@@ -13,16 +13,21 @@ export interface FoundCertificate {
   readonly certificate: Certificate;
 }
 
+/** Lists the ready pods behind a Service's port, as `IP:PORT`. By default they come from EndpointSlices. */
+export type ListPods = (namespace: string, service: string, portName: string) => readonly string[];
+
 /** Sticky sessions choose among at most so many pods of a Service. */
 const podsMax = 100;
 
 /** Finds what Ingresses and routes name: Services, their pods, and Secrets. */
 export class References {
-  private readonly informers: InformerFactory;
+  private readonly informers: Pick<InformerFactory, 'informer'>;
+  private readonly listPods: ListPods;
   private readonly tls: Tls;
   private readonly certificates = new WeakMap<Secret, FoundCertificate | Problem>();
 
-  constructor(informers: InformerFactory, tls: Tls) {
+  constructor(informers: Pick<InformerFactory, 'informer'>, tls: Tls, listPods?: ListPods) {
+ this.listPods = listPods ?? this.pods;
     this.informers = informers;
     this.tls = tls;
   }
@@ -42,7 +47,7 @@ export class References {
     if (typeof number !== 'number') return { problem: `The Service "${name}" has no port ${wanted}.` };
     return {
       address: `${name}.${namespace}.svc.cluster.local:${number}`,
-      pods: () => this.pods(namespace, name, port?.name ?? ''),
+      pods: () => [...new Set(this.listPods(namespace, name, port?.name ?? ''))].sort().slice(0, podsMax),
     };
   }
 
@@ -86,14 +91,13 @@ export class References {
     const slices = this.informers
       .informer(endpointSlices)
       .lister.listNamespace(namespace, ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === service);
-    const addresses = [...slices].flatMap(({ ports, endpoints, addressType }) => {
+    return [...slices].flatMap(({ ports, endpoints, addressType }) => {
       const port = ports?.find(({ name = '' }) => name === portName)?.port;
       const ready = (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
       return port === undefined || addressType !== 'IPv4'
         ? []
         : ready.map(({ addresses }) => `${addresses[0]}:${port}`);
     });
-    return [...new Set(addresses)].sort().slice(0, podsMax);
   }
 }
 

@@ -1,3 +1,5 @@
+import { type Disposable, isOfLabNginx, loadBalancerFinalizer as finalizer, metalLbRepositories, toDisposable } from '../../../base/index.ts';
+import type { Ipv4Range } from '../../../formats/index.ts';
 import {
   foldersOf,
   type LoadBalancerStatus,
@@ -14,8 +16,10 @@ import {
 } from '../../../kubernetes/client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { ControlLoop } from '../shared/control-loop.ts';
+import { flagOf, type Installations, watchInstallations } from '../shared/installations.ts';
+import type { ServedResources } from '../shared/served-resources.ts';
+import { announcePools } from './address-pools.ts';
 
-const finalizer = 'service.kubernetes.io/load-balancer-cleanup';
 /** Nobody tells us when another program gives a port back. */
 const retryPortMs = 30_000;
 
@@ -25,6 +29,8 @@ export interface LoadBalancerProvider {
   /** Creates or updates the load balancer. Resolves with a problem or undefined for each port of the Service. */
   ensure(key: string, service: Service): Promise<readonly (PortProblem | undefined)[]>;
   remove(key: string): void;
+  /** Takes the ranges of MetalLB's pools, and those of them that the lab's terminal may reach. */
+  setPools(all: readonly Ipv4Range[], announced: readonly Ipv4Range[]): Promise<void>;
 }
 
 interface PortProblem {
@@ -53,13 +59,15 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
       if (involvesLoadBalancer(service)) loop.enqueue(service);
     };
     loop.onChange(informer, onChange);
+    const metalLb = watchInstallations(loop, metalLbRepositories, () => informer.lister.list().forEach(onChange));
     // One at a time: if two Services want one port, the first gets it.
     return loop.run(reconcile, { concurrency: 1 });
 
     async function reconcile(key: string): Promise<ReconcileResult> {
+      await metalLb.known;
       const service = informer.lister.getByKey(key);
       incomplete.delete(key);
-      if (service !== undefined && wantsLoadBalancer(service)) return ensure(key, service);
+      if (service !== undefined && wantsLoadBalancer(service) && !isLeftToMetalLb(service, metalLb)) return ensure(key, service);
       provider.remove(key);
       retryIncomplete();
       if (service === undefined || !hasFinalizer(service)) return reconciled;
@@ -109,6 +117,34 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
       recorder.event(objectReference(services, service), type, reason, message);
     }
   };
+}
+
+/** Follows MetalLB's pools while their definition is there. */
+export function addressPoolController(resources: ServedResources, provider: LoadBalancerProvider): StartController {
+  return (context) => {
+    let running: Disposable | undefined;
+    let known: string | undefined;
+    const look = (): void => {
+      const kinds = resources.all().flatMap(({ group, kind }) => (group === 'metallb.io' ? kind : []));
+      const [hasPools, hasAdvertisements] = [kinds.includes('IPAddressPool'), kinds.includes('L2Advertisement')];
+      if (known === `${hasPools} ${hasAdvertisements}`) return;
+      known = `${hasPools} ${hasAdvertisements}`;
+      running?.dispose();
+      running = hasPools ? announcePools(context, provider, hasAdvertisements) : undefined;
+      if (!hasPools) provider.setPools([], []).catch((error: unknown) => context.onError('', error));
+    };
+    const watching = resources.onChange(look);
+    look();
+    return toDisposable(() => {
+      watching.dispose();
+      running?.dispose();
+    });
+  };
+}
+
+/** The lab's own nginx stays on the user's computer, so that Ingresses and Gateways need no pool. */
+function isLeftToMetalLb(service: Service, metalLb: Installations): boolean {
+  return !isOfLabNginx(service) && metalLb.list().some((installation) => !flagOf(installation, 'lb-class'));
 }
 
 function wantsLoadBalancer({ metadata, spec }: Service): boolean {

@@ -1,13 +1,12 @@
 import { encodeBase64, encodeText, ownValue } from '../../../base/index.ts';
 import {
   apiServices,
-  hasReason,
   mutatingWebhookConfigurations,
   type Secret,
   secrets,
   validatingWebhookConfigurations,
 } from '../../../kubernetes/api/index.ts';
-import type { Client } from '../../../kubernetes/client/index.ts';
+import { type Client, unlessGone } from '../../../kubernetes/client/index.ts';
 import type { Program } from '../../../linux/kernel/index.ts';
 import { type AddOnContext, defineAddOn } from '../define-add-on.ts';
 import { connectInCluster } from '../in-cluster.ts';
@@ -97,8 +96,5 @@ async function patch({ flags, log }: Context, client: Client): Promise<void> {
 }
 
 function findSecret(flags: Context['flags'], client: Client): Promise<Secret | undefined> {
-  return client
-    .resource(secrets)
-    .get({ namespace: flags.namespace, name: flags['secret-name'] })
-    .catch((error: unknown) => (hasReason(error, 'NotFound') ? undefined : Promise.reject(error)));
+  return unlessGone(client.resource(secrets).get({ namespace: flags.namespace, name: flags['secret-name'] }));
 }

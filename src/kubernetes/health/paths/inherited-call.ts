@@ -16,11 +16,11 @@ export const recordedCalls = (view: HealthView): readonly FailedCall['spec'][] =
 export function inheritedCall(record: FailedCall, view: HealthView): FailedCall['spec'] {
   const spec = recordedCallOf(record);
   const { pod, response, attempt, lookup } = spec;
-  if (pod === undefined || !isIngressController(pod) || lookup !== undefined) return spec;
+  if (pod === undefined || !isIngressController(pod, view) || lookup !== undefined) return spec;
   const recorded = livePod(pod, view);
   if (recorded !== undefined && recorded.metadata.deletionTimestamp === undefined) return spec;
   const successor = [...(view.list('Pod', pod.namespace) ?? [])].find(
-    ({ metadata: { name, deletionTimestamp } }) => !deletionTimestamp && isIngressController({ ...pod, name }),
+    ({ metadata: { name, deletionTimestamp } }) => !deletionTimestamp && isIngressController({ ...pod, name }, view),
   );
   if (successor === undefined) return spec;
   const inherited = { ...spec, pod: { ...pod, name: successor.metadata.name, uid: successor.metadata.uid } };

@@ -18,7 +18,7 @@ export function requestNotes(url: RequestUrl, result: RequestResult, view: Healt
   const entered = first?.attempt?.outcome === 'connected' ? first.attempt.target?.pod : undefined;
   if (first === undefined || entered === undefined) return [];
   const responses = ownResponses(url, result);
-  const rule = isIngressController(entered) ? matchIngressRule(url.host, url.path, view) : undefined;
+  const rule = isIngressController(entered, view) ? matchIngressRule(url.host, url.path, view) : undefined;
   const ofApps = responses.map(({ pod, response }) => {
     const live = livePod(pod, view);
     return (

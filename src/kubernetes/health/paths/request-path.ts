@@ -12,6 +12,7 @@ import type { HealthView } from '../viewed-objects.ts';
 import { callHops } from './call-hops.ts';
 import { livePod, podHop, type RequestHop, type RequestPath } from './hop.ts';
 import { appHops, hasFailed, ingressHops, resultOf, statusHop } from './http-hops.ts';
+import { servicesAtExternalIp } from '../outside-address.ts';
 import { requestNotes } from './request-notes.ts';
 import { ingressResponseAdvice, nginxResponseAdvice } from '../rules/proxy-response.ts';
 import { ignoredSettingAdvice } from '../rules/ingress-settings.ts';
@@ -117,7 +118,7 @@ function triedHops(tried: TriedRequest, view: HealthView): RequestPath {
   const lookup: RequestHop = { type: 'DNS', detail: `${url.host} → ${address}` };
   if (client !== undefined && address !== url.host && url.host !== 'localhost') start.push(lookup);
   if (hasFailed(first) || url.scheme === 'tcp') return [...start, ...callHops(first, view)];
-  if (target === undefined || !isIngressController(target.pod))
+  if (target === undefined || !isIngressController(target.pod, view))
     return [...start, ...callHops(first, view), ...appHops(target?.pod, result, view)];
   const request = { ...result, host: url.host, path: decodedPath(url), response: responseOf(tried), servesAlternative };
   return [...start, ...ingressHops(target.pod, request, view)];
@@ -130,7 +131,7 @@ export function alternativeRequestOf(
 ): { readonly url: string; readonly client: CallPod } | undefined {
   const response = responseOf(tried);
   const client = tried.result.calls[0]?.attempt?.target?.pod;
-  if (response === undefined || client === undefined || !isIngressController(client)) return undefined;
+  if (response === undefined || client === undefined || !isIngressController(client, view)) return undefined;
   const rule = matchIngressRule(response.host, response.path, view);
   const path = rule && alternativePathOf(rule, response);
   const hops = triedPath(tried, view);
@@ -157,10 +158,10 @@ export function recordedPath(call: FailedCall['spec'], calls: RequestResult['cal
     return [podHop('Client', pod, view), ...callHops(call, view), ...inApp];
   }
   const request = { ...response, response, calls };
-  if (isIngressController(pod) && response.status >= 400)
+  if (isIngressController(pod, view) && response.status >= 400)
     return [podHop('Client', client, view), ...ingressHops(pod, request, view)];
   // A backend that wants TLS is told of the Ingress that has sent it plain HTTP.
-  const cause = isIngressController((response.reason === 'NeedsTLS' && client) || pod)
+  const cause = isIngressController((response.reason === 'NeedsTLS' && client) || pod, view)
     ? ingressResponseAdvice(response, view)
     : (nginxResponseAdvice(live, response, view) ?? gatewayResponseReason(live, response, view));
   return [podHop('Client', client, view), podHop('Pod', pod, view), { ...statusHop(request), cause }];
@@ -169,7 +170,7 @@ export function recordedPath(call: FailedCall['spec'], calls: RequestResult['cal
 /** Why the computer cannot enter the lab at the URL's port. The lab itself also reaches a load balancer whose port is closed. */
 function closedPortMessage({ url, result }: TriedRequest, view: HealthView): Message | undefined {
   if (result.calls.length === 0 && result.error === 'NoConnection')
-    return message('The lab knows no load balancer, node port, container or port-forward at this port.');
+    return servicesAtExternalIp(url.host, view).some(({ spec }) => spec.ports?.some(({ port }) => port === url.port)) ? message('Nothing announces this address. Its IPAddressPool needs an L2Advertisement, and must come from a trusted folder.') : message('The lab knows no load balancer, node port, container or port-forward at this port.');
   const entry = result.calls[0]?.attempt?.service;
   const { spec, status } = (entry && view.get('Service', entry.namespace, entry.name)) ?? {};
   const isClosed = status?.loadBalancer?.ingress?.[0]?.ports?.some(({ port, error }) => port === url.port && error);

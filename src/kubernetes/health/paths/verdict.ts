@@ -53,7 +53,7 @@ function judge(record: FailedCall, cause: Reason | undefined, view: HealthView):
   const { pod, attempt, exchange, response, route, isRepeated } = record.spec;
   if (unasked.test((exchange ?? response)?.path ?? '')) return 'quiet';
   if ((response ?? route) !== undefined) return judgeResponse(record, cause, view);
-  if (pod !== undefined && isSystemNamespace(pod.namespace) && !isIngressController(pod)) return 'note';
+  if (pod !== undefined && isSystemNamespace(pod.namespace) && !isIngressController(pod, view)) return 'note';
   if (exchange !== undefined) return problemIf((exchange.status ?? 504) >= 500 || cause);
 
   const isFromOutside = pod === undefined || isProxy(pod, view);

@@ -80,7 +80,7 @@ export function gatewayResponseReason(pod: Pod, response: ErrorResponse, view: H
 
 /** True for the pod of an ingress controller or a Gateway. Its calls are those of clients outside of the cluster. */
 export const isProxy = (pod: CallPod, view: HealthView): boolean =>
-  isIngressController(pod) || gatewayOf(livePod(pod, view), view) !== undefined;
+  isIngressController(pod, view) || gatewayOf(livePod(pod, view), view) !== undefined;
 
 function gatewayOf(pod: Pod | undefined, view: HealthView): Gateway | undefined {
   const namespace = pod?.metadata.namespace;

@@ -9,6 +9,7 @@ import { everyObject, type Rule } from '../rule.ts';
 import { type HealthView, isOlderThan, refOf } from '../viewed-objects.ts';
 import { isWanted } from '../wanted-pods.ts';
 import { scaledDownAdvice } from './held-workload.ts';
+import { noAddressReason } from './service-address.ts';
 import { selectsNothing, selectsTooMuch, serves, selectsOtherApp } from './service-selector.ts';
 import { nearName, soleItem } from '../near-miss/search.ts';
 
@@ -20,7 +21,7 @@ export const serviceRule: Rule<'Service'> = {
   kinds: ['Service'],
   inputs: 'state',
   looksAt: everyObject,
-  find: serviceReason,
+  find: (service, view) => serviceReason(service, view) ?? noAddressReason(service, view),
 };
 
 /** A Service that has a selector, but leads to no pod that answers. */

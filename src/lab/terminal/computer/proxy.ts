@@ -1,5 +1,4 @@
 import { isIP } from 'node:net';
-import { labAddressKind } from '../../../formats/index.ts';
 import { ProxyError, type ProxyRoute } from '../../../platform/index.ts';
 import { realClock, toByteReader, toByteWriter } from '../../../platform/real/index.ts';
 import {
@@ -11,6 +10,7 @@ import {
   resolveHost,
   trustedAuthorities,
 } from '../../../platform/real/outbound/index.ts';
+import { isLabAddress } from '../address-pools.ts';
 import { addressesWithoutDns, clusterName } from './network.ts';
 import { mayBeInLab } from './route.ts';
 
@@ -37,13 +37,14 @@ export async function findNamedProxy(
   server: URL,
   variables: NodeJS.ProcessEnv,
   named: string,
+  labFolder: string,
 ): Promise<ProxyRoute | undefined> {
   if (matchesNoProxy(lowerCaseFirst(variables)['no_proxy'] ?? '', server)) return undefined;
   const proxy = findProxy(named, server, {});
   if (proxy === undefined) return undefined;
   if (proxy.protocol === 'http:' && !/:\d+(?:\/[^@]*)?$/.test(named)) proxy.port = curlProxyPort;
   const found = await resolveHost(proxy.hostname).catch(() => []);
-  if (found.some(({ address }) => labAddressKind(address) !== undefined))
+  if (found.some(({ address }) => isLabAddress(labFolder, address)))
     throw new ProxyError('unreachable', `the proxy ${proxy.host} is inside the lab. Forward its port to localhost`);
   return routeThrough(proxy, server);
 }

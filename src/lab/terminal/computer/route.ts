@@ -3,6 +3,7 @@ import { type ByteDuplex, codeOf, messageOf } from '../../../base/index.ts';
 import { labAddressKind, embeddedIpv4 } from '../../../formats/index.ts';
 import { connectError } from '../../../linux/kernel/net/index.ts';
 import { toByteReader, toByteWriter } from '../../../platform/real/index.ts';
+import { isPoolAddress } from '../address-pools.ts';
 import type { TerminalContext } from '../context.ts';
 import { openLabTunnel } from './lab-tunnel.ts';
 
@@ -19,7 +20,7 @@ const questionTimeoutMs = 3000;
  * tells the learner why an address of the lab is out of reach.
  */
 export async function connectToAddress(
-  { texts, kubeconfig }: TerminalContext,
+  { texts, kubeconfig, settings }: TerminalContext,
   notify: (text: string) => void,
   address: string,
   port: number,
@@ -31,13 +32,15 @@ export async function connectToAddress(
     throw connectError('EHOSTUNREACH', ip, port);
   };
   if (kind === 'pod' || kind === 'service') return unreachable(texts.insideCluster(ip));
-  if (kind === 'node') {
+  const isInPool = privateAddress.test(ip) && isPoolAddress(settings.labFolder, ip);
+  if (kind === 'node' || isInPool) {
     const result = await openLabTunnel(kubeconfig, ip, port, nodeTimeoutMs).catch((error: unknown) =>
       unreachable(texts.noLabNetwork(messageOf(error))),
     );
     if (typeof result !== 'string') return result;
     if (result === 'stopped') return unreachable(texts.stopped);
     if (result === 'container') return unreachable(texts.insideDocker(ip));
+    if (result === 'EHOSTUNREACH' && isInPool) return unreachable(texts.silentPoolAddress(ip));
     throw connectError(result === 'notInLab' ? 'EHOSTUNREACH' : result, ip, port);
   }
   const askLab = () => openLabTunnel(kubeconfig, ip, port, questionTimeoutMs).catch(() => undefined);

@@ -2,7 +2,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type DisposableStore, etcdVariables, toDisposable } from '../../../base/index.ts';
-import { labAddressKind } from '../../../formats/index.ts';
 import { lookupWith, resolveHost } from '../../../platform/real/outbound/index.ts';
 import { createDockerMachine, type DockerMachine } from '../../../tools/docker/index.ts';
 import {
@@ -15,6 +14,7 @@ import {
   type ServerAddress,
   unmaskProxyPassword,
 } from '../../../tools/shared/index.ts';
+import { isLabAddress } from '../address-pools.ts';
 
 const computer = createDockerMachine();
 
@@ -27,6 +27,7 @@ const keptClients = new Map<string, HttpClient>();
  * command, so all that it leaves open goes to `disposables`.
  */
 export function toolMachine(parts: RemoteParts, disposables: DisposableStore): DockerMachine {
+  const labFolder = parts.environment['DRYDOCK_LAB'] ?? '';
   const ended = new AbortController();
   disposables.add(toDisposable(() => ended.abort()));
   const untilEnd = (signal: AbortSignal | undefined) => AbortSignal.any([ended.signal, ...(signal ? [signal] : [])]);
@@ -38,9 +39,9 @@ export function toolMachine(parts: RemoteParts, disposables: DisposableStore): D
     ...computer,
     ...parts,
     files: withEtcdCertificates(parts),
-    refusalOf: async (url) => refusalOf(url) ?? refusalAfterResolving(url),
+    refusalOf: async (url) => refusalOf(labFolder, url) ?? refusalAfterResolving(labFolder, url),
     connect(server) {
-      const refusal = refusalOf(server.url);
+      const refusal = refusalOf(labFolder, server.url);
       if (refusal !== undefined && !hasOtherAuthority(server, parts))
         return createRejectingClient(new ConnectionError(refusal));
       const client =
@@ -48,7 +49,7 @@ export function toolMachine(parts: RemoteParts, disposables: DisposableStore): D
         disposables.add(
           createHttpClient(server, undefined, {
             environment: process.env,
-            lookup: hasOtherAuthority(server, parts) ? undefined : lookupWith(resolveOutsideLab),
+            lookup: hasOtherAuthority(server, parts) ? undefined : lookupWith((host) => resolveOutsideLab(labFolder, host)),
           }),
         );
       const closed = new AbortController();
@@ -73,14 +74,14 @@ export function toolMachine(parts: RemoteParts, disposables: DisposableStore): D
   };
 }
 
-function refusalOf(url: string): string | undefined {
+function refusalOf(labFolder: string, url: string): string | undefined {
   const host = URL.canParse(url) ? new URL(url).hostname : '';
-  return labAddressKind(host) === undefined ? undefined : insideLab(host);
+  return isLabAddress(labFolder, host) ? insideLab(host) : undefined;
 }
 
-async function refusalAfterResolving(url: string): Promise<string | undefined> {
+async function refusalAfterResolving(labFolder: string, url: string): Promise<string | undefined> {
   try {
-    await resolveOutsideLab(new URL(url).hostname);
+    await resolveOutsideLab(labFolder, new URL(url).hostname);
     return undefined;
   } catch (error) {
     return error instanceof ConnectionError ? error.message : undefined; // the tool reports other errors when it connects
@@ -88,9 +89,9 @@ async function refusalAfterResolving(url: string): Promise<string | undefined> {
 }
 
 /** Rejects with ConnectionError if one of the host's addresses is in the lab's ranges. */
-const resolveOutsideLab: typeof resolveHost = async (host) => {
+const resolveOutsideLab = async (labFolder: string, host: string): ReturnType<typeof resolveHost> => {
   const found = await resolveHost(host);
-  const inside = found.find(({ address }) => labAddressKind(address) !== undefined);
+  const inside = found.find(({ address }) => isLabAddress(labFolder, address));
   if (inside !== undefined) throw new ConnectionError(insideLab(`${host} (${inside.address})`));
   return found;
 };

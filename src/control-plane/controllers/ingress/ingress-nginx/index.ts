@@ -1,0 +1,2 @@
+export { type IngressNginx, startIngressNginx } from './controller.ts';
+export { flagDefaults } from './selection.ts';

@@ -1,0 +1,72 @@
+import { ingressNginxRepositories } from '../../../base/index.ts';
+import { type Ingress, ingressClasses, namespaces, type Service, services } from '../../../kubernetes/api/index.ts';
+import type { ControlLoop } from '../shared/control-loop.ts';
+import { flagOf, type Installation, type Installations, watchInstallations } from '../shared/installations.ts';
+import { findEntrance } from './ingress-nginx/entrance.ts';
+import { classNameOf, type Flag, flagDefaults, selectsIngress } from './ingress-nginx/selection.ts';
+import { collectMs } from './nginx-objects.ts';
+
+/** Most manifests of courses ask for the class nginx, or for none. */
+const ownClass = 'nginx';
+const ownControllers = ['lab.drydock.dev/ingress', 'k8s.io/ingress-nginx'];
+
+const flagsOf = (installation: Installation) => (name: Flag): string => flagOf(installation, name) ?? flagDefaults[name];
+
+/** Divides the Ingresses between the built-in controller and the ingress-nginx that a user has installed. */
+export class IngressOwners {
+  readonly installations: Installations;
+  private readonly loop: ControlLoop;
+
+  constructor(loop: ControlLoop) {
+    this.loop = loop;
+    this.installations = watchInstallations(loop, ingressNginxRepositories, () => loop.queue.addAfter('', collectMs));
+  }
+
+  /** The installation that has taken over the class nginx: in one namespace, or by default in all. */
+  successor(namespace = ''): Installation | undefined {
+    return this.installationOf({ metadata: { namespace }, spec: { ingressClassName: ownClass } } as Ingress);
+  }
+
+  /** The Service in front of the successor. */
+  successorService(): Service | undefined {
+    const successor = this.successor();
+    if (successor === undefined) return undefined;
+    const { metadata, spec } = successor.workload;
+    const all = this.loop.context.informers.informer(services).lister.list();
+    const pod = { namespace: metadata.namespace, labels: spec.template.metadata?.labels, containers: [successor.container] };
+    return findEntrance(all, pod, flagsOf(successor))?.service;
+  }
+
+  /** True if the built-in controller serves the Ingress. */
+  isBuiltIn(ingress: Ingress): boolean {
+    const name = classNameOf(ingress) ?? ownClass;
+    if (this.installationOf(ingress) || (name === ownClass && this.successor(ingress.metadata.namespace))) return false;
+    const controller = this.controllerOf(name);
+    return controller === undefined ? name === ownClass : ownControllers.includes(controller);
+  }
+
+  /** For an Ingress that is not the built-in controller's. If its class exists, another controller may serve it. */
+  classProblems(ingress: Ingress): readonly string[] {
+    if (this.installationOf(ingress) !== undefined) return [];
+    const name = classNameOf(ingress);
+    if (name === undefined && this.successor(ingress.metadata.namespace) !== undefined)
+      return [`The installed ingress-nginx ignores an Ingress without a class. Set spec.ingressClassName: ${ownClass}.`];
+    if (this.controllerOf(name ?? ownClass) !== undefined) return [];
+    return [`There is no IngressClass "${name}", so nothing serves this Ingress. The lab serves the class ${ownClass}.`];
+  }
+
+  private controllerOf(className: string): string | undefined {
+    return this.loop.context.informers.informer(ingressClasses).lister.getByKey(className)?.spec?.controller;
+  }
+
+  private installationOf(ingress: Ingress): Installation | undefined {
+    return this.installations.list().find((installation) =>
+      selectsIngress(ingress, {
+        flag: flagsOf(installation),
+        version: /^[^:@]*:([^@]*)/.exec(installation.container.image ?? '')?.[1] ?? '',
+        controllerOf: (name) => this.controllerOf(name),
+        labelsOf: (name) => this.loop.context.informers.informer(namespaces).lister.getByKey(name)?.metadata.labels,
+      }),
+    );
+  }
+}

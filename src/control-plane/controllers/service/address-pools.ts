@@ -1,0 +1,49 @@
+import type { Disposable } from '../../../base/index.ts';
+import { foldersOf, type LabelSelector, selectorOf } from '../../../kubernetes/api/index.ts';
+import { type IpAddressPool, ipAddressPools, type L2Advertisement, l2Advertisements, readPoolRanges } from '../../../kubernetes/api/metallb/index.ts';
+import { createFolderTrust, reconciled, type ReconcileResult } from '../../../kubernetes/client/index.ts';
+import type { ControllerContext } from '../shared/context.ts';
+import { ControlLoop } from '../shared/control-loop.ts';
+import type { LoadBalancerProvider } from './index.ts';
+
+/** Does the job of MetalLB's speakers: it tells the lab's network which pools there are, and which are announced. */
+export function announcePools(context: ControllerContext, provider: LoadBalancerProvider, hasAdvertisements: boolean): Disposable {
+  const { informers } = context;
+  const loop = new ControlLoop(context);
+  const enqueue = (): void => loop.queue.add('');
+  const trust = createFolderTrust(informers, enqueue);
+  const pools = informers.informer(ipAddressPools);
+  const advertisements = hasAdvertisements ? informers.informer(l2Advertisements) : undefined;
+  loop.onChange(pools, enqueue);
+  if (advertisements !== undefined) loop.onChange(advertisements, enqueue);
+  void pools.waitForSync().then(enqueue);
+  return loop.run(reconcile, { concurrency: 1 });
+
+  async function reconcile(): Promise<ReconcileResult> {
+    if (!pools.hasSynced) return reconciled;
+    const all = pools.lister.list();
+    await provider.setPools(all.flatMap(rangesOf), all.filter(isAnnounced).flatMap(rangesOf));
+    return reconciled;
+  }
+
+  /** With a pool, an untrusted folder could pose as a server of the user's real network. */
+  function isAnnounced(pool: IpAddressPool): boolean {
+    return trust.isTrusted(foldersOf(pool)) && (advertisements?.lister.list().some((each) => advertises(each, pool)) ?? true);
+  }
+}
+
+function rangesOf(pool: IpAddressPool): Exclude<ReturnType<typeof readPoolRanges>, string> {
+  const ranges = readPoolRanges(pool);
+  return typeof ranges === 'string' ? [] : ranges;
+}
+
+function advertises({ metadata, spec }: L2Advertisement, { metadata: pool }: IpAddressPool): boolean {
+  if (metadata.namespace !== pool.namespace) return false;
+  const { ipAddressPools: names = [], ipAddressPoolSelectors: selectors = [] } = spec ?? {};
+  const matches = (selector: LabelSelector): boolean => selectorOf(selector).matches(pool.labels);
+  try {
+    return names.length + selectors.length === 0 || names.includes(pool.name) || selectors.some(matches);
+  } catch {
+    return false; // it is malformed, and no webhook has refused it
+  }
+}

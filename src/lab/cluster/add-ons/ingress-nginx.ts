@@ -1,0 +1,85 @@
+import { messageOf, MetricsRegistry } from '../../../base/index.ts';
+import type { ControllerContext } from '../../../control-plane/controllers/index.ts';
+import { flagDefaults, type IngressNginx, startIngressNginx } from '../../../control-plane/controllers/ingress/ingress-nginx/index.ts';
+import { type AddOnContext, answerReview, connectInCluster, defineAddOn, type InCluster, readRequiredFile } from '../../../images/add-ons/index.ts';
+import { embedNginx } from '../../../images/add-ons/ingress-nginx/index.ts';
+import { hasReason, type Ingress } from '../../../kubernetes/api/index.ts';
+import { createEventRecorder, runWorkers } from '../../../kubernetes/client/index.ts';
+import type { Program } from '../../../linux/kernel/index.ts';
+import type { World } from '../../../platform/index.ts';
+
+const serverDefaults = {
+  'healthz-host': '',
+  'healthz-port': '10254',
+  'health-check-path': '/healthz',
+  'validating-webhook': '',
+  'validating-webhook-certificate': '',
+  'validating-webhook-key': '',
+};
+type Context = AddOnContext<keyof typeof serverDefaults>;
+
+const withoutEffect = String.raw`v (?:also)?logtostderr election-(?:id|ttl) (?:tcp|udp)-services-configmap
+  sync-(?:period|rate-limit) profil(?:ing|er-\w+) health-check-timeout update-status-on-shutdown annotations-prefix
+  report-(?:node-internal-ip-address|status-classes) (?:ssl-passthrough-proxy|default-server|status|stream)-port
+  disable-(?:leader-election|svc-external-name|catch-all|full-test|sync-events) (?:metrics-per|maxmind)-.+ \w+-buckets
+  enable-(?:annotation-validation|ssl-chain-completion|metrics|topology-aware-routing) bucket-factor deep-inspect
+  exclude-socket-metrics monitor-max-batch-size internal-logger-address status-update-interval
+  (?:post-)?shutdown-grace-period dynamic-configuration-retries`;
+
+/** `/nginx-ingress-controller`: the lab's ingress controller and its nginx, in one process. */
+export function ingressNginx(world: World): Program {
+  return defineAddOn({
+    name: 'ingress-nginx',
+    flags: { ...flagDefaults, ...serverDefaults },
+    withoutEffect: new RegExp(`^(?:${withoutEffect.replaceAll(/\s+/g, '|')})$`),
+    async start(context) {
+      const { process, flags, disposables, log } = context;
+      const cluster = connectInCluster(context);
+      const controller = await startIngressNginx(controllerContext(context, cluster, world), {
+        flag: (name) => flags[name],
+        version: process.variable('INGRESS_NGINX_VERSION') ?? '',
+        namespace: cluster.namespace,
+        podName: process.variable('POD_NAME') ?? process.variable('HOSTNAME') ?? '',
+        tls: world.tls,
+        reload: embedNginx(process),
+        disposables,
+        log,
+      });
+      if (flags['validating-webhook'] !== '') serveWebhook(context, controller);
+      context.listen(`${flags['healthz-host']}:${flags['healthz-port']}`, ({ path }) => {
+        if (path === '/metrics') return { status: 200, body: "# The lab's ingress-nginx has no metrics.\n" };
+        return path === flags['health-check-path'] ? { status: 200, body: 'ok' } : { status: 404 };
+      });
+      return undefined;
+    },
+  });
+}
+
+function controllerContext({ process, disposables, log }: Context, { client, informers }: InCluster, { random }: World): ControllerContext {
+  const { clock } = process.system;
+  const onError = (_key: unknown, error: unknown): void => {
+    if (!hasReason(error, 'Conflict')) log(`Failed to sync: ${messageOf(error)}`);
+  };
+  return {
+    client,
+    informers,
+    clock,
+    random,
+    onError,
+    metrics: new MetricsRegistry(),
+    recorder: disposables.add(createEventRecorder({ client, clock, component: 'nginx-ingress-controller' })),
+    runWorkers: (options) => runWorkers({ clock, onError, ...options }),
+  };
+}
+
+function serveWebhook({ process, flags, listen }: Context, controller: IngressNginx): void {
+  const identity = {
+    certificatePem: readRequiredFile(process, flags['validating-webhook-certificate']),
+    keyPem: readRequiredFile(process, flags['validating-webhook-key']),
+  };
+  listen(
+    flags['validating-webhook'],
+    (request) => answerReview(request, (object) => ({ refusal: controller.validate(object as Ingress) })),
+    { identity },
+  );
+}
