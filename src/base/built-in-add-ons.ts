@@ -27,6 +27,15 @@ export function unknownKindHint(apiVersion: string): string {
     : '';
 }
 
+/** The same line for a resource type on a command line, such as `gatewayclass`. */
+export function unknownResourceHint(type: string): string {
+  const isGateway =
+    /^(?:gatewayclass(?:es)?|(?:gateway|httproute|referencegrant)s?|gc|gtw|refgrant)(?:$|\.(?:v\w+\.)?gateway\b)/i.test(
+      type,
+    );
+  return isGateway ? unknownKindHint('gateway.networking.k8s.io/v1') : '';
+}
+
 /** minikube's ingress addon. Its controller runs while the namespace kube-system has `label` with the value `on`. */
 export const ingressAddon = {
   label: 'lab.drydock.dev/ingress-addon',

@@ -17,10 +17,14 @@ export const loadBalancerFinalizer: string = 'service.kubernetes.io/load-balance
 /** True if an image, with any tag or digest, is from one of the repositories. */
 export function isImageOf(repositories: readonly string[], image = ''): boolean {
   const [name = ''] = image.split(/[:@]/, 1);
-  return repositories.includes(name.replace(/^(?:[\w-]+\.)?docker\.io\//, '').replace(/^k8s\.gcr\.io/, 'registry.k8s.io'));
+  return repositories.includes(
+    name.replace(/^(?:[\w-]+\.)?docker\.io\//, '').replace(/^k8s\.gcr\.io/, 'registry.k8s.io'),
+  );
 }
 
 /** True for an object that the lab has made to serve Ingresses or a Gateway. */
-export function isOfLabNginx(object: { readonly metadata: { readonly labels?: Readonly<Record<string, string>> } }): boolean {
+export function isOfLabNginx(object: {
+  readonly metadata: { readonly labels?: Readonly<Record<string, string>> };
+}): boolean {
   return object.metadata.labels?.['app.kubernetes.io/managed-by'] === 'lab-ingress';
 }

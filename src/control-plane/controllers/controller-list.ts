@@ -52,7 +52,12 @@ import { startReplicationController } from './replicationcontroller/index.ts';
 import { startResourceClaimController, usesClaimTemplate } from './resourceclaim/index.ts';
 import { resourceQuotaController } from './resourcequota/index.ts';
 import { rootCaCertificatePublisher } from './root-ca-certificate-publisher/index.ts';
-import { addressPoolController, involvesLoadBalancer, type LoadBalancerProvider, serviceController } from './service/index.ts';
+import {
+  addressPoolController,
+  involvesLoadBalancer,
+  type LoadBalancerProvider,
+  serviceController,
+} from './service/index.ts';
 import { startServiceCidrController } from './servicecidrs/index.ts';
 import { type SecretTokens, serviceAccountTokens, startServiceAccountController } from './serviceaccount/index.ts';
 import { startTtlAfterFinishedController } from './ttlafterfinished/index.ts';

@@ -16,7 +16,10 @@ interface Review {
 }
 
 /** Answers the AdmissionReview of a validating webhook. A deletion is allowed, and a malformed request gets 400. */
-export function answerReview({ body }: HttpRequest, validate: (object: KubernetesObject) => ReviewVerdict): HttpResponse {
+export function answerReview(
+  { body }: HttpRequest,
+  validate: (object: KubernetesObject) => ReviewVerdict,
+): HttpResponse {
   try {
     const { apiVersion, request } = JSON.parse(decodeText(body)) as Review;
     const { refusal, warnings }: ReviewVerdict = request.object ? validate(request.object) : {};

@@ -13,6 +13,7 @@ const loaders: Readonly<Record<string, () => Promise<Program>>> = {
   'kube-webhook-certgen': async () => (await import('./certgen/certgen.ts')).certgen,
   'metallb-controller': async () => (await import('./metallb/controller.ts')).metalLbController,
   'metrics-server': async () => (await import('./metrics-server/metrics-server.ts')).metricsServer,
+  'nginx-ingress-controller': async () => (await import('./needs-pod.ts')).needsPod,
   'prometheus-operator': async () => (await import('./prometheus-operator/operator.ts')).prometheusOperator,
   'prometheus-admission-webhook': async () => (await import('./prometheus-operator/webhook.ts')).admissionWebhook,
   'prometheus-config-reloader': async () => (await import('./prometheus-operator/config-reloader.ts')).configReloader,

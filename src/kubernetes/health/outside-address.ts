@@ -47,5 +47,7 @@ function addressesOfIngress({ spec, status }: Ingress): readonly string[] {
 /** The Services that have this address from a load balancer other than the built-in one, such as MetalLB. */
 export function servicesAtExternalIp(host: string, view: HealthView): readonly Service[] {
   if (host === '127.0.0.1') return [];
-  return [...(view.list('Service') ?? [])].filter(({ status }) => status?.loadBalancer?.ingress?.some(({ ip }) => ip === host));
+  return [...(view.list('Service') ?? [])].filter(({ status }) =>
+    status?.loadBalancer?.ingress?.some(({ ip }) => ip === host),
+  );
 }

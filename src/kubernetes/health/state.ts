@@ -185,7 +185,8 @@ function serviceState(service: Service): ObjectState {
   const { spec, status } = service;
   if (status?.loadBalancer?.ingress?.[0]?.ports !== undefined)
     return { health: 'none', text: `LoadBalancer ${outsideAddresses(service, 'Service').join(', ')}`.trimEnd() };
-  const address = spec.type === 'ExternalName' ? spec.externalName : (status?.loadBalancer?.ingress?.[0]?.ip ?? spec.clusterIP);
+  const address =
+    spec.type === 'ExternalName' ? spec.externalName : (status?.loadBalancer?.ingress?.[0]?.ip ?? spec.clusterIP);
   const ports = (spec.ports ?? [])
     .map(({ port, nodePort }) => (nodePort === undefined ? String(port) : `${port}:${nodePort}`))
     .join(', ');

@@ -266,7 +266,10 @@ function serverOptionsOf(
     metricsServers: connectionMetrics(network, clock, labClient),
     onForbidden: (...refusal) => failedCalls.noteRefusal(...refusal),
     schedulingDecisions: () => decisions,
-    outbound: spec.outbound?.({ dial: (host, port) => network.dial(host, port, 'system'), isInPool: (ip) => loadBalancers.isInPool(ip) }),
+    outbound: spec.outbound?.({
+      dial: (host, port) => network.dial(host, port, 'system'),
+      isInPool: (ip) => loadBalancers.isInPool(ip),
+    }),
     onWebhookCall: sources.setup.onWebhookCall,
     encryption: keyring,
     flags: () => holds.settingsOf('kube-apiserver'),

@@ -16,7 +16,9 @@ export function createDialFromComputer({ network, loadBalancers }: Cluster, dock
     const node = network.nodes.find(({ internalIp }) => internalIp === ip);
     if (node !== undefined) {
       // minikube's ingress controller has the ports 80 and 443 of its node. Without the addon, the lab's own answers.
-      const target = node.servesPort(port) ? port : (addonNodePort(node, port) ?? successorNodePort(network, node, port));
+      const target = node.servesPort(port)
+        ? port
+        : (addonNodePort(node, port) ?? successorNodePort(network, node, port));
       if (target !== undefined) return network.dialNode(node, target);
       return loadBalancers.dial(port, ingressService) ?? network.dialNode(node, port);
     }

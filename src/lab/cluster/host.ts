@@ -214,7 +214,10 @@ async function startKubernetes(
     localPort: (port) => docker.publishedPort(port) ?? portForwards.get(port),
     userImages: docker.userImages,
     apiPort: () => https.port,
-    savePools: (ranges) => ranges.length === 0 ? world.disk.remove(addressPoolsFile) : world.disk.writeAtomically(addressPoolsFile, encodeText(JSON.stringify(ranges))),
+    savePools: (ranges) =>
+      ranges.length === 0
+        ? world.disk.remove(addressPoolsFile)
+        : world.disk.writeAtomic(addressPoolsFile, encodeText(JSON.stringify(ranges))),
     outbound(dialer) {
       const opened = createOutbound({ clock: world.clock, dialer, frontProxy: certificates.frontProxy.client });
       onOpen(() => opened.dispose());

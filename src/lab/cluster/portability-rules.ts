@@ -53,13 +53,19 @@ const podSpec: PortabilityRule<PodSpec> = ({
   resourceClaims.length > 0 && noDevices,
 ];
 
-const service: PortabilityRule<Service> = ({ metadata, spec }) => [
+const hasMetalLb = (lookup: Parameters<PortabilityRule<Service>>[1]): boolean =>
+  lookup('apiextensions.k8s.io', 'customresourcedefinitions', 'ipaddresspools.metallb.io') !== undefined;
+
+const service: PortabilityRule<Service> = ({ metadata, spec }, lookup) => [
   spec?.loadBalancerIP &&
-    'spec.loadBalancerIP: the lab ignores it. On a real cluster this would have to be an address that the load balancer owns.',
-  Object.keys(metadata.annotations ?? {}).some((key) =>
-    /^(service\.beta\.kubernetes\.io\/|networking\.gke\.io\/|metallb\.)/.test(key),
+    !hasMetalLb(lookup) &&
+    'spec.loadBalancerIP: the lab ignores it until you install MetalLB. On a real cluster this would have to be an address that the load balancer owns.',
+  Object.keys(metadata.annotations ?? {}).some(
+    (key) =>
+      /^(service\.beta\.kubernetes\.io|networking\.gke\.io)\//.test(key) ||
+      (key.startsWith('metallb.') && !hasMetalLb(lookup)),
   ) &&
-    "metadata.annotations: the lab ignores those of clouds and MetalLB. On a real cluster this would configure that provider's load balancer.",
+    "metadata.annotations: the lab ignores those of clouds, and MetalLB's until you install it. On a real cluster this would configure that provider's load balancer.",
   spec?.ports?.some(({ protocol }) => protocol === 'SCTP') &&
     'spec.ports: the lab carries no SCTP. On a real cluster this would depend on the network plugin.',
 ];

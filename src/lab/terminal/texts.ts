@@ -54,7 +54,7 @@ const en = {
   insideCluster: (host: string) =>
     `${showInvisible(host)} is inside the cluster, and this terminal is outside. Use kubectl port-forward, or kubectl exec in a pod.`,
   silentPoolAddress: (ip: string) =>
- `${ip} is in an IPAddressPool of MetalLB. It answers only at a Service's port, and only if the pool has an L2Advertisement and comes from a trusted folder.`,
+    `${ip} is in an IPAddressPool of MetalLB. It answers only at a Service's port, and only if the pool has an L2Advertisement and comes from a trusted folder.`,
   insideDocker: (ip: string) =>
     `${ip} is the address of a container inside Docker. Publish its port with docker run -p, and use localhost.`,
   noLabNetwork: (cause: string) => `Cannot reach the lab's network: ${cause}`,
@@ -125,7 +125,7 @@ const ko: Texts = {
   insideCluster: (host) =>
     `${showInvisible(host)}: 클러스터 안의 주소인데, 이 터미널은 클러스터 밖에 있습니다. kubectl port-forward를 쓰거나 kubectl exec으로 파드 안에서 접속하세요.`,
   silentPoolAddress: (ip) =>
- `${ip}: MetalLB의 IPAddressPool에 속한 주소입니다. 신뢰하는 폴더에서 만든 풀이고 L2Advertisement가 있어야 하며, 서비스의 포트에서만 응답합니다.`,
+    `${ip}: MetalLB의 IPAddressPool에 속한 주소입니다. 신뢰하는 폴더에서 만든 풀이고 L2Advertisement가 있어야 하며, 서비스의 포트에서만 응답합니다.`,
   insideDocker: (ip) =>
     `${ip}: Docker 안에 있는 컨테이너의 주소입니다. docker run -p로 포트를 공개하고 localhost로 접속하세요.`,
   noLabNetwork: (cause) => `실습 환경의 네트워크에 연결할 수 없습니다: ${cause}`,

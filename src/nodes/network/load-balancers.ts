@@ -41,7 +41,7 @@ export class LoadBalancers implements Disposable {
   private isDisposed = false;
 
   constructor(sockets: Sockets, network: Network, savePools?: SavePools) {
- this.savePools = savePools;
+    this.savePools = savePools;
     this.sockets = sockets;
     this.network = network;
   }

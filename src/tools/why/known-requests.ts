@@ -1,6 +1,13 @@
 // The requests that can be offered to a user: those that the objects invite, and those that have failed lately.
 import { type FailedCall, isSystemNamespace, type ObjectRef } from '../../kubernetes/api/index.ts';
-import { type HealthView, matchIngressRule, recordedPath, type RequestPath, servicesAtExternalIp, sourceOf } from '../../kubernetes/health/index.ts';
+import {
+  type HealthView,
+  matchIngressRule,
+  recordedPath,
+  type RequestPath,
+  servicesAtExternalIp,
+  sourceOf,
+} from '../../kubernetes/health/index.ts';
 
 /** A request that the lab can send. Without `from`, it enters as one of the computer does. */
 export interface RequestSpec {

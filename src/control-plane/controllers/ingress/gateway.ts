@@ -103,7 +103,8 @@ function start(context: ControllerContext, tls: Tls, hasGrants: boolean): Dispos
     await deleteNginx(context, nginxOf(gateway));
     const name = gateway.spec?.gatewayClassName ?? '';
     if (informers.informer(classes).lister.getByKey(name) !== undefined) return;
-    const advice = ownClasses.length > 0 ? '' : ` To get one, run: kubectl label namespace kube-system ${gatewayApiLabel}=on`;
+    const advice =
+      ownClasses.length > 0 ? '' : ` To get one, run: kubectl label namespace kube-system ${gatewayApiLabel}=on`;
     const message = `There is no GatewayClass "${name}". The lab serves classes with the controller ${controllerName}: ${ownClasses.join(', ') || 'none so far'}.${advice}`;
     const waiting = (type: string) => ({ ...gatewayCondition(gateway, type, ['Pending', message]), status: 'Unknown' });
     await setStatus(gateways, gateway, { conditions: timed(['Accepted', 'Programmed'].map(waiting), gateway.status) });

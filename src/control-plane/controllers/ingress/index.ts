@@ -70,12 +70,17 @@ function startIngressController(context: ControllerContext, tls: Tls): Disposabl
   const slices = informers.informer(endpointSlices);
   loop.onChange(slices, () => followsPods && loop.queue.addAfter('', collectMs));
   const known = onRoutingChange(informers, [ingresses, ingressClasses, namespaces], loop);
-  void Promise.all([known, owners.installations.known, slices.waitForSync()]).then(() => loop.run(reconcile, { concurrency: 1 }));
+  void Promise.all([known, owners.installations.known, slices.waitForSync()]).then(() =>
+    loop.run(reconcile, { concurrency: 1 }),
+  );
   return loop;
 
   async function reconcile(): Promise<ReconcileResult> {
     const all = ingressInformer.lister.list().toSorted(oldestFirst);
-    const { site, plans } = planSite(all.filter((each) => owners.isBuiltIn(each)), references);
+    const { site, plans } = planSite(
+      all.filter((each) => owners.isBuiltIn(each)),
+      references,
+    );
     followsPods = plans.some(({ annotations }) => annotations.affinity !== undefined);
     const served = plans.map(({ ingress, problems }) => ({ ingress, isServed: true, problems: [...problems] }));
     const others = all
@@ -128,8 +133,9 @@ function startIngressController(context: ControllerContext, tls: Tls): Disposabl
       const owner = isOpen ? undefined : ownerOfPort(informers.informer(services).lister.list(), port);
       return owner === undefined ? [] : [`The Service ${owner} has the port ${port}.`];
     });
-    const cause = owners.successor() ? 'The ports 80 and 443 are left to the installed ingress-nginx. Use' :
-      taken.length === 0
+    const cause = owners.successor()
+      ? 'The ports 80 and 443 are left to the installed ingress-nginx. Use'
+      : taken.length === 0
         ? 'This computer does not give the lab the ports 80 and 443. Use'
         : `${taken.join(' ')} Delete it, or give it another port. Until then, use`;
     const message = `${cause} the port ${http} for http, and ${https} for https.`;

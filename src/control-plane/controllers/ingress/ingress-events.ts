@@ -58,5 +58,4 @@ export class IngressEvents {
       recorder.event(reference, 'Warning', problem.startsWith(onRealCluster) ? 'LabDifference' : 'NotServed', problem);
     return { text, isServed, warnAtMs: undefined };
   }
-
 }

@@ -10,7 +10,10 @@ import { collectMs } from './nginx-objects.ts';
 const ownClass = 'nginx';
 const ownControllers = ['lab.drydock.dev/ingress', 'k8s.io/ingress-nginx'];
 
-const flagsOf = (installation: Installation) => (name: Flag): string => flagOf(installation, name) ?? flagDefaults[name];
+const flagsOf =
+  (installation: Installation) =>
+  (name: Flag): string =>
+    flagOf(installation, name) ?? flagDefaults[name];
 
 /** Divides the Ingresses between the built-in controller and the ingress-nginx that a user has installed. */
 export class IngressOwners {
@@ -33,7 +36,11 @@ export class IngressOwners {
     if (successor === undefined) return undefined;
     const { metadata, spec } = successor.workload;
     const all = this.loop.context.informers.informer(services).lister.list();
-    const pod = { namespace: metadata.namespace, labels: spec.template.metadata?.labels, containers: [successor.container] };
+    const pod = {
+      namespace: metadata.namespace,
+      labels: spec.template.metadata?.labels,
+      containers: [successor.container],
+    };
     return findEntrance(all, pod, flagsOf(successor))?.service;
   }
 
@@ -50,9 +57,13 @@ export class IngressOwners {
     if (this.installationOf(ingress) !== undefined) return [];
     const name = classNameOf(ingress);
     if (name === undefined && this.successor(ingress.metadata.namespace) !== undefined)
-      return [`The installed ingress-nginx ignores an Ingress without a class. Set spec.ingressClassName: ${ownClass}.`];
+      return [
+        `The installed ingress-nginx ignores an Ingress without a class. Set spec.ingressClassName: ${ownClass}.`,
+      ];
     if (this.controllerOf(name ?? ownClass) !== undefined) return [];
-    return [`There is no IngressClass "${name}", so nothing serves this Ingress. The lab serves the class ${ownClass}.`];
+    return [
+      `There is no IngressClass "${name}", so nothing serves this Ingress. The lab serves the class ${ownClass}.`,
+    ];
   }
 
   private controllerOf(className: string): string | undefined {

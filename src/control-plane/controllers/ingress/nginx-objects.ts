@@ -23,7 +23,7 @@ import { bytesOfRoutes, configBytesMax, filesFolder, type Site } from './route.t
 /** The label of the objects that the lab's ingress and gateway controllers have made. */
 const managedBy = { 'app.kubernetes.io/managed-by': 'lab-ingress' } as const;
 
-    const applyOptions = { type: 'application/apply-patch+yaml', fieldManager: 'lab-ingress', force: true } as const;
+const applyOptions = { type: 'application/apply-patch+yaml', fieldManager: 'lab-ingress', force: true } as const;
 const nginxKinds: readonly ResourceRef<KubernetesObject>[] = [services, deployments, configMaps, secrets];
 /** Each new configuration costs a pod, so changes are collected for a moment. */
 export const collectMs = 100;
@@ -110,7 +110,11 @@ export function ownerOfPort(all: readonly Service[], port: number): string | und
 }
 
 /** Deletes what applyNginx has made. */
-export async function deleteNginx({ client, informers }: ControllerContext, name: NginxName, kinds = nginxKinds): Promise<void> {
+export async function deleteNginx(
+  { client, informers }: ControllerContext,
+  name: NginxName,
+  kinds = nginxKinds,
+): Promise<void> {
   for (const ref of kinds) {
     const existing = informers.informer(ref).lister.get(name.namespace, name.name);
     if (existing !== undefined && isOfLabNginx(existing)) await unlessGone(client.resource(ref).delete(name));

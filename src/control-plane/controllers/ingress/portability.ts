@@ -26,7 +26,9 @@ export function invalidPaths({ spec }: Ingress): readonly string[] {
   return (spec?.rules ?? [])
     .flatMap(({ http }) => http?.paths ?? [])
     .filter(({ path = '', pathType }) => pathType !== 'ImplementationSpecific' && /[^\w./-]/.test(path))
-    .map(({ path, pathType }) => `ingress contains invalid paths: path ${path} cannot be used with pathType ${pathType}`);
+    .map(
+      ({ path, pathType }) => `ingress contains invalid paths: path ${path} cannot be used with pathType ${pathType}`,
+    );
 }
 
 /** The webhook's messages for the rules that another Ingress has. Adds the remaining rules to `owners`. */

@@ -27,7 +27,7 @@ export class References {
   private readonly certificates = new WeakMap<Secret, FoundCertificate | Problem>();
 
   constructor(informers: Pick<InformerFactory, 'informer'>, tls: Tls, listPods?: ListPods) {
- this.listPods = listPods ?? this.pods;
+    this.listPods = listPods ?? this.pods;
     this.informers = informers;
     this.tls = tls;
   }

@@ -1,13 +1,23 @@
 import type { Disposable } from '../../../base/index.ts';
 import { foldersOf, type LabelSelector, selectorOf } from '../../../kubernetes/api/index.ts';
-import { type IpAddressPool, ipAddressPools, type L2Advertisement, l2Advertisements, readPoolRanges } from '../../../kubernetes/api/metallb/index.ts';
+import {
+  type IpAddressPool,
+  ipAddressPools,
+  type L2Advertisement,
+  l2Advertisements,
+  readPoolRanges,
+} from '../../../kubernetes/api/metallb/index.ts';
 import { createFolderTrust, reconciled, type ReconcileResult } from '../../../kubernetes/client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { ControlLoop } from '../shared/control-loop.ts';
 import type { LoadBalancerProvider } from './index.ts';
 
 /** Does the job of MetalLB's speakers: it tells the lab's network which pools there are, and which are announced. */
-export function announcePools(context: ControllerContext, provider: LoadBalancerProvider, hasAdvertisements: boolean): Disposable {
+export function announcePools(
+  context: ControllerContext,
+  provider: LoadBalancerProvider,
+  hasAdvertisements: boolean,
+): Disposable {
   const { informers } = context;
   const loop = new ControlLoop(context);
   const enqueue = (): void => loop.queue.add('');
@@ -28,7 +38,9 @@ export function announcePools(context: ControllerContext, provider: LoadBalancer
 
   /** With a pool, an untrusted folder could pose as a server of the user's real network. */
   function isAnnounced(pool: IpAddressPool): boolean {
-    return trust.isTrusted(foldersOf(pool)) && (advertisements?.lister.list().some((each) => advertises(each, pool)) ?? true);
+    return (
+      trust.isTrusted(foldersOf(pool)) && (advertisements?.lister.list().some((each) => advertises(each, pool)) ?? true)
+    );
   }
 }
 

@@ -1,4 +1,10 @@
-import { type Disposable, isOfLabNginx, loadBalancerFinalizer as finalizer, metalLbRepositories, toDisposable } from '../../../base/index.ts';
+import {
+  type Disposable,
+  isOfLabNginx,
+  loadBalancerFinalizer as finalizer,
+  metalLbRepositories,
+  toDisposable,
+} from '../../../base/index.ts';
 import type { Ipv4Range } from '../../../formats/index.ts';
 import {
   foldersOf,
@@ -67,7 +73,8 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
       await metalLb.known;
       const service = informer.lister.getByKey(key);
       incomplete.delete(key);
-      if (service !== undefined && wantsLoadBalancer(service) && !isLeftToMetalLb(service, metalLb)) return ensure(key, service);
+      if (service !== undefined && wantsLoadBalancer(service) && !isLeftToMetalLb(service, metalLb))
+        return ensure(key, service);
       provider.remove(key);
       retryIncomplete();
       if (service === undefined || !hasFinalizer(service)) return reconciled;

@@ -19,12 +19,17 @@ export type Allocation = { readonly ip: string; readonly pool: string } | { read
  * Gives each Service an address. A Service keeps its present one while that is allowed, so a restart changes nothing.
  * The others get the lowest free one, in their order. MetalLB: internal/allocator.
  */
-export function allocate(all: readonly Service[], pools: readonly Pool[], labelsOf: (namespace: string) => Labels): ReadonlyMap<Service, Allocation> {
+export function allocate(
+  all: readonly Service[],
+  pools: readonly Pool[],
+  labelsOf: (namespace: string) => Labels,
+): ReadonlyMap<Service, Allocation> {
   const allocator = new Allocator(pools, labelsOf);
   const allocations = new Map<Service, Allocation>();
   for (const service of all) {
     const ip = service.status?.loadBalancer?.ingress?.[0]?.ip;
-    const kept = ip !== undefined && ip === (requestedAddress(service) ?? ip) ? allocator.claim(service, ip) : undefined;
+    const kept =
+      ip !== undefined && ip === (requestedAddress(service) ?? ip) ? allocator.claim(service, ip) : undefined;
     if (kept !== undefined && 'ip' in kept) allocations.set(service, kept);
   }
   const requesting = all.filter((service) => requestedAddress(service) !== undefined);
@@ -43,7 +48,8 @@ class Allocator {
 
   constructor(pools: readonly Pool[], labelsOf: (namespace: string) => Labels) {
     // Pools for certain Services come first, by their priority.
-    const rank = ({ spec }: Pool): number => (spec.serviceAllocation ? spec.serviceAllocation.priority || 2 ** 40 : 2 ** 41);
+    const rank = ({ spec }: Pool): number =>
+      spec.serviceAllocation ? spec.serviceAllocation.priority || 2 ** 40 : 2 ** 41;
     this.pools = pools.toSorted((a, b) => rank(a) - rank(b));
     this.labelsOf = labelsOf;
   }
@@ -52,12 +58,15 @@ class Allocator {
     if (service.spec.loadBalancerIP && annotationOf(service, 'loadBalancerIPs'))
       return { problem: 'service can not have both metallb.io/loadBalancerIPs and svc.Spec.LoadBalancerIP' };
     const address = parseIpv4(ip);
-    if (address === undefined) return { problem: `invalid requested loadbalancer IPs: "${ip}" is not one IPv4 address` };
+    if (address === undefined)
+      return { problem: `invalid requested loadbalancer IPs: "${ip}" is not one IPv4 address` };
     const pool = this.pools.find(({ ranges }) => rangesContain(ranges, ip));
     if (pool === undefined || isAvoided(pool, address)) return { problem: `["${ip}"] is not allowed in config` };
     const wanted = annotationOf(service, 'address-pool') ?? pool.name;
     if (wanted !== pool.name)
-      return { problem: `requested loadBalancer IP(s) ["${ip}"] is not compatible with requested address pool ${wanted}` };
+      return {
+        problem: `requested loadBalancer IP(s) ["${ip}"] is not compatible with requested address pool ${wanted}`,
+      };
     if (!this.serves(pool, service)) return { problem: `pool ${pool.name} not compatible for ip assignment` };
     const other = this.rivalOf(service, address);
     if (other !== undefined)
@@ -74,7 +83,8 @@ class Allocator {
     for (const pool of pools)
       for (const { first, last } of pool.ranges)
         for (let address = first; address <= last; address++)
-          if (!isAvoided(pool, address) && this.rivalOf(service, address) === undefined) return this.claim(service, formatIpv4(address));
+          if (!isAvoided(pool, address) && this.rivalOf(service, address) === undefined)
+            return this.claim(service, formatIpv4(address));
     if (wanted === undefined) return { problem: 'no available IPs' };
     return { problem: pools.length === 0 ? `unknown pool "${wanted}"` : `no available IPs in pool ${wanted}` };
   }
@@ -86,7 +96,8 @@ class Allocator {
   private serves({ spec }: Pool, { metadata: { namespace = '', labels } }: Service): boolean {
     const { namespaces = [], namespaceSelectors = [], serviceSelectors = [] } = spec.serviceAllocation ?? {};
     const isForAllNamespaces = namespaces.length + namespaceSelectors.length === 0;
-    const isForNamespace = isForAllNamespaces || namespaces.includes(namespace) || anyMatches(namespaceSelectors, this.labelsOf(namespace));
+    const isForNamespace =
+      isForAllNamespaces || namespaces.includes(namespace) || anyMatches(namespaceSelectors, this.labelsOf(namespace));
     return isForNamespace && (serviceSelectors.length === 0 || anyMatches(serviceSelectors, labels));
   }
 }
@@ -96,7 +107,8 @@ const keyOf = ({ metadata }: Service): string => `${metadata.namespace}/${metada
 const anyMatches = (selectors: readonly LabelSelector[], labels: Labels): boolean =>
   selectors.some((selector) => selectorOf(selector).matches(labels));
 
-const isAvoided = ({ spec }: Pool, address: number): boolean => spec.avoidBuggyIPs === true && [0, 255].includes(address % 256);
+const isAvoided = ({ spec }: Pool, address: number): boolean =>
+  spec.avoidBuggyIPs === true && [0, 255].includes(address % 256);
 
 function annotationOf({ metadata: { annotations } }: Service, name: string): string | undefined {
   return annotations?.[`metallb.io/${name}`] || annotations?.[`metallb.universe.tf/${name}`] || undefined;

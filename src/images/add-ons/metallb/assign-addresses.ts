@@ -9,9 +9,14 @@ import { reconcileOnChange } from './reconcile-on-change.ts';
 import { readPools } from './validation.ts';
 
 /** Keeps the status of LoadBalancer Services in line with the pools. MetalLB: controller/service.go. */
-export function assignAddresses(context: AddOnContext<'lb-class'>, { client, informers, namespace }: InCluster): Promise<void> {
+export function assignAddresses(
+  context: AddOnContext<'lb-class'>,
+  { client, informers, namespace }: InCluster,
+): Promise<void> {
   const { process, flags, disposables, log } = context;
-  const recorder = disposables.add(createEventRecorder({ client, clock: process.system.clock, component: 'metallb-controller' }));
+  const recorder = disposables.add(
+    createEventRecorder({ client, clock: process.system.clock, component: 'metallb-controller' }),
+  );
   const [serviceInformer, namespaceInformer] = [informers.informer(services), informers.informer(namespaces)];
   const poolInformer = informers.informer(ipAddressPools, { namespace });
   /** The problems of the last pass, and of this one. Each is reported once. */
@@ -24,7 +29,8 @@ export function assignAddresses(context: AddOnContext<'lb-class'>, { client, inf
     const own = serviceInformer.lister.list().filter(isOwn).sort(oldestFirst);
     const allocations = allocate(own, pools, (name) => namespaceInformer.lister.getByKey(name)?.metadata.labels);
     const errors: unknown[] = [];
-    for (const [service, allocation] of allocations) await assign(service, allocation).catch((error: unknown) => errors.push(error));
+    for (const [service, allocation] of allocations)
+      await assign(service, allocation).catch((error: unknown) => errors.push(error));
     if (errors.length > 0) throw errors[0];
   }
 
@@ -55,7 +61,11 @@ export function assignAddresses(context: AddOnContext<'lb-class'>, { client, inf
     if ('problem' in allocation) return;
     log(`Assigned ${ip} of the pool ${allocation.pool} to ${objectKey(service)}`);
     tell('Normal', 'IPAllocated', `Assigned IP ["${ip}"]`);
-    tell('Normal', 'LabDifference', `${ip} exists only for the lab's terminal, nodes and pods. ${browserAdvice(service)}`);
+    tell(
+      'Normal',
+      'LabDifference',
+      `${ip} exists only for the lab's terminal, nodes and pods. ${browserAdvice(service)}`,
+    );
   }
 }
 

@@ -26,7 +26,8 @@ const defaults = {
 export const metalLbController: Program = defineAddOn({
   name: "MetalLB's controller",
   flags: defaults,
-  withoutEffect: /^(?:config|log-level|enable-pprof|pprof-bind-address|disable-epslices|pod-name|webhook-http2|metrics-cert-dir|tls-.+)$/,
+  withoutEffect:
+    /^(?:config|log-level|enable-pprof|pprof-bind-address|disable-epslices|pod-name|webhook-http2|metrics-cert-dir|tls-.+)$/,
   async start(context) {
     const { process, flags } = context;
     if (process.args.some((word) => /^--?config(?:=|$)/.test(word)))
@@ -46,12 +47,20 @@ export const metalLbController: Program = defineAddOn({
 });
 
 /** The speakers cannot start until they can mount this Secret. It is deleted with the controller's Deployment. */
-async function createMemberlistSecret({ process, flags }: AddOnContext<keyof typeof defaults>, { client, namespace }: InCluster): Promise<void> {
+async function createMemberlistSecret(
+  { process, flags }: AddOnContext<keyof typeof defaults>,
+  { client, namespace }: InCluster,
+): Promise<void> {
   const name = flags['ml-secret-name'] || process.variable('METALLB_ML_SECRET_NAME');
   if (!name) return;
   const ownerName = flags.deployment || process.variable('METALLB_DEPLOYMENT');
   const owners = ownerName ? [(await client.resource(deployments).get({ namespace, name: ownerName })).metadata] : [];
-  const ownerReferences = owners.map((owner) => ({ apiVersion: 'apps/v1', kind: 'Deployment', name: owner.name, uid: owner.uid }));
+  const ownerReferences = owners.map((owner) => ({
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    name: owner.name,
+    uid: owner.uid,
+  }));
   const data = { secretkey: btoa(encodeBase64(process.system.host.random.bytes(128))) };
   const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { namespace, name, ownerReferences }, data };
   await ignoring(['AlreadyExists'], client.resource(secrets).create(secret));

@@ -1,6 +1,12 @@
 import { messageOf } from '../../../base/index.ts';
 import { hasReason, type KubernetesObject } from '../../../kubernetes/api/index.ts';
-import { type Informer, onEveryChange, RateLimitedQueue, reconciled, runWorkers } from '../../../kubernetes/client/index.ts';
+import {
+  type Informer,
+  onEveryChange,
+  RateLimitedQueue,
+  reconciled,
+  runWorkers,
+} from '../../../kubernetes/client/index.ts';
 import type { AddOnContext } from '../define-add-on.ts';
 
 const collectMs = 100;
@@ -18,5 +24,7 @@ export async function reconcileOnChange(
   const onError = (_key: string, error: unknown): void => {
     if (!hasReason(error, 'Conflict')) log(`Failed to sync: ${messageOf(error)}`);
   };
-  disposables.add(runWorkers({ clock, queue, concurrency: 1, onError, reconcile: () => pass().then(() => reconciled) }));
+  disposables.add(
+    runWorkers({ clock, queue, concurrency: 1, onError, reconcile: () => pass().then(() => reconciled) }),
+  );
 }

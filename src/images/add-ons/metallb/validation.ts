@@ -19,7 +19,11 @@ export function readPools(objects: readonly IpAddressPool[], onProblem?: (proble
 }
 
 /** What the webhook says to an object of MetalLB, which runs in `namespace`. */
-export function validate(object: KubernetesObject, namespace: string, existing: readonly IpAddressPool[]): ReviewVerdict {
+export function validate(
+  object: KubernetesObject,
+  namespace: string,
+  existing: readonly IpAddressPool[],
+): ReviewVerdict {
   if (object.metadata.namespace !== namespace) return { refusal: `resource must be created in ${namespace} namespace` };
   if (object.kind === 'IPAddressPool') {
     const pool = readPool(object, readPools(existing.filter(({ metadata }) => metadata.name !== object.metadata.name)));

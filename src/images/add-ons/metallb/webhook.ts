@@ -25,7 +25,11 @@ export async function serveWebhooks(context: Context, cluster: InCluster): Promi
     flags['disable-cert-rotation'] === 'true'
       ? { certificatePem: read('tls.crt'), keyPem: read('tls.key') }
       : await manageCertificate(context, cluster);
-  context.listen('9443', (request) => answerReview(request, (object) => validate(object, namespace, pools.lister.list())), { identity });
+  context.listen(
+    '9443',
+    (request) => answerReview(request, (object) => validate(object, namespace, pools.lister.list())),
+    { identity },
+  );
 }
 
 /** Keeps the certificate's authority in the webhook configuration, which an upgrade may replace. */
@@ -38,9 +42,14 @@ async function manageCertificate(context: Context, cluster: InCluster): Promise<
     // The Secret decides, so that replicas agree.
     const caBundle = secret.lister.list()[0]?.data?.['ca.crt'] ?? data['ca.crt'] ?? '';
     const found = configurations.lister.getByKey('metallb-webhook-configuration');
-    const isOutdated = found?.webhooks?.some(({ clientConfig }) => clientConfig.service?.namespace === namespace && (clientConfig.caBundle ?? '') !== caBundle);
+    const isOutdated = found?.webhooks?.some(
+      ({ clientConfig }) => clientConfig.service?.namespace === namespace && (clientConfig.caBundle ?? '') !== caBundle,
+    );
     if (found?.webhooks === undefined || !isOutdated) return;
-    const webhooks = found.webhooks.map((webhook) => ({ ...webhook, clientConfig: { ...webhook.clientConfig, caBundle } }));
+    const webhooks = found.webhooks.map((webhook) => ({
+      ...webhook,
+      clientConfig: { ...webhook.clientConfig, caBundle },
+    }));
     await unlessGone(client.resource(validatingWebhookConfigurations).update({ ...found, webhooks }));
   });
   return { certificatePem: atob(data['tls.crt'] ?? ''), keyPem: atob(data['tls.key'] ?? '') };
@@ -54,7 +63,9 @@ async function ensureSecret({ process, flags }: Context, { client, namespace }: 
   const { certificatePem, keyPem } = await makeIdentity(process, [`${flags['cert-service-name']}.${namespace}.svc`]);
   const data = { 'ca.crt': btoa(certificatePem), 'tls.crt': btoa(certificatePem), 'tls.key': btoa(keyPem) };
   const metadata = { namespace, name: found?.metadata.name ?? flags['webhook-secret'] };
-  const write = found ? resource.update({ ...found, data }) : resource.create({ apiVersion: 'v1', kind: 'Secret', metadata, data });
+  const write = found
+    ? resource.update({ ...found, data })
+    : resource.create({ apiVersion: 'v1', kind: 'Secret', metadata, data });
   // Another replica may be faster.
   return (await ignoring(['Conflict', 'AlreadyExists'], write)) ?? resource.get(metadata);
 }

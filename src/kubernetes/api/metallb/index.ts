@@ -28,10 +28,18 @@ export interface L2Advertisement extends KubernetesObject {
 const common = { group: 'metallb.io', version: 'v1beta1', namespaced: true };
 
 /** The resource of IPAddressPool. */
-export const ipAddressPools: ResourceRef<IpAddressPool> = { ...common, kind: 'IPAddressPool', resource: 'ipaddresspools' };
+export const ipAddressPools: ResourceRef<IpAddressPool> = {
+  ...common,
+  kind: 'IPAddressPool',
+  resource: 'ipaddresspools',
+};
 
 /** The resource of L2Advertisement. */
-export const l2Advertisements: ResourceRef<L2Advertisement> = { ...common, kind: 'L2Advertisement', resource: 'l2advertisements' };
+export const l2Advertisements: ResourceRef<L2Advertisement> = {
+  ...common,
+  kind: 'L2Advertisement',
+  resource: 'l2advertisements',
+};
 
 const rangesMax = 32;
 /** The private addresses, without those of the lab's Services and pods. Others would hide real servers from the terminal. */
@@ -55,7 +63,9 @@ export function readPoolRanges({ metadata: { name }, spec }: IpAddressPool): rea
 }
 
 function isIpv6Range(text: string): boolean {
-  return text.includes('-') ? text.split('-').every((end) => parseIp(end.trim())?.family === 6) : parseCidr(text)?.ip.family === 6;
+  return text.includes('-')
+    ? text.split('-').every((end) => parseIp(end.trim())?.family === 6)
+    : parseCidr(text)?.ip.family === 6;
 }
 
 /** MetalLB: config.ParseCIDR. */
@@ -72,5 +82,7 @@ function parseRange(text: string): Ipv4Range | string {
   const [first, last] = [parseIpv4(start), parseIpv4(end)];
   if (first === undefined) return `invalid IP range "${text}": invalid start IP "${start}"`;
   if (last === undefined) return `invalid IP range "${text}": invalid end IP "${end}"`;
-  return first > last ? `invalid IP range "${text}": start IP "${start}" is after the end IP "${end}"` : { first, last };
+  return first > last
+    ? `invalid IP range "${text}": start IP "${start}" is after the end IP "${end}"`
+    : { first, last };
 }

@@ -170,7 +170,11 @@ export function recordedPath(call: FailedCall['spec'], calls: RequestResult['cal
 /** Why the computer cannot enter the lab at the URL's port. The lab itself also reaches a load balancer whose port is closed. */
 function closedPortMessage({ url, result }: TriedRequest, view: HealthView): Message | undefined {
   if (result.calls.length === 0 && result.error === 'NoConnection')
-    return servicesAtExternalIp(url.host, view).some(({ spec }) => spec.ports?.some(({ port }) => port === url.port)) ? message('Nothing announces this address. Its IPAddressPool needs an L2Advertisement, and must come from a trusted folder.') : message('The lab knows no load balancer, node port, container or port-forward at this port.');
+    return servicesAtExternalIp(url.host, view).some(({ spec }) => spec.ports?.some(({ port }) => port === url.port))
+      ? message(
+          'Nothing announces this address. Its IPAddressPool needs an L2Advertisement, and must come from a trusted folder.',
+        )
+      : message('The lab knows no load balancer, node port, container or port-forward at this port.');
   const entry = result.calls[0]?.attempt?.service;
   const { spec, status } = (entry && view.get('Service', entry.namespace, entry.name)) ?? {};
   const isClosed = status?.loadBalancer?.ingress?.[0]?.ports?.some(({ port, error }) => port === url.port && error);

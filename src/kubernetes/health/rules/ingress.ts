@@ -22,7 +22,7 @@ export const ingressRule: Rule<'Ingress'> = stateRule('Ingress', ingressReason, 
 /** An Ingress that no controller serves, or that names a Service, a port or a Secret that does not exist. */
 export function ingressReason(ingress: Ingress, view: HealthView): Reason | undefined {
   if (!isOlderThan(ingress, quietMs, view)) return undefined;
-  let reason = classReason(ingress, view);
+  let reason = classReason(ingress, view) ?? missingClassReason(ingress, view);
   for (const rule of ingressRulesOf(ingress)) reason ??= backendReason(rule, view);
   return (
     reason ??
@@ -60,6 +60,24 @@ function classReason(ingress: Ingress, view: HealthView): Reason | undefined {
     short: message('no controller'),
     proof: wrongField('ingressClassName', name),
     fixes: renameOrOpen(right, object, ['spec', 'ingressClassName']),
+  };
+}
+
+/** Only the built-in controller serves an Ingress without a class. It warns when it has stepped aside. */
+function missingClassReason(ingress: Ingress, view: HealthView): Reason | undefined {
+  if (ingress.spec?.ingressClassName !== undefined || ingress.status?.loadBalancer?.ingress?.length) return undefined;
+  const said = view.warningsOf(ingress).find((event) => event.message?.includes('without a class'))?.message;
+  if (said === undefined) return undefined;
+  const object = refOf(ingress, 'Ingress');
+  return {
+    id: 'ingress-class',
+    lesson: 'ingress/host',
+    health: 'warning',
+    object,
+    sentence: message('No controller serves this Ingress.'),
+    short: message('no controller'),
+    proof: quote(message('The controller says'), said),
+    fixes: renameOrOpen('nginx', object, ['spec', 'ingressClassName']),
   };
 }
 

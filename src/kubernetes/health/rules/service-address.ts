@@ -11,7 +11,7 @@ export function noAddressReason(service: Service, view: HealthView): Reason | un
   if (said === undefined) return undefined;
   return {
     id: 'service-no-address',
-    lesson: 'service-types',
+    lesson: 'service-types/load-balancer',
     health: 'warning',
     object: refOf(service, 'Service'),
     sentence: message('MetalLB has no address for this Service.'),

@@ -1,12 +1,22 @@
 import { messageOf, MetricsRegistry } from '../../../base/index.ts';
 import type { ControllerContext } from '../../../control-plane/controllers/index.ts';
-import { flagDefaults, type IngressNginx, startIngressNginx } from '../../../control-plane/controllers/ingress/ingress-nginx/index.ts';
-import { type AddOnContext, answerReview, connectInCluster, defineAddOn, type InCluster, readRequiredFile } from '../../../images/add-ons/index.ts';
+import {
+  flagDefaults,
+  type IngressNginx,
+  startIngressNginx,
+} from '../../../control-plane/controllers/ingress/ingress-nginx/index.ts';
+import {
+  type AddOnContext,
+  answerReview,
+  connectInCluster,
+  defineAddOn,
+  type InCluster,
+  readRequiredFile,
+} from '../../../images/add-ons/index.ts';
 import { embedNginx } from '../../../images/add-ons/ingress-nginx/index.ts';
 import { hasReason, type Ingress } from '../../../kubernetes/api/index.ts';
 import { createEventRecorder, runWorkers } from '../../../kubernetes/client/index.ts';
 import type { Program } from '../../../linux/kernel/index.ts';
-import type { World } from '../../../platform/index.ts';
 
 const serverDefaults = {
   'healthz-host': '',
@@ -27,35 +37,36 @@ const withoutEffect = String.raw`v (?:also)?logtostderr election-(?:id|ttl) (?:t
   (?:post-)?shutdown-grace-period dynamic-configuration-retries`;
 
 /** `/nginx-ingress-controller`: the lab's ingress controller and its nginx, in one process. */
-export function ingressNginx(world: World): Program {
-  return defineAddOn({
-    name: 'ingress-nginx',
-    flags: { ...flagDefaults, ...serverDefaults },
-    withoutEffect: new RegExp(`^(?:${withoutEffect.replaceAll(/\s+/g, '|')})$`),
-    async start(context) {
-      const { process, flags, disposables, log } = context;
-      const cluster = connectInCluster(context);
-      const controller = await startIngressNginx(controllerContext(context, cluster, world), {
-        flag: (name) => flags[name],
-        version: process.variable('INGRESS_NGINX_VERSION') ?? '',
-        namespace: cluster.namespace,
-        podName: process.variable('POD_NAME') ?? process.variable('HOSTNAME') ?? '',
-        tls: world.tls,
-        reload: embedNginx(process),
-        disposables,
-        log,
-      });
-      if (flags['validating-webhook'] !== '') serveWebhook(context, controller);
-      context.listen(`${flags['healthz-host']}:${flags['healthz-port']}`, ({ path }) => {
-        if (path === '/metrics') return { status: 200, body: "# The lab's ingress-nginx has no metrics.\n" };
-        return path === flags['health-check-path'] ? { status: 200, body: 'ok' } : { status: 404 };
-      });
-      return undefined;
-    },
-  });
-}
+export const ingressNginx: Program = defineAddOn({
+  name: 'ingress-nginx',
+  flags: { ...flagDefaults, ...serverDefaults },
+  withoutEffect: new RegExp(`^(?:${withoutEffect.replaceAll(/\s+/g, '|')})$`),
+  async start(context) {
+    const { process, flags, disposables, log } = context;
+    const cluster = connectInCluster(context);
+    const controller = await startIngressNginx(controllerContext(context, cluster), {
+      flag: (name) => flags[name],
+      version: process.variable('INGRESS_NGINX_VERSION') ?? '',
+      namespace: cluster.namespace,
+      podName: process.variable('POD_NAME') ?? process.variable('HOSTNAME') ?? '',
+      tls: process.system.host.tls,
+      reload: embedNginx(process),
+      disposables,
+      log,
+    });
+    if (flags['validating-webhook'] !== '') serveWebhook(context, controller);
+    context.listen(`${flags['healthz-host']}:${flags['healthz-port']}`, ({ path }) => {
+      if (path === '/metrics') return { status: 200, body: "# The lab's ingress-nginx has no metrics.\n" };
+      return path === flags['health-check-path'] ? { status: 200, body: 'ok' } : { status: 404 };
+    });
+    return undefined;
+  },
+});
 
-function controllerContext({ process, disposables, log }: Context, { client, informers }: InCluster, { random }: World): ControllerContext {
+function controllerContext(
+  { process, disposables, log }: Context,
+  { client, informers }: InCluster,
+): ControllerContext {
   const { clock } = process.system;
   const onError = (_key: unknown, error: unknown): void => {
     if (!hasReason(error, 'Conflict')) log(`Failed to sync: ${messageOf(error)}`);
@@ -64,7 +75,7 @@ function controllerContext({ process, disposables, log }: Context, { client, inf
     client,
     informers,
     clock,
-    random,
+    random: process.system.host.random,
     onError,
     metrics: new MetricsRegistry(),
     recorder: disposables.add(createEventRecorder({ client, clock, component: 'nginx-ingress-controller' })),

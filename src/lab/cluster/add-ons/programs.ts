@@ -3,7 +3,9 @@ import type { Program } from '../../../linux/kernel/index.ts';
 import { lazyProgram } from '../../../linux/lib/index.ts';
 import type { ClusterAccess } from '../node-config/types.ts';
 
-const loaders: Readonly<Record<string, (cluster: ClusterAccess) => Promise<Program>>> = {};
+const loaders: Readonly<Record<string, (cluster: ClusterAccess) => Promise<Program>>> = {
+  'nginx-ingress-controller': async () => (await import('./ingress-nginx.ts')).ingressNginx,
+};
 
 /** The program of an add-on that runs a controller of the lab. src/images/add-ons has the images and the others. */
 export function findControllerProgram(name: string, cluster: ClusterAccess): Program | undefined {

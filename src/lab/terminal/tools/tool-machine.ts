@@ -49,7 +49,9 @@ export function toolMachine(parts: RemoteParts, disposables: DisposableStore): D
         disposables.add(
           createHttpClient(server, undefined, {
             environment: process.env,
-            lookup: hasOtherAuthority(server, parts) ? undefined : lookupWith((host) => resolveOutsideLab(labFolder, host)),
+            lookup: hasOtherAuthority(server, parts)
+              ? undefined
+              : lookupWith((host) => resolveOutsideLab(labFolder, host)),
           }),
         );
       const closed = new AbortController();

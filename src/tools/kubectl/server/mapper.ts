@@ -1,4 +1,4 @@
-import { lazyLoad } from '../../../base/index.ts';
+import { lazyLoad, unknownResourceHint } from '../../../base/index.ts';
 import { splitApiVersion } from '../../../kubernetes/api/index.ts';
 import { CommandError } from '../errors.ts';
 import type { Api } from './api.ts';
@@ -39,7 +39,9 @@ export function createMapper(api: Pick<Api, 'get'>): Mapper {
       const found = findResource(mappings, argument) ?? findKind(mappings, argument);
       if (found !== undefined) return found;
       const [resource = ''] = argument.split('.');
-      throw new CommandError(`the server doesn't have a resource type ${JSON.stringify(resource)}`);
+      throw new CommandError(
+        `the server doesn't have a resource type ${JSON.stringify(resource)}${unknownResourceHint(argument)}`,
+      );
     },
     async ofKind(apiVersion, kind) {
       const known = wellKnown(`${apiVersion}/${kind}`);

@@ -53,7 +53,9 @@ export class ClusterAgent extends Agent {
     if (at === undefined) {
       resolveHost(options.host ?? '')
         .then((found) => {
-          const ip = found.map(({ address }) => embeddedIpv4(address)).find((each) => labAddressKind(each) ?? this.dialer.isInPool?.(each));
+          const ip = found
+            .map(({ address }) => embeddedIpv4(address))
+            .find((each) => labAddressKind(each) ?? this.dialer.isInPool?.(each));
           if (ip !== undefined)
             this.createConnection({ ...options, at: { ip, port: Number(options.port) } }, connected);
           else

@@ -1,4 +1,10 @@
-import { type Container, oldestFirst, selectorOfMap, type Service, type ServicePort } from '../../../../kubernetes/api/index.ts';
+import {
+  type Container,
+  oldestFirst,
+  selectorOfMap,
+  type Service,
+  type ServicePort,
+} from '../../../../kubernetes/api/index.ts';
 import type { OutsidePort } from '../nginx-config.ts';
 import type { Selection } from './selection.ts';
 
@@ -19,7 +25,11 @@ export interface Entrance {
 }
 
 /** Finds the Service that leads to the pod's HTTP port. One that the user's computer reaches comes first. */
-export function findEntrance(all: readonly Service[], pod: ControllerPod, flag: Selection['flag']): Entrance | undefined {
+export function findEntrance(
+  all: readonly Service[],
+  pod: ControllerPod,
+  flag: Selection['flag'],
+): Entrance | undefined {
   const declared = pod.containers.flatMap(({ ports = [] }) => ports);
   const targetOf = ({ port, targetPort = port }: ServicePort): string =>
     String(declared.find(({ name }) => name === targetPort)?.containerPort ?? targetPort);

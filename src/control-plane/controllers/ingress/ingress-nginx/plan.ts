@@ -23,21 +23,33 @@ export interface NginxPlan {
 const passthrough = `${annotationPrefix}ssl-passthrough`;
 
 /** Plans the site of the built-in controller, with the changes that the flags and the ConfigMap ask for. */
-export function planNginx(sources: Sources, replica: Replica, entrance: Entrance | undefined, selfSigned: SiteFiles): NginxPlan {
+export function planNginx(
+  sources: Sources,
+  replica: Replica,
+  entrance: Entrance | undefined,
+  selfSigned: SiteFiles,
+): NginxPlan {
   const { flag } = replica;
-  const warnings = keysWithoutEffect(sources.settings()).map((key) => `The ConfigMap's key ${key} has no effect in the lab.`);
+  const warnings = keysWithoutEffect(sources.settings()).map(
+    (key) => `The ConfigMap's key ${key} has no effect in the lab.`,
+  );
   const defaults = defaultAnnotations(sources.settings());
   const lacksFlag = ({ metadata }: Ingress): boolean =>
     metadata.annotations?.[passthrough] === 'true' && flag('enable-ssl-passthrough') !== 'true';
   const configured = (ingress: Ingress): Ingress => {
-    const annotations = { ...defaults, ...ingress.metadata.annotations, ...(lacksFlag(ingress) && { [passthrough]: 'false' }) };
+    const annotations = {
+      ...defaults,
+      ...ingress.metadata.annotations,
+      ...(lacksFlag(ingress) && { [passthrough]: 'false' }),
+    };
     return { ...ingress, metadata: { ...ingress.metadata, annotations } };
   };
   const served = sources.ingresses().filter(sources.selects);
   const { site, plans } = planSite(served.map(configured), sources.references);
   const verdicts = served.map((ingress, index) => {
     const problems = [...(plans[index]?.problems ?? [])].filter((problem) => !problem.startsWith(onRealCluster));
-    if (lacksFlag(ingress)) problems.push(`The annotation ${passthrough} needs the controller's flag --enable-ssl-passthrough.`);
+    if (lacksFlag(ingress))
+      problems.push(`The annotation ${passthrough} needs the controller's flag --enable-ssl-passthrough.`);
     return { ingress, isServed: true, problems };
   });
 
@@ -55,7 +67,12 @@ export function planNginx(sources: Sources, replica: Replica, entrance: Entrance
   };
 }
 
-function defaultBackendRoutes(routes: readonly Route[], sources: Sources, replica: Replica, warnings: string[]): readonly Route[] {
+function defaultBackendRoutes(
+  routes: readonly Route[],
+  sources: Sources,
+  replica: Replica,
+  warnings: string[],
+): readonly Route[] {
   const wanted = replica.flag('default-backend-service');
   if (wanted === '') return [];
   const service = serviceOfFlag(sources, replica, 'default-backend-service');
@@ -64,8 +81,16 @@ function defaultBackendRoutes(routes: readonly Route[], sources: Sources, replic
     warnings.push(`--default-backend-service: there is no Service ${wanted} with a port.`);
     return [];
   }
-  const backends = [{ address: `${service.metadata.name}.${service.metadata.namespace}.svc.cluster.local:${port}`, weight: 1 }];
-  return [...new Set(['', ...routes.map(({ host }) => host)])].map((host) => ({ host, path: '/', match: 'letters', backends, lines: ['set $lab_default_backend 1;'] }));
+  const backends = [
+    { address: `${service.metadata.name}.${service.metadata.namespace}.svc.cluster.local:${port}`, weight: 1 },
+  ];
+  return [...new Set(['', ...routes.map(({ host }) => host)])].map((host) => ({
+    host,
+    path: '/',
+    match: 'letters',
+    backends,
+    lines: ['set $lab_default_backend 1;'],
+  }));
 }
 
 function namedCertificate(sources: Sources, replica: Replica, warnings: string[]): SiteFiles | undefined {

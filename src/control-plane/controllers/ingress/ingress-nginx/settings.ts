@@ -15,7 +15,9 @@ const snippetsKey = 'allow-snippet-annotations';
 
 /** The keys that the lab does not follow. */
 export function keysWithoutEffect(settings: Settings): readonly string[] {
-  return Object.keys(settings).filter((key) => !annotationKeys.test(key) && key !== strictPathsKey && key !== snippetsKey);
+  return Object.keys(settings).filter(
+    (key) => !annotationKeys.test(key) && key !== strictPathsKey && key !== snippetsKey,
+  );
 }
 
 /** The annotations that every Ingress has, unless it sets them itself. */
@@ -25,7 +27,12 @@ export function defaultAnnotations(settings: Settings): Settings {
 }
 
 /** Why the webhook of this version refuses an Ingress beside those that it serves. ingress-nginx: CheckIngress. */
-export function refusalOf(ingress: Ingress, served: readonly Ingress[], settings: Settings, version: string): string | undefined {
+export function refusalOf(
+  ingress: Ingress,
+  served: readonly Ingress[],
+  settings: Settings,
+  version: string,
+): string | undefined {
   const isOn = (key: string, byDefault: boolean): boolean => (settings[key] ?? String(byDefault)) === 'true';
   const isSelf = ({ metadata }: Ingress): boolean =>
     metadata.namespace === ingress.metadata.namespace && metadata.name === ingress.metadata.name;

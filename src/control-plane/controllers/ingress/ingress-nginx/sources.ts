@@ -80,7 +80,9 @@ export async function watchSources(loop: ControlLoop, replica: Replica): Promise
   // Old roles lack EndpointSlices. The watch begins with the first sticky session.
   const listPods: ListPods = (space, service, portName) =>
     (inScope(endpoints).lister.get(space, service)?.subsets ?? []).flatMap(({ addresses = [], ports = [] }) =>
-      ports.filter(({ name = '' }) => name === portName).flatMap(({ port }) => addresses.map(({ ip }) => `${ip}:${port}`)),
+      ports
+        .filter(({ name = '' }) => name === portName)
+        .flatMap(({ port }) => addresses.map(({ ip }) => `${ip}:${port}`)),
     );
   const selection: Selection = {
     ...replica,

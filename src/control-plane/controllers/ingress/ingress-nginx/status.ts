@@ -1,4 +1,13 @@
-import { type Ingress, ingresses, isPodReady, parseIp, type Pod, sameValue, selectorOfMap, type Service } from '../../../../kubernetes/api/index.ts';
+import {
+  type Ingress,
+  ingresses,
+  isPodReady,
+  parseIp,
+  type Pod,
+  sameValue,
+  selectorOfMap,
+  type Service,
+} from '../../../../kubernetes/api/index.ts';
 import { objectReference, unlessGone } from '../../../../kubernetes/client/index.ts';
 import type { ControlLoop } from '../../shared/control-loop.ts';
 import type { Entrance } from './entrance.ts';
@@ -15,7 +24,12 @@ const revisionLabels = /(?:-hash|-generation|\/version|\/chart)$/;
  * The status of the served Ingresses. All replicas compute the same, so they need no leader. As with the built-in
  * controller, it has the ports that a browser opens. ingress-nginx: status.runningAddresses.
  */
-export function publishedStatus(sources: Sources, replica: Replica, self: Pod | undefined, entrance: Entrance | undefined): Status {
+export function publishedStatus(
+  sources: Sources,
+  replica: Replica,
+  self: Pod | undefined,
+  entrance: Entrance | undefined,
+): Status {
   const ports = (entrance?.computerPorts ?? []).map((port) => ({ port, protocol: 'TCP' }));
   const ingress = [...new Set(addressesOf(sources, replica, self))].sort().map((address) => ({
     ...(parseIp(address) === undefined ? { hostname: address } : { ip: address }),
@@ -40,7 +54,10 @@ function addressesOf(sources: Sources, replica: Replica, self: Pod | undefined):
 function addressesOfService({ spec, status }: Service): readonly string[] {
   const { type, externalIPs = [], externalName, clusterIP } = spec;
   if (type === 'LoadBalancer')
-    return [...(status?.loadBalancer?.ingress ?? []).flatMap(({ ip, hostname }) => ip ?? hostname ?? []), ...externalIPs];
+    return [
+      ...(status?.loadBalancer?.ingress ?? []).flatMap(({ ip, hostname }) => ip ?? hostname ?? []),
+      ...externalIPs,
+    ];
   if (type === 'NodePort' && externalIPs.length > 0) return externalIPs;
   return clusterIP === 'None' ? [] : [externalName ?? clusterIP ?? ''];
 }
