@@ -1,7 +1,7 @@
 import { ingressAddon } from '../../base/index.ts';
 import type { DialFromComputer } from '../../control-plane/apiserver/http/index.ts';
 import { labAddressKind } from '../../formats/index.ts';
-import type { Network, NetworkNode } from '../../nodes/network/index.ts';
+import { dialInstalledIngress, type NetworkNode } from '../../nodes/network/index.ts';
 import { connectError } from '../../linux/kernel/net/index.ts';
 import type { Cluster } from './cluster.ts';
 import type { LabDocker } from './lab-docker.ts';
@@ -15,10 +15,10 @@ export function createDialFromComputer({ network, loadBalancers }: Cluster, dock
       return loadBalancers.dial(port) ?? Promise.reject(connectError('ECONNREFUSED', ip, port));
     const node = network.nodes.find(({ internalIp }) => internalIp === ip);
     if (node !== undefined) {
+      const installed = node.servesPort(port) ? undefined : dialInstalledIngress(network, port);
+      if (installed !== undefined) return installed;
       // minikube's ingress controller has the ports 80 and 443 of its node. Without the addon, the lab's own answers.
-      const target = node.servesPort(port)
-        ? port
-        : (addonNodePort(node, port) ?? successorNodePort(network, node, port));
+      const target = node.servesPort(port) ? port : addonNodePort(node, port);
       if (target !== undefined) return network.dialNode(node, target);
       return loadBalancers.dial(port, ingressService) ?? network.dialNode(node, port);
     }
@@ -33,11 +33,4 @@ function addonNodePort({ rules }: NetworkNode, servicePort: number): number | un
   for (const [nodePort, ports] of rules.byNodePort)
     if (ports.some(({ name, port }) => port === servicePort && name.startsWith(prefix))) return nodePort;
   return undefined;
-}
-
-/** While an installed ingress-nginx replaces the lab's own, the name of the lab's Service is an alias for it. */
-function successorNodePort(network: Network, { rules }: NetworkNode, servicePort: number): number | undefined {
-  const [alias, target] = network.query(`lab-ingress.kube-system.svc.${network.clusterDomain}`, 'A').answers;
-  if (alias?.type !== 'CNAME' || target?.type !== 'A') return undefined;
-  return rules.byIp.get(target.address)?.find(({ port }) => port === servicePort)?.nodePort;
 }

@@ -10,7 +10,7 @@ import {
 } from '../../kubernetes/api/index.ts';
 import { httpGet } from '../../nodes/kubelet/index.ts';
 import { embeddedIpv4 } from '../../formats/index.ts';
-import type { Flow, LoadBalancers, Network } from '../../nodes/network/index.ts';
+import { dialInstalledIngress, type Flow, type LoadBalancers, type Network } from '../../nodes/network/index.ts';
 import { type PodNetwork, traceUserAgent } from '../../linux/kernel/net/index.ts';
 import { TlsError, type World } from '../../platform/index.ts';
 import { attemptOf, identityOf } from './connection-attempt.ts';
@@ -128,9 +128,16 @@ function dialFromOutside(
   { loadBalancers }: RequestTools,
 ): Promise<ByteDuplex> {
   const node = network.nodes.find(({ internalIp }) => internalIp === host);
-  if (node !== undefined) return network.dialNode(node, port);
+  if (node !== undefined)
+    return (node.servesPort(port) ? undefined : dialInstalledIngress(network, port)) ?? network.dialNode(node, port);
   if (loadBalancers.isInPool(host)) return loadBalancers.dialPoolAddress(embeddedIpv4(host), port);
-  return loadBalancers.dial(port) ?? network.dialNodePort(port);
+  // The host of an Ingress is taken to lead to its controller, wherever that has its address.
+  const isLoopback = /(?:^|\.)localhost$|^127\./.test(host);
+  return (
+    loadBalancers.dial(port) ??
+    (isLoopback ? undefined : dialInstalledIngress(network, port)) ??
+    network.dialNodePort(port)
+  );
 }
 
 async function get(url: RequestUrl, plain: ByteDuplex, { tls }: RequestTools): Promise<Answer> {

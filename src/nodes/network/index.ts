@@ -1,5 +1,5 @@
 export type { ServiceView } from './dns/cluster-zone.ts';
-export { LoadBalancers } from './load-balancers.ts';
+export { dialInstalledIngress, LoadBalancers } from './load-balancers.ts';
 export * from './network.ts';
 export type { NodePortProblem } from './node-port-gateway.ts';
 export { startPolicyAgent } from './policy/agent.ts';

@@ -143,6 +143,18 @@ export class LoadBalancers implements Disposable {
   }
 }
 
+/**
+ * Connects to a port of the ingress-nginx that has replaced the built-in controller, whose Service is then an alias
+ * for it. Returns undefined if there is none, or if it has no node port.
+ */
+export function dialInstalledIngress(network: Network, port: number): Promise<ByteDuplex> | undefined {
+  const [alias, target] = network.query(`lab-ingress.kube-system.svc.${network.clusterDomain}`, 'A').answers;
+  if (alias?.type !== 'CNAME' || target?.type !== 'A') return undefined;
+  const rules = network.nodes.flatMap((node) => node.rules.byIp.get(target.address) ?? []);
+  const nodePort = rules.find((rule) => rule.port === port)?.nodePort;
+  return nodePort === undefined ? undefined : network.dialNodePort(nodePort);
+}
+
 function tcpPort({ spec }: Service, number: number) {
   return spec.ports?.find(({ port, protocol = 'TCP' }) => port === number && protocol === 'TCP');
 }

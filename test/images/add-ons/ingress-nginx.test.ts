@@ -47,7 +47,12 @@ beforeAll(async () => {
   await lab.apply(ingress('a', '/a', 'nginx'), certgen('create', '--host=hook.mine.svc'));
   await lab.apply(
     controller,
-    service('mine', 'controller', { port: 80, nodePort: 30100 }, { type: 'LoadBalancer' }),
+    service(
+      'mine',
+      'controller',
+      { port: 80, nodePort: 30100 },
+      { type: 'LoadBalancer', externalTrafficPolicy: 'Local' },
+    ),
     service('mine', 'hook', { port: 443, targetPort: 8443 }, { selector: { app: 'controller' } }),
     deployment('mine', 'fallback', { image: 'registry.k8s.io/defaultbackend-amd64:1.5' }),
     service('mine', 'fallback', { port: 80, targetPort: 8080 }),
@@ -64,7 +69,7 @@ const addressesOf = async (name: string) =>
 
 it.each([
   ['127.0.0.1', 80],
-  ['172.18.0.3', 30100],
+  ['172.18.0.3', 80],
   ['172.18.0.2', 80],
 ])('serves at %s:%i, and logs the request', async (ip, port) => {
   expect(await lab.get(ip, port, `/a?${ip}`)).toMatch('Welcome to nginx');
@@ -127,6 +132,14 @@ it('leaves other classes to the built-in controller, at a node port', async () =
   expect(await lab.get('172.18.0.2', port, '/other')).toMatch('200 OK');
   expect(await lab.get('127.0.0.1', 80, '/other')).toMatch('404 Not Found');
   await lab.run('kubectl delete ingress other\nsleep 3s');
+});
+
+it('publishes the node port of a NodePort Service, where Why? finds it too', async () => {
+  await lab.apply(service('mine', 'controller', { port: 80, nodePort: 30100 }, { type: 'NodePort' }));
+  expect(await addressesOf('a')).toEqual(['localhost:30100/a']);
+  expect(await lab.get('172.18.0.3', 30100, '/a')).toMatch('200 OK');
+  expect((await lab.follow('172.18.0.3/a')).path.at(-1)?.detail).toBe('200');
+  await lab.apply(service('mine', 'controller', { port: 80 }, { type: 'LoadBalancer' }));
 });
 
 it('gives port 80 back when it is removed', async () => {
