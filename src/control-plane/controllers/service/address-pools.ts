@@ -1,4 +1,5 @@
 import type { Disposable } from '../../../base/index.ts';
+import type { Ipv4Range } from '../../../formats/index.ts';
 import { foldersOf, type LabelSelector, selectorOf } from '../../../kubernetes/api/index.ts';
 import {
   type IpAddressPool,
@@ -10,14 +11,15 @@ import {
 import { createFolderTrust, reconciled, type ReconcileResult } from '../../../kubernetes/client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { ControlLoop } from '../shared/control-loop.ts';
-import type { LoadBalancerProvider } from './index.ts';
+
+/** The lab's network, as MetalLB's pools need it. */
+export interface PoolRouter {
+  /** Takes the ranges of all pools, and those of them that the lab's terminal may reach. */
+  setPools(all: readonly Ipv4Range[], announced: readonly Ipv4Range[]): Promise<void>;
+}
 
 /** Does the job of MetalLB's speakers: it tells the lab's network which pools there are, and which are announced. */
-export function announcePools(
-  context: ControllerContext,
-  provider: LoadBalancerProvider,
-  hasAdvertisements: boolean,
-): Disposable {
+export function announcePools(context: ControllerContext, router: PoolRouter, hasAdvertisements: boolean): Disposable {
   const { informers } = context;
   const loop = new ControlLoop(context);
   const enqueue = (): void => loop.queue.add('');
@@ -32,7 +34,7 @@ export function announcePools(
   async function reconcile(): Promise<ReconcileResult> {
     if (!pools.hasSynced) return reconciled;
     const all = pools.lister.list();
-    await provider.setPools(all.flatMap(rangesOf), all.filter(isAnnounced).flatMap(rangesOf));
+    await router.setPools(all.flatMap(rangesOf), all.filter(isAnnounced).flatMap(rangesOf));
     return reconciled;
   }
 
@@ -44,7 +46,7 @@ export function announcePools(
   }
 }
 
-function rangesOf(pool: IpAddressPool): Exclude<ReturnType<typeof readPoolRanges>, string> {
+function rangesOf(pool: IpAddressPool): readonly Ipv4Range[] {
   const ranges = readPoolRanges(pool);
   return typeof ranges === 'string' ? [] : ranges;
 }

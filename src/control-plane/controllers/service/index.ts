@@ -5,7 +5,6 @@ import {
   metalLbRepositories,
   toDisposable,
 } from '../../../base/index.ts';
-import type { Ipv4Range } from '../../../formats/index.ts';
 import {
   foldersOf,
   type LoadBalancerStatus,
@@ -24,19 +23,17 @@ import type { StartController } from '../shared/context.ts';
 import { ControlLoop } from '../shared/control-loop.ts';
 import { flagOf, type Installations, watchInstallations } from '../shared/installations.ts';
 import type { ServedResources } from '../shared/served-resources.ts';
-import { announcePools } from './address-pools.ts';
+import { announcePools, type PoolRouter } from './address-pools.ts';
 
 /** Nobody tells us when another program gives a port back. */
 const retryPortMs = 30_000;
 
 /** Makes load balancers outside of the cluster. Kubernetes: cloudprovider.LoadBalancer. */
-export interface LoadBalancerProvider {
+export interface LoadBalancerProvider extends PoolRouter {
   readonly address: string;
   /** Creates or updates the load balancer. Resolves with a problem or undefined for each port of the Service. */
   ensure(key: string, service: Service): Promise<readonly (PortProblem | undefined)[]>;
   remove(key: string): void;
-  /** Takes the ranges of MetalLB's pools, and those of them that the lab's terminal may reach. */
-  setPools(all: readonly Ipv4Range[], announced: readonly Ipv4Range[]): Promise<void>;
 }
 
 interface PortProblem {
