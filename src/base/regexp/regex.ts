@@ -33,7 +33,7 @@ export interface Regex {
    */
   searchLongest(text: string, from: number, unicodeWords?: boolean): RegexSearch;
   /** The same for the match that Go prefers: earlier choices win, and `*?` takes as little as it can. */
-  searchFirst(text: string, from: number): RegexSearch;
+  searchFirst(text: string, from: number, unicodeWords?: boolean): RegexSearch;
 }
 
 /** A search that the caller can pause and continue. */
@@ -72,7 +72,7 @@ export function compileRegex(
     },
     findAll: (text, limit) => findAll(plain, text, limit),
     searchLongest: (text, from, unicodeWords) => new Search(withGroups(), text, from, 'longest', unicodeWords),
-    searchFirst: (text, from) => new Search(withGroups(), text, from, 'first'),
+    searchFirst: (text, from, unicodeWords) => new Search(withGroups(), text, from, 'first', unicodeWords),
   };
   if (regex.size > rememberedSizeMax) return regex;
   if (remembered.size >= rememberedMax) remembered.clear();

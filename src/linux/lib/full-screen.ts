@@ -9,6 +9,11 @@ const keyPattern = /\x1b\[[\d;]{0,8}[A-Z~]|./gsu;
 
 /** The keys that the user presses, until the input ends. The terminal neither shows nor edits them while the process runs. */
 export async function* keysOf(process: Process): AsyncGenerator<string, void> {
+  for await (const batch of keyBatchesOf(process)) yield* batch;
+}
+
+/** Like keysOf, with the keys that have arrived together in one list. */
+export async function* keyBatchesOf(process: Process): AsyncGenerator<readonly string[], void> {
   const terminal = process.file(0)?.terminal;
   if (terminal !== undefined) {
     const { mode } = terminal;
@@ -19,7 +24,7 @@ export async function* keysOf(process: Process): AsyncGenerator<string, void> {
   }
   const decoder = new TextDecoder();
   for (let chunk = await process.read(); chunk !== undefined; chunk = await process.read())
-    yield* decoder.decode(chunk, { stream: true }).match(keyPattern) ?? [];
+    yield decoder.decode(chunk, { stream: true }).match(keyPattern) ?? [];
 }
 
 /** The size of the process's terminal. A client may send any numbers. */

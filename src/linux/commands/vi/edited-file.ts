@@ -4,8 +4,9 @@ import type { Process } from '../../kernel/process/process.ts';
 import { modeOf } from '../../lib/file-operands.ts';
 import { replaceFile } from '../../lib/replace-file.ts';
 import { isSameFile } from '../../lib/same-file.ts';
+import { fail } from './errors.ts';
 import { type DecodedFile, decodeFile } from './file-format.ts';
-import { viLengthMax } from './text.ts';
+import { viLengthMax } from './text/limits.ts';
 
 /** What came of `:w`: the edited file was written, a copy, or nothing. */
 export interface SaveResult {
@@ -35,10 +36,24 @@ export class EditedFile {
     this.decoded = decodeFile(this.bytes);
   }
 
-  /** Writes the text to this file or another one. */
-  async save(text: string, name: string, isForced: boolean): Promise<SaveResult> {
+  /** Reads another file, or this one again. Throws ViError. */
+  open(typedName: string, mustExist: boolean): EditedFile {
     const { process } = this;
-    const bytes = name === '' ? 'No current filename' : this.decoded.encode(text);
+    const name = this.expandHome(typedName);
+    try {
+      if (mustExist) process.system.files.get(process.path(name));
+      return new EditedFile(process, name, this.isReadOnly);
+    } catch (error) {
+      if (error instanceof FileError) fail(`'${name}' ${error.message}`);
+      throw error;
+    }
+  }
+
+  /** Writes the text to this file or another one. */
+  async save(text: string, typedName: string, isForced: boolean, format: string): Promise<SaveResult> {
+    const { process } = this;
+    const name = this.expandHome(typedName);
+    const bytes = name === '' ? 'No current filename' : this.decoded.encode(text, format);
     if (typeof bytes === 'string') return { wrote: 'nothing', message: bytes };
     const isOwn = name === this.name || isSameFile(process, name, this.name);
     try {
@@ -57,6 +72,10 @@ export class EditedFile {
     this.name ||= name;
     this.bytes = bytes;
     return { wrote: 'file', message };
+  }
+
+  private expandHome(name: string): string {
+    return name.replace(/^~(?=\/)/, () => this.process.variable('HOME') ?? '~');
   }
 
   private objection(path: string, isOwn: boolean, isLocked: boolean): string | undefined {

@@ -5,8 +5,9 @@ import { decodeInput, encodeOutput } from '../../kernel/process/byte-text.ts';
 export interface DecodedFile {
   /** Without a byte order mark. If all lines end with CRLF, they end with LF here. */
   readonly text: string;
-  /** The bytes of an edited text, in the format of the file. A string says why the text can't be saved. */
-  encode(text: string): Uint8Array | string;
+  readonly format: 'unix' | 'dos';
+  /** The bytes of an edited text, in the encoding of the file. A string says why the text can't be saved. */
+  encode(text: string, format: string): Uint8Array | string;
 }
 
 /** Finds the encoding and the line ends of a file. */
@@ -18,10 +19,11 @@ export function decodeFile(bytes: Uint8Array): DecodedFile {
   const lineEnd = whole.includes('\n') && !/(?<!\r)\n/.test(whole) ? '\r\n' : '\n';
   return {
     text: whole.slice(mark.length).replaceAll(lineEnd, '\n'),
-    encode(text) {
+    format: lineEnd === '\n' ? 'unix' : 'dos',
+    encode(text, format) {
       if (whole.includes('\0') || (isUtf16 && bytes.length % 2 === 1))
         return "Not saved: this lab's vi can't write binary files";
-      const marked = mark + text.replaceAll('\n', lineEnd);
+      const marked = mark + (format === 'dos' ? text.replaceAll('\n', '\r\n') : text);
       if (isUtf16) return encodeUtf16(marked, isLittleEndian);
       const known = new Set(whole);
       const mixesEncodings = hasEscapedBytes(text) && [...text].some((letter) => letter > '\x7f' && !known.has(letter));
