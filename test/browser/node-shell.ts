@@ -28,6 +28,22 @@ export async function nodeShellWalk(options: Walk): Promise<void> {
       await terminal.enter('systemctl stop kubelet; systemctl status kubelet -n 1');
       await terminal.shows('inactive (dead)');
     });
+    const editInTab = async (command: string, shown: string, typed: string) => {
+      await terminal.enter(`clear; ${command} note.yaml; echo "saved: $(tail -n1 note.yaml)"`);
+      await page.locator('.editor-instance .view-lines', { hasText: shown }).click();
+      await page.keyboard.press('Control+End');
+      await page.keyboard.insertText(typed);
+      await page.locator('.tab.dirty').waitFor();
+      await page.keyboard.press('Control+S');
+      await page.locator('.tab.dirty').waitFor({ state: 'detached' });
+      await picture(`node-shell-${command}`);
+      await runCommand(page, 'View: Close Editor');
+      await terminal.shows(new RegExp(`saved: .*${typed}`));
+    };
+    await options.step('code opens the node’s file in a tab, and saving writes it to the node', async () => {
+      await terminal.enter('echo "name: 웹 서버" > note.yaml');
+      await editInTab('code', 'name', 'port: 80');
+    });
     await options.step('the graph opens it from a node’s menu and from its box', async () => {
       await runCommand(page, 'Drydock: Open Graph');
       const head = await headOf('node-2');
@@ -55,6 +71,20 @@ export async function nodeShellWalk(options: Walk): Promise<void> {
         await picture('node-shell-ssh');
       },
     );
+    await options.step('nano does the same through ssh, and vi edits in the terminal', async () => {
+      await terminal.enter('ssh node-3');
+      await terminal.shows(/root@node-3:~#$/);
+      await editInTab('nano', 'port', '81');
+      await terminal.enter('vi note.yaml; tail -n1 note.yaml; exit');
+      await terminal.shows(':help');
+      await page.keyboard.type(':set nu list\nwvj');
+      await terminal.shows('-- VISUAL --');
+      await picture('node-shell-vi');
+      await page.keyboard.press('Escape');
+      await page.keyboard.type(':%s/80/90/\nZZ');
+      await terminal.shows('port: 9081');
+      await terminal.prompt();
+    });
     await options.step('beside a lesson, a new shell has the keyboard focus', async () => {
       await runCommand(page, 'Drydock: Open Lesson');
       await page.getByPlaceholder(inKorean('Lesson'), { exact: true }).fill('node down');

@@ -39,7 +39,7 @@ const parts: Readonly<Record<string, string>> = {
   'control-plane/scheduler': 'api client platform',
   linux: 'messages platform',
   images: 'linux template api client messages platform',
-  'nodes/containers': 'linux images network platform template',
+  'nodes/containers': 'linux images messages network platform template',
   'nodes/kubelet': 'linux images containers network api client platform',
   'nodes/network': 'linux api client platform',
   'lab/cli': 'shared cluster jq apiserver etcd api client messages platform',

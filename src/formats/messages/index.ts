@@ -1,6 +1,7 @@
 export * from './cluster-host.ts';
 export * from './lab-terminal.ts';
 export * from './parse.ts';
+export * from './remote-edit.ts';
 export type * from './tool-calls.ts';
 export * from './workflow-agent.ts';
 export * from './workflow.ts';

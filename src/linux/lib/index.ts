@@ -60,6 +60,7 @@ export { hashPasswordLike, knownPasswordHashes } from './password-hash.ts';
 export { compileExpression, type Expression, PatternMemory, prepareExpression } from './regex/expression.ts';
 export { PatternError } from './regex/posix.ts';
 export { removeTree } from './remove-tree.ts';
+export { replaceFile } from './replace-file.ts';
 export {
   changeErrorText,
   dropRoot,

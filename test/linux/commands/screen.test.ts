@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { createBytePipe, decodeText, encodeText } from '../../../src/base/index.ts';
-import { ViEditor } from '../../../src/linux/commands/vi/editor.ts';
 import { createSimulatedLab, filesMount } from '../../nodes/containers/lab.ts';
 
 /** A command on a terminal of 60 × 5, in a busybox container that runs a script. */
@@ -37,31 +36,35 @@ async function onTerminal(command: readonly string[], script = 'sleep 1d') {
 }
 
 describe('vi', () => {
-  it.each([
-    ['A!\x1b', 'one two!\n  three\n'],
-    ['wcwsix\x1bjI- \x1b', 'one six\n  - three\n'],
-    ['dwjr한a😀\x7f글\x1b', 'two\n한글 three\n'],
-    ['ddp', '  three\none two\n'],
-    ['yyGpggJ', 'one two three\none two\n'],
-    ['$bD02x', 'e \n  three\n'],
-    ['/t\rnx:1\rOtop\rnext\x1b', 'top\nnext\none two\n  hree\n'],
-    ['ji\x7f\x1b[C\x1b[3~\x1b', 'one two three\n'],
-    ['xoa\x1b9dduu', 'ne two\n  three\n'],
-    ['2dd', ''],
-    ['yyxp', 'noe two\n  three\n'],
-    ['2dw3J', 'one two\n  three\n'],
-    ['fxdtxdiamad2fxcipFD', 'one two\n  three\n'],
-    ['fad0x', 'ne two\n  three\n'],
-  ])('edits with the keys %j', (keys, result) => {
-    const editor = new ViEditor('one two\n  three\n');
-    for (const key of keys.match(/\x1b\[\d?[A-Z~]|./gsu) ?? []) editor.press(key);
-    expect(editor.text.whole).toBe(result);
+  it('reads ~/.vimrc, names its first bad line, and skips blocks of Vim script', async () => {
+    const vimrc =
+      '" mine\nsyntax on\nset hls et\nif 0\nset noet\nendif\nau FileType yaml setl ts=2\nau FileType go set ts=4';
+    const user = await onTerminal(['vi', '/f.yml'], `echo '${vimrc}' > ~/.vimrc; sleep 1d`);
+    expect(await user.type('\f')).toContain(".vimrc line 4: This lab's vi does not have ':if 0'");
+    await user.type('i\ta\x1bZZ');
+    expect(user.read('/f.yml')).toBe('  a\n');
   });
 
-  it('refuses to fill the memory', () => {
-    const editor = new ViEditor('x'.repeat(100_000));
-    for (const key of 'yyppp') editor.press(key);
-    expect([editor.text.lines.length, editor.status]).toEqual([2, "The text is too long for this lab's vi"]);
+  it.each(['i', ''])('takes pasted YAML as it is, after the keys %j', async (keys) => {
+    const user = await onTerminal(['vi', '-c', 'set ai et', '/f']);
+    await user.type(`${keys}\x1b[200~data:\r  인사: |\r    \t안녕\r\nb: 1\x1b[2`);
+    await user.type('01~\x1bZZ');
+    expect(user.read('/f')).toBe('data:\n  인사: |\n    \t안녕\nb: 1\n');
+  });
+
+  it.each(['qqlh@qq@q', '999999/\\(a*\\)*$\r', ':g/^/norm 999999*\r'])('lets Ctrl-C stop %j', async (keys) => {
+    const user = await onTerminal(['vi', '/f'], `echo ${'a'.repeat(40)} > /f; sleep 1d`);
+    await user.type(keys, 1);
+    expect(await user.type('\x03')).toContain('Interrupted');
+    await user.type(':cq\r');
+    expect(await user.code).toBe(1);
+  });
+
+  it('reads and opens files, writes a range, and changes line ends', async () => {
+    const user = await onTerminal(['vi', '+/a', '/f'], "printf 'a1\\r\\na2\\r\\n' > /f; sleep 1d");
+    expect(await user.type(':r /none\r')).toContain('No such file');
+    await user.type('x:e!\r:r /config/a\r:set ff=unix\r:2,3w %.part\r:x\r');
+    expect([user.read('/f'), user.read('/f.part')]).toEqual(['a1\none\na2\n', 'one\na2\n']);
   });
 
   it('draws what has changed, says why it cannot save, and saves elsewhere', async () => {

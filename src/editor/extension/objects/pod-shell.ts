@@ -1,8 +1,10 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../../../base/index.ts';
 import { resourceRefs } from '../../../kubernetes/api/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
 import { type ExecChannel, openExec } from '../connection/exec-channel.ts';
 import { podPath, type ClusterSession } from '../connection/session.ts';
+import { RemoteEdits } from '../terminal/remote-edits.ts';
 import { createTerminal } from '../terminal/terminal-dock.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import type { PodContainer } from './pick-pod.ts';
@@ -51,6 +53,7 @@ async function openRemoteTerminal(
   let isOver = false;
   let isClosed = false;
   let latestSize: vscode.TerminalDimensions | undefined;
+  const edits = new RemoteEdits({ type: (text) => channel?.write(text), show: (text) => write.fire(text) }, realClock);
   const explain = (reason: string) =>
     write.fire(`\r\n${dim(reason)}${dim(t('Press any key to close this terminal.'))}`);
   const pty: vscode.Pseudoterminal = {
@@ -60,13 +63,14 @@ async function openRemoteTerminal(
       latestSize = size;
       const onClose = (message: string | undefined, exitCode?: number) => {
         isOver = true;
+        edits.end();
         if (killedText !== undefined && killedCodes.has(exitCode)) explain(killedText);
         else if (message !== undefined && (exitCode === undefined || !hasTyped)) explain(message);
         else close.fire(); // `exit` passes on the last command's code, which VS Code would report as a failure
       };
       try {
         channel = await openExec(session.transport, execPath, {
-          onOutput: (bytes) => write.fire(decoder.decode(bytes, { stream: true })),
+          onOutput: (bytes) => edits.receive(decoder.decode(bytes, { stream: true })),
           onClose,
         });
       } catch (error) {
@@ -78,6 +82,7 @@ async function openRemoteTerminal(
     },
     handleInput(text) {
       hasTyped = true;
+      edits.noteInput(text);
       if (isOver) close.fire();
       else if (channel === undefined) typedAhead += text;
       else channel.write(text);
@@ -88,6 +93,7 @@ async function openRemoteTerminal(
     },
     close() {
       isClosed = true;
+      edits.end();
       channel?.dispose();
       write.dispose();
       close.dispose();

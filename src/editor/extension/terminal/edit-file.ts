@@ -14,17 +14,22 @@ export async function openForEditing(file: string, waits: boolean): Promise<void
   const uri = vscode.Uri.file(file);
   if (found === undefined) await vscode.workspace.fs.writeFile(uri, new Uint8Array());
   if (!waits) return vscode.commands.executeCommand('vscode.open', uri, { preview: false });
+  return editUntilClosed(uri);
+}
+
+/** Shows a document. Resolves when its last tab is closed and its changes are saved. */
+export async function editUntilClosed(uri: vscode.Uri): Promise<void> {
   const { document } = await vscode.window.showTextDocument(uri, { preview: false });
   await new Promise<void>((resolve) => {
     const listener = vscode.window.tabGroups.onDidChangeTabs(({ closed }) => {
-      if (!closed.some((tab) => shows(tab, uri)) || isOpen(uri)) return;
+      if (!closed.some((tab) => shows(tab, uri)) || tabsOf(uri).length > 0) return;
       listener.dispose();
       resolve();
     });
   });
   // VS Code closes a tab without waiting for a save that is under way, or for Auto Save.
   if (isUnsaved(document))
-    await withProgress(t('Waiting until {0} is saved', path.basename(file)), () => untilSaved(document));
+    await withProgress(t('Waiting until {0} is saved', path.basename(uri.fsPath)), () => untilSaved(document));
 }
 
 const isUnsaved = ({ isDirty, isClosed }: vscode.TextDocument): boolean => isDirty && !isClosed;
@@ -45,5 +50,6 @@ function untilSaved(document: vscode.TextDocument): Promise<void> {
 const shows = ({ input }: vscode.Tab, uri: vscode.Uri): boolean =>
   input instanceof vscode.TabInputText && input.uri.toString() === uri.toString();
 
-const isOpen = (uri: vscode.Uri): boolean =>
-  vscode.window.tabGroups.all.some(({ tabs }) => tabs.some((tab) => shows(tab, uri)));
+/** The tabs that show a document. */
+export const tabsOf = (uri: vscode.Uri): vscode.Tab[] =>
+  vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs.filter((tab) => shows(tab, uri)));

@@ -11,6 +11,7 @@ import type {
 } from '../../../formats/messages/index.ts';
 import type { RequestOffers } from '../why/request-offers.ts';
 import { CommandQueue } from './command-queue.ts';
+import type { EditingTerminal, RemoteEdits } from './remote-edits.ts';
 import { type ShellEnd, type ShellProcess, startShellProcess } from './shell-process.ts';
 import type { CommandEvent } from './terminal-tab.ts';
 
@@ -32,6 +33,7 @@ export interface LabTerminalWindow {
   onCommand(event: CommandEvent): void;
   /** Opens a file. With `waits`, resolves only when the user has closed it. */
   edit(file: string, waits: boolean): Promise<void>;
+  createRemoteEdits(terminal: EditingTerminal): RemoteEdits;
   openConsole(args: readonly string[], folder: string, kubeconfig: string): Promise<void>;
   /** Resolves with false if the user declines. */
   perform(action: WindowAction): Promise<boolean>;
@@ -48,6 +50,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   readonly queue = new CommandQueue((command) => this.shell?.send({ type: 'command', ...command }));
 
   private readonly window: LabTerminalWindow;
+  private readonly remoteEdits: RemoteEdits;
   private readonly notice: string | undefined;
   private place: ShellPlace;
   /** The lesson whose output may be on the screen. */
@@ -66,6 +69,10 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     this.place = place;
     this.lessonOnScreen = place.lesson?.id;
     this.notice = notice;
+    this.remoteEdits = window.createRemoteEdits({
+      type: (text) => this.shell?.send({ type: 'keys', text }),
+      show: (text) => this.written.fire(text),
+    });
   }
 
   /** VS Code calls this after its question about trust. */
@@ -83,6 +90,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
 
   handleInput(text: string): void {
     if (this.queue.running === undefined && this.isInOtherLab) return; // the command would go to the wrong lab
+    this.remoteEdits.noteInput(text);
     if (this.state !== 'dead') this.shell?.send({ type: 'keys', text });
     else if (text.includes('\r')) this.revive();
   }
@@ -167,6 +175,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   private stopShell(): void {
     const command = this.queue.running;
     if (command !== undefined) this.window.onCommand({ type: 'ended', command, exitCode: undefined });
+    this.remoteEdits.end();
     void this.shell?.stop();
     this.shell = undefined;
     this.queue.reset();
@@ -175,13 +184,14 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   private receive(event: ShellEvent): void {
     switch (event.type) {
       case 'output':
-        return this.written.fire(event.text);
+        return this.remoteEdits.receive(event.text);
       case 'prompt':
         return this.isInOtherLab ? this.enter(this.place, true) : this.queue.onPrompt();
       case 'started':
         this.queue.onStart(event.command);
         return this.window.onCommand(event);
       case 'ended':
+        this.remoteEdits.end();
         return this.window.onCommand(event);
       case 'requested':
         return void this.window.offers?.offerFor(event).then(

@@ -3,6 +3,7 @@ import path from 'node:path';
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../../base/index.ts';
 import type { ShellPlace } from '../../../formats/messages/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
 import type { WindowLabs } from '../lab/window-labs.ts';
 import { childEnvironment } from '../lab/cluster-process.ts';
 import { windowKubeconfigPath } from '../lab/folder-trust.ts';
@@ -13,6 +14,7 @@ import { reach } from '../welcome/walkthrough.ts';
 import { openForEditing } from './edit-file.ts';
 import type { LabPseudoterminal, LabTerminalWindow } from './lab-pseudoterminal.ts';
 import { prepareLab } from './prepare-lab.ts';
+import { RemoteEdits } from './remote-edits.ts';
 import { createTerminal } from './terminal-dock.ts';
 import { type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 import { listUnsavedFiles, onDidChangeUnsavedFiles } from './unsaved-documents.ts';
@@ -137,6 +139,7 @@ function describeWindow({
     onCommand,
     unsavedFiles: listUnsavedFiles,
     edit: openForEditing,
+    createRemoteEdits: (terminal) => new RemoteEdits(terminal, realClock),
     openConsole,
     perform: (action) => performAction(cluster, action),
   };

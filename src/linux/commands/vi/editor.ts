@@ -12,7 +12,8 @@ export interface StartCommand {
 }
 
 /** An editor for a file. It knows no terminal. Throws ViError if the file has too many lines. */
-export const createEditor = (file: ViFile, keyboard: Keyboard): ViState => new ViState(file, keyboard, runNormalCommand);
+export const createEditor = (file: ViFile, keyboard: Keyboard): ViState =>
+  new ViState(file, keyboard, runNormalCommand);
 
 /** Runs the start commands, and then the user's. Resolves with the exit code. */
 export async function runEditor(vi: ViState, startCommands: readonly StartCommand[]): Promise<number> {

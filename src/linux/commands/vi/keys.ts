@@ -4,9 +4,21 @@ import { checkSize, viLengthMax } from './text/limits.ts';
 
 /** What a terminal sends for the keys that have names. */
 export const keys = {
-  escape: '\x1b', enter: '\r', backspace: '\b', up: '\x1b[A', down: '\x1b[B', right: '\x1b[C', left: '\x1b[D',
-  home: '\x1b[H', end: '\x1b[F', insert: '\x1b[2~', delete: '\x1b[3~', pageUp: '\x1b[5~', pageDown: '\x1b[6~',
-  pasteStart: '\x1b[200~', pasteEnd: '\x1b[201~',
+  escape: '\x1b',
+  enter: '\r',
+  backspace: '\b',
+  up: '\x1b[A',
+  down: '\x1b[B',
+  right: '\x1b[C',
+  left: '\x1b[D',
+  home: '\x1b[H',
+  end: '\x1b[F',
+  insert: '\x1b[2~',
+  delete: '\x1b[3~',
+  pageUp: '\x1b[5~',
+  pageDown: '\x1b[6~',
+  pasteStart: '\x1b[200~',
+  pasteEnd: '\x1b[201~',
 } as const;
 
 /** A letter with Ctrl. */
@@ -47,9 +59,10 @@ export class KeyInput {
   /** The keys of the current command, for `.`. */
   log = '';
   recording: { readonly register: string; text: string } | undefined;
+  /** How many calls of `runOn` are under way. */
+  depth = 0;
   private readonly keyboard: Keyboard;
   private replays: Replay[] = [];
-  private depth = 0;
 
   constructor(keyboard: Keyboard) {
     this.keyboard = keyboard;

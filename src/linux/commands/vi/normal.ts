@@ -74,7 +74,8 @@ async function dispatch(vi: ViState, name: string, prefix: Prefix): Promise<unkn
   if (/^\p{Script=Hangul}/u.test(name)) fail('한/영 키를 눌러 영문으로 바꾸세요. (Switch the keyboard to English.)');
   if (vi.selection === undefined && isOperator(name)) return runOperator(vi, name, prefix);
   checkRegister(prefix.register);
-  if (vi.selection !== undefined) return name === '!' ? commandLine(vi, prefix, '!') : runVisualCommand(vi, vi.selection, name, prefix);
+  if (vi.selection !== undefined)
+    return name === '!' ? commandLine(vi, prefix, '!') : runVisualCommand(vi, vi.selection, name, prefix);
   if (pastedText(name) !== undefined) return vi.input.replay((vi.cursor.column === 0 ? 'i' : 'a') + name + keys.escape);
 
   const change = ownValue(changes, name);
@@ -117,7 +118,8 @@ async function repeatChange(vi: ViState, typed: Prefix): Promise<void> {
 async function toggleRecording({ input, registers }: ViState): Promise<void> {
   const { recording } = input;
   input.recording = undefined;
-  if (recording !== undefined) return registers.write(recording.register, { shape: 'characters', text: recording.text.slice(0, -1) });
+  if (recording !== undefined)
+    return registers.write(recording.register, { shape: 'characters', text: recording.text.slice(0, -1) });
   const register = await input.character();
   if (!/[a-zA-Z\d"]/.test(register)) throw new Unsupported(`${quoteKeys(`q${register}`)}. To quit, type :q`);
   input.recording = { register, text: '' };
@@ -127,7 +129,8 @@ async function runMacro(vi: ViState, { count }: Prefix): Promise<void> {
   const typed = await vi.input.character();
   const name = typed === '@' ? (vi.last.macro ?? fail('E748: No previously used register')) : typed;
   vi.last.macro = name;
-  if (name === ':') return vi.input.replay(`:${vi.history.commands.at(-1) ?? fail('E30: No previous command line')}\r`, count);
+  if (name === ':')
+    return vi.input.replay(`:${vi.history.commands.at(-1) ?? fail('E30: No previous command line')}\r`, count);
   const { text, shape } = vi.registers.read(name);
   vi.input.replay(shape === 'lines' ? `${text}\n` : text, count);
 }

@@ -4,16 +4,45 @@ import { fail, Unsupported } from './errors.ts';
 
 /** The options of a Vim without a vimrc. */
 export const defaultOptions = {
-  autoindent: false, expandtab: false, fileformat: 'unix', ignorecase: false, joinspaces: true, list: false, number: false, paste: false,
-  relativenumber: false, scrolloff: 0, shiftround: false, shiftwidth: 8, smartcase: false, smarttab: false, softtabstop: 0, tabstop: 8, wrap: true, wrapscan: true,
+  autoindent: false,
+  expandtab: false,
+  fileformat: 'unix',
+  ignorecase: false,
+  joinspaces: true,
+  list: false,
+  number: false,
+  paste: false,
+  relativenumber: false,
+  scrolloff: 0,
+  shiftround: false,
+  shiftwidth: 8,
+  smartcase: false,
+  smarttab: false,
+  softtabstop: 0,
+  tabstop: 8,
+  wrap: true,
+  wrapscan: true,
 };
 
 /** What `:set` changes. */
 export type ViOptions = typeof defaultOptions;
 
 const shortNames: Readonly<Record<string, keyof ViOptions>> = {
-  ai: 'autoindent', et: 'expandtab', ff: 'fileformat', ic: 'ignorecase', js: 'joinspaces', nu: 'number', rnu: 'relativenumber', so: 'scrolloff',
-  sr: 'shiftround', sw: 'shiftwidth', scs: 'smartcase', sta: 'smarttab', sts: 'softtabstop', ts: 'tabstop', ws: 'wrapscan',
+  ai: 'autoindent',
+  et: 'expandtab',
+  ff: 'fileformat',
+  ic: 'ignorecase',
+  js: 'joinspaces',
+  nu: 'number',
+  rnu: 'relativenumber',
+  so: 'scrolloff',
+  sr: 'shiftround',
+  sw: 'shiftwidth',
+  scs: 'smartcase',
+  sta: 'smarttab',
+  sts: 'softtabstop',
+  ts: 'tabstop',
+  ws: 'wrapscan',
 };
 
 /** These are common in a vimrc. They do not stop the other options on their line. */
@@ -48,13 +77,19 @@ export function setOption(options: ViOptions, argument: string): string {
   return '';
 }
 
-/** The options as they act: `paste` turns off what changes typed text, and some widths stand for others. */
+/** Call it when `paste` has changed. It turns off what alters typed text, and `nopaste` restores that from `saved`. */
+export function switchPaste(options: ViOptions, saved: Partial<ViOptions>): void {
+  const { paste, autoindent, expandtab, smarttab, softtabstop } = options;
+  if (paste) Object.assign(saved, { autoindent, expandtab, smarttab, softtabstop });
+  Object.assign(options, paste ? { autoindent: false, expandtab: false, smarttab: false, softtabstop: 0 } : saved);
+}
+
+/** The options as they act: some widths stand for others. */
 export function effectiveOptions(options: ViOptions): Readonly<ViOptions> {
   const shiftwidth = options.shiftwidth || options.tabstop;
   return {
     ...options,
     shiftwidth,
     softtabstop: options.softtabstop < 0 ? shiftwidth : options.softtabstop,
-    ...(options.paste && { autoindent: false, expandtab: false, smarttab: false, softtabstop: 0 }),
   };
 }

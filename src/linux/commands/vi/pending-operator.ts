@@ -12,17 +12,28 @@ import { indentEnd, nextColumn } from './text/characters.ts';
 import type { Region } from './text/region.ts';
 
 /** Commands that stand for an operator and a motion. */
-const shorthands: Readonly<Record<string, string>> = { x: 'dl', [keys.delete]: 'dl', X: 'dh', D: 'd$', C: 'c$', s: 'cl', S: 'c_', Y: 'y_' };
+const shorthands: Readonly<Record<string, string>> = {
+  x: 'dl',
+  [keys.delete]: 'dl',
+  X: 'dh',
+  D: 'd$',
+  C: 'c$',
+  s: 'cl',
+  S: 'c_',
+  Y: 'y_',
+};
 /** They are refused only after their motion, which would otherwise run by itself: `=ip` would type a "p". */
 const missingOperators: readonly string[] = ['=', '!', 'gq', 'gw', 'g?', 'g@', 'gc', 'zf'];
 
 /** True for the commands that runOperator takes. */
-export const isOperator = (name: string): boolean => Object.hasOwn(operators, name) || Object.hasOwn(shorthands, name) || missingOperators.includes(name);
+export const isOperator = (name: string): boolean =>
+  Object.hasOwn(operators, name) || Object.hasOwn(shorthands, name) || missingOperators.includes(name);
 
 /** Reads an operator's motion or text object, and applies the operator. */
 export async function runOperator(vi: ViState, command: string, outer: Prefix): Promise<void> {
   const [name = command, implied] = ownValue(shorthands, command) ?? '';
-  const { name: motion, prefix } = implied === undefined ? await readCommand(vi, outer) : { name: implied, prefix: outer };
+  const { name: motion, prefix } =
+    implied === undefined ? await readCommand(vi, outer) : { name: implied, prefix: outer };
   const target = await readTarget(vi, name, motion, prefix).catch((error: unknown) => {
     if (error instanceof Unsupported && name === 'c') return refuseTyping(vi, error);
     throw error;
@@ -39,7 +50,10 @@ export async function runOperator(vi: ViState, command: string, outer: Prefix): 
 async function readTarget(vi: ViState, operator: string, name: string, prefix: Prefix): Promise<Target> {
   if (isCancel(name)) fail();
   const motion = motions.get(operator.endsWith(name) ? '_' : name);
-  const target = name === 'i' || name === 'a' ? await readTextObject(vi, name, prefix.count) : await motion?.(vi, { ...prefix, operator });
+  const target =
+    name === 'i' || name === 'a'
+      ? await readTextObject(vi, name, prefix.count)
+      : await motion?.(vi, { ...prefix, operator });
   if (target === undefined) throw new Unsupported(quoteKeys(operator + name));
   checkRegister(prefix.register);
   return target;

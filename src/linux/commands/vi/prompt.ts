@@ -38,16 +38,30 @@ async function editLine(vi: ViState, key: string, before: string, after: string)
   const line = before + after;
   const splitAt = (column: number): [string, string] => [line.slice(0, column), line.slice(column)];
   switch (key) {
-    case keys.left: return splitAt(previousColumn(line, before.length));
-    case keys.right: return splitAt(nextColumn(line, before.length));
-    case keys.home: return splitAt(0);
-    case keys.end: return splitAt(line.length);
-    case keys.backspace: return [before.slice(0, previousColumn(before, before.length)), after];
-    case keys.delete: return [before, after.slice(nextColumn(after, 0))];
-    case control('w'): return [before.slice(0, wordStartBefore(before, before.length)), after];
-    case control('u'): return ['', after];
-    case control('v'): return [before + (await vi.input.next()).replaceAll('\n', '\r'), after];
-    case control('r'): return [before + vi.registers.read(await vi.input.character()).text.replaceAll('\n', '\r'), after];
-    default: return [before + (pastedText(key)?.replace(/\n$/, '').replaceAll('\n', ' ') ?? (isSpecialKey(key) ? '' : key)), after];
+    case keys.left:
+      return splitAt(previousColumn(line, before.length));
+    case keys.right:
+      return splitAt(nextColumn(line, before.length));
+    case keys.home:
+      return splitAt(0);
+    case keys.end:
+      return splitAt(line.length);
+    case keys.backspace:
+      return [before.slice(0, previousColumn(before, before.length)), after];
+    case keys.delete:
+      return [before, after.slice(nextColumn(after, 0))];
+    case control('w'):
+      return [before.slice(0, wordStartBefore(before, before.length)), after];
+    case control('u'):
+      return ['', after];
+    case control('v'):
+      return [before + (await vi.input.next()).replaceAll('\n', '\r'), after];
+    case control('r'):
+      return [before + vi.registers.read(await vi.input.character()).text.replaceAll('\n', '\r'), after];
+    default:
+      return [
+        before + (pastedText(key)?.replace(/\n$/, '').replaceAll('\n', ' ') ?? (isSpecialKey(key) ? '' : key)),
+        after,
+      ];
   }
 }

@@ -29,7 +29,9 @@ export function drawFrame(vi: ViState, columns: number): Frame {
   const hidden = prompt === undefined ? 0 : Math.max(0, widthOf(prompt.before) - width + 2);
   const before = prompt?.before.slice(columnOf(prompt.before, hidden, 1)) ?? '';
   const status = prompt === undefined ? vi.message || describe(vi) : before + prompt.after;
-  const bottom = status.split('\n', view.height + 1).map((line) => Array.from(line.slice(0, columnOf(line, width, 1)).replaceAll('\t', ' '), visibleForm).join(''));
+  const bottom = status
+    .split('\n', view.height + 1)
+    .map((line) => Array.from(line.slice(0, columnOf(line, width, 1)).replaceAll('\t', ' '), visibleForm).join(''));
   const above = Array.from({ length: view.height + 1 - bottom.length }, (_, row) => text.rows[row] ?? '~');
   return { rows: [...above, ...bottom], cursor: prompt === undefined ? text.cursor : [view.height, widthOf(before)] };
 }
@@ -44,7 +46,9 @@ function describe({ mode, selection, settings, input, file, isModified, cursor, 
     file.name || 'No file',
     isModified && '[Modified]',
     `${cursor.row + 1}/${buffer.lastRow + 1}`,
-  ].filter(Boolean).join(' ');
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function drawText(vi: ViState, columns: number): Frame {
@@ -55,7 +59,8 @@ function drawText(vi: ViState, columns: number): Frame {
   // If the cursor would be off the screen, the start of its line is left out. Without `wrap`, that of every line is.
   const room = settings.wrap ? (width - 1) * view.height : width - 1;
   const skipped = Math.floor(cursorCell(vi) / room) * room;
-  const drawRow = (row: number): Frame => drawLine(vi, row, { width, region, skipped: row === cursor.row || !settings.wrap ? skipped : 0 });
+  const drawRow = (row: number): Frame =>
+    drawLine(vi, row, { width, region, skipped: row === cursor.row || !settings.wrap ? skipped : 0 });
   const numbered = (row: number, { rows } = drawRow(row)): string[] =>
     rows.map((part, index) => (gutter > 0 && index === 0 ? `${lineNumber(vi, row)} ` : '').padStart(gutter) + part);
 
@@ -122,9 +127,14 @@ function* glyphsOf(vi: ViState, row: number, { skipped, region }: LineLayout): G
   for (const character of line.slice(column)) {
     const cells = widthAt(character, cell, tabstop);
     const texts = character === '\t' && !list ? [...' '.repeat(cells)] : [visibleForm(character)];
-    for (const [index, text] of texts.entries()) yield { text, isSelected: column >= from && column < to, hasCursor: cell + index === cursorAt };
+    for (const [index, text] of texts.entries())
+      yield { text, isSelected: column >= from && column < to, hasCursor: cell + index === cursorAt };
     column += character.length;
     cell += cells;
   }
-  yield { text: list ? '$' : '', isSelected: isInRegion && line === '' && region.shape !== 'block', hasCursor: cell === cursorAt };
+  yield {
+    text: list ? '$' : '',
+    isSelected: isInRegion && line === '' && region.shape !== 'block',
+    hasCursor: cell === cursorAt,
+  };
 }

@@ -7,7 +7,8 @@ import { characterAt, columnOf, nextColumn, widthAt } from './text/characters.ts
 import type { Block, Region, Shape } from './text/region.ts';
 
 /** Two positions in the order of the text. */
-export const inTextOrder = (one: Position, other: Position): [Position, Position] => (comparePositions(one, other) <= 0 ? [one, other] : [other, one]);
+export const inTextOrder = (one: Position, other: Position): [Position, Position] =>
+  comparePositions(one, other) <= 0 ? [one, other] : [other, one];
 
 /** What a selection covers. With `takesNewline`, one that ends after a line's last character ends on the next line. */
 export function selectedRegion(vi: ViState, { shape, anchor }: Selection, takesNewline = false): Region {
@@ -27,7 +28,10 @@ export function extentOf(vi: ViState, selection: Selection): Extent {
   const [start, last] = inTextOrder(selection.anchor, vi.cursor);
   const region = selectedRegion(vi, selection);
   const rowsBelow = last.row - start.row;
-  const cells = region.shape === 'block' ? region.right - region.left : cellAfter(vi, last) - (rowsBelow === 0 ? vi.cellAt(start) : 0);
+  const cells =
+    region.shape === 'block'
+      ? region.right - region.left
+      : cellAfter(vi, last) - (rowsBelow === 0 ? vi.cellAt(start) : 0);
   return { shape: selection.shape, rowsBelow, cells: vi.wantedCell === Infinity ? Infinity : cells };
 }
 
@@ -48,7 +52,10 @@ export function toggleSelection(vi: ViState, shape: Shape, count: number): void 
   vi.wantedCell ??= cursorCell(vi);
   vi.selection = { shape, anchor: selection?.anchor ?? cursor };
   if (selection !== undefined || count === 1) return;
-  vi.cursor = shape === 'lines' ? { ...cursor, row: cursor.row + count - 1 } : { ...cursor, column: nextColumn(vi.buffer.line(), cursor.column, count - 1) };
+  vi.cursor =
+    shape === 'lines'
+      ? { ...cursor, row: cursor.row + count - 1 }
+      : { ...cursor, column: nextColumn(vi.buffer.line(), cursor.column, count - 1) };
 }
 
 /** Leaves visual mode, and sets the marks `<` and `>`. */

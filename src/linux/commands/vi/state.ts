@@ -53,6 +53,7 @@ export class ViState {
   readonly input: KeyInput;
   readonly registers = new Registers();
   readonly settings: ViOptions = { ...defaultOptions };
+  readonly settingsBeforePaste: Partial<ViOptions> = {};
   readonly last: Repeatable = {};
   readonly history: Record<'commands' | 'searches', string[]> = { commands: [], searches: [] };
   /** The first and last row on the screen, and the rows that it has room for. */
@@ -60,6 +61,8 @@ export class ViState {
   /** Runs one command of normal mode, for `:normal` and Ctrl-O. */
   readonly runCommand: () => Promise<void>;
   mode: 'normal' | 'insert' | 'replace' = 'normal';
+  /** During Ctrl-O: the input depth of the insert mode that waits. */
+  suspendedInsertDepth: number | undefined;
   selection: Selection | undefined;
   /** The cell that `j` and `k` aim for. Undefined: the cursor's. */
   wantedCell: number | undefined;

@@ -13,7 +13,11 @@ const enterScreen = '\x1b[?1049h\x1b[?2004h';
 const leaveScreen = '\x1b[?2004l\x1b[?1049l';
 /** After so many pauses a command counts as a step of the process, and looks for Ctrl-C. */
 const pausesPerStep = 64;
-const synonyms: ReadonlyMap<string, string> = new Map([['\x7f', keys.backspace], ['\x1b[1~', keys.home], ['\x1b[4~', keys.end]]);
+const synonyms: ReadonlyMap<string, string> = new Map([
+  ['\x7f', keys.backspace],
+  ['\x1b[1~', keys.home],
+  ['\x1b[4~', keys.end],
+]);
 
 /** Connects an editor to the terminal of a process. */
 export class TerminalSession implements Keyboard {
@@ -50,11 +54,11 @@ export class TerminalSession implements Keyboard {
   async read(): Promise<string> {
     if (this.typed.length === 0) await this.process.print(this.redraw());
     else followCursor(this.vi, screenSize(this.process).rows);
-      const key = await this.nextKey();
-      this.pauses = 0;
-      this.vi.message = '';
-      if (key === control('l')) this.shown = [];
-      return key === keys.pasteStart ? this.readPaste() : (synonyms.get(key) ?? key);
+    const key = await this.nextKey();
+    this.pauses = 0;
+    this.vi.message = '';
+    if (key === control('l')) this.shown = [];
+    return key === keys.pasteStart ? this.readPaste() : (synonyms.get(key) ?? key);
   }
 
   pause(): Promise<void> | undefined {

@@ -36,7 +36,10 @@ export const vi = defineCommand({
 });
 
 /** A search starts at the last line, so that it finds a match in the first. */
-const plusCommand = (operand: string): StartCommand => ({ line: operand.slice(1).replace(/^\//, '$$;/') || '$', origin: operand });
+const plusCommand = (operand: string): StartCommand => ({
+  line: operand.slice(1).replace(/^\//, '$$;/') || '$',
+  origin: operand,
+});
 
 function readVimrc(process: Process): StartCommand[] {
   const bytes = unlessFileError(() => process.system.files.readFile(`${process.variable('HOME') ?? ''}/.vimrc`));

@@ -14,9 +14,18 @@ import { cutLine, type Region, rewriteRows } from './text/region.ts';
 
 const visualOperators: Readonly<Record<string, Operator>> = {
   ...operators,
-  x: operators.d, X: operators.d, D: operators.d, [keys.delete]: operators.d,
-  s: operators.c, S: operators.c, C: operators.c, R: operators.c,
-  Y: operators.y, u: operators.gu, U: operators.gU, '~': operators['g~'],
+  x: operators.d,
+  X: operators.d,
+  D: operators.d,
+  [keys.delete]: operators.d,
+  s: operators.c,
+  S: operators.c,
+  C: operators.c,
+  R: operators.c,
+  Y: operators.y,
+  u: operators.gu,
+  U: operators.gU,
+  '~': operators['g~'],
   J: (vi, region) => join(vi, region, true),
   gJ: (vi, region) => join(vi, region, false),
   p: (vi, region, { register, count = 1 }) => putOver(vi, region, vi.registers.read(register), count, '"'),
@@ -36,7 +45,7 @@ export async function runVisualCommand(vi: ViState, selection: Selection, name: 
   const operator = operatorFor(name);
   if (isBlock && /^[DC]$/.test(name)) vi.wantedCell = Infinity;
   const takesLines = (isBlock ? /^[SR]$/ : /^[SRDCXYIA]$/).test(name);
-  const widened: Selection = takesLines && name !== 'A' ? { ...selection, shape: 'lines' } : selection;
+  const widened: Selection = takesLines ? { ...selection, shape: 'lines' } : selection;
   const extent = extentOf(vi, widened);
   const region = selectedRegion(vi, widened, takesNewline(name));
   endSelection(vi);
@@ -76,8 +85,8 @@ function join(vi: ViState, { start, end }: Region, adjustsSpaces: boolean): void
 function insertAtEdge(edge: 'left' | 'right'): Operator {
   return async (vi, region, { count = 1 }) => {
     if (region.shape !== 'block') {
-      const { shape, end } = region;
-      const column = shape === 'lines' && end.column !== region.start.column ? nextColumn(vi.buffer.line(end.row), end.column) : end.column;
+      const { start, end } = region;
+      const column = end.column !== start.column ? nextColumn(vi.buffer.line(end.row), end.column) : end.column;
       if (edge === 'right') vi.cursor = { ...end, column };
       return insertMode(vi, { count });
     }

@@ -3,6 +3,7 @@ import { capabilityNames, profiles, type Program, rootUser, System } from '../..
 import { programs } from '../../../images/index.ts';
 import { runWithStreams } from '../run-command.ts';
 import { crictl } from './crictl.ts';
+import { editInWindow } from './edit-in-window.ts';
 import { journalctl } from './journalctl.ts';
 import type { NodeAccess } from './node-access.ts';
 import { scp } from './scp.ts';
@@ -53,6 +54,8 @@ export async function runSession(
 export function nodePrograms(node: NodeAccess): ReadonlyMap<string, Program> {
   return new Map([
     ['crictl', crictl(node)],
+    ['code', editInWindow],
+    ['nano', editInWindow],
     ['journalctl', journalctl(node)],
     ['systemctl', systemctl(node)],
     ['service', service(node)],

@@ -12,7 +12,7 @@ const plainMotions = list("0 ^ % g_ /web\r ?a\r /e.\r /^␣\r /\\d\\+\r `a 'a");
 const objects = list('iw aw iW aW i" a" i\' i( a( i{ a{ i[ a] ip ap');
 const typings = list('x new␣ 값␣1 a:\rb \tk ␣␣ ab\bc \b\b a␣b\x17 \r\r \x14t \x04 z\x15');
 const edits = list('x X dd dd D J gJ p p P yy Y >> << ~ rz r한 . . u u \x12 \x01 \x18 gUU');
-const ranges = list("   % % 2 2,4 .,$ .,+1 $ /a/ 1;+2");
+const ranges = list('   % % 2 2,4 .,$ .,+1 $ /a/ 1;+2');
 const exCommands = list(
   'd y > < j m0 m$ t. co0 pu sort s/e/E/ s/a/[&]/g s/^/#␣/ s/\\s*$// s/\\(\\w\\+\\):/\\U\\1=/ s/␣/\\r/ s/\\<web\\>/앱/g s/\\v(a|e)+/-/g g/a/d v/:/d g/e/s/$/!/ g/^/m0 norm␣A;',
 );

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { closingKeys, type ViCase } from './vi-case.ts';
 
-/** Vim can't forget the command for `.`, so each case starts after a harmless one. */
+/** Vim can't forget the command for `.`, `;` or `n`, so each case starts after harmless ones. */
 const script = String.raw`
 set encoding=utf-8 nomore noesckeys noshowmode belloff=all report=9999 shortmess+=sI cmdheight=15 lazyredraw
 set backspace=indent,eol,start nrformats=hex,bin comments=
@@ -16,13 +16,13 @@ function Run(case)
   call setline(1, split(a:case.text, "\n", 1))
   normal! "_yl
   set cpo-=y undolevels=1000
-  mapclear | mapclear!
   for name in split('abq0123456789-"', '\zs') | call setreg(name, []) | endfor
   call setcharsearch({'char': '@', 'forward': 1, 'until': 0})
   let @/ = 'never'
   execute 'set nonu' a:case.options
   call cursor(1, 1)
-  call feedkeys(a:case.keys, 'tx')
+  let named = {'A': "\<Up>", 'B': "\<Down>", 'C': "\<Right>", 'D': "\<Left>", '3~': "\<Del>"}
+  call feedkeys(substitute(a:case.keys, '\e\[\([A-D]\|3\~\)', {match -> named[match[1]]}, 'g'), 'tx')
   if reg_recording() != '' | call feedkeys('q', 'tx') | endif
   call add(g:results, join(getline(1, '$'), "\n"))
 endfunction
@@ -44,7 +44,7 @@ export function runInVim(cases: readonly ViCase[]): string[] {
     writeFileSync(path.join(cwd, 'run.vim'), script);
     // With -Z, random keys can't start a shell command.
     const flags = '-Z -u NONE -i NONE -N -n -T dumb --not-a-term -S run.vim'.split(' ');
-    execFileSync('vim', flags, { cwd, stdio: 'ignore', timeout: 15_000, env: { ...process.env, LC_ALL: 'C.UTF-8' } });
+    execFileSync('vim', flags, { cwd, stdio: 'ignore', timeout: 300_000, env: { ...process.env, LC_ALL: 'C.UTF-8' } });
     return JSON.parse(readFileSync(path.join(cwd, 'results.json'), 'utf8'));
   } finally {
     rmSync(cwd, { recursive: true });

@@ -82,7 +82,11 @@ async function replaceCharacters(vi: ViState, { count }: Prefix): Promise<void> 
 
 function addToNumber(vi: ViState, amount: number): void {
   const { buffer, cursor } = vi;
-  vi.last.change = { prefix: { count: Math.abs(amount), hasCount: true, register: '"' }, keys: vi.input.log, extent: undefined };
+  vi.last.change = {
+    prefix: { count: Math.abs(amount), hasCount: true, register: '"' },
+    keys: vi.input.log,
+    extent: undefined,
+  };
   buffer.beginUndoStep();
   for (const { 0: number, index } of buffer.line().matchAll(/0x[\da-f]{1,16}|0b[01]{1,64}|-?\d{1,20}/gi)) {
     const end = index + number.length;
@@ -98,7 +102,9 @@ function addToNumber(vi: ViState, amount: number): void {
 function added(number: string, amount: number): string {
   const sum = BigInt(number) + BigInt(amount);
   if (/^0[xb]/i.test(number)) {
-    const digits = BigInt.asUintN(64, sum).toString(/x/i.test(number) ? 16 : 2).padStart(number.length - 2, '0');
+    const digits = BigInt.asUintN(64, sum)
+      .toString(/x/i.test(number) ? 16 : 2)
+      .padStart(number.length - 2, '0');
     return number.slice(0, 2) + (/[A-FX]\d*$/.test(number) ? digits.toUpperCase() : digits);
   }
   const width = /^-?(0\d*)$/.exec(number)?.[1]?.length ?? 0;

@@ -6,7 +6,15 @@ import { scrollCommands } from '../motions/scroll.ts';
 import { wordStartBefore } from '../motions/words.ts';
 import type { ViState } from '../state.ts';
 import type { Position } from '../text/buffer.ts';
-import { blanksStart, characterAt, columnOf, indentEnd, isBlank, nextColumn, previousColumn } from '../text/characters.ts';
+import {
+  blanksStart,
+  characterAt,
+  columnOf,
+  indentEnd,
+  isBlank,
+  nextColumn,
+  previousColumn,
+} from '../text/characters.ts';
 import { checkSize } from '../text/limits.ts';
 import { autoIndent, blanksBetween, shiftLine } from './indent.ts';
 
@@ -19,8 +27,16 @@ export interface InsertStart {
 }
 
 /** Runs insert mode at the cursor, until Esc. */
-export async function insertMode(vi: ViState, { count = 1, mode = 'insert', isNewLine = false }: InsertStart = {}): Promise<void> {
+export async function insertMode(
+  vi: ViState,
+  { count = 1, mode = 'insert', isNewLine = false }: InsertStart = {},
+): Promise<void> {
   const { input } = vi;
+  if (vi.suspendedInsertDepth === input.depth) {
+    // As in Ctrl-O A. The waiting insert mode goes on from here, so one Esc ends it.
+    if (vi.cursor.column === vi.buffer.line().length) vi.wantedCell = Infinity;
+    return;
+  }
   const insertion = new Insertion(vi, isNewLine);
   const logStart = input.log.length;
   vi.mode = mode;
@@ -75,33 +91,44 @@ class Insertion {
     if (pasted !== undefined) return this.type(pasted);
     switch (key) {
       case keys.enter:
-      case '\n': return this.breakLine();
-      case '\t': return this.tab();
-      case keys.backspace: return this.backspace(lastKey === ' ');
-      case keys.delete: return this.deleteForward();
+      case '\n':
+        return this.breakLine();
+      case '\t':
+        return this.tab();
+      case keys.backspace:
+        return this.backspace(lastKey === ' ');
+      case keys.delete:
+        return this.deleteForward();
       case keys.insert:
         vi.mode = vi.mode === 'insert' ? 'replace' : 'insert';
         return;
-      case control('w'): return this.eraseTyped(wordStartBefore(vi.buffer.line(), vi.cursor.column));
+      case control('w'):
+        return this.eraseTyped(wordStartBefore(vi.buffer.line(), vi.cursor.column));
       case control('u'): {
         const indent = vi.options.autoindent ? indentEnd(vi.buffer.line()) : 0;
         return this.eraseTyped(indent < vi.cursor.column ? indent : 0);
       }
-      case control('t'): return this.shift(1);
-      case control('d'): return this.shift(-1);
-      case control('v'): return this.type(await vi.input.next());
+      case control('t'):
+        return this.shift(1);
+      case control('d'):
+        return this.shift(-1);
+      case control('v'):
+        return this.type(await vi.input.next());
       case control('r'): {
         const { text, shape } = vi.registers.read(await vi.input.character());
         return this.type(shape === 'lines' ? `${text}\n` : text);
       }
-      case control('o'): return this.runOneCommand();
-      default: return key < ' ' ? this.move(key) : this.type(key);
+      case control('o'):
+        return this.runOneCommand();
+      default:
+        return key < ' ' ? this.move(key) : this.type(key);
     }
   }
 
   dropUnusedIndent(): void {
     const line = this.vi.buffer.line();
-    if (this.hasUnusedIndent && this.vi.cursor.column === line.length) this.replaceBack(blanksStart(line, line.length), '');
+    if (this.hasUnusedIndent && this.vi.cursor.column === line.length)
+      this.replaceBack(blanksStart(line, line.length), '');
     this.hasUnusedIndent = false;
   }
 
@@ -126,7 +153,11 @@ class Insertion {
     const line = buffer.line();
     const from = this.hasUnusedIndent ? blanksStart(line, column) : column;
     const to = column + (options.autoindent ? indentEnd(line.slice(column)) : 0);
-    this.vi.cursor = buffer.replace({ row, column: from }, { row, column: to }, `\n${autoIndent(line.slice(0, column), options)}`);
+    this.vi.cursor = buffer.replace(
+      { row, column: from },
+      { row, column: to },
+      `\n${autoIndent(line.slice(0, column), options)}`,
+    );
     this.hasUnusedIndent = options.autoindent;
     this.replaced = [];
   }
@@ -174,7 +205,11 @@ class Insertion {
     if (cursor.column === 0 && cursor.row === 0) return;
     const to = cursor.column === 0 ? buffer.endOf(cursor.row - 1) : { ...cursor, column };
     const erased = vi.mode === 'replace' ? [...(buffer.line().slice(column, cursor.column) || '\n')] : [];
-    buffer.replace(to, cursor, erased.reduceRight((text, character) => (this.replaced.pop() ?? character) + text, ''));
+    buffer.replace(
+      to,
+      cursor,
+      erased.reduceRight((text, character) => (this.replaced.pop() ?? character) + text, ''),
+    );
     vi.cursor = to;
     if (column <= 1) this.hasUnusedIndent = false;
   }
@@ -207,15 +242,21 @@ class Insertion {
 
   private async runOneCommand(): Promise<void> {
     const { vi } = this;
-    const { mode, cursor } = vi;
+    const { mode, cursor, suspendedInsertDepth } = vi;
     const wasAtEnd = cursor.column === vi.buffer.line().length;
     vi.mode = 'normal';
     vi.cursor = vi.buffer.clamp(cursor);
-    do await vi.runCommand();
-    while (vi.selection !== undefined);
+    vi.suspendedInsertDepth = vi.input.depth;
+    try {
+      do await vi.runCommand();
+      while (vi.selection !== undefined);
+    } finally {
+      vi.suspendedInsertDepth = suspendedInsertDepth;
+    }
     vi.mode = mode;
     const end = vi.buffer.endOf(vi.cursor.row);
-    const wantsEnd = vi.wantedCell === Infinity || (end.row === cursor.row && (wasAtEnd || cursor.column === end.column));
+    const wantsEnd =
+      vi.wantedCell === Infinity || (end.row === cursor.row && (wasAtEnd || cursor.column === end.column));
     if (wantsEnd && nextColumn(vi.buffer.line(), vi.cursor.column) === end.column) vi.cursor = end;
     this.restart();
   }

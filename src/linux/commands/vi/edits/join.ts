@@ -13,7 +13,11 @@ export function joinRows(vi: ViState, first: number, last: number, adjustsSpaces
     column = joined.length;
     if (adjustsSpaces && column > 0) joined += spacesBetween(previous.slice(-2), part, vi.settings.joinspaces);
     for (const [name, mark] of buffer.marks)
-      if (mark.row === row) buffer.marks.set(name, { row: first, column: Math.max(column, mark.column + joined.length + part.length - line.length) });
+      if (mark.row === row)
+        buffer.marks.set(name, {
+          row: first,
+          column: Math.max(column, mark.column + joined.length + part.length - line.length),
+        });
     joined += part;
     previous = part;
   }

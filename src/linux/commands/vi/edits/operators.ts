@@ -29,7 +29,8 @@ export const operators = {
   'g~': (vi, region) => mapText(vi, region, (text) => Array.from(text, swapCase).join('')),
 } satisfies Record<string, Operator>;
 
-const swapCase = (letter: string): string => (letter === letter.toLowerCase() ? letter.toUpperCase() : letter.toLowerCase());
+const swapCase = (letter: string): string =>
+  letter === letter.toLowerCase() ? letter.toUpperCase() : letter.toLowerCase();
 
 /** Rewrites the part of each line that a region covers. */
 export function mapText({ buffer, settings }: ViState, region: Region, map: (text: string) => string): void {
@@ -47,7 +48,9 @@ function clipOf({ buffer, settings: { tabstop } }: ViState, region: Region): Cli
   const { start, end, left, right } = region;
   const widthOf = (line: string): number => cellOf(line, line.length, tabstop);
   const width = (right === Infinity ? Math.max(...buffer.rows(start.row, end.row).map(widthOf)) : right) - left;
-  const lines = mapRows(buffer, region, (line) => (widthOf(line) < left ? repeated(' ', width) : cutLine(line, region, tabstop)[1]));
+  const lines = mapRows(buffer, region, (line) =>
+    widthOf(line) < left ? repeated(' ', width) : cutLine(line, region, tabstop)[1],
+  );
   return { shape: 'block', text: lines.join('\n'), width };
 }
 
@@ -80,13 +83,17 @@ function changeRegion(vi: ViState, region: Region, call: OperatorCall): Promise<
   const { start, end } = region;
   const column = vi.options.autoindent ? indentEnd(buffer.line(start.row)) : 0;
   if (!buffer.isEmpty) vi.registers.noteDelete(call.register, clipOf(vi, region), false);
+  if (end.row > start.row) vi.cursor = { ...start, row: start.row + 1 }; // where Vim's undo returns to
   vi.cursor = buffer.replace({ ...start, column }, buffer.endOf(end.row), '');
   return insertMode(vi, { isNewLine: true });
 }
 
 /** Lets the user type at an edge of a block's first line, and copies that to its other lines. */
 export async function insertInBlock(vi: ViState, block: Block, edge: 'left' | 'right', count = 1): Promise<void> {
-  const { buffer, settings: { tabstop } } = vi;
+  const {
+    buffer,
+    settings: { tabstop },
+  } = vi;
   const { row } = block.start;
   if (edge === 'right') {
     const parts = openLineAt(buffer.line(row), block.right, tabstop);

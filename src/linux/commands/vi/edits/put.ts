@@ -37,13 +37,19 @@ export function putOver(vi: ViState, region: Region, clip: Clip, count: number, 
   const fillsEachLine = region.shape === 'block' && clip.shape === 'characters' && !clip.text.includes('\n');
   for (let row = start.row + 1; fillsEachLine && row <= end.row; row++) {
     if (vi.cellAt(buffer.endOf(row)) < region.left) continue;
-    buffer.setLine(row, openLineAt(buffer.line(row), region.left, vi.settings.tabstop).join(repeated(clip.text, count)));
+    buffer.setLine(
+      row,
+      openLineAt(buffer.line(row), region.left, vi.settings.tabstop).join(repeated(clip.text, count)),
+    );
   }
   put(vi, clip, 'before', count);
 }
 
 function putBlock(vi: ViState, start: Position, { text, width = 0 }: Clip, count: number): void {
-  const { buffer, settings: { tabstop } } = vi;
+  const {
+    buffer,
+    settings: { tabstop },
+  } = vi;
   const cell = vi.cellAt(start);
   const parts = text.split('\n');
   checkSize(parts.length * (cell + width * count) + text.length * count);

@@ -27,7 +27,11 @@ export const lineCommands: readonly ExCommand[] = [
 
 const printedLengthMax = 20_000;
 
-const regionOf = ({ first, last }: ExRange): Region => ({ shape: 'lines', start: { row: first, column: 0 }, end: { row: last, column: 0 } });
+const regionOf = ({ first, last }: ExRange): Region => ({
+  shape: 'lines',
+  start: { row: first, column: 0 },
+  end: { row: last, column: 0 },
+});
 
 function operate(operator: 'd' | 'y'): ExCommand['run'] {
   return (vi, call) => {
@@ -104,7 +108,11 @@ function sort(vi: ViState, { first, last, line, isForced }: ExCall): void {
   entries.sort((one, other) => Number(one.key > other.key) - Number(one.key < other.key));
   if (isForced) entries.reverse();
   const kept = entries.filter(({ folded }, index) => !flags.includes('u') || folded !== entries[index - 1]?.folded);
-  vi.buffer.replaceLines(first, entries.length, kept.map(({ text }) => text));
+  vi.buffer.replaceLines(
+    first,
+    entries.length,
+    kept.map(({ text }) => text),
+  );
   vi.cursor = vi.buffer.firstNonBlank(first);
 }
 

@@ -1,6 +1,6 @@
 import { fail, Unsupported, ViError } from '../errors.ts';
 import { usePattern } from '../motions/pattern.ts';
-import { setOption } from '../options.ts';
+import { setOption, switchPaste } from '../options.ts';
 import type { ViState } from '../state.ts';
 import { type ExCall, type ExCommand, ExLine, readRange } from './ex-line.ts';
 import { fileCommands } from './file-commands.ts';
@@ -27,7 +27,12 @@ const commands: readonly ExCommand[] = [
 ];
 
 const commandsByName: ReadonlyMap<string, ExCommand> = new Map(
-  commands.flatMap((command) => command.names.split(' ').flatMap(spellings).map((name) => [name, command] as const)),
+  commands.flatMap((command) =>
+    command.names
+      .split(' ')
+      .flatMap(spellings)
+      .map((name) => [name, command] as const),
+  ),
 );
 
 /** Runs the commands of a line that was typed after `:`. Throws ViError at the first that fails. */
@@ -76,7 +81,9 @@ async function runGlobal(vi: ViState, { first, last, line }: ExCall, wantsMatch:
   const flags: boolean[] = [];
   for (let row = 0; row <= buffer.lastRow; row++)
     flags.push(row >= first && row <= last && ((await matcher(buffer.line(row), 0)) !== undefined) === wantsMatch);
-  vi.message = flags.includes(true) ? '' : `Pattern ${wantsMatch ? 'not found' : 'found in every line'}: ${vi.last.pattern}`;
+  vi.message = flags.includes(true)
+    ? ''
+    : `Pattern ${wantsMatch ? 'not found' : 'found in every line'}: ${vi.last.pattern}`;
   buffer.flags = flags;
   try {
     for (let row = flags.indexOf(true); row >= 0 && vi.buffer === buffer; row = flags.indexOf(true)) {
@@ -103,7 +110,12 @@ function set(vi: ViState, { line }: ExCall): void {
   const typed = line.takeArgument();
   const listsAll = typed === '' || typed === 'all';
   const words = listsAll ? Object.keys(settings).map((name) => `${name}?`) : typed.split(/\s+/);
-  const answers = words.map((word) => setOption(settings, word)).filter(Boolean);
+  const answers = words.flatMap((word) => {
+    const { paste } = settings;
+    const answer = setOption(settings, word);
+    if (settings.paste !== paste) switchPaste(settings, vi.settingsBeforePaste);
+    return answer || [];
+  });
   if (answers.length > 0) vi.message = answers.join(listsAll ? '\n' : '  ');
   if (settings.fileformat !== fileformat) vi.savedVersion = -1;
 }
@@ -114,7 +126,12 @@ async function autocommand(vi: ViState, { line }: ExCall): Promise<void> {
   const types = line.take(/^\S*/).split(',');
   const command = line.take(/^.*/s);
   const extension = vi.file.name.split('.').at(-1) ?? '';
-  const type = new Map([['yml', 'yaml'], ['py', 'python'], ['js', 'javascript'], ['md', 'markdown']]).get(extension);
+  const type = new Map([
+    ['yml', 'yaml'],
+    ['py', 'python'],
+    ['js', 'javascript'],
+    ['md', 'markdown'],
+  ]).get(extension);
   if (types.includes('*') || types.includes(type ?? extension)) await runExLine(vi, command);
 }
 

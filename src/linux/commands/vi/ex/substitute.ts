@@ -29,9 +29,17 @@ export async function substitute(vi: ViState, call: ExCall): Promise<void> {
   const matcher = usePattern(vi, pattern, /i/i.test(flags) ? !flags.includes('I') : undefined);
   vi.last.substitution = { pattern: vi.last.pattern ?? pattern, replacement, flags };
 
-  const run: Run = { replacement, flags, matcher, state: flags.includes('c') ? 'asking' : 'replacing', hasMatched: false, count: 0 };
+  const run: Run = {
+    replacement,
+    flags,
+    matcher,
+    state: flags.includes('c') ? 'asking' : 'replacing',
+    hasMatched: false,
+    count: 0,
+  };
   const rowsAfter = buffer.lastRow - last;
-  for (let row = first; row <= buffer.lastRow - rowsAfter && run.state !== 'stopped'; row++) row = await substituteInLine(vi, run, row);
+  for (let row = first; row <= buffer.lastRow - rowsAfter && run.state !== 'stopped'; row++)
+    row = await substituteInLine(vi, run, row);
 
   if (buffer.flags !== undefined) return;
   if (!run.hasMatched && !flags.includes('e')) fail(`E486: Pattern not found: ${vi.last.pattern}`);
@@ -124,7 +132,9 @@ function expand(replacement: string, { groups }: LineMatch): string {
     else if (/\\[ULEe]/.test(token)) caseOfAll = token;
     else {
       const isGroup = /^(?:&|\\\d)/.test(token);
-      const text = isGroup ? groups[Number(token.slice(1))] : (ownValue(escapes, token) ?? token.replace(/^\\(?=.)/s, ''));
+      const text = isGroup
+        ? groups[Number(token.slice(1))]
+        : (ownValue(escapes, token) ?? token.replace(/^\\(?=.)/s, ''));
       if (!text) continue;
       result += inCase(text.charAt(0), caseOfNext || caseOfAll) + inCase(text.slice(1), caseOfAll);
       caseOfNext = '';

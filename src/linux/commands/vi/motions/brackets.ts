@@ -15,7 +15,12 @@ interface BracketSearch {
 }
 
 /** Finds a bracket whose partner does not lie between it and `from`. */
-export function findBracket(buffer: TextBuffer, from: Position, wanted: string, search: BracketSearch): Position | undefined {
+export function findBracket(
+  buffer: TextBuffer,
+  from: Position,
+  wanted: string,
+  search: BracketSearch,
+): Position | undefined {
   const scanner = new Scanner(buffer, from);
   const partner = partnerOf(wanted);
   const hasStrings = (): boolean => search.skipsStrings === true && quoteColumns(scanner.line, '"').length % 2 === 0;

@@ -75,7 +75,9 @@ const table: readonly (readonly [readonly string[], Motion])[] = [
 ];
 
 /** The motions by their keys. One that fails throws ViError. */
-export const motions: ReadonlyMap<string, Motion> = new Map(table.flatMap(([names, motion]) => names.map((name) => [name, motion] as const)));
+export const motions: ReadonlyMap<string, Motion> = new Map(
+  table.flatMap(([names, motion]) => names.map((name) => [name, motion] as const)),
+);
 
 /** Puts the cursor on a motion's target. */
 export function moveTo(vi: ViState, { to, wantedCell, isJump }: Target): void {
@@ -167,7 +169,9 @@ function wordsForward(edge: 'start' | 'end', hasBigWords: boolean): Motion {
     const seeksEnd = edge === 'end' || keepsBlanks;
     let hasMoved = true;
     for (let done = 0; done < count && hasMoved; done++)
-      hasMoved = seeksEnd ? toWordEnd(scanner, keepsBlanks && done === 0) : toNextWord(scanner, operator !== undefined && done === count - 1);
+      hasMoved = seeksEnd
+        ? toWordEnd(scanner, keepsBlanks && done === 0)
+        : toNextWord(scanner, operator !== undefined && done === count - 1);
     const to = reachable(vi, scanner.position);
     if (!hasMoved && operator === undefined) stopAt(vi, to);
     return seeksEnd || to.column < scanner.column ? inclusive(to) : exclusive(to);
@@ -209,7 +213,10 @@ function percent(vi: ViState, { count, hasCount }: MotionCall): Target {
   const { row, column } = buffer.clamp(vi.cursor);
   const { 0: bracket, index } = /[()[\]{}]/.exec(buffer.line().slice(column)) ?? fail();
   const direction = '([{'.includes(bracket) ? 'forward' : 'back';
-  const found = findBracket(buffer, { row, column: column + index }, partnerOf(bracket), { direction, skipsStrings: true });
+  const found = findBracket(buffer, { row, column: column + index }, partnerOf(bracket), {
+    direction,
+    skipsStrings: true,
+  });
   return jump(inclusive(found ?? fail()));
 }
 
@@ -253,7 +260,13 @@ function searchWord(command: string): Motion {
   };
 }
 
-async function search(vi: ViState, pattern: string, count: number, isBackward: boolean, from = vi.cursor): Promise<Target> {
+async function search(
+  vi: ViState,
+  pattern: string,
+  count: number,
+  isBackward: boolean,
+  from = vi.cursor,
+): Promise<Target> {
   vi.wantedCell = undefined;
   const matcher = usePattern(vi, pattern);
   let found = from;

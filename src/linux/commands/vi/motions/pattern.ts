@@ -24,9 +24,32 @@ const groupsMax = 11;
 const characterSet = /^\[\^?\]?(?:\[:[a-z]+:\]|\\.|(?!\[:[a-z]+:\])[^\]\\])*\]/s;
 /** The signs that are special without a backslash after `\v`, `\m`, `\M` and `\V`. */
 const magicSigns = { v: '^$.*[~()|+?={<>@%&', m: '^$.*[~', M: '^$', V: '' };
-const classes: Readonly<Record<string, string>> = { s: ' \\t', d: '0-9', w: '\\w', a: 'A-Za-z', l: 'a-z', u: 'A-Z', x: '0-9A-Fa-f', o: '0-7', h: 'A-Za-z_' };
+const classes: Readonly<Record<string, string>> = {
+  s: ' \\t',
+  d: '0-9',
+  w: '\\w',
+  a: 'A-Za-z',
+  l: 'a-z',
+  u: 'A-Z',
+  x: '0-9A-Fa-f',
+  o: '0-7',
+  h: 'A-Za-z_',
+};
 const equivalents: Readonly<Record<string, string>> = {
-  '.': '.', '*': '*', '+': '+', '?': '?', '=': '?', '|': '|', ')': ')', '%(': '(?:', '<': '\\<', '>': '\\>', t: '\\t', r: '\\r', e: '\\x1b', k: '[\\w\\pL]',
+  '.': '.',
+  '*': '*',
+  '+': '+',
+  '?': '?',
+  '=': '?',
+  '|': '|',
+  ')': ')',
+  '%(': '(?:',
+  '<': '\\<',
+  '>': '\\>',
+  t: '\\t',
+  r: '\\r',
+  e: '\\x1b',
+  k: '[\\w\\pL]',
 };
 
 /** Compiles a pattern in Vim's syntax, and remembers it for `n`. An empty one is the last one. Throws ViError. */
@@ -53,7 +76,8 @@ export function splitPattern(text: string, delimiter: string): [string, string |
   let pattern = '';
   for (let index = 0; index < text.length; ) {
     if (text[index] === delimiter) return [pattern, text.slice(index + 1)];
-    const token = characterSet.exec(text.slice(index))?.[0] ?? text.slice(index, index + (text[index] === '\\' ? 2 : 1));
+    const token =
+      characterSet.exec(text.slice(index))?.[0] ?? text.slice(index, index + (text[index] === '\\' ? 2 : 1));
     pattern += token === '\\?' && delimiter === '?' ? '?' : token;
     index += token.length;
   }
@@ -129,7 +153,8 @@ function atom(name: string): string {
   const members = ownValue(classes, name.toLowerCase());
   if (members !== undefined) return `(?-i:[${name < 'a' ? '^' : ''}${members}])`;
   const equivalent = ownValue(equivalents, name);
-  if (equivalent === undefined) throw new Unsupported(name === '~' ? '~ in patterns. For a tilde, type \\~' : `\\${name} in patterns`);
+  if (equivalent === undefined)
+    throw new Unsupported(name === '~' ? '~ in patterns. For a tilde, type \\~' : `\\${name} in patterns`);
   return equivalent;
 }
 

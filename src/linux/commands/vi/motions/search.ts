@@ -22,7 +22,8 @@ export async function findNext(vi: ViState, matcher: Matcher, from: Position, is
       if (!isBackward) break;
     }
     if (found === undefined) continue;
-    if (row !== unwrapped) vi.message = isBackward ? 'search hit TOP, continuing at BOTTOM' : 'search hit BOTTOM, continuing at TOP';
+    if (row !== unwrapped)
+      vi.message = isBackward ? 'search hit TOP, continuing at BOTTOM' : 'search hit BOTTOM, continuing at TOP';
     return { row, column: found };
   }
   return fail(`E486: Pattern not found: ${vi.last.pattern}`);
@@ -39,7 +40,10 @@ async function* matchStarts(matcher: Matcher, line: string): AsyncGenerator<numb
 }
 
 /** What `*` searches for: the next word of the line, or else its next signs. */
-export function patternAtCursor({ buffer, cursor }: ViState, isWholeWord: boolean): { pattern: string; start: Position } {
+export function patternAtCursor(
+  { buffer, cursor }: ViState,
+  isWholeWord: boolean,
+): { pattern: string; start: Position } {
   const rest = buffer.line().slice(cursor.column);
   const wordOffset = rest.search(/[\p{L}\p{N}_]/u);
   const offset = wordOffset < 0 ? rest.search(/\S/) : wordOffset;

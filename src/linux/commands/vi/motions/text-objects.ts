@@ -83,21 +83,34 @@ function paragraph({ buffer, cursor, selection }: ViState, { count, isAround, an
     }
     return { row, column: 0 };
   };
-  if (anchor.row !== cursor.row) return { from: anchor, to: extend(cursor.row, Math.sign(cursor.row - anchor.row)), reach: 'exact' };
+  if (anchor.row !== cursor.row)
+    return { from: anchor, to: extend(cursor.row, Math.sign(cursor.row - anchor.row)), reach: 'exact' };
   let first = runEnd(cursor.row, -1);
   const to = extend(first - 1, 1);
   if (isAround && isGap(first) && isGap(to.row)) fail();
   if (isAround && !isGap(first) && !isGap(to.row) && first > 0) first = runEnd(first - 1, -1);
-  if (selection?.shape === 'lines' && first === cursor.row && to.row === first) return { from: anchor, to: extend(first, 1), reach: 'lines' };
-  return { from: selection !== undefined && first === anchor.row ? anchor : { row: first, column: 0 }, to, reach: 'lines' };
+  if (selection?.shape === 'lines' && first === cursor.row && to.row === first)
+    return { from: anchor, to: extend(first, 1), reach: 'lines' };
+  return {
+    from: selection !== undefined && first === anchor.row ? anchor : { row: first, column: 0 },
+    to,
+    reach: 'lines',
+  };
 }
 
-function quoted({ buffer, cursor, selection }: ViState, { count, isAround, anchor }: ObjectCall, quote: string): Target {
+function quoted(
+  { buffer, cursor, selection }: ViState,
+  { count, isAround, anchor }: ObjectCall,
+  quote: string,
+): Target {
   const { row, column } = cursor;
   if (anchor.row !== row) fail();
   const line = buffer.line();
   const quotes = quoteColumns(line, quote);
-  const nearest = Math.max(0, quotes.findLastIndex((each) => each <= column));
+  const nearest = Math.max(
+    0,
+    quotes.findLastIndex((each) => each <= column),
+  );
   const index = quotes[nearest] === column ? nearest - (nearest % 2) : nearest;
   let start = quotes[index] ?? fail();
   let end = (quotes[index + 1] ?? fail()) + 1;
@@ -105,7 +118,11 @@ function quoted({ buffer, cursor, selection }: ViState, { count, isAround, ancho
   if (isAround && isBlank(line[end])) end += indentEnd(line.slice(end));
   else if (isAround) start = blanksStart(line, start);
   else if (count === 1 && !hasInside) [start, end] = [start + 1, end - 1];
-  return { from: { row, column: start }, to: { row, column: selection ? previousColumn(line, end) : end }, reach: 'exclusive' };
+  return {
+    from: { row, column: start },
+    to: { row, column: selection ? previousColumn(line, end) : end },
+    reach: 'exclusive',
+  };
 }
 
 function bracketed(vi: ViState, { count, isAround, anchor }: ObjectCall, opening: string): Target {
@@ -135,5 +152,9 @@ function between({ buffer, selection }: ViState, opening: Position, closing: Pos
   const from = start.position;
   if (indentEnd(buffer.line(closing.row)) === closing.column)
     return { from, to: selection ? buffer.endOf(closing.row - 1) : { ...closing, column: 0 }, reach: 'exclusive' };
-  return { from, to: selection ? buffer.clamp({ ...closing, column: closing.column - 1 }) : closing, reach: 'exclusive' };
+  return {
+    from,
+    to: selection ? buffer.clamp({ ...closing, column: closing.column - 1 }) : closing,
+    reach: 'exclusive',
+  };
 }

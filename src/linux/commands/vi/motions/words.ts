@@ -19,7 +19,8 @@ export function toWordEnd(scanner: Scanner, mayStay = false, stopsAtEmptyLine = 
   if (scanner.forward() === 'stuck') return false;
   const seeksNext = kind === 'blank' || (scanner.kind !== kind && !mayStay);
   if (seeksNext) {
-    if (!scanner.moveWhile('forward', () => scanner.isOnBlank() && !(stopsAtEmptyLine && scanner.line === ''))) return false;
+    if (!scanner.moveWhile('forward', () => scanner.isOnBlank() && !(stopsAtEmptyLine && scanner.line === '')))
+      return false;
     if (scanner.line === '') return true;
   }
   const wordKind = seeksNext ? scanner.kind : kind;

@@ -115,7 +115,14 @@ export class TextBuffer {
   /** Notes the cursor for undo, unless a step is open already. */
   beginUndoStep(row = this.cursor.row): UndoStep {
     const { lines, cursor, version } = this;
-    this.openStep ??= { head: row, tail: lines.length - row, lines: [...lines], cursor, version, marks: new Map(this.marks) };
+    this.openStep ??= {
+      head: row,
+      tail: lines.length - row,
+      lines: [...lines],
+      cursor,
+      version,
+      marks: new Map(this.marks),
+    };
     return this.openStep;
   }
 
@@ -138,7 +145,12 @@ export class TextBuffer {
     const { head, tail, lines, cursor } = step;
     const inverse = { ...step, lines: this.lines, version: this.version, marks: new Map(this.marks) };
     this.pushStep(direction === 'undo' ? 'redo' : 'undo', inverse);
-    const firstChanged = head + Math.max(0, lines.findIndex((line, index) => line !== this.lines[head + index]));
+    const firstChanged =
+      head +
+      Math.max(
+        0,
+        lines.findIndex((line, index) => line !== this.lines[head + index]),
+      );
     this.splice(head, this.lines.length - head - tail, lines);
     this.version = step.version;
     for (const [name, position] of step.marks) this.marks.set(name, position);

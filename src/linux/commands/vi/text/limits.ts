@@ -16,4 +16,5 @@ export function repeated(text: string, count: number): string {
 }
 
 /** The number of characters in lines, with their newlines. */
-export const lengthOfLines = (lines: readonly string[]): number => lines.reduce((sum, line) => sum + line.length + 1, 0);
+export const lengthOfLines = (lines: readonly string[]): number =>
+  lines.reduce((sum, line) => sum + line.length + 1, 0);

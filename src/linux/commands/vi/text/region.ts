@@ -15,7 +15,8 @@ export interface Block {
 }
 
 /** What an operator works on. The row of `end` is inclusive, and its column is exclusive. */
-export type Region = Block | { readonly shape: 'characters' | 'lines'; readonly start: Position; readonly end: Position };
+export type Region =
+  Block | { readonly shape: 'characters' | 'lines'; readonly start: Position; readonly end: Position };
 
 /** Cuts a line at a block's edges. A character that lies across an edge becomes spaces. */
 export function cutLine(line: string, { left, right }: Block, tabstop: number): [string, string, string] {
