@@ -37,7 +37,7 @@ export async function nodeShellWalk(options: Walk): Promise<void> {
       await page.keyboard.press('Control+S');
       await page.locator('.tab.dirty').waitFor({ state: 'detached' });
       await picture(`node-shell-${command}`);
-      await runCommand(page, 'View: Close Editor');
+      await page.locator('.tab', { hasText: 'note.yaml' }).locator('.tab-actions a').click();
       await terminal.shows(new RegExp(`saved: .*${typed}`));
     };
     await options.step('code opens the node’s file in a tab, and saving writes it to the node', async () => {

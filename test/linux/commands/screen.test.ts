@@ -45,6 +45,12 @@ describe('vi', () => {
     expect(user.read('/f.yml')).toBe('  a\n');
   });
 
+  it('lets ~/.vimrc neither edit nor write', async () => {
+    const user = await onTerminal(['vi', '/f'], "echo 'norm ix\nau FileType * sil! w /other' > ~/.vimrc; sleep 1d");
+    await user.type(':wq\r');
+    expect([user.read('/f'), user.files.find('/other')]).toEqual(['', undefined]);
+  });
+
   it.each(['i', ''])('takes pasted YAML as it is, after the keys %j', async (keys) => {
     const user = await onTerminal(['vi', '-c', 'set ai et', '/f']);
     await user.type(`${keys}\x1b[200~data:\r  인사: |\r    \t안녕\r\nb: 1\x1b[2`);

@@ -96,7 +96,7 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
         onDidChangeCodeLenses: changed.event,
         async provideCodeLenses(document, token) {
           // These documents are live objects already.
-          if (document.uri.scheme.startsWith('drydock')) return [];
+          if (['drydock', 'drydock-text', 'drydock-node'].includes(document.uri.scheme)) return [];
           if (/\/kubectl-edit-[^/]+\/[^/]+$/.test(document.uri.path)) return [saveAndCloseLens()];
           const { uri, version } = document;
           const isEmpty = editorText(document).trim() === '';

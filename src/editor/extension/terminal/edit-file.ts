@@ -14,11 +14,11 @@ export async function openForEditing(file: string, waits: boolean): Promise<void
   const uri = vscode.Uri.file(file);
   if (found === undefined) await vscode.workspace.fs.writeFile(uri, new Uint8Array());
   if (!waits) return vscode.commands.executeCommand('vscode.open', uri, { preview: false });
-  return editUntilClosed(uri);
+  return editUntilClosed(uri, path.basename(file));
 }
 
 /** Shows a document. Resolves when its last tab is closed and its changes are saved. */
-export async function editUntilClosed(uri: vscode.Uri): Promise<void> {
+export async function editUntilClosed(uri: vscode.Uri, name: string): Promise<void> {
   const { document } = await vscode.window.showTextDocument(uri, { preview: false });
   await new Promise<void>((resolve) => {
     const listener = vscode.window.tabGroups.onDidChangeTabs(({ closed }) => {
@@ -28,8 +28,7 @@ export async function editUntilClosed(uri: vscode.Uri): Promise<void> {
     });
   });
   // VS Code closes a tab without waiting for a save that is under way, or for Auto Save.
-  if (isUnsaved(document))
-    await withProgress(t('Waiting until {0} is saved', path.basename(uri.fsPath)), () => untilSaved(document));
+  if (isUnsaved(document)) await withProgress(t('Waiting until {0} is saved', name), () => untilSaved(document));
 }
 
 const isUnsaved = ({ isDirty, isClosed }: vscode.TextDocument): boolean => isDirty && !isClosed;

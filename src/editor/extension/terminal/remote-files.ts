@@ -36,7 +36,7 @@ export function openRemoteTab(title: string, content: Uint8Array, save: RemoteFi
   });
   files.set(query, { path: uri.path, content, mtime: Date.now(), save });
   return {
-    closed: editUntilClosed(uri).finally(() => files.delete(query)),
+    closed: editUntilClosed(uri, path.posix.basename(uri.path)).finally(() => files.delete(query)),
     closeIfSaved: () => void vscode.window.tabGroups.close(tabsOf(uri).filter(({ isDirty }) => !isDirty)),
   };
 }

@@ -9,6 +9,7 @@ export interface StartCommand {
   readonly line: string;
   /** Names it in an error. */
   readonly origin: string;
+  readonly isFromVimrc?: boolean;
 }
 
 /** An editor for a file. It knows no terminal. Throws ViError if the file has too many lines. */
@@ -31,12 +32,15 @@ async function start(vi: ViState, commands: readonly StartCommand[]): Promise<vo
   let firstError: string | undefined;
   let blockDepth = 0;
   vi.cursor = vi.buffer.firstNonBlank(0);
-  for (const { line, origin } of commands) {
+  for (const { line, origin, isFromVimrc = false } of commands) {
     try {
+      vi.isReadingVimrc = isFromVimrc;
       if (blockDepth === 0) await runExLine(vi, line);
     } catch (error) {
       if (!(error instanceof ViError)) throw error;
       firstError ??= `${origin}: ${error.message}`;
+    } finally {
+      vi.isReadingVimrc = false;
     }
     // The first line of a block of Vim script was refused, so its body must not run.
     if (/^\s*(?:if|for|while|try|fu(?:n|nc|nction)?)\b/.test(line)) blockDepth++;

@@ -67,6 +67,8 @@ export class ViState {
   /** The cell that `j` and `k` aim for. Undefined: the cursor's. */
   wantedCell: number | undefined;
   message = '';
+  /** A pod with a hostPath may have written the vimrc, so that can't edit or write files as the user. */
+  isReadingVimrc = false;
   /** The line that is being typed after `:` or `/`, split at its cursor. */
   prompt: { readonly before: string; readonly after: string } | undefined;
 

@@ -44,5 +44,5 @@ const plusCommand = (operand: string): StartCommand => ({
 function readVimrc(process: Process): StartCommand[] {
   const bytes = unlessFileError(() => process.system.files.readFile(`${process.variable('HOME') ?? ''}/.vimrc`));
   const lines = bytes === undefined ? [] : decodeText(bytes.subarray(0, vimrcBytesMax)).split(/\r?\n/);
-  return lines.map((line, index) => ({ line, origin: `.vimrc line ${index + 1}` }));
+  return lines.map((line, index) => ({ line, origin: `.vimrc line ${index + 1}`, isFromVimrc: true }));
 }

@@ -8,22 +8,26 @@ import { viHelp } from './help.ts';
 import { lineCommands } from './line-commands.ts';
 import { substitute } from './substitute.ts';
 
+const vimrcCommands: readonly ExCommand[] = [
+  { names: 'se[t] setl[ocal]', run: set },
+  { names: 'au[tocmd]', run: autocommand },
+  { names: 'sil[ent]', run: silent },
+  { names: 'noh[lsearch]', run: (_, { line }) => line.expectEnd() },
+  { names: 'sy[ntax] colo[rscheme] hi[ghlight]', run: say("This lab's vi shows no colors") },
+  { names: 'filet[ype]', run: say("This lab's vi has no file type plugins. For YAML, use :set ai et sw=2 ts=2") },
+];
+
 const commands: readonly ExCommand[] = [
+  ...vimrcCommands,
   ...lineCommands,
   ...fileCommands,
   { names: 's[ubstitute] &', range: 'line', run: substitute },
   { names: 'g[lobal]', range: 'file', run: (vi, call) => runGlobal(vi, call, !call.isForced) },
   { names: 'v[global]', range: 'file', run: (vi, call) => runGlobal(vi, call, false) },
   { names: 'norm[al]', range: 'line', run: normal },
-  { names: 'se[t] setl[ocal]', run: set },
-  { names: 'au[tocmd]', run: autocommand },
-  { names: 'sil[ent]', run: silent },
   { names: 'u[ndo]', run: travel('undo', 'Already at oldest change') },
   { names: 'red[o]', run: travel('redo', 'Already at newest change') },
   { names: 'h[elp]', run: say(viHelp) },
-  { names: 'noh[lsearch]', run: (_, { line }) => line.expectEnd() },
-  { names: 'sy[ntax] colo[rscheme] hi[ghlight]', run: say("This lab's vi shows no colors") },
-  { names: 'filet[ype]', run: say("This lab's vi has no file type plugins. For YAML, use :set ai et sw=2 ts=2") },
 ];
 
 const commandsByName: ReadonlyMap<string, ExCommand> = new Map(
@@ -57,6 +61,7 @@ async function runNext(vi: ViState, line: ExLine): Promise<void> {
   }
   const command = commandsByName.get(name);
   if (command === undefined) throw new Unsupported(`':${name}${line.rest}'`);
+  if (vi.isReadingVimrc && !vimrcCommands.includes(command)) throw new Unsupported(`':${name}' in a vimrc`);
   if (command.range === undefined && addressCount > 0) fail('E481: No range allowed');
   if (first > last) fail('E493: Backwards range given');
   if (first < -1 || last > buffer.lastRow) fail('E16: Invalid range');
