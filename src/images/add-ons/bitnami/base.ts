@@ -71,7 +71,7 @@ export function serverImage({ name, newest, run, config, files }: BitnamiServer)
     '/entrypoint.sh': { link: entrypoint },
     '/run.sh': { link: command },
   };
-  const PATH = `/opt/bitnami/${name}/bin:/opt/bitnami/${name}/sbin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`;
+  const searchPath = `/opt/bitnami/${name}/bin:/opt/bitnami/${name}/sbin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`;
   return {
     repositories: `bitnami/${name} bitnamilegacy/${name} public.ecr.aws/bitnami/${name}`,
     newest,
@@ -79,7 +79,13 @@ export function serverImage({ name, newest, run, config, files }: BitnamiServer)
       const given = tag.replace(/^v|-.*/g, '');
       const version = newest.startsWith(`${given}.`) ? newest : `${given}.0.0`.split('.', 3).join('.');
       const own = config(version);
-      const environment = { PATH, HOME: '/', BITNAMI_APP_NAME: name, APP_VERSION: version, ...own.environment };
+      const environment = {
+        PATH: searchPath,
+        HOME: '/',
+        BITNAMI_APP_NAME: name,
+        APP_VERSION: version,
+        ...own.environment,
+      };
       return {
         config: { entrypoint: [entrypoint], command: [command], user: '1001', ...own, environment },
         layers: [...baseLayers, files, scripts],
