@@ -22,6 +22,7 @@ export const slowFiles: readonly string[] = [
   'test/nodes/containers/holds.test.ts',
   'test/tools/other-clusters.test.ts',
   'test/tools/repo-server/answer.test.ts',
+  'test/tools/repo-server/remote.test.ts',
 ];
 
 const sources = new Map<string, string>();

@@ -4,6 +4,7 @@ namespace: gitops
 repository: true
 resources:
   - dockerimages.lab.drydock.dev -l name=notice-board
+# Argo CD's own definition may be installed, so no check reads a field that only the lab's has.
 steps:
   - id: guess
     type: predict
@@ -41,7 +42,7 @@ steps:
       - id: released
         after: pushed
         object: applications.argoproj.io/board
-        equals: { status.resources.0.differences.0.path: "spec.template.spec.containers[0].image" }
+        equals: { status.sync.status: OutOfSync }
     covers: [github-actions]
   - id: ci-and-cd
     type: read
@@ -74,16 +75,15 @@ steps:
       - git revert --no-edit HEAD
       - git log --oneline
     checks:
-      - id: committed
-        object: applications.argoproj.io/board
-        equals: { status.subject: 'Revert "Release the new image"' }
+      - { id: committed, file: files/k8s/board.yaml, contains: "image: nginx:1.28" }
       - id: old
         after: committed
-        object: applications.argoproj.io/board
-        equals: { status.sync.status: Synced }
+        object: deployments.apps/board
+        equals: { spec.template.spec.containers.0.image: "nginx:1.28" }
       - id: synced
         after: old
         object: applications.argoproj.io/board
+        has: [status.history.2]
         equals: { status.sync.status: Synced, status.health.status: Healthy }
   - id: recap
     type: recap

@@ -9,7 +9,7 @@ const byFolder: Readonly<Record<string, string>> = {
   'src/control-plane/apiserver/http': 'documents/openapi proxy/forward proxy/pass-on proxy/serve-proxy spdy/ streams/',
   'src/control-plane/controllers':
     'attachdetach/ cronjob/ expand/ job/controller persistentvolume/ podautoscaler/ service/address-pools shared/installations statefulset/ validatingadmissionpolicystatus/type-checks',
-  'src/control-plane/controllers/application': 'desired-objects live-objects reconcile',
+  'src/control-plane/controllers/application': 'desired-objects health installations live-objects reconcile',
   'src/control-plane/controllers/ingress':
     'default-certificate gateway-routes ingress-events ingress-nginx/ ingress-owners ingress-routes ingress-site nginx-objects',
   'src/formats': 'tar template/ yaml/parser yaml/read yaml/scan yaml/write',

@@ -1,6 +1,6 @@
 import type { Disposable } from '../base/index.ts';
 
-/** A program of its own that reads git repositories of this machine, so that no repository can freeze this process. */
+/** A program of its own that reads git repositories, so that no repository can freeze this process. */
 export interface RepoServer {
   /**
    * Sends a request as JSON. If the program fails or takes too long, the answer is `{ problem }`. Afterwards,

@@ -59,6 +59,7 @@ const banned: readonly { readonly call: RegExp; readonly allowed: readonly strin
       'src/images/nodejs/',
       'src/images/python/child/',
       'src/images/apps/welcome-page.ts', // its script runs in the learner's browser
+      'src/lab/cluster/add-ons/argo-cd/page/assets.ts', // and so does this one
       'src/editor/language/server.ts',
     ],
     instead: 'world.clock.schedule()',

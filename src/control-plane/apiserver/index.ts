@@ -1,6 +1,7 @@
 export {
   hasWebhooks,
   hasWebhookUrl,
+  mayWriteApplications,
   type PortabilityRule,
   type PortabilityRules,
   webhookUrlRefusal,

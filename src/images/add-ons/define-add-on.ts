@@ -17,7 +17,12 @@ export interface AddOnContext<Flag extends string = never> {
   readonly disposables: DisposableStore;
   log(line: string): void;
   /** Serves HTTP at `PORT` or `HOST:PORT`, and with `tls` only HTTPS. Ends the program if it cannot listen. */
-  listen(address: string, handle: HttpServerOptions['handle'], tls?: TlsSide): void;
+  listen(address: string, handle: HttpServerOptions['handle'], tls?: ListenerTls): void;
+}
+
+interface ListenerTls extends TlsSide {
+  /** The same port also serves HTTP. */
+  readonly allowsPlainHttp?: boolean;
 }
 
 interface AddOnSpec<Flag extends string> {
@@ -72,14 +77,16 @@ export function defineAddOn<Flag extends string>(spec: AddOnSpec<Flag>): Program
   };
 }
 
-function listen(process: Process, address: string, handle: HttpServerOptions['handle'], tls?: TlsSide): void {
+function listen(process: Process, address: string, handle: HttpServerOptions['handle'], tls?: ListenerTls): void {
   const [, host, port] = /^(?:(.*):)?(\d{1,5})$/.exec(address) ?? [];
   if (port === undefined || Number(port) > 65_535) throw new Error(`listen tcp: address ${address}: invalid port`);
   const result = listenHttp(
     process,
     Number(port),
     (request) =>
-      tls && !request.tls ? text('Client sent an HTTP request to an HTTPS server.\n', 400) : handle(request),
+      tls && !tls.allowsPlainHttp && !request.tls
+        ? text('Client sent an HTTP request to an HTTPS server.\n', 400)
+        : handle(request),
     { address: host || undefined, ...(tls && { tls: () => () => tls }) },
   );
   process.start(() => result);

@@ -1,6 +1,7 @@
 import { parseImageReference } from '../../formats/index.ts';
 import { words } from '../../linux/lib/index.ts';
 import type { AddOnImage } from './add-on-image.ts';
+import { argoCdImages } from './argo-cd/images.ts';
 import { bitnamiImages } from './bitnami/images.ts';
 import { certgenImages } from './certgen/images.ts';
 import { grafanaImages } from './grafana/images.ts';
@@ -13,6 +14,7 @@ import { prometheusImages } from './prometheus-operator/images.ts';
 
 // biome-ignore format: one add-on in each line
 const addOnImages: readonly AddOnImage[] = [
+  ...argoCdImages,
   ...bitnamiImages,
   ...certgenImages,
   ...grafanaImages,

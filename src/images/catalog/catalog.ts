@@ -41,6 +41,7 @@ export const catalog: Catalog = {
     'gcr.io/google-containers/': 'registry.k8s.io/',
     'gcr.io/google_samples/': 'gcr.io/google-samples/',
     'mirror.gcr.io/': 'docker.io/',
+    'ecr-public.aws.com/docker/': 'docker.io/',
     'public.ecr.aws/docker/': 'docker.io/',
     'registry.hub.docker.com/': 'docker.io/',
   },

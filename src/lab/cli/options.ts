@@ -86,7 +86,8 @@ drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig F
   --restore FILE      replace all objects by those of a snapshot: a file of etcdctl
                       snapshot save, or a folder of etcdctl snapshot restore
   --no-downloads      download nothing: no Node.js for node:18, no packages for
-                      npm install or pip install (or set DRYDOCK_DOWNLOADS=off)
+                      npm install or pip install, no repository for an Application
+                      (or set DRYDOCK_DOWNLOADS=off)
   --unknown-images    what a pod with an image that the lab does not have gets:
                       an error as from a registry, or a named placeholder
   --bin-packing       the scheduler prefers the fullest node (MostAllocated),

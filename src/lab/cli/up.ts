@@ -69,7 +69,9 @@ export async function runUp(options: UpOptions): Promise<void> {
       unknownImages: options.unknownImages,
       preloadPath: path.join(__dirname, 'pod-preload.js'),
       jq: createJq(),
-      repoServer: createRepoServer(path.join(__dirname, 'repo-server.js')),
+      repoServer: createRepoServer(path.join(__dirname, 'repo-server.js'), {
+        downloads: options.downloads && !options.untrusted,
+      }),
       programsFolder: path.join(scratchFolder, 'programs'),
       packages: createPackages({
         cacheFolder: path.join(cacheFolder(), 'packages'),

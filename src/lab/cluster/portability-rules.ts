@@ -91,6 +91,7 @@ const autoscaler: PortabilityRule<HorizontalPodAutoscaler> = ({ spec }) => [
 const application: PortabilityRule<Application> = ({ metadata: { namespace = '' }, spec }, lookup) => [
   namespace !== argoCdNamespace &&
     lookup('', 'namespaces', namespace)?.metadata.labels?.[argoCdLabel] !== 'on' &&
+    lookup('', 'configmaps', 'argocd-cm', namespace) === undefined &&
     `metadata.namespace: the lab serves Applications everywhere. On a real cluster this would be ignored: by default, Argo CD reads only the namespace ${argoCdNamespace}.`,
   /\$\{?ARGOCD_/.test(JSON.stringify(spec?.source ?? '')) &&
     'spec.source: the lab leaves $ARGOCD_ variables as they are. On a real cluster this would use their values.',
@@ -120,6 +121,12 @@ export const portabilityRules: PortabilityRules = {
     configmaps: networkSettingsWarnings,
     'horizontalpodautoscalers.autoscaling': autoscaler,
     'applications.argoproj.io': application,
+    'applicationsets.argoproj.io': () => [
+      'The lab ignores ApplicationSets. On a real cluster this would create Applications.',
+    ],
+    'appprojects.argoproj.io': () => [
+      'The lab ignores AppProjects, and has only the project default, which allows everything. On a real cluster this would limit its Applications.',
+    ],
     'cronjobs.batch': ({ spec: { timeZone = '' } }: CronJob) => [
       nonIanaZone.test(timeZone) &&
         `spec.timeZone: On a real cluster this would be refused: unknown time zone ${timeZone}. Use a name such as Asia/Seoul.`,

@@ -56,7 +56,7 @@ export {
   UsageError,
   wrapProgram,
 } from './command/index.ts';
-export { hashPasswordLike, knownPasswordHashes } from './password-hash.ts';
+export { hashPasswordLike, knownPasswordHashes, randomSalt } from './password-hash.ts';
 export { compileExpression, type Expression, PatternMemory, prepareExpression } from './regex/expression.ts';
 export { PatternError } from './regex/posix.ts';
 export { removeTree } from './remove-tree.ts';

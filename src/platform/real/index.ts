@@ -38,4 +38,6 @@ export { writeUserFile } from './write-user-file.ts';
 export { openTextFolder } from './text-folder.ts';
 export { openMachineFolder } from './machine-folder.ts';
 export { readEtcdEndpoints } from './etcd-endpoints.ts';
-export { createRepoServer, stampOf, type Stamps } from './repo-server.ts';
+export { limitMemory } from './limit-memory.ts';
+export { openDownload } from './outbound/download.ts';
+export { createRepoServer, serverStampName, stampOf, type Stamps } from './repo-server.ts';

@@ -1,26 +1,73 @@
-import type { Rendered, RenderRequest } from '../../kubernetes/api/index.ts';
+import type { ApplicationSource, Rendered, RenderRequest } from '../../kubernetes/api/index.ts';
 import { messageOf } from '../../base/index.ts';
-import { stampOf, type Stamps } from '../../platform/real/index.ts';
-import { folderOfUrl } from './repo-url.ts';
+import { serverStampName, stampOf, type Stamps } from '../../platform/real/index.ts';
+import { TooLargeError } from './remote/git-http.ts';
+import type { RemoteRepository } from './remote/remote-repository.ts';
+import { folderOfUrl, isRemoteUrl } from './repo-url.ts';
 import { render } from './render.ts';
-import { openCommit } from './repository.ts';
+import { type Commit, openCommit } from './repository.ts';
 
 const problemLettersMax = 2000;
 
-/** Reads the commit that a request names, tells on which files that depends, and makes its manifests. Never rejects. */
-export async function answer(request: RenderRequest, tell?: (stamps: Stamps) => unknown): Promise<Rendered> {
-  const { repoURL, targetRevision } = request.source;
+/**
+ * Reads the commit that a request names, tells what that depends on, and makes its manifests. Never rejects. `network`
+ * has the variables for downloads. Without it, nothing is downloaded.
+ */
+export async function answer(
+  request: RenderRequest,
+  tell?: (stamps: Stamps) => unknown,
+  network?: NodeJS.ProcessEnv,
+): Promise<Rendered> {
+  const { source } = request;
   const stamps = new Map<string, string>();
-  const dependOn = async (...files: readonly string[]) => {
-    for (const file of files) if (!stamps.has(file)) stamps.set(file, await stampOf(file));
-  };
-  const open = async () => openCommit(folderOfUrl(repoURL), targetRevision || 'HEAD', dependOn);
-  const commit = await open().catch(problemOf);
+  const opening = isRemoteUrl(source.repoURL) ? openRemote(source, stamps, network) : openLocal(source, stamps);
+  const commit = await opening.catch(problemOf);
   await tell?.([...stamps]);
   if ('problem' in commit) return commit;
   const made = await render(commit.files, request).catch(problemOf);
   commit.dispose();
   return { revision: commit.revision, subject: commit.subject, ...made };
 }
+
+/** The stamp of a remote repository, without a download: the hash of its target. Empty if the server gives none. */
+export function readServerStamp(source: ApplicationSource, network: NodeJS.ProcessEnv): Promise<string> {
+  return connect(source, network)
+    .then((repository) => repository.resolve(targetOf(source)))
+    .catch(() => '');
+}
+
+async function openLocal(source: ApplicationSource, stamps: Map<string, string>): Promise<Commit> {
+  return openCommit(folderOfUrl(source.repoURL), targetOf(source), async (...files) => {
+    for (const file of files) if (!stamps.has(file)) stamps.set(file, await stampOf(file));
+  });
+}
+
+async function openRemote(
+  source: ApplicationSource,
+  stamps: Map<string, string>,
+  network: NodeJS.ProcessEnv | undefined,
+): Promise<Commit> {
+  if (network === undefined)
+    throw new Error(
+      'Downloads are switched off (the setting drydock.downloads, --no-downloads or --untrusted). Fetch the repository with git clone, and write the path of its folder as repoURL.',
+    );
+  // After a failure the stamp stays empty, so the first hash from the server leads to another try.
+  stamps.set(serverStampName, '');
+  const repository = await connect(source, network);
+  const hash = await repository.resolve(targetOf(source));
+  const commit = await repository.open(hash).catch((error: unknown) => {
+    if (error instanceof TooLargeError) stamps.set(serverStampName, hash);
+    throw error;
+  });
+  stamps.set(serverStampName, hash);
+  return commit;
+}
+
+async function connect({ repoURL }: ApplicationSource, network: NodeJS.ProcessEnv): Promise<RemoteRepository> {
+  const { RemoteRepository } = await import('./remote/remote-repository.ts');
+  return new RemoteRepository(repoURL, network);
+}
+
+const targetOf = ({ targetRevision }: ApplicationSource): string => targetRevision || 'HEAD';
 
 const problemOf = (error: unknown) => ({ problem: messageOf(error).slice(0, problemLettersMax) });

@@ -4,9 +4,13 @@ import type { FileFacts } from '../shared/index.ts';
 
 const fileBytesMax = 5 * 1024 * 1024;
 
-interface Entry {
+/** A file, a link or a submodule of a commit. */
+export interface FileEntry {
+  /** Its path from the top of the repository. */
+  readonly name: string;
   readonly mode: string;
   readonly hash: string;
+  /** 0 if it is not known before the file is read. */
   readonly sizeBytes: number;
 }
 
@@ -17,17 +21,16 @@ interface Entry {
 export class CommitFiles {
   readonly join = posix.join;
   readonly isAbsolute = posix.isAbsolute;
-  private readonly entries = new Map<string, Entry>();
+  private readonly entries = new Map<string, FileEntry>();
   private readonly folders = new Set(['/']);
   private readonly replaced = new Map<string, string>();
   private readonly readObject: (hash: string) => Promise<Uint8Array>;
 
-  /** listing: what `git ls-tree -r -z --long` prints. */
-  constructor(listing: string, readObject: (hash: string) => Promise<Uint8Array>) {
+  constructor(entries: readonly FileEntry[], readObject: (hash: string) => Promise<Uint8Array>) {
     this.readObject = readObject;
-    for (const [, mode = '', hash = '', size, name] of listing.matchAll(/(\d+) \w+ (\w+) +(\S+)\t([^\0]*)\0/g)) {
-      const path = `/${name}`;
-      this.entries.set(path, { mode, hash, sizeBytes: Number(size) || 0 });
+    for (const entry of entries) {
+      const path = `/${entry.name}`;
+      this.entries.set(path, entry);
       for (let up = posix.dirname(path); !this.folders.has(up); up = posix.dirname(up)) this.folders.add(up);
     }
   }
@@ -60,8 +63,10 @@ export class CommitFiles {
     if (entry === undefined) throw new Error(`open ${full}: no such file or directory`);
     if (!entry.mode.startsWith('100'))
       throw new Error(`${full} is a link or a submodule. The lab follows neither: commit the files themselves.`);
-    if (entry.sizeBytes > fileBytesMax) throw new Error(`${full} is larger than ${fileBytesMax >> 20} MiB.`);
-    return this.readObject(entry.hash);
+    const content = entry.sizeBytes > fileBytesMax ? undefined : await this.readObject(entry.hash);
+    if (content === undefined || content.length > fileBytesMax)
+      throw new Error(`${full} is larger than ${fileBytesMax >> 20} MiB.`);
+    return content;
   }
 
   /** Gives a file another content, in memory. */

@@ -1,13 +1,24 @@
 // Reads one request from its input, prints the stamps and the answer, and ends.
+// --downloads allows remote repositories. --server-stamp prints only the stamp of one.
 import { json } from 'node:stream/consumers';
 import type { RenderRequest } from '../../kubernetes/api/index.ts';
 import { collectGarbageAtExit } from '../../platform/real/garbage/index.ts';
-import { answer } from './answer.ts';
+import { limitMemory } from '../../platform/real/index.ts';
+import { answer, readServerStamp } from './answer.ts';
+import { isRemoteUrl } from './repo-url.ts';
+
+const residentBytesMax = 768 * 1024 ** 2;
 
 const print = (value: unknown) => new Promise((done) => process.stdout.write(`${JSON.stringify(value)}\n`, done));
 
+function serve(request: RenderRequest): Promise<unknown> {
+  if (process.argv.includes('--server-stamp')) return readServerStamp(request.source, process.env);
+  if (isRemoteUrl(request.source.repoURL)) limitMemory(residentBytesMax);
+  return answer(request, print, process.argv.includes('--downloads') ? process.env : undefined);
+}
+
 collectGarbageAtExit();
 void json(process.stdin)
-  .then((request) => answer(request as RenderRequest, print))
+  .then((request) => serve(request as RenderRequest))
   .then(print)
   .then(() => process.exit(0));

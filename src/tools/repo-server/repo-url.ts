@@ -1,6 +1,11 @@
 import { homedir } from 'node:os';
 import path from 'node:path';
 
+/** True if a repoURL names a repository that is downloaded. */
+export function isRemoteUrl(url: string): boolean {
+  return /^https:\/\//i.test(url);
+}
+
 /**
  * The folder that a repoURL names: a full path, one that begins with ~, or a file:// URL. Throws for all other places.
  * A share of another computer is one of them: Windows would send the user's credentials there.
@@ -11,7 +16,7 @@ export function folderOfUrl(url: string, paths: path.PlatformPath = path, home =
   const folder = paths.sep === '\\' ? written.replace(/^\/([a-z]:)/i, '$1') : written;
   if (/^(?:[\w+.-]{2,}:|[^\\/]+@[^\\/]+:|[\\/]{2})/.test(folder))
     throw new Error(
-      `${url} is not on this computer. The lab reads only repositories on this computer: fetch it with git clone, and write the path of its folder as repoURL.`,
+      `${url} is not on this computer. If it is public, write its https:// address. Otherwise fetch it with git clone, and write the path of its folder as repoURL.`,
     );
   if (!(paths.sep === '\\' ? /^[a-z]:[\\/]/i : /^\//).test(folder))
     throw new Error(

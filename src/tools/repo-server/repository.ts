@@ -2,7 +2,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { type Disposable, messageOf, sharedRepositorySetting } from '../../base/index.ts';
 import { type Git, gitText, gitTextIfAny } from '../../platform/real/index.ts';
-import { CommitFiles } from './commit-files.ts';
+import { CommitFiles, type FileEntry } from './commit-files.ts';
 import { findReadingGit, GitObjects } from './git.ts';
 
 /** One commit of a repository. */
@@ -50,10 +50,21 @@ export async function openCommit(folder: string, target: string, dependOn: Depen
   const [, message = ''] = String(await objects.read(revision)).split('\n\n');
   return {
     revision,
-    subject: (message.split('\n')[0] ?? '').slice(0, subjectLettersMax),
-    files: new CommitFiles(listed, (hash) => objects.read(hash)),
+    subject: subjectOf(message),
+    files: new CommitFiles(parseListing(listed), (hash) => objects.read(hash)),
     dispose: () => objects.dispose(),
   };
+}
+
+/** The first line of a commit's message, cut to a length that fits a status. */
+export function subjectOf(message: string): string {
+  return (message.split('\n')[0] ?? '').slice(0, subjectLettersMax);
+}
+
+/** Reads what `git ls-tree -r -z --long` prints. */
+function parseListing(listing: string): readonly FileEntry[] {
+  const lines = [...listing.matchAll(/(\d+) \w+ (\w+) +(\S+)\t([^\0]*)\0/g)];
+  return lines.map(([, mode = '', hash = '', size, name = '']) => ({ name, mode, hash, sizeBytes: Number(size) || 0 }));
 }
 
 const failureOf = (error: unknown): string => messageOf(error).replace(/^fatal: /, '');

@@ -31,6 +31,13 @@ describe('a StatefulSet', () => {
     await create(reason.fixes[0]?.kind === 'create' ? reason.fixes[0].manifest : {});
     await expectNoReason();
   });
+  it('that is one controller, and needs no Service', async () => {
+    await create({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'operator' } });
+    await clinic.apply(`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: operator}, spec: {serviceName: operator,
+      selector: {matchLabels: {app: operator}}, template: {metadata: {labels: {app: operator}},
+      spec: {serviceAccountName: operator, containers: [{name: c, image: nginx}]}}}}`);
+    await expectNoReason();
+  });
   it('whose first pod is broken, and is not replaced when the template is mended', async () => {
     await create(workload('StatefulSet', 'web', 3, {}, { container: { image: 'ngnix' } }));
     expect(await told('set-waits')).toMatchInlineSnapshot(`

@@ -11,8 +11,8 @@ import { javaScriptError, mutantsOf } from '../../wrong-values.ts';
 /** The objects of a commit with these files, or the problem. */
 function renderFiles(saved: SavedFiles, source: Partial<ApplicationSource> = {}) {
   const contents = Object.values(saved).map((data) => Buffer.from(data));
-  const listing = Object.keys(saved).map((name, index) => `100644 blob ${index} 1\t${name}\0`);
-  const files = new CommitFiles(listing.join(''), async (hash) => contents[Number(hash)] as Buffer);
+  const listing = Object.keys(saved).map((name, index) => ({ name, mode: '100644', hash: `${index}`, sizeBytes: 1 }));
+  const files = new CommitFiles(listing, async (hash) => contents[Number(hash)] as Buffer);
   const request = { source: { repoURL: '', ...source }, name: 'shop', namespace: 'live', apiVersions: [] };
   return render(files, request).then(({ objects }) => objects, messageOf);
 }

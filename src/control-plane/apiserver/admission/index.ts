@@ -1,3 +1,4 @@
+export { mayWriteApplications } from './application-rights/application-rights.ts';
 export * from './chain.ts';
 export { folderNotes, type FolderNotes } from './folder-trust/folder-notes.ts';
 export { hasWebhooks, hasWebhookUrl, webhookUrlRefusal } from './folder-trust/webhook-urls.ts';

@@ -14,13 +14,21 @@ import { ControlLoop } from '../shared/control-loop.ts';
 import type { ServedResources } from '../shared/served-resources.ts';
 import { applicationDefinition } from './definition.ts';
 import { finalize } from './finalize.ts';
+import { watchInstallations } from './installations.ts';
 import { LiveObjects } from './live-objects.ts';
 import { ManifestCache } from './manifest-cache.ts';
 import { Memory } from './memory.ts';
 import { runPass } from './reconcile.ts';
 
-/** Runs the controller while the kind Application is served. */
-export function applicationController(served: ServedResources, repoServer: RepoServer): StartController {
+/**
+ * Runs the controller while the kind Application is served. In Argo CD's pod, it serves that pod's `namespace`. The
+ * built-in one serves all namespaces in which Argo CD is not installed.
+ */
+export function applicationController(
+  served: ServedResources,
+  repoServer: RepoServer,
+  namespace?: string,
+): StartController {
   return (context) => {
     let running: Disposable | undefined;
     const look = (): void => {
@@ -29,7 +37,7 @@ export function applicationController(served: ServedResources, repoServer: RepoS
         .some(({ group, resource }) => group === applications.group && resource === applications.resource);
       if (isServed === (running !== undefined)) return;
       running?.dispose();
-      running = isServed ? start(context, served, repoServer) : undefined;
+      running = isServed ? start(context, served, repoServer, namespace) : undefined;
     };
     const watching = served.onChange(look);
     look();
@@ -41,7 +49,12 @@ export function applicationController(served: ServedResources, repoServer: RepoS
 }
 
 /** Keeps the objects of each Application as its repository says. Argo CD: argocd-application-controller. */
-function start(context: ControllerContext, served: ServedResources, repoServer: RepoServer): Disposable {
+function start(
+  context: ControllerContext,
+  served: ServedResources,
+  repoServer: RepoServer,
+  namespace: string | undefined,
+): Disposable {
   const { client, clock, informers } = context;
   const loop = new ControlLoop(context);
   const { queue } = loop;
@@ -50,7 +63,9 @@ function start(context: ControllerContext, served: ServedResources, repoServer: 
     for (const key of memories.keys()) queue.add(key);
   };
   const trust = createFolderTrust(informers, lookAtAll);
-  const definitions = informers.informer(customResourceDefinitions);
+  // The built-in controller shares its informer. A pod would have to download every definition.
+  const onlyOwnKind = { fieldSelector: `metadata.name=${applicationDefinition.metadata.name}` };
+  const definitions = informers.informer(customResourceDefinitions, namespace === undefined ? {} : onlyOwnKind);
   const live = loop.add(
     new LiveObjects(context, served, (object) => {
       for (const [key, { followed }] of memories) if (followed.has(object)) queue.add(key);
@@ -58,7 +73,10 @@ function start(context: ControllerContext, served: ServedResources, repoServer: 
   );
   // A shared informer would go on when the kind is removed, and wait for up to 30 s when it is back.
   const own = loop.add(createInformerFactory({ client, clock }));
-  loop.onChange(own.informer(applications), loop.enqueue);
+  const informer = own.informer(applications, namespace === undefined ? {} : { namespace });
+  loop.onChange(informer, loop.enqueue);
+  const enqueueAll = (): void => informer.lister.list().forEach(loop.enqueue);
+  const installations = namespace === undefined ? loop.add(watchInstallations(informers, enqueueAll)) : undefined;
   own.start();
   loop.add(served.onChange(lookAtAll));
   loop.run(reconcile, { concurrency: 2 });
@@ -67,6 +85,7 @@ function start(context: ControllerContext, served: ServedResources, repoServer: 
 
   /** It reads the Application from the API server: with an old one, a sync would run twice. */
   async function reconcile(key: string): Promise<ReconcileResult> {
+    if (await installations?.has(splitKey(key).namespace ?? '')) return forget(key);
     const application = await unlessGone(client.resource(applications).get(splitKey(key)));
     const refusal = application && (await waitsForTrust(application));
     if (application === undefined || loop.isDisposed) return forget(key);

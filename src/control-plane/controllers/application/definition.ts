@@ -24,7 +24,7 @@ const source = object(
   {
     repoURL: said(
       text,
-      'The git repository. In the lab: the full path of a folder on this computer, or a file:// URL.',
+      'The git repository. In the lab: the https:// address of a public one, or the full path of a folder on this computer.',
     ),
     path: said(text, 'The folder in the repository that has the manifests, a kustomization or a chart.'),
     targetRevision: said(text, 'A branch, a tag or a commit. Default: HEAD.'),

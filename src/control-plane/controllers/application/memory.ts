@@ -1,4 +1,5 @@
 import type { Disposable } from '../../../base/index.ts';
+import type { ApplicationStatus } from '../../../kubernetes/api/index.ts';
 import type { LastCompared } from './compare.ts';
 import type { LiveObjects } from './live-objects.ts';
 import type { ManifestCache } from './manifest-cache.ts';
@@ -15,6 +16,8 @@ export class Memory implements Disposable {
   readonly followed = new Set<string>();
   /** Since when it is OutOfSync without a sync, by clock.elapsedMs. */
   outOfSyncSinceMs: number | undefined;
+  /** The last status that was sent, and what the server kept of it. Argo CD's definition drops the lab's own fields. */
+  lastWrite: { readonly sent: ApplicationStatus; readonly stored: ApplicationStatus | undefined } | undefined;
 
   constructor(newCache: () => ManifestCache) {
     this.current = newCache();

@@ -71,7 +71,12 @@ export async function operate(
   const operationState: OperationState = {
     ...before,
     ...progress,
-    syncResult: { revision: rendered.revision, source, resources },
+    // Argo CD's definition requires the group and the namespace, even if they are empty.
+    syncResult: {
+      revision: rendered.revision,
+      source,
+      resources: resources.map((each) => ({ group: '', namespace: '', ...each })),
+    },
     ...(progress.phase !== 'Running' && { finishedAt: formatTime(context.clock.nowMs()) }),
   };
   return { ...status, operationState, history: historyAfter(application, operationState, rendered.subject) };

@@ -9,7 +9,6 @@ import {
 } from '../../../kubernetes/api/index.ts';
 import { jsonEqual } from '../../../base/index.ts';
 import { objectReference, reconciled, type ReconcileResult, unlessGone } from '../../../kubernetes/client/index.ts';
-import type { ControllerContext } from '../shared/context.ts';
 import { planAutoSync } from './auto-sync.ts';
 import { compare } from './compare.ts';
 import type { Memory } from './memory.ts';
@@ -49,7 +48,7 @@ export async function runPass(tools: Tools, application: Application, refusal?: 
   if (outcome === undefined) return waitForCaches;
   const { status, operation, problem, waitMs } = outcome;
   const conditions = [...compared.conditions, ...(problem ? [{ type: 'SyncError', message: problem }] : [])];
-  await write(tools.context, application, withConditions(status, conditions, application.status, now), operation);
+  await write(tools, application, withConditions(status, conditions, application.status, now), operation);
   return waitMs === undefined ? reconciled : { requeueAfterMs: waitMs };
 }
 
@@ -129,22 +128,26 @@ async function compareWithGit(
 
 /** Writes the status and the operation together, and ends a refresh. Rejects with a Conflict if somebody was quicker. */
 async function write(
-  { client, clock, recorder }: ControllerContext,
+  { context: { client, clock, recorder }, memory }: Tools,
   application: Application,
   status: ApplicationStatus,
   operation: SyncOperation | undefined,
 ): Promise<void> {
   const { operation: asked, ...rest } = application;
   const { [refreshAnnotation]: refresh, ...annotations } = application.metadata.annotations ?? {};
-  if (refresh === undefined && asked === operation && jsonEqual(status, application.status)) return;
-  await unlessGone(
+  const isStored =
+    jsonEqual(status, application.status) || jsonEqual({ sent: status, stored: application.status }, memory.lastWrite);
+  if (refresh === undefined && asked === operation && isStored) return;
+  const sent = { ...status, reconciledAt: formatTime(clock.nowMs()) };
+  const written = await unlessGone(
     client.resource(applications).update({
       ...rest,
       ...(refresh !== undefined && { metadata: { ...rest.metadata, annotations } }),
       ...(operation && { operation }),
-      status: { ...status, reconciledAt: formatTime(clock.nowMs()) },
+      status: sent,
     }),
   );
+  memory.lastWrite = { sent, stored: written?.status };
   const about = objectReference(applications, application);
   for (const event of eventsOf(application.status, status)) recorder.event(about, ...event);
   if (asked === undefined && operation !== undefined)

@@ -71,7 +71,13 @@ function unreadReason(application: Application, said: string, view: HealthView):
 function adviceFor(said: string, view: HealthView): Message | undefined {
   if (said.startsWith('git is not installed')) return message('Install Git, and then start VS Code again.');
   if (!view.isOtherCluster && /is not on this computer|is not a full path|^repository not found/.test(said))
-    return message('In the lab, repoURL is the full path of a repository on this computer.');
+    return message(
+      'In the lab, repoURL is the HTTPS address of a public repository, or the full path of one on this computer.',
+    );
+  if (/^(?:Downloads are switched off|The lab does not call|The repository is too large)/.test(said))
+    return message(
+      'The lab cannot download this repository. Clone it, and write the full path of its folder as repoURL.',
+    );
   if (/has no commit yet|app path does not exist/.test(said))
     return message('Only files that are committed count. Check path, and commit the files.');
   if (said.startsWith('Unable to resolve')) return message('The repository has no branch or tag of this name.');

@@ -61,7 +61,7 @@ function missingServiceReason(set: StatefulSet, view: HealthView): PartialReason
   };
   const selecting = servicesSelecting({ namespace, labels: set.spec.template.metadata?.labels }, view);
   const headless = soleItem(selecting.filter((service) => service.spec.clusterIP === 'None'))?.metadata.name;
-  if (headless === undefined) return reason;
+  if (headless === undefined) return isLoneController(set) ? undefined : reason;
   return {
     ...reason,
     more: message(
@@ -71,6 +71,15 @@ function missingServiceReason(set: StatefulSet, view: HealthView): PartialReason
     ),
     fixes: isCalledAs(set, name, view) ? reason.fixes : changeServiceName(set, headless),
   };
+}
+
+/**
+ * One pod with its own ServiceAccount and no claims. Controllers use such a set only to never run twice, and need no DNS
+ * name. If a client does look the name up, the rule for unknown names reports that.
+ */
+function isLoneController({ spec: { replicas = 1, volumeClaimTemplates = [], template } }: StatefulSet): boolean {
+  const account = template.spec?.serviceAccountName || 'default';
+  return replicas === 1 && volumeClaimTemplates.length === 0 && account !== 'default';
 }
 
 /** serviceName is immutable, so the set is recreated. That is not offered if it would delete claims, or data that is on none. */

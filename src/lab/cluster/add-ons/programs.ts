@@ -4,6 +4,9 @@ import { lazyProgram } from '../../../linux/lib/index.ts';
 import type { ClusterAccess } from '../node-config/types.ts';
 
 const loaders: Readonly<Record<string, (cluster: ClusterAccess) => Promise<Program>>> = {
+  'argocd-application-controller': async (cluster) =>
+    (await import('./argo-cd/application-controller.ts')).argoCdController(cluster),
+  'argocd-server': async (cluster) => (await import('./argo-cd/server.ts')).argoCdServer(cluster),
   'nginx-ingress-controller': async () => (await import('./ingress-nginx.ts')).ingressNginx,
 };
 

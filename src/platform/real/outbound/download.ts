@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { ClientRequest, type IncomingMessage } from 'node:http';
+import type { LookupFunction } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createSecureContext, type SecureContext } from 'node:tls';
 import { urlToHttpOptions } from 'node:url';
@@ -25,6 +26,14 @@ export interface DownloadSettings {
   readonly headers: Readonly<Record<string, string>>;
   readonly silenceMsMax: number;
   readonly totalMsMax: number;
+  /** Replaces the timer of totalMsMax, if several downloads share one deadline. */
+  readonly signal?: AbortSignal;
+  /** Makes the request a POST. */
+  readonly body?: Uint8Array | undefined;
+  /** The statuses which mean that there is no such file. Default: 404. */
+  readonly missingStatuses?: readonly number[];
+  /** Called before each request, also after a redirect. It rejects to forbid it, and may choose its IP addresses. */
+  readonly checkServer?: (url: URL, hasProxy: boolean) => Promise<LookupFunction | undefined>;
 }
 
 export interface Download {
@@ -35,22 +44,23 @@ export interface Download {
 }
 
 /**
- * Makes a GET request, follows redirects, and asks a busy server again. Resolves with undefined for the status 404. A
+ * Makes a request, follows redirects, and asks a busy server again. Resolves with undefined for a missing file. A
  * login in the address goes only to that server, and into no message.
  */
 export async function openDownload(address: URL, settings: DownloadSettings): Promise<Download | undefined> {
-  const signal = AbortSignal.timeout(settings.totalMsMax);
+  const signal = settings.signal ?? AbortSignal.timeout(settings.totalMsMax);
   const delaysMs = [...retryDelaysMs];
   let url = address;
   for (let redirects = 0; redirects <= redirectsMax; ) {
     const proxy = isLoopback(url) ? undefined : findProxy(settings.proxy, url, lowerCaseFirst(settings.environment));
-    const route = createRoute(url, { proxy, authorities: () => readAuthorities(settings) });
-    const response = await sendGet(url, route, settings, signal);
+    const lookup = await settings.checkServer?.(url, proxy !== undefined);
+    const route = createRoute(url, { proxy, lookup, authorities: () => readAuthorities(settings) });
+    const response = await send(url, route, settings, signal);
     const { statusCode = 0, headers } = response;
     if (statusCode === 200) return { url, response };
     response.destroy();
     route.checkStatus(statusCode);
-    if (statusCode === 404) return undefined;
+    if ((settings.missingStatuses ?? [404]).includes(statusCode)) return undefined;
     if (transientStatuses.includes(statusCode) && delaysMs.length > 0) await sleep(delaysMs.shift());
     else if (statusCode >= 300 && statusCode <= 399 && headers.location !== undefined) {
       url = withLogin(new URL(headers.location, url), url);
@@ -68,7 +78,7 @@ export function withLogin(url: URL, from: URL): URL {
 }
 
 /** Disposes the route when the response has ended. */
-function sendGet(url: URL, route: Route, settings: DownloadSettings, signal: AbortSignal): Promise<IncomingMessage> {
+function send(url: URL, route: Route, settings: DownloadSettings, signal: AbortSignal): Promise<IncomingMessage> {
   const { trustedHosts, silenceMsMax } = settings;
   const isTrusted = trustedHosts?.some((host) => host === url.host || host === url.hostname);
   if (url.protocol !== 'https:' && !(url.protocol === 'http:' && (isLoopback(url) || isTrusted))) {
@@ -77,6 +87,7 @@ function sendGet(url: URL, route: Route, settings: DownloadSettings, signal: Abo
   }
   const request = new ClientRequest({
     ...urlToHttpOptions(url),
+    method: settings.body ? 'POST' : 'GET',
     agent: route.agent,
     path: route.targetPrefix + url.pathname + url.search,
     headers: { ...settings.headers, ...route.headers },
@@ -95,7 +106,7 @@ function sendGet(url: URL, route: Route, settings: DownloadSettings, signal: Abo
       clearTimeout(waiting);
       resolve(response.once('close', route.dispose));
     });
-    request.setTimeout(silenceMsMax, giveUp).on('error', fail).end();
+    request.setTimeout(silenceMsMax, giveUp).on('error', fail).end(settings.body);
   });
 }
 

@@ -1,6 +1,6 @@
 import { applications, isResourcesFinalizer, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { jsonEqual } from '../../../../base/index.ts';
-import type { Authorize } from '../../attributes.ts';
+import type { Authorize, UserInfo } from '../../attributes.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 import { forbid } from '../forbidden.ts';
 
@@ -15,13 +15,21 @@ export function applicationRights(authorize: Authorize): AdmissionPlugin {
       group === applications.group && resource === applications.resource && operation !== 'DELETE',
     validate(call, object, old) {
       if (object !== undefined && old !== undefined && givesNoOrder(object, old)) return;
-      if (authorize(call.user, { verb: '*', group: '*', resource: '*' }).allowed) return;
+      if (mayWriteApplications(authorize, call.user)) return;
       throw forbid(
         call,
         'an Application is synced with the rights of cluster-admin, so in this lab only users with these rights may write one',
       );
     },
   };
+}
+
+/**
+ * True for whoever may get, patch and delete every object of the cluster, as Argo CD's server may. Such a user can take over
+ * any pod and read any Secret, so an Application gives them nothing new.
+ */
+export function mayWriteApplications(authorize: Authorize, user: UserInfo): boolean {
+  return ['get', 'patch', 'delete'].every((verb) => authorize(user, { verb, group: '*', resource: '*' }).allowed);
 }
 
 function givesNoOrder(next: KubernetesObject, old: KubernetesObject): boolean {

@@ -5,8 +5,13 @@ import type { AdmissionPlugin } from '../chain.ts';
 import type { DynamicSources } from '../dynamic/sources.ts';
 import { hasPodTemplate, podTemplateOf } from '../pod-template.ts';
 
-/** Reads a built-in object that has no namespace. */
-export type ClusterLookup = (group: string, resource: string, name: string) => KubernetesObject | undefined;
+/** Reads a built-in object. */
+export type ClusterLookup = (
+  group: string,
+  resource: string,
+  name: string,
+  namespace?: string,
+) => KubernetesObject | undefined;
 
 /** The warnings about one valid object. Entries that are no strings are skipped. */
 export type PortabilityRule<T> = (object: T, lookup: ClusterLookup) => readonly (string | false | undefined)[];
@@ -22,7 +27,8 @@ export interface PortabilityRules {
 /** Sends the rules' warnings to clients outside this process. It never refuses. Upstream has no such plugin. */
 export function portability(rules: PortabilityRules, { cacheOf }: Pick<DynamicSources, 'cacheOf'>): AdmissionPlugin {
   const byResource = new Map(Object.entries(rules.resources));
-  const lookup: ClusterLookup = (group, resource, name) => cacheOf(group, resource).objects.get('', name)?.object;
+  const lookup: ClusterLookup = (group, resource, name, namespace = '') =>
+    cacheOf(group, resource).objects.get(namespace, name)?.object;
   return {
     name: 'Portability',
     handles(definition, operation, subresource) {

@@ -33,8 +33,8 @@ export const argoCdGuides: GuideTopic = {
   },
   'argoproj.io/v1alpha1.Application.spec.source': {
     repoURL: {
-      en: 'The address of the Git repository; in the lab, the path of a repository on your computer works. Only committed changes are deployed.',
-      ko: 'Git 저장소의 주소이며, 실습 환경에서는 내 컴퓨터에 있는 저장소의 경로를 쓸 수 있습니다. 커밋한 내용만 배포됩니다.',
+      en: 'The address of the Git repository; in the lab, a public `https://` one or a path on your computer. Only committed changes are deployed.',
+      ko: 'Git 저장소의 주소이며, 실습 환경에서는 공개된 `https://` 주소나 내 컴퓨터의 경로를 쓸 수 있습니다. 커밋한 내용만 배포됩니다.',
       example: '/home/me/shop',
     },
     targetRevision: {

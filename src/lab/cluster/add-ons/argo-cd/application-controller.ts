@@ -1,0 +1,66 @@
+import { createMutexByKey, messageOf, MetricsRegistry } from '../../../../base/index.ts';
+import { applicationController, type ControllerContext } from '../../../../control-plane/controllers/index.ts';
+import { type AddOnContext, connectInCluster, defineAddOn, type InCluster } from '../../../../images/add-ons/index.ts';
+import { hasReason } from '../../../../kubernetes/api/index.ts';
+import { createEventRecorder, runWorkers } from '../../../../kubernetes/client/index.ts';
+import { type Program, refuseUntrusted } from '../../../../linux/kernel/index.ts';
+import type { ClusterAccess } from '../../node-config/types.ts';
+import { createLabAccess, isTrustedProcess } from './lab-access.ts';
+import { flagsWithoutEffect, logUnreadVariables } from './settings.ts';
+
+const name = 'argocd-application-controller';
+
+/** Argo CD gives each cluster to one replica. Here, that is the first one of its namespace to start. */
+const replicaMutexes = new WeakMap<ClusterAccess, ReturnType<typeof createMutexByKey>>();
+
+/** Syncs the Applications of its pod's namespace, as its pod's ServiceAccount. */
+export function argoCdController(cluster: ClusterAccess): Program {
+  const mutex = replicaMutexes.get(cluster) ?? createMutexByKey();
+  replicaMutexes.set(cluster, mutex);
+  return defineAddOn({
+    name,
+    flags: { 'metrics-port': '8082' },
+    withoutEffect: flagsWithoutEffect,
+    async start(context) {
+      const { process, disposables, log } = context;
+      if (!isTrustedProcess(process)) return refuseUntrusted(process, name);
+      logUnreadVariables(context);
+      const connection = connectInCluster(context);
+      const { namespace } = connection;
+      const lab = createLabAccess(cluster, process);
+      await lab.checkRights();
+
+      context.listen(context.flags['metrics-port'], () => ({
+        status: 200,
+        body: `# The lab's ${name} has no metrics.\n`,
+      }));
+      return mutex(namespace, async () => {
+        if (disposables.isDisposed) return undefined;
+        log(`This replica syncs the Applications of the namespace ${namespace}.`);
+        const start = applicationController(lab.served, lab.repoServer, namespace);
+        disposables.add(start(controllerContext(context, connection)));
+        return process.exited;
+      });
+    },
+  });
+}
+
+function controllerContext(
+  { process, disposables, log }: AddOnContext,
+  { client, informers }: InCluster,
+): ControllerContext {
+  const { clock, host } = process.system;
+  const onError = (key: unknown, error: unknown): void => {
+    if (!hasReason(error, 'Conflict')) log(`Failed to reconcile ${key}: ${messageOf(error)}`);
+  };
+  return {
+    client,
+    informers,
+    clock,
+    onError,
+    random: host.random,
+    metrics: new MetricsRegistry(),
+    recorder: disposables.add(createEventRecorder({ client, clock, component: name })),
+    runWorkers: (options) => runWorkers({ clock, onError, ...options }),
+  };
+}
