@@ -2,15 +2,11 @@ import { ownValue } from '../../base/index.ts';
 import type { Program } from '../../linux/kernel/index.ts';
 import { lazyProgram } from '../../linux/lib/index.ts';
 
-/** Stands for a program of src/lab/cluster/add-ons where there is no cluster, as under `docker run`. */
-const onlyInPod = async (): Promise<Program> => (process) =>
-  process.complain(`${process.args[0]}: the lab's version of this program runs only in a pod`);
-
 const loaders: Readonly<Record<string, () => Promise<Program>>> = {
   'add-on-placeholder': async () => (await import('./placeholder.ts')).addOnPlaceholder,
   argocd: async () => (await import('./argo-cd/cli.ts')).argoCdCli,
-  'argocd-application-controller': onlyInPod,
-  'argocd-server': onlyInPod,
+  'argocd-application-controller': async () => (await import('./needs-pod.ts')).needsPod,
+  'argocd-server': async () => (await import('./needs-pod.ts')).needsPod,
   'calico-install': async () => (await import('./network-plugins/calico.ts')).calicoInstall,
   'calico-node': async () => (await import('./network-plugins/calico.ts')).calicoNode,
   flanneld: async () => (await import('./network-plugins/flanneld.ts')).flanneld,

@@ -14,7 +14,7 @@ import { ControlLoop } from '../shared/control-loop.ts';
 import type { ServedResources } from '../shared/served-resources.ts';
 import { applicationDefinition } from './definition.ts';
 import { finalize } from './finalize.ts';
-import { watchInstallations } from './installations.ts';
+import { watchArgoCdNamespaces } from './installations.ts';
 import { LiveObjects } from './live-objects.ts';
 import { ManifestCache } from './manifest-cache.ts';
 import { Memory } from './memory.ts';
@@ -76,7 +76,7 @@ function start(
   const informer = own.informer(applications, namespace === undefined ? {} : { namespace });
   loop.onChange(informer, loop.enqueue);
   const enqueueAll = (): void => informer.lister.list().forEach(loop.enqueue);
-  const installations = namespace === undefined ? loop.add(watchInstallations(informers, enqueueAll)) : undefined;
+  const installations = namespace === undefined ? loop.add(watchArgoCdNamespaces(informers, enqueueAll)) : undefined;
   own.start();
   loop.add(served.onChange(lookAtAll));
   loop.run(reconcile, { concurrency: 2 });

@@ -13,12 +13,12 @@ import { type InformerFactory, onEveryChange } from '../../../kubernetes/client/
 const byInstallation = 'argo-cd-installation';
 
 /** Knows the namespaces in which Argo CD's controller is installed, even if it is scaled to zero. */
-export interface Installations extends Disposable {
+export interface ArgoCdNamespaces extends Disposable {
   has(namespace: string): Promise<boolean>;
 }
 
 /** onChange is called when an installation may have come or gone. */
-export function watchInstallations(factory: InformerFactory, onChange: () => void): Installations {
+export function watchArgoCdNamespaces(factory: InformerFactory, onChange: () => void): ArgoCdNamespaces {
   const disposables = new DisposableStore();
   const informers = [statefulSets, deployments, pods].map((kind) => {
     const informer = factory.informer(kind as ResourceRef<KubernetesObject>);

@@ -1,5 +1,3 @@
-import { messageOf, MetricsRegistry } from '../../../base/index.ts';
-import type { ControllerContext } from '../../../control-plane/controllers/index.ts';
 import {
   flagDefaults,
   type IngressNginx,
@@ -10,13 +8,12 @@ import {
   answerReview,
   connectInCluster,
   defineAddOn,
-  type InCluster,
   readRequiredFile,
 } from '../../../images/add-ons/index.ts';
 import { embedNginx } from '../../../images/add-ons/ingress-nginx/index.ts';
-import { hasReason, type Ingress } from '../../../kubernetes/api/index.ts';
-import { createEventRecorder, runWorkers } from '../../../kubernetes/client/index.ts';
+import type { Ingress } from '../../../kubernetes/api/index.ts';
 import type { Program } from '../../../linux/kernel/index.ts';
+import { controllerContext } from './controller-context.ts';
 
 const serverDefaults = {
   'healthz-host': '',
@@ -44,7 +41,7 @@ export const ingressNginx: Program = defineAddOn({
   async start(context) {
     const { process, flags, disposables, log } = context;
     const cluster = connectInCluster(context);
-    const controller = await startIngressNginx(controllerContext(context, cluster), {
+    const controller = await startIngressNginx(controllerContext(context, cluster, 'nginx-ingress-controller'), {
       flag: (name) => flags[name],
       version: process.variable('INGRESS_NGINX_VERSION') ?? '',
       namespace: cluster.namespace,
@@ -62,26 +59,6 @@ export const ingressNginx: Program = defineAddOn({
     return undefined;
   },
 });
-
-function controllerContext(
-  { process, disposables, log }: Context,
-  { client, informers }: InCluster,
-): ControllerContext {
-  const { clock } = process.system;
-  const onError = (_key: unknown, error: unknown): void => {
-    if (!hasReason(error, 'Conflict')) log(`Failed to sync: ${messageOf(error)}`);
-  };
-  return {
-    client,
-    informers,
-    clock,
-    random: process.system.host.random,
-    onError,
-    metrics: new MetricsRegistry(),
-    recorder: disposables.add(createEventRecorder({ client, clock, component: 'nginx-ingress-controller' })),
-    runWorkers: (options) => runWorkers({ clock, onError, ...options }),
-  };
-}
 
 function serveWebhook({ process, flags, listen }: Context, controller: IngressNginx): void {
   const identity = {

@@ -1,9 +1,8 @@
-import { createMutexByKey, messageOf, MetricsRegistry } from '../../../../base/index.ts';
-import { applicationController, type ControllerContext } from '../../../../control-plane/controllers/index.ts';
-import { type AddOnContext, connectInCluster, defineAddOn, type InCluster } from '../../../../images/add-ons/index.ts';
-import { hasReason } from '../../../../kubernetes/api/index.ts';
-import { createEventRecorder, runWorkers } from '../../../../kubernetes/client/index.ts';
+import { createMutexByKey } from '../../../../base/index.ts';
+import { applicationController } from '../../../../control-plane/controllers/index.ts';
+import { connectInCluster, defineAddOn } from '../../../../images/add-ons/index.ts';
 import { type Program, refuseUntrusted } from '../../../../linux/kernel/index.ts';
+import { controllerContext } from '../controller-context.ts';
 import type { ClusterAccess } from '../../node-config/types.ts';
 import { createLabAccess, isTrustedProcess } from './lab-access.ts';
 import { flagsWithoutEffect, logUnreadVariables } from './settings.ts';
@@ -38,29 +37,9 @@ export function argoCdController(cluster: ClusterAccess): Program {
         if (disposables.isDisposed) return undefined;
         log(`This replica syncs the Applications of the namespace ${namespace}.`);
         const start = applicationController(lab.served, lab.repoServer, namespace);
-        disposables.add(start(controllerContext(context, connection)));
+        disposables.add(start(controllerContext(context, connection, name)));
         return process.exited;
       });
     },
   });
-}
-
-function controllerContext(
-  { process, disposables, log }: AddOnContext,
-  { client, informers }: InCluster,
-): ControllerContext {
-  const { clock, host } = process.system;
-  const onError = (key: unknown, error: unknown): void => {
-    if (!hasReason(error, 'Conflict')) log(`Failed to reconcile ${key}: ${messageOf(error)}`);
-  };
-  return {
-    client,
-    informers,
-    clock,
-    onError,
-    random: host.random,
-    metrics: new MetricsRegistry(),
-    recorder: disposables.add(createEventRecorder({ client, clock, component: name })),
-    runWorkers: (options) => runWorkers({ clock, onError, ...options }),
-  };
 }
