@@ -109,6 +109,8 @@ spec:
   const fixed = (text: string) => applyEdits(text, open(text, around).problems('k8s/a.yaml')[0]?.fix?.edits ?? []);
 
   it('has a warning', () => check(set, ['<peers> There is no Service "peers"'], around));
+  it('has none if it is one controller', () =>
+    check(set.replace('      containers:', '      serviceAccountName: operator\n$&'), [], around));
   it('gets a headless Service with its selector', () => {
     expect(fixed(set)).toBe(set + headless);
     expect(fixed(set.trimEnd())).toBe(set + headless);

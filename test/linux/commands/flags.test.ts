@@ -76,6 +76,7 @@ it.each([
     'apt-get -s install tini >&2; which tini; apt-get -yqq --no-install-recommends install tini >&2; which tini',
     '/usr/bin/tini\n',
   ],
+  ['debian', 'cd /tmp; echo 1 >a; echo 2 >b; cp --update=none a b && cat b; cp --update=all a b; cat b', '2\n1\n'],
   ['alpine', 'apk add -q --no-cache --update --virtual .tools tini && which tini | wc -l', '1\n'],
   [
     'alpine',

@@ -124,7 +124,7 @@ function readFacts(root: YAMLMap, schema: SchemaSource): readonly Facts[] {
       const target = refersTo === 'kind' ? textAt(map, 'kind') : refersTo;
       if (word !== undefined && word.text !== '' && target !== undefined) {
         const port = owner === 'IngressServiceBackend' ? portOf(map) : undefined;
-        const isOptional = textAt(map, 'optional') === 'true' || owner === 'IngressTLS';
+        const isOptional = textAt(map, 'optional') === 'true' || owner === 'IngressTLS' || isLoneController(map);
         const keys = [map, ...itemsAt(map, 'items')].flatMap((each) => wordOf(followPath(each, 'key')) ?? []);
         references.push({ ...word, kind: target, isOptional, namespace: textAt(map, 'namespace'), port, keys });
       }
@@ -162,6 +162,13 @@ function readFacts(root: YAMLMap, schema: SchemaSource): readonly Facts[] {
   const [pod] = pods;
   if (pod !== undefined && pods.length === 1 && meant !== undefined) pods.push({ ...pod, labels: meant });
   return [{ root, apiVersion, kind, name, namespace, references, labels, pods, selector, targetPorts, servicePorts }];
+}
+
+/** True for the spec of one pod with its own ServiceAccount and no claims. Such a StatefulSet needs no Service. */
+function isLoneController(spec: YAMLMap): boolean {
+  const account = textAt(spec, 'template', 'spec', 'serviceAccountName') || 'default';
+  const isSingle = (textAt(spec, 'replicas') ?? '1') === '1';
+  return account !== 'default' && isSingle && itemsAt(spec, 'volumeClaimTemplates').length === 0;
 }
 
 /** The labels that a workload's pods should have. If they don't, this is a mistake of the workload only. */

@@ -115,6 +115,7 @@ function missingObject({ around, live, translate, wantedKinds }: Check, manifest
   const namespace = reference.namespace ?? facts.namespace;
   if (!checkedKinds.has(kind) || alwaysThere.has(`${kind}/${text}`)) return undefined;
   if (around.named(kind, text, namespace).length > 0 || generatorsOf(kind, text, around).length > 0) return undefined;
+  if (kind === 'Service' && reference.isOptional && headlessServiceOf(manifest, around) === undefined) return undefined;
   wantedKinds.add(kind);
   if (isMadeIndirectly(kind, text, namespace, around)) return undefined;
   const inCluster = live.get(kind)?.filter((object) => isSameNamespace(object.namespace, namespace));

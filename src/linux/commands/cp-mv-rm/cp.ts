@@ -1,5 +1,5 @@
 import { folderName } from '../../kernel/files/path.ts';
-import { defineCommand, flag } from '../../lib/command/index.ts';
+import { defineCommand, flag, UsageError } from '../../lib/command/index.ts';
 import { Destinations } from '../../lib/destinations.ts';
 import { isSameEntry } from '../../lib/same-file.ts';
 import { Copier } from './copier.ts';
@@ -23,24 +23,27 @@ export const cp = defineCommand({
       ask: flag.boolean('-i --interactive', 'Ask before overwriting'),
       never: flag.boolean('-n --no-clobber', 'Never overwrite'),
     }),
-    onlyIfNewer: flag.boolean('-u --update', 'Overwrite only older files'),
+    onlyIfNewer: flag.boolean('-u', 'Overwrite only older files'),
+    update: flag.text('--update [WHICH]', 'Which files to overwrite: older (the default), all or none'),
     forces: flag.boolean('-f --force', "Replace a file that can't be opened"),
     isVerbose: flag.boolean('-v --verbose', 'Name each file'),
     isExact: flag.boolean('-T', 'Copy to TARGET itself, never into it'),
   },
   async run(
     process,
-    { isRecursive, preserves, keepsHardLinks, follows, overwrites, onlyIfNewer, forces, isVerbose, isExact },
+    { isRecursive, preserves, keepsHardLinks, follows, overwrites, onlyIfNewer, update, forces, isVerbose, isExact },
     operands,
   ) {
+    if (update && !['all', 'none', 'older'].includes(update))
+      throw new UsageError(`invalid argument '${update}' for '--update'`);
     const destinations = new Destinations(process, operands, isExact ? 'none' : 'folder-or-link');
     const copier = new Copier(process, {
       isRecursive,
       follows: follows ?? (isRecursive ? 'none' : 'all'),
       preserves,
       keepsHardLinks,
-      overwrites: overwrites ?? 'always',
-      onlyIfNewer,
+      overwrites: update === 'none' ? 'never' : (overwrites ?? 'always'),
+      onlyIfNewer: update === undefined ? onlyIfNewer : update !== 'all',
       forces,
       isVerbose,
       destinations,

@@ -56,7 +56,7 @@ const redirections = words('> > >> >| &> &>> 2> 1<> >&');
 
 /** The commands that make, move and remove files, and the shell's redirections. */
 export const fileCommands: Readonly<Record<string, Generator>> = {
-  cp: transfer('cp', '-r'),
+  cp: { ...transfer('cp', '-r'), undrawn: { update: 'its values need coreutils 9.3' } },
   mv: transfer('mv', ''),
   ln: transfer('ln', '-s'),
   rm: { line: (draw) => answered(draw, `rm ${draw.flags} ${draw.paths()}`) },

@@ -88,8 +88,8 @@ function summary({ t }: ArgoVisit, application: Application): Html {
 
 function resourceRow({ root, t }: ArgoVisit, application: Application, row: TreeRow): Html {
   const { depth, kind, name, namespace, status, health, requiresPruning } = row;
-  const link =
-    health?.status === 'Missing' ? name : html`<a href="${root}${resourcePath(application, row)}">${name}</a>`;
+  const hasPage = health?.status !== 'Missing' && kind !== 'Secret';
+  const link = hasPage ? html`<a href="${root}${resourcePath(application, row)}">${name}</a>` : name;
   const message = requiresPruning ? t('{0} is no longer in Git, but still in the cluster.', name) : health?.message;
   return html`<th scope="row" class="depth-${depth}">${kind}</th><td>${link}</td><td>${namespace}</td>
 <td>${stateLabel(status)}</td><td>${stateLabel(health?.status)}</td><td>${message}</td>`;
