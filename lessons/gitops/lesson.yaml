@@ -71,6 +71,7 @@ steps:
       - { id: three, after: healed, object: deployments.apps/board, equals: { spec.replicas: 3 } }
   - id: revert
     type: do
+    files: [files/k8s/board.yaml]
     commands:
       - git revert --no-edit HEAD
       - git log --oneline
