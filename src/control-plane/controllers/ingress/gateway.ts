@@ -104,8 +104,10 @@ function start(context: ControllerContext, tls: Tls, hasGrants: boolean): Dispos
     const name = gateway.spec?.gatewayClassName ?? '';
     if (informers.informer(classes).lister.getByKey(name) !== undefined) return;
     const advice =
-      ownClasses.length > 0 ? '' : ` To get one, run: kubectl label namespace kube-system ${gatewayApiLabel}=on`;
-    const message = `There is no GatewayClass "${name}". The lab serves classes with the controller ${controllerName}: ${ownClasses.join(', ') || 'none so far'}.${advice}`;
+      ownClasses.length > 0
+        ? `The lab serves classes with the controller ${controllerName}: ${ownClasses.join(', ')}.`
+        : `To get the lab's class, run: kubectl label namespace kube-system ${gatewayApiLabel}=on`;
+    const message = `There is no GatewayClass "${name}". ${advice}`;
     const waiting = (type: string) => ({ ...gatewayCondition(gateway, type, ['Pending', message]), status: 'Unknown' });
     await setStatus(gateways, gateway, { conditions: timed(['Accepted', 'Programmed'].map(waiting), gateway.status) });
   }

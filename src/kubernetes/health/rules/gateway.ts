@@ -58,10 +58,14 @@ export function gatewayReason(gateway: Gateway, view: HealthView): Reason | unde
   });
 }
 
-function missingClass({ spec }: Gateway, object: ObjectRef, view: HealthView): Detail | undefined {
+function missingClass({ spec, status }: Gateway, object: ObjectRef, view: HealthView): Detail | undefined {
   const field = ['spec', 'gatewayClassName'];
   const detail = dangling({ kind: 'GatewayClass', name: spec?.gatewayClassName ?? '' }, object, field, view);
-  const only = soleItem([...(view.list('GatewayClass') ?? [])]);
+  const classes = [...(view.list('GatewayClass') ?? [])];
+  // The official definitions bring no class. The lab's controller says how to get one.
+  const said = classes.length === 0 ? status?.conditions?.[0]?.message : undefined;
+  if (detail && said) return { ...detail, proof: kubernetesSays(said) };
+  const only = soleItem(classes);
   return detail && only ? { ...detail, fixes: changeTo(only.metadata.name, object, field) } : detail;
 }
 
