@@ -72,7 +72,7 @@ it.each([
   ['strict', /Failed to scrape node.*x509: cannot validate certificate for 172\.18\.0\.2 because it doesn't contain/],
   ['typo', /unknown long flag '--kubelet-insecure-tsl'/],
   ['hasty', /at least 10s, but value 1s provided/],
-  ['nobody', /User "system:serviceaccount:mine:default" cannot get resource "configmaps"/],
+  ['nobody', /User "system:serviceaccount:mine:default" cannot list resource "nodes"/],
 ])('is not ready as "%s", and logs the cause', async (name, cause) => {
   expect(await logOf(name)).toMatch(cause);
   expect(await lab.run(`kubectl get -n mine deployment/${name}`)).toMatch(/ 0\/1 /);

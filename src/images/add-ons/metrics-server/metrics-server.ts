@@ -47,11 +47,12 @@ export const metricsServer: Program = defineAddOn({
       );
 
     const { client, informers } = connectInCluster(context);
+    const nodeInformer = informers.informer(nodes, { labelSelector: flags['node-selector'] });
+    const podInformer = informers.informer(pods);
+    await informers.waitForSync(); // they retry while the API server starts
     const trust = await client
       .resource(configMaps)
       .get({ namespace: 'kube-system', name: 'extension-apiserver-authentication' });
-    const nodeInformer = informers.informer(nodes, { labelSelector: flags['node-selector'] });
-    const podInformer = informers.informer(pods);
     const sources: MetricsSources = {
       store: new UsageStore(),
       nodes: () => nodeInformer.lister.list(),
@@ -64,7 +65,6 @@ export const metricsServer: Program = defineAddOn({
     };
     context.listen(`${flags['bind-address']}:${flags['secure-port']}`, (request) => answer(request, sources), tls);
 
-    await informers.waitForSync();
     const scrapeAll = createScraper(context, sources);
     for (;;) {
       await scrapeAll();
