@@ -41,7 +41,7 @@ const podSpec: PortabilityRule<PodSpec> = ({
   nodeSelector,
   tolerations = [],
   resourceClaims = [],
-  containers,
+  containers = [],
 }) => [
   addOnWarning(containers.map(({ image = '' }) => image)),
   !nodeName &&
