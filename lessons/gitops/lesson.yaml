@@ -71,20 +71,19 @@ steps:
       - { id: three, after: healed, object: deployments.apps/board, equals: { spec.replicas: 3 } }
   - id: revert
     type: do
-    files: [files/k8s/board.yaml]
     commands:
       - git revert --no-edit HEAD
       - git log --oneline
     checks:
-      - { id: committed, file: files/k8s/board.yaml, contains: "image: nginx:1.28" }
+      - { id: committed, object: applications.argoproj.io/board, has: [status.history.2] }
       - id: old
         after: committed
-        object: deployments.apps/board
-        equals: { spec.template.spec.containers.0.image: "nginx:1.28" }
+        exec: "grep -q 'Today: {{word}}' /usr/share/nginx/html/index.html || echo gone"
+        from: app=board
+        contains: gone
       - id: synced
         after: old
         object: applications.argoproj.io/board
-        has: [status.history.2]
         equals: { status.sync.status: Synced, status.health.status: Healthy }
   - id: recap
     type: recap
