@@ -34,7 +34,7 @@ steps:
     commands:
       - drydock ssh node-1
       - containerd config default > /etc/containerd/config.toml
-      - { run: sed -i /SystemdCgroup/s/false/true/ /etc/containerd/config.toml, hasButton: true }
+      - { run: sed -i /SystemdCgroup/s/false/true/ /etc/containerd/config.toml, isInput: true, hasButton: true }
       - { run: systemctl restart containerd, shown: systemctl ___ containerd }
       - exit
     checks:
@@ -58,7 +58,7 @@ steps:
     commands:
       - drydock ssh node-1
       - swapoff -a
-      - { run: sed -i /swap/d /etc/fstab, hasButton: true }
+      - { run: sed -i /swap/d /etc/fstab, isInput: true, hasButton: true }
       - free -h
       - exit
     checks:
@@ -140,6 +140,7 @@ steps:
       - { id: failed, object: nodeconfigs.lab.drydock.dev/node-3, equals: { status.kubelet.state: Failed } }
   - id: first-pods
     type: do
+    view: apps
     hasNoRiddle: true
     commands:
       - { run: kubectl create deployment web --image=nginx --replicas=4, hasButton: true }

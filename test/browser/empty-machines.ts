@@ -16,7 +16,9 @@ export async function emptyMachinesWalk(walk: Walk): Promise<void> {
     const untilStatus = (text: string) => status(text).waitFor({ timeout: 3 * waitMsMax });
     const choose = async (text: string) => {
       await status('kubeadm lab').click();
-      await page.locator('.quick-input-list .monaco-list-row', { hasText: inKorean(text) }).click();
+      await page.getByPlaceholder(inKorean('What do you want to do?')).fill(inKorean(text));
+      await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: inKorean(text) }).waitFor();
+      await page.keyboard.press('Enter');
     };
     await walk.step('the machines have no cluster, and Inside draws them', async () => {
       await closeWelcome(page);
@@ -24,6 +26,8 @@ export async function emptyMachinesWalk(walk: Walk): Promise<void> {
       await terminal.prompt();
       await terminal.enter('kubectl create configmap mine');
       await terminal.shows('configmap/mine created');
+      await runCommand(page, 'Drydock: Open Graph');
+      await webviewWith(page, '.head');
       await runCommand(page, 'Drydock: Build a Cluster with kubeadm');
       await untilStatus('no cluster yet');
       await (await webviewWith(page, '.part.is-api.absent')).locator('.node.absent').nth(2).waitFor();

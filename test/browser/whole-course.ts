@@ -65,7 +65,7 @@ async function takeLessons({ scratch, step }: Walk, code: VsCode, waiting: strin
     const lesson = (await readLessons('ko', (other) => done.includes(other.id))).find((other) => other.id === id);
     await step(id, async () => {
       await takeLesson(page, code.lab, scratch, lesson ?? assert.fail('there is no such lesson'));
-      if (done.length === 0) await assertOnlyGit(page);
+      if (done.length === 0 && !lesson?.emptyMachines) await assertOnlyGit(page);
       done.push(id);
     });
     if (done.at(-1) !== id) return;
@@ -125,7 +125,8 @@ async function takeLesson(page: Page, lab: string, home: string, lesson: Lesson)
     }
     store.dispose();
     await panel.locator('.note').scrollIntoViewIfNeeded();
-    await (lesson.emptyMachines ? runCommand(page, 'Drydock: Back to the Lab') : cleanUp(panel));
+    if (lesson.emptyMachines) return; // it has nothing to clean up
+    await cleanUp(panel);
     await terminalOf(page).shows(/\bwork \$$/); // the terminal stays, and leaves the lesson
   } catch (error) {
     throw new Error(`step ${own.state.step.id}: ${messageOf(error)}\n${terminal.transcript.slice(-300)}`);

@@ -108,6 +108,9 @@ function build(): void {
   showView(currentView);
 }
 
+/** True from a change of the cluster until its objects arrive. Empty machines send none. */
+let hasOldObjects = false;
+
 function onMessage(message: GraphHostMessage): void {
   trackLessons(message);
   switch (message.type) {
@@ -121,11 +124,13 @@ function onMessage(message: GraphHostMessage): void {
       showTrust(trust, message.trust, post);
       break;
     case 'cluster':
+      hasOldObjects ||= message.state !== 'running';
       stage.isRunning = message.state === 'running';
       showState(notice, message.state, message.message, post);
       showTrust(trust, message.trust, post);
       break;
     case 'objects':
+      hasOldObjects = false;
       if (message.upserted.some(isNewPod)) foldDocker(docker);
       if (message.reset) live.clear();
       live.update(message.upserted, message.deleted, Date.now());
@@ -137,6 +142,10 @@ function onMessage(message: GraphHostMessage): void {
       break;
     case 'reasons':
       stage.change(() => stage.reasons.set(message));
+      if (hasOldObjects && message.reasons.some(({ id }) => id === 'no-cluster')) {
+        onMessage({ type: 'objects', reset: true, upserted: [], deleted: [], more: false });
+        showView('inside');
+      }
       // Only this view has something to show without objects.
       if (message.outageNode !== undefined && outage.hidden && !stage.isLoaded) showView('inside');
       showApiOutage(outage, message, post);

@@ -28,7 +28,7 @@ export const nodeOfPart = (part: PartId): string | undefined => part.split('/')[
 /** Describes a part as it is in the scene. node: the one that the part is on. */
 export function wordsOf(scene: InsideScene, part: PartId, node?: InsideNode): PartWords {
   const title = titleOf(scene, kindOfPart(part));
-  if (scene.cluster.absent.has(part)) return { title, now: [translate('not yet')], state: 'absent' };
+  if (scene.cluster.absent.has(part)) return { title, now: [translate('not set up')], state: 'absent' };
   if (scene.cluster.stopped.has(part)) return { title, now: [translate('stopped')], state: 'stopped' };
   if (node?.isSilent === true) return { title, now: [translate('unreachable'), '?'], state: 'silent' };
   const note = scene.notes.get(part);

@@ -75,7 +75,7 @@ export function controlPlaneLines(source: TreeSource): readonly TreeEntry[] {
 /** The line of a component whose static pod does not work. A click asks *Why?*. */
 function withNodeReason(line: TreeEntry, source: TreeSource): TreeEntry {
   const { reasons, text } = source;
-  if (configsOf(source).some(awaitsInit)) return leaf(line.id, line.label, text('not yet'), 'none', 'component');
+  if (configsOf(source).some(awaitsInit)) return leaf(line.id, line.label, text('not set up'), 'none', 'component');
   const isBroken = configsOf(source).some((config) => brokenComponents(config).length > 0);
   // A puzzle hides which component it is, and the tree must not call that one healthy.
   if (isBroken && !reasons.some(({ id, down }) => down !== undefined && id !== 'hidden-cause'))

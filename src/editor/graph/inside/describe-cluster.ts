@@ -107,9 +107,15 @@ function withOutsiders(
   reasons: InsideOptions['reasons'] = [],
 ): { readonly all: readonly InsideNode[]; readonly absent: ReadonlySet<PartId> } {
   const hasCluster = !reasons.some(({ id }) => id === 'no-cluster');
-  const names = reasons
-    .flatMap(({ id, object }) => (id === 'no-cluster' || id === 'kubelet-not-joined' ? object.name : []))
-    .filter((name) => !hasCluster || !joined.some(({ item }) => item.name === name));
+  const unset = reasons.flatMap(({ id, object }) =>
+    id === 'no-cluster' || id === 'kubelet-not-joined' ? object.name : [],
+  );
+  // A join can fail before there is a Node. While no Node is known at all, the API server may only be down.
+  const failed =
+    joined.length === 0 ? [] : reasons.flatMap(({ down, object }) => (down?.includes('kubelet') ? object.name : []));
+  const names = [...new Set([...unset, ...failed])].filter(
+    (name) => !hasCluster || !joined.some(({ item }) => item.name === name),
+  );
   if (names.length === 0) return { all: joined, absent: new Set() };
   const blank = {
     apiVersion: 'v1',
@@ -124,7 +130,9 @@ function withOutsiders(
     ...joined.filter(({ item }) => !names.includes(item.name)),
     ...names.map((name) => ({ ...describeNode({ ...blank, name, uid: name }, [], []), isOutside: true })),
   ].sort((a, b) => a.item.name.localeCompare(b.item.name, 'en', { numeric: true }));
-  const ofMachines = names.flatMap((name): PartId[] => [`kubelet/${name}`, `proxy/${name}`]);
+  const ofMachines = names.flatMap((name): PartId[] =>
+    unset.includes(name) ? [`kubelet/${name}`, `proxy/${name}`] : [`proxy/${name}`],
+  );
   return { all, absent: new Set([...ofMachines, ...(hasCluster ? [] : partsByComponent.values())]) };
 }
 

@@ -100,6 +100,10 @@ export const koreanHints: readonly Translation[] = [
     'a worker has no admin.conf. Run this on the control-plane node.',
     '워커에는 admin.conf가 없습니다. 컨트롤 플레인 노드에서 실행하세요.',
   ],
+  [
+    "a node has no internet. Type exit, and run this command in the lab's terminal.",
+    '노드는 인터넷에 연결되지 않습니다. exit로 나간 뒤 실습 터미널에서 이 명령을 실행하세요.',
+  ],
   ['this lab has its control plane already.', '이 실습 환경에는 이미 컨트롤 플레인이 있습니다.'],
   [
     'to build a cluster yourself, run "Drydock: Build a Cluster with kubeadm" in VS Code, or:',

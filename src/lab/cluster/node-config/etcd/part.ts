@@ -11,7 +11,10 @@ const toolNames = ['kubectl', 'etcdctl', 'etcdutl', 'jq'];
 /** etcd on the control-plane node, and the tools of the nodes' shells. */
 export function etcdPart(cluster: ClusterAccess): NodeConfigPart {
   const etcdOn = etcdPrograms(cluster);
-  const programs = machinePrograms({ world: cluster.world, options: cluster.spec.runtime ?? {} });
+  const plain = machinePrograms({ world: cluster.world, options: cluster.spec.runtime ?? {} });
+  const programs = new Map(
+    [...plain].map(([name, tool]) => [name, name === 'kubectl' ? withDownloadHint(tool) : tool]),
+  );
   const tools = [...programs].filter(([name]) => toolNames.includes(name));
   const kubectl = programs.get('kubectl');
   if (kubectl !== undefined) tools.push(['k', kubectl]);
@@ -22,6 +25,18 @@ export function etcdPart(cluster: ClusterAccess): NodeConfigPart {
     programs: (node) => new Map([['etcd', etcdOn(node)]]),
     commands: ({ isControlPlane }) => new Map(isControlPlane ? tools : workerTools),
     attach: (node, { host }) => (node.isControlPlane ? attachBuiltInEtcd(cluster, node, host) : undefined),
+  };
+}
+
+/** Guides apply a network plugin from its URL, on the control-plane node. */
+function withDownloadHint(kubectl: Program): Program {
+  return async (process) => {
+    const exitCode = (await kubectl(process)) as number;
+    if (exitCode === 0 || !/ (?:-f|--filename)[ =]https:/.test(process.args.join(' '))) return exitCode;
+    return process.complain(
+      "hint: a node has no internet. Type exit, and run this command in the lab's terminal.",
+      exitCode,
+    );
   };
 }
 

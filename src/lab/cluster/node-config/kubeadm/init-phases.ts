@@ -142,11 +142,9 @@ async function markNode(run: InitRun): Promise<void> {
 async function createToken({ cluster, process, client, tokenSecret, shownToken }: InitRun): Promise<void> {
   await process.print(`[bootstrap-token] Using token: ${shownToken}\n`);
   await process.print('[bootstrap-token] Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles\n');
-  await ignoring(
-    ['NotFound'],
-    client.resource(secrets).delete({ namespace: 'kube-system', name: tokenSecret.metadata.name ?? '' }),
-  );
-  await client.resource(secrets).create(tokenSecret);
+  const tokens = client.resource(secrets);
+  if ((await ignoring(['AlreadyExists'], tokens.create(tokenSecret))) === undefined)
+    await tokens.patch({ namespace: 'kube-system', name: tokenSecret.metadata.name ?? '' }, tokenSecret);
   await installBootstrapObjects(cluster);
 }
 

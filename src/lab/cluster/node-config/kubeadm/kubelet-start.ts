@@ -1,5 +1,5 @@
 // Kubernetes: cmd/kubeadm/app/phases/kubelet.
-import { nodes } from '../../../../kubernetes/api/index.ts';
+import { nodeConfigs, nodes } from '../../../../kubernetes/api/index.ts';
 import { type Client, unlessGone } from '../../../../kubernetes/client/index.ts';
 import type { Process } from '../../../../linux/kernel/index.ts';
 import { joinFiles } from '../kubelet/default-files.ts';
@@ -21,6 +21,8 @@ export async function startKubelet(host: KubeadmHost, process: Process): Promise
 
   await process.print('[kubelet-start] Starting the kubelet\n');
   await node.kubelet.restart();
+  // A read tells the watchers at once. Otherwise the graph would show the new Node with a stopped kubelet.
+  await cluster.labClient.resource(nodeConfigs).list();
   const { state, message } = node.kubelet.status();
   if (state !== 'Running')
     throw new KubeadmError(
