@@ -33,6 +33,12 @@ const dashboard = {
     { type: 'table', title: hostile, targets: [{ expr: memory, instant: true }] },
     { type: 'stat', title: 'Missing', targets: [{ expr: 'fan_speed' }] },
     { type: 'timeseries', title: 'Lines', datasource: 'Logs', targets: [{ expr: '{app="a"}' }] },
+    {
+      type: 'stat',
+      title: 'Partial',
+      targets: [{ expr: '1' }, { expr: 'team:kube_pod_container_resource_limits:sum' }],
+      fieldConfig: { defaults: { color: { mode: 'fixed', fixedColor: '#73bf69' } } },
+    },
     { type: 'geomap', title: 'Map' },
     { type: 'text', title: 'Text', options: { content: `${hostile} [link](javascript:alert(1))` } },
   ].map((panel, index) => ({ ...panel, gridPos: { x: (index % 3) * 8, y: index, w: 8, h: 7 } })),
@@ -108,7 +114,10 @@ it('draws a provisioned dashboard, keeps its text as text, and says what it cann
   await legend(page, hostile).waitFor();
   expect([await page.title(), await page.locator('h1').innerText()]).toEqual([`${hostile} · Drydock`, hostile]);
   expect(await page.locator('img, .panel a').count()).toBe(0);
-  await expect.poll(() => notesOf(page, 'Missing'), patience).toEqual(['No data', 'Prometheus has no metric fan_speed.']);
+  await expect
+    .poll(() => notesOf(page, 'Missing'), patience)
+    .toEqual(['No data', 'Prometheus has no metric fan_speed.']);
+  await expect.poll(() => notesOf(page, 'Partial'), patience).toEqual(['No limits of pods are recorded.']);
   expect(await notesOf(page, 'Lines')).toEqual(['Drydock cannot query a data source of the type “loki”.']);
   expect(await notesOf(page, 'Map')).toEqual(['Drydock does not draw panels of the type “geomap”. Grafana does.']);
 
@@ -134,7 +143,9 @@ it('imports a file, and says how to get the file for a number', async () => {
   expect(await page.locator('textarea').inputValue()).toBe(hostile);
 
   const json = JSON.stringify({ ...dashboard, uid: null, title: '내 대시보드' });
-  await page.getByLabel('JSON file').setInputFiles({ name: 'a.json', mimeType: 'text/plain', buffer: Buffer.from(json) });
+  await page
+    .getByLabel('JSON file')
+    .setInputFiles({ name: 'a.json', mimeType: 'text/plain', buffer: Buffer.from(json) });
   await expect.poll(() => page.locator('textarea').inputValue(), patience).toBe(json);
   await page.locator('.primary').click();
   await legend(page, 'grafana').waitFor();
@@ -165,7 +176,10 @@ it.each([
 it('works through a node port, a port-forward and the prefix of an Ingress, each with its own session', async () => {
   const nodePort = await type('kubectl get service grafana -n charts -o jsonpath={.spec.ports[0].nodePort}');
   const forwarded = await freePort();
-  await terminal.run({ run: `kubectl port-forward -n charts deployment/grafana ${forwarded}:3000`, keepsRunning: true });
+  await terminal.run({
+    run: `kubectl port-forward -n charts deployment/grafana ${forwarded}:3000`,
+    keepsRunning: true,
+  });
   await type(
     'kubectl create ingress grafana -n charts "--rule=charts.localhost/graphs/(.*)*=grafana:main" ' +
       '--annotation=nginx.ingress.kubernetes.io/rewrite-target=/$1',

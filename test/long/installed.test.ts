@@ -48,6 +48,7 @@ it('the tarball gives the command, and holds only what runs', async () => {
   expect(await sh(kubia('drydock'))).toBe(answers);
   const installed = path.join(scratch, 'tarball', 'node_modules', 'drydock');
   expect(readdirSync(installed).sort()).toEqual(['LICENSE', 'README.ko.md', 'README.md', 'dist', 'package.json']);
+  expect(readdirSync(path.join(installed, 'dist'))).toContain('dashboard-site.js'); // the Grafana pod serves it
   expect(
     readdirSync(path.join(installed, 'dist')).filter((name) => /^extension|language|webview|lessons/.test(name)),
   ).toEqual([]);

@@ -7,18 +7,17 @@ import {
   type PanelData,
   type Scope,
 } from '../../src/editor/dashboard/index.ts';
-import { element, withCode } from '../shared/dom.ts';
+import { element } from '../shared/dom.ts';
 import { Markdown } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
 import { type Drawing, moreNote, note } from './drawing.ts';
+import { missingMetricsNote } from './missing-metrics.ts';
 import { numbers } from './stat-and-gauge.ts';
 import { table } from './table.ts';
 import { TimeSeries } from './time-series.ts';
 
 /** Translates a text of a dashboard, if it is one of Drydock's own. */
 export type Say = (text: string) => string;
-
-const missingMax = 3;
 
 /** The frame of one panel: its title, what went wrong, and behind ⓘ its description and its queries. */
 export class PanelView {
@@ -70,18 +69,18 @@ export class PanelView {
   /** Resolves with false if its queries have found nothing. */
   async load(scope: Scope, findMissing?: MetricCheck): Promise<boolean> {
     this.title.textContent = fillText(this.say(this.panel.title), scope.choices, translate('All'));
+    this.title.title = this.title.textContent; // a narrow panel cuts it off
     if (this.drawing === undefined) return false;
     const turn = ++this.turn;
     const data = await loadPanel(this.panel, scope);
-    const hasResult = data.lines.length + data.errors.length > 0;
     // A panel with its own words for no data expects to be empty.
-    const missing = hasResult || this.panel.look.noValue ? [] : await findMissing?.(data.queries);
+    const missing = this.panel.look.noValue ? [] : await findMissing?.(data.emptyQueries);
     if (turn === this.turn) {
       this.missingMetrics = missing ?? [];
       this.data = { ...data, lines: data.lines.map((line) => ({ ...line, name: this.say(line.name) })) };
       this.draw();
     }
-    return hasResult;
+    return data.lines.length + data.errors.length > 0;
   }
 
   dispose(): void {
@@ -105,9 +104,7 @@ export class PanelView {
       panel.kind === undefined || panel.otherSource !== undefined ? '' : leftOutNote(panel.leftOut),
       moreNote(moreCount),
       isEmpty ? element('p', { class: 'empty' }, this.say(panel.look.noValue ?? '') || translate('No data')) : '',
-      ...this.missingMetrics
-        .slice(0, missingMax)
-        .map((name) => note(...withCode(translate('Prometheus has no metric `{0}`.', name)))),
+      missingMetricsNote(this.missingMetrics),
     );
     if (this.queries.textContent !== queries.join('\n')) this.queries.textContent = queries.join('\n'); // keeps a selection
     if (drawing === undefined) return;

@@ -43,7 +43,9 @@ export function numbers({ kind, calculation }: Panel): Drawing {
 /** A value in the colour of its threshold. */
 export function valueText(tag: 'b' | 'td', { text, colour }: Shown): HTMLElement {
   const made = element(tag, { class: 'value' }, element('small', {}, signOf(colour)), text);
-  made.style.color = colourOf(colour);
+  // A dashboard's own colour was chosen for one theme, and may be too faint in another.
+  const ink = colourOf(colour);
+  made.style.color = ink !== '' && ink === colour ? `color-mix(in srgb, ${ink} 55%, var(--vscode-foreground))` : ink;
   return made;
 }
 

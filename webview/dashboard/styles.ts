@@ -92,6 +92,7 @@ select, .variable summary, .variable input[type=text] { height: 26px; max-width:
 table { width: 100%; border-collapse: collapse; font-size: 12px; }
 th { position: sticky; top: 0; text-align: left; font-weight: 400; color: var(--vscode-descriptionForeground); background: var(--vscode-editor-background); }
 th, td { height: 24px; padding: 0 6px; white-space: nowrap; border-bottom: 1px solid var(--line); }
+td:first-child:nth-last-child(2) { white-space: normal; }
 th button { min-height: 24px; outline-offset: -1px; }
 th.value, td.value { text-align: right; }
 [aria-sort=ascending] button::after { content: ' ↑'; }

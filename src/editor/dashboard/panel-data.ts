@@ -20,6 +20,8 @@ export interface PanelData {
   readonly moreCount: number;
   /** The queries as they were sent. */
   readonly queries: readonly string[];
+  /** Those that have succeeded, and found nothing. */
+  readonly emptyQueries: readonly string[];
   /** Prometheus' words about queries that have failed. */
   readonly errors: readonly string[];
 }
@@ -51,13 +53,14 @@ export async function loadPanel(panel: Panel, scope: Scope): Promise<PanelData> 
           .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
       } catch (error) {
         errors.add(messageOf(error));
-        return [];
+        return undefined;
       }
     }),
   );
-  const all = found.flat();
+  const all = found.flatMap((series) => series ?? []);
+  const emptyQueries = queries.filter((_, index) => found[index]?.length === 0);
   const lines = all.slice(0, panel.kind === 'table' ? cellsMax : linesMax);
-  return { range, stepMs, lines, moreCount: all.length - lines.length, queries, errors: [...errors] };
+  return { range, stepMs, lines, moreCount: all.length - lines.length, queries, emptyQueries, errors: [...errors] };
 }
 
 /** The look of a series or a column, after all overrides that match one of its names. */

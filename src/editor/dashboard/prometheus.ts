@@ -114,6 +114,7 @@ export function metricNamesIn(query: string): readonly string[] {
 export function createMetricCheck(ask: Ask, range: TimeRange): MetricCheck {
   const readNames = lazyLoad(() => readLabels(ask, '__name__', '', range).catch(() => undefined));
   return async (queries) => {
+    if (queries.length === 0) return [];
     const known = await readNames();
     return [...new Set(queries.flatMap(metricNamesIn))].filter((name) => known?.includes(name) === false);
   };
