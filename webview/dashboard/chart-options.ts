@@ -36,8 +36,15 @@ export function chartOptions(
       },
     ],
     series: [{}, ...lines.map((line, index) => seriesOf(line, pens[index] ?? { colour: text, dash: [] }))],
+    bands: stackBands(lines),
     hooks: { drawAxes: look.showsThresholds === true ? [(chart) => drawThresholds(chart, look)] : [] },
   };
+}
+
+/** A stacked line is filled only down to the line below it. Otherwise a small series would cover a large one. */
+function stackBands(lines: readonly Line[]): uPlot.Band[] {
+  const stacked = lines.flatMap(({ look }, index) => (look.isStacked === true ? index + 1 : []));
+  return stacked.slice(1).map((upper, index) => ({ series: [upper, stacked[index] ?? 1] }));
 }
 
 const faded = (colour: string, percent: number) => `color-mix(in srgb, ${colour} ${percent}%, transparent)`;
