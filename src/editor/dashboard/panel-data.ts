@@ -95,8 +95,10 @@ export function alignLines({ range, stepMs }: PanelData, lines: readonly Line[])
 }
 
 function lineOf(series: Series, panel: Panel, { legendFormat, refId }: Target, query: string): Line {
+  const automatic = series.labels.size === 1 ? `{{${[...series.labels.keys()].join()}}}` : '';
+  const format = legendFormat === '__auto' ? automatic : legendFormat;
   const name =
-    legendFormat.replace(/\{\{\s*([\w.]+)\s*\}\}/g, (_, label: string) => series.labels.get(label) ?? '') ||
+    format.replace(/\{\{\s*([\w.]+)\s*\}\}/g, (_, label: string) => series.labels.get(label) ?? '') ||
     seriesText(series.labels) ||
     query;
   const look = lookOf(panel, [name], refId);

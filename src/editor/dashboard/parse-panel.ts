@@ -85,11 +85,10 @@ function withRefIds(targets: readonly Fields[]): readonly Fields[] {
 }
 
 function parseTarget(target: Fields, panelInterval: string): Target {
-  const legendFormat = textOf(target['legendFormat']);
   return {
     refId: textOf(target['refId']),
     expr: textOf(target['expr']),
-    legendFormat: legendFormat === '__auto' ? '' : legendFormat,
+    legendFormat: textOf(target['legendFormat']),
     isInstant: target['instant'] === true && target['range'] !== true,
     interval: textOf(target['interval']) || panelInterval,
   };

@@ -30,6 +30,11 @@ it('does not stack a series that an old override takes out', async () => {
   expect(alignLines(data, data.lines).heights.map(([first]) => first)).toEqual([1, 3, 9]);
 });
 
+it('names a series by its only label in an automatic legend', async () => {
+  const targets = [{ expr: 'sum by (namespace) (http_requests_total)', legendFormat: '__auto' }];
+  expect((await loadPanel(parsePanel({ targets }), scope)).lines.map(({ name }) => name)).toEqual(['blog', 'shop']);
+});
+
 it('lists series by name in an old table', async () => {
   const targets = [{ expr: 'http_requests_total{namespace="blog"}', legendFormat: 'pod {{pod}}' }];
   const panel = parsePanel({ type: 'table-old', transform: 'timeseries_to_rows', targets });
