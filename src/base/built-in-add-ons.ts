@@ -42,3 +42,9 @@ export const ingressAddon = {
   namespace: 'ingress-nginx',
   name: 'ingress-nginx-controller',
 } as const;
+
+/** The annotation of the lab's definitions of the Gateway API. Earlier releases stored them without `ownDefinitionLabel`. */
+export const ownGatewayApproval = {
+  key: 'api-approved.kubernetes.io',
+  value: "unapproved, the lab's own short version",
+} as const;

@@ -9,7 +9,7 @@ import { readFlags } from '../prometheus/program/read-flags.ts';
 /** What the program of an add-on starts with. */
 export interface AddOnContext<Flag extends string = never> {
   readonly process: Process;
-  /** The values of a repeated flag are joined with commas. */
+  /** The values of a list are joined with commas. */
   readonly flags: Readonly<Record<Flag, string>>;
   /** The words before the first flag, such as a subcommand. */
   readonly operands: readonly string[];
@@ -30,6 +30,8 @@ interface AddOnSpec<Flag extends string> {
   readonly name: string;
   /** The flags that have an effect, with their defaults. A default of `true` or `false` makes a switch. */
   readonly flags: Readonly<Record<Flag, string>>;
+  /** The flags that collect their values when repeated. Of any other, the last value counts. */
+  readonly lists?: readonly NoInfer<Flag>[];
   /** The original's other flags, which the log names. Any further flag is refused. */
   readonly withoutEffect: RegExp;
   /** Resolves with an exit code, or with undefined to run until a signal. A rejection is logged, and exits with 1. */
@@ -46,7 +48,7 @@ export function defineAddOn<Flag extends string>(spec: AddOnSpec<Flag>): Program
       0,
       [...args, '-'].findIndex((word) => word.startsWith('-')),
     );
-    const flags = readFlags(args, { defaults: spec.flags, withoutEffect: spec.withoutEffect });
+    const flags = readFlags(args, { defaults: spec.flags, withoutEffect: spec.withoutEffect, lists: spec.lists ?? [] });
     if (typeof flags === 'string') return process.complain(`${spec.name}: ${flags}`, 2);
     if (flags.values['help'] === 'true' || flags.values['version'] === 'true') {
       const lines = Object.entries(spec.flags).map(([name, value]) => `  --${name}=${value}\n`);

@@ -16,6 +16,8 @@ import { createHttpClient } from './http-client.ts';
 import { readRequiredFile } from './serving.ts';
 
 const accountFolder = '/var/run/secrets/kubernetes.io/serviceaccount';
+/** When the lab starts, a pod can run before the API server listens. So its first requests are sent again. */
+const startRetriesMax = 20;
 const json = 'application/json';
 
 /** A Transport over the pod's network. */
@@ -48,8 +50,13 @@ export function createPodTransport(process: Process): PodTransport {
       ['Content-Type', contentType],
     ],
   });
+  let retriesLeft = startRetriesMax;
   const exchange = async (request: Omit<GetRequest, 'signal'>): Promise<unknown> => {
-    const { status, body } = await http.fetch(request).catch((error: unknown) => Promise.reject(asStatusError(error)));
+    const { status, body } = await http
+      .fetch(request)
+      .catch((error: unknown) => ({ status: 503, body: messageOf(error) }));
+    if (status === 503 && retriesLeft-- > 0) return process.sleep(1000).then(() => exchange(request));
+    retriesLeft = 0;
     if (status >= 300) throw toStatusError(status, parseOrText(body));
     return deepFreeze(withItemKinds(parseOrText(body)));
   };

@@ -4,6 +4,7 @@ import { serverStampName, stampOf, type Stamps } from '../../platform/real/index
 import { TooLargeError } from './remote/git-http.ts';
 import type { RemoteRepository } from './remote/remote-repository.ts';
 import { folderOfUrl, isRemoteUrl } from './repo-url.ts';
+import { UnknownRevisionError } from './remote/unknown-revision.ts';
 import { render } from './render.ts';
 import { type Commit, openCommit } from './repository.ts';
 
@@ -56,7 +57,7 @@ async function openRemote(
   const repository = await connect(source, network);
   const hash = await repository.resolve(targetOf(source));
   const commit = await repository.open(hash).catch((error: unknown) => {
-    if (error instanceof TooLargeError) stamps.set(serverStampName, hash);
+    if (error instanceof TooLargeError || error instanceof UnknownRevisionError) stamps.set(serverStampName, hash);
     throw error;
   });
   stamps.set(serverStampName, hash);

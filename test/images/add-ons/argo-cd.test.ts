@@ -103,3 +103,19 @@ it('reads no repository in a pod that lacks the rights, or comes from an untrust
   await lab.run('sleep 20s');
   expect(await phaseOf('held')).toBe('Succeeded');
 });
+
+it('downloads nothing for an Application that an earlier release refused, until it is refreshed', async () => {
+  const repoURL = 'https://git.example.com/shop';
+  const message = `${repoURL} is not on this computer. The lab reads only repositories on this computer: fetch it`;
+  await lab.apply(
+    manifest({
+      ...{ apiVersion: 'argoproj.io/v1alpha1', kind: 'Application', metadata: { name: 'old', namespace: 'argocd' } },
+      spec: { project: 'default', source: { repoURL }, destination: { name: 'in-cluster', namespace: 'default' } },
+      status: { conditions: [{ type: 'ComparisonError', message }] },
+    }),
+  );
+  await lab.run('sleep 5s');
+  expect(asked).not.toContain('old');
+  await lab.run('kubectl annotate applications/old -n argocd argocd.argoproj.io/refresh=normal\nsleep 3s');
+  expect(await read('applications/old', '.status.sync.status', 'argocd')).toBe('OutOfSync');
+});

@@ -26,9 +26,10 @@ beforeAll(async () => {
   await lab.apply(
     manifest(
       ...account('mine'),
-      server('good', [...usual, '--kubelet-insecure-tls', '--cert-dir', '/tmp', '-v=2']),
+      server('good', ['--secure-port=1', ...usual, '--kubelet-insecure-tls=True', '--cert-dir', '/tmp', '-v=2']),
       server('strict', usual),
       server('typo', ['--kubelet-insecure-tsl']),
+      server('fruit', ['--kubelet-insecure-tls=banana']),
       server('hasty', ['--metric-resolution=1s']),
       server('nobody', usual, { serviceAccountName: 'default' }),
       service('mine', 'good', { port: 443, targetPort: 10250 }),
@@ -71,6 +72,7 @@ it('gives no metrics to a client other than the API server', async () => {
 it.each([
   ['strict', /Failed to scrape node.*x509: cannot validate certificate for 172\.18\.0\.2 because it doesn't contain/],
   ['typo', /unknown long flag '--kubelet-insecure-tsl'/],
+  ['fruit', /invalid argument "banana"/],
   ['hasty', /at least 10s, but value 1s provided/],
   ['nobody', /User "system:serviceaccount:mine:default" cannot list resource "nodes"/],
 ])('is not ready as "%s", and logs the cause', async (name, cause) => {

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Clock } from '../../../src/platform/index.ts';
 import { createRepoServer } from '../../../src/platform/real/index.ts';
-import { answer } from '../../../src/tools/repo-server/answer.ts';
+import { answer, readServerStamp } from '../../../src/tools/repo-server/answer.ts';
 import { isPublicAddress } from '../../../src/tools/repo-server/remote/public-address.ts';
 import { buildParts } from '../kubectl/cluster.ts';
 import { startGitServer } from './git-server.ts';
@@ -122,11 +122,21 @@ it('asks the server every three minutes, without a download', async () => {
   expect(schedule.mock.calls.map(([ms]) => ms)).toEqual([180_000, 180_000]);
 });
 
+it('does not download again and again for a hash that the repository lacks', async () => {
+  const { url, network, commit } = await startGitServer();
+  commit('first', named('first'));
+  const request = requestFor(url, 'abcdef1');
+  const tell = vi.fn();
+  await answer(request, tell, network);
+  expect(tell.mock.lastCall?.[0][0][1]).toBe(await readServerStamp(request.source, network));
+});
+
 it('ends a busy process whose buffers outgrow the limit', () => {
   const file = new URL('../../../src/platform/real/limit-memory.ts', import.meta.url);
   const program = `(await import('${file}')).limitMemory(2e8); globalThis.kept = Buffer.alloc(2e8, 1); for (;;);`;
-  const { error, stderr } = spawnSync(process.execPath, ['-e', program], { timeout: 20_000, encoding: 'utf8' });
+  const { error, stderr, status } = spawnSync(process.execPath, ['-e', program], { timeout: 20_000, encoding: 'utf8' });
   expect({ error, stderr }).toEqual({ error: undefined, stderr: '' });
+  expect(status).not.toBe(0);
 });
 
 it("counts special ranges and the computer's own subnets as private", () => {

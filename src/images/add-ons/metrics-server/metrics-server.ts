@@ -36,6 +36,7 @@ const parallelScrapesMax = 16;
 export const metricsServer: Program = defineAddOn({
   name: 'metrics-server',
   flags: defaults,
+  lists: ['kubelet-preferred-address-types'],
   withoutEffect:
     /^(?:v|cert-dir|profiling|kubelet-(?:request-timeout|client-\w+)|(?:log|alsolog|audit-|auth|requestheader-|tls-).*)$/,
   async start(context) {
@@ -49,7 +50,7 @@ export const metricsServer: Program = defineAddOn({
     const { client, informers } = connectInCluster(context);
     const nodeInformer = informers.informer(nodes, { labelSelector: flags['node-selector'] });
     const podInformer = informers.informer(pods);
-    await informers.waitForSync(); // they retry while the API server starts
+    await informers.waitForSync();
     const trust = await client
       .resource(configMaps)
       .get({ namespace: 'kube-system', name: 'extension-apiserver-authentication' });

@@ -35,6 +35,7 @@ const metrics: MetricTable<Reloads> = {
 export const configReloader: Program = defineAddOn({
   name: 'prometheus-config-reloader',
   flags: { 'config-file': '', 'watched-dir': '', 'reload-url': 'http://127.0.0.1:9090/-/reload', 'listen-address': '' },
+  lists: ['watched-dir'],
   withoutEffect: /^(?:log-(?:level|format)|(?:watch|delay|retry)-interval|reload-timeout|auto-gomemlimit-ratio)$/,
   start: (context) =>
     reloadOnChange(context, {
@@ -48,6 +49,7 @@ export const configReloader: Program = defineAddOn({
 export const configMapReload: Program = defineAddOn({
   name: 'configmap-reload',
   flags: { 'volume-dir': '', 'webhook-url': '', 'web.listen-address': ':9533' },
+  lists: ['volume-dir'],
   withoutEffect: /^webhook-retries$/,
   start: (context) =>
     reloadOnChange(context, {

@@ -62,6 +62,7 @@ const metrics: MetricTable<boolean> = {
 export const prometheusOperator: Program = defineAddOn({
   name: 'the Prometheus operator',
   flags: defaults,
+  lists: ['kubelet-service', 'namespaces', 'deny-namespaces'],
   withoutEffect:
     /^(?:localhost|labels|annotations|cluster-domain|controller-id|feature-gates|secret-label-selector|\w+-default-base-image|alertmanager-config-namespaces|kubelet-(?:endpoint\w+|node-address-priority|sync-period|http-metrics)|(?:log|web\.|thanos-|auto-|enable-|disable-|watch-|repair-|config-reloader-).*)$/,
   async start(context) {

@@ -4,6 +4,8 @@ export interface FlagTable {
   readonly defaults: Readonly<Record<string, string>>;
   /** Those that the real program has too, and the lab's accepts without effect. */
   readonly withoutEffect: RegExp;
+  /** Those that collect their values when repeated. Of any other, the last value counts. Default: all. */
+  readonly lists?: readonly string[];
 }
 
 export interface Flags {
@@ -24,11 +26,14 @@ export function readFlags(args: readonly string[], table: FlagTable): Flags | st
       return word.startsWith('-') ? `unknown short flag '${word.slice(0, 2)}'` : `unexpected ${word}`;
     const name = written.replace(/^no-/, '');
     const hasValueNext = own === undefined && args[index + 1]?.startsWith('-') === false;
-    if (/^(true|false)$/.test(defaults.get(name) ?? '')) given.set(name, own ?? String(name === written));
-    else if (defaults.has(written)) {
+    if (/^(true|false)$/.test(defaults.get(name) ?? '')) {
+      const value = own ?? String(name === written);
+      if (!/^(?:[01tf]|true|false)$/i.test(value)) return `invalid argument "${value}" for "--${written}" flag`;
+      given.set(name, String(/^[1t]/i.test(value)));
+    } else if (defaults.has(written)) {
       if (own === undefined && !hasValueNext) return `expected argument for flag '${word}'`;
       const value = own ?? (args[++index] as string);
-      given.set(name, given.has(name) ? `${given.get(name)},${value}` : value);
+      given.set(name, given.has(name) && table.lists?.includes(name) !== false ? `${given.get(name)},${value}` : value);
     } else if (table.withoutEffect.test(name)) {
       withoutEffect.push(`--${written}`);
       if (hasValueNext) index++;

@@ -14,6 +14,7 @@ import { CommitFiles, type FileEntry } from '../commit-files.ts';
 import { type Commit, subjectOf } from '../repository.ts';
 import { createGitHttp, TooLargeError } from './git-http.ts';
 import { createMemoryFs } from './memory-fs.ts';
+import { UnknownRevisionError } from './unknown-revision.ts';
 
 const entriesMax = 100_000;
 
@@ -41,7 +42,7 @@ export class RemoteRepository {
     if (/^[\da-f]{40}$/.test(target)) return target;
     const names = [target, `refs/heads/${target}`, `refs/tags/${target}`];
     const [found] = names.flatMap((name) => refs.filter(({ ref }) => ref === name));
-    if (found === undefined && !/^[\da-f]{7,39}$/.test(target)) throw unresolved(target);
+    if (found === undefined && !/^[\da-f]{7,39}$/.test(target)) throw new UnknownRevisionError(target);
     return found?.oid ?? target;
   }
 
@@ -54,7 +55,7 @@ export class RemoteRepository {
     if (hash.length < 40 || !(await this.fetchAlone(hash))) await fetch({ ...store, ...server, tags: true });
     const { oid, commit } = await expandOid({ ...store, oid: hash })
       .then((full) => readCommit({ ...store, oid: full }))
-      .catch(() => Promise.reject(unresolved(hash)));
+      .catch(() => Promise.reject(new UnknownRevisionError(hash)));
     const read = async (blob: string): Promise<Uint8Array> => (await readBlob({ ...store, oid: blob })).blob;
     const files = new CommitFiles(await this.listFiles(commit.tree), read);
     return { revision: oid, subject: subjectOf(commit.message), files, dispose: () => undefined };
@@ -84,8 +85,4 @@ export class RemoteRepository {
     }
     return files.sort((a, b) => (a.name < b.name ? -1 : 1));
   }
-}
-
-function unresolved(target: string): Error {
-  return new Error(`Unable to resolve '${target}' to a commit SHA. Name a branch, a tag or a commit that is pushed.`);
 }

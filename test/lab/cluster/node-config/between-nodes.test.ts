@@ -115,6 +115,7 @@ it('a node without an NFS server shares only a data folder that was empty', asyn
   for (const path of ['/tmp/empty', '/tmp/full', '/tmp/link', '/etc/kubernetes'])
     expect(await withNfs(path, 'ls /data; touch /data/note')).toBe('');
   expect(await first('find /tmp /etc -name note')).toBe('/tmp/empty/note\n');
+  expect(await withNfs('/tmp/empty/missing', 'true')).toMatch(/No such file or directory/);
   expect(await withNfs('/tmp/empty', 'ls /data')).toBe('note\n');
 });
 

@@ -18,7 +18,7 @@ export function applicationRights(authorize: Authorize): AdmissionPlugin {
       if (mayWriteApplications(authorize, call.user)) return;
       throw forbid(
         call,
-        'an Application is synced with the rights of cluster-admin, so in this lab only users with these rights may write one',
+        'an Application is synced with the rights of cluster-admin, so in this lab only users who may get, patch and delete all objects may write one',
       );
     },
   };

@@ -18,7 +18,11 @@ export function answerMount(
   const { disk, files } = node;
   const address = `${source.server}:${source.path}`;
   const path = realFolder(files, source.path);
+  const missing = { refusal: `mounting ${address} failed, reason given by server: No such file or directory` };
   if (!exists(files, nfsServerMark)) {
+    // On the simulated server, this folder would hide the share above it.
+    if (path === undefined && sharesOf(node).some((share) => isWithin(share, resolvePath('/', source.path))))
+      return missing;
     const note = `${address} is a folder of ${node.name}. A real node would need an NFS server, and the folder in /etc/exports`;
     return path !== undefined && sharesWithoutServer(node, path) ? { disk, path, readOnly: false, note } : undefined;
   }
@@ -29,17 +33,19 @@ export function answerMount(
   const caller = { name: client, ip: addressOfMachine(client) };
   const entry = findExport(exports, path ?? resolvePath('/', source.path), caller, (name) => node.resolveHost(name));
   if (entry === undefined) return { refusal: `access denied by server while mounting ${address}` };
-  if (path === undefined)
-    return { refusal: `mounting ${address} failed, reason given by server: No such file or directory` };
+  if (path === undefined) return missing;
   return { disk, path, readOnly: entry.options.findLast((option) => /^r[ow]$/.test(option)) !== 'rw' };
 }
+
+const sharesOf = ({ disk }: Pick<ConfiguredNode, 'disk'>): readonly string[] =>
+  JSON.parse(disk.label(sharesLabel) ?? '[]');
 
 /**
  * NFS volumes need no server in the lab. But Pod Security's baseline allows them, so they must not work as a hostPath:
  * only a data folder that was empty at its first mount is shared.
  */
 function sharesWithoutServer({ disk, files }: ConfiguredNode, path: string): boolean {
-  const shares = JSON.parse(disk.label(sharesLabel) ?? '[]') as readonly string[];
+  const shares = sharesOf({ disk });
   if (shares.some((share) => isWithin(share, path))) return true;
   if (!/^\/(?:tmp|srv|mnt)\//.test(path) || files.list(path).length > 0 || shares.length >= sharesMax) return false;
   disk.setLabel(sharesLabel, JSON.stringify([...shares, path]));

@@ -21,7 +21,7 @@ export const drain = command({
     ['Empty node-1 before you shut it down', 'kubectl drain node-1 --ignore-daemonsets'],
     [
       'Also pods that nobody starts again, and those with data in an emptyDir',
-      'kubectl drain node-1 --force --delete-emptydir-data',
+      'kubectl drain node-1 --ignore-daemonsets --force --delete-emptydir-data',
     ],
   ],
   flags: {
