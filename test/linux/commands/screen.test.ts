@@ -45,6 +45,22 @@ describe('vi', () => {
     expect(user.read('/f.yml')).toBe('  a\n');
   });
 
+  it.each([
+    'if 0\nendif " a comment\nset et ts=2',
+    'if 0 |  syntax on |  en\nset et ts=2',
+    'set et ts=2\n:if 0\nset noet\n:endif',
+    'set et ts=2\nfunct! A()\nif 0\nendif\nset noet\nendf',
+    '" a | if b\nset et ts=2',
+    'set tw=80 mouse-=a et ts=2',
+    'set lcs=tab:\\\\|\\\\ ,eol:$ et ts=2',
+    'set et\n  \\\\ ts=2',
+    `\\xff\\xfe${'set et ts=2\r\n'.replace(/./gs, '$&\\x00')}`,
+  ])('takes the options from the vimrc %j', async (vimrc) => {
+    const user = await onTerminal(['vi', '/f'], `printf '${vimrc}' > ~/.vimrc; sleep 1d`);
+    await user.type('i\ta\x1bZZ');
+    expect(user.read('/f')).toBe('  a\n');
+  });
+
   it('lets ~/.vimrc neither edit nor write', async () => {
     const user = await onTerminal(['vi', '/f'], "echo 'norm ix\nau FileType * sil! w /other' > ~/.vimrc; sleep 1d");
     await user.type(':wq\r');

@@ -30,21 +30,17 @@ export async function runEditor(vi: ViState, startCommands: readonly StartComman
 /** A line that fails does not stop the others. The first error is shown. */
 async function start(vi: ViState, commands: readonly StartCommand[]): Promise<void> {
   let firstError: string | undefined;
-  let blockDepth = 0;
   vi.cursor = vi.buffer.firstNonBlank(0);
   for (const { line, origin, isFromVimrc = false } of commands) {
     try {
       vi.isReadingVimrc = isFromVimrc;
-      if (blockDepth === 0) await runExLine(vi, line);
+      await runExLine(vi, line);
     } catch (error) {
       if (!(error instanceof ViError)) throw error;
       firstError ??= `${origin}: ${error.message}`;
     } finally {
       vi.isReadingVimrc = false;
     }
-    // The first line of a block of Vim script was refused, so its body must not run.
-    if (/^\s*(?:if|for|while|try|fu(?:n|nc|nction)?)\b/.test(line)) blockDepth++;
-    if (/(?:^|\| ?)end[a-z]*$/.test(line.trim())) blockDepth = Math.max(0, blockDepth - 1);
   }
   vi.message = firstError ?? (vi.message || 'i: type text   Esc, then :wq: save and quit   :q!: quit   :help');
 }

@@ -45,7 +45,7 @@ const shortNames: Readonly<Record<string, keyof ViOptions>> = {
   ws: 'wrapscan',
 };
 
-/** These are common in a vimrc. They do not stop the other options on their line. */
+/** These are common in a vimrc. Setting them is no error. */
 const withoutEffect = words(`
   background bg backspace bs backup bk belloff bo cindent cin clipboard cb colorcolumn cc compatible cp cursorcolumn cuc
   cursorline cul encoding enc errorbells eb fileencodings fencs filetype ft hidden history hi hlsearch hls incsearch is
@@ -54,12 +54,13 @@ const withoutEffect = words(`
 
 /** Applies one argument of `:set`, and returns what to show. Throws ViError. */
 export function setOption(options: ViOptions, argument: string): string {
-  const [, prefix, typed = '', sign, value] = /^(no|inv)?([a-z]+)(?:([?!&])|[=:](.*))?$/.exec(argument) ?? [];
+  const [, prefix, typed = '', sign, operator, value] =
+    /^(no|inv)?([a-z]+)(?:([?!&])|([-+^])?[=:](.*))?$/.exec(argument) ?? [];
   if (withoutEffect.includes(typed)) return `'${typed}' has no effect here`;
   const name = ownValue(shortNames, typed) ?? typed;
   const values: Record<string, boolean | number | string> = options;
   const old = ownValue(values, name);
-  if (old === undefined) throw new Unsupported(`the option '${argument}'`);
+  if (old === undefined || operator !== undefined) throw new Unsupported(`the option '${argument}'`);
   const invalid = (): never => fail(`E474: Invalid argument: ${argument}`);
 
   if (sign === '&') values[name] = defaultOptions[name as keyof ViOptions];

@@ -1,4 +1,3 @@
-import { decodeText } from '../../../base/index.ts';
 import { unlessFileError } from '../../kernel/files/inodes.ts';
 import type { Process } from '../../kernel/process/process.ts';
 import { defineCommand, flag } from '../../lib/command/index.ts';
@@ -6,8 +5,7 @@ import { EditedFile } from './edited-file.ts';
 import type { StartCommand } from './editor.ts';
 import { viHelp } from './ex/help.ts';
 import { TerminalSession } from './terminal-session.ts';
-
-const vimrcBytesMax = 64 * 1024;
+import { parseVimrc } from './vimrc.ts';
 
 /** `vi` and `vim`. README.md describes the parts. */
 export const vi = defineCommand({
@@ -43,6 +41,5 @@ const plusCommand = (operand: string): StartCommand => ({
 
 function readVimrc(process: Process): StartCommand[] {
   const bytes = unlessFileError(() => process.system.files.readFile(`${process.variable('HOME') ?? ''}/.vimrc`));
-  const lines = bytes === undefined ? [] : decodeText(bytes.subarray(0, vimrcBytesMax)).split(/\r?\n/);
-  return lines.map((line, index) => ({ line, origin: `.vimrc line ${index + 1}`, isFromVimrc: true }));
+  return bytes === undefined ? [] : parseVimrc(bytes);
 }

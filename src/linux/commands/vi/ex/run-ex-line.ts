@@ -112,17 +112,26 @@ async function normal(vi: ViState, { first, last, addressCount, line }: ExCall):
 function set(vi: ViState, { line }: ExCall): void {
   const { settings } = vi;
   const { fileformat } = settings;
-  const typed = line.takeArgument();
+  const typed = line.take(/^(?:\\.|[^|"])*/).trimEnd();
   const listsAll = typed === '' || typed === 'all';
-  const words = listsAll ? Object.keys(settings).map((name) => `${name}?`) : typed.split(/\s+/);
+  const words = listsAll ? Object.keys(settings).map((name) => `${name}?`) : typed.split(/(?<!\\)\s+/);
+  const refusals: Unsupported[] = [];
   const answers = words.flatMap((word) => {
     const { paste } = settings;
-    const answer = setOption(settings, word);
-    if (settings.paste !== paste) switchPaste(settings, vi.settingsBeforePaste);
-    return answer || [];
+    try {
+      const answer = setOption(settings, word);
+      if (settings.paste !== paste) switchPaste(settings, vi.settingsBeforePaste);
+      return answer || [];
+    } catch (error) {
+      // Vim may have this option, and would then apply the others on its line too.
+      if (!(error instanceof Unsupported && vi.isReadingVimrc)) throw error;
+      refusals.push(error);
+      return [];
+    }
   });
   if (answers.length > 0) vi.message = answers.join(listsAll ? '\n' : '  ');
   if (settings.fileformat !== fileformat) vi.savedVersion = -1;
+  if (refusals.length > 0) throw refusals[0];
 }
 
 /** `autocmd FileType yaml setlocal …` runs at once if the open file's extension fits. */
