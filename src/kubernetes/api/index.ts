@@ -18,7 +18,7 @@ export {
   parseCidr,
   parseIp,
 } from './ip.ts';
-export { isJsonObject, type JsonObject } from './json-object.ts';
+export { exceedsDepth, isJsonObject, type JsonObject } from './json-object.ts';
 export * from './well-known-labels.ts';
 export * from './names.ts';
 export {

@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { encodeText } from '../../../src/base/index.ts';
 import { foldersAnnotation } from '../../../src/kubernetes/api/index.ts';
 import { type MonitoringLab, startMonitoringLab } from '../../monitoring/lab.ts';
 import { readText } from '../../nodes/containers/lab.ts';
@@ -49,7 +48,7 @@ async function send(path: string, { host = 'grafana', login = `admin:${password}
   let answer: string | undefined;
   void lab.cluster.network.dial(`${host}.charts.svc.cluster.local`, 80).then(async ({ reader, writer }) => {
     const headers = `Authorization: Basic ${btoa(login)}\r\nContent-Length: ${post.length}`;
-    await writer.write(encodeText(`${post ? 'POST' : 'GET'} ${path} HTTP/1.0\r\n${headers}\r\n\r\n${post}`));
+    await writer.write(Buffer.from(`${post ? 'POST' : 'GET'} ${path} HTTP/1.0\r\n${headers}\r\n\r\n${post}`, 'latin1'));
     answer = await readText(reader);
     writer.end();
   });
@@ -135,9 +134,19 @@ describe('the Grafana pod', () => {
     expect((await send(`/api/dashboards/uid/${uid}`)).json).toEqual({ meta: { provisioned: false }, dashboard });
   });
 
+  it('imports a dashboard in UTF-16', async () => {
+    const dashboard = { ...board('Wide'), title: '한글' };
+    const post = Buffer.from(`\ufeff${JSON.stringify(dashboard)}`, 'utf16le').toString('latin1');
+    await send('/api/dashboards/db', { post });
+    expect((await send('/api/dashboards/uid/wide')).json.dashboard).toEqual(dashboard);
+  });
+
   it.each([
     [/^This is not JSON/, '{'],
     [/no list `panels`/, 'null'],
+    [/UTF-8/, '{"panels":[],"title":"\xb3\xbb"}'],
+    [/^Line 2 has/, '{"panels":[],\n"title":"\xef\xbf\xbd"}'],
+    [/nested/, `{"title":"a","panels":${'['.repeat(200)}${']'.repeat(200)}}`],
     [/no title/, '{"panels":[]}'],
     [/comes from a provisioning file/, JSON.stringify(board('Fresh'))],
     [/larger than 2 MiB/, ' '.repeat(2 ** 21 + 1)],

@@ -1,4 +1,5 @@
 import { decodeText, fieldsOf, textOf } from '../../../base/index.ts';
+import { decodeTextFile, TextEncodingError } from '../../../formats/index.ts';
 import type { HttpResponse } from '../../../linux/lib/index.ts';
 import { jsonResponse } from '../serving.ts';
 import type { Visit } from '../web-page/index.ts';
@@ -14,7 +15,7 @@ export async function serveApi(visit: Visit, services: Services): Promise<HttpRe
   try {
     return (await route(visit, services)) ?? jsonResponse({ message: 'Not found' }, 404);
   } catch (error) {
-    const isBadInput = error instanceof Refusal || error instanceof SyntaxError;
+    const isBadInput = error instanceof Refusal || error instanceof SyntaxError || error instanceof TextEncodingError;
     return jsonResponse({ message: explainError(error, visit.t) }, isBadInput ? 400 : 500);
   }
 }
@@ -51,7 +52,7 @@ async function route(
       return entry && jsonResponse({ meta: { provisioned: entry.isProvisioned }, dashboard: dashboards.read(entry) });
     }
     case 'POST /api/dashboards/db': {
-      const uid = await dashboards.import(decodeText(request.body));
+      const uid = await dashboards.import(decodeTextFile(request.body, 'The dashboard'));
       return jsonResponse({ status: 'success', uid, url: `/d/${uid}` });
     }
     case 'GET /api/datasources':

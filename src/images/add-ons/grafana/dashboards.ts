@@ -1,4 +1,5 @@
 import { encodeText, type Fields, fieldsOf, listOf, messageOf, textOf } from '../../../base/index.ts';
+import { exceedsDepth } from '../../../kubernetes/api/index.ts';
 import type { AddOnContext } from '../define-add-on.ts';
 import { fileBytesMax, listFiles, parseFile, readProvisioning, saveFile } from './files.ts';
 import { Refusal } from './refusal.ts';
@@ -26,6 +27,7 @@ interface Provider {
 
 const providersMax = 50;
 const importedMax = 50;
+const depthMax = 100;
 const titleLengthMax = 200;
 
 /** The provisioned and the imported dashboards. Their folders are read at each request, so nothing runs while idle. */
@@ -91,6 +93,7 @@ export class Dashboards {
   async import(json: string): Promise<string> {
     if (encodeText(json).length > fileBytesMax)
       throw new Refusal((t) => t('The dashboard is larger than {0}.', '2 MiB'));
+    refuseLostLetters(json);
     const { uid } = summarize(parseModel(json));
     const all = await this.list();
     const existing = all.find((entry) => entry.uid === uid);
@@ -129,7 +132,23 @@ function parseModel(json: string): Fields {
   }
 }
 
-function summarize({ uid, title, tags, panels, rows }: Fields): Summary {
+/** The browser decodes a chosen file, so only U+FFFD shows that it had another encoding. */
+function refuseLostLetters(json: string): void {
+  const index = json.indexOf('\ufffd');
+  if (index < 0) return;
+  const line = json.slice(0, index).split('\n').length;
+  throw new Refusal((t) =>
+    t(
+      'Line {0} has �: its letters were lost when a file in another encoding, such as CP949, was read as UTF-8. Type them again.',
+      line,
+    ),
+  );
+}
+
+function summarize(model: Fields): Summary {
+  const { uid, title, tags, panels, rows } = model;
+  if (exceedsDepth(model, depthMax))
+    throw new Refusal((t) => t('The dashboard is nested more than {0} levels deep.', depthMax));
   if (!Array.isArray(panels) && !Array.isArray(rows))
     throw new Refusal((t) => t('This file has no list `panels`. In Grafana, export the dashboard as classic JSON.'));
   const name = textOf(title).trim().slice(0, titleLengthMax);
