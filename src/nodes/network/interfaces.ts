@@ -44,18 +44,20 @@ export function interfacesOf(topology: Topology, node: Router, namespace: NetNam
   );
   const ips = node.translator.ipvsAddresses();
   const dummy = { index: 1000, name: 'kube-ipvs0', kind: 'dummy', mtu: ethernetMtu, mac: macOf('kube-ipvs0') } as const;
-  const hasTunnel = topology.backend === 'vxlan';
+  const hasPodNetwork = pods.length > 0 || node.pluginProblem?.() === undefined;
+  const podRanges = new Set(topology.routers.map(({ podCidr }) => podCidr));
+  const hasTunnel = hasPodNetwork && topology.backend === 'vxlan';
   const neighbour = (ip: string, device: string): Neighbour => ({ ip, device, mac: macOf(ip) });
   return {
     links: [
       loopback,
       link(2, 'eth0', 'ether', node.internalIp, 16),
       ...(hasTunnel ? [link(3, 'flannel.1', 'vxlan', tunnelIpOf(node), 32)] : []),
-      link(4, 'cni0', 'bridge', node.bridgeIp, prefixOf(node.podCidr)),
+      ...(hasPodNetwork ? [link(4, 'cni0', 'bridge', node.bridgeIp, prefixOf(node.podCidr))] : []),
       ...veths.sort((a, b) => a.index - b.index),
       ...(ips === undefined ? [] : [{ ...dummy, ips }]),
     ],
-    routes: topology.routesOf(node),
+    routes: topology.routesOf(node).filter(({ destination }) => hasPodNetwork || !podRanges.has(destination)),
     neighbours: [
       ...[topology.machineIp, ...peers.map(({ internalIp }) => internalIp)].map((ip) => neighbour(ip, 'eth0')),
       ...(hasTunnel ? peers : []).map((peer) => ({

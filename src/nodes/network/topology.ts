@@ -18,6 +18,8 @@ export interface Router {
   readonly namespace: NetNamespace;
   readonly rules: RuleTable;
   readonly translator: Translator & ShownRules;
+  /** Why the node's network plugin can give a pod no address now. */
+  readonly pluginProblem?: (() => string | undefined) | undefined;
   /** The pod and its port behind a host port. */
   hostPortFor(packet: Packet): { readonly ip: string; readonly port: number } | undefined;
 }

@@ -139,6 +139,30 @@ describe('on an empty machine', () => {
     expect(output).toMatch(/failed\n$/);
   });
 
+  const header = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n';
+  it.each([
+    ['apiVersion: v1\nkind: Pod', /^error: .*no InitConfiguration or ClusterConfiguration/],
+    [header.replace('beta4', 'beta2'), /^error: .*"kubeadm.k8s.io\/v1beta2"/],
+    [`${header}---\n${header}`, /^error: .*specified twice/],
+    [`${header}networking:\n  podSubnet:10.244.0.0/16`, /^error: .*networking must hold fields/],
+    [`${header}networking: {podSubnet: [10.244.0.0/16]}`, /^error: .*podSubnet must be a single value/],
+    [
+      `${header}networking:\npodSubnet: 10.244.0.0/16`,
+      /unknown field "podSubnet" in ClusterConfiguration\. .*\n\[init/,
+    ],
+    [`${header}networking: {podsubnet: a}`, /unknown field "podsubnet" in ClusterConfiguration.networking/],
+    [`${header}networking:\n\u00a0 podSubnet: a`, /unknown field "\\u00a0 podSubnet"/],
+    [`${header.replace('beta4', 'beta3')}clusterName: a`, /^.*no effect in the lab: \w+.clusterName\n\[init/],
+  ])('init says what is wrong with the file %j', async (text, message) => {
+    expect(await lab.ssh('node-1', `echo '${text}' > /tmp/a; kubeadm init --config /tmp/a 2>&1`)).toMatch(message);
+  });
+
+  it('there is no pod network before a network plugin', async () => {
+    expect(await lab.ssh('node-2', 'ifconfig | grep -o "^[a-z0-9.]*"| sort | xargs; ip route | cut -d" " -f1')).toBe(
+      'eth0 lo\ndefault\n172.18.0.0/16\n',
+    );
+  });
+
   it('init fails with the kubelet while swap is on', async () => {
     expect(await lab.ssh('node-1', `${runtime}; ${forwarding}; kubeadm init`)).toMatch(
       /wait-control-plane: the kubelet is not running: .*swap/,

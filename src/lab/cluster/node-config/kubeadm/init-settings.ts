@@ -1,7 +1,6 @@
 // Kubernetes: cmd/kubeadm/app/util/config, and apis/kubeadm/validation.
 import { messageOf } from '../../../../base/index.ts';
-import { parseIpv4, readYamlStream, toYaml } from '../../../../formats/index.ts';
-import { isJsonObject } from '../../../../kubernetes/api/index.ts';
+import { parseIpv4, toYaml } from '../../../../formats/index.ts';
 import type { Process } from '../../../../linux/kernel/index.ts';
 import { addressRange, isLoopback } from '../../../../linux/kernel/net/index.ts';
 import { flag, type FlagValues } from '../../../../linux/lib/index.ts';
@@ -10,6 +9,7 @@ import { version } from '../../version.ts';
 import { apiEndpoint } from '../credentials/layout.ts';
 import { readAsGo } from '../kubelet/read-text.ts';
 import { invalidValue, KubeadmError, resolveEndpoint } from './host.ts';
+import { apiVersion, type InitFile, parseInitFile } from './init-file.ts';
 
 /** The flags that choose the images. */
 export const imageFlags = {
@@ -34,11 +34,7 @@ export const settingFlags = {
 /** What the user asks of init. */
 export type InitSettings = Partial<FlagValues<typeof settingFlags>> & { readonly name?: string | undefined };
 
-const apiVersion = 'kubeadm.k8s.io/v1beta4';
 const machineCidr = '172.18.0.0/16';
-/** The last word of each is its key in InitSettings. */
-const knownFields =
-  /^(?:ClusterConfiguration\.(?:kubernetesVersion|imageRepository|controlPlaneEndpoint|networking\.(?:podSubnet|serviceSubnet|dnsDomain))|InitConfiguration\.(?:localAPIEndpoint\.(?:advertiseAddress|bindPort)|nodeRegistration\.name|bootstrapTokens\.0\.(?:token|ttl)))$/;
 /** The settings that have only one value in the lab. */
 const fixed = {
   kubernetesVersion: version.gitVersion,
@@ -52,18 +48,15 @@ const fixed = {
 /** Reads the flags and their file, and warns of each setting without effect. Rejects with KubeadmError. */
 export async function readInitSettings(process: Process, flags: InitSettings): Promise<InitSettings> {
   const warn = (text: string) => process.write(2, `[config] WARNING: ${text}\n`);
-  const fields = flags.file === undefined ? [] : readFields(process, flags.file);
+  const file = flags.file === undefined ? undefined : readInitFile(process, flags.file);
   const isMixed = Object.keys(settingFlags).some(
     (key) => key !== 'file' && flags[key as keyof InitSettings] !== undefined,
   );
   if (flags.file !== undefined && isMixed)
     throw new KubeadmError("can not mix '--config' with arguments that the file can hold");
-  const known = fields
-    .filter(([path]) => knownFields.test(path))
-    .map(([path, value]) => [path.split('.').at(-1), value]);
-  const unused = fields.flatMap(([path]) => (knownFields.test(path) ? [] : path));
-  if (unused.length > 0) await warn(`these fields have no effect in the lab: ${unused.join(', ')}`);
-  const settings: InitSettings = { ...flags, ...Object.fromEntries(known) };
+  for (const warning of file?.warnings ?? []) await warn(warning);
+  if (file?.unused.length) await warn(`these fields have no effect in the lab: ${file.unused.join(', ')}`);
+  const settings: InitSettings = { ...flags, ...file?.settings };
 
   for (const [key, value] of Object.entries(fixed)) {
     const given = settings[key as keyof typeof fixed];
@@ -120,28 +113,10 @@ function checkPodSubnet(text: string): string {
   return range.text;
 }
 
-type Field = readonly [path: string, value: string];
-
-/** Each path begins with its document's kind. */
-function readFields(process: Process, file: string): readonly Field[] {
+function readInitFile(process: Process, file: string): InitFile {
   try {
-    const text = readAsGo(process.system.files, process.path(file));
-    const documents: unknown[] = [...readYamlStream(text)].filter((document) => document !== null);
-    if (documents.length === 0)
-      throw new Error('no InitConfiguration or ClusterConfiguration kind was found in the YAML file');
-    return documents.flatMap((document) => {
-      if (!isJsonObject(document) || !document['apiVersion'] || typeof document['kind'] !== 'string')
-        throw new Error('kind and apiVersion is mandatory information that must be specified');
-      const { apiVersion: _, kind, ...rest } = document;
-      return flatten(kind, rest, 3);
-    });
+    return parseInitFile(readAsGo(process.system.files, process.path(file)));
   } catch (error) {
     throw new KubeadmError(`unable to read config from ${JSON.stringify(file)}: ${messageOf(error)}`);
   }
-}
-
-function flatten(path: string, value: unknown, depth: number): readonly Field[] {
-  if (typeof value !== 'object') return [[path, String(value)]];
-  if (depth === 0) return [[path, '']];
-  return Object.entries(value ?? {}).flatMap(([key, inner]) => flatten(`${path}.${key}`, inner, depth - 1));
 }
