@@ -14,11 +14,15 @@ export interface JournalEntry {
   readonly message: string;
   /** Set for a line in klog's format. */
   readonly severity?: 'I' | 'E';
+  /** The host name when the line was logged. Undefined stands for the node's name. */
+  readonly hostname?: string | undefined;
 }
 
 /** The log of a node's services since it booted, in memory. Linux: systemd-journald. */
 export class SystemJournal {
   readonly appended = new Emitter<void>();
+  /** Set once the node's host name can change. */
+  kernel: { readonly hostname: string } | undefined;
   private entries: JournalEntry[] = [];
   private droppedCount = 0;
 
@@ -29,10 +33,7 @@ export class SystemJournal {
 
   append(entry: JournalEntry): void {
     if (this.entries.length >= 2 * entriesMin) this.droppedCount += this.entries.splice(0, entriesMin).length;
-    const { message } = entry;
-    this.entries.push(
-      message.length > messageLengthMax ? { ...entry, message: message.slice(0, messageLengthMax) } : entry,
-    );
+    this.entries.push({ ...entry, message: entry.message.slice(0, messageLengthMax), hostname: this.kernel?.hostname });
     this.appended.fire();
   }
 

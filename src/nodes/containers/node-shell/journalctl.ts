@@ -62,8 +62,8 @@ export const journalctl = (node: NodeAccess): Program =>
 
 /** An entry in journalctl's default format. */
 export function journalLine({ nodeName }: NodeAccess, entry: JournalEntry): string {
-  const { timeMs, pid, unit } = entry;
-  return `${formatCalendar('%b %d %T', timeMs)} ${nodeName} ${pid === 1 ? 'systemd' : unit}[${pid}]: ${messageText(entry)}`;
+  const { timeMs, pid, unit, hostname = nodeName } = entry;
+  return `${formatCalendar('%b %d %T', timeMs)} ${hostname} ${pid === 1 ? 'systemd' : unit}[${pid}]: ${messageText(entry)}`;
 }
 
 /** The entries that the value of --lines selects. Throws UsageError. */

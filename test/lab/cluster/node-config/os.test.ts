@@ -92,6 +92,12 @@ it('a new host name outlives a reboot, and the Node keeps its name', async () =>
   expect(await ssh(`hostname; ssh second cat /etc/hostname; ${state}`)).toBe(`second\nsecond\n${healthy}`);
 });
 
+it('a journal entry has the host name of its time', async () => {
+  const renames = 'for name in old new; do hostnamectl set-hostname $name; systemctl restart containerd; done';
+  await ssh(renames);
+  expect(await ssh(`journalctl -u containerd | cut -d' ' -f4 | uniq | tail -n2`)).toBe('old\nnew\n');
+});
+
 it('the package steps of a guide say what they have done', async () => {
   expect(
     await ssh(`exec 2>&1; set -e; sudo apt-get update; apt-get install -y ca-certificates curl
@@ -144,4 +150,34 @@ it('wrong commands fail with their reason', async () => {
     Failed to restart containerd.service: the control process exited with error code. See: journalctl -xeu containerd
     "
   `);
+});
+
+it('reads a system file in UTF-16', async () => {
+  const escaped = 'vm.swappiness=7\r\n'.replace(/./gs, '$&\\x00');
+  expect(await ssh(`printf '\\xff\\xfe${escaped}' > /tmp/a; sysctl -p /tmp/a`)).toBe('vm.swappiness = 7\n');
+});
+
+it.each([
+  ['/etc/sysctl.conf', 'sysctl -p', 'sysctl: cannot open "/etc/sysctl.conf"'],
+  ['/etc/fstab', 'swapon -a', 'swapon: cannot open /etc/fstab'],
+  ['/etc/exports', 'exportfs -a', 'exportfs: could not open /etc/exports for reading'],
+])('says why %s cannot be read', async (path, command, message) => {
+  await ssh(`apt-get install -y nfs-kernel-server; head -c 65537 /dev/zero > ${path}`);
+  expect(await ssh(`exec 2>&1; ${command} || echo failed; : > ${path}`)).toBe(`${message}: File too large\nfailed\n`);
+});
+
+it.each([
+  ['/tmp \\\n  a(rw) \\\n  b(ro)', '/tmp a(rw)\n/tmp b(ro)\n'],
+  ['/tmp a(ro) # b \\\n/tmp c(ro)', '/tmp a(ro)\n/tmp c(ro)\n'],
+  ['/tmp -rw a b(sync)', '/tmp a(rw)\n/tmp b(rw,sync)\n'],
+  ['/tmp -rw', '/tmp <world>(rw)\n'],
+  ['/tmp/a\\040b a(ro)', '/tmp/a b a(ro)\n'],
+  ['/tmp 10.0.0.0/99(rw)', 'exportfs: Invalid IP address or netmask: 10.0.0.0/99\n'],
+  [
+    '/tmp a (rw)',
+    'exportfs: No host name given with /tmp (rw), suggest *(rw) to avoid warning\n/tmp a()\n/tmp <world>(rw)\n',
+  ],
+])('reads the exports %j', async (text, output) => {
+  await ssh(`apt-get install -y nfs-kernel-server; mkdir -p '/tmp/a b'; printf %s '${text}' > /etc/exports`);
+  expect((await ssh('exportfs -a 2>&1 | grep -v squash; exportfs -v')).replace(/ *\t/g, ' ')).toBe(output);
 });

@@ -1,4 +1,4 @@
-import { type FileSystem, unlessFileError } from '../../../../linux/kernel/index.ts';
+import { FileError, type FileSystem, unlessFileError } from '../../../../linux/kernel/index.ts';
 import { readText } from '../kubelet/read-text.ts';
 
 const filesMax = 64;
@@ -9,6 +9,17 @@ export const configLines = (files: FileSystem, path: string): readonly string[] 
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => /^[^#;]/.test(line));
+
+/** Why a file can't be read, if so. A command says this, where a boot skips the file. */
+export function readProblem(files: FileSystem, path: string): string | undefined {
+  try {
+    readText(files, path);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    return error.message;
+  }
+}
 
 /** The *.conf files of a folder in the order of their names, and then `last` if it exists. */
 export function configPaths(files: FileSystem, folder: string, last: string): readonly string[] {

@@ -19,6 +19,7 @@ export class NodeOs {
   constructor(files: FileSystem, machine: BootedMachine, onRuntimeLost: () => Promise<void>) {
     this.files = files;
     this.kernel = new NodeKernel(machine.runtimeAccess.nodeName);
+    machine.service.journal.kernel = this.kernel;
     this.containerd = new DaemonUnit(
       {
         name: 'containerd',

@@ -2,6 +2,7 @@ import { alignRows } from '../../../../../formats/index.ts';
 import type { Program } from '../../../../../linux/kernel/index.ts';
 import { defineCommand, flag, printResult, UsageError } from '../../../../../linux/lib/index.ts';
 import type { ConfiguredNode } from '../../types.ts';
+import { readProblem } from '../config-lines.ts';
 import { swapsInFstab } from '../node-kernel.ts';
 
 /** Linux: util-linux, swapon. */
@@ -24,6 +25,8 @@ export const swapon = (node: ConfiguredNode): Program =>
         const table = alignRows([['NAME', 'TYPE', 'SIZE', 'USED', 'PRIO'], ...rows], { minWidth: 0, padding: 1 });
         return rows.length === 0 ? 0 : printResult(process, (showsSummary ? kernel.procSwaps() : table).trimEnd());
       }
+      const fstabProblem = usesAll && readProblem(node.files, '/etc/fstab');
+      if (fstabProblem) return process.complain(`swapon: cannot open /etc/fstab: ${fstabProblem}`, 255);
       const listed = usesAll ? swapsInFstab(node.files).filter((path) => !kernel.swaps.has(path)) : [];
       let status = 0;
       for (const path of new Set([...listed, ...operands.map((operand) => process.path(operand))])) {

@@ -1,7 +1,7 @@
 import type { Process, Program } from '../../../../../linux/kernel/index.ts';
 import { defineCommand, flag, printLines, UsageError } from '../../../../../linux/lib/index.ts';
 import type { ConfiguredNode } from '../../types.ts';
-import { configLines, exists } from '../config-lines.ts';
+import { configLines, readProblem } from '../config-lines.ts';
 import { ipForward, type NodeKernel, parseSysctl, sysctlPaths } from '../node-kernel.ts';
 
 interface Options {
@@ -45,7 +45,11 @@ export const sysctl = (node: ConfiguredNode): Program =>
 
       const named = [loaded || [], operands].flat().map((path) => process.path(path));
       for (const path of loadsAll ? sysctlPaths(files) : named.length > 0 ? named : ['/etc/sysctl.conf']) {
-        if (!exists(files, path)) return process.complain(`sysctl: cannot open "${path}": No such file or directory`);
+        const problem = readProblem(files, path);
+        if (problem !== undefined) {
+          status |= await process.complain(`sysctl: cannot open "${path}": ${problem}`);
+          continue;
+        }
         if (loadsAll && !isQuiet) await process.print(`* Applying ${path} ...\n`);
         for (const line of configLines(files, path)) status |= await applySetting(process, kernel, line, options);
       }
