@@ -45,7 +45,8 @@ export class ClusterSetup implements Disposable {
   }
 
   /** Call this when the nodes are ready, so that CoreDNS's pods find the node that they prefer. */
-  installWorkloads(transport: Transport): Promise<void> {
+  async installWorkloadsAtStart(transport: Transport): Promise<void> {
+    if (this.spec.announced !== undefined) await this.spec.announced;
     return this.install(transport, networkWorkloads());
   }
 
@@ -61,7 +62,7 @@ export class ClusterSetup implements Disposable {
   async reinstall(transport: Transport, dnsIp: string): Promise<void> {
     await this.installStorage(transport);
     await this.installSystemObjects(transport, dnsIp);
-    await this.installWorkloads(transport);
+    await this.install(transport, networkWorkloads());
   }
 
   dispose(): void {

@@ -160,3 +160,8 @@ function stayResident(process: Process, shared: ComponentLog): 'resident' {
   for (const signal of ['TERM', 'INT'] as const) process.handle(signal, () => process.finish(0));
   return 'resident';
 }
+
+/** True for a pod of CoreDNS or kube-proxy. */
+export function isNetworkPod({ metadata }: KubernetesObject): boolean {
+  return metadata.namespace === namespace && /^kube-(?:dns|proxy)$/.test(metadata.labels?.['k8s-app'] ?? '');
+}

@@ -33,6 +33,7 @@ import { NodeManager } from './node/node-manager.ts';
 import { nodeAllocatable, type NodeSettings } from './node/node-status.ts';
 import type { StaticPod } from './node/static-pods.ts';
 import { createObjectCache } from './object-cache.ts';
+import { type DeferredPods, deferPods } from './pod/deferred-pods.ts';
 import { createPodManager } from './pod-manager.ts';
 import type { NodeContext } from './pod/node-context.ts';
 import type { PodDriver } from './pod/pod-driver.ts';
@@ -63,6 +64,7 @@ export interface KubeletOptions {
   /** Connects from the node to the pod network, for probes and hooks. */
   readonly dialer: ClusterDialer;
   /** The node's status shows it as drydock://<version>. */
+  readonly deferredPods?: DeferredPods | undefined;
   readonly runtimeVersion: string;
   /** Default: DNS at 10.96.0.10 for cluster.local. */
   readonly dns?: Partial<DnsSettings>;
@@ -199,11 +201,13 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   const allDrivers = (): PodDriver[] => [...manager.allDrivers(), ...(statics.files?.drivers.values() ?? [])];
   const { drivers } = manager;
   store.add(
-    podInformer.addEventHandler({
-      onAdd: (pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.add(pod)),
-      onUpdate: (_old, pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.update(pod)),
-      onDelete: (pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.remove(pod)),
-    }),
+    podInformer.addEventHandler(
+      deferPods(options.deferredPods, () => store.isDisposed, {
+        onAdd: (pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.add(pod)),
+        onUpdate: (_old, pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.update(pod)),
+        onDelete: (pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.remove(pod)),
+      }),
+    ),
   );
   store.add(runtime.onContainerEvent(manager.onContainerEvent));
   const nodeManager = store.add(

@@ -63,7 +63,13 @@ afterAll(() => lab.stop());
 it('takes a Service from the built-in load balancer, and leaves it pending without a pool', async () => {
   expect(await ipOf('shop')).toBeUndefined();
   expect(await lab.get('127.0.0.1', 8080)).toMatch('ECONNREFUSED');
-  expect(await lab.why()).toEqual(['service-no-address shop']);
+  expect(await lab.reasons()).toMatchObject([
+    {
+      id: 'service-no-address',
+      object: { name: 'shop' },
+      sentence: { text: 'MetalLB has no address for this Service.' },
+    },
+  ]);
   expect(await lab.run('kubectl logs -n mine deployment/speaker')).toMatch("placeholder for MetalLB's speaker");
 });
 

@@ -42,6 +42,7 @@ export async function startNetworkLab(spec: Partial<ClusterSpec> = {}) {
     apply: async (...all: readonly object[]) => (await lab.apply(manifest(...all))) + (await lab.run('sleep 4s')),
     /** The response or the error that the lab's terminal gets. */
     get: (ip: string, port: number, path = '/') => settle(exchange(ip, port, path).catch(messageOf)),
+    reasons: () => settle(findReasons(objects)),
     why: async () => (await settle(findReasons(objects))).map(({ id, object }) => `${id} ${object.name}`),
     follow: (url: string) =>
       settle(followUrl({ objects, createTrace: (spec) => traces.create({ metadata: {}, spec }) }, url, undefined)),

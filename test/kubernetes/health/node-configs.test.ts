@@ -235,22 +235,36 @@ const configureContainerd = (line: string) =>
   `echo '${line}' > /etc/containerd/config.toml; systemctl restart containerd`;
 
 it.each([
-  ['kubelet-swap', `swapon /swap.img${restart}`],
-  ['containerd-stopped', 'systemctl stop containerd'],
-])('%s names the command that brings the kubelet back', async (id, line) => {
+  ['kubelet-swap', `swapon /swap.img${restart}`, 'The kubelet of node-2 cannot start, because swap is on.'],
+  [
+    'containerd-stopped',
+    'systemctl stop containerd',
+    'The kubelet of node-2 cannot start, because containerd is stopped.',
+  ],
+])('%s names the command that brings the kubelet back', async (id, line, sentence) => {
   const reason = await breakNode('node-2', line);
-  expect(reason.id).toBe(id);
+  expect([reason.id, say(reason.sentence)]).toEqual([id, sentence]);
   await follow(reason);
   await lab.advance(11_000);
   expect((await lab.status('node-2')).kubelet.state).toBe('Running');
 });
 
 it.each([
-  ['disabled_plugins = ["cri"]', 'containerd’s CRI plugin is disabled', 'Disabled plugins: cri'],
-  ['[broken', 'containerd cannot read its configuration', 'failed to load TOML'],
-])('containerd-config explains %s', async (line, cause, logged) => {
+  [
+    'containerd-config',
+    'disabled_plugins = ["cri"]',
+    'The kubelet of node-2 cannot start, because containerd’s CRI plugin is disabled.',
+    'Disabled plugins: cri',
+  ],
+  [
+    'containerd-config',
+    '[broken',
+    'The kubelet of node-2 cannot start, because containerd cannot read its configuration.',
+    'failed to load TOML',
+  ],
+])('%s explains %s', async (id, line, sentence, logged) => {
   const reason = await breakNode('node-2', configureContainerd(line));
-  expect(say(reason.sentence)).toBe(`The kubelet of node-2 cannot start, because ${cause}.`);
+  expect([reason.id, say(reason.sentence)]).toEqual([id, sentence]);
   expect(await follow(reason)).toContain(logged);
 });
 
@@ -265,4 +279,5 @@ it('volume-nfs says which node the exports must allow', async () => {
   const reason = await breakNode('node-2', 'true', 20_000);
   await lab.passUntil(lab.client.resource(pods).delete(metadata));
   expect([reason.id, reason.more?.values?.[0]]).toEqual(['volume-nfs', 'node-2']);
+  expect(say(reason.sentence)).toBe('The NFS server does not give this pod its folder.');
 });

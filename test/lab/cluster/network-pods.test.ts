@@ -31,9 +31,10 @@ async function getsRules(node: string): Promise<boolean> {
 }
 
 /** Follows the advice of the only reason that an empty namespace shows. */
-async function followAdvice(id: string): Promise<void> {
+async function followAdvice(id: string, sentence: string): Promise<void> {
   await lab.run('sleep 3m');
   const reason = await lab.reason(id);
+  expect(reason.sentence.text).toBe(sentence);
   expect((await lab.why('kube-public')).map((each) => each.id)).toEqual([id]);
   expect(problems()).toEqual([id]);
   const [fix] = reason.fixes;
@@ -47,7 +48,7 @@ it.each([
 ])('fails lookups while CoreDNS is %s, and says why', async (_, damage) => {
   await lab.type(damage);
   expect(await resolves()).toBe(false);
-  await followAdvice('dns-down');
+  await followAdvice('dns-down', 'CoreDNS does not run, so pods cannot look up any name.');
   expect([await resolves(), problems()]).toEqual([true, []]);
 });
 
@@ -58,7 +59,10 @@ it.each([
   await lab.type(damage);
   expect(await getsRules('node-2')).toBe(false);
   await lab.type(`kubectl delete service new-${serviceCount}`);
-  await followAdvice('proxy-down');
+  await followAdvice(
+    'proxy-down',
+    'kube-proxy does not run on {0}, so the rules for Services are no longer updated there.',
+  );
   expect(await getsRules('node-2')).toBe(true);
 });
 

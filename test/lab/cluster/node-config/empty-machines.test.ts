@@ -10,6 +10,7 @@ import {
   pods,
 } from '../../../../src/kubernetes/api/index.ts';
 import { nodeConfigReason } from '../../../../src/kubernetes/health/rules/node-config.ts';
+import { nodeRule } from '../../../../src/kubernetes/health/rules/node.ts';
 import { parseUpOptions } from '../../../../src/lab/cli/options.ts';
 import { testCertificates } from '../../../control-plane/apiserver/http/harness.ts';
 import { account, deployment } from '../../../images/add-ons/manifests.ts';
@@ -70,6 +71,11 @@ it('builds a cluster with a restart at each stage, and another one after a reset
   await restart();
   expect(await lab.ssh('node-1', 'find /root -type f; crictl ps -q | wc -l')).toBe('5\n');
   expect(await nodeStates(lab)).toEqual(['node-1 10.244.0.0/24 KubeletNotReady']);
+  const node = await lab.passUntil(lab.client.resource(nodes).get({ name: 'node-1' }));
+  expect(nodeRule.find(node, { get: () => undefined } as never)).toMatchObject({
+    id: 'node-no-network',
+    sentence: { text: '{0} is not ready, because it has no network plugin yet.' },
+  });
   expect(await dnsStates(lab)).toEqual(['Pending', 'Pending']);
   expect(await lab.ssh('node-1', 'kubeadm init')).toContain('[ERROR Port-6443]');
   expect(JSON.parse(await lab.ssh('node-1', 'kubeadm token list -o json'))).toMatchObject({
@@ -115,7 +121,11 @@ describe('on an empty machine', () => {
 
   it('Why? says that there is no cluster, and calls that no problem', async () => {
     const config = await lab.passUntil(lab.client.resource(nodeConfigs).get({ name: 'node-1' }));
-    expect(nodeConfigReason(config)).toMatchObject({ id: 'no-cluster', health: 'none' });
+    expect(nodeConfigReason(config)).toMatchObject({
+      id: 'no-cluster',
+      health: 'none',
+      sentence: { text: 'These machines have no cluster yet.' },
+    });
     await lab.advance(3000);
     expect(lab.log.join()).not.toContain('repair-nodes');
   });
