@@ -4,6 +4,8 @@ runtime:
   wrong:
     - { do: [drydock ssh node-1 systemctl restart containerd], meets: answers }
     - { do: ['drydock ssh node-1 "containerd config default > /etc/containerd/config.toml"'], meets: answers }
+    - do: ['drydock ssh node-1 "systemctl restart containerd; sed -i /SystemdCgroup/s/false/true/ /etc/containerd/config.toml"']
+      meets: cgroup
 forwarding:
   wrong:
     - do: [drydock ssh node-1 sysctl -w net.ipv4.ip_forward=1]
@@ -49,7 +51,7 @@ own:
   more: [*join]
   also:
     - do:
-        - drydock ssh node-3 "mv /etc/containerd/config.toml .; systemctl restart containerd"
+        - drydock ssh node-3 "mv /etc/containerd/config.toml .; ssh node-2 cat /etc/containerd/config.toml > /etc/containerd/config.toml; systemctl restart containerd"
         - drydock ssh node-3 "sed -i s/^#net/net/ /etc/sysctl.conf; sysctl -p; sed -i /swap/s/^/#/ /etc/fstab; swapoff -a"
         - *join
       undo:

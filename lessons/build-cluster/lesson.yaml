@@ -38,7 +38,10 @@ steps:
       - { run: systemctl restart containerd, shown: systemctl ___ containerd }
       - exit
     checks:
-      - { id: cgroup, ssh: node-1, exec: grep SystemdCgroup /etc/containerd/config.toml, contains: "true" }
+      - id: cgroup
+        ssh: node-1
+        exec: &cgroup journalctl -u containerd | grep SystemdCgroup | tail -n 1
+        contains: "true"
       - { id: answers, ssh: node-1, exec: crictl ps, contains: CONTAINER }
   - id: forwarding
     type: do
@@ -133,6 +136,7 @@ steps:
       - drydock ssh node-3
       - exit
     checks:
+      - { id: cgroup, ssh: node-3, exec: *cgroup, contains: "true" }
       - { id: forwards, ssh: node-3, exec: *forwards, contains: ip_forward }
       - { id: swap, ssh: node-3, exec: *noSwap, contains: none }
       - { id: ready, condition: Ready, of: nodes/node-3 }

@@ -24,7 +24,7 @@ function commandsOf(page: string): string[] {
   const blocks = [...fs.readFileSync(path.join(root, page), 'utf8').matchAll(/^```(?:sh|bash)\n([\s\S]*?)^```/gm)];
   return blocks
     .map(([, block = '']) => block)
-    .filter((block) => !/^(?:npm|npx|node) | go test |\/\/\S*example\.com/m.test(block))
+    .filter((block) => !/^(?:\w+=\S+ )*(?:npm|npx|node) | go test |\/\/\S*example\.com/m.test(block))
     .flatMap((block) => block.match(/^[^#\n].*<<'?(\w+)'?\n[\s\S]*?^\1$|^[^#\n](?:.*\\\n)*.*/gm) ?? []);
 }
 

@@ -85,7 +85,7 @@ function nowOf({ cluster, frame }: InsideScene, kind: PartKind, node: InsideNode
     case 'runtime': {
       const images = [...new Set(pods.filter(runsContainers).flatMap(({ item }) => item?.image.split(', ') ?? []))];
       const [first] = images.map((image) => image.replace(/^.*\/|[:@].*$/g, ''));
-      if (pods.length === 0) return [translate('no containers yet'), translate('idle')];
+      if (pods.length === 0) return [translate('no apps yet'), translate('idle')];
       if (first === undefined) return [translate('runs containers'), translate('running')];
       const more = images.length > 1 ? ` +${images.length - 1}` : '';
       return [translate('runs {0}', `${first}${more}`), `${first}${more}`, translate('running')];

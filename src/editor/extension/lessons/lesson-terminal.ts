@@ -22,7 +22,7 @@ export async function runStepCommand(
   if (terminal.sendInput(text, lesson.id, (running) => isInputFor(lesson, command, running))) return;
   if (isOnlyInput(lesson, command))
     return void showWarning(
-      t('Not run: this line is for a program that does not run. Run the lesson’s earlier command first.'),
+      t('Run the lesson’s earlier command first. This line is for a program that does not run yet.'),
     );
   // An apply may fail, and then its file must stay in sight. So the graph waits for its end, if the shell reports that.
   const uncovers = isDoneWithFile(text)

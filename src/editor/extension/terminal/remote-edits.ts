@@ -9,6 +9,8 @@ import type { Clock } from '../../../platform/index.ts';
 import { t } from '../ui/l10n.ts';
 import { openRemoteTab, type RemoteTab } from './remote-files.ts';
 
+const saveKeys = 'Ctrl+S (⌘S)';
+
 /** The terminal that RemoteEdits serves. */
 export interface EditingTerminal {
   /** Sends input to its program. */
@@ -72,7 +74,9 @@ export class RemoteEdits {
   private async edit(title: string, content: Uint8Array): Promise<void> {
     const tab: RemoteTab = openRemoteTab(title, content, (edited) => this.save(tab, edited));
     [this.tab, this.title] = [tab, undefined];
-    this.say(t('The file is open in VS Code. Saving writes it to the node. Close its tab to return to the shell.'));
+    this.say(
+      t('The file is open in VS Code. {0} saves it to the node. Close its tab to return to the shell.', saveKeys),
+    );
     const isClosedByUser = await tab.closed.then(
       () => true,
       (error: unknown) => this.say(messageOf(error)),

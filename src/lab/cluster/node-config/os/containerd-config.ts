@@ -54,9 +54,8 @@ export interface ContainerdConfig {
 
 /** Reads config.toml, which may be missing. Throws the error with which containerd exits. */
 export function readContainerdConfig(files: FileSystem, log: (line: string) => void): ContainerdConfig {
-  if (!exists(files, containerdConfigPath)) return { servesCri: true };
   try {
-    const text = readAsGo(files, containerdConfigPath);
+    const text = exists(files, containerdConfigPath) ? readAsGo(files, containerdConfigPath) : '';
     const { version = 1, disabled_plugins: disabled = [], ...rest } = parse(text);
     if (typeof version !== 'number') throw new Error('version must be a number');
     if (version > 3)
@@ -67,6 +66,7 @@ export function readContainerdConfig(files: FileSystem, log: (line: string) => v
     if (short !== undefined) throw new Error(`invalid disabled plugin URI "${short}" expect io.containerd.x.vx`);
     if (Object.keys(rest).length > 0 && text !== preparedContainerdConfig)
       log('Of config.toml, only version and disabled_plugins have an effect on a simulated node');
+    log(`Starting with SystemdCgroup = ${/^[ \t]*SystemdCgroup[ \t]*=[ \t]*true\b/m.test(text)}`);
     if (disabled.length > 0) log(`Disabled plugins: ${disabled.join(', ')}`);
     return { servesCri: !disabled.some((name) => criPlugin.test(name)) };
   } catch (error) {
