@@ -1,6 +1,6 @@
 /** The beginnings of paths, by folder. What only these modules import is left out too. */
 const byFolder: Readonly<Record<string, string>> = {
-  'src/base': 'korean-particles loose-json regexp/',
+  'src/base': 'regexp/',
   'src/control-plane/apiserver':
     'audit/ authentication/oidc/ authentication/static-token authorization/explain encryption/configuration openapi/documents openapi/schemas',
   'src/control-plane/apiserver/admission':

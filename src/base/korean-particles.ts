@@ -4,7 +4,7 @@
  */
 export function withParticles(text: string): string {
   if (!text.includes('(')) return text;
-  return text.replace(bothForms, (both: string, at: number) => {
+  return text.replace(new RegExp(bothFormsPattern, 'g'), (both: string, at: number) => {
     const sound = lastSound(text.slice(Math.max(0, at - wordLengthMax), at));
     if (sound === undefined) return both;
     const [closed, open] = forms[both] as readonly [string, string];
@@ -26,12 +26,14 @@ const forms: Readonly<Record<string, readonly [string, string]>> = {
   '이어야(여야)': ['이어야', '여야'],
   '(이)': ['이', ''], // (이)라는, (이)고
 };
-const bothForms = /이\(가\)|을\(를\)|은\(는\)|와\(과\)|과\(와\)|\(으\)로|이어야\(여야\)|\(이\)(?=[가-힣])/g;
+// The build does not escape Hangul in a regular expression's literal, and one such letter doubles a bundle's memory.
+const bothFormsPattern =
+  '이[(]가[)]|을[(]를[)]|은[(]는[)]|와[(]과[)]|과[(]와[)]|[(]으[)]로|이어야[(]여야[)]|[(]이[)](?=[가-힣])';
 /** So many characters before a particle decide. */
 const wordLengthMax = 40;
 
 function lastSound(before: string): Sound | undefined {
-  const word = /([가-힣]|\d|[A-Za-z]+)[^\p{L}\p{N}]*$/u.exec(before)?.[1] ?? '';
+  const word = /([\uac00-\ud7a3]|\d|[A-Za-z]+)[^\p{L}\p{N}]*$/u.exec(before)?.[1] ?? '';
   if (word === '') return undefined;
   if (word >= '가') return soundOfHangul(word);
   if (/\d/.test(word)) return soundsOfDigits[Number(word)];

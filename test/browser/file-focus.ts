@@ -2,7 +2,7 @@ import path from 'node:path';
 import type { Frame } from 'playwright-core';
 import { closeWelcome } from '../../scripts/browser.ts';
 import { until } from '../../scripts/lesson/until.ts';
-import { openLesson } from './take-lesson.ts';
+import { goOn, openLesson } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { startVsCode, type Walk, waitMsMax } from './walk.ts';
 
@@ -15,6 +15,7 @@ export async function fileFocusWalk(walk: Walk): Promise<void> {
     await closeWelcome(page);
     const height = async () => (await page.locator('.editor-group-container').nth(1).boundingBox())?.height ?? 0;
     const lesson = await openLesson(page, "Project 1: the guestbook's front end");
+    await goOn(lesson);
     const link = lesson.locator('main button, main .link').filter({ hasText: 'web.yaml' }).first();
     const editor = page.locator('.monaco-editor.focused[data-uri$="/web.yaml"]');
     await walk.step('a file gets the focus, also if VS Code hears late of the click in the lesson', async () => {

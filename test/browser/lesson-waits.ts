@@ -64,7 +64,7 @@ export async function lessonWaitsWalk(walk: Walk): Promise<void> {
     });
     await walk.step('after a restart, the learner may skip a long wait', async () => {
       await runCommand(page, 'Drydock: Restart Cluster');
-      await lesson.locator('.notice', { hasText: 'sleep 600' }).locator('button').click();
+      await lesson.locator('.notice', { hasText: 'sleep 600' }).locator('.button').click();
       const skip = lesson.getByRole('button', { name: '기다리지 않고 계속하기' });
       await skip.waitFor();
       await picture('96-wait-restart');

@@ -64,6 +64,12 @@ it('serves what it has scraped, at its own resolution', async () => {
   ]);
 });
 
+it('is soon ready with its default resolution and addresses', async () => {
+  await lab.apply(manifest(server('plain', ['--secure-port=10250', '--kubelet-insecure-tls'])));
+  await lab.run('sleep 12s');
+  expect(await lab.run('kubectl get -n mine deployment/plain')).toMatch(/ 1\/1 /);
+});
+
 it('gives no metrics to a client other than the API server', async () => {
   const [status] = await lab.ask('https://good.mine.svc.cluster.local:443/apis/metrics.k8s.io/v1beta1/nodes');
   expect(status).toBe(403);

@@ -24,11 +24,14 @@ const defaults = {
   'kubelet-certificate-authority': '',
   'kubelet-port': '10250',
   'kubelet-use-node-status-port': 'false',
-  'kubelet-preferred-address-types': 'Hostname,InternalDNS,InternalIP,ExternalDNS,ExternalIP',
+  // The original tries Hostname first, but the lab's pods can't resolve the names of nodes.
+  'kubelet-preferred-address-types': 'InternalIP,ExternalIP,Hostname',
 };
 type Context = AddOnContext<keyof typeof defaults>;
 
 const resolutionMsMin = 10_000;
+/** Metrics need two scrapes. The second comes early, so that `kubectl top` soon works again. */
+const firstWindowMs = 1000;
 const scrapeTimeoutMs = 10_000;
 const parallelScrapesMax = 16;
 
@@ -67,9 +70,9 @@ export const metricsServer: Program = defineAddOn({
     context.listen(`${flags['bind-address']}:${flags['secure-port']}`, (request) => answer(request, sources), tls);
 
     const scrapeAll = createScraper(context, sources);
-    for (;;) {
+    for (let waitMs = firstWindowMs; ; waitMs = resolutionMs) {
       await scrapeAll();
-      await process.sleep(resolutionMs);
+      await process.sleep(waitMs);
     }
   },
 });
