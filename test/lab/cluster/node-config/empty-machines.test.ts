@@ -72,7 +72,7 @@ it('builds a cluster with a restart at each stage, and another one after a reset
   expect(await lab.ssh('node-1', 'find /root -type f; crictl ps -q | wc -l')).toBe('5\n');
   expect(await nodeStates(lab)).toEqual(['node-1 10.244.0.0/24 KubeletNotReady']);
   const node = await lab.passUntil(lab.client.resource(nodes).get({ name: 'node-1' }));
-  expect(nodeRule.find(node, { get: () => undefined } as never)).toMatchObject({
+  expect(nodeRule.find(node, { get: () => undefined } as never, 'Node')).toMatchObject({
     id: 'node-no-network',
     sentence: { text: '{0} is not ready, because it has no network plugin yet.' },
   });
