@@ -6,7 +6,8 @@ export interface DeferredPods {
   readonly until: Promise<void>;
 }
 
-interface PodHandler {
+/** Receives the changes of a node's pods. */
+export interface PodHandler {
   onAdd(pod: Pod): void;
   onUpdate(old: Pod, pod: Pod): void;
   onDelete(pod: Pod): void;
