@@ -76,6 +76,11 @@ const banned: readonly { readonly call: RegExp; readonly allowed: readonly strin
     instead: 'splitApiVersion',
   },
   {
+    call: /\.globalState\b(?!\.get\()/,
+    allowed: [],
+    instead: 'globalStateOf, which loses no write,',
+  },
+  {
     call: /\bshow(Error|Warning|Information)Message\b/,
     allowed: ['src/editor/extension/ui/notifications.ts', 'src/editor/extension/ui/ask.ts'],
     instead: 'ui/notifications.ts, which shows no links,',

@@ -4,6 +4,7 @@ import type { ClusterState } from '../protocol/index.ts';
 import type { CommandId } from './command-ids.ts';
 import { createCommands } from './commands.ts';
 import type { LabSession } from './connection/session.ts';
+import { globalStateOf } from './global-state.ts';
 import { createChartLenses } from './helm-charts/chart-preview.ts';
 import { applyPlanesSetting } from './lab/control-planes-setting.ts';
 import { showMissingTrust } from './lab/folder-trust.ts';
@@ -76,12 +77,12 @@ export function createMain(registered: Registered): Main {
         keep(followTypedManifest());
         keep(createManifestLenses(chosen, language, reasons));
         keep(offerFixAll());
-        keep(offerLessHelp(registered.context.globalState));
+        keep(offerLessHelp(globalStateOf(registered.context)));
       }
       hasLenses = true;
       void language.start().catch((error: unknown) => log.error(messageOf(error)));
     },
-    offerTerminal: () => offerTerminal(registered.context.globalState),
+    offerTerminal: () => offerTerminal(globalStateOf(registered.context)),
     autoStart: () => void (chosen.other ?? report(ready)),
     run: (id, args) => report(async () => commands[id](args)),
   };
@@ -113,11 +114,12 @@ function startWatchers(parts: Parts): void {
     }),
   );
   keep(watchMilestones(cluster));
-  if (context.globalState.keys().some((key) => key.startsWith('lesson.'))) reach('hasLesson');
+  const globalState = globalStateOf(context);
+  if (globalState.keys().some((key) => key.startsWith('lesson.'))) reach('hasLesson');
   keep(showMissingTrust(trust, registered.clusterView));
   keep(tellOfLab(cluster));
   keep(offerUndoOfNodeRestores(cluster));
-  keep(explainRestarts(cluster.own, context.globalState));
+  keep(explainRestarts(cluster.own, globalState));
   keep(tellOfOtherCluster(chosen));
   keep(tellOfLabTerminal(chosen, parts.terminal.onOwnCommand));
   keep(chosen.onDidChange(forwards.stopAll));

@@ -6,6 +6,7 @@ import { createRealWorld } from '../../platform/real/index.ts';
 import { createReadPanel } from './book/read-panel.ts';
 import { refOfEntry, refOfManifest } from './command-target.ts';
 import type { ClusterSession, LabSession } from './connection/session.ts';
+import { globalStateOf } from './global-state.ts';
 import { createGraphPanel } from './graph/graph-panel.ts';
 import { watchControlPlanes } from './lab/control-planes.ts';
 import { watchMissingTrust } from './lab/folder-trust.ts';
@@ -149,7 +150,7 @@ function createActions(core: Core) {
       reasons.of(ref) ??
       (await answerQuestion({ type: 'object', ref }, whySourcesOf(session, { reasons, practiceStore }))).reasons[0],
   );
-  const practiceStore = keep(createPracticeStore(core.context.globalState));
+  const practiceStore = keep(createPracticeStore(globalStateOf(core.context)));
   const { disk } = createRealWorld(path.join(core.context.globalStorageUri.fsPath, 'recreations'));
   const recreations = new Recreations(disk, core);
   keep(chosen.onDidChange(() => void recreations.offerUnfinished()));

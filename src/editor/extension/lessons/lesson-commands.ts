@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { isBrokenCluster, keywordsOf, type Term, usualVariantOf } from '../../lessons/index.ts';
 import { formatCode, recipeOfLesson } from '../../practice/index.ts';
 import type { Commands } from '../command-ids.ts';
+import { globalStateOf } from '../global-state.ts';
 import type { Parts } from '../parts.ts';
 import { readSettings } from '../settings.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
@@ -59,7 +60,7 @@ export function lessonCommands({
   };
   return {
     'drydock.welcome': () => {
-      void context.globalState.update(welcomedKey, true);
+      void globalStateOf(context).update(welcomedKey, true);
       void vscode.commands.executeCommand('setContext', welcomedKey, true);
       chosen.chooseLab();
       welcome.open();

@@ -40,6 +40,7 @@ import { practiceFolder } from '../../practice/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import { openTextFolder } from '../../../platform/real/index.ts';
 import type { LabSession } from '../connection/session.ts';
+import { globalStateOf } from '../global-state.ts';
 import { setFolderNamespace } from '../manifests/file-namespace.ts';
 import { createExerciseShelf, type ExerciseShelf, isExercise } from '../practice/exercise-shelf.ts';
 import { copyProjectFiles } from '../project/project-files.ts';
@@ -152,7 +153,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   };
   const readBuiltIn = async () => {
     const { lessons } = await readShelf([builtIn], new Set());
-    carryOverProgress(context.globalState, lessons);
+    carryOverProgress(globalStateOf(context), lessons);
     return inPathOrder(await course(), lessons);
   };
   const workspace = () => read.workspace();
@@ -169,7 +170,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
       lessonsChanged.fire();
     }),
   );
-  const progressOf = (lessonId: string) => parseProgress(context.globalState.get(keyPrefix + lessonId));
+  const progressOf = (lessonId: string) => parseProgress(globalStateOf(context).get(keyPrefix + lessonId));
   const isDone = (lesson: Lesson) => isFinished(lesson, progressOf(lesson.id));
   const sourceOf = ({ id }: Pick<Lesson, 'id'>) =>
     sources.get(id) ?? (isExercise(id) ? exercises.sourceOf(id) : path.join(builtIn, id));
@@ -199,7 +200,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     isBuiltIn: (lesson) => path.dirname(sourceOf(lesson)) === builtIn,
     exercises,
     async discardExercise(id) {
-      await context.globalState.update(keyPrefix + id, undefined);
+      await globalStateOf(context).update(keyPrefix + id, undefined);
       await mutex(() => rm(copyOf({ id }), { recursive: true, force: true }));
       await exercises.remove(id);
     },
@@ -213,13 +214,13 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     onDidChangeLessons: lessonsChanged.event,
     progressOf,
     allProgress() {
-      const ids = context.globalState
+      const ids = globalStateOf(context)
         .keys()
         .flatMap((key) => (key.startsWith(keyPrefix) ? key.slice(keyPrefix.length) : []));
       return new Map(ids.filter((id) => !isExercise(id)).map((id) => [id, progressOf(id)]));
     },
     saveProgress(lessonId, progress) {
-      void context.globalState.update(keyPrefix + lessonId, progress);
+      void globalStateOf(context).update(keyPrefix + lessonId, progress);
       progressChanged.fire(lessonId);
     },
     onDidChangeProgress: progressChanged.event,
