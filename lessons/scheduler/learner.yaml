@@ -10,7 +10,8 @@ picky:
   sees:
     - "2 node(s) didn't match Pod's node affinity/selector"
     - 1 node(s) were unschedulable
-    - The pod needs a node with disk=ssd.
+    - kubectl uncordon node-1
+    - nodeSelector
 pending:
   wrong:
     - { do: [kubectl label pod picky disk=ssd], meets: pod }

@@ -39,6 +39,13 @@ it('leaves pipes, logs, JSON and binary data alone', () => {
   expect(shown(remedy, 'kubectl get schedulingdecisions -o wide')).toBe('다른 파드를 지우거나 노드를 추가하세요.');
 });
 
+it('translates a remedy with quotation marks inside a JSON string too', () => {
+  const remedy = JSON.stringify('n1 is cordoned. "kubectl uncordon n1" opens it again.');
+  expect(JSON.parse(String(shown(remedy, 'kubectl get schedulingdecision a -o jsonpath-as-json={..remedy}')))).toBe(
+    'n1은 cordon 상태입니다. "kubectl uncordon n1" 명령으로 풀 수 있습니다.',
+  );
+});
+
 it('has each hint that the nodes, kubeadm, kubectl and docker write', () => {
   const source = ['nodes', 'lab/cluster', 'tools/kubectl', 'tools/docker'].flatMap((part) => readAll(`src/${part}`));
   const hints = [...source.join('\n').matchAll(/(?<=['"`]|\\n)hint: .*(?=['"`])/g)].map(([hint]) => hint);

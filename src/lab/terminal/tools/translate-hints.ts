@@ -8,6 +8,13 @@ type Streams = Pick<Machine, 'output' | 'errors'>;
 /** A longer write is data, and no message. */
 const writeLengthMax = 16 * 1024;
 
+const inJson = (text: string): string => text.replaceAll('"', '\\"');
+/** A jsonpath may print the remedies as JSON strings. */
+const remedies: readonly Translation[] = koreanRemedies.flatMap(([english, korean]) => [
+  [english, korean],
+  [inJson(english), inJson(korean)],
+]);
+
 /**
  * A tool's streams, which show the lab's own hints in Korean. Many come from the API server, which does not know the
  * reader's language, so they are translated on their way to the screen. Pipes and files get the English.
@@ -16,7 +23,7 @@ export function withKoreanHints({ output, errors }: Streams, [tool, ...args]: re
   const has = (pattern: RegExp): boolean => args.some((arg) => pattern.test(arg));
   const showsRemedies = tool === 'kubectl' && has(/^schedulingdecision/i) && !has(/(^|=|^-o)(json|yaml)$/);
   // A node's terminal has one stream for both.
-  const ofOutput = tool === 'ssh' || tool === 'repair-nodes' ? koreanHints : showsRemedies ? koreanRemedies : undefined;
+  const ofOutput = tool === 'ssh' || tool === 'repair-nodes' ? koreanHints : showsRemedies ? remedies : undefined;
   return { output: ofOutput ? translating(output, ofOutput) : output, errors: translating(errors, koreanHints) };
 }
 
