@@ -61,6 +61,13 @@ describe('vi', () => {
     expect(user.read('/f')).toBe('  a\n');
   });
 
+  it('says that ~/.vimrc is too large, and takes no part of it', async () => {
+    const user = await onTerminal(['vi', '/f'], "yes 'set et' | head -n 10000 > ~/.vimrc; sleep 1d");
+    expect(await user.type('\f')).toContain('.vimrc: not read, because it is larger than 64 KiB');
+    await user.type('i\ta\x1bZZ');
+    expect(user.read('/f')).toBe('\ta\n');
+  });
+
   it('lets ~/.vimrc neither edit nor write', async () => {
     const user = await onTerminal(['vi', '/f'], "echo 'norm ix\nau FileType * sil! w /other' > ~/.vimrc; sleep 1d");
     await user.type(':wq\r');

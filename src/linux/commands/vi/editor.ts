@@ -1,4 +1,4 @@
-import { Interrupted, Quit, ViError } from './errors.ts';
+import { fail, Interrupted, Quit, ViError } from './errors.ts';
 import { runExLine } from './ex/run-ex-line.ts';
 import type { Keyboard } from './keys.ts';
 import { runNormalCommand } from './normal.ts';
@@ -10,6 +10,8 @@ export interface StartCommand {
   /** Names it in an error. */
   readonly origin: string;
   readonly isFromVimrc?: boolean;
+  /** The error that it gives instead of running. */
+  readonly refusal?: string;
 }
 
 /** An editor for a file. It knows no terminal. Throws ViError if the file has too many lines. */
@@ -31,8 +33,9 @@ export async function runEditor(vi: ViState, startCommands: readonly StartComman
 async function start(vi: ViState, commands: readonly StartCommand[]): Promise<void> {
   let firstError: string | undefined;
   vi.cursor = vi.buffer.firstNonBlank(0);
-  for (const { line, origin, isFromVimrc = false } of commands) {
+  for (const { line, origin, isFromVimrc = false, refusal } of commands) {
     try {
+      if (refusal !== undefined) fail(refusal);
       vi.isReadingVimrc = isFromVimrc;
       await runExLine(vi, line);
     } catch (error) {

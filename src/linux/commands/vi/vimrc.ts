@@ -8,9 +8,11 @@ const stringOrComment = /'[^']*'|"[^"]*"?/g;
 
 /** The commands of a vimrc. Of a block of Vim script only the first line stays, which vi then refuses. */
 export function parseVimrc(bytes: Uint8Array): StartCommand[] {
+  if (bytes.length > vimrcBytesMax)
+    return [{ line: '', origin: '.vimrc', refusal: `not read, because it is larger than ${vimrcBytesMax / 1024} KiB` }];
   const commands: StartCommand[] = [];
   let blockDepth = 0;
-  for (const { line, number } of joinContinuedLines(decodeFile(bytes.subarray(0, vimrcBytesMax)).text)) {
+  for (const { line, number } of joinContinuedLines(decodeFile(bytes).text)) {
     if (line.startsWith('"')) continue;
     if (blockDepth === 0) commands.push({ line, origin: `.vimrc line ${number}`, isFromVimrc: true });
     for (const command of line.replace(stringOrComment, '').split(/(?<![\\|])\|(?!\|)/)) {

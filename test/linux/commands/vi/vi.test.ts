@@ -57,6 +57,14 @@ it.each(['yy999999p', 'y$99999999999p', '\x16$y999999P', ':s/.*/&&&&&&&&&/\r', '
   },
 );
 
+it.each([
+  [':s/[/x/\r', 'ab [c[a\n'],
+  [':s/\\[/x/\r', 'ax/x/b [c[a\n'],
+  [':s/[c[[:alpha:]\r', 'a[/x/b \n'],
+])('reads an unclosed [ in %j as Vim does', async (keys, text) => {
+  expect((await edit('a[/x/b [c[a', keys)).buffer.text()).toBe(text);
+});
+
 it.each(['@al', ':norm @a'])('ends the recursion of the macro %j', async (macro) => {
   expect((await edit(macro, '"ayy@a')).message).toBe('E169: Command too recursive');
 });

@@ -71,13 +71,15 @@ export function usePattern(vi: ViState, typed: string, ignoresCase?: boolean): M
   };
 }
 
-/** Splits `pattern/rest` at the delimiter. The rest is undefined if there is none. */
+/** Splits `pattern/rest` at the delimiter. The rest is undefined if there is none, as after an unclosed `[`. */
 export function splitPattern(text: string, delimiter: string): [string, string | undefined] {
   let pattern = '';
   for (let index = 0; index < text.length; ) {
     if (text[index] === delimiter) return [pattern, text.slice(index + 1)];
     const token =
-      characterSet.exec(text.slice(index))?.[0] ?? text.slice(index, index + (text[index] === '\\' ? 2 : 1));
+      text[index] === '['
+        ? (characterSet.exec(text.slice(index))?.[0] ?? text.slice(index))
+        : text.slice(index, index + (text[index] === '\\' ? 2 : 1));
     pattern += token === '\\?' && delimiter === '?' ? '?' : token;
     index += token.length;
   }
@@ -111,6 +113,7 @@ function translate(pattern: string): Translation {
   let magic: string = magicSigns.m;
   let rest = pattern;
   let previous = '|';
+  let closableSet = characterSet;
   const take = (expected: RegExp): string => {
     const token = expected.exec(rest)?.[0] ?? '';
     rest = rest.slice(token.length);
@@ -124,7 +127,10 @@ function translate(pattern: string): Translation {
     if (name === '{') return repetition(take(/^-?\d*(?:,\d*)?\\?\}/));
     if (name === '[') {
       rest = `[${rest}`;
-      return take(characterSet).replace(/\\./gs, escapeInSet) || literal(take(/^./));
+      const set = take(closableSet);
+      // Only this kind can follow an unclosed set. Trying all of them would take quadratic time.
+      if (set === '') closableSet = /^\[:[a-z]+:\]/;
+      return set.replace(/\\./gs, escapeInSet) || literal(take(/^./));
     }
     if (name !== '(' && name !== 'zs' && name !== 'ze') return atom(name);
     if (result.groups.push(name) > groupsMax) fail('E51: Too many \\(');
