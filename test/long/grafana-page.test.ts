@@ -143,10 +143,11 @@ it('imports a file, and says how to get the file for a number', async () => {
   expect(await page.locator('textarea').inputValue()).toBe(hostile);
 
   const json = JSON.stringify({ ...dashboard, uid: null, title: '내 대시보드' });
-  await page
-    .getByLabel('JSON file')
-    .setInputFiles({ name: 'a.json', mimeType: 'text/plain', buffer: Buffer.from(json) });
-  await expect.poll(() => page.locator('textarea').inputValue(), patience).toBe(json);
+  for (const buffer of [Buffer.from(json), Buffer.from(`\ufeff${json}`), Buffer.from(`\ufeff${json}`, 'utf16le')]) {
+    await page.locator('textarea').fill('');
+    await page.getByLabel('JSON file').setInputFiles({ name: 'a.json', mimeType: 'text/plain', buffer });
+    await expect.poll(() => page.locator('textarea').inputValue(), patience).toBe(json);
+  }
   await page.locator('.primary').click();
   await legend(page, 'grafana').waitFor();
   await page.getByRole('link', { name: 'Dashboards' }).click();

@@ -38,9 +38,14 @@ async function openViewer(parent: HTMLElement): Promise<void> {
 function connectFileField(): void {
   const chooser = document.querySelector<HTMLInputElement>('input[type=file]');
   const field = document.querySelector('textarea');
-  chooser?.addEventListener('change', async () => {
-    // One byte more than the server takes, so that it names the limit.
-    const content = await chooser.files?.[0]?.slice(0, 2 * 1024 * 1024 + 1).text();
-    if (field !== null && content !== undefined) field.value = content;
+  const lengthMax = 2 * 1024 * 1024 + 1; // one more than the server takes, so that it names the limit
+  chooser?.addEventListener('change', () => {
+    const file = chooser.files?.[0];
+    if (field === null || file === undefined) return;
+    const reader = new FileReader(); // unlike Blob.text(), it recognises UTF-16 by its byte order mark
+    reader.addEventListener('load', () => {
+      field.value = String(reader.result).slice(0, lengthMax);
+    });
+    reader.readAsText(file.slice(0, 2 * (lengthMax + 1)));
   });
 }
