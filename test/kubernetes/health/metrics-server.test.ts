@@ -23,7 +23,12 @@ it.each([
   }),
 );
 
-it.each([{ arg: '--kubelet-insecure-tls' }, { image: 'me/metrics-server:1' }, { isOtherCluster: true }])(
-  'does not blame the certificates: %j',
-  (setup) => expect(explain(setup)?.id).not.toBe('kubelet-certificate-untrusted'),
+it.each([
+  { arg: '--kubelet-insecure-tls' },
+  { arg: '--kubelet-insecure-tls=True' },
+  { arg: '--kubelet-insecure-tls=1' },
+  { image: 'me/metrics-server:1' },
+  { isOtherCluster: true },
+])('does not blame the certificates: %j', (setup) =>
+  expect(explain(setup)?.id).not.toBe('kubelet-certificate-untrusted'),
 );

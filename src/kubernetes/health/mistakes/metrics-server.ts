@@ -1,3 +1,4 @@
+import { parseBool } from '../../../base/index.ts';
 import { message } from '../message.ts';
 import { endOfList } from '../reason.ts';
 import { wordsOf } from './known-images.ts';
@@ -10,7 +11,7 @@ export const untrustedKubelets: ContainerRule = containerRule(['probe'], (setup,
   const { container, path, isOtherCluster } = setup;
   const isMetricsServer = /(?:k8s(?:\.gcr)?\.io|bitnami\w*)\/metrics-server\b/.test(container.image ?? '');
   if (!isMetricsServer || !symptom?.error.includes('statuscode: 500')) return undefined;
-  if (wordsOf(container).some((word) => word === flag || word === `${flag}=true`)) return undefined;
+  if (wordsOf(container).some((word) => word === flag || parseBool(word.split(`${flag}=`)[1]))) return undefined;
   if (isOtherCluster && !symptom.log.includes('x509')) return undefined;
   const field = [...path, 'args'];
   const title = message('Add {0}', flag);

@@ -47,19 +47,11 @@ function classReason(ingress: Ingress, view: HealthView): Reason | undefined {
   if (name === undefined || name === 'nginx' || ingress.status?.loadBalancer?.ingress?.length) return undefined;
   if (view.list('IngressClass') === undefined || view.get('IngressClass', undefined, name) !== undefined)
     return undefined;
-  const object = refOf(ingress, 'Ingress');
   const classes = Array.from(view.list('IngressClass') ?? [], ({ metadata }) => metadata.name);
-  const right = nearName(name, classes) ?? classes[0] ?? 'nginx';
   return {
-    id: 'ingress-class',
-    lesson: 'ingress/host',
-    health: 'warning',
-    object,
-    sentence: message('No controller serves this Ingress.'),
+    ...noController(ingress, nearName(name, classes) ?? classes[0] ?? 'nginx'),
     more: message('There is no {0} called “{1}”.', 'IngressClass', name),
-    short: message('no controller'),
     proof: wrongField('ingressClassName', name),
-    fixes: renameOrOpen(right, object, ['spec', 'ingressClassName']),
   };
 }
 
@@ -68,6 +60,10 @@ function missingClassReason(ingress: Ingress, view: HealthView): Reason | undefi
   if (ingress.spec?.ingressClassName !== undefined || ingress.status?.loadBalancer?.ingress?.length) return undefined;
   const said = view.warningsOf(ingress).find((event) => event.message?.includes('without a class'))?.message;
   if (said === undefined) return undefined;
+  return { ...noController(ingress, 'nginx'), proof: quote(message('The controller says'), said) };
+}
+
+function noController(ingress: Ingress, rightClass: string): Reason {
   const object = refOf(ingress, 'Ingress');
   return {
     id: 'ingress-class',
@@ -76,8 +72,7 @@ function missingClassReason(ingress: Ingress, view: HealthView): Reason | undefi
     object,
     sentence: message('No controller serves this Ingress.'),
     short: message('no controller'),
-    proof: quote(message('The controller says'), said),
-    fixes: renameOrOpen('nginx', object, ['spec', 'ingressClassName']),
+    fixes: renameOrOpen(rightClass, object, ['spec', 'ingressClassName']),
   };
 }
 
