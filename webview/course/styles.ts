@@ -89,11 +89,11 @@ main > div:has(> .class) { max-width: none; }
 .class dialog::backdrop { background: rgb(0 0 0 / 40%); }
 .class dialog .row { position: sticky; top: 0; padding: 12px 0 6px; background: inherit; }
 .class-grid { max-height: max(200px, 100vh - 96px); overflow: auto; scroll-padding: 86px 0 0 130px; }
-.class-grid table { border-spacing: 0; font-size: 12px; line-height: 15px; white-space: nowrap; cursor: pointer; }
-.class-grid :is(th, td) { min-width: 16px; padding: 0; border: solid var(--vscode-editor-background); border-width: 0 0 1px 1px; font-weight: 400; text-align: center; }
+.class-grid table { width: 100%; border-spacing: 0; font-size: 12px; line-height: 15px; white-space: nowrap; cursor: pointer; }
+.class-grid :is(th, td) { min-width: 13px; padding: 0; border: solid var(--vscode-editor-background); border-width: 0 0 1px 1px; font-weight: 400; text-align: center; }
 .class-grid :is(thead, th:first-child) { position: sticky; background: var(--vscode-editor-background); }
 .class-grid thead { top: 0; z-index: 1; vertical-align: bottom; }
-.class-grid thead span { display: block; max-height: 82px; margin: 0 auto 2px; overflow: hidden; font-size: 11px; text-overflow: ellipsis; writing-mode: vertical-rl; }
+.class-grid thead span { display: block; max-height: 82px; margin: 0 auto 2px; overflow: hidden; font-size: 11px; line-height: 13px; text-overflow: ellipsis; writing-mode: vertical-rl; }
 .class-grid th:first-child { left: 0; max-width: 130px; padding: 0 4px; overflow: hidden; text-align: left; text-overflow: ellipsis; }
 .class-grid .count { padding: 0 4px; text-align: right; }
 .class-grid .part { border-left-color: var(--vscode-descriptionForeground); }
