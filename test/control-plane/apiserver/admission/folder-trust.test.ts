@@ -139,6 +139,17 @@ describe('what comes from a folder that is not trusted', () => {
     expect(foldersIn(await controller.create('pods', simplePod('a', ownedBy('example.com/v1', ours))))).toBe('shop');
   });
 
+  it('is what an operator changes after its object was changed from there', async () => {
+    const { admin, stranger, controller } = await start();
+    const wish = await admin.create('configmaps', { metadata: { name: 'wish' } });
+    await controller.create('deployments', { ...workload('web'), metadata: { name: 'web', ...ownedBy('v1', wish) } });
+    const change = (spec: object) => controller.patch('deployments', 'web', { spec });
+    expect(foldersIn(await change({ template: template('redis') }))).toBe(undefined);
+    await stranger.patch('configmaps', 'wish', { data: { image: 'node' } });
+    expect(foldersIn(await change({ replicas: 2 }))).toBe(undefined);
+    expect(foldersIn(await change({ template: template('node') }))).toBe('shop');
+  });
+
   it('is noted on a pod that takes a variable from its annotations, with any change of them', async () => {
     const { admin, stranger } = await start();
     const env = [{ name: 'NODE_OPTIONS', valueFrom: { fieldRef: { fieldPath: "metadata.annotations['options']" } } }];

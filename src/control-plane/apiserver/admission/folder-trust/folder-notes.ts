@@ -54,19 +54,18 @@ export function folderNotes(sources: OwnerSources): FolderNotes {
       return withFolders(withOwnersFolders(clean, user), foldersOfGroups(user.groups));
     },
     updated(write, next, old, stored) {
-      const { definition, user, writtenThrough } = write;
+      const { definition, user, subresource, writtenThrough } = write;
       const own = foldersOfGroups(user.groups);
-      if (own.length === 0 && next.metadata.annotations === stored.metadata.annotations) return next;
+      // An operator changes its objects as their owner asks.
+      const inherits = subresource === undefined && next.metadata.ownerReferences !== undefined;
+      if (own.length === 0 && !inherits && next.metadata.annotations === stored.metadata.annotations) return next;
       const clears = clearsFolders(next);
       const clean = clears ? withoutFolders(next) : next;
       if (clears && isPlain(write) && own.length === 0 && user.groups.includes(systemMasters)) return clean;
       const kept = withFolders(clean, foldersOf(stored));
-      return own.length === 0 ||
-        writtenThrough === 'scale' ||
-        !isNoted(definition) ||
-        hasSamePrograms(definition, kept, old)
-        ? kept
-        : withFolders(kept, own);
+      if (writtenThrough === 'scale' || !isNoted(definition)) return kept;
+      const noted = withFolders(inherits ? withOwnersFolders(kept, user) : kept, own);
+      return noted === kept || hasSamePrograms(definition, kept, old) ? kept : noted;
     },
   };
 }
