@@ -37,7 +37,7 @@ export interface Bridge {
 /** A running container in the networks. */
 interface Member {
   readonly namespace: NetNamespace;
-  readonly run: RunObserver;
+  run: RunObserver;
   /** Its address and names in each network, by the network's name. */
   readonly endpoints: Map<string, { readonly ip: string; readonly names: readonly string[] }>;
 }
@@ -139,6 +139,7 @@ export class Bridges implements Cni {
   /** Puts a container into exactly these networks, with its names in each. It keeps the addresses that it has. */
   join(id: string, networks: readonly (readonly [string, readonly string[]])[], run: RunObserver): void {
     const member: Member = this.members.get(id) ?? { namespace: new NetNamespace('', ''), endpoints: new Map(), run };
+    member.run = run;
     this.members.set(id, member);
     for (const name of member.endpoints.keys())
       if (networks.every(([other]) => other !== name)) member.endpoints.delete(name);

@@ -41,24 +41,30 @@ export class ContainerList {
    * the lab, because a reload of the editor would not stop real Docker's.
    */
   async resume(): Promise<void> {
-    const { around } = this.engine();
+    const { around, bridges } = this.engine();
     for (const record of this.records.values()) {
       const container = new DockerContainer(this.engine(), record);
       this.byId.set(record.id, container);
       if (container.isRunning)
         Object.assign(record, { state: 'exited', exitCode: 255, finishedMs: around.world.clock.nowMs() });
     }
-    // In their earlier order: a container may need the name or the address of another.
-    for (const container of this.all.toSorted((a, b) => a.record.startedMs - b.record.startedMs)) {
+    const report = ({ record }: DockerContainer, error: unknown) =>
+      around.log(`docker: ${record.name}: ${messageOf(error)}`);
+    const resumed: DockerContainer[] = [];
+    // In their earlier order, so that they get the same addresses.
+    for (const container of [...this.byId.values()].sort((a, b) => a.record.startedMs - b.record.startedMs)) {
       const { record } = container;
       const { Name } = record.host.RestartPolicy;
-      const report = (error: unknown) => around.log(`docker: ${record.name}: ${messageOf(error)}`);
       if (record.state === 'created') continue;
       if (record.host.AutoRemove && !record.startsWithLab)
-        this.remove(container, { force: false, volumes: true }).catch(report);
+        this.remove(container, { force: false, volumes: true }).catch((error: unknown) => report(container, error));
       else if (record.startsWithLab || Name === 'always' || (Name === 'unless-stopped' && !record.isStopped))
-        await container.start().catch(report);
+        resumed.push(container);
     }
+    // All get their names before the first one runs: nginx ends if it can't resolve a name at its start.
+    for (const container of resumed)
+      if (Object.keys(container.record.networks).every((name) => bridges.find(name))) container.joinNetworks();
+    for (const container of resumed) await container.start().catch((error: unknown) => report(container, error));
   }
 
   /** Finds a container by its name or the beginning of its id. */

@@ -124,11 +124,11 @@ export class DockerContainer {
       this.restartTimer?.dispose();
       const running = new DisposableStore();
       this.observeRun(running);
+      running.add(toDisposable(() => engine.bridges.leave(this.id)));
       try {
         this.open = await this.openFiles();
         const { root, layer, mounts } = this.open;
         introduceFolders(mounts, running);
-        running.add(toDisposable(() => engine.bridges.leave(this.id)));
         this.joinNetworks();
         const ports = await publishPorts(engine, record, running);
         const task = await createTask(
