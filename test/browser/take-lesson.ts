@@ -129,7 +129,7 @@ export async function takeLesson(
   };
   try {
     for (const [index, step] of steps.entries()) {
-      const { values, first = [], more = [] } = scripts[index] ?? {};
+      const { values, first = [], instead = [], more = [] } = scripts[index] ?? {};
       await panel.locator('h1', { hasText: step.title }).waitFor();
       for (const value of values?.values() ?? []) await panel.locator('.ask input').fill(value);
       if (step.checks.length > 0) await untilBaseline(page, lab, id, step.id);
@@ -139,6 +139,7 @@ export async function takeLesson(
       } else if (step.commands.length > 0) await panel.locator('.command').first().waitFor();
       for (const action of [
         ...first.filter((one) => 'file' in one || step.type === 'repair'),
+        ...instead.filter((one) => 'file' in one), // the buttons run its commands
         ...(step.type === 'repair' ? step.commands : []),
       ])
         await act(action);
