@@ -173,6 +173,7 @@ async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof star
     });
     await step('beside an open lesson, the graph shows the real cluster and leads back', async () => {
       await runCommand(page, 'Drydock: Open Lesson');
+      await page.getByPlaceholder(inKorean('Lesson'), { exact: true }).fill('파드');
       await rows.filter({ hasText: '파드' }).first().click();
       await page.locator('.editor-group-container .xterm').waitFor();
       await status(inKorean('{0} nodes', 3));

@@ -98,7 +98,7 @@ async function walk(page: Page, { step }: Walk): Promise<void> {
     for (const part of [
       'toolbar "Graph"',
       'grid "Apps and the nodes that they run on"',
-      'columnheader "node-1: 1 pod +6 for Kubernetes, CPU',
+      'columnheader "node-1: 1 pod +7 for Kubernetes, CPU',
       'rowheader "nginx-deployment, Deployment, 3 of 3 ready"',
       'gridcell "nginx-deployment, node-2: 1 pod,',
       'button "Open log"',

@@ -122,6 +122,7 @@ export async function whyWalk(page: Page, workspace: string, step: Step): Promis
     await lens('Apply').click();
     const graph = await webviewWith(page, '.row.own');
     await page.locator('.statusbar-item', { hasText: '3 problems' }).waitFor();
+    await page.locator('.notification-toast', { hasText: 'The selector does not match' }).waitFor();
     await runCommand(page, 'Notifications: Clear All Notifications'); // the error covers the row
     await graph.locator('.row.own [role=rowheader]').click();
     await graph.locator('.proof', { hasText: 'web.yaml, line 9' }).waitFor();

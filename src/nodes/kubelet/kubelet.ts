@@ -63,8 +63,8 @@ export interface KubeletOptions {
   readonly disks?: Disks;
   /** Connects from the node to the pod network, for probes and hooks. */
   readonly dialer: ClusterDialer;
-  /** The node's status shows it as drydock://<version>. */
   readonly deferredPods?: DeferredPods | undefined;
+  /** The node's status shows it as drydock://<version>. */
   readonly runtimeVersion: string;
   /** Default: DNS at 10.96.0.10 for cluster.local. */
   readonly dns?: Partial<DnsSettings>;
