@@ -318,6 +318,19 @@ describe('a configuration', () => {
       (Open manifest) manifest of Deployment at spec.template.spec.containers.0.envFrom.0.configMapRef.name"
     `);
   });
+  it.each([
+    ['config-missing', 'envFrom: [{secretRef: {name: db}}]'],
+    ['config-key', 'env: [{name: A, valueFrom: {secretKeyRef: {name: db, key: password}}}]'],
+  ])('that has arrived since the node looked is no longer %s', async (id, variables) => {
+    const secret = 'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\n';
+    await told(id, `${id === 'config-key' ? `${secret}---` : ''}${deployment('web', `image: nginx\n${variables}`)}`);
+    if (id === 'config-missing') await clinic.apply(secret);
+    else await clinic.patch('Secret', 'db', { stringData: { password: 'a' } });
+    expect((await clinic.reason('config-late')).sentence).toEqual({
+      text: 'The {0} {1} now has what this pod needs. The node tries again soon.',
+      values: ['Secret', 'db'],
+    });
+  });
   it('that does not exist', async () => {
     expect(
       await told(

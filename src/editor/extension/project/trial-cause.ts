@@ -9,7 +9,7 @@ import { healthSourcesOf } from '../why/health-sources.ts';
 export type Suspects = readonly string[];
 
 /** These also describe a program that starts slowly, or that waits for another one. */
-const transientIds: readonly string[] = ['not-ready', 'probe-restart', 'init-waits', 'crash'];
+const transientIds: readonly string[] = ['not-ready', 'probe-restart', 'init-waits', 'crash', 'config-late'];
 /** These only repeat the failure that the trial has seen. */
 const symptomIds: readonly string[] = ['request-failed'];
 /** Behind an Ingress, these are symptoms too: a healthy server logs errors for requests that were meant for another. */

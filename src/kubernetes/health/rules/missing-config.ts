@@ -36,6 +36,7 @@ export const configRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
   if (said === undefined) return undefined;
   const about = { health: 'error', proof: nodeSays(said) } as const;
   const missing = missingIn(said, pod);
+  if (missing !== undefined && hasArrived(missing, pod, view)) return { health: 'warning', ...lateReason(missing) };
   if (missing !== undefined) return { ...about, ...missingReason(missing, pod, view) };
   const explained =
     waiting && explainContainer(pod, waiting.spec.name, view, (setup) => rootRefused(setup, { error: said, log: '' }));
@@ -63,6 +64,22 @@ function missingIn(said: string, pod: Pod): Missing | undefined {
   return volume.secret?.secretName === undefined
     ? undefined
     : { kind: 'Secret', name: volume.secret.secretName, key: file };
+}
+
+/** The kubelet's message stays until its next attempt. Variables can't come from a ConfigMap's binaryData. */
+function hasArrived({ kind, name, key }: Missing, pod: Pod, view: HealthView): boolean {
+  const object = view.get(kind, pod.metadata.namespace, name);
+  if (object === undefined || key === undefined) return object !== undefined;
+  return kind === 'Secret' ? keysOf(kind, object).has(key) : keysOf(kind, object).get(key) !== undefined;
+}
+
+function lateReason({ kind, name }: Missing): Explanation {
+  return {
+    id: 'config-late',
+    lesson: 'configuration/missing',
+    sentence: message('The {0} {1} now has what this pod needs. The node tries again soon.', kind, name),
+    short: message('waits for a retry'),
+  };
 }
 
 function missingReason({ kind, name, key }: Missing, pod: Pod, view: HealthView): Explanation {

@@ -64,6 +64,8 @@ async function tryPage(container: Partial<Container>, selected = 'web', status =
       client.resource(resourceRefs.Pod).create({ metadata: { namespace, name, labels: { app: name } }, spec }),
     );
   }
+  await lab.passUntil(world.clock.sleep(3000));
+  await lab.passUntil(client.resource(resourceRefs.Secret).create({ metadata: { namespace, name: 'late' } }));
   const spec = { selector: { app: selected }, ports: [{ port: 80 }] };
   await lab.passUntil(client.resource(resourceRefs.Service).create({ metadata: { namespace, name: 'web' }, spec }));
   vi.spyOn(TrialRun.prototype, 'exec').mockResolvedValue(`{"pod":"web"}\n${status}`);
@@ -94,6 +96,10 @@ it.each<[string, Partial<Container>, string]>([
 it('a trial passes an app that fails its probe for a minute while it starts', async () => {
   const command = ['sh', '-c', 'sleep 60; nginx -g "daemon off;"'];
   expect((await tryPage({ command, readinessProbe: { httpGet: { port: 80 } } })).phase).toBe('passed');
+});
+
+it('a trial passes an app that was applied before its Secret', async () => {
+  expect((await tryPage({ envFrom: [{ secretRef: { name: 'late' } }] })).phase).toBe('passed');
 });
 
 it('a failed trial lists what to check only if the app has no known cause', async () => {
