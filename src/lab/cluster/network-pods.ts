@@ -3,6 +3,7 @@ import { daemonSets, deployments, type KubernetesObject, pods, type ResourceRef 
 import { type Client, createInformerFactory, type Transport } from '../../kubernetes/client/index.ts';
 import type { Process, Program } from '../../linux/kernel/index.ts';
 import type { RuntimeAccess } from '../../nodes/containers/index.ts';
+import type { DeferredPods } from '../../nodes/kubelet/index.ts';
 import { type Network, type ServiceCatalog, startProxy } from '../../nodes/network/index.ts';
 import type { Clock, World } from '../../platform/index.ts';
 import { type Damage, lost, noDamage } from '../controllers/index.ts';
@@ -13,6 +14,8 @@ import { type DaemonPod, NetworkDaemon } from './network-daemon.ts';
 const namespace = 'kube-system';
 /** How long after its start the lab stands in for the pods of an edited workload, which may never come. */
 const editedStandInMs = 10_000;
+/** From the lab's announcement, or a node's later boot, to the start of these pods. */
+const podsDelayMs = 400;
 const usualArguments = /^(-conf \/etc\/coredns\/Corefile|--config=\/var\/lib\/kube-proxy\/config\.conf|)$/;
 
 interface Sources {
@@ -161,7 +164,11 @@ function stayResident(process: Process, shared: ComponentLog): 'resident' {
   return 'resident';
 }
 
-/** True for a pod of CoreDNS or kube-proxy. */
-export function isNetworkPod({ metadata }: KubernetesObject): boolean {
+/** Lets a kubelet start the pods of CoreDNS and kube-proxy after a client's first pod. */
+export function deferNetworkPods(announced: Promise<void>, machineClock: Clock): DeferredPods {
+  return { matches: isNetworkPod, until: announced.then(() => machineClock.sleep(podsDelayMs)) };
+}
+
+function isNetworkPod({ metadata }: KubernetesObject): boolean {
   return metadata.namespace === namespace && /^kube-(?:dns|proxy)$/.test(metadata.labels?.['k8s-app'] ?? '');
 }
