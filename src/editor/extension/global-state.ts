@@ -40,7 +40,7 @@ function withVerifiedWrites(memento: vscode.Memento): vscode.Memento {
       return value === undefined ? fallback : (value as T);
     },
     update(key, value: unknown) {
-      unsaved.set(key, value === undefined ? value : JSON.parse(JSON.stringify(value)));
+      unsaved.set(key, value);
       return mutex(flush);
     },
   };

@@ -79,6 +79,7 @@ function lateReason({ kind, name }: Missing): Explanation {
     lesson: 'configuration/missing',
     sentence: message('The {0} {1} now has what this pod needs. The node tries again soon.', kind, name),
     short: message('waits for a retry'),
+    fixes: [],
   };
 }
 
