@@ -52,7 +52,7 @@ it.each([
 });
 
 /** Tries a front end beside a broken pod that is no part of the app. */
-async function tryPage(container: Partial<Container>, selected = 'web', status = 200) {
+async function tryPage(container: Partial<Container>, selected = 'web', status = 200, lateSecret = '') {
   const lab = await startNodeLab({ nodes: 1 });
   const { client, world } = lab;
   for (const [name, fields] of [
@@ -64,8 +64,10 @@ async function tryPage(container: Partial<Container>, selected = 'web', status =
       client.resource(resourceRefs.Pod).create({ metadata: { namespace, name, labels: { app: name } }, spec }),
     );
   }
-  await lab.passUntil(world.clock.sleep(3000));
-  await lab.passUntil(client.resource(resourceRefs.Secret).create({ metadata: { namespace, name: 'late' } }));
+  if (lateSecret !== '') {
+    await lab.advance(3000);
+    await lab.passUntil(client.resource(resourceRefs.Secret).create({ metadata: { namespace, name: lateSecret } }));
+  }
   const spec = { selector: { app: selected }, ports: [{ port: 80 }] };
   await lab.passUntil(client.resource(resourceRefs.Service).create({ metadata: { namespace, name: 'web' }, spec }));
   vi.spyOn(TrialRun.prototype, 'exec').mockResolvedValue(`{"pod":"web"}\n${status}`);
@@ -99,7 +101,7 @@ it('a trial passes an app that fails its probe for a minute while it starts', as
 });
 
 it('a trial passes an app that was applied before its Secret', async () => {
-  expect((await tryPage({ envFrom: [{ secretRef: { name: 'late' } }] })).phase).toBe('passed');
+  expect((await tryPage({ envFrom: [{ secretRef: { name: 'late' } }] }, 'web', 200, 'late')).phase).toBe('passed');
 });
 
 it('a failed trial lists what to check only if the app has no known cause', async () => {
