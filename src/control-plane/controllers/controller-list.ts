@@ -90,7 +90,7 @@ export interface ControllerNeeds {
   readonly resources: ServedResources;
   /** The range of all pods' addresses, e.g. 10.244.0.0/16. Without it, nodes get no podCIDR. */
   readonly clusterCidr?: string;
-  /** Resolves when the cluster has started. The controllers of workloads and endpoints wait for that. */
+  /** Resolves when the cluster has started. The controllers that the system's pods keep busy wait for that. */
   readonly started?: Promise<void> | undefined;
 }
 

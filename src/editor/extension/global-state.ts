@@ -7,8 +7,8 @@ const attemptsMax = 5;
 const states = new WeakMap<vscode.Memento, vscode.Memento>();
 
 /**
- * The extension's global state, which loses no write. VS Code's own does: the window sends each stored state back, and
- * that replaces all values in the extension host, including those that were written in the meantime.
+ * The extension's global state, with verified writes. VS Code sends each stored state back to the extension host, where
+ * it replaces the values that were written in the meantime. Two windows that write at once can still lose a value.
  */
 export function globalStateOf({ globalState }: { readonly globalState: vscode.Memento }): vscode.Memento {
   const state = states.get(globalState) ?? withVerifiedWrites(globalState);

@@ -164,7 +164,7 @@ function stayResident(process: Process, shared: ComponentLog): 'resident' {
   return 'resident';
 }
 
-/** Lets a kubelet start the pods of CoreDNS and kube-proxy after a client's first pod. */
+/** Delays the pods of CoreDNS and kube-proxy briefly, so that they don't slow down a client's first pod. */
 export function deferNetworkPods(announced: Promise<void>, machineClock: Clock): DeferredPods {
   return { matches: isNetworkPod, until: announced.then(() => machineClock.sleep(podsDelayMs)) };
 }

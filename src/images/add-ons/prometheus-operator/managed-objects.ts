@@ -15,7 +15,7 @@ export const managedLabels = { [managedByLabel]: 'prometheus-operator' } as cons
 
 /** The part of an object's metadata that the operator decides. */
 export interface ManagedMetadata extends ObjectName, Pick<ObjectMeta, 'labels' | 'ownerReferences'> {
-  /** The untrusted folders that its content comes from. The API server knows only those of its owner. */
+  /** The untrusted folders that its content comes from. The API server adds only the owner's folders. */
   readonly folders?: readonly string[];
 }
 

@@ -10,10 +10,9 @@ const writeLengthMax = 16 * 1024;
 
 const inJson = (text: string): string => text.replaceAll('"', '\\"');
 /** A jsonpath may print the remedies as JSON strings. */
-const remedies: readonly Translation[] = koreanRemedies.flatMap(([english, korean]) => [
-  [english, korean],
-  [inJson(english), inJson(korean)],
-]);
+const remedies: readonly Translation[] = koreanRemedies.flatMap((row): Translation[] =>
+  row[0].includes('"') ? [row, [inJson(row[0]), inJson(row[1])]] : [row],
+);
 
 /**
  * A tool's streams, which show the lab's own hints in Korean. Many come from the API server, which does not know the

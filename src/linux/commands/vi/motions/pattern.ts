@@ -128,7 +128,7 @@ function translate(pattern: string): Translation {
     if (name === '[') {
       rest = `[${rest}`;
       const set = take(closableSet);
-      // Only this kind can follow an unclosed set. Trying all of them would take quadratic time.
+      // After an unclosed [, look only for sets such as [:alpha:]. A full scan at each [ would take quadratic time.
       if (set === '') closableSet = /^\[:[a-z]+:\]/;
       return set.replace(/\\./gs, escapeInSet) || literal(take(/^./));
     }
