@@ -43,7 +43,7 @@ async function readSteps(page: Page, { step }: Walk, language: string): Promise<
     await map.locator('.lesson .core').first().waitFor();
     await picture('map');
     await map.locator('.read').last().click();
-    const book = await webviewWith(page, '[id="my-lesson/"] h1:focus');
+    const book = await webviewWith(page, '[id="teacher.my-lesson/"] h1:focus');
     await picture('teacher');
     await book.locator('.neighbours button').first().press('Enter');
     await book.locator('[id="build-cluster/"] h1:focus').waitFor();
@@ -85,7 +85,7 @@ async function saveHandbook(page: Page, { browser }: Walk, file: string): Promis
   book.on('request', (request) => requests.push(request.url()));
   await book.goto(pathToFileURL(file).href);
   await partsOf(book).picture(`68-read-${path.basename(file, '.html')}`);
-  await book.locator('[href="#my-lesson/"]').click();
+  await book.locator('[href="#teacher.my-lesson/"]').click();
   await book.locator('article:target').waitFor();
   assert.deepEqual(requests, [pathToFileURL(file).href]);
   await book.close();

@@ -157,7 +157,7 @@ export function activate(context: vscode.ExtensionContext): DrydockApi {
     get clusterPid() {
       return main?.cluster.pid;
     },
-    lessonProgress: (lessonId) => load().library.progressOf(lessonId).doneSteps,
+    lessonProgress: (lessonId) => load().library.progressOfReference(lessonId).doneSteps,
     answerQuestionsWith: (answer) => load().answerQuestionsWith(answer),
   };
 }

@@ -25,11 +25,17 @@ export {
   type LessonProgress,
   noProgress,
   parseProgress,
-  formatProgressFile,
   mergeProgress,
-  parseProgressFile,
-  practiceInFile,
 } from './progress.ts';
+export { formatProgressFile, parseProgressFile, practiceInFile } from './progress-file.ts';
+export { assignProgress, isSecondCopy, isUnclaimed, ownerOfRecord, toProgressRecord } from './progress-owners.ts';
+export {
+  formerOwnerOf,
+  lessonNameOf,
+  lessonReferenceOf,
+  resolveLessonReference,
+  teacherLessonId,
+} from './lesson-ids.ts';
 export { milestoneId, type ProjectState, type TrialReport } from './project.ts';
 export { parseTrialName, type TrialName } from './trial-names.ts';
 export { isInputFor, isOnlyInput } from './program-input.ts';

@@ -95,36 +95,6 @@ export function mergeProgress(here: LessonProgress, imported: LessonProgress): L
   };
 }
 
-const fileKind = 'DrydockProgress';
-/** Raise it if an earlier release would misread the file. A file without one has version 1. */
-const fileFormatVersion = 1;
-
-/** The text of a file with the progress of all lessons, by id, and the record of practice. Earlier releases skip that. */
-export function formatProgressFile(lessons: ReadonlyMap<string, LessonProgress>, practice?: object): string {
-  const file = { kind: fileKind, formatVersion: fileFormatVersion, lessons: portable([...lessons]), practice };
-  return `${JSON.stringify(file, undefined, 2)}\n`;
-}
-
-/** The record of practice in a text that parseProgressFile has accepted. Its form is not checked. */
-export const practiceInFile = (text: string): unknown => (JSON.parse(text.trim()) as { practice?: unknown }).practice;
-
-/** Reads a text of formatProgressFile. Returns 'newer' for one of a newer Drydock, and undefined for every other text. */
-export function parseProgressFile(text: string): ReadonlyMap<string, LessonProgress> | 'newer' | undefined {
-  try {
-    const { kind, formatVersion = 1, lessons } = JSON.parse(text.trim()) as Readonly<Record<string, unknown>>;
-    if (kind !== fileKind || !isNumber(formatVersion)) return undefined;
-    if (formatVersion > fileFormatVersion) return 'newer';
-    return new Map(Object.entries(portable(Object.entries(lessons as object))));
-  } catch {
-    return undefined; // not JSON, or JSON without lessons
-  }
-}
-
-/** Without baselines, which hold for one cluster only. */
-function portable(lessons: readonly (readonly [string, unknown])[]): Readonly<Record<string, LessonProgress>> {
-  return Object.fromEntries(lessons.map(([id, value]) => [id, { ...parseProgress(value), baseline: undefined }]));
-}
-
 function texts(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.filter((item) => typeof item === 'string') : [];
 }

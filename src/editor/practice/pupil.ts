@@ -2,8 +2,10 @@ import {
   doneStepsOf,
   type Course,
   isFinished,
+  isSecondCopy,
   keyOf,
   type Lesson,
+  lessonNameOf,
   type LessonProgress,
   type LessonStep,
   noProgress,
@@ -30,7 +32,7 @@ export interface Standing {
 export interface Pupil {
   /** For every lesson, by the id of its usual variant. */
   readonly standings: ReadonlyMap<string, Standing>;
-  /** The ids of begun lessons that the teacher's Drydock does not have. */
+  /** The names of begun lessons that the teacher's Drydock does not have. */
   readonly unknownLessons: readonly string[];
   readonly record: PracticeRecord;
 }
@@ -45,7 +47,7 @@ export function readPupil(
   lessons: readonly Lesson[],
   variants: Course['variants'],
 ): Pupil | 'newer' | undefined {
-  const progress = parseProgressFile(text);
+  const progress = parseProgressFile(text, lessons);
   if (progress === undefined || progress === 'newer') return progress;
   const standings = new Map<string, Standing>();
   for (const lesson of lessons) {
@@ -58,9 +60,9 @@ export function readPupil(
   return {
     standings,
     unknownLessons: [...progress]
-      .filter(([id, own]) => !known.has(id) && isBegun(own))
+      .filter(([id, own]) => !known.has(id) && !isSecondCopy(id, progress) && isBegun(own))
       .slice(0, unknownLessonsMax)
-      .map(([id]) => id.slice(0, idLengthMax)),
+      .map(([id]) => lessonNameOf(id).slice(0, idLengthMax)),
     record: parseRecord(practiceInFile(text)),
   };
 }

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { createMutex, type Disposable } from '../../../base/index.ts';
 import { parseReadPanelMessage, type ReadHostMessage, type ReadPanelMessage } from '../../protocol/index.ts';
+import { lessonReferenceOf } from '../../lessons/index.ts';
 import type { LessonLibrary } from '../lessons/lesson-library.ts';
 import { readingColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
@@ -40,10 +41,14 @@ export function createReadPanel(tools: PanelTools & Reporter & { readonly librar
       if (page === undefined) adopt(createPanel(tools, 'read', titleOf(message), readingColumn()));
       else page.panel.reveal(page.panel.visible ? page.panel.viewColumn : readingColumn());
       show(message);
-      await context.workspaceState.update(targetKey, target);
+      await context.workspaceState.update(targetKey, { ...target, lessonId: lessonReferenceOf(target.lessonId) });
     });
+  const loadStored = async () => {
+    const target = context.workspaceState.get<ReadTarget>(targetKey);
+    return load(target && { ...target, lessonId: await library.resolve(target.lessonId) });
+  };
   const refresh = async () => {
-    const message = await load(context.workspaceState.get(targetKey));
+    const message = await loadStored();
     if (message !== undefined) show({ ...message, goTo: undefined });
   };
   const answer = async (message: Asked<ReadPanelMessage>) => {
@@ -53,7 +58,7 @@ export function createReadPanel(tools: PanelTools & Reporter & { readonly librar
       case 'readLesson':
         return open({ lessonId: message.lessonId });
       case 'openLesson':
-        return vscode.commands.executeCommand('drydock.openLesson', message.lessonId);
+        return vscode.commands.executeCommand('drydock.openLesson', lessonReferenceOf(message.lessonId));
       case 'openCourse':
         return vscode.commands.executeCommand('drydock.openCourse');
     }
@@ -70,7 +75,7 @@ export function createReadPanel(tools: PanelTools & Reporter & { readonly librar
     open,
     restore: (panel) =>
       mutex(async () => {
-        const message = await load(context.workspaceState.get(targetKey));
+        const message = await loadStored();
         if (message === undefined || page !== undefined) return void panel.dispose();
         adopt(restorePanel(tools, panel));
         show(message);

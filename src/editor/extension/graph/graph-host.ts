@@ -9,6 +9,7 @@ import {
   type PastObject,
 } from '../../protocol/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
+import { lessonReferenceOf } from '../../lessons/index.ts';
 import { setSpeed } from '../break/break-choices.ts';
 import { setControlPlanes } from '../break/etcd-members.ts';
 import type { ClusterSession } from '../connection/session.ts';
@@ -195,7 +196,7 @@ export class GraphHost {
       case 'begin':
         return executeCommand(`drydock.${message.with}`);
       case 'learn':
-        return executeCommand('drydock.readLesson', message.lesson, message);
+        return executeCommand('drydock.readLesson', lessonReferenceOf(message.lesson), message);
       case 'askPacket':
         return executeCommand('drydock.followPacket', { ref: message.ref });
       case 'askWhy':

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { lessonReferenceOf } from '../../lessons/index.ts';
 import type { Parts } from '../parts.ts';
 import { agrees } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
@@ -25,7 +26,9 @@ export async function openEmptyMachines({
       t('kubeadm lab'),
     ),
     t('Open Lesson'),
-  ).then((choice) => choice && vscode.commands.executeCommand('drydock.openLesson', 'build-cluster'));
+  ).then(
+    (choice) => choice && vscode.commands.executeCommand('drydock.openLesson', lessonReferenceOf('build-cluster')),
+  );
 }
 
 /** Makes the machines empty again if the user agrees. Resolves with their answer. */

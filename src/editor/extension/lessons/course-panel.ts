@@ -8,6 +8,7 @@ import {
   type CoursePanelMessage,
   parseCoursePanelMessage,
 } from '../../protocol/index.ts';
+import { lessonReferenceOf } from '../../lessons/index.ts';
 import { refreshMs } from '../connection/object-store.ts';
 import type { Practice } from '../practice/practice.ts';
 import type { PracticeStore } from '../practice/practice-store.ts';
@@ -112,7 +113,7 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
       case 'openLesson':
         return lessonPanel.open(message.lessonId);
       case 'readLesson':
-        return vscode.commands.executeCommand('drydock.readLesson', message.lessonId, message);
+        return vscode.commands.executeCommand('drydock.readLesson', lessonReferenceOf(message.lessonId), message);
       case 'saveHandbook':
         return vscode.commands.executeCommand('drydock.saveHandbook');
       case 'print':

@@ -4,6 +4,7 @@ import * as vscode from 'vscode';
 import {
   formatProgressFile,
   isFinished,
+  isSecondCopy,
   keyOf,
   mergeProgress,
   noProgress,
@@ -78,7 +79,7 @@ export async function exportProgress(library: LessonLibrary, store: PracticeStor
   });
   if (pupilName === undefined) return;
   store.update({ pupilName });
-  await saveAs(exportFileName(pupilName), formatProgressFile(library.allProgress(), store.get().record));
+  await saveAs(exportFileName(pupilName), formatProgressFile(await library.allProgress(), store.get().record));
 }
 
 /** Adds the progress of a file that the user chooses. See mergeProgress. */
@@ -90,7 +91,7 @@ export async function importProgress(
   const [uri] = (await vscode.window.showOpenDialog({ defaultUri: usualFolder(), filters: { JSON: ['json'] } })) ?? [];
   if (uri === undefined) return;
   const text = (await vscode.workspace.fs.stat(uri)).size > progressFileBytesMax ? '' : await readUserText(uri);
-  const imported = parseProgressFile(text);
+  const imported = parseProgressFile(text, await library.lessons());
   if (imported === undefined)
     throw new Error(t('This is not a Drydock progress file. Choose a file that “Export…” has saved.'));
   if (imported === 'newer')
@@ -100,7 +101,8 @@ export async function importProgress(
   for (const { id } of known)
     library.saveProgress(id, mergeProgress(library.progressOf(id), imported.get(id) ?? noProgress));
   store.update({ record: mergeRecords(store.get().record, parseRecord(practiceInFile(text))) });
-  tell(t('Lessons imported: {0} of {1}', known.length, imported.size));
+  const found = [...imported.keys()].filter((id) => !isSecondCopy(id, imported));
+  tell(t('Lessons imported: {0} of {1}', known.length, found.length));
 }
 
 /** Asks, then deletes all progress and what the lessons have made. */
@@ -119,7 +121,7 @@ export async function resetProgress(
   });
   if (!isWanted) return;
   await lessonPanel.close();
-  const begun = library.allProgress();
+  const begun = await library.allProgress();
   // Those that may have stopped a part of the cluster come first: until then, nothing can be deleted.
   const lessons = (await library.lessons())
     .filter(({ id }) => begun.has(id))

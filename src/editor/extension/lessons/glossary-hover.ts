@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { type Disposable, withoutMarkdownLinks } from '../../../base/index.ts';
-import { lessonOfField } from '../../lessons/index.ts';
+import { lessonOfField, lessonReferenceOf } from '../../lessons/index.ts';
 import { looksLikeManifest } from '../manifests/looks-like-manifest.ts';
 import { readSettings } from '../settings.ts';
 import { commandLink } from '../ui/command-link.ts';
@@ -47,6 +47,9 @@ export async function hoverContents(
   const topic = key === 'kind' ? value : `.${key}`;
   return [
     term && new vscode.MarkdownString(withoutMarkdownLinks(`**${term.name}**: ${term.meaning}`)),
-    lesson && commandLink(t('Read about it in “{0}”', lesson.title), 'drydock.readLesson', lesson.id, { topic }),
+    lesson &&
+      commandLink(t('Read about it in “{0}”', lesson.title), 'drydock.readLesson', lessonReferenceOf(lesson.id), {
+        topic,
+      }),
   ].filter((part) => part !== undefined);
 }

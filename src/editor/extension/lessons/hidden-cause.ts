@@ -1,6 +1,6 @@
 import { isFixedOnNode, message, type Reason } from '../../../kubernetes/health/index.ts';
 import { isLiveFile } from '../../language/index.ts';
-import type { Lesson, LessonStep } from '../../lessons/index.ts';
+import { type Lesson, lessonNameOf, lessonReferenceOf, type LessonStep } from '../../lessons/index.ts';
 import { needsOwnLab, recipeOfLesson } from '../../practice/index.ts';
 import type { LessonStepView } from '../../protocol/index.ts';
 
@@ -187,5 +187,7 @@ const answerCodes: ReadonlySet<unknown> = new Set([
 /** True if the editor would reveal the hidden cause by showing a problem with this code in a lesson's file or a live object. */
 export function givesAnswer(hiddenCause: HiddenCause | undefined, uri: string, code: unknown): boolean {
   if (hiddenCause === undefined || !answerCodes.has(code)) return false;
-  return uri.includes(`/lessons/${hiddenCause.filesOf}/`) || isLiveFile(uri);
+  const { filesOf } = hiddenCause;
+  const folders = [filesOf, lessonNameOf(filesOf), lessonReferenceOf(filesOf)]; // see LessonStorage
+  return folders.some((folder) => uri.includes(`/lessons/${folder}/`)) || isLiveFile(uri);
 }

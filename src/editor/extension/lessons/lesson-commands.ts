@@ -1,5 +1,12 @@
 import * as vscode from 'vscode';
-import { isBrokenCluster, keywordsOf, type Term, usualVariantOf } from '../../lessons/index.ts';
+import {
+  isBrokenCluster,
+  keywordsOf,
+  lessonNameOf,
+  teacherLessonId,
+  type Term,
+  usualVariantOf,
+} from '../../lessons/index.ts';
 import { formatCode, recipeOfLesson } from '../../practice/index.ts';
 import type { Commands } from '../command-ids.ts';
 import { globalStateOf } from '../global-state.ts';
@@ -41,7 +48,7 @@ export function lessonCommands({
     const [lessons, glossary, topics] = await Promise.all([library.lessons(), library.glossary(), library.topics()]);
     const { variants } = await library.course();
     const topicsOf = (id: string) =>
-      [...keywordsOf(topics, usualVariantOf(variants, id)), id.replaceAll('-', ' ')]
+      [...keywordsOf(topics, usualVariantOf(variants, id)), lessonNameOf(id).replaceAll('-', ' ')]
         .filter(isInUserLanguage)
         .map((keyword) => withTranslation(keyword, glossary));
     return (
@@ -68,7 +75,7 @@ export function lessonCommands({
       return readSettings().mayAutoStart ? ready() : undefined;
     },
     'drydock.openLesson': async ([id]) => {
-      const lessonId = typeof id === 'string' ? id : await pickLesson();
+      const lessonId = typeof id === 'string' ? await library.resolve(id) : await pickLesson();
       if (lessonId === undefined) return;
       const recipe = recipeOfLesson(lessonId);
       if (recipe !== undefined) return practice.openCode(formatCode(recipe));
@@ -77,7 +84,8 @@ export function lessonCommands({
     },
     'drydock.readLesson': async ([subject, place]) => {
       const entry = subject as TreeLine | undefined;
-      const lessonId = typeof subject === 'string' ? subject : (entry?.lesson?.id ?? (await pickLesson()));
+      const lessonId =
+        typeof subject === 'string' ? await library.resolve(subject) : (entry?.lesson?.id ?? (await pickLesson()));
       const { step = entry?.step?.id, topic } = (place ?? {}) as Readonly<Record<string, unknown>>;
       if (lessonId !== undefined) await reader.open({ lessonId, step: ifString(step), topic: ifString(topic) });
     },
@@ -87,15 +95,20 @@ export function lessonCommands({
     'drydock.newLesson': async () => {
       const { path, variants } = await library.course();
       const taken = [...path.flatMap(({ lessons }) => lessons), ...variants.flat().map((variant) => variant.id)];
-      const id = await createWorkspaceLesson(context.extensionPath, [...taken, ...library.allProgress().keys()]);
+      const id = await createWorkspaceLesson(
+        context.extensionPath,
+        [...taken, ...(await library.allProgress()).keys()].map(lessonNameOf),
+      );
       if (id === undefined) return;
       library.forget();
       await lessonPanel.close();
-      await lessonPanel.preview(id);
+      await lessonPanel.preview(teacherLessonId(id));
     },
     'drydock.resetLesson': async ([entry]) => {
       const lessonId =
-        typeof entry === 'string' ? entry : ((entry as TreeLine | undefined)?.lesson?.id ?? (await pickLesson()));
+        typeof entry === 'string'
+          ? await library.resolve(entry)
+          : ((entry as TreeLine | undefined)?.lesson?.id ?? (await pickLesson()));
       return lessonId === undefined ? undefined : lessonPanel.reset(lessonId);
     },
   } satisfies Partial<Commands>;

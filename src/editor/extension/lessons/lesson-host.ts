@@ -9,6 +9,7 @@ import {
   isLookingBack,
   type Lesson,
   type LessonProgress,
+  lessonReferenceOf,
   type LessonScene,
   type LessonSession,
   type LessonState,
@@ -394,7 +395,7 @@ export class LessonHost {
         if (lesson.usesWholeCluster && !needsOwnLab(lesson) && isFinished(lesson, this.state().progress))
           await this.cleanUp();
         graph.uncover(panel.viewColumn);
-        return void vscode.commands.executeCommand('drydock.openLesson', message.lessonId);
+        return void vscode.commands.executeCommand('drydock.openLesson', lessonReferenceOf(message.lessonId));
       case 'point':
         this.pointed = message.object;
         return this.show();

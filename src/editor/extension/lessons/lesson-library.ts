@@ -19,6 +19,7 @@ import {
   isFinished,
   type Lesson,
   type LessonFolder,
+  lessonNameOf,
   type LessonProgress,
   type LessonScene,
   type LessonSummary,
@@ -26,10 +27,11 @@ import {
   parseCourse,
   parseDocuments,
   parseGlossary,
-  parseProgress,
   parseTopics,
   readLesson,
   readSummary,
+  resolveLessonReference,
+  teacherLessonId,
   type Term,
   type Topics,
   withOwnVariants,
@@ -50,6 +52,8 @@ import { currentLanguage, t } from '../ui/l10n.ts';
 import { sayReadError } from '../ui/user-text.ts';
 import { copyLessonFiles } from './lesson-files.ts';
 import { packagesMissingFor } from './lesson-packages.ts';
+import { SceneError } from './lesson-scene.ts';
+import { LessonStorage } from './lesson-storage.ts';
 import { watchWorkspaceLessons, workspaceLessonFolders } from './workspace-lessons.ts';
 
 /** The lessons of the extension and of the workspace, and the learner's progress in each. */
@@ -62,6 +66,8 @@ export interface LessonLibrary extends Disposable {
   lessons(): Promise<readonly Lesson[]>;
   /** One of `lessons`, or the lesson of a puzzle or a task, which no list has. */
   find(lessonId: string): Promise<Lesson | undefined>;
+  /** The id that a command's argument means. See resolveLessonReference. */
+  resolve(reference: string): Promise<string>;
   /** False for a teacher's lesson, a puzzle and a task. */
   isBuiltIn(lesson: Lesson): boolean;
   readonly exercises: ExerciseShelf;
@@ -77,8 +83,10 @@ export interface LessonLibrary extends Disposable {
   /** Fires after `forget`, and when a lesson of the workspace was saved. */
   readonly onDidChangeLessons: Listen<void>;
   progressOf(lessonId: string): LessonProgress;
+  /** The same for a command's argument. It does not wait until the workspace's lessons are read. */
+  progressOfReference(reference: string): LessonProgress;
   /** The progress of every lesson that was begun, also in other workspaces. Without exercises. */
-  allProgress(): ReadonlyMap<string, LessonProgress>;
+  allProgress(): Promise<ReadonlyMap<string, LessonProgress>>;
   saveProgress(lessonId: string, progress: LessonProgress): void;
   readonly onDidChangeProgress: Listen<string>;
   sceneOf(lesson: Lesson, session: LabSession): LessonScene & Disposable;
@@ -100,8 +108,6 @@ interface Shelf {
   readonly problems: ReadonlyMap<string, string>;
 }
 
-const keyPrefix = 'lesson.';
-
 /** Reads lessons when they are first needed. Progress is kept in the extension's global state. */
 export function createLessonLibrary(context: vscode.ExtensionContext, log: vscode.LogOutputChannel): LessonLibrary {
   const builtIn = path.join(context.extensionPath, 'dist', 'lessons');
@@ -112,6 +118,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     path.join(builtIn, practiceFolder),
     path.join(context.globalStorageUri.fsPath, 'exercises'),
   );
+  const storage = new LessonStorage(globalStateOf(context), context.globalStorageUri.fsPath, (line) => log.error(line));
   /** The folder of each lesson, by id. */
   const sources = new Map<string, string>();
   /** Files are copied in turn, because a double click asks twice. */
@@ -125,7 +132,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
 
   const course = () => read.course();
   const glossary = () => read.glossary();
-  const readShelf = async (parents: readonly string[], taken: Set<string>): Promise<Shelf> => {
+  const readShelf = async (parents: readonly string[]): Promise<Shelf> => {
     const lessons: Lesson[] = [];
     const problems = new Map<string, string>();
     for (const parent of parents) {
@@ -134,48 +141,48 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
       for (const { name } of entries.filter((entry) => entry.isDirectory())) {
         if (parent === builtIn && name === practiceFolder) continue;
         const folder = path.join(parent, name);
+        const id = parent === builtIn ? name : teacherLessonId(name);
         try {
-          if (taken.has(name)) throw new Error(t('Another lesson has this name. Rename the folder and its id.'));
+          if (lessons.some((other) => other.id === id))
+            throw new Error(t('Another lesson has this name. Rename the folder and its id.'));
           const { language } = currentLanguage();
           const lesson = await readLesson(await openTextFolder(folder, decodeTextFile), language);
           if (parent !== builtIn) checkDiagrams(lesson, language); // tests check those of the course
-          lessons.push(withTerms(lesson, await glossary()));
-          taken.add(name);
-          sources.set(name, folder);
+          lessons.push(withTerms({ ...lesson, id }, await glossary()));
+          sources.set(id, folder);
         } catch (error) {
           log.error(`lesson ${name}: ${messageOf(error)}`);
           problems.set(`${name}/`, sayLessonError(error));
         }
       }
     }
-    for (const lesson of lessons) registerFolder(lesson);
     return { lessons, problems };
   };
   const readBuiltIn = async () => {
-    const { lessons } = await readShelf([builtIn], new Set());
-    carryOverProgress(globalStateOf(context), lessons);
+    const { lessons } = await readShelf([builtIn]);
+    carryOverProgress(storage, lessons);
+    for (const lesson of lessons) registerFolder(lesson);
     return inPathOrder(await course(), lessons);
   };
   const workspace = () => read.workspace();
-  const readWorkspace = () =>
-    course().then((known) =>
-      readShelf(
-        workspaceLessonFolders(),
-        new Set([...known.path.flatMap(({ lessons }) => lessons), ...known.variants.flat().map(({ id }) => id)]),
-      ),
-    );
+  const readWorkspace = async () => {
+    const shelf = await readShelf(workspaceLessonFolders());
+    const migrated = await mutex(() => storage.migrate(shelf.lessons, builtInLessons));
+    for (const lesson of [...(migrated ? await builtInLessons() : []), ...shelf.lessons]) registerFolder(lesson);
+    return shelf;
+  };
   disposables.add(
     watchWorkspaceLessons(() => {
       read.workspace = lazyLoad(readWorkspace);
       lessonsChanged.fire();
     }),
   );
-  const progressOf = (lessonId: string) => parseProgress(globalStateOf(context).get(keyPrefix + lessonId));
+  const progressOf = (lessonId: string) => storage.progressOf(lessonId);
   const isDone = (lesson: Lesson) => isFinished(lesson, progressOf(lesson.id));
   const sourceOf = ({ id }: Pick<Lesson, 'id'>) =>
     sources.get(id) ?? (isExercise(id) ? exercises.sourceOf(id) : path.join(builtIn, id));
   const copyOf = ({ id, milestone }: Pick<Lesson, 'id' | 'milestone'>) =>
-    milestone === undefined ? path.join(context.globalStorageUri.fsPath, 'lessons', id) : projectFolder();
+    milestone === undefined ? storage.folderOf(id) : projectFolder();
   // The clean-up deletes the lesson's namespace, but the summary's manifest can still be applied.
   const registerFolder = ({ id, namespace, milestone }: Lesson) =>
     setFolderNamespace(copyOf({ id, milestone }), () =>
@@ -183,10 +190,10 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     );
   const builtInLessons = () => read.lessons();
   const wholeCourse = async () => withWorkspace(await course(), await workspace());
-  const allLessons = async () => [
-    ...withRecall(await builtInLessons(), isDone, (await course()).variants),
-    ...(await workspace()).lessons,
-  ];
+  const allLessons = async () => {
+    const { lessons } = await workspace(); // first, because it migrates the progress
+    return [...withRecall(await builtInLessons(), isDone, (await course()).variants), ...lessons];
+  };
   return {
     course: wholeCourse,
     ownCourse: async () => withOwnVariants(await wholeCourse(), await builtInLessons(), progressOf),
@@ -197,10 +204,14 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
       registerFolder(lesson);
       return lesson;
     },
+    async resolve(reference) {
+      const { lessons } = await workspace();
+      return resolveLessonReference(reference, (id) => lessons.some((lesson) => lesson.id === id));
+    },
     isBuiltIn: (lesson) => path.dirname(sourceOf(lesson)) === builtIn,
     exercises,
     async discardExercise(id) {
-      await globalStateOf(context).update(keyPrefix + id, undefined);
+      await storage.saveProgress(id, undefined);
       await mutex(() => rm(copyOf({ id }), { recursive: true, force: true }));
       await exercises.remove(id);
     },
@@ -213,24 +224,28 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     },
     onDidChangeLessons: lessonsChanged.event,
     progressOf,
-    allProgress() {
-      const ids = globalStateOf(context)
-        .keys()
-        .flatMap((key) => (key.startsWith(keyPrefix) ? key.slice(keyPrefix.length) : []));
-      return new Map(ids.filter((id) => !isExercise(id)).map((id) => [id, progressOf(id)]));
-    },
+    progressOfReference: (reference) =>
+      progressOf(
+        resolveLessonReference(
+          reference,
+          (id) => sources.has(id) || (storage.hasProgress(id) && !sources.has(reference)),
+        ),
+      ),
+    allProgress: () => workspace().then(() => new Map(storage.ids().map((id) => [id, progressOf(id)]))),
     saveProgress(lessonId, progress) {
-      void globalStateOf(context).update(keyPrefix + lessonId, progress);
+      void storage.saveProgress(lessonId, progress);
       progressChanged.fire(lessonId);
     },
     onDidChangeProgress: progressChanged.event,
-    sceneOf: (lesson, session) =>
-      createScene(session, lesson, sourceOf(lesson), {
+    sceneOf(lesson, session) {
+      const scene = createScene(session, { ...lesson, id: storage.labelOf(lesson.id) }, sourceOf(lesson), {
         isTrusted: () => vscode.workspace.isTrusted,
         cliPath: path.join(context.extensionPath, 'dist', 'cli.js'),
         folder: copyOf(lesson),
         onLog: (line) => log.info(line),
-      }),
+      });
+      return { ...scene, set: () => scene.set().catch((error: unknown) => rethrowWithId(error, storage, allLessons)) };
+    },
     async summaryOf(lesson) {
       if (isExercise(lesson.id)) return undefined;
       return readSummary(await openTextFolder(sourceOf(lesson), decodeTextFile), currentLanguage().language);
@@ -250,12 +265,25 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   };
 }
 
+/** A scene knows the lesson that uses the whole cluster only by its label. The panel needs its id. */
+async function rethrowWithId(
+  error: unknown,
+  storage: LessonStorage,
+  lessons: LessonLibrary['lessons'],
+): Promise<never> {
+  if (!(error instanceof SceneError) || error.reason !== 'taken') throw error;
+  const name = lessonNameOf(error.subject);
+  const ids = [name, teacherLessonId(name)].filter((id) => storage.labelOf(id) === error.subject);
+  const known = (await lessons()).find(({ id, usesWholeCluster }) => usesWholeCluster && ids.includes(id));
+  throw new SceneError('taken', known?.id ?? ids.at(-1) ?? error.subject);
+}
+
 /** Several lessons were once one. Steps that were done there are done here. */
-function carryOverProgress(state: vscode.Memento, lessons: readonly Lesson[]): void {
-  const old = parseProgress(state.get(`${keyPrefix}first-app`));
+function carryOverProgress(storage: LessonStorage, lessons: readonly Lesson[]): void {
+  const old = storage.progressOf('first-app');
   for (const lesson of lessons) {
-    const progress = state.get(keyPrefix + lesson.id) === undefined ? carryOver(lesson, old) : undefined;
-    if (progress !== undefined) void state.update(keyPrefix + lesson.id, progress);
+    const progress = storage.hasProgress(lesson.id) ? undefined : carryOver(lesson, old);
+    if (progress !== undefined) void storage.saveProgress(lesson.id, progress);
   }
 }
 

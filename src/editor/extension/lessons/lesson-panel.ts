@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { createMutex, type Disposable } from '../../../base/index.ts';
-import type { Lesson } from '../../lessons/index.ts';
+import { type Lesson, lessonReferenceOf } from '../../lessons/index.ts';
 import { isExercise } from '../practice/exercise-shelf.ts';
 import type { TerminalPlace } from '../terminal/terminal-tab.ts';
 import { t } from '../ui/l10n.ts';
@@ -62,7 +62,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPan
   const show = async (lessonId: string, createFor: (lesson: Lesson) => Promise<void>) => {
     const lesson = await find(lessonId);
     if (lesson === undefined) return void showError(t('There is no lesson {0}.', lessonId));
-    await context.workspaceState.update(openLessonKey, lessonId);
+    await context.workspaceState.update(openLessonKey, lessonReferenceOf(lessonId));
     terminal.leaveOtherLessons(lessonId);
     if (host === undefined) return createFor(lesson);
     const { panel, lesson: before } = host;
@@ -91,7 +91,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPan
     open: (lessonId) => mutex(() => show(lessonId, createArranged)),
     preview: (lessonId) => mutex(() => show(lessonId, async (lesson) => create(lesson, vscode.ViewColumn.Two))),
     async restore(panel) {
-      const lessonId = context.workspaceState.get<string>(openLessonKey) ?? '';
+      const lessonId = await library.resolve(context.workspaceState.get<string>(openLessonKey) ?? '');
       // Another window may have cleaned the exercise up.
       const isGone = isExercise(lessonId) && !(await library.exercises.stored()).includes(lessonId);
       const lesson = isGone ? undefined : await find(lessonId);

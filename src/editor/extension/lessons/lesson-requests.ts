@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { Lesson, LessonState, LessonSummary } from '../../lessons/index.ts';
+import { type Lesson, lessonReferenceOf, type LessonState, type LessonSummary } from '../../lessons/index.ts';
 import type { LessonPanelMessage } from '../../protocol/index.ts';
 import { revealProjectFolder } from '../project/project-folder.ts';
 import { columnBeside } from '../ui/editor-column.ts';
@@ -47,7 +47,7 @@ export async function answerWindowRequest(
     case 'readLesson':
       await untilActive(panel);
       await tools.layout.makeRoomAboveTerminal();
-      return void vscode.commands.executeCommand('drydock.readLesson', message.lessonId, message);
+      return void vscode.commands.executeCommand('drydock.readLesson', lessonReferenceOf(message.lessonId), message);
     case 'openRecord':
       return void vscode.commands.executeCommand('drydock.openCourse', 'record');
     case 'saveSummaries':

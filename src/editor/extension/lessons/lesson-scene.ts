@@ -22,6 +22,7 @@ import {
   isApiDown,
   isApiOutage,
   type Lesson,
+  lessonNameOf,
   type LessonResource,
   type LessonScene,
   readSceneManifests,
@@ -174,7 +175,9 @@ const namespaceOf = ({ client }: ClusterSession, name: string) =>
 /** True if a restart of the cluster has ended a Fault that the lesson began with. That would solve it. */
 async function hasLostFault({ client }: ClusterSession, { id, usesWholeCluster }: Lesson): Promise<boolean> {
   if (!usesWholeCluster) return false;
-  const { items } = await client.resource(resourceRefs.Fault).list({ labelSelector: `${lessonLabel}=${id}` });
+  const { items } = await client
+    .resource(resourceRefs.Fault)
+    .list({ labelSelector: `${lessonLabel}=${lessonNameOf(id)}` });
   return items.some(({ status }) => status?.phase === 'Ended');
 }
 
@@ -290,7 +293,7 @@ async function clearScene(
   }
   if (isOurs) {
     // The cluster makes the settings of kube-proxy and CoreDNS again, with their defaults.
-    const settings = { namespace: 'kube-system', labelSelector: `${lessonLabel}=${id}` };
+    const settings = { namespace: 'kube-system', labelSelector: `${lessonLabel}=${lessonNameOf(id)}` };
     await client.resource(resourceRefs.ConfigMap).deleteCollection(settings);
   }
   if (hadNodes) await cleanUpNodes(session, nodeLines.cleanUp);

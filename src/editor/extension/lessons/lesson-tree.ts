@@ -7,6 +7,7 @@ import {
   type CourseGroup,
   isBrokenCluster,
   isFinished,
+  lessonReferenceOf,
   newStepsOf,
   type Lesson,
   type LessonProgress,
@@ -113,7 +114,11 @@ function lessonsOf(
 const { None, Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
 const icon = (id: string, colour?: string) =>
   new vscode.ThemeIcon(id, colour ? new vscode.ThemeColor(colour) : undefined);
-const opener = ({ id }: Lesson) => ({ command: 'drydock.openLesson', title: t('Open Lesson'), arguments: [id] });
+const opener = ({ id }: Lesson) => ({
+  command: 'drydock.openLesson',
+  title: t('Open Lesson'),
+  arguments: [lessonReferenceOf(id)],
+});
 
 function orderItem(order: Order): vscode.TreeItem {
   const isPath = order === 'path';

@@ -36,7 +36,7 @@ export function watchWorkspaceLessons(changed: () => void): Disposable {
   );
 }
 
-/** Asks for a name, and copies a small lesson into the workspace. Returns its id, or undefined if the user cancels. */
+/** Asks for a name, and copies a small lesson into the workspace. Returns its name, or undefined if the user cancels. */
 export async function createWorkspaceLesson(
   extensionPath: string,
   taken: readonly string[],

@@ -4,6 +4,7 @@ import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../../base/index.ts';
 import type { ShellPlace } from '../../../formats/messages/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
+import { lessonNameOf } from '../../lessons/index.ts';
 import type { WindowLabs } from '../lab/window-labs.ts';
 import { childEnvironment } from '../lab/cluster-process.ts';
 import { windowKubeconfigPath } from '../lab/folder-trust.ts';
@@ -50,8 +51,8 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
     workspaceFolders: (vscode.workspace.workspaceFolders ?? []).flatMap(({ uri }) =>
       uri.scheme === 'file' ? uri.fsPath : [],
     ),
-    ...(lesson === undefined ? {} : { lesson }),
-    ...(closedLesson === undefined ? {} : { closedLesson }),
+    ...(lesson === undefined ? {} : { lesson: { ...lesson, id: lessonNameOf(lesson.id) } }),
+    ...(closedLesson === undefined ? {} : { closedLesson: { ...closedLesson, id: lessonNameOf(closedLesson.id) } }),
     ...(folder === undefined ? {} : { workingFolder: folder }),
     kubeconfig: inCurrentLab(kubeconfig),
   });
