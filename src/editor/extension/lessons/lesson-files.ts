@@ -1,4 +1,4 @@
-import { cp, lstat, mkdir, readdir, readFile, rm, rmdir } from 'node:fs/promises';
+import { cp, lstat, mkdir, readdir, readFile, rename, rm, rmdir } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { secondLabFolder } from '../../../tools/shared/index.ts';
@@ -6,29 +6,31 @@ import type { Lesson } from '../../lessons/index.ts';
 import { type LessonContextOptions, pinLessonContext } from './lesson-context.ts';
 import { makeLessonRepository } from './lesson-repository.ts';
 
-/** In the learner's folder. It has the last version of each file that the learner made or changed before a reset. */
+/** In the learner's folder. Each reset adds a numbered folder with the files that the learner had made or changed. */
 export const backupFolder = 'drydock-backup';
 
 /** Not the learner's own writing. */
-const generated = /^(?:\.git|\.kubeconfig-.*|\.?venv|node_modules|__pycache__)$/;
+const generated = /^(?:\.kubeconfig-.*|\.?venv|node_modules|__pycache__)$/;
 
 /**
  * Copies the files of a lesson to the learner's folder. Files that the learner has changed stay, unless `fresh` is
  * true: then they go to `backupFolder`. The lesson's own folders always stay, because a terminal may be open in one: it
- * would lose its folder, and Windows refuses to delete it.
+ * would lose its folder, and Windows refuses to delete it. Resolves with the new backup, if there is one.
  */
 export async function copyLessonFiles(
   lesson: string,
   folder: string,
   fresh: boolean,
   isRepository = false,
-): Promise<void> {
+): Promise<string | undefined> {
   await mkdir(folder, { recursive: true });
   const files = path.join(lesson, 'files');
-  if (fresh) await backUpChanges(lesson, folder);
+  const changes = fresh ? await listChanges(lesson, folder, [backupFolder]) : [];
+  const backup = await backUp(folder, changes, path.join(folder, backupFolder));
   if (fresh) await empty(folder, lesson, backupFolder);
   if (existsSync(files)) await cp(files, path.join(folder, 'files'), { recursive: true, force: fresh });
   if (isRepository) await makeLessonRepository(path.join(folder, 'files'));
+  return backup;
 }
 
 /** The folder in which the terminals of a lesson open. */
@@ -59,25 +61,50 @@ export const secondKubeconfigIn = (folder: string): string => path.join(secondLa
 export const deleteBackup = (folder: string): Promise<void> =>
   rm(path.join(folder, backupFolder), { recursive: true, force: true });
 
-async function backUpChanges(lesson: string, folder: string, below = ''): Promise<void> {
-  for (const entry of await readdir(path.join(folder, below), { withFileTypes: true })) {
-    const name = path.join(below, entry.name);
-    if (name === backupFolder || generated.test(entry.name)) continue;
-    const [own, copy] = [path.join(folder, name), path.join(folder, backupFolder, name)];
-    if (entry.isDirectory()) {
-      if (existsSync(copy) && !(await lstat(copy)).isDirectory()) await rm(copy);
-      await backUpChanges(lesson, folder, name);
-    } else if (entry.isFile() && (await hasOwnContent(own, path.join(lesson, name)))) {
-      await rm(copy, { recursive: true, force: true });
-      await cp(own, copy);
-    }
-  }
+/** Deletes the learner's copy of a lesson. What they made or changed moves to a new numbered folder in `backups`. */
+export async function discardLessonFiles(lesson: string, folder: string, backups: string): Promise<void> {
+  if (existsSync(folder)) await backUp(folder, await listChanges(lesson, folder), backups);
+  await rm(folder, { recursive: true, force: true });
 }
 
-/** An empty file has none, so that it never replaces an earlier backup. Neither has one that can't be read. */
+/** Moves files into a new numbered folder, and resolves with its path. Without files, it makes none. */
+async function backUp(folder: string, names: readonly string[], backups: string): Promise<string | undefined> {
+  if (names.length === 0) return undefined;
+  await mkdir(backups, { recursive: true });
+  const numbers = (await readdir(backups)).filter((name) => /^\d{1,9}$/.test(name)).map(Number);
+  const backup = path.join(backups, String(Math.max(0, ...numbers) + 1));
+  await mkdir(backup); // fails if another window has just taken the number
+  for (const name of names) {
+    await mkdir(path.dirname(path.join(backup, name)), { recursive: true });
+    await rename(path.join(folder, name), path.join(backup, name));
+  }
+  return backup;
+}
+
+/** The files and links that the learner has made or changed, relative to their folder. */
+async function listChanges(
+  lesson: string,
+  folder: string,
+  skipped: readonly string[] = [],
+  below = '',
+): Promise<readonly string[]> {
+  const changes: (readonly string[])[] = [];
+  for (const entry of await readdir(path.join(folder, below), { withFileTypes: true })) {
+    const name = path.join(below, entry.name);
+    if (skipped.includes(name) || generated.test(entry.name)) continue;
+    if (entry.name === '.git' || entry.isSymbolicLink()) changes.push([name]);
+    else if (entry.isDirectory()) changes.push(await listChanges(lesson, folder, skipped, name));
+    else if (await hasOwnContent(path.join(folder, name), path.join(lesson, name))) changes.push([name]);
+  }
+  return changes.flat();
+}
+
+/** An empty file has none. One that can't be read may have. */
 async function hasOwnContent(file: string, original: string): Promise<boolean> {
-  const [content, shipped] = await Promise.all([file, original].map((one) => readFile(one).catch(() => undefined)));
-  return content !== undefined && content.length > 0 && shipped?.equals(content) !== true;
+  const { size } = await lstat(file);
+  const shipped = await readFile(original).catch(() => undefined);
+  if (size !== shipped?.length) return size > 0;
+  return (await readFile(file).catch(() => undefined))?.equals(shipped) !== true;
 }
 
 /** Deletes everything in a folder except `spared` and the folders that `model` also has. */

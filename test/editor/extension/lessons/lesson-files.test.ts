@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { copyLessonFiles } from '../../../../src/editor/extension/lessons/lesson-files.ts';
+import { copyLessonFiles, discardLessonFiles } from '../../../../src/editor/extension/lessons/lesson-files.ts';
 
 let folder: string;
 beforeAll(async () => {
@@ -30,11 +30,14 @@ it('a lesson’s files are the learner’s own until the lesson is reset, and it
   await copyLessonFiles(source, own, true);
   expect((await readdir(own, { recursive: true })).map((name) => name.replaceAll(path.sep, '/')).sort()).toEqual([
     'drydock-backup',
-    'drydock-backup/backup',
-    'drydock-backup/backup/etcd.db',
-    'drydock-backup/files',
-    'drydock-backup/files/rc.yaml',
-    'drydock-backup/mine.yaml',
+    'drydock-backup/1',
+    'drydock-backup/1/backup',
+    'drydock-backup/1/backup/etcd.db',
+    'drydock-backup/1/files',
+    'drydock-backup/1/files/.git',
+    'drydock-backup/1/files/.git/HEAD',
+    'drydock-backup/1/files/rc.yaml',
+    'drydock-backup/1/mine.yaml',
     'files',
     'files/app',
     'files/app/app.js',
@@ -53,15 +56,26 @@ it('adds a new empty file to an old copy, and keeps what the learner wrote in it
   await writeFile(path.join(own, 'files', 'web.yaml'), 'kind: Pod', { flag: 'r+' });
   for (const fresh of [false, true, true]) await copyLessonFiles(source, own, fresh);
   const read = (place: string) => readFile(path.join(own, place, 'web.yaml'), 'utf8');
-  expect([await read('files'), await read('drydock-backup/files')]).toEqual(['', 'kind: Pod']);
+  expect([await read('files'), await read('drydock-backup/1/files')]).toEqual(['', 'kind: Pod']);
 });
 
-it('backs up a name that is a file at one reset and a folder at the next', async () => {
+it('keeps each version in a numbered folder, beside the backup of an earlier release', async () => {
   const own = path.join(folder, 'changing');
-  for (const name of ['a', 'a/b/c', 'a']) {
+  const names = ['drydock-backup/a', 'a', 'a/b/c', 'a'];
+  for (const [version, name] of names.entries()) {
     await mkdir(path.dirname(path.join(own, name)), { recursive: true });
-    await writeFile(path.join(own, name), name);
+    await writeFile(path.join(own, name), String(version));
     await copyLessonFiles(path.join(folder, 'no-files'), own, true);
-    expect(await readFile(path.join(own, 'drydock-backup', name), 'utf8')).toBe(name);
   }
+  const read = (name: string) => readFile(path.join(own, 'drydock-backup', name), 'utf8');
+  expect(await Promise.all(['a', '1/a', '2/a/b/c', '3/a'].map(read))).toEqual(['0', '1', '2', '3']);
+});
+
+it('keeps the learner’s files of an exercise that is deleted', async () => {
+  const own = path.join(folder, 'exercise');
+  await mkdir(own);
+  await writeFile(path.join(own, 'task.yaml'), 'kind: Pod');
+  await discardLessonFiles(path.join(folder, 'no-files'), own, path.join(folder, 'kept'));
+  expect(await readFile(path.join(folder, 'kept', '1', 'task.yaml'), 'utf8')).toBe('kind: Pod');
+  expect(await readdir(folder)).not.toContain('exercise');
 });
