@@ -5,8 +5,9 @@ usesWholeCluster: true
 start: [start/shop.yaml]
 resources: [namespaces/bookshop]
 nodes:
-  cleanUp:
-    - { ssh: node-1, run: rm -rf /root/backup.db /var/lib/etcd-restored }
+  files:
+    - node-1:/root/backup.db
+    - node-1:/var/lib/etcd-restored
 steps:
   - id: guess
     type: predict

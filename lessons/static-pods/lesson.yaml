@@ -11,11 +11,15 @@ nodes:
         mkdir -p /root/colleague &&
         sed 's/^\( *- \)kube-apiserver$/&\n\1--service-nodeport-range=20000-32767/'
         /etc/kubernetes/manifests/kube-apiserver.yaml > /root/colleague/kube-apiserver.yaml
+  files:
+    - node-1:/root/colleague
+    - node-1:/root/kube-scheduler.yaml
+    - node-1:/root/beacon.yaml
+    - node-1:/etc/kubernetes/manifests/beacon.yaml
   cleanUp:
-    - { ssh: node-1, run: rm -rf /root/colleague /root/kube-scheduler.yaml /root/beacon.yaml }
     # By content too, because the learner may have chosen another name.
     - ssh: node-1
-      run: "cd /etc/kubernetes/manifests && rm -f beacon.yaml $(grep -lE 'namespace: static-pods$|run: beacon$' *)"
+      run: "cd /etc/kubernetes/manifests && rm -f $(grep -l 'namespace: static-pods$' *)"
 # Each step logs in and out, so none depends on a terminal that may have been closed.
 steps:
   - id: guess

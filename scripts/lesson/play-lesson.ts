@@ -216,6 +216,7 @@ async function openDesk(
   const terminal = await openTerminal();
   const scene = createScene(cluster, lesson, source, {
     isTrusted: () => true,
+    mayChange: async () => !isOfCourse, // a teacher's lesson may change the system's objects
     cliPath,
     folder,
     onLog: () => undefined,

@@ -49,7 +49,7 @@ export const fields = {
     'solution',
   ],
   converts: ['object', 'to'],
-  nodes: ['setUp', 'cleanUp'],
+  nodes: ['setUp', 'cleanUp', 'files'],
   setUp: ['ssh', 'run', 'until'],
   cleanUp: ['ssh', 'run', 'until'],
   questions: ['id', 'options', 'right'],

@@ -21,7 +21,7 @@ export interface Lesson {
   /** How many control planes it begins with. A reset brings the earlier number back. Undefined: any number will do. */
   readonly controlPlanes: number | undefined;
   /** Only for a lesson that changes the nodes' configuration. A reset restores that. */
-  readonly nodes?: { readonly setUp: readonly NodeLine[]; readonly cleanUp: readonly NodeLine[] } | undefined;
+  readonly nodes?: LessonNodes | undefined;
   /** The keys of labels that the learner gives to nodes. A reset removes them. */
   readonly nodeLabels: readonly string[];
   /** The name of the context of a second cluster, which runs while the lesson is open. */
@@ -43,6 +43,14 @@ export interface Lesson {
 export interface LessonConversion {
   readonly name: string;
   readonly to: 'ReplicaSet' | 'Deployment';
+}
+
+/** What a lesson does on the nodes. */
+interface LessonNodes {
+  readonly setUp: readonly NodeLine[];
+  readonly cleanUp: readonly NodeLine[];
+  /** The files and directories that it can create. A reset deletes those that it has created. */
+  readonly files?: readonly { readonly ssh: string; readonly path: string }[];
 }
 
 /** A line of sh on a node. `run` has to succeed at once, and `until` is repeated until it does. */

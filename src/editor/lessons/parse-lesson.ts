@@ -134,7 +134,12 @@ function parseNodes(structure: Place): Lesson['nodes'] {
     const ssh = line.at('ssh').like(plainName, 'node-1');
     return line.has('until') ? { ssh, until: line.at('until').text() } : { ssh, run: line.at('run').text() };
   };
-  return { setUp: place.at('setUp').map(parseLine), cleanUp: place.at('cleanUp').map(parseLine) };
+  const files = place.at('files').map((file) => {
+    const [ssh = '', path = ''] = file.like(/^[a-z0-9-]+:(?:\/\w[\w.-]*)+$/, 'node-1:/root/backup.db').split(':');
+    return { ssh, path };
+  });
+  const lines = { setUp: place.at('setUp').map(parseLine), cleanUp: place.at('cleanUp').map(parseLine) };
+  return files.length === 0 ? lines : { ...lines, files };
 }
 
 /** The path of a file that exists in a folder of the lesson. */

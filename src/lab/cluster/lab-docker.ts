@@ -91,7 +91,8 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
   let opening: Promise<Engine> | undefined;
   const engine = lazyLoad(() => (opening = open()));
   const ifOpen = async () => opening && engine().catch(() => undefined);
-  if ((await world.disk.list('')).includes('blobs')) engine().catch((error: unknown) => options.log(messageOf(error)));
+  const wasUsed = (await world.disk.list('')).includes('blobs');
+  const loading = wasUsed ? engine().catch((error: unknown) => options.log(messageOf(error))) : undefined;
   const { host, socket } = parts.add(
     await openDoor({
       authorityPem: certificates.authority.certificatePem,
@@ -113,7 +114,8 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
     },
     status: { host, ...(socket === undefined ? {} : { socket }), kernel: kernelRelease },
   };
-  engines.set([{ object }]);
+  engines.set([{ object: wasUsed ? { ...object, status: { ...object.status, loading: true } } : object }]);
+  void loading?.then(() => engines.set([{ object }]));
   return {
     lists,
     userImages: () => (running === undefined ? new Map() : userImagesOf(running)),

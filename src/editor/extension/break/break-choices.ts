@@ -32,12 +32,12 @@ export async function needsRepair(client: Client): Promise<boolean> {
 }
 
 /** Ends all faults, lets pods run on every node, and time at its usual speed. */
-export async function repairAll(client: Client): Promise<void> {
+export async function repairAll(client: Client, keptCordons: readonly string[] = []): Promise<void> {
   await repairMembers(client); // the rest needs a quorum
   await client.resource(resourceRefs.Fault).deleteCollection({});
   await setSpeed(client, 1);
   for (const { metadata, spec } of (await client.resource(resourceRefs.Node).list()).items)
-    if (spec.unschedulable === true)
+    if (spec.unschedulable === true && !keptCordons.includes(metadata.name))
       await client.resource(resourceRefs.Node).patch({ name: metadata.name }, { spec: { unschedulable: null } });
 }
 

@@ -33,7 +33,7 @@ import { type Asked, connectPage, type Page } from '../ui/panel.ts';
 import { sayReadError } from '../ui/user-text.ts';
 import { pointNowhere } from './lesson-pointer.ts';
 import { createLessonReach } from './lesson-reach.ts';
-import { SceneError } from './lesson-scene.ts';
+import { SceneError } from './scene-error.ts';
 import { toLessonView } from './lesson-view.ts';
 import { closeLessonFiles, showsOneOf, terminalPlaceOf } from './lesson-workplace.ts';
 import { keptDownBy, hiddenCauseOf, scopeOf } from './hidden-cause.ts';

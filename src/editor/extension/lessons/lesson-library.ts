@@ -1,4 +1,4 @@
-import { readdir, readFile, rm } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import * as vscode from 'vscode';
 import {
@@ -50,9 +50,10 @@ import { projectFolder } from '../project/project-folder.ts';
 import { createScene } from '../project/project-scene.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { sayReadError } from '../ui/user-text.ts';
-import { copyLessonFiles } from './lesson-files.ts';
+import { backupFolder, copyLessonFiles, discardLessonFiles } from './lesson-files.ts';
+import { askingOwnership } from './scene-questions.ts';
 import { packagesMissingFor } from './lesson-packages.ts';
-import { SceneError } from './lesson-scene.ts';
+import { SceneError } from './scene-error.ts';
 import { LessonStorage } from './lesson-storage.ts';
 import { watchWorkspaceLessons, workspaceLessonFolders } from './workspace-lessons.ts';
 
@@ -212,7 +213,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     exercises,
     async discardExercise(id) {
       await storage.saveProgress(id, undefined);
-      await mutex(() => rm(copyOf({ id }), { recursive: true, force: true }));
+      await mutex(() => discardLessonFiles(exercises.sourceOf(id), copyOf({ id }), exerciseBackupOf(context)));
       await exercises.remove(id);
     },
     glossary,
@@ -239,6 +240,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     onDidChangeProgress: progressChanged.event,
     sceneOf(lesson, session) {
       const scene = createScene(session, { ...lesson, id: storage.labelOf(lesson.id) }, sourceOf(lesson), {
+        ...askingOwnership(lesson, progressOf(lesson.id)),
         isTrusted: () => vscode.workspace.isTrusted,
         cliPath: path.join(context.extensionPath, 'dist', 'cli.js'),
         folder: copyOf(lesson),
@@ -254,7 +256,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     missingPackagesOf: (lesson) => packagesMissingFor(sourceOf(lesson), path.dirname(builtIn)),
     folderPathOf: copyOf,
     async folderOf(lesson, fresh = false) {
-      await mutex(() =>
+      await mutex<unknown>(() =>
         lesson.milestone
           ? copyProjectFiles(sourceOf(lesson), copyOf(lesson))
           : copyLessonFiles(sourceOf(lesson), copyOf(lesson), fresh, lesson.repository),
@@ -286,6 +288,10 @@ function carryOverProgress(storage: LessonStorage, lessons: readonly Lesson[]): 
     if (progress !== undefined) void storage.saveProgress(lesson.id, progress);
   }
 }
+
+/** Where the learner's files of deleted exercises are kept. */
+const exerciseBackupOf = ({ globalStorageUri }: vscode.ExtensionContext): string =>
+  path.join(globalStorageUri.fsPath, 'exercises', backupFolder);
 
 function sayLessonError(error: unknown): string {
   return error instanceof NewerLessonError

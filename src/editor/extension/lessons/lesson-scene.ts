@@ -3,7 +3,6 @@ import path from 'node:path';
 import {
   applications,
   editorManager,
-  hasReason,
   isPodReady,
   type KubernetesObject,
   lessonLabel,
@@ -14,7 +13,7 @@ import {
   StatusError,
   wholeClusterLabel,
 } from '../../../kubernetes/api/index.ts';
-import { argoCdLabel, createMutexByKey } from '../../../base/index.ts';
+import { argoCdLabel, createMutexByKey, messageOf } from '../../../base/index.ts';
 import { type Client, createClient, unlessGone } from '../../../kubernetes/client/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import {
@@ -23,7 +22,6 @@ import {
   isApiOutage,
   type Lesson,
   lessonNameOf,
-  type LessonResource,
   type LessonScene,
   readSceneManifests,
   valueAt,
@@ -32,33 +30,38 @@ import { needsOwnLab, recipeOfLesson, withoutEarlierRepair } from '../../practic
 import { repairAll } from '../break/break-choices.ts';
 import { repairMembers } from '../break/etcd-members.ts';
 import { findResource } from '../connection/discovery.ts';
-import type { ClusterSession } from '../connection/session.ts';
+import { type ClusterSession, nameIn } from '../connection/session.ts';
 import { installKind } from '../manifests/install-kind.ts';
 import { lessonCleanUp, sendManifest } from '../manifests/send-manifest.ts';
 import { convertWorkload } from './convert-workload.ts';
 import { countControlPlanes, knownNamespaces, settleControlPlanes } from './lesson-control-planes.ts';
 import { cleanUpNodes, readNodeMark, restoreNodes, setUpNodes } from './lesson-nodes.ts';
+import { listObjectItems, removeItems } from './outside-items.ts';
+import { SceneError, until } from './scene-error.ts';
+import { type InventoryRecord, SceneInventory, settingsNames } from './scene-inventory.ts';
 import { createSecondCluster, type SecondClusterPlaces } from './second-cluster.ts';
 
 /** A label of a namespace whose scene is not complete. If the window closes meanwhile, the scene is set again. */
 const unfinishedLabel = 'lab.drydock.dev/unfinished-scene';
 /** A label of the namespace of a lesson that sets the number of control planes: how many there were before. */
 const planesBeforeLabel = 'lab.drydock.dev/control-planes-before';
-const lookPeriodMs = 50;
-const waitMsMax = 40_000;
 
-/** Why a scene could not be set or cleared. */
-export class SceneError extends Error {
-  /** taken: another lesson uses the whole cluster. in use: the user has a namespace of this name. */
-  readonly reason: 'taken' | 'in use' | 'not ready' | 'not gone' | 'not trusted';
-  /** The id of that lesson, or the object. */
-  readonly subject: string;
+/** How a scene treats what may be the user's. Without an answer, it changes and deletes none of that. */
+export interface SceneOwnership {
+  /** True if the stored progress says that the lesson has objects in this lab. */
+  readonly wasBegun?: boolean;
+  /** Asks before the lesson's manifests are applied to existing objects. */
+  mayChange?(titles: readonly string[]): Promise<boolean>;
+  /** Asks before a clean-up deletes items of unknown origin. */
+  mayDelete?(titles: readonly string[]): Promise<boolean>;
+}
 
-  constructor(reason: SceneError['reason'], subject: string) {
-    super(reason === 'taken' ? `The lesson ${subject} still uses the whole cluster.` : `${subject} is ${reason}.`);
-    this.reason = reason;
-    this.subject = subject;
-  }
+/** A lesson in a cluster. `source` is the lesson's own folder. */
+interface SceneContext extends SceneOwnership {
+  readonly session: ClusterSession;
+  readonly lesson: Lesson;
+  readonly source: string;
+  readonly inventory: SceneInventory;
 }
 
 /**
@@ -72,12 +75,15 @@ export function createLessonScene(
   session: ClusterSession,
   lesson: Lesson,
   source: string,
-  places: SecondClusterPlaces,
+  places: SecondClusterPlaces & SceneOwnership,
 ): LessonScene & { dispose(): Promise<void> } {
   const second = lesson.secondCluster === undefined ? undefined : createSecondCluster(lesson.secondCluster, places);
   const mutexByKey = mutexes.get(session) ?? createMutexByKey();
   mutexes.set(session, mutexByKey);
   const mutex = <T>(change: () => Promise<T>) => mutexByKey(recipeOfLesson(lesson.id) ? lesson.id : '', change);
+  const recorder = clientWithCommand(session, `${byLesson}inventory`);
+  const inventory = new SceneInventory(session, recorder, lesson, places.wasBegun === true);
+  const context: SceneContext = { ...places, session, lesson, source, inventory };
   return {
     set: () =>
       mutex(async () => {
@@ -101,8 +107,8 @@ export function createLessonScene(
         await healControlPlanes(session);
         // Without set-up lines, the mark may be missing because the lesson was begun before it had `nodes`.
         const isHalfSetUp = (lesson.nodes?.setUp.length ?? 0) > 0 && owner === lesson.id;
-        if (isHalfSetUp || (await hasLostFault(session, lesson))) await clearScene(session, lesson);
-        await setScene(session, lesson, source);
+        if (isHalfSetUp || (await hasLostFault(session, lesson))) await clearScene(context);
+        await setScene(context);
         const isServed = async () =>
           (await session.refreshDiscovery()).ofGroupKind(applications.group, applications.kind);
         if (lesson.repository)
@@ -118,7 +124,7 @@ export function createLessonScene(
     clear: () =>
       mutex(async () => {
         await second?.remove();
-        if (!lesson.emptyMachines) await clearScene(session, lesson);
+        if (!lesson.emptyMachines) await clearScene(context);
       }),
     informerOf(kind) {
       const cluster = kind.inSecondCluster === true ? second?.session : session;
@@ -129,7 +135,12 @@ export function createLessonScene(
         `The cluster has no resource "${kind.resource}" in the group "${kind.group}". Write it like deployments.apps.`,
       );
     },
-    dispose: () => mutex(async () => second?.stop()),
+    dispose: () =>
+      mutex(async () => {
+        // If the lab has stopped, a later clean-up asks about the new items.
+        await inventory.claimNewItems().catch((error: unknown) => places.onLog(messageOf(error)));
+        await second?.stop();
+      }),
   };
 }
 
@@ -190,13 +201,20 @@ async function convertScene(session: ClusterSession, { namespace, converts = [] 
     );
 }
 
-async function setScene(session: ClusterSession, lesson: Lesson, source: string): Promise<void> {
+async function setScene(context: SceneContext): Promise<void> {
+  const { session, lesson, source, inventory } = context;
   const { namespace } = lesson;
-  if (namespace === 'default') return;
+  // A lesson on Docker also works while the cluster refuses writes. Its clean-up then asks.
+  if (namespace === 'default')
+    return inventory
+      .open(false)
+      .catch((error: unknown) => (error instanceof StatusError ? undefined : Promise.reject(error)));
   const known = await namespaceOf(session, namespace);
   if (known?.metadata.deletionTimestamp !== undefined) throw new SceneError('not gone', `Namespace ${namespace}`);
   if (known !== undefined && known.metadata.labels?.[lessonLabel] !== lesson.id)
     throw new SceneError('in use', namespace);
+  if (known === undefined) await askBeforeOverwriting(context);
+  await inventory.open(known !== undefined);
   if (known !== undefined) await convertScene(session, lesson);
   if (known !== undefined && known.metadata.labels?.[unfinishedLabel] === undefined) return;
 
@@ -246,8 +264,44 @@ async function setScene(session: ClusterSession, lesson: Lesson, source: string)
       for (const object of applied)
         await until(session, () => isReady(session, object), 'not ready', `${object.kind} ${object.metadata.name}`);
   }
+  await inventory.claimNewItems();
   await applyNamespace(labels);
 }
+
+/** Rejects if a manifest names an object that exists and is not the lesson's, unless the user allows the change. */
+async function askBeforeOverwriting(context: SceneContext): Promise<void> {
+  const { session, lesson, inventory, mayChange } = context;
+  const titles = new Set<string>();
+  for (const body of await readStartObjects(context)) {
+    const { name, namespace = lesson.namespace } = body.metadata;
+    const served = await session
+      .resourceOf({ apiVersion: body.apiVersion ?? 'v1', kind: body.kind ?? '' })
+      .catch(() => undefined);
+    if (served === undefined || !name || isSystemObject(body)) continue;
+    if (served.namespaced && namespace === lesson.namespace) continue;
+    const existing = await unlessGone(
+      cleanerOf(session)
+        .resource(served)
+        .get(nameIn(session, served, { name, namespace })),
+    );
+    if (existing === undefined || existing.metadata.labels?.[lessonLabel] === lessonNameOf(lesson.id)) continue;
+    if ((await inventory.read())?.origins[existing.metadata.uid] !== 'lesson')
+      titles.add(`${served.kind} ${served.namespaced ? `${namespace}/` : ''}${name}`);
+  }
+  if (titles.size > 0 && !(await mayChange?.([...titles]))) throw new SceneError('not ours', [...titles].join(', '));
+}
+
+async function readStartObjects({ lesson, source }: SceneContext): Promise<readonly KubernetesObject[]> {
+  const read = async (file: string) =>
+    readSceneManifests(decodeTextFile(await readFile(path.join(source, file)), file), file);
+  return (await Promise.all([...lesson.start, ...lesson.broken].map(read))).flat().map(({ body }) => body);
+}
+
+/** True for the objects that every lab has, and that a clean-up puts back. */
+const isSystemObject = ({ kind, metadata: { name, namespace } }: KubernetesObject): boolean =>
+  kind === 'Node' ||
+  kind === 'Clock' ||
+  (kind === 'ConfigMap' && namespace === 'kube-system' && settingsNames.includes(name));
 
 /** True if an object does its job. Most kinds have nothing to wait for. */
 async function isReady(
@@ -276,74 +330,46 @@ export const clientWithCommand = ({ transport }: ClusterSession, command: string
     watch: (request, sink) => transport.watch(request, sink),
   });
 
-async function clearScene(
-  session: ClusterSession,
-  { id, namespace, resources, usesWholeCluster, nodeLabels, nodes: nodeLines }: Lesson,
-): Promise<void> {
+async function clearScene(context: SceneContext): Promise<void> {
+  const { session, lesson, inventory, mayDelete } = context;
+  const { id, namespace, usesWholeCluster, nodes: nodeLines } = lesson;
   const client = cleanerOf(session);
   const hadNodes = nodeLines !== undefined && (await healNodes(session, id, namespace));
   if (usesWholeCluster) await healControlPlanes(session);
   const room = await namespaceOf(session, namespace);
   const isOurs = room?.metadata.labels?.[lessonLabel] === id;
+  const before = await inventory.read();
   // First, because only a cluster that works can delete a namespace.
   if (usesWholeCluster && isOurs) {
-    await repairAll(client);
+    await repairAll(client, before?.cordonedNodes);
     const planesBefore = room.metadata.labels?.[planesBeforeLabel];
     if (planesBefore !== undefined) await healControlPlanes(session, Number(planesBefore));
   }
-  if (isOurs) {
-    // The cluster makes the settings of kube-proxy and CoreDNS again, with their defaults.
-    const settings = { namespace: 'kube-system', labelSelector: `${lessonLabel}=${lessonNameOf(id)}` };
-    await client.resource(resourceRefs.ConfigMap).deleteCollection(settings);
-  }
+  if (isOurs) await restoreSettings(context, before?.settings ?? {});
   if (hadNodes) await cleanUpNodes(session, nodeLines.cleanUp);
-  const nodes = client.resource(resourceRefs.Node);
-  for (const key of nodeLabels)
-    for (const { metadata } of (await nodes.list({ labelSelector: key })).items)
-      await nodes.patch({ name: metadata.name }, { metadata: { labels: { [key]: null } } });
-  if (isOurs) await remove(session, { group: '', resource: 'namespaces', name: namespace, labelSelector: undefined });
-  // Containers go first. An image in use would lose only its name, and a volume or network in use would stay.
-  await Promise.all(resources.filter((one) => !isUsedByContainers(one)).map((one) => remove(session, one)));
-  await Promise.all(resources.filter(isUsedByContainers).map((one) => remove(session, one)));
+
+  const { own, unknown } = await inventory.classify(isOurs, client);
+  const isAgreed = unknown.length > 0 && (await mayDelete?.(unknown.map(({ title }) => title)));
+  const items = isAgreed ? [...own, ...unknown] : own;
+  // A static pod's manifest has to go before its namespace, and a PersistentVolume after it.
+  await removeItems(items.filter(({ isNodeFile }) => isNodeFile));
+  const ownNamespace = { group: '', resource: 'namespaces', name: namespace, labelSelector: undefined };
+  if (isOurs) await removeItems(await listObjectItems(session, client, ownNamespace));
+  await removeItems(items.filter(({ isNodeFile }) => !isNodeFile));
+  await inventory.discard();
 }
 
-const isUsedByContainers = ({ resource }: Pick<LessonResource, 'resource'>): boolean =>
-  ['dockerimages', 'dockervolumes', 'dockernetworks'].includes(resource);
-
-/** Deletes objects outside of the lesson's namespace, and waits until they are gone. */
-async function remove(session: ClusterSession, { name, labelSelector = '', ...kind }: LessonResource): Promise<void> {
-  const served = findResource(session.discovery, kind);
-  if (served === undefined) return; // a custom kind that is not defined now
-  const objects = cleanerOf(session).resource(served);
-  const place = served.namespaced ? { namespace: 'default' } : {};
-  const names =
-    name === undefined
-      ? (await objects.list({ ...place, labelSelector })).items.map(({ metadata }) => metadata.name)
-      : [name];
-  for (const key of names.map((one) => ({ name: one, ...place }))) {
-    try {
-      await unlessGone(objects.delete(key, { propagationPolicy: 'Background' }));
-    } catch (error) {
-      if (isUsedByContainers(kind) && hasReason(error, 'Conflict')) continue; // one of the user's own containers needs it
-      throw error;
-    }
-    await until(
-      session,
-      async () => (await unlessGone(objects.get(key))) === undefined,
-      'not gone',
-      `${served.kind} ${key.name}`,
-    );
-  }
-}
-
-async function until(
-  { clock }: ClusterSession,
-  holds: () => Promise<boolean>,
-  reason: SceneError['reason'],
-  subject: string,
-): Promise<void> {
-  for (let waitedMs = 0; !(await holds()); waitedMs += lookPeriodMs) {
-    if (waitedMs >= waitMsMax) throw new SceneError(reason, subject);
-    await clock.sleep(lookPeriodMs);
+/** Brings back the user's version of the system's settings that a lesson has replaced, or else their defaults. */
+async function restoreSettings(context: SceneContext, saved: InventoryRecord['settings']): Promise<void> {
+  const maps = cleanerOf(context.session).resource(resourceRefs.ConfigMap);
+  const applied = Object.keys(saved).length === 0 ? [] : await readStartObjects(context);
+  for (const map of (await maps.list({ namespace: 'kube-system' })).items) {
+    const { [lessonLabel]: owner, ...labels } = map.metadata.labels ?? {};
+    const isLabelled = owner === lessonNameOf(context.lesson.id);
+    const isApplied = applied.some((body) => isSystemObject(body) && body.metadata.name === map.metadata.name);
+    const data = Object.hasOwn(saved, map.metadata.name) ? saved[map.metadata.name] : undefined;
+    if (data !== undefined && (isLabelled || isApplied))
+      await maps.update({ ...map, metadata: { ...map.metadata, labels }, data });
+    else if (isLabelled) await unlessGone(maps.delete(map.metadata)); // the cluster makes it again
   }
 }

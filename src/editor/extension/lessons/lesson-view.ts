@@ -40,7 +40,7 @@ import { currentLanguage, t } from '../ui/l10n.ts';
 import { sayReadError } from '../ui/user-text.ts';
 import { toChapterView } from './chapter-view.ts';
 import { shuffleOptions } from './option-order.ts';
-import { SceneError } from './lesson-scene.ts';
+import { SceneError } from './scene-error.ts';
 
 /** The question with which a text ends. */
 const lastQuestion = /(?<=^|[.?:]\s|\n)(?:[^.?\n]|\.(?!\s))+\?$/;
@@ -140,6 +140,11 @@ function obstacleOf(
   if (reason === 'in use')
     return {
       text: t('This lesson needs the namespace {0}, which you already use. Delete it if you can.', subject),
+      button,
+    };
+  if (reason === 'not ours')
+    return {
+      text: t('This lesson has not begun, because it would change what you already have: {0}', subject),
       button,
     };
   if (reason === 'not gone') return { text: t('{0} is still being deleted. The graph shows why.', subject), button };

@@ -60,8 +60,12 @@ export function mayStartOver({
         ? [t('A copy of each lesson file that you changed stays in the lesson’s folder, in {0}.', `${backupFolder}/`)]
         : []),
       ...(namespace === 'default' ? [] : [t('It also deletes the namespace {0} with everything in it.', namespace)]),
-      ...(names.length === 0 ? [] : [t('These objects are deleted, too: {0}', names.join(', '))]),
-      ...(usesWholeCluster ? [t('All faults are repaired, and all nodes are uncordoned.')] : []),
+      ...(names.length === 0
+        ? []
+        : [t('These objects are deleted too, if the lesson has made them: {0}', names.join(', '))]),
+      ...(usesWholeCluster
+        ? [t('All faults are repaired, and nodes that were cordoned during the lesson are uncordoned.')]
+        : []),
       ...(nodes ? [t('The configuration of all nodes is restored. Changed files are backed up on their node.')] : []),
     ].join('\n'),
   });

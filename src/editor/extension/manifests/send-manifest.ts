@@ -114,6 +114,12 @@ export async function sendManifest(
     }
 }
 
+/** True if this manifest is the last one that was applied to a namespaced object. */
+export function wasAppliedFrom(object: KubernetesObject, body: KubernetesObject): boolean {
+  const metadata = { ...body.metadata, namespace: object.metadata.namespace ?? '' };
+  return lastAppliedOf(object) === lastAppliedOf(withLastApplied({ ...body, metadata }));
+}
+
 /** True if an apply was not sent because it would change fields of other managers. */
 export function isOwnershipConflict(error: unknown): error is StatusError {
   return (

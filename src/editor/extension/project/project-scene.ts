@@ -10,11 +10,12 @@ import {
   type TrialReport,
 } from '../../lessons/index.ts';
 import type { LabSession } from '../connection/session.ts';
-import { clientWithCommand, createLessonScene, SceneError } from '../lessons/lesson-scene.ts';
+import { clientWithCommand, createLessonScene, type SceneOwnership } from '../lessons/lesson-scene.ts';
+import { SceneError } from '../lessons/scene-error.ts';
 import type { SecondClusterPlaces } from '../lessons/second-cluster.ts';
 import { removeTrialLeftovers } from './trial-leftovers.ts';
 
-interface ProjectOptions extends SecondClusterPlaces {
+interface ProjectOptions extends SecondClusterPlaces, SceneOwnership {
   /** The app's images and its Node.js program need a trusted window. */
   isTrusted(): boolean;
 }

@@ -7,7 +7,7 @@ import { unlessGone } from '../../../kubernetes/client/index.ts';
 import { byLesson, milestoneId, readSceneManifests } from '../../lessons/index.ts';
 import type { LabSession } from '../connection/session.ts';
 import { runDrydock } from '../lab/cluster-process.ts';
-import { sendManifest } from '../manifests/send-manifest.ts';
+import { sendManifest, wasAppliedFrom } from '../manifests/send-manifest.ts';
 import { readReference, supplyFile, withdrawFiles } from './project-files.ts';
 
 interface SupplyOptions {
@@ -144,7 +144,10 @@ async function create(session: LabSession, namespace: string, { file, body }: Ma
   await sendManifest(session, { resource, namespace, body }, { force: true }, `${byLesson}kubectl apply -f ${file}`);
 }
 
+/** Deletes an object only if it was applied from this manifest. The learner may have made one of the same name. */
 async function remove(session: LabSession, namespace: string, { body }: Manifest): Promise<void> {
   const resource = await session.resourceOf({ apiVersion: body.apiVersion ?? '', kind: body.kind ?? '' });
-  await unlessGone(session.client.resource(resource).delete({ namespace, name: body.metadata.name }));
+  const objects = session.client.resource(resource);
+  const existing = await unlessGone(objects.get({ namespace, name: body.metadata.name }));
+  if (existing !== undefined && wasAppliedFrom(existing, body)) await unlessGone(objects.delete(existing.metadata));
 }

@@ -1,10 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { isPodReady, isSystemNamespace, type KubernetesObject, resourceRefs } from '../../../kubernetes/api/index.ts';
+import { createClient, unlessGone } from '../../../kubernetes/client/index.ts';
 import { readYamlStream } from '../../../formats/index.ts';
 import type { WelcomeApp } from '../../protocol/index.ts';
 import type { LabSession } from '../connection/session.ts';
-import { sendManifest } from '../manifests/send-manifest.ts';
+import { sendManifest, type Target, wasAppliedFrom } from '../manifests/send-manifest.ts';
 import { sayWhy, type Translate } from '../ui/translate-health.ts';
 import type { Reasons } from '../why/reasons.ts';
 
@@ -17,18 +18,33 @@ export const firstAppService = { apiVersion: 'v1', kind: 'Service', ...place };
 /** The resources that `firstAppOf` reads. */
 export const firstAppResources = [resourceRefs.Pod, resourceRefs.Node, resourceRefs[kind], resourceRefs.Service];
 
-/** Applies the manifest of the learner's first app, a Deployment and a Service, in the same way as Apply in the editor. */
+/**
+ * Applies the manifest of the learner's first app, a Deployment and a Service, in the same way as Apply in the editor.
+ * If the user has other objects of these names, it does nothing unless `mayReplace` agrees.
+ */
 export async function startFirstApp(
   session: Pick<LabSession, 'transport' | 'resourceOf'>,
   manifest: string,
+  mayReplace?: (titles: readonly string[]) => Promise<boolean>,
 ): Promise<void> {
+  const targets: Target[] = [];
+  const others: string[] = [];
   for (const document of [...readYamlStream(await readFile(manifest, 'utf8'))]) {
     if (document === null) continue;
     const body = document as unknown as KubernetesObject;
     const resource = await session.resourceOf({ apiVersion: body.apiVersion ?? '', kind: body.kind ?? '' });
-    const target = { resource, namespace: place.namespace, body };
-    await sendManifest(session, target, { force: true }, `kubectl apply -f ${path.basename(manifest)}`);
+    targets.push({ resource, namespace: place.namespace, body });
+    const { name } = body.metadata;
+    const existing = await unlessGone(
+      createClient(session.transport)
+        .resource(resource)
+        .get({ ...place, name }),
+    );
+    if (existing !== undefined && !wasAppliedFrom(existing, body)) others.push(`${body.kind} ${name}`);
   }
+  if (others.length > 0 && !(await mayReplace?.(others))) return;
+  for (const target of targets)
+    await sendManifest(session, target, { force: true }, `kubectl apply -f ${path.basename(manifest)}`);
 }
 
 /** The current state of the first app, from the watches, and what is wrong with it. */

@@ -8,6 +8,7 @@ import type { LessonPanel } from '../lessons/lesson-panel.ts';
 import type { Workplace } from '../lessons/lesson-workplace.ts';
 import type { ObjectActions } from '../objects/object-actions.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
+import { agrees } from '../ui/ask.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { type Asked, connectPage, createPanel, type Page, type PanelTools, restorePanel } from '../ui/panel.ts';
 import type { Reporter } from '../ui/report-errors.ts';
@@ -32,6 +33,14 @@ export interface WelcomeTools extends PanelTools, Workplace, Reporter {
   readonly graph: GraphPanel;
   readonly lessonPanel: LessonPanel;
   readonly objects: ObjectActions;
+}
+
+/** Rejects if the user declines, so that the page stops waiting for the app. */
+async function confirmReplacing(titles: readonly string[]): Promise<true> {
+  const names = titles.join(', ');
+  const message = t('You already have {0}. Replace it with the first app?', names);
+  if (await agrees({ message, yes: t('Replace') })) return true;
+  throw new Error(t('The first app was not started, so {0} is unchanged.', names));
 }
 
 /** Creates the welcome page's manager. No page is open yet. */
@@ -71,7 +80,7 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
         graph.showBeside(panel.viewColumn);
         graph.showView('apps');
         makeRoomForGraph().catch(complain);
-        return startFirstApp(await cluster.start(), await manifestFile());
+        return startFirstApp(await cluster.start(), await manifestFile(), confirmReplacing);
       case 'showInside':
         graph.showBeside(panel.viewColumn);
         graph.showView('inside');

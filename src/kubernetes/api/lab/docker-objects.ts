@@ -10,7 +10,12 @@ import { type DockerReport, dockerReportSchema } from './docker-report.ts';
 export type { DockerCall, DockerReport } from './docker-report.ts';
 
 export interface DockerEngine extends KubernetesObject {
-  readonly status: { readonly host: string; readonly socket?: string; readonly kernel: string };
+  readonly status: {
+    readonly host: string;
+    readonly socket?: string;
+    readonly kernel: string;
+    readonly loading?: boolean;
+  };
 }
 
 export interface DockerContainer extends KubernetesObject {
@@ -68,6 +73,7 @@ export const dockerEngines = dockerKind<DockerEngine>(
     host: text("The value for DOCKER_HOST. Use TLS, with the certificates of the lab's kubeconfig."),
     socket: text('A socket that needs no certificates. Absent on Windows, and if its path would be too long.'),
     kernel: text('What uname -r prints in every container.'),
+    loading: { type: 'boolean', description: 'True until the stored containers, images and volumes are listed.' },
   },
 );
 

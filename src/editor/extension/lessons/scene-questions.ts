@@ -1,0 +1,28 @@
+import type { Lesson, LessonProgress } from '../../lessons/index.ts';
+import { agrees } from '../ui/ask.ts';
+import { t } from '../ui/l10n.ts';
+import type { SceneOwnership } from './lesson-scene.ts';
+
+/** Asks the user before a lesson changes or deletes what may be theirs. */
+export function askingOwnership({ title }: Lesson, progress: LessonProgress): SceneOwnership {
+  return {
+    wasBegun: !progress.isCleanedUp && (progress.sceneId !== undefined || progress.doneSteps.length > 0),
+    mayChange: (titles) =>
+      agrees({
+        message: t('May the lesson “{0}” change these objects?', title),
+        detail: [t('They were there before the lesson, and it needs their names.'), '', ...titles].join('\n'),
+        yes: t('Change Them'),
+      }),
+    mayDelete: (titles) =>
+      agrees({
+        message: t('Delete these too?'),
+        detail: [
+          t('The lesson “{0}” uses these names, but they may be your own work. If you are not sure, keep them.', title),
+          '',
+          ...titles,
+        ].join('\n'),
+        yes: t('Delete Them'),
+        no: t('Keep Them'),
+      }),
+  };
+}
