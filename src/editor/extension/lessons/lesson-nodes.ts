@@ -16,7 +16,7 @@ const markFile = '/var/lib/drydock-lesson';
 /** Undefined if no lesson has. Rejects if the node can't be reached. */
 export async function readNodeMark(session: ClusterSession): Promise<NodeMark | undefined> {
   const text = await runOnNode(session, markNode, `cat ${markFile} 2>/dev/null || true`);
-  const [, lessonId, sceneId = ''] = /^([a-z0-9-]+) ([a-z0-9-]+)$/.exec(text.trim()) ?? [];
+  const [, lessonId, sceneId = ''] = /^([a-z0-9.-]+) ([a-z0-9-]+)$/.exec(text.trim()) ?? [];
   return lessonId === undefined ? undefined : { lessonId, sceneId };
 }
 
