@@ -66,7 +66,6 @@ import { startLegacyTokenCleaner } from './serviceaccount/token-cleaner.ts';
 import { isTokenSecret } from './serviceaccount/tokens.ts';
 import { startAttributesClassProtectionController } from './vacprotection/index.ts';
 import { policyStatusController } from './validatingadmissionpolicystatus/index.ts';
-import { afterStart } from './shared/after-start.ts';
 import type { StartController } from './shared/context.ts';
 import type { ServedResources } from './shared/served-resources.ts';
 import { whenNeeded } from './shared/when-needed.ts';
@@ -90,8 +89,6 @@ export interface ControllerNeeds {
   readonly resources: ServedResources;
   /** The range of all pods' addresses, e.g. 10.244.0.0/16. Without it, nodes get no podCIDR. */
   readonly clusterCidr?: string;
-  /** Resolves when the cluster has started. The controllers that the system's pods keep busy wait for that. */
-  readonly started?: Promise<void> | undefined;
 }
 
 interface Entry {
@@ -129,7 +126,19 @@ export function controllerList(needs: ControllerNeeds): readonly Entry[] {
       account: 'root-ca-cert-publisher',
       start: rootCaCertificatePublisher(rootCertificatePem),
     },
-    ...workloadEntries(needs),
+    { name: 'deployment', start: startDeploymentController },
+    { name: 'replicaset', start: startReplicaSetController },
+    { name: 'replicationcontroller', account: 'replication-controller', start: startReplicationController },
+    {
+      name: 'daemonset',
+      account: 'daemon-set-controller',
+      component: 'daemonset-controller',
+      start: whenNeeded(daemonSets, (context) => startDaemonSetController(context)),
+    },
+    { name: 'statefulset', start: whenNeeded(statefulSets, (context) => startStatefulSetController(context)) },
+    { name: 'endpoints', account: 'endpoint-controller', start: startEndpointsController },
+    { name: 'endpointslice', start: startEndpointSliceController },
+    { name: 'endpointslicemirroring', start: startEndpointSliceMirroringController },
     { name: 'job', start: whenNeeded(jobs, (context) => startJobController(context)) },
     // Apart from the Job controller, because pods can outlive the last Job and a restart.
     { name: 'job', start: whenNeeded(pods, startFinalizerCleaner, isTracked) },
@@ -217,28 +226,6 @@ export function controllerList(needs: ControllerNeeds): readonly Entry[] {
       account: 'certificate-controller',
       start: certificateSigner && certificateSigning(certificateSigner),
     },
-  ];
-}
-
-function workloadEntries({ started }: ControllerNeeds): readonly Entry[] {
-  const later = (start: StartController): StartController => afterStart(started, start);
-  return [
-    { name: 'deployment', start: later(startDeploymentController) },
-    { name: 'replicaset', start: later(startReplicaSetController) },
-    { name: 'replicationcontroller', account: 'replication-controller', start: later(startReplicationController) },
-    {
-      name: 'daemonset',
-      account: 'daemon-set-controller',
-      component: 'daemonset-controller',
-      start: whenNeeded(
-        daemonSets,
-        later((context) => startDaemonSetController(context)),
-      ),
-    },
-    { name: 'statefulset', start: whenNeeded(statefulSets, (context) => startStatefulSetController(context)) },
-    { name: 'endpoints', account: 'endpoint-controller', start: later(startEndpointsController) },
-    { name: 'endpointslice', start: later(startEndpointSliceController) },
-    { name: 'endpointslicemirroring', start: later(startEndpointSliceMirroringController) },
   ];
 }
 

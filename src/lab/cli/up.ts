@@ -9,7 +9,7 @@ import {
   parseTokenFile,
   readAuthenticationConfiguration,
 } from '../../control-plane/apiserver/index.ts';
-import { codeOf, createDeferred, messageOf, variableLines } from '../../base/index.ts';
+import { codeOf, messageOf, variableLines } from '../../base/index.ts';
 import { type ClusterHost, startFurtherApiServer, startHost } from '../cluster/index.ts';
 import { DiskError } from '../../platform/index.ts';
 import {
@@ -51,7 +51,6 @@ export async function runUp(options: UpOptions): Promise<void> {
   const authentication = await readAuthentication(options);
   const policy = options.auditPolicyFile === undefined ? undefined : readAuditPolicy(options.auditPolicyFile);
   const storeOptions = await readStoreOptions(options);
-  const announced = createDeferred<void>();
   const start = () =>
     (options.nodes === 0 ? startFurtherApiServer : startHost)({
       ...storeOptions,
@@ -62,7 +61,6 @@ export async function runUp(options: UpOptions): Promise<void> {
       ...(options.restoreFrom === undefined ? {} : { snapshot: readSnapshot(options.restoreFrom) }),
       port: options.port,
       nodes: options.nodes,
-      announced: announced.promise,
       emptyMachines: options.emptyMachines,
       controlPlanes: options.controlPlanes,
       binPacking: options.binPacking,
@@ -103,7 +101,7 @@ export async function runUp(options: UpOptions): Promise<void> {
     await chmod(kubeconfig, 0o600); // an existing file has kept its mode
   });
   if (options.emptyMachines && process.send === undefined) log(machinesAdvice(options.dataFolder));
-  await Promise.all([sayReady(host, folder, kubeconfig).then(announced.resolve), rejectIfFailed(host)]);
+  await Promise.all([sayReady(host, folder, kubeconfig), rejectIfFailed(host)]);
 }
 
 async function sayReady(

@@ -16,15 +16,13 @@ import type { Clock, World } from '../../platform/index.ts';
 import type { ComponentPorts, OpenPorts } from './component-ports.ts';
 import { ControlWire, type Damage } from '../controllers/index.ts';
 import { KubeletService } from './kubelet-service.ts';
-import { deferNetworkPods, type NetworkPods } from './network-pods.ts';
+import type { NetworkPods } from './network-pods.ts';
 import { apiAddress, nodeSettings } from './node-settings.ts';
 import type { PrivateFiles } from './private-files.ts';
 import type { RunningPlane } from './system-pods.ts';
 
 /** The part of a cluster's spec that describes its nodes. */
 export interface MachinesSpec {
-  /** Resolves when clients know that the lab is ready. Some controllers and the system's pods wait for that. */
-  readonly announced?: Promise<void> | undefined;
   /** From 1 to 5,000. The nodes are called node-1, node-2, …, and the control plane runs on the first one. */
   readonly nodes: number;
   /** If true, the machines begin without a cluster, and the user builds it with kubeadm. */
@@ -117,7 +115,6 @@ export function bootMachine(options: MachinesOptions, machine: Hardware): Booted
       onPodRemoved: (inputs) => machine.privateFiles.remember(inputs),
       runtimeVersion: drydockVersion,
       staticPods,
-      deferredPods: spec.announced && deferNetworkPods(spec.announced, machineClock),
       onError: machine.onError,
       onRegistrationRefused: () => service.settled.resolve(), // the cure needs a running cluster
     },

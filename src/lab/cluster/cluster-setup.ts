@@ -45,8 +45,7 @@ export class ClusterSetup implements Disposable {
   }
 
   /** Call this when the nodes are ready, so that CoreDNS's pods find the node that they prefer. */
-  async installWorkloadsAtStart(transport: Transport): Promise<void> {
-    if (this.spec.announced !== undefined) await this.spec.announced;
+  installWorkloads(transport: Transport): Promise<void> {
     return this.install(transport, networkWorkloads());
   }
 
@@ -62,7 +61,7 @@ export class ClusterSetup implements Disposable {
   async reinstall(transport: Transport, dnsIp: string): Promise<void> {
     await this.installStorage(transport);
     await this.installSystemObjects(transport, dnsIp);
-    await this.install(transport, networkWorkloads());
+    await this.installWorkloads(transport);
   }
 
   dispose(): void {

@@ -189,7 +189,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const ready = setup.unlessWebhook(machines.ready());
   void ready.then(() => {
     if (isStopping) return;
-    setup.installWorkloadsAtStart(labTransport).catch(() => undefined); // the store reports its own failure
+    setup.installWorkloads(labTransport).catch(() => undefined); // the store reports its own failure
     const controllers = startLab({
       client: labClient,
       clock,

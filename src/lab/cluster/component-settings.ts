@@ -50,7 +50,6 @@ export function leadingComponentsOf(spec: ClusterSpec, surroundings: Surrounding
     controllers: {
       rootCertificatePem: spec.authorityPem ?? '',
       loadBalancers,
-      started: spec.announced,
       ...(!spec.emptyMachines && { clusterCidr }),
       isEnabled: (name) => holds.settingsOf('kube-controller-manager')?.isEnabled?.(name) ?? true,
       repoServer: spec.repoServer,

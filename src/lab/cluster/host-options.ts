@@ -32,8 +32,6 @@ export interface HostOptions extends OuterEtcdOptions, Pick<ApiServerOptions, 'e
   readonly jq?: Program;
   /** A folder on the real machine for the files of pods' Node.js programs. */
   readonly programsFolder: string;
-  /** Resolves when clients know that the lab is ready. Some controllers and the system's pods wait for that. */
-  readonly announced?: Promise<void> | undefined;
   /** Where `npm install` and other versions of Node.js come from. Default: nowhere. */
   readonly packages?: Packages;
   /** Reads git repositories. Default: the cluster has no Applications. */

@@ -199,7 +199,6 @@ async function startKubernetes(
     ...credentialsSpec(start),
     ...disksSpec(options),
     emptyMachines: await hasEmptyMachines(options, hasRun),
-    announced: options.announced,
     folder: options.folder,
     binPacking: options.binPacking === true,
     isAudited: options.audit !== undefined,

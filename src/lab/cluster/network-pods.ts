@@ -3,7 +3,6 @@ import { daemonSets, deployments, type KubernetesObject, pods, type ResourceRef 
 import { type Client, createInformerFactory, type Transport } from '../../kubernetes/client/index.ts';
 import type { Process, Program } from '../../linux/kernel/index.ts';
 import type { RuntimeAccess } from '../../nodes/containers/index.ts';
-import type { DeferredPods } from '../../nodes/kubelet/index.ts';
 import { type Network, type ServiceCatalog, startProxy } from '../../nodes/network/index.ts';
 import type { Clock, World } from '../../platform/index.ts';
 import { type Damage, lost, noDamage } from '../controllers/index.ts';
@@ -14,8 +13,6 @@ import { type DaemonPod, NetworkDaemon } from './network-daemon.ts';
 const namespace = 'kube-system';
 /** How long after its start the lab stands in for the pods of an edited workload, which may never come. */
 const editedStandInMs = 10_000;
-/** From the lab's announcement, or a node's later boot, to the start of these pods. */
-const podsDelayMs = 400;
 const usualArguments = /^(-conf \/etc\/coredns\/Corefile|--config=\/var\/lib\/kube-proxy\/config\.conf|)$/;
 
 interface Sources {
@@ -162,13 +159,4 @@ function stayResident(process: Process, shared: ComponentLog): 'resident' {
   process.onExit(() => following.dispose());
   for (const signal of ['TERM', 'INT'] as const) process.handle(signal, () => process.finish(0));
   return 'resident';
-}
-
-/** Delays the pods of CoreDNS and kube-proxy briefly, so that they don't slow down a client's first pod. */
-export function deferNetworkPods(announced: Promise<void>, machineClock: Clock): DeferredPods {
-  return { matches: isNetworkPod, until: announced.then(() => machineClock.sleep(podsDelayMs)) };
-}
-
-function isNetworkPod({ metadata }: KubernetesObject): boolean {
-  return metadata.namespace === namespace && /^kube-(?:dns|proxy)$/.test(metadata.labels?.['k8s-app'] ?? '');
 }

@@ -9,4 +9,3 @@ export { type Pressure, pressures } from './eviction/thresholds-and-ranking.ts';
 export { nodeFiles } from './volumes/node-files.ts';
 export type { NfsAnswer } from './volumes/stored-volumes.ts';
 export { httpGet } from './probes/http-get.ts';
-export type { DeferredPods } from './pod/deferred-pods.ts';

@@ -33,7 +33,6 @@ import { NodeManager } from './node/node-manager.ts';
 import { nodeAllocatable, type NodeSettings } from './node/node-status.ts';
 import type { StaticPod } from './node/static-pods.ts';
 import { createObjectCache } from './object-cache.ts';
-import { type DeferredPods, deferPods, type PodHandler } from './pod/deferred-pods.ts';
 import { createPodManager } from './pod-manager.ts';
 import type { NodeContext } from './pod/node-context.ts';
 import type { PodDriver } from './pod/pod-driver.ts';
@@ -63,7 +62,6 @@ export interface KubeletOptions {
   readonly disks?: Disks;
   /** Connects from the node to the pod network, for probes and hooks. */
   readonly dialer: ClusterDialer;
-  readonly deferredPods?: DeferredPods | undefined;
   /** The node's status shows it as drydock://<version>. */
   readonly runtimeVersion: string;
   /** Default: DNS at 10.96.0.10 for cluster.local. */
@@ -200,8 +198,13 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   const statics = new StaticPodManager(options, sources);
   const allDrivers = (): PodDriver[] => [...manager.allDrivers(), ...(statics.files?.drivers.values() ?? [])];
   const { drivers } = manager;
-  const podHandler = deferPods(options.deferredPods, () => store.isDisposed, routePods(manager, statics));
-  store.add(podInformer.addEventHandler(podHandler));
+  store.add(
+    podInformer.addEventHandler({
+      onAdd: (pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.add(pod)),
+      onUpdate: (_old, pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.update(pod)),
+      onDelete: (pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.remove(pod)),
+    }),
+  );
   store.add(runtime.onContainerEvent(manager.onContainerEvent));
   const nodeManager = store.add(
     new NodeManager({
@@ -282,15 +285,6 @@ export function startKubelet(options: KubeletOptions): Kubelet {
 /** Loads the code that reads manifests, which most nodes never need. */
 export const loadManifestReader = (): Promise<typeof import('./static/read-manifests.ts')> =>
   import('./static/read-manifests.ts');
-
-/** Gives mirror pods to the manager of static pods, and all others to the pod manager. */
-function routePods(manager: ReturnType<typeof createPodManager>, statics: StaticPodManager): PodHandler {
-  return {
-    onAdd: (pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.add(pod)),
-    onUpdate: (_old, pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.update(pod)),
-    onDelete: (pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.remove(pod)),
-  };
-}
 
 function firstCheckpoint({ random, clock }: KubeletOptions['world']): KubeletCheckpoint {
   return { machineId: random.uuid(), bootId: random.uuid(), bootedAtMs: clock.nowMs(), drivers: [] };
