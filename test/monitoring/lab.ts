@@ -13,7 +13,10 @@ export const stack = readFileSync(new URL('../../media/monitoring/stack.yaml', i
 export type MonitoringLab = Awaited<ReturnType<typeof startMonitoringLab>>;
 
 /** A cluster of two nodes in virtual time, whose pods reach the API server, and can be called by it. */
-export async function startMonitoringLab(more: Partial<ClusterSpec> = {}) {
+export async function startMonitoringLab(
+  more: Partial<ClusterSpec> = {},
+  stored?: Parameters<typeof startConformanceCluster>[3],
+) {
   const { authority, server } = await testCertificates();
   const apiPort = 6443;
   const frontProxy = await newTestCertificate(['front-proxy-client']);
@@ -25,10 +28,10 @@ export async function startMonitoringLab(more: Partial<ClusterSpec> = {}) {
     outbound: (dialer) => simulatedOutbound(() => fixture.world, dialer, frontProxy),
     ...more,
   };
-  const fixture = await startConformanceCluster(2, undefined, spec);
+  const fixture = await startConformanceCluster(2, undefined, spec, stored);
   const { world, cluster } = fixture;
   const side = { identity: server };
-  await world.sockets.listen(apiPort, (plain) => {
+  const listener = await world.sockets.listen(apiPort, (plain) => {
     world.tls
       .accept(plain, () => side)
       .then((connection) => serveApi(cluster.apiServer, connection))
@@ -74,6 +77,7 @@ export async function startMonitoringLab(more: Partial<ClusterSpec> = {}) {
     async stop() {
       await shell.close();
       await fixture.stop();
+      listener.dispose();
     },
   };
 }

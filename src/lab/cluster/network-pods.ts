@@ -1,5 +1,12 @@
 import { type Disposable, DisposableStore, toDisposable } from '../../base/index.ts';
-import { daemonSets, deployments, type KubernetesObject, pods, type ResourceRef } from '../../kubernetes/api/index.ts';
+import {
+  controllerOf,
+  daemonSets,
+  deployments,
+  type KubernetesObject,
+  pods,
+  type ResourceRef,
+} from '../../kubernetes/api/index.ts';
 import { type Client, createInformerFactory, type Transport } from '../../kubernetes/client/index.ts';
 import type { Process, Program } from '../../linux/kernel/index.ts';
 import type { RuntimeAccess } from '../../nodes/containers/index.ts';
@@ -27,7 +34,7 @@ interface Sources {
 
 /**
  * The programs in the pods of CoreDNS and kube-proxy. From a machine's boot until such a pod first runs, the lab stands
- * in for it. So the start need not wait for pods, and an admission rule that refuses them leaves the network working.
+ * in for it. So an admission rule that refuses them leaves the network working.
  */
 export class NetworkPods implements Disposable {
   private readonly sources: Sources;
@@ -121,12 +128,15 @@ export class NetworkPods implements Disposable {
     this.store.dispose();
   }
 
-  /** If this is refused, the pod's container starts again after its back-off. */
-  private readonly replacePod = (pod: DaemonPod): void =>
-    void this.sources.labClient
-      .resource(pods)
-      .delete(pod, { gracePeriodSeconds: 0, preconditions: { uid: pod.uid } })
+  /** Deletes a pod only if a controller makes a new one. Otherwise its container starts again after its back-off. */
+  private readonly replacePod = (pod: DaemonPod): void => {
+    const resource = this.sources.labClient.resource(pods);
+    const options = { gracePeriodSeconds: 0, preconditions: { uid: pod.uid } };
+    resource
+      .get(pod)
+      .then((stored) => controllerOf(stored) && resource.delete(pod, options))
       .catch(() => undefined);
+  };
 
   private follow<T extends KubernetesObject & { readonly spec: object }>(
     ref: ResourceRef<T>,

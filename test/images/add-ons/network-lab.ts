@@ -3,7 +3,6 @@ import { type Event, resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { createClient, createInformerFactory } from '../../../src/kubernetes/client/index.ts';
 import { type FindOptions, findReasons } from '../../../src/kubernetes/health/keeper/index.ts';
 import { createDialFromComputer } from '../../../src/lab/cluster/dial-from-computer.ts';
-import type { ClusterSpec } from '../../../src/lab/cluster/index.ts';
 import { followUrl } from '../../../src/tools/why/follow-url.ts';
 import { startMonitoringLab } from '../../monitoring/lab.ts';
 import { readText } from '../../nodes/containers/lab.ts';
@@ -12,8 +11,8 @@ import { account, manifest } from './manifests.ts';
 export type NetworkLab = Awaited<ReturnType<typeof startNetworkLab>>;
 
 /** A lab in virtual time with the Service `web`, and the namespace `mine` for an add-on. */
-export async function startNetworkLab(spec: Partial<ClusterSpec> = {}) {
-  const lab = await startMonitoringLab(spec);
+export async function startNetworkLab(...options: Parameters<typeof startMonitoringLab>) {
+  const lab = await startMonitoringLab(...options);
   const { clock } = lab.world;
   const client = createClient(lab.cluster.adminTransport);
   const informers = createInformerFactory({ client, clock });

@@ -39,7 +39,9 @@ const startInstaller: StartController = (context) => {
         await createUnlessThere(definitions.create(applicationDefinition as Parameters<typeof definitions.create>[0]));
     } else if (there?.metadata.labels?.[ownDefinitionLabel] !== undefined) {
       const { items } = await client.resource(applications).list({ limit: 1 });
-      if (items.length === 0) await unlessGone(definitions.delete(there.metadata));
+      // An installer may replace the definition meanwhile, which keeps its uid.
+      const preconditions = { resourceVersion: there.metadata.resourceVersion };
+      if (items.length === 0) await unlessGone(definitions.delete(there.metadata, { preconditions }));
     }
     return reconciled;
   }

@@ -1,4 +1,5 @@
 import {
+  type ConfigMap,
   configMaps,
   deployments,
   foldersAnnotation,
@@ -117,8 +118,15 @@ export async function deleteNginx(
 ): Promise<void> {
   for (const ref of kinds) {
     const existing = informers.informer(ref).lister.get(name.namespace, name.name);
-    if (existing !== undefined && isOfLabNginx(existing)) await unlessGone(client.resource(ref).delete(name));
+    if (existing === undefined || !isOfLabNginx(existing) || (ref === configMaps && hasUsersKeys(existing))) continue;
+    // The cache may be behind, and the user's object may have the name by now.
+    await unlessGone(client.resource(ref).delete(name, { preconditions: { uid: existing.metadata.uid } }));
   }
+}
+
+/** ingress-nginx's settings have the name of the addon's ConfigMap, so `kubectl apply` merges them into it. */
+function hasUsersKeys({ data = {} }: ConfigMap): boolean {
+  return Object.keys(data).some((key) => key !== 'nginx.conf');
 }
 
 /** Deletes an nginx, and lets its DNS name lead to another Service. The checks of lessons call that name. */
