@@ -19,6 +19,7 @@ const byFolder: Readonly<Record<string, string>> = {
     'autoscaling/metrics-validation autoscaling/v1-metrics certificates/parse-certificate-request metallb/ resource/device.ts resource/request-policy-validation',
   'src/kubernetes/api/apiextensions':
     'custom-resource-definition-validation custom-resource-strategy published-schema schema-list-rules schema-validation structural/ values/ version-validation go-form',
+  'src/lab/cluster': 'add-ons/find-leftovers',
   'src/lab/controllers': 'autoscaler/scan packet-question',
   'src/linux':
     'commands/ shell/ lib/http/ lib/regex/ lib/tool- lib/connections lib/input lib/pa lib/server-start lib/strftime lib/zlib kernel/net/iptables-text kernel/net/netfilter kernel/process/terminal',

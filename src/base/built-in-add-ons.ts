@@ -48,3 +48,14 @@ export const ownGatewayApproval = {
   key: 'api-approved.kubernetes.io',
   value: "unapproved, the lab's own short version",
 } as const;
+
+/** True for the container of Argo CD's controller, for which the built-in one steps aside. */
+export function isArgoCdController(container: {
+  readonly command?: readonly string[];
+  readonly args?: readonly string[];
+}): boolean {
+  const { command = [], args = [] } = container;
+  return [...command, ...args].some((word) =>
+    /^(?:\/usr\/local\/bin\/)?argocd-application-controller(?: |$)/.test(word),
+  );
+}

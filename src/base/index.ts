@@ -2,6 +2,7 @@ export * from './add-to.ts';
 export * from './assert.ts';
 export * from './base64.ts';
 export * from './built-in-add-ons.ts';
+export * from './held-add-ons.ts';
 export * from './known-add-ons.ts';
 export * from './network-add-ons.ts';
 export * from './byte-stream.ts';

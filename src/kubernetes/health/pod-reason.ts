@@ -20,6 +20,7 @@ import { podVolumeRule, waitsBrieflyForClaims } from './rules/pod-volumes.ts';
 import { evictedRule } from './rules/pressure.ts';
 import { probeRule } from './rules/probe.ts';
 import { slowHookRule } from './rules/slow-hook.ts';
+import { heldAddOnRule } from './rules/held-add-on.ts';
 import { trustRule } from './rules/trust.ts';
 import { unknownRule } from './rules/unknown-reason.ts';
 import { type HealthView, refOf } from './viewed-objects.ts';
@@ -29,6 +30,7 @@ export const podRules: readonly Rule<'Pod'>[] = [
   lostPodRule,
   evictedRule,
   trustRule,
+  heldAddOnRule,
   imageRule,
   podVolumeRule,
   configRule,

@@ -91,7 +91,7 @@ function podState(pod: Pod): ObjectState {
   if (brokenPod.test(text) || refusedByNode.test(text)) return { health: 'error', text };
   if (pod.status?.phase === 'Failed') return { health: 'error', text }; // its programs may have ended well all the same
   if (text === 'Completed' || text === 'Succeeded') return { health: 'ok', text };
-  if (text.endsWith('WaitingForTrust') || text === 'SchedulingGated') return { health: 'warning', text };
+  if (/(?:WaitingForTrust|AddOnHeld|^SchedulingGated)$/.test(text)) return { health: 'warning', text };
   if (text !== 'Running') return { health: 'busy', text: text === '' ? 'Pending' : text };
   if (isPodReady(pod)) return { health: 'ok', text };
   return { health: wasReady(pod) ? 'warning' : 'busy', text: `${text} ${readyCount}/${containerCount}` };

@@ -35,7 +35,7 @@ export interface MachinesSpec {
   readonly log?: (line: string) => void;
 }
 
-export interface MachinesOptions {
+export interface MachinesOptions extends Pick<KubeletOptions, 'heldMessage'> {
   /** Its clock is the cluster's. */
   readonly world: World;
   readonly machineClock: Clock;
@@ -115,6 +115,7 @@ export function bootMachine(options: MachinesOptions, machine: Hardware): Booted
       onPodRemoved: (inputs) => machine.privateFiles.remember(inputs),
       runtimeVersion: drydockVersion,
       staticPods,
+      heldMessage: options.heldMessage,
       onError: machine.onError,
       onRegistrationRefused: () => service.settled.resolve(), // the cure needs a running cluster
     },

@@ -72,6 +72,8 @@ export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encry
    * network. Default: it can't call them.
    */
   readonly outbound?: (dialer: ClusterDialer) => Outbound;
+  /** True if the store is known to be empty, so no user has changed the cluster. */
+  readonly isNew?: boolean;
   /** Saves the ranges of MetalLB's pools for the lab's terminal. Calls do not overlap. */
   readonly savePools?: (ranges: readonly Ipv4Range[]) => Promise<void>;
   /**

@@ -1,6 +1,7 @@
 import { DisposableStore, toDisposable } from '../../base/index.ts';
 import type { ApiServer, ApiServerOptions, ComputedResource, UserInfo } from '../../control-plane/apiserver/index.ts';
 import { type Client, createClient, type KubeletConnector, type Transport } from '../../kubernetes/client/index.ts';
+import { HeldAddOns } from './add-ons/held-add-ons.ts';
 import { ClusterSetup } from './cluster-setup.ts';
 import { createClusterLogs } from './cluster-logs.ts';
 import { startNetworkServices } from './network-services.ts';
@@ -45,6 +46,7 @@ import type { ClusterAccess } from './node-config/types.ts';
 import { controlPlaneNode, nodeSourceAfter, podRangeFor, serviceCidr } from './node-settings.ts';
 import { restoreObjects, labFactsOf } from './restore/restore-objects.ts';
 import { runningPlanes } from './system-pods.ts';
+import { waitForSystemPods } from './wait-for-system-pods.ts';
 
 const authenticated = 'system:authenticated';
 
@@ -60,7 +62,7 @@ export interface Cluster {
   readonly kubelets: KubeletConnector;
   /** Connects to the API server as the administrator, in this process. */
   readonly adminTransport: Transport;
-  /** Resolves when all nodes are Ready, or when a node's files or an admission rule may keep them from it. */
+  /** Resolves when all nodes are Ready and the system's pods run, or when the user's changes may keep them from it. */
   readonly ready: Promise<void>;
   /**
    * Cuts a node's power: its kubelet, proxy and pods end at once, without telling the API server. Does nothing if the
@@ -113,7 +115,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     machineClock,
     catchUp,
     planes: () => planes,
-    withoutNodes: (work) => machines.whileOff(work),
+    withoutNodes: (work) => machines.whileOff(() => work().then(() => heldAddOns.load())),
     async onRestored(revision, undoRevision) {
       moments.noteRestore(revision, undoRevision);
       await reinstall(); // the restored state may be older than the add-ons
@@ -146,6 +148,8 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const disks = openDisks(spec, machineClock);
   const nodeAuthority = createNodeAuthority({ world, spec, disks });
   await setup.installStorage(labTransport);
+  const heldAddOns: HeldAddOns = new HeldAddOns(labClient, setup, spec.log);
+  await heldAddOns.load();
   const lastingFaults = await findLastingFaults(labClient);
   const transportFor = (user: UserInfo) => overTransport(apiServer.transportFor(user), user);
   const transportAs = (name: string, ...groups: string[]) => transportFor({ name, groups: [...groups, authenticated] });
@@ -168,6 +172,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
       ...handles,
       networkPods,
       troubles,
+      heldMessage: heldAddOns.heldMessage,
       planes: () => runningPlanes(planes, spec.nodes),
       openPorts: componentPorts(world, planes),
       transportOf: (name) => transportAs(`system:node:${name}`, 'system:nodes'),
@@ -186,8 +191,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   };
   let isStopping = false;
   await setup.installSystemObjects(labTransport, network.dnsIp);
-  const ready = setup.unlessWebhook(machines.ready());
-  void ready.then(() => {
+  const ready = setup.unlessWebhook(machines.ready()).then(async () => {
     if (isStopping) return;
     setup.installWorkloads(labTransport).catch(() => undefined); // the store reports its own failure
     const controllers = startLab({
@@ -205,6 +209,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
       onError: (error) => spec.log?.(`lab: ${String(error)}`),
     });
     components.add(controllers);
+    await waitForSystemPods(components, handles, machines);
   });
   return {
     clock,

@@ -45,7 +45,7 @@ export interface ClusterHost {
   readonly server: string;
   /** The administrator's kubeconfig, as text. */
   readonly kubeconfig: string;
-  /** Resolves when all nodes are Ready. */
+  /** Resolves when all nodes are Ready and the system's pods run. */
   readonly ready: Promise<void>;
   /**
    * Resolves with one line for the user if the host can't go on: its disk has failed before it was ready, or another
@@ -199,6 +199,7 @@ async function startKubernetes(
     ...credentialsSpec(start),
     ...disksSpec(options),
     emptyMachines: await hasEmptyMachines(options, hasRun),
+    isNew: !(hasRun && options.persistent) && outerEtcd === undefined && options.snapshot === undefined,
     folder: options.folder,
     binPacking: options.binPacking === true,
     isAudited: options.audit !== undefined,

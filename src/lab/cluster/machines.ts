@@ -27,6 +27,8 @@ export interface Machines {
   readonly kubelets: KubeletConnector;
   /** Resolves when the nodes that are on now are Ready, except those whose Node is refused, or whose files are broken. */
   ready(): Promise<void>;
+  /** The machines that are on and run a kubelet, by name. */
+  running(): ReadonlyMap<string, BootedMachine>;
   /** The pods of all machines that are on. */
   podInputs(): Iterable<PodInputs>;
   readonly privateFiles: PrivateFiles;
@@ -141,6 +143,7 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterA
     reconnect() {
       for (const { running } of machines.values()) if (running?.service.isActive) running.service.kubelet?.reconnect();
     },
+    running: () => withActiveKubelet(machines),
     podInputs: () => podInputsOf(machines),
     privateFiles,
     start: startNode,
@@ -238,6 +241,10 @@ function findRunning(machines: ReadonlyMap<string, Machine>, host: string): Boot
   if (machine.running !== undefined) return machine.running;
   const hint = 'hint: the node is switched off. To find the Fault that stops it: kubectl get faults';
   throw newStatusError(503, 'ServiceUnavailable', `connect to host ${host} port 22: No route to host\n${hint}`);
+}
+
+function withActiveKubelet(machines: ReadonlyMap<string, Machine>): ReadonlyMap<string, BootedMachine> {
+  return new Map([...machines].flatMap(([name, { running }]) => (running?.service.isActive ? [[name, running]] : [])));
 }
 
 function stopPods({ service }: BootedMachine): Promise<void> {

@@ -74,6 +74,7 @@ export interface KubeletOptions {
   readonly onFilePodsChanged?: () => void;
   /** A volume with this path of the node is mounted only after the promise. */
   readonly beforeHostPath?: (path: string) => Promise<void> | undefined;
+  readonly heldMessage?: NodeContext['heldMessage'];
   readonly askNfsServer?: NodeStorage['askNfsServer'];
   /** Why the runtime has no pod network. The Node is not Ready then. Call reportStatus() after a change. */
   readonly networkProblem?: () => string | undefined;
@@ -178,6 +179,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     recorder,
     allocatable,
     images: createImageManager(options.images, clock, imageCollector.noteUse, () => nodeManager.reportSoon()),
+    heldMessage: options.heldMessage,
     dialer: options.dialer,
     tls: world.tls,
     configMaps: store.add(createObjectCache(client, retryClock, configMaps)),
