@@ -15,6 +15,7 @@ import {
   createClient,
   createEventRecorder,
   createInformerFactory,
+  type EventHandler,
   type EventRecorder,
   keyOf,
   type KubeletConnection,
@@ -200,13 +201,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   const statics = new StaticPodManager(options, sources);
   const allDrivers = (): PodDriver[] => [...manager.allDrivers(), ...(statics.files?.drivers.values() ?? [])];
   const { drivers } = manager;
-  store.add(
-    podInformer.addEventHandler({
-      onAdd: (pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.add(pod)),
-      onUpdate: (_old, pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.update(pod)),
-      onDelete: (pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.remove(pod)),
-    }),
-  );
+  store.add(podInformer.addEventHandler(routePods(manager, statics)));
   store.add(runtime.onContainerEvent(manager.onContainerEvent));
   const nodeManager = store.add(
     new NodeManager({
@@ -287,6 +282,15 @@ export function startKubelet(options: KubeletOptions): Kubelet {
 /** Loads the code that reads manifests, which most nodes never need. */
 export const loadManifestReader = (): Promise<typeof import('./static/read-manifests.ts')> =>
   import('./static/read-manifests.ts');
+
+/** Gives mirror pods to the manager of static pods, and all others to the pod manager. */
+function routePods(manager: ReturnType<typeof createPodManager>, statics: StaticPodManager): EventHandler<Pod> {
+  return {
+    onAdd: (pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.add(pod)),
+    onUpdate: (_old, pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.update(pod)),
+    onDelete: (pod) => (isMirrorPod(pod) ? statics.mirrorChanged(pod) : manager.remove(pod)),
+  };
+}
 
 function firstCheckpoint({ random, clock }: KubeletOptions['world']): KubeletCheckpoint {
   return { machineId: random.uuid(), bootId: random.uuid(), bootedAtMs: clock.nowMs(), drivers: [] };

@@ -41,7 +41,9 @@ it.each([1, 3] as const)(
 );
 
 async function stopNode(client: Client): Promise<void> {
-  await client.resource(namespaces).create({ metadata: { name: 'lesson', labels: { [wholeClusterLabel]: 'x' } } });
+  await client
+    .resource(namespaces)
+    .create({ metadata: { name: 'lesson', labels: { [wholeClusterLabel]: 'x' } }, spec: {} });
   await client
     .resource(resourceRefs.Fault)
     .create({ metadata: { name: 'off' }, spec: { type: 'NodeStopped', node: 'node-2' } });

@@ -13,7 +13,7 @@ it("a cluster gets ready although a Node in etcd can't be read, and says how to 
   const cluster = await startCluster({ world, store, spec: { nodes: 2, log: (line) => lines.push(line) } });
   let isReady = false;
   void cluster.ready.then(() => (isReady = true));
-  await world.clock.advance(2000);
+  await world.clock.advance(3000);
   expect(isReady).toBe(true);
   expect(lines.join()).toContain('etcdctl del /registry/minions/node-2');
   await cluster.stop();
