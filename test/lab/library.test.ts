@@ -52,6 +52,21 @@ it('says why a cluster does not start', async () => {
   await expect(startCluster({ dataDir })).rejects.toThrow('made by a newer Drydock, nothing was changed');
 });
 
+it('rejects a stop that loses a file, and frees the folder', async () => {
+  const dataDir = mkdtempSync(path.join(folder, 'broken-'));
+  const cluster = await startCluster({ nodes: 1, dataDir });
+  const env = { ...process.env, DRYDOCK_LAB: dataDir, DRYDOCK_KUBECONFIG: cluster.kubeconfig };
+  const ssh = (line: string) => run(['--', 'cli.js', 'ssh', 'node-1', line], env);
+  await ssh('touch old');
+  rmSync(path.join(dataDir, 'volumes'), { recursive: true });
+  writeFileSync(path.join(dataDir, 'volumes'), '');
+  await expect(ssh('touch new; sync; echo $?')).rejects.toMatchObject({ stdout: '1\n' });
+  await expect(cluster.stop()).rejects.toThrow(
+    'did not stop cleanly: the latest changes to files are lost (node node-1): E',
+  );
+  expect(readdirSync(dataDir)).not.toContain('lock');
+});
+
 it("prints package.json's version", async () => {
   expect((await run(['--', 'cli.js', '--version'])).stdout).toBe(`drydock ${manifest.version}\n`);
 });

@@ -11,7 +11,12 @@ const messages = {
   newer: { message: parseText },
   /** The host can't start, and ends. */
   failed: { message: parseText },
+  /** The host could not save all of its state while it stopped, and ends. */
+  stopFailed: { message: parseText },
 };
+
+/** Asks the cluster host to stop. Closing the channel stops it too, but then it can't report a failure. */
+export const stopRequest = 'stop';
 
 /** What the cluster host tells the extension, over the message channel between a Node.js process and its child. */
 export type ClusterHostMessage = MessageOf<typeof messages>;

@@ -3,6 +3,7 @@ import { chmod, readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { decodeTextFile, readYaml } from '../../formats/index.ts';
+import { stopRequest } from '../../formats/messages/index.ts';
 import {
   type AuditPolicy,
   parseAuditPolicy,
@@ -42,6 +43,7 @@ export async function runUp(options: UpOptions): Promise<void> {
   // The extension starts this program with a message channel. When the channel closes, the window is closed, and the
   // cluster is no longer needed.
   process.once('disconnect', () => end.abort());
+  process.on('message', (message) => message === stopRequest && end.abort());
   // By default Node.js opens its debugger on this signal. Any program could then do everything that this user can do.
   process.on('SIGUSR1', () => undefined);
   // The program that reads these streams may have ended too. The cluster must still stop normally.
@@ -88,7 +90,9 @@ export async function runUp(options: UpOptions): Promise<void> {
   const starting = options.wait ? whenFree(folder, start, end.signal) : start();
   const stop = async () => {
     const stopped = starting.catch(() => undefined).then((host) => host?.stop());
-    process.exit(await waitForStop(stopped, realClock, log));
+    const problem = await waitForStop(stopped, realClock, log);
+    if (problem !== undefined) await tellWindow({ type: 'stopFailed', message: problem });
+    process.exit(problem === undefined ? 0 : 1);
   };
   if (end.signal.aborted) return stop();
   end.signal.addEventListener('abort', () => void stop());

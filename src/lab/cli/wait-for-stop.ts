@@ -4,12 +4,12 @@ import type { Clock } from '../../platform/index.ts';
 const noticeAfterMs = 2000;
 const stopMsMax = 15_000;
 
-/** Waits for a lab that stops, and resolves with the exit code. It is 0 only if the lab has stopped. */
+/** Waits for a lab that stops, and resolves with the problem, or with undefined if it has stopped cleanly. */
 export async function waitForStop(
   stopped: Promise<unknown>,
   clock: Clock,
   log: (line: string) => void,
-): Promise<number> {
+): Promise<string | undefined> {
   const notice = clock.schedule(noticeAfterMs, () => log('Waiting for the lab to stop and save its state ...'));
   const limit = new AbortController();
   const problem = await Promise.race([
@@ -18,7 +18,6 @@ export async function waitForStop(
   ]);
   notice.dispose();
   limit.abort();
-  if (problem === undefined) return 0;
-  log(`The lab did not stop cleanly: ${problem}`);
-  return 1;
+  if (problem !== undefined) log(`The lab did not stop cleanly: ${problem}`);
+  return problem;
 }

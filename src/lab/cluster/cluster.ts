@@ -227,8 +227,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
       isStopping = true;
       await machines.stopAll();
       components.dispose();
-      await started.stop();
-      await disks.close();
+      await started.stop().finally(() => disks.close());
     },
   };
 }

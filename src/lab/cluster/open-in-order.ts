@@ -1,4 +1,4 @@
-import { createMutex } from '../../base/index.ts';
+import { createMutex, messageOf } from '../../base/index.ts';
 import { StoreError } from '../../control-plane/etcd/index.ts';
 
 type Closer = () => Promise<void> | void;
@@ -22,15 +22,23 @@ export class DamagedDataError extends Error {
 export async function openInOrder<T>(open: (onOpen: OnOpen) => Promise<T>): Promise<T & { stop(): Promise<void> }> {
   const closers: Closer[] = [];
   const inTurn = createMutex();
-  /** Closes what was opened, the last first. A second call waits for the first. */
+  /** Closes what was opened, the last first, also after a failure. A second call waits for the first. */
   const stop = () =>
     inTurn(async () => {
-      for (let close = closers.pop(); close !== undefined; close = closers.pop()) await close();
+      const errors: unknown[] = [];
+      for (let close = closers.pop(); close !== undefined; close = closers.pop()) {
+        try {
+          await close();
+        } catch (error) {
+          errors.push(error);
+        }
+      }
+      if (errors.length > 0) throw new AggregateError(errors, errors.map(messageOf).join('; '));
     });
   try {
     return { ...(await open((close) => closers.push(close))), stop };
   } catch (error) {
-    await stop();
+    await stop().catch(() => undefined); // the first error is the one to report
     throw error instanceof StoreError && error.code === 'corrupt' ? new DamagedDataError(error.message) : error;
   }
 }

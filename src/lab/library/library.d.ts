@@ -8,7 +8,10 @@ export interface ClusterOptions {
 export interface Cluster {
   /** The path of an administrator's kubeconfig. */
   readonly kubeconfig: string;
-  /** Ends the cluster and its containers. Without `dataDir`, its files are deleted. It can be called again. */
+  /**
+   * Ends the cluster and its containers. Without `dataDir`, its files are deleted. It can be called again. Rejects with
+   * the cause if the cluster could not save its state, as on a full disk. The cluster has ended then too.
+   */
   stop(): Promise<void>;
 }
 

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import path from 'node:path';
-import { parseClusterHostMessage } from '../../formats/messages/index.ts';
+import { parseClusterHostMessage, stopRequest } from '../../formats/messages/index.ts';
 import type * as library from './library.d.ts';
 
 /** library.d.ts describes it. */
@@ -16,19 +16,31 @@ export const startCluster: typeof library.startCluster = async ({ nodes = 3, dat
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
     windowsHide: true,
   });
-  const exited = new Promise<void>((resolve) => child.once('exit', () => resolve()));
+  const ended = whenEnded(child);
   const kubeconfig = await whenReady(child);
   child.unref();
   child.channel?.unref();
   return {
     kubeconfig,
-    stop() {
+    async stop() {
       child.ref();
-      if (child.connected) child.disconnect(); // Windows has no signal for a normal end
-      return exited;
+      child.channel?.ref();
+      if (child.connected) child.send(stopRequest, () => undefined); // Windows has no signal for a normal end
+      const problem = await ended;
+      if (problem !== undefined) throw new Error(`The cluster did not stop cleanly: ${problem}`);
     },
   };
 };
+
+/** Resolves when the process has ended, with the problem that it has reported while it stopped. */
+function whenEnded(child: ChildProcess): Promise<string | undefined> {
+  let problem: string | undefined;
+  child.on('message', (value) => {
+    const message = parseClusterHostMessage(value);
+    if (message.type === 'stopFailed') problem = message.message;
+  });
+  return new Promise((resolve) => child.once('close', () => resolve(problem)));
+}
 
 /** Resolves with the path of the kubeconfig. Rejects when the process has ended. */
 function whenReady(child: ChildProcess): Promise<string> {

@@ -1,3 +1,4 @@
+import { FileError } from '../kernel/files/inodes.ts';
 import type { Program } from '../kernel/process/process.ts';
 import { shellProgram } from '../shell/program.ts';
 import { addGroup, addUser } from './adduser-addgroup.ts';
@@ -66,7 +67,15 @@ const sync = defineCommand({
   summary: 'Write all changed files to the disk',
   usage: '[FILE]...',
   flags: { scope: flag.noEffect('-d --data, -f --file-system', 'all files are always written') },
-  run: (process) => process.block(process.system.files.sync()).then(() => 0),
+  async run(process) {
+    try {
+      await process.block(process.system.files.sync());
+      return 0;
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      return process.complain(`sync: error syncing to your computer's disk: ${error.message}`);
+    }
+  },
 });
 
 const noChroot =

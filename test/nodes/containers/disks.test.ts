@@ -141,11 +141,23 @@ describe('a disk of the lab', () => {
     const files = filesOf(await host.open());
     host.disk().capacityBytes = 0;
     files.writeFile('/note', encodeText('kept'));
-    await expect(files.sync([files.rootVolume])).rejects.toThrow('Input/output error');
+    await expect(files.sync()).rejects.toThrow('No space left on device');
     host.disk().capacityBytes = Number.POSITIVE_INFINITY;
     await host.clock.advance(5_000);
     host.crash();
     expect(listing(filesOf(await host.open()))).toEqual(listing(files));
+  });
+
+  it('names the disks that it cannot save when it closes, and saves the others', async () => {
+    const host = machine();
+    const large = filesOf(await host.open('large'));
+    const small = filesOf(await host.open('small'));
+    host.disk().capacityBytes = 5000;
+    large.writeFile('/note', new Uint8Array(10_000));
+    small.writeFile('/note', encodeText('kept'));
+    await expect(host.disks().close()).rejects.toThrow('are lost (volume large): no space left on device');
+    host.crash();
+    expect(listing(filesOf(await host.open('small')))).toEqual(listing(small));
   });
 
   it('never uses its name as a path of the machine, and leaves nothing when it is removed', async () => {

@@ -15,6 +15,7 @@ import { createBackoff } from '../connection/backoff.ts';
 import type { LabSession } from '../connection/session.ts';
 import { t } from '../ui/l10n.ts';
 import type { ClusterProcess } from './cluster-process.ts';
+import { recordFailedStop, showFailedStop, showRecordedFailedStop } from './failed-stop.ts';
 import { noteTrustGranted } from './folder-trust.ts';
 import { endJoinedLab, joinLab, type OpenLab } from './open-lab.ts';
 import { openWindowLab, type WindowPlaces } from './window-lab.ts';
@@ -121,6 +122,8 @@ export function createCluster(places: () => WindowPlaces, log: vscode.LogOutputC
       }),
     );
     void process.exited.then((reason) => own.isDisposed || goOn({ reason, ranMs: Date.now() - startMs }));
+    void process.exited.then(() => process.stopProblem && showFailedStop(process.stopProblem));
+    showRecordedFailedStop(places().dataDir);
     log.info(`the cluster answers at ${lab.session.credentials.server} (${lab.session.version})`);
     enter({ name: 'owned', own, lab, process });
     return lab.session;
@@ -233,7 +236,9 @@ export function createCluster(places: () => WindowPlaces, log: vscode.LogOutputC
       const last = phase;
       phase = { name: 'stopped', own: new DisposableStore() };
       last.own.dispose();
-      if ('process' in last) await last.process?.stop();
+      if (!('process' in last)) return;
+      await last.process?.stop();
+      if (last.process?.stopProblem !== undefined) await recordFailedStop(places().dataDir);
     },
     dispose() {
       trustListener.dispose();

@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { promisify } from 'node:util';
 import { Emitter, type Listen, messageOf } from '../../../base/index.ts';
-import { parseClusterHostMessage } from '../../../formats/messages/index.ts';
+import { parseClusterHostMessage, stopRequest } from '../../../formats/messages/index.ts';
 
 /** The options for starting the cluster host. */
 export interface ClusterProcessOptions {
@@ -37,6 +37,8 @@ export interface ClusterProcess {
   readonly onWaiting: Listen<number>;
   /** Resolves when the process has ended and all its messages were delivered, with how: `SIGKILL`, `code 1`. */
   readonly exited: Promise<string>;
+  /** Once the process has ended: why it could not save all of its state while it stopped. */
+  readonly stopProblem: string | undefined;
   /** Asks the process to end, and kills it if it is still running after stopMsMax. Resolves when it has ended. */
   stop(): Promise<void>;
 }
@@ -99,6 +101,7 @@ export function startClusterProcess(options: ClusterProcessOptions): ClusterProc
   createInterface(child.stderr as Readable).on('line', options.onLog);
 
   let isOver = false;
+  let stopProblem: string | undefined;
   const silent = new Promise<void>((resolve) => child.once('disconnect', resolve));
   const exited = new Promise<string>((resolve) => {
     child.once('exit', (code, signal) => {
@@ -118,6 +121,7 @@ export function startClusterProcess(options: ClusterProcessOptions): ClusterProc
         const message = parseClusterHostMessage(value);
         if (message.type === 'waiting') waiting.fire(message.holderPid);
         else if (message.type === 'ready') resolve(message.kubeconfig);
+        else if (message.type === 'stopFailed') stopProblem = message.message;
         else if (message.type === 'newer') reject(new NewerLabError(message.message));
         else reject(message.type === 'damaged' ? new DamagedLabError(message.report) : new Error(message.message));
       } catch (error) {
@@ -139,10 +143,16 @@ export function startClusterProcess(options: ClusterProcessOptions): ClusterProc
     ready,
     onWaiting: waiting.event,
     exited,
+    get stopProblem() {
+      return stopProblem;
+    },
     async stop() {
       if (isOver) return;
-      if (child.connected) child.disconnect();
-      const timer = setTimeout(() => child.kill('SIGKILL'), stopMsMax);
+      if (child.connected) child.send(stopRequest, () => undefined); // an error means that it is ending
+      const timer = setTimeout(() => {
+        stopProblem ??= `it was still busy after ${stopMsMax / 1000} s`;
+        child.kill('SIGKILL');
+      }, stopMsMax);
       await exited;
       clearTimeout(timer);
     },

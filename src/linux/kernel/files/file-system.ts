@@ -1,3 +1,4 @@
+import { codeOf } from '../../../base/index.ts';
 import type { User } from '../process/capabilities.ts';
 import { checkRemoval, checkRights, giveTo, mayChangeOwner, mayRead, mayWrite, owns } from './file-rights.ts';
 import { baseName, folderName, isDotName, joinPath, withoutEndSlashes } from './path.ts';
@@ -41,6 +42,9 @@ export type FileAccess = 'found' | 'missing' | 'hidden' | 'opened' | 'listed' | 
 const nameLengthMax = 255;
 
 let temporaryCount = 0;
+
+/** True if a write to the machine's disk has failed for lack of space. */
+export const isDiskFull = (error: unknown): boolean => codeOf(error) === 'ENOSPC' || codeOf(error) === 'EDQUOT';
 
 /**
  * The files that a container sees: its own layer, the image below it, and mounts. All paths are absolute. Throws
@@ -319,12 +323,16 @@ export class FileSystem {
     setOwner(node, uid ?? node.uid ?? 0, gid ?? node.gid ?? 0);
   }
 
-  /** Resolves when the volumes that are kept on the machine's disk have been saved. Rejects with FileError EIO. */
-  async sync(volumes: readonly Volume[] = [...this.mounts.values()].map(({ volume }) => volume)): Promise<void> {
-    for (const volume of new Set(volumes))
-      await volume.sync?.().catch(() => {
-        throw new FileError('EIO');
-      });
+  /** Resolves when these volumes, or else all, are on the machine's disk. Rejects with FileError ENOSPC or EIO. */
+  async sync(volumes?: readonly Volume[]): Promise<void> {
+    const errors: unknown[] = [];
+    for (const volume of new Set(
+      volumes ?? [this.rootVolume, ...Array.from(this.mounts.values(), (mount) => mount.volume)],
+    )) {
+      const save = volume.sync ?? (volumes === undefined ? volume.slowSync : undefined);
+      await save?.().catch((error: unknown) => errors.push(error));
+    }
+    if (errors.length > 0) throw new FileError(errors.some(isDiskFull) ? 'ENOSPC' : 'EIO');
   }
 
   /** Does something as root, e.g. what upstream does before a container's process starts. */

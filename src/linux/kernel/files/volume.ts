@@ -52,6 +52,8 @@ export class Volume {
   writers: Set<{ readonly node: FileNode }> | undefined;
   /** Resolves when all changes so far are on the machine's disk. Undefined: the volume is only in memory. */
   sync: (() => Promise<void>) | undefined;
+  /** The same for a volume that is saved as a whole. That takes too long for each fsync, so only `sync` waits for it. */
+  slowSync: (() => Promise<void>) | undefined;
   /** Is told before the volume grows, and when it refuses to. */
   onGrowth: ((isFull: boolean) => void) | undefined;
   /** Only a volume whose files are not in memory has this. It renames in one step. Throws FileError. */

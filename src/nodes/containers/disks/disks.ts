@@ -1,4 +1,4 @@
-import { type Disposable, Emitter, encodeText, toDisposable } from '../../../base/index.ts';
+import { type Disposable, Emitter, encodeText, messageOf, toDisposable } from '../../../base/index.ts';
 import { sha256 } from '../../../platform/index.ts';
 import { FileError, Volume, type VolumePool } from '../../../linux/kernel/index.ts';
 import { Journal, type JournalPlace } from './journal.ts';
@@ -99,6 +99,8 @@ export class Disks {
   private readonly place: JournalPlace | undefined;
   private readonly pool: VolumePool = { usedBytes: 0, bytesMax: allDisksBytesMax };
   private readonly byFile = new Map<string, LabDisk>();
+  /** What each opened disk is called in messages, by its file. */
+  private readonly titles = new Map<string, string>();
   private loading: Promise<void> | undefined;
 
   /** Without a place, the files end with the lab. */
@@ -111,6 +113,7 @@ export class Disks {
   async open(kind: DiskKind, name: string): Promise<LabDisk> {
     await this.load();
     const file = fileOf(kind, name);
+    this.titles.set(file, `${kind === 'claim' ? 'volume' : kind} ${name}`);
     const known = this.byFile.get(file);
     if (known !== undefined) return known;
     if (this.pool.usedBytes + emptyDiskBytes > this.pool.bytesMax) throw new FileError('ENOSPC');
@@ -123,19 +126,24 @@ export class Disks {
     const file = fileOf(kind, name);
     const disk = this.byFile.get(file);
     this.byFile.delete(file);
+    this.titles.delete(file);
     if (disk !== undefined) this.pool.usedBytes -= emptyDiskBytes;
     disk?.volume.leavePool();
     await disk?.journal?.close();
     await this.place?.disk.remove(file);
   }
 
-  /** Saves all changes, and then no more. */
+  /** Saves all changes, and then no more. Rejects with the disks that can't be saved, and why. */
   async close(): Promise<void> {
     await this.nodeSecrets.idle();
-    for (const { journal } of this.byFile.values()) {
-      await journal?.save().catch(this.place?.onError);
+    const failures = new Map<string, unknown>();
+    for (const [file, { journal }] of this.byFile) {
+      await journal?.save().catch((error: unknown) => failures.set(this.titles.get(file) ?? file, error));
       await journal?.close();
     }
+    if (failures.size === 0) return;
+    const [cause] = failures.values();
+    throw new Error(`the latest changes to files are lost (${[...failures.keys()].join(', ')}): ${messageOf(cause)}`);
   }
 
   /** All disks are read, because the limit is for all of them. */

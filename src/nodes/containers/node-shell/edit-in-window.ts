@@ -61,6 +61,7 @@ async function edit(process: Process, path: string): Promise<boolean> {
       return 'The file has changed on the node since it was read. Save again to overwrite it.';
     await replaceFile(process, path, content);
     known = content;
+    await process.block(system.files.sync()); // VS Code drops its backup of a saved text
     return '';
   };
   for await (const { type, body } of answers) {
