@@ -6,6 +6,7 @@ import { Bridges, predefined } from './bridge-networks.ts';
 import { ContainerList } from './containers/container-list.ts';
 import { reportContainers } from './containers/container-report.ts';
 import { openBlobs } from './files/blobs.ts';
+import { SaveRetries } from './files/save-retries.ts';
 import { Hub } from './images/hub-registry.ts';
 import { LocalImages } from './images/local-images.ts';
 import { blobsOf, ImageFormat } from './images/oci-image.ts';
@@ -34,6 +35,7 @@ export interface Engine {
   readonly containers: ContainerList;
   readonly volumes: NamedVolumes;
   readonly bridges: Bridges;
+  readonly saveRetries: SaveRetries;
   readonly runtime: ReturnType<typeof createRuntime>;
   /** What the runtime takes for the image of each running container. */
   readonly taskImages: ImageStore;
@@ -72,6 +74,7 @@ export async function openEngine(options: EngineOptions): Promise<Engine> {
   const engine: Engine = {
     ...{ around, format, hub, images, containers, bridges, taskImages, pastEvents },
     volumes: new NamedVolumes(around, await tables.open('volumes.json')),
+    saveRetries: new SaveRetries(world.clock),
     runtime: createRuntime({
       world,
       cni: bridges,

@@ -7,7 +7,7 @@ export { diskBytesMax, Disks, type LabDisk } from './disks/disks.ts';
 export { Journal } from './disks/journal.ts';
 export type { Container } from './container.ts';
 export { ContainerLog } from './logs/container-log.ts';
-export type { LogStream } from './logs/log-records.ts';
+export type { LogRecord, LogStream } from './logs/log-records.ts';
 // A shell on a node.
 export { runWithStreams } from './run-command.ts';
 export { SystemJournal } from './logs/system-journal.ts';

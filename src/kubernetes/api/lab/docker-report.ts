@@ -23,7 +23,14 @@ export interface DockerReport {
   readonly isOneOff: boolean;
   readonly isStarting: boolean;
   readonly endedShells?: number;
-  readonly end?: { readonly exitCode: number; readonly isOutOfMemory?: boolean; readonly error?: string } | undefined;
+  readonly end?:
+    | {
+        readonly exitCode: number;
+        readonly isOutOfMemory?: boolean;
+        readonly error?: string;
+        readonly isBeforeLabStart?: boolean;
+      }
+    | undefined;
   readonly failedCheck?: { readonly command: string; readonly output: string } | undefined;
   readonly calls: readonly DockerCall[];
   readonly responses: readonly { readonly path: string; readonly status: number }[];
@@ -61,6 +68,7 @@ export const dockerReportSchema: ReturnType<typeof objectOf> = objectOf('What Wh
     exitCode: int64(),
     isOutOfMemory: flag('True if it was killed at its memory limit.'),
     error: text('Why it could not start.'),
+    isBeforeLabStart: flag('True if it ended before the last start of the lab.'),
   }),
   failedCheck: objectOf('The last health check of an unhealthy container.', { command: text(), output: text() }),
   calls: listOf(

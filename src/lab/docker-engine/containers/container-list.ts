@@ -50,6 +50,7 @@ export class ContainerList {
     }
     const report = ({ record }: DockerContainer, error: unknown) =>
       around.log(`docker: ${record.name}: ${messageOf(error)}`);
+    for (const container of this.all) await container.loadLog().catch((error: unknown) => report(container, error));
     const resumed: DockerContainer[] = [];
     // In their earlier order, so that they get the same addresses.
     for (const container of [...this.byId.values()].sort((a, b) => a.record.startedMs - b.record.startedMs)) {
@@ -144,7 +145,7 @@ export class ContainerList {
 
   /** Removes a container. `volumes`: also its volumes that have no name of their own. */
   async remove(container: DockerContainer, how: { readonly force: boolean; readonly volumes: boolean }): Promise<void> {
-    const { around, volumes } = this.engine();
+    const { volumes } = this.engine();
     const { id, record } = container;
     if (how.force) await container.stop(0);
     await container.inTurn(async () => {
@@ -157,16 +158,17 @@ export class ContainerList {
       this.records.delete(id);
       for (const volume of how.volumes ? record.mounts.flatMap(({ Source }) => volumes.byName.get(Source) ?? []) : [])
         if (anonymousLabel in volume.Labels && this.withVolume(volume.Name).length === 0) await volumes.remove(volume);
-      await around.world.disk.remove(`layers/${id}.tar`);
+      await container.removeFiles();
       await container.changed('destroy');
     });
   }
 
-  /** Ends all containers, and keeps their files. */
+  /** Ends all containers, and keeps their files. Rejects if some can't be saved. */
   async close(): Promise<void> {
     this.isClosing = true;
     await Promise.all(this.all.map(({ inTurn }) => inTurn(() => Promise.resolve()))); // some may be starting
     await Promise.all(this.all.filter(({ isRunning }) => isRunning).map((container) => container.stop(closingGraceMs)));
+    await this.engine().saveRetries.close();
   }
 
   private named(name: string): DockerContainer | undefined {

@@ -18,6 +18,7 @@ import {
   FileSystem,
   type FileSystemNode,
   type FolderNode,
+  isDiskFull,
   parseSignal,
   type SignalName,
   toMountPoint,
@@ -31,6 +32,7 @@ import { introduceFolders, type OpenMount, openMount } from './container-mounts.
 import type { ContainerRecord } from './container-record.ts';
 import { createTask } from './create-task.ts';
 import { checkHealth, type Health } from './health-check.ts';
+import { LogFile } from './log-file.ts';
 import { type PublishedPort, publishPorts } from './published-ports.ts';
 import { RunObserver } from './run-observer.ts';
 
@@ -42,6 +44,9 @@ const restartMs = { first: 100, max: 60_000, longRun: 10_000 };
 /** For so long, Why? takes a program to be starting. */
 const startingMs = 5000;
 
+/** A user's folder refuses some files for good, such as those with a reserved name. The container's log says so. */
+const isWorthRetry = (error: unknown, isBind: boolean): boolean => !isBind || isDiskFull(error);
+
 type Listener = (stream: LogStream, chunk: Uint8Array) => Promise<void>;
 
 /** A container of Docker. Unlike a pod's, it keeps its files and its log from one run to the next. */
@@ -49,6 +54,7 @@ export class DockerContainer {
   readonly id: string;
   readonly record: ContainerRecord;
   readonly log = new ContainerLog();
+  readonly logFile: LogFile;
   /** Fires with the action of each event: start, die, destroy … */
   readonly events = new Emitter<string>();
   readonly resized = new Emitter<{ readonly columns: number; readonly rows: number }>();
@@ -71,6 +77,8 @@ export class DockerContainer {
   endedShells = 0;
   /** These stay in memory, because the builder saves them as a layer and removes the container. */
   private buildStepFiles: { readonly root: FolderNode; readonly layer: KeptTree } | undefined;
+  /** The files of an ended run, while they can't be saved. */
+  private unsavedFiles: { readonly root: FolderNode; readonly layer: KeptTree } | undefined;
   /** Those of `RUN --mount`, if the container is a step of a build. */
   buildMounts: readonly OpenMount[] = [];
   private readonly engine: Engine;
@@ -86,8 +94,12 @@ export class DockerContainer {
     this.record = record;
     this.id = record.id;
     this.log.end(0);
-    // Of a run before the lab's start, only the exit code is left. A higher one may come from the lab's own end.
-    if (record.exitCode > 0 && record.exitCode <= 128) this.run.end = { exitCode: record.exitCode };
+    this.logFile = new LogFile(this.log, `layers/${this.id}.log`, engine.around.world, () =>
+      engine.saveRetries.add(this.logFile.save, `log of ${record.name}`),
+    );
+    // A higher exit code may come from the lab's own end.
+    if (record.exitCode > 0 && record.exitCode <= 128)
+      this.run.end = { exitCode: record.exitCode, isBeforeLabStart: true };
   }
 
   get isRunning(): boolean {
@@ -97,6 +109,21 @@ export class DockerContainer {
   /** The current run. Throws DockerError if there is none. */
   get runningTask(): Container {
     return this.task ?? refuse(409, `container ${this.id} is not running`);
+  }
+
+  /** Reads the log that the container had when the lab ended. */
+  async loadLog(): Promise<void> {
+    const records = await this.logFile.load();
+    if (this.record.exitCode === 128) return; // the last start has failed, so it has written nothing
+    for (const { timeMs, bytes } of records) if (timeMs >= this.record.startedMs) this.run.noteOutput(bytes);
+  }
+
+  /** Deletes its layer and its log from the disk. */
+  async removeFiles(): Promise<void> {
+    const { saveRetries, around } = this.engine;
+    if (this.unsavedFiles !== undefined) await saveRetries.cancel(this.unsavedFiles.layer.save);
+    await this.logFile.remove();
+    await around.world.disk.remove(`layers/${this.id}.tar`);
   }
 
   /** Sends all later output to a listener, until it rejects. */
@@ -138,8 +165,9 @@ export class DockerContainer {
           running,
         );
         this.log.reopen();
+        const startedMs = this.nowMs();
         await engine.runtime.runtime.startContainer(task.id);
-        Object.assign(record, { state: 'running', startedMs: this.nowMs(), exitCode: 0, isStopped: false });
+        Object.assign(record, { state: 'running', startedMs, exitCode: 0, isStopped: false });
         // A build and a run in the foreground belong to a client, which does not come back. A server does without it.
         const { config, host } = record;
         const isServer =
@@ -273,7 +301,9 @@ export class DockerContainer {
 
   private async openLayer() {
     if (this.buildStepFiles !== undefined) return this.buildStepFiles;
-    const { format, images, containers, around } = this.engine;
+    const { format, images, containers, around, saveRetries } = this.engine;
+    if (this.unsavedFiles !== undefined && saveRetries.has(this.unsavedFiles.layer.save)) return this.unsavedFiles;
+    this.unsavedFiles = undefined;
     const root = await format.treeOf(images.get(this.record.imageId));
     const owner = { record: this.record, save: containers.records.save };
     const layer = await openKeptTree(around, `layers/${this.id}.tar`, root, owner);
@@ -285,6 +315,10 @@ export class DockerContainer {
     const { engine, record } = this;
     const { root, layer } = await this.openLayer();
     const mounts = await Promise.all(record.mounts.map((spec) => openMount(engine, spec, root)));
+    layer.volume.slowSync = layer.save;
+    for (const { volume, save, isBind } of mounts)
+      volume.slowSync = () =>
+        save().catch((error: unknown) => (isWorthRetry(error, isBind) ? Promise.reject(error) : undefined));
     return { root, layer, mounts: [...mounts, ...this.buildMounts] };
   }
 
@@ -320,7 +354,9 @@ export class DockerContainer {
 
   private async finish({ state }: Container, running: DisposableStore): Promise<void> {
     const { record, open } = this;
-    for (const tree of open === undefined ? [] : [open.layer, ...open.mounts]) await tree.save().catch(this.report);
+    if (open !== undefined) await this.saveFiles(open);
+    this.log.closeLines(this.nowMs());
+    if (!this.isBuildStep) await this.logFile.flush();
     this.endRun(running);
     const { exitCode = 0, reason } = state;
     const { Name, MaximumRetryCount } = record.host.RestartPolicy;
@@ -342,7 +378,30 @@ export class DockerContainer {
         () => void this.start().catch(this.report),
       );
     } else this.removeIfWanted();
-    await this.changed('die');
+    await this.saveExit();
+  }
+
+  /** Saves the files of a run that has ended. Those that can't be saved stay in memory, for a later try. */
+  private async saveFiles({ root, layer, mounts }: NonNullable<DockerContainer['open']>): Promise<void> {
+    const { saveRetries } = this.engine;
+    await layer.save().catch((error: unknown) => {
+      this.report(error);
+      this.unsavedFiles = { root, layer };
+      saveRetries.add(layer.save, `container ${this.record.name}`);
+    });
+    for (const { save, isBind, source } of mounts)
+      await save().catch((error: unknown) => {
+        this.report(error);
+        if (isWorthRetry(error, isBind)) saveRetries.add(save, isBind ? source : `volume ${source}`);
+      });
+  }
+
+  private saveExit(): Promise<void> {
+    const { saveRetries, containers } = this.engine;
+    return this.changed('die').catch((error: unknown) => {
+      this.report(error);
+      saveRetries.add(containers.records.save, 'states of the containers');
+    });
   }
 
   private removeIfWanted(): void {
@@ -352,6 +411,7 @@ export class DockerContainer {
 
   private readonly output = (stream: LogStream, chunk: Uint8Array) => {
     this.log.append(stream, chunk, this.nowMs());
+    if (!this.isBuildStep) this.logFile.scheduleFlush();
     this.run.noteOutput(chunk);
     if (this.listeners.size === 0) return undefined;
     const sent = [...this.listeners].map((listener) =>

@@ -70,7 +70,7 @@ export const streamRoutes: Routes = {
   },
   'POST /containers/*/resize': ({ containers }, call, name) => resize(containers.get(name), call),
   async 'GET /containers/*/logs'({ containers }, call, name) {
-    const { log, record } = containers.get(name);
+    const { log, logFile, record } = containers.get(name);
     const { Tty } = record.config;
     if (!call.flag('stdout') && !call.flag('stderr'))
       refuse(400, 'Bad parameters: you must choose at least one stream');
@@ -85,6 +85,7 @@ export const streamRoutes: Routes = {
       },
       framing(call, Tty),
     );
+    await logFile.flush(); // what the user has read must survive a kill
     void call.closed.then(() => reader.cancel());
     await pipeBytes(reader, call.hijack(Tty).writer);
   },

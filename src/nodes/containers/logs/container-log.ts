@@ -51,6 +51,17 @@ export class ContainerLog {
     return text.slice(text.lastIndexOf('\n') + 1);
   }
 
+  /** How many records the log has got, including the removed ones. */
+  get recordCount(): number {
+    return this.records.end;
+  }
+
+  /** The records that came after the first `skippedCount`. */
+  *newestFirst(skippedCount: number): Generator<LogRecord> {
+    const { records } = this;
+    for (let at = records.end - 1; at >= Math.max(records.start, skippedCount); at--) yield records.at(at);
+  }
+
   append(stream: LogStream, chunk: Uint8Array, timeMs: number): void {
     const open = this.openLines?.[stream];
     const bytes = open === undefined ? chunk : concatBytes([open, chunk]);
@@ -67,11 +78,16 @@ export class ContainerLog {
 
   /** Call this when the container has ended. It closes incomplete lines and ends all followers. */
   end(timeMs: number): void {
+    this.closeLines(timeMs);
+    this.ended = true;
+    this.wake();
+  }
+
+  /** Makes incomplete lines visible. */
+  closeLines(timeMs: number): void {
     for (const [stream, bytes] of Object.entries(this.openLines ?? {}))
       this.add({ timeMs, stream: stream as LogStream, bytes });
     this.openLines = undefined;
-    this.ended = true;
-    this.wake();
   }
 
   /** Call this when a container of Docker starts again. */
@@ -163,7 +179,8 @@ export class ContainerLog {
     return { sequence: this.records.start, offset: 0 };
   }
 
-  private add(record: LogRecord): void {
+  /** Adds a finished record. New output goes through `append`. */
+  add(record: LogRecord): void {
     this.records.push(record);
     this.follower?.(record);
     this.totalBytes += recordBytes + record.bytes.length;
