@@ -16,6 +16,8 @@ export interface Findings {
   readonly reasons: readonly Reason[];
   /** Objects that are not ready and have no reason, with their states as kubectl says them. */
   readonly unexplained: readonly { readonly object: ObjectRef; readonly state: string }[];
+  /** Notes about objects outside the namespace that the user has named. */
+  readonly outsideNotes?: readonly Reason[];
   readonly gaps: ReadonlyMap<string, Gap>;
   /** Undefined: all namespaces. */
   readonly namespace: string | undefined;
@@ -37,7 +39,7 @@ const unexplainedMax = 5;
 export function formatReport(findings: Findings, say: Say): string {
   const nameOf = ({ kind, name, namespace }: ObjectRef) =>
     `${kind.toLowerCase()}/${name}${namespace === undefined || namespace === findings.namespace ? '' : ` -n ${namespace}`}`;
-  const { reasons, unexplained, request, coverage = [] } = findings;
+  const { reasons, unexplained, request, coverage = [], outsideNotes = [] } = findings;
   const waiting = unexplained
     .slice(0, unexplainedMax)
     .map(({ object, state }) => say(message('{0} is not ready ({1}). No reason is known yet.', nameOf(object), state)));
@@ -47,6 +49,7 @@ export function formatReport(findings: Findings, say: Say): string {
     ...reasons.map((reason) => reasonLines(reason, nameOf, say)),
     reasons.some(({ fixes }) => fixes.some(({ kind }) => kind === 'realCluster')) ? realClusterLines(say) : [],
     [...waiting, ...(unexplained.length > unexplainedMax ? ['…'] : [])],
+    ...outsideNotes.map((note) => reasonLines(note, nameOf, say)),
     [...gapMessages(findings.gaps), ...(request ? requestSummary(request) : [summaryOf(findings, nameOf)])].map(say),
   ];
   return blocks

@@ -47,7 +47,7 @@ const usage = `drydock why [KIND/NAME] [-n NAMESPACE | -A]
 drydock why URL [--from KIND/NAME] [-n NAMESPACE]
 
 Says why objects are not as they should be, as the editor does. It only reads.
-In the lab, it also looks at Docker's containers, such as dockercontainer/web.
+In the lab, it also looks at Docker's containers, such as dockercontainer/web. With -n, they get only notes.
 With a URL, it sends a GET inside the lab, and shows each hop up to the first that fails.
 
   KIND/NAME               only this object, its pods and their failed requests, such as deploy/web
@@ -155,13 +155,25 @@ async function connectAndFind(
         isApiDown: true,
       };
     if (url !== undefined) return await follow(kubectl, snapshot, url, target);
-    const findings = await find(kubectl, snapshot, target);
+    const found = await find(kubectl, snapshot, target);
+    const isAboutNamespace = namespace !== '' && !allNamespaces && target === undefined;
+    const findings = isAboutNamespace ? withDockerAsNotes(found) : found;
     const isEmpty = findings.reasons.every(({ advice }) => advice === 'forecast') && findings.unexplained.length === 0;
     return isEmpty ? { ...findings, coverage: await coverageOf(snapshot, findings.subject) } : findings;
   } finally {
     snapshot.dispose();
     kubectl.end();
   }
+}
+
+/** Docker's containers are in no namespace, so they are not among its problems. */
+function withDockerAsNotes(findings: Findings): Findings {
+  const isOfDocker = ({ object }: Reason): boolean => object.kind === 'DockerContainer';
+  return {
+    ...findings,
+    reasons: findings.reasons.filter((reason) => !isOfDocker(reason)),
+    outsideNotes: findings.reasons.filter(isOfDocker).map((reason) => ({ ...reason, health: 'none' })),
+  };
 }
 
 async function follow(kubectl: Kubectl, snapshot: Snapshot, url: string, from: Target | undefined): Promise<Findings> {

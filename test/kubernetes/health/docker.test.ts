@@ -15,7 +15,8 @@ import { runHere } from '../../tools/kubectl/run-here.ts';
 vi.setConfig({ testTimeout: 90_000, hookTimeout: 60_000 });
 const home = mkdtempSync(path.join(tmpdir(), 'drydock-why-docker-'));
 const program = await buildProgram();
-const lab = await startCluster(program, home, ['--data-dir', path.join(home, 'lab'), '--nodes', '1']);
+const startLab = () => startCluster(program, home, ['--data-dir', path.join(home, 'lab'), '--nodes', '1']);
+let lab = await startLab();
 const env = {
   HOME: home,
   KUBECONFIG: lab.kubeconfig,
@@ -392,4 +393,24 @@ it('follows a port-forward while it is open, and explains a cluster name that is
     The request has failed. No more is known about the cause.
     [exit 1]"
   `);
+});
+
+it('makes a crash a note for a named namespace, and everywhere after a restart of the lab', async () => {
+  await run(
+    'docker network create yesterday',
+    `docker run -d --name db --network yesterday -p 8888:80 busybox sh -c 'echo KeyError: colour; exit 1'`,
+  );
+  const note = /Note: dockercontainer\/db\n.*KeyError: colour\n\nProblems[^\n]*: 0\n\[exit 0]$/s;
+  const questions = ['', '-A', 'dockercontainer/db -n kube-public'];
+  for (const line of questions) expect(await why(line, 'Error: dockercontainer/db')).toMatch('[exit 1]');
+  expect(await why('-n kube-public')).toMatch(note);
+
+  await run('kubectl delete pod,service web --ignore-not-found');
+  await lab.stop();
+  lab = await startLab();
+  expect(await run('docker logs db')).toBe('KeyError: colour\n');
+  for (const line of questions) expect(await why(line, 'dockercontainer/db')).toMatch(note);
+  expect(await why('localhost:8888')).toMatch(/KeyError: colour.*\[exit 1]/s);
+  await run('docker run -d --name caller --network yesterday busybox wget db');
+  expect(await why('', 'The container db is not running')).toMatch('[exit 1]');
 });

@@ -4,7 +4,7 @@ import type { DockerCall } from '../../api/index.ts';
 import { type Message, message } from '../message.ts';
 import { imageNameOf } from '../mistakes/known-images.ts';
 import { soleItem } from '../near-miss/search.ts';
-import { type Finding, type ReportedContainer, sharedNetworks } from './container.ts';
+import { endsWithNote, type Finding, type ReportedContainer, sharedNetworks } from './container.ts';
 
 /** Undefined if the call has lost its meaning. others: all other containers. */
 export function callFinding(
@@ -49,7 +49,7 @@ export function callFinding(
     );
   if (target.state !== 'running' || target.end !== undefined) {
     // Two containers that miss each other must not both count as consequences.
-    const hasOwnProblem = target.calls.length === 0 && !target.isOneOff && Boolean(target.end?.exitCode);
+    const hasOwnProblem = target.calls.length === 0 && !endsWithNote(target) && Boolean(target.end?.exitCode);
     return {
       ...failed(message('The container {0} is not running.', name)),
       ...(hasOwnProblem && { cause: target.ref }),

@@ -12,6 +12,7 @@ import type { HealthView } from '../viewed-objects.ts';
 import { callFinding } from './calls.ts';
 import {
   asNote,
+  endsWithNote,
   type Finding,
   partyOf,
   type ReportedContainer,
@@ -39,7 +40,7 @@ export const dockerRule: Rule<'DockerContainer'> = {
 
 /** The cause of what is wrong with a container, or else the symptom. */
 export function containerReason(container: ReportedContainer, view: HealthView): Reason | undefined {
-  const { ref, end, state, isOneOff } = container;
+  const { ref, end, state } = container;
   if (end === undefined && state !== 'running') return undefined;
   const others = reportedContainers(view).filter((other) => other.ref.uid !== ref.uid);
   const port = end ? undefined : portFinding(container);
@@ -51,7 +52,7 @@ export function containerReason(container: ReportedContainer, view: HealthView):
     : (loginFinding(container, others, view) ?? failedCall(container, symptom, others));
   const unopened = port && !isExplained ? { ...port, ...logProof(lastErrorLine(container.log)) } : undefined;
   const finding = cause ?? unopened ?? symptom ?? (end ? undefined : noteAbout(container, others));
-  return finding && toReason(container, isOneOff && end ? asNote(finding) : finding);
+  return finding && toReason(container, endsWithNote(container) ? asNote(finding) : finding);
 }
 
 /** Completes a finding. It has no fixes, because a container cannot be changed in place. */

@@ -19,6 +19,10 @@ export type Finding = Pick<Reason, 'id' | 'sentence' | 'short'> & Partial<Omit<R
 /** Makes a finding a note, which is no problem. */
 export const asNote = (finding: Finding): Finding => ({ ...finding, health: 'none', advice: 'observation' });
 
+/** True if the container has ended, and that is no problem: the user has watched it, or the lab has restarted since. */
+export const endsWithNote = ({ end, isOneOff }: ReportedContainer): boolean =>
+  end !== undefined && (isOneOff || end.isBeforeLabStart === true);
+
 /** Undefined for a step of a build, and in a lab of an earlier version. */
 export function reportedContainer(object: DockerContainer): ReportedContainer | undefined {
   const { metadata, status, report } = object;

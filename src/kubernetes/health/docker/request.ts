@@ -45,6 +45,7 @@ export function dockerPath(port: number, result: RequestResult, view: HealthView
 /** A container's problem, or that of the container from which it follows. */
 function problemOf(container: ReportedContainer, view: HealthView): Reason | undefined {
   const reason = containerReason(container, view);
+  if (container.end?.isBeforeLabStart) return reason; // only a note, but it explains the request
   const behind = reportedContainers(view).find(({ ref }) => ref.uid === reason?.cause?.uid);
   return reason?.health === 'none' ? undefined : behind ? containerReason(behind, view) : reason;
 }
