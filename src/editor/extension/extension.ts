@@ -88,24 +88,9 @@ export function activate(context: vscode.ExtensionContext): DrydockApi {
   context.subscriptions.push(
     ...Object.values(registered),
     ...commandIds.map((id) => vscode.commands.registerCommand(id, (...args: unknown[]) => load().run(id, args))),
-    vscode.workspace.registerFileSystemProvider(
-      'drydock',
-      {
-        onDidChangeFile: filesChanged.event,
-        watch: (uri) => load().files.watch(uri, { recursive: false, excludes: [] }),
-        stat(uri) {
-          used();
-          return load().files.stat(uri);
-        },
-        readDirectory: (uri) => load().files.readDirectory(uri),
-        createDirectory: (uri) => load().files.createDirectory(uri),
-        readFile: (uri) => load().files.readFile(uri),
-        writeFile: (uri, content, options) => load().files.writeFile(uri, content, options),
-        delete: (uri, options) => load().files.delete(uri, options),
-        rename: (from, to, options) => load().files.rename(from, to, options),
-      },
-      { isCaseSensitive: true },
-    ),
+    registerLazyFiles('drydock', () => load().files, filesChanged.event, used),
+    // After a restart, VS Code needs it to show the unsaved text of a node's file.
+    registerLazyFiles('drydock-node', () => load().remoteFiles),
     vscode.workspace.registerTextDocumentContentProvider('drydock-text', {
       onDidChange: textChanged.event,
       provideTextDocumentContent: (uri, token) => load().texts.provideTextDocumentContent(uri, token),
@@ -160,6 +145,33 @@ export function activate(context: vscode.ExtensionContext): DrydockApi {
     lessonProgress: (lessonId) => load().library.progressOfReference(lessonId).doneSteps,
     answerQuestionsWith: (answer) => load().answerQuestionsWith(answer),
   };
+}
+
+/** Registers a file system whose provider is loaded on first use. */
+function registerLazyFiles(
+  scheme: string,
+  provider: () => Omit<vscode.FileSystemProvider, 'onDidChangeFile'>,
+  onDidChangeFile: vscode.Event<vscode.FileChangeEvent[]> = new vscode.EventEmitter<vscode.FileChangeEvent[]>().event,
+  onStat?: () => void,
+): vscode.Disposable {
+  return vscode.workspace.registerFileSystemProvider(
+    scheme,
+    {
+      onDidChangeFile,
+      watch: (uri) => provider().watch(uri, { recursive: false, excludes: [] }),
+      stat(uri) {
+        onStat?.();
+        return provider().stat(uri);
+      },
+      readDirectory: (uri) => provider().readDirectory(uri),
+      createDirectory: (uri) => provider().createDirectory(uri),
+      readFile: (uri) => provider().readFile(uri),
+      writeFile: (uri, content, options) => provider().writeFile(uri, content, options),
+      delete: (uri, options) => provider().delete(uri, options),
+      rename: (from, to, options) => provider().rename(from, to, options),
+    },
+    { isCaseSensitive: true },
+  );
 }
 
 /** VS Code calls this when the window closes. The cluster host must end before the extension host does. */

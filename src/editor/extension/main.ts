@@ -20,6 +20,7 @@ import { onSettingChange, readSettings } from './settings.ts';
 import { tellOfLab, tellOfLabTerminal, tellOfOtherCluster } from './status-bar/cluster-notices.ts';
 import { explainRestarts } from './status-bar/restart-notice.ts';
 import { createStatusBar, labNameOf } from './status-bar/status-bar.ts';
+import { remoteFiles } from './terminal/remote-files.ts';
 import { offerTerminal } from './terminal/terminal-offer.ts';
 import { type Answer, answerQuestionsWith } from './ui/ask.ts';
 import { followTypedManifest } from './typing/typing-keys.ts';
@@ -52,6 +53,7 @@ export interface DrydockApi {
 /** The parts, and what else the entry calls. */
 export interface Main extends Parts {
   answerQuestionsWith: DrydockApi['answerQuestionsWith'];
+  readonly remoteFiles: typeof remoteFiles;
   startLanguage(): void;
   /** Offers the Drydock terminal after kubectl has failed in another one. */
   offerTerminal(): Promise<void>;
@@ -71,6 +73,7 @@ export function createMain(registered: Registered): Main {
   let hasLenses = false;
   return {
     ...parts,
+    remoteFiles,
     answerQuestionsWith,
     startLanguage() {
       if (!hasLenses) {

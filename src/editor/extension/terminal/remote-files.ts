@@ -1,9 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import * as vscode from 'vscode';
+import { t } from '../ui/l10n.ts';
 import { editUntilClosed, tabsOf } from './edit-file.ts';
 
-/** A node's file as its tab sees it. It is only in memory. */
+/** A node's file as its tab sees it. */
 interface RemoteFile {
   readonly path: string;
   content: Uint8Array;
@@ -14,7 +15,6 @@ interface RemoteFile {
 const scheme = 'drydock-node';
 /** By the query of the URI. Its path is only a title. */
 const files = new Map<string, RemoteFile>();
-let isRegistered = false;
 
 /** The tab of a node's file. */
 export interface RemoteTab {
@@ -26,8 +26,6 @@ export interface RemoteTab {
 
 /** Shows content in a tab. Saving calls `save`, and fails if that rejects. */
 export function openRemoteTab(title: string, content: Uint8Array, save: RemoteFile['save']): RemoteTab {
-  if (!isRegistered) vscode.workspace.registerFileSystemProvider(scheme, createProvider(), { isCaseSensitive: true });
-  isRegistered = true;
   const query = randomUUID();
   const uri = vscode.Uri.from({
     scheme,
@@ -41,31 +39,43 @@ export function openRemoteTab(title: string, content: Uint8Array, save: RemoteFi
   };
 }
 
-function createProvider(): vscode.FileSystemProvider {
-  const fileAt = (uri: vscode.Uri): RemoteFile => {
-    const file = files.get(uri.query);
-    if (file?.path !== uri.path) throw vscode.FileSystemError.FileNotFound(uri);
-    return file;
-  };
-  const refuse = (uri: vscode.Uri): never => {
-    throw vscode.FileSystemError.NoPermissions(uri);
-  };
-  return {
-    onDidChangeFile: new vscode.EventEmitter<vscode.FileChangeEvent[]>().event,
-    watch: () => new vscode.Disposable(() => undefined),
-    stat(uri) {
-      const { content, mtime } = fileAt(uri);
-      return { type: vscode.FileType.File, ctime: 0, mtime, size: content.length };
-    },
-    readFile: (uri) => fileAt(uri).content,
-    async writeFile(uri, content) {
-      const file = fileAt(uri);
-      await file.save(content);
-      [file.content, file.mtime] = [content, Date.now()];
-    },
-    readDirectory: () => [],
-    createDirectory: refuse,
-    delete: refuse,
-    rename: refuse,
-  };
+/**
+ * The provider of these tabs. After a restart it knows no file. VS Code then shows an unsaved text from its own backup,
+ * and saving says what to do with it.
+ */
+export const remoteFiles: Omit<vscode.FileSystemProvider, 'onDidChangeFile'> = {
+  watch: () => new vscode.Disposable(() => undefined),
+  stat(uri) {
+    const { content, mtime } = fileAt(uri);
+    return { type: vscode.FileType.File, ctime: 0, mtime, size: content.length };
+  },
+  readFile: (uri) => fileAt(uri).content,
+  async writeFile(uri, content) {
+    checkIsOpen(uri);
+    const file = fileAt(uri);
+    await file.save(content);
+    [file.content, file.mtime] = [content, Date.now()];
+  },
+  readDirectory: () => [],
+  createDirectory(uri) {
+    checkIsOpen(uri); // VS Code creates the folders of a missing file before it writes
+    refuse(uri);
+  },
+  delete: refuse,
+  rename: refuse,
+};
+
+function fileAt(uri: vscode.Uri): RemoteFile {
+  const file = files.get(uri.query);
+  if (file?.path !== uri.path) throw vscode.FileSystemError.FileNotFound(uri);
+  return file;
+}
+
+function checkIsOpen({ query }: vscode.Uri): void {
+  if (!files.has(query))
+    throw new Error(t('The command that opened this file has ended. Copy your changes, and open the file again.'));
+}
+
+function refuse(uri: vscode.Uri): never {
+  throw vscode.FileSystemError.NoPermissions(uri);
 }
