@@ -1,3 +1,5 @@
+import { isQuery } from './administration-queries.ts';
+
 /** The commands with which books set up a node. On the learner's own computer they would do harm. */
 const programs = {
   root: 'sudo sudoedit sudo-rs su doas pkexec run0 gsudo runas',
@@ -18,15 +20,8 @@ const programs = {
 /** What a command changes on a machine. `root`: it runs any other command as the administrator. */
 export type AdministrationKind = keyof typeof programs;
 
-/** The arguments with which scripts ask these programs about the computer. */
-const queries: ReadonlyMap<string, RegExp> = new Map([
-  ['sysctl', /^(?:-a|(?:-i?n )?\w[\w. ]*)$/],
-  ['ip', /^(?:-(?:[46cjos]|br|brief) )*\w+(?: s| (?:sh|show|ls|list|get)(?: .*)?)?$/],
-  ['ifconfig', /^\S*$/],
-  ['route', /^(?:-n|print)?$/],
-  ['mount', /^$/],
-  ['dpkg', /^--print-architecture$/],
-]);
+/** The units and packages that a learner looks for on a node. */
+const nodeSoftware = /\b(?:kubelet|kubeadm|containerd|crio|etcd|nfs)\b/;
 
 /** These run the program among their arguments. */
 const wrappers = ['nice', 'ionice', 'stdbuf', 'setsid', 'chroot', 'nsenter'];
@@ -39,11 +34,21 @@ export function administrationKind(name: string): AdministrationKind | undefined
   return (Object.keys(programs) as AdministrationKind[]).find((kind) => programs[kind].split(' ').includes(plain));
 }
 
-/** True if a command administers the machine on which it runs. */
-export function isAdministration([name = '', ...args]: readonly string[]): boolean {
-  if (wrappers.includes(name)) return args.some((arg) => administrationKind(arg) !== undefined);
+/**
+ * True if a command administers the machine on which it runs. A query does not, unless it is typed at a prompt and asks
+ * about a node's software or packet rules: the computer's answer would mislead the learner.
+ */
+export function isAdministration([name = '', ...args]: readonly string[], source: 'prompt' | 'script'): boolean {
+  if (wrappers.includes(name)) {
+    const start = args.findIndex((arg) => administrationKind(arg) !== undefined);
+    return start >= 0 && isAdministration(args.slice(start), source);
+  }
   if (fileTools.includes(name)) return args.some((arg) => isNodePath(arg.replace(/^-[\w-]+=/, '')));
-  return administrationKind(name) !== undefined && queries.get(name)?.test(args.join(' ')) !== true;
+  const kind = administrationKind(name);
+  if (kind === undefined) return false;
+  if (kind === 'root' || kind === 'power' || !isQuery(name, args)) return true;
+  const isAboutNode = kind === 'kubernetes' || kind === 'firewall' || args.some((arg) => nodeSoftware.test(arg));
+  return source === 'prompt' && isAboutNode;
 }
 
 const hereDocument = /<<-?\s*['"]?(\w+)['"]?(.*)\n[\s\S]*?^\s*\1$/gm;
@@ -64,7 +69,7 @@ export function findAdministration(line: string): string | undefined {
     .join('\n')
     .split(/[;&|()`\n]/)
     .map((command) => command.trim().replace(beforeProgram, '').split(/\s+/))
-    .find(isAdministration)?.[0];
+    .find((command) => isAdministration(command, 'prompt'))?.[0];
 }
 
 /** True for a path in the folders where a node has its settings and data. */

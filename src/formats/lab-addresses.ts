@@ -28,6 +28,11 @@ export function labAddressKind(host: string): LabAddressKind | undefined {
   return ranges.find(([, network, length]) => (address ^ (parseIpv4(network) as number)) >>> (32 - length) === 0)?.[0];
 }
 
+/** True for the name of a node, or an address in the nodes' network. */
+export function isNodeHost(host: string): boolean {
+  return /^node-[1-9]\d*$/.test(host) || labAddressKind(host) === 'node';
+}
+
 /** The IPv4 address inside `::ffff:10.0.0.1`, or a wildcard DNS name such as `web.10.0.0.1.nip.io`. Other hosts stay. */
 export function embeddedIpv4(host: string): string {
   const wildcard = /(?:^|[.-])(\d{1,3}(?:[.-]\d{1,3}){3})\.(?:nip|sslip)\.io\.?$/.exec(host)?.[1];

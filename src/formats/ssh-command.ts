@@ -32,3 +32,21 @@ export function parseSshCommand(args: readonly string[]): SshCommand {
   if (port !== undefined) flags.push({ letter: 'p', value: port });
   return { host: address.slice(address.lastIndexOf('@') + 1).toLowerCase(), flags, commandLine: words.join(' ') };
 }
+
+/** A file on another host. A relative path starts in the home folder. */
+interface RemoteFile {
+  readonly host: string;
+  readonly port: string | undefined;
+  readonly path: string;
+}
+
+/** Reads `[USER@]HOST:PATH` or `scp://[USER@]HOST[:PORT][/PATH]`. Undefined for a local file. */
+export function parseScpOperand(operand: string): RemoteFile | undefined {
+  const form = operand.startsWith('scp://')
+    ? /^scp:\/\/(?<login>[^/:]+)(?::(?<port>\d+))?(?:\/(?<path>.*))?$/s
+    : /^(?<login>[^/:]+):(?<path>.*)$/s;
+  const { login, port, path = '' } = form.exec(operand)?.groups ?? {};
+  if (login === undefined) return undefined;
+  const host = login.slice(login.lastIndexOf('@') + 1).replace(/^\[|\]$/g, '');
+  return { host: host.toLowerCase(), port, path: path.replace(/^~(?:\/+|$)/, '') || '.' };
+}

@@ -1,7 +1,6 @@
-import { isNodePath, labAddressKind } from '../../formats/index.ts';
-import { parseSshCommand } from '../../formats/index.ts';
-import { computerPathAt, type Process, type Program, unlessFileError } from '../../linux/kernel/index.ts';
-import { defineCommand, execCommand, wrapProgram } from '../../linux/lib/index.ts';
+import { isNodeHost, isNodePath, parseScpOperand, parseSshCommand } from '../../formats/index.ts';
+import { baseName, computerPathAt, type Process, type Program, unlessFileError } from '../../linux/kernel/index.ts';
+import { defineCommand, execCommand, lazyProgram, wrapProgram } from '../../linux/lib/index.ts';
 import { type Layer, programs as labPrograms } from '../../images/index.ts';
 import {
   computerProgram,
@@ -35,6 +34,10 @@ export function terminalPrograms(context: TerminalContext, tools: ToolPool): Rea
     (process) =>
       tools.run(process, [...words, ...process.args.slice(1)]);
   const drydock = drydockProgram(context);
+  const onNodes =
+    (program: Program): Program =>
+    (process) =>
+      (isForNode(process) || process.args[1] === '--help' ? program : computerProgram(context))(process);
   const programs: Map<string, Program> = new Map<string, Program>([
     ...shared.map((name) => [name, labPrograms.get(name) as Program] as const),
     ['sh', labPrograms.get('bash') as Program], // as on macOS, where scripts for sh may use what bash has
@@ -51,11 +54,8 @@ export function terminalPrograms(context: TerminalContext, tools: ToolPool): Rea
           process,
         ),
     ],
-    [
-      'ssh',
-      (process) =>
-        (isForNode(process) || process.args[1] === '--help' ? tool('ssh') : computerProgram(context))(process),
-    ],
+    ['ssh', onNodes(tool('ssh'))],
+    ['scp', onNodes(lazyProgram(async () => (await import('./scp.ts')).createScp(context, tool('ssh'))))],
     ['htpasswd', substitute(labPrograms.get('htpasswd') as Program)],
     ['jq', createJq()],
     ['help', (process) => help(context, process)],
@@ -101,10 +101,10 @@ function notingRequest({ window }: TerminalContext, program: Program): Program {
 
 const toolNames = ['kubectl', 'docker', 'helm', 'etcdctl'];
 
-/** True if ssh is given the name of a node, or an address in the nodes' network. */
+/** True if ssh or scp is given the name of a node, or an address in the nodes' network. */
 function isForNode({ args }: Pick<Process, 'args'>): boolean {
-  const { host } = parseSshCommand(args.slice(1));
-  return /^node-[1-9]\d*$/.test(host) || labAddressKind(host) === 'node';
+  if (baseName(args[0] ?? '') === 'scp') return args.some((arg) => isNodeHost(parseScpOperand(arg)?.host ?? ''));
+  return isNodeHost(parseSshCommand(args.slice(1)).host);
 }
 
 /** The files of /usr. */
@@ -122,7 +122,7 @@ async function help({ texts }: TerminalContext, process: Process): Promise<numbe
 /** Tutorials put sudo before docker and others. Our own commands need no more rights. */
 function sudo(context: TerminalContext, process: Process, own: ReadonlyMap<string, Program>): ReturnType<Program> {
   const args = process.args.slice(process.args[1] === '-E' ? 2 : 1);
-  const isOwn = args[0] === 'ssh' ? isForNode({ args }) : own.has(args[0] ?? '');
+  const isOwn = args[0] === 'ssh' || args[0] === 'scp' ? isForNode({ args }) : own.has(args[0] ?? '');
   if (!isOwn || findInstalled(process, args[0] ?? '') !== undefined) return refuseAdministration(context, process);
   const isMissingNodeFile = (arg: string): boolean =>
     isNodePath(arg) && unlessFileError(() => process.system.files.find(arg)) === undefined;

@@ -39,7 +39,7 @@ const en = {
   Files      Your real files are in ${folders}
              ~ and /tmp belong to this shell. It sees no other file of the computer.
   Network    It reaches localhost, but not the addresses of pods.
-  Nodes      ssh node-1 opens a shell on a node.
+  Nodes      ssh node-1 opens a shell on a node, and scp copies files from and to it.
   Keys       Tab completes, ↑ and Ctrl-R find earlier commands, Ctrl-C stops a command.
 `,
   untrusted: (name: string) =>
@@ -51,6 +51,14 @@ const en = {
   administersComputer: (name: string) =>
     `${showInvisible(name)}: not run, because here it would act on your own computer, not on the cluster.`,
   useNode: "hint: a command that sets up or repairs a node belongs in that node's shell. Open it with: ssh node-1",
+  onlyInLab: (name: string, host: string) =>
+    `${shown(name)}: not run, because ${shown(host)} exists only inside the lab, and this program of your computer would look for it on the real network.\nhint: this terminal's ssh, scp, curl, kubectl and helm reach the nodes. For a real host, use your system's terminal.`,
+  kubeconfigWithheld: (name: string, url: string) =>
+    `hint: ${shown(name)} did not get your KUBECONFIG, because ${shown(url)} exists only inside the lab. If it needs the cluster, use the lab's own kubeconfig, as a new terminal does.`,
+  copyInTwoSteps: (host: string) =>
+    `${shown(host)} is not a node of the lab. Copy the files to this terminal first, and then from here.`,
+  ownKubeconfig:
+    'this terminal reaches the lab through this file, so it is not replaced. Copy to ~/admin.conf, and run: export KUBECONFIG=~/admin.conf',
   insideCluster: (host: string) =>
     `${showInvisible(host)} is inside the cluster, and this terminal is outside. Use kubectl port-forward, or kubectl exec in a pod.`,
   silentPoolAddress: (ip: string) =>
@@ -111,7 +119,7 @@ const ko: Texts = {
   파일       내 실제 파일이 있는 곳: ${folders}
              ~와 /tmp는 이 셸 전용입니다. 컴퓨터의 다른 파일은 보이지 않습니다.
   네트워크   localhost에는 접속할 수 있지만 파드의 주소에는 접속할 수 없습니다.
-  노드       ssh node-1 명령으로 노드의 셸을 엽니다.
+  노드       ssh node-1 명령으로 노드의 셸을 열고, scp로 파일을 주고받습니다.
   키         Tab 자동 완성, ↑와 Ctrl-R 이전 명령 찾기, Ctrl-C 명령 중단
 `,
   untrusted: (name) =>
@@ -122,6 +130,14 @@ const ko: Texts = {
   administersComputer: (name) =>
     `${showInvisible(name)}: 여기서는 클러스터가 아닌 내 컴퓨터에 적용되므로 실행하지 않았습니다.`,
   useNode: '힌트: 노드를 설정하거나 고치는 명령은 그 노드의 셸에서 실행하세요. 셸을 열려면: ssh node-1',
+  onlyInLab: (name, host) =>
+    `${shown(name)}: 실행하지 않았습니다. ${shown(host)} 주소는 실습 환경 안에만 있는데, 내 컴퓨터의 프로그램은 실제 네트워크로 접속하기 때문입니다.\n힌트: 노드에는 이 터미널의 ssh, scp, curl, kubectl, helm으로 접속하세요. 실제 호스트라면 시스템 터미널을 쓰세요.`,
+  kubeconfigWithheld: (name, url) =>
+    `힌트: ${shown(url)} 주소는 실습 환경 안에만 있어서 ${shown(name)}에 KUBECONFIG를 전달하지 않았습니다. 클러스터가 필요하면 새 터미널에서처럼 실습 환경의 기본 kubeconfig를 쓰세요.`,
+  copyInTwoSteps: (host) =>
+    `${shown(host)}: 실습 환경의 노드가 아닙니다. 파일을 먼저 이 터미널로 복사한 뒤 다시 보내세요.`,
+  ownKubeconfig:
+    '이 터미널이 실습 환경에 접속할 때 쓰는 파일이라 덮어쓰지 않았습니다. ~/admin.conf로 복사한 뒤 실행하세요: export KUBECONFIG=~/admin.conf',
   insideCluster: (host) =>
     `${showInvisible(host)}: 클러스터 안의 주소인데, 이 터미널은 클러스터 밖에 있습니다. kubectl port-forward를 쓰거나 kubectl exec으로 파드 안에서 접속하세요.`,
   silentPoolAddress: (ip) =>

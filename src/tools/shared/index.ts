@@ -18,6 +18,7 @@ export { createAnsweringServer, listenProblem } from './node/http-server.ts';
 export * from './node/key-pair.ts';
 export * from './node/lab-kubeconfig.ts';
 export * from './node/node-machine.ts';
+export * from './node/node-server.ts';
 export { maskProxyPassword, unmaskProxyPassword, withProxyPassword } from './node/proxy-password.ts';
 export { standardInput } from './node/standard-input.ts';
 export * from './parse-flags.ts';

@@ -42,6 +42,7 @@ export function createRejectingClient(error: ConnectionError): HttpClient {
  */
 export function connectToLab(machine: Machine, server: ServerAddress): HttpClient {
   const client = machine.connect(server);
+  if (machine.isTunnelled?.(server)) return client; // a node's closed port does not mean that the lab is stopped
   const host = server.url.replace('https://', '');
   const explain = async <T>(answer: Promise<T>): Promise<T> => {
     const answered = new AbortController();

@@ -31,6 +31,8 @@ export interface Machine {
   refusalOf?(url: string): Promise<string | undefined>;
   /** Set in a container: such a tool must open its TCP connections with this. A failure is an error of the stream. */
   readonly openStream?: (host: string, port: number) => ByteDuplex;
+  /** Set in the lab's terminal. True if `connect` reaches this server in the lab's simulated network. */
+  isTunnelled?(server: ServerAddress): boolean;
   /** Returns a client for one server. It connects at its first request. */
   connect(server: ServerAddress): HttpClient;
   /**
@@ -132,6 +134,8 @@ export interface ServerAddress {
   readonly serverName?: string;
   readonly insecure?: boolean;
   readonly proxyUrl?: string;
+  /** True for a chart repository. Its CA does not show another cluster, because it may run in the lab. */
+  readonly isRepository?: boolean;
 }
 
 export interface HttpRequest {

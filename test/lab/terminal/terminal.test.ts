@@ -220,8 +220,8 @@ describe("The lab's terminal", () => {
 
   it.each([
     ['nc ::ffff:10.96.0.1 443', 'inside the cluster'],
-    ['kubectl apply -f http://172.18.0.2:30080/a.yaml', 'inside the lab'],
-    ['kubectl get pods --server https://172.18.0.2:6443', 'inside the lab'],
+    ['kubectl apply -f http://10.244.1.2/a.yaml', 'inside the lab'],
+    ['kubectl get pods --server https://10.96.0.1', 'inside the lab'],
     ['helm repo add inside http://charts.10.96.0.9.nip.io.', 'inside the lab'],
     ['etcdctl --endpoints 172.18.0.2:2379 get a', 'inside the lab'],
     ['docker run -d --name own nginx; curl $(docker exec own hostname -i); docker rm -f own', 'inside Docker'],

@@ -14,6 +14,8 @@ import { toNode } from '../../../images/index.ts';
 import { findOnPath } from '../../../platform/real/systems/index.ts';
 import type { TerminalContext } from '../context.ts';
 import { learner } from '../folders.ts';
+import { isInScript } from '../in-script.ts';
+import { findLabDestination, findServerInKubeconfig } from './lab-destination.ts';
 import { runOnPipes } from './run-on-pipes.ts';
 
 /** The name in the first line of each file of the computer's folder. It is no command itself. */
@@ -43,8 +45,9 @@ export function computerFolder(): FolderNode {
 export function computerProgram(context: TerminalContext): (process: Process) => Promise<number> {
   return async (process) => {
     const name = baseName(process.args[0] ?? '');
+    const source = context.isInteractive && !isInScript(process) ? 'prompt' : 'script';
     // A path, such as /computer/systemctl, shows that the computer is meant.
-    if (isAdministration(process.args) || becomesRoot(name)) return refuseAdministration(context, process);
+    if (isAdministration(process.args, source) || becomesRoot(name)) return refuseAdministration(context, process);
     const hasTerminal = process.file(0)?.terminal !== undefined && process.file(1)?.terminal !== undefined;
     if (hasTerminal && (alwaysNeedConsole.test(name) || (process.args.length === 1 && promptsWhenAlone.test(name))))
       return sendToConsole(context, process);
@@ -93,23 +96,37 @@ function sendToConsole(context: TerminalContext, process: Process): Promise<numb
   // Programs such as tmux and ssh run their arguments, and editors save them.
   if (args.some((arg) => isNodePath(arg) || arg.split(/[\s;&|]/).some(becomesRoot)))
     return refuseAdministration(context, process);
+  const host = findLabDestination(context.settings.labFolder, process);
+  if (host !== undefined) return process.complain(texts.onlyInLab(name, host), 126);
   window?.showConsole([name, ...args.map((arg) => computerArgument(process, arg))], computerWorkingFolder(process));
   return process.complain(window === undefined ? texts.needsConsole(name) : texts.sentToConsole(name), 126);
 }
 
-function runFile(context: TerminalContext, process: Process, command: string | undefined): Promise<number> {
+async function runFile(context: TerminalContext, process: Process, command: string | undefined): Promise<number> {
   const [name = '', ...args] = process.args;
   if (!context.isTrusted) return process.complain(context.texts.untrusted(name), 126);
   if (command === undefined) return process.complain(`${name}: command not found`, 127);
+  const host = findLabDestination(context.settings.labFolder, process);
+  if (host !== undefined) return process.complain(context.texts.onlyInLab(baseName(name), host), 126);
   const folder = computerPathAt(process.system.files, process.workingFolder);
   if (folder === undefined) return process.complain(context.texts.notOnComputer(name, process.workingFolder), 126);
-  return runOnPipes(process, {
+  // Most programs never read KUBECONFIG, so they run without it instead of being refused.
+  const server = findServerInKubeconfig(process, kubeconfigOf(process));
+  const withheld = server !== undefined && { KUBECONFIG: missingKubeconfig(context) };
+  const exitCode = await runOnPipes(process, {
     command,
     args: args.map((arg) => computerArgument(process, arg)),
     folder,
-    variables: variablesFor(context, process, true),
+    variables: { ...variablesFor(context, process, true), ...withheld },
   });
+  if (exitCode === 0 || server === undefined) return exitCode;
+  return process.complain(context.texts.kubeconfigWithheld(baseName(name), server), exitCode);
 }
+
+const kubeconfigOf = (own: Process): string => own.variable('KUBECONFIG') || `${learner.home}/.kube/config`;
+
+/** An empty value would mean the learner's real clusters. */
+const missingKubeconfig = ({ settings }: TerminalContext): string => path.join(settings.labFolder, 'none');
 
 function computerWorkingFolder({ system, workingFolder }: Process): string {
   return computerPathAt(system.files, workingFolder) ?? computerPathAt(system.files, learner.home) ?? '';
@@ -132,16 +149,15 @@ function variablesFor(context: TerminalContext, own: Process, withExported: bool
   const exported = [...own.environment].filter(
     ([name, value]) => withExported && !ownVariables.test(name) && context.variables.get(name) !== value,
   );
-  const kubeconfig = (own.variable('KUBECONFIG') || `${learner.home}/.kube/config`)
+  const kubeconfig = kubeconfigOf(own)
     .split(':')
     .flatMap((file) => computerPathAt(own.system.files, own.path(file)) ?? [])
     .join(path.delimiter);
   return {
     ...ofComputer,
     ...Object.fromEntries(exported.map(([name, value]) => [name, computerArgument(own, value)])),
-    // An empty value would mean the learner's real clusters.
-    KUBECONFIG: kubeconfig || path.join(context.settings.labFolder, 'none'),
-    DRYDOCK_KUBECONFIG: kubeconfig || path.join(context.settings.labFolder, 'none'),
+    KUBECONFIG: kubeconfig || missingKubeconfig(context),
+    DRYDOCK_KUBECONFIG: kubeconfig || missingKubeconfig(context),
     DRYDOCK_LAB: context.settings.labFolder,
     TERM: 'dumb', // git then asks for -m, instead of starting vi on a pipe
     GIT_TERMINAL_PROMPT: '0',

@@ -1,13 +1,14 @@
 import { readFile } from 'node:fs/promises';
 import type { RequestOptions } from 'node:https';
+import type { Socket } from 'node:net';
 import path from 'node:path';
-import { type ByteDuplex, codeOf, startingWith } from '../../../base/index.ts';
+import { type ByteDuplex, codeOf } from '../../../base/index.ts';
 import { decodeTextFile, labDialPath, labDialStatus } from '../../../formats/index.ts';
 import { realClock, toByteReader, toByteWriter } from '../../../platform/real/index.ts';
 import { isLabCluster, parseKubeconfig } from '../../../tools/shared/index.ts';
 
 /** A connection, or why there is none. */
-export type TunnelResult = ByteDuplex | keyof typeof labDialStatus | 'stopped';
+export type TunnelResult<Connection = ByteDuplex> = Connection | keyof typeof labDialStatus | 'stopped';
 
 /**
  * Connects to an address in the lab's simulated network, through the lab's HTTPS port. `kubeconfig` is a list of the
@@ -19,6 +20,19 @@ export async function openLabTunnel(
   port: number,
   timeoutMs: number,
 ): Promise<TunnelResult> {
+  const result = await openLabSocket(kubeconfig, ip, port, timeoutMs);
+  if (typeof result === 'string') return result;
+  result.allowHalfOpen = true;
+  return { reader: toByteReader(result), writer: toByteWriter(result) };
+}
+
+/** Like openLabTunnel, for Node.js' HTTP client. */
+export async function openLabSocket(
+  kubeconfig: string,
+  ip: string,
+  port: number,
+  timeoutMs: number,
+): Promise<TunnelResult<Socket>> {
   const options = await adminOptions(kubeconfig);
   return new Promise((resolve, reject) => {
     const request = process.getBuiltinModule('node:https').request({
@@ -32,8 +46,8 @@ export async function openLabTunnel(
     request.on('close', timer.dispose);
     request.on('upgrade', (_response, socket, head) => {
       timer.dispose();
-      socket.allowHalfOpen = true;
-      resolve({ reader: startingWith(head, toByteReader(socket)), writer: toByteWriter(socket) });
+      socket.unshift(head);
+      resolve(socket);
     });
     request.on('response', ({ statusCode, statusMessage }) => {
       const failure = Object.entries(labDialStatus).find(([, code]) => code === statusCode)?.[0];
@@ -63,5 +77,7 @@ async function adminOptions(kubeconfig: string): Promise<RequestOptions> {
       key: Buffer.from(admin['client-key-data'] ?? '', 'base64'),
     };
   }
-  throw new Error('the kubeconfig lacks the cluster "drydock" or the user "kubernetes-admin"');
+  throw new Error(
+    'the kubeconfig lacks the cluster "drydock" or the user "kubernetes-admin". A restart of the lab adds them',
+  );
 }

@@ -76,7 +76,11 @@ export function serveTools(port: ToolPort): Disposable {
     return {
       authorities,
       refusalOf: askGuard,
-      registerLabProxy: async (...args) => void disposables.add(await registerLabProxy(...args)),
+      async registerLabProxy(proxyPort, bundle) {
+        // A node's kubeconfig has the nodes' CA beside the lab's.
+        const authority = authorities.find((pem) => bundle.includes(pem.trim())) ?? bundle;
+        disposables.add(await registerLabProxy(proxyPort, authority));
+      },
       isLabProxy: (proxyPort) => isLabProxy(proxyPort, authorities),
     };
   }

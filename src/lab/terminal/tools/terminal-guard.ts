@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createMutex } from '../../../base/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import type { ShellPlace } from '../../../formats/messages/index.ts';
-import { baseName, type Process, type Terminal } from '../../../linux/kernel/index.ts';
+import type { Process, Terminal } from '../../../linux/kernel/index.ts';
 import {
   clusterServer,
   type ForeignRequest,
@@ -15,6 +15,7 @@ import {
 } from '../../../tools/shared/index.ts';
 import { askYesNo } from '../ask-yes-no.ts';
 import type { TerminalContext } from '../context.ts';
+import { isInScript } from '../in-script.ts';
 
 /** Decides what the tools of an interactive terminal may send to another cluster than the lab. */
 export class TerminalGuard {
@@ -82,19 +83,4 @@ function writtenLab(file: string): ServerAddress | undefined {
   } catch {
     return undefined; // no lab has written it
   }
-}
-
-/** True below a shell that runs a file. The command of `sh -c` counts as typed. */
-function isInScript({ parent }: Process): boolean {
-  if (parent === undefined) return false;
-  const [name = '', ...args] = parent.args;
-  return (/^(?:ba)?sh$/.test(baseName(name)) && namesScript(args)) || isInScript(parent);
-}
-
-/** True if a shell's first operand is a file. It is none after -c or -s. */
-function namesScript(args: readonly string[]): boolean {
-  const operand = args.findIndex(
-    (arg, at) => !/^[-+]/.test(arg) && !/^(?:[-+]\w*[oO]|--rcfile|--init-file)$/.test(args[at - 1] ?? ''),
-  );
-  return operand >= 0 && !args.slice(0, operand).some((option) => /^-\w*[cs]/.test(option));
 }

@@ -1,7 +1,6 @@
-import { existsSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import path from 'node:path';
 import { type DisposableStore, etcdVariables, toDisposable } from '../../../base/index.ts';
+import { isNodeHost } from '../../../formats/index.ts';
 import { lookupWith, resolveHost } from '../../../platform/real/outbound/index.ts';
 import { createDockerMachine, type DockerMachine } from '../../../tools/docker/index.ts';
 import {
@@ -9,12 +8,15 @@ import {
   createHttpClient,
   createRejectingClient,
   type Files,
+  hasOtherAuthority,
   type HttpClient,
+  isNodeServer,
   type RemoteParts,
   type ServerAddress,
   unmaskProxyPassword,
 } from '../../../tools/shared/index.ts';
 import { isLabAddress } from '../address-pools.ts';
+import { createNodeClient } from './node-client.ts';
 
 const computer = createDockerMachine();
 
@@ -40,20 +42,9 @@ export function toolMachine(parts: RemoteParts, disposables: DisposableStore): D
     ...parts,
     files: withEtcdCertificates(parts),
     refusalOf: async (url) => refusalOf(labFolder, url) ?? refusalAfterResolving(labFolder, url),
+    isTunnelled,
     connect(server) {
-      const refusal = refusalOf(labFolder, server.url);
-      if (refusal !== undefined && !hasOtherAuthority(server, parts))
-        return createRejectingClient(new ConnectionError(refusal));
-      const client =
-        keptClient(server) ??
-        disposables.add(
-          createHttpClient(server, undefined, {
-            environment: process.env,
-            lookup: hasOtherAuthority(server, parts)
-              ? undefined
-              : lookupWith((host) => resolveOutsideLab(labFolder, host)),
-          }),
-        );
+      const client = keptClient(server) ?? disposables.add(createClient(server, parts));
       const closed = new AbortController();
       return {
         send: (request) =>
@@ -76,9 +67,25 @@ export function toolMachine(parts: RemoteParts, disposables: DisposableStore): D
   };
 }
 
+const isTunnelled = (server: ServerAddress): boolean =>
+  !server.proxyUrl && isNodeServer(server.isRepository ? { url: server.url } : server);
+
+function createClient(server: ServerAddress, { environment }: RemoteParts): HttpClient {
+  const { DRYDOCK_LAB: labFolder = '', DRYDOCK_TUNNEL_KUBECONFIG: kubeconfig = '' } = environment;
+  if (isTunnelled(server)) return createNodeClient(kubeconfig, server);
+  if (hasOtherAuthority(server)) return createHttpClient(server);
+  const refusal = refusalOf(labFolder, server.url);
+  if (refusal !== undefined) return createRejectingClient(new ConnectionError(refusal));
+  const lookup = lookupWith((host) => resolveOutsideLab(labFolder, host));
+  return createHttpClient(server, undefined, { environment: process.env, lookup });
+}
+
 function refusalOf(labFolder: string, url: string): string | undefined {
   const host = URL.canParse(url) ? new URL(url).hostname : '';
-  return isLabAddress(labFolder, host) ? insideLab(host) : undefined;
+  if (isLabAddress(labFolder, host)) return insideLab(host);
+  return isNodeHost(host)
+    ? `${host} is a name inside the lab. Use the node's address: kubectl get nodes -o wide`
+    : undefined;
 }
 
 async function refusalAfterResolving(labFolder: string, url: string): Promise<string | undefined> {
@@ -100,13 +107,6 @@ const resolveOutsideLab = async (labFolder: string, host: string): ReturnType<ty
 
 function insideLab(host: string): string {
   return `${host} is an address inside the lab, which this tool can't reach. The lab's ports are on 127.0.0.1. For a real server at this address, use your system's terminal`;
-}
-
-/** A real cluster may have an address in the lab's ranges. Its kubeconfig tells it apart by its CA. */
-function hasOtherAuthority({ certificateAuthority }: ServerAddress, { environment }: RemoteParts): boolean {
-  if (certificateAuthority === undefined) return false;
-  const own = path.join(environment['DRYDOCK_LAB'] ?? '', 'pki', 'ca.crt');
-  return existsSync(own) && readFileSync(own, 'utf8').trim() !== certificateAuthority.trim();
 }
 
 function keptClient(server: ServerAddress): HttpClient | undefined {

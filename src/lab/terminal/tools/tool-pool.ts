@@ -6,6 +6,7 @@ import type { FromTool } from '../../../formats/messages/index.ts';
 import type { Process } from '../../../linux/kernel/index.ts';
 import { serveTool } from '../../../linux/lib/index.ts';
 import type { TerminalContext } from '../context.ts';
+import { findNodeServer } from '../foreign-context.ts';
 import type { TerminalGuard } from './terminal-guard.ts';
 import type { GuardCall, GuardReply, GuardStart, WindowCall, WindowReply } from './window-calls.ts';
 
@@ -16,6 +17,8 @@ const idleMax = 2;
 const heapMiBMax = 1024;
 /** A tool that has waited for so long says why. */
 const quietWaitMs = 5000;
+/** These act as the user of the current context. The others use a kubeconfig only to find the lab. */
+const kubernetesClients = ['kubectl', 'helm', 'why'];
 
 /** The part of a Worker that the pool uses. Its other end is serveTools. */
 export interface ToolThread extends EventEmitter {
@@ -53,6 +56,8 @@ export class ToolPool {
     const { settings, isTrusted } = this.context;
     const environment = {
       ...Object.fromEntries(process.environment),
+      ...(!kubernetesClients.includes(args[0] ?? '') && this.replaceNodeKubeconfig(process)),
+      DRYDOCK_TUNNEL_KUBECONFIG: this.context.kubeconfig,
       DRYDOCK_LAB: settings.labFolder,
       DRYDOCK_LANGUAGE: settings.language,
       DRYDOCK_HIDDEN_NAMESPACES: this.context.hiddenNamespaces.join(),
@@ -81,6 +86,13 @@ export class ToolPool {
       this.releaseSlot();
       if (this.staysWarm) this.warmUp();
     }
+  }
+
+  /** After `export KUBECONFIG=admin.conf`, ssh must still reach a node whose cluster is broken or reset. */
+  private replaceNodeKubeconfig(process: Process): Record<string, string> {
+    const own = this.context.variables.get('KUBECONFIG') ?? '';
+    const current = process.variable('KUBECONFIG');
+    return current === own || findNodeServer(process, current) === undefined ? {} : { KUBECONFIG: own };
   }
 
   private async askWindow(worker: ToolThread, { action }: WindowCall): Promise<void> {

@@ -1,27 +1,13 @@
 import { messageOf } from '../../../base/index.ts';
+import type { Login } from '../../../linux/commands/scp/index.ts';
 import type { Process, Program } from '../../../linux/kernel/index.ts';
 import { isLoopback } from '../../../linux/kernel/net/index.ts';
-import { flag, unsupported, UsageError } from '../../../linux/lib/index.ts';
+import { unsupported, UsageError } from '../../../linux/lib/index.ts';
 import type { ExecStreams } from '../cri.ts';
 import type { NodeAccess } from './node-access.ts';
 
 const loginOption =
   /^(?:StrictHostKeyChecking|UserKnownHostsFile|Identit(?:yFile|iesOnly)|User|BatchMode|LogLevel|ConnectTimeout|PasswordAuthentication|ServerAlive\w+)[= ]/i;
-
-/** The flags that ssh and scp share. */
-export const loginFlags = {
-  options: flag.texts('-o OPTION', 'Options for the login are accepted. A node needs none'),
-  key: flag.noEffect('-i FILE', 'a node needs no key'),
-  transfer: flag.noEffect('-q, -C, -4', 'there are no warnings, no progress and no IPv6'),
-};
-
-/** Where ssh or scp logs in. */
-export interface Login {
-  /** [USER@]HOST. Every user is root. */
-  readonly target: string;
-  readonly port: string;
-  readonly options: readonly string[];
-}
 
 /** Runs a command line or a program on another node, until it or `process` ends. Throws UsageError with ssh's complaint. */
 export async function runRemote(

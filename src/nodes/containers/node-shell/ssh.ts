@@ -1,9 +1,10 @@
 import { type ByteWriter, DisposableStore, toDisposable } from '../../../base/index.ts';
+import { loginFlags } from '../../../linux/commands/scp/index.ts';
 import type { Process, Program } from '../../../linux/kernel/index.ts';
 import { defineCommand, flag, UsageError } from '../../../linux/lib/index.ts';
 import type { ExecStreams } from '../cri.ts';
 import type { NodeAccess } from './node-access.ts';
-import { loginFlags, runRemote } from './remote-session.ts';
+import { runRemote } from './remote-session.ts';
 
 /** A shell on another node. Nothing listens on port 22, so a pod can't do the same. */
 export const ssh = (node: NodeAccess): Program =>

@@ -128,7 +128,7 @@ async function tlsOf({ files, keyPairProblem }: Machine, repository: Repository)
   if (problem !== undefined) fail(`can't create TLS config for client: ${problem}`);
   return {
     ...pair,
-    ...(caFile && { certificateAuthority: await read(caFile) }),
+    ...(caFile && { certificateAuthority: await read(caFile), isRepository: true }),
     ...(repository.insecure_skip_tls_verify && { insecure: true }),
   };
 }

@@ -98,9 +98,10 @@ export async function readClientConfig(machine: Machine, flags: GlobalValues): P
       ...(key === undefined ? {} : { clientKey: key }),
     },
     isLab:
-      machine.guard === undefined
+      machine.isTunnelled?.(server) ||
+      (machine.guard === undefined
         ? url === cluster?.server && isLabCluster(clusterName ?? '', url)
-        : isLabServer(server, machine.guard.authorities),
+        : isLabServer(server, machine.guard.authorities)),
     isExplicit: Boolean(flags.kubeconfig || flags.context || flags.cluster || flags.server),
     contextName,
     namespace: flags.namespace || context?.namespace || inCluster?.namespace || 'default',

@@ -3,11 +3,13 @@ import { constants, homedir } from 'node:os';
 import { toDisposable } from '../../../base/index.ts';
 import { realClock, realRandom } from '../../../platform/real/index.ts';
 import { callOf, platform } from '../../../platform/real/systems/index.ts';
-import type { ByteStream, Machine } from '../machine.ts';
+import { createRejectingClient, LabUnreachable } from '../lab-client.ts';
+import type { ByteStream, HttpClient, Machine, ServerAddress } from '../machine.ts';
 import { createNodeFiles } from './files.ts';
 import { createHttpClient } from './http-client.ts';
 import { listenProblem, serveHttp } from './http-server.ts';
 import { keyPairProblem } from './key-pair.ts';
+import { isNodeServer } from './node-server.ts';
 import { maskedEnvironment } from './proxy-password.ts';
 import { inheritedInput, standardInput } from './standard-input.ts';
 import { toInput, toOutput } from './terminal.ts';
@@ -35,7 +37,7 @@ export function createNodeMachine(): Machine {
     output: toOutput(process.stdout),
     errors: toOutput(process.stderr),
     files: createNodeFiles(process.cwd()),
-    connect: createHttpClient,
+    connect: connectFromComputer,
     async run({ command, args, environment = {}, input, capture = false, showErrors = false }) {
       const { spawn } = await import('node:child_process');
       return new Promise((resolve, reject) => {
@@ -94,6 +96,13 @@ export function createNodeMachine(): Machine {
       });
     },
   };
+}
+
+/** Outside the lab's terminal, only a lab's CA shows that an address means a simulated node. */
+function connectFromComputer(server: ServerAddress): HttpClient {
+  if (!server.certificateAuthority || !isNodeServer(server)) return createHttpClient(server);
+  const reason = `${server.url} is on a simulated node, which only the lab's terminal reaches. Run this command there, or in: drydock shell`;
+  return createRejectingClient(new LabUnreachable(reason));
 }
 
 /** A socket as a stream of bytes. */
