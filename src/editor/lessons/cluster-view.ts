@@ -5,6 +5,7 @@ import {
   type Pod,
   type RequestTrace,
 } from '../../kubernetes/api/index.ts';
+import { formerPodName, podsByFormerName, systemNamespace } from './former-pods.ts';
 import type { LessonCheck, LessonKind, LessonResource } from './lesson-check.ts';
 import type { Project } from './project.ts';
 
@@ -56,22 +57,25 @@ export function objectsOf(
   namespace: string,
 ): readonly KubernetesObject[] {
   const all = view.list(resource, namespace);
-  return resource.name === undefined
-    ? selected(all, resource.labelSelector ?? '')
-    : all.filter((object) => object.metadata.name === resource.name);
+  if (resource.name === undefined) return selected(all, resource.labelSelector ?? '');
+  const named = all.find(({ metadata }) => metadata.name === resource.name) ?? podsByFormerName(all).get(resource.name);
+  return named === undefined ? [] : [named];
 }
 
 /** The events about an object, oldest first. about: see EventCheck. */
 export function eventsAbout(view: ClusterView, namespace: string, about: string | undefined): readonly Event[] {
   const events = view.list(eventKind, namespace) as readonly Event[];
   return events
-    .filter(({ involvedObject }) => about === undefined || isAbout(involvedObject, about))
+    .filter((event) => about === undefined || isAbout(event, about))
     .toSorted((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion));
 }
 
-function isAbout({ kind = '', name = '' }: Event['involvedObject'], about: string): boolean {
+function isAbout({ involvedObject, source }: Event, about: string): boolean {
+  const { kind = '', name = '', namespace } = involvedObject;
   const [resource = '', wanted = ''] = about.split('/');
-  return `${kind.toLowerCase()}s` === resource && (wanted.endsWith('-') ? name.startsWith(wanted) : name === wanted);
+  const names = [name, namespace === systemNamespace ? formerPodName(name, source?.host) : undefined];
+  const isWanted = (one: string | undefined) => (wanted.endsWith('-') ? one?.startsWith(wanted) : one === wanted);
+  return `${kind.toLowerCase()}s` === resource && names.some(isWanted);
 }
 
 function selected<T extends KubernetesObject>(objects: readonly T[], labelSelector: string): readonly T[] {

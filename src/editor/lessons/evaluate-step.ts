@@ -14,6 +14,7 @@ import { type ClusterView, eventsAbout, objectsOf, packetsOf, podsOf, valueAt } 
 import { evaluateEnv, evaluateExec } from './container-check.ts';
 import { isSameAnswer, isSameSelector, isSameValue } from './equivalence.ts';
 import { describeField } from './field-words.ts';
+import { podsByFormerName, withFormerNames } from './former-pods.ts';
 import { namesBefore, objectKey } from './found-object.ts';
 import type { Baseline, CheckOf, CheckResult, LessonCheck, LessonResource, Missing } from './lesson-check.ts';
 import { allChecksOf, type LessonStep } from './lesson.ts';
@@ -281,15 +282,22 @@ function evaluateFile({ path, contains, lacks }: CheckOf<'file'>, view: ClusterV
 
 /** What the learner may write for a check. */
 export function rightAnswersOf(check: CheckOf<'answer'>, view: Pick<ClusterView, 'list'>): readonly string[] {
-  if (check.is !== undefined) return [check.is];
+  if (check.is !== undefined) {
+    const pod = podsByFormerName(view.list(check.resource, check.namespace)).get(check.is);
+    return pod === undefined ? [check.is] : [check.is, pod.metadata.name];
+  }
   const values = objectsOf(view, check.resource, check.namespace).map((object) => valueAt(object, check.path));
   return values.flatMap((value) => (value === undefined ? [] : String(value)));
 }
 
 function evaluateCel({ expression, resource, others, namespace }: CheckOf<'cel'>, view: ClusterView): CheckResult {
-  const objects = objectsOf(view, resource, namespace);
+  const objects = withFormerNames(objectsOf(view, resource, namespace), expression);
   if (resource.name !== undefined && objects.length === 0) return notThere(resource, namespace);
-  const outcome = evaluateExpression(expression, objects, others && objectsOf(view, others, namespace));
+  const outcome = evaluateExpression(
+    expression,
+    objects,
+    others && withFormerNames(objectsOf(view, others, namespace), expression),
+  );
   return typeof outcome === 'boolean' ? { passed: outcome } : missing('This check has a mistake: {0}', outcome);
 }
 
@@ -298,14 +306,19 @@ function explainCel(
   { expression, resource, others, namespace }: CheckOf<'cel'>,
   view: ClusterView,
 ): Missing | undefined {
-  const objects = objectsOf(view, resource, namespace);
+  const objects = withFormerNames(objectsOf(view, resource, namespace), expression);
   if (objects.length === 0 || resource.group === 'lab.drydock.dev') return undefined;
   if (resource.resource === 'secrets' || others?.resource === 'secrets') return undefined; // it would quote their data
-  return explainExpression(expression, objects, others && objectsOf(view, others, namespace));
+  return explainExpression(
+    expression,
+    objects,
+    others && withFormerNames(objectsOf(view, others, namespace), expression),
+  );
 }
 
 function evaluateObject(check: CheckOf<'object'>, view: ClusterView, tellsAnswer: boolean): CheckResult {
-  const [object] = objectsOf(view, check.resource, check.namespace);
+  const wantedName = String(check.equals.get('metadata.name') ?? '');
+  const [object] = withFormerNames(objectsOf(view, check.resource, check.namespace), wantedName);
   if (object === undefined) return notThere(check.resource, check.namespace);
   const isStatusOld = Number(valueAt(object, 'status.observedGeneration')) < Number(object.metadata.generation);
   for (const [path, wanted] of check.equals) {

@@ -237,19 +237,8 @@ export function parseCheck(check: Place, namespace: string, text: (id: string) =
     text: text(id),
     namespace: check.at('namespace').optionalText() ?? namespace,
     after: check.at('after').optionalText(),
-    ...(formerStaticPod(check) ?? kinds[kind].read(check)),
+    ...kinds[kind].read(check),
   } as LessonCheck;
-}
-
-/** Up to 0.4, the pods of kube-proxy and CoreDNS were named after their node, and existed only while they ran. */
-function formerStaticPod(check: Place): Goal | undefined {
-  const isAbsent = check.has('absent');
-  const name = check.at(isAbsent ? 'absent' : 'object').optionalText() ?? '';
-  const [found, node] = /^pods\/(?:kube-proxy-(node-\d+)|coredns-node-1)$/.exec(name) ?? [];
-  if (found === undefined || check.at('namespace').value !== 'kube-system') return undefined;
-  const [app, count] = node === undefined ? ['kube-dns', 2] : ['kube-proxy', 1];
-  const ready = isAbsent ? 0 : count;
-  return { kind: 'pods', labelSelector: `k8s-app=${app}`, node, ready, replaced: false, none: false };
 }
 
 /** Reads `deployments.apps/web`, `services/web`, `pods -l app=web` or `pods`. */

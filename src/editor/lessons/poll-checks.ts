@@ -9,6 +9,7 @@ import {
 import type { Client } from '../../kubernetes/client/index.ts';
 import { type ClusterView, podsOf } from './cluster-view.ts';
 import { type EnvTarget, envTargetsOf, selectedPods } from './container-check.ts';
+import { isFormerPodName, isRequestFor, systemNamespace } from './former-pods.ts';
 import type { CheckOf, LessonCheck } from './lesson-check.ts';
 import { probeEndpoints } from './service-check.ts';
 
@@ -186,6 +187,11 @@ const onlyLooks = ({ command = '', resource }: CheckOf<'request'>): boolean =>
 
 async function listMatching(client: Client, check: Partial<CheckOf<'request'>>): Promise<readonly RequestTrace[]> {
   const { user, verb, resource, inNamespace: namespace, name, command } = check;
+  if (name !== undefined && isFormerPodName(name)) {
+    const requests = await listMatching(client, { ...check, name: undefined });
+    const pods = await client.resource(resourceRefs.Pod).list({ namespace: systemNamespace });
+    return requests.filter(({ spec }) => isRequestFor(name, spec.name ?? '', pods.items));
+  }
   const fieldSelector = Object.entries({
     user,
     verb: verb === 'patch' ? undefined : verb,
