@@ -23,6 +23,7 @@ import { practiseIn } from '../releases/practice.ts';
 import { hasNodeConfig, type Release, recordedFile, releases, releasesSince } from '../releases/releases.ts';
 import { removeKeys } from '../releases/remove-keys.ts';
 import { StoredLab } from '../releases/stored-lab.ts';
+import { beginLesson, begunLessons } from '../releases/teachers-pack.ts';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { addRuntime } from '../../scripts/lesson/runtimes.ts';
 import { buildProgram } from '../tools/kubectl/cluster.ts';
@@ -32,14 +33,15 @@ const today = await buildProgram();
 afterAll(today.remove);
 beforeEach(({ skip }) => skip(!hasReleases, 'this clone lacks the released commits'));
 
-/** Packs a stopped lab without its keys. */
+/** Packs a stopped lab without its keys. Its folder is the first of `parts`. */
 function record(lab: StoredLab, release: Release, name: string, parts: readonly string[]): void {
   if (!isRecording) return;
   const copy = lab.file('recorded');
-  for (const part of ['objects.json', ...parts]) cpSync(lab.file(part), path.join(copy, part), { recursive: true });
-  removeKeys(path.join(copy, 'lab'));
+  for (const part of parts) cpSync(lab.file(part), path.join(copy, part), { recursive: true });
+  const [labFolder = ''] = parts;
+  removeKeys(path.join(copy, labFolder));
   const args = ['-c', '-z', '--owner=0', '--group=0', '--exclude=lab/lock*', '-f'];
-  execFileSync('tar', [...args, recordedFile(release, name), 'objects.json', ...parts], { cwd: copy });
+  execFileSync('tar', [...args, recordedFile(release, name), ...parts], { cwd: copy });
 }
 
 it('opens a lab of d8aef317, and loses nothing on the way back and forward', async () => {
@@ -48,7 +50,7 @@ it('opens a lab of d8aef317, and loses nothing on the way back and forward', asy
   await fillStore(lab, 16);
   await noteObjects(lab);
   await lab.stop('SIGKILL');
-  record(lab, 'd8aef317', 'lab.tar.gz', ['lab']);
+  record(lab, 'd8aef317', 'lab.tar.gz', ['lab', 'objects.json']);
   cpSync(lab.file('kubeconfig'), lab.file('old-kubeconfig'));
   const { server } = await lab.start(today);
   await checkObjects(lab);
@@ -93,7 +95,7 @@ it.each(releasesSince('b1c1bcab'))(
     await fillTools(lab);
     await noteObjects(lab);
     await lab.stop();
-    record(lab, release, 'lab.tar.gz', ['lab', 'revision', 'backup.db']);
+    record(lab, release, 'lab.tar.gz', ['lab', 'objects.json', 'revision', 'backup.db']);
     lab.tools = today;
     for (const [index, program] of [today, old, today].entries()) {
       await lab.start(program);
@@ -132,10 +134,44 @@ it.each(releasesSince('b1c1bcab'))('opens a PostgreSQL database of %s', async (r
   await checkPostgres(lab);
 });
 
+it.each(begunLessons)("$release takes half of the teacher's lesson $name", async (begun) => {
+  const lab = new StoredLab(today);
+  record(lab, begun.release, `begun-${begun.name}.tar.gz`, await beginLesson(lab, begun));
+});
+
+it.each(releasesSince('204befc7'))(
+  'opens a cluster that kubeadm has built on empty machines of %s',
+  async (release) => {
+    const old = buildRelease(release);
+    const lab = new StoredLab(today);
+    const prepare = [
+      'containerd config default >/etc/containerd/config.toml; systemctl restart containerd',
+      'echo net.ipv4.ip_forward=1 >/etc/sysctl.d/k8s.conf; sysctl --system',
+      'swapoff -a; sed -i /swap/d /etc/fstab',
+    ].join('; ');
+    const kubectl = 'ssh node-1 kubectl --kubeconfig /etc/kubernetes/admin.conf';
+    const uids = () => lab.soon(`${kubectl} get node/node-1 configmap/kept -o jsonpath={..metadata.uid}`);
+    await lab.start(old, undefined, true);
+    for (const node of ['node-1', 'node-2']) await lab.run(`ssh ${node}`, prepare);
+    await lab.run('ssh node-1 kubeadm init --pod-network-cidr=10.244.0.0/16');
+    const join = await lab.run('ssh node-1 kubeadm token create --print-join-command');
+    await lab.run(`${kubectl} create configmap kept`);
+    const before = await uids();
+    expect(before.split(' ')).toHaveLength(2);
+    for (const program of [today, old, today]) {
+      await lab.start(program, undefined, true);
+      expect(await uids()).toBe(before);
+    }
+    await lab.run('ssh node-2', join);
+    expect(await lab.soon(`${kubectl} get node node-2 -o name`)).toBe('node/node-2\n');
+  },
+);
+
 it.each(releases)('the recorded progress is what %s stores when all lessons are done', async (release) => {
   const { checkout } = buildRelease(release);
   const source = ['editor/lessons', 'lessons'].map((folder) => path.join(checkout, 'src', folder)).find(existsSync);
-  const { parseProgress, formatProgressFile } = await import(pathToFileURL(`${source}/progress.ts`).href);
+  const entry = releasesSince('204befc7').includes(release) ? 'index' : 'progress';
+  const { parseProgress, formatProgressFile } = await import(pathToFileURL(`${source}/${entry}.ts`).href);
   const lessons = new Map(
     globSync('lessons/*/lesson.yaml', { cwd: checkout })
       .sort()

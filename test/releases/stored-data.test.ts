@@ -1,5 +1,4 @@
 /** Opens what the releases have stored. test/long/released-data.test.ts records it. */
-import { execFileSync } from 'node:child_process';
 import { cpSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -14,11 +13,7 @@ import { StoredLab } from './stored-lab.ts';
 const today = await buildProgram();
 afterAll(today.remove);
 
-function unpack(release: Release, name: string): StoredLab {
-  const lab = new StoredLab(today);
-  execFileSync('tar', ['-x', '-z', '-f', '-'], { cwd: lab.home, input: readFileSync(recordedFile(release, name)) });
-  return lab;
-}
+const unpack = (release: Release, name: string): StoredLab => new StoredLab(today).unpack(release, name);
 
 const firstFormatFiles = (folder: string) => readdirSync(folder).filter((name) => /-\d{16}$/.test(name));
 

@@ -1,10 +1,11 @@
-import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { execFile, execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 import { type Program, type RunningCluster, sharedCacheFolder, startCluster } from '../tools/kubectl/cluster.ts';
 import { homeVariables } from '../portable.ts';
+import { type Release, recordedFile } from './releases.ts';
 
 /** A folder with a lab's data in `lab`, on which any release can be started. It is deleted when the test ends. */
 export class StoredLab {
@@ -26,10 +27,17 @@ export class StoredLab {
     return path.join(this.home, ...parts);
   }
 
+  /** Fills the folder from an archive that was recorded from a release. */
+  unpack(release: Release, name: string): this {
+    execFileSync('tar', ['-x', '-z', '-f', '-'], { cwd: this.home, input: readFileSync(recordedFile(release, name)) });
+    return this;
+  }
+
   /** Stops the release that runs, and starts this one. */
-  async start(program: Program, dataFolder = this.file('lab')): Promise<RunningCluster> {
+  async start(program: Program, dataFolder = this.file('lab'), emptyMachines = false): Promise<RunningCluster> {
     await this.stop();
-    return (this.running = await startCluster(program, this.home, ['--data-dir', dataFolder]));
+    const args = ['--data-dir', dataFolder, ...(emptyMachines ? ['--empty-machines'] : [])];
+    return (this.running = await startCluster(program, this.home, args));
   }
 
   async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {

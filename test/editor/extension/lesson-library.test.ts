@@ -1,9 +1,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { cp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { lessonsFolder } from '../../../scripts/lesson/course.ts';
 import {
   formatProgressFile,
   lessonReferenceOf,
@@ -11,7 +9,7 @@ import {
   parseProgressFile,
 } from '../../../src/editor/lessons/index.ts';
 import { readPupil } from '../../../src/editor/practice/index.ts';
-import { openLibrary } from './open-library.ts';
+import { installSmallCourse, openLibrary } from './open-library.ts';
 
 vi.mock('vscode', () => import('./fake-workspace.ts'));
 
@@ -34,19 +32,14 @@ function writeLesson(folder: string): void {
 }
 
 /** A pupil with an earlier release's record and file. The course has `helm`, and a lesson `future` of a later release. */
-async function createPupil(name: string, record?: object) {
+function createPupil(name: string, record?: object) {
   const home = mkdtempSync(path.join(tmpdir(), 'drydock-library-'));
   onTestFinished(() => rmSync(home, { recursive: true, force: true }));
-  const course = path.join(home, 'dist', 'lessons');
-  for (const part of ['course.yaml', 'helm'])
-    await cp(path.join(lessonsFolder, part), path.join(course, part), { recursive: true });
-  write(path.join(course, 'glossary.md'), '');
-  writeLesson(path.join(course, 'future'));
+  writeLesson(path.join(installSmallCourse(home), 'future'));
   writeLesson(path.join(home, '.drydock', 'lessons', name));
   write(path.join(home, 'lessons', name, 'mine.txt'), 'mine');
   const state = new Map<string, unknown>([[`lesson.${name}`, record]]);
-  const open = (hasFolder: boolean) =>
-    openLibrary({ extensionPath: home, storage: home, state, workspace: hasFolder ? home : undefined });
+  const open = (hasFolder: boolean) => openLibrary({ home, state, workspace: hasFolder ? home : undefined });
   return { home, open };
 }
 
@@ -67,7 +60,7 @@ describe.each([
   it.each([true, false])(
     'goes to its owners with the files (the first window has the folder: %s)',
     async (hasFolder) => {
-      const { open } = await createPupil(name, record);
+      const { open } = createPupil(name, record);
       expect((await open(hasFolder)).progressOf(name)).toEqual(expected[1] ?? noProgress);
       const library = await open(true);
       const progress = await library.allProgress();
@@ -80,7 +73,7 @@ describe.each([
   );
 
   it('reaches the teacher in an old export, and in one of a window without the folder', async () => {
-    const { open } = await createPupil(name, record);
+    const { open } = createPupil(name, record);
     const exported = formatProgressFile(await (await open(false)).allProgress());
     const lessons = await (await open(true)).lessons();
     for (const text of [exported, JSON.stringify({ kind: 'DrydockProgress', lessons: { [name]: record } })]) {
@@ -94,14 +87,14 @@ describe.each([
 });
 
 it.each(['helm', 'future'])("leaves today's progress in the course's %s to the course", async (name) => {
-  const { open } = await createPupil(name);
+  const { open } = createPupil(name);
   const progress = { ...noProgress, doneSteps: ['guess'] };
   (await open(false)).saveProgress(name, progress);
   expect(await (await open(true)).allProgress()).toEqual(new Map([[name, progress]]));
 });
 
 it("leads a teacher's link to the teacher's lesson, and ours to ours", async () => {
-  const { open } = await createPupil('helm');
+  const { open } = createPupil('helm');
   expect(await (await open(false)).resolve('helm')).toBe('helm');
   const { resolve } = await open(true);
   const references = ['helm', lessonReferenceOf('teacher.helm'), lessonReferenceOf('helm')];
@@ -109,13 +102,13 @@ it("leads a teacher's link to the teacher's lesson, and ours to ours", async () 
 });
 
 it('keeps the files of a lesson whose progress is in another browser', async () => {
-  const { home, open } = await createPupil('week-nine');
+  const { home, open } = createPupil('week-nine');
   expect((await open(true)).folderPathOf({ id: 'teacher.week-nine' })).toBe(path.join(home, 'lessons', 'week-nine'));
 });
 
 it('keeps the id of a lesson whose name fills a label', async () => {
   const name = 'a'.repeat(63);
-  const library = await (await createPupil(name, { doneSteps: all })).open(true);
+  const library = await createPupil(name, { doneSteps: all }).open(true);
   expect(await library.find(name)).toBeDefined();
   expect(library.progressOf(name).doneSteps).toEqual(all);
   expect(readFileSync(path.join(library.folderPathOf({ id: name }), 'mine.txt'), 'utf8')).toBe('mine');
