@@ -133,32 +133,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
 
   const course = () => read.course();
   const glossary = () => read.glossary();
-  const readShelf = async (parents: readonly string[]): Promise<Shelf> => {
-    const lessons: Lesson[] = [];
-    const problems = new Map<string, string>();
-    for (const parent of parents) {
-      const entries = await readdir(parent, { withFileTypes: true }).catch(() => []); // most workspaces have none
-      // one after the other, because each needs a few milliseconds to parse
-      for (const { name } of entries.filter((entry) => entry.isDirectory())) {
-        if (parent === builtIn && name === practiceFolder) continue;
-        const folder = path.join(parent, name);
-        const id = parent === builtIn ? name : teacherLessonId(name);
-        try {
-          if (lessons.some((other) => other.id === id))
-            throw new Error(t('Another lesson has this name. Rename the folder and its id.'));
-          const { language } = currentLanguage();
-          const lesson = await readLesson(await openTextFolder(folder, decodeTextFile), language);
-          if (parent !== builtIn) checkDiagrams(lesson, language); // tests check those of the course
-          lessons.push(withTerms({ ...lesson, id }, await glossary()));
-          sources.set(id, folder);
-        } catch (error) {
-          log.error(`lesson ${name}: ${messageOf(error)}`);
-          problems.set(`${name}/`, sayLessonError(error));
-        }
-      }
-    }
-    return { lessons, problems };
-  };
+  const readShelf = (parents: readonly string[]) => readLessonFolders(parents, { builtIn, glossary, sources, log });
   const readBuiltIn = async () => {
     const { lessons } = await readShelf([builtIn]);
     carryOverProgress(storage, lessons);
@@ -265,6 +240,43 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     },
     dispose: () => disposables.dispose(),
   };
+}
+
+interface ShelfOptions extends Pick<LessonLibrary, 'glossary'> {
+  readonly builtIn: string;
+  /** Gets the folder of each lesson that was read, by id. */
+  readonly sources: Map<string, string>;
+  readonly log: vscode.LogOutputChannel;
+}
+
+async function readLessonFolders(
+  parents: readonly string[],
+  { builtIn, glossary, sources, log }: ShelfOptions,
+): Promise<Shelf> {
+  const lessons: Lesson[] = [];
+  const problems = new Map<string, string>();
+  for (const parent of parents) {
+    const entries = await readdir(parent, { withFileTypes: true }).catch(() => []); // most workspaces have none
+    // one after the other, because each needs a few milliseconds to parse
+    for (const { name } of entries.filter((entry) => entry.isDirectory())) {
+      if (parent === builtIn && name === practiceFolder) continue;
+      const folder = path.join(parent, name);
+      const id = parent === builtIn ? name : teacherLessonId(name);
+      try {
+        if (lessons.some((other) => other.id === id))
+          throw new Error(t('Another lesson has this name. Rename the folder and its id.'));
+        const { language } = currentLanguage();
+        const lesson = await readLesson(await openTextFolder(folder, decodeTextFile), language);
+        if (parent !== builtIn) checkDiagrams(lesson, language); // tests check those of the course
+        lessons.push(withTerms({ ...lesson, id }, await glossary()));
+        sources.set(id, folder);
+      } catch (error) {
+        log.error(`lesson ${name}: ${messageOf(error)}`);
+        problems.set(`${name}/`, sayLessonError(error));
+      }
+    }
+  }
+  return { lessons, problems };
 }
 
 /** A scene knows the lesson that uses the whole cluster only by its label. The panel needs its id. */
