@@ -17,6 +17,7 @@ steps:
     checks:
       - { id: asked, request: { command: kubectl get, resource: pods, namespace: api-rest } }
   - id: read
+    ports: [8001]
     type: do
     commands:
       - { run: kubectl proxy, keepsRunning: true }

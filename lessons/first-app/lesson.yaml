@@ -41,6 +41,7 @@ steps:
   - id: pod-address
     type: read
   - id: port-forward
+    ports: [8888]
     type: do
     commands:
       - { run: "kubectl port-forward pod/kubia 8888:8080", keepsRunning: true }

@@ -42,6 +42,7 @@ steps:
     mistakes:
       - { id: service, packet: "from=client,to=web,port=80,sent=true" }
   - id: load-balancer
+    ports: [8090]
     type: observe
     view: objects
     about: services/shop

@@ -1,5 +1,7 @@
 id: my-lesson
 minutes: 5
+# The lesson gets a lab of its own. With learner.yaml, it offers Retry this step, Show me and Start here.
+ownLab: true
 # Drydock makes this namespace, and applies the files of `start` in it.
 namespace: my-lesson
 start: [start/web.yaml]

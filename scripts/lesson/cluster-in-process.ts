@@ -5,7 +5,7 @@ import { startHost } from '../../src/lab/cluster/index.ts';
 import { createJq } from '../../src/lab/jq/index.ts';
 import { createPackages, createRealWorld, createRepoServer } from '../../src/platform/real/index.ts';
 import type { Program } from '../../test/tools/kubectl/cluster.ts';
-import { learnerEnvironment } from './lab-shell.ts';
+import { learnerEnvironment } from './terminal.ts';
 import type { LabCluster } from './lab.ts';
 
 /** Starts what `drydock up` starts, in this process. Without a dataFolder, the state stays in memory. */

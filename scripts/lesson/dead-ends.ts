@@ -8,7 +8,7 @@ import { isInferable, withTypedValues } from '../../src/editor/lessons/infer-val
 import { fileButtonsOf, hiddenPathsOf, terminalPathOf } from '../../src/editor/lessons/shown-text.ts';
 import { decodeTextFile } from '../../src/formats/index.ts';
 import { lessonsFolder } from './course.ts';
-import type { StepScript } from './learner-script.ts';
+import type { StepScript } from '../../src/editor/extension/replay/learner-script.ts';
 
 type Rule = (step: LessonStep, lesson: Lesson, read: (file: string) => string) => readonly string[];
 

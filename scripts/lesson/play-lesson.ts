@@ -10,7 +10,6 @@ import { createLessonReach } from '../../src/editor/extension/lessons/lesson-rea
 import { copyProjectFiles } from '../../src/editor/extension/project/project-files.ts';
 import { createScene } from '../../src/editor/extension/project/project-scene.ts';
 import { startShellProcess } from '../../src/editor/extension/terminal/shell-process.ts';
-import type { ShellEvent } from '../../src/formats/messages/index.ts';
 import {
   flawsOfDiagrams,
   isBrokenCluster,
@@ -29,12 +28,18 @@ import { lessonsFolder, readLessonAt, readSummaryAt } from './course.ts';
 import { findOtherValues, reportDeadEnds, reportFindings } from './dead-ends.ts';
 import { findHiddenOutput } from './hidden-output.ts';
 import { type Lab, type LabOptions, withLab } from './lab.ts';
-import { learnerEnvironment } from './lab-shell.ts';
-import { LabTerminals } from './lab-terminals.ts';
-import { killsTheCluster, parseLearnerScript, readLearnerScript, type StepScript } from './learner-script.ts';
-import { act, type Desk, takeStep, waitForStep } from './learner.ts';
+import { PlayerTerminals } from '../../src/editor/extension/replay/player-terminals.ts';
+import {
+  killsTheCluster,
+  parseLearnerScript,
+  readLearnerScript,
+  type StepScript,
+} from '../../src/editor/extension/replay/learner-script.ts';
+import { act, reportCommand, type Desk, waitForStep } from '../../src/editor/extension/replay/player.ts';
+import { takeStep } from './learner.ts';
 import { addRuntimesOfLesson, needsRealTime } from './runtimes.ts';
-import { createTerminal, type InstalledPrograms, type Terminal } from './terminal.ts';
+import { createTerminal, type InstalledPrograms, learnerEnvironment, type Terminal } from './terminal.ts';
+import { waiter } from './until.ts';
 
 export interface PlayOptions extends InstalledPrograms, Pick<LabOptions, 'program' | 'start'> {
   /** Default: virtual, unless the lesson, the terminal or `start` needs real time. */
@@ -64,7 +69,7 @@ export interface OpenDesk extends Desk {
 /** A lab, and its terminals unless the learner uses the system's. */
 interface Computer {
   readonly lab: Lab;
-  readonly terminals: LabTerminals | undefined;
+  readonly terminals: PlayerTerminals | undefined;
 }
 
 /** A lesson's own folder, the learner's copy of it, and the lesson in English and in Korean. */
@@ -87,8 +92,14 @@ export async function playLesson(folder: string, options: PlayOptions): Promise<
   const isOnDisk = options.reloads === true || killsTheCluster(source);
   await withLab({ ...options, time, isOnDisk, emptyMachines }, async (lab) => {
     const settings = { labFolder: lab.folder, ownFolder: path.join(lab.home, 'terminal'), language: 'en' } as const;
-    const shell = { start, cliPath: options.program.cliPath, settings, environment: learnerEnvironment(lab.home) };
-    const terminals = isLab ? new LabTerminals(shell) : undefined;
+    const shell = {
+      start,
+      waiter,
+      cliPath: options.program.cliPath,
+      settings,
+      environment: learnerEnvironment(lab.home),
+    };
+    const terminals = isLab ? new PlayerTerminals(shell) : undefined;
     const before = emptyMachines ? undefined : await restingContents(lab.session);
     await takeLesson(source, { lab, terminals }, options).finally(() => terminals?.stop());
     if (before !== undefined) await assertContents(lab.session, before);
@@ -209,8 +220,8 @@ async function openDesk(
     store.add(
       terminals?.enter(
         { workspaceFolders: [], lesson: { id: lesson.id, folder }, workingFolder, kubeconfig },
-        lesson.repository || !isOfCourse, // the course has to work in folders that are not trusted, unless it needs git
-        (event) => told.push(...desk.sessions.map((one) => tellCommand(one, event))),
+        lesson.repository || !(isOfCourse || lesson.ownLab), // a replay's shell is not trusted, unless it needs git
+        (event) => told.push(...desk.sessions.map((one) => reportCommand(one, event))),
       ) ?? createTerminal(folder, cliPath, kubeconfig, installed, lab.folder, workingFolder),
     );
   const terminal = await openTerminal();
@@ -244,6 +255,7 @@ async function openDesk(
     scene,
     client,
     terminal,
+    waiter,
     source,
     folder,
     typed: isOfCourse ? new Set() : undefined,
@@ -256,9 +268,4 @@ async function openDesk(
     await scene.dispose();
   };
   return { ...desk, openTerminal, restartSessions, close };
-}
-
-async function tellCommand(session: LessonSession, event: ShellEvent): Promise<void> {
-  if (event.type === 'started') session.commandStarted(event.command);
-  if (event.type === 'ended') await session.commandEnded(event.command, event.exitCode);
 }

@@ -4,7 +4,7 @@ import { buildParts, type Program } from '../../test/tools/kubectl/cluster.ts';
 import { copyPostgresFiles } from '../postgres-files.ts';
 import { copyPythonFiles } from '../python/python-files.ts';
 import { lessonsFolder, readLessonAt } from './course.ts';
-import { killsTheCluster } from './learner-script.ts';
+import { killsTheCluster } from '../../src/editor/extension/replay/learner-script.ts';
 
 /** By the name of their image and their folder. They are large, so a program for tests begins without them. */
 const runtimes = {

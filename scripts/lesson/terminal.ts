@@ -4,7 +4,8 @@ import path from 'node:path';
 import { sharedCacheFolder } from '../../test/tools/kubectl/cluster.ts';
 import { typeKeys } from '../../test/electron/type-keys.ts';
 import { canRunHere, runHere } from '../../test/tools/kubectl/run-here.ts';
-import type { Command } from './learner-script.ts';
+import type { Command } from '../../src/editor/extension/replay/learner-script.ts';
+import type { PrintedOutput, Terminal } from '../../src/editor/extension/replay/player-terminals.ts';
 import { attachNodeLogin, type NodeLogin } from './node-login.ts';
 import { noteProgress, waitMsMax } from './until.ts';
 
@@ -12,27 +13,12 @@ import { noteProgress, waitMsMax } from './until.ts';
 const editor = `const fs = require('fs'), file = process.argv[2], edit = JSON.parse(process.env.LEARNER_EDIT);
 fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replaceAll(edit.replace, edit.with));`;
 
-/** A command with what it has printed. */
-export interface PrintedOutput {
-  readonly command: Command;
-  readonly output: string;
-}
+export type { PrintedOutput, Terminal };
 
-/** The scripted learner's terminals. */
-export interface Terminal {
-  /** All commands and their output since the last `clear`. */
-  readonly transcript: string;
-  /** The output alone. */
-  readonly output: string;
-  /** The output of each command since the last `clear`. Only the lab's terminals keep it apart. */
-  readonly printed?: readonly PrintedOutput[];
-  /** The command that waits for lines of input, if there is one. */
-  readonly program?: string | undefined;
-  clear(): void;
-  /** Resolves when the command has ended, or has printed something if it keeps running. */
-  run(command: Command): Promise<{ readonly output: string; readonly hasFailed: boolean }>;
-  /** Ends what still runs. */
-  dispose(): void;
+/** The variables of the scripted learner's computer. */
+export function learnerEnvironment(home: string): NodeJS.ProcessEnv {
+  const { PATH = '', SystemRoot = '' } = process.env;
+  return { PATH, SystemRoot, HOME: home, XDG_CACHE_HOME: sharedCacheFolder, ELECTRON_RUN_AS_NODE: '1' };
 }
 
 /** The paths of programs to use in place of the built-in ones. */

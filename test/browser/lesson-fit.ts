@@ -4,7 +4,7 @@ import { registerHooks } from 'node:module';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { readCourse, readCourseFile, readGlossary, readLessons } from '../../scripts/lesson/course.ts';
-import { parseLearnerScript } from '../../scripts/lesson/learner-script.ts';
+import { parseLearnerScript } from '../../src/editor/extension/replay/learner-script.ts';
 import { root } from '../../scripts/root.ts';
 import type { ClusterView } from '../../src/editor/lessons/cluster-view.ts';
 import { evaluateStep, takeBaseline } from '../../src/editor/lessons/evaluate-step.ts';

@@ -79,7 +79,7 @@ export async function ownWorkWalk(walk: Walk): Promise<void> {
         await panel.locator('[data-focus=clean]').waitFor();
         await closeTab(page, '우리 반의 팀');
         await terminalOf(page).shows(/own-work \$$/);
-        await namespaces.create({ metadata: { name: 'team-c' } });
+        await namespaces.create({ metadata: { name: 'team-c' }, spec: {} });
         panel = await openLesson(page, '우리 반의 팀');
         await panel.locator('[data-focus=clean]').click();
         assert.deepEqual((await dialog.innerText()).match(/Namespace \S+/g), ['Namespace team-c']);

@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
 import { lessonsFolder, readCourse, readCourseFile, readLessonAt, readLessons } from '../../scripts/lesson/course.ts';
-import { type Action, parseLearnerScript, textAfter } from '../../scripts/lesson/learner-script.ts';
+import { type Action, parseLearnerScript, textAfter } from '../../src/editor/extension/replay/learner-script.ts';
 import { until } from '../../scripts/lesson/until.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
 import { type ClusterSession, connectSession } from '../../src/editor/extension/connection/session.ts';

@@ -4,9 +4,10 @@ import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { lessonsFolder, readCourseFile, readLessons } from '../../scripts/lesson/course.ts';
-import { parseLearnerScript } from '../../scripts/lesson/learner-script.ts';
-import { type Desk, inquiryMs, takeStep } from '../../scripts/lesson/learner.ts';
-import { until } from '../../scripts/lesson/until.ts';
+import { parseLearnerScript } from '../../src/editor/extension/replay/learner-script.ts';
+import type { Desk } from '../../src/editor/extension/replay/player.ts';
+import { inquiryMs, takeStep } from '../../scripts/lesson/learner.ts';
+import { until, waiter } from '../../scripts/lesson/until.ts';
 import { root } from '../../scripts/root.ts';
 import { DisposableStore, messageOf } from '../../src/base/index.ts';
 import { connectSession, type LabSession } from '../../src/editor/extension/connection/session.ts';
@@ -106,7 +107,7 @@ async function takeLesson(page: Page, lab: string, home: string, lesson: Lesson)
   const tmpFolder = path.join(lab, '..', 'terminal', 'own', 'trusted', 'tmp');
   const terminal = store.add(new WindowTerminal(page, panel, tmpFolder, flush));
   const desk: Desk = {
-    ...{ lesson, sessions: [session], scene, client, terminal, folder, typed: new Set() },
+    ...{ lesson, sessions: [session], scene, client, terminal, waiter, folder, typed: new Set() },
     source: path.join(lessonsFolder, lesson.id),
     typeFile: (file, text) => typeIntoFile(panel, path.join(folder, file), text),
     settled: async () => undefined,

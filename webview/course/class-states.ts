@@ -4,6 +4,7 @@ import { translate } from '../shared/translate.ts';
 /** Each state of a lesson has a sign and a name, so that nothing depends on its colour. */
 export const classStates: Readonly<Record<StandingView['state'], { readonly sign: string; name(): string }>> = {
   done: { sign: '✓', name: () => translate('done') },
+  shown: { sign: '▷', name: () => translate('done, with shown steps') },
   begun: { sign: '◐', name: () => translate('under way') },
   stuck: { sign: '!', name: () => translate('stopped after a hint') },
   skipped: { sign: '»', name: () => translate('skipped') },
@@ -11,5 +12,7 @@ export const classStates: Readonly<Record<StandingView['state'], { readonly sign
 };
 
 /** The state in words, with the step at which the pupil has stopped. */
-export const sayStanding = ({ state, stop }: StandingView): string =>
-  stop === undefined ? classStates[state].name() : `${classStates[state].name()}: ${stop}`;
+export function sayStanding({ state, stop, shownSteps }: StandingView): string {
+  const words = stop === undefined ? classStates[state].name() : `${classStates[state].name()}: ${stop}`;
+  return shownSteps === undefined ? words : `${words} · ${translate('Shown steps')}: ${shownSteps}`;
+}

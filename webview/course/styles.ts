@@ -101,6 +101,7 @@ main > div:has(> .class) { max-width: none; }
 .class-grid :is(th, td):is(:hover, :focus-visible) { outline: 2px solid var(--vscode-focusBorder); outline-offset: -1px; }
 .class [data-state] { background: color-mix(in srgb, var(--tone, transparent) 26%, transparent); }
 .class [data-state=begun] { --tone: var(--vscode-charts-blue); }
+.class [data-state=shown] { --tone: var(--vscode-charts-yellow); }
 .class [data-state=skipped] { --tone: var(--vscode-descriptionForeground); }
 .class [data-state=stuck] { color: var(--vscode-editor-background); background: var(--tone); font-weight: 700; }
 .legend { display: flex; flex-wrap: wrap; gap: 0 12px; margin: 2px 0 8px; font-size: 12px; white-space: nowrap; }

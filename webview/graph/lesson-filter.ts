@@ -6,7 +6,7 @@ const noApps: ReadonlySet<string> = new Set();
 /** Beside a lesson, the tabs hide what earlier work has left in the cluster, until the learner asks for all. */
 export class LessonFilter {
   showsAll = false;
-  /** Undefined: no lesson is open. */
+  /** Undefined: no lesson is open in the user's lab. */
   own: LessonObjects | undefined;
   private point: GraphPoint | undefined;
   private openedAt: string | undefined;
@@ -22,7 +22,7 @@ export class LessonFilter {
     if (point?.lesson !== this.point?.lesson) [this.showsAll, this.openedAt] = [false, undefined];
     else if (point === this.point && this.openedAt !== undefined) return;
     this.point = point;
-    if (point?.lesson === undefined) return void (this.own = undefined);
+    if (point?.lesson === undefined || point.hasOwnLab) return void (this.own = undefined);
     const now = `${new Date(nowMs).toISOString().slice(0, 19)}Z`;
     // The lab's clock may be ahead.
     this.openedAt ??= live?.apps

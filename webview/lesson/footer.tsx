@@ -56,6 +56,9 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
   const onward =
     isFinished && nextLesson ? onwardLabel(nextLesson.title, lesson.chapter?.nextTitle) : translate('Next');
   const label = isSummaryNext ? translate('Show summary') : onward;
+  const needsLab = !step.isDone && (step.checks.length > 0 || step.commands.length > 0 || step.needsTerminal);
+  const hasAllHints = step.hints.length >= step.hintCount;
+  const offersDemo = needsLab && hasAllHints && lesson.wayOut === 'replay' && !lesson.replay?.target.isShown;
   const row = useRef<HTMLDivElement>(null);
   // The row must not lose a line by a shorter text. More would come into sight, and the longer text would return.
   useLayoutEffect(() => row.current?.style.setProperty('min-height', `${row.current.offsetHeight}px`));
@@ -73,6 +76,7 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
       <button type="button" class="notes" aria-expanded={notes.isOpen} onClick={notes.toggle}>
         {translate('My notes')}
       </button>
+      {needsLab && <RetryButton lesson={lesson} />}
       {readOn.hasMore && !step.isDone && (
         <button type="button" class="link more" onClick={readOn.showMore}>
           {translate('More below ↓')}
@@ -80,6 +84,11 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
       )}
       <span class="space" />
       <HintButton step={step} isOffered={offersHint} />
+      {offersDemo && (
+        <PostButton name="show" message={{ type: 'showStep', stepId: step.id }}>
+          {translate('Show me')}
+        </PostButton>
+      )}
       {isFinished && !lesson.hasOwnLab && <CleanUp isCleanedUp={isCleanedUp} />}
       {isFinished && !nextLesson && !isSummaryNext ? (
         <PostButton name="next" look="button primary" message={{ type: 'openRecord' }}>
@@ -104,6 +113,14 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
     </div>
   );
 }
+
+/** The last resort of a learner whose lab or files are beyond repair. */
+export const RetryButton = ({ lesson }: Pick<ButtonsProps, 'lesson'>): JSX.Element | null =>
+  lesson.wayOut === undefined ? null : (
+    <PostButton name="retry" look="quiet-action" message={{ type: 'retry' }}>
+      {translate('Retry this step')}
+    </PostButton>
+  );
 
 /** It is there while a hint is left. */
 export function HintButton({

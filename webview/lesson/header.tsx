@@ -7,7 +7,7 @@ import { Readings } from './readings.tsx';
 
 /** The lesson's title, and a bar with a part for each step. */
 export function Header({
-  lesson: { id: lessonId, title, steps, step, newStep, readings = [] },
+  lesson: { id: lessonId, title, steps, step, newStep, wayOut, replay, readings = [] },
 }: {
   readonly lesson: LessonView;
 }): JSX.Element {
@@ -16,6 +16,8 @@ export function Header({
   // The whole lesson would give a guess away, and has nothing more about a broken cluster.
   const offersPage = step.type !== 'predict' && steps.length > 1;
   const current = steps.findIndex(({ id }) => id === step.id);
+  const isHalfBuilt = replay?.phase === 'stopped';
+  const isBusy = replay?.phase === 'running' || replay?.phase === 'elsewhere';
   return (
     <header>
       <div class="facts">
@@ -44,19 +46,25 @@ export function Header({
         {steps.length > 1 && <span>{translate('Step {0} of {1}', current + 1, steps.length)}</span>}
       </div>
       <ol class="bar" aria-label={translate('Steps')}>
-        {steps.map(({ id, title: name, isDone, isOpen }, index) => (
-          <li key={id}>
-            <button
-              type="button"
-              class={isDone ? 'done' : undefined}
-              title={name}
-              aria-label={`${index + 1}. ${name}, ${isDone ? translate('done') : translate('not yet')}`}
-              aria-current={index === current ? 'step' : undefined}
-              disabled={!isOpen}
-              onClick={() => post({ type: 'openStep', stepId: id })}
-            />
-          </li>
-        ))}
+        {steps.map(({ id, title: name, isDone, isOpen, isPlayed }, index) => {
+          const startsThere = wayOut === 'replay' && (!isOpen || isHalfBuilt);
+          const doneName = isPlayed ? translate('shown') : translate('done');
+          const state = startsThere ? translate('Start here') : isDone ? doneName : translate('not yet');
+          return (
+            <li key={id}>
+              <button
+                type="button"
+                class={isDone ? 'done' : undefined}
+                data-played={isDone && isPlayed ? true : undefined}
+                title={startsThere || (isDone && isPlayed) ? `${name} · ${state}` : name}
+                aria-label={`${index + 1}. ${name}, ${state}`}
+                aria-current={index === current ? 'step' : undefined}
+                disabled={isBusy || !(isOpen || startsThere)}
+                onClick={() => post({ type: startsThere ? 'startAt' : 'openStep', stepId: id })}
+              />
+            </li>
+          );
+        })}
       </ol>
       {newStep && (
         <PostButton look="link" message={{ type: 'openStep', stepId: newStep.id }}>

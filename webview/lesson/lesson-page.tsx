@@ -8,11 +8,12 @@ import { Checklist } from './checklist.tsx';
 import { ExamButtons, ExerciseButtons, ExerciseHeader, ExerciseLessons } from './exercise.tsx';
 import { Note } from './fields.tsx';
 import { useFocusRecovery } from './focus.ts';
-import { Buttons, Gaps, type Toggle } from './footer.tsx';
+import { Buttons, Gaps, RetryButton, type Toggle } from './footer.tsx';
 import { Header } from './header.tsx';
 import { Notice, type Surroundings } from './notice.tsx';
 import { Outcome } from './outcome.tsx';
 import { type Post, PostContext } from './post.tsx';
+import { ReplayNote, ReplayPage } from './replay.tsx';
 import { revealAdvice, useReadOn, useRepliesInSight } from './scrolling.ts';
 import { Step } from './step.tsx';
 import { Summary } from './summary.tsx';
@@ -42,6 +43,10 @@ export function LessonPage({ state, send }: PageProps): JSX.Element {
     <>
       {lesson === undefined ? (
         <Loading />
+      ) : lesson.replay !== undefined && lesson.replay.phase !== 'done' ? (
+        <PostContext.Provider value={send}>
+          <ReplayPage lesson={lesson} replay={lesson.replay} />
+        </PostContext.Provider>
       ) : (
         <StepPage key={`${lesson.id} ${lesson.step.id}`} lesson={lesson} state={state} send={send} />
       )}
@@ -99,8 +104,14 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
         {kind === undefined ? <Header lesson={lesson} /> : <ExerciseHeader lesson={lesson} />}
         <main ref={main} class={kind && 'exercise'}>
           <div class={step.type === 'read' ? 'reading' : undefined}>
-            <Notice {...state} obstacle={obstacle} readable={kind === undefined ? lesson.id : undefined} />
+            <Notice
+              {...state}
+              obstacle={obstacle}
+              labWarning={lesson.labWarning}
+              readable={kind === undefined ? lesson.id : undefined}
+            />
             <VariantChoice lesson={lesson} />
+            {obstacle === undefined && !showsSummary && <ReplayNote lesson={lesson} />}
             {obstacle === undefined && (showsSummary ? <Summary {...summary} /> : <Step step={step} kind={kind} />)}
             {obstacle === undefined && exercise && <ExerciseLessons lessons={exercise.lessons} />}
             {obstacle === undefined && <Note note={lesson.note} isOpen={notes.isOpen} />}
@@ -112,6 +123,7 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
         {obstacle === undefined && kind === undefined && isLastPage && step.isDone && <Outcome lesson={lesson} />}
         <footer>
           <Gaps step={step} isHeldUp={isHeldUp} />
+          {obstacle?.button !== undefined && <RetryButton lesson={lesson} />}
           {exam && <ExamButtons exam={exam} lessonId={lesson.id} />}
           {exercise && <ExerciseButtons {...{ lesson, offersHint, readOn, goOn }} />}
           {obstacle === undefined && kind === undefined && (

@@ -13,18 +13,21 @@ export interface Surroundings {
   readonly problem?: string | undefined;
 }
 
-interface NoticeProps extends Surroundings, Pick<LessonView, 'obstacle'> {
+interface NoticeProps extends Surroundings, Pick<LessonView, 'obstacle' | 'labWarning'> {
   /** The id of the lesson, unless it is an exercise. */
   readonly readable: string | undefined;
 }
 
 /** Says what keeps the lesson from working, and offers the way out. It is empty if all is well. */
 export function Notice(props: NoticeProps): JSX.Element {
-  const { cluster, clusterMessage, trust, problem, obstacle, readable } = props;
+  const { cluster, clusterMessage, trust, problem, obstacle, labWarning, readable } = props;
+  // Each lesson starts a lab, and its first step must not move when that is done.
+  const isWaiting = cluster !== 'running' && cluster !== 'starting';
   return (
     <div class="notice" role="status">
       {problem !== undefined && <p class="error">{problem}</p>}
       {obstacle && <Offer {...obstacle} type="setScene" />}
+      {labWarning && <Offer {...labWarning} />}
       {cluster === 'stopped' ? (
         <Offer
           text={translate('The cluster is stopped. Start it to check your steps.')}
@@ -32,7 +35,7 @@ export function Notice(props: NoticeProps): JSX.Element {
           type="startCluster"
         />
       ) : (
-        cluster !== 'running' && <p>{clusterMessage ?? translate('Waiting for the cluster …')}</p>
+        isWaiting && <p>{clusterMessage ?? translate('Waiting for the cluster …')}</p>
       )}
       {readable !== undefined && (cluster === 'stopped' || obstacle?.button !== undefined) && (
         <ReadLink lessonId={readable} />
@@ -45,7 +48,7 @@ export function Notice(props: NoticeProps): JSX.Element {
 interface OfferProps {
   readonly text: string;
   readonly button?: string | undefined;
-  readonly type: 'setScene' | 'startCluster' | 'trustFolder';
+  readonly type: 'setScene' | 'startCluster' | 'trustFolder' | 'stopOtherLab' | 'openTerminal';
 }
 
 const Offer = ({ text, button, type }: OfferProps) => (

@@ -24,6 +24,7 @@ header { flex: none; padding: 4px var(--side) 0; }
 .bar button { display: block; width: 100%; height: 24px; }
 .bar button::after { content: ""; display: block; height: 4px; border-radius: 1px; background: var(--line); }
 .bar .done::after { background: var(--vscode-charts-green); }
+.bar [data-played]::after { background: repeating-linear-gradient(90deg, var(--vscode-charts-green) 0 3px, transparent 3px 6px); }
 .bar [aria-current]::after { background: var(--vscode-focusBorder); height: 6px; }
 .bar :disabled { cursor: default; }
 main { position: relative; flex: 1; overflow: auto; padding: 4px var(--side) 0; }
@@ -115,6 +116,16 @@ main .button { min-height: 26px; padding: 0 12px; font-size: 13px; }
 .lesson-summary pre code { padding: 6px 10px; font-size: 12px; line-height: 1.35; }
 .note { min-height: 1px; }
 .note textarea { margin-bottom: var(--gap); }
+.replay { flex: none; padding: 8px var(--side) 0; }
+.replay progress { width: 100%; accent-color: var(--vscode-progressBar-background); }
+.replay-error { white-space: pre-wrap; overflow-wrap: anywhere; }
+.transcript { margin: 0; padding: 0; list-style: none; font: 12px/1.45 var(--vscode-editor-font-family, monospace); }
+.transcript li { margin: 0 0 8px; padding: 6px 10px; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-textCodeBlock-background); }
+.transcript b { white-space: pre-wrap; overflow-wrap: anywhere; }
+.transcript li pre { margin: 4px 0 0; padding: 0; overflow: auto; border: 0; background: none; font: inherit; white-space: pre; }
+.transcript [data-change="+"] { background: var(--vscode-diffEditor-insertedLineBackground); }
+.transcript [data-change="-"] { background: var(--vscode-diffEditor-removedLineBackground); }
+.replayed .transcript { margin-top: 8px; }
 .notes, .quiet-action { padding: 0 4px; color: var(--vscode-descriptionForeground); font-size: 12px; line-height: 24px; }
 :is(.notes, .quiet-action):hover { color: var(--vscode-foreground); text-decoration: underline; }
 .more { font-size: 13px; }

@@ -5,6 +5,8 @@ import type { PictureView, TermView } from '../../src/editor/protocol/index.ts';
 export interface Medium {
   readonly Picture: ComponentType<PictureView>;
   readonly Term: ComponentType<{ readonly term: TermView; readonly children: ComponentChildren }>;
+  /** Opens the lesson at a step. */
+  readonly startAt?: ((stepId: string) => void) | undefined;
 }
 
 /** The id of a lesson's element, or of a step or a file in it. It is unique in the whole handbook. */

@@ -13,7 +13,7 @@ interface PassageProps {
 }
 
 /** One step: what it says, what one does in it, and what that shows. */
-export function PassageSection({ lessonId, number, passage, medium: { Picture } }: PassageProps): JSX.Element {
+export function PassageSection({ lessonId, number, passage, medium: { Picture, startAt } }: PassageProps): JSX.Element {
   const {
     id,
     kind,
@@ -31,6 +31,16 @@ export function PassageSection({ lessonId, number, passage, medium: { Picture } 
   const images = new Map(figures.map((figure) => [figure.path, <Picture key={figure.path} {...figure} />]));
   return (
     <section id={anchorOf(lessonId, id)} class={kind}>
+      {startAt && number > 1 && (
+        <button
+          type="button"
+          class="link start-here"
+          aria-label={`${translate('Start here')}: ${title}`}
+          onClick={() => startAt(id)}
+        >
+          {translate('Start here')}
+        </button>
+      )}
       <h2 tabIndex={-1}>
         <span class="ordinal">{number}</span> {title}
       </h2>

@@ -11,12 +11,13 @@ interface ReadPageProps extends ReadView {
 }
 
 /** A lesson to read, below a bar that stays in sight. */
-export function ReadPage({ lesson, part, previous, next, variants, post }: ReadPageProps): JSX.Element {
+export function ReadPage({ lesson, part, previous, next, variants, canReplay, post }: ReadPageProps): JSX.Element {
   const linkTo = ({ id }: LessonLink, text: string) => (
     <button key={id} type="button" class="link" onClick={() => post({ type: 'readLesson', lessonId: id })}>
       {text}
     </button>
   );
+  const startAt = (stepId: string): void => post({ type: 'openLesson', lessonId: lesson.id, stepId });
   return (
     <>
       <header>
@@ -30,7 +31,7 @@ export function ReadPage({ lesson, part, previous, next, variants, post }: ReadP
         </button>
       </header>
       <main key={lesson.id} class="book">
-        <LessonArticle lesson={lesson} part={part} medium={{ Picture, Term }}>
+        <LessonArticle lesson={lesson} part={part} medium={{ Picture, Term, startAt: canReplay ? startAt : undefined }}>
           {lesson.terms.length > 0 && (
             <section>
               <h2>{translate('Terms in this lesson')}</h2>

@@ -62,6 +62,7 @@ header { flex: none; display: flex; align-items: center; gap: 16px; padding: 4px
 header span { flex: 1; overflow: hidden; text-overflow: ellipsis; }
 header .button { min-height: 26px; padding-block: 0; }
 main { position: relative; flex: 1; overflow: auto; }
+.start-here { float: right; min-height: 24px; margin: 2px 0 0 12px; font-size: 13px; }
 section[data-target] > h2 { margin-left: -14px; padding-left: 10px; border-left: 4px solid var(--vscode-focusBorder); }
 .frames .button { min-height: 26px; padding-block: 0; font-size: 13px; }
 .neighbours { display: grid; grid-template-columns: 1fr 1fr; gap: 12px; margin-top: 28px; font-size: 14px; }

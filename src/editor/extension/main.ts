@@ -8,6 +8,7 @@ import { globalStateOf } from './global-state.ts';
 import { createChartLenses } from './helm-charts/chart-preview.ts';
 import { applyPlanesSetting } from './lab/control-planes-setting.ts';
 import { showMissingTrust } from './lab/folder-trust.ts';
+import { labNameOf } from './lab/lab-name.ts';
 import { offerUndoOfNodeRestores } from './lab/undo-restore.ts';
 import { findPlaces } from './lab/window-lab.ts';
 import { followCustomKinds } from './language/custom-kinds.ts';
@@ -19,8 +20,8 @@ import { createParts, type Parts, type Registered } from './parts.ts';
 import { onSettingChange, readSettings } from './settings.ts';
 import { tellOfLab, tellOfLabTerminal, tellOfOtherCluster } from './status-bar/cluster-notices.ts';
 import { explainRestarts } from './status-bar/restart-notice.ts';
-import { createStatusBar, labNameOf } from './status-bar/status-bar.ts';
 import { remoteFiles } from './terminal/remote-files.ts';
+import { createStatusBar } from './status-bar/status-bar.ts';
 import { offerTerminal } from './terminal/terminal-offer.ts';
 import { type Answer, answerQuestionsWith } from './ui/ask.ts';
 import { followTypedManifest } from './typing/typing-keys.ts';
@@ -86,7 +87,9 @@ export function createMain(registered: Registered): Main {
       void language.start().catch((error: unknown) => log.error(messageOf(error)));
     },
     offerTerminal: () => offerTerminal(globalStateOf(registered.context)),
-    autoStart: () => void (chosen.other ?? report(ready)),
+    autoStart() {
+      if (chosen.other === undefined && !parts.lessonPanel.isBeingRestored) void report(ready);
+    },
     run: (id, args) => report(async () => commands[id](args)),
   };
 }
@@ -107,7 +110,7 @@ function startWatchers(parts: Parts): void {
   keep(createStatusBar(chosen, reasons, registered.status));
   keep(
     chosen.onDidChange(() => {
-      registered.clusterView.description = labNameOf(chosen) ?? '';
+      registered.clusterView.description = chosen.other === undefined ? labNameOf(chosen.labId) : '';
     }),
   );
   keep(
@@ -122,7 +125,7 @@ function startWatchers(parts: Parts): void {
   keep(showMissingTrust(trust, registered.clusterView));
   keep(tellOfLab(cluster));
   keep(offerUndoOfNodeRestores(cluster));
-  keep(explainRestarts(cluster.own, globalState));
+  keep(explainRestarts(cluster, globalState));
   keep(tellOfOtherCluster(chosen));
   keep(tellOfLabTerminal(chosen, parts.terminal.onOwnCommand));
   keep(chosen.onDidChange(forwards.stopAll));

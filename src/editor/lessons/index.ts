@@ -11,7 +11,16 @@ export {
 } from './course.ts';
 export { type DocumentSection, parseDocuments } from './documents.ts';
 export { keywordsOf, lessonOfField, parseTopics, type Topics } from './topics.ts';
-export type { FoundObject } from './found-object.ts';
+export { isInferable } from './infer-values.ts';
+export {
+  commandsAfterReplay,
+  playedStepsOf,
+  portOfUrl,
+  portsOf,
+  type ReplayTarget,
+  withReplay,
+} from './replayed-progress.ts';
+export { type FoundObject, wordsOfFound } from './found-object.ts';
 export type { LessonReach } from './poll-checks.ts';
 export * from './lesson.ts';
 export type * from './lesson-check.ts';
@@ -22,6 +31,7 @@ export { parseLesson } from './parse-lesson.ts';
 export { LessonError, parsePlaces, type Place } from './place.ts';
 export {
   carryOver,
+  isBegunInUsersLab,
   type LessonProgress,
   noProgress,
   parseProgress,
@@ -44,7 +54,7 @@ export { listedIn, usualVariantOf, variantsOf, withOwnVariants } from './variant
 export { type LessonSummary, readSummary } from './summary.ts';
 export { isFinished, isLookingBack, newStepsOf } from './new-steps.ts';
 export { recalledQuestionId, withRecall } from './recap.ts';
-export { placeholder } from './fill-in.ts';
+export { fillIn, placeholder } from './fill-in.ts';
 export { isCoreLesson, lessonsToContinue } from './next-lesson.ts';
 export { type LessonSession, startLessonSession } from './lesson-session.ts';
 export type { LessonScene, LessonSessionOptions } from './session-options.ts';

@@ -3,7 +3,7 @@ import { isApiDown } from './api-outage.ts';
 import { isEndless } from './command-line.ts';
 import { withTypedValues } from './infer-values.ts';
 import { withChoice, withCompared, withNextHint, withText } from './learner-input.ts';
-import { isFinished, newStepsOf } from './new-steps.ts';
+import { isAtFinish, newStepsOf } from './new-steps.ts';
 import { untracedCommandsOf } from './own-commands.ts';
 import { keepsRunningIn } from './program-input.ts';
 import { type LessonProgress, noProgress } from './progress.ts';
@@ -118,7 +118,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     commandStarted(command) {
       const { lesson, progress, results } = state;
       evaluator.exitCodes.start(command, isEndless(command) || keepsRunningIn(lesson, command));
-      if (!isFinished(lesson, progress)) void evaluator.noteCommands(untracedCommandsOf(command));
+      if (!isAtFinish(lesson, progress)) void evaluator.noteCommands(untracedCommandsOf(command));
       if (!options.keepsValues) save(withTypedValues(options.lesson, progress, results, command));
     },
     async commandEnded(command, exitCode) {
@@ -156,7 +156,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
 
 /** Looking back at a finished lesson creates nothing in the cluster. */
 const needsScene = (state: SessionState): boolean =>
-  !isFinished(state.lesson, state.progress) || !isShownStepDone(state);
+  !isAtFinish(state.lesson, state.progress) || !isShownStepDone(state);
 
 /** The step to which *Next* leads. Undefined while the shown one is not done, and after the last one. */
 function followingStepId({ lesson, progress, step }: SessionState): string | undefined {

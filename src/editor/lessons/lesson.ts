@@ -16,6 +16,10 @@ export interface Lesson {
   readonly converts?: readonly LessonConversion[];
   /** The lesson fills or adds nodes, or stops parts of the cluster. No other one begins until it is cleaned up. */
   readonly usesWholeCluster: boolean;
+  /** It runs in a lab of its own, which a replay can rebuild. The editor sets it for the course's lessons. */
+  readonly ownLab?: true;
+  /** Its solution runs programs that wait until the user trusts the folder. */
+  readonly needsTrust?: true;
   /** It runs in a lab of its own, whose cluster the learner builds with kubeadm. */
   readonly emptyMachines?: true;
   /** How many control planes it begins with. A reset brings the earlier number back. Undefined: any number will do. */
@@ -85,6 +89,8 @@ export interface LessonStep {
   readonly commands: readonly LessonCommand[];
   /** They bring back what the step needs of earlier steps, and what a restart of the lab ends. */
   readonly afterRestart: readonly LessonCommand[];
+  /** The computer's ports that its commands open. See portsOf. */
+  readonly ports?: readonly number[];
   /** Paths below the lesson's folder. */
   readonly files: readonly string[];
   readonly checks: readonly LessonCheck[];

@@ -4,8 +4,12 @@ import type { LessonProgress } from './progress.ts';
 import { doneStepsOf } from './readings.ts';
 import { hasNoOpenStep, shownStepOf } from './step-goals.ts';
 
-/** True if the learner has done all steps that the lesson had at that time. */
-export function isFinished(lesson: Lesson, progress: LessonProgress): boolean {
+/** True if the learner has done all steps that the lesson had at that time, even if a replay has reopened some. */
+export const isFinished = (lesson: Lesson, progress: LessonProgress): boolean =>
+  isAtFinish(lesson, { ...progress, doneSteps: [...progress.doneSteps, ...progress.reopenedSteps] });
+
+/** True if a lesson is finished, and the learner is not taking it again. */
+export function isAtFinish(lesson: Lesson, progress: LessonProgress): boolean {
   const doneSteps = doneStepsOf(lesson, progress);
   return lesson.steps.every(({ id, added }) => added > 0 || doneSteps.includes(id)); // the last step is never an added one
 }
@@ -13,13 +17,13 @@ export function isFinished(lesson: Lesson, progress: LessonProgress): boolean {
 /** The open steps of a finished lesson. */
 export function newStepsOf(lesson: Lesson, progress: LessonProgress): readonly LessonStep[] {
   const doneSteps = doneStepsOf(lesson, progress);
-  return isFinished(lesson, progress) ? lesson.steps.filter(({ id }) => !doneSteps.includes(id)) : [];
+  return isAtFinish(lesson, progress) ? lesson.steps.filter(({ id }) => !doneSteps.includes(id)) : [];
 }
 
 /** True if a lesson is finished, and the learner is not taking its new steps. */
 export function isLookingBack(lesson: Lesson, progress: LessonProgress): boolean {
   if (hasNoOpenStep(lesson, progress)) return true;
-  return isFinished(lesson, progress) && (progress.isCleanedUp || shownStepOf(lesson, progress).added === 0);
+  return isAtFinish(lesson, progress) && (progress.isCleanedUp || shownStepOf(lesson, progress).added === 0);
 }
 
 /** True if, of a revision's steps that use the cluster, some are done and others are not. The original one is 0. */

@@ -82,6 +82,8 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
     controlPlanes: structure.has('controlPlanes') ? controlPlanesOf(structure) : undefined,
     nodes: structure.has('nodes') ? parseNodes(structure) : undefined,
     ...(structure.at('emptyMachines').flag() && parseEmptyMachines(structure)),
+    ...(structure.at('ownLab').flag() && { ownLab: true }),
+    ...(structure.at('needsTrust').flag() && { needsTrust: true }),
     nodeLabels: structure.at('nodeLabels').texts(),
     secondCluster: structure.has('secondCluster')
       ? structure.at('secondCluster').like(plainName, 'harbour')
@@ -100,6 +102,12 @@ function parseOwnResource(place: Place): LessonResource {
   if (resource.name === undefined && resource.labelSelector === undefined)
     place.fail(`a reset would delete all ${resource.resource}: add a name or a label`);
   return resource;
+}
+
+function parsePort(place: Place): number {
+  const { value } = place;
+  const isPort = typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= 65_535;
+  return isPort ? value : place.fail('a port has to be a number from 1 to 65535');
 }
 
 function parseConversion(place: Place): LessonConversion {
@@ -218,6 +226,7 @@ function parseStep(
     asks: place.at('ask').map((ask) => parseAsk(ask, textOf(ask))),
     commands,
     afterRestart: place.at('afterRestart').map(parseCommand),
+    ...(place.has('ports') && { ports: place.at('ports').map(parsePort) }),
     files: place.at('files').map((file) => fileAt(file, 'files', files)),
     checks: checksAt('check'),
     invariants: checksAt('keep'),

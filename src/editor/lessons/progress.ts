@@ -5,6 +5,14 @@ import type { Lesson } from './lesson.ts';
 /** How far a learner is in one lesson. Plain JSON that is stored between sessions. */
 export interface LessonProgress {
   readonly doneSteps: readonly string[];
+  /** Steps that were done before a replay opened them again. They keep a finished lesson finished. */
+  readonly reopenedSteps: readonly string[];
+  /** Steps that only the player has done. The views call them shown. */
+  readonly playedSteps: readonly string[];
+  /** The step whose checks *Show me* has passed in this lab. */
+  readonly solvedStep: string | undefined;
+  /** False if the work is in the user's lab, as in all releases up to 0.5. */
+  readonly isInOwnLab: boolean;
   /** The step that the learner looks at. undefined: the first one that is not done. */
   readonly shownStep: string | undefined;
   /** How many hints are shown, by step. */
@@ -37,6 +45,10 @@ export interface LessonProgress {
 
 export const noProgress: LessonProgress = {
   doneSteps: [],
+  reopenedSteps: [],
+  playedSteps: [],
+  solvedStep: undefined,
+  isInOwnLab: false,
   shownStep: undefined,
   hints: {},
   choices: {},
@@ -58,6 +70,10 @@ export function parseProgress(value: unknown): LessonProgress {
   const fields = (typeof value === 'object' && value !== null ? value : {}) as Record<string, unknown>;
   return {
     doneSteps: texts(fields['doneSteps']),
+    reopenedSteps: texts(fields['reopenedSteps']),
+    playedSteps: texts(fields['playedSteps']),
+    solvedStep: isText(fields['solvedStep']) ? fields['solvedStep'] : undefined,
+    isInOwnLab: fields['isInOwnLab'] === true,
     shownStep: typeof fields['shownStep'] === 'string' ? fields['shownStep'] : undefined,
     hints: recordWhere(fields['hints'], isNumber),
     choices: recordWhere(fields['choices'], isText),
@@ -75,6 +91,10 @@ export function parseProgress(value: unknown): LessonProgress {
   };
 }
 
+/** True if the user's lab may have objects of the lesson. */
+export const isBegunInUsersLab = ({ isInOwnLab, isCleanedUp, sceneId, doneSteps }: LessonProgress): boolean =>
+  !isInOwnLab && !isCleanedUp && (sceneId !== undefined || doneSteps.length > 0);
+
 /**
  * The progress of a lesson that was once a part of the long lesson `first-app`: all steps up to the last one that the
  * learner had finished there. undefined if there is none.
@@ -87,8 +107,9 @@ export function carryOver(lesson: Lesson, old: LessonProgress): LessonProgress |
 /** Of two ways through a lesson, keeps the longer one, and the notes and sentences of both. */
 export function mergeProgress(here: LessonProgress, imported: LessonProgress): LessonProgress {
   const notes = [here.note, imported.note];
+  const countDone = (one: LessonProgress): number => new Set([...one.doneSteps, ...one.reopenedSteps]).size;
   return {
-    ...(imported.doneSteps.length > here.doneSteps.length ? imported : here),
+    ...(countDone(imported) > countDone(here) ? imported : here),
     isSkipped: here.isSkipped || imported.isSkipped,
     texts: { ...imported.texts, ...here.texts },
     note: notes.find((note) => notes.every((other) => note.includes(other))) ?? notes.join('\n'),

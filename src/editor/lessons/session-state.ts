@@ -1,7 +1,7 @@
 import { withFailedRequests } from './evaluate-step.ts';
 import type { Baseline, CheckResult, LessonCheck, Missing } from './lesson-check.ts';
 import type { Lesson, LessonStep } from './lesson.ts';
-import { isFinished, isHalfBuilt, withNewStepsReopened } from './new-steps.ts';
+import { isAtFinish, isHalfBuilt, withNewStepsReopened } from './new-steps.ts';
 import type { LessonProgress } from './progress.ts';
 import type { ProjectState } from './project.ts';
 import { doneStepsOf } from './readings.ts';
@@ -146,11 +146,11 @@ function enterScene(
 ): Pick<SessionState, 'scene' | 'progress' | 'reopenedStep'> {
   const isOther = (progress.sceneId ?? sceneId) !== sceneId;
   if (isOther && isHalfBuilt(lesson, progress, 0)) return { scene: 'lost', progress };
-  if (isOther || (progress.isCleanedUp && isFinished(lesson, progress))) {
+  if (isOther || (progress.isCleanedUp && isAtFinish(lesson, progress))) {
     const reopened = withNewStepsReopened(lesson, progress);
     return {
       scene: 'set',
-      progress: { ...reopened, isCleanedUp: false, sceneId, labStartTime, baseline: undefined },
+      progress: { ...reopened, isCleanedUp: false, sceneId, labStartTime, baseline: undefined, solvedStep: undefined },
       reopenedStep: reopened === progress ? undefined : reopened.shownStep,
     };
   }

@@ -179,7 +179,8 @@ function advance(
   known: Baseline | undefined,
 ): Pick<SessionState, 'progress' | 'results'> {
   const baseline = known ?? takeBaseline(step, view);
-  const results = evaluateStep(step, view, baseline);
+  const isSolved = before.solvedStep === step.id;
+  const results = isSolved ? resultsOfSolved(step) : evaluateStep(step, view, baseline);
   const renewed = renewBaseline(step, view, baseline, results);
   const passed = [...results].flatMap(([id, result]) => (result.passed ? id : []));
   const value = passed.join() === renewed.passed?.join() ? renewed : { ...renewed, passed };
@@ -189,8 +190,13 @@ function advance(
   const doneSteps = [...progress.doneSteps, step.id];
   // A learner may look at a new reading while the step after it is half done.
   const kept = step.type === 'read' ? before.baseline : undefined;
-  return { progress: { ...progress, shownStep: step.id, doneSteps, baseline: kept }, results: new Map() };
+  const playedSteps = progress.playedSteps.filter((id) => isSolved || id !== step.id);
+  return { progress: { ...progress, shownStep: step.id, doneSteps, playedSteps, baseline: kept }, results: new Map() };
 }
+
+/** The player's session has seen these checks pass. Their evidence, such as a port-forward, may have ended with it. */
+const resultsOfSolved = ({ checks, invariants }: LessonStep): SessionState['results'] =>
+  new Map([...checks, ...invariants].map(({ id }) => [id, { passed: true }]));
 
 /** Only a page or a command costs the learner's app something. All else is always asked, because baselines need it. */
 function checksToAsk({ step, results }: SessionState): readonly LessonCheck[] {

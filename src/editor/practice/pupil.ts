@@ -24,6 +24,8 @@ export interface Standing {
   readonly percent: number;
   /** In a begun lesson: the first step that is not done, counted from 1. */
   readonly stop: { readonly number: number; readonly title: string; readonly hintCount: number } | undefined;
+  /** The numbers of the steps that only the player has done. */
+  readonly shownSteps: readonly number[];
   /** The pupil's own sentences, from all variants. */
   readonly answers: readonly { readonly step: LessonStep; readonly text: string }[];
 }
@@ -80,7 +82,14 @@ function standingIn(lesson: Lesson, progress: LessonProgress): Standing {
   });
   const open = steps.filter(({ id }) => !doneStepsOf(lesson, progress).includes(id));
   const [step] = open;
-  const standing = { lesson, answers, percent: Math.floor(100 - (100 * open.length) / steps.length), stop: undefined };
+  const shownSteps = steps.flatMap(({ id }, index) => (progress.playedSteps.includes(id) ? index + 1 : []));
+  const standing = {
+    lesson,
+    answers,
+    shownSteps,
+    percent: Math.floor(100 - (100 * open.length) / steps.length),
+    stop: undefined,
+  };
   if (step === undefined || isFinished(lesson, progress)) return { ...standing, state: 'done', percent: 100 };
   if (progress.isSkipped) return { ...standing, state: 'skipped' };
   if (!isBegun(progress)) return { ...standing, state: 'new' };

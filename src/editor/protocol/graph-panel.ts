@@ -166,6 +166,8 @@ export interface GraphPoint {
   readonly moreNamespaces?: readonly string[];
   /** The names of the lesson's objects in `default`. Undefined: any object there may be the lesson's. */
   readonly namesInDefault?: readonly string[] | undefined;
+  /** The lab has only this lesson's work, so the graph hides none of it. */
+  readonly hasOwnLab?: boolean;
 }
 
 /** What the pods use now. Empty if nobody knows. */

@@ -146,6 +146,28 @@ export interface LessonChapterView {
   readonly nextTitle: string | undefined;
 }
 
+/** A command with its output, or a file with its changed lines, which begin with - and +. */
+export interface ReplayEntry {
+  readonly kind: 'command' | 'edit';
+  readonly title: string;
+  readonly text: string;
+}
+
+/** A replay that rebuilds the lesson's lab. */
+export interface ReplayView {
+  /** stopped: it has failed, or was cancelled or killed. elsewhere: another window runs it. */
+  readonly phase: 'running' | 'done' | 'stopped' | 'elsewhere';
+  readonly target: { readonly stepId: string; readonly isShown: boolean };
+  /** The step that the player has reached, and what it has done there. */
+  readonly reached: LessonLink | undefined;
+  readonly entries: readonly ReplayEntry[];
+  readonly doneCount: number;
+  readonly stepCount: number;
+  readonly error: string | undefined;
+  /** Where the learner's changed files are, below the lesson's folder. */
+  readonly backup: string | undefined;
+}
+
 /** A lesson as the panel shows it. */
 export interface LessonView {
   readonly id: string;
@@ -157,6 +179,8 @@ export interface LessonView {
     readonly title: string;
     readonly isDone: boolean;
     readonly isOpen: boolean;
+    /** Only the player has done it. */
+    readonly isPlayed?: boolean;
   }[];
   readonly step: LessonStepView;
   readonly readings?: readonly ReadingView[];
@@ -179,6 +203,13 @@ export interface LessonView {
   readonly exam?: ExamView;
   /** The window shows this exercise's throw-away lab. */
   readonly hasOwnLab?: boolean;
+  /** What *Retry this step* leads to. Only `replay` has *Show me* and *Start here*. */
+  readonly wayOut?: 'replay' | 'startOver';
+  readonly replay?: ReplayView | undefined;
+  /** Another lab is in the way. The button sends `type`. */
+  readonly labWarning?:
+    | { readonly text: string; readonly button: string; readonly type: 'stopOtherLab' | 'openTerminal' }
+    | undefined;
 }
 
 /** Extension → lesson panel. */
@@ -216,6 +247,13 @@ const fromPanel = {
   next: {},
   /** Open a step of the lesson. All steps before it are done. */
   openStep: { stepId: parseText },
+  /** Rebuild the lab up to the shown step, or up to any step. `showStep` plays that step too. */
+  retry: {},
+  startAt: { stepId: parseText },
+  showStep: { stepId: parseText },
+  cancelReplay: {},
+  openBackup: {},
+  stopOtherLab: {},
   /** Remove the lesson's obstacle if that is possible, and try again. */
   setScene: {},
   /** Delete the lesson's objects. */

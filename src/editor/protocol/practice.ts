@@ -99,8 +99,10 @@ export interface ClassLesson {
 
 /** A cell of the class's grid. */
 export interface StandingView {
-  /** stuck: begun, with a hint opened in the first step that is not done. */
-  readonly state: 'new' | 'skipped' | 'begun' | 'stuck' | 'done';
+  /** stuck: begun, with a hint opened in the first step that is not done. shown: done, in part by the player. */
+  readonly state: 'new' | 'skipped' | 'begun' | 'stuck' | 'shown' | 'done';
+  /** The numbers of the steps that only the player has done. */
+  readonly shownSteps?: string | undefined;
   readonly percent: number;
   readonly stop: string | undefined;
   /** One for each of the lesson's questions. It may be empty. */

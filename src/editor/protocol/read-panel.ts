@@ -1,4 +1,4 @@
-import { type MessageOf, parseMessage, parseText } from '../../formats/messages/index.ts';
+import { type MessageOf, parseMessage, parseOptionalText, parseText } from '../../formats/messages/index.ts';
 import type { LessonSummaryView, PictureView, TermView } from './lesson-panel.ts';
 import { fromEveryPanel, type PanelInit } from './panel.ts';
 import type { LessonLink } from './practice.ts';
@@ -73,6 +73,8 @@ export interface ReadView {
   readonly part: string;
   readonly previous: LessonLink | undefined;
   readonly next: LessonLink | undefined;
+  /** True if the lesson can begin at any step. */
+  readonly canReplay?: boolean;
   /** Its other variants. */
   readonly variants: readonly LessonLink[];
 }
@@ -87,7 +89,7 @@ export interface ReadHostMessage extends Pick<PanelInit, 'language' | 'strings'>
 const fromPanel = {
   ...fromEveryPanel,
   readLesson: { lessonId: parseText },
-  openLesson: { lessonId: parseText },
+  openLesson: { lessonId: parseText, stepId: parseOptionalText },
   openCourse: {},
 };
 

@@ -28,6 +28,7 @@ import type { HostOptions } from './host-options.ts';
 import { listenAsBefore, portFile } from './host-port.ts';
 import { createDialFromComputer } from './dial-from-computer.ts';
 import { type LabDocker, type LabDockerOptions, startLabDocker } from './lab-docker.ts';
+import { listOpenPorts } from './open-ports.ts';
 import { hasEmptyMachines } from './lab-kind.ts';
 import { type OnOpen, openInOrder } from './open-in-order.ts';
 import { labFactsOf } from './restore/restore-objects.ts';
@@ -72,7 +73,7 @@ export async function startHost(options: HostOptions): Promise<ClusterHost> {
 /** The steps of a start. The host stops in the opposite order. */
 async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<ClusterHost, 'stop'>> {
   const { world, log } = options;
-  const start = await openLabFolder(options, onOpen);
+  const start = withListedPorts(await openLabFolder(options, onOpen));
   const outerEtcd = await connectOuterEtcd(start);
   const runtime = runtimeOptions(options);
   const started = createDeferred<Cluster>();
@@ -96,6 +97,14 @@ async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<Clus
     ready: cluster.ready,
     failed: outerEtcd?.lost ?? diskWatch.failsBefore(cluster.ready),
   };
+}
+
+function withListedPorts(start: Start): Start {
+  const { options, onOpen } = start;
+  if (!options.persistent) return start;
+  const sockets = listOpenPorts(options.world, options.log);
+  onOpen(sockets.flush);
+  return { ...start, options: { ...options, world: { ...options.world, sockets } } };
 }
 
 /** What every step of a start has. */

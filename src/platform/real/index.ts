@@ -25,7 +25,7 @@ export { writeCertificate } from './certificates.ts';
 export { realClock } from './clock.ts';
 export { findGit, type Git, type GitProgram, gitText, gitTextIfAny } from './git.ts';
 export { isAlive } from './is-alive.ts';
-export { lockHolder } from './lock.ts';
+export { lockFolder, lockHolder } from './lock.ts';
 export { missingPythonPackages } from './packages/bundled-packages.ts';
 export { createPackages } from './packages/machine-packages.ts';
 export { toNodeDuplex } from './node-duplex.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { lessonsFolder, readLessons } from '../../../scripts/lesson/course.ts';
 import { findDeadEnds, findOtherValues, reportDeadEnds } from '../../../scripts/lesson/dead-ends.ts';
 import { findHiddenOutput } from '../../../scripts/lesson/hidden-output.ts';
-import { parseLearnerScript } from '../../../scripts/lesson/learner-script.ts';
+import { parseLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
 import { fillPlaceholders } from '../../../src/base/index.ts';
 import { evaluateStep } from '../../../src/editor/lessons/evaluate-step.ts';
 import { fillIn } from '../../../src/editor/lessons/fill-in.ts';

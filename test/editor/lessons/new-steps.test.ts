@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readCourseFile, readLessonAt, readLessons } from '../../../scripts/lesson/course.ts';
-import { parseLearnerScript } from '../../../scripts/lesson/learner-script.ts';
+import { parseLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
 import { isFinished, mayOpen, newStepsOf, noProgress } from '../../../src/editor/lessons/index.ts';
 import { isLookingBack, withNewStepsReopened } from '../../../src/editor/lessons/new-steps.ts';
 

@@ -3,9 +3,10 @@ import path from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { lessonsFolder, readLessonAt, readLessons } from '../../../scripts/lesson/course.ts';
 import { withLab } from '../../../scripts/lesson/lab.ts';
-import { learnerEnvironment } from '../../../scripts/lesson/lab-shell.ts';
-import { LabTerminals } from '../../../scripts/lesson/lab-terminals.ts';
+import { learnerEnvironment } from '../../../scripts/lesson/terminal.ts';
+import { PlayerTerminals } from '../../../src/editor/extension/replay/player-terminals.ts';
 import { startShellInProcess } from '../../../scripts/lesson/shell-in-process.ts';
+import { waiter } from '../../../scripts/lesson/until.ts';
 import { createLessonScene, type SceneOwnership } from '../../../src/editor/extension/lessons/lesson-scene.ts';
 import { listOutsideItems } from '../../../src/editor/extension/lessons/outside-items.ts';
 import { supplyEarlierWork } from '../../../src/editor/extension/project/supply.ts';
@@ -24,7 +25,8 @@ type Lab = Parameters<Parameters<typeof withLab>[1]>[0];
 function toolsOf(lab: Lab) {
   const settings = { labFolder: lab.folder, ownFolder: path.join(lab.home, 'terminal'), language: 'en' } as const;
   const { cliPath } = program;
-  const terminals = new LabTerminals({
+  const terminals = new PlayerTerminals({
+    waiter,
     start: startShellInProcess,
     cliPath,
     settings,

@@ -58,7 +58,11 @@ export function createReadPanel(tools: PanelTools & Reporter & { readonly librar
       case 'readLesson':
         return open({ lessonId: message.lessonId });
       case 'openLesson':
-        return vscode.commands.executeCommand('drydock.openLesson', lessonReferenceOf(message.lessonId));
+        return vscode.commands.executeCommand(
+          'drydock.openLesson',
+          lessonReferenceOf(message.lessonId),
+          message.stepId,
+        );
       case 'openCourse':
         return vscode.commands.executeCommand('drydock.openCourse');
     }

@@ -39,6 +39,7 @@ export async function loadPage(
     view: {
       lesson,
       part: path.find((part) => part.lessons.includes(listedId))?.title ?? '',
+      canReplay: library.canReplay(found),
       previous: await neighbour(-1),
       next: await neighbour(1),
       variants: variantsOf(variants, lessonId).flatMap(({ id, name }) => (id === lessonId ? [] : { id, title: name })),

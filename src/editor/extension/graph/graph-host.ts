@@ -36,6 +36,7 @@ import { askForPacket, readPacket, toGraphPacket } from './graph-packet.ts';
 import { readPast, readPastObject, readStory, sendMoments } from './graph-time-line.ts';
 import { type RaftFeed, sendRaft } from './graph-raft.ts';
 import { fixOf, type GraphReasonOptions, reasonFor, toGraphReason, toGraphReasons } from './graph-reasons.ts';
+import { labNameOf } from '../lab/lab-name.ts';
 import { readLessonTitles } from './lesson-titles.ts';
 import { type ReplayWish, sendReplay } from './graph-replay.ts';
 import { feedFromWatches } from './graph-watches.ts';
@@ -106,6 +107,7 @@ export class GraphHost {
       this.objectsView,
       chosen.onDidChange(({ state, message }) => {
         if (this.choice !== chosen.other?.choice) return this.load();
+        this.panel.title = titleOf(chosen);
         this.sendState(message);
         if (state === 'running') this.startFeed();
         this.followRaft();
@@ -405,5 +407,7 @@ export class GraphHost {
   }
 }
 
-const titleOf = ({ other }: ChosenCluster) =>
-  other === undefined ? t('Cluster Graph') : `${t('Cluster Graph')}: ${other.choice.context}`;
+const titleOf = ({ other, labId }: ChosenCluster) =>
+  other === undefined && labId === undefined
+    ? t('Cluster Graph')
+    : `${t('Cluster Graph')}: ${other?.choice.context ?? labNameOf(labId)}`;

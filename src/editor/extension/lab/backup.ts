@@ -15,12 +15,12 @@ type Status = NonNullable<Restore['status']>;
 const snapshotFiles = () => ({ [t('Snapshots of etcd')]: ['db'] });
 
 /** Saves a snapshot of etcd. Without a file, the user chooses one. */
-export async function backUp(run: RunDrydock, given: vscode.Uri | undefined): Promise<void> {
+export async function backUp(run: RunDrydock, given: vscode.Uri | undefined, labName: string): Promise<void> {
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
   const file =
     given ??
     (await vscode.window.showSaveDialog({
-      title: t('Back up the cluster. The file will hold your Secrets.'),
+      title: `${labName}: ${t('Back up the cluster. The file will hold your Secrets.')}`,
       filters: snapshotFiles(),
       ...(folder === undefined ? {} : { defaultUri: vscode.Uri.joinPath(folder, 'cluster-backup.db') }),
     }));
@@ -35,21 +35,34 @@ export async function backUp(run: RunDrydock, given: vscode.Uri | undefined): Pr
 }
 
 /** Restores the cluster from a snapshot, if the user agrees. Without a file, the user chooses one. */
-export async function restoreFile(run: RunDrydock, given: vscode.Uri | undefined): Promise<void> {
+export async function restoreFile(run: RunDrydock, given: vscode.Uri | undefined, labName: string): Promise<void> {
   const options = { title: t('Restore the cluster from a file'), filters: snapshotFiles() };
   const file = given ?? (await vscode.window.showOpenDialog(options))?.[0];
   if (file === undefined) return;
-  await restoreAfterAsking(run, [file.fsPath], t('Restore the cluster from {0}?', path.basename(file.fsPath)));
+  await restoreAfterAsking(run, labName, [file.fsPath], t('Restore the cluster from {0}?', path.basename(file.fsPath)));
 }
 
 /** Restores the cluster to a revision, if the user agrees. Resolves with true if it has. */
-export function restoreRevision(run: RunDrydock, revision: string): Promise<boolean> {
-  return restoreAfterAsking(run, ['--revision', revision], t('Restore the cluster to revision {0}?', revision));
+export function restoreRevision(run: RunDrydock, revision: string, labName: string): Promise<boolean> {
+  return restoreAfterAsking(
+    run,
+    labName,
+    ['--revision', revision],
+    t('Restore the cluster to revision {0}?', revision),
+  );
 }
 
-async function restoreAfterAsking(run: RunDrydock, source: readonly string[], message: string): Promise<boolean> {
+async function restoreAfterAsking(
+  run: RunDrydock,
+  labName: string,
+  source: readonly string[],
+  message: string,
+): Promise<boolean> {
   const plan = await restore(run, [...source, '--dry-run'], t('Looking at what would change'));
-  if (!(await agrees({ message, detail: detailOf(plan), yes: t('Restore') }))) return false;
+  if (
+    !(await agrees({ message, detail: `${detailOf(plan)}\n\n${t('This changes “{0}”.', labName)}`, yes: t('Restore') }))
+  )
+    return false;
   const { undoRevision = '' } = await restore(run, source, t('Restoring the cluster'));
   void offerUndo(undoRevision);
   return true;

@@ -23,6 +23,7 @@ import { runDrydock } from './cluster-process.ts';
 import { emptyAfterAsking, openEmptyMachines } from './empty-machines.ts';
 import { askForTrust } from './folder-trust.ts';
 import { isMachinesLab } from './lab-ids.ts';
+import { labNameOf } from './lab-name.ts';
 import { resetAfterAsking } from './reset-lab.ts';
 import { findPlaces } from './window-lab.ts';
 
@@ -53,9 +54,10 @@ export function labCommands({
     'drydock.resetCluster': () => (isMachinesLab(cluster.exerciseId) ? emptyAfterAsking : resetAfterAsking)(cluster),
     'drydock.buildCluster': () => openEmptyMachines({ cluster, chosen, lessonPanel }),
     'drydock.killCluster': () => cluster.pid !== undefined && process.kill(cluster.pid, 'SIGKILL'),
-    'drydock.backUp': ([file]) => backUp(drydock, asFile(file)),
-    'drydock.restoreFile': ([file]) => restoreFile(drydock, asFile(file)),
-    'drydock.restoreRevision': ([revision]) => restoreRevision(drydock, String(revision)),
+    'drydock.backUp': ([file]) => backUp(drydock, asFile(file), labNameOf(cluster.exerciseId)),
+    'drydock.restoreFile': ([file]) => restoreFile(drydock, asFile(file), labNameOf(cluster.exerciseId)),
+    'drydock.restoreRevision': ([revision]) =>
+      restoreRevision(drydock, String(revision), labNameOf(cluster.exerciseId)),
     'drydock.showRaft': () => withLab(async () => graph.show(memberRef('etcd-1'))),
     'drydock.followPacket': (args) =>
       withLab(async (session) => {

@@ -7,9 +7,15 @@ import { readProxyVariables, readSettings } from '../settings.ts';
 import { agrees } from '../ui/ask.ts';
 import { removeTrialLeftovers } from '../project/trial-leftovers.ts';
 import { t } from '../ui/l10n.ts';
-import { type ClusterProcess, type DamagedLabError, NewerLabError, readFolderKubeconfig } from './cluster-process.ts';
+import {
+  type ClusterProcess,
+  type ClusterProcessOptions,
+  type DamagedLabError,
+  NewerLabError,
+  readFolderKubeconfig,
+} from './cluster-process.ts';
 import { windowKubeconfig } from './folder-trust.ts';
-import { isMachinesLab } from './lab-ids.ts';
+import { isLessonLab, isMachinesLab } from './lab-ids.ts';
 import type { LabPlaces, OpenLab } from './open-lab.ts';
 import { openOrSalvageLab } from './salvage-lab.ts';
 
@@ -20,7 +26,7 @@ export interface WindowPlaces extends LabPlaces {
   readonly cliPath: string;
   readonly emptyMachines?: boolean;
   /** What holds for this lab whatever the settings say. */
-  readonly fixed?: { readonly nodes: number; readonly binPacking: boolean };
+  readonly fixed?: Partial<Pick<ClusterProcessOptions, 'nodes' | 'binPacking' | 'strictInit' | 'unknownImages'>>;
   /**
    * This file exists while the user wants no running cluster. It tells all windows that the cluster was stopped and did
    * not crash.
@@ -28,7 +34,7 @@ export interface WindowPlaces extends LabPlaces {
   readonly stopMark: string;
 }
 
-/** Finds the lab: in the folder of the settings, or in the extension's storage. An exercise's is in its folder. */
+/** Finds the lab: in the folder of the settings, or in the extension's storage. A lesson's is beside it. */
 export function findPlaces(
   context: vscode.ExtensionContext,
   log: vscode.LogOutputChannel,
@@ -38,13 +44,16 @@ export function findPlaces(
   const ownDir =
     configured === '' ? path.join(context.globalStorageUri.fsPath, 'lab') : path.join(configured, 'drydock-lab');
   const emptyMachines = isMachinesLab(exerciseId);
-  const dataDir =
-    exerciseId === undefined
-      ? ownDir
-      : path.join(context.globalStorageUri.fsPath, emptyMachines ? '' : 'exercises', exerciseId, 'lab');
+  const parent = isLessonLab(exerciseId)
+    ? path.dirname(ownDir)
+    : path.join(context.globalStorageUri.fsPath, emptyMachines ? '' : 'exercises');
+  const dataDir = exerciseId === undefined ? ownDir : path.join(parent, exerciseId, 'lab');
   return {
     emptyMachines,
     ...(exerciseId !== undefined && { fixed: { nodes: 3, binPacking: false } }),
+    ...(isLessonLab(exerciseId) && {
+      fixed: { nodes: 3, binPacking: false, strictInit: false, unknownImages: 'error' },
+    }),
     cliPath: path.join(context.extensionPath, 'dist', 'cli.js'),
     dataDir,
     kubeconfigPath: path.join(dataDir, 'kubeconfig'),

@@ -1,17 +1,19 @@
 import { existsSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
 import * as vscode from 'vscode';
-import { createMutex, Emitter, messageOf } from '../../../base/index.ts';
-import { lockHolder } from '../../../platform/real/index.ts';
+import { createMutex, type Disposable, Emitter, type Listen, messageOf } from '../../../base/index.ts';
+import type { Clock } from '../../../platform/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
 import type { LabSession } from '../connection/session.ts';
 import { readSettings } from '../settings.ts';
+import { t } from '../ui/l10n.ts';
 import { type Cluster, type ClusterChange, createCluster } from './cluster-lifecycle.ts';
+import { deleteIdleLab, isLocked } from './lab-folder.ts';
 import { freeMachinesId, isMachinesLab } from './lab-ids.ts';
 import { findPlaces } from './window-lab.ts';
 
 /**
- * The lab that a window works with: the user's own, empty machines, or the throw-away lab of an exercise. The own one
- * runs on meanwhile. A throw-away lab runs only while it is in use, and keeps its data until its exercise is deleted.
+ * The lab that a window works with: the user's own, empty machines, or the lab of a lesson or an exercise. The own one
+ * runs on meanwhile. Of the others, a window runs one at most, and each keeps its data until it is removed.
  */
 export interface WindowLabs extends Cluster {
   readonly own: Cluster;
@@ -19,14 +21,32 @@ export interface WindowLabs extends Cluster {
   readonly exerciseId: string | undefined;
   /** Switches at once. The caller starts a throw-away lab. isFresh: what an interrupted set-up has left is deleted. */
   use(exerciseId: string | undefined, isFresh?: boolean): void;
+  /** Switches to the user's lab, and lets the other one run for ten more minutes, so that a wrong click restarts nothing. */
+  linger(): void;
+  /** A lab's data folder. */
+  folderOf(labId: string | undefined): string;
+  /** Stops any lab, in all windows. */
+  stopLab(labId: string | undefined): Promise<void>;
+  /** Stops a lab in all windows, and deletes it. If `whileStopped` rejects, its data stays. */
+  remove(labId: string, whileStopped?: () => Promise<void>): Promise<void>;
+  /** Resolves with false if a window uses the lab. */
+  removeIfIdle(labId: string): Promise<boolean>;
+  /** Fires with the folder of a lab that was removed. */
+  readonly onDidRemove: Listen<string>;
   /** True if any window runs this exercise's lab. Waits for the labs that this window has left. */
   isInUse(exerciseId: string): Promise<boolean>;
 }
 
 const machinesKey = 'drydock.usesEmptyMachines';
+const lingerMs = 10 * 60_000;
 
 /** Begins with the user's own lab, or with the empty machines if the window was closed on them. Starts nothing. */
-export function createWindowLabs(context: vscode.ExtensionContext, log: vscode.LogOutputChannel): WindowLabs {
+export function createWindowLabs(
+  context: vscode.ExtensionContext,
+  log: vscode.LogOutputChannel,
+  clock: Clock = realClock,
+): WindowLabs {
+  const removals = new Emitter<string>();
   const changes = new Emitter<ClusterChange>();
   /** A throw-away lab starts only when the one before it has ended, and its folder is ready. */
   const mutex = createMutex();
@@ -47,11 +67,42 @@ export function createWindowLabs(context: vscode.ExtensionContext, log: vscode.L
   let current = exerciseId === undefined ? own : create(exerciseId);
   let state = own.state;
   let isOver = false;
-  const isRunning = async (id: string): Promise<boolean> =>
-    (await lockHolder(findPlaces(context, log, id).dataDir)) !== undefined;
-  const wipe = async (id: string): Promise<void> => {
-    if (!(await isRunning(id)))
-      await rm(findPlaces(context, log, id).dataDir, { recursive: true, force: true, maxRetries: 5 });
+  let lingering: { readonly id: string; readonly lab: Cluster; readonly timer: Disposable } | undefined;
+  const folderOf = (id: string | undefined): string => findPlaces(context, log, id).dataDir;
+  const deleteIfIdle = async (id: string): Promise<boolean> => {
+    const isDeleted = await deleteIdleLab(folderOf(id));
+    if (isDeleted) removals.fire(folderOf(id));
+    return isDeleted;
+  };
+  const retire = (lab: Cluster | undefined): void => {
+    if (lab !== undefined && lab !== own) mutex(() => lab.shutDown().finally(lab.dispose)).catch(logError);
+  };
+  const takeLingering = (): Cluster | undefined => {
+    const taken = lingering;
+    taken?.timer.dispose();
+    lingering = undefined;
+    return taken?.lab;
+  };
+  const show = (id: string | undefined, lab: Cluster): void => {
+    exerciseId = id;
+    current = lab;
+    void context.workspaceState.update(machinesKey, id === freeMachinesId || undefined);
+    announce({ state: lab === own || lab.state !== 'stopped' ? lab.state : 'starting' });
+    // After a reload, only the exercise's lab may have been started.
+    if (lab === own && readSettings().mayAutoStart && !existsSync(findPlaces(context, log).stopMark))
+      own.start().catch(logError);
+  };
+  /** Nothing in this window can start the lab until `next` has ended. */
+  const stopAnd = (id: string, next?: () => Promise<void>): Promise<void> => {
+    if (lingering?.id === id) retire(takeLingering());
+    return mutex(async () => {
+      if (id === exerciseId) await current.stop();
+      else if (await isLocked(folderOf(id))) {
+        const other = create(id);
+        await other.stop().finally(() => other.shutDown().finally(other.dispose));
+      }
+      await next?.();
+    });
   };
   const launch = (how: 'start' | 'restart' | 'reset'): Promise<LabSession> => {
     const lab = current;
@@ -74,31 +125,45 @@ export function createWindowLabs(context: vscode.ExtensionContext, log: vscode.L
     },
     use(id, isFresh = false) {
       if (id === exerciseId || isOver) return;
-      const left = current;
-      exerciseId = id;
-      void context.workspaceState.update(machinesKey, id === freeMachinesId || undefined);
-      current = id === undefined ? own : create(id);
-      if (left !== own) mutex(() => left.shutDown().finally(left.dispose)).catch(logError);
-      if (id !== undefined && isFresh) mutex(() => wipe(id)).catch(logError);
-      announce({ state: current === own ? own.state : 'starting' });
-      // After a reload, only the exercise's lab may have been started.
-      if (current === own && readSettings().mayAutoStart && !existsSync(findPlaces(context, log).stopMark))
-        own.start().catch(logError);
+      retire(current);
+      if (id === undefined) return show(id, own);
+      const resumed = lingering?.id === id ? takeLingering() : undefined;
+      retire(takeLingering());
+      if (isFresh) mutex(() => deleteIdleLab(folderOf(id))).catch(logError);
+      show(id, resumed ?? create(id));
     },
-    isInUse: (id) => mutex(async () => id === exerciseId || isRunning(id)),
+    linger() {
+      if (exerciseId === undefined || isOver) return;
+      lingering = { id: exerciseId, lab: current, timer: clock.schedule(lingerMs, () => retire(takeLingering())) };
+      show(undefined, own);
+    },
+    folderOf,
+    isInUse: (id) => mutex(async () => id === exerciseId || isLocked(folderOf(id))),
+    stopLab: (id) => (id === undefined ? own.stop() : stopAnd(id)),
+    remove: (id, whileStopped) =>
+      stopAnd(id, async () => {
+        await whileStopped?.();
+        if (!(await deleteIfIdle(id)))
+          throw new Error(t('Another window uses this lab. Close the lesson there, and try again.'));
+      }),
+    removeIfIdle: (id) => mutex(async () => id !== exerciseId && deleteIfIdle(id)),
+    onDidRemove: removals.event,
     onDidChange: changes.event,
     start: () => launch('start'),
     restart: () => launch('restart'),
     reset: () => launch('reset'),
-    stop: () => current.stop(),
+    stop() {
+      retire(takeLingering());
+      return current.stop();
+    },
     whenReady: () => current.whenReady(),
     async shutDown() {
       isOver = true;
-      await Promise.all([own.shutDown(), current.shutDown()]);
+      await Promise.all([own.shutDown(), current.shutDown(), takeLingering()?.shutDown()]);
     },
     dispose() {
       isOver = true;
-      for (const part of new Set([own, current, changes])) part.dispose();
+      for (const part of new Set([own, current, changes, removals])) part.dispose();
     },
   };
 }

@@ -1,4 +1,5 @@
 /** What a learner can do with the progress of the whole course: print, export, import, reset. */
+import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import * as vscode from 'vscode';
 import {
@@ -6,6 +7,7 @@ import {
   isFinished,
   isSecondCopy,
   keyOf,
+  type Lesson,
   mergeProgress,
   noProgress,
   parseProgressFile,
@@ -13,7 +15,8 @@ import {
 } from '../../lessons/index.ts';
 import { exportFileName, mergeRecords, parseRecord } from '../../practice/index.ts';
 import type { LessonRecord } from '../../protocol/index.ts';
-import type { Cluster } from '../lab/cluster-lifecycle.ts';
+import { isLessonLab, labIdOf, ownLabIdOf } from '../lab/lab-ids.ts';
+import type { WindowLabs } from '../lab/window-labs.ts';
 import type { Practice } from '../practice/practice.ts';
 import type { PracticeStore } from '../practice/practice-store.ts';
 import { agrees, askText } from '../ui/ask.ts';
@@ -24,6 +27,7 @@ import { escapeHtml } from '../ui/panel.ts';
 import { tell } from '../ui/short-notices.ts';
 import { readUserText, sayReadError } from '../ui/user-text.ts';
 import { deleteBackup } from './lesson-files.ts';
+import { clearLesson } from './lesson-labs.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 import type { LessonPanel } from './lesson-panel.ts';
 import { formatSummaries } from './summary-markdown.ts';
@@ -98,8 +102,10 @@ export async function importProgress(
     throw new Error(t('This file was made by a newer Drydock, nothing was changed. Update Drydock to import it.'));
   await lessonPanel.close(); // it would write its own progress over the new one
   const known = (await library.lessons()).filter(({ id }) => imported.has(id));
-  for (const { id } of known)
-    library.saveProgress(id, mergeProgress(library.progressOf(id), imported.get(id) ?? noProgress));
+  for (const lesson of known) {
+    const merged = mergeProgress(library.progressOf(lesson.id), imported.get(lesson.id) ?? noProgress);
+    library.saveProgress(lesson.id, { ...merged, isInOwnLab: isLessonLab(labIdOf(lesson, library.progressOf)) });
+  }
   store.update({ record: mergeRecords(store.get().record, parseRecord(practiceInFile(text))) });
   const found = [...imported.keys()].filter((id) => !isSecondCopy(id, imported));
   tell(t('Lessons imported: {0} of {1}', known.length, found.length));
@@ -109,7 +115,7 @@ export async function importProgress(
 export async function resetProgress(
   library: LessonLibrary,
   lessonPanel: LessonPanel,
-  cluster: Cluster,
+  cluster: WindowLabs,
   practice: Practice,
 ): Promise<void> {
   const isWanted = await agrees({
@@ -122,12 +128,14 @@ export async function resetProgress(
   if (!isWanted) return;
   await lessonPanel.close();
   const begun = await library.allProgress();
+  const hasLab = (lesson: Lesson) =>
+    isLessonLab(ownLabIdOf(lesson)) && existsSync(cluster.folderOf(ownLabIdOf(lesson)));
   // Those that may have stopped a part of the cluster come first: until then, nothing can be deleted.
   const lessons = (await library.lessons())
-    .filter(({ id }) => begun.has(id))
+    .filter((lesson) => begun.has(lesson.id) || hasLab(lesson))
     .toSorted((a, b) => Number(b.usesWholeCluster) - Number(a.usesWholeCluster));
   for (const lesson of lessons) {
-    await library.sceneOf(lesson, await cluster.start()).clear();
+    await clearLesson({ cluster, library }, lesson);
     if (lesson.milestone === undefined) await deleteBackup(await library.folderOf(lesson, true));
     library.saveProgress(lesson.id, noProgress);
   }

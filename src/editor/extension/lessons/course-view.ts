@@ -132,11 +132,14 @@ function recordOf(lesson: Lesson, progress: LessonProgress, text: Translate): Le
           }),
       ),
     );
-  const checked = done.flatMap((step) =>
-    step.checks.map((check) =>
-      [plain(check.text), ...(check.kind === 'answer' ? [progress.texts[keyOf(step, check.id)]] : [])].join(': '),
-    ),
-  );
+  const shown = done.filter(({ id }) => progress.playedSteps.includes(id));
+  const checked = done
+    .filter((step) => !shown.includes(step))
+    .flatMap((step) =>
+      step.checks.map((check) =>
+        [plain(check.text), ...(check.kind === 'answer' ? [progress.texts[keyOf(step, check.id)]] : [])].join(': '),
+      ),
+    );
   const hints = Object.values(progress.hints).reduce((sum, count) => sum + count, 0);
   return {
     title: lesson.title,
@@ -144,6 +147,7 @@ function recordOf(lesson: Lesson, progress: LessonProgress, text: Translate): Le
     sections: [
       { title: text('My guess'), lines: guesses },
       { title: text('Checked by the cluster'), lines: checked },
+      { title: text('Shown steps'), lines: shown.map(({ title }) => title) },
       { title: text('My commands'), lines: progress.commands },
       { title: text('In my own words'), lines: done.flatMap((step) => progress.texts[keyOf(step, '')] ?? []) },
       { title: text('My notes'), lines: progress.note.split('\n').filter((line) => line.trim() !== '') },

@@ -74,13 +74,13 @@ export function lessonCommands({
       graph.show(undefined, true);
       return readSettings().mayAutoStart ? ready() : undefined;
     },
-    'drydock.openLesson': async ([id]) => {
+    'drydock.openLesson': async ([id, stepId]) => {
       const lessonId = typeof id === 'string' ? await library.resolve(id) : await pickLesson();
       if (lessonId === undefined) return;
       const recipe = recipeOfLesson(lessonId);
       if (recipe !== undefined) return practice.openCode(formatCode(recipe));
       chosen.chooseLab();
-      await lessonPanel.open(lessonId);
+      await (typeof stepId === 'string' ? lessonPanel.startAt(lessonId, stepId) : lessonPanel.open(lessonId));
     },
     'drydock.readLesson': async ([subject, place]) => {
       const entry = subject as TreeLine | undefined;

@@ -10,35 +10,37 @@ import {
   type Lesson,
   type LessonProgress,
   lessonReferenceOf,
-  type LessonScene,
   type LessonSession,
   type LessonState,
   type LessonSummary,
-  noProgress,
+  mayOpen,
   startLessonSession,
   stateWithoutCluster,
   type Term,
 } from '../../lessons/index.ts';
 import { type LessonHostMessage, type LessonPanelMessage, parseLessonPanelMessage } from '../../protocol/index.ts';
-import { needsOwnLab } from '../../practice/index.ts';
 import { mayRestoreNodesOf } from '../break/restore-nodes.ts';
 import type { LabSession } from '../connection/session.ts';
-import { labIdOf } from '../lab/lab-ids.ts';
+import { isLessonLab, labIdOf, ownLabIdOf, projectLabId } from '../lab/lab-ids.ts';
 import { asExercise } from '../practice/exercise-view.ts';
+import { ReplayControl } from '../replay/replay-control.ts';
 import { readSettings } from '../settings.ts';
 import { trustQuestionNotice } from '../terminal/trust-question.ts';
 import type { CommandEvent } from '../terminal/terminal-tab.ts';
 import { currentLanguage } from '../ui/l10n.ts';
 import { type Asked, connectPage, type Page } from '../ui/panel.ts';
 import { sayReadError } from '../ui/user-text.ts';
+import { LabWarnings } from './lab-warnings.ts';
+import { clearLesson, pruneLessonLabs } from './lesson-labs.ts';
+import { withOwnPages } from './lesson-ports.ts';
 import { pointNowhere } from './lesson-pointer.ts';
 import { createLessonReach } from './lesson-reach.ts';
 import { SceneError } from './scene-error.ts';
 import { toLessonView } from './lesson-view.ts';
 import { closeLessonFiles, showsOneOf, terminalPlaceOf } from './lesson-workplace.ts';
 import { keptDownBy, hiddenCauseOf, scopeOf } from './hidden-cause.ts';
-import { makeRoom, mayStartOver } from './start-over.ts';
-import { hideErrorToasts, showWarning } from '../ui/notifications.ts';
+import { forgetLesson, makeRoom, mayDeleteLab, mayStartOver, offerStartOver } from './start-over.ts';
+import { hideErrorToasts, showError, showWarning } from '../ui/notifications.ts';
 import { pointGraph, readLessonStartMs, showsInGraph, uncoverGraph } from './lesson-graph.ts';
 import { answerWindowRequest } from './lesson-requests.ts';
 import { arrangeTerminals, runInTerminal } from './lesson-terminal.ts';
@@ -46,8 +48,17 @@ import type { LessonTools } from './lesson-tools.ts';
 import { UnappliedFiles } from './unapplied-files.ts';
 
 /** What the learner has done and written, as a text to compare. */
-const workOf = ({ doneSteps, choices, texts, note }: LessonProgress) =>
-  JSON.stringify([doneSteps, choices, texts, note]);
+const workOf = ({ doneSteps, choices, texts, note, sceneId }: LessonProgress) =>
+  JSON.stringify([doneSteps, choices, texts, note, sceneId]);
+
+const sessionMessages: readonly LessonPanelMessage['type'][] = [
+  'choose',
+  'write',
+  'compare',
+  'revealHint',
+  'next',
+  'openStep',
+];
 
 /** Talks to the page of one lesson panel, and runs the session of its lesson. */
 export class LessonHost {
@@ -61,10 +72,18 @@ export class LessonHost {
   private readonly missingPackages = new Map<string, readonly string[]>();
   /** A lesson has an entry as soon as its summary is being read. */
   private readonly summaries = new WeakMap<Lesson, LessonSummary | undefined>();
-  /** The session and its scene. */
+  /** The lab in which the lesson runs. Undefined: the user's. */
+  private labId: string | undefined;
+  /** Resolves when the lab has started, or has failed to. */
+  private starting: Promise<unknown> = Promise.resolve();
+  /** The ids of the lessons whose lab is being deleted. */
+  private readonly replacing = new Set<string>();
+  private replay: ReplayControl;
+  private warnings: LabWarnings | undefined;
+  private scene: ReturnType<LessonTools['library']['sceneOf']> | undefined;
+  /** The session and what watches with it. */
   private running = new DisposableStore();
   private session: LessonSession | undefined;
-  private project: LessonScene['project'];
   private unappliedFiles: UnappliedFiles | undefined;
   /** What the panel shows, as JSON. Most changes of the cluster do not change it. */
   private shown = '';
@@ -79,7 +98,7 @@ export class LessonHost {
     this.tools = tools;
     this.panel = panel;
     this.lesson = lesson;
-    this.chooseLab();
+    this.replay = this.createReplay();
     this.page = connectPage(tools, 'lesson', panel, parseLessonPanelMessage, (message) =>
       this.answer(message).catch((error: unknown) => this.fail(error)),
     );
@@ -89,7 +108,7 @@ export class LessonHost {
         this.startSession();
       }),
       trust.onDidChange(() => this.page.post({ type: 'cluster', state: cluster.state, trust: trust.notice })),
-      vscode.workspace.onDidGrantWorkspaceTrust(() => (this.project ? this.startSession() : this.show())),
+      vscode.workspace.onDidGrantWorkspaceTrust(() => (this.scene?.project ? this.startSession() : this.show())),
       vscode.window.onDidOpenTerminal(() => this.show()),
       vscode.window.onDidCloseTerminal(() => this.show()),
       tools.practiceStore.onDidChange(() => this.show()),
@@ -98,48 +117,84 @@ export class LessonHost {
         graph.point(pointNowhere);
         graph.setLessonStart(0);
         this.tools.reasons.hide(undefined, []);
-        this.running.dispose();
+        this.replay.dispose();
+        void this.endSession();
       }),
     ])
       this.page.disposables.add(listener);
     this.page.load();
     void this.readCourse();
-    this.startSession();
-    // A lesson needs a running cluster. If it does not start, the listener above tells the page why.
-    if (cluster.session === undefined) void cluster.start().catch(() => undefined);
+    this.enterLab();
   }
 
   change(lesson: Lesson): void {
+    if (lesson.id !== this.lesson.id) {
+      this.replay.dispose();
+      this.replay = this.createReplay();
+    }
     this.lesson = lesson;
     this.panel.title = lesson.title;
     hideErrorToasts();
     this.initPage();
     void this.readCourse();
-    const { cluster } = this.tools;
-    const before = cluster.exerciseId;
-    this.chooseLab(); // another lab starts the session through its listener
-    if (cluster.exerciseId === before) this.startSession();
-    else void cluster.start().catch(() => undefined);
+    this.enterLab();
   }
 
-  private chooseLab(): void {
-    const { cluster, library } = this.tools;
+  /** Offers to rebuild the lab up to a step, unless the lab is at that step already. */
+  async startAt(stepId: string): Promise<void> {
+    await this.starting;
+    const { lesson, progress } = this.state();
+    const isNext = mayOpen(lesson, stepId, progress) && !progress.doneSteps.includes(stepId);
+    if (isNext && this.session !== undefined) this.session.open(stepId);
+    else await this.requestReplay(stepId, false);
+  }
+
+  private createReplay(): ReplayControl {
+    return new ReplayControl(this.tools, {
+      lesson: () => this.lesson,
+      endSession: () => {
+        this.tools.graph.uncover(this.panel.viewColumn);
+        return this.endSession();
+      },
+      enterLab: () => this.enterLab(),
+      show: () => this.show(),
+    });
+  }
+
+  /** Shows the lesson's lab in the window, and starts it. */
+  private enterLab(): void {
+    if (this.page.disposables.isDisposed) return;
+    const { cluster, library, log } = this.tools;
+    const before = cluster.exerciseId;
+    this.labId = labIdOf(this.lesson, library.progressOf);
+    // A new milestone has no scene yet, but its lab has the project's data.
+    cluster.use(this.labId, this.labId !== projectLabId && library.progressOf(this.lesson.id).sceneId === undefined);
+    if (this.labId === before) this.startSession(); // another lab starts it through its listener
+    // If the lab does not start, that listener tells the page why.
+    this.starting = Promise.allSettled([this.replay.holdsLab() || cluster.start()]);
+    this.starting.then(() => pruneLessonLabs(this.tools)).catch((error: unknown) => log.warn(messageOf(error)));
+  }
+
+  /** Ends all that uses the lesson's lab, runs `change`, and enters the lab that the lesson has then. */
+  private async replaceLab(change: () => Promise<void>): Promise<void> {
     const { id } = this.lesson;
-    cluster.use(labIdOf(this.lesson), library.progressOf(id).sceneId === undefined);
+    if (this.replacing.has(id)) return;
+    this.replacing.add(id);
+    try {
+      await Promise.all([this.replay.cancel(), this.endSession()]);
+      this.replay.dismiss();
+      this.tools.terminal.endPrograms(id);
+      await change();
+    } finally {
+      this.replacing.delete(id);
+      if (this.lesson.id === id) this.enterLab();
+    }
   }
 
   async reset(): Promise<void> {
     try {
       const { lesson, session } = this; // the learner may open another lesson meanwhile
-      if (needsOwnLab(lesson)) {
-        this.running.dispose();
-        this.tools.library.saveProgress(lesson.id, {
-          ...noProgress,
-          note: this.tools.library.progressOf(lesson.id).note,
-        });
-        await Promise.all([this.tools.cluster.reset(), this.tools.library.folderOf(lesson, true)]);
-        return;
-      }
+      if (ownLabIdOf(lesson) !== undefined) return await this.replaceLab(() => forgetLesson(this.tools, lesson));
       await session?.reset();
       if (session?.state.progress.doneSteps.length !== 0) return; // it has failed, and the page says why
       this.tools.library.saveProgress(lesson.id, session.state.progress);
@@ -174,11 +229,11 @@ export class LessonHost {
   }
 
   private fail(error: unknown): void {
-    this.page.post({ type: 'failed', message: messageOf(error) });
+    if (!(error instanceof vscode.CancellationError)) this.page.post({ type: 'failed', message: messageOf(error) });
   }
 
   private async resetAfterAsking(): Promise<void> {
-    if (await mayStartOver(this.lesson)) await this.reset();
+    if (await mayStartOver(this.lesson, this.labId)) await this.reset();
   }
 
   private async readCourse(): Promise<void> {
@@ -198,31 +253,40 @@ export class LessonHost {
     this.show();
   }
 
-  private startSession(): void {
+  /** Resolves when the lesson's second cluster has stopped too. */
+  private async endSession(): Promise<void> {
+    const { scene } = this;
     this.running.dispose();
     this.running = new DisposableStore();
     this.session = undefined;
-    this.project = undefined;
+    this.scene = undefined;
+    this.warnings = undefined;
     this.unappliedFiles = undefined;
+    await scene?.dispose();
+  }
+
+  private startSession(): void {
+    void this.endSession();
     const { lesson } = this;
     const { cluster, library } = this.tools;
-    const isItsLab = cluster.exerciseId === labIdOf(lesson);
-    if (isItsLab && cluster.session !== undefined && !this.page.disposables.isDisposed) {
-      let saved = library.progressOf(lesson.id);
+    const isInOwnLab = isLessonLab(this.labId);
+    const isLabReady = cluster.exerciseId === this.labId && !this.replacing.has(lesson.id) && !this.replay.holdsLab();
+    if (isLabReady && cluster.session !== undefined && !this.page.disposables.isDisposed) {
+      let saved: LessonProgress = { ...library.progressOf(lesson.id), isInOwnLab };
       const isBehind = () => workOf(library.progressOf(lesson.id)) !== workOf(saved);
       // The lesson may be open in another window, too. The window that the learner works in decides.
-      this.running.add(
-        vscode.window.onDidChangeWindowState(({ focused }) => focused && isBehind() && this.startSession()),
-      );
-      const scene = this.running.add(library.sceneOf(lesson, cluster.session));
-      this.project = scene.project;
+      this.running.add(vscode.window.onDidChangeWindowState(({ focused }) => focused && isBehind() && this.enterLab()));
+      const scene = library.sceneOf(lesson, cluster.session, this.labId !== undefined);
+      const reach = createLessonReach(cluster.session, library.folderPathOf(lesson));
+      this.scene = scene;
+      this.warnings = this.running.add(new LabWarnings(this.tools, () => this.show()));
       this.session = this.running.add(
         startLessonSession({
           lesson,
           progress: saved,
           client: cluster.session.client,
           scene,
-          reach: createLessonReach(cluster.session, library.folderPathOf(lesson)),
+          reach: isInOwnLab ? withOwnPages(this.tools, lesson, reach) : reach,
           clock: cluster.session.clock,
         }),
       );
@@ -272,7 +336,7 @@ export class LessonHost {
   /** Cleans up the lesson that still uses the whole cluster, if there is one, and sets the scene again. */
   private async setSceneAgain(): Promise<void> {
     const { scene } = this.state();
-    if (scene === 'lost') return this.resetAfterAsking();
+    if (scene === 'lost') return this.tools.library.canReplay(this.lesson) ? this.retry() : this.resetAfterAsking();
     if (scene === 'setting' || scene === 'set') return this.session?.resume();
     if (scene === 'restarted') return this.resumeStep();
     if (scene instanceof SceneError && scene.reason === 'not trusted')
@@ -291,7 +355,28 @@ export class LessonHost {
   }
 
   private async cleanUp(): Promise<void> {
-    if (await this.mayCleanUp(this.lesson)) await this.session?.cleanUp();
+    const { lesson, labId, tools } = this;
+    if (!(await (labId === undefined ? this.mayCleanUp(lesson) : mayDeleteLab(labId))) || lesson.id !== this.lesson.id)
+      return;
+    if (ownLabIdOf(lesson) === undefined) return this.session?.cleanUp();
+    await this.replaceLab(async () => {
+      await clearLesson(tools, lesson);
+      tools.library.saveProgress(lesson.id, { ...tools.library.progressOf(lesson.id), isCleanedUp: true });
+      await closeLessonFiles(tools, lesson);
+    });
+  }
+
+  private async retry(): Promise<void> {
+    if (this.tools.library.canReplay(this.lesson)) return this.requestReplay(this.state().step.id, false);
+    if (await offerStartOver(this.lesson)) await this.resetAfterAsking();
+  }
+
+  /** An error is a notification, because the session that starts again clears the page's. */
+  private async requestReplay(stepId: string, isShown: boolean): Promise<void> {
+    if (this.replacing.has(this.lesson.id)) return;
+    await this.replay.request({ stepId, isShown }, this.state().step.id).catch((error: unknown) => {
+      void showError(sayReadError(error));
+    });
   }
 
   private async resumeStep(): Promise<void> {
@@ -303,7 +388,8 @@ export class LessonHost {
   private state(): LessonState {
     if (this.session !== undefined) return this.session.state;
     const state = stateWithoutCluster(this.lesson, this.tools.library.progressOf(this.lesson.id));
-    return needsOwnLab(this.lesson) && this.tools.cluster.state !== 'stopped' ? { ...state, scene: 'setting' } : state;
+    const isComing = this.labId !== undefined && this.tools.cluster.state !== 'stopped';
+    return isComing && !state.progress.doneSteps.includes(state.step.id) ? { ...state, scene: 'setting' } : state;
   }
 
   /** What the panel shows now. */
@@ -314,6 +400,7 @@ export class LessonHost {
     this.loadSummary().catch((error: unknown) => showWarning(sayReadError(error)));
     const { lessons, course, glossary } = this;
     const allButtons = readSettings().lessonButtons === 'all';
+    this.warnings?.follow(this.state());
     const asLesson = toLessonView(this.state(), {
       lessons,
       course,
@@ -325,6 +412,9 @@ export class LessonHost {
       summary: this.summaries.get(this.lesson),
       terminalNotice: trustQuestionNotice(),
       unappliedFiles: this.unappliedFiles?.names,
+      canReplay: this.tools.library.canReplay(this.lesson),
+      replay: this.replay.viewAt(this.state().step.id),
+      labWarning: this.warnings?.view,
       missingPackages: this.missingPackages.get(this.lesson.id),
     });
     const view = asExercise(asLesson, this.tools.library, lessons, this.tools.practiceStore.get().exam);
@@ -358,6 +448,9 @@ export class LessonHost {
   private async answer(message: Asked<LessonPanelMessage>): Promise<void> {
     const { library, graph } = this.tools;
     const { lesson, panel } = this;
+    // The first step is shown while the lab starts.
+    if (this.session === undefined && sessionMessages.includes(message.type)) await this.starting;
+    if (lesson.id !== this.lesson.id) return;
     switch (message.type) {
       case 'ready':
         this.initPage();
@@ -376,23 +469,33 @@ export class LessonHost {
       case 'runTrial':
         return this.runTrial();
       case 'stopTrial':
-        return this.project?.stopTrial();
+        return this.scene?.project?.stopTrial();
       case 'revealHint':
         return this.session?.revealHint();
       case 'next':
         hideErrorToasts();
+        this.replay.dismiss();
         this.session?.next();
         return showsOneOf(this.state().step.files)
           ? undefined
           : uncoverGraph(this.tools, this.lesson, this.panel.viewColumn);
       case 'openStep':
         return this.session?.open(message.stepId);
+      case 'retry':
+        return this.retry();
+      case 'startAt':
+      case 'showStep':
+        return this.requestReplay(message.stepId, message.type === 'showStep');
+      case 'cancelReplay':
+        return this.replay.cancel();
+      case 'stopOtherLab':
+        return this.warnings?.stopOtherLab();
       case 'cleanUp':
         return this.cleanUp();
       case 'reset':
         return this.resetAfterAsking();
       case 'openLesson':
-        if (lesson.usesWholeCluster && !needsOwnLab(lesson) && isFinished(lesson, this.state().progress))
+        if (lesson.usesWholeCluster && this.labId === undefined && isFinished(lesson, this.state().progress))
           await this.cleanUp();
         graph.uncover(panel.viewColumn);
         return void vscode.commands.executeCommand('drydock.openLesson', lessonReferenceOf(message.lessonId));
@@ -410,6 +513,6 @@ export class LessonHost {
     const check = this.state().step.checks.find((one) => one.kind === 'trial');
     if (check === undefined) return;
     this.tools.graph.showBeside(this.panel.viewColumn);
-    void this.project?.runTrial(check.trial);
+    void this.scene?.project?.runTrial(check.trial);
   }
 }

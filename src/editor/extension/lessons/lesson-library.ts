@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import * as vscode from 'vscode';
@@ -43,6 +44,7 @@ import { decodeTextFile } from '../../../formats/index.ts';
 import { openTextFolder } from '../../../platform/real/index.ts';
 import type { LabSession } from '../connection/session.ts';
 import { globalStateOf } from '../global-state.ts';
+import { isReplayable } from '../lab/lab-ids.ts';
 import { setFolderNamespace } from '../manifests/file-namespace.ts';
 import { createExerciseShelf, type ExerciseShelf, isExercise } from '../practice/exercise-shelf.ts';
 import { copyProjectFiles } from '../project/project-files.ts';
@@ -90,7 +92,14 @@ export interface LessonLibrary extends Disposable {
   allProgress(): Promise<ReadonlyMap<string, LessonProgress>>;
   saveProgress(lessonId: string, progress: LessonProgress): void;
   readonly onDidChangeProgress: Listen<string>;
-  sceneOf(lesson: Lesson, session: LabSession): LessonScene & Disposable;
+  /** isOwnLab: the lab has nothing of the user's. */
+  sceneOf(lesson: Lesson, session: LabSession, isOwnLab?: boolean): LessonScene & { dispose(): Promise<void> };
+  /** True if a lesson has a lab of its own, and solutions that can rebuild it. */
+  canReplay(lesson: Lesson): boolean;
+  /** The path of a lesson's folder as its author wrote it. */
+  sourceOf(lesson: Lesson): string;
+  /** Replaces the learner's files of a lesson. Resolves with the folder that has their changes, if there are any. */
+  renewFiles(lesson: Lesson): Promise<string | undefined>;
   /** Reads a lesson's summary from disk. Undefined if it has none. */
   summaryOf(lesson: Lesson): Promise<LessonSummary | undefined>;
   /** A lesson's folder as its author wrote it. */
@@ -98,10 +107,12 @@ export interface LessonLibrary extends Disposable {
   /** The Python packages that a lesson needs and this build lacks. */
   missingPackagesOf(lesson: Lesson): Promise<readonly string[]>;
   /** The folder with the learner's copy of the lesson's files. Created at the first call. fresh: replaces all files. */
-  folderOf(lesson: Pick<Lesson, 'id' | 'repository' | 'milestone'>, fresh?: boolean): Promise<string>;
+  folderOf(lesson: CopiedLesson, fresh?: boolean): Promise<string>;
   /** The path of that folder. It copies no files. */
   folderPathOf(lesson: Pick<Lesson, 'id' | 'milestone'>): string;
 }
+
+type CopiedLesson = Pick<Lesson, 'id' | 'repository' | 'milestone'>;
 
 /** The lessons of some folders, and why the others could not be read, by name. */
 interface Shelf {
@@ -164,6 +175,8 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     setFolderNamespace(copyOf({ id, milestone }), () =>
       progressOf(id).isCleanedUp && !milestone ? 'default' : namespace,
     );
+  const copyFiles = (lesson: CopiedLesson, fresh: boolean) =>
+    mutex(() => copyForLearner(lesson, sourceOf(lesson), copyOf(lesson), fresh));
   const builtInLessons = () => read.lessons();
   const wholeCourse = async () => withWorkspace(await course(), await workspace());
   const allLessons = async () => {
@@ -213,9 +226,13 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
       progressChanged.fire(lessonId);
     },
     onDidChangeProgress: progressChanged.event,
-    sceneOf(lesson, session) {
+    sourceOf,
+    canReplay: (lesson) => isReplayable(lesson) && existsSync(path.join(sourceOf(lesson), 'learner.yaml')),
+    renewFiles: (lesson) => copyFiles(lesson, true),
+    sceneOf(lesson, session, isOwnLab = false) {
       const scene = createScene(session, { ...lesson, id: storage.labelOf(lesson.id) }, sourceOf(lesson), {
         ...askingOwnership(lesson, progressOf(lesson.id)),
+        isOwnLab,
         isTrusted: () => vscode.workspace.isTrusted,
         cliPath: path.join(context.extensionPath, 'dist', 'cli.js'),
         folder: copyOf(lesson),
@@ -230,14 +247,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     openSource: (lesson) => openTextFolder(sourceOf(lesson), decodeTextFile),
     missingPackagesOf: (lesson) => packagesMissingFor(sourceOf(lesson), path.dirname(builtIn)),
     folderPathOf: copyOf,
-    async folderOf(lesson, fresh = false) {
-      await mutex<unknown>(() =>
-        lesson.milestone
-          ? copyProjectFiles(sourceOf(lesson), copyOf(lesson))
-          : copyLessonFiles(sourceOf(lesson), copyOf(lesson), fresh, lesson.repository),
-      );
-      return copyOf(lesson);
-    },
+    folderOf: (lesson, fresh = false) => copyFiles(lesson, fresh).then(() => copyOf(lesson)),
     dispose: () => disposables.dispose(),
   };
 }
@@ -268,7 +278,7 @@ async function readLessonFolders(
         const { language } = currentLanguage();
         const lesson = await readLesson(await openTextFolder(folder, decodeTextFile), language);
         if (parent !== builtIn) checkDiagrams(lesson, language); // tests check those of the course
-        lessons.push(withTerms({ ...lesson, id }, await glossary()));
+        lessons.push(withTerms({ ...lesson, id, ...(parent === builtIn && { ownLab: true }) }, await glossary()));
         sources.set(id, folder);
       } catch (error) {
         log.error(`lesson ${name}: ${messageOf(error)}`);
@@ -277,6 +287,18 @@ async function readLessonFolders(
     }
   }
   return { lessons, problems };
+}
+
+/** Resolves with the new backup. The project's files are never replaced. */
+async function copyForLearner(
+  lesson: CopiedLesson,
+  source: string,
+  folder: string,
+  fresh: boolean,
+): Promise<string | undefined> {
+  if (!lesson.milestone) return copyLessonFiles(source, folder, fresh, lesson.repository);
+  await copyProjectFiles(source, folder);
+  return undefined;
 }
 
 /** A scene knows the lesson that uses the whole cluster only by its label. The panel needs its id. */

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { createMutex, type Disposable } from '../../../base/index.ts';
-import { type Lesson, lessonReferenceOf } from '../../lessons/index.ts';
+import { isLookingBack, type Lesson, lessonReferenceOf } from '../../lessons/index.ts';
+import { isLessonLab, labIdOf, ownLabIdOf } from '../lab/lab-ids.ts';
 import { isExercise } from '../practice/exercise-shelf.ts';
 import type { TerminalPlace } from '../terminal/terminal-tab.ts';
 import { t } from '../ui/l10n.ts';
@@ -20,6 +21,10 @@ const openLessonKey = 'drydock.openLesson';
 export interface LessonPanel extends Disposable {
   /** The lesson that it shows. */
   readonly lessonId: string | undefined;
+  /** True after a reload, until the lesson in sight has chosen its lab. */
+  readonly isBeingRestored: boolean;
+  /** Opens a lesson, and offers to rebuild its lab up to a step. */
+  startAt(lessonId: string, stepId: string): Promise<void>;
   /** Opens a lesson with the graph beside it, and arranges the window for them. */
   open(lessonId: string): Promise<void>;
   /** Opens a lesson for its author: in the second column, beside its file. The window keeps its layout. */
@@ -49,8 +54,10 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPan
     host = new LessonHost(tools, panel, lesson);
     panel.onDidDispose(() => {
       graph.guide('lesson', false);
+      const isUnfinished = host !== undefined && !isLookingBack(host.lesson, library.progressOf(host.lesson.id));
       host = undefined;
-      cluster.use(undefined);
+      if (isUnfinished && isLessonLab(cluster.exerciseId)) cluster.linger();
+      else cluster.use(undefined);
       terminal.leaveClosedLesson(() => host === undefined, layout.untilGivenBack());
     });
   };
@@ -88,6 +95,15 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPan
     get lessonId() {
       return host?.lesson.id;
     },
+    get isBeingRestored() {
+      const isLesson = (input: unknown) =>
+        input instanceof vscode.TabInputWebview && input.viewType.endsWith('drydock.lesson');
+      return host === undefined && vscode.window.tabGroups.all.some(({ activeTab }) => isLesson(activeTab?.input));
+    },
+    async startAt(lessonId, stepId) {
+      await mutex(() => show(lessonId, createArranged));
+      if (host?.lesson.id === lessonId) await host.startAt(stepId);
+    },
     open: (lessonId) => mutex(() => show(lessonId, createArranged)),
     preview: (lessonId) => mutex(() => show(lessonId, async (lesson) => create(lesson, vscode.ViewColumn.Two))),
     async restore(panel) {
@@ -115,8 +131,8 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPan
     },
     async reset(lessonId) {
       const lesson = await find(lessonId);
-      if (lesson === undefined || !(await mayStartOver(lesson))) return;
-      await cluster.start();
+      if (lesson === undefined || !(await mayStartOver(lesson, labIdOf(lesson, library.progressOf)))) return;
+      if (ownLabIdOf(lesson) === undefined) await cluster.own.start();
       return host?.lesson.id === lessonId ? host.reset() : forgetLesson(tools, lesson);
     },
     dispose() {

@@ -11,6 +11,7 @@ import { refOfFound } from './lesson-pointer.ts';
 import { createSummaryFile, openLessonFile, openScratchFile, terminalPlaceOf } from './lesson-workplace.ts';
 import { runStepCommand } from './lesson-terminal.ts';
 import type { LessonTools } from './lesson-tools.ts';
+import { openBackupFile } from './open-backup.ts';
 
 const projectFilesMax = 50;
 
@@ -75,6 +76,10 @@ export async function answerWindowRequest(
       await untilActive(panel);
       await tools.layout.makeRoomAboveTerminal();
       return openLessonFile(tools, lesson, message, columnBeside(column));
+    case 'openBackup':
+      await untilActive(panel);
+      await tools.layout.makeRoomAboveTerminal();
+      return openBackupFile(tools.library.folderPathOf(lesson), columnBeside(column));
     case 'openApp':
       return (await import('../project/open-app.ts')).openApp(await cluster.start(), tools.forwards, lesson);
     case 'openTrialCause':

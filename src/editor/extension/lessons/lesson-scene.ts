@@ -48,6 +48,8 @@ const planesBeforeLabel = 'lab.drydock.dev/control-planes-before';
 
 /** How a scene treats what may be the user's. Without an answer, it changes and deletes none of that. */
 export interface SceneOwnership {
+  /** True if the lab is the lesson's own. Nothing there is recorded, spared or asked about. */
+  readonly isOwnLab?: boolean;
   /** True if the stored progress says that the lesson has objects in this lab. */
   readonly wasBegun?: boolean;
   /** Asks before the lesson's manifests are applied to existing objects. */
@@ -204,6 +206,7 @@ async function convertScene(session: ClusterSession, { namespace, converts = [] 
 async function setScene(context: SceneContext): Promise<void> {
   const { session, lesson, source, inventory } = context;
   const { namespace } = lesson;
+  if (namespace === 'default' && context.isOwnLab) return;
   // A lesson on Docker also works while the cluster refuses writes. Its clean-up then asks.
   if (namespace === 'default')
     return inventory
@@ -213,8 +216,10 @@ async function setScene(context: SceneContext): Promise<void> {
   if (known?.metadata.deletionTimestamp !== undefined) throw new SceneError('not gone', `Namespace ${namespace}`);
   if (known !== undefined && known.metadata.labels?.[lessonLabel] !== lesson.id)
     throw new SceneError('in use', namespace);
-  if (known === undefined) await askBeforeOverwriting(context);
-  await inventory.open(known !== undefined);
+  if (!context.isOwnLab) {
+    if (known === undefined) await askBeforeOverwriting(context);
+    await inventory.open(known !== undefined);
+  }
   if (known !== undefined) await convertScene(session, lesson);
   if (known !== undefined && known.metadata.labels?.[unfinishedLabel] === undefined) return;
 
@@ -349,7 +354,7 @@ async function clearScene(context: SceneContext): Promise<void> {
   if (hadNodes) await cleanUpNodes(session, nodeLines.cleanUp);
 
   const { own, unknown } = await inventory.classify(isOurs, client);
-  const isAgreed = unknown.length > 0 && (await mayDelete?.(unknown.map(({ title }) => title)));
+  const isAgreed = unknown.length > 0 && (context.isOwnLab || (await mayDelete?.(unknown.map(({ title }) => title))));
   const items = isAgreed ? [...own, ...unknown] : own;
   // A static pod's manifest has to go before its namespace, and a PersistentVolume after it.
   await removeItems(items.filter(({ isNodeFile }) => isNodeFile));

@@ -60,6 +60,9 @@ export interface LessonViewOptions {
   readonly summary?: LessonSummary | undefined;
   /** The names of the step's files that are saved but not applied. */
   readonly unappliedFiles?: readonly string[] | undefined;
+  readonly canReplay?: boolean;
+  readonly replay?: LessonView['replay'];
+  readonly labWarning?: LessonView['labWarning'];
   /** The Python packages that the lesson needs and this build lacks. */
   readonly missingPackages?: readonly string[] | undefined;
 }
@@ -82,6 +85,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
       title,
       isDone: progress.doneSteps.includes(id),
       isOpen: mayOpen(lesson, id, progress),
+      ...(progress.playedSteps.includes(id) && { isPlayed: true }),
     })),
     step: toStepView(state, options),
     readings: readingsBefore(lesson, state.step).map(({ id, title, body, figures }) => ({
@@ -93,6 +97,10 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
     isCleanedUp: progress.isCleanedUp,
     ...(lesson.emptyMachines && { hasOwnLab: true }),
     newStep: isAtEnd ? newStepsOf(lesson, progress).map(({ id, title }) => ({ id, title }))[0] : undefined,
+    ...((lesson.emptyMachines || lesson.milestone) && { wayOut: 'startOver' }),
+    ...(options.canReplay && { wayOut: 'replay' }),
+    replay: options.replay,
+    labWarning: options.labWarning,
     note: progress.note,
     summary: isAtEnd ? options.summary : undefined,
     chapter: isAtEnd && course && progressOf ? toChapterView(lesson.id, course, lessons, progressOf) : undefined,
@@ -104,7 +112,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
 
 function obstacleOf(
   { scene, step, wait }: LessonState,
-  { lessons, missingPackages = [] }: LessonViewOptions,
+  { lessons, missingPackages = [], canReplay }: LessonViewOptions,
 ): LessonView['obstacle'] {
   if (missingPackages.length > 0)
     return {
@@ -121,7 +129,10 @@ function obstacleOf(
   if (scene === 'setting')
     return step.type === 'predict' ? undefined : { text: t('Getting the cluster ready for this lesson …') };
   if (scene === 'lost')
-    return { text: t('The cluster no longer has what you made in the earlier steps.'), button: t('Start over') };
+    return {
+      text: t('The cluster no longer has what you made in the earlier steps.'),
+      button: canReplay ? t('Rebuild the lab') : t('Start over'),
+    };
   if (scene === 'restarted')
     return {
       text: t(

@@ -32,9 +32,11 @@ export async function terminalPlaceOf(
   lesson: Lesson,
   which: Pick<TerminalPlace, 'name' | 'role'> = { name: lesson.title },
 ): Promise<TerminalPlace> {
+  const labId = cluster.exerciseId;
   const folder = await library.folderOf(lesson);
   const namespace = library.progressOf(lesson.id).isCleanedUp ? 'default' : lesson.namespace;
   const pinContext = async (): Promise<string> => {
+    if (cluster.exerciseId !== labId) throw new vscode.CancellationError(); // the window has left the lesson
     const { kubeconfigPath, credentials } = await cluster.start();
     return lessonKubeconfig(folder, namespace, kubeconfigPath, {
       credentials,
@@ -57,6 +59,17 @@ export async function saveLessonFiles({ library }: Workplace, lesson: Lesson): P
   const own = await urisOf(library, lesson);
   for (const document of vscode.workspace.textDocuments)
     if (document.isDirty && own.includes(document.uri.toString())) await saveUnlessMisread(document);
+}
+
+/** Saves every changed file in a lesson's folder, so that a backup has it. Rejects if one stays unsaved. */
+export async function saveAllLessonFiles({ library }: Workplace, lesson: Lesson): Promise<void> {
+  const folder = `${vscode.Uri.file(library.folderPathOf(lesson))}/`;
+  for (const document of vscode.workspace.textDocuments) {
+    if (!document.isDirty || !document.uri.toString().startsWith(folder)) continue;
+    await saveUnlessMisread(document);
+    if (document.isDirty)
+      throw new Error(t('{0} could not be saved. Save or close it, and try again.', path.basename(document.fileName)));
+  }
 }
 
 /** Opens a file of the lesson, and marks a text in it, or else its first blank. Refuses all other files. */

@@ -1,4 +1,4 @@
-import type { Lesson, LessonProgress } from '../../lessons/index.ts';
+import { isBegunInUsersLab, type Lesson, type LessonProgress } from '../../lessons/index.ts';
 import { agrees } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
 import type { SceneOwnership } from './lesson-scene.ts';
@@ -6,7 +6,7 @@ import type { SceneOwnership } from './lesson-scene.ts';
 /** Asks the user before a lesson changes or deletes what may be theirs. */
 export function askingOwnership({ title }: Lesson, progress: LessonProgress): SceneOwnership {
   return {
-    wasBegun: !progress.isCleanedUp && (progress.sceneId !== undefined || progress.doneSteps.length > 0),
+    wasBegun: isBegunInUsersLab(progress),
     mayChange: (titles) =>
       agrees({
         message: t('May the lesson “{0}” change these objects?', title),

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { Commands } from '../command-ids.ts';
+import { createLabQuestion } from '../lessons/apply-target.ts';
 import type { Parts } from '../parts.ts';
 import { openDocumentOf } from '../ui/documents.ts';
 import { t } from '../ui/l10n.ts';
@@ -12,12 +13,15 @@ import { pickManifests, pickOneManifest } from './pick-manifests.ts';
 import { offerKustomization } from '../tool-files/patches.ts';
 
 /** Apply, and the other commands for the manifests of a file. */
-export function manifestCommands({ graph, language, manifests, withSession }: Parts) {
+export function manifestCommands(parts: Parts) {
+  const { graph, language, manifests, withSession } = parts;
+  const confirmLab = createLabQuestion(parts);
   return {
     'drydock.apply': async (args) => {
       graph.showNow();
       const picked = await pickManifests(language, args);
       if (offerKustomization(picked.map(({ uri }) => uri))) return undefined;
+      if (!(await confirmLab(picked.map(({ uri }) => uri)))) return undefined;
       // A lesson's next command reads the file from the disk.
       for (const document of new Set(picked.filter(({ uri }) => isOfLesson(uri)).map(({ uri }) => openDocumentOf(uri))))
         if (document?.isDirty) await saveUnlessMisread(document);
@@ -47,6 +51,7 @@ export function manifestCommands({ graph, language, manifests, withSession }: Pa
     },
     'drydock.deleteManifests': async (args) => {
       const picked = await pickManifests(language, args);
+      if (!(await confirmLab(picked.map(({ uri }) => uri)))) return undefined;
       return picked.length === 0 ? undefined : withSession((session) => manifests.remove(session, picked));
     },
     'drydock.fixAll': ([given]) => {

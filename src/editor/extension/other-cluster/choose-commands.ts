@@ -2,6 +2,8 @@ import * as vscode from 'vscode';
 import { resourceRefs } from '../../../kubernetes/api/index.ts';
 import type { Commands } from '../command-ids.ts';
 import type { ClusterSession } from '../connection/session.ts';
+import { isLessonLab } from '../lab/lab-ids.ts';
+import { labNameOf } from '../lab/lab-name.ts';
 import type { Parts } from '../parts.ts';
 import { readSettings } from '../settings.ts';
 import { askText } from '../ui/ask.ts';
@@ -21,8 +23,8 @@ export function chooseCommands({
 }: Pick<Parts, 'chosen' | 'cluster' | 'lessonPanel' | 'ready'>) {
   /** A failure is told by cluster-notices.ts, like one that comes later. */
   const choose = (choice: Choice) => chosen.choose(choice).catch(() => undefined);
-  const chooseLab = async () => {
-    if (chosen.hasEmptyMachines) {
+  const chooseLab = async (leavesLesson = chosen.hasEmptyMachines || isLessonLab(chosen.labId)) => {
+    if (leavesLesson) {
       await lessonPanel.close();
       cluster.use(undefined);
     }
@@ -31,11 +33,16 @@ export function chooseCommands({
   };
   return {
     'drydock.chooseCluster': async ([name]) => {
-      const picked = typeof name === 'string' ? { context: name } : await pickCluster(chosen.other?.choice.context);
+      const picked: ClusterAnswer | undefined =
+        typeof name === 'string'
+          ? { context: name }
+          : await pickCluster(chosen.other?.choice.context, cluster.exerciseId);
       if (picked !== undefined)
-        await (picked.context === undefined ? chooseLab() : choose({ context: picked.context }));
+        await (picked.context === undefined
+          ? chooseLab(picked.leavesLesson === true)
+          : choose({ context: picked.context }));
     },
-    'drydock.chooseLab': chooseLab,
+    'drydock.chooseLab': () => chooseLab(),
     'drydock.reconnect': () => chosen.other && choose(chosen.other.choice),
     'drydock.chooseNamespace': async ([name]) => {
       const { other, session } = chosen;
@@ -47,9 +54,14 @@ export function chooseCommands({
   } satisfies Partial<Commands>;
 }
 
-/** Without a context: the lab. */
-async function pickCluster(current: string | undefined): Promise<{ readonly context?: string } | undefined> {
-  type Item = vscode.QuickPickItem & { readonly answer?: { readonly context?: string } };
+/** Without a context: a lab. */
+interface ClusterAnswer {
+  readonly context?: string;
+  readonly leavesLesson?: boolean;
+}
+
+async function pickCluster(current: string | undefined, labId: string | undefined): Promise<ClusterAnswer | undefined> {
+  type Item = vscode.QuickPickItem & { readonly answer?: ClusterAnswer };
   const icon = (context: string | undefined, otherwise: string) => `$(${context === current ? 'check' : otherwise})`;
   const note = (label: string, detail: string): Item => ({ label: `$(info) ${label}`, detail });
   const ofKubeconfig = await readUserKubeconfig(userPlaces()).then(
@@ -68,7 +80,16 @@ async function pickCluster(current: string | undefined): Promise<{ readonly cont
     (error: Error) => [note(t('Your kubeconfig cannot be read'), error.message)],
   );
   const items: Item[] = [
-    { label: `${icon(undefined, 'server')} ${t('The lab')}`, description: t('on this computer'), answer: {} },
+    { label: `${icon(undefined, 'server')} ${labNameOf(labId)}`, description: t('on this computer'), answer: {} },
+    ...(labId === undefined
+      ? []
+      : [
+          {
+            label: `$(server) ${labNameOf(undefined)}`,
+            description: t('closes the lesson'),
+            answer: { leavesLesson: true },
+          },
+        ]),
     { label: 'kubeconfig', kind: vscode.QuickPickItemKind.Separator },
     ...ofKubeconfig,
   ];

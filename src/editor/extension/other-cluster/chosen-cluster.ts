@@ -4,7 +4,7 @@ import { type Disposable, Emitter } from '../../../base/index.ts';
 import { platform } from '../../../platform/real/systems/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import type { Cluster, ClusterChange } from '../lab/cluster-lifecycle.ts';
-import { isMachinesLab } from '../lab/lab-ids.ts';
+import { isLessonLab, isMachinesLab } from '../lab/lab-ids.ts';
 import type { WindowLabs } from '../lab/window-labs.ts';
 import { readProxyVariables } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
@@ -17,6 +17,8 @@ import { showInformation } from '../ui/notifications.ts';
 export interface ChosenCluster extends Pick<Cluster, 'state' | 'onDidChange'>, Disposable {
   /** Undefined: the lab. */
   readonly other: Pick<Connection, 'choice' | 'message'> | undefined;
+  /** The lab that it is, unless `other` is set. Undefined: the user's. */
+  readonly labId: string | undefined;
   /** True for the lab of an exercise. */
   readonly isThrowAway: boolean;
   /** True while it is a lab whose cluster the user builds with kubeadm. */
@@ -98,8 +100,12 @@ export function createChosenCluster(
     get other() {
       return other;
     },
+    get labId() {
+      return other === undefined ? lab.exerciseId : undefined;
+    },
     get isThrowAway() {
-      return other === undefined && lab.exerciseId !== undefined && !isMachinesLab(lab.exerciseId);
+      const id = lab.exerciseId;
+      return other === undefined && id !== undefined && !isMachinesLab(id) && !isLessonLab(id);
     },
     get hasEmptyMachines() {
       return other === undefined && isMachinesLab(lab.exerciseId);

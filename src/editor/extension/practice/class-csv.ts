@@ -24,6 +24,11 @@ export function formatClassCsv({ lessons, pupils }: ClassView): string {
         (question, at): Column => [`${title} · ${question.title}`, ({ standings }) => standings[index]?.answers[at]],
       ),
     ),
+    ...lessons.flatMap(({ title }, index): Column[] =>
+      pupils.some(({ standings }) => standings[index]?.shownSteps)
+        ? [[`${title} · ${t('Shown steps')}`, ({ standings }) => standings[index]?.shownSteps]]
+        : [],
+    ),
   ];
   const rows = [
     columns.map(([heading]) => heading),

@@ -80,9 +80,11 @@ function shortTitleOf({ title }: Lesson, listed: readonly Lesson[]): string {
 }
 
 function toStandingView(standing: Standing | undefined, asked: readonly LessonStep[]): StandingView {
-  const { state = 'new', percent = 0, stop, answers = [] } = standing ?? {};
+  const { state = 'new', percent = 0, stop, answers = [], shownSteps = [] } = standing ?? {};
+  const ownState = state === 'done' && shownSteps.length > 0 ? 'shown' : state;
   return {
-    state: stop !== undefined && stop.hintCount > 0 ? 'stuck' : state,
+    state: stop !== undefined && stop.hintCount > 0 ? 'stuck' : ownState,
+    shownSteps: shownSteps.join(', ') || undefined,
     percent,
     stop: stop && withHints(t('step {0} · {1}', stop.number, forEveryone(stop.title)), stop.hintCount),
     answers: asked.map((step) => answers.find((answer) => answer.step === step)?.text ?? ''),

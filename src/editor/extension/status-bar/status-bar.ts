@@ -3,6 +3,7 @@ import { isSystemNamespace, resourceRefs } from '../../../kubernetes/api/index.t
 import type { Disposable } from '../../../base/index.ts';
 import { awaitsInit } from '../../../kubernetes/health/index.ts';
 import { followResources } from '../connection/follow-session.ts';
+import { labNameOf } from '../lab/lab-name.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import { onSettingChange } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
@@ -12,12 +13,6 @@ import type { Reasons } from '../why/reasons.ts';
 
 /** How many reasons the tooltip shows. */
 const reasonsMax = 5;
-
-/** What the window calls a lab that is not the user's own. */
-export function labNameOf({ isThrowAway, hasEmptyMachines }: ChosenCluster): string | undefined {
-  if (hasEmptyMachines) return t('kubeadm lab');
-  return isThrowAway ? t('Throw-away lab') : undefined;
-}
 
 /**
  * Shows in the status bar how many nodes, user's pods and problems there are, or that the cluster is not running.
@@ -41,7 +36,8 @@ export function createStatusBar(cluster: ChosenCluster, reasons: Reasons, item: 
     if (session === undefined) {
       const text =
         state === 'starting' || state === 'lost' ? t('starting') : state === 'stopping' ? t('stopping') : t('stopped');
-      item.text = `${state === 'stopped' ? '$(server)' : '$(sync~spin)'} Drydock: ${text}`;
+      const name = cluster.labId === undefined ? 'Drydock' : labNameOf(cluster.labId);
+      item.text = `${state === 'stopped' ? '$(server)' : '$(sync~spin)'} ${name}: ${text}`;
       item.accessibilityInformation = { label: t('Drydock cluster: {0}', text) };
       item.tooltip = t('Drydock cluster: {0}', text);
       return;
@@ -62,7 +58,7 @@ export function createStatusBar(cluster: ChosenCluster, reasons: Reasons, item: 
       podCount === 1 ? t('1 pod') : t('{0} pods', podCount),
     ];
     const facts = [
-      ...[labNameOf(cluster) ?? []].flat(),
+      labNameOf(cluster.labId),
       ...(isUnbuilt ? [t('no cluster yet')] : isApiDown ? [t('Drydock')] : counts),
       ...(speed === 1 ? [] : [t('time ×{0}', speed)]),
     ];

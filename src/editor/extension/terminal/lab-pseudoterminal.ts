@@ -60,7 +60,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   private sentHidden = '';
   private size = defaultSize;
   private shell: ShellProcess | undefined;
-  /** `new`: VS Code has not opened it yet. `dead`: its process has crashed. */
+  /** `new`: VS Code has not opened it yet. `dead`: its process has crashed, or was suspended. */
   private state: 'new' | 'open' | 'dead' | 'closed' = 'new';
 
   /** notice: a line that stands above the shell's greeting. */
@@ -103,6 +103,15 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   /** Starts a new shell if the last one has crashed. */
   revive(): void {
     if (this.state === 'dead') this.startShell();
+  }
+
+  /** Ends the shell with its programs and jobs, until `revive`. The output stays in the scrollback. */
+  suspend(): void {
+    if (this.state !== 'open') return;
+    this.stopShell();
+    this.state = 'dead';
+    this.written.fire(`${resetModes}${'\n'.repeat(this.size.rows)}\x1b[H`);
+    this.say(this.window.t('A new shell starts here when the lesson’s lab is ready.'));
   }
 
   /** Moves the shell at its next prompt. With `endsProgram`, a shell that runs a program is replaced at once. */

@@ -101,6 +101,7 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
         isOurs: Promise.resolve(true),
         lastCommand: () => pty.queue.running,
         sendInput: (line) => pty.handleInput(`${line}\r`),
+        suspend: () => pty.suspend(),
         moveTo(place) {
           const isOtherLesson = place.lesson?.id !== places.get(pty)?.lesson?.id;
           places.set(pty, place);

@@ -33,6 +33,8 @@ export interface TerminalTab {
   lastCommand(): string | undefined;
   /** Sends a line to the program that runs there. */
   sendInput(line: string): void;
+  /** Ends the shell of the lab's terminal. The next `moveTo` starts a new one. */
+  suspend?(): void;
   /** Only the lab's terminal can move. Moving ends the program that runs there. */
   moveTo?(place: TerminalPlace): void;
 }

@@ -19,16 +19,22 @@ import type { RequestOffers } from '../why/request-offers.ts';
 
 /** A button's command waits so long for the one before it. Then the user is offered another terminal. */
 const patienceMs = 5000;
+/** A line that uses a lab, such as `cat a.yaml | kubectl apply -f -`. */
+const labTool = /(?:^|[\s;|&(])(?:kubectl|k|docker|helm)\s/;
 
 /** The Drydock terminals of a window. It chooses the terminal for a command, and never types into a running program. */
 export class Terminals implements Disposable {
   private readonly disposables = new DisposableStore();
   private readonly commands = this.disposables.add(new Emitter<CommandEvent>());
-  /** The commands of the lab's terminals, and of all others that have VS Code's shell integration. */
+  /** The commands of the shown lab's terminals. Those of a system shell need VS Code's shell integration. */
   readonly onCommand: Listen<CommandEvent> = this.commands.event;
   private readonly ownCommands = this.disposables.add(new Emitter<string>());
   /** Fires when a command starts in a Drydock terminal, whose tools use the lab. */
   readonly onOwnCommand: Listen<string> = this.ownCommands.event;
+  private readonly toolsInOtherLab = this.disposables.add(new Emitter<void>());
+  /** Fires when kubectl, docker or helm starts in a Drydock shell of another lab than the window shows. */
+  readonly onToolInOtherLab: Listen<void> = this.toolsInOtherLab.event;
+  private readonly cluster: WindowLabs;
   private readonly lab: LabTerminals;
   private readonly system: UserTerminal;
   private readonly panel: PanelMemory;
@@ -65,6 +71,7 @@ export class Terminals implements Disposable {
       }),
     );
     this.log = log;
+    this.cluster = cluster;
     this.panel = this.disposables.add(
       createPanelMemory(context.workspaceState, (terminal) => {
         if (!this.profileOptions.has(terminal.creationOptions)) return tabOf(terminal)?.kind;
@@ -75,6 +82,9 @@ export class Terminals implements Disposable {
     for (const listener of [
       // VS Code does not wait for a profile's terminal, and so gives the focus to the one before it.
       window.onDidOpenTerminal((terminal) => this.profileOptions.has(terminal.creationOptions) && terminal.show()),
+      cluster.onDidRemove((folder) => {
+        for (const terminal of window.terminals) if (labFolderOf(terminal) === folder) this.close({ terminal });
+      }),
       window.onDidCloseTerminal((terminal) => {
         shellCommands.end(terminal, undefined);
         this.forget(terminal);
@@ -86,11 +96,13 @@ export class Terminals implements Disposable {
           this.ownCommands.fire(execution.commandLine.value);
           void warnOfUnsavedFiles(execution);
         }
-        shellCommands.start(terminal, execution.commandLine.value);
+        if (this.usesShownLab(terminal)) shellCommands.start(terminal, execution.commandLine.value);
+        else if (labFolderOf(terminal) !== undefined && labTool.test(execution.commandLine.value))
+          this.toolsInOtherLab.fire();
       }),
       window.onDidEndTerminalShellExecution(({ terminal, execution, exitCode }) => {
         if ('pty' in terminal.creationOptions) return;
-        shellCommands.end(terminal, exitCode, execution.commandLine.value);
+        shellCommands.end(terminal, exitCode, this.usesShownLab(terminal) ? execution.commandLine.value : undefined);
         tabOf(terminal)?.queue.onPrompt();
       }),
     ])
@@ -174,6 +186,13 @@ export class Terminals implements Disposable {
     }
   }
 
+  /** Ends all that runs in a lesson's terminals. Only the main one stays open. */
+  endPrograms(lessonId: string): void {
+    for (const tab of this.tabs.filter(({ place }) => place.lesson?.id === lessonId))
+      if (tab === this.companion) tab.suspend?.();
+      else this.close(tab);
+  }
+
   /** False if `onCommand` may miss the commands of buttons, as in a system shell without shell integration. */
   get reportsAllCommands(): boolean {
     return chosenKind() === 'lab';
@@ -206,6 +225,12 @@ export class Terminals implements Disposable {
     this.disposables.dispose();
   }
 
+  /** The lab's terminal follows the window. An ordinary terminal counts as one of the user's lab. */
+  private usesShownLab(terminal: vscode.Terminal): boolean {
+    const { exerciseId, folderOf } = this.cluster;
+    return 'pty' in terminal.creationOptions || (labFolderOf(terminal) ?? folderOf(undefined)) === folderOf(exerciseId);
+  }
+
   private get follower(): TerminalTab | undefined {
     const isIdle = ({ kind, place, queue }: TerminalTab) =>
       kind === 'lab' && place.lesson === undefined && place.role === undefined && queue.running === undefined;
@@ -220,7 +245,7 @@ export class Terminals implements Disposable {
     return this.mutex(async () => {
       const kind = chosenKind();
       const free = this.tabs.filter((tab) => tab.kind === kind && tab.terminal.exitStatus === undefined && isFree(tab));
-      const here = free.filter((tab) => isSameLesson(tab.place, place));
+      const here = free.filter((tab) => isSameLesson(tab.place, place) && this.usesShownLab(tab.terminal));
       const isMain = place.role === undefined;
       const isMovable = (tab: TerminalTab) =>
         tab.moveTo !== undefined && tab.queue.running === undefined && (tab === this.companion || !tab.place.lesson);
@@ -286,7 +311,7 @@ export class Terminals implements Disposable {
     return tab;
   }
 
-  private close({ terminal }: TerminalTab): void {
+  private close({ terminal }: Pick<TerminalTab, 'terminal'>): void {
     void closeTerminal(terminal);
     this.forget(terminal);
   }
@@ -297,6 +322,10 @@ export class Terminals implements Disposable {
     if (this.companion?.terminal === terminal) this.companion = undefined;
   }
 }
+
+/** The lab that a Drydock system shell was opened for. */
+const labFolderOf = ({ creationOptions }: vscode.Terminal): string | undefined =>
+  (creationOptions as vscode.TerminalOptions).env?.['DRYDOCK_LAB'] ?? undefined;
 
 /** Scrolls the terminal that was just shown. VS Code does that by itself only for the user's keys. */
 function scrollToBottom(): void {

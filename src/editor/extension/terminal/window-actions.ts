@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
 import type { WindowAction } from '../../../formats/messages/index.ts';
-import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import { resetAfterAsking } from '../lab/reset-lab.ts';
+import type { WindowLabs } from '../lab/window-labs.ts';
 import { saveFile } from './unsaved-documents.ts';
 
 /** Does what a command in the lab's terminal has asked for. Resolves with false if the user declines. */
-export async function performAction(cluster: Cluster, action: WindowAction): Promise<boolean> {
+export async function performAction(cluster: WindowLabs, action: WindowAction): Promise<boolean> {
   switch (action.name) {
     case 'start':
     case 'stop':

@@ -12,6 +12,9 @@ import type { Reasons } from '../why/reasons.ts';
 const place = { namespace: 'default', name: 'hello' };
 const kind = 'Deployment';
 
+/** The manifest of the first app, in the learner's copy of a lesson. */
+export const firstAppFile = { lessonId: 'first-app', path: path.join('files', 'hello-app.yaml') } as const;
+
 /** The Service of the first app. */
 export const firstAppService = { apiVersion: 'v1', kind: 'Service', ...place };
 

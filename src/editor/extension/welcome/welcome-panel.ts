@@ -13,11 +13,10 @@ import { currentLanguage, t } from '../ui/l10n.ts';
 import { type Asked, connectPage, createPanel, type Page, type PanelTools, restorePanel } from '../ui/panel.ts';
 import type { Reporter } from '../ui/report-errors.ts';
 import type { Reasons } from '../why/reasons.ts';
-import { firstAppOf, firstAppResources, firstAppService, startFirstApp } from './first-app.ts';
+import { firstAppFile, firstAppOf, firstAppResources, firstAppService, startFirstApp } from './first-app.ts';
 import { makeRoomForGraph } from './room-for-graph.ts';
 
-const firstLesson = 'first-app';
-const manifest = path.join('files', 'hello-app.yaml');
+const { lessonId: firstLesson, path: manifest } = firstAppFile;
 
 /** The welcome page, with the graph beside it. */
 export interface WelcomePanel extends Disposable {

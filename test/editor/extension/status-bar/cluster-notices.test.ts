@@ -92,8 +92,8 @@ it('shows the speed of the clock while it is not normal', () => {
     { problems: [], onDidChange } as never,
     item as never,
   );
-  expect(item.text).toBe('$(server) 1 node · 0 pods · time ×5');
+  expect(item.text).toBe('$(server) My lab · 1 node · 0 pods · time ×5');
   spec.speed = 1;
   changes.fire('Clock');
-  expect(item.text).toBe('$(server) 1 node · 0 pods');
+  expect(item.text).toBe('$(server) My lab · 1 node · 0 pods');
 });

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { lessonsFolder, readLessons } from '../../../../scripts/lesson/course.ts';
-import { parseLearnerScript, readLearnerScript } from '../../../../scripts/lesson/learner-script.ts';
+import { parseLearnerScript, readLearnerScript } from '../../../../src/editor/extension/replay/learner-script.ts';
 import { playLesson } from '../../../../scripts/lesson/play-lesson.ts';
 import { buildProgram } from '../../../tools/kubectl/cluster.ts';
 import { actionsOf, editsYaml, stepLabels, sweepSteps } from './sweep-lesson.ts';

@@ -4,8 +4,13 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse, parseAllDocuments, stringify } from 'yaml';
 import type { Lab } from '../../../../scripts/lesson/lab.ts';
-import { type Action, type FileAction, type StepScript, textAfter } from '../../../../scripts/lesson/learner-script.ts';
-import { waitForStep, writeAnswers } from '../../../../scripts/lesson/learner.ts';
+import {
+  type Action,
+  type FileAction,
+  type StepScript,
+  textAfter,
+} from '../../../../src/editor/extension/replay/learner-script.ts';
+import { waitForStep, writeAnswers } from '../../../../src/editor/extension/replay/player.ts';
 import { type OpenDesk, type PlayOptions, storedProgress } from '../../../../scripts/lesson/play-lesson.ts';
 import { fillIn } from '../../../../src/editor/lessons/fill-in.ts';
 import { wordsOfFound } from '../../../../src/editor/lessons/found-object.ts';

@@ -1,13 +1,15 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
-import type { ShellProcess, startShellProcess } from '../../src/editor/extension/terminal/shell-process.ts';
-import type { ShellEvent, ShellPlace, ShellSettings } from '../../src/formats/messages/index.ts';
-import { sharedCacheFolder } from '../../test/tools/kubectl/cluster.ts';
-import type { Command } from './learner-script.ts';
-import { noteProgress } from './until.ts';
+import type { ShellProcess, startShellProcess } from '../terminal/shell-process.ts';
+import type { ShellEvent, ShellPlace, ShellSettings } from '../../../formats/messages/index.ts';
+import { messageOf } from '../../../base/index.ts';
+import { applyEdit, type Command } from './learner-script.ts';
+import type { Waiter } from './waiter.ts';
 
 /** Wide enough that no table is cut. */
 const size = { columns: 250, rows: 50 };
+/** A command may print without end. */
+const outputLengthMax = 1024 * 1024;
 
 /** Where the scripted learner's shells run. */
 export interface LabShellOptions {
@@ -15,6 +17,7 @@ export interface LabShellOptions {
   readonly cliPath: string;
   readonly settings: ShellSettings;
   readonly environment: NodeJS.ProcessEnv;
+  readonly waiter: Waiter;
 }
 
 /** One command at a shell, from its first key to the next prompt. */
@@ -43,6 +46,7 @@ export class LabShell {
   isAtPrompt = false;
   /** Why the process has ended. */
   crash: string | undefined;
+  readonly waiter: Waiter;
   private readonly process: ShellProcess;
   private readonly onCommand: (event: ShellEvent) => void;
   private current: Typed | undefined;
@@ -50,6 +54,7 @@ export class LabShell {
   /** onCommand gets the events `started` and `ended`. */
   constructor(options: LabShellOptions, place: ShellPlace, isTrusted: boolean, onCommand: (event: ShellEvent) => void) {
     this.onCommand = onCommand;
+    this.waiter = options.waiter;
     const onCrash = (reason: string) => {
       this.crash = reason;
     };
@@ -104,8 +109,8 @@ export class LabShell {
     if (event.type === 'started') Object.assign(current, { hasStarted: true, raw: '' });
     else if (event.type === 'ended') current.exitCode = event.exitCode;
     else if (event.type === 'output') {
-      current.raw += event.text;
-      noteProgress(event.text);
+      if (current.raw.length < outputLengthMax) current.raw += event.text;
+      this.waiter.noteProgress(event.text);
       this.answerPrompt(current);
     } else if (event.type === 'edit') this.edit(event.file, event.id, current.command);
   }
@@ -118,15 +123,13 @@ export class LabShell {
   }
 
   private edit(file: string, id: number | undefined, { edit }: Command): void {
-    if (edit !== undefined) writeFileSync(file, readFileSync(file, 'utf8').replaceAll(edit.replace, edit.with));
+    try {
+      if (edit !== undefined) writeFileSync(file, applyEdit(readFileSync(file, 'utf8'), edit, file));
+    } catch (error) {
+      this.crash = messageOf(error);
+    }
     if (id !== undefined) this.process.send({ type: 'edited', id });
   }
-}
-
-/** The variables of the scripted learner's computer. */
-export function learnerEnvironment(home: string): NodeJS.ProcessEnv {
-  const { PATH = '', SystemRoot = '' } = process.env;
-  return { PATH, SystemRoot, HOME: home, XDG_CACHE_HOME: sharedCacheFolder, ELECTRON_RUN_AS_NODE: '1' };
 }
 
 const plain = (text: string): string => stripVTControlCharacters(text).replaceAll(/\r+\n?/g, '\n');

@@ -1,14 +1,8 @@
 /** Reads learner.yaml: what the scripted learner does besides the commands of a step. docs/writing-lessons.md explains it. */
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { decodeTextFile } from '../../src/formats/index.ts';
-import {
-  type Lesson,
-  parsePlaces,
-  parseTrialName,
-  type Place,
-  type TrialName,
-} from '../../src/editor/lessons/index.ts';
+import { decodeTextFile } from '../../../formats/index.ts';
+import { type Lesson, parsePlaces, parseTrialName, type Place, type TrialName } from '../../lessons/index.ts';
 
 /** Every `replace` in a text becomes `with`. */
 export interface Edit {
@@ -124,7 +118,20 @@ export function readLearnerScript(source: string): string {
 export function textAfter({ file, text, from, edit }: FileAction, source: string, folder: string): string {
   const origin = from === undefined ? path.join(folder, file) : path.join(source, from);
   const before = text ?? decodeTextFile(readFileSync(origin), origin);
-  return edit === undefined ? before : before.replaceAll(edit.replace, edit.with);
+  return edit === undefined ? before : applyEdit(before, edit, file);
+}
+
+/** Throws if the text lacks what the edit replaces. Line ends don't count. */
+export function applyEdit(text: string, edit: Edit, file: string): string {
+  const lines = text.replaceAll('\r\n', '\n');
+  if (!lines.includes(edit.replace)) throw new Error(`${file} has no "${edit.replace}" to replace`);
+  return lines.replaceAll(edit.replace, edit.with);
+}
+
+function pathInLesson(place: Place): string {
+  const file = place.text();
+  const isOutside = path.win32.normalize(file).split('\\')[0] === '..';
+  return isOutside ? place.fail(`"${file}" is outside the lesson's folder`) : file;
 }
 
 const textAt = (place: Place): string => (place.value === '' ? '' : place.text());
@@ -159,7 +166,7 @@ function actionsAt(list: Place): readonly Action[] {
     if (action.has('kill')) return { kill: true };
     if (action.has('file'))
       return {
-        file: action.at('file').text(),
+        file: pathInLesson(action.at('file')),
         text: action.has('text') ? textAt(action.at('text')) : undefined,
         from: action.at('from').optionalText(),
         edit,

@@ -1,9 +1,6 @@
-import type { ShellEvent, ShellPlace } from '../../src/formats/messages/index.ts';
-import { realClock } from '../../src/platform/real/index.ts';
+import type { ShellEvent, ShellPlace } from '../../../formats/messages/index.ts';
 import { LabShell, type LabShellOptions, type ShellRun } from './lab-shell.ts';
 import type { Command } from './learner-script.ts';
-import { until } from './until.ts';
-import type { Terminal } from './terminal.ts';
 
 /** A learner needs a moment between two commands. Scripts count on controllers having worked meanwhile. */
 const pauseMs = 150;
@@ -11,9 +8,33 @@ const pauseMs = 150;
 const answerMs = 500;
 const lookMs = 5;
 
+/** A command with what it has printed. */
+export interface PrintedOutput {
+  readonly command: Command;
+  readonly output: string;
+}
+
+/** The scripted learner's terminals. */
+export interface Terminal {
+  /** All commands and their output since the last `clear`. */
+  readonly transcript: string;
+  /** The output alone. */
+  readonly output: string;
+  /** The output of each command since the last `clear`. Only the lab's terminals keep it apart. */
+  readonly printed?: readonly PrintedOutput[];
+  /** The command that waits for lines of input, if there is one. */
+  readonly program?: string | undefined;
+  clear(): void;
+  /** Resolves when the command has ended, or has printed something if it keeps running. */
+  run(command: Command): Promise<{ readonly output: string; readonly hasFailed: boolean }>;
+  /** Ends what still runs. */
+  dispose(): void;
+}
+
 /** The scripted learner's lab terminals. As in a window, one stays open when the lesson is opened again. */
-export class LabTerminals {
+export class PlayerTerminals {
   private readonly options: LabShellOptions;
+  private readonly stopping: Promise<void>[] = [];
   private main: LabShell | undefined;
   private onCommand: ((event: ShellEvent) => void) | undefined;
 
@@ -24,6 +45,7 @@ export class LabTerminals {
   /** The terminals of one lesson. Dispose of them before the next call. onCommand gets `started` and `ended`. */
   enter(place: ShellPlace, isTrusted: boolean, onCommand: (event: ShellEvent) => void): Terminal {
     this.onCommand = onCommand;
+    const { waiter } = this.options;
     const open = () => new LabShell(this.options, place, isTrusted, (event) => this.onCommand?.(event));
     this.main?.enter(place, isTrusted);
     this.main ??= open();
@@ -51,7 +73,7 @@ export class LabTerminals {
         cleared = new Map(runs.map((run) => [run, run.output.length]));
       },
       async run(command) {
-        await realClock.sleep(pauseMs);
+        await waiter.sleep(pauseMs);
         const receiver = command.isInput === true ? busy() : undefined;
         if (receiver !== undefined) return sendInput(receiver, command);
         const shell = shells.find(({ run }) => run === undefined || run.exitCode !== undefined) ?? open();
@@ -65,14 +87,14 @@ export class LabTerminals {
       dispose: () => {
         if (shells.length === 0) return;
         this.main = shells.find(({ isAtPrompt }) => isAtPrompt);
-        for (const shell of shells.splice(0)) if (shell !== this.main) void shell.stop();
+        for (const shell of shells.splice(0)) if (shell !== this.main) this.stopping.push(shell.stop());
       },
     };
   }
 
   /** Resolves when the last terminal has ended. */
   async stop(): Promise<void> {
-    await this.main?.stop();
+    await Promise.all([this.main?.stop(), ...this.stopping.splice(0)]);
     this.main = undefined;
   }
 }
@@ -86,7 +108,7 @@ function isUnderWay({ command, output }: ShellRun): boolean {
 async function sendInput(shell: LabShell, { run }: Command): ReturnType<Terminal['run']> {
   const before = shell.run?.output.length;
   shell.sendLine(run);
-  await realClock.sleep(answerMs);
+  await shell.waiter.sleep(answerMs);
   // A node's commands, such as kubeadm join, may take longer. They end at a prompt, or at a question.
   if (/^(?:drydock )?ssh /.test(shell.run?.command.run ?? ''))
     await waitAt(shell, `"${run}" does not end`, () => shell.isAtPrompt || /(?:#|\]:) $/.test(shell.run?.output ?? ''));
@@ -98,5 +120,5 @@ function waitAt(shell: LabShell, problem: string, holds: () => boolean): Promise
     if (shell.crash !== undefined) throw new Error(shell.crash);
     return holds();
   };
-  return until(() => problem, holdsOrThrows, lookMs);
+  return shell.waiter.until(() => problem, holdsOrThrows, lookMs);
 }

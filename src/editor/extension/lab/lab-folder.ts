@@ -1,0 +1,37 @@
+import { existsSync } from 'node:fs';
+import { readFile, rm } from 'node:fs/promises';
+import path from 'node:path';
+import { openPortsFile } from '../../../base/index.ts';
+import { DiskError } from '../../../platform/index.ts';
+import { isAlive, lockFolder, lockHolder } from '../../../platform/real/index.ts';
+import { system } from '../../../platform/real/systems/index.ts';
+
+/** True if a process has locked the folder. It tries the lock, because a crash leaves a process id behind. */
+export async function isLocked(folder: string): Promise<boolean> {
+  if ((await lockHolder(folder)) === undefined) return false;
+  try {
+    (await lockFolder(folder)).dispose();
+    return false;
+  } catch (error) {
+    if (error instanceof DiskError && error.code === 'ELOCKED') return true;
+    throw error;
+  }
+}
+
+/** Deletes a lab's data, and resolves with false if the lab runs. A kill leaves either all of it or none. */
+export async function deleteIdleLab(dataDir: string): Promise<boolean> {
+  if (await isLocked(dataDir)) return false;
+  const trash = `${dataDir}.deleted`;
+  const emptyTrash = (): Promise<void> => rm(trash, { recursive: true, force: true, maxRetries: 5 });
+  await emptyTrash();
+  if (existsSync(dataDir)) await system.replaceFile(dataDir, trash).then(emptyTrash);
+  return true;
+}
+
+/** The computer's ports on which a lab serves Services and containers. None if it does not run. */
+export async function readOpenPorts(dataDir: string): Promise<readonly number[]> {
+  const pid = await lockHolder(dataDir);
+  if (pid === undefined || !isAlive(pid)) return [];
+  const text = await readFile(path.join(dataDir, openPortsFile), 'utf8').catch(() => '');
+  return (text.match(/\d+/g) ?? []).map(Number);
+}

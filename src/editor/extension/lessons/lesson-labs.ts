@@ -1,0 +1,57 @@
+import { rm, stat } from 'node:fs/promises';
+import { messageOf } from '../../../base/index.ts';
+import { secondLabFolder } from '../../../tools/shared/index.ts';
+import { isLookingBack, type Lesson } from '../../lessons/index.ts';
+import { isReplayable, labIdOf, ownLabIdOf } from '../lab/lab-ids.ts';
+import { removeReplayMarker } from '../replay/replay-marker.ts';
+import { t } from '../ui/l10n.ts';
+import { showWarning } from '../ui/notifications.ts';
+import type { Workplace } from './lesson-workplace.ts';
+
+/** Of finished lessons, so many labs stay on the disk. */
+const finishedLabsMax = 3;
+
+/** Removes what a lesson has in any lab. A lab of its own is deleted, and stays stopped. End its session first. */
+export async function clearLesson(tools: Workplace, lesson: Lesson): Promise<void> {
+  const { cluster, library } = tools;
+  const labId = ownLabIdOf(lesson);
+  if (labId === undefined) return library.sceneOf(lesson, await cluster.own.start()).clear();
+  await leaveUsersLab(tools, lesson);
+  await cluster.remove(labId);
+  await deleteSecondCluster(tools, lesson);
+  await removeReplayMarker(cluster.folderOf(labId));
+}
+
+/** Moves a lesson that an earlier release has begun out of the user's lab. A broken lab must not hold the lesson back. */
+export async function leaveUsersLab({ cluster, library }: Workplace, lesson: Lesson): Promise<void> {
+  if (labIdOf(lesson, library.progressOf) !== undefined) return;
+  try {
+    await library.sceneOf(lesson, await cluster.own.start()).clear();
+  } catch (error) {
+    void showWarning(t('Objects of “{0}” are left in your lab: {1}', lesson.title, messageOf(error)));
+  }
+  library.saveProgress(lesson.id, { ...library.progressOf(lesson.id), isInOwnLab: true });
+}
+
+/** Deletes the data of a lesson's second cluster, which must not run. */
+export const deleteSecondCluster = ({ library }: Workplace, lesson: Lesson): Promise<void> =>
+  lesson.secondCluster === undefined
+    ? Promise.resolve()
+    : rm(secondLabFolder(library.folderPathOf(lesson)), { recursive: true, force: true, maxRetries: 3 });
+
+/** Deletes the labs of finished lessons, except the latest ones and those that run. */
+export async function pruneLessonLabs(tools: Workplace): Promise<void> {
+  const { cluster, library } = tools;
+  const finished: { readonly lesson: Lesson; readonly labId: string; readonly usedMs: number }[] = [];
+  for (const lesson of await library.lessons()) {
+    const labId = labIdOf(lesson, library.progressOf);
+    if (labId === undefined || !isReplayable(lesson) || !isLookingBack(lesson, library.progressOf(lesson.id))) continue;
+    const folder = await stat(cluster.folderOf(labId)).catch(() => undefined); // each start and stop changes it
+    if (folder !== undefined) finished.push({ lesson, labId, usedMs: folder.mtimeMs });
+  }
+  for (const { lesson, labId } of finished.sort((a, b) => b.usedMs - a.usedMs).slice(finishedLabsMax)) {
+    if (!(await cluster.removeIfIdle(labId))) continue;
+    await deleteSecondCluster(tools, lesson);
+    library.saveProgress(lesson.id, { ...library.progressOf(lesson.id), isCleanedUp: true });
+  }
+}

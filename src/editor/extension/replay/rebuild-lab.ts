@@ -1,0 +1,124 @@
+import * as vscode from 'vscode';
+import { realClock, realSockets } from '../../../platform/real/index.ts';
+import { type Lesson, type LessonProgress, playedStepsOf, portsOf, withReplay } from '../../lessons/index.ts';
+import { connectSession } from '../connection/session.ts';
+import { findPlaces } from '../lab/window-lab.ts';
+import { deleteSecondCluster, leaveUsersLab } from '../lessons/lesson-labs.ts';
+import { findPortConflict } from '../lessons/lesson-ports.ts';
+import type { LessonTools } from '../lessons/lesson-tools.ts';
+import { closeLessonFiles, saveAllLessonFiles } from '../lessons/lesson-workplace.ts';
+import { startShellProcess } from '../terminal/shell-process.ts';
+import { agrees } from '../ui/ask.ts';
+import { t } from '../ui/l10n.ts';
+import { parseLearnerScript, readLearnerScript, type StepScript } from './learner-script.ts';
+import { type ReplayOptions, replayLesson } from './replay-lesson.ts';
+import { lockForReplay, removeReplayMarker, writeReplayMarker } from './replay-marker.ts';
+import { createWaiter, waitMsMax } from './waiter.ts';
+
+/** The programs of the lesson's terminals get so long to end, and to close their ports. */
+const portWaitMsMax = 4000;
+const portPeriodMs = 100;
+
+/** A replay in a window. */
+export interface Rebuild extends Pick<ReplayOptions, 'lesson' | 'target' | 'signal' | 'onReport'> {
+  readonly labId: string;
+  /** Is told the folder that has the learner's changed files. */
+  onBackup(folder: string): void;
+}
+
+/** Replaces a lesson's lab and files by those of its solutions, and saves the learner's progress. End the session first. */
+export async function rebuildLab(tools: LessonTools, rebuild: Rebuild): Promise<void> {
+  const { cluster, library } = tools;
+  const { lesson, labId, target, signal } = rebuild;
+  const scripts = parseLearnerScript(readLearnerScript(library.sourceOf(lesson)), lesson);
+  const dataDir = cluster.folderOf(labId);
+  const lock = await lockForReplay(dataDir);
+  try {
+    await saveAllLessonFiles(tools, lesson);
+    await leaveUsersLab(tools, lesson);
+    signal.throwIfAborted();
+    cluster.use(labId);
+    await renewLab(tools, rebuild);
+    signal.throwIfAborted();
+    const played = await play(tools, rebuild, scripts);
+    library.saveProgress(lesson.id, withReplay(lesson, library.progressOf(lesson.id), played, target));
+    await removeReplayMarker(dataDir);
+  } finally {
+    lock.dispose();
+  }
+}
+
+async function renewLab(tools: LessonTools, { lesson, labId, target, signal, onBackup }: Rebuild): Promise<void> {
+  const { cluster, library, terminal } = tools;
+  const ports = playedStepsOf(lesson, target).flatMap(portsOf);
+  const conflict = await findPortConflict(tools, ports);
+  if (conflict !== undefined) {
+    if (!(await agrees({ message: conflict.text, yes: conflict.button }))) throw new Error(conflict.text);
+    await cluster.stopLab(conflict.labId);
+  }
+
+  signal.throwIfAborted();
+  terminal.endPrograms(lesson.id);
+  // Only while the lab is stopped, because its bind mounts write files back.
+  await cluster.remove(labId, async () => {
+    for (const port of ports) await requireFreePort(port);
+    signal.throwIfAborted();
+    await writeReplayMarker(cluster.folderOf(labId), target);
+    await closeLessonFiles(tools, lesson);
+    const backup = await library.renewFiles(lesson);
+    if (backup !== undefined) onBackup(backup);
+    await deleteSecondCluster(tools, lesson);
+  });
+}
+
+/** Otherwise the solution's requests would go to another program, such as the proxy of a real cluster. */
+async function requireFreePort(port: number): Promise<void> {
+  for (let waitedMs = 0; waitedMs < portWaitMsMax; waitedMs += portPeriodMs) {
+    const connection = await realSockets.connect(port).catch(() => undefined);
+    if (connection === undefined) return;
+    connection.reader.cancel();
+    connection.writer.end();
+    await realClock.sleep(portPeriodMs);
+  }
+  throw new Error(t('Another program uses port {0}, which this lesson needs. End it, and try again.', port));
+}
+
+async function play(tools: LessonTools, rebuild: Rebuild, scripts: readonly StepScript[]): Promise<LessonProgress> {
+  const { context, log, cluster, library } = tools;
+  const { lesson, labId, signal } = rebuild;
+  const { cliPath, dataDir, onLog } = findPlaces(context, log, labId);
+  const requireLab = (): void => {
+    if (cluster.exerciseId !== labId) throw new vscode.CancellationError();
+  };
+  const killAndRestart = async (): Promise<void> => {
+    requireLab();
+    const { pid } = cluster;
+    if (pid !== undefined) process.kill(pid, 'SIGKILL');
+    const isBack = (): boolean => cluster.pid !== undefined && cluster.pid !== pid;
+    await createWaiter(realClock, () => undefined, signal).until(() => 'the lab does not restart', isBack);
+  };
+
+  requireLab();
+  const lab = await connectSession((await cluster.start()).kubeconfigPath, waitMsMax, onLog);
+  const scene = library.sceneOf(lesson, lab, true);
+  try {
+    const shell = {
+      start: startShellProcess,
+      cliPath,
+      environment: shellEnvironment(lesson),
+      labFolder: dataDir,
+      language: 'en',
+    } as const; // the scripts wait for English output
+    const folders = { source: library.sourceOf(lesson), folder: library.folderPathOf(lesson) };
+    return await replayLesson({ ...rebuild, ...folders, scripts, lab, scene, shell, killAndRestart });
+  } finally {
+    lab.dispose(); // first, so that a cancelled scene stops waiting
+    await scene.dispose();
+  }
+}
+
+/** None of the user's variables, which could name another cluster or Docker. */
+function shellEnvironment({ repository }: Lesson): NodeJS.ProcessEnv {
+  const names = ['SystemRoot', 'TEMP', 'TMP', 'TMPDIR', 'LD_LIBRARY_PATH', ...(repository ? ['PATH', 'PATHEXT'] : [])];
+  return { ...Object.fromEntries(names.map((name) => [name, process.env[name]])), ELECTRON_RUN_AS_NODE: '1' };
+}
