@@ -18,6 +18,7 @@ import { costRow, type Row } from './bench/row.ts';
 import type { Sample, Scenario } from './bench/sample.ts';
 import { measureEventLoopDelay } from './bench/event-loop-delay.ts';
 import { measureEtcd } from './bench/etcd.ts';
+import { measureLessonLabs } from './bench/lesson-labs.ts';
 import { measureLargeStore } from './bench/store.ts';
 import { measureNetwork } from './bench/network.ts';
 import { measurePractice } from './bench/practice.ts';
@@ -37,6 +38,7 @@ import { root } from './root.ts';
 
 /*
  * bench [control-plane] [cluster] [start] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [views]
+ * [lesson-labs]
  * [editor] [window] [waits] [terminal] [practice] [helm] [containers] [python] [network] [prometheus] [workloads] [yaml]
  * [why] [builds] [largest] [soak] [loops]: runs these benchmarks; without a name, all but the last four.
  *
@@ -89,6 +91,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   graph: measureGraph,
   views: measureGraphViews,
   editor: () => measureEditor(folder),
+  'lesson-labs': () => measureLessonLabs(folder),
   window: () => measureWindow(folder),
   waits: () => measureWaits(folder),
   soak: () => measureSoak(folder),

@@ -21,7 +21,7 @@ type Mark = keyof typeof selectors;
  * Logs the time after the frame that first shows such an element: polling would slow the page down. A webview is two
  * nested iframes, and VS Code gives the inner one the id active-frame when it becomes visible.
  */
-const logMarks = `document.addEventListener('load', ({ target: { contentDocument: outer } }) => {
+export const logMarks = `document.addEventListener('load', ({ target: { contentDocument: outer } }) => {
   if (!outer) return;
   const seen = new WeakSet();
   const look = () => {
@@ -121,14 +121,15 @@ async function measureRounds(page: Page): Promise<readonly Round[]> {
   return rounds;
 }
 
-async function closeLesson(page: Page): Promise<void> {
+/** Closes the open lesson, and waits for the user's layout. */
+export async function closeLesson(page: Page): Promise<void> {
   await terminalOf(page).prompt();
   await page.locator('.tab.active').first().click({ button: 'middle' });
   await page.locator('.part.sidebar').waitFor(); // the user's layout is back
 }
 
 /** Clicks, and resolves with the ms until each mark. */
-async function timeClick<M extends Mark>(target: Locator, ...marks: readonly M[]): Promise<Record<M, number>> {
+export async function timeClick<M extends Mark>(target: Locator, ...marks: readonly M[]): Promise<Record<M, number>> {
   const page = target.page();
   await target.hover();
   await page.waitForTimeout(pauseMs);

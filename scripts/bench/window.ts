@@ -40,8 +40,8 @@ export async function measureWindow(scratch: string): Promise<readonly Row[]> {
       ),
       await measureOpening(page),
       costRow(
-        "in VS Code, 600 pods: from a request that changes an object to a lesson's tick",
-        await measureTick(page, session),
+        "in VS Code: from a request that changes an object to a lesson's tick",
+        await measureTick(page, path.join(code.lab, '..', 'lesson-labs', 'scheduler', 'lab')),
         'ms',
       ),
     ];
@@ -85,13 +85,14 @@ async function measureChange(page: Page, { client }: ClusterSession): Promise<nu
   return middleOf(times);
 }
 
-async function measureTick(page: Page, { client }: ClusterSession): Promise<number> {
+async function measureTick(page: Page, lab: string): Promise<number> {
   await runCommand(page, 'View: Close All Editors');
   await page.locator('.tab').first().waitFor({ state: 'detached' });
   const lesson = await openLesson(page, 'Scheduling: choosing a node');
   await lesson.locator('.option').first().click();
   await goOn(lesson);
   await lesson.locator('.checks .missing').first().waitFor();
+  const { client, dispose } = await connectSession(path.join(lab, 'kubeconfig'), 30_000, console.error);
   const times: number[] = [];
   for (let round = 0; round < rounds; round++) {
     const unschedulable = round % 2 === 0;
@@ -101,6 +102,7 @@ async function measureTick(page: Page, { client }: ClusterSession): Promise<numb
     await client.resource(nodes).patch({ name: 'node-2' }, { spec: { unschedulable } });
     times.push((await shown) - startMs);
   }
+  dispose();
   return middleOf(times);
 }
 

@@ -1,0 +1,123 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtemp } from 'node:fs/promises';
+import path from 'node:path';
+import type { Page } from 'playwright-core';
+import { lockHolder } from '../../src/platform/real/index.ts';
+import { swapBuild } from '../../test/browser/swap-build.ts';
+import { terminalOf } from '../../test/browser/terminal-parts.ts';
+import { startVsCode, type VsCode } from '../../test/browser/walk.ts';
+import { buildRelease } from '../../test/releases/build-release.ts';
+import { closeWelcome, launchChromium, runCommand, webviewWith } from '../browser.ts';
+import { readLessonAt } from '../lesson/course.ts';
+import { packageVsix } from '../package.ts';
+import { root } from '../root.ts';
+import { costRow, middleOf, type Row } from './row.ts';
+import { closeLesson, logMarks, timeClick } from './waits.ts';
+
+/** None uses the whole cluster, so the release opens each without a clean-up. */
+const lessonIds = [
+  'first-app',
+  'heal-and-scale',
+  'manifest',
+  'pods',
+  'labels',
+  'rollout',
+  'configuration',
+  'namespaces',
+  'probes',
+  'statefulset',
+];
+/** A lab gives memory back once it is idle. */
+const restMs = 30_000;
+
+/** Times in ms from the click. */
+interface Opening {
+  readonly step: number;
+  readonly terminal: number;
+}
+
+interface Side {
+  readonly code: VsCode;
+  readonly page: Page;
+  readonly openings: Opening[];
+}
+
+/** Opens ten lessons, in turn in today's VS Code and in that of the last release whose lessons shared the user's lab. */
+export async function measureLessonLabs(folder: string): Promise<readonly Row[]> {
+  const vsix = await packageVsix();
+  const checkouts = [root, buildRelease('204befc7').checkout];
+  const browser = await launchChromium();
+  const sides: Side[] = [];
+  try {
+    for (const checkout of checkouts) {
+      const scratch = await mkdtemp(path.join(folder, 'l'));
+      const code = await startVsCode({ browser, vsix, scratch }, 'l');
+      swapBuild(scratch, checkout);
+      await browser.contexts().at(-1)?.addInitScript(logMarks);
+      const page = await code.open(path.join(scratch, 'learner'));
+      sides.push({ code, page, openings: [] });
+      await page.setViewportSize({ width: 1366, height: 768 });
+      await closeWelcome(page);
+    }
+    for (const [index, id] of lessonIds.entries()) {
+      for (const { page, openings } of sides) {
+        if (index > 0 && index % 2 === 0) await closeLesson(page);
+        openings.push(await timeOpening(page, id));
+      }
+      console.log(id, JSON.stringify(sides.map(({ openings }) => openings.at(-1))));
+    }
+    await sides[0]?.page.waitForTimeout(restMs);
+    return [...timeRows(sides), ...(await memoryRows(sides))];
+  } finally {
+    for (const { code } of sides) await code.stop();
+    await browser.close();
+  }
+}
+
+/** The terminal works once kubectl has answered in it. */
+async function timeOpening(page: Page, id: string): Promise<Opening> {
+  await runCommand(page, 'Drydock: Open Course Map');
+  const map = await webviewWith(page, '[role=searchbox]');
+  const { title } = await readLessonAt(id, 'en');
+  const { step } = await timeClick(map.locator('.lesson strong').getByText(title, { exact: true }), 'step');
+  const stepAtMs = performance.now();
+  const terminal = terminalOf(page);
+  await terminal.shows(new RegExp(`${id} \\$$`));
+  await terminal.enter(`kubectl get node node-1 -o jsonpath=${id}:{.kind}`);
+  await terminal.shows(`${id}:Node`);
+  return { step, terminal: Math.round(step + performance.now() - stepAtMs) };
+}
+
+function timeRows(sides: readonly Side[]): readonly Row[] {
+  return ['with no lesson open', 'with another one open'].flatMap((situation, parity) =>
+    (['step', 'terminal'] as const).map((mark) => {
+      const [ours = 0, peer] = sides.map(({ openings }) =>
+        middleOf(openings.filter((_, index) => index % 2 === parity).map((opening) => opening[mark])),
+      );
+      return costRow(`from a click on a lesson to its ${mark}, ${situation}; peer: 0.5.0`, ours, 'ms', peer);
+    }),
+  );
+}
+
+async function memoryRows(sides: readonly Side[]): Promise<readonly Row[]> {
+  const processes = execFileSync('ps', ['-A', '-o', 'pid=,ppid=,rss='], { encoding: 'utf8' })
+    .trim()
+    .split('\n')
+    .map((line) => line.trim().split(/\s+/).map(Number))
+    .map(([pid, parent, kilobytes = 0]) => ({ pid, parent, megabytes: (kilobytes * 1024) / 1e6 }));
+  const find = (pid: number | undefined) => processes.find((one) => one.pid === pid);
+  const treeSize = (pid: number | undefined): number =>
+    processes
+      .filter(({ parent }) => parent === pid)
+      .reduce((sum, child) => sum + treeSize(child.pid), find(pid)?.megabytes ?? 0);
+  const [ours, peer] = await Promise.all(sides.map(async ({ code }) => find(await lockHolder(code.lab))));
+  return [
+    costRow(
+      'after ten lessons: the extension host and its processes; peer: 0.5.0',
+      treeSize(ours?.parent),
+      'MB',
+      treeSize(peer?.parent),
+    ),
+    costRow("of that, the user's lab and its programs", treeSize(ours?.pid), 'MB', treeSize(peer?.pid)),
+  ];
+}
