@@ -113,6 +113,7 @@ export async function viewsOfLessons(lessons: readonly Lesson[], language: 'en' 
     course: readCourse(language),
     glossary: readGlossary(language),
     allButtons: false,
+    canReplay: true,
     terminalNotice: undefined,
   };
   return {

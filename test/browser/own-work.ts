@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { closeTab, closeWelcome, openFile } from '../../scripts/browser.ts';
+import { closeWelcome, openFile } from '../../scripts/browser.ts';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { until } from '../../scripts/lesson/until.ts';
 import { connectSession } from '../../src/editor/extension/connection/session.ts';
@@ -77,7 +77,7 @@ export async function ownWorkWalk(walk: Walk): Promise<void> {
         await terminalOf(page).enter('kubectl create namespace team-b');
         await pressNext(panel);
         await panel.locator('[data-focus=clean]').waitFor();
-        await closeTab(page, '우리 반의 팀');
+        await page.locator('.tab.active').first().click({ button: 'middle' });
         await terminalOf(page).shows(/own-work \$$/);
         await namespaces.create({ metadata: { name: 'team-c' }, spec: {} });
         panel = await openLesson(page, '우리 반의 팀');

@@ -29,7 +29,11 @@ it.for(begunLessons)(
     const folder = await library.folderOf(lesson);
     expect(readFileSync(path.join(folder, 'mine.txt'), 'utf8')).toBe('메모');
 
-    const { kubeconfig } = await lab.start(today, lab.file(labIdOf(lesson) ?? '', 'lab'), emptyMachines);
+    const { kubeconfig } = await lab.start(
+      today,
+      lab.file(labIdOf(lesson, library.progressOf) ?? '', 'lab'),
+      emptyMachines,
+    );
     const cluster = await connectSession(kubeconfig, timeout, () => undefined);
     onTestFinished(() => cluster.dispose());
     const namesake = await library.find(name);

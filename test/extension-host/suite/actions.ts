@@ -211,7 +211,7 @@ describe('what can be done with an object', () => {
     await vscode.commands.executeCommand('drydock.resetLesson', 'heal-and-scale');
     assert.deepEqual(asked, [
       'Start the lesson “ReplicationControllers: healing and scaling” over?',
-      'This deletes your progress in this lesson and your changes to its files.\nA copy of each lesson file that you changed stays in the lesson’s folder, in drydock-backup/.\nIt also deletes the namespace heal-and-scale with everything in it.',
+      'This deletes your progress in this lesson and your changes to its files.\nA copy of each lesson file that you changed stays in the lesson’s folder, in drydock-backup/.\nThis deletes “Lesson lab” with all its objects, containers and data. Your own lab is untouched.',
     ]);
   });
 

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type * as vscode from 'vscode';
 import { root } from '../../../../scripts/root.ts';
+import { Emitter } from '../../../../src/base/index.ts';
 import { terminalPlaceOf } from '../../../../src/editor/extension/lessons/lesson-workplace.ts';
 import { Terminals } from '../../../../src/editor/extension/terminal/terminals.ts';
 import { CommandQueue } from '../../../../src/editor/extension/terminal/command-queue.ts';
@@ -39,7 +40,7 @@ vi.mock('vscode', () => {
         opened.push(terminal);
         return terminal;
       },
-      terminals: [],
+      terminals: opened,
       tabGroups: { onDidChangeTabs: listen('tabs') },
       showWarningMessage: async () => undefined,
       onDidChangeActiveTerminal: listen('active'),
@@ -72,7 +73,13 @@ async function setUp(setting: readonly [string, string] = ['terminal', 'system']
     kubeconfigPath: path.join(folder, 'kubeconfig'),
     credentials: { server: 'https://127.0.0.1:1', certificateAuthority: 'CA' },
   };
-  const cluster = { start: async () => session, onDidChange: () => ({ dispose: () => undefined }) } as never;
+  const removed = new Emitter<string>();
+  const cluster = {
+    start: async () => session,
+    onDidChange: () => ({ dispose: () => undefined }),
+    onDidRemove: removed.event,
+    folderOf: (id = '') => path.join(folder, id, 'lab'),
+  } as never;
   const context = { extensionPath: root, globalStorageUri: { fsPath: folder }, workspaceState: new Map() };
   const terminals = new Terminals(context as never, cluster, {} as never);
   onTestFinished(() => {
@@ -82,7 +89,7 @@ async function setUp(setting: readonly [string, string] = ['terminal', 'system']
   });
   const library = { folderOf: async () => folder, progressOf: () => ({ isCleanedUp: false }) } as never;
   const lesson = { id: 'gitops', title: 'GitOps', namespace: 'gitops', repository: true } as never;
-  return { terminals, folder, place: await terminalPlaceOf({ cluster, library }, lesson) };
+  return { terminals, folder, cluster, removed, place: await terminalPlaceOf({ cluster, library }, lesson) };
 }
 
 const tell = (name: 'start' | 'end', value: string, exitCode?: number) =>
@@ -95,6 +102,24 @@ it('closes the terminal of a lesson with a repository only when another lesson i
   terminals.leaveOtherLessons('gitops');
   expect(opened[0]?.isClosed).toBe(false);
   terminals.leaveOtherLessons('pods');
+  expect(opened[0]?.isClosed).toBe(true);
+});
+
+it('reports no command of another lab’s shell, and closes that shell with its lab', async () => {
+  const { terminals, place, folder, cluster, removed } = await setUp();
+  await terminals.openChecked(place);
+  const events: unknown[] = [];
+  terminals.onCommand((event) => events.push(event));
+  terminals.onToolInOtherLab(() => events.push('other lab'));
+  Object.assign(cluster, { exerciseId: 'lesson-labs/pods' });
+  for (const line of ['ls', 'cat a.yaml | kubectl apply -f -']) {
+    tell('start', line);
+    tell('end', line, 0);
+  }
+  expect(events).toEqual(['other lab']);
+  removed.fire(path.join(folder, 'lesson-labs', 'pods', 'lab'));
+  expect(opened[0]?.isClosed).toBe(false);
+  removed.fire(path.join(folder, 'lab'));
   expect(opened[0]?.isClosed).toBe(true);
 });
 

@@ -1,0 +1,181 @@
+import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { readLessonAt } from '../../../../scripts/lesson/course.ts';
+import { isLocked, readOpenPorts } from '../../../../src/editor/extension/lab/lab-folder.ts';
+import { labIdOf, projectLabId } from '../../../../src/editor/extension/lab/lab-ids.ts';
+import { createWindowLabs } from '../../../../src/editor/extension/lab/window-labs.ts';
+import { pruneLessonLabs } from '../../../../src/editor/extension/lessons/lesson-labs.ts';
+import { findPortConflict, withOwnPages } from '../../../../src/editor/extension/lessons/lesson-ports.ts';
+import {
+  isFinished,
+  isLookingBack,
+  type Lesson,
+  type LessonProgress,
+  noProgress,
+  withReplay,
+} from '../../../../src/editor/lessons/index.ts';
+import { formatProgressFile } from '../../../../src/editor/lessons/progress-file.ts';
+import { readPupil } from '../../../../src/editor/practice/index.ts';
+import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
+import { realClock, realSockets } from '../../../../src/platform/real/index.ts';
+import { buildProgram } from '../../../tools/kubectl/cluster.ts';
+
+vi.mock('vscode', () => ({
+  CancellationError: class extends Error {},
+  commands: { executeCommand: async () => undefined },
+  l10n: { t: (text: string, ...values: string[]) => text.replace(/\{(\d)\}/g, (_, at) => values[at] ?? '') },
+  workspace: {
+    isTrusted: true,
+    getConfiguration: () =>
+      new Map<string, unknown>([
+        ['autoStart', 'never'],
+        ['nodes', 1],
+      ]),
+    onDidGrantWorkspaceTrust: () => ({ dispose: () => undefined }),
+  },
+}));
+
+const program = await buildProgram();
+afterAll(program.remove);
+const read = async (id: string): Promise<Lesson> => ({ ...(await readLessonAt(id, 'en')), ownLab: true });
+const lessons = await Promise.all(['pods', 'labels', 'rollout', 'probes', 'jobs', 'rbac', 'project-1'].map(read));
+const pods = await read('pods');
+const finished = ({ steps }: Lesson): LessonProgress => ({
+  ...noProgress,
+  doneSteps: steps.map(({ id }) => id),
+  isInOwnLab: true,
+});
+
+function openWindow() {
+  const home = mkdtempSync(path.join(tmpdir(), 'drydock-labs-'));
+  symlinkSync(path.dirname(program.cliPath), path.join(home, 'dist'), 'junction');
+  const workspaceState = { get: () => undefined, update: () => undefined };
+  const context = { extensionPath: home, globalStorageUri: { fsPath: home }, workspaceState };
+  const timers = new Map<number, () => void>();
+  const schedule = (ms: number, run: () => void) => {
+    timers.set(ms, run);
+    return { dispose: () => void timers.delete(ms) };
+  };
+  const log = { info() {}, error() {}, warn() {} };
+  const cluster = createWindowLabs(context as never, log as never, { ...realClock, schedule });
+  onTestFinished(async () => {
+    await cluster.shutDown();
+    rmSync(home, { recursive: true, force: true });
+  });
+  const progress = new Map<string, LessonProgress>();
+  const library = {
+    lessons: async () => lessons,
+    isBuiltIn: ({ id }: Lesson) => !id.startsWith('teacher.'),
+    progressOf: (id: string) => progress.get(id) ?? noProgress,
+    saveProgress: (id: string, saved: LessonProgress) => progress.set(id, saved),
+  };
+  return { cluster, library: library as never, progress, timers };
+}
+
+it('keeps begun work in the user’s lab until it is cleared there', async () => {
+  const begun = { doneSteps: ['guess'] };
+  const labOf = (lesson: Lesson, stored: Record<string, Partial<LessonProgress>>) =>
+    labIdOf(lesson, (id) => ({ ...noProgress, ...stored[id] }));
+  expect(labOf(pods, { pods: begun })).toBeUndefined();
+  for (const stored of [{}, { isSkipped: true }, { ...begun, isCleanedUp: true }, { ...begun, isInOwnLab: true }])
+    expect(labOf(pods, { pods: stored })).toBe('lesson-labs/pods');
+  expect(labOf(await readLessonAt('pods', 'en'), {})).toBeUndefined(); // as a teacher's without ownLab
+
+  const second = await read('project-2');
+  expect(labOf(second, {})).toBe(projectLabId);
+  expect(labOf(second, { 'project-1': begun })).toBeUndefined();
+  expect(labOf(second, { 'project-1': begun, 'project-3': { isInOwnLab: true } })).toBe(projectLabId);
+});
+
+it('runs one lesson lab at most, and a closed one for ten more minutes', async () => {
+  const { cluster, timers } = openWindow();
+  const runs = (id?: string) => isLocked(cluster.folderOf(id));
+  cluster.use('lesson-labs/pods');
+  const session = await cluster.start();
+  expect((await session.client.resource(resourceRefs.Node).list()).items).toHaveLength(3);
+  cluster.linger();
+  expect(cluster.exerciseId).toBeUndefined();
+  cluster.use('lesson-labs/pods');
+  expect([cluster.session === session, timers.size]).toEqual([true, 0]);
+
+  cluster.linger();
+  cluster.use('lesson-labs/labels');
+  await cluster.start();
+  expect([await runs('lesson-labs/pods'), await runs('lesson-labs/labels'), await runs()]).toEqual([
+    false,
+    true,
+    false,
+  ]);
+  cluster.linger();
+  expect(await cluster.removeIfIdle('lesson-labs/labels')).toBe(false);
+  timers.get(600_000)?.();
+  expect(await cluster.isInUse('lesson-labs/labels')).toBe(false);
+
+  await expect(cluster.remove('lesson-labs/pods', () => Promise.reject(new Error('no backup')))).rejects.toThrow(
+    'no backup',
+  );
+  expect(existsSync(cluster.folderOf('lesson-labs/pods'))).toBe(true);
+  await cluster.remove('lesson-labs/pods');
+  expect(existsSync(cluster.folderOf('lesson-labs/pods'))).toBe(false);
+});
+
+it('names the lab that holds a port, and counts no page of it', async () => {
+  const tools = openWindow();
+  const { cluster } = tools;
+  const free = await realSockets.listen(0, () => undefined);
+  const { port } = free;
+  free.dispose();
+  const service = {
+    metadata: { namespace: 'default', name: 'mine' },
+    spec: { type: 'LoadBalancer', ports: [{ port }] },
+  };
+  await (await cluster.start()).client.resource(resourceRefs.Service).create(service as never);
+  await expect.poll(() => readOpenPorts(cluster.folderOf(undefined))).toContain(port);
+  const pageFor = (id: string) =>
+    withOwnPages(tools, { ...pods, id }, { readPage: async () => 'page' } as never)
+      .readPage(`http://localhost:${port}`)
+      .catch(() => 'none');
+  expect(await pageFor('pods')).toBe('page');
+
+  cluster.use('lesson-labs/pods');
+  expect((await findPortConflict(tools, [port]))?.text).toContain(`port ${port}, which “My lab” uses`);
+  expect([await pageFor('pods'), await pageFor('teacher.pods')]).toEqual(['none', 'none']);
+  await cluster.stopLab(undefined);
+  expect(await findPortConflict(tools, [port])).toBeUndefined();
+  expect([await pageFor('pods'), await pageFor('teacher.pods')]).toEqual(['none', 'page']);
+});
+
+it('prunes all but the latest three finished labs, also after a crash, and never the project or one that is retried', async () => {
+  const tools = openWindow();
+  const folderOf = (lesson: Lesson) => tools.cluster.folderOf(labIdOf(lesson, () => noProgress));
+  for (const [age, lesson] of lessons.entries()) {
+    mkdirSync(folderOf(lesson), { recursive: true });
+    writeFileSync(path.join(folderOf(lesson), 'lock'), String(process.pid));
+    utimesSync(folderOf(lesson), 100 - age, 100 - age);
+    const retried = withReplay(lesson, finished(lesson), noProgress, {
+      stepId: lesson.steps[1]?.id ?? '',
+      isShown: false,
+    });
+    tools.progress.set(lesson.id, lesson.id === 'rbac' ? retried : finished(lesson));
+  }
+  await pruneLessonLabs(tools);
+  const gone = lessons.filter((lesson) => !existsSync(folderOf(lesson))).map(({ id }) => id);
+  expect(gone).toEqual(['probes', 'jobs']);
+  expect(tools.progress.get('jobs')?.isCleanedUp).toBe(true);
+});
+
+it('keeps a finished lesson finished, and shows a teacher only the steps that the pupil has never done', async () => {
+  const lesson = await read('manifest');
+  const target = { stepId: 'twice', isShown: true };
+  const standingOf = (progress: LessonProgress) => {
+    const pupil = readPupil(formatProgressFile(new Map([[lesson.id, progress]])), [lesson], []);
+    return typeof pupil === 'object' ? pupil.standings.get(lesson.id) : undefined;
+  };
+  const again = withReplay(lesson, { ...finished(lesson), note: 'mine' }, noProgress, target);
+  expect([isFinished(lesson, again), isLookingBack(lesson, again), again.note]).toEqual([true, false, 'mine']);
+  expect(standingOf(again)).toMatchObject({ state: 'done', shownSteps: [] });
+  const skipped = withReplay(lesson, { ...noProgress, doneSteps: ['guess'] }, noProgress, target);
+  expect(standingOf(skipped)).toMatchObject({ state: 'begun', shownSteps: [3, 5] });
+});
