@@ -21,9 +21,8 @@ import {
 import { type LessonHostMessage, type LessonPanelMessage, parseLessonPanelMessage } from '../../protocol/index.ts';
 import { mayRestoreNodesOf } from '../break/restore-nodes.ts';
 import type { LabSession } from '../connection/session.ts';
-import { isLessonLab, labIdOf, ownLabIdOf, projectLabId } from '../lab/lab-ids.ts';
+import { isLessonLab, ownLabIdOf } from '../lab/lab-ids.ts';
 import { asExercise } from '../practice/exercise-view.ts';
-import { ReplayControl } from '../replay/replay-control.ts';
 import { readSettings } from '../settings.ts';
 import { trustQuestionNotice } from '../terminal/trust-question.ts';
 import type { CommandEvent } from '../terminal/terminal-tab.ts';
@@ -31,7 +30,7 @@ import { currentLanguage } from '../ui/l10n.ts';
 import { type Asked, connectPage, type Page } from '../ui/panel.ts';
 import { sayReadError } from '../ui/user-text.ts';
 import { LabWarnings } from './lab-warnings.ts';
-import { clearLesson, pruneLessonLabs } from './lesson-labs.ts';
+import { OpenLessonLab } from './open-lesson-lab.ts';
 import { withOwnPages } from './lesson-ports.ts';
 import { pointNowhere } from './lesson-pointer.ts';
 import { createLessonReach } from './lesson-reach.ts';
@@ -39,8 +38,8 @@ import { SceneError } from './scene-error.ts';
 import { toLessonView } from './lesson-view.ts';
 import { closeLessonFiles, showsOneOf, terminalPlaceOf } from './lesson-workplace.ts';
 import { keptDownBy, hiddenCauseOf, scopeOf } from './hidden-cause.ts';
-import { forgetLesson, makeRoom, mayDeleteLab, mayStartOver, offerStartOver } from './start-over.ts';
-import { hideErrorToasts, showError, showWarning } from '../ui/notifications.ts';
+import { makeRoom, mayDeleteLab, mayStartOver, offerStartOver } from './start-over.ts';
+import { hideErrorToasts, showWarning } from '../ui/notifications.ts';
 import { pointGraph, readLessonStartMs, showsInGraph, uncoverGraph } from './lesson-graph.ts';
 import { answerWindowRequest } from './lesson-requests.ts';
 import { arrangeTerminals, runInTerminal } from './lesson-terminal.ts';
@@ -72,13 +71,7 @@ export class LessonHost {
   private readonly missingPackages = new Map<string, readonly string[]>();
   /** A lesson has an entry as soon as its summary is being read. */
   private readonly summaries = new WeakMap<Lesson, LessonSummary | undefined>();
-  /** The lab in which the lesson runs. Undefined: the user's. */
-  private labId: string | undefined;
-  /** Resolves when the lab has started, or has failed to. */
-  private starting: Promise<unknown> = Promise.resolve();
-  /** The ids of the lessons whose lab is being deleted. */
-  private readonly replacing = new Set<string>();
-  private replay: ReplayControl;
+  private lab: OpenLessonLab;
   private warnings: LabWarnings | undefined;
   private scene: ReturnType<LessonTools['library']['sceneOf']> | undefined;
   /** The session and what watches with it. */
@@ -98,7 +91,7 @@ export class LessonHost {
     this.tools = tools;
     this.panel = panel;
     this.lesson = lesson;
-    this.replay = this.createReplay();
+    this.lab = this.createLab();
     this.page = connectPage(tools, 'lesson', panel, parseLessonPanelMessage, (message) =>
       this.answer(message).catch((error: unknown) => this.fail(error)),
     );
@@ -117,84 +110,54 @@ export class LessonHost {
         graph.point(pointNowhere);
         graph.setLessonStart(0);
         this.tools.reasons.hide(undefined, []);
-        this.replay.dispose();
+        this.lab.dispose();
         void this.endSession();
       }),
     ])
       this.page.disposables.add(listener);
     this.page.load();
     void this.readCourse();
-    this.enterLab();
+    this.lab.enter();
   }
 
   change(lesson: Lesson): void {
     if (lesson.id !== this.lesson.id) {
-      this.replay.dispose();
-      this.replay = this.createReplay();
+      this.lab.dispose();
+      this.lab = this.createLab();
     }
     this.lesson = lesson;
     this.panel.title = lesson.title;
     hideErrorToasts();
     this.initPage();
     void this.readCourse();
-    this.enterLab();
+    this.lab.enter();
   }
 
   /** Offers to rebuild the lab up to a step, unless the lab is at that step already. */
   async startAt(stepId: string): Promise<void> {
-    await this.starting;
+    await this.lab.started;
     const { lesson, progress } = this.state();
     const isNext = mayOpen(lesson, stepId, progress) && !progress.doneSteps.includes(stepId);
     if (isNext && this.session !== undefined) this.session.open(stepId);
     else await this.requestReplay(stepId, false);
   }
 
-  private createReplay(): ReplayControl {
-    return new ReplayControl(this.tools, {
+  private createLab(): OpenLessonLab {
+    return new OpenLessonLab(this.tools, {
       lesson: () => this.lesson,
       endSession: () => {
         this.tools.graph.uncover(this.panel.viewColumn);
         return this.endSession();
       },
-      enterLab: () => this.enterLab(),
+      startSession: () => this.startSession(),
       show: () => this.show(),
     });
-  }
-
-  /** Shows the lesson's lab in the window, and starts it. */
-  private enterLab(): void {
-    if (this.page.disposables.isDisposed) return;
-    const { cluster, library, log } = this.tools;
-    const before = cluster.exerciseId;
-    this.labId = labIdOf(this.lesson, library.progressOf);
-    // A new milestone has no scene yet, but its lab has the project's data.
-    cluster.use(this.labId, this.labId !== projectLabId && library.progressOf(this.lesson.id).sceneId === undefined);
-    if (this.labId === before) this.startSession(); // another lab starts it through its listener
-    // If the lab does not start, that listener tells the page why.
-    this.starting = Promise.allSettled([this.replay.holdsLab() || cluster.start()]);
-    this.starting.then(() => pruneLessonLabs(this.tools)).catch((error: unknown) => log.warn(messageOf(error)));
-  }
-
-  /** Ends all that uses the lesson's lab, runs `change`, and enters the lab that the lesson has then. */
-  private async replaceLab(change: () => Promise<void>): Promise<void> {
-    const { id } = this.lesson;
-    if (this.replacing.has(id)) return;
-    this.replacing.add(id);
-    try {
-      await Promise.all([this.replay.cancel(), this.endSession()]);
-      this.replay.dismiss();
-      this.tools.terminal.endPrograms(id);
-      await change();
-    } finally {
-      this.replacing.delete(id);
-      if (this.lesson.id === id) this.enterLab();
-    }
   }
 
   async reset(): Promise<void> {
     try {
       const { lesson, session } = this; // the learner may open another lesson meanwhile
-      if (ownLabIdOf(lesson) !== undefined) return await this.replaceLab(() => forgetLesson(this.tools, lesson));
+      if (ownLabIdOf(lesson) !== undefined) return await this.lab.startOver();
       await session?.reset();
       if (session?.state.progress.doneSteps.length !== 0) return; // it has failed, and the page says why
       this.tools.library.saveProgress(lesson.id, session.state.progress);
@@ -233,7 +196,7 @@ export class LessonHost {
   }
 
   private async resetAfterAsking(): Promise<void> {
-    if (await mayStartOver(this.lesson, this.labId)) await this.reset();
+    if (await mayStartOver(this.lesson, this.lab.id)) await this.reset();
   }
 
   private async readCourse(): Promise<void> {
@@ -269,14 +232,15 @@ export class LessonHost {
     void this.endSession();
     const { lesson } = this;
     const { cluster, library } = this.tools;
-    const isInOwnLab = isLessonLab(this.labId);
-    const isLabReady = cluster.exerciseId === this.labId && !this.replacing.has(lesson.id) && !this.replay.holdsLab();
-    if (isLabReady && cluster.session !== undefined && !this.page.disposables.isDisposed) {
+    const isInOwnLab = isLessonLab(this.lab.id);
+    if (this.lab.allowsSession() && cluster.session !== undefined) {
       let saved: LessonProgress = { ...library.progressOf(lesson.id), isInOwnLab };
       const isBehind = () => workOf(library.progressOf(lesson.id)) !== workOf(saved);
       // The lesson may be open in another window, too. The window that the learner works in decides.
-      this.running.add(vscode.window.onDidChangeWindowState(({ focused }) => focused && isBehind() && this.enterLab()));
-      const scene = library.sceneOf(lesson, cluster.session, this.labId !== undefined);
+      this.running.add(
+        vscode.window.onDidChangeWindowState(({ focused }) => focused && isBehind() && this.lab.enter()),
+      );
+      const scene = library.sceneOf(lesson, cluster.session, this.lab.id !== undefined);
       const reach = createLessonReach(cluster.session, library.folderPathOf(lesson));
       this.scene = scene;
       this.warnings = this.running.add(new LabWarnings(this.tools, () => this.show()));
@@ -355,15 +319,10 @@ export class LessonHost {
   }
 
   private async cleanUp(): Promise<void> {
-    const { lesson, labId, tools } = this;
-    if (!(await (labId === undefined ? this.mayCleanUp(lesson) : mayDeleteLab(labId))) || lesson.id !== this.lesson.id)
-      return;
-    if (ownLabIdOf(lesson) === undefined) return this.session?.cleanUp();
-    await this.replaceLab(async () => {
-      await clearLesson(tools, lesson);
-      tools.library.saveProgress(lesson.id, { ...tools.library.progressOf(lesson.id), isCleanedUp: true });
-      await closeLessonFiles(tools, lesson);
-    });
+    const { lesson, lab } = this;
+    const isAgreed = await (lab.id === undefined ? this.mayCleanUp(lesson) : mayDeleteLab(lab.id));
+    if (!isAgreed || lab !== this.lab) return;
+    await (ownLabIdOf(lesson) === undefined ? this.session : lab)?.cleanUp();
   }
 
   private async retry(): Promise<void> {
@@ -371,12 +330,8 @@ export class LessonHost {
     if (await offerStartOver(this.lesson)) await this.resetAfterAsking();
   }
 
-  /** An error is a notification, because the session that starts again clears the page's. */
-  private async requestReplay(stepId: string, isShown: boolean): Promise<void> {
-    if (this.replacing.has(this.lesson.id)) return;
-    await this.replay.request({ stepId, isShown }, this.state().step.id).catch((error: unknown) => {
-      void showError(sayReadError(error));
-    });
+  private requestReplay(stepId: string, isShown: boolean): Promise<void> {
+    return this.lab.requestReplay({ stepId, isShown }, this.state().step.id);
   }
 
   private async resumeStep(): Promise<void> {
@@ -388,7 +343,7 @@ export class LessonHost {
   private state(): LessonState {
     if (this.session !== undefined) return this.session.state;
     const state = stateWithoutCluster(this.lesson, this.tools.library.progressOf(this.lesson.id));
-    const isComing = this.labId !== undefined && this.tools.cluster.state !== 'stopped';
+    const isComing = this.lab.id !== undefined && this.tools.cluster.state !== 'stopped';
     return isComing && !state.progress.doneSteps.includes(state.step.id) ? { ...state, scene: 'setting' } : state;
   }
 
@@ -413,7 +368,7 @@ export class LessonHost {
       terminalNotice: trustQuestionNotice(),
       unappliedFiles: this.unappliedFiles?.names,
       canReplay: this.tools.library.canReplay(this.lesson),
-      replay: this.replay.viewAt(this.state().step.id),
+      replay: this.lab.replay.viewAt(this.state().step.id),
       labWarning: this.warnings?.view,
       missingPackages: this.missingPackages.get(this.lesson.id),
     });
@@ -449,7 +404,7 @@ export class LessonHost {
     const { library, graph } = this.tools;
     const { lesson, panel } = this;
     // The first step is shown while the lab starts.
-    if (this.session === undefined && sessionMessages.includes(message.type)) await this.starting;
+    if (this.session === undefined && sessionMessages.includes(message.type)) await this.lab.started;
     if (lesson.id !== this.lesson.id) return;
     switch (message.type) {
       case 'ready':
@@ -474,7 +429,7 @@ export class LessonHost {
         return this.session?.revealHint();
       case 'next':
         hideErrorToasts();
-        this.replay.dismiss();
+        this.lab.replay.dismiss();
         this.session?.next();
         return showsOneOf(this.state().step.files)
           ? undefined
@@ -487,7 +442,7 @@ export class LessonHost {
       case 'showStep':
         return this.requestReplay(message.stepId, message.type === 'showStep');
       case 'cancelReplay':
-        return this.replay.cancel();
+        return this.lab.replay.cancel();
       case 'stopOtherLab':
         return this.warnings?.stopOtherLab();
       case 'cleanUp':
@@ -495,7 +450,7 @@ export class LessonHost {
       case 'reset':
         return this.resetAfterAsking();
       case 'openLesson':
-        if (lesson.usesWholeCluster && this.labId === undefined && isFinished(lesson, this.state().progress))
+        if (lesson.usesWholeCluster && this.lab.id === undefined && isFinished(lesson, this.state().progress))
           await this.cleanUp();
         graph.uncover(panel.viewColumn);
         return void vscode.commands.executeCommand('drydock.openLesson', lessonReferenceOf(message.lessonId));

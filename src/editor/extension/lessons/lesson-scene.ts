@@ -30,7 +30,7 @@ import { needsOwnLab, recipeOfLesson, withoutEarlierRepair } from '../../practic
 import { repairAll } from '../break/break-choices.ts';
 import { repairMembers } from '../break/etcd-members.ts';
 import { findResource } from '../connection/discovery.ts';
-import { type ClusterSession, nameIn } from '../connection/session.ts';
+import type { ClusterSession } from '../connection/session.ts';
 import { installKind } from '../manifests/install-kind.ts';
 import { lessonCleanUp, sendManifest } from '../manifests/send-manifest.ts';
 import { convertWorkload } from './convert-workload.ts';
@@ -38,33 +38,16 @@ import { countControlPlanes, knownNamespaces, settleControlPlanes } from './less
 import { cleanUpNodes, readNodeMark, restoreNodes, setUpNodes } from './lesson-nodes.ts';
 import { listObjectItems, removeItems } from './outside-items.ts';
 import { SceneError, until } from './scene-error.ts';
-import { type InventoryRecord, SceneInventory, settingsNames } from './scene-inventory.ts';
+import { SceneInventory } from './scene-inventory.ts';
+import { askBeforeOverwriting, restoreSettings, type SceneContext, type SceneOwnership } from './scene-overwrites.ts';
 import { createSecondCluster, type SecondClusterPlaces } from './second-cluster.ts';
+
+export type { SceneOwnership };
 
 /** A label of a namespace whose scene is not complete. If the window closes meanwhile, the scene is set again. */
 const unfinishedLabel = 'lab.drydock.dev/unfinished-scene';
 /** A label of the namespace of a lesson that sets the number of control planes: how many there were before. */
 const planesBeforeLabel = 'lab.drydock.dev/control-planes-before';
-
-/** How a scene treats what may be the user's. Without an answer, it changes and deletes none of that. */
-export interface SceneOwnership {
-  /** True if the lab is the lesson's own. Nothing there is recorded, spared or asked about. */
-  readonly isOwnLab?: boolean;
-  /** True if the stored progress says that the lesson has objects in this lab. */
-  readonly wasBegun?: boolean;
-  /** Asks before the lesson's manifests are applied to existing objects. */
-  mayChange?(titles: readonly string[]): Promise<boolean>;
-  /** Asks before a clean-up deletes items of unknown origin. */
-  mayDelete?(titles: readonly string[]): Promise<boolean>;
-}
-
-/** A lesson in a cluster. `source` is the lesson's own folder. */
-interface SceneContext extends SceneOwnership {
-  readonly session: ClusterSession;
-  readonly lesson: Lesson;
-  readonly source: string;
-  readonly inventory: SceneInventory;
-}
 
 /**
  * In a cluster, the changes of all lessons' scenes wait for each other. Those of an exercise wait only for its own: it
@@ -85,7 +68,7 @@ export function createLessonScene(
   const mutex = <T>(change: () => Promise<T>) => mutexByKey(recipeOfLesson(lesson.id) ? lesson.id : '', change);
   const recorder = clientWithCommand(session, `${byLesson}inventory`);
   const inventory = new SceneInventory(session, recorder, lesson, places.wasBegun === true);
-  const context: SceneContext = { ...places, session, lesson, source, inventory };
+  const context: SceneContext = { ...places, session, lesson, source, inventory, cleaner: cleanerOf(session) };
   return {
     set: () =>
       mutex(async () => {
@@ -273,41 +256,6 @@ async function setScene(context: SceneContext): Promise<void> {
   await applyNamespace(labels);
 }
 
-/** Rejects if a manifest names an object that exists and is not the lesson's, unless the user allows the change. */
-async function askBeforeOverwriting(context: SceneContext): Promise<void> {
-  const { session, lesson, inventory, mayChange } = context;
-  const titles = new Set<string>();
-  for (const body of await readStartObjects(context)) {
-    const { name, namespace = lesson.namespace } = body.metadata;
-    const served = await session
-      .resourceOf({ apiVersion: body.apiVersion ?? 'v1', kind: body.kind ?? '' })
-      .catch(() => undefined);
-    if (served === undefined || !name || isSystemObject(body)) continue;
-    if (served.namespaced && namespace === lesson.namespace) continue;
-    const existing = await unlessGone(
-      cleanerOf(session)
-        .resource(served)
-        .get(nameIn(session, served, { name, namespace })),
-    );
-    if (existing === undefined || existing.metadata.labels?.[lessonLabel] === lessonNameOf(lesson.id)) continue;
-    if ((await inventory.read())?.origins[existing.metadata.uid] !== 'lesson')
-      titles.add(`${served.kind} ${served.namespaced ? `${namespace}/` : ''}${name}`);
-  }
-  if (titles.size > 0 && !(await mayChange?.([...titles]))) throw new SceneError('not ours', [...titles].join(', '));
-}
-
-async function readStartObjects({ lesson, source }: SceneContext): Promise<readonly KubernetesObject[]> {
-  const read = async (file: string) =>
-    readSceneManifests(decodeTextFile(await readFile(path.join(source, file)), file), file);
-  return (await Promise.all([...lesson.start, ...lesson.broken].map(read))).flat().map(({ body }) => body);
-}
-
-/** True for the objects that every lab has, and that a clean-up puts back. */
-const isSystemObject = ({ kind, metadata: { name, namespace } }: KubernetesObject): boolean =>
-  kind === 'Node' ||
-  kind === 'Clock' ||
-  (kind === 'ConfigMap' && namespace === 'kube-system' && settingsNames.includes(name));
-
 /** True if an object does its job. Most kinds have nothing to wait for. */
 async function isReady(
   session: ClusterSession,
@@ -362,19 +310,4 @@ async function clearScene(context: SceneContext): Promise<void> {
   if (isOurs) await removeItems(await listObjectItems(session, client, ownNamespace));
   await removeItems(items.filter(({ isNodeFile }) => !isNodeFile));
   await inventory.discard();
-}
-
-/** Brings back the user's version of the system's settings that a lesson has replaced, or else their defaults. */
-async function restoreSettings(context: SceneContext, saved: InventoryRecord['settings']): Promise<void> {
-  const maps = cleanerOf(context.session).resource(resourceRefs.ConfigMap);
-  const applied = Object.keys(saved).length === 0 ? [] : await readStartObjects(context);
-  for (const map of (await maps.list({ namespace: 'kube-system' })).items) {
-    const { [lessonLabel]: owner, ...labels } = map.metadata.labels ?? {};
-    const isLabelled = owner === lessonNameOf(context.lesson.id);
-    const isApplied = applied.some((body) => isSystemObject(body) && body.metadata.name === map.metadata.name);
-    const data = Object.hasOwn(saved, map.metadata.name) ? saved[map.metadata.name] : undefined;
-    if (data !== undefined && (isLabelled || isApplied))
-      await maps.update({ ...map, metadata: { ...map.metadata, labels }, data });
-    else if (isLabelled) await unlessGone(maps.delete(map.metadata)); // the cluster makes it again
-  }
 }

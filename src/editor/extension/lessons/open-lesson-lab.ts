@@ -1,0 +1,104 @@
+import { type Disposable, messageOf } from '../../../base/index.ts';
+import type { Lesson, ReplayTarget } from '../../lessons/index.ts';
+import { labIdOf, projectLabId } from '../lab/lab-ids.ts';
+import { ReplayControl, type ReplayHost } from '../replay/replay-control.ts';
+import { showError } from '../ui/notifications.ts';
+import { sayReadError } from '../ui/user-text.ts';
+import { clearLesson, pruneLessonLabs } from './lesson-labs.ts';
+import type { LessonTools } from './lesson-tools.ts';
+import { closeLessonFiles } from './lesson-workplace.ts';
+import { forgetLesson } from './start-over.ts';
+
+/** What the lab of an open lesson needs of its panel. */
+export interface LessonLabHost extends Omit<ReplayHost, 'enterLab'> {
+  startSession(): void;
+}
+
+/**
+ * Chooses, starts, deletes and rebuilds the lab of one open lesson. Failures become notifications, because the session
+ * that starts afterwards clears the page's error.
+ */
+export class OpenLessonLab implements Disposable {
+  /** Undefined: the user's lab. */
+  id: string | undefined;
+  /** Resolves when the lab has started, or has failed to. */
+  started: Promise<unknown> = Promise.resolve();
+  readonly replay: ReplayControl;
+  private readonly tools: LessonTools;
+  private readonly host: LessonLabHost;
+  private isBeingDeleted = false;
+  private isDisposed = false;
+
+  constructor(tools: LessonTools, host: LessonLabHost) {
+    this.tools = tools;
+    this.host = host;
+    this.replay = new ReplayControl(tools, { ...host, enterLab: () => this.enter() });
+  }
+
+  /** True if the window shows this lab, and nothing is replacing it. */
+  allowsSession(): boolean {
+    const isShown = !this.isDisposed && this.tools.cluster.exerciseId === this.id;
+    return isShown && !this.isBeingDeleted && !this.replay.holdsLab();
+  }
+
+  /** Shows the lab in the window, and starts it. The panel's listener hears how that goes. */
+  enter(): void {
+    if (this.isDisposed) return;
+    const { cluster, library, log } = this.tools;
+    const lesson = this.host.lesson();
+    this.id = labIdOf(lesson, library.progressOf);
+    // A new milestone has no scene yet, but its lab has the project's data.
+    const isFresh = this.id !== projectLabId && library.progressOf(lesson.id).sceneId === undefined;
+    if (this.id === cluster.exerciseId) this.host.startSession();
+    else cluster.use(this.id, isFresh);
+
+    if (this.replay.holdsLab()) return;
+    this.started = Promise.allSettled([cluster.start()]);
+    this.started.then(() => pruneLessonLabs(this.tools)).catch((error: unknown) => log.warn(messageOf(error)));
+  }
+
+  /** Only for a lesson that begins in a lab of its own. */
+  startOver(): Promise<void> {
+    return this.replace((lesson) => forgetLesson(this.tools, lesson));
+  }
+
+  /** Only for a lesson that begins in a lab of its own. */
+  cleanUp(): Promise<void> {
+    const { tools } = this;
+    return this.replace(async (lesson) => {
+      await clearLesson(tools, lesson);
+      tools.library.saveProgress(lesson.id, { ...tools.library.progressOf(lesson.id), isCleanedUp: true });
+      await closeLessonFiles(tools, lesson);
+    });
+  }
+
+  async requestReplay(target: ReplayTarget, shownStepId: string): Promise<void> {
+    if (!this.isBeingDeleted) await this.replay.request(target, shownStepId).catch(notifyOfFailure);
+  }
+
+  dispose(): void {
+    this.isDisposed = true;
+    this.replay.dispose();
+  }
+
+  /** Ends all that uses the lab, runs `clear`, and enters the lab that the lesson has then. */
+  private async replace(clear: (lesson: Lesson) => Promise<void>): Promise<void> {
+    if (this.isBeingDeleted) return;
+    const lesson = this.host.lesson();
+    this.isBeingDeleted = true;
+    try {
+      await Promise.all([this.replay.cancel(), this.host.endSession()]);
+      this.replay.dismiss();
+      this.tools.terminal.endPrograms(lesson.id);
+      await clear(lesson);
+    } catch (error) {
+      notifyOfFailure(error);
+    }
+    this.isBeingDeleted = false;
+    this.enter();
+  }
+}
+
+function notifyOfFailure(error: unknown): void {
+  void showError(sayReadError(error));
+}
