@@ -4,7 +4,9 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { root } from '../../scripts/root.ts';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
+import { inKorean } from './korean.ts';
 import { takeLesson } from './take-lesson.ts';
+import { terminalOf } from './terminal-parts.ts';
 import { partsOf, startVsCode, type Walk } from './walk.ts';
 import { openTimeLine } from './time-line.ts';
 
@@ -34,8 +36,12 @@ export async function backupWalk(walk: Walk): Promise<void> {
       await toast('클러스터를 복구했습니다').waitFor();
     };
     await page.locator('.monaco-button', { hasText: /^No, / }).first().click();
-    await step('the lesson about backups can be taken', () => takeLesson(page, code.lab, 'etcd-backup', 'ko'));
+    await step('the lesson about backups can be taken', async () => {
+      await takeLesson(page, code.lab, 'etcd-backup', 'ko');
+    });
     await step('a moment of the time line is restored after a question, and that is undone', async () => {
+      const run = 'kubectl delete namespace bookshop'; // Clean up would delete the time line too
+      await terminalOf(page).runs({ run }, () => terminalOf(page).enter(run));
       await runCommand(page, 'Drydock: Open Graph');
       const graph = await webviewWith(page, '.time-toggle');
       const slider = await openTimeLine(graph);
@@ -50,6 +56,7 @@ export async function backupWalk(walk: Walk): Promise<void> {
       }
       await picture('60-restore-to-here');
       await graph.locator('.past .link', { hasText: '이 시점으로 복구' }).click();
+      await dialog.filter({ hasText: inKorean('Lesson lab') }).waitFor();
       await agree('Namespace bookshop', '61-restore-question');
       await graph.locator('.past').waitFor({ state: 'hidden' });
       await graph.locator('.summary', { hasText: '3개 중 3개' }).waitFor();
@@ -59,6 +66,9 @@ export async function backupWalk(walk: Walk): Promise<void> {
       await graph.locator('.summary', { hasText: '3개 중' }).waitFor({ state: 'detached' });
     });
     await step('the cluster is saved to a file, and restored from it in the explorer', async () => {
+      await runCommand(page, 'View: Close All Editors');
+      await page.locator('.statusbar-item', { hasText: inKorean('My lab') }).waitFor();
+      await page.locator('.part.sidebar').waitFor(); // the user's layout is back
       await runCommand(page, 'Notifications: Clear All Notifications');
       await runCommand(page, 'Drydock: Back Up Cluster to a File');
       await page.locator('.quick-input-widget', { hasText: '시크릿도 들어갑니다' }).waitFor();

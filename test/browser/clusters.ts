@@ -175,12 +175,12 @@ export async function clustersWalk(walk: Walk): Promise<void> {
       await status('not connected').waitFor();
       await picture('74-no-login');
     });
-    await step('a lesson goes back to the lab, and the kubeconfig is as it was', async () => {
+    await step('a lesson goes to its lab, and the kubeconfig is as it was', async () => {
       await runCommand(page, 'Drydock: Open Lesson');
       await pick('Pods: your first app').waitFor();
       await page.keyboard.type('argo cd');
       await pick('GitOps: deploying with Argo CD').click();
-      await page.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor();
+      await page.locator('.statusbar-item', { hasText: 'Lesson lab · 3 nodes' }).waitFor();
       await webviewWith(page, '.facts');
       assert.equal(home.read('.kube/config'), kubeconfig);
     });

@@ -4,6 +4,7 @@ import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
+import { storedLessonLabs } from './lesson-labs.ts';
 import { goOn, openLesson } from './take-lesson.ts';
 import { partsOf, startVsCode, type Step, type Walk } from './walk.ts';
 
@@ -13,13 +14,13 @@ export async function courseWalk(options: Walk): Promise<void> {
   cpSync(path.join(root, 'media', 'sample-workspace'), workspace, { recursive: true });
   const code = await startVsCode(options, 'course');
   try {
-    await walk(await code.open(workspace), workspace, options.step);
+    await walk(await code.open(workspace), workspace, code.lab, options.step);
   } finally {
     await code.stop();
   }
 }
 
-async function walk(page: Page, workspace: string, step: Step): Promise<void> {
+async function walk(page: Page, workspace: string, lab: string, step: Step): Promise<void> {
   const { picture } = partsOf(page);
   const openMap = async (tab: string) => {
     await runCommand(page, 'Drydock: Open Course Map');
@@ -73,9 +74,12 @@ async function walk(page: Page, workspace: string, step: Step): Promise<void> {
     await page.locator('.quick-input-title', { hasText: 'Your name' }).waitFor();
     await page.keyboard.press('Enter');
     await chooseFile('progress.json', 'progress.json');
+    assert.equal(storedLessonLabs(lab).length, 1);
     await map.getByText('Start the course over…').click();
     await page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Start over' }).click();
     await map.getByText('What you do in a lesson is listed here').waitFor();
+    assert.deepEqual(storedLessonLabs(lab), []);
+    await page.locator('.statusbar-item', { hasText: 'My lab · 3 nodes' }).waitFor();
     await map.getByText('Import…').click();
     await chooseFile('progress.json', 'Lessons imported');
     await note.waitFor();
@@ -90,7 +94,7 @@ async function walk(page: Page, workspace: string, step: Step): Promise<void> {
     await partsOf(page).lens('Apply').click();
     await partsOf(page).lens('1/1 ready').waitFor();
     await goOn(lesson);
-    await page.locator('.tab.active', { hasText: 'Cluster Graph' }).waitFor();
+    await page.locator('.tab.active', { hasText: 'Cluster Graph: Lesson lab' }).waitFor();
   });
   await step('a teacher’s lesson opens, follows its files, and has its mistakes marked', async () => {
     await runCommand(page, 'Drydock: Write a New Lesson');

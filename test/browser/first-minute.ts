@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { goOn as leaveStep } from './take-lesson.ts';
+import { cleanUp, goOn as leaveStep } from './take-lesson.ts';
 import { partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
 
 /**
@@ -182,7 +182,7 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await picture('44-lesson-finished');
   await lesson.getByRole('button', { name: 'Open pod.yaml' }).click();
   await page.locator('.view-line', { hasText: 'kind: Pod' }).waitFor();
-  await lesson.locator('[data-focus=clean]').click();
+  await cleanUp(lesson);
   await page.locator('.tab', { hasText: 'kubectl port-forward' }).waitFor({ state: 'detached' });
 }
 

@@ -13,7 +13,7 @@ import { goOn } from './take-lesson.ts';
 import { partsOf, startVsCode, type Step, type Walk, waitMsMax } from './walk.ts';
 
 const title = 'ReplicationControllers: healing and scaling';
-const graph = 'Cluster Graph';
+const graph = 'Cluster Graph: Lesson lab';
 
 /** What a user sees of the window. In `tabs`, the tab in front has a star, and an unsaved one a dot. */
 interface Layout {

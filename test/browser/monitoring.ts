@@ -3,10 +3,10 @@ import path from 'node:path';
 import type { Frame } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
-import { connectSession } from '../../src/editor/extension/connection/session.ts';
+import { connectToLab, lessonLabOf } from './lesson-labs.ts';
 import { goOn, openLesson } from './take-lesson.ts';
 import { untilSeries } from './until-series.ts';
-import { partsOf, startVsCode, waitMsMax, type Walk } from './walk.ts';
+import { partsOf, startVsCode, type Walk } from './walk.ts';
 
 /** A learner who reads Korean takes the lesson on monitoring with the dashboard, in a folder that is not trusted. */
 export async function monitoringWalk(walk: Walk): Promise<void> {
@@ -27,7 +27,7 @@ export async function monitoringWalk(walk: Walk): Promise<void> {
     await page.locator('.monaco-button', { hasText: /^No, / }).first().click();
     const graph = await webviewWith(page, '.summary');
     const lesson = await openLesson(page, '모니터링: 프로메테우스와 메트릭');
-    const cluster = await connectSession(path.join(code.lab, 'kubeconfig'), waitMsMax, () => undefined);
+    const cluster = await connectToLab(lessonLabOf(code.lab, 'monitoring'));
     const press = (index: number) => lesson.locator('.command button').nth(index).click();
     const printed = (text: string | RegExp) => page.locator('.xterm-rows', { hasText: text }).first().waitFor();
     let board!: Frame;

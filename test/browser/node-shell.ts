@@ -91,8 +91,9 @@ export async function nodeShellWalk(options: Walk): Promise<void> {
       await page.keyboard.press('Enter');
       await webviewWith(page, '.option');
       await page.locator('.editor-instance .xterm').waitFor();
-      await chooseShell(await headOf('node-9'));
-      await page.locator('.editor-instance .xterm:focus-within', { hasText: 'root@node-9:~#' }).waitFor();
+      await (await webviewWith(page, '.head')).getByText('node-9').first().waitFor({ state: 'detached' }); // it is the user's
+      await chooseShell(await headOf('node-2'));
+      await page.locator('.editor-instance .xterm:focus-within', { hasText: 'root@node-2:~#' }).waitFor();
     });
   } finally {
     await code.stop();

@@ -4,6 +4,8 @@ import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, webviewWith } from '../../scripts/browser.ts';
 import { readCourseFile, readLessonAt } from '../../scripts/lesson/course.ts';
+import { inKorean } from './korean.ts';
+import { runningLessonLabs } from './lesson-labs.ts';
 import { goOn, openLesson } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
@@ -71,6 +73,12 @@ export async function projectWalk(walk: Walk): Promise<void> {
         await site.locator('#entries li', { hasText: 'Mina' }).waitFor();
       });
     });
+    await walk.step('a visit to a lesson stops the project’s lab', async () => {
+      await openLesson(page, (await readLessonAt('labels', 'ko')).title);
+      await page.locator('.statusbar-item', { hasText: `${inKorean('Lesson lab')} · ` }).waitFor();
+      await terminalOf(page).shows(/labels \$$/);
+      assert.deepEqual(await runningLessonLabs(code.lab), ['labels']);
+    });
     await walk.step('after milestone 3, the Ingress shows that entry', async () => {
       panel = await openMilestone(page, 3);
       save(3, 'ingress.yaml');
@@ -88,6 +96,7 @@ async function openMilestone(page: Page, milestone: number): Promise<Frame> {
   await panel.locator('h1', { hasText: steps[0]?.title ?? '' }).waitFor();
   await goOn(panel);
   await panel.locator('.project').waitFor();
+  await page.locator('.statusbar-item', { hasText: `${inKorean('Project lab')} · ` }).waitFor();
   return panel;
 }
 

@@ -176,9 +176,11 @@ async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof star
       await page.getByPlaceholder(inKorean('Lesson'), { exact: true }).fill('파드');
       await rows.filter({ hasText: '파드' }).first().click();
       await page.locator('.editor-group-container .xterm').waitFor();
-      await status(inKorean('{0} nodes', 3));
+      await status(`${inKorean('Lesson lab')} · ${inKorean('{0} nodes', 3)}`);
       await page.locator('.editor-group-container .tab.active').first().click();
       await openFile(page, 'queue.yaml');
+      await lens(inKorean('Apply')).click(); // the offer follows a failed pull in the lab that the window shows
+      await answer('queue.yaml', inKorean('Use “{0}”', inKorean('Lesson lab')), 'real-11-which-lab');
       await lens(offer).click();
       await pick('kind-study');
       await answer('queue.yaml', inKorean('Apply'), 'real-11-lesson-question');

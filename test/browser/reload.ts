@@ -1,20 +1,23 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { closeWelcome, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { drydockKey, untilStored } from './stored-state.ts';
+import { openLesson } from './take-lesson.ts';
+import { terminalOf } from './terminal-parts.ts';
 import { partsOf, startVsCode, type Walk } from './walk.ts';
 
 /** What was open comes back after a reload of the window. The tree is hidden, since it would start the cluster. */
 export async function reloadWalk(options: Walk): Promise<void> {
   const code = await startVsCode(options, 'reload');
   try {
-    await walk(await code.open(path.join(options.scratch, 'reloaded')), options);
+    await walk(await code.open(path.join(options.scratch, 'reloaded')), code.lab, options);
   } finally {
     await code.stop();
   }
 }
 
-async function walk(page: Page, { step }: Walk): Promise<void> {
+async function walk(page: Page, lab: string, { step }: Walk): Promise<void> {
   const { picture, row } = partsOf(page);
   const comesBack = async (open: () => Promise<unknown>, isShown: () => Promise<unknown>) => {
     await runCommand(page, 'View: Close All Editors');
@@ -61,5 +64,20 @@ async function walk(page: Page, { step }: Walk): Promise<void> {
     await runCommand(page, 'Drydock: Open Graph');
     await webviewWith(page, '.summary');
     assert.equal(await page.locator('.tab', { hasText: 'Cluster Graph' }).count(), 1);
+  });
+  await step('a lesson comes back in its lab, with the learner’s objects', async () => {
+    const terminal = terminalOf(page);
+    await openLesson(page, 'ReplicationControllers: healing and scaling');
+    await terminal.shows(/heal-and-scale \$$/);
+    await untilStored(page, lab, drydockKey, (state) => state.includes('"sceneId"'));
+    await terminal.enter('kubectl run mine --image=nginx');
+    await webviewWith(page, '.pod:has-text("mine")');
+    await reloadWindow(page);
+    await page.locator('.statusbar-item', { hasText: 'Lesson lab · 3 nodes' }).waitFor();
+    await webviewWith(page, '.pod:has-text("mine")');
+    await terminal.shows(/heal-and-scale \$$/);
+    await terminal.enter('kubectl get pods -o name');
+    await terminal.shows('\npod/mine\n');
+    await picture('48-reloaded-lesson');
   });
 }

@@ -128,6 +128,7 @@ export async function restrictedWalk(walk: Walk): Promise<void> {
       const lesson = await webviewWith(page, '.bar');
       await lesson.locator('.option').first().waitFor();
       await lesson.locator('.type', { hasText: t('Predict') }).waitFor();
+      await page.locator('.statusbar-item', { hasText: `${t('Lesson lab')} · ` }).waitFor();
       await picture('33-korean-lesson');
     });
   } finally {

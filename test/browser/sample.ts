@@ -181,14 +181,16 @@ async function walk(page: Page, { step }: Walk): Promise<void> {
     await page.locator('.xterm-rows', { hasText: 'Edit cancelled, no changes made.' }).first().waitFor();
     await page.locator('.terminal-wrapper.active .xterm').first().click();
     await page.keyboard.type(
-      'kubectl apply -f kubia-rc.yaml; kubectl scale rc/kubia --replicas=3; kubectl delete deployment nginx-deployment; clear\n',
+      'kubectl apply -f kubia-rc.yaml -f kubia-service.yaml; kubectl scale rc/kubia --replicas=3\n',
     );
+    await page.locator('.xterm-rows', { hasText: 'kubia scaled' }).first().waitFor();
     await page.locator('.tab', { hasText: 'Pods: your first app' }).first().click({ button: 'middle' });
     await row('Pods: your first app').waitFor(); // the side bar is back
   });
   await step('lesson and graph stand side by side, and the graph shows where traffic goes', async () => {
     await runCommand(page, 'View: Close All Editors');
     await openFile(page, 'kubia-service.yaml');
+    await page.locator('.codelens-decoration', { hasText: 'not in the cluster' }).waitFor(); // only the lesson's lab has it
     await page.locator('.codelens-decoration a', { hasText: 'Apply' }).first().click();
     await page.locator('.codelens-decoration', { hasText: 'ClusterIP' }).waitFor();
     await runCommand(page, 'View: Close All Editors');

@@ -7,13 +7,14 @@ import { lessonsFolder, readCourse, readCourseFile, readLessonAt, readLessons } 
 import { type Action, parseLearnerScript, textAfter } from '../../src/editor/extension/replay/learner-script.ts';
 import { until } from '../../scripts/lesson/until.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
-import { type ClusterSession, connectSession } from '../../src/editor/extension/connection/session.ts';
+import type { ClusterSession } from '../../src/editor/extension/connection/session.ts';
 import { fillIn } from '../../src/editor/lessons/fill-in.ts';
 import { type Lesson, type LessonCheck, valueAt, variantsOf } from '../../src/editor/lessons/index.ts';
+import { connectToLab, lessonLabOf } from './lesson-labs.ts';
 import { untilBaseline } from './stored-state.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { typeText } from './typist.ts';
-import { partsOf, waitMsMax } from './walk.ts';
+import { partsOf } from './walk.ts';
 
 /** Opens a lesson from the course map, and returns its page. */
 export async function openLesson(page: Page, title: string): Promise<Frame> {
@@ -52,19 +53,18 @@ export async function pressNext(panel: Frame): Promise<void> {
   await next.click();
 }
 
-/** Presses Clean up, and agrees if it asks to restore a node's files. */
+/** Presses the main button of a dialog. */
+export const agree = (page: Page): Promise<void> =>
+  page.locator('.monaco-dialog-box .monaco-button:not(.secondary)').click();
+
+/** Presses Clean up, and agrees to delete the lesson's lab. The lesson's terminal must leave that lab. */
 export async function cleanUp(panel: Frame): Promise<void> {
   const button = panel.locator('[data-focus=clean]');
-  const agree = panel.page().locator('.monaco-dialog-box .monaco-button:not(.secondary)');
+  const terminal = panel.page().locator('.tab:has(.codicon-server)', { hasNotText: 'Drydock' }).first();
+  await terminal.waitFor();
   await button.click();
-  await until(
-    () => 'the lesson is not cleaned up',
-    async () => {
-      if (await agree.isVisible()) await agree.click();
-      return (await button.count()) === 0;
-    },
-    100,
-  );
+  await agree(panel.page());
+  for (const part of [button, terminal]) await part.waitFor({ state: 'detached' });
 }
 
 /** Opens a file of the shown step by its link, replaces its text key by key, and saves it. */
@@ -102,7 +102,7 @@ export async function takeLesson(
   id: string,
   language: 'en' | 'ko',
   done: readonly string[] = [],
-): Promise<void> {
+): Promise<Frame> {
   await webviewWith(page, '.summary');
   const lessons = await readLessons(language, (other) => done.includes(other.id));
   const told = lessons.find((other) => other.id === id) as Lesson;
@@ -110,7 +110,7 @@ export async function takeLesson(
   const { steps } = fillIn(told, Object.fromEntries(scripts.flatMap(({ values }) => [...values])));
   const panel = await openWay(page, told, language);
   await panel.locator('h1').waitFor();
-  const cluster = await connectSession(path.join(lab, 'kubeconfig'), waitMsMax, () => undefined);
+  const cluster = await connectToLab(lessonLabOf(lab, id));
   const act = async (action: Action) => {
     if ('speed' in action) await setSpeed(cluster.client, action.speed);
     if ('kill' in action) {
@@ -175,11 +175,7 @@ export async function takeLesson(
       await partsOf(page).picture(`lesson-${id}-${index + 1}`);
       if (index < steps.length - 1) await pressNext(panel);
     }
-    // The lesson's terminal points to a namespace that the clean-up deletes, so it must leave the lesson.
-    const terminal = page.locator('.tab:has(.codicon-server)', { hasNotText: 'Drydock' }).first();
-    await terminal.waitFor();
-    await cleanUp(panel);
-    await terminal.waitFor({ state: 'detached' });
+    return panel;
   } catch (error) {
     await partsOf(page).picture(`failed-lesson-${id}`);
     throw error;

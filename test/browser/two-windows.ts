@@ -3,6 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { closeWelcome, runCommand } from '../../scripts/browser.ts';
+import { openLesson } from './take-lesson.ts';
+import { terminalOf } from './terminal-parts.ts';
 import { screens, startVsCode, type VsCode, waitMsMax, type Walk } from './walk.ts';
 
 /** Longer than a window takes to see that the cluster of another one is gone. */
@@ -19,9 +21,9 @@ export async function twoWindowsWalk(options: Walk): Promise<void> {
 }
 
 async function walk(code: VsCode, first: Page, { scratch, step }: Walk): Promise<void> {
+  await closeWelcome(first);
+  const second = await code.open(path.join(scratch, 'second'));
   await step('a stop in one window holds in the other, until somebody starts the cluster', async () => {
-    await closeWelcome(first);
-    const second = await code.open(path.join(scratch, 'second'));
     await shows(second, 'Drydock').or(shows(second, '3 nodes')).first().waitFor();
     await runCommand(second, 'Drydock: Start Cluster');
     await shows(second, '3 nodes').waitFor();
@@ -38,6 +40,22 @@ async function walk(code: VsCode, first: Page, { scratch, step }: Walk): Promise
       for (const page of [one, other]) await shows(page, '3 nodes').waitFor();
     }
     await first.screenshot({ path: path.join(screens, '47-two-windows.png') });
+  });
+  await step('two windows with the same lesson share its lab, and each goes back to the user’s', async () => {
+    const title = 'ReplicationControllers: healing and scaling';
+    await (await openLesson(first, title)).locator('.option').first().click();
+    await terminalOf(first).shows(/heal-and-scale \$$/);
+    await shows(first, 'Lesson lab · 3 nodes · 1 pod').waitFor();
+    await terminalOf(first).enter('kubectl run shared --image=nginx');
+    await shows(first, 'Lesson lab · 3 nodes · 2 pods').waitFor();
+    await shows(second, 'My lab · 3 nodes · 0 pods').waitFor();
+    await openLesson(second, title);
+    await terminalOf(second).shows(/heal-and-scale \$$/);
+    for (const page of [first, second]) {
+      await shows(page, 'Lesson lab · 3 nodes · 2 pods').waitFor();
+      await page.locator('.tab', { hasText: title }).first().click({ button: 'middle' });
+      await shows(page, 'My lab · 3 nodes · 0 pods').waitFor();
+    }
   });
   await step('when the window that runs the cluster is gone, the other goes on with it', async () => {
     const lock = path.join(code.lab, 'lock');

@@ -3,14 +3,14 @@ import { existsSync, mkdirSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { lessonsFolder, readCourseFile, readLessons } from '../../scripts/lesson/course.ts';
+import { lessonsFolder, readCourse, readCourseFile, readLessons } from '../../scripts/lesson/course.ts';
 import { parseLearnerScript } from '../../src/editor/extension/replay/learner-script.ts';
 import type { Desk } from '../../src/editor/extension/replay/player.ts';
 import { inquiryMs, takeStep } from '../../scripts/lesson/learner.ts';
 import { until, waiter } from '../../scripts/lesson/until.ts';
 import { root } from '../../scripts/root.ts';
 import { DisposableStore, messageOf } from '../../src/base/index.ts';
-import { connectSession, type LabSession } from '../../src/editor/extension/connection/session.ts';
+import type { LabSession } from '../../src/editor/extension/connection/session.ts';
 import { secondKubeconfigIn } from '../../src/editor/extension/lessons/lesson-files.ts';
 import { readNodeMark } from '../../src/editor/extension/lessons/lesson-nodes.ts';
 import { createLessonReach } from '../../src/editor/extension/lessons/lesson-reach.ts';
@@ -26,51 +26,149 @@ import {
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
 import { lockHolder } from '../../src/platform/real/index.ts';
+import { inKorean } from './korean.ts';
+import { connectToLab, lessonLabOf, runningLessonLabs, storedLessonLabs } from './lesson-labs.ts';
 import { trialsInPanel } from './panel-trials.ts';
-import { cleanUp, openWay, pressNext, typeIntoFile } from './take-lesson.ts';
+import { agree, cleanUp, openWay, pressNext, typeIntoFile } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { untilBaseline } from './stored-state.ts';
-import { partsOf, startVsCode, type VsCode, type Walk, waitMsMax } from './walk.ts';
+import { fillUsersLab } from './users-lab.ts';
+import { partsOf, startVsCode, type VsCode, type Walk } from './walk.ts';
 import { WindowTerminal } from './window-terminal.ts';
+
+const takesWrongTurns = process.env['WRONG_TURNS'] !== '0';
+const finishedLabsMax = 3;
 
 /**
  * Every lesson in Korean, in the lab's terminal of a window that has only git on its PATH. The scripted learner acts
- * through the window, and each step must pass on the lesson's page. LESSONS=a,b takes only these.
+ * through the window and never cleans up, and each step must pass on the lesson's page. The user's lab runs beside them.
+ * LESSONS=a,b takes only these, and LESSONS=core the core path. WRONG_TURNS=0 plays only the solutions.
  */
 export async function wholeCourseWalk(walk: Walk): Promise<void> {
   const bin = path.join(walk.scratch, 'only-git');
   mkdirSync(bin);
   symlinkSync((await findProgram('git', process.env['PATH'] ?? '')) ?? assert.fail('no git'), path.join(bin, 'git'));
-  const waiting = process.env['LESSONS']?.split(',') ?? (await readLessons('ko')).map(({ id }) => id);
-  // A lesson that fails may leave the cluster broken, so the next one gets a new window.
-  for (let count = 1; waiting.length > 0; count++) {
-    const code = await startVsCode(walk, `c${count}`, {
-      settings: { 'drydock.language': 'ko', 'terminal.integrated.scrollback': 10_000 },
-      environment: { PATH: bin, VSCODE_CLI: '1' }, // with this, VS Code does not ask a login shell for its PATH
-    });
-    try {
-      await takeLessons(walk, code, waiting);
-    } finally {
-      await code.stop();
-    }
+  const chosen = process.env['LESSONS']?.split(',').flatMap((id) => (id === 'core' ? readCourse('ko').core : id));
+  const code = await startVsCode(walk, 'c', {
+    settings: { 'drydock.language': 'ko', 'drydock.nodes': 1, 'terminal.integrated.scrollback': 10_000 },
+    environment: { PATH: bin, VSCODE_CLI: '1' }, // with this, VS Code does not ask a login shell for its PATH
+  });
+  try {
+    await takeLessons(walk, code, chosen ?? (await readLessons('ko')).map(({ id }) => id));
+  } finally {
+    await code.stop();
   }
 }
 
-/** Takes lessons from the list until one fails. */
-async function takeLessons({ scratch, step }: Walk, code: VsCode, waiting: string[]): Promise<void> {
-  const page = await code.open(path.join(scratch, 'work'));
+async function takeLessons({ scratch, step }: Walk, code: VsCode, ids: readonly string[]): Promise<void> {
+  const workspace = path.join(scratch, 'work');
+  const page = await code.open(workspace);
   await page.setViewportSize({ width: 1366, height: 768 });
   await closeWelcome(page);
-  const done: string[] = [];
-  for (let id = waiting.shift(); id !== undefined; id = waiting.shift()) {
-    const lesson = (await readLessons('ko', (other) => done.includes(other.id))).find((other) => other.id === id);
+  const assertUsersLab = await fillUsersLab(page, code.lab, workspace);
+  await assertOnlyGit(page);
+  const takeDialogs = await recordDialogs(page);
+  const done: Lesson[] = [];
+  const read = async (id: string): Promise<Lesson> =>
+    (await readLessons('ko', (other) => done.some((one) => one.id === other.id))).find((other) => other.id === id) ??
+    assert.fail('there is no such lesson');
+
+  let panel: Frame | undefined;
+  for (const id of ids) {
     await step(id, async () => {
-      await takeLesson(page, code.lab, scratch, lesson ?? assert.fail('there is no such lesson'));
-      if (done.length === 0 && !lesson?.emptyMachines) await assertOnlyGit(page);
-      done.push(id);
+      const lesson = await read(id);
+      const finished = panel;
+      panel = undefined;
+      panel = await withOneLessonLab(code.lab, async () => {
+        const opened = (finished && (await goOnTo(finished, lesson))) ?? (await openWay(page, lesson, 'ko'));
+        await takeLesson(opened, code.lab, scratch, lesson);
+        done.push(lesson);
+        return opened;
+      });
+      assertPruned(code.lab, done.slice(0, -1));
+      assert.deepEqual(await takeDialogs(), []);
     });
-    if (done.at(-1) !== id) return;
+    if ((await takeDialogs()).length > 0) await page.keyboard.press('Escape'); // a failed lesson's would stop the next
+    await step(`the user’s lab is unchanged after ${id}`, assertUsersLab);
   }
+
+  if (!ids.includes('namespaces')) return;
+  await step('the user’s app in team-a outlives Clean up of the lesson on namespaces', async () => {
+    await cleanUpFinished(page, code.lab, scratch, await read('namespaces'));
+    assert.ok((await takeDialogs()).at(-1)?.includes(inKorean('Clean up this lesson?')));
+    await assertUsersLab();
+  });
+}
+
+/** Reopens a finished lesson, and presses Clean up. If its lab was pruned, it first takes the lesson again. */
+async function cleanUpFinished(page: Page, usersLab: string, home: string, lesson: Lesson): Promise<void> {
+  const isPruned = !storedLessonLabs(usersLab).includes(lesson.id);
+  const panel = await openWay(page, lesson, 'ko');
+  if (isPruned) {
+    await panel.getByText(inKorean('Cleaned up'), { exact: true }).waitFor();
+    await partsOf(page).picture('course-pruned');
+    await panel.locator('.facts button', { hasText: inKorean('Start over') }).click();
+    await agree(page);
+    await panel.locator('.bar li:first-child [aria-current]:not(.done)').waitFor();
+    await takeLesson(panel, usersLab, home, lesson);
+  }
+  await cleanUp(panel);
+  const lab = await connectToLab(lessonLabOf(usersLab, lesson.id));
+  const { items } = await lab.client.resource(resourceRefs.Namespace).list().finally(lab.dispose);
+  assert.deepEqual(
+    items.map(({ metadata }) => metadata.name).filter((name) => !name.startsWith('kube-')),
+    ['default'],
+  );
+  await terminalOf(page).shows(/\bwork \$$/); // the terminal stays, and leaves the lesson
+  await partsOf(page).picture('course-cleaned-up');
+}
+
+/** Presses the button of a finished lesson that leads to `next`. Undefined if it has none. */
+async function goOnTo(panel: Frame, next: Lesson): Promise<Frame | undefined> {
+  if (!(await panel.locator('.at-end').isVisible())) await pressNext(panel); // shows the summary
+  await panel.locator('.at-end').waitFor();
+  await panel.locator('.note').scrollIntoViewIfNeeded();
+  await panel.locator('[data-focus=next]', { hasNotText: inKorean('Read on ↓') }).waitFor();
+  const button = panel.locator('.at-end button', { hasText: next.title }).first();
+  if (!(await button.isVisible())) return undefined;
+  await button.click();
+  await panel.locator('.facts', { hasText: next.title }).waitFor();
+  return panel;
+}
+
+/** Resolves with a function that returns the texts of the dialogs that have opened since its last call. */
+async function recordDialogs(page: Page): Promise<() => Promise<string[]>> {
+  await page.evaluate(`{
+    const open = document.getElementsByClassName('monaco-dialog-box');
+    window.dialogs = [];
+    new MutationObserver(() => {
+      for (const dialog of open) if (!dialogs.includes(dialog)) dialogs.push(dialog);
+    }).observe(document.body, { subtree: true, childList: true });
+  }`);
+  return () => page.evaluate('dialogs.splice(0).map((dialog) => dialog.textContent)');
+}
+
+/** Rejects if two lessons' labs are seen running at once during `work`. */
+async function withOneLessonLab<T>(usersLab: string, work: () => Promise<T>): Promise<T> {
+  const overlaps = new Set<string>();
+  const timer = setInterval(async () => {
+    const running = await runningLessonLabs(usersLab);
+    if (running.length > 1) overlaps.add(running.join(' and '));
+  }, inquiryMs);
+  const result = await work().finally(() => clearInterval(timer));
+  assert.deepEqual([...overlaps], []);
+  return result;
+}
+
+/** Of the lessons that were finished before the open one, only the latest have a lab. The project keeps its lab. */
+function assertPruned(usersLab: string, finished: readonly Lesson[]): void {
+  const stored = storedLessonLabs(usersLab);
+  const ids = finished.filter(({ milestone, emptyMachines }) => !milestone && !emptyMachines).map(({ id }) => id);
+  assert.deepEqual(
+    ids.filter((id) => stored.includes(id)),
+    ids.slice(-finishedLabsMax),
+  );
+  if (finished.some(({ milestone }) => milestone)) assert.ok(stored.includes('_project'));
 }
 
 async function assertOnlyGit(page: Page): Promise<void> {
@@ -79,20 +177,19 @@ async function assertOnlyGit(page: Page): Promise<void> {
   await terminal.shows('\n<git>\n');
 }
 
-async function takeLesson(page: Page, lab: string, home: string, lesson: Lesson): Promise<void> {
+async function takeLesson(panel: Frame, usersLab: string, home: string, lesson: Lesson): Promise<void> {
+  const page = panel.page();
   const store = new DisposableStore();
-  const folder = lesson.milestone ? path.join(home, 'drydock-guestbook') : path.join(lab, '..', 'lessons', lesson.id);
-  const panel = await openWay(page, lesson, 'ko');
-  const kubeconfig = path.join(lab, lesson.emptyMachines ? `../machines/${lesson.id}/lab` : '', 'kubeconfig');
-  await until(
-    () => 'the window starts no lab',
-    () => existsSync(kubeconfig),
-    inquiryMs,
-  );
-  const cluster = store.add(await connectSession(kubeconfig, waitMsMax, () => undefined));
+  const storage = path.dirname(usersLab);
+  const folder = lesson.milestone ? path.join(home, 'drydock-guestbook') : path.join(storage, 'lessons', lesson.id);
+  const labId = lesson.milestone ? '_project' : lesson.id;
+  const lab = lesson.emptyMachines ? path.join(storage, 'machines', labId, 'lab') : lessonLabOf(usersLab, labId);
+  await partsOf(page).picture(`course-${lesson.id}-opening`);
+  const cluster = store.add(await connectToLab(lab));
+  assert.deepEqual(await runningLessonLabs(usersLab), lesson.emptyMachines ? [] : [labId]);
   await waitForScene(cluster, lesson, folder);
   // The learner reads values and checks in a session of its own, which the page has to agree with.
-  const places = { cliPath: path.join(root, 'dist', 'cli.js'), folder, onLog: () => undefined };
+  const places = { cliPath: path.join(root, 'dist', 'cli.js'), folder, isOwnLab: true, onLog: () => undefined };
   const owner = lesson.milestone ? { ...lesson, id: milestoneId(1) } : lesson;
   const scene = {
     ...store.add(createLessonScene(cluster, owner, path.join(lessonsFolder, lesson.id), places)),
@@ -104,7 +201,7 @@ async function takeLesson(page: Page, lab: string, home: string, lesson: Lesson)
     startLessonSession({ lesson, progress: noProgress, client, scene, reach, clock: cluster.clock }),
   );
   const { session, flush } = mirrorInPanel(own, panel);
-  const tmpFolder = path.join(lab, '..', 'terminal', 'own', 'trusted', 'tmp');
+  const tmpFolder = path.join(storage, 'terminal', 'own', 'trusted', 'tmp');
   const terminal = store.add(new WindowTerminal(page, panel, tmpFolder, flush));
   const desk: Desk = {
     ...{ lesson, sessions: [session], scene, client, terminal, waiter, folder, typed: new Set() },
@@ -116,19 +213,14 @@ async function takeLesson(page: Page, lab: string, home: string, lesson: Lesson)
   try {
     for (const [index, script] of parseLearnerScript(readCourseFile(lesson.id, 'learner.yaml'), lesson).entries()) {
       await panel.locator('h1', { hasText: own.state.step.title }).waitFor();
-      if (own.state.step.checks.length > 0) await untilBaseline(page, lab, lesson.id, own.state.step.id);
-      await takeStep(desk, lesson.milestone ? { ...script, wrong: [] } : script);
+      if (own.state.step.checks.length > 0) await untilBaseline(page, usersLab, lesson.id, own.state.step.id);
+      await takeStep(desk, takesWrongTurns && !lesson.milestone ? script : { ...script, wrong: [] });
       await flush();
       await panel.locator('[data-focus=next]:not([aria-disabled])').waitFor();
       if (index === Math.max(0, lesson.steps.length - 2)) await partsOf(page).picture(`course-${lesson.id}`);
       if (index < lesson.steps.length - 1) await pressNext(panel);
       own.next();
     }
-    store.dispose();
-    await panel.locator('.note').scrollIntoViewIfNeeded();
-    if (lesson.emptyMachines) return; // it has nothing to clean up
-    await cleanUp(panel);
-    await terminalOf(page).shows(/\bwork \$$/); // the terminal stays, and leaves the lesson
   } catch (error) {
     throw new Error(`step ${own.state.step.id}: ${messageOf(error)}\n${terminal.transcript.slice(-300)}`);
   } finally {
@@ -195,5 +287,5 @@ async function killCluster(page: Page, lab: string): Promise<void> {
   const isBack = async () => ![killed, undefined].includes(await lockHolder(lab));
   await until(() => 'the cluster does not start again', isBack, inquiryMs);
   await webviewWith(page, '.checks');
-  (await connectSession(path.join(lab, 'kubeconfig'), waitMsMax, () => undefined)).dispose();
+  (await connectToLab(lab)).dispose();
 }

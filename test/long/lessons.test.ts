@@ -8,7 +8,7 @@ import { playLesson } from '../../scripts/lesson/play-lesson.ts';
 import { needsRealTime } from '../../scripts/lesson/runtimes.ts';
 import { packageVsix } from '../../scripts/package.ts';
 import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
-import { takeLesson } from '../browser/take-lesson.ts';
+import { cleanUp, takeLesson } from '../browser/take-lesson.ts';
 import { startVsCode } from '../browser/walk.ts';
 import { findWindowsNode, startOnWindows } from '../lab/cli/windows-host.ts';
 import { buildProgram } from '../tools/kubectl/cluster.ts';
@@ -91,7 +91,8 @@ it.each(sampleOf('VS Code', windows, 1))(
     const code = await startVsCode({ browser, scratch, vsix: await packaged }, 'lessons', { settings });
     onTestFinished(() => code.stop());
     const page = await code.open(path.join(scratch, 'work'));
-    for (const [at, id] of ids.entries()) await takeLesson(page, code.lab, id, language, ids.slice(0, at));
+    for (const [at, id] of ids.entries())
+      await cleanUp(await takeLesson(page, code.lab, id, language, ids.slice(0, at)));
     expect(existsSync(path.join(code.lab, '..', 'terminal', 'bin')), 'the files of the system’s shell').toBe(true);
   },
 );
