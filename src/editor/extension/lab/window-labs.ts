@@ -28,7 +28,7 @@ export interface WindowLabs extends Cluster {
   /** Stops any lab, in all windows. */
   stopLab(labId: string | undefined): Promise<void>;
   /** Stops a lab in all windows, and deletes it. If `whileStopped` rejects, its data stays. */
-  remove(labId: string, whileStopped?: () => Promise<void>): Promise<void>;
+  remove(labId: string, whileStopped?: () => Promise<unknown>): Promise<void>;
   /** Resolves with false if a window uses the lab. */
   removeIfIdle(labId: string): Promise<boolean>;
   /** Fires with the folder of a lab that was removed. */

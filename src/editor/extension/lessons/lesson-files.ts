@@ -1,6 +1,7 @@
-import { cp, lstat, mkdir, readdir, readFile, rename, rm, rmdir } from 'node:fs/promises';
+import { cp, lstat, mkdir, readdir, readFile, rm, rmdir } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { system } from '../../../platform/real/systems/index.ts';
 import { secondLabFolder } from '../../../tools/shared/index.ts';
 import type { Lesson } from '../../lessons/index.ts';
 import { type LessonContextOptions, pinLessonContext } from './lesson-context.ts';
@@ -76,7 +77,7 @@ async function backUp(folder: string, names: readonly string[], backups: string)
   await mkdir(backup); // fails if another window has just taken the number
   for (const name of names) {
     await mkdir(path.dirname(path.join(backup, name)), { recursive: true });
-    await rename(path.join(folder, name), path.join(backup, name));
+    await system.replaceFile(path.join(folder, name), path.join(backup, name));
   }
   return backup;
 }

@@ -102,6 +102,8 @@ export class LessonHost {
       }),
       trust.onDidChange(() => this.page.post({ type: 'cluster', state: cluster.state, trust: trust.notice })),
       vscode.workspace.onDidGrantWorkspaceTrust(() => (this.scene?.project ? this.startSession() : this.show())),
+      // Another window may have finished a replay that has stopped here.
+      vscode.window.onDidChangeWindowState(({ focused }) => focused && !this.session && this.startSession()),
       vscode.window.onDidOpenTerminal(() => this.show()),
       vscode.window.onDidCloseTerminal(() => this.show()),
       tools.practiceStore.onDidChange(() => this.show()),

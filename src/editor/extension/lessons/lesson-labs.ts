@@ -3,7 +3,7 @@ import { messageOf } from '../../../base/index.ts';
 import { secondLabFolder } from '../../../tools/shared/index.ts';
 import { isLookingBack, type Lesson } from '../../lessons/index.ts';
 import { isReplayable, labIdOf, ownLabIdOf } from '../lab/lab-ids.ts';
-import { removeReplayMarker } from '../replay/replay-marker.ts';
+import { lockForReplay, removeReplayMarker } from '../replay/replay-marker.ts';
 import { t } from '../ui/l10n.ts';
 import { showWarning } from '../ui/notifications.ts';
 import type { Workplace } from './lesson-workplace.ts';
@@ -11,15 +11,31 @@ import type { Workplace } from './lesson-workplace.ts';
 /** Of finished lessons, so many labs stay on the disk. */
 const finishedLabsMax = 3;
 
-/** Removes what a lesson has in any lab. A lab of its own is deleted, and stays stopped. End its session first. */
-export async function clearLesson(tools: Workplace, lesson: Lesson): Promise<void> {
+/**
+ * Removes what a lesson has in any lab. A lab of its own is deleted, and stays stopped. End its session first.
+ * `renewFiles` runs when no container can write to the files, and such a lab stays if it rejects.
+ */
+export async function clearLesson(
+  tools: Workplace,
+  lesson: Lesson,
+  renewFiles?: () => Promise<unknown>,
+): Promise<void> {
   const { cluster, library } = tools;
   const labId = ownLabIdOf(lesson);
-  if (labId === undefined) return library.sceneOf(lesson, await cluster.own.start()).clear();
-  await leaveUsersLab(tools, lesson);
-  await cluster.remove(labId);
-  await deleteSecondCluster(tools, lesson);
-  await removeReplayMarker(cluster.folderOf(labId));
+  if (labId === undefined) {
+    await library.sceneOf(lesson, await cluster.own.start()).clear();
+    await renewFiles?.();
+    return;
+  }
+  const lock = isReplayable(lesson) ? await lockForReplay(cluster.folderOf(labId)) : undefined;
+  try {
+    await leaveUsersLab(tools, lesson);
+    await cluster.remove(labId, renewFiles);
+    await deleteSecondCluster(tools, lesson);
+    await removeReplayMarker(cluster.folderOf(labId));
+  } finally {
+    lock?.dispose();
+  }
 }
 
 /** Moves a lesson that an earlier release has begun out of the user's lab. A broken lab must not hold the lesson back. */
@@ -47,7 +63,9 @@ export async function pruneLessonLabs(tools: Workplace): Promise<void> {
     const labId = labIdOf(lesson, library.progressOf);
     if (labId === undefined || !isReplayable(lesson) || !isLookingBack(lesson, library.progressOf(lesson.id))) continue;
     const folder = await stat(cluster.folderOf(labId)).catch(() => undefined); // each start and stop changes it
-    if (folder !== undefined) finished.push({ lesson, labId, usedMs: folder.mtimeMs });
+    // Looking back at a lesson that was cleaned up makes an empty lab, which must not push out one with work.
+    const { isCleanedUp } = library.progressOf(lesson.id);
+    if (folder !== undefined) finished.push({ lesson, labId, usedMs: isCleanedUp ? 0 : folder.mtimeMs });
   }
   for (const { lesson, labId } of finished.sort((a, b) => b.usedMs - a.usedMs).slice(finishedLabsMax)) {
     if (!(await cluster.removeIfIdle(labId))) continue;

@@ -1,6 +1,6 @@
 import { type Disposable, messageOf } from '../../../base/index.ts';
 import type { Lesson, ReplayTarget } from '../../lessons/index.ts';
-import { labIdOf, projectLabId } from '../lab/lab-ids.ts';
+import { isLessonLab, labIdOf } from '../lab/lab-ids.ts';
 import { ReplayControl, type ReplayHost } from '../replay/replay-control.ts';
 import { showError } from '../ui/notifications.ts';
 import { sayReadError } from '../ui/user-text.ts';
@@ -47,12 +47,12 @@ export class OpenLessonLab implements Disposable {
     const { cluster, library, log } = this.tools;
     const lesson = this.host.lesson();
     this.id = labIdOf(lesson, library.progressOf);
-    // A new milestone has no scene yet, but its lab has the project's data.
-    const isFresh = this.id !== projectLabId && library.progressOf(lesson.id).sceneId === undefined;
+    // A lesson's lab may have the work of another milestone, or of a browser with other progress.
+    const isFresh = !isLessonLab(this.id) && library.progressOf(lesson.id).sceneId === undefined;
     if (this.id === cluster.exerciseId) this.host.startSession();
     else cluster.use(this.id, isFresh);
 
-    if (this.replay.holdsLab()) return;
+    if (this.replay.isBusy || this.isBeingDeleted) return;
     this.started = Promise.allSettled([cluster.start()]);
     this.started.then(() => pruneLessonLabs(this.tools)).catch((error: unknown) => log.warn(messageOf(error)));
   }

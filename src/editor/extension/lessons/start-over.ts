@@ -12,8 +12,7 @@ import { saveAllLessonFiles, type Workplace } from './lesson-workplace.ts';
 export async function forgetLesson(tools: Workplace, lesson: Lesson): Promise<void> {
   const { library } = tools;
   await saveAllLessonFiles(tools, lesson);
-  await clearLesson(tools, lesson);
-  await library.renewFiles(lesson);
+  await clearLesson(tools, lesson, () => library.renewFiles(lesson));
   const { note, isInOwnLab } = library.progressOf(lesson.id);
   library.saveProgress(lesson.id, { ...noProgress, note, isInOwnLab });
 }

@@ -1,23 +1,17 @@
 import * as vscode from 'vscode';
-import { realClock, realSockets } from '../../../platform/real/index.ts';
-import { type Lesson, type LessonProgress, playedStepsOf, portsOf, withReplay } from '../../lessons/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
+import { type Lesson, type LessonProgress, playedStepsOf, withReplay } from '../../lessons/index.ts';
 import { connectSession } from '../connection/session.ts';
 import { findPlaces } from '../lab/window-lab.ts';
 import { deleteSecondCluster, leaveUsersLab } from '../lessons/lesson-labs.ts';
-import { findPortConflict } from '../lessons/lesson-ports.ts';
 import type { LessonTools } from '../lessons/lesson-tools.ts';
 import { closeLessonFiles, saveAllLessonFiles } from '../lessons/lesson-workplace.ts';
 import { startShellProcess } from '../terminal/shell-process.ts';
-import { agrees } from '../ui/ask.ts';
-import { t } from '../ui/l10n.ts';
 import { parseLearnerScript, readLearnerScript, type StepScript } from './learner-script.ts';
 import { type ReplayOptions, replayLesson } from './replay-lesson.ts';
 import { lockForReplay, removeReplayMarker, writeReplayMarker } from './replay-marker.ts';
+import { portsOfSolutions, requirePorts } from './replay-ports.ts';
 import { createWaiter, waitMsMax } from './waiter.ts';
-
-/** The programs of the lesson's terminals get so long to end, and to close their ports. */
-const portWaitMsMax = 4000;
-const portPeriodMs = 100;
 
 /** A replay in a window. */
 export interface Rebuild extends Pick<ReplayOptions, 'lesson' | 'target' | 'signal' | 'onReport'> {
@@ -31,13 +25,21 @@ export async function rebuildLab(tools: LessonTools, rebuild: Rebuild): Promise<
   const { cluster, library } = tools;
   const { lesson, labId, target, signal } = rebuild;
   const scripts = parseLearnerScript(readLearnerScript(library.sourceOf(lesson)), lesson);
+  const ports = portsOfSolutions(playedStepsOf(lesson, target), scripts);
   const dataDir = cluster.folderOf(labId);
   const lock = await lockForReplay(dataDir);
   try {
     await saveAllLessonFiles(tools, lesson);
-    await leaveUsersLab(tools, lesson);
+    tools.terminal.endPrograms(lesson.id);
+    tools.forwards.stopAll();
+    await requirePorts(tools, ports);
     signal.throwIfAborted();
-    cluster.use(labId);
+    if (cluster.exerciseId !== labId) {
+      await leaveUsersLab(tools, lesson);
+      signal.throwIfAborted();
+      cluster.use(labId);
+      await requirePorts(tools, ports); // what the user's lab still holds was not the lesson's
+    }
     await renewLab(tools, rebuild);
     signal.throwIfAborted();
     const played = await play(tools, rebuild, scripts);
@@ -49,19 +51,9 @@ export async function rebuildLab(tools: LessonTools, rebuild: Rebuild): Promise<
 }
 
 async function renewLab(tools: LessonTools, { lesson, labId, target, signal, onBackup }: Rebuild): Promise<void> {
-  const { cluster, library, terminal } = tools;
-  const ports = playedStepsOf(lesson, target).flatMap(portsOf);
-  const conflict = await findPortConflict(tools, ports);
-  if (conflict !== undefined) {
-    if (!(await agrees({ message: conflict.text, yes: conflict.button }))) throw new Error(conflict.text);
-    await cluster.stopLab(conflict.labId);
-  }
-
-  signal.throwIfAborted();
-  terminal.endPrograms(lesson.id);
+  const { cluster, library } = tools;
   // Only while the lab is stopped, because its bind mounts write files back.
   await cluster.remove(labId, async () => {
-    for (const port of ports) await requireFreePort(port);
     signal.throwIfAborted();
     await writeReplayMarker(cluster.folderOf(labId), target);
     await closeLessonFiles(tools, lesson);
@@ -69,18 +61,6 @@ async function renewLab(tools: LessonTools, { lesson, labId, target, signal, onB
     if (backup !== undefined) onBackup(backup);
     await deleteSecondCluster(tools, lesson);
   });
-}
-
-/** Otherwise the solution's requests would go to another program, such as the proxy of a real cluster. */
-async function requireFreePort(port: number): Promise<void> {
-  for (let waitedMs = 0; waitedMs < portWaitMsMax; waitedMs += portPeriodMs) {
-    const connection = await realSockets.connect(port).catch(() => undefined);
-    if (connection === undefined) return;
-    connection.reader.cancel();
-    connection.writer.end();
-    await realClock.sleep(portPeriodMs);
-  }
-  throw new Error(t('Another program uses port {0}, which this lesson needs. End it, and try again.', port));
 }
 
 async function play(tools: LessonTools, rebuild: Rebuild, scripts: readonly StepScript[]): Promise<LessonProgress> {

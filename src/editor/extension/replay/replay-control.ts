@@ -48,9 +48,14 @@ export class ReplayControl implements Disposable {
     this.host = host;
   }
 
-  /** True while the lab is being rebuilt, or was left half built. The lesson must have no session then. */
+  /** True while this window or another one replays. */
+  get isBusy(): boolean {
+    return this.replay?.phase === 'running' || this.replay?.phase === 'elsewhere';
+  }
+
+  /** Reads the marker, and follows another window's replay. True while the lab is being rebuilt, or was left half built. */
   holdsLab(): boolean {
-    if (this.replay?.phase === 'running' || this.replay?.phase === 'elsewhere') return true;
+    if (this.isBusy) return true;
     const target = this.readMarker();
     if (target === undefined && this.replay?.phase === 'stopped') this.replay = undefined;
     if (target !== undefined && this.replay?.phase !== 'stopped')
@@ -72,7 +77,7 @@ export class ReplayControl implements Disposable {
     };
   }
 
-  /** Asks, and then replays. Rejects if it fails before it has changed anything; the view shows later failures. */
+  /** Asks, and then replays. Rejects if it fails before it has written its marker; the view shows later failures. */
   async request(target: ReplayTarget, shownStepId: string): Promise<void> {
     const lesson = this.host.lesson();
     const isPossible = this.tools.library.canReplay(lesson) && lesson.steps.some(({ id }) => id === target.stepId);
@@ -102,7 +107,7 @@ export class ReplayControl implements Disposable {
     const { tools, host, replay: last } = this;
     // The lab then has only the player's work.
     const followsReplay =
-      last?.phase === 'stopped' ||
+      (last?.phase === 'stopped' && this.readMarker() !== undefined) ||
       (last?.phase === 'done' && last.target.isShown && last.target.stepId === target.stepId);
     if (!(await hasRequirements(lesson))) return;
     if (!followsReplay && !(await mayReplay(tools, lesson, target, isRetry))) return;

@@ -2,9 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import type { Disposable } from '../../../base/index.ts';
-import { lockFolder } from '../../../platform/real/index.ts';
+import { lockFolder, realClock } from '../../../platform/real/index.ts';
 import type { ReplayTarget } from '../../lessons/index.ts';
 import { isLocked } from '../lab/lab-folder.ts';
+import { t } from '../ui/l10n.ts';
+
+/** A replay that was just cancelled gets so long to end. */
+const lockWaitMsMax = 4000;
+const lockPeriodMs = 100;
 
 const markerOf = (dataDir: string): string => `${dataDir}.replay`;
 const lockOf = (dataDir: string): string => `${dataDir}.replay-lock`;
@@ -27,7 +32,14 @@ export const writeReplayMarker = (dataDir: string, target: ReplayTarget): Promis
 export const removeReplayMarker = (dataDir: string): Promise<void> => rm(markerOf(dataDir), { force: true });
 
 /** Rejects while another window replays in this lab. */
-export const lockForReplay = (dataDir: string): Promise<Disposable> => lockFolder(lockOf(dataDir));
+export async function lockForReplay(dataDir: string): Promise<Disposable> {
+  for (let waitedMs = 0; await isReplayRunning(dataDir); waitedMs += lockPeriodMs) {
+    if (waitedMs >= lockWaitMsMax)
+      throw new Error(t('Another window uses this lab. Close the lesson there, and try again.'));
+    await realClock.sleep(lockPeriodMs);
+  }
+  return lockFolder(lockOf(dataDir));
+}
 
 /** True while any window replays in this lab. */
 export const isReplayRunning = (dataDir: string): Promise<boolean> => isLocked(lockOf(dataDir));

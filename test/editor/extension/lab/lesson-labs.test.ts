@@ -160,9 +160,10 @@ it('prunes all but the latest three finished labs, also after a crash, and never
     });
     tools.progress.set(lesson.id, lesson.id === 'rbac' ? retried : finished(lesson));
   }
+  tools.progress.set('pods', { ...finished(pods), isCleanedUp: true });
   await pruneLessonLabs(tools);
   const gone = lessons.filter((lesson) => !existsSync(folderOf(lesson))).map(({ id }) => id);
-  expect(gone).toEqual(['probes', 'jobs']);
+  expect(gone).toEqual(['pods', 'jobs']);
   expect(tools.progress.get('jobs')?.isCleanedUp).toBe(true);
 });
 
