@@ -12,8 +12,12 @@ mend:
   wrong:
     - { do: [kubectl delete quota ten], meets: quota, undo: [kubectl create quota ten --hard=pods=12] }
 defaults:
-  first: [kubectl apply -f files/team.yaml, { passed: runs }]
   sees: [<none>]
+  instead:
+    - kubectl apply -f files/team.yaml
+    - { passed: runs }
+    - kubectl apply -f files/defaults.yaml
+    - kubectl get pods -n admission-team -o "custom-columns=NAME:.metadata.name,REQUEST:.spec.containers[0].resources.requests.memory,LIMIT:.spec.containers[0].resources.limits.memory"
 new-pods:
   wrong:
     - do:
@@ -23,5 +27,4 @@ new-pods:
       undo:
         - 'kubectl patch deployment/team-app -n admission-team --type=json -p "[{op: remove, path: /spec/template/spec/containers/0/resources}]"'
         - kubectl rollout resume deployment/team-app -n admission-team
-  more:
-    - { run: kubectl describe pods -n admission-team, until: 64Mi }
+  sees: [64Mi]

@@ -6,7 +6,11 @@ stop-one:
   values: { copies: "3" }
   wrong:
     - { do: [kubectl scale deployment/kubia --replicas=3], meets: early, undo: [kubectl scale deployment/kubia --replicas=2] }
-  first: [kubectl apply -f files/stop-scheduler.yaml, { passed: stopped }]
   sees: ["You've hit kubia-"]
+  instead:
+    - kubectl apply -f files/stop-scheduler.yaml
+    - { passed: stopped }
+    - kubectl scale deployment/kubia --replicas={{copies}}
+    - kubectl exec client -- curl -sS http://kubia
 who-talks:
   sees: ["system:kube-scheduler", pods/binding]

@@ -6,8 +6,10 @@ events:
     - { do: ["kubectl set image pod/web web=nginx:1.27", kubectl wait --for=condition=Ready pod/web], meets: version }
   sees: [not found]
 previous:
-  first: [{ run: kubectl logs worker --previous, until: fatal }]
   sees: [worker started, cannot read order 4757]
+  instead:
+    - kubectl logs worker
+    - { run: kubectl logs worker --previous, until: fatal }
 inside:
   sees: [executable file not found, ":9090"]
 service:
@@ -36,6 +38,9 @@ own:
         - kubectl apply -f files/orders.yaml
         - { passed: ready }
       meets: answers
+      undo:
+        - kubectl delete -f files/orders.yaml --cascade=foreground
+        - { file: files/orders.yaml, from: files/orders.yaml }
   also:
     - do:
         - kubectl apply -f files/orders.yaml
@@ -46,5 +51,15 @@ own:
       undo:
         - kubectl delete -f files/orders.yaml --cascade=foreground
         - kubectl label node node-1 rack-
-  first:
+  instead:
+    - kubectl apply -f files/orders.yaml
+    - { run: kubectl describe pods -l app=orders, until: FailedScheduling }
+    - { file: files/orders.yaml, replace: "      nodeSelector:\n        rack: r17\n", with: "" }
+    - kubectl apply -f files/orders.yaml
+    - { run: kubectl logs -l app=orders, until: SHOP_NAME is not set }
+    - { file: files/orders.yaml, replace: "SHOPNAME", with: "SHOP_NAME" }
+    - kubectl apply -f files/orders.yaml
+    - { passed: ready }
+    - kubectl describe service orders
     - { file: files/orders.yaml, from: solutions/orders.yaml }
+    - kubectl apply -f files/orders.yaml

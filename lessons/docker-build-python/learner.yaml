@@ -1,6 +1,6 @@
 build:
   values: { greeting: Ahoy }
-  first: [{ file: files/app.py, replace: "You've hit", with: Ahoy }]
+  first: [{ file: files/app.py, from: files/app.py, replace: "You've hit", with: Ahoy }]
   sees: [Step 2/3]
   wrong:
     - do:
@@ -19,16 +19,16 @@ run:
   wrong:
     - { do: [docker run --name hello-container -d hello], meets: port, undo: [docker rm -f hello-container] }
 change:
-  first: [{ file: files/app.py, replace: Ahoy, with: v2 }]
+  first: [{ file: files/app.py, replace: Ahoy, with: Ahoy v2 }]
   sees: [Ahoy]
 again:
   wrong:
     - { do: [docker build -t hello files], meets: answers }
 typo:
   more:
-    - { run: docker logs oops, until: "can't open file" }
     - { run: docker logs oops, until: No such file or directory }
     - { file: files/typo/Dockerfile, replace: '"ap.py', with: '"app.py' }
     - docker rm -f oops
     - docker build -t oops files/typo
     - docker run --name oops -p 4400:8080 -d oops
+  sees: ["can't open file"]

@@ -1,5 +1,6 @@
 id: docker-build-python
 minutes: 15
+needsTrust: true
 resources:
   - dockercontainers.lab.drydock.dev/hello-container
   - dockercontainers.lab.drydock.dev/oops

@@ -1,6 +1,6 @@
 build:
   values: { greeting: Ahoy }
-  first: [{ file: files/app.js, replace: "You've hit", with: Ahoy }]
+  first: [{ file: files/app.js, from: files/app.js, replace: "You've hit", with: Ahoy }]
   sees: [Step 2/3]
   wrong:
     - do:
@@ -14,7 +14,7 @@ run:
   wrong:
     - { do: [docker run --name kubia-container -d kubia], meets: port, undo: [docker rm -f kubia-container] }
 change:
-  first: [{ file: files/app.js, replace: Ahoy, with: v2 }]
+  first: [{ file: files/app.js, replace: Ahoy, with: Ahoy v2 }]
   sees: [Ahoy]
 again:
   wrong:

@@ -1,5 +1,6 @@
 id: docker-build
 minutes: 15
+needsTrust: true
 resources:
   - dockercontainers.lab.drydock.dev/kubia-container
   - dockercontainers.lab.drydock.dev/typo

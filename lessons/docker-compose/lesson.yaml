@@ -3,6 +3,7 @@ minutes: 27
 added: 2
 needsSuccess: true
 namespace: docker-compose
+needsTrust: true
 resources:
   - dockercontainers.lab.drydock.dev/store
   - dockercontainers.lab.drydock.dev/stranger

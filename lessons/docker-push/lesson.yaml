@@ -1,6 +1,7 @@
 id: docker-push
 minutes: 12
 namespace: docker-push
+needsTrust: true
 resources:
   - dockerimages.lab.drydock.dev -l name=postcard
 steps:

@@ -26,6 +26,7 @@ ttl:
   instead:
     - { run: etcdctl lease grant 90, copies: lease }
     - "etcdctl put note hi --lease={{lease}}"
+    - etcdctl get note
     - { speed: 20 }
     - { run: "etcdctl lease timetolive {{lease}}", until: already expired }
     - { passed: tied }

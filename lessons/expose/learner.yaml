@@ -15,4 +15,7 @@ replace:
       meets: client
       undo:
         - kubectl run client --image=curlimages/curl --command -- sleep infinity
-  instead: ["kubectl exec client -- curl -sS http://kubia-http:8080"]
+  instead:
+    - kubectl delete pod -l app=kubia
+    - { passed: replaced }
+    - kubectl exec client -- curl -sS http://kubia-http:8080

@@ -1,6 +1,7 @@
 id: gitops
 minutes: 21
 namespace: gitops
+needsTrust: true
 repository: true
 resources:
   - dockerimages.lab.drydock.dev -l name=notice-board

@@ -4,7 +4,7 @@ shop:
     - do: [{ run: kubectl edit deployment/shop, replace: "readinessProbe:", with: "livenessProbe:" }]
       meets: probe
       undo: [kubectl rollout undo deployment/shop]
-  instead:
-    - { run: kubectl edit deployment/shop, replace: "port: 80", with: "port: 8080" }
-    - kubectl get events
   sees: [Readiness probe failed]
+  instead:
+    - { run: kubectl get events, until: Readiness probe failed }
+    - { run: kubectl edit deployment/shop, replace: "port: 80", with: "port: 8080" }

@@ -41,8 +41,10 @@ complete:
         - { file: files/tidy.yaml, from: solutions/tidy.yaml, replace: "15 4", with: "4 15" }
         - kubectl apply -f files/tidy.yaml
       meets: time
-  first:
+  instead:
+    - kubectl delete job backup --ignore-not-found
     - { file: files/tidy.yaml, from: solutions/tidy.yaml }
+    - kubectl apply -f files/tidy.yaml
 write:
   also:
     - do:
@@ -93,6 +95,6 @@ write:
         - { file: files/mail.yaml, from: solutions/mail.yaml, replace: "  timeZone: Asia/Seoul\n", with: "" }
         - kubectl apply -f files/mail.yaml
       meets: time
-  more: [{ speed: 20 }, kubectl create job trial --from=cronjob/digest]
+  more: [{ speed: 20 }]
   first:
     - { file: files/mail.yaml, from: solutions/mail.yaml }

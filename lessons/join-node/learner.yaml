@@ -16,8 +16,7 @@ token:
       undo: [drydock ssh node-1 kubeadm token delete abcdef]
   instead:
     - drydock ssh node-1
-    - { run: kubeadm token create --print-join-command, copies: hash }
-    - { run: kubeadm token create --print-join-command, copies: token }
+    - { run: kubeadm token create --print-join-command, copies: [token, hash] }
     - exit
   sees: ["kubeadm join 172.18.0.2:6443"]
 refused:

@@ -7,7 +7,7 @@ rules:
   wrong:
     - { do: [drydock ssh node-2 iptables-save], meets: three }
   more:
-    - { run: drydock ssh node-2 iptables-save, until: probability 0.33333333349 }
+    - { run: drydock ssh node-2 "iptables-save | grep service-rules/shop", until: probability 0.33333333349 }
   sees: [--probability 0.50000000000, --to-destination 10.244.]
 stopped:
   values: { name: second }

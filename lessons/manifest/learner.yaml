@@ -17,11 +17,13 @@ twice:
       meets: changed
       undo:
         - kubectl scale deployment {{name}} --replicas=2
-  more:
-    - { passed: compared }
-    - { file: files/web.yaml, replace: "replicas: 2", with: "replicas: 3" }
+  instead:
     - kubectl apply -f files/web.yaml
-  sees: [unchanged, configured]
+    - { file: files/web.yaml, replace: "replicas: 2", with: "replicas: 3" }
+    - kubectl diff -f files/web.yaml
+    - { passed: compared }
+    - kubectl apply -f files/web.yaml
+  sees: [unchanged, "+  replicas: 3", configured]
 typo:
   sees: [unknown field "spec.replica"]
 tab:

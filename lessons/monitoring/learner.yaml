@@ -1,6 +1,11 @@
 top:
-  first: [{ speed: 20 }, { run: kubectl top pods, until: shop- }, { run: kubectl top nodes, until: node-1 }]
-  more: [{ passed: broken }, kubectl top pods, kubectl top nodes]
+  instead:
+    - { speed: 20 }
+    - { run: kubectl top pods, until: shop- }
+    - kubectl exec deployment/customers -- wget -q -O- http://shop.signals.svc.cluster.local/break
+    - { passed: broken }
+    - kubectl top pods
+    - { run: kubectl top nodes, until: node-1 }
 query:
   values: { code: "200" }
   wrong:
@@ -8,10 +13,9 @@ query:
     - { do: [{ speed: 20 }], meets: success }
   instead:
     - { speed: 20 }
-    # Times 0, so that no value looks like a code.
-    - run: &failing kubectl get --raw "/api/v1/namespaces/signals/services/prometheus:9090/proxy/api/v1/query?query=0*http_requests_total%7Bcode%21=%22200%22%7D"
+    - run: kubectl exec deployment/customers -- wget -q -O- http://prometheus.signals.svc.cluster.local:9090/api/v1/query --post-data "query=sum by (code) (rate(http_requests_total{code!='200'}[1m]))"
       until: '"code"'
-    - { run: *failing, copies: code }
+      copies: code
 dashboard:
   values: { sick: shop-0-00000 }
   wrong:
@@ -24,7 +28,7 @@ dashboard:
           copies: sick
       meets: well
   instead:
-    - run: kubectl get --raw "/api/v1/namespaces/signals/services/prometheus:9090/proxy/api/v1/query?query=http_requests_total%7Bcode=%22503%22%7D"
+    - run: kubectl exec deployment/customers -- wget -q -O- http://prometheus.signals.svc.cluster.local:9090/api/v1/query --post-data "query=sum by (pod) (rate(http_requests_total{code!='200'}[1m]))"
       until: shop-
       copies: sick
 alert:

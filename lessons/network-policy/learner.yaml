@@ -14,16 +14,21 @@ allow:
   wrong:
     - { do: [kubectl apply -f files/allow.yaml], meets: customer }
     - { do: [kubectl delete -f files/closed.yaml], meets: closed, undo: [kubectl apply -f files/closed.yaml] }
-  first:
-    - { file: files/allow.yaml, replace: "role: nobody", with: "role: customer" }
   sees: [Welcome to nginx, timed out]
+  instead:
+    - kubectl get pods -n street --show-labels
+    - { file: files/allow.yaml, replace: "role: nobody", with: "role: customer" }
+    - kubectl apply -f files/allow.yaml
+    - kubectl exec customer -n street -- curl --silent --show-error --max-time 3 http://web.bakery
+    - kubectl exec stranger -n street -- curl --silent --show-error --max-time 3 http://web.bakery
 egress:
   first: [{ speed: 3 }]
   sees: [Resolving timed out]
 names:
   wrong:
     - { do: [kubectl delete -f files/way-out.yaml], meets: limited, undo: [kubectl apply -f files/way-out.yaml] }
-  first:
+  instead:
+    - kubectl get packettraces -l from=customer
     - file: files/way-out.yaml
       replace: "port: 80"
       with: |-
@@ -35,6 +40,7 @@ names:
               ports:
                 - protocol: UDP
                   port: 53
+    - kubectl apply -f files/way-out.yaml
   sees: [Dropped by way-out]
 write:
   also:
@@ -73,5 +79,7 @@ write:
         - { file: files/vault.yaml, from: solutions/vault.yaml, replace: "      ports:\n        - port: 80\n", with: "" }
         - kubectl apply -f files/vault.yaml
       meets: port
-  first:
+  instead:
+    - kubectl apply -f files/bank.yaml
     - { file: files/vault.yaml, from: solutions/vault.yaml }
+    - kubectl apply -f files/vault.yaml

@@ -1,8 +1,11 @@
 create:
   sees: [less than or equal to 3]
-  more:
+  instead:
+    - kubectl explain website.spec
+    - kubectl apply -f files/shop.yaml
     - { file: files/shop.yaml, replace: "replicas: 9", with: "replicas: 2" }
     - kubectl apply -f files/shop.yaml
+    - kubectl get pods
 install:
   sees: [Welcome]
 reconcile:

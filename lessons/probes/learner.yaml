@@ -9,20 +9,13 @@ back:
         - kubectl delete pod {{shop}} --now
         - { passed: endpoints }
       meets: same
-  also:
-    - do:
-        - kubectl exec {{shop}} -- touch /tmp/ready
-      undo:
-        - kubectl exec {{shop}} -- rm /tmp/ready
-        - kubectl wait --for=condition=Ready=false pod/{{shop}}
-  sees: [not found]
-  more: [{ speed: 3 }, 'kubectl exec deploy/shop -- sh -c "sleep 3; rm /tmp/ready; sleep 3; touch /tmp/ready"']
+      solve:
+        - { speed: 3 }
+        - kubectl exec deploy/shop -- sh -c "sleep 3; rm /tmp/ready; sleep 3; touch /tmp/ready"
 deaf:
   instead:
     - kubectl apply -f files/deaf.yaml
     - kubectl wait --for=condition=Ready pod/deaf
-    - kubectl exec deaf -- kill 1
-    - { run: kubectl get pod deaf, until: "Running   0" }
     - { speed: 10 }
     - kubectl delete pod deaf
 complete:

@@ -1,6 +1,7 @@
 id: probes
 minutes: 27
 namespace: probes
+needsTrust: true
 start: [start/apps.yaml]
 steps:
   - id: guess

@@ -2,8 +2,12 @@ three:
   wrong:
     - { do: [kubectl scale controlplane lab --replicas=2], meets: three }
     - { do: [kubectl scale controlplane lab --replicas=5], meets: five }
-  first: [kubectl scale controlplane lab --replicas=3, { passed: three }]
   sees: [kube-apiserver-3-node-1]
+  instead:
+    - kubectl scale controlplane lab --replicas=3
+    - { passed: three }
+    - { run: kubectl get pods -n kube-system, until: kube-apiserver-3-node-1 }
+    - kubectl cluster-info
 one-down:
   values: { word: anchor }
   wrong:

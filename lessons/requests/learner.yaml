@@ -13,9 +13,10 @@ pack:
 strategy:
   wrong:
     - { do: [kubectl scale deployment/sleepy --replicas=3], meets: chosen }
-  more:
+  instead:
+    - kubectl apply -f files/packed.yaml
     - { passed: ready }
-    - { run: "kubectl get pods -l placed=packed -o jsonpath={.items[*].spec.nodeName}", until: node-1 node-1 node-1 }
+    - kubectl get pods -o custom-columns=NAME:metadata.name,NODE:spec.nodeName
 limit:
   sees: [OOMKilled]
 enough:

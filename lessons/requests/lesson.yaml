@@ -1,6 +1,7 @@
 id: requests
 minutes: 25
 namespace: requests
+needsTrust: true
 usesWholeCluster: true
 start: [start/sleepy.yaml]
 needsSuccess: true

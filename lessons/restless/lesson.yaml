@@ -1,6 +1,7 @@
 id: restless
 minutes: 6
 namespace: restless
+needsTrust: true
 broken: [start/report.yaml]
 steps:
   - id: report

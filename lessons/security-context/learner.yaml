@@ -13,19 +13,22 @@ user:
         - kubectl apply -f files/worker.yaml
         - { passed: uid }
       meets: gid
-  first:
+  instead:
     - file: files/worker.yaml
       from: files/worker.yaml
       replace: "NonRoot: true"
       with: "NonRoot: true\n            runAsUser: 1000\n            runAsGroup: 3000"
     - kubectl apply -f files/worker.yaml
     - { passed: gid }
+    - kubectl exec deployment/worker -- id
+    - kubectl exec deployment/worker -- touch /etc/note
   sees: [uid=1000, gid=3000, Permission denied]
 read-only:
-  first:
+  instead:
     - { file: files/worker.yaml, replace: "NonRoot: true", with: "NonRoot: true\n            readOnlyRootFilesystem: true" }
     - kubectl apply -f files/worker.yaml
     - { passed: locked }
+    - kubectl exec deployment/worker -- touch /tmp/note /data/note
   sees: ["/tmp/note: Read-only file system"]
 capability:
   wrong:

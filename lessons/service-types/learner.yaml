@@ -46,5 +46,7 @@ write:
                 - { name: inside, port: 80, targetPort: http }
         - kubectl apply -f files/kiosk.yaml
       undo: [kubectl delete service kiosk, kubectl delete deployment menu --cascade=foreground]
-  first:
+  instead:
+    - kubectl apply -f files/menu.yaml
     - { file: files/kiosk.yaml, from: solutions/kiosk.yaml }
+    - kubectl apply -f files/kiosk.yaml

@@ -1,6 +1,7 @@
 id: service-types
 minutes: 22
 namespace: service-types
+needsTrust: true
 start: [start/web.yaml]
 steps:
   - id: guess
@@ -109,6 +110,7 @@ steps:
     view: objects
     about: services/kiosk
     files: [files/kiosk.yaml]
+    ports: [30071]
     solution: [solutions/kiosk.yaml]
     commands:
       - { run: kubectl apply -f files/menu.yaml, hasButton: true }

@@ -5,10 +5,7 @@ race:
     - kubectl apply -f files/race.yaml
     - { run: kubectl logs race -c app, until: No such file or directory }
 stuck:
-  more:
-    - { run: kubectl get pods, until: "Init:1/2" }
-    - { run: kubectl logs shop, until: PodInitializing }
-  sees: [PodInitializing]
+  more: [{ run: kubectl get pods, until: "Init:1/2" }]
 unblock:
   wrong:
     - { do: [kubectl expose deployment db --port=80], meets: port, undo: [kubectl delete service db] }

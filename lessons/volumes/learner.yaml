@@ -25,6 +25,8 @@ survive:
         - kubectl rollout status deployment/notes
       meets: kept
   instead:
+    - kubectl apply -f files/notes.yaml
+    - kubectl rollout status deployment/notes
     - kubectl exec deployment/notes -- sh -c "echo anchor > /data/note"
     - kubectl delete pod -l app=notes
     - { run: kubectl logs deployment/notes, until: "found: anchor" }
@@ -44,13 +46,18 @@ grow:
   first:
     - { file: files/claim.yaml, replace: "storage: 1Gi", with: "storage: 2Gi" }
 reclaim:
-  sees: [RECLAIM POLICY]
   wrong:
-    - { do: [{ run: kubectl delete pvc data, keepsRunning: true }], meets: held }
+    - do: [{ run: kubectl delete pvc data, keepsRunning: true }]
+      meets: held
+      solve:
+        - kubectl delete deployment notes
+        - { run: kubectl get pv, until: No resources found }
   instead:
     - kubectl get pv
     - kubectl delete deployment notes
+    - kubectl delete pvc data
     - { run: kubectl get pv, until: No resources found }
+  sees: [RECLAIM POLICY]
 write:
   also:
     - do:
@@ -106,4 +113,4 @@ by-hand:
       undo: [kubectl delete pvc archive]
   first:
     - { file: files/archive.yaml, from: solutions/archive.yaml }
-  more: [{ run: kubectl get pvc archive, until: 5Gi }]
+  more: [{ run: kubectl get pvc, until: 5Gi }]

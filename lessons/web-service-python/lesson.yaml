@@ -1,6 +1,7 @@
 id: web-service-python
 minutes: 20
 namespace: web-service-python
+needsTrust: true
 resources:
   - dockerimages.lab.drydock.dev -l name=visits
 steps:

@@ -31,10 +31,11 @@ export async function takeStep(desk: Desk, script: StepScript): Promise<void> {
   for (const wrong of script.wrong) await goWrong(desk, wrong);
 
   terminal.clear();
-  await solveStep(desk, script);
+  const solve = script.wrong.at(-1)?.solve;
+  await solveStep(desk, solve ? { ...script, first: [], instead: solve, more: [], sees: [] } : script);
   const commands = desk.lesson.steps.find(({ id }) => id === step.id)?.commands ?? [];
   for (const [index, { run }] of commands.entries())
-    assert(desk.typed?.has(index) !== false, `the script never types "${run}", which the lesson shows`);
+    assert(solve || desk.typed?.has(index) !== false, `the script never types "${run}", which the lesson shows`);
   for (const session of sessions) {
     const { body, result, picture } = session.state.step;
     assert.doesNotMatch(

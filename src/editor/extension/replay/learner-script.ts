@@ -22,8 +22,8 @@ export interface Command {
   readonly prompts?: readonly (readonly [prompt: string, line: string])[];
   readonly edit?: Edit | undefined;
   readonly until?: string | undefined;
-  /** The id of an `ask`. The learner writes the printed word that fits it there. */
-  readonly copies?: string | undefined;
+  /** Ids of `ask`. In each, the learner writes the printed word that fits it. */
+  readonly copies?: readonly string[];
 }
 
 /** Changes a file. Its text is `text`, or that of the lesson's file `from`, or else its own; then `edit` applies. */
@@ -53,6 +53,8 @@ export interface StepScript {
     readonly actions: readonly Action[];
     readonly meets: string;
     readonly undo: readonly Action[];
+    /** Finishes the step after a wrong turn that can't be undone. Only the last one can have it. */
+    readonly solve?: readonly Action[];
   }[];
   readonly first: readonly Action[];
   readonly instead: readonly Action[] | undefined;
@@ -82,12 +84,14 @@ export function parseLearnerScript(source: string, { steps }: Lesson): readonly 
       wrong: step
         .at('wrong')
         .items()
-        .map((wrong) => {
-          wrong.onlyHas(['do', 'meets', 'undo']);
+        .map((wrong, index, all) => {
+          wrong.onlyHas(['do', 'meets', 'undo', 'solve']);
+          if (wrong.has('solve') && index < all.length - 1) wrong.fail('only the last wrong turn can have "solve"');
           return {
             actions: actionsAt(wrong.at('do')),
             meets: wrong.at('meets').text(),
             undo: actionsAt(wrong.at('undo')),
+            ...(wrong.has('solve') && { solve: actionsAt(wrong.at('solve')) }),
           };
         }),
       first: actionsAt(step.at('first')),
@@ -136,6 +140,9 @@ function pathInLesson(place: Place): string {
 
 const textAt = (place: Place): string => (place.value === '' ? '' : place.text());
 
+const oneOrMoreTextsAt = (place: Place): readonly string[] =>
+  typeof place.value === 'string' ? [place.text()] : place.texts();
+
 function actionsAt(list: Place): readonly Action[] {
   return list.items().map((action) => {
     if (typeof action.value === 'string') return { run: action.value };
@@ -180,7 +187,7 @@ function actionsAt(list: Place): readonly Action[] {
         prompt.onlyHas(['at', 'type']);
         return [prompt.at('at').text(), prompt.at('type').text()] as const;
       }),
-      copies: action.at('copies').optionalText(),
+      copies: oneOrMoreTextsAt(action.at('copies')),
     };
   });
 }

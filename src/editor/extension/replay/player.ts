@@ -181,7 +181,7 @@ async function run(desk: Desk, command: Command, expected: readonly string[]): P
     const { output, hasFailed } = await desk.terminal.run({ ...command, ...inputRoleOf(desk, line), run: line });
     await desk.settled();
     if (command.until !== undefined && !output.includes(command.until)) return false;
-    if (command.copies !== undefined) copyValue(desk, command.copies, output);
+    for (const id of command.copies ?? []) copyValue(desk, id, output);
     if (command.until !== undefined) return true;
     if (!hasFailed || expected.some((text) => output.includes(text))) return true;
     if (!isRepeatable(command.run, output)) throw new Error(problem());
