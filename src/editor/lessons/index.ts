@@ -80,3 +80,4 @@ export { ownersCheck } from './poll-checks.ts';
 export { isApiDown, isApiOutage } from './api-outage.ts';
 export { checkDiagrams, drawPicture, flawsOfDiagrams, picturesOf } from './pictures.ts';
 export { doneStepsOf, readingsBefore } from './readings.ts';
+export { watchedKinds } from './watched-objects.ts';

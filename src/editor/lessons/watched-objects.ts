@@ -78,7 +78,8 @@ export class WatchedObjects implements Disposable {
   }
 }
 
-function watchedKinds({ steps }: Lesson): ReadonlyMap<string, LessonKind> {
+/** The kinds that a lesson's checks and texts need. */
+export function watchedKinds({ steps }: Lesson): ReadonlyMap<string, LessonKind> {
   const kinds = steps.flatMap((step) => [
     ...step.objects.map(({ resource }) => resource),
     ...allChecksOf(step).flatMap(kindsOf),

@@ -25,6 +25,7 @@ import {
   type LessonScene,
   readSceneManifests,
   valueAt,
+  watchedKinds,
 } from '../../lessons/index.ts';
 import { needsOwnLab, recipeOfLesson, withoutEarlierRepair } from '../../practice/index.ts';
 import { repairAll } from '../break/break-choices.ts';
@@ -72,6 +73,9 @@ export function createLessonScene(
   return {
     set: () =>
       mutex(async () => {
+        // A replay installs the lesson's kinds through a connection of its own.
+        if ([...watchedKinds(lesson).values()].some((kind) => findResource(session.discovery, kind) === undefined))
+          await session.refreshDiscovery().catch((error: unknown) => places.onLog(messageOf(error)));
         const mark = lesson.nodes && (await readNodeMark(session));
         if (mark?.lessonId === lesson.id) return mark.sceneId;
         if (lesson.emptyMachines) return setUpMachines(session, lesson);

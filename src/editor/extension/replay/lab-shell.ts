@@ -18,6 +18,8 @@ export interface LabShellOptions {
   readonly settings: ShellSettings;
   readonly environment: NodeJS.ProcessEnv;
   readonly waiter: Waiter;
+  /** Sends each command as a Run button does. Unlike a typed one, it can't name another cluster. */
+  readonly staysInLab?: boolean;
 }
 
 /** One command at a shell, from its first key to the next prompt. */
@@ -47,6 +49,7 @@ export class LabShell {
   /** Why the process has ended. */
   crash: string | undefined;
   readonly waiter: Waiter;
+  private readonly staysInLab: boolean;
   private readonly process: ShellProcess;
   private readonly onCommand: (event: ShellEvent) => void;
   private current: Typed | undefined;
@@ -55,6 +58,7 @@ export class LabShell {
   constructor(options: LabShellOptions, place: ShellPlace, isTrusted: boolean, onCommand: (event: ShellEvent) => void) {
     this.onCommand = onCommand;
     this.waiter = options.waiter;
+    this.staysInLab = options.staysInLab === true;
     const onCrash = (reason: string) => {
       this.crash = reason;
     };
@@ -78,7 +82,8 @@ export class LabShell {
     const current: Typed = { command, raw: '', answered: 0, hasStarted: false };
     this.current = current;
     this.isAtPrompt = false;
-    if (command.hasButton === true) this.process.send({ type: 'command', text: command.run, runs: true });
+    if (this.staysInLab || command.hasButton === true)
+      this.process.send({ type: 'command', text: command.run.trimEnd(), runs: true });
     else this.sendLine(command.run);
     this.run = {
       command,

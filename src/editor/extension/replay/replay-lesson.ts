@@ -25,7 +25,7 @@ import { Transcript } from './transcript.ts';
 import { createWaiter } from './waiter.ts';
 
 /** While a step is shown, the learner gets so long to read each command and edit. */
-const readingMs = 2000;
+export const readingMs = 2000;
 const reportPeriodMs = 200;
 
 /** What a replay needs. The lab is new, and the folder has the lesson's original files. */
@@ -54,6 +54,7 @@ export async function replayLesson(options: ReplayOptions): Promise<LessonProgre
   const terminals = new PlayerTerminals({
     ...shell,
     waiter,
+    staysInLab: true,
     settings: { labFolder: shell.labFolder, language: shell.language, ownFolder: path.join(home, 'terminal') },
     environment: { ...shell.environment, HOME: home, USERPROFILE: home },
   });
@@ -69,7 +70,7 @@ export async function replayLesson(options: ReplayOptions): Promise<LessonProgre
     const reported: Promise<void>[] = [];
     const workingFolder = terminalFolderOf(lesson, folder);
     const place = { workspaceFolders: [], lesson: { id: lessonNameOf(lesson.id), folder }, workingFolder, kubeconfig };
-    // Without trust, the shell reaches neither the computer's programs nor other clusters. Only git needs it.
+    // Without trust, the shell starts none of the computer's programs. Only git needs it.
     const terminal = store.add(
       terminals.enter(place, lesson.repository, (event) => reported.push(reportCommand(session, event))),
     );

@@ -1,6 +1,6 @@
 import { stepsBetween } from '../../../base/index.ts';
 import type { ReplayEntry } from '../../protocol/index.ts';
-import type { Terminal } from './player-terminals.ts';
+import type { PrintedOutput, Terminal } from './player-terminals.ts';
 
 /** Of a command's output and of an edit, the panel gets so many of the last characters. */
 const shownLengthMax = 4000;
@@ -10,6 +10,8 @@ export class Transcript {
   private readonly terminal: Terminal;
   /** `position` is the number of commands before the edit. */
   private edits: { readonly position: number; readonly entry: ReplayEntry }[] = [];
+  /** How many commands of earlier steps still ran when this one began. They are left out. */
+  private earlierCount = 0;
 
   constructor(terminal: Terminal) {
     this.terminal = terminal;
@@ -17,7 +19,7 @@ export class Transcript {
 
   /** Of a command that was repeated, it has only the last try. */
   get entries(): readonly ReplayEntry[] {
-    const { printed = [] } = this.terminal;
+    const { printed } = this;
     const editsAt = (index: number): readonly ReplayEntry[] =>
       this.edits.filter(({ position }) => position === index).map(({ entry }) => entry);
     const commands = printed.flatMap(({ command: { run, edit }, output }, index): readonly ReplayEntry[] => {
@@ -31,12 +33,17 @@ export class Transcript {
 
   addEdit(file: string, before: string, after: string): void {
     const entry = { kind: 'edit', title: file, text: lastPart(changedLines(before, after)) } as const;
-    this.edits.push({ position: this.terminal.printed?.length ?? 0, entry });
+    this.edits.push({ position: this.printed.length, entry });
   }
 
   clear(): void {
     this.terminal.clear();
+    this.earlierCount = this.terminal.printed?.length ?? 0;
     this.edits = [];
+  }
+
+  private get printed(): readonly PrintedOutput[] {
+    return this.terminal.printed?.slice(this.earlierCount) ?? [];
   }
 }
 
