@@ -24,6 +24,7 @@ import { measureNetwork } from './bench/network.ts';
 import { measurePractice } from './bench/practice.ts';
 import { measurePrometheus } from './bench/prometheus.ts';
 import { measurePython } from './bench/python.ts';
+import { measureReplay } from './bench/replay.ts';
 import { measureLoops, measureSoak } from './bench/soak/suite.ts';
 import { measureTerminal } from './bench/terminal.ts';
 import { measureTraffic } from './bench/traffic.ts';
@@ -40,7 +41,7 @@ import { root } from './root.ts';
  * bench [control-plane] [cluster] [start] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [views]
  * [lesson-labs]
  * [editor] [window] [waits] [terminal] [practice] [helm] [containers] [python] [network] [prometheus] [workloads] [yaml]
- * [why] [builds] [largest] [soak] [loops]: runs these benchmarks; without a name, all but the last four.
+ * [why] [builds] [largest] [replay] [soak] [loops]: runs these benchmarks; without a name, all but the last five.
  *
  * cluster compares Drydock with webernetes, the other Kubernetes in TypeScript. Both run the same Deployment without
  * simulated delays, and an informer counts the pods. Both are bundled, take turns, and use a new process for each
@@ -94,10 +95,11 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   'lesson-labs': () => measureLessonLabs(folder),
   window: () => measureWindow(folder),
   waits: () => measureWaits(folder),
+  replay: measureReplay,
   soak: () => measureSoak(folder),
   loops: () => measureLoops(folder),
 };
-const onlyWhenNamed = ['builds', 'largest', 'soak', 'loops'];
+const onlyWhenNamed = ['builds', 'largest', 'replay', 'soak', 'loops'];
 const wanted =
   process.argv.length > 2 ? process.argv.slice(2) : Object.keys(suites).filter((name) => !onlyWhenNamed.includes(name));
 try {

@@ -41,7 +41,7 @@ export function isInLongSuite(file: string): boolean {
 
 /** True if a test file may put its whole process into virtual time. */
 export function replacesClock(file: string): boolean {
-  return /\b(inVirtualTime|withLab|playLesson|openPracticeLab)\(/.test(sourceOf(file));
+  return /\b(inVirtualTime|withLab|playLesson|retryLesson|replayInNewLab|openPracticeLab)\(/.test(sourceOf(file));
 }
 
 /** True if a test file replaces modules. */

@@ -20,7 +20,7 @@ export interface LabOptions {
 }
 
 /** A lab with a window's connection to it. */
-export interface Lab {
+export interface Lab extends Pick<LabOptions, 'time'> {
   /** A temporary folder, which is deleted with the lab. */
   readonly home: string;
   /** The lab's own folder, with its certificates. */
@@ -42,7 +42,7 @@ export interface LabCluster {
 type StartCluster = (home: string, dataFolder: string | undefined) => Promise<LabCluster>;
 
 /** Starts a new lab, lets `play` use it, and deletes it. */
-export async function withLab(options: LabOptions, play: (lab: Lab) => Promise<void>): Promise<void> {
+export async function withLab<T>(options: LabOptions, play: (lab: Lab) => Promise<T>): Promise<T> {
   if (options.time === 'real')
     return withProgress(() => runLab((...places) => startProcess(options, ...places), options, play));
   const { startClusterInProcess } = await import('./cluster-in-process.ts'); // it loads most of src
@@ -51,13 +51,14 @@ export async function withLab(options: LabOptions, play: (lab: Lab) => Promise<v
   );
 }
 
-async function runLab(startIn: StartCluster, options: LabOptions, play: (lab: Lab) => Promise<void>): Promise<void> {
+async function runLab<T>(startIn: StartCluster, options: LabOptions, play: (lab: Lab) => Promise<T>): Promise<T> {
   const home = await mkdtemp(path.join(tmpdir(), 'drydock-learner-'));
   const start = () => startIn(home, options.isOnDisk ? path.join(home, 'lab-data') : undefined);
   let cluster = await start();
   try {
     const lab: Lab = {
       home,
+      time: options.time,
       folder: cluster.folder,
       session: await connect(cluster, options),
       async killAndRestart() {
@@ -71,7 +72,7 @@ async function runLab(startIn: StartCluster, options: LabOptions, play: (lab: La
         lab.session = await connect(cluster, options);
       },
     };
-    await play(lab).finally(() => lab.session.dispose());
+    return await play(lab).finally(() => lab.session.dispose());
   } finally {
     await cluster.stop();
     await rm(home, { recursive: true, force: true, maxRetries: 3 });

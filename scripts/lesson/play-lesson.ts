@@ -28,6 +28,7 @@ import { lessonsFolder, readLessonAt, readSummaryAt } from './course.ts';
 import { findOtherValues, reportDeadEnds, reportFindings } from './dead-ends.ts';
 import { findHiddenOutput } from './hidden-output.ts';
 import { type Lab, type LabOptions, withLab } from './lab.ts';
+import type { LabShellOptions } from '../../src/editor/extension/replay/lab-shell.ts';
 import { PlayerTerminals } from '../../src/editor/extension/replay/player-terminals.ts';
 import {
   killsTheCluster,
@@ -70,10 +71,12 @@ export interface OpenDesk extends Desk {
 interface Computer {
   readonly lab: Lab;
   readonly terminals: PlayerTerminals | undefined;
+  /** Default: the lesson shares the lab with the user's things. */
+  readonly isOwnLab?: boolean;
 }
 
 /** A lesson's own folder, the learner's copy of it, and the lesson in English and in Korean. */
-interface LessonCopy {
+export interface LessonCopy {
   readonly source: string;
   readonly folder: string;
   readonly lesson: Lesson;
@@ -86,24 +89,22 @@ export async function playLesson(folder: string, options: PlayOptions): Promise<
   const isLab = (options.terminal ?? ((options.kubectl ?? options.helm) === undefined ? 'lab' : 'system')) === 'lab';
   const mayBeVirtual = isLab && options.start === undefined && !(await needsRealTime(source));
   const time = options.time ?? (mayBeVirtual ? 'virtual' : 'real');
-  const start = time === 'real' ? startShellProcess : (await import('./shell-in-process.ts')).startShellInProcess;
   await addRuntimesOfLesson(options.program, source);
   const { emptyMachines = false } = await readLessonAt(source, 'en');
   const isOnDisk = options.reloads === true || killsTheCluster(source);
   await withLab({ ...options, time, isOnDisk, emptyMachines }, async (lab) => {
-    const settings = { labFolder: lab.folder, ownFolder: path.join(lab.home, 'terminal'), language: 'en' } as const;
-    const shell = {
-      start,
-      waiter,
-      cliPath: options.program.cliPath,
-      settings,
-      environment: learnerEnvironment(lab.home),
-    };
-    const terminals = isLab ? new PlayerTerminals(shell) : undefined;
+    const terminals = isLab ? new PlayerTerminals(await shellOptionsOf(lab, options.program)) : undefined;
     const before = emptyMachines ? undefined : await restingContents(lab.session);
     await takeLesson(source, { lab, terminals }, options).finally(() => terminals?.stop());
     if (before !== undefined) await assertContents(lab.session, before);
   });
+}
+
+/** How to start the learner's lab terminals, on the lab's clock. */
+export async function shellOptionsOf(lab: Lab, { cliPath }: LabOptions['program']): Promise<LabShellOptions> {
+  const start = lab.time === 'real' ? startShellProcess : (await import('./shell-in-process.ts')).startShellInProcess;
+  const settings = { labFolder: lab.folder, ownFolder: path.join(lab.home, 'terminal'), language: 'en' } as const;
+  return { start, waiter, cliPath, settings, environment: learnerEnvironment(lab.home) };
 }
 
 async function takeLesson(source: string, computer: Computer, options: PlayOptions): Promise<void> {
@@ -203,9 +204,9 @@ export async function storedProgress(desk: Desk): Promise<readonly LessonProgres
 }
 
 /** Opens a lesson as a window does. stored: the progress in each language, if there is any. */
-async function openDesk(
+export async function openDesk(
   { source, folder, lesson, korean }: LessonCopy,
-  { lab, terminals }: Computer,
+  { lab, terminals, isOwnLab = false }: Computer,
   { program: { cliPath }, ...installed }: PlayOptions,
   stored: readonly LessonProgress[],
 ): Promise<OpenDesk> {
@@ -226,6 +227,7 @@ async function openDesk(
     );
   const terminal = await openTerminal();
   const scene = createScene(cluster, lesson, source, {
+    isOwnLab,
     isTrusted: () => true,
     mayChange: async () => !isOfCourse, // a teacher's lesson may change the system's objects
     cliPath,

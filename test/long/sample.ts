@@ -1,6 +1,6 @@
 const dayMs = 86_400_000;
 /** Without SEED, each day has another sample. */
-const seed = Number(process.env['SEED'] ?? Math.floor(Date.now() / dayMs));
+export const seed: number = Number(process.env['SEED'] ?? Math.floor(Date.now() / dayMs));
 
 /**
  * At most `countMax` of the items, spread evenly. Consecutive seeds go through all of them, and SAMPLE=all takes all at

@@ -1,0 +1,139 @@
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { lessonsFolder, readCourseFile, readLessonAt, readLessons } from '../../../scripts/lesson/course.ts';
+import { withLab } from '../../../scripts/lesson/lab.ts';
+import { replayInNewLab } from '../../../scripts/lesson/replay.ts';
+import { drawRetryPlan, retryLesson } from '../../../scripts/lesson/retry-lesson.ts';
+import { root } from '../../../scripts/root.ts';
+import { parseLearnerScript, readLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
+import { portsOf } from '../../../src/editor/lessons/index.ts';
+import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
+import { isWindows } from '../../portable.ts';
+import { buildProgram } from '../../tools/kubectl/cluster.ts';
+
+vi.setConfig({ testTimeout: 600_000 });
+const program = await buildProgram();
+afterAll(program.remove);
+const template = path.join(root, 'media', 'my-lesson');
+const seed = Number(process.env['SEED'] ?? 1);
+
+/** A copy of the template whose step `scale` has this solution. */
+function teachersLesson(instead: readonly unknown[]): string {
+  const folder = path.join(temporaryFolder(), 'my-lesson');
+  cpSync(template, folder, { recursive: true });
+  writeFileSync(path.join(folder, 'learner.yaml'), JSON.stringify({ scale: { instead } }));
+  return folder;
+}
+
+function temporaryFolder(): string {
+  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-teacher-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
+it('finishes a wrecked lesson after Retry this step', async () => {
+  const { stepId } = drawRetryPlan(await readLessonAt('manifest', 'en'), seed);
+  await retryLesson('manifest', { button: 'Retry this step', stepId }, { program });
+});
+
+it('finishes the teacher’s template after Show me', () =>
+  retryLesson(template, { button: 'Show me', stepId: 'scale' }, { program }));
+
+it('keeps the player’s docker login for the learner after Start here', () =>
+  retryLesson('docker-push', { button: 'Start here', stepId: 'push' }, { program }));
+
+it('finds the kinds that the replay has installed', () =>
+  retryLesson('gateway-api', { button: 'Start here', stepId: 'route' }, { program }));
+
+it('cancels a replay in the middle of a command, and runs no later one', async () => {
+  const abort = new AbortController();
+  const replay = replayInNewLab(teachersLesson(['echo begun; sleep 30; echo ended', 'echo later']), {
+    program,
+    signal: abort.signal,
+    onReport: (_, [entry]) => entry?.text === 'begun' && abort.abort(new Error('cancelled')),
+  });
+  await expect(replay).rejects.toThrow(
+    new Error('replay of step scale: cancelled\n$ echo begun; sleep 30; echo ended\nbegun'),
+  );
+});
+
+it('reports the step and the output of a failed replay', async () => {
+  const report = [
+    'replay of step scale: "kubectl delete pod nobody" fails',
+    '$ kubectl delete pod nobody',
+    'Error from server (NotFound): pods "nobody" not found',
+  ];
+  const replay = replayInNewLab(teachersLesson(['kubectl delete pod nobody', 'echo later']), { program });
+  await expect(replay).rejects.toThrow(new Error(report.join('\n')));
+});
+
+it('shows no command of an earlier step that still runs', async () => {
+  const folder = teachersLesson([]);
+  writeFileSync(
+    path.join(folder, 'learner.yaml'),
+    'guess: { first: [{ run: kubectl get pods -w, keepsRunning: true }] }',
+  );
+  const onReport = vi.fn();
+  await replayInNewLab(folder, { program, target: { stepId: 'scale', isShown: true }, onReport });
+  expect(onReport).toHaveBeenLastCalledWith('scale', [
+    { kind: 'command', title: 'kubectl scale deployment/web --replicas=3', text: 'deployment.apps/web scaled' },
+  ]);
+});
+
+it('starts no program of the computer for a teacher’s script, even in a trusted window', async ({ skip }) => {
+  skip(isWindows, 'the stub is a script of sh');
+  const bin = temporaryFolder();
+  const trace = path.join(bin, 'has-run');
+  writeFileSync(path.join(bin, 'stub'), `#!/bin/sh\n: > '${trace}'\n`, { mode: 0o755 });
+  vi.stubEnv('PATH', bin);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const replay = replayInNewLab(teachersLesson(['stub']), { program, isTrusted: true });
+  await expect(replay).rejects.toThrow('stub: this is a program of your computer');
+  expect(existsSync(trace)).toBe(false);
+});
+
+it('keeps a teacher’s script out of another lab, even with its kubeconfig', () =>
+  withLab({ program, time: 'real', isOnDisk: false }, async ({ session: other }) => {
+    const create = 'kubectl --kubeconfig files/other create configmap visit -n default';
+    const folder = teachersLesson([`echo first\n${create} || true`, `${create} && false`]);
+    mkdirSync(path.join(folder, 'files'));
+    writeFileSync(path.join(folder, 'files', 'other'), readFileSync(other.kubeconfigPath));
+    const replay = replayInNewLab(folder, { program, time: 'real', isTrusted: true });
+    await expect(replay).rejects.toThrow("A lesson's commands run only in the lab");
+    const { items } = await other.client
+      .resource(resourceRefs.ConfigMap)
+      .list({ fieldSelector: 'metadata.name=visit' });
+    expect(items).toEqual([]);
+  }));
+
+it('refuses "solve" in a wrong turn that is not the last', async () => {
+  const lesson = await readLessonAt(template, 'en');
+  const script = 'scale: { wrong: [{ do: [ls], meets: ready, solve: [ls] }, { do: [ls], meets: ready }] }';
+  expect(() => parseLearnerScript(script, lesson)).toThrow('only the last wrong turn can have "solve"');
+});
+
+/** As in `curl localhost:8001`, `docker run -p 4100:80`, `kubectl port-forward web 8888:80` and `nodePort: 30071`. */
+const fixedPort =
+  /(?<=^curl .*(?:localhost|127\.0\.0\.1):|^docker run .*-p |^kubectl port-forward \S+ |nodePort: )\d+/gm;
+
+it('declares each fixed port of a course lesson by the step that first uses it', async () => {
+  const uses = (await readLessons('en'))
+    .filter(({ milestone, emptyMachines }) => !milestone && !emptyMachines)
+    .flatMap((lesson) =>
+      parseLearnerScript(readLearnerScript(path.join(lessonsFolder, lesson.id)), lesson).flatMap(
+        ({ first, instead, more }, index) => {
+          const declared = lesson.steps.slice(0, index + 1).flatMap(portsOf);
+          const texts = [...first, ...(instead ?? lesson.steps[index]?.commands ?? []), ...more].map((action) => {
+            if ('run' in action) return action.run;
+            return 'from' in action && action.from ? readCourseFile(lesson.id, action.from) : '';
+          });
+          const ports = texts.join('\n').match(fixedPort) ?? [];
+          return ports.map((port) => ({ lesson: lesson.id, port, isDeclared: declared.includes(Number(port)) }));
+        },
+      ),
+    );
+  expect(uses).not.toEqual([]);
+  expect(uses.filter(({ isDeclared }) => !isDeclared)).toEqual([]);
+});

@@ -1,0 +1,26 @@
+import path from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { readLessonAt } from '../../scripts/lesson/course.ts';
+import { readReplayableLessons, replayInNewLab } from '../../scripts/lesson/replay.ts';
+import { drawRetryPlan, retryLesson } from '../../scripts/lesson/retry-lesson.ts';
+import { root } from '../../scripts/root.ts';
+import { buildProgram } from '../tools/kubectl/cluster.ts';
+import { seed } from './sample.ts';
+
+// SEED draws the step and the button. LESSONS=pods,rbac chooses lessons.
+const program = await buildProgram();
+afterAll(program.remove);
+const lessons = await readReplayableLessons();
+
+// A lesson without needsTrust has an untrusted folder's credentials here.
+for (const name of [...lessons.map(({ id }) => id), path.join(root, 'media', 'my-lesson')]) {
+  const plan = drawRetryPlan(await readLessonAt(name, 'en'), seed);
+  it(`finishes ${path.basename(name)} after "${plan.button}" at ${plan.stepId} (SEED=${seed})`, () =>
+    retryLesson(name, plan, { program }));
+}
+
+for (const { id, steps } of lessons.filter(({ needsTrust }) => needsTrust))
+  it(`can't replay ${id}, which has needsTrust, for an untrusted folder`, () =>
+    expect(
+      replayInNewLab(id, { program, isTrusted: false, target: { stepId: steps.at(-1)?.id ?? '', isShown: true } }),
+    ).rejects.toThrow(/^replay of step \w/));
