@@ -1,5 +1,5 @@
 import { isBegunInUsersLab, type Lesson, type LessonProgress } from '../../lessons/index.ts';
-import { agrees } from '../ui/ask.ts';
+import { agrees, ask } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
 import type { SceneOwnership } from './lesson-scene.ts';
 
@@ -13,16 +13,17 @@ export function askingOwnership({ title }: Lesson, progress: LessonProgress): Sc
         detail: [t('They were there before the lesson, and it needs their names.'), '', ...titles].join('\n'),
         yes: t('Change Them'),
       }),
-    mayDelete: (titles) =>
-      agrees({
+    async mayDelete(titles) {
+      const answer = await ask({
         message: t('Delete these too?'),
         detail: [
           t('The lesson “{0}” uses these names, but they may be your own work. If you are not sure, keep them.', title),
           '',
           ...titles,
         ].join('\n'),
-        yes: t('Delete Them'),
-        no: t('Keep Them'),
-      }),
+        choices: [t('Keep Them'), t('Delete Them')], // Enter chooses the first
+      });
+      return answer === t('Delete Them');
+    },
   };
 }

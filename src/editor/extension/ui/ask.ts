@@ -7,8 +7,6 @@ export interface Question {
   readonly detail?: string;
   /** The possible answers. The user can also cancel. */
   readonly choices: readonly string[];
-  /** The text of the button that cancels. */
-  readonly no?: string;
 }
 
 /** Something that happens only if the user agrees, in the user's language. */
@@ -24,15 +22,6 @@ let answerInstead: Answer | undefined;
 /** Asks in a modal dialog. Returns undefined if the user cancels. */
 export async function ask(question: Question): Promise<string | undefined> {
   if (answerInstead !== undefined) return answerInstead(question);
-  if (question.no !== undefined) {
-    const buttons = [...question.choices.map((title) => ({ title })), { title: question.no, isCloseAffordance: true }];
-    const chosen = await vscode.window.showWarningMessage(
-      question.message,
-      { modal: true, detail: question.detail ?? '' },
-      ...buttons,
-    );
-    return question.choices.find((title) => title === chosen?.title);
-  }
   return vscode.window.showWarningMessage(
     question.message,
     { modal: true, ...(question.detail === undefined ? {} : { detail: question.detail }) },
