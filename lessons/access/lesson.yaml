@@ -24,7 +24,7 @@ steps:
     about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     guess: guess
     ask:
-      - { id: name, pattern: "[a-z][a-z0-9]{1,11}" }
+      - { id: name, pattern: "[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?" }
     commands:
       - "kubectl get pods --as={{name}}"
     options: [unknown, forbidden]

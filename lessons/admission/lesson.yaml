@@ -49,7 +49,7 @@ steps:
     view: inside
     guess: guess
     ask:
-      - { id: name, pattern: "[a-z][a-z0-9]{1,11}" }
+      - { id: name, pattern: "[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?" }
     commands:
       - { run: "kubectl create deployment {{name}} --image=nginx --replicas=12", shown: "kubectl create deployment {{name}} ___" }
       - { run: kubectl describe replicasets, shown: "" }
@@ -60,6 +60,8 @@ steps:
     checks:
       - { id: wanted, object: "deployments.apps/{{name}}", equals: { spec.replicas: 12 } }
       - { id: failed, event: FailedCreate, contains: exceeded quota }
+    mistakes:
+      - { id: sums, cel: "objects.exists(q, q.spec.hard.exists(key, key.matches('cpu|memory')))", of: resourcequotas }
     covers: [admission-no-more]
   - id: mend
     type: repair

@@ -34,7 +34,7 @@ steps:
     guess: guess
     files: [files/pod.yaml]
     ask:
-      - { id: name, pattern: "[a-z][a-z0-9]{1,11}" }
+      - { id: name, pattern: "[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?", except: change-me }
     commands:
       - 'curl localhost:8001/api/v1/namespaces/api-rest/pods -H "Content-Type: application/yaml" --data-binary "@files/pod.yaml"'
     objects:

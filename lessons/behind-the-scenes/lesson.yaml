@@ -32,7 +32,7 @@ steps:
       - { id: pod, options: [node, me, controller], right: controller }
       - { id: node, options: [node, scheduler, controller], right: scheduler }
     checks:
-      - { id: ready, pods: app=kubia, ready: 2 }
+      - { id: ready, podsOf: deployments.apps/kubia, ready: 2 }
     covers: [watches-state-controller, pod-made-scheduled]
   - id: watch-chain
     type: read

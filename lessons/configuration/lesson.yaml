@@ -54,7 +54,7 @@ steps:
     type: do
     about: aws
     ask:
-      - { id: key, pattern: "[A-Za-z0-9]{4,20}" }
+      - { id: key, pattern: "[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?" }
     commands:
       - "kubectl create secret generic aws --from-literal=key={{key}}"
       - { run: kubectl get secret aws -o yaml, shown: kubectl get secret aws -o ___ }

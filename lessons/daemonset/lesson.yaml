@@ -38,7 +38,7 @@ steps:
   - id: skip
     type: do
     ask:
-      - { id: key, pattern: "[a-z]{2,12}" }
+      - { id: key, pattern: "[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?" }
     commands:
       - kubectl taint node node-8 {{key}}:NoExecute
     checks:

@@ -13,7 +13,7 @@ steps:
     type: observe
     guess: guess
     ask:
-      - { id: user, pattern: "[a-z][a-z0-9]{3,11}" }
+      - { id: user, pattern: "[a-z0-9][-a-z0-9]{2,28}[a-z0-9]" }
     files: [files/Dockerfile]
     commands:
       - { run: docker build -t postcard files, shown: docker build -t postcard ___ }

@@ -38,7 +38,7 @@ steps:
     view: inside
     about: { object: pods/etcd-node-1, namespace: kube-system }
     ask:
-      - { id: bread, pattern: "[a-z]{2,12}" }
+      - { id: bread, pattern: "[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?" }
     commands:
       - { run: etcdctl watch /registry/configmaps/bakery --prefix, keepsRunning: true }
       - { run: "kubectl create configmap menu --from-literal=today={{bread}}", shown: "kubectl create ___ menu --from-literal=today={{bread}}" }

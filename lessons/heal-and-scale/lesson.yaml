@@ -19,7 +19,7 @@ steps:
       - { id: controller, object: replicationcontrollers/kubia }
     checks:
       - { id: controller, object: replicationcontrollers/kubia }
-      - { id: ready, pods: app=kubia, ready: 1 }
+      - { id: ready, podsOf: replicationcontrollers/kubia, ready: 1 }
   - id: delete
     type: do
     was: heal
@@ -32,7 +32,7 @@ steps:
       - { id: fresh, new: pods -l app=kubia }
     checks:
       - { id: alone, absent: pods/alone }
-      - { id: back, pods: app=kubia, ready: 1, replaced: true }
+      - { id: back, podsOf: replicationcontrollers/kubia, ready: 1, replaced: true }
     covers: [delete-pod-another]
   - id: keeping-count
     type: read
@@ -47,7 +47,7 @@ steps:
       - "kubectl scale rc/kubia --replicas={{copies}}"
     checks:
       - { id: wanted, object: replicationcontrollers/kubia, equals: { spec.replicas: "{{copies}}" } }
-      - { id: ready, pods: app=kubia, ready: "{{copies}}" }
+      - { id: ready, podsOf: replicationcontrollers/kubia, ready: "{{copies}}" }
     covers: [scale-replicas]
   - id: wide
     type: observe
@@ -57,6 +57,8 @@ steps:
     right: spread
     checks:
       - { id: ip, answer: pods -l app=kubia, path: status.podIP }
+    mistakes:
+      - { id: zero, object: replicationcontrollers/kubia, equals: { spec.replicas: 0 } }
     covers: [wide-ip]
   - id: for-good
     type: repair

@@ -40,6 +40,8 @@ steps:
       - helm install web ./files/greeter -f files/test.yaml
       - { run: helm install test ./files/greeter -f files/test.yaml, shown: helm install ___ ./files/greeter -f files/test.yaml }
       - helm list
+    objects:
+      - { id: working, object: "secrets -l owner=helm,name=web,status=deployed" }
     checks:
       - { id: release, object: "secrets -l owner=helm,name=test,status=deployed" }
       - { id: page, after: release, http: "http://test", from: run=client, contains: Testing }
@@ -66,8 +68,12 @@ steps:
     type: do
     about: deployments.apps/web
     commands:
-      - helm rollback web 1
+      - helm rollback web {{good.metadata.labels.version}}
       - helm history web
+    objects:
+      - id: good # revision 1, if the release was installed again
+        object: secrets -l owner=helm,name=web
+        prefer: object.metadata.uid == '{{working.metadata.uid}}'
     checks:
       - { id: one, object: deployments.apps/web, equals: { spec.replicas: 1 } }
       - { id: page, after: one, http: "http://web", from: run=client, contains: Welcome }
@@ -77,11 +83,13 @@ steps:
     commands:
       - run: helm upgrade web ./files/greeter --reuse-values --set replicaCount=3
         shown: helm upgrade web ./files/greeter ___
+    objects:
+      - { id: upgraded, new: "secrets -l owner=helm,name=web,status=deployed" }
     checks:
       - { id: three, endpoints: web, ready: 3, port: 80 }
       - id: revision
         after: three
-        cel: objects.exists(s, int(s.metadata.labels.version) >= 4)
+        cel: objects.exists(s, s.metadata.name == '{{upgraded}}')
         of: secrets -l owner=helm,name=web,status=deployed
       - { id: page, after: three, http: "http://web", from: run=client, contains: Welcome }
     keeps:

@@ -37,7 +37,7 @@ steps:
     objects:
       - { id: door, object: ingresses.networking.k8s.io/door }
     checks:
-      - { id: address, object: ingresses.networking.k8s.io/door, has: [status.loadBalancer.ingress.0.ip] }
+      - { id: address, object: ingresses.networking.k8s.io/door, has: [status.loadBalancer.ingress.0] }
       - { id: shop, logs: app=shop, contains: shop.localhost, grows: true }
       - { id: blog, logs: app=blog, contains: blog.localhost, grows: true }
     covers: [ingress-domain-path]
@@ -51,7 +51,7 @@ steps:
     options: [longest, first]
     right: longest
     checks:
-      - { id: served, object: ingresses.networking.k8s.io/api, has: [status.loadBalancer.ingress.0.ip] }
+      - { id: served, object: ingresses.networking.k8s.io/api, has: [status.loadBalancer.ingress.0] }
     leavesRiddle: true
     covers: [ingress-domain-path]
   - id: port
@@ -99,7 +99,7 @@ steps:
     objects:
       - { id: sale, object: ingresses.networking.k8s.io/sale }
     checks:
-      - { id: address, object: ingresses.networking.k8s.io/sale, equals: { spec.ingressClassName: front }, has: [status.loadBalancer.ingress.0.ip] }
+      - { id: address, object: ingresses.networking.k8s.io/sale, equals: { spec.ingressClassName: front }, has: [status.loadBalancer.ingress.0] }
       - id: routes
         after: address
         cel: >-

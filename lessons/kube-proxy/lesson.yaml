@@ -53,7 +53,7 @@ steps:
     about: { object: pods/kube-proxy-node-2, namespace: kube-system }
     files: [files/stop-proxy.yaml]
     ask:
-      - { id: name, pattern: "[a-z][a-z0-9]{1,11}", except: shop }
+      - { id: name, pattern: "[a-z]([-a-z0-9]{0,61}[a-z0-9])?", except: shop }
     commands:
       - { run: kubectl apply -f files/stop-proxy.yaml, shown: "" }
       - "kubectl expose svc shop --name={{name}} --target-port=8080"

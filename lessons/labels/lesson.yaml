@@ -37,7 +37,7 @@ steps:
       - { run: kubectl apply -f files/any-kubia.yaml, shown: "" }
     checks:
       - { id: set, object: replicasets.apps/any-kubia }
-      - { id: ready, pods: "track in (stable,canary)", ready: 2 }
+      - { id: ready, podsOf: replicasets.apps/any-kubia, ready: 2 }
     objects:
       - { id: one, object: pods -l app=kubia }
     covers: [replicaset-replicas, replicaset, given-number, equality-only-against]

@@ -18,12 +18,14 @@ steps:
       - kubectl explain deployment
       - { run: kubectl apply -f files/web.yaml, shown: "" }
     ask:
-      - { id: name, pattern: "[a-z][a-z0-9]{1,19}" }
+      - { id: name, pattern: "[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?" }
     objects:
       - { id: mine, object: "deployments.apps/{{name}}" }
     checks:
       - { id: there, object: "deployments.apps/{{name}}" }
-      - { id: ready, pods: app=web, ready: 2 }
+      - { id: ready, podsOf: "deployments.apps/{{name}}", ready: 2 }
+    keeps:
+      - { id: file, after: there, file: files/web.yaml, contains: Deployment }
     covers: [apiversion-kind-metadata]
   - id: line-by-line
     type: read
@@ -36,10 +38,16 @@ steps:
     commands:
       - { run: kubectl apply -f files/web.yaml, shown: "" }
       - kubectl diff -f files/web.yaml
+    objects:
+      - id: mine # a new name in the file makes a second Deployment
+        object: deployments.apps
+        prefer: >-
+          object.spec.replicas == 3 &&
+          others.all(d, d.metadata.name != '{{name}}' || d.metadata.creationTimestamp <= object.metadata.creationTimestamp)
     checks:
       - { id: compared, request: { command: kubectl diff, resource: deployments, namespace: manifest } }
-      - { id: changed, object: "deployments.apps/{{name}}", equals: { spec.replicas: 3 }, after: compared, inOrder: true }
-      - { id: ready, pods: app=web, ready: 3 }
+      - { id: changed, object: "deployments.apps/{{mine}}", equals: { spec.replicas: 3 }, after: compared, inOrder: true }
+      - { id: ready, podsOf: "deployments.apps/{{mine}}", ready: 3 }
   - id: apply-or-create
     type: read
     covers: [desired-state-objects]

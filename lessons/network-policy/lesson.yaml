@@ -93,7 +93,7 @@ steps:
       - id: blocked
         after: policy
         exec: curl -s --connect-timeout 2 http://vault; test $? = 28 && echo blocked
-        from: role=stranger
+        pod: stranger
         namespace: street
         contains: blocked
     keeps:

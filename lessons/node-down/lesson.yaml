@@ -100,7 +100,7 @@ steps:
           object.spec.template.spec.tolerations.exists(t, t.key == 'team' && t.?effect.orValue('') in ['', 'NoSchedule']
           && (t.?operator.orValue('') == 'Exists' || t.value == 'ml'))
         of: deployments.apps/train
-      - { id: runs, after: tolerates, pods: app=train, node: node-9, ready: 1 }
+      - { id: runs, after: tolerates, podsOf: deployments.apps/train, node: node-9, ready: 1 }
   - id: recap
     type: recap
     questions:

@@ -14,7 +14,7 @@ steps:
     view: objects
     type: observe
     ask:
-      - { id: name, pattern: "[a-z][a-z0-9]{1,11}" }
+      - { id: name, pattern: "[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?" }
     commands:
       - "kubectl run {{name}} --image=busybox -- sleep 3600"
       - "kubectl exec {{name}} -- ip addr"

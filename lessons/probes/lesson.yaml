@@ -101,7 +101,7 @@ steps:
           spec.template.spec.containers.0.readinessProbe.tcpSocket.port: 6379
           spec.template.spec.containers.0.readinessProbe.periodSeconds: 2
           spec.template.spec.containers.0.readinessProbe.failureThreshold: 4
-      - { id: ready, pods: app=cache, ready: 1, after: probe }
+      - { id: ready, podsOf: deployments.apps/cache, ready: 1, after: probe }
   - id: write
     type: do
     added: 1
@@ -178,7 +178,7 @@ steps:
           object.spec.template.spec.containers.exists(c,
           c.startupProbe.?initialDelaySeconds.orValue(0) + c.startupProbe.periodSeconds * c.startupProbe.failureThreshold >= 60)
         of: deployments.apps/slow
-      - { id: ready, pods: app=slow, ready: 1, after: patient }
+      - { id: ready, podsOf: deployments.apps/slow, ready: 1, after: patient }
     keeps:
       - { id: live, after: patient, object: deployments.apps/slow, has: [spec.template.spec.containers.0.livenessProbe] }
   - id: recap

@@ -13,7 +13,7 @@ steps:
       - { run: kubectl apply -f web.yaml, shown: "" }
     checks:
       - { id: image, object: deployments.apps/web, equals: { spec.template.spec.containers.0.image: "guestbook-web:1", spec.template.metadata.labels.app: web } }
-      - { id: ready, pods: app=web, ready: 2 }
+      - { id: ready, podsOf: deployments.apps/web, ready: 2 }
     mistakes:
       - { id: pull, object: deployments.apps/web, equals: { spec.template.spec.containers.0.image: "guestbook-web:1", spec.template.spec.containers.0.imagePullPolicy: Always } }
   - id: service
@@ -23,5 +23,5 @@ steps:
     commands:
       - { run: kubectl apply -f web-service.yaml, shown: "" }
     checks:
-      - { id: endpoints, endpoints: web, ready: 2, port: 80 }
+      - { id: endpoints, endpoints: web, of: deployments.apps/web, ready: 2, port: 80 }
       - { id: trial, trial: page }

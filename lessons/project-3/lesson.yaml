@@ -12,7 +12,7 @@ steps:
     commands:
       - { run: kubectl apply -f ingress.yaml, shown: "" }
     checks:
-      - { id: address, object: ingresses.networking.k8s.io, has: [status.loadBalancer.ingress.0.ip] }
+      - { id: address, of: ingresses.networking.k8s.io, cel: "objects.exists(i, size(i.status.loadBalancer.ingress) > 0)" }
       - id: host
         of: ingresses.networking.k8s.io
         cel: >-
@@ -20,4 +20,4 @@ steps:
           r.http.paths.exists(p, p.backend.service.name == 'api' && p.pathType != 'Exact')))
       - { id: trial, trial: ingress }
     objects:
-      - { id: ingress, object: ingresses.networking.k8s.io }
+      - { id: ingress, object: ingresses.networking.k8s.io, prefer: size(object.status.loadBalancer.ingress) > 0 }

@@ -14,4 +14,4 @@ steps:
     checks:
       - { id: trial, trial: release }
     objects:
-      - { id: ingress, object: ingresses.networking.k8s.io }
+      - { id: ingress, object: ingresses.networking.k8s.io, prefer: size(object.status.loadBalancer.ingress) > 0 }

@@ -39,4 +39,4 @@ steps:
           b.spec.selector.matchExpressions.exists(e, e.operator == 'In' && e.values == [app]))))
       - { id: trial, trial: drain }
     objects:
-      - { id: ingress, object: ingresses.networking.k8s.io }
+      - { id: ingress, object: ingresses.networking.k8s.io, prefer: size(object.status.loadBalancer.ingress) > 0 }

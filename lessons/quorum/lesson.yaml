@@ -30,7 +30,7 @@ steps:
     type: do
     files: [files/stop.yaml]
     ask:
-      - { id: word, pattern: "[a-z]{2,12}" }
+      - { id: word, pattern: "[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?" }
     commands:
       - run: kubectl patch raftmember etcd-3 --type=merge --patch-file=files/stop.yaml
         hasButton: true

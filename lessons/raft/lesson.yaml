@@ -40,7 +40,7 @@ steps:
     afterRestart:
       - "kubectl patch raftmember {{first}} --type=merge --patch-file=files/stop.yaml"
     ask:
-      - { id: word, pattern: "[a-z]{2,12}" }
+      - { id: word, pattern: "[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?" }
     commands:
       - { run: "kubectl create configmap note --from-literal=word={{word}}", hasButton: true }
       - kubectl get raftentries --field-selector spec.origin=Person

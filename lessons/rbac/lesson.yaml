@@ -16,7 +16,7 @@ steps:
     view: objects
     about: "serviceaccounts/{{name}}"
     ask:
-      - { id: name, pattern: "[a-z][a-z0-9]{1,11}" }
+      - { id: name, pattern: "[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?", except: deploy-bot } # the last task needs this name
     commands:
       - "kubectl create serviceaccount {{name}}"
       - "kubectl set serviceaccount deployment/robot {{name}}"

@@ -39,7 +39,7 @@ steps:
     options: [deleted, other]
     right: other
     checks:
-      - { id: here, pods: app=shop, ready: "{{copies}}" }
+      - { id: here, podsOf: deployments.apps/shop, ready: "{{copies}}" }
   - id: where-clusters-come-from
     type: read
     covers: [learning-doing, eks-aks-gke, practice-environment]

@@ -60,6 +60,14 @@ steps:
     right: three
     objects:
       - { id: bad, new: pods -l app=kubia }
+      - &good
+        id: good
+        object: replicasets.apps -l app=kubia
+        # A rollback gives it the newest revision. The command keeps the number that was typed.
+        prefer: >-
+          object.spec.template.spec.containers[0].image == 'luksa/kubia:v2' &&
+          others.exists(r, int(r.metadata.annotations['deployment.kubernetes.io/revision']) >
+          int(object.metadata.annotations['deployment.kubernetes.io/revision']))
     checks:
       - { id: failed, event: Failed, about: pods/kubia-, contains: "luksa/kubia:v9" }
   - id: revisions
@@ -69,7 +77,9 @@ steps:
     about: next
     commands:
       - kubectl rollout history deployment/kubia
-      - kubectl rollout undo deployment/kubia
+      - kubectl rollout undo deployment/kubia --to-revision={{good.metadata.annotations.deployment\.kubernetes\.io/revision}}
+    objects:
+      - *good
     checks:
       - id: image
         object: deployments.apps/kubia

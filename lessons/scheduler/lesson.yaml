@@ -43,7 +43,7 @@ steps:
     type: observe
     view: request
     ask:
-      - { id: name, pattern: "[a-z][a-z0-9]{1,11}" }
+      - { id: name, pattern: "[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?" }
     commands:
       - kubectl uncordon node-2
       - { run: "kubectl run {{name}} --image=nginx", shown: "" }

@@ -15,7 +15,7 @@ steps:
     options: [together, order]
     right: order
     checks:
-      - { id: ready, pods: app=web, ready: 3 }
+      - { id: ready, podsOf: statefulsets.apps/web, ready: 3 }
   - id: own-disk
     type: do
     view: objects
@@ -38,6 +38,8 @@ steps:
     commands:
       - { run: kubectl delete pod web-1, shown: "" }
       - { run: kubectl exec web-0 -- curl -sS web-1.web, hasButton: true }
+    objects:
+      - { id: disk, object: persistentvolumeclaims/www-web-1 }
     checks:
       - { id: fresh, pods: statefulset.kubernetes.io/pod-name=web-1, ready: 1, replaced: true }
       - { id: kept, http: "http://web-1.web", from: statefulset.kubernetes.io/pod-name=web-0, contains: "{{word}}", after: fresh }
@@ -61,6 +63,11 @@ steps:
       - { run: kubectl scale statefulset/web --replicas=2, shown: "" }
     checks:
       - { id: found, http: "http://web-1.web", from: statefulset.kubernetes.io/pod-name=web-0, contains: "{{word}}" }
+    mistakes:
+      - { id: deleted, absent: statefulsets.apps/web }
+      - id: claim
+        cel: size('{{disk.metadata.uid}}') > 1 && !objects.exists(c, c.metadata.uid == '{{disk.metadata.uid}}')
+        of: persistentvolumeclaims
   - id: headless
     type: read
   - id: complete

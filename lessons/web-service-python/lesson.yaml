@@ -14,7 +14,7 @@ steps:
   - id: image
     type: do
     ask:
-      - { id: user, pattern: "[a-z][a-z0-9]{3,11}" }
+      - { id: user, pattern: "[a-z0-9][-a-z0-9]{2,28}[a-z0-9]", except: your-name }
     files: [files/app/app.py, files/app/Dockerfile, files/app/requirements.txt]
     commands:
       - docker build -t {{user}}/visits files/app
@@ -56,7 +56,7 @@ steps:
       - { run: kubectl logs deployment/web -c flask, shown: "" }
       - { run: kubectl apply -f files/web.yaml, shown: "" }
     checks:
-      - { id: ready, pods: app=web, ready: 1 }
+      - { id: ready, podsOf: deployments.apps/web, ready: 1 }
   - id: entrance
     type: do
     about: door
@@ -69,8 +69,8 @@ steps:
     objects:
       - { id: door, object: ingresses.networking.k8s.io/web }
     checks:
-      - { id: two, endpoints: web, ready: 2, port: 80 }
-      - { id: address, object: ingresses.networking.k8s.io/web, has: [status.loadBalancer.ingress.0.ip] }
+      - { id: two, endpoints: web, of: deployments.apps/web, ready: 2, port: 80 }
+      - { id: address, object: ingresses.networking.k8s.io/web, has: [status.loadBalancer.ingress.0] }
       - { id: asked, after: two, logs: app=web, contains: "GET / HTTP", inEach: true }
     covers: [web-service]
   - id: stateless

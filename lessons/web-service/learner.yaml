@@ -31,5 +31,5 @@ rollback:
     - helm upgrade shop ./files/chart --reuse-values --set tag=v9
     - { passed: broken }
     - kubectl get pods
-    - helm rollback shop
+    - helm rollback shop {{good.metadata.labels.version}}
     - helm history shop

@@ -20,7 +20,7 @@ steps:
     checks:
       - { id: name, object: services/backend, equals: { spec.ports.0.port: 80, spec.ports.0.targetPort: 8080 } }
       - { id: settings, object: configmaps/frontend, has: [data.default\.conf] }
-      - { id: running, after: name, pods: app=frontend, ready: 1 }
+      - { id: running, after: name, podsOf: deployments.apps/frontend, ready: 1 }
     covers: [web-service]
   - id: outside
     type: observe
@@ -62,6 +62,7 @@ steps:
       - { run: "curl http://localhost:{{shop.spec.ports.0.nodePort}}", shown: "" }
     objects:
       - { id: shop, object: services/shop-frontend }
+      - { id: working, object: "secrets -l owner=helm,name=shop,status=deployed" }
     checks:
       - { id: release, object: secrets/sh.helm.release.v1.shop.v1 }
       - { id: two, endpoints: shop-backend, ready: 2, port: 80 }
@@ -75,8 +76,12 @@ steps:
     commands:
       - helm upgrade shop ./files/chart --reuse-values --set tag=v9
       - { run: kubectl get pods, shown: "" }
-      - helm rollback shop
+      - helm rollback shop {{good.metadata.labels.version}}
       - helm history shop
+    objects:
+      - id: good # revision 1, if the release was installed again
+        object: secrets -l owner=helm,name=shop
+        prefer: object.metadata.uid == '{{working.metadata.uid}}'
     checks:
       - { id: broken, event: Failed, about: pods/shop-backend-, contains: Failed to pull image }
       - { id: revision, after: broken, object: secrets/sh.helm.release.v1.shop.v3 }

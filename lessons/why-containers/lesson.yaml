@@ -34,7 +34,7 @@ steps:
   - id: stateless
     type: do
     ask:
-      - { id: file, pattern: "[a-z]{2,12}" }
+      - { id: file, pattern: "[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?" }
     commands:
       - docker run --name writer alpine touch {{file}}.txt
       - docker run --name reader alpine ls {{file}}.txt

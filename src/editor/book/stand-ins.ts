@@ -24,6 +24,8 @@ const nouns: Readonly<Record<string, readonly [string, string]>> = {
   most: ['max', '최댓값'],
   replicas: ['N', 'N'],
   sick: ['failing pod', '문제의 파드'],
+  revision: ['revision', '리비전'],
+  version: ['version', '버전'],
   digits: ['N', 'N'],
   name: ['name', '이름'],
   user: ['user', '사용자'],
@@ -54,7 +56,7 @@ export function standInsFor(lesson: Lesson): (text?: string) => string {
     const name = fill(resource.name ?? `‹${noun === undefined ? id : noun + letterOf(object, objects)}›`);
     standIns.set(id, name);
     for (const path of paths) {
-      const field = path.split('.').findLast((part) => !/^\d+$/.test(part)) ?? path;
+      const field = path.split(/[./]/).findLast((part) => !/^\d+$/.test(part)) ?? path;
       const [value, owner] = [nounOf(field) ?? field, name.replaceAll(/[‹›]/g, '')];
       const withOwner = isKorean ? `${owner}의 ${value}` : `${value} of ${owner}`;
       const isNamedByLearner = resource.name?.includes('{{') === true;

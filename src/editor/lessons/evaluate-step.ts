@@ -15,7 +15,7 @@ import { evaluateEnv, evaluateExec } from './container-check.ts';
 import { isSameAnswer, isSameSelector, isSameValue } from './equivalence.ts';
 import { describeField } from './field-words.ts';
 import { podsByFormerName, withFormerNames } from './former-pods.ts';
-import { namesBefore, objectKey } from './found-object.ts';
+import { findPreferenceError, namesBefore, objectKey } from './found-object.ts';
 import type { Baseline, CheckOf, CheckResult, LessonCheck, LessonResource, Missing } from './lesson-check.ts';
 import { allChecksOf, type LessonStep } from './lesson.ts';
 import { describeAbsence, describeNearMiss, findNearMisses } from './missing-object.ts';
@@ -23,6 +23,7 @@ import { requestKey } from './own-commands.ts';
 import { evaluateTrial } from './project.ts';
 import { evaluateEndpoints } from './service-check.ts';
 import { wasEarly, withVerdict } from './work-order.ts';
+import { countedPods } from './workload-pods.ts';
 
 /** A typed line may be a whole script. */
 const quotedLengthMax = 120;
@@ -65,6 +66,9 @@ export function evaluateStep(
   view: ClusterView,
   baseline: Baseline,
 ): ReadonlyMap<string, CheckResult> {
+  const mistake = findPreferenceError(step.objects);
+  if (mistake !== undefined)
+    return new Map(step.checks.map(({ id }) => [id, missing('This check has a mistake: {0}', mistake)]));
   // In other steps and in exercises, finding the field is the learner's job.
   const tellsAnswer = step.type === 'do';
   const results = new Map<string, CheckResult>();
@@ -403,11 +407,9 @@ function notThere(resource: LessonResource, namespace: string): CheckResult {
   return { passed: false, missing: describeAbsence(resource, namespace) };
 }
 
-function countedPods({ namespace, labelSelector, node }: CheckOf<'pods'>, view: ClusterView): readonly Pod[] {
-  return podsOf(view, namespace, labelSelector).filter(({ spec }) => node === undefined || spec.nodeName === node);
-}
-
 function evaluatePods(check: CheckOf<'pods'>, view: ClusterView, before: readonly string[]): CheckResult {
+  const { workload, namespace } = check;
+  if (workload && objectsOf(view, workload, namespace).length === 0) return notThere(workload, namespace);
   const pods = countedPods(check, view);
   const names = (some: readonly Pod[]) => some.map(({ metadata }) => metadata.name).join(', ');
   if (check.none) return pods.length === 0 ? passed : missing('Still there: {0}', names(pods));

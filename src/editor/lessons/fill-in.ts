@@ -1,7 +1,7 @@
 import { ownValue, withParticles } from '../../base/index.ts';
 
-/** `{{copies}}`, `{{pod}}` or `{{pod.status.podIP}}`. */
-export const placeholder = /\{\{([a-z]+(?:\.[\w-]+)*)\}\}/g;
+/** `{{copies}}`, `{{pod}}` or `{{pod.status.podIP}}`. A dot within a key is written `\.`. */
+export const placeholder = /\{\{([a-z]+(?:\.[\w-]+(?:(?:\\\.|\/)[\w-]+)*)*)\}\}/g;
 
 /** Replaces each `{{name}}` in all texts of a value, also in lists, maps and objects. Unknown names become `…`. */
 export function fillIn<T>(value: T, values: Readonly<Record<string, string>>): T {

@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../../kubernetes/api/index.ts';
+import { evaluateExpression } from './cel-expression.ts';
 import { type ClusterView, objectsOf, valueAt } from './cluster-view.ts';
 import type { LessonObject } from './lesson.ts';
 
@@ -39,7 +40,13 @@ export function findObject(
       : { group, resource, namespace: wanted.namespace, name, uid, values: {} };
   }
   const isNew = ({ metadata }: KubernetesObject) => !before.includes(`${metadata.uid}/${metadata.name}`);
-  const fitting = wanted.which === 'new' ? objects.filter(isNew) : objects;
+  const candidates = wanted.which === 'new' ? objects.filter(isNew) : objects;
+  const { prefer } = wanted;
+  const preferred = candidates.filter(
+    (one) => prefer === undefined || evaluateExpression(prefer, [one], objects) === true,
+  );
+  if (preferred.length === 0 && candidates.some(({ metadata }) => metadata.uid === known?.uid)) return known;
+  const fitting = preferred.length > 0 ? preferred : candidates;
   // By name, because the caches of two windows have their objects in different orders.
   const [first] = fitting.toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
   const object = fitting.find(({ metadata }) => metadata.uid === known?.uid) ?? first;
@@ -51,6 +58,13 @@ export function findObject(
   });
   const place = namespace === undefined ? {} : { namespace };
   return { group, resource, ...place, name, uid, values: Object.fromEntries(values) };
+}
+
+/** The compiler's error for the first `prefer` that is not valid CEL. */
+export function findPreferenceError(objects: readonly LessonObject[]): string | undefined {
+  return objects
+    .map(({ prefer }) => prefer !== undefined && evaluateExpression(prefer, []))
+    .find((outcome) => typeof outcome === 'string');
 }
 
 /** What stands for `{{id}}` and `{{id.path}}` in texts and commands. */

@@ -1,7 +1,7 @@
 // Takes the value of an `ask` from what the learner does, so that right work counts whatever its input box holds.
 // Each function takes the lesson as it is written, with its {{names}}, and returns the same progress if nothing is new.
 import { missing } from './check-result.ts';
-import { type ClusterView, objectsOf, podsOf, valueAt } from './cluster-view.ts';
+import { type ClusterView, objectsOf, valueAt } from './cluster-view.ts';
 import { evaluateCheck } from './evaluate-step.ts';
 import { fillIn } from './fill-in.ts';
 import type { CheckResult, LessonCheck } from './lesson-check.ts';
@@ -10,6 +10,7 @@ import { matchCommand, matchText, slot } from './match-command.ts';
 import { serviceNamed } from './missing-object.ts';
 import type { LessonProgress } from './progress.ts';
 import { fitsAsk, isExcepted, personalWords, shownStepOf } from './step-goals.ts';
+import { countedPods } from './workload-pods.ts';
 
 /** At most so many values are tried at each change of the cluster. */
 const candidatesMax = 10;
@@ -109,7 +110,9 @@ function readerOf(check: LessonCheck): ((view: ClusterView) => readonly (string 
   const { namespace } = check;
   if (check.kind === 'pods' && check.ready === slot && !check.labelSelector.includes(slot))
     return (view) => [
-      String(podsOf(view, namespace, check.labelSelector).filter(({ metadata }) => !metadata.deletionTimestamp).length),
+      String(
+        countedPods({ ...check, node: undefined }, view).filter(({ metadata }) => !metadata.deletionTimestamp).length,
+      ),
     ];
   const resource =
     check.kind === 'object' || check.kind === 'condition' || check.kind === 'answer' || check.kind === 'cel'

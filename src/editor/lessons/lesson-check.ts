@@ -33,7 +33,13 @@ export type LessonCheck = {
   | { readonly kind: 'absent'; readonly resource: LessonResource }
   | PodsCheck
   /** Exactly this many endpoints of a Service are ready. port: they accept the connections to this port of it. */
-  | { readonly kind: 'endpoints'; readonly service: string; readonly ready: LessonNumber; readonly port?: LessonNumber }
+  | {
+      readonly kind: 'endpoints';
+      readonly service: string;
+      readonly ready: LessonNumber;
+      readonly port?: LessonNumber;
+      readonly workload?: LessonResource;
+    }
   | LogsCheck
   /** A condition in the object's status has this status. */
   | {
@@ -88,6 +94,8 @@ export interface PodsCheck {
   readonly ready: LessonNumber | undefined;
   readonly replaced: boolean;
   readonly none: boolean;
+  /** Only the pods that it controls count. */
+  readonly workload?: LessonResource;
   /** Only the pods on this node count. */
   readonly node: string | undefined;
 }

@@ -59,7 +59,7 @@ export const fields = {
   ask: ['id', 'pattern', 'except'],
   afterRestart: ['run', 'keepsRunning'],
   commands: ['run', 'shown', 'hasButton', 'keepsRunning', 'isInput'],
-  objects: ['id', 'namespace', 'object', 'new', 'gone'],
+  objects: ['id', 'namespace', 'object', 'new', 'gone', 'prefer'],
   about: ['object', 'namespace'],
   request: requestFields,
 } as const;

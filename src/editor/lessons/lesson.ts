@@ -172,6 +172,8 @@ export interface LessonObject {
   readonly namespace: string;
   /** new: it appeared after the step had begun. gone: it was there then, and is no longer. */
   readonly which: 'any' | 'new' | 'gone';
+  /** CEL that chooses among several objects. It sees one as `object`, and all as `others`. */
+  readonly prefer?: string;
   /** The paths of the values that the texts contain. */
   readonly paths: readonly string[];
 }

@@ -59,6 +59,7 @@ function asksFor(check: LessonCheck, { metadata }: KubernetesObject): boolean {
 
 /** The objects that a check is about, if it names any. */
 export function targetOf(check: LessonCheck): LessonResource | undefined {
+  if (check.kind === 'pods') return check.workload;
   if (check.kind === 'endpoints') return serviceNamed(check.service);
   return check.kind === 'object' || check.kind === 'condition' || check.kind === 'cel' ? check.resource : undefined;
 }

@@ -1,13 +1,13 @@
 import { isQuantity, parseLabelSelector } from '../../kubernetes/api/index.ts';
 import { etcdRequestMark, messageOf } from '../../base/index.ts';
 import { placeholder } from './fill-in.ts';
-import type { ExecCheck, LessonCheck, LessonNumber, LessonResource } from './lesson-check.ts';
+import type { ExecCheck, LessonCheck, LessonNumber, LessonResource, PodsCheck } from './lesson-check.ts';
 import type { Place } from './place.ts';
 import { parseTrialName } from './trial-names.ts';
 import { orderedKinds } from './work-order.ts';
 
-/** `etcd` is a short way to write a check of etcd's logs. */
-type Kind = LessonCheck['kind'] | 'etcd';
+/** `etcd` is a short way to write a check of etcd's logs. `podsOf` is a `pods` check of a workload. */
+type Kind = LessonCheck['kind'] | 'etcd' | 'podsOf';
 /** A check without the fields that all checks have. */
 type Goal = LessonCheck extends infer Check
   ? Check extends LessonCheck
@@ -30,6 +30,9 @@ export const requestFields = [
 ];
 /** A check may ask for a page so many times in a row. */
 const timesMax = 50;
+/** The start of a workload's name, such as `deployments.apps/web`. */
+const workloadPrefix =
+  /^(?:(?:deployments|replicasets|statefulsets|daemonsets)\.apps|jobs\.batch|replicationcontrollers)\//;
 
 /** How each kind of check is read. Its first field has the name of the kind. */
 const kinds: { readonly [K in Kind]: { readonly fields: readonly string[]; read(check: Place): Goal } } = {
@@ -46,22 +49,20 @@ const kinds: { readonly [K in Kind]: { readonly fields: readonly string[]; read(
   absent: { fields: [], read: (check) => ({ kind: 'absent', resource: resourceAt(check.at('absent')) }) },
   pods: {
     fields: ['ready', 'replaced', 'none', 'node'],
-    read: (check) => ({
-      kind: 'pods',
-      labelSelector: selectorAt(check.at('pods')),
-      ready: check.has('ready') ? numberAt(check.at('ready')) : undefined,
-      replaced: check.at('replaced').flag(),
-      none: check.at('none').flag(),
-      node: check.at('node').optionalText(),
-    }),
+    read: (check) => podsGoal(check, selectorAt(check.at('pods'))),
+  },
+  podsOf: {
+    fields: ['ready', 'replaced', 'node'],
+    read: (check) => ({ ...podsGoal(check, ''), workload: workloadAt(check.at('podsOf')) }),
   },
   endpoints: {
-    fields: ['ready', 'port'],
+    fields: ['ready', 'port', 'of'],
     read: (check) => ({
       kind: 'endpoints',
       service: check.at('endpoints').text(),
       ready: numberAt(check.at('ready')),
       ...(check.has('port') && { port: numberAt(check.at('port')) }),
+      ...(check.has('of') && { workload: workloadAt(check.at('of')) }),
     }),
   },
   logs: {
@@ -222,7 +223,8 @@ const kinds: { readonly [K in Kind]: { readonly fields: readonly string[]; read(
 export function checkFields(written: readonly string[]): readonly string[] {
   const kind = (Object.keys(kinds) as Kind[]).find((name) => written.includes(name));
   if (kind === undefined) return ['id', ...Object.keys(kinds)];
-  const order = kind !== 'etcd' && orderedKinds.includes(kind) && written.includes('after') ? ['inOrder'] : [];
+  const isOrdered = kind === 'podsOf' || (kind !== 'etcd' && orderedKinds.includes(kind));
+  const order = isOrdered && written.includes('after') ? ['inOrder'] : [];
   return ['id', 'namespace', 'after', ...order, kind, ...kinds[kind].fields];
 }
 
@@ -250,6 +252,23 @@ export function resourceAt(place: Place): LessonResource {
 
 function resourceIn(check: Place, field: string): LessonResource {
   return { ...resourceAt(check.at(field)), inSecondCluster: check.at('inSecondCluster').flag() };
+}
+
+function podsGoal(check: Place, labelSelector: string): PodsCheck {
+  return {
+    kind: 'pods',
+    labelSelector,
+    ready: check.has('ready') ? numberAt(check.at('ready')) : undefined,
+    replaced: check.at('replaced').flag(),
+    none: check.at('none').flag(),
+    node: check.at('node').optionalText(),
+  };
+}
+
+function workloadAt(place: Place): LessonResource {
+  if (!workloadPrefix.test(place.text()))
+    place.fail(`"${place.text()}" is not a workload such as "deployments.apps/web"`);
+  return resourceAt(place);
 }
 
 function podsIn(check: Place): Pick<ExecCheck, 'pod' | 'from'> {

@@ -344,10 +344,12 @@ function parseQuestion(
 function parseObject(place: Place, namespace: string, told: ReadonlyMap<string, ReadonlySet<string>>): LessonObject {
   place.onlyHas(fields.objects);
   const which = (['new', 'gone'] as const).find((name) => place.has(name)) ?? 'any';
+  if (which === 'gone' && place.has('prefer')) place.fail('write either gone or prefer');
   const id = place.at('id').text();
   return {
     id,
     which,
+    ...(place.has('prefer') && { prefer: place.at('prefer').text() }),
     resource: resourceAt(place.at(which === 'any' ? 'object' : which)),
     namespace: place.at('namespace').optionalText() ?? namespace,
     paths: [...(told.get(id) ?? [])],

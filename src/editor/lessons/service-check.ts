@@ -9,9 +9,10 @@ import {
 } from '../../kubernetes/api/index.ts';
 import type { Client } from '../../kubernetes/client/index.ts';
 import { missing, passed, pending } from './check-result.ts';
-import { type ClusterView, objectsOf, sliceKind } from './cluster-view.ts';
+import { type ClusterView, objectsOf, podsOf, sliceKind } from './cluster-view.ts';
 import type { CheckOf, CheckResult } from './lesson-check.ts';
 import { describeAbsence, serviceNamed } from './missing-object.ts';
+import { belongsTo, topOwnerName } from './workload-pods.ts';
 
 /** Where a Service sends the connections to one of its ports. */
 interface Backend {
@@ -28,6 +29,9 @@ const probesMax = 20;
 export function evaluateEndpoints(check: CheckOf<'endpoints'>, view: ClusterView, tellsAnswer: boolean): CheckResult {
   const { namespace, service: name, ready, port } = check;
   const [service, backends] = [serviceOf(check, view), backendsOf(check, view)];
+  const stranger = findOtherWorkload(check, backends, view);
+  if (stranger !== undefined)
+    return missing('{0} leads to {1}. If that is an earlier try: kubectl delete {1}', name, stranger);
   const hasCount = backends.length === Number(ready);
   if (hasCount && port === undefined) return passed;
   if (service === undefined) return { passed: false, missing: describeAbsence(serviceNamed(name), namespace) };
@@ -77,6 +81,19 @@ export async function probeEndpoints(
       .slice(0, probesMax)
       .map(async (one) => [probeKey(check, one), (await probe(one)) ?? 'Unreachable'] as const),
   );
+}
+
+/** The owner of a backend that does not belong to the check's workload. */
+function findOtherWorkload(
+  { workload, namespace }: CheckOf<'endpoints'>,
+  backends: readonly Backend[],
+  view: ClusterView,
+): string | undefined {
+  if (workload === undefined) return undefined;
+  const pod = podsOf(view, namespace, '')
+    .filter(({ status }) => status?.phase === 'Running' && backends.some(({ address }) => address === status.podIP))
+    .find((one) => !belongsTo(one, workload, view));
+  return pod && topOwnerName(pod, view);
 }
 
 /** It has the address and the port, so that an old verdict does not count for a changed Service. */

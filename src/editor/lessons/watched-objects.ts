@@ -5,6 +5,7 @@ import { loadCel } from './cel-expression.ts';
 import { eventKind, packetKind, podKind, serviceKind, sliceKind } from './cluster-view.ts';
 import type { LessonCheck, LessonKind } from './lesson-check.ts';
 import { allChecksOf, type Lesson } from './lesson.ts';
+import { replicaSetKind } from './workload-pods.ts';
 
 /** The objects of all kinds that a lesson's checks and texts need. */
 export class WatchedObjects implements Disposable {
@@ -31,7 +32,8 @@ export class WatchedObjects implements Disposable {
       this.informers.set(key, informer);
       this.handlers.add(informer.addEventHandler({ onBatchEnd: onChange }));
     }
-    if (lesson.steps.flatMap(allChecksOf).some(({ kind }) => kind === 'cel')) await loadCel();
+    const hasPreference = lesson.steps.some(({ objects }) => objects.some(({ prefer }) => prefer !== undefined));
+    if (hasPreference || lesson.steps.flatMap(allChecksOf).some(({ kind }) => kind === 'cel')) await loadCel();
     const synced = [...this.informers.values()].map((informer) => informer.waitForSync());
     if (!isApiDown) await Promise.all(synced);
     else for (const one of synced) one.then(onChange, () => undefined);
@@ -90,7 +92,8 @@ export function watchedKinds({ steps }: Lesson): ReadonlyMap<string, LessonKind>
 function kindsOf(check: LessonCheck): readonly LessonKind[] {
   if (check.kind === 'env' && check.sameAs !== undefined) return [check.sameAs, podKind];
   const second = check.kind === 'cel' ? check.others : check.kind === 'endpoints' ? serviceKind : undefined;
-  return [second, kindOf(check)].filter((kind) => kind !== undefined);
+  const owners = 'workload' in check ? [check.workload, replicaSetKind, podKind] : [];
+  return [...owners, second, kindOf(check)].filter((kind) => kind !== undefined);
 }
 
 function kindOf(check: LessonCheck): LessonKind | undefined {

@@ -1,7 +1,8 @@
 // Checks with `inOrder`. Work is judged once, when it is first seen, and again only after it is undone or recreated.
-import { type ClusterView, objectsOf, podsOf } from './cluster-view.ts';
+import { type ClusterView, objectsOf } from './cluster-view.ts';
 import type { Baseline, CheckResult, LessonCheck } from './lesson-check.ts';
 import { targetOf } from './missing-object.ts';
+import { countedPods } from './workload-pods.ts';
 
 /** The kinds of checks whose work is a set of objects. */
 export const orderedKinds: readonly LessonCheck['kind'][] = ['object', 'condition', 'cel', 'endpoints', 'pods'];
@@ -30,7 +31,7 @@ function uidsOf(check: LessonCheck, view: ClusterView): string {
   const target = targetOf(check);
   const objects =
     check.kind === 'pods'
-      ? podsOf(view, check.namespace, check.labelSelector)
+      ? countedPods({ ...check, node: undefined }, view)
       : target && objectsOf(view, target, check.namespace);
   return (objects ?? [])
     .flatMap(({ metadata }) => (metadata.deletionTimestamp === undefined ? metadata.uid : []))

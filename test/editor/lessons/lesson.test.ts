@@ -135,7 +135,7 @@ describe.each(lessons)('the lesson %s', (id) => {
           // cmd expands only what stands between two percent signs.
           .replace(/(?<=\d)%/, '')
           .replaceAll(/"[^"$%`\\!]*"/g, '')
-          .replaceAll(/\{\{[\w.]+\}\}/g, '1'),
+          .replaceAll(/\{\{[\w.\\/]+\}\}/g, '1'),
       ).toMatch(/^[\w ./:=@,-]+$/);
     }
   });
@@ -362,7 +362,7 @@ describe('reading a lesson', () => {
       'lesson.yaml, line 7: the texts of the step "one" have no line "- check b: …"',
     );
     expect(refused(structure('{ id: a, objekt: services/web }'))).toBe(
-      'lesson.yaml, line 7: a check needs one of object, absent, pods, endpoints, logs, etcd, condition, event, order, restarts, packet, request, http, promql, access, answer, exec, env, file, trial, cel',
+      'lesson.yaml, line 7: a check needs one of object, absent, pods, podsOf, endpoints, logs, etcd, condition, event, order, restarts, packet, request, http, promql, access, answer, exec, env, file, trial, cel',
     );
     expect(refused(structure('{ id: a, pods: app=web, redy: 1 }'))).toBe(
       'lesson.yaml, line 7: unknown field "redy". Known are id, namespace, after, pods, ready, replaced, none, node',
