@@ -85,6 +85,7 @@ export class GraphHost {
   private packet: PacketTrace | undefined;
   /** The cluster that the page shows. Undefined: the lab. */
   private choice: Choice | undefined;
+  private labId: string | undefined;
   private lookCount = 0;
   private hidesRepair = false;
   /** The lessons that explain reasons. Read when there is the first reason. */
@@ -107,7 +108,7 @@ export class GraphHost {
       this.objectsView,
       chosen.onDidChange(({ state, message }) => {
         if (this.choice !== chosen.other?.choice) return this.load();
-        this.panel.title = titleOf(chosen);
+        if (this.labId !== chosen.labId) this.changeLab();
         this.sendState(message);
         if (state === 'running') this.startFeed();
         this.followRaft();
@@ -161,6 +162,7 @@ export class GraphHost {
   private load(): void {
     const { chosen } = this.tools;
     this.choice = chosen.other?.choice;
+    this.labId = chosen.labId;
     this.stopSending();
     this.panel.title = titleOf(chosen);
     this.page.load();
@@ -168,6 +170,18 @@ export class GraphHost {
     const { session } = chosen;
     if (session !== undefined)
       for (const resource of resourcesInGraph(session.discovery)) session.objects.informer(resource);
+  }
+
+  /** Empties the page, so that the last lab's objects don't stand under the name of the one that starts. */
+  private changeLab(): void {
+    const { chosen } = this.tools;
+    this.labId = chosen.labId;
+    this.panel.title = titleOf(chosen);
+    this.feed?.dispose();
+    this.raft?.dispose();
+    this.raft = undefined;
+    this.post({ type: 'showNow' });
+    this.post({ type: 'objects', reset: true, upserted: [], deleted: [], more: false });
   }
 
   private stopSending(): void {
