@@ -21,7 +21,7 @@ import {
 import { type LessonHostMessage, type LessonPanelMessage, parseLessonPanelMessage } from '../../protocol/index.ts';
 import { mayRestoreNodesOf } from '../break/restore-nodes.ts';
 import type { LabSession } from '../connection/session.ts';
-import { isLessonLab, ownLabIdOf } from '../lab/lab-ids.ts';
+import { isLessonLab, labIdOf, ownLabIdOf } from '../lab/lab-ids.ts';
 import { asExercise } from '../practice/exercise-view.ts';
 import { readSettings } from '../settings.ts';
 import { trustQuestionNotice } from '../terminal/trust-question.ts';
@@ -124,6 +124,9 @@ export class LessonHost {
 
   change(lesson: Lesson): void {
     if (lesson.id !== this.lesson.id) {
+      // Until the next lab runs, the old shell would show a prompt that takes no keys.
+      const labId = labIdOf(lesson, this.tools.library.progressOf);
+      if (isLessonLab(labId) && labId !== this.lab.id) this.tools.terminal.endPrograms(this.lesson.id);
       this.lab.dispose();
       this.lab = this.createLab();
     }
