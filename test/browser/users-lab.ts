@@ -35,8 +35,17 @@ const setUp = [
   'kubectl create ingress thesis -n team-a --rule="/*=thesis:80"',
 ];
 
-/** These change in a lab that nobody touches. */
-const volatileKinds = ['Event', 'Lease', 'RaftMember', 'RaftEntry', 'RequestTrace', 'TrafficFlow', 'Moment'];
+/** These change by themselves, or record this test's requests to the app. */
+const volatileKinds = [
+  'Event',
+  'Lease',
+  'RaftMember',
+  'RaftEntry',
+  'RequestTrace',
+  'TrafficFlow',
+  'PacketTrace',
+  'Moment',
+];
 
 /**
  * Fills the user's lab with what once stopped lessons: add-ons, an app behind an Ingress on port 80, and a dead webhook.
