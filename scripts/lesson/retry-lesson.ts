@@ -116,7 +116,7 @@ async function answerShownStep(desk: Desk, script: StepScript): Promise<void> {
   for (const session of desk.sessions) session.next();
 }
 
-/** In virtual time, the learner has the pace of *Show me*, which thereby is tried on each step. */
+/** The learner has the pace of *Show me*, which thereby is tried on each step. */
 async function withDesk<T>(
   lab: Lab,
   window: LessonWindow,
@@ -128,7 +128,7 @@ async function withDesk<T>(
   const stored = parseProgress(JSON.parse(JSON.stringify(progress)));
   const desk = await openDesk(window, { lab, terminals, isOwnLab: true }, { program }, [stored, stored]);
   try {
-    return await use({ ...desk, pauseMs: lab.time === 'virtual' ? readingMs : 0 });
+    return await use({ ...desk, pauseMs: readingMs });
   } catch (error) {
     const output = desk.terminal.transcript.split('\n').slice(-12);
     throw new Error([`step ${desk.sessions[0].state.step.id}: ${messageOf(error)}`, ...output].join('\n'));
