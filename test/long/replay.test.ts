@@ -19,6 +19,9 @@ for (const name of [...lessons.map(({ id }) => id), path.join(root, 'media', 'my
     retryLesson(name, plan, { program }));
 }
 
+it('goes on after Show me, when the replay has killed the cluster', () =>
+  retryLesson('etcd-backup', { button: 'Show me', stepId: 'switch' }, { program }));
+
 for (const { id, steps } of lessons.filter(({ needsTrust }) => needsTrust))
   it(`can't replay ${id}, which has needsTrust, for an untrusted folder`, () =>
     expect(

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { DisposableStore } from '../../../base/index.ts';
-import { resourceRefs } from '../../../kubernetes/api/index.ts';
+import { controlPlaneName, resourceRefs } from '../../../kubernetes/api/index.ts';
 import {
   type Lesson,
   type LessonProgress,
@@ -76,7 +76,9 @@ export async function replayLesson(options: ReplayOptions): Promise<LessonProgre
     );
     const settled = (): Promise<unknown> => Promise.all(reported.splice(0));
     await playSteps(options, { ...options, sessions: [session], client, terminal, waiter, settled, typed: undefined });
-    return session.state.progress;
+    // The session has outlived any `kill`. With its start time, the learner's session would wait to resume the step.
+    const { metadata } = await client.resource(resourceRefs.ControlPlane).get({ name: controlPlaneName });
+    return { ...session.state.progress, labStartTime: metadata.creationTimestamp };
   } finally {
     store.dispose();
     await terminals.stop();
