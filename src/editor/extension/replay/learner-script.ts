@@ -109,7 +109,7 @@ export function parseLearnerScript(source: string, { steps }: Lesson): readonly 
 
 /** True if the script in a lesson's folder has the action `kill`. */
 export function killsTheCluster(source: string): boolean {
-  return readLearnerScript(source).includes('kill: true');
+  return /\bkill: +true/i.test(readLearnerScript(source));
 }
 
 /** The script in a lesson's folder. Empty for a lesson that has none. */
@@ -134,7 +134,7 @@ export function applyEdit(text: string, edit: Edit, file: string): string {
 
 function pathInLesson(place: Place): string {
   const file = place.text();
-  const isOutside = path.win32.normalize(file).split('\\')[0] === '..';
+  const isOutside = path.win32.normalize(`./${file}`).split('\\')[0] === '..';
   return isOutside ? place.fail(`"${file}" is outside the lesson's folder`) : file;
 }
 
@@ -142,6 +142,16 @@ const textAt = (place: Place): string => (place.value === '' ? '' : place.text()
 
 const oneOrMoreTextsAt = (place: Place): readonly string[] =>
   typeof place.value === 'string' ? [place.text()] : place.texts();
+
+function requireOneAction(action: Place): void {
+  const kinds = ['run', 'file', 'passed', 'speed', 'trial', 'kill'].filter((kind) => action.has(kind));
+  if (kinds.length > 1) action.fail(`write ${kinds.join(' and ')} as separate actions`);
+}
+
+function speedAt(place: Place): number {
+  const speed = Number(place.value);
+  return speed >= 0 ? speed : place.fail('speed has to be a number, such as 10');
+}
 
 function actionsAt(list: Place): readonly Action[] {
   return list.items().map((action) => {
@@ -163,14 +173,17 @@ function actionsAt(list: Place): readonly Action[] {
       'trial',
       'fails',
     ]);
-    const edit = action.has('replace')
-      ? { replace: action.at('replace').text(), with: textAt(action.at('with')) }
-      : undefined;
+    requireOneAction(action);
+    const edit =
+      action.has('replace') || action.has('with')
+        ? { replace: action.at('replace').text(), with: textAt(action.at('with')) }
+        : undefined;
     if (action.has('passed')) return { passed: action.at('passed').text() };
-    if (action.has('speed')) return { speed: Number(action.at('speed').value) };
+    if (action.has('speed')) return { speed: speedAt(action.at('speed')) };
     if (action.has('trial'))
       return { trial: parseTrialName(action.at('trial')), fails: action.at('fails').optionalText() };
-    if (action.has('kill')) return { kill: true };
+    if (action.has('kill'))
+      return action.at('kill').flag() ? { kill: true } : action.fail('write kill: true, or leave it out');
     if (action.has('file'))
       return {
         file: pathInLesson(action.at('file')),
