@@ -69,7 +69,7 @@ export async function ownWorkWalk(walk: Walk): Promise<void> {
       await untilAppResponds();
     });
     await walk.step(
-      'Clean up deletes what a lesson has made, and asks about what came while it was closed',
+      'Clean up spares an older namespace, and asks about those that the user may have filled',
       async () => {
         let panel = await openLesson(page, '우리 반의 팀');
         await panel.locator('.checks').waitFor();
@@ -82,14 +82,14 @@ export async function ownWorkWalk(walk: Walk): Promise<void> {
         await namespaces.create({ metadata: { name: 'team-c' }, spec: {} });
         panel = await openLesson(page, '우리 반의 팀');
         await panel.locator('[data-focus=clean]').click();
-        assert.deepEqual((await dialog.innerText()).match(/Namespace \S+/g), ['Namespace team-c']);
+        assert.deepEqual((await dialog.innerText()).match(/Namespace \S+/g), ['Namespace team-b', 'Namespace team-c']);
         await picture('own-work-question');
-        await dialog.getByRole('button', { name: '남겨 두기' }).click();
+        await dialog.getByRole('button', { name: '삭제' }).click();
         await panel.locator('[data-focus=clean]').waitFor({ state: 'detached' });
         const names = (await namespaces.list()).items.map(({ metadata }) => metadata.name);
         assert.deepEqual(
           names.filter((name) => name.startsWith('team')),
-          ['team-a', 'team-c'],
+          ['team-a'],
         );
         await untilAppResponds();
       },

@@ -102,7 +102,7 @@ it(`deletes only what was made while a lesson was open, and asks about the rest 
       const before = await make(0);
       const first = sceneOf(lesson);
       await first.set();
-      await make(1);
+      const whileOpen = await make(1);
       await first.dispose();
       const whileClosed = await make(2);
       const agrees = random.next() < 0.5;
@@ -111,25 +111,35 @@ it(`deletes only what was made while a lesson was open, and asks about the rest 
       if (random.next() < 0.5) await second.set();
       await second.clear();
 
-      expect(mayDelete.mock.calls.flat(2), lesson.id).toEqual(whileClosed.map(({ title }) => title));
-      const kept = agrees ? before : [...before, ...whileClosed];
+      const mayBeUsers = whileOpen.filter(
+        ({ title, declaration }) =>
+          /^(Namespace|DockerVolume) /.test(title) || before.some((old) => old.declaration === declaration),
+      );
+      const unclear = [...mayBeUsers, ...whileClosed];
+      expect(mayDelete.mock.calls.flat(2).sort(), lesson.id).toEqual(unclear.map(({ title }) => title).sort());
+      const kept = agrees ? before : [...before, ...unclear];
       expect((await list(lesson)).map(({ id }) => id).sort(), lesson.id).toEqual(kept.map(({ id }) => id).sort());
     }
     expect(await run('kubectl get configmaps -n kube-system')).not.toContain('drydock-lesson');
   }));
 
-it('spares a Compose project that is recreated during the lesson, also right after a restart', () =>
+it('spares a Compose project that is started and a container that is renamed during the lesson, also right after a restart', () =>
   inLab(async ({ lab, run, sceneOf, list }) => {
     const lesson = await readLessonAt('docker-compose', 'en');
     const project = 'name: diary\nservices: { web: { image: nginx, volumes: ["data:/data"] } }\nvolumes: { data: }\n';
     writeFileSync(path.join(lab.home, 'compose.yaml'), project);
-    await run('docker compose up -d');
+    await run('docker compose up -d && docker compose down && docker create --name mine nginx');
     await lab.restart();
     const scene = sceneOf(lesson);
     await scene.set();
-    await run('docker compose up -d --force-recreate');
+    await run('docker compose up -d && docker rename mine store');
     await scene.clear();
-    const titles = ['DockerContainer diary-web-1', 'DockerNetwork diary_default', 'DockerVolume diary_data'];
+    const titles = [
+      'DockerContainer store',
+      'DockerContainer diary-web-1',
+      'DockerNetwork diary_default',
+      'DockerVolume diary_data',
+    ];
     expect((await list(lesson)).map(({ title }) => title)).toEqual(titles);
 
     const mayDelete = vi.fn(async () => true);

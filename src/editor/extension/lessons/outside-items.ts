@@ -16,12 +16,20 @@ export interface OutsideItem {
   readonly declaration: string;
   /** Such an item is removed after the containers. An image in use would lose only its name. */
   readonly isUsedByContainers?: boolean;
+  /** The user can put their own work into it, as into a namespace or a volume. */
+  readonly holdsData?: boolean;
   readonly isNodeFile?: boolean;
   /** Resolves when it is gone. */
   remove(): Promise<unknown>;
 }
 
 const containerDependencies: readonly string[] = ['dockerimages', 'dockervolumes', 'dockernetworks'];
+const dataHolders: readonly string[] = [
+  'namespaces',
+  'customresourcedefinitions',
+  'persistentvolumes',
+  'dockervolumes',
+];
 const dockerEngine = { apiVersion: 'lab.drydock.dev/v1alpha1', kind: 'DockerEngine', name: 'local' };
 
 /** True if a lesson may create something outside its namespace. */
@@ -42,6 +50,20 @@ export async function listOutsideItems(
     ...(nodes?.files ?? []).map(({ ssh, path }) => listFileItems(session, ssh, path)),
   ]);
   return lists.flat();
+}
+
+/** The ids of all objects that a new label or `docker rename` could turn into items of a lesson. */
+export async function listPossibleIds(
+  session: ClusterSession,
+  client: Client,
+  { resources }: Lesson,
+): Promise<readonly string[]> {
+  const changeable = resources.filter(({ name, resource }) => name === undefined || resource === 'dockercontainers');
+  const kinds = new Map(changeable.map((kind) => [`${kind.resource}.${kind.group}`, kind]));
+  const lists = [...kinds.values()].map((kind) =>
+    listObjectItems(session, client, { ...kind, name: undefined, labelSelector: undefined }),
+  );
+  return (await Promise.all(lists)).flat().map(({ id }) => id);
 }
 
 /** Removes items, and waits until they are gone. */
@@ -81,8 +103,16 @@ export async function listObjectItems(
       }
       await until(session, isGone, 'not gone', title);
     };
-    const declaration = `${kind.resource}/${name ?? labelSelector}`;
-    return { id: metadata.uid, title, declaration, isUsedByContainers, remove };
+    // One label joins several kinds, such as the containers and volumes of a Compose project.
+    const declaration = name === undefined ? labelSelector : `${kind.resource}/${name}`;
+    return {
+      id: metadata.uid,
+      title,
+      declaration,
+      isUsedByContainers,
+      holdsData: dataHolders.includes(kind.resource),
+      remove,
+    };
   });
 }
 

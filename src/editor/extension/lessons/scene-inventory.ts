@@ -4,7 +4,7 @@ import { type Client, unlessGone } from '../../../kubernetes/client/index.ts';
 import type { Lesson } from '../../lessons/index.ts';
 import { recipeOfLesson } from '../../practice/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
-import { declaresOutsideItems, listOutsideItems, type OutsideItem } from './outside-items.ts';
+import { declaresOutsideItems, listOutsideItems, listPossibleIds, type OutsideItem } from './outside-items.ts';
 
 /** user: it was there before the lesson. lesson: it appeared while the lesson was open. */
 type Origin = 'user' | 'lesson' | 'unknown';
@@ -36,12 +36,14 @@ export class SceneInventory {
   private readonly key: { readonly namespace: string; readonly name: string };
   /** closed: the lesson was begun earlier, and nobody has watched the lab since. */
   private phase: 'new' | 'closed' | 'open';
+  private wasClosed: boolean;
 
   constructor(session: ClusterSession, client: Client, lesson: Lesson, wasBegun: boolean) {
     this.session = session;
     this.client = client;
     this.lesson = lesson;
     this.phase = wasBegun ? 'closed' : 'new';
+    this.wasClosed = wasBegun && !this.hasUniqueNames();
     const digest = createHash('sha256').update(lesson.id).digest('hex').slice(0, 10);
     this.key = { namespace, name: `drydock-lesson-${digest}` };
   }
@@ -50,10 +52,10 @@ export class SceneInventory {
   async open(hasNamespace: boolean): Promise<void> {
     const stored = await this.read();
     const isBegun = stored !== undefined || hasNamespace || this.phase !== 'new';
+    const items = await listOutsideItems(this.session, this.client, this.lesson);
     const before = stored ?? (isBegun ? emptyRecord : await this.readUserChanges());
     const isWatched = stored !== undefined && (this.phase === 'open' || this.hasUniqueNames());
     const originWhileClosed = isBegun ? 'unknown' : 'user';
-    const items = await listOutsideItems(this.session, this.client, this.lesson);
     if (this.phase === 'new') this.phase = 'closed'; // in case the write fails
     await this.write(stored, withOrigins(before, items, isWatched ? 'lesson' : originWhileClosed));
     this.phase = 'open';
@@ -71,9 +73,11 @@ export class SceneInventory {
     const items = await listOutsideItems(this.session, cleaner, this.lesson);
     const isWatched = stored !== undefined && (this.phase !== 'closed' || this.hasUniqueNames());
     const { origins } = withOrigins(stored ?? emptyRecord, items, isWatched ? 'lesson' : 'unknown');
+    const isOwn = ({ id, holdsData }: OutsideItem): boolean =>
+      origins[id] === 'lesson' && !(holdsData && this.wasClosed);
     return {
-      own: items.filter(({ id }) => origins[id] === 'lesson'),
-      unknown: items.filter(({ id }) => origins[id] === 'unknown'),
+      own: items.filter(isOwn),
+      unknown: items.filter((item) => origins[item.id] !== 'user' && !isOwn(item)),
     };
   }
 
@@ -93,6 +97,7 @@ export class SceneInventory {
     if ((await this.read()) !== undefined)
       await unlessGone(this.client.resource(resourceRefs.ConfigMap).delete(this.key));
     this.phase = 'new';
+    this.wasClosed = false;
   }
 
   /** An exercise's names have a random suffix, so nobody else creates them. */
@@ -109,8 +114,10 @@ export class SceneInventory {
     const changed = maps.items.filter(
       ({ metadata }) => settingsNames.includes(metadata.name) && metadata.managedFields,
     );
+    const ids = await listPossibleIds(this.session, this.client, this.lesson);
     return {
       ...emptyRecord,
+      origins: Object.fromEntries(ids.map((id) => [id, 'user'])),
       cordonedNodes: nodes.filter(({ spec }) => spec.unschedulable).map(({ metadata }) => metadata.name),
       settings: Object.fromEntries(changed.map(({ metadata, data }) => [metadata.name, data])),
     };
