@@ -4,8 +4,10 @@ import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
-import { storedLessonLabs } from './lesson-labs.ts';
+import { isAlive, lockHolder } from '../../src/platform/real/index.ts';
+import { lessonLabOf, storedLessonLabs } from './lesson-labs.ts';
 import { goOn, openLesson } from './take-lesson.ts';
+import { terminalOf } from './terminal-parts.ts';
 import { partsOf, startVsCode, type Step, type Walk } from './walk.ts';
 
 /** The course map, the glossary, the learner's record and a teacher's lesson, in a window with the sample workspace. */
@@ -95,6 +97,23 @@ async function walk(page: Page, workspace: string, lab: string, step: Step): Pro
     await partsOf(page).lens('1/1 ready').waitFor();
     await goOn(lesson);
     await page.locator('.tab.active', { hasText: 'Cluster Graph: Lesson lab' }).waitFor();
+  });
+  await step('until the next lesson’s lab runs, the graph is empty and the terminal says why it waits', async () => {
+    const graph = await webviewWith(page, '.pod');
+    const map = await openMap('Recommended order');
+    const pid = (await lockHolder(lessonLabOf(lab, 'heal-and-scale'))) ?? assert.fail('the lab does not run');
+    process.kill(pid, 'SIGSTOP'); // the next lab waits for this one to end
+    try {
+      await map.locator('.lesson strong', { hasText: 'Labels and selectors' }).click();
+      await terminalOf(page).shows(/when the lesson’s lab is ready\.$/);
+      await graph.locator('.summary', { hasNotText: 'ready' }).waitFor();
+      assert.ok(await page.locator('.statusbar-item', { hasText: 'Lesson lab: starting' }).isVisible());
+      await picture('64-between-labs');
+    } finally {
+      if (isAlive(pid)) process.kill(pid, 'SIGCONT');
+    }
+    await terminalOf(page).shows(/labels \$$/);
+    await graph.locator('.pod').first().waitFor();
   });
   await step('a teacher’s lesson opens, follows its files, and has its mistakes marked', async () => {
     await runCommand(page, 'Drydock: Write a New Lesson');
