@@ -10,7 +10,7 @@ import { goOn, openLesson } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
 
-/** The first three milestones, with a wrong targetPort, and the app's page after each. */
+/** The first four milestones, with a wrong targetPort, visits to a lesson, and the app's page after each. */
 export async function projectWalk(walk: Walk): Promise<void> {
   const home = path.join(walk.scratch, 'project-home');
   const workspace = path.join(home, 'work');
@@ -67,23 +67,27 @@ export async function projectWalk(walk: Walk): Promise<void> {
       }
       await visitApp(panel, 2, async (site) => {
         await site.locator('#web.up + #api.up + #db.up').waitFor();
-        await site.fill('#author', 'Mina');
-        await site.fill('#text', 'Hello');
-        await site.click('#send');
-        await site.locator('#entries li', { hasText: 'Mina' }).waitFor();
+        await sign(site, 'Mina');
       });
     });
-    await walk.step('a visit to a lesson stops the project’s lab', async () => {
-      await openLesson(page, (await readLessonAt('labels', 'ko')).title);
-      await page.locator('.statusbar-item', { hasText: `${inKorean('Lesson lab')} · ` }).waitFor();
-      await terminalOf(page).shows(/labels \$$/);
-      assert.deepEqual(await runningLessonLabs(code.lab), ['labels']);
-    });
+    await walk.step('a visit to a lesson stops the project’s lab', () => visitLesson(page, code.lab));
     await walk.step('after milestone 3, the Ingress shows that entry', async () => {
       panel = await openMilestone(page, 3);
       save(3, 'ingress.yaml');
       await apply(page, 'ingress.yaml');
       await visitApp(panel, 3, (site) => site.locator('#entries li', { hasText: 'Mina' }).waitFor());
+    });
+    await walk.step('an entry on milestone 4’s volume survives a lesson and a new milestone', async () => {
+      panel = await openMilestone(page, 4);
+      save(4, 'db.yaml');
+      await apply(page, 'db.yaml');
+      await visitApp(panel, 4, (site) => sign(site, 'Joon'));
+      await visitLesson(page, code.lab);
+      await openMilestone(page, 5);
+      const terminal = terminalOf(page);
+      await terminal.shows(/files \$$/);
+      await terminal.enter('until kubectl exec deploy/web -- curl -fsS api:8080/api/entries; do sleep 1; done');
+      await terminal.shows('Joon');
     });
   } finally {
     await code.stop();
@@ -98,6 +102,20 @@ async function openMilestone(page: Page, milestone: number): Promise<Frame> {
   await panel.locator('.project').waitFor();
   await page.locator('.statusbar-item', { hasText: `${inKorean('Project lab')} · ` }).waitFor();
   return panel;
+}
+
+async function visitLesson(page: Page, usersLab: string): Promise<void> {
+  await openLesson(page, (await readLessonAt('labels', 'ko')).title);
+  await page.locator('.statusbar-item', { hasText: `${inKorean('Lesson lab')} · ` }).waitFor();
+  await terminalOf(page).shows(/labels \$$/);
+  assert.deepEqual(await runningLessonLabs(usersLab), ['labels']);
+}
+
+async function sign(site: Page, author: string): Promise<void> {
+  await site.fill('#author', author);
+  await site.fill('#text', 'Hello');
+  await site.click('#send');
+  await site.locator('#entries li', { hasText: author }).waitFor();
 }
 
 async function apply(page: Page, name: string): Promise<void> {
