@@ -57,14 +57,15 @@ export async function pressNext(panel: Frame): Promise<void> {
 export const agree = (page: Page): Promise<void> =>
   page.locator('.monaco-dialog-box .monaco-button:not(.secondary)').click();
 
-/** Presses Clean up, and agrees to delete the lesson's lab. The lesson's terminal must leave that lab. */
+/** Presses Clean up, and agrees to delete the lesson's lab. Its terminal gets a new shell. */
 export async function cleanUp(panel: Frame): Promise<void> {
   const button = panel.locator('[data-focus=clean]');
   const terminal = panel.page().locator('.tab:has(.codicon-server)', { hasNotText: 'Drydock' }).first();
   await terminal.waitFor();
   await button.click();
   await agree(panel.page());
-  for (const part of [button, terminal]) await part.waitFor({ state: 'detached' });
+  await button.waitFor({ state: 'detached' });
+  await terminalOf(panel.page()).prompt();
 }
 
 /** Opens a file of the shown step by its link, replaces its text key by key, and saves it. */

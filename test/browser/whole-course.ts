@@ -119,7 +119,7 @@ async function cleanUpFinished(page: Page, usersLab: string, home: string, lesso
     items.map(({ metadata }) => metadata.name).filter((name) => !name.startsWith('kube-')),
     ['default'],
   );
-  await terminalOf(page).shows(/\bwork \$$/); // the terminal stays, and leaves the lesson
+  await terminalOf(page).shows(/\bnamespaces \$$/);
   await partsOf(page).picture('course-cleaned-up');
 }
 

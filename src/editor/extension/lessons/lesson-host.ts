@@ -182,7 +182,9 @@ export class LessonHost {
     const { lesson, tools } = this;
     const prepares = tools.layout.isArranged && (tools.terminal.canFollow || vscode.workspace.isTrusted);
     if (!tools.terminal.canFollow && !prepares) return;
-    if (this.state().progress.isCleanedUp) return tools.terminal.leaveOtherLessons(undefined);
+    // In a lesson's lab, a prompt in the user's folder would look like their own lab.
+    if (this.state().progress.isCleanedUp && !isLessonLab(this.lab.id))
+      return tools.terminal.leaveOtherLessons(undefined);
     const place = await terminalPlaceOf(tools, lesson);
     if (lesson !== this.lesson || this.page.disposables.isDisposed) return;
     tools.terminal.follow(place);
