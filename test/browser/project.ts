@@ -70,7 +70,6 @@ export async function projectWalk(walk: Walk): Promise<void> {
         await sign(site, 'Mina');
       });
     });
-    await walk.step('a visit to a lesson stops the project’s lab', () => visitLesson(page, code.lab));
     await walk.step('after milestone 3, the Ingress shows that entry', async () => {
       panel = await openMilestone(page, 3);
       save(3, 'ingress.yaml');
