@@ -57,7 +57,8 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
     if (namespace === 'default' && structure.has(field))
       structure.at(field).fail(`${field} needs a namespace of the lesson's own`);
   const steps: LessonStep[] = [];
-  const told = pathsIn([structureText, wordsText, ...files.values()].join('\n'));
+  // In double quotes, as in the build's JSON, the backslash of a path is doubled.
+  const told = pathsIn([structureText.replaceAll('\\\\', '\\'), wordsText, ...files.values()].join('\n'));
   for (const place of structure.at('steps').items())
     steps.push(parseStep(place, steps, { words, namespace, files, told, isFirstForm }));
   if (steps.length === 0) structure.fail('the lesson has no steps');
