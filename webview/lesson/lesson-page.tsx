@@ -114,6 +114,11 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
             {obstacle === undefined && !showsSummary && <ReplayNote lesson={lesson} />}
             {obstacle === undefined && (showsSummary ? <Summary {...summary} /> : <Step step={step} kind={kind} />)}
             {obstacle === undefined && exercise && <ExerciseLessons lessons={exercise.lessons} />}
+            {lesson.labName !== undefined && step.id === steps[0]?.id && step.checks.length === 0 && (
+              <p class="own-lab">
+                <b>{lesson.labName}</b> {translate('Your own lab is untouched, and is back when you close this tab.')}
+              </p>
+            )}
             {obstacle === undefined && <Note note={lesson.note} isOpen={notes.isOpen} />}
           </div>
         </main>

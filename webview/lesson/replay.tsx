@@ -41,6 +41,9 @@ export function ReplayPage({ lesson, replay }: ReplayProps): JSX.Element {
             {error}
           </pre>
         )}
+        {error !== undefined && (
+          <p>{translate('The example solution has failed here. You can try it again, or go on by yourself.')}</p>
+        )}
         {phase === 'stopped' && <p>{translate('The lab is only partly built. Your progress is kept.')}</p>}
         {phase === 'stopped' && <BackupLink backup={replay.backup} />}
       </main>
@@ -90,6 +93,7 @@ export function ReplayNote({
     <aside class="hint replayed">
       <p>
         {isShown ? translate('Drydock has done this step for you.') : translate('The lab is ready for this step.')}{' '}
+        {wasJustShown && !step.isDone && <b>{translate('Answer the question below to go on.')} </b>}
         <BackupLink backup={replay?.backup} />
       </p>
       {isShown && wayOut === 'replay' && (

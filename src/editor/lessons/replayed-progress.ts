@@ -30,10 +30,13 @@ export function withReplay(
     ...Object.entries(own.texts).filter(([key]) => !answerKeys.includes(key)),
     ...Object.entries(played.texts).filter(([key]) => answerKeys.includes(key)),
   ];
+  const asked = lesson.steps.filter(({ id, type }) => type !== 'predict' && !doneSteps.includes(id));
+  const choices = Object.entries(own.choices).filter(([key]) => !asked.some((step) => key.startsWith(keyOf(step, ''))));
   const { values, found, sceneId, labStartTime, baseline } = played;
   return {
     ...own,
     ...{ values, found, sceneId, labStartTime, baseline, doneSteps },
+    choices: Object.fromEntries(choices),
     texts: Object.fromEntries(texts),
     shownStep: target.stepId,
     reopenedSteps: everDone.filter((id) => !doneSteps.includes(id)),

@@ -203,6 +203,8 @@ export interface LessonView {
   readonly exam?: ExamView;
   /** The window shows this exercise's throw-away lab. */
   readonly hasOwnLab?: boolean;
+  /** The name of the lesson's or the project's own lab. */
+  readonly labName?: string | undefined;
   /** What *Retry this step* leads to. Only `replay` has *Show me* and *Start here*. */
   readonly wayOut?: 'replay' | 'startOver';
   readonly replay?: ReplayView | undefined;

@@ -22,6 +22,7 @@ import { type LessonHostMessage, type LessonPanelMessage, parseLessonPanelMessag
 import { mayRestoreNodesOf } from '../break/restore-nodes.ts';
 import type { LabSession } from '../connection/session.ts';
 import { isLessonLab, labIdOf, ownLabIdOf } from '../lab/lab-ids.ts';
+import { labNameOf } from '../lab/lab-name.ts';
 import { asExercise } from '../practice/exercise-view.ts';
 import { readSettings } from '../settings.ts';
 import { trustQuestionNotice } from '../terminal/trust-question.ts';
@@ -374,6 +375,7 @@ export class LessonHost {
       summary: this.summaries.get(this.lesson),
       terminalNotice: trustQuestionNotice(),
       unappliedFiles: this.unappliedFiles?.names,
+      labName: isLessonLab(this.lab.id) ? labNameOf(this.lab.id) : undefined,
       canReplay: this.tools.library.canReplay(this.lesson),
       replay: this.lab.replay.viewAt(this.state().step.id),
       labWarning: this.warnings?.view,

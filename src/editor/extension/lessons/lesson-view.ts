@@ -60,6 +60,7 @@ export interface LessonViewOptions {
   readonly summary?: LessonSummary | undefined;
   /** The names of the step's files that are saved but not applied. */
   readonly unappliedFiles?: readonly string[] | undefined;
+  readonly labName?: string | undefined;
   readonly canReplay?: boolean;
   readonly replay?: LessonView['replay'];
   readonly labWarning?: LessonView['labWarning'];
@@ -99,6 +100,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
     newStep: isAtEnd ? newStepsOf(lesson, progress).map(({ id, title }) => ({ id, title }))[0] : undefined,
     ...((lesson.emptyMachines || lesson.milestone) && { wayOut: 'startOver' }),
     ...(options.canReplay && { wayOut: 'replay' }),
+    labName: options.labName,
     replay: options.replay,
     labWarning: options.labWarning,
     note: progress.note,

@@ -9,6 +9,7 @@ import { ownLabIdOf } from '../lab/lab-ids.ts';
 import { backupFolder } from '../lessons/lesson-files.ts';
 import { runInTerminal } from '../lessons/lesson-terminal.ts';
 import type { LessonTools } from '../lessons/lesson-tools.ts';
+import { terminalPlaceOf } from '../lessons/lesson-workplace.ts';
 import { isReplayRunning, readReplayMarker } from './replay-marker.ts';
 import { hasRequirements, mayReplay } from './replay-questions.ts';
 
@@ -126,9 +127,10 @@ export class ReplayControl implements Disposable {
     } finally {
       if (!this.isDisposed) host.enterLab();
     }
-    if (replay.phase === 'done' && !this.isDisposed)
-      for (const command of commandsAfterReplay(lesson, tools.library.progressOf(lesson.id), target))
-        await runInTerminal(tools, lesson, command);
+    if (replay.phase !== 'done' || this.isDisposed) return;
+    const commands = commandsAfterReplay(lesson, tools.library.progressOf(lesson.id), target);
+    for (const command of commands) await runInTerminal(tools, lesson, command);
+    if (commands.length > 0) await tools.terminal.open(await terminalPlaceOf(tools, lesson)); // the one with a prompt
   }
 
   private async run(lesson: Lesson, replay: Replay, followsReplay: boolean): Promise<void> {

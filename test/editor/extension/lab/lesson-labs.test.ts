@@ -174,7 +174,9 @@ it('keeps a finished lesson finished, and shows a teacher only the steps that th
     const pupil = readPupil(formatProgressFile(new Map([[lesson.id, progress]])), [lesson], []);
     return typeof pupil === 'object' ? pupil.standings.get(lesson.id) : undefined;
   };
-  const again = withReplay(lesson, { ...finished(lesson), note: 'mine' }, noProgress, target);
+  const choices = { 'guess/': 'two', 'typo/': 'kind' };
+  const again = withReplay(lesson, { ...finished(lesson), note: 'mine', choices }, noProgress, target);
+  expect(again.choices).toEqual({ 'guess/': 'two' });
   expect([isFinished(lesson, again), isLookingBack(lesson, again), again.note]).toEqual([true, false, 'mine']);
   expect(standingOf(again)).toMatchObject({ state: 'done', shownSteps: [] });
   const skipped = withReplay(lesson, { ...noProgress, doneSteps: ['guess'] }, noProgress, target);
