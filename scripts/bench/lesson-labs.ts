@@ -59,6 +59,7 @@ export async function measureLessonLabs(folder: string): Promise<readonly Row[]>
       await page.setViewportSize({ width: 1366, height: 768 });
       await closeWelcome(page);
     }
+    await sides[0]?.page.waitForTimeout(restMs / 3); // the last window still loads
     for (const [index, id] of lessonIds.entries()) {
       for (const { page, openings } of sides) {
         if (index > 0 && index % 2 === 0) await closeLesson(page);
@@ -82,8 +83,11 @@ async function timeOpening(page: Page, id: string): Promise<Opening> {
   const { step } = await timeClick(map.locator('.lesson strong').getByText(title, { exact: true }), 'step');
   const stepAtMs = performance.now();
   const terminal = terminalOf(page);
+  await page.locator('.editor-group-container .terminal-wrapper.active').waitFor(); // it loses keys while it moves there
   await terminal.shows(new RegExp(`${id} \\$$`));
-  await terminal.enter(`kubectl get node node-1 -o jsonpath=${id}:{.kind}`);
+  // Past the keyboard, because the layout may still take the focus away.
+  const line = `kubectl get node node-1 -o jsonpath=${id}:{.kind}\r`;
+  await (await terminal.xterm()).evaluate((xterm, text) => xterm.input(text), line);
   await terminal.shows(`${id}:Node`);
   return { step, terminal: Math.round(step + performance.now() - stepAtMs) };
 }

@@ -5,6 +5,7 @@ import { until } from '../../scripts/lesson/until.ts';
 /** What the walks use of xterm.js, which VS Code leaves on a terminal's element for its own tests. */
 export interface Xterm {
   clear(): void;
+  input(text: string): void;
   readonly buffer: {
     readonly active: {
       readonly length: number;

@@ -28,7 +28,7 @@ import { readSettings } from '../settings.ts';
 import { trustQuestionNotice } from '../terminal/trust-question.ts';
 import type { CommandEvent } from '../terminal/terminal-tab.ts';
 import { currentLanguage } from '../ui/l10n.ts';
-import { type Asked, connectPage, type Page } from '../ui/panel.ts';
+import { type Asked, connectPage, type Page, untilLoaded } from '../ui/panel.ts';
 import { sayReadError } from '../ui/user-text.ts';
 import { LabWarnings } from './lab-warnings.ts';
 import { OpenLessonLab } from './open-lesson-lab.ts';
@@ -120,7 +120,8 @@ export class LessonHost {
       this.page.disposables.add(listener);
     this.page.load();
     void this.readCourse();
-    this.lab.enter();
+    // On two cores, a starting lab delays the page. A step without checks can be read before the lab runs.
+    this.lab.enter(this.state().step.checks.length === 0 ? untilLoaded(panel) : undefined);
   }
 
   change(lesson: Lesson): void {

@@ -41,8 +41,8 @@ export class OpenLessonLab implements Disposable {
     return isShown && !this.isBeingDeleted && !this.replay.holdsLab();
   }
 
-  /** Shows the lab in the window, and starts it. The panel's listener hears how that goes. */
-  enter(): void {
+  /** Shows the lab in the window, and starts it, at once or `after` something. The panel's listener hears how that goes. */
+  enter(after?: Promise<void>): void {
     if (this.isDisposed) return;
     const { cluster, library, log } = this.tools;
     const lesson = this.host.lesson();
@@ -53,7 +53,8 @@ export class OpenLessonLab implements Disposable {
     else cluster.use(this.id, isFresh);
 
     if (this.replay.isBusy || this.isBeingDeleted) return;
-    this.started = Promise.allSettled([cluster.start()]);
+    const start = (): unknown => this.isDisposed || cluster.start();
+    this.started = Promise.allSettled([after?.then(start) ?? start()]);
     this.started.then(() => pruneLessonLabs(this.tools)).catch((error: unknown) => log.warn(messageOf(error)));
   }
 

@@ -60,6 +60,8 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   private sentHidden = '';
   private size = defaultSize;
   private shell: ShellProcess | undefined;
+  /** The next shell's process, which loads while the lab starts. */
+  private spare: ShellProcess | undefined;
   /** `new`: VS Code has not opened it yet. `dead`: its process has crashed, or was suspended. */
   private state: 'new' | 'open' | 'dead' | 'closed' = 'new';
 
@@ -110,6 +112,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     if (this.state !== 'open') return;
     this.stopShell();
     this.state = 'dead';
+    this.spare = this.spawnShell();
     this.written.fire(`${resetModes}${'\n'.repeat(this.size.rows)}\x1b[H`);
     this.say(this.window.t('A new shell starts here when the lesson’s lab is ready.'));
   }
@@ -168,17 +171,23 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     const { window, place, size } = this;
     this.state = 'open';
     this.labFolder = window.settings().labFolder;
-    this.shell = startShellProcess({
+    this.shell = this.spare ?? this.spawnShell();
+    this.spare = undefined;
+    this.shell.send({ type: 'start', settings: window.settings(), place, size, isTrusted: vscode.workspace.isTrusted });
+    this.sendUnsavedFiles();
+    this.sentHidden = '';
+    this.sendHiddenNamespaces();
+  }
+
+  private spawnShell(): ShellProcess {
+    const { window } = this;
+    return startShellProcess({
       cliPath: window.cliPath,
       environment: window.environment,
       onEvent: (event) => this.receive(event),
       onBadMessage: (reason) => window.log.error(`terminal: ignored a message: ${reason}`),
       onEnd: (end) => this.end(end),
     });
-    this.shell.send({ type: 'start', settings: window.settings(), place, size, isTrusted: vscode.workspace.isTrusted });
-    this.sendUnsavedFiles();
-    this.sentHidden = '';
-    this.sendHiddenNamespaces();
   }
 
   private stopShell(): void {
@@ -186,7 +195,9 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     if (command !== undefined) this.window.onCommand({ type: 'ended', command, exitCode: undefined });
     this.remoteEdits.end();
     void this.shell?.stop();
+    void this.spare?.stop();
     this.shell = undefined;
+    this.spare = undefined;
     this.queue.reset();
   }
 
