@@ -31,7 +31,7 @@ export function evaluateEndpoints(check: CheckOf<'endpoints'>, view: ClusterView
   const [service, backends] = [serviceOf(check, view), backendsOf(check, view)];
   const stranger = findOtherWorkload(check, backends, view);
   if (stranger !== undefined)
-    return missing('{0} leads to {1}. If that is an earlier try: kubectl delete {1}', name, stranger);
+    return missing('{0} leads to {1}. If that is an earlier try: {2}', name, stranger, `kubectl delete ${stranger}`);
   const hasCount = backends.length === Number(ready);
   if (hasCount && port === undefined) return passed;
   if (service === undefined) return { passed: false, missing: describeAbsence(serviceNamed(name), namespace) };
