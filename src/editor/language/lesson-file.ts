@@ -3,10 +3,12 @@ import { isMap, isPair, isScalar, parseDocument, visit } from 'yaml';
 import { messageOf } from '../../base/index.ts';
 import {
   checkDiagrams,
+  facts,
   fieldsAt,
   LessonError,
   type LessonFolder,
   readLesson,
+  stepPanes,
   stepTypes,
   stepViews,
 } from '../lessons/index.ts';
@@ -40,7 +42,7 @@ export async function lessonProblems(text: string, folder: LessonFolder): Promis
   return [...problems.values()];
 }
 
-/** The fields that can be written at an offset, also within `{ }`, or the types and views of a step. */
+/** The fields that can be written at an offset, also within `{ }`, or the values of a step's field. */
 export function completeLesson(text: string, offset: number): readonly Completion[] {
   if (text.length > lengthMax) return [];
   let start = offset;
@@ -59,6 +61,8 @@ export function completeLesson(text: string, offset: number): readonly Completio
   const before = text.slice(text.lastIndexOf('\n', start - 1) + 1, start).trim();
   if (/\btype:$/.test(before)) return offer(stepTypes, 'value', '');
   if (/\bview:$/.test(before)) return offer(stepViews, 'value', '');
+  if (/\blayout:$/.test(before)) return offer(stepPanes, 'value', '');
+  if (/\bhides: *\[[^\]]*$/.test(before)) return offer(facts, 'value', '');
   if (!/(^|[-{,])$/.test(before)) return [];
 
   const suffix = colon === undefined ? ': ' : '';

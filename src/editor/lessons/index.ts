@@ -24,6 +24,7 @@ export { type FoundObject, wordsOfFound } from './found-object.ts';
 export type { LessonReach } from './poll-checks.ts';
 export * from './lesson.ts';
 export type * from './lesson-check.ts';
+export { facts } from '../graph/index.ts';
 export { fieldsAt } from './lesson-fields.ts';
 export { parseGlossary, type Term, termsIn, withTerms } from './glossary.ts';
 export { readLesson, type LessonFolder } from './read-lesson.ts';
@@ -70,6 +71,7 @@ export {
   mayOpen,
   type StepGap,
 } from './step-goals.ts';
+export { isAboutGraph, layoutOf, type StepLayout } from './step-layout.ts';
 export { findMark } from './file-mark.ts';
 export { fileButtonsOf } from './shown-text.ts';
 export { hasOwnWords } from './own-words.ts';

@@ -1,3 +1,4 @@
+import type { Fact } from '../graph/index.ts';
 import type { LessonCheck, LessonResource } from './lesson-check.ts';
 
 /** A lesson: its structure is from lesson.yaml, its texts are from the file of one language. */
@@ -112,6 +113,14 @@ export interface LessonStep {
   readonly view: StepView | undefined;
   /** The object that stands out in the graph. */
   readonly about: LessonSubject | undefined;
+  /** Where its work happens. See layoutOf for the default. */
+  readonly layout?: StepPane;
+  /** The terminal rows that its output needs. See layoutOf for the default. */
+  readonly rows?: number;
+  /** What the graph hides until it is done. See hiddenFactsOf for the default. */
+  readonly hides?: readonly Fact[];
+  /** The ids of the reasons that Why? may report during this step, such as `image-tag`. */
+  readonly problems?: readonly string[];
   /** The ids of the concepts in concepts.yaml that this step teaches. */
   readonly covers: readonly string[];
   /** An answer in other words. The learner sees it after writing one. */
@@ -131,8 +140,12 @@ export interface LessonStep {
 }
 
 /** The tabs of the graph that a step can open. */
-export const stepViews = ['apps', 'objects', 'inside', 'request', 'etcd'] as const;
+export const stepViews = ['docker', 'apps', 'objects', 'inside', 'request', 'etcd'] as const;
 export type StepView = (typeof stepViews)[number];
+
+/** Where a step's work can happen. A reading takes the whole window. */
+export const stepPanes = ['reading', 'graph', 'editor', 'terminal'] as const;
+export type StepPane = (typeof stepPanes)[number];
 
 /** The id of a LessonObject, or an object by its name. */
 export type LessonSubject =

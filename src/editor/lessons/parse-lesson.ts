@@ -21,7 +21,7 @@ import {
 import { parseCheck, resourceAt } from './parse-check.ts';
 import { parseWords, type Section, type Words, wrong } from './parse-markdown.ts';
 import { parseFigures } from './parse-pictures.ts';
-import { parseSubject, parseView } from './parse-stage.ts';
+import { parseSubject, parseView, parseWindowFields } from './parse-stage.ts';
 import { parsePlaces, type Place } from './place.ts';
 import { parseMilestone } from './project.ts';
 
@@ -235,6 +235,7 @@ function parseStep(
     objects,
     view: parseView(place.at('view')),
     about: parseSubject(place.at('about'), namespace, [...before.flatMap((each) => each.objects), ...objects]),
+    ...parseWindowFields(place),
     hints: hintsOf(
       section,
       commands,
@@ -294,7 +295,19 @@ function hintsOf(
 }
 
 function checkReading(place: Place, { line, body, hints, task, result, compare, solution }: Section): void {
-  place.onlyHas(['id', 'type', 'view', 'about', 'files', 'covers', 'added', 'leavesRiddle']);
+  place.onlyHas([
+    'id',
+    'type',
+    'view',
+    'about',
+    'layout',
+    'rows',
+    'problems',
+    'files',
+    'covers',
+    'added',
+    'leavesRiddle',
+  ]);
   if (body === '') throw wrong(line, 'a read step needs a text');
   if ((hints[0] ?? task ?? result ?? compare ?? solution) !== undefined)
     throw wrong(line, 'a read step has no task, hint, solution, result or compare');

@@ -4,7 +4,8 @@ import { completeLesson, lessonProblems } from '../../../src/editor/language/les
 describe('lesson.yaml', () => {
   it.each([
     ['steps:\n  - type: |', 'predict read do observe explain repair recap'],
-    ['steps:\n  - view: |', 'apps objects inside request etcd'],
+    ['steps:\n  - view: |', 'docker apps objects inside request etcd'],
+    ['steps:\n  - layout: |', 'reading graph editor terminal'],
     ['steps:\n  - about: { | }', 'object namespace'],
     ['steps:\n  - ask:\n      - id: a\n        pa|', 'pattern except'],
     ['steps:\n  - keeps:\n      - { id: a, pods: app=web, | }', 'namespace after ready replaced none node'],

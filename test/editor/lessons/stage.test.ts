@@ -33,8 +33,15 @@ describe('the view and the object of a step', () => {
   it('can be each tab of the graph', () => expect(stepViews).toEqual(graphViews));
 
   it.each([
-    ['view: cluster', '"cluster" is not one of apps, objects, inside, request, etcd'],
+    ['view: cluster', '"cluster" is not one of docker, apps, objects, inside, request, etcd'],
     ['view: [apps]', 'view has to be a text'],
+    ['layout: wide', '"wide" is not one of reading, graph, editor, terminal'],
+    ['layout: reading, commands: [ls]', 'a reading covers the terminal'],
+    ['rows: 0', 'rows has to be a whole number from 3 to 60'],
+    ['rows: 12.5', 'rows has to be a whole number'],
+    ['hides: port', 'hides has to be a list'],
+    ['hides: [ports]', '"ports" is not one of address, image, port'],
+    ['problems: [No such tag]', '"No such tag" has to be like "image-tag"'],
     ['about: pod', '"pod" is neither an id in "objects" of this or an earlier step'],
     ['about: { object: pods -l app=web }', 'has to name one object'],
     ['about: { object: pods/a, name: b }', 'unknown field "name"'],
