@@ -20,6 +20,7 @@ steps:
   - id: three-tools
     type: read
     view: inside
+    layout: reading
   - id: preflight
     type: observe
     hasNoRiddle: true
@@ -103,6 +104,7 @@ steps:
       - { id: copied, ssh: node-1, exec: cmp /etc/kubernetes/admin.conf /root/.kube/config && echo same, contains: same }
   - id: pending
     type: observe
+    about: { object: deployments.apps/coredns, namespace: kube-system }
     hasNoRiddle: true
     commands:
       - { run: kubectl get pods -n kube-system, hasButton: true }
@@ -112,6 +114,7 @@ steps:
     type: read
   - id: flannel
     type: do
+    about: { object: daemonsets.apps/flannel, namespace: kube-flannel }
     files: [files/flannel.yaml]
     commands:
       - { run: kubectl apply -f files/flannel.yaml, hasButton: true }
@@ -122,6 +125,7 @@ steps:
   - id: join
     type: do
     view: inside
+    about: { object: daemonsets.apps/flannel, namespace: kube-flannel }
     commands:
       - drydock ssh node-2
       - ssh node-1 kubeadm token create --print-join-command > join.sh

@@ -13,6 +13,7 @@ steps:
     right: nothing
   - id: nodes
     type: observe
+    hides: [role]
     commands:
       - kubectl get nodes
     checks:

@@ -72,6 +72,7 @@ steps:
     covers: [secret-configmap]
   - id: missing
     type: repair
+    about: deployments.apps/report
     files: [files/report.yaml]
     commands:
       - { run: kubectl apply -f files/report.yaml, shown: "" }

@@ -23,6 +23,7 @@ steps:
       - { id: reports, logs: app=agent, contains: is up, inEach: true }
   - id: new-node
     type: do
+    about: daemonsets.apps/agent
     guess: guess
     files: [files/node.yaml]
     commands:

@@ -27,6 +27,7 @@ steps:
       - { id: listed, request: { command: kubectl get, resource: pods, namespace: debugging } }
   - id: events
     type: repair
+    about: pods/web
     leavesRiddle: true
     commands:
       - { run: kubectl describe pod web, shown: "" }
@@ -39,6 +40,7 @@ steps:
       - { id: deleted, absent: pods/web }
   - id: previous
     type: observe
+    about: pods/worker
     guess: guess
     leavesRiddle: true
     commands:
@@ -53,6 +55,8 @@ steps:
     leavesRiddle: true
   - id: inside
     type: do
+    about: pods/notes
+    hides: [port]
     leavesRiddle: true
     commands:
       - kubectl exec notes -- netstat -tln
@@ -69,6 +73,7 @@ steps:
     leavesRiddle: true
   - id: service
     type: repair
+    about: services/notes
     commands:
       - { run: "kubectl exec client -- curl -sS http://notes", hasButton: true }
       - { run: kubectl describe service notes, shown: "" }
@@ -80,6 +85,7 @@ steps:
       - { id: deleted, absent: pods/notes }
   - id: own
     type: repair
+    about: deployments.apps/orders
     files: [files/orders.yaml]
     solution: [solutions/orders.yaml]
     commands:

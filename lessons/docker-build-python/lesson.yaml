@@ -9,6 +9,7 @@ resources:
 steps:
   - id: guess
     type: predict
+    view: docker
     options: [inner, outer, both]
     right: outer
   - id: recipe
@@ -16,6 +17,7 @@ steps:
     covers: [dockerfile]
   - id: build
     type: do
+    about: dockerimages.lab.drydock.dev/machine:hello:latest
     ask:
       - { id: greeting, pattern: "[A-Za-z가-힣]{2,12}" }
     files: [files/app.py, files/Dockerfile]
@@ -27,6 +29,7 @@ steps:
     covers: [developer-code-build]
   - id: run
     type: do
+    about: dockercontainers.lab.drydock.dev/hello-container
     guess: guess
     commands:
       - docker run --name hello-container -p 4300:8080 -d hello
@@ -39,6 +42,7 @@ steps:
     type: read
   - id: change
     type: observe
+    about: dockercontainers.lab.drydock.dev/hello-container
     files: [files/app.py]
     commands:
       - curl http://localhost:4300
@@ -48,6 +52,7 @@ steps:
       - { id: edited, file: files/app.py, contains: v2 }
   - id: again
     type: do
+    about: dockercontainers.lab.drydock.dev/hello-container
     commands:
       - { run: docker build -t hello files, shown: docker build ___ }
       - docker rm -f hello-container
@@ -56,6 +61,7 @@ steps:
       - { id: answers, http: "http://localhost:4300", contains: v2 }
   - id: typo
     type: repair
+    about: dockercontainers.lab.drydock.dev/oops
     files: [files/typo/Dockerfile]
     commands:
       - docker build -t oops files/typo

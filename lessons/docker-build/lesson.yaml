@@ -9,6 +9,7 @@ resources:
 steps:
   - id: guess
     type: predict
+    view: docker
     options: [inner, outer, both]
     right: outer
   - id: recipe
@@ -16,6 +17,7 @@ steps:
     covers: [dockerfile]
   - id: build
     type: do
+    about: dockerimages.lab.drydock.dev/machine:kubia:latest
     ask:
       - { id: greeting, pattern: "[A-Za-z가-힣]{2,12}" }
     files: [files/app.js, files/Dockerfile]
@@ -27,6 +29,7 @@ steps:
     covers: [developer-code-build, app-js-port, dockerfile-from-add]
   - id: run
     type: do
+    about: dockercontainers.lab.drydock.dev/kubia-container
     guess: guess
     commands:
       - docker run --name kubia-container -p 4100:8080 -d kubia
@@ -39,6 +42,7 @@ steps:
     type: read
   - id: change
     type: observe
+    about: dockercontainers.lab.drydock.dev/kubia-container
     files: [files/app.js]
     commands:
       - curl http://localhost:4100
@@ -48,6 +52,7 @@ steps:
       - { id: edited, file: files/app.js, contains: v2 }
   - id: again
     type: do
+    about: dockercontainers.lab.drydock.dev/kubia-container
     commands:
       - { run: docker build -t kubia files, shown: docker build ___ }
       - docker rm -f kubia-container
@@ -56,6 +61,7 @@ steps:
       - { id: answers, http: "http://localhost:4100", contains: v2 }
   - id: typo
     type: repair
+    about: dockercontainers.lab.drydock.dev/typo
     files: [files/typo/Dockerfile]
     commands:
       - docker build -t typo files/typo

@@ -22,10 +22,12 @@ resources:
 steps:
   - id: guess
     type: predict
+    view: docker
     options: [name, localhost, neither]
     right: neither
   - id: by-name
     type: do
+    about: dockercontainers.lab.drydock.dev/store
     guess: guess
     commands:
       - { run: docker run --name store -d redis, shown: docker run --name store -d ___ }
@@ -45,6 +47,7 @@ steps:
     type: read
   - id: connect
     type: do
+    about: dockercontainers.lab.drydock.dev/friend
     commands:
       - docker network create backend
       - docker network connect backend store
@@ -61,6 +64,7 @@ steps:
     type: read
   - id: volume
     type: do
+    about: dockercontainers.lab.drydock.dev/heir
     commands:
       - docker run --rm -v notes:/data alpine touch /data/kept
       - docker run --name heir -v notes:/data alpine ls /data/kept
@@ -74,6 +78,7 @@ steps:
         of: dockercontainers.lab.drydock.dev/heir
   - id: bind
     type: do
+    about: dockercontainers.lab.drydock.dev/live
     files: [files/page/index.html]
     commands:
       - docker run --name live -d -p 4600:80 -v ./files/page:/usr/share/nginx/html:ro nginx
@@ -85,6 +90,7 @@ steps:
     type: read
   - id: refused
     type: repair
+    about: dockercontainers.lab.drydock.dev/tally-visit-1
     files: [files/tally.yaml]
     commands:
       - docker compose -f files/tally.yaml up -d
@@ -99,6 +105,7 @@ steps:
         of: dockercontainers.lab.drydock.dev/tally-visit-1
   - id: own
     type: do
+    about: dockercontainers.lab.drydock.dev/diary-app-1
     files: [files/compose.yaml, files/app/Dockerfile, files/app/diary.sh, files/nginx/default.conf]
     solution: [solutions/compose.yaml]
     commands:

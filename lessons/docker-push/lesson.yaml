@@ -7,10 +7,12 @@ resources:
 steps:
   - id: guess
     type: predict
+    view: docker
     options: [two, one]
     right: one
   - id: tag
     type: observe
+    about: dockerimages.lab.drydock.dev/machine:postcard:latest
     guess: guess
     ask:
       - { id: user, pattern: "[a-z0-9][-a-z0-9]{2,28}[a-z0-9]" }
@@ -25,6 +27,8 @@ steps:
     covers: [registry-docker-hub]
   - id: too-early
     type: do
+    view: apps
+    about: pods/early
     commands:
       - kubectl run early --image={{user}}/postcard
       - kubectl get pods
@@ -37,6 +41,8 @@ steps:
     covers: [ship-registry, docker-hub-cloud]
   - id: login
     type: observe
+    view: docker
+    about: dockerimages.lab.drydock.dev/machine:postcard:latest
     commands:
       - docker login -u {{user}}
       - docker push postcard
@@ -45,6 +51,7 @@ steps:
     covers: [docker-login]
   - id: push
     type: do
+    about: "dockerimages.lab.drydock.dev/registry:{{user}}~postcard:latest"
     commands:
       - docker push {{user}}/postcard
       - docker search {{user}}
@@ -55,6 +62,7 @@ steps:
     type: read
   - id: cluster
     type: do
+    about: "dockerimages.lab.drydock.dev/registry:{{user}}~postcard:latest"
     commands:
       - { run: "kubectl run try --image={{user}}/postcard", shown: kubectl run try ___ }
     objects:

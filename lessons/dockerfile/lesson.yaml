@@ -14,10 +14,12 @@ resources:
 steps:
   - id: guess
     type: predict
+    view: docker
     options: [replaced, appended, program]
     right: replaced
   - id: instructions
     type: do
+    about: dockerimages.lab.drydock.dev/machine:greeter:latest
     guess: guess
     files: [files/greeter/Dockerfile, files/greeter/greet.sh]
     commands:
@@ -30,6 +32,7 @@ steps:
     type: read
   - id: variables
     type: observe
+    about: dockerimages.lab.drydock.dev/machine:greeter:next
     commands:
       - docker build -t greeter:next --build-arg VERSION=2 files/greeter
       - docker run --rm -e GREETING=Hi -e VERSION=3 greeter:next
@@ -38,6 +41,8 @@ steps:
       - { id: version, answer: "dockerimages.lab.drydock.dev/machine:greeter:next", is: 2 }
   - id: rebuild
     type: observe
+    about: dockerimages.lab.drydock.dev/machine:greeter:3
+    hides: [layers]
     files: [files/greeter/greet.sh]
     commands:
       - { run: "docker build -t greeter:3 files/greeter", hasButton: true }
@@ -50,6 +55,7 @@ steps:
     type: read
   - id: ignore
     type: do
+    about: dockercontainers.lab.drydock.dev/peek
     files: [files/greeter/.dockerignore, files/greeter/secret.txt]
     commands:
       - { run: docker build -t greeter files/greeter, hasButton: true }
@@ -62,6 +68,7 @@ steps:
     type: read
   - id: script
     type: repair
+    about: dockercontainers.lab.drydock.dev/report
     files: [files/report/report.sh, files/report/Dockerfile]
     commands:
       - { run: docker build -t report files/report, hasButton: true }
@@ -78,6 +85,7 @@ steps:
     type: read
   - id: own
     type: do
+    about: dockercontainers.lab.drydock.dev/minisite
     files: [files/site/Dockerfile, files/site/make.sh, files/site/serve.sh]
     solution: [solutions/Dockerfile]
     commands:

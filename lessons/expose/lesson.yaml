@@ -6,6 +6,7 @@ needsSuccess: true
 steps:
   - id: guess
     type: predict
+    hides: [share]
     options: [even, first, chance]
     right: chance
   - id: why-services
@@ -28,6 +29,7 @@ steps:
   - id: endpoints
     type: observe
     about: service
+    hides: [address]
     commands:
       - kubectl get endpointslices
       - { run: "kubectl get pods -l app=kubia -o custom-columns=NAME:metadata.name,IP:status.podIP", hasButton: true }
@@ -42,6 +44,7 @@ steps:
   - id: by-name
     type: do
     view: apps
+    about: service
     commands:
       - { run: "kubectl exec client -- curl -sS http://kubia-http:8080", shown: "kubectl exec client -- curl -sS http://___:8080" }
     checks:
@@ -49,6 +52,7 @@ steps:
     covers: [service-discovery, expose-by-name, reached-from-container]
   - id: balance
     type: do
+    about: service
     was: balance
     guess: guess
     commands:

@@ -30,6 +30,7 @@ steps:
   - id: inside
     type: do
     view: apps
+    about: pod
     guess: guess
     commands:
       - kubectl get pods -o wide
@@ -43,6 +44,7 @@ steps:
   - id: port-forward
     ports: [8888]
     type: do
+    about: pod
     commands:
       - { run: "kubectl port-forward pod/kubia 8888:8080", keepsRunning: true }
       - curl http://localhost:8888
@@ -58,6 +60,7 @@ steps:
     covers: [generator-run-v1]
   - id: typo
     type: repair
+    about: pods/typo
     commands:
       - kubectl run typo --image=luksa/kubai
       - kubectl describe pod typo

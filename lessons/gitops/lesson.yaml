@@ -16,6 +16,7 @@ steps:
     covers: [argo-cd]
   - id: connect
     type: do
+    layout: graph
     files: [files/k8s/board.yaml, files/application.yaml]
     commands:
       - git add .
@@ -49,6 +50,7 @@ steps:
     type: read
   - id: sync
     type: do
+    layout: graph
     files: [files/application.yaml]
     commands:
       - { run: kubectl apply -f application.yaml, hasButton: true }

@@ -22,6 +22,7 @@ steps:
       - { id: ready, podsOf: replicationcontrollers/kubia, ready: 1 }
   - id: delete
     type: do
+    about: controller
     was: heal
     guess: guess
     commands:
@@ -40,6 +41,7 @@ steps:
   - id: scale
     type: do
     view: apps
+    about: controller
     was: scale
     ask:
       - { id: copies, pattern: "[3-6]" }
@@ -51,6 +53,7 @@ steps:
     covers: [scale-replicas]
   - id: wide
     type: observe
+    about: controller
     commands:
       - { run: kubectl get pods -o wide, shown: kubectl get pods -o ___ }
     options: [same, spread]

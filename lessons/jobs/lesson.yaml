@@ -43,6 +43,7 @@ steps:
       - { id: bare, object: pods/pi }
   - id: parallel
     type: do
+    about: jobs.batch/render
     files: [files/render.yaml]
     commands:
       - { run: kubectl apply -f files/render.yaml, shown: "" }

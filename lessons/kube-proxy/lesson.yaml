@@ -38,6 +38,7 @@ steps:
       - { id: target, answer: packettraces.lab.drydock.dev/to-shop, path: status.destination.address }
   - id: rules
     type: do
+    hides: [share]
     commands:
       - { run: 'drydock ssh node-2 "iptables-save | grep service-rules/shop"', shown: 'drydock ___ node-2 "iptables-save | grep service-rules/shop"' }
       - { run: kubectl scale deployment shop --replicas=3, shown: "" }
@@ -71,6 +72,7 @@ steps:
   - id: modes
     type: do
     view: apps
+    hides: [share]
     files: [files/ipvs.yaml]
     commands:
       - { run: kubectl delete faults --all, shown: "" }

@@ -7,10 +7,12 @@ resources:
 steps:
   - id: guess
     type: predict
+    view: docker
     options: [three, two, none]
     right: two
   - id: compose
     type: do
+    about: dockercontainers.lab.drydock.dev/fleet-caller-1
     files: [files/compose.yaml]
     commands:
       - docker compose -f files/compose.yaml up -d
@@ -21,6 +23,7 @@ steps:
     covers: [docker-docker-compose]
   - id: kill
     type: do
+    about: dockercontainers.lab.drydock.dev/fleet-web-1
     guess: guess
     commands:
       - docker kill fleet-web-1
@@ -37,6 +40,8 @@ steps:
     covers: [tool-many-containers, deploy-scale-automate, automatic-deployment-scaling]
   - id: orchestrator
     type: do
+    view: apps
+    about: deployments.apps/web
     ask:
       - { id: copies, pattern: "[3-6]" }
     commands:
@@ -47,6 +52,7 @@ steps:
       - { id: ready, pods: app=web, ready: "{{copies}}" }
   - id: why-kubernetes
     type: do
+    about: deployments.apps/web
     commands:
       - kubectl delete pod {{pod}}
     checks:

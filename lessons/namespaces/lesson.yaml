@@ -26,6 +26,7 @@ steps:
   - id: same-name
     type: do
     view: objects
+    about: { object: services/web, namespace: team-a }
     files: [files/web.yaml]
     commands:
       - kubectl apply -f files/web.yaml -n team-a
@@ -36,6 +37,7 @@ steps:
   - id: own
     type: do
     view: apps
+    about: { object: services/web, namespace: team-a }
     guess: guess
     commands:
       - { run: "kubectl exec client -n team-a -- curl -sS http://web", shown: "kubectl exec client -n ___ -- curl -sS http://web" }
@@ -47,6 +49,7 @@ steps:
       - { id: moved, request: { command: kubectl exec, namespace: team-b } }
   - id: across
     type: do
+    about: { object: services/web, namespace: team-b }
     commands:
       - { run: "kubectl exec client -n team-a -- curl -sS http://web.team-b", shown: "" }
     objects:

@@ -12,6 +12,7 @@ steps:
     right: six
   - id: "off"
     type: do
+    layout: graph
     files: [files/plug.yaml]
     commands:
       - { run: kubectl apply -f files/plug.yaml, shown: "" }

@@ -56,6 +56,8 @@ steps:
     covers: [four-requirements]
   - id: overlay
     type: do
+    about: { object: configmaps/kube-flannel-cfg, namespace: kube-system }
+    view: objects
     files: [files/vxlan.yaml]
     commands:
       - { run: kubectl apply -f files/vxlan.yaml, shown: "" }
@@ -72,6 +74,7 @@ steps:
     covers: [routed-gke-software]
   - id: routes
     type: do
+    about: { object: configmaps/kube-flannel-cfg, namespace: kube-system }
     files: [files/host-gw.yaml]
     commands:
       - { run: kubectl apply -f files/host-gw.yaml, shown: "" }
@@ -90,6 +93,8 @@ steps:
     added: 2
   - id: own-name
     type: do
+    about: { object: deployments.apps/coredns, namespace: kube-system }
+    view: apps
     added: 2
     files: [files/dns.yaml]
     commands:
@@ -100,6 +105,7 @@ steps:
       - { id: services, exec: nslookup kubernetes.default.svc.cluster.local, from: run=client, contains: 10.96.0.1, after: name }
   - id: restore-dns
     type: do
+    about: { object: deployments.apps/coredns, namespace: kube-system }
     added: 2
     files: [files/dns-default.yaml]
     commands:

@@ -11,6 +11,7 @@ steps:
     type: do
     view: objects
     about: two
+    hides: [address]
     files: [files/two.yaml]
     commands:
       - { run: kubectl apply -f files/two.yaml, shown: "" }
@@ -44,6 +45,7 @@ steps:
   - id: restart
     type: do
     about: two
+    hides: [restarts]
     commands:
       - { run: kubectl exec two -c web -- sh -c "kill 1", shown: "kubectl exec two ___ -- sh -c \"kill 1\"" }
       - { run: kubectl get pods, hasButton: true }
@@ -62,6 +64,7 @@ steps:
     type: read
   - id: clash
     type: repair
+    about: pods/clash
     guess: guess
     files: [files/clash.yaml]
     commands:

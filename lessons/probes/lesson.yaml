@@ -10,6 +10,7 @@ steps:
     right: ready
   - id: blind
     type: do
+    about: sick
     guess: guess
     commands:
       - run: kubectl exec client -- sh -c "for i in 1 2 3 4 5 6 7 8; do curl -sS http://sick; echo; done"
@@ -26,6 +27,8 @@ steps:
     type: read
   - id: liveness
     type: do
+    about: cured
+    hides: [restarts]
     files: [files/sick.yaml]
     commands:
       - { run: kubectl apply -f files/sick.yaml, shown: "" }
@@ -42,6 +45,7 @@ steps:
     type: do
     view: objects
     about: service
+    layout: graph
     commands:
       - "kubectl exec {{shop}} -- rm /tmp/ready"
       - { run: kubectl describe service shop, shown: "" }

@@ -7,6 +7,7 @@ needsSuccess: true
 steps:
   - id: guess
     type: predict
+    hides: [share]
     options: [none, quarter, half]
     right: quarter
   - id: recreate

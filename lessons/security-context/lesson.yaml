@@ -41,6 +41,7 @@ steps:
       - { id: gid, after: uid, exec: "test $(id -g) = 3000 && echo right", from: app=worker, contains: right }
   - id: read-only
     type: do
+    about: deployments.apps/worker
     files: [files/worker.yaml]
     commands:
       - { run: kubectl apply -f files/worker.yaml, shown: "" }

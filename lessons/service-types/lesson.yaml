@@ -10,6 +10,7 @@ steps:
     right: all
   - id: node-port
     type: do
+    about: services/web
     commands:
       - kubectl expose deployment web --type=NodePort --port=80 --target-port=8080
       - { run: kubectl get services, shown: kubectl get ___ }
@@ -72,6 +73,7 @@ steps:
   - id: ports
     type: observe
     about: web
+    hides: [port]
     commands:
       - { run: kubectl get service web -o yaml, shown: "" }
     questions:

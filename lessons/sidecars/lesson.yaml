@@ -29,6 +29,7 @@ steps:
   - id: stuck
     type: observe
     about: pods/shop
+    hides: [containers]
     leavesRiddle: true
     files: [files/shop.yaml]
     commands:
@@ -57,6 +58,7 @@ steps:
   - id: endless
     type: observe
     about: jobs.batch/report
+    hides: [containers]
     leavesRiddle: true
     files: [files/report.yaml]
     commands:

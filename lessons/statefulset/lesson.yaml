@@ -8,6 +8,7 @@ steps:
     right: same
   - id: ordered
     type: observe
+    about: statefulsets.apps/web
     files: [files/web.yaml]
     commands:
       - { run: kubectl apply -f files/web.yaml, shown: "" }

@@ -11,6 +11,7 @@ steps:
     right: gone
   - id: lost
     type: observe
+    about: deployments.apps/notes
     guess: guess
     ask:
       - { id: word, pattern: "[a-z]{3,12}" }

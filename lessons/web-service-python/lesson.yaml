@@ -13,6 +13,8 @@ steps:
     type: read
   - id: image
     type: do
+    view: docker
+    about: "dockerimages.lab.drydock.dev/machine:{{user}}~visits:latest"
     ask:
       - { id: user, pattern: "[a-z0-9][-a-z0-9]{2,28}[a-z0-9]", except: your-name }
     files: [files/app/app.py, files/app/Dockerfile, files/app/requirements.txt]

@@ -9,10 +9,12 @@ resources:
 steps:
   - id: guess
     type: predict
+    view: docker
     options: [two, one, machines]
     right: one
   - id: two-systems
     type: do
+    about: dockercontainers.lab.drydock.dev/first
     commands:
       - docker run --name first debian cat /etc/os-release
       - docker run --name second alpine cat /etc/os-release
@@ -33,6 +35,8 @@ steps:
     covers: [vms, virtualisation-platform-isolated, environment-container-cheaper]
   - id: stateless
     type: do
+    about: dockercontainers.lab.drydock.dev/writer
+    hides: [layers]
     ask:
       - { id: file, pattern: "[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?" }
     commands:
@@ -60,6 +64,7 @@ steps:
     covers: [easy-make]
   - id: shell
     type: observe
+    about: dockercontainers.lab.drydock.dev/box
     added: 2
     commands:
       - docker run --name box -d alpine sleep infinity
@@ -72,6 +77,7 @@ steps:
       - { id: pid, answer: dockercontainers.lab.drydock.dev/box, is: 1 }
   - id: copy
     type: do
+    about: dockercontainers.lab.drydock.dev/box
     added: 2
     files: [files/copy.txt]
     commands:

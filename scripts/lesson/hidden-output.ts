@@ -1,7 +1,5 @@
 // Finds output that a step depends on, and that has scrolled out of a laptop's terminal.
-import type { Pane } from '../../src/editor/extension/lessons/layout-sizes.ts';
-import { mainPaneOf } from '../../src/editor/extension/lessons/main-pane.ts';
-import { isBrokenCluster, type Lesson, type LessonStep } from '../../src/editor/lessons/index.ts';
+import { isBrokenCluster, type Lesson, type LessonStep, layoutOf } from '../../src/editor/lessons/index.ts';
 import type { PrintedOutput } from './terminal.ts';
 
 /** What the scripted learner has met in one step. */
@@ -12,7 +10,6 @@ export interface PlayedStep {
 }
 
 /** A lesson's terminal in a window of 1366 × 768. */
-const rowsByPane: Readonly<Record<Pane, number>> = { editor: 7, graph: 12, terminal: 22 };
 const columnsWhole = 91;
 const columnsSplit = 44;
 const adviceToScroll = /\bscroll\b[^.]*\bup\b|위로 (?:올[려리]|스크롤)|Ctrl[-+]F\b/i;
@@ -26,7 +23,7 @@ const showsProgress = /^docker (?:build|pull|push) /;
 export function findHiddenOutput(lesson: Lesson, step: LessonStep, played: PlayedStep): readonly string[] {
   if (isBrokenCluster(lesson) || adviceToScroll.test(step.body)) return []; // in a broken cluster, searching is the task
   const printed = played.printed.filter(({ command }) => !showsProgress.test(command.run));
-  const rows = rowsByPane[mainPaneOf(lesson, step.id)];
+  const { rows } = layoutOf(lesson, step.id);
   const columns = printed.some(({ command }) => command.keepsRunning) ? columnsSplit : columnsWhole;
   const screenOf = (runs: readonly PrintedOutput[]): string => visiblePart(runs, rows, columns);
   const afterEach = printed.map((run) => screenOf([run]));

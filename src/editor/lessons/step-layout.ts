@@ -8,7 +8,7 @@ export interface StepLayout {
   readonly rows: number;
 }
 
-const usualRows = { editor: 7, graph: 12, terminal: 22 } as const;
+const usualRows = { editor: 10, graph: 12, terminal: 22 } as const;
 const firstLayout: StepLayout = { pane: 'graph', rows: usualRows.graph };
 /** Commands that print a page or more, such as `kubectl describe pod web`. */
 const longOutput =
@@ -43,7 +43,8 @@ function defaultPaneOf(lesson: Lesson, step: LessonStep): StepPane | undefined {
   if (step.solution.length > 0) return printsPages ? 'graph' : 'editor';
   if (printsPages || isBrokenCluster(lesson)) return canShrinkGraph(lesson, step) ? 'terminal' : 'graph';
 
-  const isStaged = step.view !== undefined || step.about !== undefined;
+  // A recap's view is the tab that the lesson leaves open.
+  const isStaged = (step.view !== undefined && step.type !== 'recap') || step.about !== undefined;
   if (isStaged || step.commands.length + step.checks.length > 0) return 'graph';
   if (step.type !== 'read' && step.type !== 'recap') return undefined;
   return step.files.length > 0 ? 'editor' : 'reading';

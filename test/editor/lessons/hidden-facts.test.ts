@@ -3,9 +3,40 @@ import { readLessons } from '../../../scripts/lesson/course.ts';
 import { hiddenCauseOf } from '../../../src/editor/extension/lessons/hidden-cause.ts';
 import { hiddenFactsOf } from '../../../src/editor/extension/lessons/hidden-facts.ts';
 import { causeFacts } from '../../../src/editor/graph/index.ts';
+import { isAboutGraph, layoutOf, type Lesson, parseLesson } from '../../../src/editor/lessons/index.ts';
 
-describe.each(['en', 'ko'] as const)('beside the course in %s, the graph', async (language) => {
-  const steps = (await readLessons(language)).flatMap((lesson) =>
+const english = await readLessons('en');
+const korean = await readLessons('ko');
+
+it('lays out each step and hides its facts in the same way in both languages', () => {
+  const windowsOf = (lesson: Lesson): readonly object[] =>
+    lesson.steps.map((step) => ({
+      id: `${lesson.id}/${step.id}`,
+      ...layoutOf(lesson, step.id),
+      isAboutGraph: isAboutGraph(lesson, step),
+      hidden: hiddenFactsOf(step, false, undefined),
+    }));
+  expect(korean.flatMap(windowsOf)).toEqual(english.flatMap(windowsOf));
+});
+
+it.each([
+  ['pods/web, path: status.podIP', '', ['address']],
+  ['pods/web, path: spec.containers.0.image', '', ['image']],
+  ['pods/web, path: spec.restartPolicy', '', []],
+  ['services/web, path: spec.ports.0.nodePort', '', ['port']],
+  ['nodes -l node-role.kubernetes.io/control-plane, path: metadata.name', '', ['role']],
+  ['pods/web, path: status.podIP', 'hides: []', []],
+  ['pods/web, is: 42', 'hides: [restarts]', ['restarts']],
+])('hides for a teacher’s answer of %s with "%s" the facts %j', (answer, hides, expected) => {
+  const { steps } = parseLesson(
+    `{ id: mine, minutes: 5, steps: [{ id: s, type: observe, checks: [{ id: c, answer: ${answer} }], ${hides} }] }`,
+    '# Mine\n\n## s: Title\n\nWhich volume?\n\n- check c: The label\n',
+  );
+  expect(steps.flatMap((step) => hiddenFactsOf(step, false, undefined))).toEqual(expected);
+});
+
+describe('beside the course, the graph', () => {
+  const steps = english.flatMap((lesson) =>
     lesson.steps.map((step) => {
       const hiddenIf = (isDone: boolean) =>
         hiddenFactsOf(step, isDone, hiddenCauseOf(lesson, { ...step, isDone, hints: [] } as never, step));
@@ -23,6 +54,7 @@ describe.each(['en', 'ko'] as const)('beside the course in %s, the graph', async
 
   it.each([
     ['pods/two-in-one', 'address'],
+    ['dockerfile/rebuild', 'layers'],
     ['pods/restart', 'restarts'],
     ['debugging/inside', 'port'],
     ['api-rest/change', 'labels'],
