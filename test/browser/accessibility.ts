@@ -17,6 +17,7 @@ import { membersWith } from '../editor/graph/members.ts';
 import { shopItems } from '../editor/graph/objects/scenes.ts';
 import { mapOf, readSources } from '../editor/lessons/course-sources.ts';
 import { findViolations } from './axe.ts';
+import { showDocker } from './docker-tab.ts';
 import { type GraphPage, openGraphPage, openPage, setTheme } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
 import { showInside } from './inside-pictures.ts';
@@ -68,6 +69,10 @@ async function tourGraph(browser: Browser, audit: Audit): Promise<void> {
   await post({ type: 'members', members: membersWith({ role: 'Leader' }, {}, { state: 'Stopped' }), wanted: 3 });
   await page.locator('.raft .member').first().waitFor();
   await audit(page, 'etcd');
+  await showDocker(panel);
+  await audit(page, 'Docker');
+  await page.locator('.dk-as-text').click();
+  await audit(page, 'Docker as text');
   await page.context().close();
 }
 

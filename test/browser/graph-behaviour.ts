@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import type { Browser } from 'playwright-core';
-import type { GraphItem } from '../../src/editor/graph/index.ts';
 import { node, ownedBy, pod, workload } from '../editor/graph/items.ts';
 import { openGraphPage } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
@@ -83,7 +82,6 @@ export async function checkGraphBehaviour(browser: Browser): Promise<void> {
   await checkAdvice(browser);
   await checkRowInSight(browser);
   await checkNarrowWords(browser);
-  await checkDockerRow(browser);
   await checkKindsAndLevels(browser);
   await checkRequests(browser);
   await checkParts(browser);
@@ -374,38 +372,6 @@ async function checkNarrowWords(browser: Browser): Promise<void> {
   await panel.show(graphScenes['faults']?.() ?? { items: [] });
   await page.locator('.faults button', { hasText: '다시 켜기' }).waitFor();
   await page.context().close();
-}
-
-/** Docker's row takes no room while no container runs, unless Docker has just done something. */
-async function checkDockerRow(browser: Browser): Promise<void> {
-  const panel = await openGraphPage(browser, { width: 545, height: 500 });
-  const row = panel.page.locator('.docker');
-  const docker = {
-    apiVersion: 'lab.drydock.dev/v1alpha1',
-    kind: 'Docker',
-    createdAt: '',
-    exitCode: 0,
-    ports: '',
-  } as const;
-  const image = (name: string) => ({ ...docker, uid: name, name, place: 'machine', image: name, state: '' }) as const;
-  const add = (item: GraphItem) =>
-    panel.post({ type: 'objects', reset: false, upserted: [item], deleted: [], more: false });
-  const enter = (namespace: string) => panel.post({ type: 'point', marks: [], apps: [], namespace });
-  await panel.show({ items: [node('node-1'), image('nginx')] });
-  await panel.page.locator('.head').waitFor();
-  assert.equal(await row.isVisible(), false);
-  await add(image('redis'));
-  await row.locator('.image', { hasText: 'redis' }).waitFor();
-  await enter('pods');
-  await row.waitFor({ state: 'hidden' });
-  await add(image('shop'));
-  await row.waitFor();
-  await add(pod('shop', { node: 'node-1', state: 'starting' }));
-  await row.waitFor({ state: 'hidden' });
-  await add({ ...image('web'), place: 'container', state: 'running' });
-  await enter('rollout');
-  await panel.page.locator('.docker:not([open])', { hasText: '1 running' }).waitFor();
-  await panel.page.context().close();
 }
 
 /** Each row says its kind at every width, and the menu *View* says what its levels show. */

@@ -27,13 +27,19 @@ export async function minikubeWalk(walk: Walk): Promise<void> {
     });
     await walk.step('a Docker container that has exited says why in the graph', async () => {
       await terminal.enter('docker run -d --name db postgres:16; docker run -d --name site -p 80 nginx');
-      const graph = await webviewWith(page, '.docker .pod.broken');
-      await graph.getByText('POSTGRES_PASSWORD').first().waitFor({ state: 'attached' });
-      await graph.locator('.docker .pod.broken button').click();
+      const graph = await webviewWith(page, '.uses-docker');
+      await graph.locator('.tools .problems').click();
+      await graph.locator('.dk-error').getByRole('button', { name: 'Why? db' }).click();
       await graph.locator('.why-strip', { hasText: 'POSTGRES_PASSWORD' }).waitFor();
       await picture('docker-why');
       await page.keyboard.press('Escape');
-      await page.locator('.xterm-screen').click();
+      await graph.getByRole('button', { name: 'Logs db' }).click();
+      await terminal.shows('POSTGRES_HOST_AUTH_METHOD');
+      await graph.getByRole('button', { name: 'Shell site' }).click();
+      await terminal.shows(/docker exec -it site sh\n.*#/);
+      await picture('docker-shell');
+      await page.keyboard.type('exit\n');
+      await terminal.prompt();
       await terminal.enter('docker rm -f db site');
     });
     await walk.step('minikube service opens the browser', async () => {

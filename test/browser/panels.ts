@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
+import { checkDockerTab } from './docker-tab.ts';
 import { checkGraphBehaviour } from './graph-behaviour.ts';
 import { checkGraphBesideLesson } from './graph-beside-lesson.ts';
 import { checkCloseUp } from './graph-close-up.ts';
@@ -23,6 +24,7 @@ export async function panelsWalk({ browser, step }: Walk): Promise<void> {
   await step('the view Objects explains its lines, follows a lesson, and is saved', () =>
     checkObjectsBehaviour(browser),
   );
+  await step('the tab Docker draws images and containers, and works by keyboard', () => checkDockerTab(browser));
   await step('the tab Inside plays a change, and keeps a lesson’s secret', () => checkInsideBehaviour(browser));
   await step('replies and results of a lesson come into sight', () =>
     checkLessonBehaviour(browser, path.join(screens, '21-lesson-result.png')),

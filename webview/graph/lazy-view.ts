@@ -28,7 +28,7 @@ export function createLazyView(name: string, context: ViewContext, create: ViewF
     key: (key) => !root.hidden && view?.key?.(key) === true,
     reset: () => view?.reset?.(),
     leaveStep: () => view?.leaveStep?.(),
-    showPast: () => view?.showPast(),
+    showPast: () => view?.showPast?.(),
     setOpen(isOpen) {
       if (isOpen !== root.hidden) return;
       root.hidden = !isOpen;

@@ -1,4 +1,4 @@
-import { Census, type GraphItem } from '../../src/editor/graph/index.ts';
+import { Census } from '../../src/editor/graph/index.ts';
 import type { GraphHostMessage, GraphPanelMessage, GraphView } from '../../src/editor/protocol/index.ts';
 import { openChannel } from '../shared/channel.ts';
 import { showState } from '../shared/cluster-state.ts';
@@ -6,7 +6,7 @@ import { addStyles, button, element } from '../shared/dom.ts';
 import { onThemeChange } from '../shared/theme.ts';
 import { setLanguage, translate } from '../shared/translate.ts';
 import { applicationStyles, showApplications } from './applications.ts';
-import { foldDocker, showDocker } from './docker-view.ts';
+import { createDockerView } from './docker/docker-view.tsx';
 import { createInsideView } from './inside/inside-view.tsx';
 import { createLazyView, type LazyView } from './lazy-view.ts';
 import { trackLessons } from './lesson-links.ts';
@@ -30,14 +30,13 @@ addStyles(graphStyles + applicationStyles);
 const post = openChannel<GraphHostMessage, GraphPanelMessage>(onMessage);
 
 const live = new Census();
-const stage = new Stage(live, post, showView);
+const stage = new Stage(live, post, showView, (ref) => onMessage({ type: 'select', ref }));
 const notice = element('div', { class: 'notice', role: 'status', hidden: true });
 const contextNotice = element('div', { class: 'notice context', role: 'note', hidden: true });
 const trust = element('div', { class: 'notice trust', role: 'note', hidden: true });
 const faults = element('div', { class: 'notice faults', role: 'status', hidden: true });
 const outage = element('div', { class: 'notice outage', role: 'status', hidden: true });
 const past = element('div', { class: 'notice past', role: 'status', hidden: true });
-const docker = element('details', { class: 'docker', hidden: true });
 const applications = element('div', { class: 'applications', hidden: true });
 /** The namespace of the open lesson. */
 let lessonPlace: string | undefined;
@@ -46,6 +45,7 @@ let isGuided = false;
 let parts: readonly PanelPart[] = [];
 let request: PanelPart;
 let raft: RaftPart | undefined;
+let docker: LazyView | undefined;
 let objects: LazyView | undefined;
 let inside: LazyView | undefined;
 let currentView: GraphView = 'apps';
@@ -61,7 +61,7 @@ const tellLesson = followLesson({
 /** Builds the page. Called when the language is known, and again if it changes. */
 function build(): void {
   stage.build();
-  for (const box of [faults, outage, docker, applications]) delete box.dataset['shown'];
+  for (const box of [faults, outage, applications]) delete box.dataset['shown'];
   showOwnApplications();
   showFirstSteps(stage.empty, isGuided, post);
   const context: ViewContext = {
@@ -76,14 +76,15 @@ function build(): void {
   };
   stage.showPacket(undefined);
   request = createRequest(context);
-  for (const view of [raft, objects, inside]) view?.setOpen(false);
+  for (const view of [raft, docker, objects, inside]) view?.setOpen(false);
+  docker = createLazyView('docker', context, createDockerView);
   objects = createLazyView('objects', context, createObjectsView);
   inside = createLazyView('inside', context, createInsideView);
   raft = createRaft(context);
   const planes = createPlanes(context);
   const timeLine = createTimeLine(context);
   stage.tools.root.append(timeLine.toggle);
-  parts = [planes, objects, inside, request, raft, createPacket(context), createWhyStrip(context), timeLine];
+  parts = [planes, docker, objects, inside, request, raft, createPacket(context), createWhyStrip(context), timeLine];
   const { tools, grid, list, announcer } = stage;
   const below = parts.filter((part) => part !== planes).map(({ root }) => root);
   const main = element('main', { class: 'view' }, element('h1', { class: 'sr-only' }, translate('Cluster Graph')));
@@ -98,7 +99,6 @@ function build(): void {
     faults,
     planes.root,
     past,
-    docker,
     applications,
     grid,
     list.root,
@@ -131,14 +131,13 @@ function onMessage(message: GraphHostMessage): void {
       break;
     case 'objects':
       hasOldObjects = false;
-      if (message.upserted.some(isNewPod)) foldDocker(docker);
       if (message.reset) live.clear();
       live.update(message.upserted, message.deleted, Date.now());
       stage.isLoaded = !message.more;
       if (!stage.isLoaded) break;
       stage.lessonFilter.follow(live, Date.now());
       showFaults(faults, live.faults, post);
-      showDocker(docker, live.docker, post);
+      document.body.classList.toggle('uses-docker', live.usesDocker);
       break;
     case 'reasons':
       stage.change(() => stage.reasons.set(message));
@@ -168,6 +167,7 @@ function onMessage(message: GraphHostMessage): void {
       break;
     case 'select':
       if (message.ref?.kind === 'RaftMember') showView('etcd');
+      else if (message.ref?.kind === 'DockerContainer') showView('docker');
       else {
         if (currentView !== 'objects') showView('apps');
         stage.wanted = message.ref;
@@ -181,8 +181,8 @@ function onMessage(message: GraphHostMessage): void {
         for (const part of parts) part.leaveStep?.();
       }
       lessonStep = message.step;
-      if (lessonPlace !== message.namespace) foldDocker(docker); // the next lesson may need the room
       lessonPlace = message.namespace;
+      document.body.classList.toggle('teaches-docker', message.tab?.view === 'docker');
       faults.style.display = message.hidesFaults === true ? 'none' : '';
       break;
   }
@@ -191,8 +191,6 @@ function onMessage(message: GraphHostMessage): void {
   tellLesson(message);
   stage.requestFrame();
 }
-
-const isNewPod = ({ kind, uid }: GraphItem): boolean => kind === 'Pod' && live.podOf(uid) === undefined;
 
 /** Beside a lesson, only its own Applications are shown. */
 function showOwnApplications(): void {
@@ -208,6 +206,7 @@ function showView(view: GraphView): void {
   stage.tools.setTabs(tabs);
   if (hadFocus) tabs.find((tab) => tab.ariaPressed === 'true')?.focus();
   raft?.setOpen(view === 'etcd');
+  docker?.setOpen(view === 'docker');
   objects?.setOpen(view === 'objects');
   inside?.setOpen(view === 'inside');
   stage.grid.hidden = view !== 'apps';
@@ -228,7 +227,7 @@ function showPast(shown: ShownPast | undefined): void {
   );
   shownPast = shown && census && { census, revision: shown.revision };
   stage.showPast(census);
-  for (const view of [objects, inside]) view?.showPast();
+  for (const view of [objects, inside]) view?.showPast?.();
 }
 
 document.addEventListener('keydown', (event) => {

@@ -57,7 +57,7 @@ export interface ViewPart extends Omit<PanelPart, 'root'> {
   /** A closed view asks for nothing and draws nothing. */
   setOpen(isOpen: boolean): void;
   /** The time line shows another moment, or now again. */
-  showPast(): void;
+  showPast?(): void;
 }
 
 /** Creates a view, closed, in an empty element. */

@@ -5,7 +5,7 @@ import { objectKey } from './object-key.ts';
 /** A problem, and where the graph shows it. */
 export interface Trouble {
   readonly reason: GraphReason;
-  /** Its row. Undefined: the Raft view shows it. */
+  /** Its row. Undefined: another tab shows it. */
   readonly app: App | undefined;
   /** What its box is about: the uid of a pod, or the key of the reason. */
   readonly about: string;
@@ -53,7 +53,7 @@ export class Reasons {
     const troubles: Trouble[] = [];
     for (const reason of this.all) {
       const key = keyOf(reason);
-      if (reason.object.kind === 'RaftMember') {
+      if (reason.object.kind === 'RaftMember' || reason.object.kind === 'DockerContainer') {
         troubles.push({ reason, app: undefined, about: key });
         continue;
       }

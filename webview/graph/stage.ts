@@ -71,6 +71,8 @@ export class Stage {
 
   private readonly post: (message: GraphPanelMessage) => void;
   private readonly showView: (view: GraphView) => void;
+  /** Shows an object in the tab that has it. */
+  private readonly select: (ref: ObjectRef) => void;
   private readonly live: Census;
   private census: Census;
   private readonly picture = createPicture();
@@ -109,7 +111,13 @@ export class Stage {
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   /** live is the cluster as it is now. The caller updates it, and then calls requestFrame. */
-  constructor(live: Census, post: (message: GraphPanelMessage) => void, showView: (view: GraphView) => void) {
+  constructor(
+    live: Census,
+    post: (message: GraphPanelMessage) => void,
+    showView: (view: GraphView) => void,
+    select: (ref: ObjectRef) => void,
+  ) {
+    this.select = select;
     this.showView = showView;
     this.live = this.census = live;
     this.post = post;
@@ -133,7 +141,7 @@ export class Stage {
         }
         const next = this.boxes.next(this.reasons.troubles.filter(({ app }) => !this.isHiddenByLesson(app)));
         if (next === undefined) return;
-        if (next.app === undefined) this.showObject(next.reason.object);
+        if (next.app === undefined) this.select(next.reason.object);
         else this.reveal(next.app);
       },
       toggleLeftovers: () => this.lessonFilter.toggle(),

@@ -35,7 +35,7 @@ button[disabled] { opacity: .45; cursor: default; }
 /* Requests, etcd and packets can be followed only in the lab. */
 .other-cluster [data-view=request], .other-cluster [data-view=etcd], .other-cluster .follow-packet { display: none; }
 .view { display: flex; flex-direction: column; flex: 1; min-height: 0; }
-body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space, .show-all, .time-toggle), .docker, .applications) { display: none; }
+body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space, .show-all, .time-toggle), .applications) { display: none; }
 body:not([data-shows=objects]) .show-all.no-apps, :is([data-shows=request], [data-shows=etcd]) .show-all { display: none; }
 .narrow .tools { gap: 2px; padding: 0 8px; }
 .narrow .tools .tab { padding: 0 6px; }
@@ -47,14 +47,7 @@ body:not([data-shows=objects]) .show-all.no-apps, :is([data-shows=request], [dat
 .tools .space { flex: 1; }
 .view-menu::after { content: ' ▾' / ''; }
 .tools .tab:hover:not([aria-pressed=true]), .tools .problems:hover, .break:hover { background: var(--vscode-toolbar-hoverBackground, var(--vscode-list-hoverBackground)); }
-.docker { flex: none; max-height: 40vh; overflow: auto; padding: 3px 12px; border-bottom: 1px solid var(--line); color: var(--muted); }
-.docker summary { cursor: pointer; }
-.docker b { margin-right: 8px; font-weight: 600; color: var(--vscode-foreground); }
-.docker dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 8px 12px; align-items: baseline; margin: 8px 0 4px; font-size: 12px; }
-.docker dd { display: flex; flex-wrap: wrap; gap: 6px; margin: 0; color: var(--vscode-foreground); }
-.docker .pod { position: static; max-width: 100%; padding: 3px 8px; cursor: default; }
-.docker .link { flex: none; margin-left: 4px; }
-.docker .image { padding: 0 8px; border: 1px solid var(--line); border-radius: 10px; }
+body:not(.uses-docker, .teaches-docker, [data-shows=docker]) [data-view=docker], .other-cluster [data-view=docker] { display: none; }
 .notice.outage:not(.expected) { box-shadow: inset 3px 0 var(--red); }
 .notice.outage button { flex: none; }
 .notice.context { justify-content: space-between; box-shadow: inset 3px 0 var(--yellow); overflow-wrap: anywhere; }

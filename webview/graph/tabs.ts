@@ -5,6 +5,7 @@ import { translate } from '../shared/translate.ts';
 /** Makes the tabs of the panel. They stand in its tools. */
 export function createTabs(current: GraphView, show: (view: GraphView) => void): readonly HTMLElement[] {
   const texts: Readonly<Record<GraphView, readonly [name: string, purpose: string]>> = {
+    docker: [translate('Docker'), translate('Images, containers and the registry')],
     apps: [translate('Apps'), translate('Which pods run on which node')],
     objects: [translate('Objects'), translate('Who owns, selects and uses what')],
     inside: [translate('Inside'), translate('The components of the cluster, and what they do')],

@@ -190,7 +190,7 @@ function createViews(parts: Core & Actions) {
   const lessonTree = keep(createLessonTree(library, registered.lessonsChanged));
   const trust = keep(watchMissingTrust(cluster));
   const places = keep(createManifestPlaces(language, () => chosen.session?.credentials.namespace ?? 'default'));
-  const graph = keep(createGraphPanel({ ...parts, library, trust, places }));
+  const graph = keep(createGraphPanel({ ...parts, library, trust, places, terminal }));
   keep(
     graph.onDidPoint(({ namespace, moreNamespaces = [] }) =>
       clusterTree.expandNamespaces(namespace === undefined ? [] : [namespace, ...moreNamespaces]),

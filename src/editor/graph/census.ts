@@ -2,7 +2,6 @@ import type { ObjectRef, PolicyDirection } from '../../kubernetes/api/index.ts';
 import type { App } from './app.ts';
 import type {
   ApplicationItem,
-  DockerItem,
   FaultItem,
   FlowItem,
   GraphItem,
@@ -43,7 +42,7 @@ interface Derived {
   lostNodes?: ReadonlySet<string>;
   nodes?: readonly NodeItem[];
   applications?: readonly ApplicationItem[];
-  docker?: readonly DockerItem[];
+  usesDocker?: boolean;
   volumes?: ReadonlyMap<string, string>;
   faults?: readonly FaultItem[];
   policies?: Policies;
@@ -137,9 +136,9 @@ export class Census {
     return (this.derived.applications ??= this.all('Application'));
   }
 
-  /** What Docker has, outside of the cluster. */
-  get docker(): readonly DockerItem[] {
-    return (this.derived.docker ??= this.all('Docker'));
+  /** True if Docker has an image or a container. */
+  get usesDocker(): boolean {
+    return (this.derived.usesDocker ??= this.all('Docker').length > 0);
   }
 
   /** What a claim is bound to. Undefined: there is no such claim. */

@@ -257,13 +257,7 @@ export interface ApplicationItem extends ItemBase {
   readonly objectCount: number;
 }
 
-/** A container or an image of Docker, outside of the cluster. */
-export interface DockerItem extends ItemBase {
+/** A container or an image of Docker. It only makes the tab *Docker* appear, which has a feed of its own. */
+interface DockerItem extends ItemBase {
   readonly kind: 'Docker';
-  readonly place: 'container' | 'machine' | 'registry';
-  readonly image: string;
-  /** Only containers have these. */
-  readonly state: string;
-  readonly exitCode: number;
-  readonly ports: string;
 }

@@ -321,15 +321,7 @@ function labItem(
       };
     case 'DockerContainer':
     case 'DockerImage':
-      return {
-        ...base,
-        kind: 'Docker',
-        place: status['place'] === 'machine' || status['place'] === 'registry' ? status['place'] : 'container',
-        image: text(status['image']).replace(/:latest$/, ''),
-        state: text(status['state']),
-        exitCode: number(status['exitCode']),
-        ports: String(status['ports'] ?? ''),
-      };
+      return { ...base, kind: 'Docker' };
     case 'TrafficFlow': {
       const { deniedBy, failure } = status as Partial<TrafficFlow['status']>;
       return {

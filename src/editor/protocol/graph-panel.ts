@@ -1,5 +1,5 @@
 import type { ObjectRef } from '../../kubernetes/api/index.ts';
-import type { CpuUse, Fact, GraphItem } from '../graph/index.ts';
+import type { CpuUse, DockerPicture, Fact, GraphItem } from '../graph/index.ts';
 import type { ProofPart } from '../../kubernetes/health/index.ts';
 import type { DiagramItems, DiagramLimits } from './objects.ts';
 import type { GraphPacket } from './packet.ts';
@@ -130,7 +130,7 @@ export interface GraphChoices {
 }
 
 /** The tabs of the graph. */
-export const graphViews = ['apps', 'objects', 'inside', 'request', 'etcd'] as const;
+export const graphViews = ['docker', 'apps', 'objects', 'inside', 'request', 'etcd'] as const;
 export type GraphView = (typeof graphViews)[number];
 
 /** What a lesson's text speaks of. */
@@ -176,6 +176,12 @@ export interface GraphCpu {
   readonly use: CpuUse;
 }
 
+/** All that the tab *Docker* draws. unsupported: the running lab is of an older version. */
+export interface GraphDocker {
+  readonly type: 'docker';
+  readonly picture: DockerPicture | 'unsupported';
+}
+
 /** Extension → graph panel. */
 export type GraphHostMessage =
   | PanelInit
@@ -188,6 +194,7 @@ export type GraphHostMessage =
   | GraphChoices
   | GraphPoint
   | GraphCpu
+  | GraphDocker
   | GraphMembers
   | GraphRaft
   | GraphMoments
@@ -252,6 +259,10 @@ const fromPanel = {
   readPacket: { ref: parseObjectRef },
   /** The view *Objects* wants DiagramItems from now on, or no longer. With a revision: those of the past. */
   watchObjects: { isOpen: parseFlag, revision: parseOptionalRevision },
+  /** The tab *Docker* wants GraphDocker from now on, or no longer. */
+  watchDocker: { isOpen: parseFlag },
+  /** A link on the card of a Docker container. */
+  containerAction: { action: oneOf('logs', 'shell'), name: parseContainerName },
   /** The panel wants GraphCpu from now on, or no longer. */
   watchCpu: { isOn: parseFlag },
   /** The user has opened or closed the Raft view. */
@@ -288,6 +299,13 @@ export function parseSvg(fields: Fields, name: string): string {
   const svg = fields[name];
   if (typeof svg === 'string' && svg.length <= svgLengthMax) return svg;
   throw new ProtocolError(`${name} must be a string of at most ${svgLengthMax} characters`);
+}
+
+/** The name becomes a word of a command line. */
+function parseContainerName(fields: Fields, name: string): string {
+  const text = parseText(fields, name);
+  if (!/^[a-zA-Z0-9][\w.-]*$/.test(text)) throw new ProtocolError(`${name} must be the name of a container`);
+  return text;
 }
 
 function parseSpeed(fields: Fields, name: string): number {

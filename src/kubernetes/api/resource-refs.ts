@@ -1,6 +1,7 @@
 import { splitApiVersion } from './api-version.ts';
 import type { ControlPlane } from './lab/control-plane.ts';
 import type { DockerContainer } from './lab/docker-objects.ts';
+import type { DockerOverview } from './lab/docker-overview.ts';
 import type { FailedCall } from './lab/failed-call.ts';
 import type { AccessReport } from './lab/access-report.ts';
 import type { NodeConfig } from './lab/node-config.ts';
@@ -78,6 +79,7 @@ export const resourceRefs = {
   EndpointSlice: ref<EndpointSlice>('discovery.k8s.io/v1', 'EndpointSlice', 'endpointslices'),
   Event: ref<Event>('v1', 'Event', 'events'),
   DockerContainer: ref<DockerContainer>(lab, 'DockerContainer', 'dockercontainers', false),
+  DockerOverview: ref<DockerOverview>(lab, 'DockerOverview', 'dockeroverviews', false),
   FailedCall: ref<FailedCall>(lab, 'FailedCall', 'failedcalls', false),
   AccessReport: ref<AccessReport>(lab, 'AccessReport', 'accessreports', false),
   StaleInput: ref<StaleInput>(lab, 'StaleInput', 'staleinputs', false),

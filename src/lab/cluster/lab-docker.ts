@@ -53,6 +53,7 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
   let reportTimer: Disposable | undefined;
   parts.add({ dispose: () => reportTimer?.dispose() });
   const onObservation = (): void => {
+    lists.dockeroverviews.invalidate();
     reportTimer ??= world.clock.schedule(reportDelayMs, () => {
       reportTimer = undefined;
       if (running !== undefined) containers.set(containersOf(running));
@@ -79,6 +80,7 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
     images.set(imagesOf(opened));
     lists.dockervolumes.set(volumesOf(opened));
     lists.dockernetworks.set(networksOf(opened));
+    showOverview(opened, lists.dockeroverviews);
     opened.onEvent(({ Type }) => {
       if (Type === 'image') return images.set(imagesOf(opened));
       if (Type === 'volume') lists.dockervolumes.set(volumesOf(opened));
@@ -133,6 +135,15 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
     stopContainers: async () => (await opening?.catch(() => undefined))?.containers.close(),
     dispose: () => parts.dispose(),
   };
+}
+
+function showOverview(engine: Engine, overviews: DockerLists['dockeroverviews']): void {
+  const { clock } = engine.around.world;
+  const read = engine.createOverview(() => overviews.invalidate());
+  const creationTimestamp = formatTime(clock.nowMs());
+  const metadata = { name: 'local', uid: 'docker-overview', resourceVersion: '', creationTimestamp };
+  overviews.connect(clock, () => [{ apiVersion, kind: 'DockerOverview', metadata, status: read() }]);
+  engine.onEvent(() => overviews.invalidate());
 }
 
 function userImagesOf({ images, hub }: Engine): UserImages {

@@ -48,13 +48,3 @@ export class ShownObjects implements ComputedResource {
     if (events.length > 0) this.changed.fire(events);
   }
 }
-
-/** An empty list for each resource that shows a part of Docker. */
-export const createDockerLists = () => ({
-  dockerengines: new ShownObjects(),
-  dockercontainers: new ShownObjects(),
-  dockerimages: new ShownObjects(),
-  dockernetworks: new ShownObjects(),
-  dockervolumes: new ShownObjects(),
-});
-export type DockerLists = ReturnType<typeof createDockerLists>;

@@ -1,5 +1,5 @@
 import { Emitter, type Listen } from '../../base/index.ts';
-import type { DockerReport } from '../../kubernetes/api/index.ts';
+import type { DockerOverview, DockerReport } from '../../kubernetes/api/index.ts';
 import { createRuntime, type ImageStore } from '../../nodes/containers/index.ts';
 import { createRegistry } from '../../images/index.ts';
 import { Bridges, predefined } from './bridge-networks.ts';
@@ -11,6 +11,7 @@ import { Hub } from './images/hub-registry.ts';
 import { LocalImages } from './images/local-images.ts';
 import { blobsOf, ImageFormat } from './images/oci-image.ts';
 import { NamedVolumes } from './named-volumes.ts';
+import { createOverview } from './overview/overview.ts';
 import { findTables } from './tables.ts';
 import { createPause, type EngineOptions, type Surroundings } from './engine-options.ts';
 
@@ -43,6 +44,8 @@ export interface Engine {
   readonly onEvent: Listen<EngineEvent>;
   /** What Why? reads of each container, by its id. */
   reports(): ReadonlyMap<string, DockerReport>;
+  /** Returns a function that tells what the graph draws. `onChange` is called when that has more to tell. */
+  createOverview(onChange: () => void): () => DockerOverview['status'];
   /** Removes the blobs that no image needs. */
   collectGarbage(): Promise<void>;
 }
@@ -86,6 +89,7 @@ export async function openEngine(options: EngineOptions): Promise<Engine> {
     }),
     onEvent: events.event,
     reports: () => reportContainers(engine),
+    createOverview: (onChange) => createOverview(engine, onChange),
     collectGarbage: () => tables.collectGarbage(usedBlobs),
   };
   await tables.createAbsent(usedBlobs());

@@ -8,7 +8,11 @@ const directions: ReadonlyMap<string, readonly [x: number, y: number]> = new Map
 ]);
 
 /** The box that a key leads to from another one. Undefined for keys that don't move. */
-export function nextBox(boxes: readonly PlacedBox[], from: PlacedBox, key: string): PlacedBox | undefined {
+export function nextBox<T extends Pick<PlacedBox, 'column' | 'y'>>(
+  boxes: readonly T[],
+  from: T,
+  key: string,
+): T | undefined {
   if (key === 'Home' || key === 'End') return boxes.at(key === 'Home' ? 0 : -1);
   const direction = directions.get(key);
   if (direction === undefined) return undefined;

@@ -5,7 +5,7 @@ export const packetStyles = `
 .has-packet .rows { margin-top: 40px; min-height: 0; }
 .has-packet .columns { top: -40px; }
 .has-packet .uses > :not(.shield) { background: var(--page); }
-.has-packet:has(.request[hidden]) .docker, .has-packet .calls, .request:not([hidden]) ~ .packet { display: none; }
+.has-packet .calls, .request:not([hidden]) ~ .packet { display: none; }
 .packet header { padding: 4px 12px; border-bottom: 1px solid var(--line); }
 .packet header > div { display: flex; gap: 12px; align-items: baseline; justify-content: space-between; }
 .packet header span:has(> button) { display: flex; flex: none; gap: 10px; align-items: center; font-size: 12px; }

@@ -2,7 +2,7 @@
 export const raftStyles = `
 .raft, .planes { --raft: var(--vscode-charts-blue); --wire: color-mix(in srgb, var(--muted) 60%, var(--page)); }
 .raft { display: flex; flex-direction: column; flex: 1; min-height: 0; container-type: inline-size; }
-main:has(> .raft:not([hidden])) > :is(.time, .packet, .docker, .past, .planes), main:has(> .raft:not([hidden])) .tools > :not(.tabs, .summary) { display: none; }
+main:has(> .raft:not([hidden])) > :is(.time, .packet, .past, .planes), main:has(> .raft:not([hidden])) .tools > :not(.tabs, .summary) { display: none; }
 .story { display: flex; flex: none; flex-wrap: wrap; gap: 6px 16px; align-items: center; padding: 8px 12px; border-bottom: 1px solid var(--line); }
 .raft .story { min-height: 58px; }
 .story.warning { box-shadow: inset 3px 0 var(--yellow); }

@@ -41,6 +41,8 @@ import { readLessonTitles } from './lesson-titles.ts';
 import { type ReplayWish, sendReplay } from './graph-replay.ts';
 import { feedFromWatches } from './graph-watches.ts';
 import { WhyHost } from './graph-why.ts';
+import type { Terminals } from '../terminal/terminals.ts';
+import { type DockerFollower, followDocker, runContainerAction } from './follow-docker.ts';
 import { followObjects, type ObjectsFollower } from './follow-objects.ts';
 import { savePicture } from './save-picture.ts';
 
@@ -54,6 +56,7 @@ export interface GraphTools extends PanelTools, Reporter, HiddenCauseTools {
   readonly language: LanguageService;
   readonly texts: Texts;
   readonly objects: ObjectActions;
+  readonly terminal: Terminals;
   /** Starts the chosen cluster if it is not running. */
   withSession<T>(run: (session: ClusterSession) => Promise<T>): Promise<T>;
 }
@@ -75,6 +78,7 @@ export class GraphHost {
   private raft: RaftFeed | undefined;
   private isRaftOpen = false;
   private readonly objectsView: ObjectsFollower;
+  private readonly dockerView: DockerFollower;
   /** Sends what the pods use while the page wants it and is in sight. */
   private cpu: Disposable | undefined;
   private wantsCpu = false;
@@ -99,6 +103,7 @@ export class GraphHost {
     this.guidance = guidance;
     this.page = connectPage(tools, 'graph', panel, parseGraphPanelMessage, (message) => this.answer(message));
     this.objectsView = followObjects(tools, panel, (message) => this.post(message));
+    this.dockerView = followDocker(chosen, panel, (message) => this.post(message));
     this.why = new WhyHost(
       tools,
       (message) => this.post(message),
@@ -106,6 +111,7 @@ export class GraphHost {
     );
     for (const listener of [
       this.objectsView,
+      this.dockerView,
       chosen.onDidChange(({ state, message }) => {
         if (this.choice !== chosen.other?.choice) return this.load();
         if (this.labId !== chosen.labId) this.changeLab();
@@ -186,6 +192,7 @@ export class GraphHost {
 
   private stopSending(): void {
     this.why.close();
+    this.dockerView.setOpen(false);
     this.objectsView.want({ isOpen: false });
     this.followRaft(false);
     this.followCpu(false);
@@ -199,6 +206,7 @@ export class GraphHost {
     const { reasons, places, planes, objects, report } = this.tools;
     switch (message.type) {
       case 'ready':
+        this.dockerView.setOpen(false);
         this.objectsView.want({ isOpen: false });
         this.followCpu(false);
         this.followReplay({ isOn: false });
@@ -263,6 +271,10 @@ export class GraphHost {
         return report(() => savePicture(message.view, message.svg));
       case 'watchObjects':
         return this.objectsView.want(message);
+      case 'watchDocker':
+        return this.dockerView.setOpen(message.isOpen);
+      case 'containerAction':
+        return report(() => runContainerAction(this.tools.terminal, message.action, message.name));
       case 'watchCpu':
         return this.followCpu(message.isOn);
       case 'watchReplay':

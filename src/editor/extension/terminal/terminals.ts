@@ -198,6 +198,13 @@ export class Terminals implements Disposable {
     return chosenKind() === 'lab';
   }
 
+  /** The place of the open lesson's main terminal, or else the user's folder. */
+  get currentPlace(): TerminalPlace {
+    return (
+      this.tabs.find(({ place }) => place.lesson !== undefined && place.role === undefined)?.place ?? workspacePlace
+    );
+  }
+
   /** True if there is a terminal that `follow` would move. */
   get canFollow(): boolean {
     return this.follower !== undefined;

@@ -29,3 +29,4 @@ export * from './node-config.ts';
 export * from './stale-input.ts';
 export * from './traffic-flow.ts';
 export * from './docker-objects.ts';
+export * from './docker-overview.ts';

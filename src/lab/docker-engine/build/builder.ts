@@ -74,6 +74,7 @@ export class Builder {
   /** The ARGs before the first FROM. */
   private readonly firstArgs = new Map<string, string>(platformArgs);
   private readonly declared = new Set<string>();
+  private readonly results = new Map<string, 'cached' | 'built'>();
   /** Keeps the latest trees alive in the weak cache, so that the next steps don't unpack their layers again. */
   private recentTrees: readonly FolderNode[] = [];
   private folders: readonly string[];
@@ -88,6 +89,7 @@ export class Builder {
   async build(): Promise<LocalImage> {
     const { instructions, skipped } = instructionsOf(this.request);
     removeIgnored(this.request);
+    this.engine.images.lastBuild = this.results;
     for (const [index, instruction] of instructions.entries()) {
       await this.say(`Step ${index + 1}/${instructions.length} : ${instruction.text}`);
       if (skipped.has(instruction)) {
@@ -173,6 +175,7 @@ export class Builder {
       : undefined;
     if (cached !== undefined) {
       stage.image = cached;
+      if (!this.results.has(cached.id)) this.results.set(cached.id, 'cached'); // an earlier stage may have built it
       return this.say(' ---> Using cache');
     }
     let changes: Iterable<TreeEntry> | undefined;
@@ -197,6 +200,7 @@ export class Builder {
     }
     const created = timeText(around.world.clock.nowMs());
     const image = await format.extend(base, { created, createdBy: text, config, changes, isStrict: true });
+    this.results.set(image.id, 'built');
     stage.image = await images.add({ ...image, parent: base?.id, cacheKey, folders: this.folders });
   }
 

@@ -30,10 +30,7 @@ function reportOf(container: DockerContainer, engine: Engine, hide: (value: stri
   const isRetrying = container.task !== undefined && container.run.isStarting && openPorts.length === 0;
   const run = (isRetrying && container.crashedRun) || container.run;
   const wanted = wantedPorts(record).map(({ first, containerPort }) => ({ hostPort: first, containerPort }));
-  const isForeground = config.AttachStdout && config.Labels['com.docker.compose.oneoff'] !== 'False';
   const hasOwnCommand = image !== undefined && String(commandOf(config)) !== String(commandOf(image.config));
-  // Ctrl-C in a terminal reaches the program without a request to the engine.
-  const hasQuit = isForeground && config.Tty && [0, 130].includes(record.exitCode);
   const { env, mask } = hideValues(config.Env, hide);
   const end = run.end?.error === undefined ? run.end : { ...run.end, error: mask(run.end.error) };
   const failedCheck = container.task && health?.Status === 'unhealthy' ? health.Log.at(-1) : undefined;
@@ -57,10 +54,10 @@ function reportOf(container: DockerContainer, engine: Engine, hide: (value: stri
     })),
     openPorts,
     loopbackPorts: namespace?.loopbackPorts ?? [],
-    isOneOff: isForeground && wanted.length === 0 && (hasOwnCommand || config.OpenStdin),
+    isOneOff: isForeground(container) && wanted.length === 0 && (hasOwnCommand || config.OpenStdin),
     isStarting: container.run.isStarting,
     ...(container.endedShells > 0 && { endedShells: container.endedShells }),
-    end: (record.isStopped && !run.end?.error) || run.isInterrupted || hasQuit ? undefined : end,
+    end: hasEndedAsAsked(container, run) ? undefined : end,
     failedCheck: failedCheck && {
       command: mask(config.Healthcheck?.Test.slice(1).join(' ') ?? ''),
       output: mask(failedCheck.Output),
@@ -71,8 +68,19 @@ function reportOf(container: DockerContainer, engine: Engine, hide: (value: stri
   };
 }
 
+/** True if the user has ended a run: with `docker stop`, a signal, or by leaving its terminal. */
+export function hasEndedAsAsked(container: DockerContainer, run: DockerContainer['run'] = container.run): boolean {
+  const { config, exitCode, isStopped } = container.record;
+  // Ctrl-C in a terminal reaches the program without a request to the engine.
+  const hasQuit = isForeground(container) && config.Tty && [0, 130].includes(exitCode);
+  return (isStopped && !run.end?.error) || run.isInterrupted || hasQuit;
+}
+
+const isForeground = ({ record: { config } }: DockerContainer): boolean =>
+  config.AttachStdout && config.Labels['com.docker.compose.oneoff'] !== 'False';
+
 /** The variables without their private values, and a function that masks their passwords in a log. */
-function hideValues(
+export function hideValues(
   lines: readonly string[],
   hide: (value: string) => string,
 ): Pick<DockerReport, 'env'> & { mask(log: string): string } {

@@ -75,6 +75,8 @@ export class DockerContainer {
   isBuildStep = false;
   /** How many commands of `docker exec -i` have ended. */
   endedShells = 0;
+  /** How often `withFiles` has saved its layer. */
+  fileAccessCount = 0;
   /** These stay in memory, because the builder saves them as a layer and removes the container. */
   private buildStepFiles: { readonly root: FolderNode; readonly layer: KeptTree } | undefined;
   /** The files of an ended run, while they can't be saved. */
@@ -244,6 +246,7 @@ export class DockerContainer {
       const copied = new Set<FileSystemNode>();
       const result = await work(new FileSystem(layer.volume, new Map(points), () => this.nowMs()), copied);
       await layer.save();
+      this.fileAccessCount++;
       for (const saved of await Promise.allSettled(
         mounts.map((mount) => mount.bound?.saveCopy(copied) ?? mount.save()),
       ))

@@ -1,7 +1,8 @@
 /** The files of a container: `docker cp`, `diff` and `export`. */
 import { baseName, type FileSystem, resolvePath } from '../../../linux/kernel/index.ts';
+import { diffContainer } from '../containers/container-diff.ts';
 import { refuse } from '../docker-error.ts';
-import { changesOf, copyOf, emptyTree } from '../files/file-tree.ts';
+import { changesOf, emptyTree } from '../files/file-tree.ts';
 import { readWholeTar, writeTar } from '../files/tar-archive.ts';
 import { timeText } from '../identifiers.ts';
 import type { ApiCall, Routes } from './api-call.ts';
@@ -11,16 +12,12 @@ const changeKinds = { changed: 0, added: 1, deleted: 2 };
 const kindBits = { file: 0, device: 0, folder: 2 ** 31, link: 2 ** 27 };
 
 export const containerFileRoutes: Routes = {
-  async 'GET /containers/*/changes'({ containers, images, format, around }, call, name) {
-    const container = containers.get(name);
+  async 'GET /containers/*/changes'(engine, call, name) {
+    const container = engine.containers.get(name);
     container.touch(call.folders);
-    const image = copyOf(await format.treeOf(images.get(container.record.imageId)));
     const changes: object[] = [];
-    for (const { path, node } of await container.changes()) {
-      const kind = node === undefined ? 'deleted' : image.find(`/${path}`, false) ? 'changed' : 'added';
-      changes.push({ Path: `/${path}`, Kind: changeKinds[kind] });
-      await around.pause();
-    }
+    for await (const { path, change } of diffContainer(engine, container))
+      changes.push({ Path: path, Kind: changeKinds[change] });
     return changes;
   },
   async 'GET /containers/*/export'({ containers, around }, call, name) {

@@ -20,6 +20,8 @@ export interface LocalImage extends OciImage {
   readonly folders: readonly string[];
   /** True for an unchanged image of the lab. */
   readonly isOfLab?: boolean;
+  /** The long name under which it came from the registry. */
+  readonly pulledAs?: string;
   /** For a step of a build: the image before it, and what the step did. */
   readonly parent?: string | undefined;
   readonly cacheKey?: string;
@@ -33,6 +35,8 @@ export const tagsOf = ({ names }: LocalImage) => names.filter((name) => !name.in
 /** The images on the learner's machine. */
 export class LocalImages {
   readonly byId: KeptMap<LocalImage>;
+  /** What the last build did with each of its steps, by the step's id. It is kept only in memory. */
+  lastBuild: ReadonlyMap<string, 'cached' | 'built'> = new Map();
   private readonly around: Surroundings;
   private readonly usersOf: (imageId: string) => readonly { readonly id: string; readonly isRunning: boolean }[];
 

@@ -33,9 +33,8 @@ export async function pullImage(
     await progress(layerLine(layer, 'Pull complete'));
   }
   await pullNode(around, reference, image, progress);
-  const local = await images.add({ ...image, folders: [], isOfLab: hub.findPushed(reference) === undefined }, [
-    reference,
-  ]);
+  const isOfLab = hub.findPushed(reference) === undefined;
+  const local = await images.add({ ...image, folders: [], isOfLab, pulledAs: reference.name }, [reference]);
   await progress({ status: `Digest: ${image.manifest.digest}` });
   const outcome = isNew ? 'Downloaded newer image' : 'Image is up to date';
   await progress({ status: `Status: ${outcome} for ${familiarName(reference.name)}` });

@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest';
+import { maskCommand, maskInstruction } from '../../../src/lab/docker-engine/overview/mask-command.ts';
+
+it.each([
+  [['redis-server', '--requirepass', 'hunter2', '--port', '1'], 'redis-server --requirepass *** --port 1'],
+  [['redis-server', '--requirepass', 'two words'], 'redis-server --requirepass ***'],
+  [['redis-server', '--requirepass hunter2'], "redis-server '--requirepass ***"],
+  [['app', '--db-password=two words', '-v'], 'app --db-password=*** -v'],
+  [['redis-cli', '-h', 'store', '-a', 'hunter2', 'ping'], 'redis-cli -h store -a *** ping'],
+  [['mysql', '-uroot', '-phunter2', 'shop'], 'mysql -uroot -p*** shop'],
+  [['psql', 'postgres://me:hun@ter2@db/shop'], 'psql postgres://me:***@db/shop'],
+  [['sh', '-c', 'PGPASSWORD="a b" psql -h db'], "sh -c 'PGPASSWORD=*** psql -h db'"],
+  [['curl', '-u', 'me:hunter2', 'web'], 'curl -u *** web'],
+])('masks the password in %j', (words, masked) => expect(maskCommand(words)).toBe(masked));
+
+it.each(['cat secret.txt', 'cat /etc/passwd x', 'ls -a /data', 'psql -p 5432', 'app --password-file /run/x'])(
+  'leaves %s as it is',
+  (line) => expect(maskCommand(line.split(' '))).toBe(line),
+);
+
+it.each([
+  ['ENV DB_PASSWORD hunter2', 'ENV DB_PASSWORD ***'],
+  ['ENV A=1 API_KEY=hunter2 B=2', 'ENV A=1 API_KEY=*** B=2'],
+  ['CMD ["redis-server", "--requirepass", "hunter2"]', 'CMD redis-server --requirepass ***'],
+  ['CMD ["node", "app.js"]', 'CMD ["node", "app.js"]'],
+])('shows the instruction %s as %s', (line, masked) => expect(maskInstruction(line)).toBe(masked));
+
+it('shortens a huge command', () => expect(maskCommand(['a'.repeat(1e6)]).length).toBeLessThan(200));
