@@ -10,10 +10,10 @@ import { Wires } from './wires.tsx';
 const columnWidths = {
   cluster: 160,
   registry: 140,
-  images: 230,
-  containers: 280,
+  images: 220,
+  containers: 260,
   noContainers: 120,
-  ports: 100,
+  ports: 120,
 } as const;
 /** A stack is indented against its base, up to so many times. */
 const indentsMax = 4;

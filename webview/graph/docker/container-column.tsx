@@ -88,7 +88,8 @@ function ContainerCard({ container, network, scene }: ContainerProps): JSX.Eleme
         </div>
         <div class="dk-line">
           <span class="dk-cut" title={command}>
-            {words.image} <span class="dk-note">{command}</span>
+            {words.image && `${words.image} · `}
+            <span class="dk-note">{command}</span>
           </span>
           {words.listens && <span class="dk-listens">{words.listens}</span>}
         </div>
@@ -102,7 +103,7 @@ function ContainerCard({ container, network, scene }: ContainerProps): JSX.Eleme
         {words.problem && <div class="dk-problem">{words.problem}</div>}
         <div class="dk-line dk-foot">
           <span class="dk-own dk-cut" title={words.files?.join('\n')}>
-            <span class="dk-note">{translate('Own layer')}</span> {words.files?.join('  ')}
+            <span class="dk-note">{translate('Own layer')}:</span> {words.files?.join('  ') ?? '?'}
           </span>
           <ContainerLinks name={name} words={words} scene={scene} tabIndex={tabIndexOf(key, scene)} />
         </div>

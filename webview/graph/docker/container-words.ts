@@ -51,7 +51,7 @@ export const groupTitle = ({ project, network }: ContainerGroup): string =>
 /** Who has mounted a volume. */
 export function volumeUseText({ users }: DockerPicture['volumes'][number], { hidden }: DockerScene): string {
   if (hidden.has('volumes')) return '';
-  return users.length === 0 ? translate('no container') : users.join(', ');
+  return users.length === 0 ? translate('no container') : translate('mounted in {0}', users.join(', '));
 }
 
 /** Only a problem of *Why?* is red. A command that has failed in the foreground is none. */

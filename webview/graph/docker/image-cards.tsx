@@ -27,6 +27,7 @@ export function StackCard({ stack, scene }: { readonly stack: DrawnStack; readon
       <div class="dk-head">
         <Glyph of="image" />
         <span class="dk-kind">{kind}</span>
+        <wbr />
         <b title={stack.id}>{name}</b>
         {!stack.isFromCatalog && (
           <button

@@ -10,14 +10,14 @@ export const dockerStyles = `
 .dk-board { --cluster: 0px; --gap: 0px; --containers: minmax(120px, 1fr); position: relative; flex: 1 0 auto; display: grid; grid-template-rows: 28px repeat(var(--rows), auto) 1fr; align-items: start; margin: 6px 8px; font-size: 11px; line-height: 16px; }
 .dk-wide { grid-template-columns: [cluster] var(--cluster) var(--gap) [registry] minmax(116px, .5fr) 22px [images] minmax(0, 1fr) 26px [containers] var(--containers); }
 .dk-has-cluster { --cluster: minmax(130px, .6fr); --gap: 22px; --containers: 110px; }
-.dk-has-containers { --containers: minmax(270px, 1.3fr); }
+.dk-has-containers { --containers: minmax(250px, 1.3fr); }
 .dk-has-ports { --containers: minmax(370px, 1.7fr); }
 .dk-compact { min-width: 320px; grid-template-columns: [images] minmax(0, 1fr) 14px [containers] minmax(0, 1.3fr); }
 .dk-zone { grid-row: 1 / -1; align-self: stretch; padding: 4px 8px; border: 1px solid var(--line); border-radius: 6px; font-size: 12px; font-weight: 600; }
 .dk-cluster { grid-column: cluster; }
 .dk-registry { grid-column: registry; }
 .dk-computer { grid-column: images / -1; }
-.dk-compact :is(.dk-cluster, .dk-registry, .dk-container .dk-kind), .dk-wide .dk-place, .dk-volumes:empty { display: none; }
+.dk-compact :is(.dk-zone, .dk-container .dk-kind), .dk-wide .dk-place, .dk-volumes:empty { display: none; }
 .dk-vacant { margin: 0 0 8px; padding: 10px 4px; border: 1px dashed var(--line); border-radius: 6px; text-align: center; color: var(--muted); }
 .dk-last { grid-area: -3 / images; margin-left: 7px; }
 
@@ -47,14 +47,15 @@ export const dockerStyles = `
 .dk-glyph { flex: none; width: 13px; height: 18px; fill: none; stroke: var(--hue); stroke-width: 1.1; stroke-linejoin: round; }
 .dk-head { display: flex; gap: 4px; line-height: 18px; }
 .dk-head b { flex: 1 1 auto; font-size: 12px; font-weight: 600; }
+.dk-image .dk-head { position: relative; display: block; padding-right: 12px; }
+.dk-image .dk-head :is(.dk-glyph, .dk-kind) { margin-right: 4px; vertical-align: top; }
 .dk-image.dk-ended b { font-size: 11px; font-weight: 400; }
 .dk-kind, .dk-state, .dk-place, .dk-problem { flex: none; max-width: 100%; color: color-mix(in srgb, var(--hue) 40%, var(--ink)); }
-.dk-kind:has(+ b:empty) { flex: 0 1 auto; }
 .dk-note { color: var(--muted); }
 .dk-line { display: flex; gap: 0 5px; align-items: center; }
 .dk-line > * { flex: none; }
 .dk-board .dk-cut { flex: 1 1 auto; min-width: 0; overflow: hidden; text-overflow: ellipsis; white-space: pre; }
-.dk-fold { flex: none; width: 24px; height: 24px; margin: -3px -6px -3px -4px; text-align: center; }
+.dk-fold { position: absolute; top: -3px; right: -7px; width: 24px; height: 24px; text-align: center; }
 .dk-fold::before { content: '▸' / ''; }
 .dk-fold[aria-expanded=true]::before { content: '▾' / ''; }
 .dk-node + .dk-node { margin-top: 3px; border-top: 1px solid var(--line); }
@@ -68,10 +69,11 @@ export const dockerStyles = `
 .dk-listens { max-width: 60%; }
 .dk-foot { flex-wrap: wrap; margin-top: 2px; }
 .dk-board .dk-own { flex-basis: 90px; border-style: dashed; }
-.dk-links { display: flex; gap: 4px; }
+.dk-links { display: flex; gap: 8px; }
 .dk-links .link { min-width: 24px; height: 24px; margin: -3px 0; text-align: center; }
 
 .dk-port { --wire: var(--vscode-charts-purple); color: color-mix(in srgb, var(--wire) 40%, var(--ink)); }
+.dk-board:not(.dk-has-ports) .dk-port :last-child:not(:empty)::before { content: '→ ' / ''; }
 .dk-closed { --wire: var(--muted); }
 .dk-error .dk-closed { --wire: var(--red); }
 .dk-has-ports .dk-container { display: grid; grid-template-columns: minmax(0, 1fr) 0; }

@@ -68,7 +68,7 @@ function Arrow({
     <>
       <path d={`M${start.x} ${start.y}C${middleX} ${start.y} ${middleX} ${end.y} ${neckX} ${end.y}`} />
       <path class="dk-tip" d={`M${end.x} ${end.y}L${neckX} ${end.y - tipLength / 2}v${tipLength}z`} />
-      <text x={(start.x + end.x) / 2} y={Math.min(start.y, end.y) - tipLength}>
+      <text x={word === 'run' ? middleX : (start.x + end.x) / 2} y={Math.min(start.y, end.y) - tipLength}>
         {word}
       </text>
     </>
