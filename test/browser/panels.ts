@@ -6,6 +6,7 @@ import { checkGraphBesideLesson } from './graph-beside-lesson.ts';
 import { checkCloseUp } from './graph-close-up.ts';
 import { measureGraphFrames } from './graph-frames.ts';
 import { takeGraphPictures } from './graph-pictures.ts';
+import { checkSubjects } from './graph-subject.ts';
 import { checkInsideBehaviour } from './inside-behaviour.ts';
 import { takeInsidePictures } from './inside-pictures.ts';
 import { checkLessonBehaviour } from './lesson-behaviour.ts';
@@ -21,6 +22,7 @@ export async function panelsWalk({ browser, step }: Walk): Promise<void> {
   await step('the graph can be used with keys, beside a lesson and as a list', () => checkGraphBehaviour(browser));
   await step('a small cluster is drawn up close, without what a step asks', () => checkCloseUp(browser));
   await step('a small graph keeps a lesson’s namespaces and each fix in sight', () => checkGraphBesideLesson(browser));
+  await step('each tab shows a step’s subject, and a pod all its containers', () => checkSubjects(browser));
   await step('the view Objects explains its lines, follows a lesson, and is saved', () =>
     checkObjectsBehaviour(browser),
   );

@@ -1,5 +1,5 @@
 import type { App, Census, CpuUse, Fact, FailingCall, Plan } from '../../src/editor/graph/index.ts';
-import type { GraphPacket, GraphPanelMessage } from '../../src/editor/protocol/index.ts';
+import type { GraphPacket, GraphPanelMessage, ObjectRef } from '../../src/editor/protocol/index.ts';
 import type { Reasons } from './reasons.ts';
 
 /** What all parts of the picture share: the cluster, and what the user looks at. */
@@ -19,6 +19,8 @@ export interface Scene {
   readonly marks: ReadonlyMap<string, number>;
   /** What the user points at in a lesson's text, by kind/namespace/name. */
   readonly lit: ReadonlySet<string>;
+  /** What a lesson's step is about, and the app that shows it. */
+  readonly subject: { readonly ref: ObjectRef; readonly app: App | undefined } | undefined;
   /** The pod whose box is open, by app; '' for the box of the app itself. */
   readonly open: ReadonlyMap<string, string>;
   readonly packet: ShownPacket | undefined;

@@ -1,6 +1,6 @@
 import { cellsOn, type Column, cpuOf, namesOf, type PlannedRow, type Pod } from '../../src/editor/graph/index.ts';
 import { translate } from '../shared/translate.ts';
-import { describePod, podDetailsText, versionText } from './close/pod-words.ts';
+import { containersText, describePod, podDetailsText, versionText } from './close/pod-words.ts';
 import { trafficText } from './close/service-lines.ts';
 import type { Scene } from './scene.ts';
 import { podsText, shortName, stateWord } from './state-words.ts';
@@ -33,7 +33,8 @@ export function cellText(row: PlannedRow, column: Column, scene: Scene): string 
     const word = reason?.short ?? stateWord(scene.census.lookOf(pod), pod.item);
     const state = [word.toLowerCase(), cpuOf(pod.item, scene.cpu)?.text ?? []].flat();
     const placed = row.shape.close?.pods.find((each) => each.pod === pod);
-    if (placed === undefined) return [shortName(pod.item), ...state].join(', ');
+    if (placed === undefined)
+      return [shortName(pod.item), ...state, containersText(pod.item, scene)].filter(Boolean).join(', ');
     const details = [
       versionText(placed),
       podDetailsText(describePod(pod.item, scene)),

@@ -1,15 +1,17 @@
 import {
   type App,
   AppColours,
+  appOfSubject,
   type Census,
   type CpuUse,
   countApp,
   findFailingCalls,
   hasMetersInLine,
   headsHeightOf,
+  isAppShown,
+  isBuiltInApp,
   isLeftover,
-  isSystemNamespace,
-  labelHelper,
+  isSystemApp,
   type Level,
   type Plan,
   type PlannedRow,
@@ -90,6 +92,9 @@ export class Stage {
   private marks: Scene['marks'] = new Map();
   private lit: Scene['lit'] = new Set();
   private hiddenFacts: Scene['hiddenFacts'] = [];
+  private about: ObjectRef | undefined;
+  /** The app that shows `about`. */
+  private subject: App | undefined;
   private headsHeight = plainHeadsHeight;
   private lessonNamespace: string | undefined;
   private moreNamespaces: readonly string[] = [];
@@ -189,6 +194,8 @@ export class Stage {
     marks,
     apps,
     lit,
+    about,
+    step,
     namespace,
     moreNamespaces = [],
     checked = [],
@@ -202,7 +209,8 @@ export class Stage {
     this.lessonNamespace = namespace;
     this.hiddenFacts = hiddenFacts;
     this.moreNamespaces = moreNamespaces;
-    this.checkedRow.follow(checked);
+    this.about = about;
+    this.checkedRow.follow(about === undefined ? checked : [about, ...checked], step);
     if (this.lessonShowsCpu !== showsCpu) this.switchCpu(showsCpu);
     this.lessonShowsCpu = showsCpu;
     this.live.hold(new Set(marks.map(({ ref }) => `${ref.namespace ?? ''}/${ref.name}`)), Date.now());
@@ -227,6 +235,7 @@ export class Stage {
     const { census } = this;
     const isBusy = census.settle(Date.now());
     this.reasons.follow(census);
+    this.subject = this.about && appOfSubject(census, this.about);
     this.leftovers = this.findLeftovers();
     if (this.grid.hidden && this.list.root.hidden) this.showSummary(this.pageWidth >= wideMin);
     else this.drawTab();
@@ -244,8 +253,10 @@ export class Stage {
     document.body.classList.toggle('narrow', !isWide);
     const { own, showsAll } = this.lessonFilter;
     const hiddenProblems = this.reasons.troubles.filter(({ app }) => this.isHiddenByLesson(app)).length;
+    const hiddenApps = census.apps.filter((app) => this.isHiddenByLesson(app));
     this.tools.showSummary({
       ...countAll(counted),
+      hiddenPods: hiddenApps.reduce((sum, app) => sum + countApp(app, census.isLost).pods, 0),
       problems: census === this.live ? Math.max(0, this.reasons.count - hiddenProblems) : 0,
       lesson: own && { showsAll, hasLeftoverApps: this.leftovers.size > 0 },
       speed: census.all('Clock')[0]?.speed ?? 1,
@@ -305,7 +316,7 @@ export class Stage {
       isFolded:
         lessonNamespace === undefined
           ? undefined
-          : (app) => app.kind !== 'Node' && !isOfLesson(app) && !partners.has(app),
+          : (app) => app.kind !== 'Node' && !isOfLesson(app) && !partners.has(app) && app !== this.subject,
       isUnfolded: ({ id }) => this.unfolded.has(id),
       ownRows: packet === undefined ? [...nodeRows, ...(isNow ? reasons.ownRows : [])] : [],
       boxHeight: (app) => (packet === undefined && boxes.abouts.has(app.id) ? this.picture.boxHeight(app) : 0),
@@ -331,7 +342,7 @@ export class Stage {
     // The heads also count the rows that a packet hides.
     const shown =
       packet === undefined ? plan.rows.map(({ app }) => app) : census.apps.filter((app) => this.isShown(app));
-    const system = census.apps.filter((app) => isSystem(app) && !this.isShown(app));
+    const system = census.apps.filter((app) => isSystemApp(app) && !this.isShown(app));
     this.heads.update(scene, podsByNode(shown), podsByNode(system), podsByNode(shown, 'finished'));
     this.empty.hidden = plan.rows.length > 0 || !this.isRunning || packet !== undefined;
     this.tools.update({
@@ -368,6 +379,7 @@ export class Stage {
       version,
       marks,
       lit,
+      subject: this.about && { ref: this.about, app: this.subject },
       packet: this.packet,
       cpu: (census === this.live && this.cpu) || {},
       open: this.packet === undefined ? this.boxes.abouts : new Map(),
@@ -383,7 +395,8 @@ export class Stage {
 
   private isShown(app: App): boolean {
     const { showsSystem, hidden } = this.filter;
-    return (showsSystem || !isBuiltIn(app)) && !hidden.has(app.namespace) && !this.isHiddenByLesson(app);
+    const leftovers = this.lessonFilter.showsAll ? undefined : this.leftovers;
+    return isAppShown(app, { showsSystem, hidden, leftovers, subject: this.subject });
   }
 
   private isHiddenByLesson(app: App | undefined): boolean {
@@ -394,7 +407,7 @@ export class Stage {
     const { own } = this.lessonFilter;
     if (own === undefined) return new Set();
     const ids = this.lessonFilter.leftoversIn(this.census);
-    const apps = this.census.apps.filter((app) => ids.has(app.id) && !isBuiltIn(app));
+    const apps = this.census.apps.filter((app) => ids.has(app.id) && !isBuiltInApp(app) && app !== this.subject);
     // The row of a problem has no age.
     const rows = this.reasons.ownRows.filter((row) => row.namespace !== this.lessonNamespace && isLeftover(row, own));
     return new Set([...apps, ...rows].map(({ id }) => id));
@@ -477,7 +490,7 @@ export class Stage {
   private reveal(app: App): void {
     const { showsSystem } = this.filter;
     if (this.isHiddenByLesson(app)) this.lessonFilter.toggle();
-    if (!this.isShown(app)) this.filter = { hidden: new Set(), showsSystem: showsSystem || isSystem(app) };
+    if (!this.isShown(app)) this.filter = { hidden: new Set(), showsSystem: showsSystem || isSystemApp(app) };
     this.change();
     requestAnimationFrame(() => {
       this.scrollTo(app);
@@ -599,11 +612,3 @@ const appsOfPacket = (census: Census, { from, to, destination }: ShownPacket['wa
   [from, to, destination].map(({ service, pod = '', namespace = '' }) =>
     census.appOf({ kind: service === undefined ? 'Pod' : 'Service', namespace, name: service ?? pod }),
   );
-
-/** True for the cluster's own apps, and for Drydock's helper pods. */
-const isSystem = ({ namespace, workloads }: App): boolean =>
-  isSystemNamespace(namespace) || (workloads.length === 1 && workloads[0]?.labels[labelHelper] !== undefined);
-
-/** Also true for the Service that leads to the API server, which every cluster has. */
-const isBuiltIn = (app: App): boolean =>
-  isSystem(app) || (app.kind === '' && app.namespace === 'default' && app.name === 'kubernetes');

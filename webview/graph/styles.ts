@@ -175,12 +175,15 @@ body:not(.uses-docker, .teaches-docker, [data-shows=docker]) [data-view=docker],
 .pod.mark.ending, .pod.mark.deleted, .pod.mark.lost { border-color: var(--muted); background: none; }
 .pod.mark.broken { border-color: var(--red); background: var(--red); }
 .pod.mark.broken i { width: 7px; height: 7px; background: var(--page); }
+.text[data-subject] b, .text [data-subject], .head[data-subject] .title { text-decoration: underline 2px var(--vscode-focusBorder); text-underline-offset: 2px; }
+.container-count { position: absolute; right: 3px; top: -6px; padding: 0 3px; border: inherit; border-radius: 3px; background: var(--page); font-size: 10px; line-height: 10px; }
+.pod.mark.several:not(.broken)::after { content: ''; height: calc(100% + 2px); border-left: 1px solid var(--page); }
 .shield { flex: none; align-self: center; width: 9px; height: 11px; background: var(--muted); clip-path: polygon(50% 0, 100% 18%, 100% 55%, 82% 80%, 50% 100%, 18% 80%, 0 55%, 0 18%); }
 .pod .shield { margin-left: auto; }
 .pod.hit { background: color-mix(in srgb, var(--app) 45%, var(--page)); }
 .pod:hover { border-color: var(--app); }
 .pod.broken:hover { border-color: var(--red); }
-.pod.open:not(.card.broken), .pod.lit { outline: 2px solid var(--vscode-focusBorder); outline-offset: 1px; }
+.pod.open:not(.card.broken), .pod.lit, :is(.pod, .service-box)[data-subject] { outline: 2px solid var(--vscode-focusBorder); outline-offset: 1px; }
 .number { position: absolute; right: -8px; top: -8px; flex: none; width: 17px; height: 17px; border-radius: 50%; background: var(--vscode-foreground); color: var(--page); font-size: 11px; font-weight: 700; line-height: 17px; text-align: center; }
 .text .number { position: static; align-self: center; }
 .dot { position: absolute; left: 0; top: 0; z-index: 3; width: 8px; height: 8px; border-radius: 50%; background: var(--vscode-foreground); border: 1.5px solid var(--page); offset-rotate: 0deg; pointer-events: none; }

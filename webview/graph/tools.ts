@@ -28,6 +28,8 @@ export interface Tools {
 export interface Summary {
   readonly ready: number;
   readonly pods: number;
+  /** The pods of earlier work, which a lesson hides although kubectl lists them. */
+  readonly hiddenPods: number;
   readonly problems: number;
   /** How fast the cluster's time runs. */
   readonly speed: number;
@@ -117,10 +119,11 @@ export function createTools(actions: ToolsActions): Tools {
     setTabs: (all) => tabs.replaceChildren(...all),
     showSummary(state) {
       ({ ready } = state);
-      const text =
+      const shown =
         state.pods === 0
           ? translate('No running pods')
           : translate('{0} of {1} pods ready', numberText(state.ready), numberText(state.pods));
+      const text = state.hiddenPods === 0 ? shown : `${shown} · ${translate('{0} hidden', state.hiddenPods)}`;
       if (summary.textContent !== text) summary.textContent = text;
       const trouble =
         state.problems === 0

@@ -47,4 +47,6 @@ export interface AppSet {
   readonly workload: Workload;
   /** Of two sets of a workload, the newer one has the higher revision. */
   readonly revision: number;
+  /** For a Deployment: the number that `kubectl rollout history` lists. */
+  readonly revisionNumber?: number | undefined;
 }

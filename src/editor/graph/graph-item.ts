@@ -57,6 +57,8 @@ export interface PodItem extends ItemBase {
   readonly isFailedTry?: true;
   readonly node?: string;
   readonly image: string;
+  /** With init containers and sidecars. Missing if it has only one. */
+  readonly containerCount?: number;
   readonly labels: Labels;
   /** For StatefulSets and DaemonSets: names the template that it was made from. */
   readonly revision?: string;

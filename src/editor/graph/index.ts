@@ -1,6 +1,7 @@
-export { isSystemNamespace, labelHelper } from '../../kubernetes/api/index.ts';
+export { isSystemNamespace } from '../../kubernetes/api/index.ts';
 export type * from './app.ts';
 export * from './app-colours.ts';
+export * from './app-filter.ts';
 export * from './census.ts';
 export * from './choose-level.ts';
 export * from './close/close-fit.ts';
@@ -23,6 +24,7 @@ export * from './place-pods.ts';
 export * from './plan-rows.ts';
 export type { Cell, Pod, PodLook } from './pod-set.ts';
 export * from './row-shape.ts';
+export * from './subject.ts';
 export { kindsInGraph, labResourcesInGraph, toGraphItem } from './to-graph-item.ts';
 export * from './unused-claims.ts';
 export * from './raft-items.ts';

@@ -65,7 +65,7 @@ export function joinApps(
     const workload = known === undefined ? workloads.ofPod(sample) : workloads.topOf(known);
     const isNewest = sample.revision !== undefined && sample.revision === known?.updateRevision;
     const revision = isNewest ? Number.MAX_SAFE_INTEGER : (known?.revision ?? Date.parse(sample.createdAt));
-    return { pods, workload, revision };
+    return { pods, workload, revision, revisionNumber: known?.revision };
   });
   const workloadOfSet = new Map(sets.map(({ pods, workload }) => [pods.id, workload.uid]));
   const namesItsPods = new Set(

@@ -146,6 +146,7 @@ function podParts(pod: Pod): Omit<PodItem, 'kind' | 'uid' | 'apiVersion' | 'name
   const message = state === 'ready' || state === 'ending' ? '' : messageOf(pod);
   const revision = metadata.labels?.['controller-revision-hash'];
   const uses = usesOf(pod);
+  const containerCount = spec.containers.length + (spec.initContainers?.length ?? 0);
   const isFailedTry = state === 'broken' && pod.status?.phase === 'Failed' && controllerOf(pod)?.kind === 'Job';
   return {
     state,
@@ -158,6 +159,7 @@ function podParts(pod: Pod): Omit<PodItem, 'kind' | 'uid' | 'apiVersion' | 'name
     ...(message === '' ? {} : { message: cut(message) }),
     ...(spec.nodeName === undefined ? {} : { node: spec.nodeName }),
     ...(revision === undefined ? {} : { revision }),
+    ...(containerCount > 1 ? { containerCount } : {}),
     ...(isFailedTry ? { isFailedTry } : {}),
     ...(uses.length === 0 ? {} : { uses }),
   };

@@ -43,7 +43,7 @@ export function closePodContent(placed: PlacedPod, words: PodWords, state: strin
       'div',
       { class: 'one-line volume' },
       kindIcon(kindsOfVolumes.get(type) ?? 'PersistentVolume'),
-      span('k', text),
+      span('k', type === 'emptyDir' ? `${type} ${text}` : text),
     ),
   );
   const omitted = pod.item.details?.omitted ?? 0;

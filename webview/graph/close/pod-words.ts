@@ -1,4 +1,11 @@
-import { type App, causeFacts, type Fact, type PlacedPod, type PodItem } from '../../../src/editor/graph/index.ts';
+import {
+  type App,
+  type AppSet,
+  type Fact,
+  isFactHidden,
+  type PlacedPod,
+  type PodItem,
+} from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import type { Scene } from '../scene.ts';
 import { numberText, withShortHash } from '../state-words.ts';
@@ -18,7 +25,7 @@ const generatedLabel = /\/(?!name$)|-(hash|uid|generation)$|^job-name$/;
 
 /** True if the open step or an exercise in this namespace hides a fact. */
 export const isHidden = (fact: Fact, namespace: string | undefined, { hiddenFacts, reasons }: Scene): boolean =>
-  hiddenFacts.includes(fact) || (causeFacts.includes(fact) && reasons.quiet.includes(namespace ?? ''));
+  isFactHidden(fact, namespace, hiddenFacts, reasons.quiet);
 
 /** Labels as a selector is written: `app=shop,tier=web`. */
 export const labelPairsText = (pairs: readonly (readonly string[])[]): string =>
@@ -27,6 +34,20 @@ export const labelPairsText = (pairs: readonly (readonly string[])[]): string =>
 /** `old` or `new` during a rollout, and otherwise ''. */
 export const versionText = ({ isOld, isNew }: PlacedPod): string =>
   isOld ? translate('old') : isNew ? translate('new') : '';
+
+/** `2 containers`, or '' for a pod with one. While a step asks for the number, it only says that there are several. */
+export function containersText({ containerCount, namespace }: PodItem, scene: Scene): string {
+  if (containerCount === undefined) return '';
+  return isHidden('containers', namespace, scene)
+    ? translate('multi-container')
+    : translate('{0} containers', containerCount);
+}
+
+/** The revisions that have pods: `revision 3`, or `revision 2 → 3` during a rollout. '' unless it is a Deployment. */
+export function revisionText(sets: readonly AppSet[], { hiddenFacts }: Scene): string {
+  const numbers = sets.flatMap(({ pods, revisionNumber }) => (pods.count > 0 && revisionNumber) || []).reverse();
+  return numbers.length === 0 || hiddenFacts.includes('revision') ? '' : translate('revision {0}', numbers.join(' → '));
+}
 
 /** Puts a pod's details into words. */
 export function describePod({ details, namespace, restarts, labels }: PodItem, scene: Scene): PodWords {

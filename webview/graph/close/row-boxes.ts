@@ -15,7 +15,7 @@ import { footnotesOf, nowhereText, numberOf } from '../rows/row-text.ts';
 import type { Scene } from '../scene.ts';
 import { progressText, taskOf } from '../state-words.ts';
 import { kindIcon } from './icon.ts';
-import { isHidden, labelPairsText } from './pod-words.ts';
+import { isHidden, labelPairsText, revisionText } from './pod-words.ts';
 
 /** The boxes of a row's Services, and the frame of its workloads. The frame's texts are at its foot, where no line runs. */
 export function closeRowBoxes(row: PlannedRow, close: CloseRow, scene: Scene): readonly HTMLElement[] {
@@ -54,10 +54,12 @@ export function serviceDetailsText({ details, ports, selector, namespace }: Serv
     .join(' · ');
 }
 
-function workloadTitle(workload: Workload, app: App, { census, marks }: Scene): readonly Child[] {
+function workloadTitle(workload: Workload, app: App, scene: Scene): readonly Child[] {
+  const { census, marks } = scene;
   const sets = app.sets.filter((set) => set.workload === workload);
   const own: App = { ...app, workloads: [workload], wanted: workload.wanted, sets };
   const count = countApp(own, census.isLost);
+  const revision = revisionText(sets, scene);
   const task = taskOf(own);
   const isShort = task ? task.state === 'failed' : count.broken > 0 && count.ready < (own.wanted ?? count.pods);
   return [
@@ -66,6 +68,7 @@ function workloadTitle(workload: Workload, app: App, { census, marks }: Scene): 
     element('b', { class: 'app' }, workload.name),
     ...numberOf(workload, marks),
     element('span', { class: isShort ? 'k bad' : 'k' }, progressText(own, count)),
+    revision !== '' && element('span', { class: 'k' }, `· ${revision}`),
   ];
 }
 

@@ -35,6 +35,8 @@ class InsideView implements ViewPart {
   private isOtherCluster = false;
   private hasHiddenCause = false;
   private showsText = false;
+  /** The step and size for which the subject was scrolled into view. Afterwards the user may scroll away. */
+  private revealedFor = '';
   private animationFrame = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -83,6 +85,7 @@ class InsideView implements ViewPart {
 
   setOpen(isOpen: boolean): void {
     this.isOpen = isOpen;
+    this.revealedFor = '';
     if (!isOpen) this.stopTimer();
     this.askForReplay();
     this.draw();
@@ -183,8 +186,19 @@ class InsideView implements ViewPart {
       this.canvas,
     );
     render(this.barOf(scene), this.bar);
+    this.revealSubject();
     if (!player.isRunning) this.stopTimer();
     else this.timer ??= setTimeout(() => this.change(() => player.advance()), stepMs);
+  }
+
+  private revealSubject(): void {
+    const subject = this.canvas.querySelector<SVGElement>('[data-subject]');
+    const now = JSON.stringify([this.point?.step, this.point?.about, this.room, subject?.style.transform]);
+    if (now === this.revealedFor) return;
+    this.revealedFor = now;
+    // A pod slides to its node.
+    const moves = subject?.getAnimations().map(({ finished }) => finished) ?? [];
+    void Promise.allSettled(moves).then(() => subject?.scrollIntoView({ block: 'nearest', inline: 'nearest' }));
   }
 
   private describe(nodesMax: number): InsideScene {

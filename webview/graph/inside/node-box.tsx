@@ -31,10 +31,15 @@ export function NodeFrame({ node, layout: { name, frame, foot }, ...props }: Nod
     isInTrouble(node) && 'troubled',
     node.isSilent && 'silent',
     node.isOutside === true && 'absent',
-    about?.kind === 'Node' && about.name === name && 'is-about',
   );
   return (
-    <ShapeButton {...props} selection={{ type: 'node', name }} look={look} label={`${name}: ${words[0]}`}>
+    <ShapeButton
+      {...props}
+      selection={{ type: 'node', name }}
+      look={look}
+      label={`${name}: ${words[0]}`}
+      isSubject={about?.kind === 'Node' && about.name === name}
+    >
       <rect class="shape" {...frame} rx={8} />
       <Icon of={isInTrouble(node) ? 'cross' : 'node'} x={foot.x + 1} y={foot.y + 3} />
       <text class="title" x={foot.x + 20} y={foot.y + 14}>
@@ -90,14 +95,14 @@ export function Pods({
   ...props
 }: DiagramProps & { readonly areas: readonly (readonly [readonly InsidePod[], Rect])[] }): JSX.Element {
   const placed = areas.map(([pods, area]) => placeInsidePods(pods, area));
-  const { about, selection } = props.scene;
+  const { selection } = props.scene;
   return (
     <g>
       {placed.flatMap(({ level, pods }) =>
         pods.map(({ pod, rect }) => (
           <Memo
             key={podKeyOf(pod)}
-            values={[pod.item, pod.look, pod.isChosen, level, about, selection, ...Object.values(rect)]}
+            values={[pod.item, pod.look, pod.isChosen, pod.isSubject, level, selection, ...Object.values(rect)]}
             draw={() => <PodShape {...props} pod={pod} rect={rect} hasName={level === 'chip'} />}
           />
         )),
@@ -127,18 +132,22 @@ const signs: Partial<Record<InsidePod['look'], string>> = { broken: 'M-3-3l6 6M3
 /** Pods are for eyes and pointers. The text form has a button for each. */
 function PodShape({ scene, select, pod, rect, hasName }: PodProps): JSX.Element {
   const selection = { type: 'pod', key: podKeyOf(pod) } as const;
-  const isAbout = scene.about?.kind === 'Pod' && podKeyOf(scene.about) === selection.key;
   const look = classes(
     'inside-pod',
     `is-${pod.look}`,
     pod.isChosen && 'chosen',
-    isAbout && 'is-about',
+    pod.isSubject === true && 'is-about',
     isSelected(scene, selection) && 'selected',
   );
   const at = `translate(${hasName ? 9 : rect.width / 2} ${rect.height / 2})`;
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the text form is the way for the keyboard
-    <g class={look} style={{ transform: `translate(${rect.x}px, ${rect.y}px)` }} onClick={() => select(selection)}>
+    <g
+      class={look}
+      data-subject={pod.isSubject}
+      style={{ transform: `translate(${rect.x}px, ${rect.y}px)` }}
+      onClick={() => select(selection)}
+    >
       <title>{`${pod.name}: ${podWord(pod)}`}</title>
       <rect class="shape" width={rect.width} height={rect.height} rx={hasName ? 10 : 3} />
       <path class="sign" d={signs[pod.look] ?? disc} transform={at} />

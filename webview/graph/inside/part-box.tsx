@@ -47,11 +47,20 @@ interface ButtonProps extends DiagramProps {
   readonly selection: Selection;
   readonly look: string;
   readonly label: string;
+  readonly isSubject?: boolean;
   readonly children: ComponentChildren;
 }
 
 /** A group of shapes that can be clicked and reached with the keyboard. */
-export function ShapeButton({ scene, select, selection, look, label, children }: ButtonProps): JSX.Element {
+export function ShapeButton({
+  scene,
+  select,
+  selection,
+  look,
+  label,
+  isSubject = false,
+  children,
+}: ButtonProps): JSX.Element {
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
@@ -60,7 +69,8 @@ export function ShapeButton({ scene, select, selection, look, label, children }:
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no button element
     <g
-      class={look}
+      class={classes(look, isSubject && 'is-about')}
+      data-subject={isSubject || undefined}
       role="button"
       tabindex={0}
       aria-pressed={isSelected(scene, selection)}
@@ -105,11 +115,17 @@ export function PartBox({ scene, select, part, rect, node, textWidthMax, below, 
     isActive && isActor && 'actor',
     isActor && scene.steps.at(-1)?.isTrouble === true && 'failed',
     scene.notes.has(part) && 'noted',
-    scene.cluster.aboutPart === part && 'is-about',
   );
   const label = `${title}${node === undefined ? '' : `, ${node.item.name}`}: ${now[0]}`;
   return (
-    <ShapeButton scene={scene} select={select} selection={{ type: 'part', part }} look={look} label={label}>
+    <ShapeButton
+      scene={scene}
+      select={select}
+      selection={{ type: 'part', part }}
+      look={look}
+      label={label}
+      isSubject={scene.cluster.aboutPart === part}
+    >
       <rect class="shape" {...rect} rx={6} />
       {hasIcon && <Icon of={state === 'stopped' ? 'cross' : kindOfPart(part)} x={rect.x + pad} y={top} />}
       <text

@@ -74,6 +74,9 @@ export function createHeads(corner: HTMLElement): Heads {
       const above = grid.isWide ? [corner] : [];
       const held = spots.findIndex((spot) => spot.contains(document.activeElement));
       spots = heads.map((head) => (level === 'cell' ? barHead(head) : nodeHead(head, scene)));
+      const { kind, name = '' } = scene.subject?.ref ?? {};
+      if (kind === 'Node')
+        spots[grid.columns.findIndex(({ nodes }) => nodes.includes(name))]?.setAttribute('data-subject', '');
       root.replaceChildren(...above, ...spots, ...(level === 'cell' ? drawBars(heads, grid.isWide) : cutWires(scene)));
       root.classList.toggle('bars', level === 'cell');
       if (held >= 0) spots[held]?.focus();

@@ -3,7 +3,7 @@ import { translate } from '../../shared/translate.ts';
 import { numberText, withShortHash } from '../state-words.ts';
 import { textWidth } from '../../shared/text-width.ts';
 import { cutEnd, cutMiddle, wrap } from '../../shared/fit-text.ts';
-import { elsewhereText, nearText, stateOfBox, type Tone, type Wording } from './words.ts';
+import { contentsOf, elsewhereText, nearText, stateOfBox, type Tone, type Wording } from './words.ts';
 
 /** A row of a box below its name. y: its top. */
 export type Row = { readonly y: number } & (
@@ -35,6 +35,7 @@ const tallyHeight = 12;
 const heightMin = 56;
 const containersMax = 4;
 const portsMax = 3;
+const contentLinesMax = 6;
 
 const kindText = ({ kind, form, items }: Box): string => {
   const count = form === 'stack' ? items.length : form === 'planned' && kind === 'Pod' ? (items[0]?.wanted ?? 1) : 1;
@@ -58,12 +59,21 @@ function portRowsOf({ name, items }: Box, width: number): readonly string[] {
   return ports.length === 1 && ports.every(fitsBeside) ? [] : ports;
 }
 
+/** The contents of a box share its lines, so a file that is a ConfigMap's only value gets them all. */
+function contentLinesOf(box: Box, width: number, wording: Wording): readonly string[] {
+  const contents = contentsOf(box, wording).slice(0, contentLinesMax);
+  const linesEach = Math.floor(contentLinesMax / contents.length);
+  return contents.flatMap((text) => wrap(text.replace(/\s+/g, ' '), 'note', width - 2 * padding, linesEach));
+}
+
 /** The height of a box. It does not depend on the state, so a change of state moves nothing. */
-export function heightOf(box: Box, width: number, frame: string): number {
-  const lines = kindLinesOf(box, width).length + nameLinesOf(box, width).length - 2;
+export function heightOf(box: Box, width: number, frame: string, wording: Wording): number {
+  const lines =
+    kindLinesOf(box, width).length + nameLinesOf(box, width).length - 2 + contentLinesOf(box, width, wording).length;
   const { length } = containersOf(box);
   const notes = Number(box.near !== undefined) + Number(elsewhereText(box, frame) !== undefined);
-  const chips = (Math.max(0, Math.min(length, containersMax) - 1) + portRowsOf(box, width).length) * chipHeight;
+  const containerRows = length > 1 ? Math.min(length, containersMax) - Number(box.counts !== undefined) : 0;
+  const chips = (containerRows + portRowsOf(box, width).length) * chipHeight;
   const more = length > containersMax ? 1 : 0;
   return (
     heightMin + (lines + notes + more) * lineHeight + chips + (box.counts === undefined ? 0 : tallyHeight + lineHeight)
@@ -103,15 +113,19 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
     for (const text of item?.ports ?? []) add({ type: 'port', y: y - lineHeight - 1, text, isBesideName: true }, 0);
   const detail = box.kind === 'Pod' || box.form === 'stack' ? '' : withShortHash(item?.detail ?? '');
   const both = states.map((text) => `${text} · ${detail}`).find((text) => textWidth(text, 'note') <= room);
-  if (isInCorner || state === '') addText(detail);
+  const hasStateRow = !isInCorner && state !== '';
+  if (!hasStateRow && containers.length > 1) addText(translate('{0} containers', containers.length), false, chipHeight);
+  else if (!hasStateRow) addText(detail);
   else if (isTrouble || detail === '')
     addText(state, true, containers.length > 0 && !box.counts ? chipHeight : lineHeight);
   else addText(both ?? (box.kind === 'Service' ? detail : state));
   if (box.counts !== undefined) add({ type: 'tally', y }, tallyHeight);
-  // A state that is too long for the corner has taken the row of the first container.
-  for (const container of containers.slice(isInCorner || state === '' || box.counts ? 0 : 1, containersMax))
+  // A state that is too long for the corner takes the row of an only container. Several always keep theirs.
+  const isDisplaced = hasStateRow && containers.length === 1 && box.counts === undefined;
+  for (const container of isDisplaced ? [] : containers.slice(0, containersMax))
     add({ type: 'container', y, container }, chipHeight);
   if (containers.length > containersMax) addText(`+ ${containers.length - containersMax}`);
+  for (const line of contentLinesOf(box, width, wording)) addText(line);
   addText(nearText(box));
   addText(elsewhereText(box, frame));
   const whyText = [translate('Why?'), '?'].find(fitsCorner);

@@ -21,6 +21,7 @@ export interface BoxProps {
   readonly label: string;
   /** The lesson speaks of it, or the user has chosen it. */
   readonly standsOut: boolean;
+  readonly isSubject: boolean;
   readonly isTabStop: boolean;
   /** ① or ② of a lesson's text. */
   readonly number: number | undefined;
@@ -31,7 +32,17 @@ export interface BoxProps {
 }
 
 /** A box: icon, kind and state, the name, and one more fact or the containers. */
-export function BoxShape({ placed, face, label, standsOut, isTabStop, number, wanted, index }: BoxProps): JSX.Element {
+export function BoxShape({
+  placed,
+  face,
+  label,
+  standsOut,
+  isSubject,
+  isTabStop,
+  number,
+  wanted,
+  index,
+}: BoxProps): JSX.Element {
   const { box, x, y, width, height } = placed;
   const { kindLines, nameLines, corner, tone } = face;
   const isEmptied = box.kind === 'ReplicaSet' && box.items[0]?.wanted === 0;
@@ -49,6 +60,7 @@ export function BoxShape({ placed, face, label, standsOut, isTabStop, number, wa
       tabindex={isTabStop ? 0 : -1}
       data-box={index}
       data-key={box.key}
+      data-subject={isSubject || undefined}
     >
       <title>{label}</title>
       {box.form === 'stack' && <rect class="ob-card" x={4} y={4} width={width - 8} height={height} rx={6} />}

@@ -5,7 +5,7 @@ import { translate } from '../../shared/translate.ts';
 import type { BoxButton, BoxContent } from '../box/box-content.ts';
 import { stateWord } from '../state-words.ts';
 import type { DiagramSource } from './source.ts';
-import { nearText, proofOf, sentenceOf, stateOfBox, titleOf } from './words.ts';
+import { contentsOf, nearText, proofOf, sentenceOf, stateOfBox, titleOf } from './words.ts';
 
 interface DetailsProps {
   readonly box: Box;
@@ -104,6 +104,7 @@ function about(box: Box, lines: readonly Line[], source: DiagramSource): Words {
       ...code(translate('Ports'), item?.ports?.join(', ') ?? ''),
       ...code(translate('Labels'), labels.map((label) => label.join('=')).join('  ')),
       ...code(translate('Containers'), containers.map(({ name, image }) => `${name} (${image})`).join('  ')),
+      ...code('data', item?.values ? contentsOf(box, source).join('\n') : ''),
     ],
   };
 }

@@ -1,5 +1,12 @@
 import { render } from 'preact';
-import { buildFrames, type Layout, layOut, type PlacedBox } from '../../../src/editor/graph/index.ts';
+import {
+  type Box,
+  buildFrames,
+  frameHeadHeight,
+  type Layout,
+  layOut,
+  type PlacedBox,
+} from '../../../src/editor/graph/index.ts';
 import { addStyles } from '../../shared/dom.ts';
 import { textWidth } from '../../shared/text-width.ts';
 import { heightOf } from './box-face.ts';
@@ -16,7 +23,6 @@ const overscan = 300;
 const cheapLayoutMs = 8;
 /** For the scroll bar. It is always kept free, so that the columns don't move when it comes. */
 const scrollBarWidth = 10;
-const measures = { boxHeight: heightOf, textWidth: (text: string): number => textWidth(text, 'note') };
 let hasStyles = false;
 
 /** Draws a diagram into an element, at most once a frame, and keeps what the user has chosen, folded and scrolled to. */
@@ -72,8 +78,9 @@ export class DiagramPane {
   /** Call this after each change of the source or of its objects. Undefined: empties the element. */
   show(source: DiagramSource | undefined): void {
     const before = this.source?.point;
-    if (source !== undefined && source.point.namespace !== before?.namespace) this.folds.clear();
-    if (source !== undefined && source.point.about !== before?.about) this.follow(source.point.about);
+    const isNewStep = source?.point.step !== before?.step;
+    if (source !== undefined && (isNewStep || source.point.namespace !== before?.namespace)) this.folds.clear();
+    if (source !== undefined && (isNewStep || source.point.about !== before?.about)) this.follow(source.point.about);
     if (source === undefined && this.source !== undefined) {
       render(null, this.root);
       this.view = { ...this.view, step: 0 };
@@ -128,6 +135,10 @@ export class DiagramPane {
     const frames = whole.map((frame) => withoutQuietHiddenCauses(frame, source));
     const isFolded = (name: string): boolean =>
       this.folds.get(name) ?? (first !== undefined && name !== first && name !== '' && !wanted.includes(name));
+    const measures = {
+      boxHeight: (box: Box, width: number, frame: string): number => heightOf(box, width, frame, source),
+      textWidth: (text: string): number => textWidth(text, 'note'),
+    };
     const layout = layOut(frames, this.view.width - scrollBarWidth, measures, isFolded);
     // The calls of the past are not recorded. Those of now only keep the tiers in their places.
     this.layout = {
@@ -170,12 +181,19 @@ export class DiagramPane {
       />,
       this.root,
     );
-    if (this.followed !== undefined) this.keepInSight(this.find({ key: this.followed }));
+    if (this.followed !== undefined)
+      this.keepInSight(this.find({ key: this.followed }) ?? this.frameHead(this.followed));
   }
 
-  private keepInSight(placed: PlacedBox | undefined): void {
-    const place = `${placed?.y} ${this.view.height}`;
+  /** The label of a Namespace's frame. */
+  private frameHead(key: string): Extent | undefined {
+    const placed = this.layout?.frames.find(({ frame }) => key === `Namespace//${frame.namespace}`);
+    return placed && { y: placed.y, height: frameHeadHeight, bandTop: placed.y };
+  }
+
+  private keepInSight(placed: Extent | undefined): void {
     const scroller = this.root.querySelector('.ob-scroller');
+    const place = `${placed?.y} ${placed?.height} ${scroller?.clientHeight}`;
     if (placed === undefined || scroller === null || this.isText || place === this.followedAt) return;
     this.followedAt = place;
     const { y, height, bandTop } = placed;
@@ -259,6 +277,8 @@ export class DiagramPane {
     this.requestFrame();
   }
 }
+
+type Extent = Pick<PlacedBox, 'y' | 'height' | 'bandTop'>;
 
 /** Names a box, perhaps in one frame. */
 interface Spot {

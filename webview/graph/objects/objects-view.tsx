@@ -167,6 +167,7 @@ class ObjectsView implements ViewPart {
         (limits.namespace === undefined || (object.namespace ?? limits.namespace) === limits.namespace),
       isCauseHidden: (namespace) => limits?.hiddenCauses.includes(namespace) === true,
       quiet: limits?.quiet,
+      hiddenFacts: this.point?.hiddenFacts,
       reasonOf,
       whyOf: (box) => {
         const reason = reasonOf(box);

@@ -35,7 +35,7 @@ export interface PictureProps {
 
 /** The frames, lines and boxes, for an `svg` element. */
 export function Picture({ layout, source, range: [top, bottom], chosen, pointed, tabStop }: PictureProps): JSX.Element {
-  const { marks, lit } = source.point;
+  const { marks, lit, subject } = source.point;
   const isLit = ({ key, from, to }: Line): boolean =>
     [key, from.key, to.key].some((each) => each === (pointed ?? chosen));
   const lines = layout.lines
@@ -74,6 +74,7 @@ export function Picture({ layout, source, range: [top, bottom], chosen, pointed,
         const looks = {
           index,
           standsOut: box.key === chosen || lit.has(box.key),
+          isSubject: box.key === subject,
           isTabStop: index === tabStop,
           number: marks.get(box.key),
           wanted: box.counts === undefined ? 0 : wantedOf(box, source.set),
@@ -83,7 +84,14 @@ export function Picture({ layout, source, range: [top, bottom], chosen, pointed,
         return (
           <Memo
             key={`${placed.frame} ${box.key}`}
-            values={[...content, source.reasonOf(box), ...place, ...Object.values(looks)]}
+            values={[
+              ...content,
+              source.reasonOf(box),
+              source.hiddenFacts,
+              source.quiet,
+              ...place,
+              ...Object.values(looks),
+            ]}
             draw={() => drawBox({ ...placed, box }, looks, source)}
           />
         );
@@ -151,13 +159,14 @@ function FrameShape({
   const hasTrouble = isFolded && frame.boxes.some((box) => stateOfBox(box, source).tone === 'error');
   const size = count === 1 ? translate('1 object') : translate('{0} objects', numberText(count));
   const note = frame.boxes.length === 0 ? translate('empty') : isFolded ? size : '';
-  const isLit = source.point.lit.has(`Namespace//${frame.namespace}`);
+  const key = `Namespace//${frame.namespace}`;
+  const isLit = source.point.lit.has(key);
   return (
     <g class={isLit ? 'ob-frame ob-on' : 'ob-frame'} style={{ transform: `translate(${frameMargin}px, ${y}px)` }}>
       <rect class="ob-outline" width={inner} height={height} rx={8} />
       {/* biome-ignore lint/a11y/useSemanticElements: SVG has no button */}
       <g class="ob-label" role="button" tabindex={0} aria-expanded={!isFolded} data-frame={frame.namespace}>
-        <rect width={inner} height={frameHeadHeight} rx={8} />
+        <rect width={inner} height={frameHeadHeight} rx={8} data-subject={source.point.subject === key || undefined} />
         <path d={isFolded ? 'M13 9l4 4-4 4' : 'M11 11l4 4 4-4'} />
         <text x={26} y={17}>
           <tspan class="ob-name">{cutEnd(frameTitle(frame), 'title', inner - 240)}</tspan>

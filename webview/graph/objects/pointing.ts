@@ -18,5 +18,7 @@ export function pointingOf(point: GraphPoint | undefined, selected: ObjectRef | 
     lit: new Set(present([about, ...apps, marks.find(({ number }) => number === lit)?.ref]).map(keyOfObject)),
     pinned: new Set(named.map(keyOfObject)),
     about: inSight && keyOfObject(inSight),
+    subject: about && keyOfObject(about),
+    step: point?.step,
   };
 }

@@ -15,6 +15,9 @@ export interface Pointing {
   readonly pinned: ReadonlySet<string>;
   /** This is kept in sight. */
   readonly about?: string | undefined;
+  /** What the step declares as its subject. */
+  readonly subject?: string | undefined;
+  readonly step?: string | undefined;
 }
 
 /** No lesson is open. */

@@ -1,4 +1,12 @@
-import { type Box, type Frame, type Line, type PodState, routeRuleText } from '../../../src/editor/graph/index.ts';
+import {
+  type Box,
+  type Fact,
+  type Frame,
+  isFactHidden,
+  type Line,
+  type PodState,
+  routeRuleText,
+} from '../../../src/editor/graph/index.ts';
 import type { GraphReason } from '../../../src/editor/protocol/index.ts';
 import { say, translate } from '../../shared/translate.ts';
 import { numberText, stateWord } from '../state-words.ts';
@@ -6,6 +14,9 @@ import { numberText, stateWord } from '../state-words.ts';
 /** What the words of a box depend on, apart from the box. */
 export interface Wording {
   readonly isPreview: boolean;
+  /** See `isFactHidden`. */
+  readonly hiddenFacts?: readonly Fact[] | undefined;
+  readonly quiet?: readonly string[] | undefined;
   reasonOf(box: Box): GraphReason | undefined;
 }
 
@@ -139,6 +150,27 @@ export function proofOf({
   return { label: titleOf(holder), code: `${field}: ${value === '' ? '{}' : value}` };
 }
 
+/** A pod's emptyDirs, a ConfigMap's values or a ReplicaSet's revision, unless a lesson hides them. */
+export function contentsOf({ kind, namespace, form, items }: Box, { hiddenFacts, quiet }: Wording): readonly string[] {
+  const [item] = items;
+  const told = (fact: Fact, texts: readonly string[] = []): readonly string[] =>
+    isFactHidden(fact, namespace, hiddenFacts, quiet) ? [] : texts;
+  if (kind === 'Pod')
+    return told(
+      'volumes',
+      item?.pod?.emptyDirs?.map((name) => `emptyDir ${name}`),
+    );
+  if (item?.values && form !== 'stack')
+    return told(
+      'values',
+      item.values.map(([key, value]) => `${key}: ${value.trimEnd()}`),
+    );
+  if (item?.revision === undefined) return [];
+
+  const revisions = items.flatMap(({ revision }) => revision ?? []).sort((a, b) => a - b);
+  return told('revision', [translate('revision {0}', revisions.join(', '))]);
+}
+
 /** A box in one line, for those who don't see it. */
 export function summaryOf(box: Box, wording: Wording): string {
   const [item] = box.items;
@@ -149,6 +181,7 @@ export function summaryOf(box: Box, wording: Wording): string {
     ...(item?.ports ?? []).map((port) => translate('port {0}', port)),
     nearText(box),
     ...containers.map(({ name, image }) => `${translate('container')} ${name} (${image})`),
+    ...contentsOf(box, wording),
   ];
   return [titleOf(box), ...facts.filter(Boolean)].join(', ');
 }

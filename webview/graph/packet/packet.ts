@@ -73,6 +73,7 @@ export function createPacket(context: PanelContext): PanelPart {
   return {
     root,
     receive(message) {
+      if (message.type === 'point') root.toggleAttribute('data-subject', message.packet !== undefined);
       if (message.type === 'packet') show(message);
       else if (message.type === 'why' && message.view?.isBusy === true) close();
       else if (message.type === 'cluster' && message.state !== 'running') close();

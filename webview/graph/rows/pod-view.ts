@@ -1,6 +1,7 @@
 import {
   colourInName,
   cpuOf,
+  faceOfPod,
   type Level,
   type PlacedPod,
   type PodItem,
@@ -9,7 +10,7 @@ import {
 import type { GraphReason } from '../../../src/editor/protocol/index.ts';
 import { element, setPixels } from '../../shared/dom.ts';
 import { closePodContent } from '../close/pod-content.ts';
-import { describePod, podDetailsText } from '../close/pod-words.ts';
+import { containersText, describePod, podDetailsText } from '../close/pod-words.ts';
 import { objectKey } from '../object-key.ts';
 import type { Scene } from '../scene.ts';
 import { faultWord, shortName, stateWord } from '../state-words.ts';
@@ -49,9 +50,11 @@ export function createPodView(uid: string): PodView {
       const mark = scene.marks.get(objectKey(item));
       const isLit = scene.lit.has(objectKey(item));
       const isolation = isolationText(scene.census.policiesOf(item));
+      const containers = words && !faceOfPod(pod, width).isBrief ? '' : containersText(item, scene);
       const now =
-        [look, word, item.name, x, y, width, height, isOld, level, isOpen, mark, isLit, isolation].join('|') +
-        (words ? JSON.stringify([words, isNew]) : '');
+        [look, word, item.name, x, y, width, height, isOld, level, isOpen, mark, isLit, isolation, containers].join(
+          '|',
+        ) + (words ? JSON.stringify([words, isNew]) : '');
       if (now === seen) return;
       seen = now;
       root.className = `pod ${level} ${look}${isOld ? ' old' : ''}${(fault ?? failure) === undefined ? '' : ' faulty'}${isOpen ? ' open' : ''}${isLit ? ' lit' : ''}${level === 'card' && width < slimMax ? ' slim' : ''}`;
@@ -61,7 +64,7 @@ export function createPodView(uid: string): PodView {
       setPixels(root, { width, height });
       root.classList.toggle('measured', cpu !== undefined && level !== 'mark');
       root.style.setProperty('--fill', `${cpu?.fillPercent ?? 0}%`);
-      root.title = [item.name, word, isolation, words ? podDetailsText(words) : '']
+      root.title = [item.name, word, containers, isolation, words ? podDetailsText(words) : '']
         .filter((text) => text !== '')
         .join(' · ');
       const hasShape = level !== 'mark' || (look === 'broken' && width >= shapeMin);
@@ -74,6 +77,9 @@ export function createPodView(uid: string): PodView {
         children.push(element('span', { class: 't' }, name, level === 'card' && below));
         if (isolation !== '') children.push(element('span', { class: 'shield' }));
       }
+      root.classList.toggle('several', containers !== '');
+      if (containers !== '' && level !== 'mark')
+        children.push(element('span', { class: 'container-count' }, containers));
       if (mark !== undefined) children.push(element('span', { class: 'number' }, String(mark)));
       root.replaceChildren(...children);
     },

@@ -83,17 +83,23 @@ export function createRowPods(root: HTMLElement): RowPods {
  * True for a pod about which there is nothing to say. As marks, all such pods of a row are one path, because hundreds of
  * elements are slow to draw.
  */
-function isQuiet({ pod, isOld }: PlacedPod, { census, reasons, marks, lit }: Scene): boolean {
+function isQuiet({ pod, isOld }: PlacedPod, { census, reasons, marks, lit, subject }: Scene): boolean {
   const { item } = pod;
   if (isOld || census.lookOf(pod) !== 'ready' || (reasons.ofPod(item) ?? census.faultOf(item)) !== undefined)
     return false;
+  if (item.name === subject?.ref.name) return false;
   return !marks.has(objectKey(item)) && !lit.has(objectKey(item));
 }
 
-/** The squares of some pods. Their line adds a pixel on each side, with round corners. */
+/** The squares of some pods. Their line adds a pixel on each side, with round corners. Several containers split a square. */
 const squaresOf = (pods: readonly PlacedPod[]): string =>
   pods
-    .map(({ x, y, width, height }) => `M${Math.round(x) + 1} ${y + 1}h${width - 2}v${height - 2}h${2 - width}z`)
+    .map(({ pod, x, y, width, height }) => {
+      const bar = (left: number, size: number) =>
+        `M${Math.round(left) + 1} ${y + 1}h${size - 2}v${height - 2}h${2 - size}z`;
+      const half = (width - 1) / 2;
+      return pod.item.containerCount === undefined ? bar(x, width) : bar(x, half) + bar(x + half + 1, half);
+    })
     .join('');
 
 /** The uid of the pod at a point of its row. */

@@ -8,6 +8,7 @@ import {
 } from '../../../src/editor/graph/index.ts';
 import { type Child, element, setPixels } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
+import { revisionText } from '../close/pod-words.ts';
 import { objectKey } from '../object-key.ts';
 import type { Scene } from '../scene.ts';
 import { countText, taskOf, withShortHash } from '../state-words.ts';
@@ -57,7 +58,11 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
           ? translate('old · {0}', image)
           : translate('new · {0}', image)
         : `${sets[0]?.workload.name} · ${image}`;
-      put(y + (index === 0 ? 20 : 3), 'gen', label);
+      put(
+        y + (index === 0 ? 20 : 3),
+        'gen',
+        element('span', {}, [label, revisionText(sets, scene)].filter(Boolean).join(' · ')),
+      );
     });
   }
   return [...texts, ...footnotesOf(row, scene)];

@@ -1,6 +1,7 @@
 import {
   placeMissing,
   type PlacedPod,
+  placeSubject,
   type PlannedRow,
   railPath,
   railStart,
@@ -8,6 +9,7 @@ import {
 } from '../../../src/editor/graph/index.ts';
 import { element, setPixels, svg } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
+import { revisionText } from '../close/pod-words.ts';
 import { closeRowBoxes, serviceDetailsText } from '../close/row-boxes.ts';
 import { serviceLines, shareLabels } from '../close/service-lines.ts';
 import { objectKey } from '../object-key.ts';
@@ -48,6 +50,7 @@ export function createRowView(): RowView {
   let cells: HTMLCanvasElement | undefined;
 
   let last: { readonly row: PlannedRow; readonly scene: Scene } | undefined;
+  let subject: Element | undefined;
   let seen = '';
   let textVersion = '';
 
@@ -89,6 +92,7 @@ export function createRowView(): RowView {
       if (now === seen && last?.row.app === app) return;
       seen = now;
 
+      subject?.removeAttribute('data-subject');
       last = { row, scene };
       const { grid } = scene.plan;
       const ownReason = scene.reasons.ofOwnRow(app);
@@ -131,8 +135,18 @@ export function createRowView(): RowView {
         }
       }
       placeName(name, row, scene);
+      subject = subjectIn(root, row, scene);
+      subject?.setAttribute('data-subject', '');
     },
   };
+}
+
+/** The element that shows a step's subject, if this is its row. */
+function subjectIn(root: HTMLElement, row: PlannedRow, { subject, plan }: Scene): Element | undefined {
+  if (subject?.app !== row.app) return undefined;
+  const uid = CSS.escape(placeSubject(subject.ref, row, plan.grid).uid ?? '');
+  const shape = root.querySelector(`[data-pod="${uid}"]:not(.gone), [data-service="${uid}"]`);
+  return shape ?? root.querySelector('.text:has(b)') ?? root.querySelector('.text') ?? root;
 }
 
 /** Keeps the children that look the same, so that counted requests don't take a box from under a click. */
@@ -157,6 +171,7 @@ function spokenName({ app, count, shape }: PlannedRow, scene: Scene): string {
       ({ service }) => `Service ${service.name} ${serviceDetailsText(service, scene)}`,
     ),
     failureText(failuresOf(app, scene)),
+    shape.close && app.workloads.length === 1 ? revisionText(app.sets, scene) : '',
     autoscalerText(app),
     shape.usesY === undefined ? '' : usesText(app, scene),
     unusedClaimsText(app),

@@ -2,7 +2,7 @@ import type * as vscode from 'vscode';
 import { parseTime, resourceRefs } from '../../../kubernetes/api/index.ts';
 import { isBrokenCluster, type Lesson, type LessonState } from '../../lessons/index.ts';
 import type { LessonStepView } from '../../protocol/index.ts';
-import { isLessonLab } from '../lab/lab-ids.ts';
+import { isLessonLab, isMachinesLab } from '../lab/lab-ids.ts';
 import { checkedObjects, pointAt, pointNowhere, refOfFound, stageOf } from './lesson-pointer.ts';
 import { lessonNamespaces, namesInDefault } from './lesson-namespaces.ts';
 import { isDoneWithFile } from './lesson-workplace.ts';
@@ -31,7 +31,7 @@ export function pointGraph(
     ...point,
     ...staged,
     moreNamespaces,
-    hasOwnLab: isLessonLab(cluster.exerciseId),
+    hasOwnLab: isLessonLab(cluster.exerciseId) || isMachinesLab(cluster.exerciseId),
     namesInDefault: namesInDefault(lesson),
     checked,
     hidesFaults,

@@ -1,6 +1,7 @@
 import { isSystemNamespace, type ObjectRef } from '../../../kubernetes/api/index.ts';
 import type { Census } from '../census.ts';
 import type { FaultItem, NodeItem, PodItem, ServiceItem } from '../graph-item.ts';
+import { appOfSubject } from '../subject.ts';
 import { type InsidePod, podKeyOf, podsByNode } from './node-pods.ts';
 import type { PartId, ReplayFrame } from './replay.ts';
 
@@ -70,8 +71,14 @@ const partsByComponent: ReadonlyMap<string, PartId> = new Map([
 export function describeCluster(census: Census, options: InsideOptions): InsideCluster {
   const { frame, about, hidesFaults, hiddenApps } = options;
   const apps = census.apps.filter(({ id }) => !hiddenApps?.has(id));
-  const chosen = new Set([...(frame?.replay.pods ?? []), ...(about?.kind === 'Pod' ? [about] : [])].map(podKeyOf));
-  const { own, system } = podsByNode(census, { frame: options.showsLivePods ? undefined : frame, chosen, hiddenApps });
+  const subjects = new Set(about && podsOfSubject(census, about).map(podKeyOf));
+  const chosen = new Set([...(frame?.replay.pods ?? []).map(podKeyOf), ...subjects]);
+  const { own, system } = podsByNode(census, {
+    frame: options.showsLivePods ? undefined : frame,
+    chosen,
+    subjects,
+    hiddenApps,
+  });
   const faults = hidesFaults ? [] : census.faults;
   const joined = census.nodes.map((item) => describeNode(item, own.get(item.name) ?? [], faults));
   const { all, absent } = withOutsiders(joined, hidesFaults ? [] : options.reasons);
@@ -99,6 +106,13 @@ export function describeCluster(census: Census, options: InsideOptions): InsideC
     ...countWorkloads(apps),
     serviceCount: apps.flatMap(({ services }) => services).filter(isUsersService).length,
   };
+}
+
+/** The pods that stand for a step's subject. A component has a box instead. */
+function podsOfSubject(census: Census, about: ObjectRef): readonly ObjectRef[] {
+  if (about.kind === 'Pod') return partAbout(about, []) === undefined ? [about] : [];
+  const cells = appOfSubject(census, about)?.sets.flatMap(({ pods }) => [...pods.cells.values()]) ?? [];
+  return cells.flatMap(({ slots }) => slots.flatMap((pod) => pod?.item ?? []));
 }
 
 /** Adds the machines that have no Node. Without a cluster, the Nodes that the window still knows are out of date. */

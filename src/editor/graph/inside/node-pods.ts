@@ -16,6 +16,8 @@ export interface InsidePod {
   readonly createdAt: string;
   /** The replay or the lesson is about it. */
   readonly isChosen: boolean;
+  /** The lesson's step is about it, or about its app. */
+  readonly isSubject?: boolean;
 }
 
 /** The pods of a cluster, as the diagram shows them. */
@@ -32,6 +34,8 @@ export interface PodOptions {
   readonly frame: ReplayFrame | undefined;
   /** The pods that the replay or the lesson is about, as namespace/name. */
   readonly chosen: ReadonlySet<string>;
+  /** The pods that show the step's subject, as namespace/name. They are drawn even if they are Kubernetes' own. */
+  readonly subjects: ReadonlySet<string>;
   /** The ids of apps that are left out. */
   readonly hiddenApps?: ReadonlySet<string> | undefined;
 }
@@ -41,12 +45,12 @@ export const podKeyOf = ({ namespace = '', name }: Pick<ObjectRef, 'namespace' |
   `${namespace}/${name}`;
 
 /** Sorts all pods by their nodes, in one pass. */
-export function podsByNode(census: Census, { frame, chosen, hiddenApps }: PodOptions): PodsByNode {
+export function podsByNode(census: Census, { frame, chosen, subjects, hiddenApps }: PodOptions): PodsByNode {
   const own = new Map<string, InsidePod[]>();
   const system: PodItem[] = [];
   const add = (node: string, pod: InsidePod): void => {
     if (!own.has(node)) own.set(node, []);
-    own.get(node)?.push(pod);
+    own.get(node)?.push(pod.isChosen && subjects.has(podKeyOf(pod)) ? { ...pod, isSubject: true } : pod);
   };
   const replayed = new Set(frame?.replay.pods.map(podKeyOf));
   for (const { id, sets, namespace } of census.apps) {
@@ -59,8 +63,9 @@ export function podsByNode(census: Census, { frame, chosen, hiddenApps }: PodOpt
           const { item } = pod;
           const key = chosen.size + replayed.size === 0 ? '' : podKeyOf(item);
           if (isSystem) system.push(item);
+          if (isSystem && !subjects.has(key)) continue;
           // The replay may not know a new pod yet, so its age decides.
-          else if (!replayed.has(key) && (frame === undefined || item.createdAt < frame.replay.startedAt))
+          if (!replayed.has(key) && (frame === undefined || item.createdAt < frame.replay.startedAt))
             add(node, {
               namespace,
               name: item.name,

@@ -1,6 +1,7 @@
 import { addTo } from '../../../base/index.ts';
 import { isSystemNamespace } from '../../../kubernetes/api/index.ts';
 import { isLeftoverItem } from '../leftovers.ts';
+import { UnionFind } from '../union-find.ts';
 import { type Box, boxOfItem, type DiagramOptions, type Frame, stackOf } from './diagram.ts';
 import { foldPods } from './fold-pods.ts';
 import { FrameBuilder } from './frame-builder.ts';
@@ -31,7 +32,10 @@ export function buildFrames(
     .sort(
       (a, b) => Number(b === top) - Number(a === top) || Number(isWanted(b)) - Number(isWanted(a)) || (a < b ? -1 : 1),
     );
-  const frames = names.map((namespace) => buildFrame(namespace, set, options, own));
+  const frames = names.map((namespace) => {
+    const frame = buildFrame(namespace, set, options, own);
+    return isSystemNamespace(namespace) && !options.isPreview ? aroundPinned(frame, options) : frame;
+  });
   const rest = new FrameBuilder('', set, options);
   const drawn = new Set<string>();
   for (const { boxes } of frames)
@@ -59,6 +63,17 @@ export function buildFrames(
       namespace === first ||
       (namespace !== '' && namespace !== 'default' && !leftover.has(namespace)),
   );
+}
+
+/** Keeps the pinned boxes of a frame and those that lines connect with them. A frame without one stays whole. */
+function aroundPinned(frame: Frame, { pinned }: DiagramOptions): Frame {
+  const groups = new UnionFind();
+  for (const { from, to } of frame.lines) groups.join(from.key, to.key);
+  const kept = new Set(frame.boxes.filter(({ key }) => pinned.has(key)).map(({ key }) => groups.find(key)));
+  if (kept.size === 0) return frame;
+
+  const isKept = ({ key }: Box): boolean => kept.has(groups.find(key));
+  return { ...frame, boxes: frame.boxes.filter(isKept), lines: frame.lines.filter(({ from }) => isKept(from)) };
 }
 
 /** The keys of what hidden objects refer to, such as the volume of a claim. */

@@ -1,3 +1,4 @@
+import { shortText } from '../../../base/index.ts';
 import { isJsonObject, type KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { type Message, message, stateOf } from '../../../kubernetes/health/index.ts';
 import { isDrawnKind, isMistypedKind } from './kinds.ts';
@@ -67,6 +68,20 @@ function summaryOf(object: unknown, kind: string): Message | undefined {
     default:
       return undefined;
   }
+}
+
+const configKeysMax = 6;
+const configValueLengthMax = 600;
+
+/** The first values of a ConfigMap. Undefined if all are empty, as they are when they come from another cluster. */
+export function configValuesOf(configMap: unknown): ObjectItem['values'] {
+  const data = valueAt(configMap, 'data');
+  const entries = isJsonObject(data) ? Object.entries(data).slice(0, configKeysMax) : [];
+  if (entries.every(([, value]) => value === '')) return undefined;
+  return entries.map(([key, value]) => [
+    scalarText(key),
+    typeof value === 'string' ? shortText(value, configValueLengthMax) : scalarText(value),
+  ]);
 }
 
 /** One fact that tells an object from others of its kind, or ''. */

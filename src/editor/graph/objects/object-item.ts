@@ -12,7 +12,7 @@ export interface ObjectName {
   readonly name: string;
 }
 
-/** The part of an object that the view *Objects* draws. It never has a value of a Secret or a ConfigMap. */
+/** The part of an object that the view *Objects* draws. It never has a value of a Secret. */
 export interface ObjectItem extends ObjectName {
   readonly uid: string;
   /** In RFC 3339. Empty for a manifest. */
@@ -26,6 +26,8 @@ export interface ObjectItem extends ObjectName {
   readonly selector?: PodSelector | undefined;
   /** For a Service: `80 → 8080`. */
   readonly ports?: readonly string[] | undefined;
+  /** For a ConfigMap: its first keys, each with the start of its value. */
+  readonly values?: readonly (readonly [key: string, value: string])[] | undefined;
   readonly clusterIp?: string | undefined;
   /** For a pod, and for the template of a workload. */
   readonly pod?: PodParts | undefined;
@@ -81,6 +83,8 @@ export interface PodSelector {
 export interface PodParts {
   readonly labels: Labels;
   readonly containers: readonly ContainerItem[];
+  /** The names of its emptyDir volumes. Other volumes are objects, with boxes of their own. */
+  readonly emptyDirs?: readonly string[] | undefined;
   /** Their fields are relative to the pod. */
   readonly references: readonly Reference[];
 }

@@ -6,7 +6,7 @@ import {
   labDriverAccount,
 } from '../../../kubernetes/api/index.ts';
 import { podState } from '../pod-state.ts';
-import { declaredState, detailOf, liveState } from './describe-object.ts';
+import { configValuesOf, declaredState, detailOf, liveState } from './describe-object.ts';
 import { familyOf, isDrawnKind, nameObject } from './kinds.ts';
 import type { ContainerItem, ObjectItem, ObjectName, PodParts, Reference } from './object-item.ts';
 import { findAll, labelsAt, listAt, numberAt, stringAt, valueAt } from './read-fields.ts';
@@ -59,6 +59,7 @@ function declaredParts(object: unknown, named: ObjectName): Omit<ObjectItem, 'ui
     selector,
     ports: kind === 'Service' ? servicePortsOf(object) : undefined,
     clusterIp: kind === 'Service' ? stringAt(object, 'spec.clusterIP') : undefined,
+    values: kind === 'ConfigMap' ? configValuesOf(object) : undefined,
     pod,
     wanted: withReplicas.has(kind) ? (numberAt(object, 'spec.replicas') ?? 1) : undefined,
     detail: detailOf(object, kind) || selector?.text || [...new Set(images)].join(', ') || undefined,
@@ -72,7 +73,11 @@ function podPartsOf(object: unknown, named: ObjectName): PodParts | undefined {
   const pod = family === 'pod' ? object : valueAt(object, path);
   const containersAt = (list: string, isInit?: true): readonly ContainerItem[] =>
     listAt(pod, list).map((each) => ({ name: stringAt(each, 'name'), image: stringAt(each, 'image'), isInit }));
+  const emptyDirs = findAll(pod, 'spec.volumes[].name').filter(
+    ({ parent }) => valueAt(parent, 'emptyDir') !== undefined,
+  );
   return {
+    emptyDirs: emptyDirs.length === 0 ? undefined : emptyDirs.map(({ text }) => text),
     labels: labelsAt(pod, 'metadata.labels'),
     containers: [...containersAt('spec.initContainers', true), ...containersAt('spec.containers')],
     references: [...referencesOfPod(pod, named.namespace), ...claimsOf(object, named)],

@@ -124,9 +124,10 @@ describe('the boxes', () => {
     ]);
   });
 
-  it('have no value of a Secret or a ConfigMap', () => {
+  it('have the values of a ConfigMap, but none of a Secret', () => {
     expect(shop.filter(({ name }) => name === 'password' || name === 'settings')).toHaveLength(2);
-    expect(JSON.stringify(shop)).not.toMatch(new RegExp(`open-sesame|${btoa('open-sesame')}|hello-from`));
+    expect(JSON.stringify(shop)).not.toMatch(new RegExp(`open-sesame|${btoa('open-sesame')}`));
+    expect(JSON.stringify(shop)).toContain('hello-from');
   });
 
   it('stack many pods, their claims and their volumes, but not a pod that a lesson speaks of', async () => {
