@@ -27,9 +27,8 @@ export async function previewLessons(folders: readonly string[]): Promise<readon
       for (const folder of folders) {
         const lesson = withTerms(await readLessonAt(folder, language), readGlossary(language));
         problems.push(...flawsOfDiagrams(lesson, language).map((flaw) => `${lesson.id}/${flaw}`));
-        const { init, views } = await viewsOfLessons([lesson], language);
-        await page.setViewportSize(laptopPage);
-        problems.push(...(await findUnfitSteps(page, { init, views })));
+        const { init, views, moments } = await viewsOfLessons([lesson], language);
+        problems.push(...(await findUnfitSteps(page, { init, views, moments })));
 
         const readings = views.filter(({ step }) => step.type === 'read');
         const frames = laterFramesOf(lesson, language).map((picture) => ({
@@ -70,6 +69,7 @@ const showSheet = `([readings, frames]) => {
   const sheet = document.createElement('div');
   sheet.append(...readings.map(copy('main > div')), ...frames.map(copy('figure')));
   for (const figure of sheet.querySelectorAll('figure')) figure.style.breakInside = 'avoid';
+  for (const part of sheet.querySelectorAll('.beside, .passage')) part.className = ''; // the sheet is a wide page
   sheet.className = 'sheet';
   sheet.style.cssText = 'position: fixed; z-index: 9; padding: 20px; gap: 40px; background: inherit;'
     + 'columns: ${columnCount}; width: ${columnCount * laptopPage.width}px';

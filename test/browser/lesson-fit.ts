@@ -10,6 +10,7 @@ import type { ClusterView } from '../../src/editor/lessons/cluster-view.ts';
 import { evaluateStep, takeBaseline } from '../../src/editor/lessons/evaluate-step.ts';
 import {
   keyOf,
+  layoutOf,
   type Lesson,
   type LessonState,
   loadCel,
@@ -18,9 +19,12 @@ import {
 } from '../../src/editor/lessons/index.ts';
 import type { LessonHostMessage, LessonView } from '../../src/editor/protocol/index.ts';
 import { openPage, type ThemeName } from './graph-page.ts';
+import { findHiddenParts } from './lesson-parts.ts';
 
 /** A lesson's page in a window of 1366 × 768. The walk `layout` checks this in VS Code. */
 export const laptopPage = { width: 504, height: 667 };
+/** The same page while a reading takes the window. */
+export const widePage = { width: 1310, height: 667 };
 
 /** VS Code's fonts on Linux, where they are wider than on Windows and macOS. */
 const fonts = {
@@ -41,7 +45,7 @@ const emptyCluster: ClusterView = {
   written: () => undefined,
 };
 
-/** Shows each step of the course as it begins. Its text may scroll, but its task and checks have to be in view. */
+/** Shows each step of the course. Its text may scroll, but its work, warnings and checks have to be in view. */
 export async function checkLessonFit(browser: Browser): Promise<void> {
   const page = await openLessonPage(browser, readFileSync(path.join(root, 'dist', 'webview', 'lesson.js'), 'utf8'));
   assert.ok(await page.evaluate(hasKoreanFont), 'this test needs a Korean font, such as fonts-nanum');
@@ -64,11 +68,26 @@ export async function openLessonPage(browser: Browser, content: string, theme: T
 interface StepViews {
   readonly init: LessonHostMessage;
   readonly views: readonly LessonView[];
+  readonly moments: readonly Moment[];
+}
+
+/** A step as it opens, or later. */
+interface Moment {
+  readonly name: 'opening' | 'warning' | 'hints';
+  readonly isWide: boolean;
+  readonly lesson: LessonView;
 }
 
 /** Says what is out of view in each step. */
-export const findUnfitSteps = (page: Page, { init, views }: StepViews): Promise<readonly string[]> =>
-  page.evaluate(`(${measureSteps})(${JSON.stringify([init, views])})`);
+export async function findUnfitSteps(page: Page, { init, moments }: StepViews): Promise<readonly string[]> {
+  const problems: string[] = [];
+  for (const size of [widePage, laptopPage]) {
+    await page.setViewportSize(size);
+    const shown = moments.filter(({ isWide }) => isWide === (size === widePage));
+    problems.push(...(await page.evaluate<string[]>(`(${measureSteps})(${JSON.stringify([init, shown])})`)));
+  }
+  return problems;
+}
 
 /** Without a font, all syllables are drawn as the same box. */
 const hasKoreanFont = `new Set([...'파드'].map((syllable) => {
@@ -78,23 +97,21 @@ const hasKoreanFont = `new Set([...'파드'].map((syllable) => {
 })).size === 2`;
 
 /** Runs in the page. */
-const measureSteps = `([init, views]) => {
+const measureSteps = `async ([init, moments]) => {
   const post = (data) => dispatchEvent(new MessageEvent('message', { data }));
+  const all = (selector) => [...document.querySelectorAll(selector)];
+  const problems = [];
   post(init);
-  return views.flatMap((lesson) => {
+  for (const { name, lesson } of moments) {
+    if (name === 'hints') all('[data-focus=hint]')[0]?.click();
     post({ type: 'lesson', lesson });
-    if (document.querySelector('h1').textContent !== lesson.step.title) throw new Error('the step is not shown');
-    const all = (selector) => [...document.querySelectorAll(selector)];
-    const end = document.querySelector('main').getBoundingClientRect().bottom + 1;
-    const task = all('.task')[0] ?? all('main > div > :is(p, ul, ol, pre, table)').at(-1);
-    const problems = {
-      'the task is below the fold': lesson.step.type !== 'read' && task?.getBoundingClientRect().bottom > end,
-      'the task or the checks scroll': all('body, .checklist, .task').some((part) => part.scrollHeight > part.clientHeight),
-      'code or a table is too wide': all('main, pre code').some((part) => part.scrollWidth > part.clientWidth),
-    };
-    const place = lesson.id + '/' + lesson.step.id + ' (' + init.language + '): ';
-    return Object.keys(problems).filter((text) => problems[text]).map((text) => place + text);
-  });
+    await null; // Preact draws again after it has measured
+    if (all('h1')[0].textContent !== lesson.step.title) throw new Error('the step is not shown');
+    const found = (${findHiddenParts})(name);
+    if (all('main, pre code:not(.hint *)').some((part) => part.scrollWidth > part.clientWidth)) found.push('code or a table is too wide');
+    problems.push(...found.map((text) => lesson.id + '/' + lesson.step.id + ' (' + init.language + ', ' + name + '): ' + text));
+  }
+  return problems;
 }`;
 
 /** What the extension sends to the page for each step. */
@@ -116,10 +133,32 @@ export async function viewsOfLessons(lessons: readonly Lesson[], language: 'en' 
     canReplay: true,
     terminalNotice: undefined,
   };
+  const moments = lessons.flatMap(statesOf).flatMap((state) => momentsOf(state, toLessonView(state, options)));
   return {
     init: { type: 'init', ...currentLanguage(), cluster: 'running' },
-    views: lessons.flatMap(statesOf).map((state) => toLessonView(state, options)),
+    views: moments.filter(({ name }) => name === 'opening').map(({ lesson }) => lesson),
+    moments,
   };
+}
+
+/** A step as it opens, with its longest warning, and with all its hints. */
+function momentsOf({ lesson, step }: LessonState, view: LessonView): readonly Moment[] {
+  const isWide = layoutOf(lesson, step.id).pane === 'reading';
+  const momentWith = (name: Moment['name'], changes: Partial<LessonView['step']>): Moment => ({
+    name,
+    isWide,
+    lesson: { ...view, step: { ...view.step, advice: [], ...changes } },
+  });
+  const invariants = step.invariants.map(({ text }) => text);
+  const mistakes = [...step.mistakes.map(({ text }) => text), ...step.checks.flatMap(({ ifEarly }) => ifEarly ?? [])];
+  const [longest] = [...invariants, ...mistakes].toSorted((a, b) => b.length - a.length);
+  return [
+    momentWith('opening', {}),
+    ...(longest
+      ? [momentWith('warning', { advice: [longest], hasBrokenInvariant: invariants.includes(longest) })]
+      : []),
+    ...(step.hints.length > 0 ? [momentWith('hints', { hints: step.hints })] : []),
+  ];
 }
 
 /** Each step when all before it are done, with the scripted learner's values and the longest guesses. */

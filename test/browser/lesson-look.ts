@@ -6,6 +6,7 @@ import { root } from '../../scripts/root.ts';
 import type { LessonStepView, LessonView } from '../../src/editor/protocol/index.ts';
 import { openPage } from './graph-page.ts';
 import { laptopPage } from './lesson-fit.ts';
+import { findHiddenParts } from './lesson-parts.ts';
 
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
 const manifest = read('lessons/first-app/files/hello-app.yaml').split('\n').slice(1, 26).join('\n');
@@ -85,7 +86,11 @@ async function checkAnswers(page: Page): Promise<void> {
   const countDistinct = (selector: string, value: string) =>
     page.evaluate(`new Set([...document.querySelectorAll('${selector}')].map((node) => ${value})).size`);
   assert.equal(await countDistinct('.option:has(:checked), .advice', 'getComputedStyle(node).borderLeftColor'), 3);
-  assert.equal(await countDistinct('main .status-icon', 'node.innerHTML'), 3, 'colour is not the only sign');
+  assert.equal(
+    await countDistinct(':is(main, .advice) .status-icon', 'node.innerHTML'),
+    3,
+    'colour is not the only sign',
+  );
   assert.equal(await countDistinct('.option', 'node.offsetHeight'), 1, 'an icon makes no option taller');
   assert.equal(await page.locator('.outcome').count(), 0);
 }
@@ -105,8 +110,7 @@ async function checkHeldUp(page: Page): Promise<void> {
     assert.equal(await page.evaluate(tinted), 1, changes.id);
   }
   assert.deepEqual(await page.locator('.gaps li:not(.sr-only)').allInnerTexts(), step.missing);
-  const [box, main] = [await page.locator('.advice').boundingBox(), await page.locator('main').boundingBox()];
-  assert.ok(box && main && box.y + box.height <= main.y + main.height, 'Next brings the advice into sight');
+  assert.deepEqual(await page.evaluate(`(${findHiddenParts})('warning')`), []);
 }
 
 async function checkWrappedCommands(page: Page): Promise<void> {

@@ -56,7 +56,7 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
   const onward =
     isFinished && nextLesson ? onwardLabel(nextLesson.title, lesson.chapter?.nextTitle) : translate('Next');
   const label = isSummaryNext ? translate('Show summary') : onward;
-  const needsLab = !step.isDone && (step.checks.length > 0 || step.commands.length > 0 || step.needsTerminal);
+  const needsLab = isLabWorkOpen(step);
   const hasAllHints = step.hints.length >= step.hintCount;
   const offersDemo = needsLab && hasAllHints && lesson.wayOut === 'replay' && !lesson.replay?.target.isShown;
   const row = useRef<HTMLDivElement>(null);
@@ -113,6 +113,10 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
     </div>
   );
 }
+
+/** True while the learner has something to do in the lab. Only then can the step be retried. */
+export const isLabWorkOpen = (step: LessonStepView): boolean =>
+  !step.isDone && (step.checks.length > 0 || step.commands.length > 0 || step.needsTerminal);
 
 /** The last resort of a learner whose lab or files are beyond repair. */
 export const RetryButton = ({ lesson }: Pick<ButtonsProps, 'lesson'>): JSX.Element | null =>

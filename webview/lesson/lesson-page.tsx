@@ -8,13 +8,14 @@ import { Checklist } from './checklist.tsx';
 import { ExamButtons, ExerciseButtons, ExerciseHeader, ExerciseLessons } from './exercise.tsx';
 import { Note } from './fields.tsx';
 import { useFocusRecovery } from './focus.ts';
-import { Buttons, Gaps, RetryButton, type Toggle } from './footer.tsx';
+import { Buttons, Gaps, isLabWorkOpen, RetryButton, type Toggle } from './footer.tsx';
 import { Header } from './header.tsx';
+import { Advice } from './help.tsx';
 import { Notice, type Surroundings } from './notice.tsx';
 import { Outcome } from './outcome.tsx';
 import { type Post, PostContext } from './post.tsx';
 import { ReplayNote, ReplayPage } from './replay.tsx';
-import { revealAdvice, useReadOn, useRepliesInSight } from './scrolling.ts';
+import { useReadOn, useRepliesInSight } from './scrolling.ts';
 import { Step } from './step.tsx';
 import { Summary } from './summary.tsx';
 import { VariantChoice } from './variant-choice.tsx';
@@ -66,7 +67,7 @@ const Loading = () => (
   </main>
 );
 
-/** Only `main` scrolls, so the checklist and the buttons are always in sight. */
+/** Only `main` scrolls, so the warnings, the checklist and the buttons are always in sight. */
 function StepPage({ lesson, state, send }: PageProps & { readonly lesson: LessonView }): JSX.Element {
   const { step, steps, obstacle, nextLesson, exercise, exam } = lesson;
   const kind = exam === undefined ? exercise?.kind : 'task';
@@ -82,9 +83,6 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
   /** How often the learner has pressed Next before the step was done. */
   const [tries, setTries] = useState(0);
   useFocusRecovery(main);
-  useLayoutEffect(() => {
-    if (tries > 0) revealAdvice(main);
-  }, [tries]);
 
   const showsSummary = summary !== undefined;
   const goOn = () => {
@@ -98,21 +96,20 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
   const isLastPage = step.id === steps.at(-1)?.id && (showsSummary || lesson.summary === undefined);
   const isHeldUp = tries > 0 && !step.isDone;
   const offersHint = (isStuck || tries >= triesMax) && step.type !== 'predict';
+  const canRetry = lesson.wayOut === 'replay' && isLabWorkOpen(step);
+  const readable = kind === undefined ? lesson.id : undefined;
+  const notice = <Notice {...state} obstacle={obstacle} labWarning={lesson.labWarning} readable={readable} />;
   return (
     <PostContext.Provider value={post}>
       <LinksContext.Provider value={linksOf(step, post)}>
         {kind === undefined ? <Header lesson={lesson} /> : <ExerciseHeader lesson={lesson} />}
         <main ref={main} class={kind && 'exercise'}>
-          <div class={step.type === 'read' ? 'reading' : undefined}>
-            <Notice
-              {...state}
-              obstacle={obstacle}
-              labWarning={lesson.labWarning}
-              readable={kind === undefined ? lesson.id : undefined}
-            />
+          <div class={step.type === 'read' ? 'reading' : step.type}>
+            {obstacle !== undefined && notice}
             <VariantChoice lesson={lesson} />
             {obstacle === undefined && !showsSummary && <ReplayNote lesson={lesson} />}
-            {obstacle === undefined && (showsSummary ? <Summary {...summary} /> : <Step step={step} kind={kind} />)}
+            {obstacle === undefined &&
+              (showsSummary ? <Summary {...summary} /> : <Step {...{ step, kind, canRetry }} />)}
             {obstacle === undefined && exercise && <ExerciseLessons lessons={exercise.lessons} />}
             {lesson.labName !== undefined && step.id === steps[0]?.id && step.checks.length === 0 && (
               <p class="own-lab">
@@ -122,6 +119,12 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
             {obstacle === undefined && <Note note={lesson.note} isOpen={notes.isOpen} />}
           </div>
         </main>
+        {obstacle === undefined && (
+          <div class="warnings">
+            {notice}
+            {!showsSummary && <Advice step={step} canRetry={canRetry} />}
+          </div>
+        )}
         {obstacle === undefined && !showsSummary && step.checks.length > 0 && (
           <Checklist checks={step.checks} isHeldUp={isHeldUp} />
         )}

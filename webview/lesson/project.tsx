@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { LessonStepView } from '../../src/editor/protocol/index.ts';
 import { translate } from '../shared/translate.ts';
 import { PostButton } from './post.tsx';
+import { reveal } from './scrolling.ts';
 
 const marks = { running: '', stopped: '', passed: '✓ ', failed: '✕ ' } as const;
 
@@ -20,7 +21,7 @@ export function Project({
 }: NonNullable<LessonStepView['project']>): JSX.Element {
   const report = useRef<HTMLDivElement>(null);
   const isRunning = trial?.phase === 'running';
-  useEffect(() => void report.current?.scrollIntoView({ block: 'nearest' }), [trial?.phase]);
+  useEffect(() => reveal(report.current?.closest('main') ?? null, report.current, 'nearest'), [trial?.phase]);
   return (
     <section class="project">
       <div class="row">

@@ -20,22 +20,24 @@ export function Question({ step, question }: QuestionProps): JSX.Element {
       <legend class={text === '' ? 'sr-only' : undefined}>
         <InlineMarkdown text={text || step.title} />
       </legend>
-      {options.map((option) => (
-        <label class={verdict && option.id === choice ? `option ${verdict}` : 'option'} key={option.id}>
-          <input
-            type="radio"
-            name={`${step.id} ${question.id}`}
-            value={option.id}
-            checked={option.id === choice}
-            onKeyDown={(event) => handleOptionKey(event, event.currentTarget)}
-            onChange={() => post({ type: 'choose', question: question.id, option: option.id })}
-          />
-          {verdict && option.id === choice && <StatusIcon status={verdict} />}
-          <span>
-            <InlineMarkdown text={option.text} />
-          </span>
-        </label>
-      ))}
+      <div class="options">
+        {options.map((option) => (
+          <label class={verdict && option.id === choice ? `option ${verdict}` : 'option'} key={option.id}>
+            <input
+              type="radio"
+              name={`${step.id} ${question.id}`}
+              value={option.id}
+              checked={option.id === choice}
+              onKeyDown={(event) => handleOptionKey(event, event.currentTarget)}
+              onChange={() => post({ type: 'choose', question: question.id, option: option.id })}
+            />
+            {verdict && option.id === choice && <StatusIcon status={verdict} />}
+            <span>
+              <InlineMarkdown text={option.text} />
+            </span>
+          </label>
+        ))}
+      </div>
       {step.type === 'predict' && (
         <p class="muted">{translate('A wrong guess is worth as much as a right one. You will see.')}</p>
       )}

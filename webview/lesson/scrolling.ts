@@ -13,6 +13,8 @@ const replyMsMax = 1000;
 /** A text counts as seen when this much of it is in sight: about six lines. */
 const seenPx = 150;
 const scrollMarginPx = 16;
+/** What stays in sight when the text is paged: about two lines. */
+const overlapPx = 44;
 
 /** Returns `send`, changed so that the reply to a learner's action is scrolled into sight. */
 export function useRepliesInSight(scroller: Scroller, send: Post): Post {
@@ -22,7 +24,7 @@ export function useRepliesInSight(scroller: Scroller, send: Post): Post {
     const replies = [...(scroller.current?.querySelectorAll('.reply, .hint, .result') ?? [])];
     if (performance.now() - askedAtMs.current < replyMsMax)
       reveal(
-        scroller,
+        scroller.current,
         replies.findLast((reply) => !known.current.includes(reply)),
         'nearest',
       );
@@ -49,9 +51,8 @@ export function useReadOn(scroller: Scroller, { type, isDone }: LessonStepView):
   const [ledTo] = useState(() => new WeakSet<Element>());
   const nextBelow = () => {
     const page = scroller.current;
-    const afterwards =
-      type === 'read' ? '.reading > :not(.note, :empty, ul, ol), .reading li' : '.result, figure, .today';
-    const wanted = isDone ? afterwards : '.command, .field, fieldset, .advice';
+    const afterwards = type === 'read' ? 'p, li, pre, table, figure' : '.result, figure, .today';
+    const wanted = isDone ? afterwards : '.command, .field, .option';
     return [...(page?.querySelectorAll(wanted) ?? [])].find((node) => page && isBelow(node, page) && !ledTo.has(node));
   };
   const look = () => setHasMore(nextBelow() !== undefined);
@@ -69,32 +70,48 @@ export function useReadOn(scroller: Scroller, { type, isDone }: LessonStepView):
   });
   return {
     hasMore,
-    showMore: () => reveal(scroller, nextBelow(), 'nearest'),
+    showMore: () => reveal(scroller.current, nextBelow(), 'nearest'),
     leadToNext() {
       const unseen = nextBelow();
       if (unseen === undefined) return false;
       ledTo.add(unseen);
-      reveal(scroller, unseen, 'start');
+      reveal(scroller.current, unseen, 'start');
       look();
       return true;
     },
   };
 }
 
-/** Brings the step's advice into sight, if it has any. */
-export function revealAdvice(scroller: Scroller): void {
-  reveal(scroller, scroller.current?.querySelector('.advice') ?? undefined, 'nearest');
+/** How much of the text is behind or below the step's work. */
+export function coveredPx(page: Element): number {
+  const topOf = (selector: string) => page.querySelector(selector)?.getBoundingClientRect().top ?? 0;
+  return topOf('.text-end') - topOf('.work');
+}
+
+/** Shows the next part of the text that the step's work covers. */
+export function turnPage(page: Element | null): void {
+  page?.scrollBy(0, Math.min(coveredPx(page), textBottomOf(page) - page.getBoundingClientRect().top - overlapPx));
 }
 
 /** Scrolls only the step. `scrollIntoView` would also shift VS Code's frame around the page by a few pixels. */
-function reveal({ current: page }: Scroller, node: Element | undefined, block: 'start' | 'nearest'): void {
-  if (page === null || node === undefined) return;
-  const [box, visible] = [node.getBoundingClientRect(), page.getBoundingClientRect()];
-  const pinnedPx = page.querySelector('.task.open')?.clientHeight ?? 0;
-  const toTop = box.top - visible.top - pinnedPx - scrollMarginPx;
-  const toBottom = box.bottom - visible.bottom + scrollMarginPx;
+export function reveal(page: Element | null, node: Element | null | undefined, block: 'start' | 'nearest'): void {
+  if (!page || !node) return;
+  const visible = page.getBoundingClientRect();
+  if (node.closest('.work') !== null) {
+    const { top, bottom } = node.getBoundingClientRect();
+    if (top >= visible.top && bottom <= visible.bottom) return;
+    page.scrollBy(0, coveredPx(page)); // only from there on does the work move
+  }
+
+  const box = node.getBoundingClientRect();
+  const toTop = box.top - visible.top - scrollMarginPx;
+  const edge = node.matches('.hint:has(~ .work)') ? textBottomOf(page) : visible.bottom;
+  const toBottom = box.bottom - edge + scrollMarginPx;
   page.scrollBy(0, block === 'start' ? toTop : Math.min(toTop, Math.max(toBottom, 0)));
 }
+
+const textBottomOf = (page: Element): number =>
+  Math.min(page.getBoundingClientRect().bottom, page.querySelector('.work')?.getBoundingClientRect().top ?? Infinity);
 
 function isBelow(node: Element, page: Element): boolean {
   const { top, height } = node.getBoundingClientRect();

@@ -1,15 +1,17 @@
 import type { JSX } from 'preact';
 import type { ExerciseView, LessonStepView } from '../../src/editor/protocol/index.ts';
 import { InlineMarkdown, Markdown } from '../shared/markdown.tsx';
-import { Picture, picturesFor } from '../shared/picture.tsx';
+import { Picture } from '../shared/picture.tsx';
 import { translate } from '../shared/translate.ts';
 import { Commands } from './commands.tsx';
 import { AskField, Sentence } from './fields.tsx';
+import { Hints } from './help.tsx';
+import { Passages } from './passages.tsx';
 import { PostButton } from './post.tsx';
 import { Project } from './project.tsx';
 import { Question } from './question.tsx';
 import { Expectation, Result } from './result.tsx';
-import { StatusIcon } from './status-icon.tsx';
+import { Work } from './work.tsx';
 
 const typeNames = {
   predict: () => translate('Predict'),
@@ -26,11 +28,13 @@ interface StepProps {
   readonly step: LessonStepView;
   /** Only for an exercise. */
   readonly kind: ExerciseView['kind'] | undefined;
+  readonly canRetry: boolean;
 }
 
-/** A step from its title to its result. Its checks are not here, because they don't scroll. */
-export function Step({ step, kind }: StepProps): JSX.Element {
+/** A step from its title to its result. Its warnings and checks are not here, because they don't scroll. */
+export function Step({ step, kind, canRetry }: StepProps): JSX.Element {
   const { type, guess, picture, sentence, today } = step;
+  const leadsWithPicture = type === 'predict' || (type === 'read' && step.result === undefined);
   return (
     <>
       <div class="title">
@@ -38,26 +42,29 @@ export function Step({ step, kind }: StepProps): JSX.Element {
         {type !== 'recap' && <span class="type">{typeNames[kind ?? type]()}</span>}
       </div>
       {guess && !step.isDone && <Expectation guess={guess} />}
-      <Markdown text={step.body} images={picturesFor(step.figures)} />
-      {step.task !== undefined && (
-        <p class={step.isDone ? 'task' : 'task open'}>
-          <InlineMarkdown text={step.task} />
-        </p>
-      )}
-      {picture && type === 'predict' && <Picture {...picture} />}
-      {step.asks.map((ask) => (
-        <AskField key={ask.id} {...ask} />
-      ))}
-      {step.files.length > 0 && <Files files={step.files} />}
-      {(step.commands.length > 0 || step.needsTerminal) && <Commands step={step} hasScratchFile={kind !== undefined} />}
-      {step.project && <Project {...step.project} />}
-      {sentence && <Sentence {...sentence} />}
-      {step.questions.map((question) => (
-        <Question key={question.id} step={step} question={question} />
-      ))}
-      <Help advice={step.advice} hints={kind !== undefined && step.isDone ? [] : step.hints} />
+      <Passages text={step.body} figures={step.figures} picture={leadsWithPicture ? picture : undefined} />
+      {(kind === undefined || !step.isDone) && <Hints step={step} canRetry={canRetry} />}
+      <Work>
+        {step.task !== undefined && (
+          <p class="task">
+            <InlineMarkdown text={step.task} />
+          </p>
+        )}
+        {step.asks.map((ask) => (
+          <AskField key={ask.id} {...ask} />
+        ))}
+        {step.files.length > 0 && <Files files={step.files} />}
+        {(step.commands.length > 0 || step.needsTerminal) && (
+          <Commands step={step} hasScratchFile={kind !== undefined} />
+        )}
+        {step.project && <Project {...step.project} />}
+        {sentence && <Sentence {...sentence} />}
+        {step.questions.map((question) => (
+          <Question key={question.id} step={step} question={question} />
+        ))}
+      </Work>
       {step.isDone && (step.result !== undefined || guess !== undefined) && <Result step={step} />}
-      {picture && type !== 'predict' && <Picture {...picture} />}
+      {picture && !leadsWithPicture && <Picture {...picture} />}
       {today !== undefined && (
         <aside class="today">
           <h2>{translate('Then and now')}</h2>
@@ -76,24 +83,4 @@ const Files = ({ files }: Pick<LessonStepView, 'files'>) => (
       </PostButton>
     ))}
   </div>
-);
-
-/** The answers to wrong turns, and the hints that the learner has opened. */
-const Help = ({ advice, hints }: Pick<LessonStepView, 'advice' | 'hints'>) => (
-  <>
-    <div role="status">
-      {advice.map((text) => (
-        <div class="hint advice" key={text}>
-          <StatusIcon status="warning" />
-          <Markdown text={text} />
-        </div>
-      ))}
-    </div>
-    {hints.map((text, index) => (
-      <div class="hint" key={index}>
-        <h2>{translate('Hint {0}', index + 1)}</h2>
-        <Markdown text={text} />
-      </div>
-    ))}
-  </>
 );

@@ -2,7 +2,7 @@ import { warningColour } from '../shared/warning-colour.ts';
 
 /** The lesson panel's style sheet; all colours are VS Code's. */
 export const lessonStyles = `
-body { --side: max(20px, (100vw - 560px) / 2); --gap: 8px; line-height: 1.5; }
+body { --side: max(20px, (100vw - 560px) / 2); --gap: 8px; overflow-y: auto; line-height: 1.5; }
 body:lang(ko) { line-height: 1.6; }
 p, ul, ol, blockquote, pre, .row { margin-bottom: var(--gap); }
 .right, .complete { --status: var(--vscode-charts-green); }
@@ -27,7 +27,7 @@ header { flex: none; padding: 4px var(--side) 0; }
 .bar [data-played]::after { background: repeating-linear-gradient(90deg, var(--vscode-charts-green) 0 3px, transparent 3px 6px); }
 .bar [aria-current]::after { background: var(--vscode-focusBorder); height: 6px; }
 .bar :disabled { cursor: default; }
-main { position: relative; flex: 1; overflow: auto; padding: 4px var(--side) 0; }
+main { position: relative; flex: 1; min-height: 35vh; overflow: auto; padding: 4px var(--side) 0; }
 .variant-choice { display: flex; flex-wrap: wrap; align-items: center; gap: 4px; margin: 2px 0 12px; font-size: 13px; }
 .variant-choice span { margin-right: 6px; }
 .variant-choice button { min-height: 28px; padding: 0 12px; border: 1px solid var(--line); border-radius: 3px; }
@@ -47,9 +47,11 @@ main { position: relative; flex: 1; overflow: auto; padding: 4px var(--side) 0; 
 .said { line-height: 1.4; border-left: 2px solid var(--line); padding: 0 0 0 10px; color: var(--vscode-descriptionForeground); font-size: 13px; }
 .said strong { color: var(--vscode-foreground); font-weight: 600; }
 fieldset { border: 0; margin: 0 0 var(--gap); padding: 0; min-width: 0; }
-fieldset > p { margin: 8px 0 0; }
-legend { padding: 0; margin: 0 0 6px; font-weight: 600; }
-.option { display: flex; align-items: center; gap: 10px; min-height: 32px; padding: 3px 10px; margin: 0 0 4px; border: 1px solid var(--line); border-radius: 3px; cursor: pointer; }
+fieldset > p { margin: 6px 0 0; }
+legend { padding: 0; margin: 0 0 4px; font-weight: 600; }
+.options { display: grid; gap: 3px; }
+.work:has(.task) .options { display: flex; flex-wrap: wrap; }
+.option { flex: auto; display: flex; align-items: center; gap: 8px; min-height: 28px; padding: 2px 10px; border: 1px solid var(--line); border-radius: 3px; cursor: pointer; }
 .option:hover { background: var(--vscode-list-hoverBackground); }
 .option:has(:checked) { border-color: var(--vscode-focusBorder); background: color-mix(in srgb, var(--vscode-focusBorder) 10%, var(--vscode-editor-background)); }
 .option:has(:focus-visible) { outline: 1px solid var(--vscode-focusBorder); outline-offset: 2px; }
@@ -68,17 +70,19 @@ input[type=text][aria-invalid=true] { border-color: var(--vscode-errorForeground
 .ask .error:not(:empty) { margin: -6px 0 var(--gap); }
 textarea { height: 60px; resize: vertical; }
 .asks-trust { margin: 0 0 8px; padding-left: 10px; border-left: 3px solid var(--vscode-editorInfo-foreground); font-size: 13px; }
-.command { display: flex; align-items: center; gap: 8px; margin: 0 0 4px; padding: 2px 3px 2px 10px; min-height: 30px; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-textCodeBlock-background); }
+.command { display: flex; align-items: center; gap: 8px; margin: 0 0 2px; padding: 1px 1px 1px 10px; min-height: 26px; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-textCodeBlock-background); }
 .commands { margin: 0 0 var(--gap); }
-main .button { min-height: 26px; padding: 0 12px; font-size: 13px; }
+:is(main, .warnings) .button { min-height: 26px; padding: 0 12px; font-size: 13px; }
 .command code { flex: 1; min-width: 0; background: none; font-size: 13px; line-height: 1.4; }
 .command:has(.own) { min-height: 24px; border: 1px dashed currentColor; background: none; color: var(--vscode-descriptionForeground); font-size: 13px; }
 .command .button { flex: none; min-height: 24px; padding: 0 10px; background: var(--vscode-editor-background); }
-.command + .row { margin-top: 6px; }
+.commands .row { margin: 3px 0 0; }
+.commands .row .button { min-height: 24px; }
+.commands .muted { margin: 0; }
 .field .row, .field .hint { margin: 6px 0 0; }
-.checklist { flex: none; max-height: 45vh; overflow: auto; position: relative; padding: 6px var(--side); border-top: 1px solid var(--line); background: var(--vscode-editorWidget-background); }
+.checklist { flex: none; max-height: 45vh; overflow: auto; position: relative; padding: 4px var(--side); line-height: 1.4; border-top: 1px solid var(--line); background: var(--vscode-editorWidget-background); }
 /* Only one box is amber: the advice, or else the checklist, or else the gaps. */
-.checklist.complete, main:not(:has(.advice)) ~ .held-up { box-shadow: inset 3px 0 var(--status); background: var(--tint); }
+.checklist.complete, .warnings:not(:has(.advice)) ~ .held-up { box-shadow: inset 3px 0 var(--status); background: var(--tint); }
 .caption { display: flex; justify-content: space-between; margin: 0; color: var(--vscode-descriptionForeground); font-size: 12px; }
 .held-up .caption { color: var(--vscode-foreground); font-weight: 600; }
 .project .row { align-items: center; }
@@ -90,7 +94,7 @@ main .button { min-height: 26px; padding: 0 12px; font-size: 13px; }
 .checks { list-style: none; padding: 0; margin: 0; }
 .checks li { display: flex; gap: 9px; padding: 1px 0; }
 .checks li > div { flex: 1; min-width: 0; }
-.checks .tick { flex: none; width: 15px; height: 15px; margin-top: 3px; border: 1.5px solid var(--vscode-descriptionForeground); border-radius: 50%; font-size: 11px; font-weight: 700; line-height: 13px; text-align: center; }
+.checks .tick { flex: none; width: 15px; height: 15px; margin-top: 2px; border: 1.5px solid var(--vscode-descriptionForeground); border-radius: 50%; font-size: 11px; font-weight: 700; line-height: 13px; text-align: center; }
 .checks .passed .tick { border-color: var(--vscode-charts-green); color: var(--vscode-editor-background); background: var(--vscode-charts-green); }
 .checks .missing { display: block; color: var(--vscode-descriptionForeground); font-size: 13px; }
 .answer { display: flex; align-items: center; gap: 8px; margin: 2px 0; }
@@ -98,8 +102,12 @@ main .button { min-height: 26px; padding: 0 12px; font-size: 13px; }
 .hint { margin: 0 0 12px; padding: 8px 12px; border-left: 3px solid var(--vscode-focusBorder); background: var(--vscode-textBlockQuote-background); font-size: 13px; }
 .hint :is(p, pre):last-child { margin: 0; }
 :is(.hint, .exercise) .code-line { width: 100%; white-space: pre-wrap; }
+.warnings { flex: none; max-height: 30vh; overflow: auto; }
+.warnings :is(.advice, .notice) { --gap: 2px; margin: 0; padding: 5px var(--side) 5px calc(var(--side) - 3px); font-size: 13px; line-height: 1.4; }
+.warnings > :not(:empty) { border-top: 1px solid var(--line); }
+.retry-tip { font-size: 12px; }
 .advice { border-color: var(--status); background: var(--tint); }
-.advice:has(+ .advice) { margin-bottom: 0; padding-bottom: 0; }
+.warnings .advice:has(+ .advice) { padding-bottom: 0; }
 .advice > .status-icon { float: left; margin-top: 2px; }
 .today { margin: 14px 0; padding: 10px 14px 0; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-editorWidget-background); font-size: 13px; }
 .ways { display: grid; grid-template-columns: repeat(auto-fit, minmax(215px, 1fr)); gap: 4px 20px; font-size: 13px; }
@@ -130,8 +138,17 @@ main .button { min-height: 26px; padding: 0 12px; font-size: 13px; }
 :is(.notes, .quiet-action):hover { color: var(--vscode-foreground); text-decoration: underline; }
 .more { font-size: 13px; }
 .task { margin: 0 0 var(--gap); padding: 5px 10px; border-left: 3px solid var(--vscode-focusBorder); background: color-mix(in srgb, var(--vscode-focusBorder) var(--tint-share, 11%), var(--vscode-editor-background)); }
-@media (min-height: 480px) { .task.open { position: sticky; z-index: 1; top: -4px; bottom: 0; max-height: 25vh; overflow: auto; box-shadow: 0 0 6px 4px var(--vscode-editor-background); } }
-main:has(.task.open) { scroll-padding-block: 90px; }
+.work { --gap: 6px; display: flow-root; line-height: 1.4; }
+.work fieldset + fieldset { margin-top: 10px; }
+/* The text keeps --text-min of the page, however tall the work is. work.tsx measures the two heights. */
+@media (min-height: 480px) {
+  main { --text-min: 130px; --work-max: calc(var(--page-height) - var(--text-min)); }
+  body:has(.advice) main { --text-min: 84px; }
+  .work:not(:empty) { position: sticky; z-index: 1; bottom: min(0px, var(--work-max) - var(--work-height)); margin-inline: -20px; padding: 4px 20px 0; background: var(--vscode-editor-background); }
+  main :is(button, .term):not(.work *) { scroll-margin-bottom: calc(min(var(--work-height), var(--work-max)) + 24px); }
+}
+.work.covers { box-shadow: 0 -1px var(--line), 0 -10px 10px var(--vscode-editor-background); }
+.more-text { position: absolute; right: 20px; top: -21px; padding: 0 10px; border: 1px solid var(--line); border-radius: 12px; background: var(--vscode-editor-background); font-size: 12px; line-height: 22px; }
 main :is(ul, ol), .reading :is(ul, ol) { padding-left: 22px; }
 .reading { --gap: 12px; }
 .reading li + li { margin-top: 4px; }
@@ -171,5 +188,23 @@ header .code { color: var(--vscode-foreground); font-family: var(--vscode-editor
 .exercise pre code { font-size: 12px; white-space: pre-wrap; }
 .exercise .ways:has(pre) { grid-template-columns: 100%; }
 .ways section { min-width: 0; }
+/* A wide page has its pictures beside the text, and a recap's questions side by side. */
+@media (min-width: 1000px) and (min-height: 480px) {
+  body:has(.beside, .recap .work) { --side: max(32px, (100vw - 1500px) / 2); --text-width: min(540px, 47vw); --rest: calc(100vw - 2 * var(--side) - var(--text-width)); }
+  body:has(.beside, .recap .work) :is(footer, .checklist, .readings > div) { padding-right: calc(var(--side) + var(--rest)); }
+  main > div:has(.beside) { position: relative; display: flow-root; width: var(--text-width); min-height: 100%; }
+  .passage { position: relative; min-height: calc(var(--page-height) - 80px); }
+  .beside { position: absolute; inset: 0 auto 0 calc(100% + 40px); width: calc(var(--rest) - 40px); }
+  .beside > div { position: sticky; top: 0; display: grid; align-content: safe center; height: min(100%, var(--page-height) - 8px); overflow: auto; }
+  .beside figure { margin: 0; padding: 4px; border: 0; }
+  .beside figure svg { max-width: none; max-height: calc(var(--page-height) - 200px); }
+  .beside figcaption { margin-top: 12px; font-size: 15px; }
+  .beside .frame-buttons { margin-bottom: 12px; }
+  .recap > :not(.work) { max-width: var(--text-width); }
+  .recap .work { display: flex; flex-wrap: wrap; gap: 16px 32px; line-height: inherit; }
+  .recap .work > :not(fieldset, .more-text) { width: 100%; }
+  .recap .work fieldset { flex: 1 280px; max-width: var(--text-width); margin-top: 10px; }
+  .recap .option { padding-block: 6px; }
+}
 @media (forced-colors: active) { .passed .tick { forced-color-adjust: none; } }
 `;

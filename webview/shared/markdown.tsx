@@ -25,7 +25,7 @@ export const RenderLinkContext = createContext<RenderLink | undefined>(undefined
 interface MarkdownProps {
   readonly text: string;
   /** What stands for a line `![…](path)`, by path. Other images are shown as written. */
-  readonly images?: ReadonlyMap<string, JSX.Element>;
+  readonly images?: ReadonlyMap<string, JSX.Element | null>;
 }
 
 /** Shows Markdown. No text is ever read as HTML, so a lesson can't add scripts or styles to the page. */

@@ -121,6 +121,8 @@ export interface LessonStepView {
   readonly ownCommands?: readonly string[] | undefined;
   /** The answers to wrong turns and short cuts that the cluster shows now. */
   readonly advice: readonly string[];
+  /** Some advice is about what had to stay, and the learner may not know how to bring it back. */
+  readonly hasBrokenInvariant?: boolean;
   /** Only in a milestone of the project. */
   readonly project?: ProjectView | undefined;
   /** The terms that the texts link to. */

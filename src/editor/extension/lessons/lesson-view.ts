@@ -184,7 +184,8 @@ function toStepView(
   // Without a row for what else holds the step up, the list would look complete.
   const looksComplete = !isDone && checks.length > 0 && checks.every(({ isPassed }) => isPassed);
   const remaining = isHeldByInvariant(step, state.results) ? t('You have fixed the problem described above') : gap;
-  const advice = adviceOf(step, state.results).map(({ text }) => text);
+  const warnings = adviceOf(step, state.results);
+  const advice = warnings.map(({ text }) => text);
   const guess = guessOf(lesson, state);
   /** The hidden command of a repair is its answer, so it never gets a button. */
   const isTyped = ({ hasButton, shown }: LessonCommand) =>
@@ -242,6 +243,7 @@ function toStepView(
     // The API server sees no work on a node, but it does see the kubectl of a check there.
     ownCommands: isDone && isBrokenCluster(lesson) && lesson.nodes === undefined ? progress.commands : undefined,
     advice,
+    ...(warnings.some((check) => step.invariants.includes(check)) && { hasBrokenInvariant: true }),
     project,
     terms: termsIn([step, readingsBefore(lesson, step).map((reading) => reading.body)], glossary),
     missing: isDone
