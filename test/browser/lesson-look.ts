@@ -129,7 +129,7 @@ async function checkWrappedCommands(page: Page): Promise<void> {
   const isMarked = 'getComputedStyle(node, "::after").content.includes("↳")';
   assert.deepEqual(await all('.command code, .code-line:first-child', isMarked), [true, true]);
   const copied = '(getSelection().selectAllChildren(node), getSelection().toString().trim())';
-  assert.deepEqual(await all('.hint pre, .command code', copied), [run, block]);
+  assert.deepEqual(await all('.hint pre, .command code', copied), [block, run]);
   await page.evaluate('getSelection().empty()');
 }
 

@@ -77,11 +77,6 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
         {translate('My notes')}
       </button>
       {needsLab && <RetryButton lesson={lesson} />}
-      {readOn.hasMore && !step.isDone && (
-        <button type="button" class="link more" onClick={readOn.showMore}>
-          {translate('More below ↓')}
-        </button>
-      )}
       <span class="space" />
       <HintButton step={step} isOffered={offersHint} />
       {offersDemo && (

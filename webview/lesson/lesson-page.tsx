@@ -118,6 +118,13 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
             )}
             {obstacle === undefined && <Note note={lesson.note} isOpen={notes.isOpen} />}
           </div>
+          {readOn.hasMore && !step.isDone && (
+            <div class="fold">
+              <button type="button" class="link more" onClick={readOn.showMore}>
+                {translate('More below ↓')}
+              </button>
+            </div>
+          )}
         </main>
         {obstacle === undefined && (
           <div class="warnings">

@@ -50,7 +50,7 @@ fieldset { border: 0; margin: 0 0 var(--gap); padding: 0; min-width: 0; }
 fieldset > p { margin: 6px 0 0; }
 legend { padding: 0; margin: 0 0 4px; font-weight: 600; }
 .options { display: grid; gap: 3px; }
-.work:has(.task) .options { display: flex; flex-wrap: wrap; }
+.task ~ fieldset .options { display: flex; flex-wrap: wrap; }
 .option { flex: auto; display: flex; align-items: center; gap: 8px; min-height: 28px; padding: 2px 10px; border: 1px solid var(--line); border-radius: 3px; cursor: pointer; }
 .option:hover { background: var(--vscode-list-hoverBackground); }
 .option:has(:checked) { border-color: var(--vscode-focusBorder); background: color-mix(in srgb, var(--vscode-focusBorder) 10%, var(--vscode-editor-background)); }
@@ -66,6 +66,9 @@ legend { padding: 0; margin: 0 0 4px; font-weight: 600; }
 .ring { width: 20px; height: 20px; }
 input[type=text] { max-width: 320px; padding: 3px 10px; }
 input[type=text][aria-invalid=true] { border-color: var(--vscode-errorForeground); outline-color: var(--vscode-errorForeground); }
+.ask .field { display: flex; flex-wrap: wrap; align-items: center; gap: 2px 10px; }
+.ask .field > span { flex: 1 240px; margin: 0; font-size: 13px; line-height: 1.25; }
+.ask input { flex: 0 170px; min-width: 0; }
 .ask .error { margin: 0; font-size: 13px; }
 .ask .error:not(:empty) { margin: -6px 0 var(--gap); }
 textarea { height: 60px; resize: vertical; }
@@ -136,19 +139,21 @@ textarea { height: 60px; resize: vertical; }
 .replayed .transcript { margin-top: 8px; }
 .notes, .quiet-action { padding: 0 4px; color: var(--vscode-descriptionForeground); font-size: 12px; line-height: 24px; }
 :is(.notes, .quiet-action):hover { color: var(--vscode-foreground); text-decoration: underline; }
-.more { font-size: 13px; }
+.fold { position: sticky; z-index: 1; bottom: 0; }
 .task { margin: 0 0 var(--gap); padding: 5px 10px; border-left: 3px solid var(--vscode-focusBorder); background: color-mix(in srgb, var(--vscode-focusBorder) var(--tint-share, 11%), var(--vscode-editor-background)); }
 .work { --gap: 6px; display: flow-root; line-height: 1.4; }
 .work fieldset + fieldset { margin-top: 10px; }
 /* The text keeps --text-min of the page, however tall the work is. work.tsx measures the two heights. */
 @media (min-height: 480px) {
-  main { --text-min: 130px; --work-max: calc(var(--page-height) - var(--text-min)); }
-  body:has(.advice) main { --text-min: 84px; }
+  main { --text-min: 120px; --work-max: calc(var(--page-height) - var(--text-min)); }
+  main:has(+ .warnings .advice) { --text-min: 84px; }
   .work:not(:empty) { position: sticky; z-index: 1; bottom: min(0px, var(--work-max) - var(--work-height)); margin-inline: -20px; padding: 4px 20px 0; background: var(--vscode-editor-background); }
-  main :is(button, .term):not(.work *) { scroll-margin-bottom: calc(min(var(--work-height), var(--work-max)) + 24px); }
+  main :is(button, .term):not(.work *, .beside *, .more) { scroll-margin-bottom: calc(min(var(--work-height), var(--work-max)) + 24px); }
 }
+@media (max-height: 479px) { .fold { display: none; } }
 .work.covers { box-shadow: 0 -1px var(--line), 0 -10px 10px var(--vscode-editor-background); }
-.more-text { position: absolute; right: 20px; top: -21px; padding: 0 10px; border: 1px solid var(--line); border-radius: 12px; background: var(--vscode-editor-background); font-size: 12px; line-height: 22px; }
+.fold .more { right: 50%; translate: 50%; }
+.more { position: absolute; right: 20px; top: -24px; padding: 0 10px; border: 1px solid var(--line); border-radius: 12px; background: var(--vscode-editor-background); font-size: 12px; line-height: 22px; }
 main :is(ul, ol), .reading :is(ul, ol) { padding-left: 22px; }
 .reading { --gap: 12px; }
 .reading li + li { margin-top: 4px; }
@@ -169,7 +174,8 @@ main :is(ul, ol), .reading :is(ul, ol) { padding-left: 22px; }
 .outcome.chapter { padding-block: 16px; }
 .outcome.chapter h2 { font-size: 21px; }
 footer { flex: none; border-top: 1px solid var(--line); padding: 7px var(--side); }
-footer .row { margin: 0; align-items: center; }
+footer .row { margin: 0; align-items: center; column-gap: 5px; }
+footer .button { padding-inline: 11px; }
 footer .space { flex: 1; }
 footer .primary { margin-left: auto; }
 footer .at-end { row-gap: 4px; }
@@ -193,6 +199,7 @@ header .code { color: var(--vscode-foreground); font-family: var(--vscode-editor
   body:has(.beside, .recap .work) { --side: max(32px, (100vw - 1500px) / 2); --text-width: min(540px, 47vw); --rest: calc(100vw - 2 * var(--side) - var(--text-width)); }
   body:has(.beside, .recap .work) :is(footer, .checklist, .readings > div) { padding-right: calc(var(--side) + var(--rest)); }
   main > div:has(.beside) { position: relative; display: flow-root; width: var(--text-width); min-height: 100%; }
+  .reading { --gap: 10px; }
   .passage { position: relative; min-height: calc(var(--page-height) - 80px); }
   .beside { position: absolute; inset: 0 auto 0 calc(100% + 40px); width: calc(var(--rest) - 40px); }
   .beside > div { position: sticky; top: 0; display: grid; align-content: safe center; height: min(100%, var(--page-height) - 8px); overflow: auto; }
@@ -201,9 +208,11 @@ header .code { color: var(--vscode-foreground); font-family: var(--vscode-editor
   .beside figcaption { margin-top: 12px; font-size: 15px; }
   .beside .frame-buttons { margin-bottom: 12px; }
   .recap > :not(.work) { max-width: var(--text-width); }
-  .recap .work { display: flex; flex-wrap: wrap; gap: 16px 32px; line-height: inherit; }
-  .recap .work > :not(fieldset, .more-text) { width: 100%; }
+  .recap .work { display: flex; flex-wrap: wrap; gap: 0 32px; line-height: inherit; }
+  .recap .work > :not(fieldset, .more) { width: 100%; }
   .recap .work fieldset { flex: 1 280px; max-width: var(--text-width); margin-top: 10px; }
+  .recap .work :is(textarea, .result > *, .hint) { max-width: var(--text-width); }
+  .recap .work .result { margin: 0; padding: 0; border: 0; }
   .recap .option { padding-block: 6px; }
 }
 @media (forced-colors: active) { .passed .tick { forced-color-adjust: none; } }

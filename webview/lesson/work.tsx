@@ -34,13 +34,13 @@ export function Work({ children }: { readonly children: ComponentChildren }): JS
     };
   });
   // The browser can't scroll to a focused element while it sticks below the edge.
-  const revealFocus = () => reveal(findPage(), ref.current?.querySelector(':focus-visible:not(.more-text)'), 'nearest');
+  const revealFocus = () => reveal(findPage(), ref.current?.querySelector(':focus-visible:not(.more)'), 'nearest');
   return (
     <>
       <div class="text-end" />
       <div class={coversText ? 'work covers' : 'work'} ref={ref} onFocusIn={revealFocus}>
         {coversText && (
-          <button type="button" class="link more-text" onClick={() => turnPage(findPage())}>
+          <button type="button" class="link more" onClick={() => turnPage(findPage())}>
             {translate('More text ↓')}
           </button>
         )}
