@@ -7,6 +7,7 @@ import { closeWelcome, launchChromium } from './browser.ts';
 import { exitWithError } from './command.ts';
 import { packageVsix } from './package.ts';
 import { applySettings, recordApply } from './pictures/apply.ts';
+import { captureDocker } from './pictures/docker.ts';
 import { captureLesson } from './pictures/lesson.ts';
 import { captureTabs } from './pictures/tabs.ts';
 import { captureWhy } from './pictures/why.ts';
@@ -29,6 +30,7 @@ const pictures: readonly Picture[] = [
   ...readmePictures('en', ''),
   ...readmePictures('ko', '.ko'),
   { name: 'tabs', folder: path.join('media', 'graph'), settings: applySettings, take: captureTabs },
+  { name: 'docker', folder: path.join('media', 'graph'), settings: applySettings, take: captureDocker },
 ];
 
 const wanted = process.argv.length > 2 ? [...new Set(process.argv.slice(2))].map(pictureNamed) : pictures;

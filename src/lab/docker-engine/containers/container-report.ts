@@ -35,7 +35,7 @@ function reportOf(container: DockerContainer, engine: Engine, hide: (value: stri
   const end = run.end?.error === undefined ? run.end : { ...run.end, error: mask(run.end.error) };
   const failedCheck = container.task && health?.Status === 'unhealthy' ? health.Log.at(-1) : undefined;
   return {
-    entrypoint: /^\/?docker-entrypoint\.sh$/.test(String(config.Entrypoint)) ? [] : (config.Entrypoint ?? []),
+    entrypoint: ownEntrypointOf(container),
     args: image?.isOfLab && !hasOwnCommand ? [] : (config.Cmd ?? []),
     env,
     mounts: record.mounts.map(({ Type, Source, Target, ReadOnly }) => ({
@@ -75,6 +75,10 @@ export function hasEndedAsAsked(container: DockerContainer, run: DockerContainer
   const hasQuit = isForeground(container) && config.Tty && [0, 130].includes(exitCode);
   return (isStopped && !run.end?.error) || run.isInterrupted || hasQuit;
 }
+
+/** The entrypoint, unless it is the script of an official image, which says nothing about the program. */
+export const ownEntrypointOf = ({ record: { config } }: DockerContainer): readonly string[] =>
+  /^\/?docker-entrypoint\.sh$/.test(String(config.Entrypoint)) ? [] : (config.Entrypoint ?? []);
 
 const isForeground = ({ record: { config } }: DockerContainer): boolean =>
   config.AttachStdout && config.Labels['com.docker.compose.oneoff'] !== 'False';

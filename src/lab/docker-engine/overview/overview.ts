@@ -1,7 +1,7 @@
 import { familiarName, shortId } from '../../../formats/index.ts';
 import type { ContainerSummary, DockerOverview } from '../../../kubernetes/api/index.ts';
 import type { MountSpec } from '../containers/container-mounts.ts';
-import { hasEndedAsAsked, hideValues } from '../containers/container-report.ts';
+import { hasEndedAsAsked, hideValues, ownEntrypointOf } from '../containers/container-report.ts';
 import type { DockerContainer } from '../containers/docker-container.ts';
 import type { Engine } from '../engine.ts';
 import { anonymousLabel } from '../named-volumes.ts';
@@ -51,9 +51,9 @@ function summarize(engine: Engine, container: DockerContainer): ContainerSummary
 function maskedCommandOf(container: DockerContainer): string {
   const known = maskedCommands.get(container);
   if (known !== undefined) return known;
-  const { Entrypoint, Cmd, Env } = container.record.config;
+  const { Cmd, Env } = container.record.config;
   const { mask } = hideValues(Env, () => '');
-  const command = maskCommand([...(Entrypoint ?? []), ...(Cmd ?? [])].map(mask));
+  const command = maskCommand([...ownEntrypointOf(container), ...(Cmd ?? [])].map(mask));
   maskedCommands.set(container, command);
   return command;
 }
