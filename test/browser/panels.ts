@@ -6,6 +6,7 @@ import { checkGraphBesideLesson } from './graph-beside-lesson.ts';
 import { checkCloseUp } from './graph-close-up.ts';
 import { measureGraphFrames } from './graph-frames.ts';
 import { takeGraphPictures } from './graph-pictures.ts';
+import { checkSeveralApps } from './graph-several-apps.ts';
 import { checkSubjects } from './graph-subject.ts';
 import { checkInsideBehaviour } from './inside-behaviour.ts';
 import { takeInsidePictures } from './inside-pictures.ts';
@@ -23,6 +24,9 @@ export async function panelsWalk({ browser, step }: Walk): Promise<void> {
   await step('a small cluster is drawn up close, without what a step asks', () => checkCloseUp(browser));
   await step('a small graph keeps a lesson’s namespaces and each fix in sight', () => checkGraphBesideLesson(browser));
   await step('each tab shows a step’s subject, and a pod all its containers', () => checkSubjects(browser));
+  await step('calls end on their Service, one app opens up close, and a lab leaves no trace', () =>
+    checkSeveralApps(browser),
+  );
   await step('the view Objects explains its lines, follows a lesson, and is saved', () =>
     checkObjectsBehaviour(browser),
   );

@@ -12,6 +12,7 @@ export interface GridKeys {
   go(place: Place): void;
   open(place: Place): void;
   openMenu(place: Place): void;
+  openCloseUp(place: Place): void;
   /** Closes what is open. Returns false if nothing was. */
   close(place: Place | undefined): boolean;
 }
@@ -28,7 +29,7 @@ export function placeOf(target: EventTarget | null, plan: Plan): Place | undefin
 }
 
 /** Lets arrow keys walk through the grid. */
-export function listenToKeys(root: HTMLElement, { plan, go, open, openMenu, close }: GridKeys): void {
+export function listenToKeys(root: HTMLElement, { plan, go, open, openMenu, openCloseUp, close }: GridKeys): void {
   root.addEventListener('keydown', (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const now = plan();
@@ -57,6 +58,7 @@ export function listenToKeys(root: HTMLElement, { plan, go, open, openMenu, clos
       Home: () => move(row, -1),
       End: () => move(row, grid.columns.length - 1),
       Enter: () => open(at),
+      '+': () => openCloseUp(at),
       b: () => openMenu(at),
     };
     const run = moves[event.key];

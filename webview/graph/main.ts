@@ -100,6 +100,7 @@ function build(): void {
     planes.root,
     past,
     applications,
+    tools.closeUp,
     grid,
     list.root,
     ...below,
@@ -110,6 +111,9 @@ function build(): void {
 
 /** True from a change of the cluster until its objects arrive. Empty machines send none. */
 let hasOldObjects = false;
+/** Empty machines have no API server, so their list of objects never ends. */
+let hasNoCluster = false;
+const noObjects = { type: 'objects', reset: true, upserted: [], deleted: [], more: false } as const;
 
 function onMessage(message: GraphHostMessage): void {
   trackLessons(message);
@@ -129,11 +133,17 @@ function onMessage(message: GraphHostMessage): void {
       showState(notice, message.state, message.message, post);
       showTrust(trust, message.trust, post);
       break;
+    case 'forgetLab':
+      hasNoCluster = false;
+      for (const part of parts) part.reset?.();
+      onMessage(noObjects);
+      stage.forgetLab();
+      break;
     case 'objects':
       hasOldObjects = false;
       if (message.reset) live.clear();
       live.update(message.upserted, message.deleted, Date.now());
-      stage.isLoaded = !message.more;
+      stage.isLoaded = !message.more || hasNoCluster;
       if (!stage.isLoaded) break;
       stage.lessonFilter.follow(live, Date.now());
       showFaults(faults, live.faults, post);
@@ -141,12 +151,14 @@ function onMessage(message: GraphHostMessage): void {
       break;
     case 'reasons':
       stage.change(() => stage.reasons.set(message));
-      if (hasOldObjects && message.reasons.some(({ id }) => id === 'no-cluster')) {
-        onMessage({ type: 'objects', reset: true, upserted: [], deleted: [], more: false });
+      hasNoCluster = message.reasons.some(({ id }) => id === 'no-cluster');
+      if (hasOldObjects && hasNoCluster) {
+        onMessage(noObjects);
         showView('inside');
       }
       // Only this view has something to show without objects.
       if (message.outageNode !== undefined && outage.hidden && !stage.isLoaded) showView('inside');
+      stage.isLoaded ||= hasNoCluster;
       showApiOutage(outage, message, post);
       break;
     case 'cpu':

@@ -29,6 +29,8 @@ export interface Scene {
   /** What the user may do now. Nothing can be changed in the past. */
   readonly can: Abilities;
   readonly post: (message: GraphPanelMessage) => void;
+  /** Shows one app alone, at the close level. Undefined while that level is not allowed. */
+  readonly openCloseUp: ((app: App) => void) | undefined;
   colourOf(app: App): number;
 }
 

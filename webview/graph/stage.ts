@@ -6,6 +6,7 @@ import {
   type CpuUse,
   countApp,
   findFailingCalls,
+  hasCloseDetails,
   hasMetersInLine,
   headsHeightOf,
   isAppShown,
@@ -27,13 +28,14 @@ import type {
   GraphView,
   ObjectRef,
 } from '../../src/editor/protocol/index.ts';
-import { element } from '../shared/dom.ts';
+import { addStyles, element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { createAnnouncer } from './announcer.ts';
 import { OpenBoxes } from './box/open-boxes.ts';
 import { showChoices } from './break-menu.ts';
 import { createCheckedRow } from './checked-row.ts';
-import { addCloseStyles } from './close/close-styles.ts';
+import { closeStyles } from './close/close-styles.ts';
+import { offersCloseUp } from './close/close-up.ts';
 import { prepareContextMenu } from './context-menu.ts';
 import { countAll, podsByNode, speakOfChanges } from './counts.ts';
 import { keepTabStop, listenToKeys, type Place } from './grid-keys.ts';
@@ -78,7 +80,7 @@ export class Stage {
   private readonly live: Census;
   private census: Census;
   private readonly picture = createPicture();
-  private readonly boxes = new OpenBoxes();
+  private boxes = new OpenBoxes();
   private readonly checkedRow = createCheckedRow(this.grid);
   private readonly requests = createRequests();
   private readonly colours = new AppColours();
@@ -89,6 +91,8 @@ export class Stage {
   /** The ids of the rows that do not belong to the open lesson. */
   private leftovers: ReadonlySet<string> = new Set();
   private level: Level | undefined;
+  /** The id of the app that the user has opened up close. */
+  private closeUpId: string | undefined;
   private marks: Scene['marks'] = new Map();
   private lit: Scene['lit'] = new Set();
   private hiddenFacts: Scene['hiddenFacts'] = [];
@@ -138,7 +142,11 @@ export class Stage {
       setFilter: (next) => this.change(() => (this.filter = next)),
       showsCpu: () => this.cpu !== undefined,
       switchCpu: (isOn) => this.switchCpu(isOn),
-      setLevel: (next) => this.change(() => (this.level = next)),
+      setLevel: (next) => {
+        this.closeUpId = undefined;
+        this.change(() => (this.level = next));
+      },
+      leaveCloseUp: () => this.switchCloseUp(undefined),
       nextProblem: () => {
         if (this.grid.hidden) {
           this.showView('apps');
@@ -165,6 +173,17 @@ export class Stage {
     this.grid.setAttribute('aria-label', translate('Apps and the nodes that they run on'));
     this.grid.replaceChildren(this.heads.root, this.picture.root, this.empty);
     this.seen = '';
+  }
+
+  /** Forgets what the user has opened and chosen in a lab. Draws at once, because the next lab may load for long. */
+  forgetLab(): void {
+    this.boxes = new OpenBoxes();
+    this.unfolded.clear();
+    this.readyByApp.clear();
+    this.filter = { hidden: new Set(), showsSystem: false };
+    this.level = this.wanted = this.cpu = this.closeUpId = undefined;
+    this.lessonShowsCpu = false;
+    this.draw();
   }
 
   /** Shows another cluster, e.g. from the past, in which nothing can be changed. undefined: the one of now. */
@@ -302,19 +321,22 @@ export class Stage {
     const partners = new Set(calls.flatMap(([from, to]) => (isOfLesson(from) || isOfLesson(to) ? [from, to] : [])));
     const isNow = census === this.live;
     const nodeRows = this.nodeRow !== undefined && boxes.abouts.has(this.nodeRow.id) ? [this.nodeRow] : [];
+    const closeUp = this.findCloseUp();
+    this.closeUpId = closeUp?.id;
+    const only = packet ? appsOfPacket(census, packet.way) : closeUp && [closeUp, ...nodeRows];
     const plan = planRows(census, {
+      closeUp,
       width: view.width,
       // Above the stops of a packet, the grid is as high as its rows.
       height: packet === undefined ? view.height + this.whyHeight : window.innerHeight / 3,
       level: this.level,
       before: this.plan?.choice,
-      // The hops of a packet need the room, and the boxes of containers cannot hide their number.
-      allowsClose: packet === undefined && !this.hiddenFacts.includes('containers'),
-      hasCalls: calls.some(([from, to]) => this.isShown(from) && this.isShown(to)),
+      allowsClose: this.allowsClose,
+      hasCalls: closeUp === undefined && calls.some(([from, to]) => this.isShown(from) && this.isShown(to)),
       nowMs: Date.now(),
-      isShown: (app) => (packet === undefined ? this.isShown(app) : appsOfPacket(census, packet.way).includes(app)),
+      isShown: (app) => only?.includes(app) ?? this.isShown(app),
       isFolded:
-        lessonNamespace === undefined
+        lessonNamespace === undefined || closeUp !== undefined
           ? undefined
           : (app) => app.kind !== 'Node' && !isOfLesson(app) && !partners.has(app) && app !== this.subject,
       isUnfolded: ({ id }) => this.unfolded.has(id),
@@ -328,7 +350,15 @@ export class Stage {
     boxes.follow(census, troubles, [...nodeRows, ...reasons.ownRows], plan.level !== 'mark' && plan.level !== 'cell');
     const { columns, left, textWidth } = plan.grid;
     const isWide = view.width >= wideMin;
-    const now = [census.version, columns.length, columns[0]?.width, left, textWidth, plan.level].join();
+    const now = [
+      census.version,
+      columns.length,
+      columns[0]?.width,
+      left,
+      textWidth,
+      plan.level,
+      closeUp && columns.map(({ nodes }) => nodes),
+    ].join();
     if (now !== this.seen) {
       this.version++;
       this.colours.assign(census.apps);
@@ -336,18 +366,18 @@ export class Stage {
     }
     this.seen = now;
     const scene = (this.scene = this.sceneOf(plan, calls));
-    this.showSummary(isWide, packet === undefined ? plan.rows : undefined);
+    this.showSummary(isWide, only === undefined ? plan.rows : undefined);
     this.grid.setAttribute('aria-rowcount', String(plan.rows.length + 1));
     this.grid.setAttribute('aria-colcount', String(columns.length + 1));
-    // The heads also count the rows that a packet hides.
-    const shown =
-      packet === undefined ? plan.rows.map(({ app }) => app) : census.apps.filter((app) => this.isShown(app));
+    // The heads also count the rows that a packet or a close-up hides.
+    const shown = only === undefined ? plan.rows.map(({ app }) => app) : census.apps.filter((app) => this.isShown(app));
     const system = census.apps.filter((app) => isSystemApp(app) && !this.isShown(app));
     this.heads.update(scene, podsByNode(shown), podsByNode(system), podsByNode(shown, 'finished'));
     this.empty.hidden = plan.rows.length > 0 || !this.isRunning || packet !== undefined;
     this.tools.update({
       level: plan.level,
       canBeClose: plan.canBeClose,
+      closeUpName: closeUp?.name,
       isEmpty: plan.rows.length === 0,
       isWide,
       isList: !this.list.root.hidden,
@@ -360,8 +390,10 @@ export class Stage {
   private styleLevel({ level, grid }: Plan): void {
     this.headsHeight = headsHeightOf(level, grid);
     this.grid.classList.toggle('up-close', level === 'close');
+    this.grid.classList.toggle('one-app', this.closeUpId !== undefined);
     if (level !== 'close') return;
-    addCloseStyles();
+    this.grid.style.setProperty('--width', `${grid.width}px`);
+    addStyles(closeStyles);
     this.grid.classList.toggle('low-heads', hasMetersInLine(grid));
     this.grid.style.setProperty('--heads', `${this.headsHeight}px`);
   }
@@ -389,8 +421,30 @@ export class Stage {
         hurry: canChange && abilities.canHurry,
       },
       post,
+      openCloseUp: this.allowsClose ? ({ id }) => this.switchCloseUp(id) : undefined,
       colourOf: (app) => this.colours.of(app),
     };
+  }
+
+  /** The hops of a packet need the room, and the boxes of containers cannot hide their number. */
+  private get allowsClose(): boolean {
+    return this.packet === undefined && !this.hiddenFacts.includes('containers');
+  }
+
+  /** The app that is open up close, unless it is gone or can no longer be drawn so. */
+  private findCloseUp(): App | undefined {
+    if (this.closeUpId === undefined || !this.allowsClose) return undefined;
+    const { apps, nodes } = this.census;
+    return apps.find((app) => app.id === this.closeUpId && this.isShown(app) && hasCloseDetails([app], nodes));
+  }
+
+  /** Opens an app up close, or goes back to all. The focus stays with that app. */
+  private switchCloseUp(id: string | undefined): void {
+    const focusedId = id ?? this.closeUpId;
+    if (id !== undefined) this.fold(id);
+    this.change(() => (this.closeUpId = id));
+    this.draw();
+    this.go({ row: this.plan?.rows.findIndex(({ app }) => app.id === focusedId) ?? -1, column: -1 });
   }
 
   private isShown(app: App): boolean {
@@ -489,6 +543,7 @@ export class Stage {
   /** Scrolls to an app, also if the user has hidden it. */
   private reveal(app: App): void {
     const { showsSystem } = this.filter;
+    if (app.id !== this.closeUpId && app !== this.nodeRow) this.closeUpId = undefined;
     if (this.isHiddenByLesson(app)) this.lessonFilter.toggle();
     if (!this.isShown(app)) this.filter = { hidden: new Set(), showsSystem: showsSystem || isSystemApp(app) };
     this.change();
@@ -506,6 +561,7 @@ export class Stage {
     }
     const spot = at === undefined ? this.heads.spot(column) : this.picture.spot(at.app.id, column);
     spot?.focus({ preventScroll: true });
+    if (this.closeUpId !== undefined) this.grid.scrollLeft = this.plan?.grid.columns[column - 1]?.x ?? 0;
   }
 
   /** Opens the box of a cell's first pod, or of the next one if that is open. */
@@ -536,17 +592,22 @@ export class Stage {
     this.picture.openMenu(app);
   }
 
-  /** Closes the box of a place's row, or the one with the focus, or the first one. Returns false if none is open. */
+  /** Closes the box of a place's row, or the one with the focus, or the first one, or else the close-up. False if none is open. */
   closeBox(place?: Place): boolean {
     const rows = this.grid.hidden || this.packet !== undefined ? [] : (this.plan?.rows ?? []);
     const focused = document.activeElement?.closest<HTMLElement>('.box-row')?.dataset['boxOf'];
     const first = rows.find(({ app }) => this.boxes.abouts.has(app.id));
     if (focused !== undefined) this.picture.spot(focused, -1)?.focus({ preventScroll: true });
-    return [rows[place?.row ?? -1]?.app.id, focused, first?.app.id].some((id) => id !== undefined && this.fold(id));
+    const ids = [rows[place?.row ?? -1]?.app.id, focused, first?.app.id];
+    if (ids.some((id) => id !== undefined && this.fold(id))) return true;
+    if (this.closeUpId === undefined || this.grid.hidden) return false;
+    this.switchCloseUp(undefined);
+    return true;
   }
 
   /** Closes what the user has opened, because a lesson has come to another step. */
   closeOldBoxes(): void {
+    this.closeUpId = undefined;
     this.unfolded.clear();
     this.change(() => this.boxes.closeChosen());
   }
@@ -558,6 +619,10 @@ export class Stage {
       go: (place) => this.go(place),
       open: (place) => this.openCell(place),
       openMenu: (place) => this.openMenu(place),
+      openCloseUp: (place) => {
+        const row = this.plan?.rows[place.row];
+        if (row && this.scene && offersCloseUp(row, this.scene)) this.switchCloseUp(row.app.id);
+      },
       close: (place) => this.closeBox(place),
     });
     grid.addEventListener('click', (event) => this.click(event));
@@ -597,6 +662,7 @@ export class Stage {
     const row = plan.rows.findIndex(({ app }) => app.id === id);
     const app = plan.rows[row]?.app;
     if (app === undefined) return;
+    if (target.closest('.open-close-up') !== null) return this.switchCloseUp(app.id);
     const pod = target.closest<HTMLElement>('.pod')?.dataset['pod'];
     if (pod !== undefined) this.change(() => this.boxes.toggle(app, pod));
     else if (target.closest('[role=rowheader], .missing, .service') !== null) this.openCell({ row, column: -1 });

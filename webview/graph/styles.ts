@@ -27,7 +27,7 @@ button[disabled] { opacity: .45; cursor: default; }
 .k.bad, .state.bad, .count.bad, .label.bad { color: var(--red); }
 .sr-only { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap; }
 
-.tools { display: flex; align-items: center; gap: 4px; height: 36px; padding: 0 12px; flex: none; border-bottom: 1px solid var(--line); white-space: nowrap; }
+.tools { display: flex; flex-wrap: wrap; align-items: center; gap: 4px; min-height: 36px; padding: 0 12px; flex: none; border-bottom: 1px solid var(--line); white-space: nowrap; }
 .tab { height: 24px; padding: 0 9px; border-radius: 3px; color: var(--muted); }
 .tab[aria-pressed=true] { color: inherit; background: var(--vscode-toolbar-activeBackground, var(--vscode-list-inactiveSelectionBackground)); outline: 1px solid var(--vscode-contrastBorder, transparent); }
 .tabs .tab[aria-pressed=true] { border-radius: 3px 3px 0 0; box-shadow: inset 0 -2px var(--vscode-focusBorder); }
@@ -35,15 +35,22 @@ button[disabled] { opacity: .45; cursor: default; }
 /* Requests, etcd and packets can be followed only in the lab. */
 .other-cluster [data-view=request], .other-cluster [data-view=etcd], .other-cluster .follow-packet { display: none; }
 .view { display: flex; flex-direction: column; flex: 1; min-height: 0; }
-body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space, .show-all, .time-toggle), .applications) { display: none; }
+body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space, .show-all, .time-toggle), .applications, .close-up) { display: none; }
 body:not([data-shows=objects]) .show-all.no-apps, :is([data-shows=request], [data-shows=etcd]) .show-all { display: none; }
 .narrow .tools { gap: 2px; padding: 0 8px; }
 .narrow .tools .tab { padding: 0 6px; }
 .narrow .tools:has(.problems:not([hidden])) .summary, .narrow[data-shows=apps] .tools:has(.slow:not([hidden])) .summary { display: none; }
 .tools .problems { color: var(--red); font-weight: 600; padding: 2px 6px; border-radius: 3px; }
 /* When the toolbar is full, the count of pods is the last to be cut. */
-.tools .follow-packet { flex-shrink: 10000; min-width: 56px; overflow: hidden; text-overflow: ellipsis; }
+.tools .summary { flex: 100000000 1 0; max-width: max-content; }
+.tools .follow-packet { flex: 10000 1 56px; max-width: max-content; overflow: hidden; text-overflow: ellipsis; }
 @media (max-width: 920px) { .tools { gap: 2px; padding: 0 8px; } .tools .tab { padding: 0 5px; } }
+/* Beside a manifest the tabs have a line of their own, so buttons that come and go move nothing. */
+@media (max-width: 620px) {
+  .view .tools { min-height: 57px; padding-block: 3px; align-content: start; }
+  .tools .tabs { display: flex; flex: 100%; flex-wrap: wrap; }
+  .tools .summary { margin: 0; padding-left: 6px; border: 0; }
+}
 .tools .space { flex: 1; }
 .view-menu::after { content: ' ▾' / ''; }
 .tools .tab:hover:not([aria-pressed=true]), .tools .problems:hover, .break:hover { background: var(--vscode-toolbar-hoverBackground, var(--vscode-list-hoverBackground)); }
@@ -53,6 +60,9 @@ body:not(.uses-docker, .teaches-docker, [data-shows=docker]) [data-view=docker],
 .notice.context { justify-content: space-between; box-shadow: inset 3px 0 var(--yellow); overflow-wrap: anywhere; }
 .notice { display: flex; align-items: center; gap: 12px; flex: none; min-height: 36px; padding: 4px 12px; border-bottom: 1px solid var(--line); }
 .trust, .faults { border-bottom-color: var(--yellow); justify-content: space-between; }
+.notice.close-up { min-height: 28px; font-size: 12px; color: var(--muted); }
+.open-close-up { position: absolute; right: 0; display: grid; place-items: center; border-radius: 3px; fill: none; stroke: var(--vscode-textLink-foreground); stroke-width: 1.3; }
+.open-close-up:hover { background: var(--vscode-toolbar-hoverBackground, var(--vscode-list-hoverBackground)); }
 .past, .fast { min-height: 30px; gap: 10px; font-size: 12px; border-bottom-color: var(--yellow); }
 
 .grid { position: relative; flex: 1; min-height: 0; overflow: hidden auto; scrollbar-gutter: auto; }

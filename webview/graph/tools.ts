@@ -19,6 +19,8 @@ export interface Tools {
   readonly caption: HTMLElement;
   /** A line of its own, shown while the cluster's time runs fast. */
   readonly fast: HTMLElement;
+  /** A line with the way back, shown while one app is open up close. */
+  readonly closeUp: HTMLElement;
   showSummary(summary: Summary): void;
   update(state: ToolsState): void;
   setTabs(tabs: readonly HTMLElement[]): void;
@@ -41,6 +43,8 @@ export interface Summary {
 export interface ToolsState {
   readonly level: Level;
   readonly canBeClose: boolean;
+  /** The name of the app that is open up close. */
+  readonly closeUpName: string | undefined;
   readonly isEmpty: boolean;
   readonly isWide: boolean;
   readonly isList: boolean;
@@ -55,6 +59,7 @@ export interface ToolsActions {
   showsCpu(): boolean;
   switchCpu(isOn: boolean): void;
   setLevel(level: Level): void;
+  leaveCloseUp(): void;
   nextProblem(): void;
   toggleLeftovers(): void;
   /** Shows the list of pods instead of the picture, or the picture again. */
@@ -73,9 +78,12 @@ export function createTools(actions: ToolsActions): Tools {
   let ready = 0;
   const tabs = element('span', { class: 'tabs' });
   const summary = element('span', { class: 'summary' });
-  const problems = element('button', { class: 'problems', onclick: () => actions.nextProblem() });
+  const problems = element('button', { class: 'problems', hidden: true, onclick: () => actions.nextProblem() });
   const speed = element('button', { class: 'link', onclick: () => actions.hurry(1) });
   const fast = element('div', { class: 'notice fast', hidden: true }, speed);
+  const closeUpText = element('span', {});
+  const back = button('link', `← ${translate('All apps')}`, actions.leaveCloseUp, { title: 'Esc' });
+  const closeUp = element('div', { class: 'notice close-up', hidden: true }, back, closeUpText);
   const toggleSlow = () => {
     const isSlow = slow.getAttribute('aria-pressed') === 'false';
     slow.setAttribute('aria-pressed', String(isSlow));
@@ -116,6 +124,7 @@ export function createTools(actions: ToolsActions): Tools {
     root,
     caption,
     fast,
+    closeUp,
     setTabs: (all) => tabs.replaceChildren(...all),
     showSummary(state) {
       ({ ready } = state);
@@ -143,6 +152,8 @@ export function createTools(actions: ToolsActions): Tools {
       ({ level, canBeClose } = state);
       const words = level === 'cell' ? translate('stronger: more pods') : translate('rows are apps, columns are nodes');
       if (caption.textContent !== words) caption.textContent = words;
+      closeUp.hidden = state.closeUpName === undefined;
+      if (state.closeUpName) closeUpText.textContent = translate('Only {0} is shown.', state.closeUpName);
       list.hidden = state.isEmpty;
       packet.hidden = ready === 0 || !state.isWide; // each pod's box has it too
       slow.hidden = !state.hasRequests || state.isList;

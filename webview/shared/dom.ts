@@ -53,8 +53,12 @@ export function svg(
   return made;
 }
 
-/** Adds a style sheet to the page in a way that a strict CSP allows. */
+const addedStyles = new Set<string>();
+
+/** Adds a style sheet to the page, once, in a way that a strict CSP allows. */
 export function addStyles(css: string): void {
+  if (addedStyles.has(css)) return;
+  addedStyles.add(css);
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(css);
   document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];

@@ -25,8 +25,11 @@ const waitingMs = 800;
 /** Deleted pods that are remembered, in case a lesson's text speaks of them. */
 const goneMax = 50;
 
-/** One app calls another. barredAt: where NetworkPolicies drop some of these calls now. */
-export type Call = readonly [from: App, to: App, barredAt?: PolicyDirection];
+/**
+ * One app calls another. barredAt: where NetworkPolicies drop some of these calls now. service: the name of the called
+ * Service, or '' for a pod's own address.
+ */
+export type Call = readonly [from: App, to: App, barredAt: PolicyDirection | undefined, service: string];
 
 type Named = Pick<ObjectRef, 'kind' | 'namespace' | 'name'>;
 
@@ -194,9 +197,9 @@ export class Census {
       const caller = from === '' ? undefined : this.appOf(named('Pod', from));
       const called = this.appOf(service === '' ? named('Pod', pod) : named('Service', service));
       if (caller === undefined || called === undefined || caller === called) continue;
-      const key = `${caller.id} ${called.id}`;
-      if (barredAt !== undefined) calls.set(key, [caller, called, barredAt]);
-      else if (!calls.has(key)) calls.set(key, [caller, called]);
+      const key = `${caller.id} ${called.id} ${service}`;
+      if (barredAt !== undefined || !calls.has(key))
+        calls.set(key, [caller, called, barredAt, named('Service', service).name]);
     }
     this.knownCalls = { apps: this.apps, flows: this.flowVersion, calls: [...calls.values()] };
     return this.knownCalls.calls;

@@ -1,7 +1,7 @@
 import type { App } from './app.ts';
 import type { Census } from './census.ts';
 import { chooseLevel, unfoldedLevel } from './choose-level.ts';
-import { canDrawClose, fitsClose } from './close/close-fit.ts';
+import { canDrawClose, fitCloseUp, fitsClose } from './close/close-fit.ts';
 import { type AppCount, countApp } from './count-app.ts';
 import type { ServiceItem } from './graph-item.ts';
 import { holdLevel, type LevelChoice } from './level-hold.ts';
@@ -55,6 +55,8 @@ export interface PlanWishes {
   readonly before?: LevelChoice | undefined;
   /** Default: true. */
   readonly allowsClose?: boolean;
+  /** The app that the user has opened up close. It must have details, and be the only one that is shown. */
+  readonly closeUp?: App | undefined;
   readonly hasCalls: boolean;
   readonly nowMs: number;
   isShown(app: App): boolean;
@@ -83,6 +85,7 @@ export function planRows(census: Census, wishes: PlanWishes): Plan {
       hasCalls: wishes.hasCalls,
       isCells: level === 'cell',
       isClose: level === 'close',
+      ...(wishes.closeUp && fitCloseUp(wishes.closeUp, nodes, width, hasWaiting)),
     });
   const stateOf = (service: ServiceItem, app: App) => lineState(census, service, app);
 
@@ -100,7 +103,8 @@ export function planRows(census: Census, wishes: PlanWishes): Plan {
     if (canBeClose && fitsClose(lasting, closeGrid, room)) return 'close';
     return chooseLevel(unfolded, gridAt, isFolded ? Math.max(height, lessonHeight) : height, stateOf);
   });
-  const level = (wishes.level === 'close' && !canBeClose ? undefined : wishes.level) ?? choice.level;
+  const chosen = wishes.level === 'close' && !canBeClose ? undefined : wishes.level;
+  const level = wishes.closeUp ? 'close' : (chosen ?? choice.level);
   const grid = gridAt(level);
   const cellHeight = Math.min(cellHeightMax, Math.max(cellHeightMin, Math.floor(height / apps.length)));
   const rows: PlannedRow[] = [];

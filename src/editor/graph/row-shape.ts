@@ -113,14 +113,14 @@ export function shapeRow(app: App, level: Level, grid: Grid, stateOf: StateOfLin
   });
   if (!hasPods)
     y += grid.isWide ? (app.workloads.length > 0 ? (isTight ? 11 : 20) : isTight ? 11 : -4) : isTight ? 0 : 2;
-  const first = lines[0];
+  const last = lines.findLast(({ state }) => state !== 'dead');
   return {
     level,
     ...(isTight ? { height: y + 7 } : placeFootnotes(app, y + 4, 6)),
     lines,
     nameY,
     bands,
-    railY: first === undefined || first.state === 'dead' ? undefined : first.y + (grid.isWide ? 9 : 19),
+    railY: last === undefined ? undefined : last.y + (grid.isWide ? 9 : 19),
   };
 }
 
@@ -159,15 +159,15 @@ function placeFootnotes(
   };
 }
 
-/** Services that lead to pods share the first line. Each one that leads nowhere has its own. */
+/** Services that lead to pods come first, and share the request line. If lines are short, those that lead nowhere get them. */
 function inOrder(
   app: App,
   stateOf: StateOfLine,
 ): readonly { readonly service: ServiceItem; readonly state: LineState }[] {
   const all = app.services.map((service) => ({ service, state: stateOf(service, app) }));
-  const working = all.find(({ state }) => state === 'live') ?? all.find(({ state }) => state === 'idle');
+  const working = all.filter(({ state }) => state !== 'dead');
   const dead = all.filter(({ state }) => state === 'dead');
-  return [...(working === undefined ? [] : [working]), ...dead].slice(0, linesMax);
+  return [...working.slice(0, Math.max(1, linesMax - dead.length)), ...dead].slice(0, linesMax);
 }
 
 /** Joins pods that stand alone, each a set of its own. Joins the Jobs of CronJobs too: they are no old and new version. */

@@ -211,6 +211,8 @@ export type GraphHostMessage =
   | { readonly type: 'guided'; readonly isGuided: boolean }
   /** The id of the lesson that teaches each kind. */
   | { readonly type: 'kindLessons'; readonly lessons: Readonly<Record<string, string>> }
+  /** The window has switched to another lab. The page forgets the last one, and `init` follows. */
+  | { readonly type: 'forgetLab' }
   /** Opens a tab. */
   | { readonly type: 'showView'; readonly view: GraphView }
   /** Show the tab with the story of this request. */

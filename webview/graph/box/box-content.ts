@@ -3,6 +3,7 @@ import { memberOf, type ProofPart } from '../../../src/kubernetes/health/index.t
 import type { GraphAction, GraphReason, ObjectRef } from '../../../src/editor/protocol/index.ts';
 import { isOtherCluster } from '../../shared/cluster-state.ts';
 import { translate } from '../../shared/translate.ts';
+import { offersCloseUp } from '../close/close-up.ts';
 import { kindLinks, lessonLinks } from '../lesson-links.ts';
 import { podRef } from '../object-key.ts';
 import type { Scene } from '../scene.ts';
@@ -91,6 +92,11 @@ const askWhy = (ref: ObjectRef, post: Scene['post']): BoxButton => ({
   run: () => post({ type: 'askWhy', ref }),
 });
 
+function closeUpLinks(app: App, scene: Scene): readonly BoxButton[] {
+  const isOffered = scene.plan.rows.some((row) => row.app === app && offersCloseUp(row, scene));
+  return isOffered ? [{ text: translate('Show up close'), run: () => scene.openCloseUp?.(app) }] : [];
+}
+
 const code = (label: string, text: string) => ({ label, parts: [{ text }] });
 
 function aboutPod(app: App, pod: Pod, scene: Scene): BoxContent {
@@ -126,6 +132,7 @@ function aboutPod(app: App, pod: Pod, scene: Scene): BoxContent {
     memberOf(ref) !== undefined && { text: translate('Show etcd and Raft'), run: showRaft },
     runs && !isOtherCluster() && followPacket(ref, scene.post),
     describe(ref, scene.post),
+    ...closeUpLinks(app, scene),
     ...kindLinks('Pod', scene.post),
   ];
   return {
@@ -235,6 +242,7 @@ function aboutApp(app: App, scene: Scene): BoxContent {
     links: [
       ...(scene.reasons.quiet.includes(app.namespace) ? [] : [askWhy(ref(main), scene.post)]),
       describe(ref(main), scene.post),
+      ...closeUpLinks(app, scene),
       ...(advice === undefined
         ? [workload, service].flatMap((object) => kindLinks(object?.kind, scene.post))
         : lessonLinks(advice.lesson, scene.post)),

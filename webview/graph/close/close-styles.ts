@@ -1,7 +1,5 @@
-import { addStyles } from '../../shared/dom.ts';
-
 /** Boxes have the colours of their kinds, as in the tab *Objects*. The heights agree with `faceOfPod`. */
-const closeStyles = `
+export const closeStyles = `
 .up-close { --ink: var(--vscode-foreground); --tint: 11%; --edge: 60%; --node: color-mix(in srgb, var(--ink) 4%, var(--page)); --node-edge: color-mix(in srgb, var(--ink) 24%, var(--page)); }
 :is(.vscode-high-contrast, .vscode-high-contrast-light) .up-close { --tint: 0%; --edge: 100%; --node: var(--page); --node-edge: var(--line); }
 .up-close :is(.pod.close, .service-box, .head, .texts) { --muted: color-mix(in srgb, var(--vscode-descriptionForeground) 65%, var(--ink)); }
@@ -16,6 +14,8 @@ const closeStyles = `
 .if-room::before { content: ''; height: 15px; }
 .if-room > * + * { margin-left: 6px; }
 
+.grid.one-app { overflow-x: auto; }
+.one-app > :is(.heads, .rows) { width: var(--width); }
 .up-close .heads { height: var(--heads); border: 0; }
 .up-close .head { --app: var(--ink); top: 5px; height: calc(var(--heads) - 5px); padding: 2px 10px 0; isolation: isolate; }
 .up-close .head::before, .up-close .column::before { content: ''; position: absolute; z-index: -1; inset: 0 3px; border: 1px solid var(--node-edge); background: var(--node); }
@@ -87,11 +87,3 @@ const closeStyles = `
 .pod .image-name { direction: rtl; }
 .pod .volume { --app: var(--vscode-charts-green); margin-top: 2px; }
 `;
-
-let isAdded = false;
-
-/** Adds the style sheet of the close level when it is first drawn. */
-export function addCloseStyles(): void {
-  if (!isAdded) addStyles(closeStyles);
-  isAdded = true;
-}

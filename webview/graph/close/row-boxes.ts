@@ -11,7 +11,7 @@ import {
 import { type Child, element, setPixels } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import { failuresOf, failureText } from '../rows/failure-text.ts';
-import { footnotesOf, nowhereText, numberOf } from '../rows/row-text.ts';
+import { footnotesOf, hostsOf, nowhereText, numberOf } from '../rows/row-text.ts';
 import type { Scene } from '../scene.ts';
 import { progressText, taskOf } from '../state-words.ts';
 import { kindIcon } from './icon.ts';
@@ -83,12 +83,7 @@ function serviceBox(
   const nowhere = isDead ? nowhereText(app, reasons) : '';
   const rate = Math.round(census.traffic.rateOf(service));
   const details = serviceDetailsText(service, scene);
-  const hosts = census
-    .all('Ingress')
-    .flatMap(({ namespace, routes }) => (namespace === app.namespace ? routes : []))
-    .flatMap(([host, name]) =>
-      name === service.name && app.hosts.includes(host) ? host || translate('any host') : [],
-    );
+  const hosts = hostsOf(service, app, census);
   const look = `service service-box${height > 30 ? ' tall' : ''}${failure ? ' failing' : nowhere ? ' unserved' : ''}`;
   const box = element(
     'div',

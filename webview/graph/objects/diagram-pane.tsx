@@ -23,7 +23,6 @@ const overscan = 300;
 const cheapLayoutMs = 8;
 /** For the scroll bar. It is always kept free, so that the columns don't move when it comes. */
 const scrollBarWidth = 10;
-let hasStyles = false;
 
 /** Draws a diagram into an element, at most once a frame, and keeps what the user has chosen, folded and scrolled to. */
 export class DiagramPane {
@@ -52,8 +51,7 @@ export class DiagramPane {
 
   constructor(root: HTMLElement) {
     this.root = root;
-    if (!hasStyles) addStyles(diagramStyles);
-    hasStyles = true;
+    addStyles(diagramStyles);
     root.classList.add('ob-pane');
     root.addEventListener('click', ({ target }) => this.activate(target as Element));
     root.addEventListener('contextmenu', ({ target }) => {

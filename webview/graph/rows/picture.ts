@@ -64,6 +64,7 @@ export function createPicture(): Picture {
     openMenu: ({ id }) => boxes.get(id)?.root.querySelector<HTMLElement>('[aria-haspopup=menu]')?.click(),
     forget() {
       for (const part of [...rows.values(), ...boxes.values()]) part.root.remove();
+      calls.replaceChildren();
       rows.clear();
       boxes.clear();
     },

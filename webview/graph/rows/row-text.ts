@@ -8,6 +8,7 @@ import {
 } from '../../../src/editor/graph/index.ts';
 import { type Child, element, setPixels } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
+import { closeUpButtonSize, offersCloseUp } from '../close/close-up.ts';
 import { revisionText } from '../close/pod-words.ts';
 import { objectKey } from '../object-key.ts';
 import type { Scene } from '../scene.ts';
@@ -21,23 +22,30 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
   const { app, shape } = row;
   const isTight = shape.level === 'mark' || shape.level === 'cell';
   const texts: HTMLElement[] = [];
-  /** The request line begins beside the Service's text. */
-  const tipWidth = grid.isWide ? 14 : 0;
+  /** The request line begins beside the Service's text. In a narrow row, the button for the close-up stands there. */
+  const tipWidth = grid.isWide ? 14 : offersCloseUp(row, scene) ? closeUpButtonSize : 0;
   const put = (y: number, className: string, ...children: readonly Child[]) => {
     const text = element('div', { class: `text ${className}` }, ...children);
     texts.push(setPixels(text, { top: y, left: grid.textX, width: grid.textWidth - tipWidth }));
     return text;
   };
   const failure = failureText(failuresOf(app, scene));
-  const failed = (text: string) => failure !== '' && element('span', { class: 'k bad failure' }, text);
+  const failed = (text: string) => failure !== '' && text !== '' && element('span', { class: 'k bad failure' }, text);
   if (shape.level === 'cell') {
     put(0, 'line', element('b', {}, app.name), failed(grid.isWide ? failure : '✕'));
     return texts;
   }
   const hasName = app.workloads.length > 0 || isTight;
+  const lineIndexOf = (name: string): number =>
+    Math.max(
+      0,
+      shape.lines.findIndex(({ service }) => service.name === name),
+    );
   shape.lines.forEach((line, index) => {
     const name = !grid.isWide && index === 0 && hasName ? nameOf(row, scene) : [];
-    put(line.y, 'line', ...name, ...serviceOf(line, app, scene, index === 0), index === 0 && failed(failure));
+    const unnamedCount = index === 0 ? app.services.length - shape.lines.length : 0;
+    const calls = failuresOf(app, scene).filter(({ service }) => lineIndexOf(service) === index);
+    put(line.y, 'line', ...name, ...serviceOf(line, app, scene, unnamedCount), failed(failureText(calls)));
   });
   if (hasName && (grid.isWide || shape.lines.length === 0)) {
     const dead = isTight && shape.lines.length === 0 && app.workloads.length === 0;
@@ -166,13 +174,12 @@ function serviceOf(
   { service, state }: ServiceLine,
   app: App,
   { census, marks, plan, reasons, failing }: Scene,
-  isFirst: boolean,
+  others: number,
 ): readonly Node[] {
-  const hosts = app.hosts.map((host) => (host === '' ? translate('any host') : host));
+  const hosts = hostsOf(service, app, census);
   const [host] = hosts;
-  const others = state === 'dead' || !isFirst ? 0 : app.services.length - 1;
-  const rate = isFirst && !failing.has(app.id) ? Math.round(census.rateOf(app)) : 0;
-  const route = isFirst ? host?.match(/^([^/]*)(.*)$/) : undefined;
+  const rate = failing.has(app.id) ? 0 : Math.round(census.traffic.rateOf(service));
+  const route = host?.match(/^([^/]*)(.*)$/);
   // Where room is short, the host is cut first, then the path, and the name and port last.
   const name = element(
     'span',
@@ -190,6 +197,18 @@ function serviceOf(
     ...(others > 0 ? [more] : []),
     ...(rate > 0 ? [element('span', { class: 'k rate' }, translate('{0}/s', rate))] : []),
   ];
+}
+
+/** The hosts that Ingresses lead to one of an app's Services. */
+export function hostsOf(service: ServiceItem, app: App, census: Scene['census']): readonly string[] {
+  const leadsHere = (host: string): boolean =>
+    census
+      .all('Ingress')
+      .flatMap(({ namespace, routes }) => (namespace === app.namespace ? routes : []))
+      .some((route) => route[0] === host && route[1] === service.name);
+  return (app.services.length === 1 ? app.hosts : app.hosts.filter(leadsHere)).map(
+    (host) => host || translate('any host'),
+  );
 }
 
 /** Says why a Service leads nowhere. In an exercise, the learner has to find that out. */

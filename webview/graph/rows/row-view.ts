@@ -9,6 +9,7 @@ import {
 } from '../../../src/editor/graph/index.ts';
 import { element, setPixels, svg } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
+import { drawCloseUpButton } from '../close/close-up.ts';
 import { revisionText } from '../close/pod-words.ts';
 import { closeRowBoxes, serviceDetailsText } from '../close/row-boxes.ts';
 import { serviceLines, shareLabels } from '../close/service-lines.ts';
@@ -135,6 +136,7 @@ export function createRowView(): RowView {
         }
       }
       placeName(name, row, scene);
+      drawCloseUpButton(name, row, scene);
       subject = subjectIn(root, row, scene);
       subject?.setAttribute('data-subject', '');
     },
@@ -247,8 +249,13 @@ function drawWires(
     parts.push(svg('circle', { class: 'tip', cx: start, cy: shape.railY, r: 3 }));
   }
   for (const { state, y } of shape.lines) {
-    if (state !== 'dead' || reasons.quiet.includes(app.namespace)) continue;
     const at = y + (grid.isWide ? 9 : 19);
+    if (grid.isWide && at < (shape.railY ?? 0))
+      parts.push(
+        svg('path', { class: 'rail', d: `M${start} ${at}V${shape.railY}` }),
+        svg('circle', { class: 'tip', cx: start, cy: at, r: 3 }),
+      );
+    if (state !== 'dead' || reasons.quiet.includes(app.namespace)) continue;
     parts.push(svg('path', { class: 'dead', d: `M${start} ${at}h52` }));
     parts.push(svg('circle', { class: 'tip', cx: start, cy: at, r: 3 }));
     parts.push(svg('path', { class: 'cross', d: `M${start + 58} ${at - 4}l8 8m0 -8l-8 8` }));

@@ -114,7 +114,7 @@ export class GraphHost {
       this.dockerView,
       chosen.onDidChange(({ state, message }) => {
         if (this.choice !== chosen.other?.choice) return this.load();
-        if (this.labId !== chosen.labId) this.changeLab();
+        if (this.labId !== chosen.labId) return this.changeLab();
         this.sendState(message);
         if (state === 'running') this.startFeed();
         this.followRaft();
@@ -178,16 +178,14 @@ export class GraphHost {
       for (const resource of resourcesInGraph(session.discovery)) session.objects.informer(resource);
   }
 
-  /** Empties the page, so that the last lab's objects don't stand under the name of the one that starts. */
+  /** Builds all tabs anew, so that nothing of the last lab stays. This is quicker than loading the page again. */
   private changeLab(): void {
     const { chosen } = this.tools;
     this.labId = chosen.labId;
     this.panel.title = titleOf(chosen);
-    this.feed?.dispose();
-    this.raft?.dispose();
-    this.raft = undefined;
-    this.post({ type: 'showNow' });
-    this.post({ type: 'objects', reset: true, upserted: [], deleted: [], more: false });
+    this.stopSending();
+    this.post({ type: 'forgetLab' });
+    if (this.page.isReady) this.begin();
   }
 
   private stopSending(): void {

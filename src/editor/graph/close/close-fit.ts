@@ -1,6 +1,6 @@
 import type { App } from '../app.ts';
 import type { NodeItem } from '../graph-item.ts';
-import type { Grid } from '../node-columns.ts';
+import { type Grid, margin } from '../node-columns.ts';
 import { type Level, shapeRow } from '../row-shape.ts';
 
 const podsMax = 60;
@@ -26,10 +26,29 @@ export const hasMetersInLine = ({ columns }: Grid): boolean => (columns[0]?.widt
 export function canDrawClose(apps: readonly App[], nodes: readonly NodeItem[], { width, left }: Grid): boolean {
   if (apps.length > appsMax || nodes.length === 0 || (width - left) / nodes.length < nodeWidthMin) return false;
   if (apps.some(({ services }) => services.length * serviceWidthMin > width)) return false;
+  return hasCloseDetails(apps, nodes);
+}
+
+/** True if the apps have few enough pods for the close level, and their details have been sent. */
+export function hasCloseDetails(apps: readonly App[], nodes: readonly NodeItem[]): boolean {
+  if (nodes.length === 0 || nodes.some(({ details }) => details === undefined)) return false;
   const cells = apps.flatMap(({ sets }) => sets.flatMap(({ pods }) => [...pods.cells.values()]));
   if (cells.reduce((sum, { count }) => sum + count, 0) > podsMax) return false;
   const pods = cells.flatMap(({ slots }) => slots.flatMap((pod) => pod?.item ?? []));
-  return [...nodes, ...pods].every(({ details }) => details !== undefined);
+  return pods.every(({ details }) => details !== undefined);
+}
+
+/** The columns of one app's close-up. If room is short, it drops the nodes without its pods, and then scrolls sideways. */
+export function fitCloseUp(
+  { sets, services }: App,
+  all: readonly string[],
+  width: number,
+  hasWaiting: boolean,
+): { readonly nodes: readonly string[]; readonly width: number } {
+  const widthFor = ({ length }: readonly string[]): number => 2 * margin + (length + Number(hasWaiting)) * nodeWidthMin;
+  const hasPods = (node: string): boolean => sets.some(({ pods }) => (pods.cells.get(node)?.count ?? 0) > 0);
+  const nodes = widthFor(all) <= width ? all : all.filter(hasPods);
+  return { nodes, width: Math.max(width, widthFor(nodes), services.length * serviceWidthMin) };
 }
 
 /** True if all apps fit on the screen. height: the room below heads of the plain height. */

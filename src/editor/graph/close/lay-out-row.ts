@@ -43,6 +43,8 @@ export interface CloseRow {
 
 /** The room above a pod for a Service's arrow and the share of requests. */
 export const arrowHeight = 18;
+/** The room above several Services, in which a call passes the first to reach another. */
+export const callLaneHeight = 10;
 const inset = 13;
 const gap = 6;
 const laneGap = 4;
@@ -106,7 +108,9 @@ export function routeToPod(
 /** A Service runs on no node, so the boxes lie across all columns. */
 function placeServices({ services }: App, grid: Grid): readonly CloseService[] {
   const width = (grid.width - margin - grid.left + gap) / services.length - gap;
-  const [y, height] = [4, width < oneLineMin ? 40 : 25];
+  const hasCallLane = services.length > 1 && grid.left > margin;
+  const y = 4 + (hasCallLane ? callLaneHeight : 0);
+  const height = width < oneLineMin ? 40 : 25;
   return services.map((service, index) => {
     const laneY = y + height + (services.length === 1 ? 1 : (index + 1) * laneGap);
     return { service, x: grid.left + index * (width + gap), y, width, height, laneY, offset: index * 9 };
