@@ -24,13 +24,14 @@ export async function emptyMachinesWalk(walk: Walk): Promise<void> {
       await closeWelcome(page);
       await runCommand(page, 'Drydock: Open Drydock Terminal');
       await terminal.prompt();
-      await terminal.enter('kubectl create configmap mine');
+      await terminal.enter('kubectl run web --image=nginx; kubectl create configmap mine');
       await terminal.shows('configmap/mine created');
       await runCommand(page, 'Drydock: Open Graph');
-      await webviewWith(page, '.head');
+      await webviewWith(page, '.pod.ready');
       await runCommand(page, 'Drydock: Build a Cluster with kubeadm');
       await untilStatus('no cluster yet');
       await (await webviewWith(page, '.part.is-api.absent')).locator('.node.absent').nth(2).waitFor();
+      await webviewWith(page, `.summary:text-is("${inKorean('No running pods')}")`);
       await terminal.enter('kubectl get nodes');
       await terminal.shows('kubeadm init');
       await picture('machines-empty');

@@ -100,7 +100,7 @@ async function checkClosingBoxes({ page, show, post }: GraphPage): Promise<void>
   for (const [close, focusesRow] of [
     [() => box.getByRole('button', { name: 'Close' }).click(), true],
     [() => box.getByRole('button').first().press('Escape'), true],
-    [() => page.locator('.tab').first().press('Escape'), false],
+    [() => page.locator('[data-view=apps]').press('Escape'), false],
     [() => enterStep('shop/second'), true],
   ] as const) {
     await name.press('Enter');

@@ -13,6 +13,8 @@ const fieldPaths: readonly (readonly [Fact, RegExp])[] = [
   ['capacity', /\b(?:allocatable|capacity)\b/],
   ['containers', /[cC]ontainers\.\d+\.name$/],
   ['layers', /\b(?:layers|ownLayer)\b/],
+  ['values', /^data\b/],
+  ['revision', /\/revision\b/],
 ];
 const roleLabel = 'node-role.kubernetes.io/';
 
