@@ -10,6 +10,7 @@ steps:
   - id: added
     type: observe
     view: request
+    rows: 100
     files: [files/small.yaml]
     commands:
       - { run: kubectl apply -f files/small.yaml, shown: "" }
@@ -47,6 +48,7 @@ steps:
   - id: twelve
     type: do
     view: inside
+    rows: 16
     guess: guess
     ask:
       - { id: name, pattern: "[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?" }

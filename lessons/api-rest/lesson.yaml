@@ -19,6 +19,7 @@ steps:
   - id: read
     ports: [8001]
     type: do
+    rows: 70
     commands:
       - { run: kubectl proxy, keepsRunning: true }
       - curl localhost:8001/api/v1/namespaces/api-rest/pods/web
@@ -27,6 +28,7 @@ steps:
       - { id: ip, answer: pods/web, path: status.podIP }
   - id: create
     type: do
+    rows: 15
     afterRestart:
       - { run: kubectl proxy, keepsRunning: true }
     view: inside

@@ -51,7 +51,7 @@ steps:
     files: [files/nodes.yaml]
     commands:
       - { run: kubectl apply -f files/nodes.yaml, shown: "" }
-      - kubectl get events --field-selector reason=TriggeredScaleUp
+      - { run: kubectl get events --field-selector reason=TriggeredScaleUp, shown: kubectl ___ events --field-selector reason=TriggeredScaleUp }
     options: [busy, pending]
     right: pending
     checks:

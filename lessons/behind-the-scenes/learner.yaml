@@ -5,3 +5,5 @@ post:
 start:
   wrong:
     - { do: [kubectl get events], meets: deleted }
+  more:
+    - { run: "kubectl get events --field-selector involvedObject.name={{last}}", until: Started }

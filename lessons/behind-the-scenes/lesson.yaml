@@ -40,9 +40,10 @@ steps:
   - id: start
     type: do
     about: last
+    rows: 14
     commands:
       - { run: kubectl delete pod -l app=kubia, shown: kubectl delete pod ___ }
-      - kubectl get events
+      - kubectl get events --field-selector involvedObject.name={{last}}
     objects:
       - { id: last, new: pods -l app=kubia }
     options: [scheduler, kubectl, kubelet]

@@ -23,6 +23,7 @@ steps:
     layout: reading
   - id: preflight
     type: observe
+    rows: 18
     hasNoRiddle: true
     commands:
       - drydock ssh node-1
@@ -70,6 +71,7 @@ steps:
       - { id: saved, ssh: node-1, exec: &noSwap "grep -q '^[^#]*swap' /etc/fstab || echo none", contains: none }
   - id: init
     type: do
+    rows: 16
     commands:
       - drydock ssh node-1
       - kubeadm init --pod-network-cidr=10.244.0.0/16
@@ -126,6 +128,7 @@ steps:
     type: do
     view: inside
     about: { object: daemonsets.apps/flannel, namespace: kube-flannel }
+    rows: 18
     commands:
       - drydock ssh node-2
       - ssh node-1 kubeadm token create --print-join-command > join.sh

@@ -22,6 +22,7 @@ steps:
   - id: control-plane
     type: observe
     view: inside
+    rows: 14
     commands:
       - drydock ssh node-2 ps -e
       - kubectl get pods -n kube-system

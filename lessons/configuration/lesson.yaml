@@ -53,6 +53,7 @@ steps:
   - id: secret
     type: do
     about: aws
+    rows: 15
     ask:
       - { id: key, pattern: "[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?" }
     commands:
@@ -73,6 +74,7 @@ steps:
   - id: missing
     type: repair
     about: deployments.apps/report
+    rows: 18
     files: [files/report.yaml]
     commands:
       - { run: kubectl apply -f files/report.yaml, shown: "" }

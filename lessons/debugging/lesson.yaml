@@ -28,6 +28,7 @@ steps:
   - id: events
     type: repair
     about: pods/web
+    rows: 18
     leavesRiddle: true
     commands:
       - { run: kubectl describe pod web, shown: "" }
@@ -56,6 +57,7 @@ steps:
   - id: inside
     type: do
     about: pods/notes
+    rows: 14
     hides: [port]
     leavesRiddle: true
     commands:
@@ -74,6 +76,7 @@ steps:
   - id: service
     type: repair
     about: services/notes
+    rows: 18
     commands:
       - { run: "kubectl exec client -- curl -sS http://notes", hasButton: true }
       - { run: kubectl describe service notes, shown: "" }

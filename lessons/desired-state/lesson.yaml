@@ -12,6 +12,8 @@ steps:
     type: do
     view: objects
     about: replicasets.apps/kubia
+    layout: graph
+    rows: 14
     guess: guess
     commands:
       - kubectl run extra --image=luksa/kubia --labels=app=kubia
@@ -27,6 +29,7 @@ steps:
   - id: too-few
     type: do
     about: replicasets.apps/kubia
+    rows: 16
     commands:
       - { run: kubectl get pods -w, keepsRunning: true }
       - { run: "kubectl delete pod {{pod}}", shown: kubectl delete pod ___ }

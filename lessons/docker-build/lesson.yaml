@@ -62,6 +62,7 @@ steps:
   - id: typo
     type: repair
     about: dockercontainers.lab.drydock.dev/typo
+    rows: 18
     files: [files/typo/Dockerfile]
     commands:
       - docker build -t typo files/typo

@@ -43,6 +43,7 @@ steps:
     type: observe
     view: docker
     about: dockerimages.lab.drydock.dev/machine:postcard:latest
+    rows: 14
     commands:
       - docker login -u {{user}}
       - docker push postcard

@@ -42,7 +42,6 @@ steps:
   - id: rebuild
     type: observe
     about: dockerimages.lab.drydock.dev/machine:greeter:3
-    hides: [layers]
     files: [files/greeter/greet.sh]
     commands:
       - { run: "docker build -t greeter:3 files/greeter", hasButton: true }

@@ -58,6 +58,7 @@ steps:
   - id: restore
     type: do
     about: { object: deployments.apps/web, namespace: bookshop }
+    rows: 14
     commands:
       - drydock restore before.db
     checks:
@@ -66,6 +67,7 @@ steps:
       - { id: later, absent: configmaps/later, after: same }
   - id: node-save
     type: do
+    rows: 14
     added: 2
     commands:
       - drydock ssh node-1

@@ -10,6 +10,7 @@ steps:
     right: registry
   - id: keys
     type: observe
+    rows: 16
     guess: guess
     commands:
       - etcdctl get /registry --prefix --keys-only
@@ -25,6 +26,7 @@ steps:
   - id: value
     view: etcd
     type: do
+    rows: 18
     commands:
       - etcdctl get /registry/pods/bakery/kubia
     objects:
@@ -37,6 +39,7 @@ steps:
     type: do
     view: inside
     about: { object: pods/etcd-node-1, namespace: kube-system }
+    rows: 16
     ask:
       - { id: bread, pattern: "[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?" }
     commands:

@@ -61,6 +61,7 @@ steps:
   - id: typo
     type: repair
     about: pods/typo
+    rows: 18
     commands:
       - kubectl run typo --image=luksa/kubai
       - kubectl describe pod typo

@@ -54,6 +54,7 @@ steps:
   - id: wide
     type: observe
     about: controller
+    rows: 14
     commands:
       - { run: kubectl get pods -o wide, shown: kubectl get pods -o ___ }
     options: [same, spread]

@@ -14,6 +14,7 @@ steps:
     covers: [helm]
   - id: render
     type: observe
+    rows: 16
     files: [files/greeter/templates/page.yaml]
     commands:
       - helm show values ./files/greeter

@@ -27,7 +27,7 @@ failing:
     - { speed: 20 }
     - { run: kubectl describe job backup, until: BackoffLimitExceeded }
     - kubectl logs job/backup
-  sees: [Job has reached the specified backoff limit, 2 Failed, No such file or directory]
+  sees: [Job has reached the specified backoff limit, 2 Failed, SuccessfulCreate, No such file or directory]
 cron:
   instead:
     - kubectl create cronjob tick --image=busybox --schedule="*/1 * * * *" -- date

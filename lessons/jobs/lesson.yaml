@@ -11,6 +11,7 @@ steps:
     right: again
   - id: wrong-home
     type: observe
+    rows: 48
     guess: guess
     files: [files/forever.yaml]
     commands:
@@ -57,6 +58,8 @@ steps:
     type: observe
     view: objects
     about: jobs.batch/backup
+    layout: graph
+    rows: 14
     files: [files/backup.yaml]
     commands:
       - { run: kubectl apply -f files/backup.yaml, shown: "" }

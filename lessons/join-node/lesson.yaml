@@ -46,6 +46,7 @@ steps:
     type: read
   - id: reset
     type: do
+    rows: 14
     commands:
       - drydock ssh node-9
       - kubeadm reset
@@ -98,6 +99,7 @@ steps:
       - { id: tried, request: { user: "system:anonymous", resource: configmaps, namespace: kube-public } }
   - id: join
     type: do
+    rows: 14
     commands:
       - drydock ssh node-9
       - run: kubeadm join 172.18.0.2:6443 --token {{token}} --discovery-token-ca-cert-hash {{hash}}
@@ -129,6 +131,7 @@ steps:
       - { id: ready, after: deleted, pods: app=web, ready: 4 }
   - id: csr
     type: observe
+    rows: 18
     commands:
       - kubectl get csr
       - { run: kubectl describe csr, hasButton: true }

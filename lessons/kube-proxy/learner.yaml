@@ -39,7 +39,7 @@ modes:
     - kubectl apply -f files/ipvs.yaml
     - { passed: ipvs }
     - { run: kubectl exec on-two -- curl -sS shop shop shop shop shop shop, until: "You've hit shop-" }
-    - drydock ssh node-2 ipvsadm -Ln
+    - drydock ssh node-2 "ipvsadm -Ln | grep -A 3 {{shop.spec.clusterIP}}:80"
   sees: [":80 rr"]
 nftables:
   wrong:

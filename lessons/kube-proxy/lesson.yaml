@@ -11,9 +11,10 @@ steps:
     right: none
   - id: nobody
     type: observe
+    rows: 13
     guess: guess
     commands:
-      - { run: drydock ssh node-2 ip addr, shown: drydock ___ node-2 ip addr }
+      - { run: 'drydock ssh node-2 "ip addr | grep inet"', shown: 'drydock ___ node-2 "ip addr | grep inet"' }
       - "kubectl exec on-two -- ping -c 1 -W 1 {{shop.spec.clusterIP}}"
       - { run: "kubectl exec on-two -- curl -sS {{shop.spec.clusterIP}}", shown: "" }
     objects:
@@ -38,6 +39,8 @@ steps:
       - { id: target, answer: packettraces.lab.drydock.dev/to-shop, path: status.destination.address }
   - id: rules
     type: do
+    layout: terminal
+    rows: 23
     hides: [share]
     commands:
       - { run: 'drydock ssh node-2 "iptables-save | grep service-rules/shop"', shown: 'drydock ___ node-2 "iptables-save | grep service-rules/shop"' }
@@ -72,13 +75,15 @@ steps:
   - id: modes
     type: do
     view: apps
+    rows: 13
     hides: [share]
     files: [files/ipvs.yaml]
     commands:
       - { run: kubectl delete faults --all, shown: "" }
       - { run: kubectl apply -f files/ipvs.yaml, shown: "" }
       - { run: kubectl exec on-two -- curl -sS shop shop shop shop shop shop, hasButton: true }
-      - drydock ssh node-2 ipvsadm -Ln
+      - run: drydock ssh node-2 "ipvsadm -Ln | grep -A 3 {{shop.spec.clusterIP}}:80"
+        shown: drydock ___ node-2 "ipvsadm -Ln | grep -A 3 {{shop.spec.clusterIP}}:80"
     options: [chance, turn, first]
     right: turn
     checks:
@@ -91,6 +96,7 @@ steps:
     covers: [usernamespace-userspace-iptables]
   - id: nftables
     type: do
+    rows: 13
     added: 2
     view: apps
     files: [files/nftables.yaml]

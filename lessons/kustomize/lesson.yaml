@@ -15,6 +15,7 @@ steps:
     type: do
     view: objects
     about: deployments.apps/dev-web
+    rows: 47
     files: [files/base/web.yaml, files/dev/kustomization.yaml]
     commands:
       - kubectl kustomize files/dev

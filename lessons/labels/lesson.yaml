@@ -14,6 +14,7 @@ steps:
     covers: [key-value-pairs]
   - id: select
     type: do
+    rows: 14
     commands:
       - kubectl get pods --show-labels
       - kubectl get pods -l app=kubia

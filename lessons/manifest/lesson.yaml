@@ -13,9 +13,11 @@ steps:
     type: do
     view: objects
     about: mine
+    layout: editor
+    rows: 13
     files: [files/web.yaml]
     commands:
-      - kubectl explain deployment
+      - kubectl explain deployment.spec.replicas
       - { run: kubectl apply -f files/web.yaml, shown: "" }
     ask:
       - { id: name, pattern: "[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?" }
@@ -72,12 +74,14 @@ steps:
       - { id: there, object: configmaps/notes, equals: { data.course: kubernetes } }
   - id: complete
     type: do
+    layout: editor
+    rows: 13
     added: 1
     view: objects
     about: deployments.apps/hello
     files: [files/hello.yaml]
     commands:
-      - kubectl explain deployment.spec.template.spec.containers.ports
+      - kubectl explain deployment.spec.template.spec.containers.ports --recursive
       - { run: kubectl apply -f files/hello.yaml, shown: "" }
     checks:
       - { id: port, object: deployments.apps/hello, equals: { spec.template.spec.containers.0.ports.0.containerPort: 80 } }

@@ -11,6 +11,7 @@ steps:
     right: always
   - id: open
     type: do
+    rows: 13
     guess: guess
     commands:
       - run: kubectl exec stranger -n street -- curl --silent --show-error --max-time 3 http://web.bakery
@@ -24,6 +25,7 @@ steps:
     type: do
     view: apps
     about: packet
+    rows: 16
     files: [files/closed.yaml]
     commands:
       - { run: kubectl apply -f files/closed.yaml, hasButton: true }
@@ -39,6 +41,7 @@ steps:
     type: read
   - id: allow
     type: do
+    rows: 13
     files: [files/allow.yaml]
     commands:
       - { run: kubectl get pods -n street --show-labels, shown: "" }

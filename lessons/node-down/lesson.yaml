@@ -13,6 +13,7 @@ steps:
   - id: "off"
     type: do
     layout: graph
+    rows: 80
     files: [files/plug.yaml]
     commands:
       - { run: kubectl apply -f files/plug.yaml, shown: "" }

@@ -26,6 +26,7 @@ steps:
   - id: spec-status
     type: observe
     about: pod
+    rows: 140
     commands:
       - { run: kubectl get pod -l app=kubia -o yaml, shown: "" }
     objects:
@@ -56,6 +57,7 @@ steps:
     type: do
     view: objects
     about: controller
+    rows: 18
     commands:
       - { run: kubectl describe rc kubia, shown: "" }
       - { run: kubectl describe service kubia, shown: "" }

@@ -22,6 +22,7 @@ steps:
       - { id: message, answer: websites.learn.example.com/blog, path: spec.message }
   - id: create
     type: do
+    rows: 18
     guess: guess
     files: [files/shop.yaml]
     commands:
@@ -56,6 +57,7 @@ steps:
       - { id: pods, pods: site=shop, ready: 3, after: wanted }
   - id: versions
     type: do
+    layout: editor
     files: [files/old.yaml]
     commands:
       - { run: kubectl apply -f files/old.yaml, shown: "" }

@@ -13,6 +13,7 @@ steps:
   - id: cni
     view: objects
     type: observe
+    rows: 15
     ask:
       - { id: name, pattern: "[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?" }
     commands:
@@ -75,6 +76,7 @@ steps:
   - id: routes
     type: do
     about: { object: configmaps/kube-flannel-cfg, namespace: kube-system }
+    rows: 13
     files: [files/host-gw.yaml]
     commands:
       - { run: kubectl apply -f files/host-gw.yaml, shown: "" }

@@ -11,6 +11,7 @@ steps:
   - id: blind
     type: do
     about: sick
+    rows: 16
     guess: guess
     commands:
       - run: kubectl exec client -- sh -c "for i in 1 2 3 4 5 6 7 8; do curl -sS http://sick; echo; done"
@@ -28,6 +29,7 @@ steps:
   - id: liveness
     type: do
     about: cured
+    rows: 18
     hides: [restarts]
     files: [files/sick.yaml]
     commands:
@@ -46,6 +48,7 @@ steps:
     view: objects
     about: service
     layout: graph
+    rows: 16
     commands:
       - "kubectl exec {{shop}} -- rm /tmp/ready"
       - { run: kubectl describe service shop, shown: "" }

@@ -13,6 +13,7 @@ steps:
   - id: three
     type: do
     view: inside
+    rows: 16
     commands:
       - { run: kubectl scale controlplane lab --replicas=3, shown: "" }
       - { run: kubectl get pods -n kube-system, shown: "" }
@@ -45,6 +46,7 @@ steps:
     covers: [distributed-highly-available]
   - id: two-down
     type: do
+    rows: 16
     afterRestart:
       - kubectl patch raftmember etcd-3 --type=merge --patch-file=files/stop.yaml
     view: etcd

@@ -15,6 +15,7 @@ steps:
     type: do
     view: objects
     about: "serviceaccounts/{{name}}"
+    rows: 14
     ask:
       - { id: name, pattern: "[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?", except: deploy-bot } # the last task needs this name
     commands:
@@ -47,6 +48,7 @@ steps:
   - id: bind
     type: do
     about: rolebindings.rbac.authorization.k8s.io/reads
+    rows: 14
     guess: guess
     commands:
       - "kubectl create rolebinding reads --role=reader --serviceaccount=rbac:{{name}}"

@@ -12,6 +12,7 @@ steps:
     right: "no"
   - id: fill
     type: do
+    rows: 18
     guess: guess
     commands:
       - { run: kubectl scale deployment/sleepy --replicas=7, shown: "" }
@@ -58,6 +59,7 @@ steps:
       - { id: ready, pods: placed=packed, ready: 3, after: chosen }
   - id: limit
     type: do
+    rows: 52
     files: [files/report.yaml]
     commands:
       - { run: kubectl apply -f files/report.yaml, shown: "" }

@@ -26,6 +26,7 @@ steps:
   - id: release
     type: do
     about: next
+    rows: 14
     was: rollout
     guess: guess
     commands:

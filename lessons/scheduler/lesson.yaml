@@ -29,6 +29,7 @@ steps:
     type: observe
     view: inside
     about: { object: pods/kube-scheduler-node-1, namespace: kube-system }
+    rows: 13
     commands:
       - { run: kubectl describe pod big, shown: "" }
     options: [scheduled, pulled, started]
@@ -56,6 +57,7 @@ steps:
   - id: picky
     type: observe
     view: apps
+    rows: 18
     files: [files/picky.yaml]
     commands:
       - kubectl cordon node-1

@@ -20,6 +20,7 @@ steps:
     type: read
   - id: non-root
     type: do
+    rows: 18
     files: [files/worker.yaml]
     commands:
       - { run: kubectl apply -f files/worker.yaml, shown: "" }
@@ -73,6 +74,7 @@ steps:
     type: read
   - id: enforce
     type: do
+    rows: 18
     commands:
       - run: kubectl label namespace security-context pod-security.kubernetes.io/enforce=restricted
         shown: kubectl label namespace security-context pod-security.kubernetes.io/enforce=___

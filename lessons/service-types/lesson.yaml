@@ -73,6 +73,7 @@ steps:
   - id: ports
     type: observe
     about: web
+    rows: 16
     hides: [port]
     commands:
       - { run: kubectl get service web -o yaml, shown: "" }

@@ -57,6 +57,7 @@ steps:
       - { id: home, exec: ls /root/beacon.yaml, ssh: node-1, contains: beacon }
   - id: mirror
     type: do
+    rows: 14
     commands:
       - { run: kubectl delete pod beacon-node-1, shown: "" }
       - { run: kubectl get pods, hasButton: true }
@@ -98,6 +99,7 @@ steps:
       - { id: placed, after: runs, cel: "objects.all(p, has(p.spec.nodeName))", of: pods -l app=web }
   - id: cause
     type: observe
+    rows: 18
     leavesRiddle: true # or the graph would show the flag
     commands:
       - drydock ssh node-1

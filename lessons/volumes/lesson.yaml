@@ -31,6 +31,7 @@ steps:
     type: observe
     view: objects
     about: persistentvolumeclaims/data
+    rows: 16
     files: [files/claim.yaml]
     commands:
       - { run: kubectl apply -f files/claim.yaml, shown: "" }

@@ -53,6 +53,7 @@ steps:
   - id: refused
     type: repair
     about: deployments.apps/web
+    rows: 13
     files: [files/web.yaml]
     commands:
       - { run: kubectl logs deployment/web -c flask, shown: "" }

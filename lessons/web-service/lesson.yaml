@@ -55,6 +55,7 @@ steps:
   - id: helm
     type: do
     about: shop
+    rows: 16
     files: [files/chart/templates/backend.yaml, files/chart/values.yaml]
     commands:
       - helm template shop ./files/chart --set replicas=2
@@ -73,6 +74,7 @@ steps:
   - id: rollback
     type: do
     about: deployments.apps/shop-backend
+    rows: 16
     commands:
       - helm upgrade shop ./files/chart --reuse-values --set tag=v9
       - { run: kubectl get pods, shown: "" }

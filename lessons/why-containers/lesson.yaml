@@ -15,6 +15,7 @@ steps:
   - id: two-systems
     type: do
     about: dockercontainers.lab.drydock.dev/first
+    rows: 16
     commands:
       - docker run --name first debian cat /etc/os-release
       - docker run --name second alpine cat /etc/os-release

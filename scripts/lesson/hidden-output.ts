@@ -1,4 +1,4 @@
-// Finds output that a step depends on, and that has scrolled out of a laptop's terminal.
+// Finds output that a step depends on, and that does not fit the step's `rows`.
 import { isBrokenCluster, type Lesson, type LessonStep, layoutOf } from '../../src/editor/lessons/index.ts';
 import type { PrintedOutput } from './terminal.ts';
 
@@ -12,49 +12,49 @@ export interface PlayedStep {
 /** A lesson's terminal in a window of 1366 × 768. */
 const columnsWhole = 91;
 const columnsSplit = 44;
-const adviceToScroll = /\bscroll\b[^.]*\bup\b|위로 (?:올[려리]|스크롤)|Ctrl[-+]F\b/i;
 /** They redraw their lines, so their plain text is taller than what the terminal shows. */
 const showsProgress = /^docker (?:build|pull|push) /;
 
-/**
- * At most one line, with the texts that are out of sight. What the step quotes has to be visible after one of its
- * commands. An answer has to be visible after the last one, because the question comes below the commands.
- */
+/** At most one line, with the texts that are out of sight and the `rows` that would show them. */
 export function findHiddenOutput(lesson: Lesson, step: LessonStep, played: PlayedStep): readonly string[] {
-  if (isBrokenCluster(lesson) || adviceToScroll.test(step.body)) return []; // in a broken cluster, searching is the task
-  const printed = played.printed.filter(({ command }) => !showsProgress.test(command.run));
+  if (isBrokenCluster(lesson)) return []; // there, searching is the task
   const { rows } = layoutOf(lesson, step.id);
-  const columns = printed.some(({ command }) => command.keepsRunning) ? columnsSplit : columnsWhole;
-  const screenOf = (runs: readonly PrintedOutput[]): string => visiblePart(runs, rows, columns);
-  const afterEach = printed.map((run) => screenOf([run]));
-  const atEnd = [
-    screenOf(printed.filter(({ command }) => !command.keepsRunning)),
-    ...afterEach.filter((_, index) => printed[index]?.command.keepsRunning),
-  ];
-  const missingIn = (screens: readonly string[], texts: readonly string[]): readonly string[] =>
+  const hidden = [...measureNeededTexts(step, played)].filter(([, needed]) => needed > rows);
+  if (hidden.length === 0) return [];
+  const list = hidden.map(([text]) => `"${text}"`).join(', ');
+  const enough = Math.max(...hidden.map(([, needed]) => needed));
+  return [`step ${step.id}: ${list} is above the terminal's ${rows} rows. Print less, or declare "rows: ${enough}"`];
+}
+
+/**
+ * The printed texts that a step asks to read, each with the rows that show it. What the step quotes has to be visible
+ * after one of its commands. An answer has to be visible after the last one, because the question comes below them.
+ */
+function measureNeededTexts(step: LessonStep, played: PlayedStep): ReadonlyMap<string, number> {
+  const printed = played.printed.filter(({ command }) => !showsProgress.test(command.run));
+  const running = printed.filter(({ command }) => command.keepsRunning);
+  const columns = step.commands.some(({ keepsRunning }) => keepsRunning) ? columnsSplit : columnsWhole;
+  const afterEach = printed.map((run) => [run]);
+  const atEnd = [printed.filter((run) => !running.includes(run)), ...running.map((run) => [run])];
+  const measure = (screens: readonly PrintedOutput[][], texts: readonly string[]): readonly [string, number][] =>
     texts
       .filter((text) => printed.some(({ output }) => hasWord(output, text)))
-      .filter((text) => !screens.some((screen) => hasWord(screen, text)));
+      .map((text) => [text, Math.min(...screens.map((runs) => countRowsFrom(text, runs, columns)))]);
+
   const commands = [...step.commands, ...printed.map(({ command }) => command)]; // a node echoes the lines for it
   const known = [...step.files, ...commands.map(({ run }) => run)].join('\n');
   const quoted = codeSpansOf([step.body, ...step.hints]).filter((text) => !hasWord(known, text));
   const rightOptions = step.questions.flatMap(({ options }) => options.filter(({ isRight }) => isRight));
-  const hidden = new Set([
-    ...missingIn(afterEach, quoted),
-    ...missingIn(atEnd, [...played.answers, ...codeSpansOf(rightOptions.map(({ text }) => text))]),
-  ]);
-  if (hidden.size === 0) return [];
-  const list = [...hidden].map((text) => `"${text}"`).join(', ');
-  return [
-    `step ${step.id}: ${list} is above the terminal's ${rows} rows. Print less, or say "scroll up" ("위로 올려")`,
-  ];
+  const answers = [...played.answers, ...codeSpansOf(rightOptions.map(({ text }) => text))];
+  return new Map([...measure(afterEach, quoted), ...measure(atEnd, answers)]);
 }
 
-/** The text in the last rows, above the next prompt. A wrapped line stays one line. */
-function visiblePart(runs: readonly PrintedOutput[], rows: number, columns: number): string {
+/** The rows from the last occurrence of a word to the next prompt, including both. Infinity if it does not occur. */
+function countRowsFrom(word: string, runs: readonly PrintedOutput[], columns: number): number {
   const text = runs.map(({ command, output }) => `$ ${command.run}\n${output}`).join('');
-  const wrapped = text.match(new RegExp(`.{1,${columns}}\n?|\n`, 'g')) ?? [];
-  return wrapped.slice(1 - rows).join('');
+  const rows = text.match(new RegExp(`.{1,${columns}}\n?|\n`, 'g')) ?? [];
+  const first = rows.findLastIndex((_, index) => hasWord(rows.slice(index).join(''), word));
+  return first < 0 ? Infinity : rows.length - first + 1;
 }
 
 const codeSpansOf = (texts: readonly string[]): readonly string[] =>

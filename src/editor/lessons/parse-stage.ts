@@ -12,7 +12,7 @@ import { resourceAt } from './parse-check.ts';
 import type { Place } from './place.ts';
 
 const rowsMin = 3;
-const rowsMax = 60;
+const rowsMax = 1000;
 const reasonId = /^[a-z0-9]+(?:-[a-z0-9]+)*$/;
 
 /** Reads a step's `view`. Throws LessonError. */

@@ -125,8 +125,8 @@ describe('the course', () => {
   });
 
   it.each([
-    ['en', /\*(\w+)\* tab/g, { Objects: 'objects', Inside: 'inside', Request: 'request' }],
-    ['ko', /\*([^*]+)\* 탭/g, { 오브젝트: 'objects', 내부: 'inside', 요청: 'request' }],
+    ['en', /\*(\w+)\* tab/g, { Docker: 'docker', Objects: 'objects', Inside: 'inside', Request: 'request' }],
+    ['ko', /\*([^*]+)\* 탭/g, { 도커: 'docker', 오브젝트: 'objects', 내부: 'inside', 요청: 'request' }],
   ] as const)('opens the tab that a step speaks of, and none for a guess (%s)', async (language, named, views) => {
     const wrong: string[] = [];
     for (const lesson of await readLessons(language)) {
@@ -138,7 +138,8 @@ describe('the course', () => {
         const meant: string[] = [...text.matchAll(named)].flatMap(
           ([, name = '']) => new Map(Object.entries(views)).get(name) ?? [],
         );
-        if (type === 'predict' || isBrokenCluster(lesson)) meant.push('apps');
+        // A Docker lesson has no image or container yet that could answer its guess.
+        if ((type === 'predict' && view !== 'docker') || isBrokenCluster(lesson)) meant.push('apps');
         if (meant.some((each) => each !== open)) wrong.push(`${lesson.id}/${id} opens ${open}`);
       }
     }

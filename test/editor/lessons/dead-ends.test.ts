@@ -13,6 +13,7 @@ import {
   type LessonProgress,
   type LessonStep,
   loadCel,
+  layoutOf,
   noProgress,
   parseLesson,
   personalLesson,
@@ -82,9 +83,8 @@ describe('output that a step depends on', () => {
     ['fits above the prompt', 'Read `Reason`.', [print('a', rows(11))], [], false],
     ['is one row too high', 'Read `Reason`.', [print('a', rows(12))], [], true],
     ['is only part of a word', 'Read `Reas`.', [print('a', rows(12))], [], false],
-    ['is pointed at', 'Scroll up to `Reason`.', [print('a', rows(12))], [], false],
-    ['is pointed at in Korean', '위로 올려 `Reason`을 보세요.', [print('a', rows(12))], [], false],
-    ['is pointed at only by a hint', '- hint: Scroll up to `Reason`.', [print('a', rows(12))], [], true],
+    ['is too high whatever the text advises', 'Scroll up to `Reason`.', [print('a', rows(12))], [], true],
+    ['is quoted by a hint', '- hint: Read `Reason`.', [print('a', rows(12))], [], true],
     ['fits a tall terminal', 'Read `Reason`.', [print('kubectl describe pod', rows(21))], [], false],
     ['wraps', 'Read `Reason`.', [print('a', longLine)], [], false],
     ['wraps in a split terminal', 'Read `Reason`.', [print('a', longLine, true)], [], true],
@@ -95,6 +95,32 @@ describe('output that a step depends on', () => {
     expect(findHiddenOutput(lesson, step, { printed, answers })).toEqual(
       isHidden ? [expect.stringContaining('step s: "Reason" is above')] : [],
     );
+  });
+
+  it('fits a laptop throughout the course, except where a step teaches to search a whole object', () => {
+    const rowsMax = { reading: Infinity, editor: 13, graph: 18, terminal: 23 };
+    const tooLong = course.flatMap((lesson) =>
+      lesson.steps.flatMap(({ id, rows = 0 }) =>
+        rows > rowsMax[layoutOf(lesson, id).pane] ? `${lesson.id}/${id}` : [],
+      ),
+    );
+    expect(tooLong).toEqual([
+      'object-model/spec-status',
+      'requests/limit',
+      'node-down/off',
+      'jobs/wrong-home',
+      'api-rest/read',
+      'admission/added',
+      'kustomize/apply',
+    ]);
+  });
+
+  it.each([
+    [15, [`step s: "Reason" is above the terminal's 15 rows. Print less, or declare "rows: 16"`]],
+    [16, []],
+  ])('is compared with the declared %i rows', (declared, findings) => {
+    const { lesson, step } = lessonWith(`commands: [a], rows: ${declared}`, 'Read `Reason`.');
+    expect(findHiddenOutput(lesson, step, { printed: [print('a', rows(15))], answers: [] })).toEqual(findings);
   });
 });
 

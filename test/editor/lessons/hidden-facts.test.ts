@@ -54,7 +54,7 @@ describe('beside the course, the graph', () => {
 
   it.each([
     ['pods/two-in-one', 'address'],
-    ['dockerfile/rebuild', 'layers'],
+    ['why-containers/stateless', 'layers'],
     ['pods/restart', 'restarts'],
     ['debugging/inside', 'port'],
     ['api-rest/change', 'labels'],

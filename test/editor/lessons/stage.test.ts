@@ -37,7 +37,7 @@ describe('the view and the object of a step', () => {
     ['view: [apps]', 'view has to be a text'],
     ['layout: wide', '"wide" is not one of reading, graph, editor, terminal'],
     ['layout: reading, commands: [ls]', 'a reading covers the terminal'],
-    ['rows: 0', 'rows has to be a whole number from 3 to 60'],
+    ['rows: 0', 'rows has to be a whole number from 3 to 1000'],
     ['rows: 12.5', 'rows has to be a whole number'],
     ['hides: port', 'hides has to be a list'],
     ['hides: [ports]', '"ports" is not one of address, image, port'],
