@@ -1,4 +1,5 @@
 export { isSystemNamespace } from '../../kubernetes/api/index.ts';
+export type { ContainerSummary, OwnLayer } from '../../kubernetes/api/index.ts';
 export type * from './app.ts';
 export * from './app-colours.ts';
 export * from './app-filter.ts';

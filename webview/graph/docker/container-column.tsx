@@ -1,6 +1,5 @@
 import type { JSX } from 'preact';
-import { type ContainerGroup, dockerCardKey } from '../../../src/editor/graph/index.ts';
-import type { ContainerSummary } from '../../../src/kubernetes/api/index.ts';
+import { type ContainerGroup, type ContainerSummary, dockerCardKey } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import { Card, Glyph, tabIndexOf } from './card.tsx';
 import { type ContainerWords, describeContainer, groupTitle, volumeUseText } from './container-words.ts';

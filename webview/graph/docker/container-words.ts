@@ -1,6 +1,5 @@
-import type { ContainerSummary, OwnLayer } from '../../../src/kubernetes/api/index.ts';
+import type { ContainerGroup, ContainerSummary, DockerPicture, OwnLayer } from '../../../src/editor/graph/index.ts';
 import type { GraphPanelMessage, GraphReason } from '../../../src/editor/protocol/index.ts';
-import type { ContainerGroup, DockerPicture } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import type { DockerScene } from './scene.ts';
 

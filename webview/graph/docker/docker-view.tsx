@@ -1,7 +1,12 @@
 import { type JSX, render } from 'preact';
 import { dockerCardKey, type DockerPicture, findDockerCard } from '../../../src/editor/graph/index.ts';
-import type { GraphDocker, GraphHostMessage, GraphPoint, GraphReason } from '../../../src/editor/protocol/index.ts';
-import type { ObjectRef } from '../../../src/kubernetes/api/index.ts';
+import type {
+  GraphDocker,
+  GraphHostMessage,
+  GraphPoint,
+  GraphReason,
+  ObjectRef,
+} from '../../../src/editor/protocol/index.ts';
 import { addStyles } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import { nextBox } from '../objects/next-box.ts';

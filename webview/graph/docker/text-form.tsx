@@ -1,6 +1,5 @@
 import { Fragment, type JSX } from 'preact';
-import type { ImageRow } from '../../../src/editor/graph/index.ts';
-import type { ContainerSummary } from '../../../src/kubernetes/api/index.ts';
+import type { ContainerSummary, ImageRow } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import { ContainerLinks } from './container-column.tsx';
 import { describeContainer, groupTitle, volumeUseText } from './container-words.ts';
