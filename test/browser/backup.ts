@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { root } from '../../scripts/root.ts';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
 import { inKorean } from './korean.ts';
-import { takeLesson } from './take-lesson.ts';
+import { pressNext, takeLesson } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { partsOf, startVsCode, type Walk } from './walk.ts';
 import { openTimeLine } from './time-line.ts';
@@ -37,7 +37,7 @@ export async function backupWalk(walk: Walk): Promise<void> {
     };
     await page.locator('.monaco-button', { hasText: /^No, / }).first().click();
     await step('the lesson about backups can be taken', async () => {
-      await takeLesson(page, code.lab, 'etcd-backup', 'ko');
+      await pressNext(await takeLesson(page, code.lab, 'etcd-backup', 'ko')); // the summary brings the terminal back
     });
     await step('a moment of the time line is restored after a question, and that is undone', async () => {
       const run = 'kubectl delete namespace bookshop'; // Clean up would delete the time line too

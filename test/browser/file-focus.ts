@@ -2,6 +2,7 @@ import path from 'node:path';
 import type { Frame } from 'playwright-core';
 import { closeWelcome } from '../../scripts/browser.ts';
 import { until } from '../../scripts/lesson/until.ts';
+import { addPanesLesson } from './layout-by-step.ts';
 import { goOn, openLesson } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { startVsCode, type Walk, waitMsMax } from './walk.ts';
@@ -10,14 +11,18 @@ import { startVsCode, type Walk, waitMsMax } from './walk.ts';
 export async function fileFocusWalk(walk: Walk): Promise<void> {
   const code = await startVsCode(walk, 'focus');
   try {
-    const page = await code.open(path.join(walk.scratch, 'focus-work'));
+    const workspace = path.join(walk.scratch, 'focus-work');
+    const title = addPanesLesson(workspace);
+    const page = await code.open(workspace);
     await page.setViewportSize({ width: 1366, height: 768 });
     await closeWelcome(page);
     const height = async () => (await page.locator('.editor-group-container').nth(1).boundingBox())?.height ?? 0;
-    const lesson = await openLesson(page, "Project 1: the guestbook's front end");
+    const lesson = await openLesson(page, title);
     await goOn(lesson);
-    const link = lesson.locator('main button, main .link').filter({ hasText: 'web.yaml' }).first();
-    const editor = page.locator('.monaco-editor.focused[data-uri$="/web.yaml"]');
+    await lesson.locator('.option').first().click();
+    await goOn(lesson);
+    const link = lesson.locator('main button, main .link').filter({ hasText: 'Dockerfile' }).first();
+    const editor = page.locator('.monaco-editor.focused[data-uri$="/Dockerfile"]');
     await walk.step('a file gets the focus, also if VS Code hears late of the click in the lesson', async () => {
       await terminalOf(page).prompt();
       const before = await height();
@@ -34,9 +39,9 @@ export async function fileFocusWalk(walk: Walk): Promise<void> {
       await link.click();
       await editor.waitFor();
       await page.keyboard.type('# mine');
-      await page.locator('.tab.dirty', { hasText: 'web.yaml' }).waitFor();
+      await page.locator('.tab.dirty', { hasText: 'Dockerfile' }).waitFor();
       await page.keyboard.press('Control+S');
-      await page.locator('.tab:not(.dirty)', { hasText: 'web.yaml' }).waitFor({ timeout: 20_000 });
+      await page.locator('.tab:not(.dirty)', { hasText: 'Dockerfile' }).waitFor({ timeout: 20_000 });
     });
   } finally {
     await code.stop();

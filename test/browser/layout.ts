@@ -1,49 +1,29 @@
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import type { Frame, Page } from 'playwright-core';
 import { closeTab, closeWelcome, openFile, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { namedDesktopCode } from '../../scripts/desktop-code.ts';
 import { root } from '../../scripts/root.ts';
+import { followSteps } from './layout-by-step.ts';
 import { laptopPage } from './lesson-fit.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { untilStored } from './stored-state.ts';
 import { goOn } from './take-lesson.ts';
-import { partsOf, startVsCode, type Step, type Walk, waitMsMax } from './walk.ts';
+import { partsOf, startVsCode, type Step, type Walk } from './walk.ts';
+import { expectLayout, inFront, type Layout, readLayout } from './window-parts.ts';
 
 const title = 'ReplicationControllers: healing and scaling';
 const graph = 'Cluster Graph: Lesson lab';
 
-/** What a user sees of the window. In `tabs`, the tab in front has a star, and an unsaved one a dot. */
-interface Layout {
-  readonly groups: readonly { readonly box: string; readonly tabs: string; readonly isLocked: boolean }[];
-  readonly bars: readonly string[];
-}
-
-const readLayout = (page: Page): Promise<Layout> =>
-  page.evaluate(`({
-    groups: [...document.querySelectorAll('.editor-group-container')].map((group) => {
-      const { x, y, width, height } = group.getBoundingClientRect();
-      const tabs = [...group.querySelectorAll('.tab')].map(({ classList, textContent }) =>
-        (classList.contains('active') ? '*' : '') + textContent + (classList.contains('dirty') ? '•' : ''));
-      return { box: [x, y, width, height].map(Math.round).join(), tabs: tabs.join(), isLocked: group.matches('.locked') };
-    }),
-    bars: ['sidebar', 'panel', 'auxiliarybar'].filter((name) => document.querySelector('.part.' + name)?.offsetWidth > 0),
-  })`);
-
-const inFront = ({ groups }: Layout) => groups.map(({ tabs }) => /\*([^,•]*)/.exec(tabs)?.[1]);
-
-/** Waits until a part of the layout is as expected. */
-async function expectLayout<T>(page: Page, pick: (layout: Layout) => T, expected: T): Promise<void> {
-  const deadline = Date.now() + waitMsMax;
-  while (Date.now() < deadline && !isDeepStrictEqual(pick(await readLayout(page)), expected))
-    await page.waitForTimeout(200);
-  assert.deepEqual(pick(await readLayout(page)), expected);
+/** The window around a lesson. */
+export async function layoutWalk(walk: Walk): Promise<void> {
+  await followSteps(walk);
+  await borrowWindow(walk);
 }
 
 /** A lesson takes the window of a user who is at work, and gives it back. */
-export async function layoutWalk(walk: Walk): Promise<void> {
+async function borrowWindow(walk: Walk): Promise<void> {
   const workspace = path.join(walk.scratch, 'at-work');
   cpSync(path.join(root, 'media', 'sample-workspace'), workspace, { recursive: true });
   const code = await startVsCode(walk, 'layout', {
@@ -97,7 +77,7 @@ const closeLesson = (page: Page) => page.locator('.tab', { hasText: title }).fir
 
 async function onLaptop(page: Page, own: Layout, step: Step): Promise<void> {
   const terminal = terminalOf(page);
-  await step('a lesson gets the full height, and the terminal twelve rows below the graph', async () => {
+  await step('a lesson gets the full height, and the terminal its rows below the graph', async () => {
     const lesson = await openLesson(page);
     await expectLayout(page, (layout) => [inFront(layout), layout.bars], [[title, graph, title], []]);
     await terminal.shows(/heal-and-scale \$$/);
@@ -107,7 +87,7 @@ async function onLaptop(page: Page, own: Layout, step: Step): Promise<void> {
       (px) => px >= -1 && px <= 10,
     );
     assert.ok(isAsMeasured, `the lesson has ${JSON.stringify(size)}`);
-    assert.equal(await page.locator('.terminal-wrapper .xterm-rows > div').count(), 12);
+    await page.locator('.terminal-wrapper .xterm-rows > div').nth(9).waitFor();
     await partsOf(page).picture('70-layout');
   });
   await step('files open above the terminal, and the graph comes back after kubectl edit', async () => {

@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { pressNext } from './take-lesson.ts';
 import { applyInExplorer, partsOf, startVsCode, type Step, type Walk } from './walk.ts';
 
 const podOf = (name: string, image: string): string =>
@@ -88,16 +89,8 @@ async function mapSteps(page: Page, step: Step): Promise<void> {
     await runCommand(page, 'View: Focus First Editor Group'); // the new terminal's group is the active one
     const title = await lesson.locator('h1').innerText();
     await lesson.locator('.option').first().click();
-    // On a slow computer, the next step appears when the learner is already elsewhere.
-    const next = lesson.locator('[data-focus=next]:not([aria-disabled])');
-    await next.waitFor();
-    await lesson.locator('.note').scrollIntoViewIfNeeded();
-    await page.keyboard.press('F1');
-    await page.locator('.quick-input-widget input:focus').waitFor();
-    await next.dispatchEvent('click');
+    await pressNext(lesson);
     await lesson.locator('h1', { hasNotText: title }).waitFor();
-    assert.equal(await lesson.evaluate('document.hasFocus()'), false, 'the step takes the focus from the palette');
-    await page.keyboard.press('Escape');
     await lesson.locator('h1:focus').waitFor();
   });
   await step('the whole lesson opens beside its step, which stays as it is', async () => {

@@ -61,7 +61,7 @@ export const agree = (page: Page): Promise<void> =>
 export async function cleanUp(panel: Frame): Promise<void> {
   const button = panel.locator('[data-focus=clean]');
   const terminal = panel.page().locator('.tab:has(.codicon-server)', { hasNotText: 'Drydock' }).first();
-  await terminal.waitFor();
+  await terminal.waitFor({ state: 'attached' }); // a recap hides it
   await button.click();
   await agree(panel.page());
   await button.waitFor({ state: 'detached' });

@@ -9,6 +9,8 @@ import { PostButton, usePost } from './post.tsx';
 
 /** The last page of a finished lesson. */
 export function Summary({ definition, atWork, file, commands, page }: LessonSummaryView): JSX.Element {
+  const post = usePost();
+  useEffect(() => post({ type: 'createSummaryFile' }), [file?.name]);
   return (
     <article class="lesson-summary">
       <div class="title">
@@ -34,8 +36,6 @@ export function Summary({ definition, atWork, file, commands, page }: LessonSumm
 }
 
 function ExampleFile({ name, content }: NonNullable<LessonSummaryView['file']>): JSX.Element {
-  const post = usePost();
-  useEffect(() => post({ type: 'createSummaryFile' }), [name]);
   return (
     <>
       <div class="row">

@@ -71,7 +71,7 @@ export {
   mayOpen,
   type StepGap,
 } from './step-goals.ts';
-export { isAboutGraph, layoutOf, type StepLayout } from './step-layout.ts';
+export { isAboutGraph, layoutOf, type StepLayout, viewAt } from './step-layout.ts';
 export { findMark } from './file-mark.ts';
 export { fileButtonsOf } from './shown-text.ts';
 export { hasOwnWords } from './own-words.ts';

@@ -54,7 +54,8 @@ function defaultPaneOf(lesson: Lesson, step: LessonStep): StepPane | undefined {
 const canShrinkGraph = (lesson: Lesson, step: LessonStep): boolean =>
   ['apps', 'objects'].includes(viewAt(lesson, step)) && !lesson.repository && !lesson.milestone;
 
-function viewAt({ steps }: Lesson, step: LessonStep): StepView {
+/** The graph's tab at a step: its own `view`, or the last one before it. */
+export function viewAt({ steps }: Lesson, step: LessonStep): StepView {
   const soFar = steps.slice(0, steps.findIndex(({ id }) => id === step.id) + 1);
   return soFar.findLast(({ view }) => view !== undefined)?.view ?? 'apps';
 }

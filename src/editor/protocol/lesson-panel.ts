@@ -271,7 +271,7 @@ const fromPanel = {
   openCourse: {},
   openRecord: {},
   saveSummaries: {},
-  /** The summary is shown, and its commands need its file in the terminal's folder. */
+  /** The summary is shown, and its commands need the terminal, with its file in the folder. */
   createSummaryFile: {},
   openSummaryFile: {},
   copySummaryFile: {},

@@ -58,6 +58,9 @@ describe('the view and the object of a step', () => {
       { view: 'inside', turn: 'mine/s2' },
     ]));
 
+  it('is not opened again by a reading', () =>
+    expect(stagesOf(['view: inside', 'layout: reading']).map(({ tab }) => tab?.turn)).toEqual(['mine/s0', 'mine/s0']));
+
   it('is opened only once in a lesson that names none', () =>
     expect(new Set(stagesOf(['', '']).map(({ tab }) => tab?.turn)).size).toBe(1));
 

@@ -16,10 +16,6 @@ export interface Area {
   readonly height: number;
 }
 
-/** What can get most of the height beside a lesson. The graph and the editor share the upper group. */
-export type Pane = (typeof panes)[number];
-const panes = ['graph', 'editor', 'terminal'] as const;
-
 /** In a narrower editor area, the side bars give way to a lesson. */
 export const areaWidthMin = 1280;
 
@@ -27,14 +23,6 @@ const lessonShare = 0.385;
 const lessonWidthMin = 400;
 /** A lesson's text is at most 560 px wide. */
 const lessonWidthMax = 610;
-const terminalShare = 0.32;
-const terminalRowsMin = 12;
-/** The terminal's tab and margins. */
-const terminalFramePx = 38;
-const tallTerminalShare = 0.6;
-const lowTerminalRows = 7;
-/** A manifest of 25 lines, with the tab, the breadcrumbs and the links above it. */
-const manifestPx = 550;
 /** VS Code rounds sizes. */
 const tolerancePx = 3;
 
@@ -43,6 +31,9 @@ export const probeLayout: EditorLayout = {
   orientation: 0,
   groups: [{ size: 0.4 }, { size: 0.6, groups: [{ size: 0.7 }, { size: 0.3 }] }],
 };
+
+/** True if two sizes differ only by rounding. */
+export const isSameSize = (a: number, b: number): boolean => Math.abs(a - b) <= tolerancePx;
 
 /** The number of editor groups. */
 export const countGroups = ({ groups }: LayoutGroup): number =>
@@ -58,51 +49,34 @@ export function areaOf({ groups }: EditorLayout): Area {
 const lessonWidthIn = (width: number): number =>
   Math.round(Math.min(Math.max(width * lessonShare, lessonWidthMin), lessonWidthMax, width / 2));
 
-/** The lesson on the left, and the graph above the terminal on the right. rowPx: the height of a terminal's row. */
-export function lessonLayout(
-  { width, height }: Area,
-  rowPx: number,
-  lesson = lessonWidthIn(width),
-  pane: Pane = 'graph',
-): EditorLayout {
-  const terminal = terminalHeight(height, rowPx, pane);
+/** The lesson on the left, and the graph above the terminal on the right. Sizes are in pixels. */
+export function lessonLayout({ width, height }: Area, terminal: number, lesson = lessonWidthIn(width)): EditorLayout {
   return {
     orientation: 0,
     groups: [{ size: lesson }, { size: width - lesson, groups: [{ size: height - terminal }, { size: terminal }] }],
   };
 }
 
-function terminalHeight(height: number, rowPx: number, pane: Pane): number {
-  if (pane === 'terminal') return Math.round(height * tallTerminalShare);
-  const usual = Math.min(Math.max(height * terminalShare, terminalRowsMin * rowPx + terminalFramePx), height / 2);
-  const low = Math.max(height - manifestPx, lowTerminalRows * rowPx + terminalFramePx);
-  return Math.round(pane === 'editor' ? Math.min(usual, low) : usual);
+/** The terminals' height in a lesson's layout. Undefined if they are hidden, or the learner has made another layout. */
+export function terminalPxOf(layout: EditorLayout): number | undefined {
+  const right = layout.groups[1];
+  const terminals = right?.groups?.[1];
+  if (layout.orientation !== 0 || !right?.size || !terminals) return undefined;
+  return countGroups(layout) === 2 + countGroups(terminals) ? terminals.size : undefined;
 }
 
-/** The terminals' share of the height in a lesson's layout. */
-export const terminalShareOf = (layout: EditorLayout): number =>
-  (layout.groups[1]?.groups?.[1]?.size ?? 0) / areaOf(layout).height;
+/** A lesson's layout with this height for its terminals. */
+export function withTerminalPx(layout: EditorLayout, size: number): EditorLayout {
+  const [lesson = {}, right] = layout.groups;
+  const rows = [{ size: areaOf(layout).height - size }, { ...right?.groups?.[1], size }];
+  return { ...layout, groups: [lesson, { ...right, groups: rows }] };
+}
 
-/**
- * A lesson's layout with the height for a pane. Undefined if it has that already, or if the learner has dragged or
- * rearranged the rows. lastShare: what the terminals were last given. A resized window keeps that share.
- */
-export function withHeightFor(
-  layout: EditorLayout,
-  pane: Pane,
-  rowPx: number,
-  lastShare: number,
-): EditorLayout | undefined {
-  const [lesson, right] = layout.groups;
-  const [, terminals] = right?.groups ?? [];
-  if (layout.orientation !== 0 || !lesson || !terminals) return undefined;
-  if (countGroups(layout) !== 2 + countGroups(terminals)) return undefined;
-  const { height } = areaOf(layout);
-  const isNow = (px: number): boolean => Math.abs(px - (terminals.size ?? 0)) <= tolerancePx;
-  const isOurs = isNow(lastShare * height) || panes.some((each) => isNow(terminalHeight(height, rowPx, each)));
-  const size = terminalHeight(height, rowPx, pane);
-  if (!isOurs || isNow(size)) return undefined;
-  return { ...layout, groups: [lesson, { ...right, groups: [{ size: height - size }, { ...terminals, size }] }] };
+/** The groups of `layout` with the sizes of `model`, as far as both have them. Undefined if their columns differ. */
+export function withSharesOf(layout: EditorLayout, model: EditorLayout): EditorLayout | undefined {
+  if (layout.orientation !== model.orientation || layout.groups.length !== model.groups.length) return undefined;
+  if (countGroups(layout) === countGroups(model)) return model;
+  return { ...layout, groups: layout.groups.map((group, at) => ({ ...group, size: model.groups[at]?.size ?? 0 })) };
 }
 
 /** The same columns without their rows. */

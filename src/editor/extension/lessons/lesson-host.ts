@@ -37,14 +37,15 @@ import { pointNowhere } from './lesson-pointer.ts';
 import { createLessonReach } from './lesson-reach.ts';
 import { SceneError } from './scene-error.ts';
 import { toLessonView } from './lesson-view.ts';
-import { closeLessonFiles, showsOneOf, terminalPlaceOf } from './lesson-workplace.ts';
+import { closeLessonFiles, terminalPlaceOf } from './lesson-workplace.ts';
 import { keptDownBy, hiddenCauseOf, scopeOf } from './hidden-cause.ts';
 import { makeRoom, mayDeleteLab, mayStartOver, offerStartOver } from './start-over.ts';
 import { hideErrorToasts, showWarning } from '../ui/notifications.ts';
-import { pointGraph, readLessonStartMs, showsInGraph, uncoverGraph } from './lesson-graph.ts';
+import { pointGraph, readLessonStartMs } from './lesson-graph.ts';
 import { answerWindowRequest } from './lesson-requests.ts';
-import { arrangeTerminals, runInTerminal } from './lesson-terminal.ts';
+import { runInTerminal } from './lesson-terminal.ts';
 import type { LessonTools } from './lesson-tools.ts';
+import { StepWindow } from './step-window.ts';
 import { UnappliedFiles } from './unapplied-files.ts';
 
 /** What the learner has done and written, as a text to compare. */
@@ -81,8 +82,7 @@ export class LessonHost {
   private unappliedFiles: UnappliedFiles | undefined;
   /** What the panel shows, as JSON. Most changes of the cluster do not change it. */
   private shown = '';
-  /** The page waits while this is true. Otherwise a terminal could get what the learner types into the next step. */
-  private isJoiningTerminals = false;
+  private readonly window: StepWindow;
 
   /** The object in the text at which the learner's pointer or focus is. */
   private pointed: string | undefined;
@@ -92,6 +92,12 @@ export class LessonHost {
     this.tools = tools;
     this.panel = panel;
     this.lesson = lesson;
+    this.window = new StepWindow(tools, panel, {
+      state: () => this.state(),
+      show: () => this.show(),
+      bringTerminal: () => this.bringTerminal(),
+      fail: (error) => this.fail(error),
+    });
     this.lab = this.createLab();
     this.page = connectPage(tools, 'lesson', panel, parseLessonPanelMessage, (message) =>
       this.answer(message).catch((error: unknown) => this.fail(error)),
@@ -153,7 +159,7 @@ export class LessonHost {
     return new OpenLessonLab(this.tools, {
       lesson: () => this.lesson,
       endSession: () => {
-        this.tools.graph.uncover(this.panel.viewColumn);
+        if (!this.window.isReading) this.tools.graph.uncover(this.panel.viewColumn);
         return this.endSession();
       },
       startSession: () => this.startSession(),
@@ -190,14 +196,13 @@ export class LessonHost {
     const place = await terminalPlaceOf(tools, lesson);
     if (lesson !== this.lesson || this.page.disposables.isDisposed) return;
     tools.terminal.follow(place);
-    if (prepares) await tools.terminal.prepare(place);
+    if (prepares) await this.window.prepareTerminal(place);
   }
 
   private noteCommand(event: CommandEvent): void {
     if (event.type === 'started') return this.session?.commandStarted(event.command);
     void this.session?.commandEnded(event.command, event.exitCode);
-    if (event.exitCode === 0 && this.panel.visible && showsInGraph(this.lesson, event.command))
-      uncoverGraph(this.tools, this.lesson, this.panel.viewColumn);
+    if (event.exitCode === 0) this.window.showResultOf(event.command);
   }
 
   private fail(error: unknown): void {
@@ -358,9 +363,7 @@ export class LessonHost {
 
   /** What the panel shows now. */
   private show(): void {
-    if (!this.page.isReady || this.isJoiningTerminals) return;
-    const joined = arrangeTerminals(this.tools, this.state());
-    if (joined !== undefined) return void this.showAfter(joined);
+    if (!this.page.isReady || !this.window.arrange()) return;
     this.loadSummary().catch((error: unknown) => showWarning(sayReadError(error)));
     const { lessons, course, glossary } = this;
     const allButtons = readSettings().lessonButtons === 'all';
@@ -394,13 +397,6 @@ export class LessonHost {
     if (scene === 'setting' || view.obstacle?.button === undefined)
       this.tools.reasons.hide(hiddenCauseOf(this.lesson, view.step, step), keptDownBy(step), scope);
     else this.tools.reasons.hide(undefined, []);
-  }
-
-  private async showAfter(joined: Promise<void>): Promise<void> {
-    this.isJoiningTerminals = true;
-    await joined.catch((error: unknown) => this.fail(error));
-    this.isJoiningTerminals = false;
-    this.show();
   }
 
   private initPage(): void {
@@ -441,9 +437,7 @@ export class LessonHost {
         hideErrorToasts();
         this.lab.replay.dismiss();
         this.session?.next();
-        return showsOneOf(this.state().step.files)
-          ? undefined
-          : uncoverGraph(this.tools, this.lesson, this.panel.viewColumn);
+        return this.window.putFilesBehind();
       case 'openStep':
         return this.session?.open(message.stepId);
       case 'retry':
@@ -468,6 +462,7 @@ export class LessonHost {
         this.pointed = message.object;
         return this.show();
       default: {
+        if (message.type === 'createSummaryFile') this.window.leaveRecap();
         const shown = { state: this.state(), summary: this.summaries.get(lesson), panel };
         return answerWindowRequest(this.tools, shown, message);
       }

@@ -80,6 +80,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPan
     }
     await layout.makeRoomAboveTerminal();
     graph.showBeside(panel.viewColumn); // the lesson's texts speak of it
+    await layout.resumeReading();
     if (lesson.id !== before.id) await closeLessonFiles(tools, before);
   };
   const createArranged = async (lesson: Lesson) => {

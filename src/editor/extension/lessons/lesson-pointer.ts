@@ -1,5 +1,11 @@
 import { apiVersionOf, type ObjectRef } from '../../../kubernetes/api/index.ts';
-import type { FoundObject, LessonCheck, LessonState, LessonSubject } from '../../lessons/index.ts';
+import {
+  type FoundObject,
+  layoutOf,
+  type LessonCheck,
+  type LessonState,
+  type LessonSubject,
+} from '../../lessons/index.ts';
 import type { GraphPoint, LessonStepView } from '../../protocol/index.ts';
 import { type Discovery, findResource } from '../connection/discovery.ts';
 
@@ -54,7 +60,9 @@ export function stageOf(
   const sofar = lesson.steps.slice(0, lesson.steps.findIndex(({ id }) => id === step.id) + 1);
   const view = sofar.findLast((each) => each.view !== undefined)?.view ?? 'apps';
   const namesViews = lesson.steps.some((each) => each.view !== undefined);
-  const tab = { view, turn: namesViews ? `${lesson.id}/${step.id}` : lesson.id };
+  // A reading hides the graph, and leaves it on the tab that the learner has chosen.
+  const turnStep = sofar.findLast((each) => each.view !== undefined || layoutOf(lesson, each.id).pane !== 'reading');
+  const tab = { view, turn: namesViews ? `${lesson.id}/${(turnStep ?? step).id}` : lesson.id };
   const refOf = (subject: LessonSubject) =>
     typeof subject === 'string' ? refOfFound(progress.found[subject], discovery) : refOfNamed(subject, discovery);
   const own = step.about === undefined ? undefined : refOf(step.about);

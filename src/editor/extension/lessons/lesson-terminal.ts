@@ -1,12 +1,29 @@
 import type * as vscode from 'vscode';
-import { isInputFor, isOnlyInput, type Lesson, type LessonCommand, type LessonState } from '../../lessons/index.ts';
+import {
+  isAboutGraph,
+  isInputFor,
+  isOnlyInput,
+  type Lesson,
+  type LessonCommand,
+  type LessonState,
+  viewAt,
+} from '../../lessons/index.ts';
 import { ProtocolError } from '../../../formats/messages/index.ts';
 import { t } from '../ui/l10n.ts';
-import { isDoneWithFile, saveLessonFiles, terminalPlaceOf } from './lesson-workplace.ts';
-import { isAboutGraph, mainPaneOf } from './main-pane.ts';
+import { isDoneWithFile, saveLessonFiles, showsUnsavedFile, terminalPlaceOf } from './lesson-workplace.ts';
 import { showWarning } from '../ui/notifications.ts';
 import { showsInGraph, uncoverGraph } from './lesson-graph.ts';
 import type { LessonTools } from './lesson-tools.ts';
+
+/** A command that changes what the Docker tab draws, such as `docker compose -f a.yaml up`, but not `docker logs`. */
+const dockerChange =
+  /^\s*docker[ -](?:(?:image|container|volume|network|buildx|compose(?: -\S+ \S+)*) )?(?:build|run|create|start|restart|stop|kill|rmi?|prune|tag|commit|push|pull|(?:dis)?connect|up|down)\b/;
+
+/** True if the graph has more to show than the editor, once this command has succeeded. */
+export function hasResultInGraph({ lesson, step }: Pick<LessonState, 'lesson' | 'step'>, command: string): boolean {
+  if (dockerChange.test(command)) return viewAt(lesson, step) === 'docker' && !showsUnsavedFile();
+  return showsInGraph(lesson, command);
+}
 
 /** Runs the command of a Run button. Accepts only commands that the shown step offers. column: that of the lesson. */
 export async function runStepCommand(
@@ -24,10 +41,10 @@ export async function runStepCommand(
     return void showWarning(
       t('Run the lesson’s earlier command first. This line is for a program that does not run yet.'),
     );
-  // An apply may fail, and then its file must stay in sight. So the graph waits for its end, if the shell reports that.
-  const uncovers = isDoneWithFile(text)
-    ? showsInGraph(lesson, text) && !terminal.reportsAllCommands
-    : isAboutGraph(lesson, step);
+  // If an apply or a build fails, its file must stay in sight. So the graph waits for the end, if the shell reports it.
+  const uncovers = hasResultInGraph({ lesson, step }, text)
+    ? !terminal.reportsAllCommands
+    : !isDoneWithFile(text) && isAboutGraph(lesson, step);
   if (uncovers) uncoverGraph(tools, lesson, column);
   await runInTerminal(tools, lesson, command);
 }
@@ -40,17 +57,4 @@ export async function runInTerminal(
 ): Promise<void> {
   const own = { name: text.split(' ').slice(0, 2).join(' '), role: 'program' } as const;
   await tools.terminal.run(text, await terminalPlaceOf(tools, lesson, keepsRunning ? own : undefined));
-}
-
-/**
- * A step whose command keeps running shows two terminals. Other steps need the full width for kubectl's tables.
- * Returns a promise if it joins them. Until that resolves, a terminal may take the focus.
- */
-export function arrangeTerminals(
-  { layout, terminal }: LessonTools,
-  { lesson, step }: LessonState,
-): Promise<void> | undefined {
-  layout.giveHeightTo(mainPaneOf(lesson, step.id));
-  if (step.commands.some(({ keepsRunning }) => keepsRunning)) return void layout.splitNewTerminals();
-  return layout.joinTerminals()?.then((hasJoined) => (hasJoined ? terminal.revealIdle(lesson.id) : undefined));
 }

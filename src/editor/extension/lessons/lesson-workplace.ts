@@ -137,8 +137,11 @@ export async function closeLessonFiles({ library }: Pick<Workplace, 'library'>, 
 
 /** True if the command applies a file, and the learner has no unsaved one in sight. Then the graph has more to show. */
 export const isDoneWithFile = (command: string): boolean =>
-  /^\s*(?:kubectl|k) (?:apply|create|replace) .*-f\b/.test(command) &&
-  !vscode.window.visibleTextEditors.some(({ document }) => document.isDirty);
+  /^\s*(?:kubectl|k) (?:apply|create|replace) .*-f\b/.test(command) && !showsUnsavedFile();
+
+/** True if the learner is still editing a file that is in sight. */
+export const showsUnsavedFile = (): boolean =>
+  vscode.window.visibleTextEditors.some(({ document }) => document.isDirty);
 
 /** True if one of these files of a lesson is in sight. */
 export const showsOneOf = (files: readonly string[]): boolean =>

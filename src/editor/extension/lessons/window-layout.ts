@@ -1,9 +1,11 @@
 import * as vscode from 'vscode';
 import { createMutex, type Disposable, DisposableStore, messageOf } from '../../../base/index.ts';
+import type { StepLayout } from '../../lessons/index.ts';
 import type { GraphPanel } from '../graph/graph-panel.ts';
-import { dockTerminalsIn, undockTerminals } from '../terminal/terminal-dock.ts';
+import { dockTerminalsIn, onDidResizeDocked, undockTerminals } from '../terminal/terminal-dock.ts';
 import { columnOfPanel, isPanelTab, isTerminalTab, tabsOfPanel, untilTabs } from '../ui/editor-column.ts';
 import type { PanelTools } from '../ui/panel.ts';
+import { focusLesson, getLayout, setLayout } from './editor-layout.ts';
 import { ownLayoutKey } from './layout-key.ts';
 import {
   type Area,
@@ -12,13 +14,12 @@ import {
   countGroups,
   type EditorLayout,
   lessonLayout,
-  type Pane,
   probeLayout,
-  terminalShareOf,
-  withHeightFor,
   withoutRows,
   withTerminalGroups,
 } from './layout-sizes.ts';
+import { ReadingMode } from './reading-mode.ts';
+import { type RowsNeed, TerminalHeight } from './terminal-height.ts';
 
 /** The parts around the editor area. None of these commands writes a setting. */
 const bars = {
@@ -38,8 +39,8 @@ interface OwnLayout {
 
 const { One, Two, Three, Four } = vscode.ViewColumn;
 const run = (command: string, ...args: readonly unknown[]) => vscode.commands.executeCommand(command, ...args);
-const getLayout = () => vscode.commands.executeCommand<EditorLayout>('vscode.getEditorLayout');
-const setLayout = (layout: EditorLayout) => run('vscode.setEditorLayout', layout);
+/** A terminal reports its rows a moment after a change, and many times during a drag. */
+const resizeDebounceMs = 300;
 
 /**
  * Gives a lesson the window's full height, with the graph above the terminals beside it. The user's editors stay in
@@ -52,16 +53,22 @@ export class WindowLayout implements Disposable {
   /** The terminal that the user's panel showed. */
   private ownTerminal: vscode.Terminal | undefined;
   private splitsTerminals = false;
-  private stepPane: Pane = 'graph';
-  /** The pane for which the rows were last sized, and the share that the terminals then got. */
-  private sizedFor: Pane | undefined;
-  private terminalShare = 0;
+  private readonly reading: ReadingMode;
+  private readonly height: TerminalHeight;
+  private step: StepLayout = { pane: 'graph', rows: 0 };
+  /** What was above the terminal when the rows were last sized. */
+  private sizedBelow: RowsNeed['above'] | undefined;
+  private measureTimer: NodeJS.Timeout | undefined;
 
   constructor(tools: WindowLayout['tools']) {
     this.tools = tools;
+    this.reading = new ReadingMode(tools.context.workspaceState);
+    this.height = new TerminalHeight(tools.context.workspaceState, terminalFontPx);
     this.disposables.add(dockTerminalsIn((use) => this.mutex(async () => use(await this.makeRoomForTerminal()))));
     this.disposables.add(vscode.window.tabGroups.onDidChangeTabs(({ closed }) => closed.length > 0 && this.check()));
-    this.disposables.add(vscode.window.tabGroups.onDidChangeTabs(() => this.resizeRows()));
+    this.disposables.add(vscode.window.tabGroups.onDidChangeTabs(() => this.followTabs()));
+    this.disposables.add(vscode.window.tabGroups.onDidChangeTabGroups(() => this.followActiveGroup()));
+    this.disposables.add(onDidResizeDocked((rows) => this.measureSoon(rows)));
     this.check();
   }
 
@@ -90,8 +97,7 @@ export class WindowLayout implements Disposable {
       const loaded = open();
       if (graphColumn !== Two) await closeTabs('graph');
       await untilTabs(() => columnOfPanel('lesson') === One && (columnOfPanel('graph') ?? Two) === Two);
-      const layout = lessonLayout(area, terminalRowPx());
-      [this.sizedFor, this.terminalShare] = ['graph', terminalShareOf(layout)];
+      const layout = lessonLayout(area, this.height.allot(area.height, this.need));
       await setLayout(vscode.window.tabGroups.all[2]?.tabs.length ? layout : withoutRows(layout));
       // VS Code opens no file in a locked group, so none covers the lesson.
       await run('workbench.action.focusFirstEditorGroup');
@@ -111,9 +117,10 @@ export class WindowLayout implements Disposable {
     });
   }
 
-  /** Call this before the graph or a file is shown. If the learner has closed their group, it is made again. */
+  /** Call this before the graph or a file is shown. It ends a reading's full width, and remakes a closed group. */
   makeRoomAboveTerminal(): Promise<void> {
     return this.mutex(async () => {
+      await this.reading.leave();
       const { all } = vscode.window.tabGroups;
       const hasOnlyTerminals = all.slice(1).every(({ tabs }) => tabs.length > 0 && tabs.every(isTerminalTab));
       if (!this.isInPlace || all.length === 1 || !hasOnlyTerminals) return;
@@ -124,10 +131,19 @@ export class WindowLayout implements Disposable {
     });
   }
 
-  /** Call this with the main pane of the shown step. A height that the learner has dragged stays. */
-  giveHeightTo(pane: Pane): void {
-    this.stepPane = pane;
-    this.resizeRows();
+  /** Call this once when a step opens. A size that the learner has dragged stays. */
+  showStep(step: StepLayout): Promise<void> {
+    this.step = step;
+    return this.mutex(async () => {
+      if (this.step.pane === 'reading' && this.isInPlace) return this.reading.enter();
+      await this.reading.leave();
+      await this.sizeRows(() => this.need, focusLesson);
+    });
+  }
+
+  /** Call this after showing a pane that the learner has not asked for. A reading gets the window back. */
+  async resumeReading(): Promise<void> {
+    if (this.step.pane === 'reading') await this.showStep(this.step);
   }
 
   /**
@@ -136,7 +152,7 @@ export class WindowLayout implements Disposable {
    */
   showFile<T>(show: () => PromiseLike<T>): Promise<T> {
     return this.mutex(async () => {
-      await this.sizeRowsFor(() => (this.stepPane === 'editor' ? 'editor' : 'graph'));
+      await this.sizeRows(() => ({ ...this.need, above: 'editor' }));
       return show();
     });
   }
@@ -174,6 +190,7 @@ export class WindowLayout implements Disposable {
   }
 
   dispose(): void {
+    clearTimeout(this.measureTimer);
     this.disposables.dispose();
   }
 
@@ -186,37 +203,55 @@ export class WindowLayout implements Disposable {
     return this.isArranged && columnOfPanel('lesson') === One;
   }
 
-  /** The editor gets the height only while a file is in front, and the terminal takes it only from the graph. */
-  private get mainPane(): Pane {
+  private get need(): RowsNeed {
     const tab = vscode.window.tabGroups.all.find(({ viewColumn }) => viewColumn === Two)?.activeTab;
-    const applies = this.stepPane === 'editor' ? tab?.input instanceof vscode.TabInputText : isPanelTab(tab, 'graph');
-    return applies ? this.stepPane : 'graph';
+    return { ...this.step, above: tab === undefined || isPanelTab(tab, 'graph') ? 'graph' : 'editor' };
   }
 
-  private needsResizeFor(pane: Pane): boolean {
+  private get canSizeRows(): boolean {
     return (
       this.isInPlace &&
-      pane !== this.sizedFor &&
+      !this.reading.isOn &&
       vscode.window.tabGroups.all.some(({ viewColumn, tabs }) => viewColumn === Three && tabs.some(isTerminalTab))
     );
   }
 
-  private resizeRows(): void {
-    if (!this.needsResizeFor(this.mainPane)) return;
-    this.mutex(() => this.sizeRowsFor(() => this.mainPane)).catch((error: unknown) =>
-      this.tools.log.error(messageOf(error)),
-    );
+  private followTabs(): void {
+    if (this.canSizeRows && this.need.above !== this.sizedBelow) this.enqueue(() => this.sizeRows(() => this.need));
   }
 
-  /** Asks for the pane after VS Code has answered, because the tabs may change meanwhile. */
-  private async sizeRowsFor(paneNow: () => Pane): Promise<void> {
+  /** VS Code shows all groups when the learner goes to another one. */
+  private followActiveGroup(): void {
+    const hasLeft = (): boolean => this.reading.isOn && vscode.window.tabGroups.activeTabGroup.viewColumn !== One;
+    if (hasLeft()) this.enqueue(async () => hasLeft() && this.reading.leave());
+  }
+
+  private measureSoon(rows: number): void {
+    clearTimeout(this.measureTimer);
+    const measure = async (): Promise<void> => {
+      const layout = await getLayout();
+      if (timer !== this.measureTimer || !this.canSizeRows) return;
+      this.height.measure(layout, rows);
+      await this.sizeRows(() => this.need);
+    };
+    const timer = setTimeout(() => this.enqueue(measure), resizeDebounceMs);
+    this.measureTimer = timer;
+  }
+
+  /** Asks for the need after VS Code has answered, because the tabs may change meanwhile. */
+  private async sizeRows(needNow: () => RowsNeed, beforeResize?: () => Thenable<void>): Promise<void> {
     const before = await getLayout();
-    if (!this.needsResizeFor(paneNow())) return;
-    this.sizedFor = paneNow();
-    const layout = withHeightFor(before, this.sizedFor, terminalRowPx(), this.terminalShare);
+    if (!this.canSizeRows) return;
+    this.sizedBelow = needNow().above;
+    const layout = this.height.fit(before, needNow());
     if (layout === undefined) return;
-    this.terminalShare = terminalShareOf(layout);
+    await beforeResize?.();
+    this.measureTimer = undefined; // its rows are those of the old height
     await setLayout(layout);
+  }
+
+  private enqueue(change: () => Promise<unknown>): void {
+    this.mutex(change).catch((error: unknown) => this.tools.log.error(messageOf(error)));
   }
 
   private async save(own: OwnLayout | undefined): Promise<void> {
@@ -226,6 +261,7 @@ export class WindowLayout implements Disposable {
   /** Returns the column for a terminal. Undefined: it belongs in the panel. */
   private async makeRoomForTerminal(): Promise<vscode.ViewColumn | undefined> {
     if (!this.isInPlace) return undefined;
+    await this.reading.leave();
     const { all } = vscode.window.tabGroups;
     const known = all.findLast(({ viewColumn, tabs }) => viewColumn !== One && tabs.some(isTerminalTab));
     if (this.splitsTerminals && known?.viewColumn === Three && (await setTerminalGroups(2))) return Four;
@@ -248,23 +284,22 @@ export class WindowLayout implements Disposable {
         ? { orientation, groups: [{ ...groups[0] }, { ...probeLayout.groups[1], size: groups[1]?.size ?? 0 }] }
         : probeLayout,
     );
-    const layout = lessonLayout(areaOf(await getLayout()), terminalRowPx(), lesson, this.mainPane);
-    [this.sizedFor, this.terminalShare] = [this.mainPane, terminalShareOf(layout)];
-    await setLayout(layout);
+    const area = areaOf(await getLayout());
+    await setLayout(lessonLayout(area, this.height.allot(area.height, this.need), lesson));
   }
 
   /** Watches the tab and not the panel: after a reload, a tab that was never shown closes without an event of its own. */
   private check(): void {
     if (!this.isArranged) return;
-    this.mutex(async () => columnOfPanel('lesson') === undefined && this.giveBack()).catch((error: unknown) =>
-      this.tools.log.error(messageOf(error)),
-    );
+    this.enqueue(async () => columnOfPanel('lesson') === undefined && this.giveBack());
   }
 
   private async giveBack(): Promise<void> {
     const { own, tools } = this;
     if (own === undefined) return;
     await this.save(undefined);
+    await this.reading.leave();
+    this.height.forget();
     await run('workbench.action.focusFirstEditorGroup');
     await run('workbench.action.unlockEditorGroup');
     if (own.graphColumn === undefined) await closeTabs('graph');
@@ -313,8 +348,7 @@ async function closeTabs(name: 'graph' | 'lesson'): Promise<void> {
   await vscode.window.tabGroups.close(tabsOfPanel(name), true);
 }
 
-/** An estimate: fonts for code are about 1.16 times as high as their size. */
-function terminalRowPx(): number {
+function terminalFontPx(): number {
   const settings = vscode.workspace.getConfiguration('terminal.integrated');
-  return Math.floor(settings.get('fontSize', 14) * 1.16 * settings.get('lineHeight', 1));
+  return settings.get('fontSize', 14) * settings.get('lineHeight', 1);
 }

@@ -31,6 +31,7 @@ export interface LabTerminalWindow {
   /** The window's translator, which knows the language of the settings. */
   t(message: string, ...values: readonly string[]): string;
   onCommand(event: CommandEvent): void;
+  onResize(terminal: vscode.Pseudoterminal, rows: number): void;
   /** Opens a file. With `waits`, resolves only when the user has closed it. */
   edit(file: string, waits: boolean): Promise<void>;
   createRemoteEdits(terminal: EditingTerminal): RemoteEdits;
@@ -100,6 +101,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   setDimensions({ columns, rows }: vscode.TerminalDimensions): void {
     this.size = { columns, rows };
     this.shell?.send({ type: 'resize', size: this.size });
+    this.window.onResize(this, rows);
   }
 
   /** Starts a new shell if the last one has crashed. */
@@ -113,7 +115,8 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     this.stopShell();
     this.state = 'dead';
     this.spare = this.spawnShell();
-    this.written.fire(`${resetModes}${'\n'.repeat(this.size.rows)}\x1b[H`);
+    this.written.fire(resetModes);
+    this.scrollOffScreen();
     this.say(this.window.t('A new shell starts here when the lesson’s lab is ready.'));
   }
 
@@ -163,8 +166,13 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     const before = this.lessonOnScreen;
     this.lessonOnScreen = this.place.lesson?.id ?? before;
     if (before === undefined || before === this.lessonOnScreen) return;
-    this.written.fire(`${'\n'.repeat(this.size.rows)}\x1b[H`);
+    this.scrollOffScreen();
     this.shell?.send({ type: 'keys', text: '\f' }); // Ctrl-L draws the prompt again
+  }
+
+  /** VS Code tells a new size late. So the screen may have more rows than we know of, and those are cleared. */
+  private scrollOffScreen(): void {
+    this.written.fire(`${'\n'.repeat(this.size.rows)}\x1b[2J\x1b[H`);
   }
 
   private startShell(): void {

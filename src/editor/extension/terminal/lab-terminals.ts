@@ -16,7 +16,7 @@ import { openForEditing } from './edit-file.ts';
 import type { LabPseudoterminal, LabTerminalWindow } from './lab-pseudoterminal.ts';
 import { prepareLab } from './prepare-lab.ts';
 import { RemoteEdits } from './remote-edits.ts';
-import { createTerminal } from './terminal-dock.ts';
+import { createTerminal, reportRows } from './terminal-dock.ts';
 import { type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 import { listUnsavedFiles, onDidChangeUnsavedFiles } from './unsaved-documents.ts';
 import { performAction } from './window-actions.ts';
@@ -139,6 +139,7 @@ function describeWindow({
     t,
     offers,
     onCommand,
+    onResize: reportRows,
     unsavedFiles: listUnsavedFiles,
     edit: openForEditing,
     createRemoteEdits: (terminal) => new RemoteEdits(terminal, realClock),

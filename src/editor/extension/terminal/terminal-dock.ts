@@ -1,6 +1,6 @@
 /** Beside a lesson, terminals are docked in the editor area, so that the panel does not take the lesson's height. */
 import * as vscode from 'vscode';
-import { type Disposable, toDisposable } from '../../../base/index.ts';
+import { type Disposable, Emitter, type Listen, toDisposable } from '../../../base/index.ts';
 import { isTerminalTab, untilTabs } from '../ui/editor-column.ts';
 
 /**
@@ -25,6 +25,17 @@ const terminalTabs = () => vscode.window.tabGroups.all.flatMap(({ tabs }) => tab
 
 /** True for a terminal that stands beside a lesson. */
 export const isDocked = (terminal: vscode.Terminal): boolean => docked.has(terminal);
+
+const resized = new Emitter<number>();
+
+/** Fires with the rows of a lab terminal beside a lesson, when its size changes. A system shell does not tell them. */
+export const onDidResizeDocked: Listen<number> = resized.event;
+
+/** Call this when VS Code has given a pseudoterminal its size. */
+export function reportRows(pty: vscode.Pseudoterminal, rows: number): void {
+  const isOwner = ({ creationOptions }: vscode.Terminal) => 'pty' in creationOptions && creationOptions.pty === pty;
+  if (vscode.window.terminals.filter(isDocked).some(isOwner)) resized.fire(rows);
+}
 
 /** Lets the window's layout decide where terminals open, until the result is disposed. */
 export function dockTerminalsIn(room: WithRoom): Disposable {

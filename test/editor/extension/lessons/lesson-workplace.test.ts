@@ -78,7 +78,7 @@ it('a summary’s file is created, and never overwritten', async () => {
 });
 
 it('terminals split and join at the same height, but only in the lesson’s layout', () => {
-  const layout = lessonLayout({ width: 1300, height: 1000 }, 16, 500);
+  const layout = lessonLayout({ width: 1300, height: 1000 }, 320, 500);
   const split = withTerminalGroups(layout, 2);
   expect(split?.groups[1]?.groups).toEqual([{ size: 680 }, { size: 320, groups: [{ size: 400 }, { size: 400 }] }]);
   expect(split && withTerminalGroups(split, 1)).toEqual(layout);
