@@ -108,7 +108,7 @@ export function toGraphItem(object: KubernetesObject, apiVersion: string, kind: 
       return {
         ...base,
         kind,
-        ports: ports.map(({ port }) => port).join(', '),
+        ports: [...new Set(ports.map(({ port }) => port))].join(', '),
         ...(portNames.length > 0 ? { portNames } : {}),
         ...(hasSelector ? { selector } : {}),
       };
