@@ -11,8 +11,8 @@ export const visibleShare = `(node) => {
 }`;
 
 /**
- * Runs in a lesson's page, and says which of its parts are not wholly in view. At the moment `end` the learner has
- * scrolled to the result, so the task and its inputs may have left at the top.
+ * Runs in a lesson's page, and says which of its parts are not wholly in view. At the moment `end` an answer may have
+ * brought the result into sight, so the task and its inputs may have left at the top.
  */
 export const findHiddenParts = `(moment) => {
   const all = (selector) => [...document.querySelectorAll(selector)];

@@ -31,30 +31,38 @@ import { connectToLab, lessonLabOf, runningLessonLabs, storedLessonLabs } from '
 import { trialsInPanel } from './panel-trials.ts';
 import { agree, cleanUp, openWay, pressNext, typeIntoFile } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
+import { StepInspector } from './step-in-view.ts';
 import { untilBaseline } from './stored-state.ts';
 import { fillUsersLab } from './users-lab.ts';
 import { partsOf, startVsCode, type VsCode, type Walk } from './walk.ts';
 import { WindowTerminal } from './window-terminal.ts';
 
 const takesWrongTurns = process.env['WRONG_TURNS'] !== '0';
+const typesFiles = process.env['TYPING'] !== '0';
+const hasUsersLab = process.env['USERS_LAB'] !== '0';
+const language =
+  (['ko', 'en'] as const).find((one) => one === (process.env['COURSE_LANGUAGE'] ?? 'ko')) ??
+  assert.fail('COURSE_LANGUAGE is ko or en');
+const translate = (text: string): string => (language === 'ko' ? inKorean(text) : text);
+const inspector = new StepInspector(language);
 const finishedLabsMax = 3;
 
 /**
- * Every lesson in Korean, in the lab's terminal of a window that has only git on its PATH. The scripted learner acts
+ * Every lesson, in the lab's terminal of a window that has only git on its PATH. The scripted learner acts
  * through the window and never cleans up, and each step must pass on the lesson's page. The user's lab runs beside them.
- * LESSONS=a,b takes only these, and LESSONS=core the core path. WRONG_TURNS=0 plays only the solutions.
+ * Each step is measured as it opens and when it is done. docs/testing.md lists the variables, such as LESSONS=core.
  */
 export async function wholeCourseWalk(walk: Walk): Promise<void> {
   const bin = path.join(walk.scratch, 'only-git');
   mkdirSync(bin);
   symlinkSync((await findProgram('git', process.env['PATH'] ?? '')) ?? assert.fail('no git'), path.join(bin, 'git'));
-  const chosen = process.env['LESSONS']?.split(',').flatMap((id) => (id === 'core' ? readCourse('ko').core : id));
+  const chosen = process.env['LESSONS']?.split(',').flatMap((id) => (id === 'core' ? readCourse(language).core : id));
   const code = await startVsCode(walk, 'c', {
-    settings: { 'drydock.language': 'ko', 'drydock.nodes': 1, 'terminal.integrated.scrollback': 10_000 },
+    settings: { 'drydock.language': language, 'drydock.nodes': 1, 'terminal.integrated.scrollback': 10_000 },
     environment: { PATH: bin, VSCODE_CLI: '1' }, // with this, VS Code does not ask a login shell for its PATH
   });
   try {
-    await takeLessons(walk, code, chosen ?? (await readLessons('ko')).map(({ id }) => id));
+    await takeLessons(walk, code, chosen ?? (await readLessons(language)).map(({ id }) => id));
   } finally {
     await code.stop();
   }
@@ -65,13 +73,14 @@ async function takeLessons({ scratch, step }: Walk, code: VsCode, ids: readonly 
   const page = await code.open(workspace);
   await page.setViewportSize({ width: 1366, height: 768 });
   await closeWelcome(page);
-  const assertUsersLab = await fillUsersLab(page, code.lab, workspace);
-  await assertOnlyGit(page);
+  const assertUsersLab = hasUsersLab ? await fillUsersLab(page, code.lab, workspace) : undefined;
+  if (hasUsersLab) await assertOnlyGit(page);
   const takeDialogs = await recordDialogs(page);
   const done: Lesson[] = [];
   const read = async (id: string): Promise<Lesson> =>
-    (await readLessons('ko', (other) => done.some((one) => one.id === other.id))).find((other) => other.id === id) ??
-    assert.fail('there is no such lesson');
+    (await readLessons(language, (other) => done.some((one) => one.id === other.id))).find(
+      (other) => other.id === id,
+    ) ?? assert.fail('there is no such lesson');
 
   let panel: Frame | undefined;
   for (const id of ids) {
@@ -80,7 +89,7 @@ async function takeLessons({ scratch, step }: Walk, code: VsCode, ids: readonly 
       const finished = panel;
       panel = undefined;
       panel = await withOneLessonLab(code.lab, async () => {
-        const opened = (finished && (await goOnTo(finished, lesson))) ?? (await openWay(page, lesson, 'ko'));
+        const opened = (finished && (await goOnTo(finished, lesson))) ?? (await openWay(page, lesson, language));
         await takeLesson(opened, code.lab, scratch, lesson);
         done.push(lesson);
         return opened;
@@ -89,13 +98,16 @@ async function takeLessons({ scratch, step }: Walk, code: VsCode, ids: readonly 
       assert.deepEqual(await takeDialogs(), []);
     });
     if ((await takeDialogs()).length > 0) await page.keyboard.press('Escape'); // a failed lesson's would stop the next
-    await step(`the user’s lab is unchanged after ${id}`, assertUsersLab);
+    const findings = inspector.takeFindings();
+    if (panel !== undefined)
+      await step(`each step of ${id} is in view`, async () => assert.ok(findings.length === 0, findings.join('\n')));
+    if (assertUsersLab) await step(`the user’s lab is unchanged after ${id}`, assertUsersLab);
   }
 
-  if (!ids.includes('namespaces')) return;
+  if (!ids.includes('namespaces') || assertUsersLab === undefined) return;
   await step('the user’s app in team-a outlives Clean up of the lesson on namespaces', async () => {
     await cleanUpFinished(page, code.lab, scratch, await read('namespaces'));
-    assert.ok((await takeDialogs()).at(-1)?.includes(inKorean('Clean up this lesson?')));
+    assert.ok((await takeDialogs()).at(-1)?.includes(translate('Clean up this lesson?')));
     await assertUsersLab();
   });
 }
@@ -103,11 +115,11 @@ async function takeLessons({ scratch, step }: Walk, code: VsCode, ids: readonly 
 /** Reopens a finished lesson, and presses Clean up. If its lab was pruned, it first takes the lesson again. */
 async function cleanUpFinished(page: Page, usersLab: string, home: string, lesson: Lesson): Promise<void> {
   const isPruned = !storedLessonLabs(usersLab).includes(lesson.id);
-  const panel = await openWay(page, lesson, 'ko');
+  const panel = await openWay(page, lesson, language);
   if (isPruned) {
-    await panel.getByText(inKorean('Cleaned up'), { exact: true }).waitFor();
+    await panel.getByText(translate('Cleaned up'), { exact: true }).waitFor();
     await partsOf(page).picture('course-pruned');
-    await panel.locator('.facts button', { hasText: inKorean('Start over') }).click();
+    await panel.locator('.facts button', { hasText: translate('Start over') }).click();
     await agree(page);
     await panel.locator('.bar li:first-child [aria-current]:not(.done)').waitFor();
     await takeLesson(panel, usersLab, home, lesson);
@@ -128,7 +140,7 @@ async function goOnTo(panel: Frame, next: Lesson): Promise<Frame | undefined> {
   if (!(await panel.locator('.at-end').isVisible())) await pressNext(panel); // shows the summary
   await panel.locator('.at-end').waitFor();
   await panel.locator('.note').scrollIntoViewIfNeeded();
-  await panel.locator('[data-focus=next]', { hasNotText: inKorean('Read on ↓') }).waitFor();
+  await panel.locator('[data-focus=next]', { hasNotText: translate('Read on ↓') }).waitFor();
   const button = panel.locator('.at-end button', { hasText: next.title }).first();
   if (!(await button.isVisible())) return undefined;
   await button.click();
@@ -184,7 +196,6 @@ async function takeLesson(panel: Frame, usersLab: string, home: string, lesson: 
   const folder = lesson.milestone ? path.join(home, 'drydock-guestbook') : path.join(storage, 'lessons', lesson.id);
   const labId = lesson.milestone ? '_project' : lesson.id;
   const lab = lesson.emptyMachines ? path.join(storage, 'machines', labId, 'lab') : lessonLabOf(usersLab, labId);
-  await partsOf(page).picture(`course-${lesson.id}-opening`);
   const cluster = store.add(await connectToLab(lab));
   assert.deepEqual(await runningLessonLabs(usersLab), lesson.emptyMachines ? [] : [labId]);
   await waitForScene(cluster, lesson, folder);
@@ -206,7 +217,7 @@ async function takeLesson(panel: Frame, usersLab: string, home: string, lesson: 
   const desk: Desk = {
     ...{ lesson, sessions: [session], scene, client, terminal, waiter, folder, typed: new Set() },
     source: path.join(lessonsFolder, lesson.id),
-    typeFile: (file, text) => typeIntoFile(panel, path.join(folder, file), text),
+    ...(typesFiles && { typeFile: (file, text) => typeIntoFile(panel, path.join(folder, file), text) }),
     settled: async () => undefined,
     killAndRestart: () => killCluster(page, lab),
   };
@@ -214,10 +225,11 @@ async function takeLesson(panel: Frame, usersLab: string, home: string, lesson: 
     for (const [index, script] of parseLearnerScript(readCourseFile(lesson.id, 'learner.yaml'), lesson).entries()) {
       await panel.locator('h1', { hasText: own.state.step.title }).waitFor();
       if (own.state.step.checks.length > 0) await untilBaseline(page, usersLab, lesson.id, own.state.step.id);
+      await inspector.inspect(panel, cluster, own.state, 'opening');
       await takeStep(desk, takesWrongTurns && !lesson.milestone ? script : { ...script, wrong: [] });
       await flush();
       await panel.locator('[data-focus=next]:not([aria-disabled])').waitFor();
-      if (index === Math.max(0, lesson.steps.length - 2)) await partsOf(page).picture(`course-${lesson.id}`);
+      await inspector.inspect(panel, cluster, own.state, 'end');
       if (index < lesson.steps.length - 1) await pressNext(panel);
       own.next();
     }

@@ -27,6 +27,8 @@ export class WindowTerminal implements Terminal {
   private readonly watcher = setInterval(() => void this.readRunning().catch(() => undefined), 5 * lookMs);
   private entered: Entered[] = [];
   private login: Entered | undefined;
+  /** It shows the last command's output until the next command, for pictures. */
+  private lastUsed: JSHandle<Xterm> | undefined;
 
   /** tmpFolder: where the terminal keeps /tmp. beforeCommand: resolves when the lesson's page is up to date. */
   constructor(page: Page, panel: Frame, tmpFolder: string, beforeCommand: () => Promise<void>) {
@@ -56,6 +58,7 @@ export class WindowTerminal implements Terminal {
     const terminal = terminalOf(this.page);
     await this.beforeCommand();
     if (command.isInput && this.login !== undefined) return this.sendInput(this.login, command.run);
+    await this.clearLastUsed(); // so that this command is the only one there
     const button = this.panel.getByRole('button', { name: command.run }).first();
     if (await button.isVisible()) await button.click();
     else {
@@ -89,12 +92,18 @@ export class WindowTerminal implements Terminal {
     await terminal.enter('echo "[$?]"');
     await terminal.shows(/\n\[\d+\]\n.* \$$/);
     const hasFailed = !/\n\[0\]\n.*$/.test(await terminal.text());
-    await xterm.evaluate((one) => one.clear()); // so that the next command is the only one there
+    this.lastUsed = xterm;
     return { output: entered.output, hasFailed };
   }
 
   dispose(): void {
     clearInterval(this.watcher);
+    void this.clearLastUsed(); // the project's next milestone goes on in this terminal
+  }
+
+  private async clearLastUsed(): Promise<void> {
+    await this.lastUsed?.evaluate((one) => one.clear()).catch(() => undefined); // it may have closed
+    this.lastUsed = undefined;
   }
 
   private async sendInput(login: Entered, line: string): ReturnType<Terminal['run']> {
