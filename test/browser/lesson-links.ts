@@ -86,7 +86,6 @@ async function mapSteps(page: Page, step: Step): Promise<void> {
     await book.getByText('이 레슨 실습하기').click();
     const lesson = await webviewWith(page, '.option');
     await page.locator('.xterm-rows', { hasText: 'why-containers $' }).waitFor();
-    await runCommand(page, 'View: Focus First Editor Group'); // the new terminal's group is the active one
     const title = await lesson.locator('h1').innerText();
     await lesson.locator('.option').first().click();
     await pressNext(lesson);

@@ -1,6 +1,7 @@
 import type * as vscode from 'vscode';
 import { layoutOf, type LessonState, type StepLayout } from '../../lessons/index.ts';
 import type { TerminalPlace } from '../terminal/terminal-tab.ts';
+import { keepLessonActive } from './editor-layout.ts';
 import { uncoverGraph } from './lesson-graph.ts';
 import { hasResultInGraph } from './lesson-terminal.ts';
 import type { LessonTools } from './lesson-tools.ts';
@@ -69,7 +70,7 @@ export class StepWindow {
   async prepareTerminal(place: TerminalPlace): Promise<void> {
     this.owesTerminal = this.isReading;
     if (this.owesTerminal) return;
-    await this.tools.terminal.prepare(place);
+    await keepLessonActive(() => this.tools.terminal.prepare(place));
     await this.tools.layout.resumeReading(); // the learner may have gone on meanwhile
   }
 
