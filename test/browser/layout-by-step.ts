@@ -117,15 +117,15 @@ async function readAndWork(lesson: Frame, step: Step): Promise<void> {
   });
   await step('the terminal gets a step’s rows, yields to a file, and a build brings the graph back', async () => {
     await goTo(lesson, 'tall');
-    await expectRows(page, 21, 23);
+    await expectRows(page, 18, 20);
     await expectFocus(lesson, 'tall');
     await lesson.locator('main .link', { hasText: 'Dockerfile' }).first().click();
     await page.locator('.monaco-editor.focused').waitFor();
-    await expectRows(page, 16, 22);
+    await expectRows(page, 10, 16);
     await partsOf(page).picture('72-layout-file');
     await terminal.enter('docker build -t first files');
     await expectLayout(page, (layout) => inFront(layout)[1]?.startsWith(inKorean('Cluster Graph')), true);
-    await expectRows(page, 21, 23);
+    await expectRows(page, 18, 20);
     await partsOf(page).picture('73-layout-rows');
   });
 }
@@ -166,7 +166,7 @@ async function interruptReading(lesson: Frame, step: Step): Promise<void> {
     await agree(page);
     await lesson.locator('.replayed').waitFor();
     await terminalOf(page).prompt();
-    await expectRows(page, 21, 23);
+    await expectRows(page, 18, 20);
   });
 }
 

@@ -2,6 +2,7 @@ import path from 'node:path';
 import * as vscode from 'vscode';
 import type { ObjectRef } from '../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore } from '../../base/index.ts';
+import { realClock } from '../../platform/real/index.ts';
 import { createRealWorld } from '../../platform/real/index.ts';
 import { createReadPanel } from './book/read-panel.ts';
 import { refOfEntry, refOfManifest } from './command-target.ts';
@@ -203,7 +204,7 @@ function createViews(parts: Core & Actions) {
 /** Lessons, practice, the course map and the welcome page. */
 function createTeaching(parts: Core & Actions & Views) {
   const { keep } = parts;
-  const lessonPanel = keep(createLessonPanel(parts));
+  const lessonPanel = keep(createLessonPanel(parts, realClock));
   const practice = keep(
     createPractice({ ...parts, lessonPanel, showPractice: (atScore) => course.open('practice', atScore) }),
   );

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { createMutex, type Disposable } from '../../../base/index.ts';
+import type { Clock } from '../../../platform/index.ts';
 import { isLookingBack, type Lesson, lessonReferenceOf } from '../../lessons/index.ts';
 import { isLessonLab, labIdOf, ownLabIdOf } from '../lab/lab-ids.ts';
 import { isExercise } from '../practice/exercise-shelf.ts';
@@ -40,8 +41,8 @@ export interface LessonPanel extends Disposable {
 }
 
 /** Creates the panel's manager. No panel is open yet. Opening one starts the cluster. */
-export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPanel {
-  const layout = new WindowLayout(parts);
+export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clock): LessonPanel {
+  const layout = new WindowLayout({ ...parts, clock });
   const tools = { ...parts, layout };
   /** Two quick clicks must not open two panels. */
   const mutex = createMutex();

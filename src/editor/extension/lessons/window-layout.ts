@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { createMutex, type Disposable, DisposableStore, messageOf } from '../../../base/index.ts';
+import type { Clock } from '../../../platform/index.ts';
 import type { StepLayout } from '../../lessons/index.ts';
 import type { GraphPanel } from '../graph/graph-panel.ts';
 import { dockTerminalsIn, onDidResizeDocked, undockTerminals } from '../terminal/terminal-dock.ts';
@@ -47,7 +48,7 @@ const resizeDebounceMs = 300;
  * their groups, behind ours. When the lesson's tab is gone, the user's layout comes back, also after a reload.
  */
 export class WindowLayout implements Disposable {
-  private readonly tools: PanelTools & { readonly graph: GraphPanel };
+  private readonly tools: PanelTools & { readonly graph: GraphPanel; readonly clock: Clock };
   private readonly disposables = new DisposableStore();
   private readonly mutex = createMutex();
   /** The terminal that the user's panel showed. */
@@ -58,7 +59,7 @@ export class WindowLayout implements Disposable {
   private step: StepLayout = { pane: 'graph', rows: 0 };
   /** What was above the terminal when the rows were last sized. */
   private sizedBelow: RowsNeed['above'] | undefined;
-  private measureTimer: NodeJS.Timeout | undefined;
+  private measureTimer: Disposable | undefined;
 
   constructor(tools: WindowLayout['tools']) {
     this.tools = tools;
@@ -190,7 +191,7 @@ export class WindowLayout implements Disposable {
   }
 
   dispose(): void {
-    clearTimeout(this.measureTimer);
+    this.measureTimer?.dispose();
     this.disposables.dispose();
   }
 
@@ -227,14 +228,14 @@ export class WindowLayout implements Disposable {
   }
 
   private measureSoon(rows: number): void {
-    clearTimeout(this.measureTimer);
+    this.measureTimer?.dispose();
     const measure = async (): Promise<void> => {
       const layout = await getLayout();
       if (timer !== this.measureTimer || !this.canSizeRows) return;
       this.height.measure(layout, rows);
       await this.sizeRows(() => this.need);
     };
-    const timer = setTimeout(() => this.enqueue(measure), resizeDebounceMs);
+    const timer = this.tools.clock.schedule(resizeDebounceMs, () => this.enqueue(measure));
     this.measureTimer = timer;
   }
 

@@ -10,8 +10,8 @@ steps:
     type: do
     guess: short
     view: docker
-    layout: terminal
-    rows: 21
+    layout: graph
+    rows: 18
     files: [files/Dockerfile]
     commands: [docker build -t done files]
     checks:
