@@ -6,7 +6,7 @@ const layoutBeforeKey = 'drydock.layoutBeforeReading';
 
 /**
  * Maximizes the lesson's group. The other groups are hidden and not narrowed, so a terminal does not reflow. VS Code
- * ends this by itself when anything is shown in another group. Calls must not overlap.
+ * ends this by itself when a file or a page is shown in another group. Calls must not overlap.
  */
 export class ReadingMode {
   private readonly storage: vscode.Memento;

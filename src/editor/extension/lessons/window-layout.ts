@@ -65,7 +65,12 @@ export class WindowLayout implements Disposable {
     this.tools = tools;
     this.reading = new ReadingMode(tools.context.workspaceState);
     this.height = new TerminalHeight(tools.context.workspaceState, terminalFontPx);
-    this.disposables.add(dockTerminalsIn((use) => this.mutex(async () => use(await this.makeRoomForTerminal()))));
+    this.disposables.add(
+      dockTerminalsIn(
+        (use) => this.mutex(async () => use(await this.makeRoomForTerminal())),
+        () => this.mutex(() => this.reading.leave()),
+      ),
+    );
     this.disposables.add(vscode.window.tabGroups.onDidChangeTabs(({ closed }) => closed.length > 0 && this.check()));
     this.disposables.add(vscode.window.tabGroups.onDidChangeTabs(() => this.followTabs()));
     this.disposables.add(vscode.window.tabGroups.onDidChangeTabGroups(() => this.followActiveGroup()));

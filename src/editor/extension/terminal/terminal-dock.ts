@@ -11,6 +11,7 @@ type WithRoom = <T>(use: (column: vscode.ViewColumn | undefined) => Promise<T>) 
 
 const inPanel: WithRoom = (use) => use(undefined);
 let withRoom = inPanel;
+let unhideDock: (() => Promise<void>) | undefined;
 /** No API tells where a terminal is. */
 const docked = new WeakSet<vscode.Terminal>();
 
@@ -37,10 +38,20 @@ export function reportRows(pty: vscode.Pseudoterminal, rows: number): void {
   if (vscode.window.terminals.filter(isDocked).some(isOwner)) resized.fire(rows);
 }
 
-/** Lets the window's layout decide where terminals open, until the result is disposed. */
-export function dockTerminalsIn(room: WithRoom): Disposable {
+/** Lets the window's layout decide where terminals open, until the result is disposed. unhide: shows their group. */
+export function dockTerminalsIn(room: WithRoom, unhide: () => Promise<void>): Disposable {
   withRoom = room;
-  return toDisposable(() => (withRoom = inPanel));
+  unhideDock = unhide;
+  return toDisposable(() => {
+    withRoom = inPanel;
+    unhideDock = undefined;
+  });
+}
+
+/** Like `show`, which alone leaves a terminal hidden while a reading has the window. */
+export async function showTerminal(terminal: vscode.Terminal): Promise<void> {
+  if (docked.has(terminal)) await unhideDock?.();
+  terminal.show();
 }
 
 /** Like VS Code's `createTerminal`, but beside a lesson the terminal opens below the graph. The focus stays. */

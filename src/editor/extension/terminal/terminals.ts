@@ -10,7 +10,7 @@ import { createLabTerminals, type LabTerminals } from './lab-terminals.ts';
 import { createPanelMemory, type PanelMemory } from './panel-memory.ts';
 import { quoteCommand, syntaxOf } from './quote-command.ts';
 import { ShellCommands } from './shell-commands.ts';
-import { closeTerminal, dockTerminal } from './terminal-dock.ts';
+import { closeTerminal, dockTerminal, showTerminal } from './terminal-dock.ts';
 import { type CommandEvent, type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 import { warnOfUnsavedFiles } from './unsaved-documents.ts';
 import { createUserTerminal, type UserTerminal } from './user-terminal.ts';
@@ -266,7 +266,7 @@ export class Terminals implements Disposable {
       const tab = known ?? this.add(await this[kind].open(place));
       if (tab.kind === 'lab' && tab.place.role === undefined && place.lesson !== undefined) this.companion = tab;
       if (known !== undefined) await dockTerminal(tab.terminal);
-      if (shows) tab.terminal.show();
+      if (shows) await showTerminal(tab.terminal);
       return tab;
     });
   }
