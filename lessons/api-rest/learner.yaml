@@ -14,5 +14,6 @@ create:
   sees: [AlreadyExists]
 watch:
   wrong:
+    - { do: ["curl -X DELETE localhost:8001/api/v1/namespaces/api-rest/pods/nobody"], meets: deleted }
     - { do: [kubectl delete pod change-me], meets: kubectl }
   sees: [DELETED]

@@ -24,7 +24,7 @@ steps:
       - { run: kubectl proxy, keepsRunning: true }
       - curl localhost:8001/api/v1/namespaces/api-rest/pods/web
     checks:
-      - { id: read, request: { command: "", user: kubernetes-admin, verb: get, resource: pods, namespace: api-rest } }
+      - { id: read, request: { command: "", user: kubernetes-admin, verb: get, resource: pods, namespace: api-rest, code: 200 } }
       - { id: ip, answer: pods/web, path: status.podIP }
   - id: create
     type: do
@@ -77,7 +77,7 @@ steps:
     options: [again, told]
     right: told
     checks:
-      - { id: deleted, request: { command: "", user: kubernetes-admin, verb: delete, resource: pods, namespace: api-rest } }
+      - { id: deleted, request: { command: "", user: kubernetes-admin, verb: delete, resource: pods, namespace: api-rest, code: 200 } }
       - { id: gone, absent: "pods/{{name}}" }
     mistakes:
       - { id: kubectl, request: { command: kubectl delete, resource: pods, namespace: api-rest } }

@@ -16,7 +16,7 @@ spec:
           mountPath: /usr/share/nginx/html
     - name: helper
       image: curlimages/curl
-      command: [sh, -c, "while true; do curl -s localhost; sleep 2; done"]
+      command: [sh, -c, "echo ... > /shared/index.html; while true; do curl -s localhost; sleep 2; done"]
       volumeMounts:
         - name: shared
           mountPath: /shared
