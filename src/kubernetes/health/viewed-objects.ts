@@ -11,6 +11,7 @@ import {
   type DaemonSet,
   type Deployment,
   type DockerContainer,
+  type DockerImage,
   type EndpointSlice,
   type Event,
   type FailedCall,
@@ -63,6 +64,7 @@ export interface ViewedKinds {
   readonly DaemonSet: DaemonSet;
   readonly Deployment: Deployment;
   readonly DockerContainer: DockerContainer;
+  readonly DockerImage: DockerImage;
   readonly EndpointSlice: EndpointSlice;
   readonly Event: Event;
   readonly FailedCall: FailedCall;

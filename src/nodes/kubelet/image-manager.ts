@@ -1,5 +1,5 @@
 import { messageOf, shortText } from '../../base/index.ts';
-import { formatDuration, ImageError, imageNameLengthMax } from '../../formats/index.ts';
+import { formatDuration, ImageError, imageNameLengthMax, ownImageIn } from '../../formats/index.ts';
 import type { Container, Pod } from '../../kubernetes/api/index.ts';
 import type { ImageService, ImageState } from '../containers/index.ts';
 import type { Clock } from '../../platform/index.ts';
@@ -47,7 +47,9 @@ export function createImageManager(
     const endMs = old === undefined ? undefined : backoffEndMs(old.backoff, old.backoff.lastUpdateMs);
     if (old !== undefined && endMs !== undefined && nowMs < endMs) {
       tell('Normal', 'BackOff', `Back-off pulling image "${image}"`);
-      return fail(tell, 'ImagePullBackOff', `Back-off pulling image "${image}": ErrImagePull: ${old.message}`, endMs);
+      // Upstream syncs during the back-off too. That matters only for an image that the user may load meanwhile.
+      const syncMs = ownImageIn(old.message) === undefined ? endMs : Math.min(endMs, nowMs + syncBackoffMs);
+      return fail(tell, 'ImagePullBackOff', `Back-off pulling image "${image}": ErrImagePull: ${old.message}`, syncMs);
     }
     tell('Normal', 'Pulling', `Pulling image "${image}"`);
     try {

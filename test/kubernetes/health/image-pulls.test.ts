@@ -12,10 +12,16 @@ const node = {
   },
 };
 
+const images = [
+  { status: { image: 'me/cart:1', place: 'machine' } },
+  { status: { image: 'me/till:latest', place: 'registry' } },
+];
+
 function explain(id: string, image: string, secret?: string, suggestion = ''): string | undefined {
   const view = {
     isOtherCluster: secret !== undefined,
-    list: (kind: string) => (kind === 'Secret' ? [{ metadata: { name: 'login' } }] : []),
+    list: (kind: string) =>
+      kind === 'Secret' ? [{ metadata: { name: 'login' } }] : kind === 'DockerImage' ? images : [],
     get: (kind: string) => (kind === 'Node' ? node : undefined),
   } as unknown as HealthView;
   const waiting = { reason: 'ErrImagePull', message: `pull access denied, repository does not exist${suggestion}` };
@@ -70,5 +76,22 @@ it('an image of the user without its tag, or only in Docker', () => {
     The image me/cart:1 is only in Docker, where the nodes do not look. Bring it to the nodes with “docker push me/cart:1”.
     The node says: pull access denied, repository does not exist; your image me/cart:1 is only in Docker
     (Open manifest) manifest of Pod"
+  `);
+});
+
+it('asks for no push or load that was done after the node’s last try', () => {
+  const stale = '; your image me/till:latest is only in Docker';
+  expect(explain('image-pushed-since', 'me/till', undefined, stale)).toMatchInlineSnapshot(`
+    "warning Pod web (waits to pull again)
+    The image me/till is in the registry now, and the node will try again. After each failed pull it waits longer, up to 5 minutes. A new pod pulls at once."
+  `);
+  explain('image-always-pulled', 'shop:1', undefined, '; your image shop:1 is only in Docker');
+  explain('image-pushed-since', 'docker.io/me/till:latest');
+  expect(explain('image-own', 'me/til', undefined, stale)).toMatchInlineSnapshot(`
+    "error Pod web (no such image)
+    There is no image called “me/til”. Did you mean me/till:latest?
+    It is set to: image: [me/til]
+    (Change to me/till:latest) Pod web: spec.containers.0.image = "me/till:latest"
+    (Open manifest) manifest of Pod at spec.containers.0.image"
   `);
 });

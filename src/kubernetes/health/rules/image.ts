@@ -1,6 +1,6 @@
 import type { Pod } from '../../api/index.ts';
 import { addOnOfImage, closest, otherLanguageIn, placeholderFor } from '../../../base/index.ts';
-import { familiarName, ownImageIn } from '../../../formats/index.ts';
+import { familiarName, type OwnImage, ownImageIn } from '../../../formats/index.ts';
 import { type ContainerView, containersOf, fieldIn } from '../containers-of.ts';
 import { changeField, changeTo, openSource } from '../fixes.ts';
 import { message, type Message } from '../message.ts';
@@ -39,7 +39,19 @@ export const imageRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
       sentence: message('“{0}” is not a valid image name.', image),
       short: message('no such image'),
     };
-  const own = view.isOtherCluster ? undefined : explainOwnImage(container, source, said);
+  const isMissing = /not found|does not exist|manifest unknown/.test(said);
+  // The node repeats its last error until it pulls again.
+  if (isMissing && !view.isOtherCluster && isPushed(image, view))
+    return {
+      id: 'image-pushed-since',
+      lesson: 'docker-push/registries',
+      health: 'warning',
+      sentence: message('The image {0} is in the registry now, and the node will try again.', image),
+      more: message('After each failed pull it waits longer, up to 5 minutes. A new pod pulls at once.'),
+      short: message('waits to pull again'),
+      fixes: [],
+    };
+  const own = view.isOtherCluster ? undefined : explainOwnImage(container, source, ownImageNow(said, pod, view));
   if (own !== undefined) return { ...about, ...own };
   if (reason === 'ErrImageNeverPull')
     return {
@@ -72,7 +84,7 @@ export const imageRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
       proof: wrongField('imagePullPolicy', 'Always'),
       fixes: [...changeTo('IfNotPresent', source?.ref, pullPolicy), ...openSource(source)],
     };
-  if (secret !== undefined || !/not found|does not exist|manifest unknown/.test(said))
+  if (secret !== undefined || !isMissing)
     return {
       ...about,
       id: 'image-unreachable',
@@ -109,9 +121,27 @@ export const imageRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
 });
 
 function isOnNode(image: string, { spec }: Pod, view: HealthView): boolean {
-  const wanted = familiarName(splitImage(image)[0] === image ? `${image}:latest` : image);
+  const wanted = taggedName(image);
   const images = view.get('Node', undefined, spec.nodeName ?? '')?.status?.images ?? [];
   return images.some(({ names }) => names?.some((name) => familiarName(name) === wanted));
+}
+
+/** True if the user has pushed an image of this name to the lab's registry. */
+function isPushed(image: string, view: HealthView): boolean {
+  const wanted = taggedName(image);
+  return [...(view.list('DockerImage') ?? [])].some(
+    ({ status }) => status.place === 'registry' && status.image === wanted,
+  );
+}
+
+const taggedName = (image: string): string => familiarName(splitImage(image)[0] === image ? `${image}:latest` : image);
+
+/** The user's image that a node's error names. It may have been pushed or loaded since. */
+function ownImageNow(said: string, pod: Pod, view: HealthView): OwnImage | undefined {
+  const own = ownImageIn(said);
+  if (own?.place !== 'only in Docker') return own;
+  if (isPushed(own.name, view)) return { ...own, place: 'in the registry' };
+  return isOnNode(own.name, pod, view) ? { ...own, place: 'on the nodes' } : own;
 }
 
 /** The pod's only pull secret, if it does not exist. */

@@ -1,4 +1,4 @@
-import { type OwnImage, ownImageIn, parseImageReference } from '../../../formats/index.ts';
+import { type OwnImage, parseImageReference } from '../../../formats/index.ts';
 import { type ContainerView, fieldIn } from '../containers-of.ts';
 import { openSource } from '../fixes.ts';
 import { type Message, message } from '../message.ts';
@@ -6,13 +6,12 @@ import type { PodSource } from '../pod-source.ts';
 import { wrongField } from '../proofs.ts';
 import type { Explanation, Fix } from '../reason.ts';
 
-/** A missing image that the user has under nearly that name, or only in Docker. `said` is the node's message. */
+/** A missing image that the user has under nearly that name, or only in Docker. */
 export function explainOwnImage(
   container: ContainerView,
   source: PodSource | undefined,
-  said: string,
+  own: OwnImage | undefined,
 ): Explanation | undefined {
-  const own = ownImageIn(said);
   if (own === undefined) return undefined;
   const { image = '', imagePullPolicy } = container.spec;
   const [wanted, meant] = [parseImageReference(image), parseImageReference(own.name)];
