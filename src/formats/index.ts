@@ -1,3 +1,4 @@
+export * from './check-marks.ts';
 export * from './corefile.ts';
 export * from './dns-name.ts';
 export * from './docker-api-values.ts';

@@ -45,7 +45,7 @@ export function reportFailure(exchange: Exchange, sent: HttpResponse): void {
       block: shortText(block === exchange.server.block ? 'server' : `location ${block.path}`, lengthMax),
     }),
   };
-  process.system.network.reportResponse?.(response, request.remoteIp);
+  process.system.network.reportResponse?.(response, request.remoteIp, request.remotePort);
 }
 
 /** Reports a body that is too large for every location. Such a request never becomes an exchange. */

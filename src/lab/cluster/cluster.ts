@@ -102,7 +102,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const logs = createClusterLogs(clock, spec.log ?? (() => undefined));
   const clusterCidr = podRangeFor(spec.nodes).cidr;
   const network = components.add(createNetwork({ world, clusterCidr, serviceCidr }));
-  const loadBalancers = components.add(new LoadBalancers(world.sockets, network, spec.savePools));
+  const loadBalancers = components.add(new LoadBalancers(world, network, spec.savePools));
   const decisions = new Decisions();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));
   const setup = components.add(new ClusterSetup(clock, spec));

@@ -169,16 +169,16 @@ export class Bridges implements Cni {
     return this.members.get(id)?.endpoints.values().next().value?.ip;
   }
 
-  /** Connects to a container from the machine, as a published port does. */
-  async dial(id: string, port: number): Promise<ByteDuplex> {
+  /** Connects to a container from the machine, as a published port does. A lesson's check leaves no failure in its report. */
+  async dial(id: string, port: number, isCheck = false): Promise<ByteDuplex> {
     const member = this.members.get(id);
     const [network] = member?.endpoints.keys() ?? [];
     if (member === undefined || network === undefined) throw connectError('EHOSTUNREACH', '0.0.0.0', port);
-    if (!member.namespace.accepts('TCP', port, false)) {
+    if (!isCheck && !member.namespace.accepts('TCP', port, false)) {
       member.run.refusedPorts.add(port);
       member.run.changed();
     }
-    return this.connect(undefined, gatewayOf(this.get(network)), member, this.ipOf(id) ?? '', port);
+    return this.connect(undefined, gatewayOf(this.get(network)), member, this.ipOf(id) ?? '', port, { isCheck });
   }
 
   /** The sandbox's name is the id of a container that has joined. */
@@ -270,7 +270,7 @@ export class Bridges implements Cni {
           other?.member.namespace.accepts('TCP', port, ip.startsWith('127.')) === true,
         );
         if (other === undefined) throw connectError('EHOSTUNREACH', ip, port);
-        return this.connect(self, sourceIp ?? other.ownIp, other.member, ip, port, sourcePort);
+        return this.connect(self, sourceIp ?? other.ownIp, other.member, ip, port, { sourcePort });
       },
     };
   }
@@ -292,7 +292,7 @@ export class Bridges implements Cni {
     to: Member,
     ip: string,
     port: number,
-    sourcePort?: number,
+    { sourcePort, isCheck }: { readonly sourcePort?: number | undefined; readonly isCheck?: boolean },
   ): ByteDuplex {
     const listener = to.namespace.listenerAt(port, ip.startsWith('127.'));
     if (listener === undefined) throw connectError('ECONNREFUSED', ip, port);
@@ -309,7 +309,9 @@ export class Bridges implements Cni {
     const tap =
       from === to
         ? undefined
-        : new HttpTap(this.around.world.clock, (request, status) => run.noteExchange(parseExchange(request, status)));
+        : new HttpTap(this.around.world.clock, (request, status) =>
+            run.noteExchange(parseExchange(request, status), isCheck),
+          );
     const client = from && endOf(from, true);
     const [near, far] = establish(client, endOf(to, false), this.way, this.way, undefined, undefined, tap);
     listener.onConnection({ ...far, remoteIp, remotePort });

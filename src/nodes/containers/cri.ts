@@ -224,6 +224,8 @@ export interface ContainerEvent {
 export interface ExecStreams {
   /** Returns true if this request may start Node.js programs. Default: the container's own trust decides. */
   readonly isTrusted?: () => boolean;
+  /** A lesson's check runs the command, so its traffic is not recorded. */
+  readonly isCheck?: boolean | undefined;
   /** Variables besides the container's, and another working folder. */
   readonly environment?: ReadonlyMap<string, string>;
   readonly workingFolder?: string;

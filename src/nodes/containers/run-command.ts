@@ -98,7 +98,7 @@ export async function runWithStreams(
     io.stdout === undefined ? new DeviceFile() : new StreamOutput(io.stdout),
     io.stderr === undefined ? new DeviceFile() : new StreamOutput(io.stderr),
   ];
-  const process = system.createProcess({ ...spec, files });
+  const process = (io.isCheck ? system.forChecks() : system).createProcess({ ...spec, files });
   if (terminal !== undefined) {
     terminal.foregroundGroup = process.group;
     io.onResize?.((size) => terminal.resize(size));

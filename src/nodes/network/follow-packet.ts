@@ -25,7 +25,7 @@ export function newPacket(
  */
 export function follow(topology: Topology, sender: Sender, packet: Packet, trace?: Trace): Fate {
   const { recorder } = topology;
-  const isProgram = sender.owner !== '' || sender.namespace === undefined;
+  const isProgram = !sender.isCheck && (sender.owner !== '' || sender.namespace === undefined);
   if (trace === undefined && isProgram && recorder?.wants(packet)) {
     const hops: Hop[] = [];
     const fate = follow(topology, sender, packet, (hop) => hops.push(hop));

@@ -6,6 +6,7 @@ export { startPolicyAgent } from './policy/agent.ts';
 export * from './proxy/index.ts';
 export { type Trouble, Troubles, Way } from './delay-and-loss.ts';
 export { establish } from './connection.ts';
+export { forwardConnection } from './forward-connection.ts';
 export { NetNamespace } from './net-namespace.ts';
 export type { NetworkNode } from './network-node.ts';
 export type * from './packet.ts';

@@ -1,10 +1,10 @@
 import { type ByteDuplex, type Disposable, messageOf } from '../../base/index.ts';
 import { type Ipv4Range, rangesContain } from '../../formats/index.ts';
 import type { Service } from '../../kubernetes/api/index.ts';
-import { SocketError, type SocketListener, type Sockets } from '../../platform/index.ts';
+import { SocketError, type SocketListener, type World } from '../../platform/index.ts';
 import { connectError, rangeContains } from '../../linux/kernel/net/index.ts';
 import type { Network } from './network.ts';
-import { forwardConnection } from './node-port-gateway.ts';
+import { forwardConnection } from './forward-connection.ts';
 import { sourceRangesOf } from './proxy/service-ports.ts';
 
 /** Each port is a socket of the real machine, which has only so many. */
@@ -29,7 +29,7 @@ interface Balancer {
  */
 export class LoadBalancers implements Disposable {
   readonly address = '127.0.0.1';
-  private readonly sockets: Sockets;
+  private readonly world: Pick<World, 'clock' | 'sockets'>;
   private readonly network: Network;
   private readonly balancers = new Map<string, Balancer>();
   /** The key of the Service that has each port. */
@@ -40,9 +40,9 @@ export class LoadBalancers implements Disposable {
   private saving: Promise<void> = Promise.resolve();
   private isDisposed = false;
 
-  constructor(sockets: Sockets, network: Network, savePools?: SavePools) {
+  constructor(world: LoadBalancers['world'], network: Network, savePools?: SavePools) {
     this.savePools = savePools;
-    this.sockets = sockets;
+    this.world = world;
     this.network = network;
   }
 
@@ -111,8 +111,8 @@ export class LoadBalancers implements Disposable {
     if (this.owners.size >= loadBalancerPortsMax)
       return { reason: 'TooManyPorts', message: `the lab opens at most ${loadBalancerPortsMax} ports` };
     try {
-      const listener = await this.sockets.listen(port, (outside) => {
-        void forwardConnection(outside, this.connect(balancer.service, port));
+      const listener = await this.world.sockets.listen(port, (outside) => {
+        void forwardConnection(outside, this.world.clock, (isCheck) => this.connect(balancer.service, port, isCheck));
       });
       balancer.listeners.set(port, listener);
       this.owners.set(port, key);
@@ -132,14 +132,15 @@ export class LoadBalancers implements Disposable {
   }
 
   /** A Service with allocateLoadBalancerNodePorts: false has no node ports. */
-  private connect(service: Service, port: number): Promise<ByteDuplex> {
+  private connect(service: Service, port: number, isCheck = false): Promise<ByteDuplex> {
     const ranges = sourceRangesOf(service);
     const isAllowed = [this.address, this.network.machineIp].some((ip) =>
       ranges.some((each) => rangeContains(each, ip)),
     );
     if (ranges.length > 0 && !isAllowed) return Promise.reject(new Error('not in loadBalancerSourceRanges'));
     const nodePort = tcpPort(service, port)?.nodePort;
-    return nodePort ? this.network.dialNodePort(nodePort) : this.network.dial(service.spec.clusterIP ?? '', port);
+    if (nodePort) return this.network.dialNodePort(nodePort, isCheck);
+    return this.network.dial(service.spec.clusterIP ?? '', port, isCheck ? 'check' : undefined);
   }
 }
 

@@ -111,6 +111,13 @@ export class NetNamespace {
     (this.connections ??= new Map()).set(connection, end);
   }
 
+  /** True if a lesson's check is connected from this address. */
+  servesCheck(ip: string, port: number | undefined): boolean {
+    for (const { isCheck, packet } of this.connections?.values() ?? [])
+      if (isCheck && packet.sourceIp === ip && packet.sourcePort === port) return true;
+    return false;
+  }
+
   release(connection: Connection): void {
     this.connections?.delete(connection);
   }
@@ -153,4 +160,6 @@ export interface ConnectionEnd {
   /** The first packet, as this end has sent or received it. */
   readonly packet: Packet;
   readonly isClient: boolean;
+  /** At the server's end: the client is a lesson's check. */
+  readonly isCheck?: boolean | undefined;
 }

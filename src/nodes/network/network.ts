@@ -97,7 +97,8 @@ export class Network implements ClusterDialer, Disposable {
     this.gateway = store.add(
       createNodePortGateway({
         sockets: world.sockets,
-        connect: (port) => this.dialNodePort(port),
+        clock: world.clock,
+        connect: (port, isCheck) => this.dialNodePort(port, isCheck),
         onProblem: (problem) => problems.fire(problem),
       }),
     );
@@ -134,21 +135,22 @@ export class Network implements ClusterDialer, Disposable {
   }
 
   /** Opens a connection from the first node; host is an IP or a fully qualified name of the cluster's DNS. */
-  dial(host: string, port: number, origin?: 'system'): Promise<ByteDuplex> {
+  dial(host: string, port: number, origin?: 'system' | 'check'): Promise<ByteDuplex> {
     const node = this.nodesByName.values().next().value;
     if (node === undefined) return Promise.reject(connectError('EHOSTUNREACH', host, port));
+    const own = (origin === 'check' && node.host.forChecks?.()) || node.host;
     const connect = (ip: string): Promise<ByteDuplex> =>
-      origin ? node.dialer.dial(ip, port) : node.host.connect(ip, port);
+      origin === 'system' ? node.dialer.dial(ip, port) : own.connect(ip, port);
     if (isLoopback(host) || parseIpv4(host) !== undefined) return connect(host);
     const address = this.query(host, 'A').answers.find((record) => record.type === 'A')?.address;
     return address === undefined ? Promise.reject(notFoundError(host)) : connect(address);
   }
 
   /** Connects to a node port like a client outside of the cluster. */
-  dialNodePort(port: number): Promise<ByteDuplex> {
+  dialNodePort(port: number, isCheck = false): Promise<ByteDuplex> {
     const node = this.entryNode(({ rules }) => rules.byNodePort.get(port));
     if (node === undefined) return Promise.reject(connectError('ECONNREFUSED', '127.0.0.1', port));
-    return this.dialNode(node, port);
+    return this.dialNode(node, port, isCheck);
   }
 
   /** Connects to the address in a Service's status like a client outside of the cluster. */
@@ -169,8 +171,8 @@ export class Network implements ClusterDialer, Disposable {
   }
 
   /** Connects to a port of one node like a client outside of the cluster. */
-  dialNode(node: NetworkNode, port: number): Promise<ByteDuplex> {
-    return this.wire.connect({ node, namespace: undefined, owner: '' }, node.internalIp, port);
+  dialNode(node: NetworkNode, port: number, isCheck = false): Promise<ByteDuplex> {
+    return this.wire.connect({ node, namespace: undefined, owner: '', isCheck }, node.internalIp, port);
   }
 
   /** Starts a server of the cluster DNS that needs no pod and no node. undefined stops it. */

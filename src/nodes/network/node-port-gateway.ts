@@ -1,5 +1,6 @@
-import { type ByteDuplex, type Disposable, joinDuplexes, messageOf } from '../../base/index.ts';
-import type { SocketListener, Sockets } from '../../platform/index.ts';
+import { type ByteDuplex, type Disposable, messageOf } from '../../base/index.ts';
+import type { Clock, SocketListener, Sockets } from '../../platform/index.ts';
+import { forwardConnection } from './forward-connection.ts';
 import type { RuleTable } from './proxy/rule-table.ts';
 
 /** Opens node ports on the real machine's loopback. Each port has one listener for the whole cluster. */
@@ -19,8 +20,9 @@ export interface NodePortProblem {
 
 export interface NodePortGatewayOptions {
   readonly sockets: Sockets;
+  readonly clock: Clock;
   /** Connects to a node's port like a client outside the cluster. */
-  readonly connect: (port: number) => Promise<ByteDuplex>;
+  readonly connect: (port: number, isCheck: boolean) => Promise<ByteDuplex>;
   readonly onProblem: (problem: NodePortProblem) => void;
 }
 
@@ -30,7 +32,7 @@ interface OpenPort {
 }
 
 /** Creates a gateway without open ports. dispose() closes all ports. */
-export function createNodePortGateway({ sockets, connect, onProblem }: NodePortGatewayOptions): NodePortGateway {
+export function createNodePortGateway({ sockets, clock, connect, onProblem }: NodePortGatewayOptions): NodePortGateway {
   const tables = new Map<string, RuleTable>();
   const users = new Map<RuleTable, number>();
   const ports = new Map<number, OpenPort>();
@@ -41,7 +43,7 @@ export function createNodePortGateway({ sockets, connect, onProblem }: NodePortG
     ports.set(port, entry);
     sockets
       .listen(port, (outside) => {
-        void forwardConnection(outside, connect(port));
+        void forwardConnection(outside, clock, (isCheck) => connect(port, isCheck));
       })
       .then(
         (listener) => {
@@ -85,15 +87,4 @@ export function createNodePortGateway({ sockets, connect, onProblem }: NodePortG
       for (const [port, entry] of [...ports]) close(port, entry);
     },
   };
-}
-
-/** Joins a connection of the real machine with one inside the cluster. Never rejects. */
-export async function forwardConnection(outside: ByteDuplex, inside: Promise<ByteDuplex>): Promise<void> {
-  try {
-    await joinDuplexes(outside, await inside);
-  } catch (error) {
-    // The machine has already accepted the connection, so the client sees a refusal as a reset.
-    outside.reader.cancel();
-    outside.writer.abort(error instanceof Error ? error : new Error(String(error)));
-  }
 }

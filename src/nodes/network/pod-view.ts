@@ -9,6 +9,7 @@ import {
   type DnsType,
   dnsTypes,
   type Interfaces,
+  isFailedResponse,
   isLoopback,
   NetworkError,
   notFoundError,
@@ -131,6 +132,10 @@ export class PodView implements PodNetwork {
     return this.parts.wire.connect(this.sender, ip, port, sourceIp, sourcePort);
   }
 
+  forChecks(): PodNetwork {
+    return new PodView(this.parts, { ...this.sender, isCheck: true }, this.hostname, this.resolver, this.aliases);
+  }
+
   forwardPort(port: number): Promise<ByteDuplex> {
     return this.parts.wire.connect({ ...this.sender, origin: 'forward' }, '127.0.0.1', port);
   }
@@ -153,7 +158,9 @@ export class PodView implements PodNetwork {
     else this.reportUnknown(name);
   }
 
-  reportResponse(response: ErrorResponse, clientIp: string): void {
+  reportResponse(response: ErrorResponse, clientIp: string, clientPort?: number): void {
+    const isFailure = isFailedResponse(response.status, response.reason, response.block !== undefined);
+    if (isFailure && this.sender.namespace.servesCheck(clientIp, clientPort)) return;
     const { pod } = this.sender.namespace;
     if (pod !== undefined)
       this.parts.wire.podCalls.fire({ type: 'errorResponse', pod, ip: this.ip, response, clientIp });
@@ -199,6 +206,7 @@ export class PodView implements PodNetwork {
   }
 
   private reportUnknown(name: string): void {
+    if (this.sender.isCheck) return;
     const { pod } = this.sender.namespace;
     if (pod === undefined || !isDnsName(name.replace(/\.$/, ''))) return;
     this.unknownNames ??= new Set();

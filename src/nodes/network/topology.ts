@@ -133,6 +133,8 @@ export interface Sender {
   readonly isQuestion?: boolean;
   /** system: a probe or a webhook call, which is no request to an app. forward: a port-forward into this namespace. */
   readonly origin?: 'system' | 'forward';
+  /** A lesson's check. Its packets travel like others, but only its answered requests are reported. */
+  readonly isCheck?: boolean;
 }
 
 /** What became of a packet. */

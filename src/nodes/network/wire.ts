@@ -190,7 +190,7 @@ export class Wire {
     if (listener === undefined) return this.fail(sender, sent, { ...fate, verdict: 'refused' });
     const [near, { reader, writer }] = establish(
       sender.namespace && { namespace: sender.namespace, owner: sender.owner, packet: sent, isClient: true },
-      { namespace: receiver, owner: listener.owner, packet, isClient: false },
+      { namespace: receiver, owner: listener.owner, packet, isClient: false, isCheck: sender.isCheck },
       this.way(sender.node.namespace, receiver, receiver.ip),
       this.way(receiver, sender.node.namespace),
       translation?.kind === 'forward' ? translation.onClose : undefined,
@@ -219,12 +219,12 @@ export class Wire {
       if (exchange === undefined) return;
       const event = { flow: this.flowOf(sender, sent, fate, 'connected'), exchange };
       if (status !== undefined && status < 500) this.answeredRequests.fire(event);
-      if (hasFailed) this.failedRequests.fire(event);
+      if (hasFailed && !sender.isCheck) this.failedRequests.fire(event);
     });
   }
 
   private report(sender: Sender, sent: Packet, fate: Fate, outcome: Flow['outcome']): void {
-    if (outcome === 'connected' && !this.flows.hasListeners) return;
+    if (sender.isCheck || (outcome === 'connected' && !this.flows.hasListeners)) return;
     const flow = this.flowOf(sender, sent, fate, outcome);
     this.flows.fire(flow);
     if (outcome !== 'connected') this.failedFlows.fire(flow);

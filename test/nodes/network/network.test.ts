@@ -183,6 +183,13 @@ describe('Services', () => {
     expect(seen.size).toBeGreaterThan(2);
   });
 
+  /** A client of the machine that sends nothing is connected after a moment. */
+  async function greetingAt(port: number): Promise<string> {
+    const connection = await world.sockets.connect(port);
+    await world.clock.advance(100);
+    return readAll(connection);
+  }
+
   it('are open on node ports of every node and on the machine’s loopback', async () => {
     const a = addPod(one, 'a');
     const b = addPod(two, 'b');
@@ -194,11 +201,11 @@ describe('Services', () => {
     one.setRules(table);
     two.setRules(table);
     await Promise.resolve();
-    expect([
-      await get(a, '172.18.0.2', 30080),
-      await get(a, '172.18.0.3', 30080),
-      await readAll(await world.sockets.connect(30080)),
-    ]).toEqual(['b sees 172.18.0.2', 'b sees 10.244.1.1', 'b sees 172.18.0.2']);
+    expect([await get(a, '172.18.0.2', 30080), await get(a, '172.18.0.3', 30080), await greetingAt(30080)]).toEqual([
+      'b sees 172.18.0.2',
+      'b sees 10.244.1.1',
+      'b sees 172.18.0.2',
+    ]);
     const without = tableOf([newService('web', {})]);
     one.setRules(without);
     two.setRules(without);
@@ -215,7 +222,7 @@ describe('Services', () => {
     one.setRules(table);
     two.setRules(table);
     await Promise.resolve();
-    expect(await readAll(await world.sockets.connect(30080))).toBe('b sees 172.18.0.1');
+    expect(await greetingAt(30080)).toBe('b sees 172.18.0.1');
   });
 
   it('name a node port that the machine has taken, and go on', async () => {

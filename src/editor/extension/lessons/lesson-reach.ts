@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { decodeTextFile } from '../../../formats/index.ts';
+import { checkParameter, decodeTextFile } from '../../../formats/index.ts';
 import { resourceRefs } from '../../../kubernetes/api/index.ts';
 import type { Sockets } from '../../../platform/index.ts';
 import { realSockets } from '../../../platform/real/index.ts';
@@ -46,11 +46,15 @@ export function createLessonReach(
       return (JSON.parse(answer) as { readonly data: { readonly result: readonly unknown[] } }).data.result.length;
     },
     runInPod(namespace, pod, command, container) {
-      const query = new URLSearchParams({ stdout: 'true', ...(container !== undefined && { container }) });
+      const query = new URLSearchParams({
+        stdout: 'true',
+        [checkParameter]: 'true',
+        ...(container !== undefined && { container }),
+      });
       for (const word of command) query.append('command', word);
       return readExec(transport, `${podPath({ namespace, name: pod })}/exec?${query}`);
     },
-    runOnNode: (node, line, secondsMax) => runOnNode({ transport }, node, line, secondsMax),
+    runOnNode: (node, line, secondsMax) => runOnNode({ transport }, node, line, secondsMax, true),
   };
 }
 
@@ -60,10 +64,11 @@ export function runOnNode(
   node: string,
   line: string,
   secondsMax = 60,
+  isCheck = false,
 ): Promise<string> {
   const { group, version, resource } = resourceRefs.Machine;
   const command = `timeout ${secondsMax} bash -c '${line.replaceAll("'", "'\\''")}'`;
-  const query = new URLSearchParams({ command, stdout: 'true', stderr: 'true' });
+  const query = new URLSearchParams({ command, stdout: 'true', stderr: 'true', [checkParameter]: String(isCheck) });
   return readExec(transport, `/apis/${group}/${version}/${resource}/${encodeURIComponent(node)}/exec?${query}`);
 }
 

@@ -1,4 +1,5 @@
 import { ClientRequest, type IncomingMessage } from 'node:http';
+import { checkUserAgent } from '../../../formats/index.ts';
 import type { World } from '../../../platform/index.ts';
 import { toNodeDuplex } from '../../../platform/real/index.ts';
 
@@ -19,7 +20,7 @@ export async function readLocalPage(
     const timer = clock.schedule(responseMsMax, () => socket.destroy(new Error(`${url.host} does not answer`)));
     try {
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
-        const headers = { host: url.host, accept: '*/*' };
+        const headers = { host: url.host, accept: '*/*', 'user-agent': checkUserAgent };
         // VS Code patches http.get with its own agent, which would ignore this socket.
         new ClientRequest({ path: url.pathname + url.search, headers, createConnection: () => socket }, resolve)
           .on('error', reject)

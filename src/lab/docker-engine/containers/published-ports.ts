@@ -1,4 +1,5 @@
-import { type ByteDuplex, type DisposableStore, joinDuplexes } from '../../../base/index.ts';
+import type { ByteDuplex, DisposableStore } from '../../../base/index.ts';
+import { forwardConnection } from '../../../nodes/network/index.ts';
 import { SocketError } from '../../../platform/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
@@ -44,10 +45,7 @@ export async function publishPorts(
   const published: PublishedPort[] = [];
   for (const { first, last, containerPort } of wantedPorts(record)) {
     const forward = (outer: ByteDuplex) =>
-      void bridges.dial(record.id, containerPort).then(
-        (inner) => joinDuplexes(outer, inner),
-        (error: Error) => outer.writer.abort(error),
-      );
+      void forwardConnection(outer, around.world.clock, (isCheck) => bridges.dial(record.id, containerPort, isCheck));
     const listen = (port: number): ReturnType<typeof around.world.sockets.listen> =>
       around.world.sockets
         .listen(port, forward)

@@ -47,11 +47,13 @@ export class RunObserver {
     this.update(this.calls, `${host}:${port}`, hasWorked ? undefined : { host, port, isAtStart: this.isStarting });
   }
 
-  /** Notes the status with which this container has answered a request. */
-  noteExchange(exchange: HttpExchange | undefined): void {
+  /** Notes the status with which this container has answered a request. A lesson's check can only end a failure. */
+  noteExchange(exchange: HttpExchange | undefined, isCheck = false): void {
     if (exchange?.status === undefined || exchange.path === '/favicon.ico') return;
     const { method, path, status } = exchange;
-    this.update(this.responses, `${method} ${path}`, status >= 500 || status === 403 ? { path, status } : undefined);
+    const hasFailed = status >= 500 || status === 403;
+    if (hasFailed && isCheck) return;
+    this.update(this.responses, `${method} ${path}`, hasFailed ? { path, status } : undefined);
   }
 
   private update<T>(failures: Map<string, T>, key: string, failure: T | undefined): void {

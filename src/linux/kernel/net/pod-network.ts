@@ -31,6 +31,8 @@ export interface PodNetwork {
     sourceIp?: string,
     sourcePort?: number,
   ): Promise<ByteDuplex>;
+  /** The same network for a lesson's checks, whose traffic the lab does not record. */
+  forChecks?(): PodNetwork;
   /** Connects to the loopback address for a client outside of the pod. */
   forwardPort?(port: number): Promise<ByteDuplex>;
   /** Looks up a name's addresses, with the pod's search domains (ndots:5). Rejects with a NetworkError ENOTFOUND. */
@@ -47,7 +49,7 @@ export interface PodNetwork {
   /** Sends an ICMP echo request. Says how long the answer takes and how many routers it passes; undefined: none comes. */
   ping(ip: string): { readonly delayMs: number; readonly routerCount: number } | undefined;
   /** nginx tells here of a request that has gone wrong, or that is traced. */
-  reportResponse?(response: ErrorResponse, clientIp: string): void;
+  reportResponse?(response: ErrorResponse, clientIp: string, clientPort?: number): void;
   /** A program that tries the search domains by itself tells here whether the name exists. */
   reportLookup?(name: string, isKnown: boolean): void;
   /** What `ip` shows. */

@@ -216,11 +216,24 @@ export class System {
   asUser(other: User): System {
     const { spec } = this;
     const user = { ...other, capabilities: spec.user.capabilities };
-    const own = {
+    return this.withOwn({
       spec: { ...spec, user },
       files: this.files.asUser(user),
       network: spec.kernel.networkFor(user, spec.network),
-    };
+    });
+  }
+
+  /** The same container for a lesson's check. The lab records neither its traffic nor the variables that it reads. */
+  forChecks(): System {
+    const { spec } = this;
+    const network = spec.network.forChecks?.() ?? spec.network;
+    return this.withOwn({
+      spec: { ...spec, network, observer: undefined },
+      network: spec.kernel.networkFor(spec.user, network),
+    });
+  }
+
+  private withOwn(own: Partial<Pick<System, 'spec' | 'files' | 'network'>>): System {
     return new Proxy(this, { get: (system, key) => Reflect.get(Object.hasOwn(own, key) ? own : system, key) });
   }
 

@@ -45,6 +45,7 @@ export function createKubeletConnection({
   };
   const io = (streams: ProcessStreams) => ({
     tty: streams.tty,
+    isCheck: streams.isCheck,
     ...(streams.stdin === undefined ? {} : { stdin: streams.stdin }),
     ...(streams.stdout === undefined ? {} : { stdout: streams.stdout }),
     ...(streams.stderr === undefined ? {} : { stderr: streams.stderr }),

@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { checkParameter } from '../../../../formats/index.ts';
 import { foldersOfGroups, StatusError } from '../../../../kubernetes/api/index.ts';
 import { newBadRequest, newUnknownResource } from '../../errors.ts';
 import { authorizeOrThrow } from '../authorization.ts';
@@ -32,7 +33,11 @@ export async function serveRemoteCommand(
   const kubelet = await connectKubelet(deps, pod);
 
   const streams = createLateStreams(options);
-  const process = { ...streams.process, folders: foldersOfGroups(groups) };
+  const process = {
+    ...streams.process,
+    folders: foldersOfGroups(groups),
+    isCheck: booleanParameter(parameters, checkParameter),
+  };
   // Only exec carries an exit code. An attach succeeds, however the container ends. Kubernetes: ServeAttach.
   const running = (
     verb === 'exec'
@@ -73,7 +78,11 @@ export async function serveNodeShell(deps: HttpDeps, call: HttpCall): Promise<vo
     commandLine: (parameters.get('command') ?? []).join(' '),
     authorize: (node) => authorizeOrThrow(deps, call, { ...call, verb: 'create', name: node }),
     language: textParameter(parameters, 'language'),
-    streams: { ...streams.process, folders: foldersOfGroups(user.groups) },
+    streams: {
+      ...streams.process,
+      folders: foldersOfGroups(user.groups),
+      isCheck: booleanParameter(parameters, checkParameter),
+    },
     signal: disconnected.signal,
   }).then(exitStatus, closedStatus);
   await relay(streams, () => open(upgrade, options, deps), result);
