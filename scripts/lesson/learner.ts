@@ -17,7 +17,7 @@ import { realClock } from '../../src/platform/real/index.ts';
 export const inquiryMs = 300;
 
 /** Takes the open step: first in each wrong way, and then in the right one. Rejects with what did not hold. */
-export async function takeStep(desk: Desk, script: StepScript): Promise<void> {
+export async function takeStep(desk: Desk, script: StepScript, whenDone?: () => Promise<void>): Promise<void> {
   const { sessions, terminal } = desk;
   await waitForStep(desk);
   const { state } = sessions[0];
@@ -36,6 +36,7 @@ export async function takeStep(desk: Desk, script: StepScript): Promise<void> {
   const commands = desk.lesson.steps.find(({ id }) => id === step.id)?.commands ?? [];
   for (const [index, { run }] of commands.entries())
     assert(solve || desk.typed?.has(index) !== false, `the script never types "${run}", which the lesson shows`);
+  await whenDone?.();
   for (const session of sessions) {
     const { body, result, picture } = session.state.step;
     assert.doesNotMatch(

@@ -38,8 +38,10 @@ import {
 } from '../../src/editor/extension/replay/learner-script.ts';
 import { act, reportCommand, type Desk, waitForStep } from '../../src/editor/extension/replay/player.ts';
 import { takeStep } from './learner.ts';
+import { LiveGraph } from './live-graph.ts';
 import { addRuntimesOfLesson, needsRealTime } from './runtimes.ts';
 import { createTerminal, type InstalledPrograms, learnerEnvironment, type Terminal } from './terminal.ts';
+import { expectTruePicture, isSubjectDrawn } from './true-picture.ts';
 import { waiter } from './until.ts';
 
 export interface PlayOptions extends InstalledPrograms, Pick<LabOptions, 'program' | 'start'> {
@@ -138,6 +140,7 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
     desk = await openDesk(copy, computer, options, stored);
     terminal = desk.terminal;
   };
+  const graph = isUsualPlay(source, options) ? new LiveGraph(lab.session) : undefined;
   try {
     for (const script of scripts.filter((_, index) => !doneSteps.includes(lesson.steps[index]?.id ?? ''))) {
       await options.beforeStep?.(desk, script, lab);
@@ -163,7 +166,7 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
         await lab.restart();
         await reopen(stored);
       }
-      await takeStep(desk, script);
+      await (graph ? takeStepBesideGraph(desk, script, graph, lab) : takeStep(desk, script));
       hidden.push(...hiddenOutputOf(desk, scripts.indexOf(script)));
     }
     // Why? remembers the failures that `beforeStep` has caused.
@@ -182,9 +185,21 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
     const where = stage ?? `step ${desk.sessions[0].state.step.id}`;
     throw new Error([`${where}: ${messageOf(error)}`, ...terminal.transcript.split('\n').slice(-12)].join('\n'));
   } finally {
+    graph?.dispose();
     await desk.close();
   }
   reportFindings(source, hidden, console.log);
+}
+
+/** True for a lesson of the course that is played as written. Restarts, detours and other programs cause problems of their own. */
+function isUsualPlay(source: string, { program: _, withAllTrials: _trials, ...variations }: PlayOptions): boolean {
+  return path.dirname(source) === lessonsFolder && !Object.values(variations).some(Boolean);
+}
+
+async function takeStepBesideGraph(desk: Desk, script: StepScript, graph: LiveGraph, { session }: Lab): Promise<void> {
+  await waitForStep(desk);
+  const wasSubjectDrawn = isSubjectDrawn(graph, session, desk.sessions[0].state);
+  await takeStep(desk, script, () => expectTruePicture(graph, session, () => desk.sessions[0].state, wasSubjectDrawn));
 }
 
 /** What has scrolled out of sight in the step that was just taken, in each language. */

@@ -16,9 +16,9 @@ let family: string | undefined;
 export function textWidth(text: string, font: Font): number {
   const known = widths[font].get(text);
   if (known !== undefined) return known;
-  canvas ??= document.createElement('canvas').getContext('2d');
-  family ??= getComputedStyle(document.body).fontFamily;
+  canvas ??= typeof document === 'undefined' ? null : document.createElement('canvas').getContext('2d');
   if (canvas === null) return text.length * 7;
+  family ??= getComputedStyle(document.body).fontFamily;
   canvas.font = `${fonts[font]} ${family}`;
   const { width } = canvas.measureText(text);
   if (widths[font].size >= widthsMax) widths[font].clear();
