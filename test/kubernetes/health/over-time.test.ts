@@ -100,6 +100,25 @@ it('a probe that keeps killing is a problem between restarts, but one cured hang
   }
 });
 
+it('a probe that kills late in each run is still named when its events no longer get through', async () => {
+  const probe = 'livenessProbe: {exec: {command: [cat, /ok]}, periodSeconds: 1}';
+  const hangs = shell('touch /ok; sleep 9; rm /ok; sleep 999');
+  const clinic = await open(1, deployment('late', `${hangs}, ${probe}`, 'terminationGracePeriodSeconds: 1'));
+  await clinic.lab.advance(200_000);
+  expect(clinic.keeper.current.filter(isProblem).map(({ id }) => id)).toEqual(['probe-restart']);
+});
+
+it.each([{ taints: [{ key: 'gpu', effect: 'NoSchedule' }] }, { unschedulable: true }])(
+  'a node with %j is not blamed if the pod does not select it',
+  async (spec) => {
+    const clinic = await open(2, deployment('other', idle));
+    await clinic.patch('Node', 'node-2', { spec });
+    await clinic.apply(deployment('picky', idle, 'nodeSelector: {disk: ssd}'));
+    await clinic.lab.advance(15_000);
+    expect(clinic.keeper.current.filter(isProblem).map(({ id }) => id)).toEqual(['pending-selector']);
+  },
+);
+
 it('a rollout whose old pods are in the way gets a fix that ends it', async () => {
   const apart = (name: string) =>
     `affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: {app: ${name}}}, topologyKey: kubernetes.io/hostname}]}}`;

@@ -1,4 +1,11 @@
-import { deprecatedNodeLabels, type Node, type Pod, podCondition, tolerates } from '../../api/index.ts';
+import {
+  deprecatedNodeLabels,
+  type Node,
+  type Pod,
+  podCondition,
+  requiredNodeAffinity,
+  tolerates,
+} from '../../api/index.ts';
 import { closestName } from '../../../base/index.ts';
 import { changeField, changeInSpec, openSource } from '../fixes.ts';
 import { message } from '../message.ts';
@@ -29,8 +36,11 @@ export const pendingRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
     return { ...about, ...placement, fixes: [...fixes, ...open] };
   }
   const tooMuch = said.includes('Insufficient ') ? resourceReason(pod, nodes, view) : undefined;
-  // It does not help to tolerate or to open a node that has no room either.
-  const taint = tooMuch === undefined && said.includes('untolerated taint') ? taintToTolerate(pod, nodes) : undefined;
+  // It does not help to tolerate or to open a node that has no room either, or that the pod does not select.
+  const matches = requiredNodeAffinity(pod);
+  const selected = nodes.filter((node) => matches?.(node) !== false);
+  const taint =
+    tooMuch === undefined && said.includes('untolerated taint') ? taintToTolerate(pod, selected) : undefined;
   if (taint !== undefined) {
     const own = (pod.spec.tolerations ?? []).filter(({ key = '' }) => !key.startsWith('node.kubernetes.io/'));
     const tolerations = [...own, { key: taint.key, operator: 'Exists', effect: taint.effect }];
@@ -44,7 +54,7 @@ export const pendingRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
       fixes: [...changeInSpec(message('Add a toleration'), source, ['tolerations'], tolerations), ...open],
     };
   }
-  const closed = nodes.filter(({ spec }) => spec?.unschedulable === true);
+  const closed = selected.filter(({ spec }) => spec?.unschedulable === true);
   const [firstClosed] = closed;
   if (tooMuch === undefined && said.includes('were unschedulable') && firstClosed !== undefined) {
     const ref = refOf(firstClosed, 'Node');
@@ -61,7 +71,7 @@ export const pendingRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
       fixes: changeField(message('Uncordon {0}', ref.name), ref, ['spec', 'unschedulable'], undefined),
     };
   }
-  if (said.includes('node affinity/selector')) {
+  if (said.includes('node affinity/selector') || (selected.length === 0 && nodes.length > 0)) {
     const unmatched = selectorReason(pod, nodes, source);
     return { ...about, ...unmatched, fixes: [...unmatched.fixes, ...open] };
   }

@@ -142,6 +142,8 @@ function failureOf(
       .find((event) => event.message?.startsWith(`Container ${container.spec.name} failed ${name} probe`));
     // After 25 events about a pod, only one in five minutes gets through. So the event may be old, or gone.
     if (kill !== undefined && (timeOf(kill) > startedMs || isFromStart)) return { ...failure, isFromStart };
+    const isKilledAgain = (kill?.count ?? 0) > 1 && [137, 143].includes(last.exitCode);
+    if (isKilledAgain) return failure;
     const mayBeSignal = last.exitCode === 0 || last.exitCode > 128;
     if (!mayBeSignal || !isFromStart) continue;
     if (answer !== undefined || otherPortOf(pod, container, probe, view) !== undefined)
