@@ -47,6 +47,7 @@ steps:
     covers: [upper-limit-namespace, limits-resources]
   - id: twelve
     type: do
+    problems: [refused-quota]
     view: inside
     rows: 16
     guess: guess

@@ -12,6 +12,7 @@ steps:
     right: count
   - id: hpa
     type: do
+    problems: [autoscaler-requests]
     view: objects
     about: horizontalpodautoscalers.autoscaling/shop
     leavesRiddle: true
@@ -33,6 +34,7 @@ steps:
       - { id: active, condition: ScalingActive, of: horizontalpodautoscalers.autoscaling/shop }
   - id: load
     type: do
+    problems: [pending-memory, autoscaler-maximum]
     view: apps
     guess: guess
     leavesRiddle: true
@@ -44,10 +46,12 @@ steps:
       - { id: most, object: deployments.apps/shop, equals: { spec.replicas: "{{most}}" }, after: busy }
   - id: calculation
     type: read
+    problems: [pending-memory, autoscaler-maximum]
     leavesRiddle: true
     covers: [auto-scaling, count-load-autoscaling]
   - id: nodes
     type: observe
+    problems: [autoscaler-maximum]
     files: [files/nodes.yaml]
     commands:
       - { run: kubectl apply -f files/nodes.yaml, shown: "" }

@@ -10,14 +10,17 @@ needsSuccess: true
 steps:
   - id: guess
     type: predict
+    problems: [image-tag]
     leavesRiddle: true
     options: [all, current, crashed]
     right: current
   - id: method
     type: read
+    problems: [image-tag]
     leavesRiddle: true
   - id: status
     type: observe
+    problems: [image-tag]
     leavesRiddle: true
     commands:
       - { run: kubectl get pods, hasButton: true }

@@ -27,6 +27,7 @@ steps:
     covers: [registry-docker-hub]
   - id: too-early
     type: do
+    problems: [image-only-in-docker]
     view: apps
     about: pods/early
     commands:
@@ -38,9 +39,11 @@ steps:
       - { id: asked, object: pods/early, equals: { spec.containers.0.image: "{{user}}/postcard" } }
   - id: registries
     type: read
+    problems: [image-only-in-docker]
     covers: [ship-registry, docker-hub-cloud]
   - id: login
     type: observe
+    problems: [image-only-in-docker]
     view: docker
     about: dockerimages.lab.drydock.dev/machine:postcard:latest
     rows: 14
@@ -52,6 +55,7 @@ steps:
     covers: [docker-login]
   - id: push
     type: do
+    problems: [image-pushed-since]
     about: "dockerimages.lab.drydock.dev/registry:{{user}}~postcard:latest"
     commands:
       - docker push {{user}}/postcard
@@ -61,8 +65,10 @@ steps:
     covers: [docker-push, docker-search]
   - id: tags
     type: read
+    problems: [image-pushed-since]
   - id: cluster
     type: do
+    problems: [image-pushed-since]
     about: "dockerimages.lab.drydock.dev/registry:{{user}}~postcard:latest"
     commands:
       - { run: "kubectl run try --image={{user}}/postcard", shown: kubectl run try ___ }
@@ -74,6 +80,7 @@ steps:
     covers: [image-pushed]
   - id: recap
     type: recap
+    problems: [image-pushed-since]
     questions:
       - { id: from, options: [machine, registry, file], right: registry }
       - { id: tag, options: [copy, upload, name], right: name }

@@ -10,6 +10,7 @@ steps:
     right: nothing
   - id: nothing
     type: observe
+    problems: [ingress-class]
     view: objects
     about: ingresses.networking.k8s.io/door
     guess: guess
@@ -24,6 +25,7 @@ steps:
     leavesRiddle: true
   - id: one-entrance
     type: read
+    problems: [ingress-class]
     leavesRiddle: true
     covers: [ingress, rules-access-from]
   - id: host
@@ -43,6 +45,7 @@ steps:
     covers: [ingress-domain-path]
   - id: path
     type: observe
+    problems: [ingress-port]
     about: ingresses.networking.k8s.io/api
     files: [files/api.yaml]
     commands:

@@ -12,6 +12,7 @@ steps:
   - id: wrong-home
     type: observe
     rows: 48
+    problems: [crash-done]
     guess: guess
     files: [files/forever.yaml]
     commands:
@@ -25,6 +26,7 @@ steps:
       - { id: restarted, restarts: app=forever }
   - id: why-jobs
     type: read
+    problems: [crash-done]
     covers: [job, job-2]
   - id: job
     type: do
@@ -56,6 +58,7 @@ steps:
     covers: [batch-more-pods]
   - id: failing
     type: observe
+    problems: [job-failed]
     view: objects
     about: jobs.batch/backup
     layout: graph
@@ -70,8 +73,10 @@ steps:
       - { id: failed, condition: Failed, of: jobs.batch/backup }
   - id: retries
     type: read
+    problems: [job-failed]
   - id: cron
     type: do
+    problems: [job-failed]
     about: cronjobs.batch/tick
     hasNoRiddle: true
     commands:
@@ -87,6 +92,7 @@ steps:
       - { id: speed, object: clocks.lab.drydock.dev/cluster, equals: { spec.speed: 1 }, after: four }
   - id: schedules
     type: read
+    problems: [job-failed]
     covers: [set-times]
   - id: complete
     type: do

@@ -53,6 +53,7 @@ steps:
     covers: [proxy-load-balancing]
   - id: stopped
     type: observe
+    problems: [proxy-down]
     view: inside
     about: { object: pods/kube-proxy-node-2, namespace: kube-system }
     files: [files/stop-proxy.yaml]
@@ -71,6 +72,7 @@ steps:
       - { id: asked, packet: "to={{name}},sent=true,verdict=Delivered", after: service }
   - id: rule-writer
     type: read
+    problems: [proxy-down]
     covers: [rules-node-watches, speed-no-proxy]
   - id: modes
     type: do

@@ -56,6 +56,7 @@ steps:
     covers: [which-pods-may]
   - id: egress
     type: do
+    problems: [policy-dns]
     leavesRiddle: true
     files: [files/way-out.yaml]
     commands:

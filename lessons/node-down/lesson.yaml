@@ -12,6 +12,7 @@ steps:
     right: six
   - id: "off"
     type: do
+    problems: [node-silent]
     layout: graph
     rows: 80
     files: [files/plug.yaml]
@@ -30,6 +31,7 @@ steps:
     covers: [kubelet-down]
   - id: moved
     type: do
+    problems: [node-silent]
     guess: guess
     commands:
       - { run: kubectl patch clock cluster --type=merge --patch-file=files/fast.yaml, shown: kubectl ___ clock cluster --type=merge --patch-file=files/fast.yaml }

@@ -10,6 +10,7 @@ steps:
     right: ready
   - id: blind
     type: do
+    problems: [request-failed]
     about: sick
     rows: 16
     guess: guess
@@ -26,8 +27,10 @@ steps:
     covers: [hanging-container]
   - id: health-checks
     type: read
+    problems: [request-failed]
   - id: liveness
     type: do
+    problems: [probe-restart]
     about: cured
     rows: 18
     hides: [restarts]
@@ -45,11 +48,13 @@ steps:
     covers: [runs-watches-apps, kubelet-node-starts, checks-restarts-containers]
   - id: readiness
     type: do
+    problems: [not-ready]
     view: objects
     about: service
     layout: graph
     rows: 16
     commands:
+      - { run: kubectl delete deployment sick --ignore-not-found, hasButton: true }
       - "kubectl exec {{shop}} -- rm /tmp/ready"
       - { run: kubectl describe service shop, shown: "" }
     objects:

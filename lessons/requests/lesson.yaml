@@ -13,6 +13,7 @@ steps:
   - id: fill
     type: do
     rows: 18
+    problems: [pending-cpu]
     guess: guess
     commands:
       - { run: kubectl scale deployment/sleepy --replicas=7, shown: "" }
@@ -27,6 +28,7 @@ steps:
       - { id: looked, request: { command: kubectl top node } }
   - id: reservations
     type: read
+    problems: [pending-cpu]
     covers: [smallest-resource-request]
   - id: pack
     type: repair
@@ -60,6 +62,7 @@ steps:
   - id: limit
     type: do
     rows: 52
+    problems: [crash-memory]
     files: [files/report.yaml]
     commands:
       - { run: kubectl apply -f files/report.yaml, shown: "" }
@@ -72,6 +75,7 @@ steps:
       - { id: killed, object: pods -l app=report, equals: { "status.containerStatuses.0.lastState.terminated.reason": OOMKilled } }
   - id: over-the-limit
     type: read
+    problems: [crash-memory]
   - id: enough
     type: repair
     files: [files/report.yaml]

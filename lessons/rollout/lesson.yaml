@@ -53,6 +53,7 @@ steps:
     covers: [deployment, declarative-updates-deploymentcontroller, only-template-version]
   - id: stuck
     type: do
+    problems: [image-tag]
     about: bad
     commands:
       - { run: "kubectl set image deployment/kubia kubia=luksa/kubia:v9", shown: "kubectl set image deployment/kubia ___=luksa/kubia:v9" }
@@ -73,6 +74,7 @@ steps:
       - { id: failed, event: Failed, about: pods/kubia-, contains: "luksa/kubia:v9" }
   - id: revisions
     type: read
+    problems: [image-tag]
   - id: back
     type: repair
     about: next

@@ -56,6 +56,7 @@ steps:
       - { id: winner, answer: "pods/{{name}}", path: spec.nodeName }
   - id: picky
     type: observe
+    problems: [pending-selector]
     view: apps
     rows: 18
     files: [files/picky.yaml]

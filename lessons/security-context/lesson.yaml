@@ -21,6 +21,7 @@ steps:
   - id: non-root
     type: do
     rows: 18
+    problems: [runs-as-root]
     files: [files/worker.yaml]
     commands:
       - { run: kubectl apply -f files/worker.yaml, shown: "" }

@@ -28,6 +28,7 @@ steps:
     type: read
   - id: stuck
     type: observe
+    problems: [name-unknown]
     about: pods/shop
     hides: [containers]
     leavesRiddle: true

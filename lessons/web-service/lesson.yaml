@@ -10,6 +10,7 @@ steps:
     type: read
   - id: frontend
     type: do
+    problems: [service-no-pods]
     view: objects
     about: deployments.apps/frontend
     files: [files/default.conf, files/frontend.yaml]
@@ -24,6 +25,7 @@ steps:
     covers: [web-service]
   - id: outside
     type: observe
+    problems: [service-no-pods]
     about: door
     commands:
       - { run: kubectl expose deployment frontend --type=NodePort --port=80, shown: "" }

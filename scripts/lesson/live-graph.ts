@@ -31,7 +31,12 @@ export interface DrawnPod {
 /** What the panel's own code adds to the model. Its files need the DOM's types, so they can't be imported statically. */
 interface PanelFunctions {
   pointingOf(point: GraphPoint): { namespace?: string; namespaces: readonly string[]; pinned: ReadonlySet<string> };
-  faceOf(box: Box, width: number, frame: string, wording: object): { rows: readonly { container?: ContainerItem }[] };
+  faceOf(
+    box: Box,
+    width: number,
+    frame: string,
+    wording: object,
+  ): { rows: readonly { container?: ContainerItem; isState?: boolean }[] };
 }
 
 const importFromPanel = (file: string): Promise<PanelFunctions> =>
@@ -78,7 +83,10 @@ export class LiveGraph implements Disposable {
     return this.boxesAt(point).flatMap((box) => {
       if (box.kind !== 'Pod') return [];
       const { rows } = faceOf(box, boxWidth, box.namespace ?? '', { isPreview: false, reasonOf });
-      const containers = rows.flatMap(({ container }) => container?.name ?? []);
+      const all = box.items[0]?.pod?.containers ?? [];
+      // By design, an only container gives its row to a long state.
+      const givesWay = all.length === 1 && rows.some(({ isState }) => isState);
+      const containers = (givesWay ? all : rows.flatMap(({ container }) => container ?? [])).map(({ name }) => name);
       return box.items.map((item) => ({ ...item, containers }));
     });
   }

@@ -14,7 +14,7 @@ import { until } from './until.ts';
 
 type StepState = Pick<LessonState, 'lesson' | 'step' | 'progress'>;
 
-const pollMs = 500;
+const pollMs = 1000;
 /** While Why? reports one of these, the API server answers no list of pods. */
 const isOutage = ({ id, down = [] }: Reason): boolean =>
   id === 'no-quorum' || down.includes('kube-apiserver') || down.includes('etcd');

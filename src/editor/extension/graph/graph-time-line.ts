@@ -6,7 +6,6 @@ import {
   type Moment,
   parseTime,
   resourceRefs,
-  type ResourceName,
 } from '../../../kubernetes/api/index.ts';
 import { type Disposable, shortDuration } from '../../../base/index.ts';
 import { toDetailedItem, toGraphItem } from '../../graph/index.ts';
@@ -27,9 +26,8 @@ import { lessonCleanUp } from '../manifests/send-manifest.ts';
 import { t } from '../ui/l10n.ts';
 import { say } from '../ui/translate-health.ts';
 import { resourcesInGraph } from './graph-objects.ts';
+import { pagesOfPast } from './past-pages.ts';
 
-/** The graph shows at most so many objects of a resource from the past. */
-const objectsMax = 10_000;
 const listenAgainMs = 1000;
 const moments = resourceRefs.Moment;
 
@@ -175,25 +173,6 @@ export async function* readPast(
     const problem = t('The cluster’s history no longer has that moment.');
     yield { ...answer, reset: true, items: [], more: false, problem };
   }
-}
-
-/** Lists a resource as it was at a revision. */
-export async function* pagesOfPast(
-  { transport }: Pick<ClusterSession, 'transport'>,
-  { group, version, resource }: ResourceName,
-  revision: string,
-): AsyncGenerator<readonly KubernetesObject[]> {
-  let count = 0;
-  let token: string | undefined;
-  do {
-    const from =
-      token === undefined ? { resourceVersion: revision, resourceVersionMatch: 'Exact' as const } : { continue: token };
-    const query = { ...from, limit: graphBatchMax };
-    const page = (await transport.request({ verb: 'list', group, version, resource, query })) as KubernetesList;
-    yield page.items;
-    count += page.items.length;
-    token = page.metadata.continue || undefined;
-  } while (token !== undefined && count < objectsMax);
 }
 
 /** Tells what the request with a revision set off. */

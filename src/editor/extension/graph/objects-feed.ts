@@ -14,7 +14,7 @@ import { findDefinitions } from '../connection/discovery.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { BatchFeed } from './graph-feed.ts';
 import { ItemQueue } from './graph-objects.ts';
-import { pagesOfPast } from './graph-time-line.ts';
+import { pagesOfPast } from './past-pages.ts';
 
 type Resource = ResourceRef<KubernetesObject>;
 type Session = Pick<ClusterSession, 'discovery' | 'objects' | 'other' | 'resourceOf' | 'transport'>;
