@@ -25,6 +25,7 @@ const records = [
   'csinodes',
   'nodeconfigs',
   'dockerimages',
+  'dockeroverviews',
 ];
 /** The Gateway API stays installed after a lesson, because the learner's own objects may use it by then. */
 const gatewayApiObject =
