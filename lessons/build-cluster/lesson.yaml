@@ -71,6 +71,7 @@ steps:
       - { id: saved, ssh: node-1, exec: &noSwap "grep -q '^[^#]*swap' /etc/fstab || echo none", contains: none }
   - id: init
     type: do
+    problems: [node-no-network, pending]
     rows: 16
     commands:
       - drydock ssh node-1
@@ -92,8 +93,10 @@ steps:
     covers: [control-plane-start]
   - id: what-init-did
     type: read
+    problems: [node-no-network, pending]
   - id: kubeconfig
     type: do
+    problems: [node-no-network, pending]
     guess: guess
     commands:
       - drydock ssh node-1
@@ -106,6 +109,7 @@ steps:
       - { id: copied, ssh: node-1, exec: cmp /etc/kubernetes/admin.conf /root/.kube/config && echo same, contains: same }
   - id: pending
     type: observe
+    problems: [node-no-network, pending]
     about: { object: deployments.apps/coredns, namespace: kube-system }
     hasNoRiddle: true
     commands:
@@ -114,6 +118,7 @@ steps:
     right: dns
   - id: plugin
     type: read
+    problems: [node-no-network, pending]
   - id: flannel
     type: do
     about: { object: daemonsets.apps/flannel, namespace: kube-flannel }

@@ -118,6 +118,7 @@ steps:
     right: stored
   - id: status
     type: observe
+    problems: [route-unattached]
     view: objects
     about: { object: httproutes.gateway.networking.k8s.io/blog, namespace: gateway-blog }
     guess: guess-blog

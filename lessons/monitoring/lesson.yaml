@@ -7,10 +7,12 @@ needsSuccess: true
 steps:
   - id: guess
     type: predict
+    problems: [request-failed]
     options: [good, bad, unknown]
     right: unknown
   - id: top
     type: do
+    problems: [request-failed]
     commands:
       - { run: kubectl top pods, shown: "" }
       - { run: "kubectl exec deployment/customers -- wget -q -O- http://shop.signals.svc.cluster.local/break", hasButton: true }
@@ -21,9 +23,11 @@ steps:
       - { id: nodes, request: { command: kubectl top node } }
   - id: how-prometheus-works
     type: read
+    problems: [request-failed]
     covers: [prometheus]
   - id: query
     type: do
+    problems: [request-failed]
     afterRestart:
       - "kubectl exec deployment/customers -- wget -q -O- http://shop.signals.svc.cluster.local/break"
     guess: guess
@@ -37,6 +41,7 @@ steps:
       - { id: healed, promql: min(shop_database_up or 0 * up) == 1 }
   - id: dashboard
     type: observe
+    problems: [request-failed]
     afterRestart:
       - "kubectl exec deployment/customers -- wget -q -O- http://shop.signals.svc.cluster.local/break"
     ask:
@@ -49,8 +54,10 @@ steps:
     covers: [grafana, which-metrics]
   - id: metrics-and-logs
     type: read
+    problems: [request-failed]
   - id: alert
     type: do
+    problems: [request-failed]
     afterRestart:
       - "kubectl get --raw /api/v1/namespaces/signals/pods/{{sick}}:8080/proxy/break"
     files: [files/alert.yaml]

@@ -7,6 +7,7 @@ steps:
     type: read
   - id: scale
     type: do
+    problems: [autoscaler-maximum]
     files: [files/api.yaml, files/hpa.yaml]
     solution: [solutions/api.yaml, solutions/hpa.yaml]
     commands:

@@ -29,6 +29,7 @@ steps:
     covers: [scales-out, least-three-masters, load-balancer-front]
   - id: one-down
     type: do
+    problems: [member-out]
     files: [files/stop.yaml]
     ask:
       - { id: word, pattern: "[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?" }
@@ -46,6 +47,7 @@ steps:
     covers: [distributed-highly-available]
   - id: two-down
     type: do
+    problems: [no-quorum]
     rows: 16
     afterRestart:
       - kubectl patch raftmember etcd-3 --type=merge --patch-file=files/stop.yaml
@@ -70,8 +72,10 @@ steps:
     covers: [master-lost]
   - id: split-brain
     type: read
+    problems: [no-quorum]
   - id: heal
     type: do
+    problems: [member-out]
     afterRestart:
       - kubectl patch raftmember etcd-3 --type=merge --patch-file=files/stop.yaml
       - kubectl patch raftmember etcd-2 --type=merge --patch-file=files/stop.yaml
@@ -88,6 +92,7 @@ steps:
       - { id: order, object: configmaps/order }
   - id: four
     type: observe
+    problems: [member-out]
     commands:
       - { run: kubectl get controlplane lab, shown: kubectl get ___ lab }
     questions:
@@ -95,6 +100,7 @@ steps:
       - { id: spare, options: [one, two], right: one }
   - id: recap
     type: recap
+    problems: [member-out]
     questions:
       - { id: stays, options: [scale, serve, replace], right: serve }
       - { id: scenario, options: [three, even, five], right: three }

@@ -20,6 +20,7 @@ steps:
     covers: [distributed-highly-available]
   - id: election
     type: do
+    problems: [member-out]
     guess: guess
     files: [files/stop.yaml]
     commands:
@@ -34,9 +35,11 @@ steps:
       - { id: elected, object: raftmembers.lab.drydock.dev -l role=leader, equals: { status.reachable: true }, after: stopped }
   - id: why-a-leader
     type: read
+    problems: [member-out]
     covers: [raft, election-votes-new]
   - id: replicate
     type: do
+    problems: [member-out]
     afterRestart:
       - "kubectl patch raftmember {{first}} --type=merge --patch-file=files/stop.yaml"
     ask:

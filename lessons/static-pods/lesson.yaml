@@ -70,6 +70,7 @@ steps:
       - { id: deleted, request: { command: kubectl delete, verb: delete, resource: pods, name: beacon-node-1 } }
   - id: away
     type: do
+    problems: [manifest-missing]
     commands:
       - drydock ssh node-1
       - mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/
@@ -99,6 +100,7 @@ steps:
       - { id: placed, after: runs, cel: "objects.all(p, has(p.spec.nodeName))", of: pods -l app=web }
   - id: cause
     type: observe
+    problems: [static-pod-fails]
     rows: 18
     leavesRiddle: true # or the graph would show the flag
     commands:

@@ -38,6 +38,7 @@ steps:
       - { id: ready, endpoints: db, ready: 1, port: 5432 }
   - id: web
     type: do
+    problems: [not-ready, probe-restart]
     about: deployments.apps/web
     files: [files/default.conf, files/web.yaml]
     commands:

@@ -140,7 +140,7 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
     desk = await openDesk(copy, computer, options, stored);
     terminal = desk.terminal;
   };
-  const graph = isUsualPlay(source, options) ? new LiveGraph(lab.session) : undefined;
+  const graph = checksPicture(copy, options) ? new LiveGraph(lab.session) : undefined;
   try {
     for (const script of scripts.filter((_, index) => !doneSteps.includes(lesson.steps[index]?.id ?? ''))) {
       await options.beforeStep?.(desk, script, lab);
@@ -191,9 +191,14 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
   reportFindings(source, hidden, console.log);
 }
 
-/** True for a lesson of the course that is played as written. Restarts, detours and other programs cause problems of their own. */
-function isUsualPlay(source: string, { program: _, withAllTrials: _trials, ...variations }: PlayOptions): boolean {
-  return path.dirname(source) === lessonsFolder && !Object.values(variations).some(Boolean);
+/**
+ * True if a play compares the graph with the cluster. A teacher's lesson asks for that by declaring `problems`.
+ * Restarts, detours and other programs cause problems of their own.
+ */
+function checksPicture({ source, lesson }: LessonCopy, options: PlayOptions): boolean {
+  const { program: _, withAllTrials: _trials, ...variations } = options;
+  if (Object.values(variations).some(Boolean)) return false;
+  return path.dirname(source) === lessonsFolder || lesson.steps.some(({ problems }) => problems !== undefined);
 }
 
 async function takeStepBesideGraph(desk: Desk, script: StepScript, graph: LiveGraph, { session }: Lab): Promise<void> {

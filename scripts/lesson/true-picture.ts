@@ -7,7 +7,7 @@ import type { LessonState } from '../../src/editor/lessons/index.ts';
 import type { GraphPoint } from '../../src/editor/protocol/index.ts';
 import { isSystemNamespace, type Pod, resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
-import { isProblem, type Reason } from '../../src/kubernetes/health/index.ts';
+import { isProblem, memberStates, quorumReason, type Reason } from '../../src/kubernetes/health/index.ts';
 import { reasonsIn } from '../../test/editor/practice/ask-why.ts';
 import type { DrawnPod, LiveGraph } from './live-graph.ts';
 import { until } from './until.ts';
@@ -15,6 +15,8 @@ import { until } from './until.ts';
 type StepState = Pick<LessonState, 'lesson' | 'step' | 'progress'>;
 
 const pollMs = 1000;
+/** A box names so many containers, and counts the rest. */
+const containersMax = 4;
 /** While Why? reports one of these, the API server answers no list of pods. */
 const isOutage = ({ id, down = [] }: Reason): boolean =>
   id === 'no-quorum' || down.includes('kube-apiserver') || down.includes('etcd');
@@ -32,7 +34,7 @@ export async function expectTruePicture(
   let flaws: readonly string[] = [];
   const isTrue = async (): Promise<boolean> => {
     const state = stateNow();
-    const reasons = await reasonsIn(cluster, undefined, false);
+    const reasons = await askWhy(cluster);
     const point = pointOf(state, cluster);
     const hasSubject =
       isSubjectDrawn(graph, cluster, state) || (wasSubjectDrawn && (await isSubjectGone(cluster, point)));
@@ -51,6 +53,13 @@ export function isSubjectDrawn(graph: LiveGraph, cluster: LabSession, state: Ste
   const point = pointOf(state, cluster);
   if (state.step.about === undefined || point.packet !== undefined) return true;
   return point.about !== undefined && graph.draws(point, point.about);
+}
+
+async function askWhy(cluster: LabSession): Promise<readonly Reason[]> {
+  const members = cluster.objects.informer(resourceRefs.RaftMember).lister.list();
+  const ofEtcd = quorumReason(memberStates(members));
+  if (ofEtcd !== undefined && isOutage(ofEtcd)) return [ofEtcd];
+  return [...(ofEtcd ? [ofEtcd] : []), ...(await reasonsIn(cluster, undefined, false))];
 }
 
 function pointOf(state: StepState, { discovery }: LabSession): GraphPoint {
@@ -82,11 +91,12 @@ async function findWrongContents(
   point: GraphPoint,
   reasons: readonly Reason[],
 ): Promise<readonly string[]> {
+  if (reasons.some(isOutage)) return [];
   const lists = await Promise.all([
     client.resource(resourceRefs.Pod).list({ fieldSelector: 'metadata.namespace!=kube-system' }),
     client.resource(resourceRefs.DockerContainer).list(),
   ]).catch(() => undefined);
-  if (lists === undefined) return reasons.some(isOutage) ? [] : ['the cluster does not list its pods'];
+  if (lists === undefined) return ['the cluster does not list its pods'];
 
   const pods = describePods(lists[0].items.map(toDrawnPod));
   const containers = lists[1].items.map(({ metadata }) => metadata.name);
@@ -106,7 +116,10 @@ const toDrawnPod = ({ metadata, spec }: Pod): DrawnPod => ({
 const describePods = (pods: readonly DrawnPod[]): readonly string[] =>
   pods
     .filter(({ namespace }) => !isSystemNamespace(namespace))
-    .map(({ namespace, name, containers }) => `${namespace}/${name} (${containers.toSorted().join(', ')})`);
+    .map(({ namespace, name, containers }) => `${namespace}/${name} (${describeContainers(containers)})`);
+
+const describeContainers = (names: readonly string[]): string =>
+  names.length < containersMax ? names.toSorted().join(', ') : `${containersMax} containers or more`;
 
 const findDifferences = (view: string, drawn: readonly string[], listed: readonly string[]): readonly string[] => [
   ...listed.filter((one) => !drawn.includes(one)).map((one) => `the view ${view} lacks ${one}`),

@@ -39,5 +39,12 @@ it('finds a stale picture, a subject that is not drawn, and an undeclared proble
     graph.dispose(); // the picture stays as it is
     await pods.delete(metadata, { gracePeriodSeconds: 0 });
     await createPod('one', 'two', 'three');
-    expect(await judge({ view: 'docker' })).toMatchInlineSnapshot();
+    expect(await judge({ view: 'docker' })).toMatchInlineSnapshot(`
+      "the view apps lacks pods/cache (one, three, two)
+      the view apps draws pods/cache (one, two), which does not exist
+      the view objects lacks pods/cache (one, three, two)
+      the view objects draws pods/cache (one, two), which does not exist
+      the view docker does not draw what the step is about
+      "problems" lacks image-not-here, which Why? reports for Pod cache: This lab does not have the image redis:0.0."
+    `);
   }));

@@ -25,6 +25,11 @@ it('plays a teacher’s lesson with other kinds of checks', () =>
 it.each([
   ['ready: 3', 'ready: 1', 'step scale: the step passes before the learner does anything'],
   ['scale deployment', 'scael deployment', 'step scale: "kubectl scael deployment/web --replicas=3" fails'],
+  [
+    '  - id: scale\n',
+    '  - id: scale\n    problems: []\n    about: pods/nobody\n',
+    'step scale: the view apps does not draw what the step is about',
+  ],
 ])('says what is wrong with a teacher’s lesson in which "%s" is "%s"', async (from, to, report) => {
   const home = mkdtempSync(path.join(tmpdir(), 'drydock-teacher-'));
   onTestFinished(() => rmSync(home, { recursive: true }));

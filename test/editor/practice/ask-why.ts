@@ -35,23 +35,31 @@ async function expectIds(
   namespace: string | undefined,
   what: string,
   holds: (ids: string[]) => boolean,
+  provoke?: () => Promise<unknown>,
 ) {
   let ids: string[] = [];
   const ask = async () => {
     ids = (await reasonsIn(cluster, namespace, what === 'log-repeats')).map(({ id }) => id);
-    return holds(ids);
+    if (holds(ids)) return true;
+    await provoke?.();
+    return false;
   };
   await until(() => `Why? should say ${what}, but says: ${ids.join(', ') || 'nothing'}`, ask, pollMs);
 }
 
-/** Waits until *Why?* gives this reason in the namespace, or anywhere. It may be `one or another`. */
-export function expectReason(cluster: ClusterSession, namespace: string | undefined, id: string): Promise<void> {
-  return expectIds(cluster, namespace, id, (ids) => id.split(' or ').some((one) => ids.includes(one)));
+/** Waits until *Why?* gives this reason in the namespace, or anywhere. It may be `one or another`. `provoke` is called while it does not. */
+export function expectReason(
+  cluster: ClusterSession,
+  namespace: string | undefined,
+  id: string,
+  provoke?: () => Promise<unknown>,
+): Promise<void> {
+  return expectIds(cluster, namespace, id, (ids) => id.split(' or ').some((one) => ids.includes(one)), provoke);
 }
 
-/** Waits until *Why?* has neither a problem nor advice for the namespace, but for the call with which a keep tries a policy. */
+/** Waits until *Why?* has neither a problem nor advice for the namespace. */
 export function expectNoProblem(cluster: ClusterSession, namespace: string): Promise<void> {
-  return expectIds(cluster, namespace, 'nothing', (ids) => ids.every((id) => id === 'policy-drops'));
+  return expectIds(cluster, namespace, 'nothing', (ids) => ids.length === 0);
 }
 
 /** Waits until *Why?* has no error and no warning for the namespace. */

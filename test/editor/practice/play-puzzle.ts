@@ -30,6 +30,7 @@ export function playHealthy(lab: PracticeLab, recipe: PuzzleRecipe): Promise<voi
 export function playRepair(lab: PracticeLab, recipe: PuzzleRecipe, restarts = false): Promise<void> {
   const exercise = lab.make(recipe);
   const { app, placements } = puzzleOf(lab, recipe);
+  const visit = `kubectl exec deploy/visitor -- ${app.visit}`;
   const shows = new RegExp(lab.catalog.symptoms[symptomOf({ app, placements })]!.shows);
   return lab.play(exercise, async (open) => {
     if (restarts) await open.act(['kubectl delete pods -l app!=visitor --wait=false']);
@@ -37,9 +38,10 @@ export function playRepair(lab: PracticeLab, recipe: PuzzleRecipe, restarts = fa
       // One of several faults may hide the reason of another.
       await Promise.all([
         open.expectUnsolved(`an app with the fault ${fault.id}`, silenceMs),
-        placements.length === 1 && expectReason(open.cluster, exercise.lesson.namespace, fault.reason),
+        placements.length === 1 &&
+          expectReason(open.cluster, exercise.lesson.namespace, fault.reason, () => open.tryOnce(visit)),
       ]);
-      if (fault === placements[0]?.fault) await open.expectOutput(`kubectl exec deploy/visitor -- ${app.visit}`, shows);
+      if (fault === placements[0]?.fault) await open.expectOutput(visit, shows);
       await open.act(repair);
     }
     await open.expectSolved('the repair');
