@@ -45,16 +45,21 @@ export function createLessonReach(
       const answer = await askPrometheus(transport, service, 'query', `query=${encodeURIComponent(query)}`);
       return (JSON.parse(answer) as { readonly data: { readonly result: readonly unknown[] } }).data.result.length;
     },
-    runInPod(namespace, pod, command, container) {
-      const query = new URLSearchParams({
-        stdout: 'true',
-        [checkParameter]: 'true',
-        ...(container !== undefined && { container }),
-      });
-      for (const word of command) query.append('command', word);
-      return readExec(transport, `${podPath({ namespace, name: pod })}/exec?${query}`);
-    },
+    runInPod: createPodRunner({ transport }, true),
     runOnNode: (node, line, secondsMax) => runOnNode({ transport }, node, line, secondsMax, true),
+  };
+}
+
+/** Runs commands in pods. The lab records their traffic, unless they are those of a check. */
+export function createPodRunner(
+  { transport }: Pick<ClusterSession, 'transport'>,
+  isCheck = false,
+): LessonReach['runInPod'] {
+  return (namespace, pod, command, container) => {
+    const query = new URLSearchParams({ stdout: 'true', ...(container !== undefined && { container }) });
+    if (isCheck) query.set(checkParameter, 'true');
+    for (const word of command) query.append('command', word);
+    return readExec(transport, `${podPath({ namespace, name: pod })}/exec?${query}`);
   };
 }
 

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { ObjectRef, PersistentVolumeClaim } from '../../../kubernetes/api/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
-import { createLessonReach } from '../lessons/lesson-reach.ts';
+import { createPodRunner } from '../lessons/lesson-reach.ts';
 import { editorColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import type { Texts } from '../ui/read-only-texts.ts';
@@ -12,7 +12,7 @@ import { openClaimReader, shownBytesMax } from './claim-reader.ts';
 export async function showClaimFiles(session: ClusterSession, ref: ObjectRef, texts: Texts): Promise<void> {
   const claim = (await session.get(ref)) as PersistentVolumeClaim;
   if (claim.status?.phase !== 'Bound') return tell(t('The claim {0} is not bound to a volume.', ref.name));
-  const tools = { client: session.client, clock: session.clock, runInPod: createLessonReach(session).runInPod };
+  const tools = { client: session.client, clock: session.clock, runInPod: createPodRunner(session) };
   const reader = await withProgress(t('Starting a pod that reads {0}…', ref.name), () => openClaimReader(claim, tools));
   if (reader === undefined)
     return tell(t('The pod that reads {0} did not start. The events of the namespace say why.', ref.name));

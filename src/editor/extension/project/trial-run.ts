@@ -4,7 +4,7 @@ import type { Reason } from '../../../kubernetes/health/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import { byLesson, type Missing, type TrialReport } from '../../lessons/index.ts';
 import type { LabSession } from '../connection/session.ts';
-import { createLessonReach } from '../lessons/lesson-reach.ts';
+import { createPodRunner } from '../lessons/lesson-reach.ts';
 import { clientWithCommand } from '../lessons/lesson-scene.ts';
 import { chooseCause, isPermanent, isStuck, readReasons, type Suspects } from './trial-cause.ts';
 import { trialLabel } from './trial-leftovers.ts';
@@ -189,7 +189,7 @@ export class TrialRun {
   exec({ metadata, spec }: Pod, script: string, args: readonly string[] = []): Promise<string> {
     this.options.signal.throwIfAborted();
     const command = ['sh', '-c', script, 'sh', ...args];
-    const { runInPod } = createLessonReach(this.options.session);
+    const runInPod = createPodRunner(this.options.session);
     return runInPod(metadata.namespace ?? '', metadata.name, command, spec.containers[0]?.name);
   }
 }
