@@ -30,7 +30,7 @@ it('finds a stale picture, a subject that is not drawn, and an undeclared proble
     };
     await session.client
       .resource(resourceRefs.Namespace)
-      .create({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'pods' } });
+      .create({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'pods' }, spec: {} });
     await session.clock.sleep(1000);
     await createPod('one', 'two');
     await session.clock.sleep(3000);
