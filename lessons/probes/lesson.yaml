@@ -54,7 +54,7 @@ steps:
     layout: graph
     rows: 16
     commands:
-      - { run: "kubectl delete deploy,svc sick --ignore-not-found", hasButton: true }
+      - { run: kubectl delete deployment/sick service/sick, hasButton: true }
       - "kubectl exec {{shop}} -- rm /tmp/ready"
       - { run: kubectl describe service shop, shown: "" }
     objects:
