@@ -17,6 +17,7 @@ steps:
     covers: [dockerfile]
   - id: build
     type: do
+    rows: 18
     about: dockerimages.lab.drydock.dev/machine:kubia:latest
     ask:
       - { id: greeting, pattern: "[A-Za-z가-힣]{2,12}" }

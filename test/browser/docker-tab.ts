@@ -47,6 +47,7 @@ async function checkOpening({ page, post, show, sent }: GraphPage): Promise<void
   await post({ type: 'docker', picture: toDockerPicture(twoBuilds, []) });
   await page.locator('.dk-error:focus', { hasText: sentence }).waitFor();
   assert.deepEqual(await page.locator('.dk-container.dk-ended :is(b, button)').allInnerTexts(), ['box', 'Logs']);
+  await page.locator('[data-key="image/kubia:v2"] [data-build=cached]', { hasText: 'up to RUN npm ci' }).waitFor();
   await page.locator('[data-wire=run]').nth(2).waitFor({ state: 'attached' });
 }
 

@@ -43,15 +43,15 @@ it('tells which layers two builds share, and which of them the last build has re
 });
 
 it('lists the own layer without the files of volumes, also after a copy into the stopped container', async () => {
-  const Cmd = ['sh', '-c', 'touch /memo /data/kept; echo >> /app; rm /etc/os-release; sleep 1000'];
-  await start('writer', { Cmd, HostConfig: { Binds: ['notes:/data'] } });
+  const Cmd = ['sh', '-c', 'touch /memo /deep/data/kept; echo >> /app; rm /etc/os-release; sleep 1000'];
+  await start('writer', { Cmd, HostConfig: { Binds: ['notes:/deep/data'] } });
   const files = ['changed /app', 'deleted /etc/os-release', 'added /memo'];
   await filesOf('writer').toEqual(files);
   await send('POST /containers/writer/stop?t=0');
   await filesOf('writer').toEqual(files);
   await send('PUT /containers/writer/archive?path=/', await tarOf({ new: '' }));
   await filesOf('writer').toEqual([...files, 'added /new']);
-  expect((await named('writer'))?.mounts).toEqual([{ type: 'volume', source: 'notes', target: '/data' }]);
+  expect((await named('writer'))?.mounts).toEqual([{ type: 'volume', source: 'notes', target: '/deep/data' }]);
 });
 
 it('tells a stop from a failure, also after a kill of the lab, and shows no password', async () => {

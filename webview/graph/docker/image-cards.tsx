@@ -1,4 +1,4 @@
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { dockerCardKey, type DrawnStack, type ImageRow } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import { Card, Glyph, tabIndexOf } from './card.tsx';
@@ -27,8 +27,7 @@ export function StackCard({ stack, scene }: { readonly stack: DrawnStack; readon
       <div class="dk-head">
         <Glyph of="image" />
         <span class="dk-kind">{kind}</span>
-        <wbr />
-        <b title={stack.id}>{name}</b>
+        <b title={stack.id}>{withBreaks(name)}</b>
         {!stack.isFromCatalog && (
           <button
             type="button"
@@ -54,6 +53,10 @@ export function StackCard({ stack, scene }: { readonly stack: DrawnStack; readon
   );
 }
 
+/** Lets a long name wrap after a slash or before its tag. */
+const withBreaks = (name: string): ComponentChildren =>
+  name.split(/(?<=\/)|(?=:)/).flatMap((part, index) => [<wbr key={index} />, part]);
+
 function opensByItself(stack: DrawnStack, { picture: { rows } }: DockerScene): boolean {
   if (stack.isFromCatalog || stack === rows[0]?.stack || stack.layers.some(({ lastBuild }) => lastBuild)) return true;
   const lines = rows.reduce((sum, row) => sum + (row.stack?.isFromCatalog === false ? row.stack.layers.length : 0), 0);
@@ -67,7 +70,7 @@ export function RegistryCard({ row: { digest, registryNames, transfers }, scene 
     <Card cardKey={dockerCardKey('registry', digest)} look="dk-stored" label={label} scene={scene}>
       <div class="dk-place">{[translate('Registry'), ...transfers].join(' · ')}</div>
       <div class="dk-head">
-        <b>{registryNames.join(', ')}</b>
+        <b>{withBreaks(registryNames.join(', '))}</b>
       </div>
       {transfers.join() !== 'pull' && (
         <div class="dk-note dk-cut" title={digest}>

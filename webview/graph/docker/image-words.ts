@@ -34,8 +34,15 @@ export function describeLayers(stack: DrawnStack, { picture, hidden }: DockerSce
     return { instruction, look, note, lastBuild };
   });
   const base = picture.rows.find((row) => row.stack?.id === stack.base)?.stack;
-  const from = base?.pulledAs;
-  return from === undefined ? own : [...own, { instruction: `FROM ${from}`, look: 'base', note: '' }];
+  return base === undefined ? own : [...own, describeBase(base, own.at(-1)?.lastBuild !== undefined)];
+}
+
+/** The lowest line of a stack. Its base may be far below, and without this line a build would seem to reuse nothing. */
+function describeBase(base: DrawnStack, isOfLastBuild: boolean): LayerWords {
+  const top = base.layers.at(-1);
+  const lastBuild = isOfLastBuild ? top?.lastBuild : undefined;
+  const instruction = base.pulledAs ? `FROM ${base.pulledAs}` : `↓ ${translate('up to {0}', top?.instruction ?? '')}`;
+  return { instruction, look: 'base', note: '', lastBuild };
 }
 
 /** What the last build did with a layer. */

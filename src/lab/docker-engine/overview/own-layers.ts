@@ -49,10 +49,11 @@ const versionOf = ({ record, fileAccessCount }: DockerContainer): string => `${r
 
 async function readOwnLayer(engine: Engine, container: DockerContainer): Promise<OwnLayer> {
   const files: OwnLayer['files'][number][] = [];
-  const mountPoints = new Set(container.record.mounts.map(({ Target }) => Target));
+  const mountPoints = ['/etc/hosts', ...container.record.mounts.map(({ Target }) => Target)];
   for await (const { path, node, change } of diffContainer(engine, container)) {
     const isOnlyParent = node?.kind === 'folder' && (change === 'changed' || node.entries.size > 0);
-    if (isOnlyParent || mountPoints.has(path)) continue;
+    const isMadeForMount = change === 'added' && mountPoints.some((point) => `${point}/`.startsWith(`${path}/`));
+    if (isOnlyParent || isMadeForMount) continue;
     if (files.length === filesMax) return { files, hasMore: true };
     files.push({ path: shortText(path, pathLengthMax), change });
   }
