@@ -115,15 +115,17 @@ async function checkContents(panel: GraphPage): Promise<void> {
   const shown = async () => {
     await settle(page);
     const markup = await page.locator('.ob-pane').innerHTML();
-    return ['colour: teal', 'emptyDir cache', 'revision 7', 'c2VjcmV0'].filter((text) => markup.includes(text));
+    return ['colour: teal', 'emptyDir cache', 'revision 7', 'nginx', 'c2VjcmV0'].filter((text) =>
+      markup.includes(text),
+    );
   };
   await post(point({}));
   await showIn(panel, 'objects', [two, ...app('default/shop', 1), sample('ConfigMap/default/look', { data }), secret]);
-  assert.deepEqual(await shown(), ['colour: teal', 'emptyDir cache', 'revision 7']);
+  assert.deepEqual(await shown(), ['colour: teal', 'emptyDir cache', 'revision 7', 'nginx']);
   assert.ok((await page.locator('.ob-pane').innerHTML()).length < data.file.length / 4);
   assert.deepEqual(await findFlaws(page), []);
 
-  await post(point({ hiddenFacts: ['values', 'volumes', 'revision'] }));
+  await post(point({ hiddenFacts: ['values', 'volumes', 'revision', 'image'] }));
   assert.deepEqual(await shown(), []);
 }
 

@@ -39,3 +39,4 @@ export { foreseeMistakes, keysOf, setupsOf } from './mistakes/find-mistakes.ts';
 export { manifestRules } from './manifest-rules.ts';
 export type { Mistake, Surroundings } from './mistakes/mistake.ts';
 export { unsharedFolderOf } from './rules/application.ts';
+export { waitsForImage } from './rules/image.ts';

@@ -10,16 +10,22 @@ it.each([
   [['mysql', '-uroot', '-phunter2', 'shop'], 'mysql -uroot -p*** shop'],
   [['psql', 'postgres://me:hun@ter2@db/shop'], 'psql postgres://me:***@db/shop'],
   [['sh', '-c', 'PGPASSWORD="a b" psql -h db'], "sh -c 'PGPASSWORD=*** psql -h db'"],
+  [['env', 'DB_PASSWORD=two words', 'true'], 'env DB_PASSWORD=*** true'],
   [['curl', '-u', 'me:hunter2', 'web'], 'curl -u *** web'],
 ])('masks the password in %j', (words, masked) => expect(maskCommand(words)).toBe(masked));
 
-it.each(['cat secret.txt', 'cat /etc/passwd x', 'ls -a /data', 'psql -p 5432', 'app --password-file /run/x'])(
-  'leaves %s as it is',
-  (line) => expect(maskCommand(line.split(' '))).toBe(line),
-);
+it.each([
+  'cat secret.txt',
+  'cat /etc/passwd x',
+  'ls -a /data',
+  'psql -p 5432',
+  'mysql -P 3306',
+  'app --password-file /run/x',
+])('leaves %s as it is', (line) => expect(maskCommand(line.split(' '))).toBe(line));
 
 it.each([
-  ['ENV DB_PASSWORD hunter2', 'ENV DB_PASSWORD ***'],
+  ['ENV SECRET_KEY_BASE=a KEY=b', 'ENV SECRET_KEY_BASE=*** KEY=***'],
+  ['ENV DB_PASSWORD two words', 'ENV DB_PASSWORD ***'],
   ['ENV A=1 API_KEY=hunter2 B=2', 'ENV A=1 API_KEY=*** B=2'],
   ['CMD ["redis-server", "--requirepass", "hunter2"]', 'CMD redis-server --requirepass ***'],
   ['CMD ["node", "app.js"]', 'CMD ["node", "app.js"]'],

@@ -3,7 +3,7 @@ import { translate } from '../../shared/translate.ts';
 import { numberText, withShortHash } from '../state-words.ts';
 import { textWidth } from '../../shared/text-width.ts';
 import { cutEnd, cutMiddle, wrap } from '../../shared/fit-text.ts';
-import { contentsOf, elsewhereText, nearText, stateOfBox, type Tone, type Wording } from './words.ts';
+import { contentsOf, elsewhereText, nearText, shownDetailOf, stateOfBox, type Tone, type Wording } from './words.ts';
 
 /** A row of a box below its name. y: its top. */
 export type Row = { readonly y: number } & (
@@ -111,7 +111,7 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
     add({ type: 'port', y, text: cutEnd(port, 'note', room - 2), isBesideName: false }, chipHeight);
   if (ports.length === 0)
     for (const text of item?.ports ?? []) add({ type: 'port', y: y - lineHeight - 1, text, isBesideName: true }, 0);
-  const detail = box.kind === 'Pod' || box.form === 'stack' ? '' : withShortHash(item?.detail ?? '');
+  const detail = box.kind === 'Pod' || box.form === 'stack' ? '' : withShortHash(shownDetailOf(box, wording));
   const both = states.map((text) => `${text} · ${detail}`).find((text) => textWidth(text, 'note') <= room);
   const hasStateRow = !isInCorner && state !== '';
   if (!hasStateRow && containers.length > 1) addText(translate('{0} containers', containers.length), false, chipHeight);

@@ -1,11 +1,20 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { Box, Line } from '../../../src/editor/graph/index.ts';
+import { type Box, isFactHidden, type Line } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import type { BoxButton, BoxContent } from '../box/box-content.ts';
 import { stateWord } from '../state-words.ts';
 import type { DiagramSource } from './source.ts';
-import { contentsOf, nearText, proofOf, sentenceOf, stateOfBox, titleOf } from './words.ts';
+import {
+  containerTextsOf,
+  contentsOf,
+  nearText,
+  proofOf,
+  sentenceOf,
+  shownDetailOf,
+  stateOfBox,
+  titleOf,
+} from './words.ts';
 
 interface DetailsProps {
   readonly box: Box;
@@ -89,12 +98,12 @@ function about(box: Box, lines: readonly Line[], source: DiagramSource): Words {
   );
   const facts = [
     ...(counts.length > 0 ? counts : [stateOfBox(box, source).text]),
-    box.form === 'object' && (isPod ? item?.run?.node : item?.detail),
+    box.form === 'object' && (isPod ? item?.run?.node : shownDetailOf(box, source)),
   ];
-  const labels = Object.entries((isPod && item?.pod?.labels) || {}).filter(
+  const showsLabels = isPod && !isFactHidden('labels', box.namespace, source.hiddenFacts, source.quiet);
+  const labels = Object.entries((showsLabels && item?.pod?.labels) || {}).filter(
     ([key]) => !/(hash|controller-uid)$/.test(key),
   );
-  const containers = (isPod && item?.pod?.containers) || [];
   return {
     tone: 'calm',
     hasMain: false,
@@ -103,7 +112,7 @@ function about(box: Box, lines: readonly Line[], source: DiagramSource): Words {
     proofs: [
       ...code(translate('Ports'), item?.ports?.join(', ') ?? ''),
       ...code(translate('Labels'), labels.map((label) => label.join('=')).join('  ')),
-      ...code(translate('Containers'), containers.map(({ name, image }) => `${name} (${image})`).join('  ')),
+      ...code(translate('Containers'), containerTextsOf(box, source).join('  ')),
       ...code('data', item?.values ? contentsOf(box, source).join('\n') : ''),
     ],
   };

@@ -171,16 +171,29 @@ export function contentsOf({ kind, namespace, form, items }: Box, { hiddenFacts,
   return told('revision', [translate('revision {0}', revisions.join(', '))]);
 }
 
+/** A pod's containers, each with its image unless a lesson hides that. */
+export function containerTextsOf({ kind, namespace, items }: Box, { hiddenFacts, quiet }: Wording): readonly string[] {
+  const containers = (kind === 'Pod' && items[0]?.pod?.containers) || [];
+  const hidesImage = isFactHidden('image', namespace, hiddenFacts, quiet);
+  return containers.map(({ name, image }) => (hidesImage ? name : `${name} (${image})`));
+}
+
+/** The fact below a box's name, unless a lesson hides it. */
+export function shownDetailOf({ namespace, items: [item] }: Box, { hiddenFacts, quiet }: Wording): string {
+  const isHidden = item?.detailFact !== undefined && isFactHidden(item.detailFact, namespace, hiddenFacts, quiet);
+  return isHidden ? '' : (item?.detail ?? '');
+}
+
 /** A box in one line, for those who don't see it. */
 export function summaryOf(box: Box, wording: Wording): string {
   const [item] = box.items;
-  const containers = box.kind === 'Pod' ? (item?.pod?.containers ?? []) : [];
+  const containers = containerTextsOf(box, wording);
   const facts = [
     stateOfBox(box, wording).text,
-    containers.length === 0 && item?.detail,
+    containers.length === 0 && shownDetailOf(box, wording),
     ...(item?.ports ?? []).map((port) => translate('port {0}', port)),
     nearText(box),
-    ...containers.map(({ name, image }) => `${translate('container')} ${name} (${image})`),
+    ...containers.map((text) => `${translate('container')} ${text}`),
     ...contentsOf(box, wording),
   ];
   return [titleOf(box), ...facts.filter(Boolean)].join(', ');

@@ -38,6 +38,7 @@ interface OwnLayout {
   readonly graphColumn: vscode.ViewColumn | undefined;
 }
 
+const noStep: StepLayout = { pane: 'graph', rows: 0 };
 const { One, Two, Three, Four } = vscode.ViewColumn;
 const run = (command: string, ...args: readonly unknown[]) => vscode.commands.executeCommand(command, ...args);
 /** A terminal reports its rows a moment after a change, and many times during a drag. */
@@ -56,7 +57,7 @@ export class WindowLayout implements Disposable {
   private splitsTerminals = false;
   private readonly reading: ReadingMode;
   private readonly height: TerminalHeight;
-  private step: StepLayout = { pane: 'graph', rows: 0 };
+  private step: StepLayout = noStep;
   /** What was above the terminal when the rows were last sized. */
   private sizedBelow: RowsNeed['above'] | undefined;
   private measureTimer: Disposable | undefined;
@@ -306,6 +307,7 @@ export class WindowLayout implements Disposable {
     await this.save(undefined);
     await this.reading.leave();
     this.height.forget();
+    this.step = noStep;
     await run('workbench.action.focusFirstEditorGroup');
     await run('workbench.action.unlockEditorGroup');
     if (own.graphColumn === undefined) await closeTabs('graph');

@@ -1,6 +1,7 @@
 import { addTo } from '../../../base/index.ts';
 import { decimalSize, familiarName, ImageError, parseImageReference } from '../../../formats/index.ts';
 import type { DockerOverview, ImageLayer, LayerStack, Pod } from '../../../kubernetes/api/index.ts';
+import { waitsForImage } from '../../../kubernetes/health/index.ts';
 
 /** A stack whose sizes are written as Docker writes them. */
 export interface DrawnStack extends LayerStack {
@@ -87,7 +88,8 @@ function findUses(rows: readonly Places[], pods: Iterable<Pod>): ReadonlyMap<Pla
     const states = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
     const ofPod = new Map<Places, NodeUse['via']>();
     for (const { name, image = '' } of [...(spec.initContainers ?? []), ...spec.containers]) {
-      const imageId = states.find((state) => state.name === name)?.imageID ?? '';
+      const { imageID: imageId = '', state } = states.find((each) => each.name === name) ?? {};
+      if (imageId === '' && !waitsForImage.has(state?.waiting?.reason ?? '')) continue; // it waits for something else
       const key = `${image} ${imageId}`;
       if (!sources.has(key)) sources.set(key, findSource(rows, image, imageId.split('@')[1]));
       const source = sources.get(key);

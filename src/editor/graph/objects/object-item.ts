@@ -22,6 +22,8 @@ export interface ObjectItem extends ObjectName {
   readonly state?: Message | undefined;
   /** One fact that tells it from others of its kind: an image, a selector, a host. */
   readonly detail?: string | undefined;
+  /** What `detail` tells, if a lesson can hide that. */
+  readonly detailFact?: 'labels' | 'image' | undefined;
   readonly references: readonly Reference[];
   readonly selector?: PodSelector | undefined;
   /** For a Service: `80 → 8080`. */

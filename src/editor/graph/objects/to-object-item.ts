@@ -62,7 +62,7 @@ function declaredParts(object: unknown, named: ObjectName): Omit<ObjectItem, 'ui
     values: kind === 'ConfigMap' ? configValuesOf(object) : undefined,
     pod,
     wanted: withReplicas.has(kind) ? (numberAt(object, 'spec.replicas') ?? 1) : undefined,
-    detail: detailOf(object, kind) || selector?.text || [...new Set(images)].join(', ') || undefined,
+    ...chooseDetail(detailOf(object, kind), selector?.text, [...new Set(images)].join(', ')),
   };
 }
 
@@ -124,4 +124,14 @@ function isBuiltIn({ metadata }: KubernetesObject, kind: string): boolean {
     default:
       return false;
   }
+}
+
+function chooseDetail(
+  own: string,
+  selector: string | undefined,
+  images: string,
+): Pick<ObjectItem, 'detail' | 'detailFact'> {
+  if (own) return { detail: own };
+  if (selector) return { detail: selector, detailFact: 'labels' };
+  return images ? { detail: images, detailFact: 'image' } : {};
 }

@@ -15,7 +15,8 @@ import { similarImage } from '../similar-images.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
 import { explainOwnImage } from './own-image.ts';
 
-const waitsForImage: ReadonlySet<string> = new Set([
+/** The reasons of a waiting container whose image can't be fetched. */
+export const waitsForImage: ReadonlySet<string> = new Set([
   'ErrImagePull',
   'ImagePullBackOff',
   'InvalidImageName',

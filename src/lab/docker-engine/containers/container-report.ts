@@ -5,7 +5,8 @@ import type { DockerContainer } from './docker-container.ts';
 import { wantedPorts } from './published-ports.ts';
 
 const publicName = /(HOST(NAME)?|ADDR(ESS)?|SERVER|PORT|USER(NAME)?|_DB|DB_NAME|DATABASE|PGDATA)$/i;
-const secretName = /PASS|_PWD?$|SECRET|TOKEN|KEY|AUTH$/i;
+/** The name of a variable whose value is private, such as DB_PASSWORD. */
+export const secretName = /PASS|_PWD?$|SECRET|TOKEN|KEY|AUTH$/i;
 const url = /^([\w+]+:\/\/)(?:([^:/]*):(.*)@)?([\w.:-]+)(?:[/?]|$)/s;
 
 /** What Why? reads of each container, by its id. */

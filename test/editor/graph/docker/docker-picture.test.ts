@@ -33,6 +33,7 @@ it('leads a pod to the image that it runs, also after its tag has moved', () => 
     podWith('c', 'node-2', 'local:1'),
     podWith('d', 'node-3', 'loaded:1', 'loaded:1'),
     podWith('e', 'node-3', 'me/removed:1', 'removed'),
+    podWith('initializing', 'node-1', 'me/app', undefined, 'PodInitializing'),
     podWith('other', 'node-3', 'nginx', 'nginx'),
     podWith('invalid', 'node-3', 'No Image'),
   ]);

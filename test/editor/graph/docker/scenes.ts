@@ -18,11 +18,15 @@ export const overview = (parts: Partial<DockerOverview['status']>): DockerOvervi
 });
 
 /** Without a stack's id, its node does not have the image. */
-export const podWith = (name: string, nodeName: string, image: string, id?: string) =>
+export const podWith = (name: string, nodeName: string, image: string, id?: string, reason = 'ErrImagePull') =>
   ({
     metadata: { name },
     spec: { nodeName, containers: [{ name: 'app', image }] },
-    status: { containerStatuses: [{ name: 'app', imageID: id ? `repository@sha256:${id}` : '' }] },
+    status: {
+      containerStatuses: [
+        { name: 'app', imageID: id ? `repository@sha256:${id}` : '', state: id ? {} : { waiting: { reason } } },
+      ],
+    },
   }) as unknown as Pod;
 
 const fromCatalog = (name: string) => stack(name, { isFromCatalog: true, pulledAs: name });
