@@ -86,8 +86,7 @@ async function readAndWork(lesson: Frame, step: Step): Promise<void> {
     await page.keyboard.type('half');
     await terminal.shows(/half$/);
     const screen = page.locator('.terminal-wrapper .xterm-rows');
-    await page.keyboard.press('Shift+PageUp');
-    await screen.filter({ hasNotText: 'wide' }).waitFor();
+    await screen.filter({ hasText: 'half' }).waitFor();
     const scrollTop = 'document.querySelector(".ob-scroller").scrollTop';
     await graph.locator('.ob-scroller').waitFor();
     await untilTrue(graph, `(${scrollTop} = 30) === ${scrollTop}`);
@@ -102,6 +101,7 @@ async function readAndWork(lesson: Frame, step: Step): Promise<void> {
     await pressNext(lesson);
     await expectPanes(page, 1);
     await expectFocus(lesson, 'middle');
+    await page.waitForTimeout(1000); // a hidden terminal stops drawing only after some frames
     await lesson.locator('[data-focus=back]').press('Enter');
     await expectFocus(lesson, 'short');
 

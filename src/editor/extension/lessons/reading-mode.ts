@@ -1,6 +1,8 @@
 import * as vscode from 'vscode';
+import type { Clock } from '../../../platform/index.ts';
 import { focusLesson, getLayout, setLayout } from './editor-layout.ts';
 import { areaOf, type EditorLayout, isSameSize, withSharesOf } from './layout-sizes.ts';
+import { showPromptAfterReading } from './show-prompt.ts';
 
 const layoutBeforeKey = 'drydock.layoutBeforeReading';
 
@@ -10,10 +12,12 @@ const layoutBeforeKey = 'drydock.layoutBeforeReading';
  */
 export class ReadingMode {
   private readonly storage: vscode.Memento;
+  private readonly clock: Clock;
   /** VS Code forgets the width of a hidden column at a reload. */
   private isFromBeforeReload = true;
 
-  constructor(storage: vscode.Memento) {
+  constructor(storage: vscode.Memento, clock: Clock) {
+    this.clock = clock;
     this.storage = storage;
   }
 
@@ -51,6 +55,7 @@ export class ReadingMode {
     const scaled = isResized || this.isFromBeforeReload ? withSharesOf(layout, before) : undefined;
     if (scaled !== undefined) await setLayout(scaled);
     await this.storage.update(layoutBeforeKey, undefined);
+    await showPromptAfterReading(this.clock);
   }
 
   private get before(): EditorLayout | undefined {

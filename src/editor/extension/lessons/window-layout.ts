@@ -64,7 +64,7 @@ export class WindowLayout implements Disposable {
 
   constructor(tools: WindowLayout['tools']) {
     this.tools = tools;
-    this.reading = new ReadingMode(tools.context.workspaceState);
+    this.reading = new ReadingMode(tools.context.workspaceState, tools.clock);
     this.height = new TerminalHeight(tools.context.workspaceState, terminalFontPx);
     this.disposables.add(
       dockTerminalsIn(

@@ -27,6 +27,9 @@ const terminalTabs = () => vscode.window.tabGroups.all.flatMap(({ tabs }) => tab
 /** True for a terminal that stands beside a lesson. */
 export const isDocked = (terminal: vscode.Terminal): boolean => docked.has(terminal);
 
+/** True if a docked terminal has lost its tab. VS Code does not report the end of one that has changed groups. */
+export const hasLostTab = (terminal: vscode.Terminal): boolean => docked.has(terminal) && terminalTabs().length === 0;
+
 const resized = new Emitter<number>();
 
 /** Fires with the rows of a lab terminal beside a lesson, when its size changes. A system shell does not tell them. */
@@ -110,12 +113,14 @@ export async function undockTerminals(): Promise<boolean> {
 
 /** VS Code ignores `dispose` of a terminal whose tab has changed groups and has not been in front since. Never rejects. */
 export async function closeTerminal(terminal: vscode.Terminal): Promise<void> {
+  // A tab has only its terminal's name, which a lesson's terminals share.
+  const namesakes = () => terminalTabs().filter(({ label }) => label === terminal.name);
+  const count = terminalTabs().length;
   terminal.dispose();
   if (!docked.has(terminal)) return;
-  const isClosed = () => terminal.exitStatus !== undefined;
+  const isClosed = () => terminal.exitStatus !== undefined || terminalTabs().length < count;
   await untilTabs(isClosed);
-  // A tab has only its terminal's name.
-  const tabs = terminalTabs().filter(({ label }) => label === terminal.name);
+  const tabs = namesakes();
   if (!isClosed() && tabs.length === 1)
     await vscode.window.tabGroups.close(tabs, true).then(undefined, () => undefined);
 }

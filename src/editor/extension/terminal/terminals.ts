@@ -10,7 +10,7 @@ import { createLabTerminals, type LabTerminals } from './lab-terminals.ts';
 import { createPanelMemory, type PanelMemory } from './panel-memory.ts';
 import { quoteCommand, syntaxOf } from './quote-command.ts';
 import { ShellCommands } from './shell-commands.ts';
-import { closeTerminal, dockTerminal, showTerminal } from './terminal-dock.ts';
+import { closeTerminal, dockTerminal, hasLostTab, showTerminal } from './terminal-dock.ts';
 import { type CommandEvent, type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 import { warnOfUnsavedFiles } from './unsaved-documents.ts';
 import { createUserTerminal, type UserTerminal } from './user-terminal.ts';
@@ -250,6 +250,7 @@ export class Terminals implements Disposable {
   /** Shows a terminal at a place that `isFree` accepts: one that is there, one that can move there, or a new one. */
   private acquire(place: TerminalPlace, isFree: (tab: TerminalTab) => boolean, shows = true): Promise<TerminalTab> {
     return this.mutex(async () => {
+      for (const { terminal } of this.tabs) if (hasLostTab(terminal)) this.forget(terminal);
       const kind = chosenKind();
       const free = this.tabs.filter((tab) => tab.kind === kind && tab.terminal.exitStatus === undefined && isFree(tab));
       const here = free.filter((tab) => isSameLesson(tab.place, place) && this.usesShownLab(tab.terminal));
