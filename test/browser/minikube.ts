@@ -32,7 +32,6 @@ export async function minikubeWalk(walk: Walk): Promise<void> {
       await graph.locator('.dk-error').getByRole('button', { name: 'Why? db' }).click();
       await graph.locator('.why-strip', { hasText: 'POSTGRES_PASSWORD' }).waitFor();
       await picture('docker-why');
-      await page.keyboard.press('Escape');
       await graph.getByRole('button', { name: 'Logs db' }).click();
       await terminal.shows('POSTGRES_HOST_AUTH_METHOD');
       await graph.getByRole('button', { name: 'Shell site' }).click();
@@ -41,6 +40,7 @@ export async function minikubeWalk(walk: Walk): Promise<void> {
       await page.keyboard.type('exit\n');
       await terminal.prompt();
       await terminal.enter('docker rm -f db site');
+      await graph.locator('.why-strip').waitFor({ state: 'hidden' });
     });
     await walk.step('minikube service opens the browser', async () => {
       const opened = page.context().waitForEvent('page');

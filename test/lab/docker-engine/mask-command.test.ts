@@ -24,6 +24,8 @@ it.each([
 ])('leaves %s as it is', (line) => expect(maskCommand(line.split(' '))).toBe(line));
 
 it.each([
+  ['RUN echo "root:x" | chpasswd', 'RUN echo *** | chpasswd'],
+  ['RUN htpasswd -bc file me x && ls', 'RUN htpasswd -bc file me *** && ls'],
   ['ENV SECRET_KEY_BASE=a KEY=b', 'ENV SECRET_KEY_BASE=*** KEY=***'],
   ['ENV DB_PASSWORD two words', 'ENV DB_PASSWORD ***'],
   ['ENV A=1 API_KEY=hunter2 B=2', 'ENV A=1 API_KEY=*** B=2'],

@@ -1,5 +1,5 @@
 import { afterAll, expect, it } from 'vitest';
-import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
+import { folderGroup, resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { startEngineLab, tarOf } from './engine-lab.ts';
 
 const lab = await startEngineLab();
@@ -64,4 +64,19 @@ it('tells a stop from a failure, also after a kill of the lab, and shows no pass
   expect(await states()).toEqual(['failed exited', 'writer stopped']);
   expect((await named('failed'))?.command).toBe('ls ***');
   await filesOf('writer').toHaveLength(4);
+});
+
+it('names a container’s image by its id once the tag has moved on', async () => {
+  const before = await named('writer');
+  await build('me/app:2', { Dockerfile: 'FROM alpine\nENV A=1\n' });
+  expect([before?.image, (await named('writer'))?.image]).toEqual(['me/app:2', before?.imageId]);
+});
+
+it('reports that a container could not start for lack of trust', async () => {
+  const stranger = await lab.docker(['system:masters', folderGroup('download')]);
+  await stranger.send('POST /images/create?fromImage=node&tag=alpine');
+  await stranger.send('POST /containers/create?name=held', { Image: 'node:alpine', Cmd: ['node', '-e', '1'] });
+  await stranger.send('POST /containers/held/start');
+  const held = () => lab.api().resource(resourceRefs.DockerContainer).get({ name: 'held' });
+  await expect.poll(async () => (await held()).report?.end?.needsTrust, { timeout: 30_000 }).toBe(true);
 });

@@ -12,11 +12,14 @@ export interface LayerWords {
 }
 
 /** The heading of a stack: what it is, and what it is called. */
-export function stackTitle({ isImage, names, formerName, namesOnNodes }: DrawnStack): { kind: string; name: string } {
+export function stackTitle({ id, isImage, names, formerName, namesOnNodes }: DrawnStack): {
+  kind: string;
+  name: string;
+} {
   if (!isImage) return { kind: translate('Shared layers, stored once'), name: '' };
   const former = formerName ?? namesOnNodes[0];
   const nameless = former === undefined ? translate('no name') : translate('no name, was {0}', former);
-  return { kind: translate('Image'), name: names.join(', ') || nameless };
+  return { kind: translate('Image'), name: names.join(', ') || `${id} (${nameless})` };
 }
 
 /** The lines of a stack from its top down. The lab's own images have no Dockerfile, so they get one line. */

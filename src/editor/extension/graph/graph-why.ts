@@ -25,6 +25,8 @@ interface Shown {
   answer: WhyAnswer | undefined;
   isBusy: boolean;
   readonly hidden: string;
+  /** What a Docker container's card said when the question was asked. */
+  readonly verdict: string | undefined;
 }
 
 /** A fix needs a moment to take effect, so the request is repeated after each of these pauses until it succeeds. */
@@ -46,7 +48,8 @@ export class WhyHost {
 
   /** Shows a question at once, and its answer when it is known. */
   ask(question: WhyQuestion): Promise<void> {
-    const shown = { question, answer: undefined, isBusy: false, hidden: hiddenNamespacesOf(this.tools).join() };
+    const hidden = hiddenNamespacesOf(this.tools).join();
+    const shown = { question, answer: undefined, isBusy: false, hidden, verdict: this.verdictOf(question) };
     this.shown = shown;
     this.questionCount++;
     return this.whileBusy(shown, () => this.look(shown));
@@ -90,6 +93,8 @@ export class WhyHost {
     const { places, chosen } = this.tools;
     if (this.shown === undefined || this.shown.hidden !== hiddenNamespacesOf(this.tools).join()) return this.close();
     const { question, answer, isBusy, hidden } = this.shown;
+    // The card beside the strip is live, and the two must not disagree.
+    if (question.type === 'object' && this.shown.verdict !== this.verdictOf(question)) return this.close();
     // A node is repaired in its shell, so no button of the strip would look again.
     const ofNode = answer?.reasons.find(({ down }) => down !== undefined);
     if (ofNode && !outageNodeOf(chosen.session) && !this.tools.reasons.of(ofNode.object)) return this.close();
@@ -108,6 +113,11 @@ export class WhyHost {
       canPick: chosen.other === undefined && hidden !== '*' && outageNodeOf(chosen.session) === undefined,
     };
     this.post({ type: 'why', view });
+  }
+
+  private verdictOf(question: WhyQuestion): string | undefined {
+    const isContainer = question.type === 'object' && question.ref.kind === 'DockerContainer';
+    return isContainer ? this.tools.reasons.of(question.ref)?.id : undefined;
   }
 
   /** The link to the line replaces the button that opens the same manifest. */

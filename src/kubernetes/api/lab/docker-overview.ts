@@ -83,7 +83,7 @@ const stack = plainObject({
 
 const container = plainObject({
   name: text(),
-  image: text('The image, as docker run named it.'),
+  image: text('The image, as docker run named it, or its id if the name has moved on.'),
   imageId: text('The id of its stack.'),
   command: text('Shortened, with passwords masked.'),
   state: text('created, running, restarting, stopped (by the user or the lab) or exited (by itself).'),
@@ -101,7 +101,7 @@ const container = plainObject({
       target: text(),
     }),
   ),
-  ownLayer: objectOf('Its changed files. They are read in the background, so a first request lacks them.', {
+  ownLayer: objectOf('Its changed files. They are read in the background, so only a watch has the latest.', {
     files: listOf('The first ones.', plainObject({ path: text(), change: text('added, changed or deleted.') })),
     hasMore: flag(),
   }),

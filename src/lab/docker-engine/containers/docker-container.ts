@@ -183,7 +183,8 @@ export class DockerContainer {
         record.startsWithLab = false;
         if (record.state === 'restarting') record.state = 'exited';
         record.exitCode = /not found|no such file/.test(messageOf(error)) ? 127 : 128;
-        this.run.end = { exitCode: record.exitCode, error: messageOf(error) };
+        const needsTrust = error instanceof RuntimeError && error.code === 'Untrusted';
+        this.run.end = { exitCode: record.exitCode, error: messageOf(error), ...(needsTrust && { needsTrust }) };
         await this.changed('fail');
         this.removeIfWanted();
         if (!(error instanceof RuntimeError)) throw error;

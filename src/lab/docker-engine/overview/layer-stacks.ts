@@ -5,7 +5,7 @@ import type { Engine } from '../engine.ts';
 import { type LocalImage, tagsOf } from '../images/local-images.ts';
 import { maskInstruction } from './mask-command.ts';
 
-/** Older images are left out, unless a container or a newer image needs them. */
+/** Older images are left out, unless a container, a newer image or the last build needs them. */
 const imagesMax = 60;
 
 /** The build steps of one stack, and the top of the stack below it. */
@@ -28,7 +28,7 @@ export function layerStacksOf({
   const all = [...images.byId.values()]
     .filter((image) => listed.has(image) || used.has(image.id) || image.isOfLab || image.namesOnNodes?.length)
     .reverse();
-  const wanted = all.filter(({ id }, index) => index < imagesMax || used.has(id));
+  const wanted = all.filter(({ id }, index) => index < imagesMax || used.has(id) || images.lastBuild.has(id));
   const imageSet = new Set(all);
   const chains = chainsOf(wanted, imageSet, images.byId);
 

@@ -20,6 +20,8 @@ const plainEnv = /^(ENV ([\w.-]+) ).*/i;
 const prefixes: readonly string[] = [
   String.raw`\b(?:redis|valkey)-[^;|&]*?\s(?:-a|auth|AUTH|requirepass)\s+`, // redis-cli -a x
   String.raw`\b(?:mysql|mariadb|mongo|sshpass|login)[^;|&]*?\s-p\s*(?![\s-])`, // mysql -px
+  String.raw`\bhtpasswd\s+-\w*b\w*\s[^;|&]*\s(?=[^\s;|&])`, // htpasswd -b file me x
+  String.raw`\becho\s+(?=[^;|&]*\|[^;|&]*(?:chpasswd|--password-stdin))`, // echo me:x | chpasswd
   String.raw`\bcurl\b[^;|&]*?\s(?:-u|--user)[\s=]*`, // curl -u me:x
   String.raw`\b[Aa]uthorization:\s*\w+\s+`, // Authorization: Bearer x
 ];

@@ -1,4 +1,4 @@
-import { familiarName, shortId } from '../../../formats/index.ts';
+import { familiarName, parseImageReference, shortId } from '../../../formats/index.ts';
 import type { ContainerSummary, DockerOverview } from '../../../kubernetes/api/index.ts';
 import type { MountSpec } from '../containers/container-mounts.ts';
 import { hasEndedAsAsked, hideValues, ownEntrypointOf } from '../containers/container-report.ts';
@@ -34,7 +34,7 @@ function summarize(engine: Engine, container: DockerContainer): ContainerSummary
   const hasEndedWithLab = exitCode !== 0 && container.run.end === undefined && !container.record.isOutOfMemory;
   return {
     name,
-    image: config.Image,
+    image: namesImage(engine, config.Image, imageId) ? config.Image : shortId(imageId),
     imageId: shortId(imageId),
     command: maskedCommandOf(container),
     state: state === 'exited' && (hasEndedAsAsked(container) || hasEndedWithLab) ? 'stopped' : state,
@@ -46,6 +46,11 @@ function summarize(engine: Engine, container: DockerContainer): ContainerSummary
     ports: container.ports,
     mounts: mounts.map((mount) => ({ type: mount.Type, source: sourceNameOf(engine, mount), target: mount.Target })),
   };
+}
+
+/** False once a newer image has taken the name. `docker ps` then shows the id too. */
+function namesImage({ images }: Engine, name: string, imageId: string): boolean {
+  return images.byId.get(imageId)?.names.includes(parseImageReference(name).name) === true;
 }
 
 function maskedCommandOf(container: DockerContainer): string {
