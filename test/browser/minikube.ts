@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { inKorean } from './korean.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { partsOf, startVsCode, waitMsMax, type Walk } from './walk.ts';
 
@@ -29,12 +30,15 @@ export async function minikubeWalk(walk: Walk): Promise<void> {
       await terminal.enter('docker run -d --name db postgres:16; docker run -d --name site -p 80 nginx');
       const graph = await webviewWith(page, '.uses-docker');
       await graph.locator('.tools .problems').click();
-      await graph.locator('.dk-error').getByRole('button', { name: 'Why? db' }).click();
+      await graph
+        .locator('.dk-error')
+        .getByRole('button', { name: `${inKorean('Why?')} db` })
+        .click();
       await graph.locator('.why-strip', { hasText: 'POSTGRES_PASSWORD' }).waitFor();
       await picture('docker-why');
-      await graph.getByRole('button', { name: 'Logs db' }).click();
+      await graph.getByRole('button', { name: `${inKorean('Logs')} db` }).click();
       await terminal.shows('POSTGRES_HOST_AUTH_METHOD');
-      await graph.getByRole('button', { name: 'Shell site' }).click();
+      await graph.getByRole('button', { name: `${inKorean('Shell')} site` }).click();
       await terminal.shows(/docker exec -it site sh\n.*#/);
       await picture('docker-shell');
       await page.keyboard.type('exit\n');

@@ -72,11 +72,11 @@ it('names a container’s image by its id once the tag has moved on', async () =
   expect([before?.image, (await named('writer'))?.image]).toEqual(['me/app:2', before?.imageId]);
 });
 
-it('reports that a container could not start for lack of trust', async () => {
+it.each(['Entrypoint', 'Cmd'])('reports that the program in %s could not start for lack of trust', async (field) => {
   const stranger = await lab.docker(['system:masters', folderGroup('download')]);
   await stranger.send('POST /images/create?fromImage=node&tag=alpine');
-  await stranger.send('POST /containers/create?name=held', { Image: 'node:alpine', Cmd: ['node', '-e', '1'] });
-  await stranger.send('POST /containers/held/start');
-  const held = () => lab.api().resource(resourceRefs.DockerContainer).get({ name: 'held' });
+  await stranger.send(`POST /containers/create?name=${field}`, { Image: 'node:alpine', [field]: ['node', '-e', '1'] });
+  await stranger.send(`POST /containers/${field}/start`);
+  const held = () => lab.api().resource(resourceRefs.DockerContainer).get({ name: field });
   await expect.poll(async () => (await held()).report?.end?.needsTrust, { timeout: 30_000 }).toBe(true);
 });

@@ -370,7 +370,11 @@ export class DockerContainer {
       !this.engine.containers.isClosing &&
       (retries || Name === 'always' || Name === 'unless-stopped');
     Object.assign(record, { exitCode, finishedMs: this.nowMs(), isOutOfMemory: reason === 'OOMKilled' });
-    this.run.end = { exitCode, isOutOfMemory: record.isOutOfMemory };
+    this.run.end = {
+      exitCode,
+      isOutOfMemory: record.isOutOfMemory,
+      ...(reason === 'Untrusted' && { needsTrust: true }),
+    };
     record.startsWithLab &&= this.engine.containers.isClosing;
     record.state = restarts ? 'restarting' : 'exited';
     if (restarts) {
