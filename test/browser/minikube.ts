@@ -37,7 +37,7 @@ export async function minikubeWalk(walk: Walk): Promise<void> {
       await graph.locator('.why-strip', { hasText: 'POSTGRES_PASSWORD' }).waitFor();
       await picture('docker-why');
       await graph.getByRole('button', { name: `${inKorean('Logs')} db` }).click();
-      await terminal.shows('POSTGRES_HOST_AUTH_METHOD');
+      await terminal.shows('superuser password is not specified');
       await graph.getByRole('button', { name: `${inKorean('Shell')} site` }).click();
       await terminal.shows(/docker exec -it site sh\n.*#/);
       await picture('docker-shell');
