@@ -2,6 +2,7 @@ import {
   type DockerContainer,
   type DockerEngine,
   type DockerImage,
+  type DockerOverview,
   foldersOfGroups,
   formatTime,
 } from '../../kubernetes/api/index.ts';
@@ -16,6 +17,7 @@ import { openMachineFolder } from '../../platform/real/index.ts';
 import type { Cluster } from './cluster.ts';
 import { createDockerLists, type DockerLists, type LocalPort, type Shown } from '../controllers/index.ts';
 import { networksOf, volumesOf } from './docker-attachments.ts';
+import { PolledObjects } from './polled-objects.ts';
 import type { ImageDigests, UserImages } from './stale-inputs.ts';
 
 const apiVersion = 'lab.drydock.dev/v1alpha1';
@@ -47,13 +49,15 @@ export interface LabDocker
 export async function startLabDocker(options: LabDockerOptions): Promise<LabDocker> {
   const { world, certificates } = options;
   const parts = new DisposableStore();
-  const lists = createDockerLists();
+  let readOverview: (() => DockerOverview) | undefined;
+  const overviews = parts.add(new PolledObjects(world.clock, () => (readOverview ? [readOverview()] : [])));
+  const lists = createDockerLists(overviews);
   const { dockerengines: engines, dockercontainers: containers, dockerimages: images } = lists;
   let running: Engine | undefined;
   let reportTimer: Disposable | undefined;
   parts.add({ dispose: () => reportTimer?.dispose() });
   const onObservation = (): void => {
-    lists.dockeroverviews.invalidate();
+    overviews.refreshSoon();
     reportTimer ??= world.clock.schedule(reportDelayMs, () => {
       reportTimer = undefined;
       if (running !== undefined) containers.set(containersOf(running));
@@ -80,8 +84,10 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
     images.set(imagesOf(opened));
     lists.dockervolumes.set(volumesOf(opened));
     lists.dockernetworks.set(networksOf(opened));
-    showOverview(opened, lists.dockeroverviews);
+    readOverview = createOverviewReader(opened, () => overviews.refreshSoon());
+    overviews.refreshSoon();
     opened.onEvent(({ Type }) => {
+      overviews.refreshSoon();
       if (Type === 'image') return images.set(imagesOf(opened));
       if (Type === 'volume') lists.dockervolumes.set(volumesOf(opened));
       if (Type === 'network') lists.dockernetworks.set(networksOf(opened));
@@ -137,13 +143,11 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
   };
 }
 
-function showOverview(engine: Engine, overviews: DockerLists['dockeroverviews']): void {
-  const { clock } = engine.around.world;
-  const read = engine.createOverview(() => overviews.invalidate());
-  const creationTimestamp = formatTime(clock.nowMs());
+function createOverviewReader(engine: Engine, onChange: () => void): () => DockerOverview {
+  const read = engine.createOverview(onChange);
+  const creationTimestamp = formatTime(engine.around.world.clock.nowMs());
   const metadata = { name: 'local', uid: 'docker-overview', resourceVersion: '', creationTimestamp };
-  overviews.connect(clock, () => [{ apiVersion, kind: 'DockerOverview', metadata, status: read() }]);
-  engine.onEvent(() => overviews.invalidate());
+  return () => ({ apiVersion, kind: 'DockerOverview', metadata, status: read() });
 }
 
 function userImagesOf({ images, hub }: Engine): UserImages {

@@ -7,6 +7,8 @@ import { ShownObjects } from '../controllers/index.ts';
 
 /** Watchers get changes so often, in ms of real time. */
 const updateMs = 2_000;
+/** Changes that are reported within this time become one update. */
+const batchMs = 100;
 
 /** A resource whose objects are computed only while somebody lists or watches them. */
 export class PolledObjects implements ComputedResource, Disposable {
@@ -14,6 +16,7 @@ export class PolledObjects implements ComputedResource, Disposable {
   private readonly machineClock: Clock;
   private readonly compute: () => readonly KubernetesObject[];
   private watcherCount = 0;
+  private isUpdateNear = false;
   private timer: Disposable | undefined;
 
   constructor(machineClock: Clock, compute: () => readonly KubernetesObject[]) {
@@ -49,12 +52,20 @@ export class PolledObjects implements ComputedResource, Disposable {
     this.shown.set(this.compute().map((object) => ({ object })));
   }
 
+  /** Brings the watchers' next update forward. Without a watcher, it costs nothing. */
+  refreshSoon(): void {
+    if (this.watcherCount === 0 || this.isUpdateNear) return;
+    this.timer?.dispose();
+    this.plan(batchMs);
+  }
+
   dispose(): void {
     this.timer?.dispose();
   }
 
-  private plan(): void {
-    this.timer = this.machineClock.schedule(updateMs, () => {
+  private plan(delayMs: number = updateMs): void {
+    this.isUpdateNear = delayMs < updateMs;
+    this.timer = this.machineClock.schedule(delayMs, () => {
       this.plan();
       this.refresh();
     });

@@ -6,7 +6,6 @@ export * from './lasting-faults.ts';
 export * from './node-api-connection.ts';
 export * from './packet-traces.ts';
 export * from './shown-objects.ts';
-export * from './docker-lists.ts';
 export * from './start-lab.ts';
 export * from './traffic-flows.ts';
 export { FailedCalls } from './failed-calls.ts';

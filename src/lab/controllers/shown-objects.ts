@@ -48,3 +48,14 @@ export class ShownObjects implements ComputedResource {
     if (events.length > 0) this.changed.fire(events);
   }
 }
+
+/** An empty list for each resource that shows a part of Docker. */
+export const createDockerLists = (dockeroverviews: ComputedResource = new ShownObjects()) => ({
+  dockerengines: new ShownObjects(),
+  dockercontainers: new ShownObjects(),
+  dockerimages: new ShownObjects(),
+  dockernetworks: new ShownObjects(),
+  dockeroverviews,
+  dockervolumes: new ShownObjects(),
+});
+export type DockerLists = ReturnType<typeof createDockerLists>;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
-import { OnDemandObjects } from '../../../src/lab/controllers/on-demand-objects.ts';
+import { PolledObjects } from '../../../src/lab/cluster/polled-objects.ts';
 import type { Clock } from '../../../src/platform/index.ts';
 
 it('computes nothing and sets no timer unless somebody watches', () => {
@@ -10,19 +10,18 @@ it('computes nothing and sets no timer unless somebody watches', () => {
     return { dispose: () => timers.delete(run) };
   };
   let count = 0;
-  const objects = new OnDemandObjects();
-  objects.connect({ schedule } as unknown as Clock, () => [
+  const objects = new PolledObjects({ schedule } as unknown as Clock, () => [
     { metadata: { name: 'a', generation: ++count } } as KubernetesObject,
   ]);
-  objects.invalidate();
+  objects.refreshSoon();
   expect([count, timers.size]).toEqual([0, 0]);
 
   const seen: unknown[] = [];
   const watch = objects.watch((events) => seen.push(...events.map(({ object }) => object.metadata.generation)));
   [...timers][0]?.();
-  expect(seen).toEqual([2]);
+  expect(seen).toEqual([1]);
 
-  objects.invalidate();
+  objects.refreshSoon();
   watch.dispose();
-  expect([count, timers.size]).toEqual([2, 0]);
+  expect([count, timers.size]).toEqual([1, 0]);
 });
