@@ -113,14 +113,13 @@ export async function undockTerminals(): Promise<boolean> {
 
 /** VS Code ignores `dispose` of a terminal whose tab has changed groups and has not been in front since. Never rejects. */
 export async function closeTerminal(terminal: vscode.Terminal): Promise<void> {
-  // A tab has only its terminal's name, which a lesson's terminals share.
-  const namesakes = () => terminalTabs().filter(({ label }) => label === terminal.name);
+  if (!docked.has(terminal)) return terminal.dispose();
   const count = terminalTabs().length;
   terminal.dispose();
-  if (!docked.has(terminal)) return;
   const isClosed = () => terminal.exitStatus !== undefined || terminalTabs().length < count;
   await untilTabs(isClosed);
-  const tabs = namesakes();
+  // A tab has only its terminal's name, which a lesson's terminals share.
+  const tabs = terminalTabs().filter(({ label }) => label === terminal.name);
   if (!isClosed() && tabs.length === 1)
     await vscode.window.tabGroups.close(tabs, true).then(undefined, () => undefined);
 }
