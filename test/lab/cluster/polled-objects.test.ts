@@ -18,7 +18,9 @@ it('computes nothing and sets no timer unless somebody watches', () => {
 
   const seen: unknown[] = [];
   const watch = objects.watch((events) => seen.push(...events.map(({ object }) => object.metadata.generation)));
-  [...timers][0]?.();
+  const [poll] = timers;
+  timers.clear();
+  poll?.();
   expect(seen).toEqual([1]);
 
   objects.refreshSoon();
