@@ -97,3 +97,13 @@ function invalidName(image: string, repository: string): ImageError {
     `couldn't parse image name "${shortText(image, imageNameLengthMax)}": invalid reference format${isUpper ? `: repository name (${remote}) must be lowercase` : ''}`,
   );
 }
+
+/** An image's name as Docker lists it, such as `nginx:latest`. An invalid name stays as it is. */
+export function dockerNameOf(image: string): string {
+  try {
+    return familiarName(parseImageReference(image).name);
+  } catch (error) {
+    if (error instanceof ImageError) return image;
+    throw error;
+  }
+}

@@ -1,4 +1,4 @@
-import { familiarName, ImageError, parseImageReference } from '../../../formats/index.ts';
+import { dockerNameOf } from '../../../formats/index.ts';
 import { type DockerImage, hasReason, isJsonObject, type ObjectRef, refKey } from '../../../kubernetes/api/index.ts';
 import { referencesOfPod } from '../../graph/index.ts';
 import { labGroup } from '../connection/discovery.ts';
@@ -98,13 +98,4 @@ async function imagesBuiltIn(lab: ClusterSession, manifests: readonly ManifestIn
   const built = new Set(items.map((item) => (item as DockerImage).status.image));
   const used = new Set(manifests.flatMap(({ manifest }) => containerImagesOf(manifest.body)));
   return [...used].filter((image) => built.has(dockerNameOf(image)));
-}
-
-function dockerNameOf(image: string): string {
-  try {
-    return familiarName(parseImageReference(image).name);
-  } catch (error) {
-    if (error instanceof ImageError) return image;
-    throw error;
-  }
 }

@@ -1,5 +1,5 @@
 import { addTo } from '../../../base/index.ts';
-import { decimalSize, familiarName, ImageError, parseImageReference } from '../../../formats/index.ts';
+import { decimalSize, dockerNameOf } from '../../../formats/index.ts';
 import type { DockerOverview, ImageLayer, LayerStack, Pod } from '../../../kubernetes/api/index.ts';
 import { waitsForImage } from '../../../kubernetes/health/index.ts';
 
@@ -111,7 +111,7 @@ function findSource(
   image: string,
   digest: string | undefined,
 ): { readonly row: Places; readonly via: NodeUse['via'] } | undefined {
-  const name = normalizeName(image);
+  const name = dockerNameOf(image);
   const inRegistry = rows.find(({ registryNames }) => registryNames.includes(name));
   if (digest === undefined) {
     const row = inRegistry ?? rows.find(({ stack }) => stack?.names.includes(name));
@@ -122,13 +122,4 @@ function findSource(
   if (row === undefined) return undefined;
   if (row.stack?.namesOnNodes.includes(name)) return { row, via: 'load' };
   return { row, via: row.registryNames.length > 0 ? 'pull' : 'kept' };
-}
-
-function normalizeName(image: string): string {
-  try {
-    return familiarName(parseImageReference(image).name);
-  } catch (error) {
-    if (error instanceof ImageError) return image;
-    throw error;
-  }
 }
