@@ -36,8 +36,6 @@ path:
       - why-containers
       - docker-build
       - docker-push
-      - dockerfile
-      - docker-compose
       - many-containers
       - first-app
       - heal-and-scale
@@ -46,6 +44,8 @@ path:
       - quiet-shop
       - cluster-tour
       - behind-the-scenes
+      - dockerfile
+      - docker-compose
   - title: { en: Working with objects, ko: 오브젝트 다루기 }
     lessons:
       - manifest
@@ -64,17 +64,20 @@ path:
     lessons:
       - service-types
       - ingress
-      - project-3
       - volumes
-      - statefulset
-      - project-4
       - probes
       - half-a-release
+      - requests
+      - restless
+      - real-clusters
+      - project-3
+  - title: { en: "State, security and scaling", ko: "상태, 보안, 스케일링" }
+    lessons:
+      - statefulset
+      - project-4
       - project-5
       - network-policy
       - project-6
-      - requests
-      - restless
       - autoscaling
       - project-7
   - title: { en: Scheduling and workloads, ko: 스케줄링과 워크로드 }
@@ -102,13 +105,13 @@ path:
   - title: { en: Inside the network, ko: 네트워크 속으로 }
     lessons: [pod-network, kube-proxy]
   - title: { en: Towards production, ko: 운영 환경으로 }
-    lessons: [real-clusters, release-strategies, helm, kustomize, web-service, operators, gitops, monitoring, gateway-api]
+    lessons: [release-strategies, helm, kustomize, web-service, operators, gitops, monitoring, gateway-api]
   - title: { en: Running the cluster itself, ko: 클러스터 직접 운영하기 }
-    lessons: [static-pods, join-node, build-cluster]
+    lessons: [static-pods, build-cluster, join-node]
 # What a beginner needs, in the order of the path.
 core: [why-containers, docker-build, docker-push, many-containers, first-app, heal-and-scale, desired-state, expose,
-  quiet-shop, cluster-tour, manifest, pods, labels, rollout, configuration, namespaces, debugging, service-types,
-  volumes, probes]
+  quiet-shop, cluster-tour, manifest, pods, labels, project-1, rollout, configuration, namespaces, debugging, project-2,
+  service-types, ingress, volumes, probes, requests, real-clusters, project-3]
 # Lessons that can be taken in several ways, with the name on each way's button. The lists above have the first way.
 ways:
   - { docker-build: Node.js, docker-build-python: Python }

@@ -1,5 +1,4 @@
 id: access
-minutes: 12
 namespace: access
 start: [start/web.yaml]
 steps:

@@ -1,5 +1,4 @@
 id: admission
-minutes: 22
 namespace: admission
 resources: [namespaces/admission-team]
 steps:

@@ -1,5 +1,4 @@
 id: api-rest
-minutes: 18
 namespace: api-rest
 start: [start/web.yaml]
 needsSuccess: true

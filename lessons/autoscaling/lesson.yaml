@@ -1,5 +1,4 @@
 id: autoscaling
-minutes: 24
 namespace: autoscaling
 usesWholeCluster: true
 start: [start/shop.yaml]

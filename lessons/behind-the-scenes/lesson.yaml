@@ -1,5 +1,4 @@
 id: behind-the-scenes
-minutes: 15
 namespace: behind-the-scenes
 converts: [{ object: replicationcontrollers/kubia, to: Deployment }]
 steps:

@@ -1,5 +1,4 @@
 id: build-cluster
-minutes: 30
 added: 2
 needsSuccess: true
 emptyMachines: true

@@ -1,5 +1,4 @@
 id: cluster-tour
-minutes: 15
 namespace: cluster-tour
 usesWholeCluster: true
 controlPlanes: 1

@@ -1,5 +1,4 @@
 id: configuration
-minutes: 26
 namespace: configuration
 needsSuccess: true
 steps:

@@ -1,5 +1,4 @@
 id: daemonset
-minutes: 17
 namespace: daemonset
 # The node that it adds must be gone before another lesson begins.
 usesWholeCluster: true

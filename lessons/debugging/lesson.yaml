@@ -1,5 +1,4 @@
 id: debugging
-minutes: 25
 added: 2
 namespace: debugging
 start: [start/client.yaml]

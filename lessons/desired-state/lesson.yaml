@@ -1,5 +1,4 @@
 id: desired-state
-minutes: 11
 namespace: desired-state
 start: [start/kubia.yaml]
 converts: [{ object: replicationcontrollers/kubia, to: ReplicaSet }]

@@ -1,5 +1,4 @@
 id: docker-build-python
-minutes: 15
 needsTrust: true
 resources:
   - dockercontainers.lab.drydock.dev/hello-container

@@ -1,5 +1,4 @@
 id: docker-build
-minutes: 15
 needsTrust: true
 resources:
   - dockercontainers.lab.drydock.dev/kubia-container

@@ -1,5 +1,4 @@
 id: docker-compose
-minutes: 27
 added: 2
 needsSuccess: true
 namespace: docker-compose

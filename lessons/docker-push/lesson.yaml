@@ -1,5 +1,4 @@
 id: docker-push
-minutes: 12
 namespace: docker-push
 needsTrust: true
 resources:

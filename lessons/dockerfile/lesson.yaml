@@ -1,5 +1,4 @@
 id: dockerfile
-minutes: 27
 added: 2
 needsSuccess: true
 namespace: dockerfile

@@ -1,5 +1,4 @@
 id: etcd-backup
-minutes: 22
 namespace: etcd-backup
 usesWholeCluster: true
 start: [start/shop.yaml]

@@ -1,5 +1,4 @@
 id: etcd-keys
-minutes: 16
 namespace: bakery
 start: [start/kubia.yaml]
 needsSuccess: true

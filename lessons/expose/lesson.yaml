@@ -1,5 +1,4 @@
 id: expose
-minutes: 15
 namespace: expose
 start: [start/kubia.yaml]
 needsSuccess: true

@@ -1,5 +1,4 @@
 id: frozen-cluster
-minutes: 7
 namespace: frozen-cluster
 usesWholeCluster: true
 start: [start/shop.yaml, start/fault.yaml]

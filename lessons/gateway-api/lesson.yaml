@@ -1,5 +1,4 @@
 id: gateway-api
-minutes: 25
 namespace: gateway-shop
 start: [start/platform.yaml, start/apps.yaml]
 resources: [namespaces/gateway-infra, namespaces/gateway-blog, gatewayclasses.gateway.networking.k8s.io/front]

@@ -1,5 +1,4 @@
 id: gitops
-minutes: 21
 namespace: gitops
 needsTrust: true
 repository: true

@@ -1,5 +1,4 @@
 id: half-a-release
-minutes: 7
 namespace: half-a-release
 start: [start/shop.yaml]
 broken: [start/release.yaml]

@@ -1,5 +1,4 @@
 id: heal-and-scale
-minutes: 14
 namespace: heal-and-scale
 start: [start/alone.yaml]
 steps:

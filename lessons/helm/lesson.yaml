@@ -1,5 +1,4 @@
 id: helm
-minutes: 27
 added: 2
 namespace: helm
 needsSuccess: true

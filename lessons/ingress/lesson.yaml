@@ -1,5 +1,4 @@
 id: ingress
-minutes: 25
 namespace: ingress
 start: [start/apps.yaml]
 resources: [ingressclasses.networking.k8s.io/front, dockercontainers.lab.drydock.dev/cert]

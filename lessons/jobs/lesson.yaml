@@ -1,5 +1,4 @@
 id: jobs
-minutes: 25
 namespace: jobs
 # The lesson changes the speed of the clock.
 usesWholeCluster: true

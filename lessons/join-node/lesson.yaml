@@ -1,5 +1,4 @@
 id: join-node
-minutes: 25
 namespace: join-node
 usesWholeCluster: true
 # A node of the lesson's own, so that the learner's other pods are not lost with it.

@@ -1,5 +1,4 @@
 id: kube-proxy
-minutes: 24
 namespace: service-rules
 usesWholeCluster: true
 start: [start/mode.yaml, start/shop.yaml]

@@ -1,5 +1,4 @@
 id: kustomize
-minutes: 24
 added: 2
 namespace: kustomize
 needsSuccess: true

@@ -1,5 +1,4 @@
 id: labels
-minutes: 15
 namespace: labels
 start: [start/pods.yaml]
 needsSuccess: true

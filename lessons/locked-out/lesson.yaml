@@ -1,5 +1,4 @@
 id: locked-out
-minutes: 6
 namespace: locked-out
 start: [start/rights.yaml]
 steps:

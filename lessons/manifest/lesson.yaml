@@ -1,5 +1,4 @@
 id: manifest
-minutes: 25
 namespace: manifest
 needsSuccess: true
 steps:

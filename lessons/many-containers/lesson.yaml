@@ -1,5 +1,4 @@
 id: many-containers
-minutes: 14
 namespace: many-containers
 resources:
   - dockercontainers.lab.drydock.dev -l com.docker.compose.project=fleet

@@ -1,5 +1,4 @@
 id: monitoring
-minutes: 20
 # Not `monitoring`: that one belongs to the Prometheus that the dashboard installs.
 namespace: signals
 start: [start/prometheus.yaml, start/shop.yaml, start/customers.yaml]

@@ -1,5 +1,4 @@
 id: namespaces
-minutes: 13
 resources:
   - namespaces/team-a
   - namespaces/team-b

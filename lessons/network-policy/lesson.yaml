@@ -1,5 +1,4 @@
 id: network-policy
-minutes: 25
 namespace: bakery
 resources:
   - namespaces/street

@@ -1,5 +1,4 @@
 id: no-room
-minutes: 5
 namespace: no-room
 usesWholeCluster: true
 start: [start/node.yaml]

@@ -1,5 +1,4 @@
 id: node-down
-minutes: 22
 namespace: node-down
 usesWholeCluster: true
 # A node of the lesson's own, so that the learner's other pods are not lost with it.

@@ -1,5 +1,4 @@
 id: object-model
-minutes: 14
 namespace: object-model
 start: [start/kubia.yaml]
 needsSuccess: true

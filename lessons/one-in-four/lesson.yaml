@@ -1,6 +1,5 @@
 # A broken cluster: one step, no commands to see.
 id: one-in-four
-minutes: 6
 namespace: one-in-four
 start: [start/shop.yaml]
 steps:

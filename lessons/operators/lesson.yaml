@@ -1,5 +1,4 @@
 id: operators
-minutes: 24
 added: 2
 namespace: operators
 start: [start/crd.yaml, start/client.yaml]

@@ -1,5 +1,4 @@
 id: pod-network
-minutes: 25
 namespace: pod-network
 start: [start/routes.yaml, start/pods.yaml]
 steps:

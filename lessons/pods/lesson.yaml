@@ -1,5 +1,4 @@
 id: pods
-minutes: 25
 namespace: pods
 start: [start/client.yaml]
 steps:

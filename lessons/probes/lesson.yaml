@@ -1,5 +1,4 @@
 id: probes
-minutes: 27
 namespace: probes
 needsTrust: true
 start: [start/apps.yaml]

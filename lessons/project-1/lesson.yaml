@@ -1,6 +1,5 @@
 id: project-1
 milestone: 1
-minutes: 11
 namespace: guestbook
 steps:
   - id: plan

@@ -1,6 +1,5 @@
 id: project-2
 milestone: 2
-minutes: 16
 namespace: guestbook
 steps:
   - id: back-end

@@ -1,6 +1,5 @@
 id: project-3
 milestone: 3
-minutes: 9
 namespace: guestbook
 steps:
   - id: from-the-browser

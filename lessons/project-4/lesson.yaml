@@ -1,6 +1,5 @@
 id: project-4
 milestone: 4
-minutes: 11
 namespace: guestbook
 steps:
   - id: state

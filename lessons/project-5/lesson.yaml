@@ -1,6 +1,5 @@
 id: project-5
 milestone: 5
-minutes: 11
 namespace: guestbook
 steps:
   - id: handover

@@ -1,6 +1,5 @@
 id: project-6
 milestone: 6
-minutes: 9
 namespace: guestbook
 steps:
   - id: second-lock

@@ -1,6 +1,5 @@
 id: project-7
 milestone: 7
-minutes: 13
 namespace: guestbook
 steps:
   - id: rush

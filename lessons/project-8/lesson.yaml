@@ -1,6 +1,5 @@
 id: project-8
 milestone: 8
-minutes: 16
 namespace: guestbook
 steps:
   - id: maintenance

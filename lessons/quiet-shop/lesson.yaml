@@ -1,6 +1,5 @@
 # A broken cluster: one step, no commands to see.
 id: quiet-shop
-minutes: 5
 namespace: quiet-shop
 start: [start/shop.yaml]
 steps:

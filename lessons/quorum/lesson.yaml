@@ -1,5 +1,4 @@
 id: quorum
-minutes: 14
 namespace: quorum
 usesWholeCluster: true
 controlPlanes: 1

@@ -1,5 +1,4 @@
 id: raft
-minutes: 16
 namespace: raft
 usesWholeCluster: true
 controlPlanes: 3

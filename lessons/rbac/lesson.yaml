@@ -1,5 +1,4 @@
 id: rbac
-minutes: 27
 namespace: rbac
 start: [start/robot.yaml]
 resources: [namespaces/rbac-shop, clusterrolebindings.rbac.authorization.k8s.io/robot-views]

@@ -1,5 +1,4 @@
 id: real-clusters
-minutes: 17
 namespace: real-clusters
 secondCluster: harbour
 steps:

@@ -1,5 +1,4 @@
 id: release-strategies
-minutes: 23
 added: 2
 namespace: release-strategies
 start: [start/apps.yaml]

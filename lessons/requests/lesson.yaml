@@ -1,5 +1,4 @@
 id: requests
-minutes: 25
 namespace: requests
 needsTrust: true
 usesWholeCluster: true

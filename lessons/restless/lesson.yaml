@@ -1,5 +1,4 @@
 id: restless
-minutes: 6
 namespace: restless
 needsTrust: true
 broken: [start/report.yaml]

@@ -1,5 +1,4 @@
 id: rollout
-minutes: 25
 namespace: rollout
 start: [start/kubia.yaml]
 needsSuccess: true

@@ -1,5 +1,4 @@
 id: scheduler
-minutes: 22
 namespace: scheduler
 usesWholeCluster: true
 nodeLabels: [disk]

@@ -1,6 +1,5 @@
 id: security-context
 added: 2
-minutes: 27
 namespace: security-context
 needsSuccess: true
 start: [start/pods.yaml]

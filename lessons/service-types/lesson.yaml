@@ -1,5 +1,4 @@
 id: service-types
-minutes: 22
 namespace: service-types
 needsTrust: true
 start: [start/web.yaml]

@@ -1,5 +1,4 @@
 id: sidecars
-minutes: 23
 added: 2
 namespace: sidecars
 start: [start/apps.yaml]

@@ -1,5 +1,4 @@
 id: statefulset
-minutes: 24
 namespace: statefulset
 steps:
   - id: guess

@@ -1,5 +1,4 @@
 id: static-pods
-minutes: 24
 namespace: static-pods
 usesWholeCluster: true
 needsSuccess: true

@@ -1,5 +1,4 @@
 id: volumes
-minutes: 27
 namespace: volumes
 start: [start/notes.yaml]
 resources: [persistentvolumes/old-archive]

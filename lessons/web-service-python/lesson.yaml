@@ -1,5 +1,4 @@
 id: web-service-python
-minutes: 20
 namespace: web-service-python
 needsTrust: true
 resources:

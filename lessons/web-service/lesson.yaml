@@ -1,5 +1,4 @@
 id: web-service
-minutes: 20
 namespace: web-service
 steps:
   - id: guess

@@ -1,5 +1,4 @@
 id: why-containers
-minutes: 16
 resources:
   - dockercontainers.lab.drydock.dev/first
   - dockercontainers.lab.drydock.dev/second

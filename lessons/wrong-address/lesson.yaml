@@ -1,6 +1,5 @@
 # A broken cluster: one step, no commands to see.
 id: wrong-address
-minutes: 8
 namespace: wrong-address
 start: [start/shop.yaml]
 resources: [namespaces/shop-backend]

@@ -28,6 +28,7 @@ export const fields = {
   steps: [
     'id',
     'type',
+    'optional',
     'options',
     'right',
     'questions',

@@ -77,6 +77,8 @@ export const stepTypes = ['predict', 'read', 'do', 'observe', 'explain', 'repair
 export interface LessonStep {
   readonly id: string;
   readonly type: StepType;
+  /** The learner may skip it, together with the optional steps that follow it. */
+  readonly isOptional?: true;
   readonly title: string;
   /** Markdown. */
   readonly body: string;

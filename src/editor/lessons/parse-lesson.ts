@@ -46,7 +46,7 @@ export type LessonFiles = ReadonlyMap<string, string>;
 export function parseLesson(structureText: string, wordsText: string, files: LessonFiles = new Map()): Lesson {
   const structure = parsePlaces(structureText);
   checkLessonFormat(structure);
-  // Only lessons for the first release have a chapter. Their steps have no type, and they need no minutes.
+  // Only lessons for the first release have a chapter. Their steps have no type.
   const isFirstForm = structure.has('chapter');
   structure.onlyHas(isFirstForm ? [...fields.lesson, 'chapter'] : fields.lesson);
   const words = parseWords(wordsText);
@@ -65,11 +65,18 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
   // Progress could not tell one who had finished from one who has only this step left.
   if (steps.at(-1)?.added !== 0)
     structure.at('steps').items().at(-1)?.at('added').fail('put added steps before the last step');
+  if (steps.at(-1)?.isOptional)
+    structure
+      .at('steps')
+      .items()
+      .at(-1)
+      ?.at('optional')
+      .fail('the last step ends the lesson, so it cannot be optional');
   for (const section of words.sections.values())
     if (!steps.some((step) => step.id === section.id))
       throw wrong(section.line, `lesson.yaml has no step "${section.id}"`);
   checkNames(wordsText, steps);
-  const minutes = structure.at('minutes').value ?? (isFirstForm ? 0 : undefined);
+  const minutes = structure.at('minutes').value ?? 0;
   return {
     id: structure.at('id').like(plainName, 'my-lesson'),
     minutes: typeof minutes === 'number' ? minutes : structure.at('minutes').fail('minutes has to be a number'),
@@ -216,6 +223,7 @@ function parseStep(
   const step: LessonStep = {
     id,
     type,
+    ...(place.at('optional').flag() && { isOptional: true }),
     title: section.title,
     body: section.task === undefined ? section.body : `${section.body}\n\n${section.task}`,
     hasTask: section.task !== undefined,
@@ -298,6 +306,7 @@ function checkReading(place: Place, { line, body, hints, task, result, compare, 
   place.onlyHas([
     'id',
     'type',
+    'optional',
     'view',
     'about',
     'layout',
