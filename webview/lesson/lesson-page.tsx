@@ -1,6 +1,7 @@
 import type { JSX, RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { LessonStepView, LessonView } from '../../src/editor/protocol/index.ts';
+import { parsePassageLink } from '../shared/passage-link.ts';
 import { type Links, LinksContext } from '../shared/markdown.tsx';
 import { progressRing } from '../shared/toolkit.ts';
 import { translate } from '../shared/translate.ts';
@@ -193,6 +194,8 @@ function linksOf({ terms }: LessonStepView, post: Post): Links {
     open(target) {
       if (target.startsWith('#')) return post({ type: 'showObject', object: target.slice(1) });
       if (/^https?:/.test(target)) return post({ type: 'openLink', url: target });
+      const passage = parsePassageLink(target);
+      if (passage !== undefined) return post({ type: 'readLesson', ...passage });
       const [path = '', lineWith] = target.split('#');
       post({ type: 'openFile', path, lineWith: lineWith && decodeURIComponent(lineWith) });
     },

@@ -51,7 +51,7 @@ export function useReadOn(scroller: Scroller, { type, isDone }: LessonStepView):
   const [ledTo] = useState(() => new WeakSet<Element>());
   const nextBelow = () => {
     const page = scroller.current;
-    const afterwards = type === 'read' ? 'p, li, pre, table, figure' : '.result, figure, .today';
+    const afterwards = type === 'read' ? ':is(p, li, pre, table, figure):not(details *)' : '.result, figure, .today';
     const wanted = isDone ? afterwards : '.command, .field, .option';
     return [...(page?.querySelectorAll(wanted) ?? [])].find((node) => page && isBelow(node, page) && !ledTo.has(node));
   };

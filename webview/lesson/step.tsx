@@ -6,6 +6,7 @@ import { translate } from '../shared/translate.ts';
 import { Commands } from './commands.tsx';
 import { AskField, Sentence } from './fields.tsx';
 import { Hints } from './help.tsx';
+import { Notes } from './notes.tsx';
 import { Passages } from './passages.tsx';
 import { PostButton } from './post.tsx';
 import { Project } from './project.tsx';
@@ -71,6 +72,7 @@ export function Step({ step, kind, canRetry }: StepProps): JSX.Element {
           <Markdown text={today} />
         </aside>
       )}
+      {step.notes && <Notes notes={step.notes} />}
     </>
   );
 }

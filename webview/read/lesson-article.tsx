@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import type { BookLesson, LessonSummaryView } from '../../src/editor/protocol/index.ts';
-import { Markdown, type RenderLink, RenderLinkContext } from '../shared/markdown.tsx';
+import { LinkButton, Markdown, type RenderLink, RenderLinkContext } from '../shared/markdown.tsx';
+import { parsePassageLink } from '../shared/passage-link.ts';
 import { translate } from '../shared/translate.ts';
 import { CommandList, FileListing } from './listings.tsx';
 import { anchorOf, type Medium } from './medium.ts';
@@ -50,11 +51,17 @@ export function LessonArticle({ lesson, part, medium, children }: ArticleProps):
   );
 }
 
-/** A link leads to a term, to a file on this page, or to an https address. All others are plain text. */
-function linksIn({ id, terms, passages }: BookLesson, { Term }: Medium): RenderLink {
+/** A link leads to a term, to a passage, to a file on this page, or to an https address. All others are plain text. */
+function linksIn({ id, terms, passages }: BookLesson, { Term, read }: Medium): RenderLink {
   return (target, words) => {
     const term = terms.find((each) => target === `term:${each.id}`);
     if (term !== undefined) return <Term term={term}>{words}</Term>;
+    const link = parsePassageLink(target);
+    if (link !== undefined) {
+      if (read === undefined || link.lessonId === id)
+        return <a href={`#${anchorOf(link.lessonId, link.step)}`}>{words}</a>;
+      return <LinkButton onClick={() => read(link)}>{words}</LinkButton>;
+    }
     const file = passages.flatMap(({ files = [] }) => files).find(({ path }) => path === target.split('#')[0]);
     if (file !== undefined) return <a href={`#${anchorOf(id, file.path)}`}>{words}</a>;
     return target.startsWith('https://') ? <a href={target}>{words}</a> : <span>{words}</span>;

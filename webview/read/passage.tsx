@@ -73,6 +73,15 @@ export function PassageSection({ lessonId, number, passage, medium: { Picture, s
       )}
       {kind !== 'quiz' && picture && <Picture {...picture} />}
       <Box look="today" title={translate('Then and now')} text={passage.today} />
+      {passage.notes.map((note) => (
+        <div key={note.id} id={anchorOf(lessonId, note.id)} class="side-note" role="note">
+          <h3 tabIndex={-1}>
+            <span class="muted">{translate('Good to know')} · </span>
+            <InlineMarkdown text={note.title} />
+          </h3>
+          <Markdown text={note.body} />
+        </div>
+      ))}
     </section>
   );
 }

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import type { LessonLink, ReadPanelMessage, ReadView } from '../../src/editor/protocol/index.ts';
+import type { PassageLink } from '../shared/passage-link.ts';
 import { Picture } from '../shared/picture.tsx';
 import { Term } from '../shared/term.tsx';
 import { translate } from '../shared/translate.ts';
@@ -17,6 +18,7 @@ export function ReadPage({ lesson, part, previous, next, variants, canReplay, po
       {text}
     </button>
   );
+  const read = (link: PassageLink): void => post({ type: 'readLesson', ...link });
   const startAt = (stepId: string): void => post({ type: 'openLesson', lessonId: lesson.id, stepId });
   return (
     <>
@@ -31,7 +33,11 @@ export function ReadPage({ lesson, part, previous, next, variants, canReplay, po
         </button>
       </header>
       <main key={lesson.id} class="book">
-        <LessonArticle lesson={lesson} part={part} medium={{ Picture, Term, startAt: canReplay ? startAt : undefined }}>
+        <LessonArticle
+          lesson={lesson}
+          part={part}
+          medium={{ Picture, Term, read, startAt: canReplay ? startAt : undefined }}
+        >
           {lesson.terms.length > 0 && (
             <section>
               <h2>{translate('Terms in this lesson')}</h2>

@@ -26,6 +26,9 @@ section, .file { scroll-margin-top: 14px; }
 .ordinal { margin-right: 6px; color: var(--vscode-descriptionForeground); font-weight: 400; }
 .box { --tone: var(--vscode-descriptionForeground); margin: 0 0 12px; padding: 8px 14px; border-left: 3px solid var(--tone); background: color-mix(in srgb, var(--tone) 7%, transparent); }
 .box > :last-child { margin-bottom: 0; }
+.side-note { margin: 0 0 12px; padding: 8px 14px; border: 1px solid var(--line); border-radius: 3px; font-size: .93em; }
+.side-note h3 { font-size: 1em; }
+.side-note > :last-child { margin-bottom: 0; }
 .task { --tone: var(--vscode-charts-blue); }
 .result { --tone: var(--vscode-charts-green); }
 .book pre code { padding: 8px 12px; font-size: .84em; line-height: 1.45; white-space: pre-wrap; }
@@ -64,6 +67,7 @@ header .button { min-height: 26px; padding-block: 0; }
 main { position: relative; flex: 1; overflow: auto; }
 .start-here { float: right; min-height: 24px; margin: 2px 0 0 12px; font-size: 13px; }
 section[data-target] > h2 { margin-left: -14px; padding-left: 10px; border-left: 4px solid var(--vscode-focusBorder); }
+.side-note[data-target] { border-left: 4px solid var(--vscode-focusBorder); }
 .frames .button { min-height: 26px; padding-block: 0; font-size: 13px; }
 .neighbours { display: grid; grid-template-columns: 1fr 1fr; gap: 12px; margin-top: 28px; font-size: 14px; }
 .neighbours .link { padding: 10px 14px; border: 1px solid var(--line); border-radius: 3px; }

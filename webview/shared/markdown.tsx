@@ -6,7 +6,7 @@ import { CodeBlock, renderCodeWord } from './code-block.tsx';
 import { Term } from './term.tsx';
 import { translate } from './translate.ts';
 
-/** What links do. Their targets are `#object`, `term:id`, `files/name.yaml#text in the line`, or `https://…`. */
+/** What links do. Their targets are `#object`, `term:id`, `lesson:id/step`, `files/name.yaml#text in the line`, or `https://…`. */
 export interface Links {
   readonly terms: readonly TermView[];
   open(target: string): void;
@@ -146,11 +146,20 @@ function Link({ token }: { readonly token: Tokens.Link }): JSX.Element {
   if (term !== undefined) return <Term term={term}>{wordsOf(token)}</Term>;
   if (links === undefined || href.startsWith('term:')) return <span>{wordsOf(token)}</span>;
   if (href.startsWith('#')) return <ObjectLink object={href.slice(1)} text={text} links={links} />;
-  // It is no anchor, because VS Code would follow its address.
+  return <LinkButton onClick={() => links.open(href)}>{wordsOf(token)}</LinkButton>;
+}
+
+interface LinkButtonProps {
+  readonly children: ComponentChild;
+  onClick(): void;
+}
+
+/** A link that the page follows itself. It is no anchor, because VS Code would follow its address. */
+export function LinkButton({ children, onClick }: LinkButtonProps): JSX.Element {
   const reader = { role: 'link' } as const;
   return (
-    <button type="button" class="link" {...reader} onClick={() => links.open(href)}>
-      {wordsOf(token)}
+    <button type="button" class="link" {...reader} onClick={onClick}>
+      {children}
     </button>
   );
 }

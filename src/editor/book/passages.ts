@@ -3,12 +3,22 @@ import type { Passage } from '../protocol/index.ts';
 import { standInsFor } from './stand-ins.ts';
 
 const kinds: Partial<Record<LessonStep['type'], Passage['kind']>> = { read: 'reading', predict: 'quiz', recap: 'quiz' };
-const nothingTold = { values: [], commands: [], questions: [], answer: '', result: '', today: '', hints: [] };
+const nothingTold = {
+  values: [],
+  commands: [],
+  questions: [],
+  answer: '',
+  result: '',
+  today: '',
+  hints: [],
+  notes: [],
+};
 
 /** A passage for each step, without files and pictures. That of a broken cluster has only the symptom. */
 export function toPassages(lesson: Lesson): readonly Passage[] {
   const fill = standInsFor(lesson);
-  return lesson.steps.map((step) => {
+  return lesson.steps.map((onScreen) => {
+    const step = { ...onScreen, ...onScreen.inBook };
     const taskAt = step.hasTask ? step.body.lastIndexOf('\n\n') : step.body.length;
     const opening = {
       id: step.id,
@@ -39,6 +49,11 @@ export function toPassages(lesson: Lesson): readonly Passage[] {
       answer: fill(step.compare),
       result: fill(step.result),
       today: fill(step.today),
+      notes: step.notes.map(({ title, body }, index) => ({
+        id: `${step.id}.${index + 1}`,
+        title: fill(title),
+        body: fill(body),
+      })),
       // Hints that only lead to the commands above tell a reader nothing.
       hints: step.hints.at(-1) === onlyCommands ? [] : step.hints.map((hint) => fill(hint)),
     };

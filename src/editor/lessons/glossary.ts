@@ -1,4 +1,4 @@
-import type { Lesson } from './lesson.ts';
+import type { Lesson, StepTexts } from './lesson.ts';
 
 /** A word of the course, in one language. */
 export interface Term {
@@ -64,8 +64,7 @@ export function withTerms(lesson: Lesson, glossary: readonly Term[]): Lesson {
   const index = indexes.get(glossary) ?? indexTerms(glossary);
   indexes.set(glossary, index);
   const { byName, pattern } = index;
-  const used = new Set<Term>();
-  const mark = (text: string) =>
+  const mark = (text: string, used: Set<Term>) =>
     text.replace(pattern, (whole, bold: string | undefined, plain: string | undefined) => {
       const word = (bold ?? plain ?? '').toLowerCase();
       const term = byName.get(word) ?? byName.get(word.replace(/s$/, ''));
@@ -73,16 +72,21 @@ export function withTerms(lesson: Lesson, glossary: readonly Term[]): Lesson {
       used.add(term);
       return `[${whole}](term:${term.id})`;
     });
-  return {
-    ...lesson,
-    steps: lesson.steps.map((step) => ({
-      ...step,
-      body: mark(step.body),
-      compare: step.compare && mark(step.compare),
-      result: step.result && mark(step.result),
-      today: step.today && mark(step.today),
-    })),
-  };
+  const markTexts = <T extends StepTexts>(texts: T, used: Set<Term>): T => ({
+    ...texts,
+    body: mark(texts.body, used),
+    compare: texts.compare && mark(texts.compare, used),
+    result: texts.result && mark(texts.result, used),
+    today: texts.today && mark(texts.today, used),
+    // A folded note may stay unread, so a later step marks its terms again.
+    notes: texts.notes.map((note) => ({ ...note, body: mark(note.body, new Set(used)) })),
+  });
+  const used = new Set<Term>();
+  const steps = lesson.steps.map((step) => {
+    const inBook = step.inBook && markTexts(step.inBook, new Set(used));
+    return { ...markTexts(step, used), ...(inBook && { inBook }) };
+  });
+  return { ...lesson, steps };
 }
 
 /** The terms that withTerms has marked in the texts of a value. */

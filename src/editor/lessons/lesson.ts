@@ -109,6 +109,10 @@ export interface LessonStep {
   readonly result: string | undefined;
   /** Markdown for the box "Then and now": what older texts say, and what holds today. It follows the result. */
   readonly today: string | undefined;
+  /** Side facts. They are folded, and appear when the step is done. */
+  readonly notes: readonly LessonNote[];
+  /** Its texts without directions for the screen, if they have any. */
+  readonly inBook?: StepTexts;
   /** A predict step shows its picture at once, all others with the result. */
   readonly picture: LessonPicture | undefined;
   /** The tab of the graph that opens when the step begins. Undefined: that of the step before. */
@@ -140,6 +144,15 @@ export interface LessonStep {
   /** The manifests that the last hint shows, as paths below the lesson's folder. */
   readonly solution: readonly string[];
 }
+
+/** A side fact under a title. Both are Markdown. */
+export interface LessonNote {
+  readonly title: string;
+  readonly body: string;
+}
+
+/** The texts of a step that can have directions for the screen. */
+export type StepTexts = Pick<LessonStep, 'body' | 'hasTask' | 'hints' | 'result' | 'today' | 'compare' | 'notes'>;
 
 /** The tabs of the graph that a step can open. */
 export const stepViews = ['docker', 'apps', 'objects', 'inside', 'request', 'etcd'] as const;

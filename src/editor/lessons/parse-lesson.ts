@@ -14,6 +14,7 @@ import {
   type LessonQuestion,
   type LessonStep,
   type NodeLine,
+  type StepTexts,
   type StepType,
   allChecksOf,
   stepTypes,
@@ -220,13 +221,14 @@ function parseStep(
   const commands = place.at('commands').map(parseCommand);
   const objects = place.at('objects').map((object) => parseObject(object, namespace, told));
   const solution = place.at('solution').map((file) => fileAt(file, 'solutions', files));
+  const manifests = solution.map((path) => files.get(path) ?? '');
   const step: LessonStep = {
     id,
     type,
     ...(place.at('optional').flag() && { isOptional: true }),
     title: section.title,
-    body: section.task === undefined ? section.body : `${section.body}\n\n${section.task}`,
-    hasTask: section.task !== undefined,
+    ...stepTextsOf(section, commands, manifests),
+    ...(section.inBook && { inBook: stepTextsOf(section.inBook, commands, manifests) }),
     figures: parseFigures(section, type, files),
     questions: [
       ...(place.has('options') ? [parseQuestion(place, type, '', textOf)] : []),
@@ -244,16 +246,8 @@ function parseStep(
     view: parseView(place.at('view')),
     about: parseSubject(place.at('about'), namespace, [...before.flatMap((each) => each.objects), ...objects]),
     ...parseWindowFields(place),
-    hints: hintsOf(
-      section,
-      commands,
-      solution.map((path) => files.get(path) ?? ''),
-    ),
-    result: section.result,
-    today: section.today,
     picture: parsePicture(place.at('picture'), section, files),
     covers: place.at('covers').texts(),
-    compare: section.compare,
     guess: parseGuess(place.at('guess'), before),
     showsCauses: place.at('hasNoRiddle').flag(),
     leavesHiddenCause: place.at('leavesRiddle').flag(),
@@ -289,6 +283,19 @@ function parseRevision(place: Place): number {
   return typeof revision === 'number' && Number.isInteger(revision) && revision >= 0
     ? revision
     : place.fail('added has to be the number of a revision, such as 1');
+}
+
+function stepTextsOf(section: Section, commands: readonly LessonCommand[], manifests: readonly string[]): StepTexts {
+  const { body, task, result, today, compare, notes } = section;
+  return {
+    body: task === undefined ? body : `${body}\n\n${task}`,
+    hasTask: task !== undefined,
+    hints: hintsOf(section, commands, manifests),
+    result,
+    today,
+    compare,
+    notes,
+  };
 }
 
 /** The last hint is the whole answer: its manifests, then the solution in the texts, or else the step's commands. */

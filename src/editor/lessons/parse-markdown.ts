@@ -1,5 +1,7 @@
 import { cleanText } from '../../formats/index.ts';
+import type { LessonNote } from './lesson.ts';
 import { LessonError } from './place.ts';
+import { withDirections, withoutDirections } from './screen-directions.ts';
 
 /** The texts of a lesson in one language. */
 export interface Words {
@@ -24,10 +26,14 @@ export interface Section {
   readonly today: string | undefined;
   readonly picture: string | undefined;
   readonly compare: string | undefined;
+  readonly notes: readonly LessonNote[];
+  /** The same texts without directions for the screen, if they have any. */
+  readonly inBook?: Section;
 }
 
 const namedLine = /^- (check|unmet|keep|mistake|option|reply|question|ask) ([a-z0-9.-]+): (.+)$/;
 const plainLine = /^- (task|hint|solution|result|today|picture|compare): (.+)$/;
+const noteHeading = /^### note: (.+)$/;
 /** A line that looks like one of these, but has a mistake. */
 const almost = /^- (?:check|keep|mistake|option|reply|question|ask|hint|solution|result|today|picture|compare)\b/;
 
@@ -45,7 +51,7 @@ export function parseWords(source: string): Words {
   for (let at = firstSection; at !== -1 && at < lines.length; ) {
     const next = lines.findIndex((line, index) => index > at && line.startsWith('## '));
     const end = next === -1 ? lines.length : next;
-    const section = parseSection(lines.slice(at, end), at + 1);
+    const section = parseBothForms(lines.slice(at, end), at + 1);
     if (sections.has(section.id)) throw wrong(section.line, `there are two sections ${section.id}`);
     sections.set(section.id, section);
     at = end;
@@ -70,23 +76,39 @@ export function withoutCodeBlocks(lines: readonly string[]): readonly string[] {
   });
 }
 
+function parseBothForms(lines: readonly string[], firstLine: number): Section {
+  if (!lines.some((line) => line.includes('<screen>'))) return parseSection(lines, firstLine);
+  const prose = withoutCodeBlocks(lines);
+  const parseWith = (change: (line: string) => string): Section =>
+    parseSection(
+      lines.map((line, index) => (prose[index] === '' ? line : change(line))),
+      firstLine,
+    );
+  const forBook = (line: string): string => (namedLine.test(line) ? line : withoutDirections(line));
+  return { ...parseWith(withDirections), inBook: parseWith(forBook) };
+}
+
 function parseSection(lines: readonly string[], firstLine: number): Section {
   const heading = /^## ([a-z0-9-]+): (.+)$/.exec(lines[0] ?? '');
   if (heading === null) throw wrong(firstLine, `"${lines[0]}" is not "## step: title"`);
   const named = new Map<string, { readonly text: string; readonly line: number }>();
   const plain: Partial<Record<string, string[]>> = {};
   const body: string[] = [];
+  const notes: { readonly title: string; readonly lines: string[] }[] = [];
   const prose = withoutCodeBlocks(lines);
   for (const [index, line] of lines.entries()) {
     if (index === 0) continue;
     const [, kind, id, text = ''] = namedLine.exec(line) ?? [];
     const [, field, content = ''] = plainLine.exec(line) ?? [];
-    if (kind !== undefined) named.set(`${kind} ${id}`, { text, line: firstLine + index });
-    else if (field === 'task' && prose[index] === '') body.push(line);
+    const noteTitle = noteHeading.exec(prose[index] ?? '')?.[1];
+    const target = notes.at(-1)?.lines ?? body;
+    if (noteTitle !== undefined) notes.push({ title: noteTitle.trim(), lines: [] });
+    else if (kind !== undefined) named.set(`${kind} ${id}`, { text, line: firstLine + index });
+    else if (field === 'task' && prose[index] === '') target.push(line);
     else if (field !== undefined) (plain[field] ??= []).push(content);
     else if (almost.test(line))
       throw wrong(firstLine + index, `"${line}" is not like "- check id: text" or "- hint: text"`);
-    else body.push(line);
+    else target.push(line);
   }
   const paragraphs = (field: string) => plain[field]?.join('\n\n');
   return {
@@ -102,5 +124,6 @@ function parseSection(lines: readonly string[], firstLine: number): Section {
     today: paragraphs('today'),
     picture: paragraphs('picture'),
     compare: paragraphs('compare'),
+    notes: notes.map((note) => ({ title: note.title, body: note.lines.join('\n').trim() })),
   };
 }

@@ -52,6 +52,12 @@ export interface LessonAskView {
   readonly value?: string;
 }
 
+/** A side fact under a title. Both are Markdown. */
+export interface NoteView {
+  readonly title: string;
+  readonly body: string;
+}
+
 /** A word of the glossary. Texts link to it with `term:id`. */
 export interface TermView {
   readonly id: string;
@@ -116,6 +122,7 @@ export interface LessonStepView {
   readonly result?: string;
   /** The box "Then and now". Only if the step is done. */
   readonly today?: string | undefined;
+  readonly notes?: readonly NoteView[];
   readonly picture?: PictureView | undefined;
   /** What the learner has asked of a broken cluster. Only when it is repaired. */
   readonly ownCommands?: readonly string[] | undefined;

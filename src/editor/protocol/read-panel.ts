@@ -1,5 +1,5 @@
 import { type MessageOf, parseMessage, parseOptionalText, parseText } from '../../formats/messages/index.ts';
-import type { LessonSummaryView, PictureView, TermView } from './lesson-panel.ts';
+import type { LessonSummaryView, NoteView, PictureView, TermView } from './lesson-panel.ts';
 import { fromEveryPanel, type PanelInit } from './panel.ts';
 import type { LessonLink } from './practice.ts';
 
@@ -30,6 +30,8 @@ export interface Passage {
   readonly answer: string;
   readonly result: string;
   readonly today: string;
+  /** A note's id leads to it as a step's id does. */
+  readonly notes: readonly (NoteView & { readonly id: string })[];
   /** The hints and the solution. They are folded, and no search or link looks into them. */
   readonly hints: readonly string[];
   /** The pictures in the body. */
@@ -88,7 +90,7 @@ export interface ReadHostMessage extends Pick<PanelInit, 'language' | 'strings'>
 
 const fromPanel = {
   ...fromEveryPanel,
-  readLesson: { lessonId: parseText },
+  readLesson: { lessonId: parseText, step: parseOptionalText },
   openLesson: { lessonId: parseText, stepId: parseOptionalText },
   openCourse: {},
 };

@@ -38,6 +38,7 @@ const empty: ClusterView = {
 const textsOf = (step: LessonStep): readonly string[] => [
   step.title,
   step.body,
+  ...step.notes.map(({ body }) => body),
   ...allChecksOf(step).map((check) => check.text),
   ...step.asks.map((ask) => ask.text),
   ...step.hints.slice(0, -1),
@@ -54,6 +55,7 @@ describe.each(lessons)('the lesson %s', (id) => {
         step.id,
         step.hints.length,
         step.hasTask,
+        step.notes.length,
         step.figures.map(({ path }) => path),
         step.result === undefined,
         step.today === undefined,
@@ -201,6 +203,7 @@ describe('checks', () => {
     invariants: [],
     mistakes: [],
     today: undefined,
+    notes: [],
     picture: undefined,
     view: undefined,
     about: undefined,

@@ -56,7 +56,7 @@ export function createReadPanel(tools: PanelTools & Reporter & { readonly librar
       case 'ready':
         return shown && show(shown);
       case 'readLesson':
-        return open({ lessonId: message.lessonId });
+        return open({ lessonId: message.lessonId, step: message.step });
       case 'openLesson':
         return vscode.commands.executeCommand(
           'drydock.openLesson',

@@ -1,4 +1,4 @@
-import { passageText, plain, toPassages } from '../../book/index.ts';
+import { plain, toPassages, toSearchPassages } from '../../book/index.ts';
 import {
   doneStepsOf,
   choiceOf,
@@ -106,13 +106,7 @@ function toLessonEntry(
     state: isFinished(lesson, progress) ? 'done' : doneCount > 0 ? 'begun' : untouched,
     isBrokenCluster: isBrokenCluster(lesson),
     terms: termsIn(passages, glossary).map((term) => term.id),
-    passages: passages.map((passage) => ({
-      lessonId: id,
-      step: passage.id,
-      title: passage.title,
-      text: passageText(passage),
-      isReading: passage.kind === 'reading',
-    })),
+    passages: passages.flatMap((passage) => toSearchPassages(id, passage)),
   };
 }
 

@@ -239,6 +239,7 @@ function toStepView(
     hintCount: step.hints.length,
     ...(isDone && step.result !== undefined && project?.trial?.phase !== 'failed' ? { result: step.result } : {}),
     today: isDone ? step.today : undefined,
+    ...(isDone && step.notes.length > 0 && { notes: step.notes }),
     picture: step.picture && (isDone || step.type === 'predict') ? toPictureView(step.picture) : undefined,
     // The API server sees no work on a node, but it does see the kubectl of a check there.
     ownCommands: isDone && isBrokenCluster(lesson) && lesson.nodes === undefined ? progress.commands : undefined,

@@ -1,0 +1,74 @@
+import { describe, expect, it } from 'vitest';
+import { readCourseFile, readGlossary, readLessons } from '../../../scripts/lesson/course.ts';
+import { toPassages, toSearchPassages } from '../../../src/editor/book/index.ts';
+import { parseLesson, withTerms } from '../../../src/editor/lessons/index.ts';
+import { searchPassages } from '../../../webview/course/search-passages.ts';
+import { parsePassageLink } from '../../../webview/shared/passage-link.ts';
+
+const lessonOf = (one: string, two = '') =>
+  parseLesson(
+    'id: x\nminutes: 5\nsteps: [{ id: one, type: recap }, { id: two, type: recap }]',
+    `# X\n## one: One\n${one}\n## two: Two\n${two}`,
+  );
+
+describe('a note', () => {
+  const text =
+    'Why.\n- result: Done.\n### note: Free `disk`\nPrune a pod.\n\n```\n### note: code\n```\n### note: B\nMore.';
+
+  it('runs up to the next one, and is no part of the text or the result', () =>
+    expect(lessonOf(text).steps[0]).toMatchObject({
+      body: 'Why.',
+      result: 'Done.',
+      notes: [
+        { title: 'Free `disk`', body: 'Prune a pod.\n\n```\n### note: code\n```' },
+        { title: 'B', body: 'More.' },
+      ],
+    }));
+
+  it.each(['prune', 'disk'])('is found by “%s”, under its own title', (word) => {
+    const passages = toPassages(lessonOf(text)).flatMap((passage) => toSearchPassages('x', passage));
+    expect(searchPassages(passages, [word])).toMatchObject([{ step: 'one.1', title: 'Free disk' }]);
+  });
+
+  it('does not use up the underline of a term', () => {
+    const [one, two] = withTerms(lessonOf(text, 'A pod.'), readGlossary('en')).steps;
+    expect(one?.notes[0]?.body).toContain('[pod](term:pod)');
+    expect(two?.body).toBe('A [pod](term:pod).');
+  });
+});
+
+describe('a direction for the screen', () => {
+  it.each([
+    ['A. <screen>Scroll `up`.</screen> B.', 'A. Scroll `up`. B.', 'A. B.'],
+    ['<screen>Look.</screen> A. <screen>Press.</screen>', 'Look. A. Press.', 'A.'],
+    ['A.\n- task: <screen>Press.</screen>', 'A.\n\nPress.', 'A.'],
+    ['- A.\n- <screen>Press.</screen>', '- A.\n- Press.', '- A.'],
+  ])('is in the lesson, and not in the book: %j', (text, onScreen, inBook) => {
+    const lesson = lessonOf(text);
+    expect(lesson.steps[0]?.body).toBe(onScreen);
+    expect(toPassages(lesson)[0]).toMatchObject({ body: inBook, task: '' });
+  });
+
+  it.each(['`<screen>a</screen>`', '```\n<screen>a</screen>\n```', 'a <screen> b'])('is not %j', (text) => {
+    expect(lessonOf(text).steps[0]?.body).toBe(text);
+    expect(toPassages(lessonOf(text))[0]?.body).toBe(text);
+  });
+});
+
+describe.each(['en', 'ko'] as const)('the course in %s', async (language) => {
+  const lessons = await readLessons(language);
+
+  it('closes each direction', () =>
+    expect(lessons.filter((lesson) => /<\/?screen>/.test(JSON.stringify(lesson))).map(({ id }) => id)).toEqual([]));
+
+  it('links only to passages that exist', () => {
+    const targets = lessons.flatMap(
+      ({ id }) => readCourseFile(id, `${language}.md`).match(/(?<=\]\()lesson:[^)]*/g) ?? [],
+    );
+    const exists = (target: string) => {
+      const { lessonId, step } = parsePassageLink(target) ?? {};
+      return lessons.find(({ id }) => id === lessonId)?.steps.some(({ id }) => id === (step ?? id));
+    };
+    expect(targets.filter((target) => !exists(target))).toEqual([]);
+  });
+});
