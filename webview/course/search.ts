@@ -98,7 +98,8 @@ const indexes = new WeakMap<readonly CourseLessonView[], KeywordIndex>();
 const topicKeyOf = ({ title }: CourseLessonView): string => searchKey(title.split(':')[0] ?? '');
 const textOf = ({ id, passages }: CourseLessonView): string =>
   [id, ...passages.flatMap(({ title, text }) => [title, text])].join(' ');
-const keysOf = ({ name, otherName }: TermView): readonly string[] => [name, otherName].map(searchKey);
+const keysOf = ({ name, otherName, otherSpellings = [] }: TermView): readonly string[] =>
+  [name, otherName, ...otherSpellings].map(searchKey);
 
 /** The search keys of each lesson's keywords, with their translations from the glossary. */
 function indexKeywords(lessons: readonly CourseLessonView[], glossary: readonly TermView[]): KeywordIndex {

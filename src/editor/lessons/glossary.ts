@@ -6,6 +6,8 @@ export interface Term {
   readonly name: string;
   /** The name in the other language. */
   readonly otherName: string;
+  /** Korean names that Drydock does not use, and that the search knows. */
+  readonly otherSpellings: readonly string[];
   readonly meaning: string;
   /** The kinds and fields of manifests that it explains. */
   readonly inManifests: readonly string[];
@@ -20,6 +22,7 @@ const particles =
 /** Reads the tables of glossary.md: English, Korean, what it means in each, and its words in manifests. */
 export function parseGlossary(source: string, language: 'en' | 'ko'): readonly Term[] {
   const rows = source.split('\n').filter((line) => line.startsWith('| ') && !line.startsWith('| English |'));
+  const spellings = new Map([...source.matchAll(/^- (.+): (.+)$/gm)].map(([, name, others]) => [name, others]));
   return rows.map((row) => {
     const [, marked = '', ko = '', english = '', korean = '', words = ''] = row.split('|').map((cell) => cell.trim());
     const en = marked.replace('°', '');
@@ -28,6 +31,7 @@ export function parseGlossary(source: string, language: 'en' | 'ko'): readonly T
       ...(language === 'en'
         ? { name: en, otherName: ko, meaning: english }
         : { name: ko, otherName: en, meaning: korean }),
+      otherSpellings: spellings.get(ko)?.split(', ') ?? [],
       inManifests: words.match(/\w+/g) ?? [],
       isEveryday: marked !== en,
     };

@@ -64,6 +64,7 @@ export interface TermView {
   readonly name: string;
   /** The name in the other language. */
   readonly otherName: string;
+  readonly otherSpellings?: readonly string[];
   readonly meaning: string;
 }
 

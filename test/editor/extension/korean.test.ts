@@ -32,6 +32,7 @@ const english = new Set(
   CoreDNS Corefile wait kubeadm CSR CSI CRI-O Tab token sha256 backendRefs node-1 node-9
   CPython Flask gunicorn PostgreSQL Redis preStop PodDisruptionBudget PDB
   cert-manager cloud-controller-manager kube-state-metrics metrics-server node-exporter node-a
+  Prometheus Grafana Loki GitOps PV PVC Liveness Readiness Startup
   Flannel Calico openssl pods s conntrack cron dockershim keep-alive seccomp systemd tar veth
   GitHub AWS GCP Enter Ctrl-C A B MB KiB Gi Mi m
   `

@@ -83,7 +83,7 @@ export const probesGuides: GuideTopic = {
     },
     failureThreshold: {
       en: 'How many checks in a row must fail; the default is 3. Then a readiness probe marks the pod as not ready, and a liveness or startup probe restarts the container.',
-      ko: '연속으로 몇 번 실패하면 조치할지 정하며 기본값은 3입니다. 준비성 프로브는 파드를 준비되지 않은 상태로 바꾸고, 활성 프로브와 스타트업 프로브는 컨테이너를 재시작합니다.',
+      ko: '연속으로 몇 번 실패하면 조치할지 정하며 기본값은 3입니다. Readiness 프로브는 파드를 준비되지 않은 상태로 바꾸고, Liveness 프로브와 Startup 프로브는 컨테이너를 재시작합니다.',
       example: '5',
     },
   },

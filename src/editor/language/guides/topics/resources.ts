@@ -5,19 +5,19 @@ export const resourcesGuides: GuideTopic = {
   'core.Container': {
     resources: {
       en: 'The CPU and memory that the container reserves (`requests`) and may use at most (`limits`). By default it has neither, unless a LimitRange sets them.',
-      ko: '컨테이너가 예약할 CPU와 메모리(`requests`), 그리고 사용 한도(`limits`)입니다. 생략하면 리밋레인지가 채워 주지 않는 한 예약도 한도도 없습니다.',
+      ko: '컨테이너가 예약할 CPU와 메모리(`requests`), 그리고 사용 제한(`limits`)입니다. 생략하면 리밋레인지가 채워 주지 않는 한 예약도 제한도 없습니다.',
       example: '{requests: {cpu: 100m}, limits: {memory: 128Mi}}',
     },
   },
   'core.ResourceRequirements': {
     requests: {
       en: 'What the scheduler reserves on a node; if no node has that much left, the pod stays Pending. It cannot exceed `limits`, and a container with only a limit requests that much.',
-      ko: '스케줄러가 노드에 예약하는 양이며, 이만큼 남은 노드가 없으면 파드는 Pending 상태로 기다립니다. `limits`보다 클 수 없고, 컨테이너에 한도만 적으면 요청도 같은 값이 됩니다.',
+      ko: '스케줄러가 노드에 예약하는 양이며, 이만큼 남은 노드가 없으면 파드는 Pending 상태로 기다립니다. `limits`보다 클 수 없고, 컨테이너에 제한만 적으면 요청도 같은 값이 됩니다.',
       example: '{cpu: 100m, memory: 64Mi}',
     },
     limits: {
       en: 'The most that may be used: more CPU is throttled, and more memory ends in OOMKilled. It must be at least `requests`; by default there is no limit.',
-      ko: '사용 한도로, CPU는 넘으려 하면 느려지고 메모리는 넘으면 OOMKilled로 종료됩니다. `requests` 이상이어야 하며 기본적으로는 한도가 없습니다.',
+      ko: '사용 제한으로, CPU는 넘으려 하면 느려지고 메모리는 넘으면 OOMKilled로 종료됩니다. `requests` 이상이어야 하며 기본적으로는 제한이 없습니다.',
       example: '{cpu: 500m, memory: 128Mi}',
     },
   },
@@ -31,14 +31,14 @@ export const resourcesGuides: GuideTopic = {
   'core.ResourceQuotaSpec': {
     hard: {
       en: 'The highest totals of resources and objects in the namespace. With a quota on CPU or memory, each new pod must have that request or limit.',
-      ko: '네임스페이스에서 쓸 수 있는 리소스 합계와 오브젝트 수의 상한입니다. CPU나 메모리를 제한하면 새 파드마다 해당 요청이나 한도가 있어야 합니다.',
+      ko: '네임스페이스에서 쓸 수 있는 리소스 합계와 오브젝트 수의 상한입니다. CPU나 메모리를 제한하면 새 파드마다 해당 요청이나 제한이 있어야 합니다.',
       example: '{pods: "10", requests.cpu: "2"}',
     },
   },
   'core.LimitRange': {
     spec: {
       en: 'Defaults and bounds for the resources of each container, pod or claim in the namespace. Existing pods stay as they are.',
-      ko: '네임스페이스의 컨테이너, 파드, 클레임 각각에 적용할 리소스 기본값과 범위입니다. 이미 있는 파드는 바뀌지 않습니다.',
+      ko: '네임스페이스의 컨테이너, 파드, PVC 각각에 적용할 리소스 기본값과 범위입니다. 이미 있는 파드는 바뀌지 않습니다.',
       example: '{limits: [{type: Container, max: {memory: 1Gi}}]}',
     },
   },
@@ -57,17 +57,17 @@ export const resourcesGuides: GuideTopic = {
     },
     max: {
       en: 'The most that one container, pod or claim may ask for. The API server refuses one that asks for more.',
-      ko: '컨테이너, 파드, 클레임 하나에 지정할 수 있는 최댓값입니다. 넘으면 API 서버가 생성을 거부합니다.',
+      ko: '컨테이너, 파드, PVC 하나에 지정할 수 있는 최댓값입니다. 넘으면 API 서버가 생성을 거부합니다.',
       example: '{memory: 1Gi}',
     },
     default: {
       en: 'The `limits` for a container that sets none. It cannot exceed `max`, which is also its default.',
-      ko: '한도를 적지 않은 컨테이너에 채워 줄 `limits`입니다. `max`보다 클 수 없고, 생략하면 `max`와 같습니다.',
+      ko: '제한을 적지 않은 컨테이너에 채워 줄 `limits`입니다. `max`보다 클 수 없고, 생략하면 `max`와 같습니다.',
       example: '{memory: 128Mi}',
     },
     defaultRequest: {
       en: 'The `requests` for a container that sets neither a request nor a limit. It cannot exceed `default`, and equals it if left out.',
-      ko: '요청도 한도도 적지 않은 컨테이너에 채워 줄 `requests`입니다. `default`보다 클 수 없고, 생략하면 `default`와 같습니다.',
+      ko: '요청도 제한도 적지 않은 컨테이너에 채워 줄 `requests`입니다. `default`보다 클 수 없고, 생략하면 `default`와 같습니다.',
       example: '{memory: 64Mi}',
     },
   },

@@ -19,14 +19,14 @@ export const storageGuides: GuideTopic = {
   'core.PersistentVolumeClaimSpec core.PersistentVolumeSpec': {
     accessModes: {
       en: 'Who can mount the volume: one node (`ReadWriteOnce`), one pod (`ReadWriteOncePod`) or many nodes (`ReadOnlyMany`, `ReadWriteMany`). A volume must offer every mode that its claim asks for.',
-      ko: '볼륨을 노드 하나(`ReadWriteOnce`), 파드 하나(`ReadWriteOncePod`), 여러 노드(`ReadOnlyMany`, `ReadWriteMany`) 중 어디에서 마운트할 수 있는지 정합니다. 클레임이 요청한 모드를 볼륨이 모두 지원해야 합니다.',
+      ko: '볼륨을 노드 하나(`ReadWriteOnce`), 파드 하나(`ReadWriteOncePod`), 여러 노드(`ReadOnlyMany`, `ReadWriteMany`) 중 어디에서 마운트할 수 있는지 정합니다. PVC가 요청한 모드를 볼륨이 모두 지원해야 합니다.',
       example: '[ReadWriteOnce]',
     },
   },
   'core.PersistentVolumeClaimSpec': {
     resources: {
       en: 'How much storage the claim needs. It can grow later only if its StorageClass has `allowVolumeExpansion: true`.',
-      ko: '클레임에 필요한 용량입니다. 스토리지클래스에 `allowVolumeExpansion: true`가 있어야 나중에 늘릴 수 있습니다.',
+      ko: 'PVC에 필요한 용량입니다. 스토리지클래스에 `allowVolumeExpansion: true`가 있어야 나중에 늘릴 수 있습니다.',
       example: '{requests: {storage: 1Gi}}',
     },
     storageClassName: {
@@ -50,17 +50,17 @@ export const storageGuides: GuideTopic = {
   'core.PersistentVolumeSpec': {
     capacity: {
       en: 'The size of the volume. Only a claim that asks for this much or less can bind to it.',
-      ko: '볼륨의 용량입니다. 이 용량 이하를 요청한 클레임만 바인딩될 수 있습니다.',
+      ko: '볼륨의 용량입니다. 이 용량 이하를 요청한 PVC만 바인딩될 수 있습니다.',
       example: '{storage: 1Gi}',
     },
     storageClassName: {
       en: "The volume's class, which must match the claim's `storageClassName`. Without it, only claims without a class can bind.",
-      ko: '볼륨의 클래스이며 클레임의 `storageClassName`과 같아야 합니다. 생략하면 클래스가 없는 클레임만 바인딩됩니다.',
+      ko: '볼륨의 클래스이며 PVC의 `storageClassName`과 같아야 합니다. 생략하면 클래스가 없는 PVC만 바인딩됩니다.',
       example: 'manual',
     },
     persistentVolumeReclaimPolicy: {
       en: 'What happens when the claim is deleted: `Retain` keeps the volume and its data, and `Delete` removes them. For a volume that you create yourself, the default is `Retain`.',
-      ko: '클레임을 지웠을 때 볼륨과 데이터를 남길지(`Retain`) 삭제할지(`Delete`) 정합니다. 직접 만든 볼륨의 기본값은 `Retain`입니다.',
+      ko: 'PVC를 지웠을 때 볼륨과 데이터를 남길지(`Retain`) 삭제할지(`Delete`) 정합니다. 직접 만든 볼륨의 기본값은 `Retain`입니다.',
       example: 'Retain',
     },
   },
@@ -72,17 +72,17 @@ export const storageGuides: GuideTopic = {
     },
     volumeBindingMode: {
       en: 'With `Immediate`, the default, a new claim gets its volume at once. With `WaitForFirstConsumer`, it stays Pending until a node is chosen for a pod that uses it.',
-      ko: '기본값인 `Immediate`는 클레임을 만들자마자 볼륨을 바인딩합니다. `WaitForFirstConsumer`는 클레임을 쓰는 파드의 노드가 정해질 때까지 Pending 상태로 둡니다.',
+      ko: '기본값인 `Immediate`는 PVC를 만들자마자 볼륨을 바인딩합니다. `WaitForFirstConsumer`는 PVC를 쓰는 파드의 노드가 정해질 때까지 Pending 상태로 둡니다.',
       example: 'WaitForFirstConsumer',
     },
     allowVolumeExpansion: {
       en: 'With `true`, you can raise the size of an existing claim, if the driver supports it. The default is `false`.',
-      ko: '`true`이면 드라이버가 지원하는 경우 이미 만든 클레임의 용량을 늘릴 수 있습니다. 기본값은 `false`입니다.',
+      ko: '`true`이면 드라이버가 지원하는 경우 이미 만든 PVC의 용량을 늘릴 수 있습니다. 기본값은 `false`입니다.',
       example: 'true',
     },
     reclaimPolicy: {
       en: 'What happens to a volume that this class created when its claim is deleted. `Delete`, the default, removes it with its data, and `Retain` keeps it.',
-      ko: '클레임을 지웠을 때 이 클래스가 만든 볼륨을 어떻게 할지 정합니다. 기본값인 `Delete`는 데이터와 함께 삭제하고 `Retain`은 남겨 둡니다.',
+      ko: 'PVC를 지웠을 때 이 클래스가 만든 볼륨을 어떻게 할지 정합니다. 기본값인 `Delete`는 데이터와 함께 삭제하고 `Retain`은 남겨 둡니다.',
       example: 'Retain',
     },
   },

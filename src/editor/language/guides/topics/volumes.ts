@@ -94,7 +94,7 @@ export const volumesGuides: GuideTopic = {
   'core.PersistentVolumeClaimVolumeSource': {
     claimName: {
       en: "The name of a PersistentVolumeClaim in the pod's namespace. While the claim is missing, the pod stays Pending.",
-      ko: '파드와 같은 네임스페이스에 있는 퍼시스턴트볼륨클레임의 이름입니다. 클레임이 없으면 파드는 Pending 상태로 기다립니다.',
+      ko: '파드와 같은 네임스페이스에 있는 퍼시스턴트볼륨클레임의 이름입니다. PVC가 없으면 파드는 Pending 상태로 기다립니다.',
       example: 'data',
     },
   },

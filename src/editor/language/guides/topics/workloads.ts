@@ -126,7 +126,7 @@ export const workloadsGuides: GuideTopic = {
     },
     volumeClaimTemplates: {
       en: 'Creates a PersistentVolumeClaim for each pod, which by default outlives the pod and the StatefulSet. Use its `metadata.name` in `volumeMounts`.',
-      ko: '파드마다 퍼시스턴트볼륨클레임을 만들며, 기본적으로 파드나 스테이트풀셋을 지워도 클레임은 남습니다. 여기의 `metadata.name`을 `volumeMounts`에 적습니다.',
+      ko: '파드마다 퍼시스턴트볼륨클레임을 만들며, 기본적으로 파드나 스테이트풀셋을 지워도 PVC는 남습니다. 여기의 `metadata.name`을 `volumeMounts`에 적습니다.',
       example:
         '[{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]',
     },
