@@ -1,6 +1,9 @@
 env:
   wrong:
     - { do: [kubectl create configmap other --from-literal=colour=blue], meets: map }
+    - do: [kubectl create configmap settings --from-literal=color=blue, kubectl apply -f files/shop.yaml]
+      meets: spelling
+      undo: [kubectl delete configmap settings]
   values: { colour: blue }
 change:
   values: { other: red }
@@ -17,16 +20,16 @@ secret:
   sees: [abc123]
 missing:
   more:
-    - { run: kubectl describe pod -l app=report, until: "couldn't find key" }
-    - { file: files/report.yaml, replace: "key: color", with: "key: colour" }
-    - kubectl apply -f files/report.yaml
+    - { run: kubectl describe pod -l app=report, until: "not found" }
+    - { file: files/reports.yaml, replace: "name: setings", with: "name: settings" }
+    - kubectl apply -f files/reports.yaml
   also:
     - do:
-        - { file: files/report.yaml, replace: "key: color", with: "key: colour" }
-        - kubectl apply -f files/report.yaml
+        - { file: files/reports.yaml, replace: "name: setings", with: "name: settings" }
+        - kubectl apply -f files/reports.yaml
       undo:
-        - kubectl delete -f files/report.yaml
-        - { file: files/report.yaml, from: files/report.yaml }
+        - kubectl delete -f files/reports.yaml
+        - { file: files/reports.yaml, from: files/reports.yaml }
 complete:
   first:
     - { file: files/mail.yaml, replace: "name: ___\n                  key: ___", with: "name: mail-login\n                  key: password" }

@@ -23,6 +23,8 @@ steps:
     checks:
       - { id: map, object: configmaps/settings, equals: { data.colour: "{{colour}}" } }
       - { id: read, logs: app=shop, contains: "variable: {{colour}}, file: {{colour}}" }
+    mistakes:
+      - { id: spelling, cel: "has(object.data.color) && !has(object.data.colour)", of: configmaps/settings }
   - id: change
     type: do
     about: configmaps/settings
@@ -74,9 +76,9 @@ steps:
     type: repair
     about: deployments.apps/report
     rows: 18
-    files: [files/report.yaml]
+    files: [files/reports.yaml]
     commands:
-      - { run: kubectl apply -f files/report.yaml, shown: "" }
+      - { run: kubectl apply -f files/reports.yaml, shown: "" }
       - { run: kubectl describe pod -l app=report, shown: "" }
     checks:
       - { id: ready, condition: Available, of: deployments.apps/report }
@@ -99,6 +101,7 @@ steps:
         of: deployments.apps/mail
   - id: write
     type: do
+    optional: true
     added: 1
     view: objects
     about: pods/pay

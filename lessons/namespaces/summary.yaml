@@ -2,8 +2,8 @@ definition:
   en: A **namespace** groups objects within a cluster. Names need to be unique only within it. Some kinds, such as nodes, belong to no namespace.
   ko: "**네임스페이스**(Namespace)는 한 클러스터의 오브젝트를 나누는 단위입니다. 이름은 그 안에서만 고유하면 됩니다. 노드처럼 네임스페이스에 속하지 않는 리소스도 있습니다."
 atWork:
-  en: Give each team or environment its own, with its own permissions and quotas. It does not block traffic, and a Service in another one answers at `service.namespace`.
-  ko: 팀이나 환경별로 나누어 권한과 쿼터를 따로 적용할 때 씁니다. 통신은 차단되지 않으며, 다른 네임스페이스의 서비스는 `서비스.네임스페이스`로 호출합니다.
+  en: Give each team or environment its own, with its own permissions and quotas. It does not block traffic, and a Service in another one is reachable at `service.namespace`.
+  ko: 팀이나 환경별로 나누어 권한과 쿼터를 따로 적용할 때 씁니다. 통신은 차단되지 않으며, 다른 네임스페이스의 서비스에는 `서비스.네임스페이스`로 접속합니다.
 file:
   name: namespace.yaml
   content: |

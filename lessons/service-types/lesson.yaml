@@ -61,6 +61,7 @@ steps:
     covers: [clusterip-nodeport-loadbalancer-ip, clusterip-nodeport-loadbalancer, loadbalancer-nodeport-externalname]
   - id: external-name
     type: do
+    optional: true
     about: services/front
     commands:
       - kubectl create service externalname front --external-name=web.service-types.svc.cluster.local
@@ -108,6 +109,7 @@ steps:
         of: services/inner
   - id: write
     type: do
+    optional: true
     added: 1
     view: objects
     about: services/kiosk

@@ -8,7 +8,7 @@ boxes:
   reach: { icon: Service, name: { en: "Reach", ko: "연결" } }
   events: { icon: none, name: { en: "Events", ko: "이벤트" }, note: kubectl describe }
   log: { icon: none, name: { en: "Log", ko: "로그" }, note: kubectl logs }
-  call: { icon: none, name: { en: "Test call", ko: "직접 호출" }, note: kubectl exec }
+  call: { icon: none, name: { en: "Request", ko: "직접 요청" }, note: kubectl exec }
 arrows:
   - { from: node, to: start, type: step }
   - { from: start, to: run, type: step }
@@ -30,7 +30,7 @@ frames:
     set: { start: { state: ok }, run: { state: error }, events: { state: normal }, log: { state: active } }
     arrows: [{ from: run, to: log, type: uses }]
   - caption:
-      en: "It runs, but requests don't arrive. Nobody reports that, so you have to test it."
-      ko: "실행 중인데 요청이 닿지 않는 문제는 아무도 알려 주지 않으므로 직접 호출해 봅니다."
+      en: "It runs, but requests don't arrive. No event reports that, so you have to test it."
+      ko: "실행 중인데 요청이 도착하지 않는 문제는 이벤트에 남지 않으므로 직접 요청을 보내 봅니다."
     set: { run: { state: ok }, reach: { state: error }, log: { state: normal }, call: { state: active } }
     arrows: [{ from: reach, to: call, type: uses }]

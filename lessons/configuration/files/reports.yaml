@@ -19,5 +19,5 @@ spec:
             - name: COLOUR
               valueFrom:
                 configMapKeyRef:
-                  name: settings
-                  key: color
+                  name: setings
+                  key: colour
