@@ -69,8 +69,10 @@ steps:
       - { id: service, object: services/api, equals: { spec.ports.0.port: 80 } }
   - id: status-codes
     type: read
+    optional: true
   - id: tls
     type: do
+    optional: true
     about: door
     files: [files/door.yaml]
     commands:
@@ -89,6 +91,7 @@ steps:
       - { id: asked, after: named, logs: app.kubernetes.io/name=lab-ingress, namespace: kube-system, contains: "https://shop.localhost", grows: true }
   - id: write
     type: do
+    optional: true
     added: 1
     view: objects
     about: ingresses.networking.k8s.io/sale

@@ -88,6 +88,7 @@ steps:
         with: events
   - id: deaf
     type: do
+    optional: true
     files: [files/deaf.yaml]
     commands:
       - { run: kubectl apply -f files/deaf.yaml, shown: "" }
@@ -176,6 +177,7 @@ steps:
         of: deployments.apps/docs
   - id: startup
     type: do
+    optional: true
     added: 2
     view: objects
     about: deployments.apps/slow

@@ -1,9 +1,9 @@
 definition:
   en: A **probe** is a health check run by the kubelet. When a **liveness probe** keeps failing, the container is restarted. When a **readiness probe** keeps failing, Services stop sending traffic to the pod.
-  ko: 프로브는 kubelet이 수행하는 상태 검사입니다. **활성 프로브**(Liveness Probe)가 계속 실패하면 컨테이너가 재시작되고, **준비성 프로브**(Readiness Probe)가 계속 실패하면 서비스가 그 파드에 트래픽을 보내지 않습니다.
+  ko: 프로브는 kubelet이 수행하는 헬스 체크입니다. **Liveness 프로브**가 계속 실패하면 컨테이너가 재시작되고, **Readiness 프로브**가 계속 실패하면 서비스가 그 파드에 트래픽을 보내지 않습니다.
 atWork:
   en: Give a readiness probe to every app that serves requests. Use a liveness probe only for failures that a restart fixes, such as a deadlock.
-  ko: 요청을 받는 앱에는 준비성 프로브를 둡니다. 활성 프로브는 교착 상태처럼 재시작으로 해결되는 장애에만 씁니다.
+  ko: 요청을 받는 앱에는 Readiness 프로브를 둡니다. Liveness 프로브는 교착 상태처럼 재시작으로 해결되는 장애에만 씁니다.
 file:
   name: pod.yaml
   content: |

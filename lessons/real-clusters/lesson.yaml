@@ -44,6 +44,7 @@ steps:
     covers: [learning-doing, eks-aks-gke, practice-environment]
   - id: choose
     type: observe
+    optional: true
     questions:
       - { id: test, options: [kubeadm, kind, managed], right: kind }
       - { id: laptop, options: [managed, kubeadm, minikube], right: minikube }
@@ -51,6 +52,7 @@ steps:
       - { id: shop, options: [managed, minikube, kubeadm], right: managed }
   - id: managed
     type: explain
+    optional: true
   - id: beyond-the-lab
     type: read
   - id: recap

@@ -47,6 +47,7 @@ steps:
     covers: [requests-pack]
   - id: strategy
     type: do
+    optional: true
     files: [files/packed.yaml]
     commands:
       - { run: kubectl apply -f files/packed.yaml, shown: "" }
@@ -86,11 +87,14 @@ steps:
       - { id: limit, object: deployments.apps/report, atMost: { spec.template.spec.containers.0.resources.limits.memory: 512Mi } }
   - id: write
     type: do
+    optional: true
     added: 1
     view: apps
     files: [files/api.yaml]
     solution: [solutions/api.yaml]
     commands:
+      # The nodes are still full if the learner has skipped `strategy`.
+      - { run: kubectl scale deployment/sleepy --replicas=3, hasButton: true }
       - { run: kubectl apply -f files/api.yaml, shown: "" }
     checks:
       - { id: made, cel: "object.spec.template.spec.containers.exists(c, c.image.endsWith('nginx:1.27'))", of: deployments.apps/api }

@@ -1,6 +1,6 @@
 definition:
   en: "A **request** is the CPU and memory that the scheduler reserves for a container. A **limit** caps what it may use: CPU is throttled, and exceeding the memory limit gets it `OOMKilled`."
-  ko: "**요청**(Request)은 스케줄러가 컨테이너 몫으로 잡아 두는 CPU와 메모리의 양이고, **한도**(Limit)는 사용량의 상한입니다. CPU는 한도에서 속도가 제한되고, 메모리는 한도를 넘으면 `OOMKilled`로 종료됩니다."
+  ko: "**요청**(request)은 스케줄러가 컨테이너 몫으로 잡아 두는 CPU와 메모리의 양이고, **제한**(limit)은 사용량의 상한입니다. CPU는 제한에 도달하면 스로틀링되고, 메모리는 제한을 넘으면 `OOMKilled`로 종료됩니다."
 atWork:
   en: Base requests on measured usage. The scheduler counts requests, so oversized ones leave pods `Pending` even when nodes are idle.
   ko: 요청은 측정한 사용량을 바탕으로 정합니다. 스케줄러는 요청을 기준으로 계산하므로, 너무 크게 잡으면 노드가 한가해도 파드가 `Pending`에 머뭅니다.

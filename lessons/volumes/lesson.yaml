@@ -62,6 +62,7 @@ steps:
     type: read
   - id: grow
     type: do
+    optional: true
     about: claim
     files: [files/claim.yaml]
     commands:
@@ -120,9 +121,11 @@ steps:
       - { id: kind, object: deployments.apps/gallery }
   - id: classes
     type: read
+    optional: true
     added: 2
   - id: by-hand
     type: do
+    optional: true
     added: 2
     view: objects
     about: persistentvolumeclaims/archive
