@@ -112,7 +112,60 @@ path:
 core: [why-containers, docker-build, docker-push, many-containers, first-app, heal-and-scale, desired-state, expose,
   quiet-shop, cluster-tour, manifest, pods, labels, project-1, rollout, configuration, namespaces, debugging, project-2,
   service-types, ingress, volumes, probes, requests, real-clusters, project-3]
+# What the welcome page skips for one who knows Docker.
+docker: [why-containers, docker-build, docker-build-python, docker-push, many-containers, dockerfile, docker-compose]
 # Lessons that can be taken in several ways, with the name on each way's button. The lists above have the first way.
 ways:
   - { docker-build: Node.js, docker-build-python: Python }
   - { web-service: Node.js, web-service-python: Python }
+# The question that a recap repeats, as earlier-lesson/question. Learners have stored answers to it, so never change one.
+# real-clusters has none, because its stored answers are about a lesson that now comes later.
+recalls:
+  heal-and-scale: why-containers/shared
+  desired-state: docker-build/change
+  expose: docker-push/from
+  cluster-tour: many-containers/server
+  behind-the-scenes: first-app/forward
+  manifest: heal-and-scale/fewer
+  object-model: desired-state/order
+  pods: expose/outside
+  labels: cluster-tour/store
+  rollout: behind-the-scenes/created
+  configuration: manifest/gone
+  namespaces: object-model/wish
+  debugging: pods/share
+  service-types: pods/share
+  ingress: labels/owner
+  volumes: rollout/empty
+  statefulset: configuration/image
+  probes: namespaces/name
+  network-policy: service-types/choose
+  requests: ingress/empty
+  autoscaling: volumes/which
+  scheduler: statefulset/gives
+  node-down: probes/slow
+  jobs: network-policy/add
+  daemonset: requests/idle
+  sidecars: autoscaling/share
+  api-rest: autoscaling/share
+  access: scheduler/later
+  rbac: node-down/survive
+  admission: jobs/night
+  security-context: sidecars/when
+  etcd-keys: daemonset/same
+  etcd-backup: api-rest/tool
+  raft: access/expired
+  quorum: rbac/reach
+  pod-network: admission/where
+  kube-proxy: etcd-keys/restart
+  release-strategies: raft/answer
+  helm: quorum/stays
+  kustomize: pod-network/ports
+  web-service: raft/answer
+  operators: real-clusters/before
+  gitops: quorum/stays
+  monitoring: pod-network/ports
+  gateway-api: kube-proxy/ping
+  static-pods: real-clusters/before
+  join-node: web-service/gone
+  build-cluster: gitops/who

@@ -7,6 +7,7 @@ import { coverageOf } from './lesson/coverage.ts';
 const usage = `npm run lesson -- check [folder …]   plays lessons as a learner would; without a folder, the usual way of each
 npm run lesson -- resume [folder …]  the same, with a restart of the lab and the terminal at each step
 npm run lesson -- added [folder …]   only the steps with "added", as one who has finished the lesson before
+npm run lesson -- skip [folder …]    plays lessons without their optional steps
 npm run lesson -- preview [folder …] saves readings and pictures as images, and says what is hard to read
 npm run lesson -- handbook FILE [ko] saves the course as one HTML file, in English (en) or Korean
 npm run lesson -- coverage           writes lessons/coverage.md`;
@@ -27,12 +28,18 @@ else if (verb === 'handbook' && names.length > 0 && ['en', 'ko', undefined].incl
   const problems = await previewLessons(await chosenFolders());
   for (const problem of problems) console.log(`  ✖ ${problem}`);
   process.exitCode = problems.length === 0 ? 0 : 1;
-} else if (verb === 'check' || verb === 'resume' || verb === 'added') {
+} else if (verb === 'check' || verb === 'resume' || verb === 'added' || verb === 'skip') {
   const { buildProgram } = await import('../test/tools/kubectl/cluster.ts');
   const { playLesson } = await import('./lesson/play-lesson.ts');
   const folders = await chosenFolders();
   const program = await buildProgram();
-  const options = { program, reloads: verb === 'resume', onlyAdded: verb === 'added', withAllTrials: names.length > 0 };
+  const options = {
+    program,
+    reloads: verb === 'resume',
+    onlyAdded: verb === 'added',
+    onlyRequired: verb === 'skip',
+    withAllTrials: names.length > 0,
+  };
   let failedCount = 0;
   for (const folder of folders) {
     const startedMs = performance.now();

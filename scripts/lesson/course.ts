@@ -51,7 +51,7 @@ export async function readLessons(
   const read = ({ name }: { readonly name: string }) =>
     readLessonAt(name, language).catch((cause: unknown) => Promise.reject(new Error(`lesson ${name}`, { cause })));
   const course = readCourse(language);
-  return withRecall(inPathOrder(course, await Promise.all(folders.map(read))), isDone, course.variants);
+  return withRecall(inPathOrder(course, await Promise.all(folders.map(read))), isDone, course);
 }
 
 /** The usual variant of each lesson. Of the project only the last milestone, which runs the manifests of all others. */

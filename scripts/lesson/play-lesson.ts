@@ -34,6 +34,7 @@ import {
   killsTheCluster,
   parseLearnerScript,
   readLearnerScript,
+  scriptsOf,
   type StepScript,
 } from '../../src/editor/extension/replay/learner-script.ts';
 import { act, reportCommand, type Desk, waitForStep } from '../../src/editor/extension/replay/player.ts';
@@ -55,6 +56,8 @@ export interface PlayOptions extends InstalledPrograms, Pick<LabOptions, 'progra
   readonly onlyAdded?: boolean;
   /** With `onlyAdded`: the steps of earlier revisions are done too. */
   readonly fromRevision?: number;
+  /** Skips all optional steps. So does `onlyAdded`, because they are not offered as new. */
+  readonly onlyRequired?: boolean;
   /** Also plays the near misses and other solutions of the project. Each of them takes a whole trial. */
   readonly withAllTrials?: boolean;
   /** Tries other things when a step is open. It has to leave the lab as it was. */
@@ -132,6 +135,8 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
     ? lesson.steps.filter(({ added }) => added < (options.fromRevision ?? 1)).map(({ id }) => id)
     : [];
   const progress = { ...noProgress, doneSteps, isCleanedUp: doneSteps.length > 0 };
+  const skips = options.onlyRequired || options.onlyAdded;
+  const taken = lesson.steps.filter(({ id, isOptional }) => !doneSteps.includes(id) && !(skips && isOptional));
   let desk = await openDesk(copy, computer, options, [progress, progress]);
   let { terminal } = desk;
   let stage: 'summary.yaml' | 'clean-up' | undefined;
@@ -142,7 +147,8 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
   };
   const graph = checksPicture(copy, options) ? new LiveGraph(lab.session) : undefined;
   try {
-    for (const script of scripts.filter((_, index) => !doneSteps.includes(lesson.steps[index]?.id ?? ''))) {
+    for (const script of scriptsOf(lesson, taken, scripts)) {
+      if (skips) for (const session of desk.sessions) session.skip();
       await options.beforeStep?.(desk, script, lab);
       for (const { actions, undo } of options.reloads ? [] : script.also) {
         const stored = await storedProgress(desk);
@@ -196,7 +202,7 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
  * Restarts, detours and other programs cause problems of their own.
  */
 function checksPicture({ source, lesson }: LessonCopy, options: PlayOptions): boolean {
-  const { program: _, withAllTrials: _trials, ...variations } = options;
+  const { program: _, withAllTrials: _trials, onlyRequired: _required, ...variations } = options;
   if (Object.values(variations).some(Boolean)) return false;
   return path.dirname(source) === lessonsFolder || lesson.steps.some(({ problems }) => problems !== undefined);
 }

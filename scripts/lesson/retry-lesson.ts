@@ -14,6 +14,7 @@ import {
   type LessonProgress,
   noProgress,
   parseProgress,
+  prerequisitesOf,
   withReplay,
 } from '../../src/editor/lessons/index.ts';
 import { createSeededRandom } from '../../src/platform/simulated/index.ts';
@@ -66,7 +67,9 @@ export function retryLesson(name: string, { button, stepId }: RetryPlan, options
         await act(desk, commandsAfterReplay(lesson, progress, target), []);
         if (target.isShown) await answerShownStep(desk, script);
         await takeSteps(desk, scripts.slice(target.isShown ? index + 1 : index));
-        assert.deepEqual(new Set(desk.sessions[0].state.progress.doneSteps), new Set(lesson.steps.map(({ id }) => id)));
+        const due =
+          button === 'Start here' ? [...prerequisitesOf(lesson, stepId), ...lesson.steps.slice(index)] : lesson.steps;
+        assert.deepEqual(new Set(desk.sessions[0].state.progress.doneSteps), new Set(due.map(({ id }) => id)));
       });
     });
     assert(backup, 'there is no backup');

@@ -28,7 +28,11 @@ for (const id of virtualIds)
   it(`resumes each step of ${id} after a reload`, () => playLesson(id, { program, reloads: true }));
 
 for (const { id, steps } of lessons)
-  for (const fromRevision of new Set(steps.map(({ added }) => added).filter((added) => added > 0)))
+  if (steps.some((step) => step.isOptional && [step.commands, step.checks, step.asks, step.objects].flat().length > 0))
+    it(`plays ${id} without its optional steps`, () => playLesson(id, { program, onlyRequired: true }));
+
+for (const { id, steps } of lessons)
+  for (const fromRevision of new Set(steps.flatMap(({ added, isOptional }) => (added > 0 && !isOptional ? added : []))))
     it(`plays the added steps of ${id}, which was finished before revision ${fromRevision}`, () =>
       playLesson(id, { program, onlyAdded: true, fromRevision }));
 

@@ -43,6 +43,13 @@ export function renderNext(course: CourseView, post: Post): HTMLElement {
     ),
     element('p', {}, coreMark(), ' ', describeCorePath(lessons.filter(({ isCore }) => isCore))),
     element(
+      'p',
+      { class: 'muted' },
+      translate(
+        'Times are estimated from words, commands and files, at a beginner’s pace. Notes, optional steps and waits are extra.',
+      ),
+    ),
+    element(
       'div',
       { class: 'row' },
       next &&

@@ -49,7 +49,9 @@ export interface ButtonsProps {
 export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn }: ButtonsProps): JSX.Element {
   const { steps, step, isCleanedUp, nextLesson, nextCoreLesson } = lesson;
   const current = steps.findIndex(({ id }) => id === step.id);
-  const before = showsSummary ? step : steps[current - 1];
+  const before = showsSummary
+    ? step
+    : steps.slice(0, current).findLast(({ isOpen, isOptional }) => isOpen || !isOptional);
   const isLast = current === steps.length - 1;
   const isFinished = isLast && step.isDone;
   const isSummaryNext = lesson.summary !== undefined && !showsSummary;

@@ -46,7 +46,8 @@ export function Header({
         {steps.length > 1 && <span>{translate('Step {0} of {1}', current + 1, steps.length)}</span>}
       </div>
       <ol class="bar" aria-label={translate('Steps')}>
-        {steps.map(({ id, title: name, isDone, isOpen, isPlayed }, index) => {
+        {steps.map(({ id, title: stepTitle, isDone, isOpen, isPlayed, isOptional }, index) => {
+          const name = isOptional ? `${stepTitle} · ${translate('Optional step')}` : stepTitle;
           const startsThere = wayOut === 'replay' && (!isOpen || isHalfBuilt);
           const doneName = isPlayed ? translate('shown') : translate('done');
           const state = startsThere ? translate('Start here') : isDone ? doneName : translate('not yet');
@@ -55,6 +56,7 @@ export function Header({
               <button
                 type="button"
                 class={isDone ? 'done' : undefined}
+                data-optional={isOptional}
                 data-played={isDone && isPlayed ? true : undefined}
                 title={startsThere || (isDone && isPlayed) ? `${name} · ${state}` : name}
                 aria-label={`${index + 1}. ${name}, ${state}`}

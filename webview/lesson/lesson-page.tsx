@@ -17,6 +17,7 @@ import { Outcome } from './outcome.tsx';
 import { type Post, PostContext } from './post.tsx';
 import { ReplayNote, ReplayPage } from './replay.tsx';
 import { useReadOn, useRepliesInSight } from './scrolling.ts';
+import { Skip } from './skip.tsx';
 import { Step } from './step.tsx';
 import { Summary } from './summary.tsx';
 import { VariantChoice } from './variant-choice.tsx';
@@ -139,6 +140,7 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
         {obstacle === undefined && kind === undefined && isLastPage && step.isDone && <Outcome lesson={lesson} />}
         <footer>
           <Gaps step={step} isHeldUp={isHeldUp} />
+          <Skip lesson={lesson} />
           {obstacle?.button !== undefined && <RetryButton lesson={lesson} />}
           {exam && <ExamButtons exam={exam} lessonId={lesson.id} />}
           {exercise && <ExerciseButtons {...{ lesson, offersHint, readOn, goOn }} />}

@@ -3,17 +3,24 @@ import type { LessonView } from '../../src/editor/protocol/index.ts';
 import { translate } from '../shared/translate.ts';
 import { StatusIcon } from './status-icon.tsx';
 
-/** Says that the lesson is complete, or with it the whole chapter. It is pinned above the next action. */
-export function Outcome({ lesson: { title, chapter } }: { readonly lesson: LessonView }): JSX.Element {
-  const lessons = chapter?.lessons ?? [];
+/** Says that the lesson is complete, or with it the chapter or the core path. It is pinned above the next action. */
+export function Outcome({ lesson: { title, chapter, corePath } }: { readonly lesson: LessonView }): JSX.Element {
+  const lessons = corePath ?? chapter?.lessons ?? [];
   const doneCount = lessons.filter(({ isDone }) => isDone).length;
   const isChapterDone = chapter !== undefined && doneCount === lessons.length;
+  const part = corePath ? translate('Core path') : chapter?.title;
+  const partDone = corePath ? translate('Core path complete') : translate('Chapter complete');
   return (
     <section class={isChapterDone ? 'outcome right chapter' : 'outcome right'} role="status">
       <StatusIcon status="right" />
       <div>
-        <h2>{isChapterDone ? translate('Chapter complete') : translate('Lesson complete')}</h2>
-        <p>{chapter ? translate('{0} · {1} of {2} lessons done', chapter.title, doneCount, lessons.length) : title}</p>
+        <h2>{isChapterDone ? partDone : translate('Lesson complete')}</h2>
+        <p>{part ? translate('{0} · {1} of {2} lessons done', part, doneCount, lessons.length) : title}</p>
+        {corePath && (
+          <p>
+            {translate('You have deployed your app behind an Ingress. Go on, or choose a topic in the course map.')}
+          </p>
+        )}
       </div>
       <ol aria-hidden="true">
         {lessons.map((each, index) => (

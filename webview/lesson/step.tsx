@@ -39,8 +39,15 @@ export function Step({ step, kind, canRetry }: StepProps): JSX.Element {
   return (
     <>
       <div class="title">
-        <h1 tabIndex={-1}>{step.title}</h1>
-        {type !== 'recap' && <span class="type">{typeNames[kind ?? type]()}</span>}
+        <h1 tabIndex={-1} aria-describedby={step.isOptional ? 'optional' : undefined}>
+          {step.title}
+        </h1>
+        {step.isOptional && (
+          <span id="optional" class="type">
+            {translate('Optional step')}
+          </span>
+        )}
+        {type !== 'recap' && !step.isOptional && <span class="type">{typeNames[kind ?? type]()}</span>}
       </div>
       {guess && !step.isDone && <Expectation guess={guess} />}
       <Passages text={step.body} figures={step.figures} picture={leadsWithPicture ? picture : undefined} />

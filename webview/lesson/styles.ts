@@ -26,6 +26,7 @@ header { flex: none; padding: 4px var(--side) 0; }
 .bar .done::after { background: var(--vscode-charts-green); }
 .bar [data-played]::after { background: repeating-linear-gradient(90deg, var(--vscode-charts-green) 0 3px, transparent 3px 6px); }
 .bar [aria-current]::after { background: var(--vscode-focusBorder); height: 6px; }
+.bar [data-optional]:not(.done, [aria-current])::after { box-sizing: border-box; height: 6px; border: 1px dashed var(--vscode-descriptionForeground); background: none; }
 .bar :disabled { cursor: default; }
 main { position: relative; flex: 1; min-height: 35vh; overflow: auto; padding: 4px var(--side) 0; }
 .variant-choice { display: flex; flex-wrap: wrap; align-items: center; gap: 4px; margin: 2px 0 12px; font-size: 13px; }
@@ -181,6 +182,9 @@ main :is(ul, ol), .reading :is(ul, ol) { padding-left: 22px; }
 footer { flex: none; border-top: 1px solid var(--line); padding: 7px var(--side); }
 footer .row { margin: 0; align-items: center; column-gap: 5px; }
 footer .button { padding-inline: 11px; }
+.skip { display: flex; align-items: center; justify-content: space-between; gap: 8px; margin-bottom: 5px; }
+.skip span { font-size: 12px; line-height: 1.3; }
+.skip button { flex: none; }
 footer .space { flex: 1; }
 footer .primary { margin-left: auto; }
 footer .at-end { row-gap: 4px; }

@@ -44,6 +44,7 @@ export function PassageSection({ lessonId, number, passage, medium: { Picture, s
       <h2 tabIndex={-1}>
         <span class="ordinal">{number}</span> {title}
       </h2>
+      {passage.isOptional && <p class="muted">{translate('Optional step')}</p>}
       <Markdown text={body} images={images} />
       {kind === 'quiz' && picture && <Picture {...picture} />}
       {files.map((file) => (

@@ -23,6 +23,7 @@ export function toPassages(lesson: Lesson): readonly Passage[] {
     const opening = {
       id: step.id,
       kind: kinds[step.type] ?? 'work',
+      ...(step.isOptional && { isOptional: true }),
       title: fill(step.title),
       body: fill(step.body.slice(0, taskAt)),
       task: fill(step.body.slice(taskAt).trim()),

@@ -8,8 +8,12 @@ export interface Course {
   readonly path: readonly CourseGroup[];
   /** The ids of the lessons that a beginner needs, in the order of the path. */
   readonly core: readonly string[];
+  /** The ids of the lessons that one who knows Docker can skip. */
+  readonly docker: readonly string[];
   /** For each lesson that can be taken in several variants: those variants. Path and chapters list only one of them. */
   readonly variants: readonly (readonly Variant[])[];
+  /** The question that each lesson's recap repeats, as `lesson/question`. Both lessons are usual variants. */
+  readonly recalls: ReadonlyMap<string, string>;
   /** Lessons that do not exist yet, by id. */
   readonly coming: ReadonlyMap<string, ComingLesson>;
 }
@@ -44,7 +48,7 @@ export interface ComingLesson {
 /** Reads course.yaml in one language. Throws LessonError, which says where the mistake is. */
 export function parseCourse(source: string, language: 'en' | 'ko'): Course {
   const course = parsePlaces(source, 'course.yaml');
-  course.onlyHas(['chapters', 'path', 'core', 'ways', 'coming']);
+  course.onlyHas(['chapters', 'path', 'core', 'docker', 'ways', 'recalls', 'coming']);
   const textAt = (place: Place) => {
     place.onlyHas(['en', 'ko']);
     return place.at(language).text();
@@ -63,11 +67,14 @@ export function parseCourse(source: string, language: 'en' | 'ko'): Course {
     };
   };
   const coming = course.at('coming');
+  const recalls = course.at('recalls');
   return {
     chapters: groupsAt(course.at('chapters')),
     path: groupsAt(course.at('path')),
     core: course.at('core').texts(),
+    docker: course.at('docker').texts(),
     variants: course.at('ways').map((variants) => variants.keys().map((id) => ({ id, name: variants.at(id).text() }))),
+    recalls: new Map(recalls.keys().map((id) => [id, recalls.at(id).text()])),
     coming: new Map(coming.keys().map((id) => [id, comingAt(coming.at(id))])),
   };
 }

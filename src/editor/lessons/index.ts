@@ -54,6 +54,7 @@ export { readSceneManifests, type SceneManifest } from './scene-manifests.ts';
 export { listedIn, usualVariantOf, variantsOf, withOwnVariants } from './variants.ts';
 export { type LessonSummary, readSummary } from './summary.ts';
 export { isFinished, isLookingBack, newStepsOf } from './new-steps.ts';
+export { countedStepsOf, needsEarlierLab, prerequisitesOf } from './optional-steps.ts';
 export { recalledQuestionId, withRecall } from './recap.ts';
 export { fillIn, placeholder } from './fill-in.ts';
 export { isCoreLesson, lessonsToContinue } from './next-lesson.ts';

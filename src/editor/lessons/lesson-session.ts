@@ -4,6 +4,7 @@ import { isEndless } from './command-line.ts';
 import { withTypedValues } from './infer-values.ts';
 import { withChoice, withCompared, withNextHint, withText } from './learner-input.ts';
 import { isAtFinish, newStepsOf } from './new-steps.ts';
+import { isSkippedStep, needsEarlierLab, withStepSkipped } from './optional-steps.ts';
 import { untracedCommandsOf } from './own-commands.ts';
 import { keepsRunningIn } from './program-input.ts';
 import { type LessonProgress, noProgress } from './progress.ts';
@@ -45,7 +46,9 @@ export interface LessonSession extends Disposable {
   evaluated(): Promise<void>;
   /** Goes to the next step. Does nothing if this one is not done. */
   next(): void;
-  /** Opens a step if it is done, or all steps before it are. */
+  /** Goes to the next required step. Does nothing if this one is not optional. */
+  skip(): void;
+  /** Opens a step if it is done, or its prerequisites are. */
   open(stepId: string): void;
   /** Deletes the lesson's objects in the cluster. The progress stays. Rejects with StatusError. */
   cleanUp(): Promise<void>;
@@ -82,6 +85,11 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     if (progress !== state.progress) dispatch({ type: 'progressChanged', progress });
   }
   const saveInput = (progress: LessonProgress): void => save(evaluator.withInferredValues(progress));
+
+  function openStep(progress: LessonProgress): void {
+    if (mayOpen(state.lesson, progress.shownStep ?? '', progress)) dispatch({ type: 'stepOpened', progress });
+    if ((state.scene === 'unused' || state.progress.isCleanedUp) && needsScene(state)) void setScene();
+  }
 
   /** Never rejects: an error becomes the state of the scene. */
   async function setScene(before?: () => Promise<void>): Promise<void> {
@@ -133,11 +141,8 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
       const following = followingStepId(state);
       if (following !== undefined) this.open(following);
     },
-    open(stepId) {
-      if (mayOpen(state.lesson, stepId, state.progress))
-        dispatch({ type: 'stepOpened', progress: { ...state.progress, shownStep: stepId } });
-      if ((state.scene === 'unused' || state.progress.isCleanedUp) && needsScene(state)) void setScene();
-    },
+    skip: () => state.step.isOptional && openStep(withStepSkipped(state.lesson, state.progress, state.step)),
+    open: (stepId) => openStep({ ...state.progress, shownStep: stepId }),
     async cleanUp() {
       await scene.clear();
       save({ ...state.progress, isCleanedUp: true });
@@ -163,7 +168,13 @@ function followingStepId({ lesson, progress, step }: SessionState): string | und
   if (!progress.doneSteps.includes(step.id)) return undefined;
   const [newStep] = newStepsOf(lesson, progress);
   if (step.added > 0 && newStep !== undefined) return newStep.id;
-  // An earlier step is open if the lesson has got another order since the progress was kept.
   const at = lesson.steps.indexOf(step);
-  return lesson.steps.find(({ id }, index) => index > at || !progress.doneSteps.includes(id))?.id;
+  return lesson.steps.find((other, index) => {
+    // An earlier step is open if the lesson has got another order since the progress was kept.
+    if (index <= at) return !other.isOptional && !progress.doneSteps.includes(other.id);
+    if (!mayOpen(lesson, other.id, progress)) return false;
+    // One who has come back to optional steps goes on with them, unless that takes a replay.
+    if (step.isOptional) return !(lesson.ownLab && needsEarlierLab(lesson, progress, other));
+    return !isSkippedStep(lesson, progress, other);
+  })?.id;
 }

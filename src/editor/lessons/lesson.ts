@@ -4,6 +4,7 @@ import type { LessonCheck, LessonResource } from './lesson-check.ts';
 /** A lesson: its structure is from lesson.yaml, its texts are from the file of one language. */
 export interface Lesson {
   readonly id: string;
+  /** As its author states them, or else estimated. */
   readonly minutes: number;
   readonly title: string;
   readonly summary: string;

@@ -19,6 +19,7 @@ import {
   allChecksOf,
   stepTypes,
 } from './lesson.ts';
+import { estimateMinutes } from './minutes.ts';
 import { parseCheck, resourceAt } from './parse-check.ts';
 import { parseWords, type Section, type Words, wrong } from './parse-markdown.ts';
 import { parseFigures } from './parse-pictures.ts';
@@ -77,7 +78,7 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
     if (!steps.some((step) => step.id === section.id))
       throw wrong(section.line, `lesson.yaml has no step "${section.id}"`);
   checkNames(wordsText, steps);
-  const minutes = structure.at('minutes').value ?? 0;
+  const minutes = structure.at('minutes').value ?? estimateMinutes(steps, files);
   return {
     id: structure.at('id').like(plainName, 'my-lesson'),
     minutes: typeof minutes === 'number' ? minutes : structure.at('minutes').fail('minutes has to be a number'),

@@ -2,13 +2,15 @@ import type { Lesson, LessonStep } from './lesson.ts';
 import type { LessonProgress } from './progress.ts';
 
 /**
- * The ids of the steps that are done. A reading counts once a later step is done, so a lesson can gain one without
- * sending a learner back. One with `added` belongs to the new steps around it, and is offered with them.
+ * The ids of the steps that are done. A required reading counts once a later step is done, so a lesson can gain one
+ * without sending a learner back. One with `added` belongs to the new steps around it, and is offered with them.
  */
 export function doneStepsOf({ steps }: Pick<Lesson, 'steps'>, { doneSteps }: LessonProgress): readonly string[] {
   const passed = steps
     .slice(0, steps.findLastIndex(({ id }) => doneSteps.includes(id)) + 1)
-    .filter(({ id, type, added }) => type === 'read' && added === 0 && !doneSteps.includes(id));
+    .filter(
+      ({ id, type, added, isOptional }) => type === 'read' && added === 0 && !isOptional && !doneSteps.includes(id),
+    );
   return passed.length === 0 ? doneSteps : [...doneSteps, ...passed.map(({ id }) => id)];
 }
 

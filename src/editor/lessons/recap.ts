@@ -5,28 +5,20 @@ import { usualVariantOf } from './variants.ts';
 /** The id of the question that a recap takes from an earlier lesson. */
 export const recalledQuestionId = 'recall';
 
-/** A recap repeats a question of the lesson that was so many lessons ago. */
-const recallDistance = 5;
-
 /** Each lesson with its recalled question. It must stay the same object, because an open lesson restarts for a new one. */
 const recalling = new WeakMap<Lesson, Lesson>();
 
-/**
- * Adds a question from five lessons back to each recap, if the learner has done that lesson. The variants of a lesson
- * count as one. Lessons that were added later don't count, so that a stored answer keeps its question.
- */
+/** Adds to each recap the question that the course names for it, if the learner has done a variant of its lesson. */
 export function withRecall(
   lessons: readonly Lesson[],
   isDone: (lesson: Lesson) => boolean,
-  variants: Course['variants'] = [],
+  { variants, recalls }: Course,
 ): readonly Lesson[] {
-  const withRecap = lessons.filter(({ steps }) => steps.at(-1)?.type === 'recap'); // broken clusters have none
   const usualOf = ({ id }: Lesson) => usualVariantOf(variants, id);
   return lessons.map((lesson) => {
-    const order = [...new Set(withRecap.filter(({ added }) => added <= lesson.added).map(usualOf))];
-    const earlierId = order[order.indexOf(usualOf(lesson)) - recallDistance];
-    const earlier = withRecap.find((other) => usualOf(other) === earlierId && isDone(other));
-    const recalled = earlier?.steps.at(-1)?.questions[0];
+    const [earlierId, questionId] = recalls.get(usualOf(lesson))?.split('/') ?? [];
+    const earlier = lessons.find((other) => usualOf(other) === earlierId && isDone(other));
+    const recalled = earlier?.steps.at(-1)?.questions.find(({ id }) => id === questionId);
     if (recalled === undefined) return lesson;
     const changed =
       recalling.get(lesson) ??

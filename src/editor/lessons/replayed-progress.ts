@@ -1,4 +1,5 @@
 import { allChecksOf, type Lesson, type LessonCommand, type LessonStep } from './lesson.ts';
+import { prerequisitesOf } from './optional-steps.ts';
 import type { LessonProgress } from './progress.ts';
 import { doneStepsOf } from './readings.ts';
 import { keyOf, personalLesson } from './step-goals.ts';
@@ -10,9 +11,13 @@ export interface ReplayTarget {
   readonly isShown: boolean;
 }
 
+const indexOf = ({ steps }: Lesson, { stepId }: ReplayTarget): number => steps.findIndex(({ id }) => id === stepId);
+
 /** The steps that the player takes. */
-export const playedStepsOf = ({ steps }: Lesson, { stepId, isShown }: ReplayTarget): readonly LessonStep[] =>
-  steps.slice(0, steps.findIndex(({ id }) => id === stepId) + (isShown ? 1 : 0));
+export const playedStepsOf = (lesson: Lesson, { stepId, isShown }: ReplayTarget): readonly LessonStep[] => [
+  ...prerequisitesOf(lesson, stepId),
+  ...lesson.steps.filter(({ id }) => isShown && id === stepId),
+];
 
 /** The learner's progress in a lab that the player has rebuilt. Their notes, guesses, sentences and hints stay. */
 export function withReplay(
@@ -21,21 +26,33 @@ export function withReplay(
   played: LessonProgress,
   target: ReplayTarget,
 ): LessonProgress {
-  const doneSteps = playedStepsOf(lesson, { ...target, isShown: false }).map(({ id }) => id);
   const everDone = [...new Set([...doneStepsOf(lesson, own), ...own.reopenedSteps])];
+  const replayed = prerequisitesOf(lesson, target.stepId);
+  // The player leaves optional steps out. Those that the learner has done keep their ticks, answers and names.
+  const kept = lesson.steps
+    .slice(0, indexOf(lesson, target))
+    .filter((step) => !replayed.includes(step) && everDone.includes(step.id));
+  const keptNames = kept.flatMap(({ asks, objects }) => [...asks, ...objects]).map(({ id }) => id);
+  const keptOf = <T>(byName: Readonly<Record<string, T>>) =>
+    Object.fromEntries(Object.entries(byName).filter(([name]) => keptNames.includes(name)));
+  const doneSteps = [...replayed, ...kept].map(({ id }) => id);
   const onlyPlayed = playedStepsOf(lesson, target).filter(({ id, type }) => type !== 'read' && !everDone.includes(id));
   // The answers to checks name objects of the lab.
-  const answerKeys = lesson.steps.flatMap((step) => step.checks.map(({ id }) => keyOf(step, id)));
+  const answerKeys = lesson.steps
+    .filter((step) => !kept.includes(step))
+    .flatMap((step) => step.checks.map(({ id }) => keyOf(step, id)));
   const texts = [
     ...Object.entries(own.texts).filter(([key]) => !answerKeys.includes(key)),
     ...Object.entries(played.texts).filter(([key]) => answerKeys.includes(key)),
   ];
   const asked = lesson.steps.filter(({ id, type }) => type !== 'predict' && !doneSteps.includes(id));
   const choices = Object.entries(own.choices).filter(([key]) => !asked.some((step) => key.startsWith(keyOf(step, ''))));
-  const { values, found, sceneId, labStartTime, baseline } = played;
+  const { sceneId, labStartTime, baseline } = played;
   return {
     ...own,
-    ...{ values, found, sceneId, labStartTime, baseline, doneSteps },
+    ...{ sceneId, labStartTime, baseline, doneSteps },
+    values: { ...keptOf(own.values), ...played.values },
+    found: { ...keptOf(own.found), ...played.found },
     choices: Object.fromEntries(choices),
     texts: Object.fromEntries(texts),
     shownStep: target.stepId,
@@ -53,7 +70,7 @@ export function commandsAfterReplay(
   progress: LessonProgress,
   target: ReplayTarget,
 ): readonly LessonCommand[] {
-  const open = personalLesson(lesson, progress).steps.slice(playedStepsOf(lesson, target).length);
+  const open = personalLesson(lesson, progress).steps.slice(indexOf(lesson, target) + (target.isShown ? 1 : 0));
   return open.find(({ checks }) => checks.length > 0)?.afterRestart.filter(({ keepsRunning }) => keepsRunning) ?? [];
 }
 

@@ -89,8 +89,11 @@ function changesOf(state: SessionState, event: SessionEvent): Partial<SessionSta
       return { wait: event.wait };
     case 'commandsAccepted':
       return { hasAcceptedCommands: true };
-    case 'stepOpened':
-      return { results: new Map(), progress: event.progress };
+    case 'stepOpened': {
+      // In a finished lesson, only an optional step can have missed the scene.
+      const isUnused = state.scene === 'lost' && isAtFinish(state.lesson, event.progress);
+      return { results: new Map(), progress: event.progress, ...(isUnused && { scene: 'unused' }) };
+    }
     case 'progressChanged':
       return { progress: event.progress };
     case 'commandFailed':

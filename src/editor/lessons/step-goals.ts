@@ -4,6 +4,7 @@ import { wordsOfFound } from './found-object.ts';
 import type { Lesson, LessonAsk, LessonQuestion, LessonStep } from './lesson.ts';
 import type { CheckResult, LessonCheck } from './lesson-check.ts';
 import { fillInDiagram } from './pictures.ts';
+import { countedStepsOf, prerequisitesOf } from './optional-steps.ts';
 import type { LessonProgress } from './progress.ts';
 import { doneStepsOf } from './readings.ts';
 
@@ -81,10 +82,10 @@ export function isHeldByInvariant(
 
 const isBroken = (result: CheckResult | undefined) => result?.passed === false && result.isPending !== true;
 
-/** True if all steps of a lesson are done. */
+/** True if all required steps of a lesson are done. */
 export function hasNoOpenStep(lesson: Lesson, progress: LessonProgress): boolean {
   const doneSteps = doneStepsOf(lesson, progress);
-  return lesson.steps.every(({ id }) => doneSteps.includes(id));
+  return lesson.steps.every(({ id, isOptional }) => isOptional || doneSteps.includes(id));
 }
 
 /** The lesson as this learner sees it: with their own values and objects in its texts, commands and checks. */
@@ -118,17 +119,16 @@ export function shownStepOf(lesson: Lesson, progress: LessonProgress): LessonSte
   const doneSteps = doneStepsOf(lesson, progress);
   const isDone = ({ id }: LessonStep) => doneSteps.includes(id);
   return (lesson.steps.find(({ id }) => id === progress.shownStep) ??
-    lesson.steps.find((step) => !isDone(step)) ??
+    countedStepsOf(lesson, progress).find((step) => !isDone(step)) ??
     lesson.steps.at(-1)) as LessonStep; // a lesson has at least one step
 }
 
-/** True if a learner may open a step: it is done, or all steps before it are, readings aside. */
+/** True if a learner may open a step: it is done, or its prerequisites are, readings aside. */
 export function mayOpen(lesson: Lesson, stepId: string, progress: LessonProgress): boolean {
   const doneSteps = doneStepsOf(lesson, progress);
-  const index = lesson.steps.findIndex(({ id }) => id === stepId);
-  if (index === -1) return false;
+  if (!lesson.steps.some(({ id }) => id === stepId)) return false;
   return (
     doneSteps.includes(stepId) ||
-    lesson.steps.slice(0, index).every(({ id, type }) => type === 'read' || doneSteps.includes(id))
+    prerequisitesOf(lesson, stepId).every(({ id, type }) => type === 'read' || doneSteps.includes(id))
   );
 }

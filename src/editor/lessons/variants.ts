@@ -1,6 +1,7 @@
 /** One lesson of the course can be taken in several variants. Each variant is a whole lesson with its own progress. */
 import type { Course, CourseGroup, Variant } from './course.ts';
 import type { Lesson } from './lesson.ts';
+import { countedStepsOf } from './optional-steps.ts';
 import type { LessonProgress } from './progress.ts';
 import { doneStepsOf } from './readings.ts';
 
@@ -21,7 +22,7 @@ export function withOwnVariants(
   progressOf: (lessonId: string) => LessonProgress,
 ): Course {
   const shareDone = (id: string) => {
-    const steps = lessons.find((lesson) => lesson.id === id)?.steps ?? [];
+    const steps = countedStepsOf(lessons.find((lesson) => lesson.id === id) ?? { steps: [] }, progressOf(id));
     const doneSteps = doneStepsOf({ steps }, progressOf(id));
     return steps.filter((step) => doneSteps.includes(step.id)).length / steps.length;
   };

@@ -1,4 +1,5 @@
 import {
+  countedStepsOf,
   doneStepsOf,
   type Course,
   isFinished,
@@ -80,14 +81,15 @@ function standingIn(lesson: Lesson, progress: LessonProgress): Standing {
     if (text === '') return [];
     return { step, text: text.length > answerLengthMax ? `${text.slice(0, answerLengthMax)}…` : text };
   });
-  const open = steps.filter(({ id }) => !doneStepsOf(lesson, progress).includes(id));
-  const [step] = open;
+  const counted = countedStepsOf(lesson, progress);
+  const open = counted.filter(({ id }) => !doneStepsOf(lesson, progress).includes(id));
+  const step = open.find(({ id, isOptional }) => !isOptional || id === (progress.shownStep ?? id));
   const shownSteps = steps.flatMap(({ id }, index) => (progress.playedSteps.includes(id) ? index + 1 : []));
   const standing = {
     lesson,
     answers,
     shownSteps,
-    percent: Math.floor(100 - (100 * open.length) / steps.length),
+    percent: Math.floor(100 - (100 * open.length) / counted.length),
     stop: undefined,
   };
   if (step === undefined || isFinished(lesson, progress)) return { ...standing, state: 'done', percent: 100 };

@@ -82,6 +82,9 @@ export type ReadingView = Pick<LessonStepView, 'id' | 'title' | 'body' | 'figure
 /** The step that the learner sees. Texts are Markdown in the user's language. */
 export interface LessonStepView {
   readonly id: string;
+  readonly isOptional?: boolean;
+  /** Skipping it now would leave optional work unfinished in the lab. */
+  readonly isHalfway?: boolean;
   readonly type: 'predict' | 'read' | 'do' | 'observe' | 'explain' | 'repair' | 'recap';
   readonly title: string;
   readonly body: string;
@@ -189,6 +192,7 @@ export interface LessonView {
     readonly title: string;
     readonly isDone: boolean;
     readonly isOpen: boolean;
+    readonly isOptional?: boolean;
     /** Only the player has done it. */
     readonly isPlayed?: boolean;
   }[];
@@ -208,6 +212,8 @@ export interface LessonView {
   readonly nextCoreLesson?: LessonLink | undefined;
   /** The lesson's part of the course's path. Only with the last step, once it is done. */
   readonly chapter?: LessonChapterView | undefined;
+  /** Only at the end of the core path's last lesson. */
+  readonly corePath?: LessonChapterView['lessons'] | undefined;
   /** Only for a puzzle or a task. One of a running exam has `exam` instead. */
   readonly exercise?: ExerciseView;
   readonly exam?: ExamView;
@@ -257,6 +263,8 @@ const fromPanel = {
   /** Keep the learner's notes on the lesson. */
   note: { text: parseText },
   next: {},
+  /** Leave an optional step for the next required one. */
+  skip: {},
   /** Open a step of the lesson. All steps before it are done. */
   openStep: { stepId: parseText },
   /** Rebuild the lab up to the shown step, or up to any step. `showStep` plays that step too. */

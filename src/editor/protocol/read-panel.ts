@@ -19,6 +19,7 @@ export interface BookFile {
 export interface Passage {
   readonly id: string;
   readonly kind: 'reading' | 'quiz' | 'work';
+  readonly isOptional?: boolean;
   readonly title: string;
   readonly body: string;
   readonly task: string;

@@ -12,6 +12,7 @@ import {
   isBrokenCluster,
   type Lesson,
   listedIn,
+  prerequisitesOf,
   usualVariantOf,
   withRecall,
 } from '../../../src/editor/lessons/index.ts';
@@ -33,6 +34,8 @@ function skillOf(command: string): string {
   const flags = words.filter((word) => word.startsWith('-')).map((word) => word.split('=')[0]);
   return [...verb, ...flags.toSorted(), program ?? ''].join(' ');
 }
+
+const requiredStepsOf = ({ steps }: Lesson): Lesson['steps'] => steps.filter(({ isOptional }) => !isOptional);
 
 /** Loops and other long commands have a button, because typing them teaches nothing. */
 const longLength = 80;
@@ -182,68 +185,100 @@ describe('the course', () => {
   });
 
   it('lets the learner type what is new, and gives less help each time', () => {
-    const lessonsWith = new Map<string, number>();
+    const { core, variants } = readCourse('en');
+    const kubernetesAt = course.findIndex(({ id }) => id === 'first-app'); // who knows Docker begins here
+    const countWith = (skill: string, lessons: readonly Lesson['steps'][]) =>
+      lessons.filter((steps) => steps.some(({ commands }) => commands.some(({ run }) => skillOf(run) === skill)))
+        .length;
     const wrong: string[] = [];
-    const { variants } = readCourse('en');
-    // Another variant builds on the lessons before its usual variant, and no later lesson builds on it.
-    const otherVariantsOf = (usual: Lesson) =>
-      allVariants.filter((one) => one !== usual && usualVariantOf(variants, one.id) === usual.id);
-    for (const lesson of course.flatMap((usual) => [...otherVariantsOf(usual), usual])) {
-      if (lesson.id === 'first-app') lessonsWith.clear(); // who knows Docker begins here
-      const skills = new Set<string>();
+    for (const lesson of allVariants) {
+      const usualId = usualVariantOf(variants, lesson.id);
+      const index = course.findIndex(({ id }) => id === usualId);
+      const earlier = course.slice(0, index).map(({ steps }) => steps);
+      // What each learner has done. One of an earlier release has not had the added lessons.
+      const certain = course
+        .slice(index < kubernetesAt ? 0 : kubernetesAt, index)
+        .filter(({ id, added }) => added === 0 && (core.includes(id) || !core.includes(usualId)))
+        .map(requiredStepsOf);
       for (const { run, shown, hasButton } of lesson.steps.flatMap((step) => step.commands)) {
         if (/^(?:drydock ssh \S+|exit)$/.test(run)) continue; // they show where the other commands run
         const skill = skillOf(run);
-        const before = lessonsWith.get(skill) ?? 0;
+        const before = countWith(skill, certain);
         const isWhole = shown === run && !hasButton;
-        if (hasButton && before < 2 && run.length < longLength) wrong.push(`${lesson.id}: a button for “${run}”`);
+        if (hasButton && countWith(skill, earlier) < 2 && run.length < longLength)
+          wrong.push(`${lesson.id}: a button for “${run}”`);
         if (isWhole && before > 0) wrong.push(`${lesson.id}: “${run}” is shown whole, after ${before} lessons`);
         if (shown.includes('___') && before > 1) wrong.push(`${lesson.id}: “${run}” needs no gap, only the goal`);
-        skills.add(skill);
       }
-      // A learner of an earlier release has not had the added lessons, so none builds on them.
-      if (course.includes(lesson) && lesson.added === 0)
-        for (const skill of skills) lessonsWith.set(skill, (lessonsWith.get(skill) ?? 0) + 1);
     }
     expect(wrong).toEqual([]);
   });
 
-  it('hides no command on the core path whose verb only another lesson has shown', () => {
-    const { core } = readCourse('en');
-    let seen = '';
-    const unknown = course
-      .filter(({ id }) => core.includes(id))
-      .flatMap(({ id, steps }) =>
-        steps.flatMap(({ body, result, commands }) => {
-          const visible = seen + body + commands.map(({ run, shown }) => (shown === '' ? '' : run)).join();
-          seen = visible + result;
-          const verbs = commands.map(({ run }) => run.split(' ', 2).join(' '));
-          return verbs.filter((verb) => !visible.includes(verb)).map((verb) => `${id}: ${verb}`);
-        }),
-      );
+  it.each(['en', 'ko'] as const)(
+    'hides no verb or flag that the core path’s required steps have not shown (%s)',
+    async (language) => {
+      const { core } = readCourse(language);
+      const unknown: string[] = [];
+      let seen = '';
+      for (const lesson of await Promise.all(core.map((id) => readLessonAt(id, language)))) {
+        if (lesson.id === 'first-app') seen = ''; // who knows Docker begins here
+        for (const { id, body, result, commands } of requiredStepsOf(lesson)) {
+          seen += ` ${body} ${commands.map(({ run, shown, hasButton }) => (hasButton ? run : shown)).join(' ')}`;
+          for (const { run } of commands) {
+            const verb = /^(?:kubectl (?:create|set|rollout|config|auth) |kubectl |docker )?\S+/.exec(run)?.[0] ?? run;
+            const flags = run.match(/(?<= )--?[a-zA-Z][\w-]*/g) ?? [];
+            const parts = [
+              ...(seen.includes(verb) ? [] : [verb]),
+              ...flags.filter((flag) => !new RegExp(`[ \`]${flag}\\b`).test(seen)),
+            ];
+            if (parts.length > 0) unknown.push(`${lesson.id}/${id}: ${parts.join(', ')} in “${run}”`);
+            seen += ` ${run}`;
+          }
+          seen += ` ${result}`;
+        }
+      }
+      expect(unknown).toEqual([]);
+    },
+  );
+
+  it('uses no value or object that only a skipped step names', () => {
+    const namesOf = (steps: Lesson['steps']) =>
+      steps.flatMap(({ asks, objects }) => [...asks, ...objects]).map(({ id }) => id);
+    const unknown = allVariants.flatMap((lesson) =>
+      lesson.steps.flatMap((step, index) => {
+        const known = namesOf([...prerequisitesOf(lesson, step.id), step]);
+        return namesOf(lesson.steps.slice(0, index))
+          .filter(
+            (name) =>
+              !known.includes(name) &&
+              new RegExp(`\\{\\{${name}[.}]|\\(#${name}\\)|"about":"${name}"`).test(JSON.stringify(step)),
+          )
+          .map((name) => `${lesson.id}/${step.id}: ${name}`);
+      }),
+    );
     expect(unknown).toEqual([]);
   });
 
-  it('has a scenario in each recap, and a question from five lessons back that later lessons do not change', () => {
-    const lessons = course.filter(({ steps, milestone }) => steps.length > 1 && !milestone); // broken clusters have no recap
-    for (const lesson of lessons) {
-      const questions = new Map(lesson.steps.at(-1)?.questions.map(({ id, text }) => [id, text]));
-      const peers = lessons.filter(({ added }) => added <= lesson.added);
-      expect(questions.has('scenario'), lesson.id).toBe(true);
-      expect(questions.get('recall')).toBe(peers[peers.indexOf(lesson) - 5]?.steps.at(-1)?.questions[0]?.text);
+  it('has a scenario in each recap, and the declared question of an earlier lesson', () => {
+    const { recalls } = readCourse('en');
+    const questionOf = (lesson: Lesson | undefined, wanted?: string) =>
+      lesson?.steps.at(-1)?.questions.find(({ id }) => id === wanted)?.text;
+    for (const lesson of course.filter(({ steps, milestone }) => steps.length > 1 && !milestone))
+      expect(questionOf(lesson, 'scenario'), lesson.id).toBeDefined();
+    for (const [lessonId, recalled] of recalls) {
+      const index = course.findIndex(({ id }) => id === lessonId);
+      const [earlierId, questionId] = recalled.split('/');
+      const earlier = course.slice(0, index).find(({ id }) => id === earlierId);
+      expect(questionOf(course[index], 'recall'), lessonId).toBe(questionOf(earlier, questionId) ?? recalled);
     }
   });
 
-  it('asks nothing in a recap about a lesson that the learner has not done', async () => {
-    const lessons = await Promise.all(
-      course
-        .filter(({ added }) => added === 0)
-        .slice(0, 7)
-        .map(({ id }) => readLessonAt(id, 'en')),
-    );
-    const recaps = withRecall(lessons, (lesson) => lesson === lessons[1]).map(({ steps }) => steps.at(-1)?.questions);
-    expect(recaps[5]).toEqual(lessons[5]?.steps.at(-1)?.questions);
-    expect(recaps[6]?.at(-1)?.id).toBe('recall');
-    expect(withRecall(lessons, () => true)[6]).toBe(withRecall(lessons, () => true)[6]);
+  it('asks nothing in a recap about a lesson that the learner has not done, in any order', async () => {
+    const ids = ['desired-state', 'heal-and-scale', 'docker-build', 'why-containers'];
+    const lessons = await Promise.all(ids.map((id) => readLessonAt(id, 'en')));
+    const recalling = () => withRecall(lessons, ({ id }) => id === 'docker-build', readCourse('en'));
+    expect(recalling()[0]?.steps.at(-1)?.questions.at(-1)?.id).toBe('recall');
+    expect(recalling()[0]).toBe(recalling()[0]);
+    expect(recalling()[1]).toBe(lessons[1]);
   });
 });

@@ -215,7 +215,23 @@ it('no checklist is complete while its step has an unanswered question', () => {
 it('a lesson offers the next core lesson too, if that is another one', () => {
   const options = { ...sources.en, allButtons: false, terminalNotice: undefined };
   const offers = lessons
-    .filter(({ id }) => ['pods', 'labels', 'requests'].includes(id))
+    .filter(({ id }) => ['pods', 'labels', 'project-1', 'debugging', 'requests', 'project-3'].includes(id))
     .map((lesson) => toLessonView(stateWithoutCluster(lesson, noProgress), options).nextCoreLesson?.id);
-  expect(offers).toEqual([undefined, 'rollout', undefined]);
+  expect(offers).toEqual([undefined, 'project-1', undefined, 'project-2', 'real-clusters', undefined]);
+});
+
+it('the end of a lesson leads past skipped Docker lessons, and says where the core path ends', () => {
+  const progressOf = (id: string) => ({ ...noProgress, isSkipped: sources.en.course.docker.includes(id) });
+  const options = { ...sources.en, allButtons: false, terminalNotice: undefined, progressOf };
+  const [early, last] = lessons
+    .filter(({ id }) => ['behind-the-scenes', 'project-3'].includes(id))
+    .map((one) =>
+      toLessonView(stateWithoutCluster(one, { ...noProgress, doneSteps: one.steps.map(({ id }) => id) }), options),
+    );
+  expect(early).toMatchObject({
+    nextLesson: { id: 'manifest' },
+    chapter: { nextTitle: 'Working with objects' },
+    corePath: undefined,
+  });
+  expect(last?.corePath?.at(-1)?.title).toBe(last?.title);
 });

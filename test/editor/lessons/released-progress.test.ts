@@ -30,16 +30,22 @@ describe.each(Object.entries(released))('stored progress of %s', (lessonId, step
   const ids = Object.keys(steps);
 
   it('keeps its steps in order, and the meaning of its answers', () => {
+    // This recap recalled a lesson that now comes later. No other question may take the stored answer.
+    const hasLostRecall =
+      lessonId === 'real-clusters' && lesson.steps.at(-1)?.questions.every(({ id }) => id !== 'recall');
+    const isAsked = (stored: string) => !(hasLostRecall && stored.startsWith('recall='));
     const kept = lesson.steps.filter(({ id }) => ids.includes(id));
     expect(kept.map((step) => [step.id, storedIdsOf(step)])).toEqual(
-      Object.entries(steps).map(([id, stored]) => [id, expect.arrayContaining(stored)]),
+      Object.entries(steps).map(([id, stored]) => [id, expect.arrayContaining(stored.filter(isAsked))]),
     );
   });
 
   it('stays finished, and is offered only steps that are marked as added', () => {
     const progress = { ...noProgress, doneSteps: ids };
     expect(isFinished(lesson, progress)).toBe(true);
-    expect(newStepsOf(lesson, progress)).toEqual(lesson.steps.filter(({ added }) => added > 1));
+    expect(newStepsOf(lesson, progress)).toEqual(
+      lesson.steps.filter(({ added, isOptional }) => added > 1 && !isOptional),
+    );
   });
 
   it('goes on from each step, and is never sent back', () => {

@@ -52,8 +52,8 @@ describe('a lesson with two variants', () => {
     ]);
   });
 
-  it('comes back five lessons later in a recap, whichever variant was done', () => {
-    const recalled = withRecall(lessons, (lesson) => lesson === python, course.variants)
+  it('comes back in a later recap, whichever variant was done', () => {
+    const recalled = withRecall(lessons, (lesson) => lesson === python, course)
       .filter(({ steps }) => steps.at(-1)?.questions.at(-1)?.id === 'recall')
       .map(({ id }) => id);
     expect(recalled).toEqual(['desired-state']);

@@ -12,6 +12,8 @@ export function toChapterView(
   const index = path.findIndex((part) => part.lessons.some((id) => isSame(id, lessonId)));
   const chapter = path[index];
   if (chapter === undefined) return undefined;
+  const later = chapter.lessons.slice(chapter.lessons.findIndex((id) => isSame(id, lessonId)) + 1);
+  const isLast = later.every((id) => progressOf(id).isSkipped && !progressOf(lessonId).isSkipped);
   return {
     title: chapter.title,
     lessons: chapter.lessons.flatMap((id) => {
@@ -20,6 +22,17 @@ export function toChapterView(
       const [first] = variants;
       return first === undefined || (!isDone && progressOf(id).isSkipped) ? [] : { title: first.title, isDone };
     }),
-    nextTitle: isSame(chapter.lessons.at(-1) ?? '', lessonId) ? path[index + 1]?.title : undefined,
+    nextTitle: isLast ? path[index + 1]?.title : undefined,
   };
+}
+
+/** The lessons of the core path, as for a chapter. Undefined unless this lesson is its last one. */
+export function toCorePathView(
+  lessonId: string,
+  { core, variants }: Pick<Course, 'core' | 'variants'>,
+  lessons: readonly Lesson[],
+  progressOf: (lessonId: string) => LessonProgress,
+): LessonChapterView['lessons'] | undefined {
+  if (core.at(-1) !== lessonId) return undefined;
+  return toChapterView(lessonId, { path: [{ title: '', lessons: core }], variants }, lessons, progressOf)?.lessons;
 }

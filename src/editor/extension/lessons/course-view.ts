@@ -2,6 +2,7 @@ import { plain, toPassages, toSearchPassages } from '../../book/index.ts';
 import {
   doneStepsOf,
   choiceOf,
+  countedStepsOf,
   type Course,
   type DocumentSection,
   isBrokenCluster,
@@ -92,7 +93,8 @@ function toLessonEntry(
   progress: LessonProgress,
   glossary: readonly Term[],
 ): Omit<CourseLessonView, 'keywords' | 'isCore'> {
-  const { id, title, summary, minutes, steps } = lesson;
+  const { id, title, summary, minutes } = lesson;
+  const steps = countedStepsOf(lesson, progress);
   const doneCount = steps.filter((step) => doneStepsOf(lesson, progress).includes(step.id)).length;
   const untouched = progress.isSkipped ? 'skipped' : 'new';
   const passages = toPassages(lesson);
@@ -134,14 +136,17 @@ function recordOf(lesson: Lesson, progress: LessonProgress, text: Translate): Le
         [plain(check.text), ...(check.kind === 'answer' ? [progress.texts[keyOf(step, check.id)]] : [])].join(': '),
       ),
     );
+  const counted = countedStepsOf(lesson, progress);
+  const skipped = lesson.steps.filter((step) => !counted.includes(step));
   const hints = Object.values(progress.hints).reduce((sum, count) => sum + count, 0);
   return {
     title: lesson.title,
-    state: text('{0} of {1} steps done · hints opened: {2}', done.length, lesson.steps.length, hints),
+    state: text('{0} of {1} steps done · hints opened: {2}', done.length, counted.length, hints),
     sections: [
       { title: text('My guess'), lines: guesses },
       { title: text('Checked by the cluster'), lines: checked },
       { title: text('Shown steps'), lines: shown.map(({ title }) => title) },
+      { title: text('Skipped optional steps'), lines: skipped.map(({ title }) => title) },
       { title: text('My commands'), lines: progress.commands },
       { title: text('In my own words'), lines: done.flatMap((step) => progress.texts[keyOf(step, '')] ?? []) },
       { title: text('My notes'), lines: progress.note.split('\n').filter((line) => line.trim() !== '') },

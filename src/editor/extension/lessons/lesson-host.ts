@@ -14,6 +14,7 @@ import {
   type LessonState,
   type LessonSummary,
   mayOpen,
+  needsEarlierLab,
   startLessonSession,
   stateWithoutCluster,
   type Term,
@@ -58,6 +59,7 @@ const sessionMessages: readonly LessonPanelMessage['type'][] = [
   'compare',
   'revealHint',
   'next',
+  'skip',
   'openStep',
 ];
 
@@ -151,7 +153,9 @@ export class LessonHost {
     await this.lab.started;
     const { lesson, progress } = this.state();
     const isNext = mayOpen(lesson, stepId, progress) && !progress.doneSteps.includes(stepId);
-    if (isNext && this.session !== undefined) this.session.open(stepId);
+    const isPast = lesson.steps.some((step) => step.id === stepId && needsEarlierLab(lesson, progress, step));
+    if (isNext && !(isPast && this.tools.library.canReplay(lesson)) && this.session !== undefined)
+      this.session.open(stepId);
     else await this.requestReplay(stepId, false);
   }
 
@@ -434,9 +438,10 @@ export class LessonHost {
       case 'revealHint':
         return this.session?.revealHint();
       case 'next':
+      case 'skip':
         hideErrorToasts();
         this.lab.replay.dismiss();
-        this.session?.next();
+        this.session?.[message.type]();
         return this.window.putFilesBehind();
       case 'openStep':
         return this.session?.open(message.stepId);

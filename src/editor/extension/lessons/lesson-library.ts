@@ -181,7 +181,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   const wholeCourse = async () => withWorkspace(await course(), await workspace());
   const allLessons = async () => {
     const { lessons } = await workspace(); // first, because it migrates the progress
-    return [...withRecall(await builtInLessons(), isDone, (await course()).variants), ...lessons];
+    return [...withRecall(await builtInLessons(), isDone, await course()), ...lessons];
   };
   return {
     course: wholeCourse,

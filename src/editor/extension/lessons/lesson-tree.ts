@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import type { Disposable } from '../../../base/index.ts';
 import {
+  countedStepsOf,
   doneStepsOf,
   type ComingLesson,
   type Course,
@@ -149,7 +150,8 @@ function groupItem(
 }
 
 function lessonItem(order: Order, lesson: Lesson, progress: LessonProgress): vscode.TreeItem {
-  const { id, title, summary, minutes, steps } = lesson;
+  const { id, title, summary, minutes } = lesson;
+  const steps = countedStepsOf(lesson, progress);
   const done = steps.filter((step) => doneStepsOf(lesson, progress).includes(step.id)).length;
   const facts = done === 0 ? t('{0} min', minutes) : `${done}/${steps.length}`;
   const newCount = newStepsOf(lesson, progress).length;
@@ -184,15 +186,18 @@ function comingItem(order: Order, id: string, { title, needs }: ComingLesson): v
 function stepItem(order: Order, lesson: Lesson, step: LessonStep, progress: LessonProgress): vscode.TreeItem {
   const doneSteps = doneStepsOf(lesson, progress);
   const isDone = doneSteps.includes(step.id);
-  const isCurrent = step === lesson.steps.find(({ id }) => !doneSteps.includes(id));
+  const isCurrent = step === countedStepsOf(lesson, progress).find(({ id }) => !doneSteps.includes(id));
   const state = isDone ? t('done') : isCurrent ? t('current step') : t('not done yet');
   return {
     id: `${order}/${lesson.id}/${step.id}`,
     label: step.title,
+    ...(step.isOptional && { description: t('Optional step') }),
     collapsibleState: None,
     iconPath: isDone ? icon('pass', 'testing.iconPassed') : icon(isCurrent ? 'arrow-right' : 'circle-outline'),
     contextValue: 'step',
     command: opener(lesson),
-    accessibilityInformation: { label: `${step.title}, ${state}` },
+    accessibilityInformation: {
+      label: [step.title, ...(step.isOptional ? [t('Optional step')] : []), state].join(', '),
+    },
   };
 }

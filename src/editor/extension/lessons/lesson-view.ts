@@ -24,6 +24,8 @@ import {
   type LessonSummary,
   listedIn,
   mayOpen,
+  needsEarlierLab,
+  prerequisitesOf,
   newStepsOf,
   type StepGap,
   variantsOf,
@@ -38,7 +40,7 @@ import type {
 import { toProjectView } from '../project/project-view.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { sayReadError } from '../ui/user-text.ts';
-import { toChapterView } from './chapter-view.ts';
+import { toChapterView, toCorePathView } from './chapter-view.ts';
 import { shuffleOptions } from './option-order.ts';
 import { SceneError } from './scene-error.ts';
 
@@ -74,19 +76,23 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
   const { course, lessons, progressOf } = options;
   const variants = variantsOf(course?.variants ?? [], lesson.id);
   const later = lessons.slice(lessons.findIndex(({ id }) => id === (variants.at(-1) ?? lesson).id) + 1);
-  const [next] = course === undefined ? [] : listedIn(course, later);
-  const nextCore = course && listedIn(course, later).find(({ id }) => isCoreLesson(course, id));
+  const ahead = course === undefined ? [] : listedIn(course, later);
+  // One who knows Docker is not led back to its lessons, unless they are taking one after all.
+  const offered = ahead.filter(({ id }) => progress.isSkipped || !progressOf?.(id).isSkipped);
+  const [next] = offered;
+  const nextCore = course && offered.find(({ id }) => isCoreLesson(course, id));
   const isAtEnd = state.step.id === lesson.steps.at(-1)?.id && progress.doneSteps.includes(state.step.id);
   return {
     id: lesson.id,
     title: lesson.title,
     variants,
-    steps: lesson.steps.map(({ id, title }) => ({
-      id,
-      title,
-      isDone: progress.doneSteps.includes(id),
-      isOpen: mayOpen(lesson, id, progress),
-      ...(progress.playedSteps.includes(id) && { isPlayed: true }),
+    steps: lesson.steps.map((step) => ({
+      id: step.id,
+      title: step.title,
+      isDone: progress.doneSteps.includes(step.id),
+      isOpen: mayOpen(lesson, step.id, progress) && !(options.canReplay && needsEarlierLab(lesson, progress, step)),
+      ...(step.isOptional && { isOptional: true }),
+      ...(progress.playedSteps.includes(step.id) && { isPlayed: true }),
     })),
     step: toStepView(state, options),
     readings: readingsBefore(lesson, state.step).map(({ id, title, body, figures }) => ({
@@ -106,6 +112,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
     note: progress.note,
     summary: isAtEnd ? options.summary : undefined,
     chapter: isAtEnd && course && progressOf ? toChapterView(lesson.id, course, lessons, progressOf) : undefined,
+    corePath: isAtEnd && course && progressOf ? toCorePathView(lesson.id, course, lessons, progressOf) : undefined,
     nextCoreLesson: nextCore && nextCore !== next ? { id: nextCore.id, title: nextCore.title } : undefined,
     obstacle: obstacleOf(state, options),
     ...(next === undefined ? {} : { nextLesson: { id: next.id, title: next.title } }),
@@ -203,6 +210,7 @@ function toStepView(
   return {
     id: step.id,
     type: step.type,
+    ...(step.isOptional && { isOptional: true, isHalfway: isHalfway(state) }),
     title: step.title,
     body: state.reopenedStep === step.id && !isDone ? `> ${reopenedNotice()}\n\n${body}` : body,
     task: text.slice(taskAt).trim() || undefined,
@@ -256,6 +264,10 @@ function toStepView(
         ],
   };
 }
+
+const isHalfway = ({ lesson, step, results }: LessonState): boolean =>
+  step.checks.some(({ id }) => results.get(id)?.passed) ||
+  prerequisitesOf(lesson, step.id).some(({ isOptional, checks }) => isOptional && checks.length > 0);
 
 const toPictureView = (picture: LessonPicture): PictureView => drawPicture(picture, currentLanguage().language);
 

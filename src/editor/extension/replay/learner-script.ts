@@ -204,3 +204,10 @@ function actionsAt(list: Place): readonly Action[] {
     };
   });
 }
+
+/** The scripts of some of a lesson's steps. `scripts` has one for each step. */
+export const scriptsOf = (
+  lesson: Lesson,
+  steps: Lesson['steps'],
+  scripts: readonly StepScript[],
+): readonly StepScript[] => steps.flatMap((step) => scripts[lesson.steps.indexOf(step)] ?? []);

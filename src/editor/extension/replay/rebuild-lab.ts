@@ -7,7 +7,7 @@ import { deleteSecondCluster, leaveUsersLab } from '../lessons/lesson-labs.ts';
 import type { LessonTools } from '../lessons/lesson-tools.ts';
 import { closeLessonFiles, saveAllLessonFiles } from '../lessons/lesson-workplace.ts';
 import { startShellProcess } from '../terminal/shell-process.ts';
-import { parseLearnerScript, readLearnerScript, type StepScript } from './learner-script.ts';
+import { parseLearnerScript, readLearnerScript, scriptsOf, type StepScript } from './learner-script.ts';
 import { type ReplayOptions, replayLesson } from './replay-lesson.ts';
 import { lockForReplay, removeReplayMarker, writeReplayMarker } from './replay-marker.ts';
 import { portsOfSolutions, requirePorts } from './replay-ports.ts';
@@ -25,7 +25,8 @@ export async function rebuildLab(tools: LessonTools, rebuild: Rebuild): Promise<
   const { cluster, library } = tools;
   const { lesson, labId, target, signal } = rebuild;
   const scripts = parseLearnerScript(readLearnerScript(library.sourceOf(lesson)), lesson);
-  const ports = portsOfSolutions(playedStepsOf(lesson, target), scripts);
+  const steps = playedStepsOf(lesson, target);
+  const ports = portsOfSolutions(steps, scriptsOf(lesson, steps, scripts));
   const dataDir = cluster.folderOf(labId);
   const lock = await lockForReplay(dataDir);
   try {

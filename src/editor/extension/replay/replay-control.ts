@@ -3,7 +3,7 @@ import path from 'node:path';
 import * as vscode from 'vscode';
 import { type Disposable, messageOf } from '../../../base/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
-import { commandsAfterReplay, type Lesson, playedStepsOf, type ReplayTarget } from '../../lessons/index.ts';
+import { commandsAfterReplay, type Lesson, type ReplayTarget } from '../../lessons/index.ts';
 import type { ReplayEntry, ReplayView } from '../../protocol/index.ts';
 import { ownLabIdOf } from '../lab/lab-ids.ts';
 import { backupFolder } from '../lessons/lesson-files.ts';
@@ -69,11 +69,11 @@ export class ReplayControl implements Disposable {
     if (this.replay === undefined) return undefined;
     const { phase, target, stepId, entries = [], error } = this.replay;
     if (phase === 'done' && target.stepId !== shownStepId) return undefined;
-    const steps = playedStepsOf(this.host.lesson(), target);
+    const stepCount = this.host.lesson().steps.findIndex(({ id }) => id === target.stepId) + (target.isShown ? 1 : 0);
     const reached = this.host.lesson().steps.find(({ id }) => id === stepId);
     const doneCount = reached === undefined ? 0 : this.host.lesson().steps.indexOf(reached);
     return {
-      ...{ phase, target, entries, error, doneCount, stepCount: steps.length, backup: this.backup },
+      ...{ phase, target, entries, error, doneCount, stepCount, backup: this.backup },
       reached: reached && { id: reached.id, title: reached.title },
     };
   }

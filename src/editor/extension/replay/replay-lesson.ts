@@ -18,7 +18,7 @@ import type { LabSession } from '../connection/session.ts';
 import { lessonKubeconfig, terminalFolderOf } from '../lessons/lesson-files.ts';
 import { createLessonReach } from '../lessons/lesson-reach.ts';
 import type { LabShellOptions } from './lab-shell.ts';
-import type { StepScript } from './learner-script.ts';
+import { scriptsOf, type StepScript } from './learner-script.ts';
 import { answerStep, type Desk, reportCommand, solveStep, waitForStep } from './player.ts';
 import { PlayerTerminals } from './player-terminals.ts';
 import { Transcript } from './transcript.ts';
@@ -95,9 +95,11 @@ async function playSteps({ lesson, scripts, target, lab, onReport }: ReplayOptio
     timer = lab.clock.schedule(reportPeriodMs, tick);
   };
   let timer = lab.clock.schedule(0, tick);
+  const played = playedStepsOf(lesson, target);
 
   try {
-    for (const script of scripts.slice(0, playedStepsOf(lesson, target).length)) {
+    if (lesson.steps[0]?.isOptional) session.open(played[0]?.id ?? target.stepId);
+    for (const [index, script] of scriptsOf(lesson, played, scripts).entries()) {
       transcript.clear();
       await waitForStep(desk);
       const isShown = session.state.step.id === target.stepId;
@@ -105,7 +107,7 @@ async function playSteps({ lesson, scripts, target, lab, onReport }: ReplayOptio
       const onEdit: Desk['onEdit'] = (...edit) => transcript.addEdit(...edit);
       await solveStep({ ...desk, onEdit, pauseMs: isShown ? readingMs : 0 }, script);
       if (isShown) await desk.waiter.sleep(readingMs);
-      else session.next();
+      else session.open(played[index + 1]?.id ?? target.stepId);
     }
     await waitForStep(desk);
   } finally {

@@ -13,7 +13,7 @@ const portPeriodMs = 100;
 /** A request to this computer, such as `curl -X DELETE localhost:8001/api`. A teacher may not have declared its port. */
 const localRequest = /^(?:curl|wget) .*?(?:localhost|127\.0\.0\.1):(\d+)/;
 
-/** The computer's ports that the solutions of a lesson's first steps use. */
+/** The computer's ports that the solutions of these steps use. `scripts` has one for each of them. */
 export function portsOfSolutions(steps: readonly LessonStep[], scripts: readonly StepScript[]): readonly number[] {
   const ports = steps.flatMap((step, index) => {
     const { first = [], instead = step.commands, more = [] } = scripts[index] ?? {};

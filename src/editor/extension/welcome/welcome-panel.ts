@@ -50,10 +50,9 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
   let page: Page<WelcomeHostMessage> | undefined;
 
   const manifestFile = async () => path.join(await library.folderOf({ id: firstLesson, repository: false }), manifest);
-  /** Marks the lessons before the first one about Kubernetes, so that the course map goes on after them. */
+  /** Marks the lessons about Docker, so that the course leads past them. */
   const skipDocker = async (isSkipped: boolean) => {
-    const ids = (await library.lessons()).map(({ id }) => id);
-    for (const id of ids.slice(0, ids.indexOf(firstLesson)))
+    for (const id of (await library.course()).docker)
       library.saveProgress(id, { ...library.progressOf(id), isSkipped });
   };
   const appNow = () => cluster.session && firstAppOf(cluster.session, labReasons, t);
