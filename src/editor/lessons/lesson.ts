@@ -38,7 +38,7 @@ export interface Lesson {
   readonly milestone?: number | undefined;
   /** A kubectl command that fails in the terminal passes no `request` check. */
   readonly needsSuccess: boolean;
-  /** The revision of the course that has brought this lesson. Recaps of older lessons never ask about it. */
+  /** The revision of the course that has brought this lesson. See lessonsToContinue. */
   readonly added: number;
   readonly steps: readonly LessonStep[];
   /** Other objects that the lesson can create. A reset deletes them, too. */

@@ -37,6 +37,9 @@ function skillOf(command: string): string {
 
 const requiredStepsOf = ({ steps }: Lesson): Lesson['steps'] => steps.filter(({ isOptional }) => !isOptional);
 
+/** These only show where the other commands run. */
+const isLoginOrExit = (run: string): boolean => /^(?:drydock ssh \S+|exit)$/.test(run);
+
 /** Loops and other long commands have a button, because typing them teaches nothing. */
 const longLength = 80;
 
@@ -188,8 +191,9 @@ describe('the course', () => {
     const { core, variants } = readCourse('en');
     const kubernetesAt = course.findIndex(({ id }) => id === 'first-app'); // who knows Docker begins here
     const countWith = (skill: string, lessons: readonly Lesson['steps'][]) =>
-      lessons.filter((steps) => steps.some(({ commands }) => commands.some(({ run }) => skillOf(run) === skill)))
-        .length;
+      lessons.filter((steps) =>
+        steps.some(({ commands }) => commands.some(({ run }) => !isLoginOrExit(run) && skillOf(run) === skill)),
+      ).length;
     const wrong: string[] = [];
     for (const lesson of allVariants) {
       const usualId = usualVariantOf(variants, lesson.id);
@@ -201,7 +205,7 @@ describe('the course', () => {
         .filter(({ id, added }) => added === 0 && (core.includes(id) || !core.includes(usualId)))
         .map(requiredStepsOf);
       for (const { run, shown, hasButton } of lesson.steps.flatMap((step) => step.commands)) {
-        if (/^(?:drydock ssh \S+|exit)$/.test(run)) continue; // they show where the other commands run
+        if (isLoginOrExit(run)) continue;
         const skill = skillOf(run);
         const before = countWith(skill, certain);
         const isWhole = shown === run && !hasButton;

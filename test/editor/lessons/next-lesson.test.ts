@@ -35,6 +35,9 @@ describe('the path', () => {
     expect(isCoreLesson(course, 'docker-build-python')).toBe(true);
   });
 
-  it('has all of Docker before the lesson to which the welcome page skips', () =>
-    expect(order.slice(order.indexOf('first-app')).filter((id) => id.includes('docker'))).toEqual([]));
+  it('lets the welcome page skip all of Docker, and all before the first app', async () => {
+    const all = (await readLessons('en')).map(({ id }) => id);
+    const skipped = all.filter((id, index) => id.startsWith('docker') || index < all.indexOf('first-app'));
+    expect(readCourse('en').docker).toEqual(skipped);
+  });
 });
