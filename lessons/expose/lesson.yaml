@@ -2,6 +2,7 @@ id: expose
 namespace: expose
 start: [start/kubia.yaml]
 needsSuccess: true
+converts: [{ object: replicationcontrollers/kubia, to: Deployment }]
 steps:
   - id: guess
     type: predict
@@ -17,7 +18,7 @@ steps:
     about: services/kubia-http
     was: expose
     commands:
-      - kubectl expose rc kubia --type=ClusterIP --name kubia-http
+      - kubectl expose deployment kubia --type=ClusterIP --name kubia-http
       - kubectl get services
     checks:
       - { id: service, object: services/kubia-http, equals: { spec.type: ClusterIP } }

@@ -2,6 +2,7 @@ id: object-model
 namespace: object-model
 start: [start/kubia.yaml]
 needsSuccess: true
+converts: [{ object: replicationcontrollers/kubia, to: Deployment }]
 steps:
   - id: guess
     type: predict
@@ -11,14 +12,15 @@ steps:
     type: observe
     view: objects
     about: controller
+    rows: 28
     commands:
-      - kubectl get rc kubia -o yaml
+      - kubectl get deployment kubia -o yaml
     objects:
-      - { id: controller, object: replicationcontrollers/kubia }
+      - { id: controller, object: deployments.apps/kubia }
     options: [image, cluster, me]
     right: cluster
     checks:
-      - { id: policy, answer: replicationcontrollers/kubia, path: spec.template.spec.restartPolicy }
+      - { id: policy, answer: deployments.apps/kubia, path: spec.template.spec.restartPolicy }
   - id: objects
     type: read
     covers: [lasting-records]
@@ -42,10 +44,10 @@ steps:
     ask:
       - { id: copies, pattern: "[3-6]" }
     commands:
-      - kubectl edit rc kubia
+      - kubectl edit deployment kubia
     checks:
-      - { id: edited, request: { command: kubectl edit, verb: patch, resource: replicationcontrollers, name: kubia } }
-      - { id: wanted, object: replicationcontrollers/kubia, equals: { spec.replicas: "{{copies}}", status.replicas: "{{copies}}" } }
+      - { id: edited, request: { command: kubectl edit, verb: patch, resource: deployments, name: kubia } }
+      - { id: wanted, object: deployments.apps/kubia, equals: { spec.replicas: "{{copies}}", status.replicas: "{{copies}}" } }
     mistakes:
       - { id: scaled, request: { command: kubectl scale, namespace: object-model } }
     covers: [edit-rc-yaml]
@@ -55,15 +57,15 @@ steps:
   - id: describe
     type: do
     view: objects
-    about: controller
+    about: deployments.apps/kubia
     rows: 18
     commands:
-      - { run: kubectl describe rc kubia, shown: "" }
+      - { run: kubectl describe deployment kubia, shown: "" }
       - { run: kubectl describe service kubia, shown: "" }
     options: [image, events, labels]
     right: events
     checks:
-      - { id: controller, request: { command: kubectl describe, resource: replicationcontrollers } }
+      - { id: controller, request: { command: kubectl describe, resource: deployments } }
       - { id: service, request: { command: kubectl describe, resource: services } }
     covers: [describe-pod-svc]
   - id: recap

@@ -1,6 +1,6 @@
 definition:
   en: An **object** is a record stored in the cluster. `metadata` identifies it, you write the desired state in `spec`, and Kubernetes reports the current state in `status`.
-  ko: "**오브젝트**(Object)는 클러스터에 저장된 기록입니다. `metadata`로 식별하며, `spec`에는 사용자가 의도한 상태를, `status`에는 쿠버네티스가 현재 상태를 적습니다."
+  ko: "**오브젝트**(object)는 클러스터에 저장된 기록입니다. `metadata`로 식별하며, `spec`에는 사용자가 원하는 상태를, `status`에는 쿠버네티스가 현재 상태를 적습니다."
 atWork:
   en: "Most kinds read the same way, even unfamiliar ones: look for where `status` differs from `spec`."
   ko: 처음 보는 리소스도 읽는 방법은 대개 같습니다. `spec`과 `status`가 어긋난 곳부터 찾습니다.

@@ -112,7 +112,7 @@ export async function whyWalk(page: Page, workspace: string, step: Step): Promis
     await graph.locator('.problems', { hasText: '2 problems' }).waitFor();
     await graph.locator('.proof', { hasText: 'shop.yaml, line 16' }).waitFor();
     await graph.locator('.problems').click();
-    await graph.locator('.link', { hasText: 'Services: an address that stays' }).waitFor();
+    await graph.locator('.link', { hasText: 'Services: a stable address for pods' }).waitFor();
     await picture('38-why-graph');
   });
   await step('a manifest that was refused has a row until it is applied', async () => {

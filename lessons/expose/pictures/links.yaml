@@ -8,7 +8,7 @@ boxes:
   selector: { icon: none, name: selector, note: app=kubia }
   target: { icon: none, name: targetPort, note: "8080" }
   label: { icon: none, name: labels, note: app=kubia }
-  app: { icon: container, name: { en: App, ko: 앱 }, note: { en: listens on 8080, ko: "8080번 포트에서 대기" } }
+  app: { icon: container, name: { en: App, ko: 앱 }, note: { en: listens on 8080, ko: "8080에서 리스닝" } }
   service: { kind: Service, has: [name, selector, target], title: bottom }
   pod: { kind: Pod, has: [label, app], title: bottom }
 arrows:

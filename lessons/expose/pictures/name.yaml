@@ -3,18 +3,18 @@ grid: |
   client  rules  b
 route: horizontal
 boxes:
-  dns: { icon: program, name: DNS, note: [kubia-http, = 10.96.0.20], state: active }
-  slice: { kind: EndpointSlice, note: [10.244.1.4, 10.244.2.7] }
+  dns: { icon: program, name: DNS, note: [kubia-http, { en: = Service IP, ko: = 서비스 IP }], state: active }
+  slice: { kind: EndpointSlice, note: [IP A, IP B] }
   client: { kind: Pod, name: client }
-  rules: { icon: network, name: { en: Node's rules, ko: 노드의 규칙 }, note: "10.96.0.20:8080" }
-  a: { kind: Pod, name: kubia-x7k2p, note: 10.244.1.4 }
-  b: { kind: Pod, name: kubia-m4q9d, note: 10.244.2.7 }
+  rules: { icon: network, name: { en: Node's rules, ko: 노드의 규칙 }, note: { en: "Service IP:8080", ko: "서비스 IP:8080" } }
+  a: { kind: Pod, name: kubia-a, note: IP A }
+  b: { kind: Pod, name: kubia-b, note: IP B }
 arrows:
   - { from: slice, to: rules, type: uses }
 frames:
   - caption:
-      en: The client asks for `kubia-http`. DNS answers with the Service's IP.
-      ko: 클라이언트가 `kubia-http`를 물으면 DNS는 서비스의 IP로 답합니다.
+      en: The client looks up `kubia-http`. DNS returns the Service's IP.
+      ko: 클라이언트가 `kubia-http`를 조회하면 DNS는 서비스의 IP를 반환합니다.
     arrows: [{ from: client, to: dns, both: true }]
   - caption:
       en: It connects to that IP. Rules on its node, made from the EndpointSlice, pick a pod.

@@ -6,10 +6,10 @@ widths: [4, 5, 5]
 route: horizontal
 boxes:
   caller: { kind: Pod, name: client }
-  service: { kind: Service, name: kubia-http, note: [10.96.0.20, { en: selects app=kubia, ko: app=kubia 선택 }] }
-  a: { kind: Pod, name: 10.244.1.4, note: app=kubia }
-  b: { kind: Pod, name: 10.244.2.7, note: app=kubia }
-  c: { kind: Pod, name: 10.244.1.9, note: app=kubia, state: hidden }
+  service: { kind: Service, name: kubia-http, note: [{ en: stable IP, ko: 고정 IP }, { en: selects app=kubia, ko: app=kubia 선택 }] }
+  a: { kind: Pod, name: IP A, note: app=kubia }
+  b: { kind: Pod, name: IP B, note: app=kubia }
+  c: { kind: Pod, name: IP C, note: app=kubia, state: hidden }
 arrows:
   - { from: caller, to: service }
   - { from: service, to: a }

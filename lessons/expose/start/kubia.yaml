@@ -1,12 +1,13 @@
 # Three pods of kubia, and a pod from which the learner calls them.
-apiVersion: v1
-kind: ReplicationController
+apiVersion: apps/v1
+kind: Deployment
 metadata:
   name: kubia
 spec:
   replicas: 3
   selector:
-    app: kubia
+    matchLabels:
+      app: kubia
   template:
     metadata:
       labels:

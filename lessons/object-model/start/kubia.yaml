@@ -1,12 +1,13 @@
 # An app with two pods and a Service.
-apiVersion: v1
-kind: ReplicationController
+apiVersion: apps/v1
+kind: Deployment
 metadata:
   name: kubia
 spec:
   replicas: 2
   selector:
-    app: kubia
+    matchLabels:
+      app: kubia
   template:
     metadata:
       labels:

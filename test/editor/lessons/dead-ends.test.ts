@@ -105,6 +105,7 @@ describe('output that a step depends on', () => {
       ),
     );
     expect(tooLong).toEqual([
+      'object-model/whole',
       'object-model/spec-status',
       'requests/limit',
       'node-down/off',

@@ -75,6 +75,7 @@ it.each([
   ['desired-state', 'too-few', 'kubectl delete POD'],
   ['labels', 'release', 'kubectl label POD app=sick --overwrite'],
   ['behind-the-scenes', 'start', 'kubectl delete POD'],
+  ['expose', 'create', 'kubectl expose deployment kubia --name kubia-http'],
 ])('lets a learner go on at %s/%s, without a free tick', async (id, stepId, command) => {
   const { run, pods, upgrade } = await beginReleased(id, stepId);
   const [pod = ''] = await pods();
@@ -82,6 +83,16 @@ it.each([
   expect(ticks).toEqual([]);
   await run(command.replace('POD', pod));
   if (session.state.step.questions.length > 0) session.choose('', 'kubelet');
+  await finished();
+});
+
+it('lets a learner describe the Deployment that was a ReplicationController', async () => {
+  const { run, upgrade } = await beginReleased('object-model', 'describe');
+  const { session, ticks, finished } = await upgrade();
+  expect(ticks).toEqual([]);
+  expect(await run('kubectl describe deployment kubia')).toContain('Events:');
+  await run('kubectl describe service kubia');
+  session.choose('', 'events');
   await finished();
 });
 
