@@ -64,6 +64,7 @@ steps:
       - { id: ready, pods: app=kubia, ready: "{{copies}}" }
   - id: two-doors
     type: explain
+    optional: true
     about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     covers: [developers-ci-cd, like-operating-system]
   - id: control-plane-down

@@ -1,6 +1,6 @@
 definition:
   en: "The **control plane** manages a cluster: API server, etcd, scheduler and controller manager. Each **node** runs pods with a kubelet and a container runtime, and usually has kube-proxy."
-  ko: "**컨트롤 플레인**(Control Plane)은 API 서버, etcd, 스케줄러, 컨트롤러 매니저로 클러스터를 관리합니다. **노드**(Node)는 kubelet과 컨테이너 런타임으로 파드를 실행하며, 보통 kube-proxy도 함께 둡니다."
+  ko: "**컨트롤 플레인**(control plane)은 API 서버, etcd, 스케줄러, 컨트롤러 매니저로 클러스터를 관리합니다. **노드**(Node)는 kubelet과 컨테이너 런타임으로 파드를 실행하며, 보통 kube-proxy도 함께 둡니다."
 atWork:
   en: Knowing each component's job narrows down an outage. Without the scheduler, for example, running pods carry on but new ones stay `Pending`.
   ko: 컴포넌트의 역할을 알면 장애 원인을 빨리 좁힐 수 있습니다. 예를 들어 스케줄러가 멈추면 기존 파드는 계속 실행되고 새 파드만 `Pending`에 머뭅니다.

@@ -1,8 +1,8 @@
 definition:
   en: A Service whose **selector** matches no pod's labels has no endpoints. The API server accepts it, but every connection to it fails.
-  ko: 서비스의 **셀렉터**(Selector)가 어느 파드의 레이블과도 맞지 않으면 엔드포인트가 비게 됩니다. 서비스는 오류 없이 생성되지만 연결은 모두 실패합니다.
+  ko: 서비스의 **셀렉터**(selector)가 어느 파드의 레이블과도 맞지 않으면 엔드포인트가 비게 됩니다. 서비스는 오류 없이 생성되지만 연결은 모두 실패합니다.
 atWork:
-  en: When the pods are healthy but the Service doesn't answer, check its endpoints, then compare selector and labels.
+  en: When the pods are healthy but the Service doesn't respond, check its endpoints, then compare selector and labels.
   ko: 파드는 정상인데 서비스가 응답하지 않으면 엔드포인트를 확인한 뒤 셀렉터와 레이블을 비교합니다.
 file:
   name: service.yaml

@@ -9,7 +9,7 @@ boxes:
   kubectl: { icon: terminal, name: kubectl }
   api: { icon: program, name: { en: API server, ko: API 서버 }, state: active }
   kubelet: { icon: program, name: kubelet }
-  visitor: { icon: user, name: { en: Visitor, ko: 손님 } }
+  visitor: { icon: user, name: { en: User, ko: 사용자 } }
   service: { kind: Service, name: kubia }
   pod: { kind: Pod, name: kubia-x7k2p }
 arrows:
@@ -18,8 +18,8 @@ arrows:
   - { from: kubelet, to: pod, type: step }
 frames:
   - caption:
-      en: All management meets at the API server. The visitor's path runs below it.
-      ko: 관리 요청은 모두 API 서버로 모입니다. 손님의 길은 그 아래에 따로 있습니다.
+      en: All management requests go to the API server. App traffic takes the separate path below.
+      ko: 관리 요청은 모두 API 서버로 모입니다. 앱 트래픽은 아래쪽의 별도 경로로 흐릅니다.
     arrows:
       - { from: kubectl, to: api, type: step }
       - { from: kubelet, to: api, type: step }
@@ -27,7 +27,7 @@ frames:
       - { from: controllers, to: api, type: step }
       - { from: api, to: etcd, type: uses }
   - caption:
-      en: The API server has stopped. Nobody can give orders, and the shop stays open.
-      ko: API 서버가 멈췄습니다. 아무 지시도 내릴 수 없지만 가게는 계속 열려 있습니다.
+      en: The API server has stopped. Nothing can be changed, but the app keeps responding.
+      ko: API 서버가 멈췄습니다. 아무것도 변경할 수 없지만 앱은 계속 응답합니다.
     set: { api: { state: error }, pod: { state: ok } }
     arrows: [{ from: kubectl, to: api, type: blocked }, { from: kubelet, to: api, type: blocked }]

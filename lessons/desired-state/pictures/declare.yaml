@@ -3,7 +3,7 @@ grid: |
   two     three  four
   create  rest   remove
 boxes:
-  spec: { kind: ReplicaSet, name: "replicas: 3", note: { en: desired state, ko: 의도한 상태 } }
+  spec: { kind: ReplicaSet, name: "replicas: 3", note: { en: desired state, ko: 원하는 상태 } }
   two: { icon: Pod, name: { en: "2 pods now", ko: 지금 2개 }, state: warning }
   three: { icon: Pod, name: { en: "3 pods now", ko: 지금 3개 }, state: ok }
   four: { icon: Pod, name: { en: "4 pods now", ko: 지금 4개 }, state: warning }

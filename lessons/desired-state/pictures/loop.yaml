@@ -20,7 +20,7 @@ frames:
       ko: 컨트롤러가 자기 파드를 세어 보니 2개입니다.
   - caption:
       en: The desired state is three, so one is missing.
-      ko: 의도한 상태는 3개이므로 하나가 모자랍니다.
+      ko: 원하는 상태는 3개이므로 하나가 모자랍니다.
     set: { observe: { state: normal }, compare: { state: active } }
   - caption:
       en: It asks the API server to create one pod.
