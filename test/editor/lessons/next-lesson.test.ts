@@ -35,9 +35,9 @@ describe('the path', () => {
     expect(isCoreLesson(course, 'docker-build-python')).toBe(true);
   });
 
-  it('lets the welcome page skip all of Docker, and all before the first app', async () => {
-    const all = (await readLessons('en')).map(({ id }) => id);
+  it('lets the welcome page skip all of Docker, and all before the first app', () => {
+    const all = order.flatMap((id) => course.variants.find(([usual]) => usual?.id === id)?.map((one) => one.id) ?? id);
     const skipped = all.filter((id, index) => id.startsWith('docker') || index < all.indexOf('first-app'));
-    expect(readCourse('en').docker).toEqual(skipped);
+    expect(course.docker).toEqual(skipped);
   });
 });
