@@ -14,7 +14,7 @@ docker-push:
   words: registry, tag, push, pull, login, Docker Hub, ImagePullBackOff, ErrImageNeverPull, IfNotPresent, 도커 허브, 푸시,
     이미지 저장소
 many-containers:
-  words: orchestration, Swarm, Kubernetes, k8s, dockershim, OCI, 쿠버네티스, 스웜
+  words: orchestration, Swarm, Kubernetes, k8s, 쿠버네티스, 스웜
 first-app:
   fields: containers.image
   words: kubectl, run, get, get pods, exec, logs, attach, cp, port-forward, Running, ErrImagePull, InvalidImageName,
@@ -37,7 +37,8 @@ cluster-tour:
     kube-controller-manager, kubelet, cluster-info, architecture, 마스터, 마스터 노드, 워커, 큐블릿, 쿠블릿, 큐블렛, 쿠블렛, 아키텍처, 구성 요소
 behind-the-scenes:
   kinds: Event
-  words: ev, container runtime, runtime, CRI, containerd, ContainerCreating, Scheduled, Pulling, Pulled, 런타임
+  words: ev, container runtime, runtime, CRI, containerd, ContainerCreating, Scheduled, Pulling, Pulled, 런타임,
+    dockershim, OCI
 manifest:
   fields: apiVersion, kind, metadata, metadata.name, annotations
   words: manifest, YAML, field, name, apply, create, diff, explain, annotate, dry-run, indentation, 들여쓰기, 야믈, 애너테이션,

@@ -33,6 +33,10 @@ steps:
     commands:
       - docker run --name hello-container -p 4300:8080 -d hello
       - curl http://localhost:4300
+    # The checks send requests of their own, so only the question waits for the learner's curl.
+    options: [name, id, host]
+    right: id
+    hasNoRiddle: true
     checks:
       - { id: port, object: dockercontainers.lab.drydock.dev/hello-container, equals: { status.state: running, status.ports.0: "4300:8080" } }
       - { id: answers, after: port, http: "http://localhost:4300", contains: "{{greeting}}" }

@@ -34,6 +34,10 @@ steps:
     commands:
       - docker run --name kubia-container -p 4100:8080 -d kubia
       - curl http://localhost:4100
+    # The checks send requests of their own, so only the question waits for the learner's curl.
+    options: [name, id, host]
+    right: id
+    hasNoRiddle: true
     checks:
       - { id: port, object: dockercontainers.lab.drydock.dev/kubia-container, equals: { status.state: running, status.ports.0: "4100:8080" } }
       - { id: answers, after: port, http: "http://localhost:4100", contains: "{{greeting}}" }

@@ -52,6 +52,7 @@ steps:
     covers: [port-forward]
   - id: old-command
     type: observe
+    optional: true
     commands:
       - kubectl run old --image=luksa/kubia --generator=run/v1
     options: [name, flag, image]

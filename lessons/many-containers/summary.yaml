@@ -1,9 +1,9 @@
 definition:
   en: "**Orchestration** automates placing, replacing and scaling containers across many machines. Docker Compose runs a set of containers on one machine, while Kubernetes keeps them running across a cluster."
-  ko: "**오케스트레이션**(Orchestration)은 여러 서버에 걸친 컨테이너의 배치, 교체, 확장을 자동화하는 일입니다. Docker Compose는 컴퓨터 한 대를, 쿠버네티스는 클러스터 전체를 다룹니다."
+  ko: "**오케스트레이션**(orchestration)은 여러 서버에 걸친 컨테이너의 배치, 교체, 확장을 자동화하는 일입니다. 도커 컴포즈는 컴퓨터 한 대를, 쿠버네티스는 클러스터 전체를 다룹니다."
 atWork:
   en: Compose suits local development. Use Kubernetes when an app has to survive the loss of a server, or outgrows one.
-  ko: 로컬 개발에는 Compose가 알맞습니다. 서버 장애를 견뎌야 하거나 서버 한 대로 부족할 때 쿠버네티스를 씁니다.
+  ko: 로컬 개발에는 컴포즈가 알맞습니다. 서버 장애를 견뎌야 하거나 서버 한 대로 부족할 때 쿠버네티스를 씁니다.
 file:
   name: compose.yaml
   content: |

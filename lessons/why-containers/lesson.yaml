@@ -64,6 +64,7 @@ steps:
     covers: [easy-make]
   - id: shell
     type: observe
+    optional: true
     about: dockercontainers.lab.drydock.dev/box
     added: 2
     commands:
@@ -77,6 +78,7 @@ steps:
       - { id: pid, answer: dockercontainers.lab.drydock.dev/box, is: 1 }
   - id: copy
     type: do
+    optional: true
     about: dockercontainers.lab.drydock.dev/box
     added: 2
     files: [files/copy.txt]

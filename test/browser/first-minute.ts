@@ -129,10 +129,10 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
     await leaveStep(lesson);
     await lesson.locator('h1', { hasText: title }).waitFor();
   };
-  await choose('It does not answer');
-  await goOn('Run the app');
+  await choose('It does not respond');
+  await goOn('kubectl run: create a pod');
   await run('kubectl run kubia');
-  await goOn('Call it from inside');
+  await goOn('kubectl exec: inside the pod');
   await run('kubectl exec');
   await said(page, "You've hit kubia");
   await page.locator('.terminal-wrapper.active .xterm').first().click();
@@ -142,7 +142,7 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await lesson.locator('.checks input').fill(await podAddress(page));
   await page.keyboard.press('Enter');
   await picture('43-lesson');
-  await goOn('Forward a port to the pod');
+  await goOn('kubectl port-forward');
   await run('kubectl port-forward');
   await said(page, 'Forwarding from 127.0.0.1:8888');
   await run('curl');
@@ -153,9 +153,9 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
     if (target.closest('.xterm')) window.terminalFocusMs = Date.now();
   })`);
   await lesson.evaluate(`new MutationObserver(() => {
-    if (document.querySelector('h1').textContent.includes('A command from old texts')) window.stepMs ??= Date.now();
+    if (document.querySelector('h1').textContent.includes('Outdated commands')) window.stepMs ??= Date.now();
   }).observe(document.body, { subtree: true, childList: true, characterData: true })`);
-  await goOn('A command from old texts');
+  await goOn('Outdated commands');
   await terminals.nth(1).waitFor({ state: 'detached' });
   await page.locator('.editor-group-container.active .tab.active', { hasText: 'your first app' }).waitFor();
   const lateMs =
@@ -164,7 +164,7 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await run('kubectl run old');
   await said(page, 'unknown flag');
   await choose('It does not know the flag');
-  await goOn('One letter is wrong');
+  await goOn('kubectl describe: find a typo');
   await run('kubectl run typo');
   await lesson.locator('.checks .passed', { hasText: 'An event says' }).waitFor();
   await page.locator('.terminal-wrapper.active .xterm').first().click();

@@ -129,13 +129,13 @@ async function walk(page: Page, { step }: Walk): Promise<void> {
     await runCommand(page, 'View: Close All Editors');
     await row('Pods: your first app').dblclick();
     const lesson = await webviewWith(page, '.bar');
-    await lesson.locator('h1', { hasText: 'Does this address answer?' }).waitFor();
+    await lesson.locator('h1', { hasText: 'IP respond?' }).waitFor();
     await picture('08-lesson');
     await lesson.locator('[data-focus=next]').click({ force: true }); // it is not done, but answers
     await lesson.locator('.gaps', { hasText: 'Choose an answer.' }).waitFor();
-    await lesson.locator('.option', { hasText: 'It answers' }).click();
+    await lesson.locator('.option', { hasText: 'It responds' }).click();
     await goOn(lesson);
-    await lesson.locator('h1', { hasText: 'Run the app' }).waitFor();
+    await lesson.locator('h1', { hasText: 'kubectl run: create a pod' }).waitFor();
   });
   await step('a command is typed, and the step ticks by itself and stays', async () => {
     const lesson = await webviewWith(page, '.bar');
@@ -143,11 +143,11 @@ async function walk(page: Page, { step }: Walk): Promise<void> {
     await page.locator('.xterm.focus').waitFor();
     await page.locator('.xterm.focus .xterm-rows', { hasText: /[$#%>]/ }).waitFor(); // the prompt
     await page.keyboard.type('kubectl run kubia --image=luksa/kubia --port=8080\n');
-    await lesson.locator('.result', { hasText: 'You did not start a container yourself.' }).waitFor();
+    await lesson.locator('.result', { hasText: 'You only requested a pod.' }).waitFor();
     await picture('09-lesson-step-done');
     await lesson.locator('.result').scrollIntoViewIfNeeded(); // otherwise, the first press leads to it
     await lesson.locator('[data-focus=next]').click();
-    await lesson.locator('.said', { hasText: 'It answers' }).waitFor();
+    await lesson.locator('.said', { hasText: 'It responds' }).waitFor();
   });
   await step('a hint is given when it is asked for', async () => {
     const lesson = await webviewWith(page, '.bar');
@@ -156,9 +156,9 @@ async function walk(page: Page, { step }: Walk): Promise<void> {
     await picture('10-hint');
     const words = await lesson.locator('body').ariaSnapshot();
     for (const part of [
-      'heading "Call it from inside" [level=1]',
+      'heading "kubectl exec: inside the pod" [level=1]',
       'list "Steps"',
-      'button "3. Run the app, done"',
+      'button "3. kubectl run: create a pod, done"',
       'region "Done when"',
       'textbox "Your answer"',
       'button "Next" [disabled]',

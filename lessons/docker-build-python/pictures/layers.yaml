@@ -4,9 +4,9 @@ grid: |
   hub   base
 boxes:
   top: { icon: container, name: { en: Container, ko: 컨테이너 }, note: { en: writable layer, ko: 쓰기 레이어 } }
-  file: { icon: folder, name: { en: Your folder, ko: 내 폴더 }, note: app.py }
+  file: { icon: folder, name: { en: Your folder, ko: 작업 폴더 }, note: app.py }
   hub: { icon: cloud, name: "python:3.14-slim" }
-  layer: { icon: file, name: { en: Your layer, ko: 내 레이어 }, note: /app.py, state: active }
+  layer: { icon: file, name: { en: Your layer, ko: 앱 레이어 }, note: /app.py, state: active }
   base: { icon: file, name: { en: Base layers, ko: 베이스 레이어 }, note: Linux + Python }
   image: { icon: image, name: { en: Image hello, ko: 이미지 hello }, has: [layer, base], title: bottom }
 arrows:

@@ -6,8 +6,8 @@ boxes:
   curl: { icon: terminal, name: curl }
   p: { icon: network, name: "localhost:4300" }
   q: { icon: network, name: "localhost:9000" }
-  a: { icon: container, name: hello-container, note: "172.17.0.2:8080" }
-  b: { icon: container, name: { en: Another container, ko: 다른 컨테이너 }, note: "172.17.0.3:8080" }
+  a: { icon: container, name: hello-container, note: { en: port 8080, ko: 8080번 포트 } }
+  b: { icon: container, name: { en: Another container, ko: 다른 컨테이너 }, note: { en: port 8080, ko: 8080번 포트 } }
   host: { icon: machine, name: { en: Your computer, ko: 내 컴퓨터 }, has: [curl, p, q, a, b] }
 arrows:
   - { from: curl, to: p }

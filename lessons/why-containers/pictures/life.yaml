@@ -3,10 +3,10 @@ grid: |
   writer  reader
 boxes:
   image: { icon: image, kind: { en: Image, ko: 이미지 }, name: alpine, note: { en: read-only, ko: 읽기 전용 } }
-  writer: { icon: container, kind: { en: Running, ko: 실행 중 }, name: writer, note: { en: + your file, ko: + 내 파일 }, state: ok }
+  writer: { icon: container, kind: { en: Running, ko: 실행 중 }, name: writer, note: { en: + your file, ko: + 만든 파일 }, state: ok }
   reader: { icon: container, kind: { en: New container, ko: 새 컨테이너 }, name: reader, note: { en: only the image's files, ko: 이미지의 파일뿐 }, state: hidden }
 frames:
-  - caption: { en: A new container writes a file into its own space., ko: 새 컨테이너가 자기 공간에 파일을 씁니다. }
+  - caption: { en: A new container writes a file into its own layer., ko: 새 컨테이너가 자기 쓰기 레이어에 파일을 씁니다. }
     arrows: [{ from: image, to: writer, type: step, label: docker run }]
   - caption: { en: "Its process has ended, but the file is still there. Another `run` begins from the image.", ko: "프로세스는 끝났지만 파일은 남아 있습니다. 다시 `run`을 실행하면 이미지에서 새로 시작합니다." }
     set: { writer: { kind: { en: Stopped, ko: 멈춤 }, state: normal }, reader: { state: normal } }
