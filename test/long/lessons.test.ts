@@ -5,8 +5,10 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { launchChromium } from '../../scripts/browser.ts';
 import { readCourse, readLessons } from '../../scripts/lesson/course.ts';
 import { playLesson } from '../../scripts/lesson/play-lesson.ts';
+import { retryLesson } from '../../scripts/lesson/retry-lesson.ts';
 import { needsRealTime } from '../../scripts/lesson/runtimes.ts';
 import { packageVsix } from '../../scripts/package.ts';
+import { isReplayable } from '../../src/editor/extension/lab/lab-ids.ts';
 import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
 import { cleanUp, takeLesson } from '../browser/take-lesson.ts';
 import { startVsCode } from '../browser/walk.ts';
@@ -35,6 +37,13 @@ for (const { id, steps } of lessons)
   for (const fromRevision of new Set(steps.flatMap(({ added, isOptional }) => (added > 0 && !isOptional ? added : []))))
     it(`plays the added steps of ${id}, which was finished before revision ${fromRevision}`, () =>
       playLesson(id, { program, onlyAdded: true, fromRevision }));
+
+for (const { id, steps } of lessons.filter((lesson) => isReplayable({ ...lesson, ownLab: true }))) {
+  const stepId = steps.findLast(({ isOptional, checks }) => isOptional && checks.length > 0)?.id;
+  if (stepId !== undefined)
+    it(`starts ${id} at the last of its optional steps`, () =>
+      retryLesson(id, { button: 'Start here', stepId }, { program }));
+}
 
 // A lesson may use a fixed port, so only different lessons are played side by side.
 describe('the Python variant', () => {

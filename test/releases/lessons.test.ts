@@ -33,7 +33,7 @@ const words = '# Title\n\n## read: Read\n\nText.\n';
 
 it('needs neither minutes nor checks in a lesson with a chapter', () => {
   const { minutes, steps } = parseLesson('id: old\nchapter: "1"\nsteps: [{ id: read, checks: [] }]', words);
-  expect([minutes, steps[0]?.type]).toEqual([0, 'do']);
+  expect([minutes, steps[0]?.type]).toEqual([1, 'do']);
 });
 
 it('still needs the type of a step in a lesson without a chapter', () => {

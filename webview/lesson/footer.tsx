@@ -5,6 +5,7 @@ import { toPlainText } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
 import { PostButton } from './post.tsx';
 import type { ReadOn } from './scrolling.ts';
+import { Skip } from './skip.tsx';
 import { StatusIcon } from './status-icon.tsx';
 
 /** What has to happen before the next step. What the checklist or the advice shows already is only read aloud. */
@@ -80,6 +81,7 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
       </button>
       {needsLab && <RetryButton lesson={lesson} />}
       <span class="space" />
+      <Skip lesson={lesson} />
       <HintButton step={step} isOffered={offersHint} />
       {offersDemo && (
         <PostButton name="show" message={{ type: 'showStep', stepId: step.id }}>

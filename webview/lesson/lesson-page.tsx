@@ -140,7 +140,7 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
         {obstacle === undefined && kind === undefined && isLastPage && step.isDone && <Outcome lesson={lesson} />}
         <footer>
           <Gaps step={step} isHeldUp={isHeldUp} />
-          <Skip lesson={lesson} />
+          {obstacle !== undefined && <Skip lesson={lesson} />}
           {obstacle?.button !== undefined && <RetryButton lesson={lesson} />}
           {exam && <ExamButtons exam={exam} lessonId={lesson.id} />}
           {exercise && <ExerciseButtons {...{ lesson, offersHint, readOn, goOn }} />}

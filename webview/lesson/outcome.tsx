@@ -11,22 +11,20 @@ export function Outcome({ lesson: { title, chapter, corePath } }: { readonly les
   const part = corePath ? translate('Core path') : chapter?.title;
   const partDone = corePath ? translate('Core path complete') : translate('Chapter complete');
   return (
-    <section class={isChapterDone ? 'outcome right chapter' : 'outcome right'} role="status">
+    <section class={isChapterDone && !corePath ? 'outcome right chapter' : 'outcome right'} role="status">
       <StatusIcon status="right" />
       <div>
         <h2>{isChapterDone ? partDone : translate('Lesson complete')}</h2>
         <p>{part ? translate('{0} · {1} of {2} lessons done', part, doneCount, lessons.length) : title}</p>
-        {corePath && (
-          <p>
-            {translate('You have deployed your app behind an Ingress. Go on, or choose a topic in the course map.')}
-          </p>
-        )}
+        {corePath && <p>{translate('Your app is deployed. Go on, or pick a topic in the course map.')}</p>}
       </div>
-      <ol aria-hidden="true">
-        {lessons.map((each, index) => (
-          <li key={index} class={each.isDone ? 'done' : undefined} title={each.title} />
-        ))}
-      </ol>
+      {!corePath && (
+        <ol aria-hidden="true">
+          {lessons.map((each, index) => (
+            <li key={index} class={each.isDone ? 'done' : undefined} title={each.title} />
+          ))}
+        </ol>
+      )}
     </section>
   );
 }

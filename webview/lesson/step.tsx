@@ -49,6 +49,11 @@ export function Step({ step, kind, canRetry }: StepProps): JSX.Element {
         )}
         {type !== 'recap' && !step.isOptional && <span class="type">{typeNames[kind ?? type]()}</span>}
       </div>
+      {step.isHalfway && canRetry && (
+        <p class="muted">
+          {translate('If you skip now, and unfinished work gets in the way later, press “Retry this step” there.')}
+        </p>
+      )}
       {guess && !step.isDone && <Expectation guess={guess} />}
       <Passages text={step.body} figures={step.figures} picture={leadsWithPicture ? picture : undefined} />
       {(kind === undefined || !step.isDone) && <Hints step={step} canRetry={canRetry} />}

@@ -182,9 +182,6 @@ main :is(ul, ol), .reading :is(ul, ol) { padding-left: 22px; }
 footer { flex: none; border-top: 1px solid var(--line); padding: 7px var(--side); }
 footer .row { margin: 0; align-items: center; column-gap: 5px; }
 footer .button { padding-inline: 11px; }
-.skip { display: flex; align-items: center; justify-content: space-between; gap: 8px; margin-bottom: 5px; }
-.skip span { font-size: 12px; line-height: 1.3; }
-.skip button { flex: none; }
 footer .space { flex: 1; }
 footer .primary { margin-left: auto; }
 footer .at-end { row-gap: 4px; }
