@@ -1,6 +1,6 @@
 definition:
   en: A **label** is a key-value pair on an object. A **selector** picks objects by their labels, which is how Services and controllers find their pods.
-  ko: "**레이블**(Label)은 오브젝트에 붙이는 키와 값의 쌍이고, **셀렉터**(Selector)는 레이블로 오브젝트를 고르는 조건입니다. 서비스와 컨트롤러도 셀렉터로 파드를 찾습니다."
+  ko: "**레이블**(label)은 오브젝트에 붙이는 키와 값의 쌍이고, **셀렉터**(selector)는 레이블로 오브젝트를 고르는 조건입니다. 서비스와 컨트롤러도 셀렉터로 파드를 찾습니다."
 atWork:
   en: Group objects by app, environment or version. Relabel a faulty pod to take it out of its Service while you examine it.
   ko: 오브젝트를 앱, 환경, 버전별로 묶을 때 씁니다. 문제가 있는 파드는 레이블을 바꿔 서비스에서 뺀 뒤 조사할 수 있습니다.

@@ -22,7 +22,7 @@ commands:
   - run: kubectl apply -f pod.yaml
     purpose: { en: Create the pod, ko: 파드 생성 }
   - run: kubectl exec demo -c helper -- wget -qO- localhost
-    purpose: { en: Call the other container, ko: 옆 컨테이너 호출 }
+    purpose: { en: Send the other container a request, ko: 같은 파드의 컨테이너에 요청 }
   - run: kubectl logs demo -c web
     purpose: { en: Read one container's log, ko: 컨테이너별 로그 확인 }
   - run: kubectl delete -f pod.yaml --now

@@ -23,6 +23,12 @@ pods:
 service:
   also:
     - do:
+        - kubectl expose deployment web --port=80 --dry-run=client -o yaml > web-service.yaml
+        - kubectl apply -f web-service.yaml
+        - { trial: page }
+      undo:
+        - kubectl delete service web
+    - do:
         - kubectl expose deployment web --port=80 --type=NodePort
         - { trial: page }
       undo:

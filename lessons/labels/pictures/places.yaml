@@ -9,6 +9,6 @@ boxes:
   pod: { kind: Pod, name: labels, note: "app=kubia, env=dev" }
   service: { kind: Service, name: selector, note: app=kubia }
 arrows:
-  - { from: template, to: pod, type: step, label: { en: puts on, ko: 붙임 } }
+  - { from: template, to: pod, type: step, label: { en: labels, ko: 붙임 } }
   - { from: selector, to: pod, type: uses, label: { en: finds, ko: 찾음 } }
   - { from: service, to: pod, type: uses, label: { en: finds, ko: 찾음 } }

@@ -3,7 +3,7 @@ grid: |
   .        a        b
   .        web      web
 boxes:
-  visitor: { icon: user, name: { en: "Visitor", ko: "방문자" } }
+  visitor: { icon: user, name: { en: "User", ko: "사용자" } }
   service: { kind: Service, name: web }
   a: { kind: Pod, note: { en: "front end", ko: "프런트엔드" } }
   b: { kind: Pod, note: { en: "front end", ko: "프런트엔드" } }

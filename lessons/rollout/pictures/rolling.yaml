@@ -26,11 +26,11 @@ frames:
       en: "The template has changed. A new ReplicaSet starts a fourth pod."
       ko: "템플릿이 바뀌자 새 레플리카셋이 네 번째 파드를 띄웁니다."
   - caption:
-      en: "The new pod is ready. An old one goes, and the next new one starts."
+      en: "The new pod is ready. An old one is deleted, and the next new one starts."
       ko: "새 파드가 준비되면 이전 파드 하나를 지우고 다음 파드를 띄웁니다."
     set: { old: { note: "replicas: 2" }, new: { note: "replicas: 2" }, c: { state: gone }, d: { state: normal }, e: { state: active } }
   - caption:
-      en: "The same again. Both versions are answering."
+      en: "The same again. Both versions are serving requests."
       ko: "같은 과정을 반복합니다. 지금은 두 버전이 함께 응답합니다."
     set: { old: { note: "replicas: 1" }, new: { note: "replicas: 3" }, b: { state: gone }, e: { state: normal }, f: { state: active } }
   - caption:
