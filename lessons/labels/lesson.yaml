@@ -21,6 +21,7 @@ steps:
       - { id: selected, request: { command: kubectl get, resource: pods, namespace: labels, labelSelector: app=kubia } }
   - id: sets
     type: do
+    optional: true
     commands:
       - kubectl get pods -l "env in (prod,test)"
       - { run: kubectl get pods -l "env notin (dev)", shown: "" }
@@ -30,6 +31,7 @@ steps:
     covers: [notin-exist]
   - id: replicaset
     type: do
+    optional: true
     view: objects
     about: replicasets.apps/any-kubia
     files: [files/any-kubia.yaml]
@@ -38,8 +40,6 @@ steps:
     checks:
       - { id: set, object: replicasets.apps/any-kubia }
       - { id: ready, podsOf: replicasets.apps/any-kubia, ready: 2 }
-    objects:
-      - { id: one, object: pods -l app=kubia }
     covers: [replicaset-replicas, replicaset, given-number, equality-only-against]
   - id: release
     type: do
@@ -47,6 +47,8 @@ steps:
     was: labels
     guess: guess
     objects:
+      # After the command, it still names the pod that was relabelled.
+      - { id: one, object: pods -l pod-template-hash, prefer: "object.metadata.labels.app == 'sick'" }
       - { id: sick, object: pods -l app=sick }
       - { id: fresh, new: pods -l app=kubia }
     checks:

@@ -130,6 +130,7 @@ steps:
         of: deployments.apps/shop
   - id: write
     type: do
+    optional: true
     added: 1
     view: objects
     about: deployments.apps/tickets

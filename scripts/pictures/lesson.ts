@@ -24,11 +24,11 @@ async function rollOut(page: Page, language: 'en' | 'ko'): Promise<void> {
   };
   await lesson.locator('.option', { hasText: '4' }).click();
   await goOn(lesson);
-  await lesson.locator('h1', { hasText: /Who made the pods|파드는 누가/ }).waitFor();
+  await lesson.locator('h1', { hasText: /Deployment, ReplicaSet and pod|디플로이먼트, 레플리카셋, 파드/ }).waitFor();
   await type('kubectl get replicasets');
   await lesson.locator('.option', { hasText: /The ReplicaSet|레플리카셋/ }).click();
   await goOn(lesson);
-  await lesson.locator('h1', { hasText: /Release a new version|새 버전 배포하기/ }).waitFor();
+  await lesson.locator('h1', { hasText: /set image: deploy a new version|새 버전 배포하기/ }).waitFor();
   await type('clear');
   await terminal.shows(/^rollout \$$/);
   await type('kubectl set image deployment/kubia kubia=luksa/kubia:v2');
