@@ -127,6 +127,7 @@ steps:
         contains: depends_on
   - id: on-a-server
     type: read
+    optional: true
   - id: recap
     type: recap
     questions:

@@ -40,6 +40,7 @@ steps:
         equals: { spec.replicas: 2, status.updatedReplicas: 2, status.readyReplicas: 2 }
   - id: environments
     type: read
+    optional: true
   - id: patch
     type: do
     about: deployments.apps/dev-web

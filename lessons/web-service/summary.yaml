@@ -1,6 +1,6 @@
 definition:
-  en: Each tier of a web service is a Deployment with a Service, and the front end calls the back end by its Service's name. Helm packages such manifests as a **chart**, and installs it as a **release**.
-  ko: 웹 서비스의 각 계층은 디플로이먼트와 서비스로 구성하고, 프런트엔드는 서비스 이름으로 백엔드를 호출합니다. Helm은 이런 매니페스트를 **차트**(Chart)로 묶어 **릴리스**(Release)로 설치합니다.
+  en: Each tier of a web service is a Deployment with a Service, and the front end reaches the back end by its Service's name. Helm packages such manifests as a **chart**, and installs it as a **release**.
+  ko: 웹 서비스의 각 계층은 디플로이먼트와 서비스로 구성하고, 프런트엔드는 서비스 이름으로 백엔드에 요청합니다. Helm은 이런 매니페스트를 **차트**(chart)로 묶어 **릴리스**(release)로 설치합니다.
 atWork:
   en: Expose only the front end, and release and scale each tier separately. Use a chart to install the same app with different values in each environment.
   ko: 프런트엔드만 외부에 공개하고, 배포와 확장은 계층별로 합니다. 같은 앱을 환경마다 다른 값으로 설치할 때 차트를 씁니다.

@@ -18,7 +18,7 @@ export async function waysWalk(walk: Walk): Promise<void> {
       await openLesson(page, '웹 서비스: 프런트엔드와 백엔드');
       await webviewWith(page, '.summary'); // the graph opens beside it
       await (await chosen('Node.js')).getByRole('button', { name: 'Python' }).click();
-      await (await chosen('Python')).locator('h1', { hasText: '방문자는 누가 기억할까요?' }).waitFor();
+      await (await chosen('Python')).locator('h1', { hasText: '파드 2개로 방문 횟수 세기' }).waitFor();
       await picture('66-way-python');
     });
     await step('the keyboard chooses it too, and the choice stands only at the first step', async () => {

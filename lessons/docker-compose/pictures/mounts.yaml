@@ -6,7 +6,7 @@ boxes:
   data: { icon: folder, name: /data }
   app: { icon: folder, name: /app }
   volume: { icon: disk, name: notes, note: { en: Docker's, ko: 도커가 관리 } }
-  folder: { icon: folder, name: ./src, note: { en: your folder, ko: 내 폴더 } }
+  folder: { icon: folder, name: ./src, note: { en: your folder, ko: 작업 폴더 } }
   box: { icon: container, name: { en: Container, ko: 컨테이너 }, has: [tmp, data, app] }
 frames:
   - caption: { en: Two of these paths lead out of the container., ko: 세 경로 중 둘은 컨테이너 밖으로 이어집니다. }

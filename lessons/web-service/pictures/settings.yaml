@@ -4,7 +4,7 @@ grid: |
 widths: [1, 1, 1.3]
 boxes:
   main: { icon: file, name: /etc/nginx/nginx.conf, note: { en: "from the image: events, http", ko: "이미지에 든 파일: events, http" } }
-  conf: { icon: file, name: /etc/nginx/conf.d/default.conf, note: { en: "yours: server", ko: "내 파일: server" }, state: active }
+  conf: { icon: file, name: /etc/nginx/conf.d/default.conf, note: { en: "yours: server", ko: "추가한 파일: server" }, state: active }
   nginx: { icon: container, name: nginx, has: [main, conf] }
   settings: { kind: ConfigMap, name: frontend }
 arrows:

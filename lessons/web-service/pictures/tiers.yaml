@@ -16,6 +16,6 @@ arrows:
 frames:
   - caption: { en: "The browser connects to nginx, through the only Service that is open to the outside.", ko: 브라우저는 외부에 열린 하나뿐인 서비스를 거쳐 nginx에 연결합니다. }
     arrows: [{ from: browser, to: door }, { from: door, to: nginx }]
-  - caption: { en: "nginx opens a second connection, to `backend`, and passes the answer back.", ko: "nginx는 `backend`로 연결을 하나 더 열고, 받은 응답을 브라우저에 전합니다." }
+  - caption: { en: "nginx opens a second connection, to `backend`, and passes the response back.", ko: "nginx는 `backend`로 연결을 하나 더 열고, 받은 응답을 브라우저에 전합니다." }
     set: { nginx: { state: active } }
     arrows: [{ from: nginx, to: backend }, { from: backend, to: pods }]
