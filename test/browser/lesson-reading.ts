@@ -28,7 +28,7 @@ export async function checkLessonReading(browser: Browser): Promise<void> {
   await show('replicate');
   await explanation.press('Enter');
   const dialog = page.getByRole('dialog');
-  assert.deepEqual(await dialog.getByRole('heading').allInnerTexts(), ['Three copies, one truth']);
+  assert.deepEqual(await dialog.getByRole('heading').allInnerTexts(), ['Leader election']);
   await dialog.getByRole('button', { name: 'Next picture' }).press('Enter');
   await dialog.locator('[aria-live]', { hasText: 'The leader dies' }).waitFor();
   await show('replicate'); // as after a change in the cluster

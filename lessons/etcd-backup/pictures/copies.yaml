@@ -9,7 +9,7 @@ boxes:
   disk: { icon: disk, name: { en: etcd's disk, ko: etcd의 디스크 }, has: [state, log], title: bottom }
   away: { icon: cloud, name: { en: Elsewhere, ko: 클러스터 밖 }, has: [backup], title: bottom }
 frames:
-  - caption: { en: etcd writes to its own disk by itself. Making the backup is up to you., ko: 자기 디스크에는 etcd가 알아서 기록합니다. 백업은 내가 만들어야 합니다. }
+  - caption: { en: etcd writes to its own disk by itself. Making the backup is up to you., ko: 디스크에는 etcd가 알아서 기록합니다. 백업은 관리자가 만들어야 합니다. }
     arrows:
       - { from: etcd, to: state, type: step }
       - { from: etcd, to: log, type: step, label: { en: each change, ko: 변경마다 } }

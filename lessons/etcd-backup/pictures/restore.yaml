@@ -13,10 +13,10 @@ arrows:
   - { from: manifest, to: etcd, type: step, label: kubelet }
   - { from: snapshot, to: new, type: step, label: etcdutl }
 frames:
-  - caption: { en: "The new folder is ready, but the manifest still names the old one.", ko: 새 폴더는 준비되었지만 매니페스트에는 아직 예전 폴더가 적혀 있습니다. }
+  - caption: { en: "The new directory is ready, but the manifest still names the old one.", ko: 새 디렉터리는 준비되었지만 매니페스트에는 아직 예전 경로가 적혀 있습니다. }
     arrows: [{ from: etcd, to: old, type: uses, label: hostPath }]
   - caption: { en: You change the path. The kubelet stops etcd., ko: 경로를 바꾸면 kubelet이 etcd를 멈춥니다. }
     set: { manifest: { state: active }, new: { state: normal }, etcd: { state: gone, note: { en: stopped, ko: 중지됨 } } }
-  - caption: { en: The new pod mounts the restored folder., ko: 새 파드는 복구된 폴더를 마운트합니다. }
+  - caption: { en: The new pod mounts the restored directory., ko: 새 파드는 복구된 디렉터리를 마운트합니다. }
     set: { manifest: { state: normal }, etcd: { state: ok, note: { en: payment is back, ko: payment 복구됨 } } }
     arrows: [{ from: etcd, to: new, type: uses, label: hostPath }]

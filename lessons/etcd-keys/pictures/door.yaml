@@ -8,7 +8,7 @@ boxes:
   etcd: { icon: disk, name: etcd, state: ok }
   kubelet: { icon: program, name: kubelet }
   pod: { kind: Pod, name: kubia, state: ok }
-  visitor: { icon: user, name: { en: Visitor, ko: 방문자 } }
+  visitor: { icon: user, name: { en: User, ko: 사용자 } }
 arrows:
   - { from: kubectl, to: api }
   - { from: api, to: etcd, both: true }
@@ -17,6 +17,6 @@ arrows:
   - { from: visitor, to: pod }
 frames:
   - caption: { en: A change reaches the kubelet only after etcd has stored it., ko: 변경은 etcd에 저장된 뒤에야 kubelet에 전달됩니다. }
-  - caption: { en: "Without etcd, changes fail. The pod goes on answering its visitors.", ko: etcd가 없으면 변경은 실패합니다. 파드는 방문자에게 계속 응답합니다. }
+  - caption: { en: "Without etcd, changes fail. The pod keeps serving its users.", ko: etcd가 없으면 변경은 실패합니다. 파드는 사용자에게 계속 응답합니다. }
     set: { etcd: { state: error }, api: { state: warning }, kubectl: { state: error } }
     arrows: [{ from: api, to: etcd, type: blocked }, { from: api, to: kubelet, type: idle }]

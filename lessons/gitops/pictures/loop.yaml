@@ -3,10 +3,10 @@ grid: |
   git  .     argo
 widths: [3, 0.5, 3]
 boxes:
-  you: { icon: user, name: { en: You, ko: 나 } }
-  git: { icon: folder, kind: { en: Git repository, ko: 깃 리포지터리 }, name: k8s/board.yaml, note: { en: what should run, ko: 실행해야 할 것 } }
+  you: { icon: user, name: { en: You, ko: 개발자 } }
+  git: { icon: folder, kind: { en: Git repository, ko: Git 리포지터리 }, name: k8s/board.yaml, note: { en: desired state, ko: 원하는 상태 } }
   argo: { icon: program, name: Argo CD, note: { en: compares the two, ko: 둘을 비교 }, state: active }
-  board: { kind: Deployment, name: board, note: { en: what does run, ko: 실행 중인 것 } }
+  board: { kind: Deployment, name: board, note: { en: current state, ko: 현재 상태 } }
   cluster: { icon: cloud, name: { en: Cluster, ko: 클러스터 }, has: [argo, board] }
 arrows:
   - { from: you, to: git, type: step, label: { en: commit, ko: 커밋 } }
