@@ -1,6 +1,6 @@
 definition:
   en: "**Admission control** modifies or rejects a request after authorization and before the object is stored. It doesn't apply to reads. ResourceQuotas and LimitRanges are enforced here."
-  ko: "**어드미션 컨트롤**(Admission Control)은 인가를 통과한 요청을 저장하기 전에 수정하거나 거부하는 단계입니다. 조회에는 적용되지 않습니다. 리소스쿼터와 리밋레인지도 이 단계에서 적용됩니다."
+  ko: "**어드미션 컨트롤**(admission control)은 인가를 통과한 요청을 저장하기 전에 수정하거나 거부하는 단계입니다. 조회에는 적용되지 않습니다. 리소스쿼터와 리밋레인지도 이 단계에서 적용됩니다."
 atWork:
   en: It enforces defaults, quotas and security policies. If a Deployment is short of pods, look for rejections in its ReplicaSet's events.
   ko: 기본값, 쿼터, 보안 정책을 강제할 때 씁니다. 디플로이먼트의 파드가 모자라면 레플리카셋의 이벤트에서 거부 사유를 찾습니다.

@@ -121,6 +121,7 @@ steps:
         of: pods/shop
   - id: whole-cluster
     type: read
+    optional: true
   - id: recap
     type: recap
     questions:

@@ -1,6 +1,6 @@
 definition:
-  en: A **security context** sets the Linux user and the privileges of a container. **Pod Security Admission** refuses pods that don't meet the level in their namespace's label.
-  ko: "**시큐리티 컨텍스트**(Security Context)는 컨테이너의 리눅스 사용자와 권한을 정합니다. **파드 시큐리티 어드미션**(Pod Security Admission)은 네임스페이스의 레이블에 적힌 수준을 지키지 않은 파드를 거부합니다."
+  en: A **security context** sets the Linux user and the privileges of a container. **Pod Security Admission** rejects pods that don't meet the level in their namespace's label.
+  ko: "**시큐리티 컨텍스트**(security context)는 컨테이너의 리눅스 사용자와 권한을 정합니다. **파드 시큐리티 어드미션**(Pod Security Admission)은 네임스페이스의 레이블에 적힌 수준을 지키지 않은 파드를 거부합니다."
 atWork:
   en: Run apps as a non-root user, with no capabilities and a read-only root file system. Introduce a level with `warn` before you `enforce` it.
   ko: 앱은 루트가 아닌 사용자로, 캐퍼빌리티 없이, 읽기 전용 루트 파일 시스템에서 실행합니다. 새 수준은 `warn`으로 먼저 알린 뒤 `enforce`로 강제합니다.

@@ -11,13 +11,13 @@ boxes:
 arrows:
   - { from: api, to: ca, type: uses, label: { en: trusts, ko: 신뢰 } }
 frames:
-  - caption: { en: "Mina asks for a certificate, and an administrator approves.", ko: 미나가 인증서를 요청하고 관리자가 승인합니다. }
+  - caption: { en: "Mina requests a certificate, and an administrator approves.", ko: 미나가 인증서를 요청하고 관리자가 승인합니다. }
     arrows:
       - { from: mina, to: admin, type: step, label: { en: asks, ko: 요청 } }
       - { from: admin, to: ca, type: step, label: { en: approves, ko: 승인 } }
   - caption: { en: The CA signs her name and group. No account is created anywhere., ko: CA가 이름과 그룹에 서명합니다. 계정은 어디에도 생기지 않습니다. }
     set: { cert: { state: active } }
     arrows: [{ from: ca, to: cert, type: step, label: { en: signs, ko: 서명 } }]
-  - caption: { en: "The API server checks the signature and the expiry date, and knows her as `mina`.", ko: API 서버는 서명과 유효 기간을 확인하고 `mina`로 인정합니다. }
+  - caption: { en: "The API server checks the signature and the expiry date, and authenticates her as `mina`.", ko: API 서버는 서명과 유효 기간을 확인하고 `mina`로 인증합니다. }
     set: { cert: { state: ok } }
     arrows: [{ from: mina, to: cert, type: line }, { from: cert, to: api, label: { en: presented, ko: 제시 } }]

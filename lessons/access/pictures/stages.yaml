@@ -19,7 +19,7 @@ frames:
   - caption: { en: "Mina is recognized, but no rule allows her request.", ko: 미나인 것은 확인했지만 요청을 허용하는 규칙이 없습니다. }
     set: { client: { name: { en: Mina, ko: 미나 } }, authn: { state: ok, note: mina }, authz: { state: error, note: "403" } }
     arrows: [{ from: authn, to: authz }]
-  - caption: { en: "Your new pod passes all three checks, and is stored.", ko: 내가 만든 파드는 세 검사를 모두 통과해 저장됩니다. }
+  - caption: { en: "Your new pod passes all three checks, and is stored.", ko: 관리자가 만든 파드는 세 검사를 모두 통과해 저장됩니다. }
     set:
       client: { name: { en: You, ko: 나 } }
       authn: { note: { en: administrator, ko: 관리자 } }

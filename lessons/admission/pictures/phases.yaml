@@ -17,6 +17,6 @@ frames:
   - caption: { en: "The completed pod passes both checks, and is stored.", ko: 완성된 파드가 두 검사를 통과해 저장됩니다. }
     set: { mutate: { state: ok }, fields: { state: ok }, validate: { state: ok } }
     arrows: [{ from: validate, to: etcd, label: { en: stored, ko: 저장 } }]
-  - caption: { en: Another pod is valid but breaks a rule. Its sender gets an error., ko: 필드가 유효해도 규칙을 어긴 파드는 보낸 쪽에 오류로 돌아갑니다. }
+  - caption: { en: Another pod is valid but breaks a rule. Its sender gets an error., ko: 필드가 유효해도 규칙을 어긴 파드는 거부되고 클라이언트는 오류를 받습니다. }
     set: { pod: { name: risky, state: error }, validate: { state: error } }
-    arrows: [{ from: validate, to: etcd, type: blocked, label: { en: refused, ko: 거부 } }]
+    arrows: [{ from: validate, to: etcd, type: blocked, label: { en: rejected, ko: 거부 } }]

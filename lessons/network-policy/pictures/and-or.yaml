@@ -14,7 +14,7 @@ arrows:
   - { from: local, to: web }
 frames:
   - caption:
-      en: "One item: a caller needs the namespace and the label."
+      en: "One item: a client needs the namespace and the label."
       ko: "항목이 하나면 네임스페이스와 레이블이 모두 맞아야 합니다."
     arrows: [{ from: other, to: web, type: blocked }, { from: local, to: web, type: blocked }]
   - caption:

@@ -14,8 +14,8 @@ arrows:
   - { from: allow, to: web, type: uses }
 frames:
   - caption:
-      en: "No policy selects `web`, so anyone may call it."
-      ko: "`web`을 선택한 정책이 없어 누구나 호출할 수 있습니다."
+      en: "No policy selects `web`, so anyone may connect to it."
+      ko: "`web`을 선택한 정책이 없어 누구나 접속할 수 있습니다."
   - caption:
       en: "The policy `closed` selects it, and allows nothing."
       ko: "정책 `closed`가 이 파드를 선택하고, 아무것도 허용하지 않습니다."

@@ -11,7 +11,7 @@ boxes:
 arrows:
   - { from: binding, to: role, type: uses }
 frames:
-  - caption: { en: A Role is granted in the namespace where it is., ko: 롤은 자신이 속한 네임스페이스에서만 부여할 수 있습니다. }
+  - caption: { en: A Role is granted in its own namespace., ko: 롤은 자신이 속한 네임스페이스에서만 부여할 수 있습니다. }
     arrows: [{ from: binding, to: a, type: step, label: { en: applies, ko: 적용 } }]
   - caption: { en: A RoleBinding confines a ClusterRole to one namespace. The rule about nodes has no effect., ko: 클러스터롤도 롤바인딩으로 주면 네임스페이스 하나에만 적용됩니다. 노드에 대한 규칙은 효과가 없습니다. }
     set:

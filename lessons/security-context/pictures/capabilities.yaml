@@ -2,7 +2,7 @@ grid: |
   app    app  app
   chown  net  time
 boxes:
-  app: { icon: container, name: { en: A process of root, ko: 루트의 프로세스 }, note: { en: default settings, ko: 기본 설정 } }
+  app: { icon: container, name: { en: A root process, ko: 루트 프로세스 }, note: { en: default settings, ko: 기본 설정 } }
   chown: { icon: file, name: CHOWN, note: { en: files' owners, ko: 파일 소유자 변경 } }
   net: { icon: network, name: NET_ADMIN, note: { en: network settings, ko: 네트워크 설정 } }
   time: { icon: clock, name: SYS_TIME, note: { en: the node's clock, ko: 노드의 시계 변경 } }
@@ -14,7 +14,7 @@ arrows:
 frames:
   - caption: { en: "By default, root in a container has only some capabilities.", ko: 기본 설정에서 컨테이너의 루트는 일부 캐퍼빌리티만 가집니다. }
     arrows: [{ from: app, to: chown }]
-  - caption: { en: "With all of them dropped, the kernel refuses even root.", ko: 모두 빼면 루트의 요청이라도 커널이 거부합니다. }
+  - caption: { en: "With all of them dropped, the kernel denies even root.", ko: 모두 빼면 루트의 요청이라도 커널이 거부합니다. }
     set: { app: { note: "drop: [ALL]", state: ok } }
   - caption: { en: A network tool gets back the one that it needs., ko: 네트워크 도구에는 필요한 하나만 더해 줍니다. }
     set: { app: { note: "drop: [ALL], add: [NET_ADMIN]" } }

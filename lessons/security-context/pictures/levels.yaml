@@ -18,10 +18,10 @@ arrows:
   - { from: gate, to: y }
   - { from: gate, to: z }
 frames:
-  - caption: { en: "`privileged` admits every new pod.", ko: "`privileged`는 새 파드를 모두 받습니다." }
-  - caption: { en: "`baseline` refuses the pod that could take over its node.", ko: "`baseline`은 노드를 장악할 수 있는 파드를 거부합니다." }
-    set: { gate: { note: "enforce: baseline" }, x: { name: { en: refused, ko: 거부 }, state: error } }
+  - caption: { en: "`privileged` admits every new pod.", ko: "`privileged`는 새 파드를 모두 허용합니다." }
+  - caption: { en: "`baseline` rejects the pod that could take over its node.", ko: "`baseline`은 노드를 장악할 수 있는 파드를 거부합니다." }
+    set: { gate: { note: "enforce: baseline" }, x: { name: { en: rejected, ko: 거부 }, state: error } }
     arrows: [{ from: gate, to: x, type: blocked }]
-  - caption: { en: "`restricted` also refuses a pod that merely leaves the settings out.", ko: "`restricted`는 보안 설정을 적지 않은 파드도 거부합니다." }
-    set: { gate: { note: "enforce: restricted" }, y: { name: { en: refused, ko: 거부 }, state: error } }
+  - caption: { en: "`restricted` also rejects a pod that merely leaves the settings out.", ko: "`restricted`는 보안 설정을 적지 않은 파드도 거부합니다." }
+    set: { gate: { note: "enforce: restricted" }, y: { name: { en: rejected, ko: 거부 }, state: error } }
     arrows: [{ from: gate, to: x, type: blocked }, { from: gate, to: y, type: blocked }]
