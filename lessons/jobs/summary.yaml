@@ -1,6 +1,6 @@
 definition:
   en: A **Job** runs pods until a set number of them succeed, retrying failures up to `backoffLimit`. A **CronJob** creates Jobs on a schedule.
-  ko: "**잡**(Job)은 정해진 수의 파드가 성공할 때까지 실행하며, 실패하면 `backoffLimit`만큼 재시도합니다. **크론잡**(CronJob)은 일정에 따라 잡을 만듭니다."
+  ko: "**잡**(Job)은 정해진 수의 파드가 성공할 때까지 실행하며, 실패하면 `backoffLimit`만큼 재시도합니다. **크론잡**(CronJob)은 스케줄에 따라 잡을 만듭니다."
 atWork:
   en: Use them for work that ends, such as migrations, backups and reports. It may run more than once, so make it safe to repeat.
   ko: 마이그레이션, 백업, 보고서 생성처럼 끝이 있는 작업에 씁니다. 두 번 이상 실행될 수 있으므로 반복해도 안전하게 작성합니다.

@@ -83,6 +83,7 @@ steps:
       - { id: rule, object: configmaps/prometheus-rules }
   - id: outage
     type: read
+    optional: true
   - id: recap
     type: recap
     questions:

@@ -1,9 +1,9 @@
 definition:
   en: A node that stops reporting becomes `NotReady` and gets a **taint**. Its pods are **evicted** when their toleration runs out, by default after five minutes, and their controllers create replacements.
-  ko: 상태 보고가 끊긴 노드는 `NotReady`가 되고 **테인트**(Taint)가 붙습니다. 톨러레이션에 정한 시간(기본 5분)이 지나면 파드가 **축출**(Eviction)되고, 컨트롤러가 대체할 파드를 만듭니다.
+  ko: 상태 보고가 끊긴 노드는 `NotReady`가 되고 **테인트**(taint)가 붙습니다. 톨러레이션에 정한 시간(기본 5분)이 지나면 파드가 **축출**(eviction)되고, 컨트롤러가 대체할 파드를 만듭니다.
 atWork:
   en: Recovery takes minutes, so spread replicas across nodes. Before planned maintenance, drain the node.
-  ko: 복구에 몇 분이 걸리므로 레플리카를 여러 노드에 나누어 둡니다. 예정된 점검 전에는 노드를 드레이닝합니다.
+  ko: 복구에 몇 분이 걸리므로 레플리카를 여러 노드에 나누어 둡니다. 예정된 점검 전에는 노드를 드레인합니다.
 file:
   name: pod.yaml
   content: |

@@ -1,6 +1,6 @@
 definition:
   en: Every ready pod in the namespace that matches a Service's selector becomes an **endpoint**, no matter who created it.
-  ko: 같은 네임스페이스에서 서비스의 셀렉터에 맞는 준비된 파드는 누가 만들었든 모두 **엔드포인트**(Endpoint)가 됩니다.
+  ko: 같은 네임스페이스에서 서비스의 셀렉터에 맞는 준비된 파드는 누가 만들었든 모두 **엔드포인트**(endpoint)가 됩니다.
 atWork:
   en: When only some requests fail, look for one pod that differs from the rest. A more specific selector keeps test pods out.
   ko: 요청이 일부만 실패하면 나머지와 다른 파드가 섞여 있는지 봅니다. 셀렉터를 구체적으로 적으면 테스트용 파드가 섞이는 일을 막을 수 있습니다.

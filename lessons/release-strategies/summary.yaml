@@ -2,7 +2,7 @@ definition:
   en: A **blue-green deployment** runs two complete versions, and switches a Service from one to the other. A **canary release** gives the new version a small share of the requests first. A Deployment's own strategies are only `RollingUpdate` and `Recreate`.
   ko: "**블루-그린 배포**는 두 버전을 모두 띄워 놓고 서비스를 한 번에 전환합니다. **카나리 배포**는 요청의 일부만 새 버전에 먼저 보냅니다. 디플로이먼트 자체의 전략은 `RollingUpdate`와 `Recreate`뿐입니다."
 atWork:
-  en: Begin with rolling updates. Choose blue-green for a test beforehand and a fast way back, and a canary when only real traffic can reveal the risk. Both versions must work with the same data.
+  en: Begin with rolling updates. Choose blue-green for a test beforehand and a fast rollback, and a canary when only real traffic can reveal the risk. Both versions must work with the same data.
   ko: 기본은 롤링 업데이트입니다. 사전 검증과 빠른 롤백이 필요하면 블루-그린을, 실제 트래픽으로만 드러나는 위험에는 카나리를 씁니다. 두 버전이 같은 데이터를 다룰 수 있어야 합니다.
 commands:
   - run: kubectl create deployment demo-blue --image=nginx:1.27

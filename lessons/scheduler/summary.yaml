@@ -1,6 +1,6 @@
 definition:
   en: The **scheduler** picks a node for each new pod. It filters out the nodes that can't run it, scores the rest, and binds the pod to the best one.
-  ko: "**스케줄러**(Scheduler)는 새 파드를 실행할 노드를 정합니다. 조건에 맞지 않는 노드를 필터링하고, 남은 노드에 점수를 매긴 뒤, 점수가 가장 높은 노드에 파드를 바인딩합니다."
+  ko: "**스케줄러**(scheduler)는 새 파드를 실행할 노드를 정합니다. 조건에 맞지 않는 노드를 필터링하고, 남은 노드에 점수를 매긴 뒤, 점수가 가장 높은 노드에 파드를 바인딩합니다."
 atWork:
   en: Use `nodeSelector` when a pod needs particular nodes, such as those with SSDs. If no node fits, the `FailedScheduling` event says why.
   ko: SSD가 있는 노드처럼 특정 노드가 필요할 때 `nodeSelector`를 씁니다. 맞는 노드가 없으면 `FailedScheduling` 이벤트에 이유가 나옵니다.

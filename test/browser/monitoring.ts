@@ -26,7 +26,7 @@ export async function monitoringWalk(walk: Walk): Promise<void> {
     const { picture } = partsOf(page);
     await page.locator('.monaco-button', { hasText: /^No, / }).first().click();
     const graph = await webviewWith(page, '.summary');
-    const lesson = await openLesson(page, '모니터링: 프로메테우스와 메트릭');
+    const lesson = await openLesson(page, '모니터링: Prometheus와 메트릭');
     const cluster = await connectToLab(lessonLabOf(code.lab, 'monitoring'));
     const press = (index: number) => lesson.locator('.command button').nth(index).click();
     const printed = (text: string | RegExp) => page.locator('.xterm-rows', { hasText: text }).first().waitFor();

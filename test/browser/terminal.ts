@@ -146,7 +146,7 @@ async function inLessons(page: Page, lab: string, step: Step): Promise<void> {
   const terminal = terminalOf(page);
   const count = () => page.locator('.terminal-wrapper').count();
   await step('a lesson takes the terminal, and a command that fails does not count', async () => {
-    const lesson = await openLesson(page, '모니터링: 프로메테우스와 메트릭');
+    const lesson = await openLesson(page, '모니터링: Prometheus와 메트릭');
     await terminal.shows(/monitoring \$$/); // before any button is pressed
     await lesson.locator('.option').first().click();
     await goOn(lesson);

@@ -19,7 +19,7 @@ frames:
       ko: "노드가 둘인 클러스터에는 에이전트도 둘입니다."
   - caption:
       en: "A node joins, and the controller creates a pod for it."
-      ko: "노드가 들어오면 컨트롤러가 그 노드의 파드를 만듭니다."
+      ko: "노드가 추가되면 컨트롤러가 그 노드의 파드를 만듭니다."
     set: { set: { note: DESIRED 3 }, new: { state: normal }, c: { state: active } }
   - caption:
       en: "A node is removed. Its agent is no longer needed anywhere."

@@ -3,7 +3,7 @@ grid: |
   prometheus  prometheus  server
   a           b           kubelet
 boxes:
-  query: { icon: user, name: { en: Your queries, ko: 내 쿼리 } }
+  query: { icon: user, name: { en: Your queries, ko: 쿼리 } }
   top: { icon: terminal, name: kubectl top }
   prometheus: { icon: gauge, name: Prometheus, note: { en: keeps a history, ko: 시간순으로 저장 }, state: active }
   server: { icon: gauge, name: metrics-server, note: { en: latest values only, ko: 최근 값만 보관 } }

@@ -13,11 +13,11 @@ arrows:
   - { from: drain, to: budget, type: uses }
 frames:
   - caption:
-      en: "The first pod may go. The second is now the only ready one, so it has to stay."
+      en: "The first pod is evicted. The second is now the only ready one, so it has to stay."
       ko: "첫 파드는 축출됩니다. 둘째는 하나 남은 준비된 파드여서 축출이 거부됩니다."
     arrows:
       - { from: drain, to: a, type: step, label: { en: allowed, ko: 허용 } }
-      - { from: drain, to: b, type: blocked, label: { en: refused, ko: 거부 } }
+      - { from: drain, to: b, type: blocked, label: { en: rejected, ko: 거부 } }
   - caption:
       en: "The replacement is ready, and the next try succeeds. One pod was serving throughout."
       ko: "새 파드가 준비되자 재시도가 성공합니다. 그동안 파드 하나는 늘 응답했습니다."

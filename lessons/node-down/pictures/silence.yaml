@@ -11,7 +11,7 @@ boxes:
   dead: { icon: Node, name: node-9, note: Ready, has: [kubelet, old], title: bottom }
   alive: { icon: Node, name: node-2, note: Ready, has: [other, new], title: bottom }
 arrows:
-  - { from: kubelet, to: plane, type: idle, label: { en: silence, ko: 소식 없음 } }
+  - { from: kubelet, to: plane, type: idle, label: { en: silence, ko: 보고 없음 } }
   - { from: other, to: plane, label: { en: heartbeat, ko: 하트비트 } }
 frames:
   - caption:

@@ -10,11 +10,11 @@ boxes:
 frames:
   - caption:
       en: "Users reach blue, while you test green through a second Service."
-      ko: "사용자가 블루를 쓰는 동안 별도의 서비스로 그린을 시험합니다."
+      ko: "사용자가 블루를 쓰는 동안 별도의 서비스로 그린을 테스트합니다."
     arrows: [{ from: shop, to: blue, label: { en: "users", ko: "사용자" } }, { from: preview, to: green, label: { en: "tests", ko: "테스트" } }]
   - caption:
       en: "One change of the selector sends users to green. Blue stands by."
-      ko: "셀렉터만 바꾸면 사용자가 그린으로 갑니다. 블루는 대기합니다."
+      ko: "셀렉터만 바꾸면 트래픽이 그린으로 갑니다. 블루는 대기합니다."
     set: { shop: { note: "selector: slot=green" }, blue: { state: normal }, green: { state: active } }
     arrows: [{ from: shop, to: green, label: { en: "users", ko: "사용자" } }]
   - caption:

@@ -18,7 +18,7 @@ frames:
       canary: { note: { en: "2 pods of v2", ko: "v2 파드 2개" }, meter: 0.5 }
     arrows: [{ from: service, to: stable, label: 50% }, { from: service, to: canary, label: 50% }]
   - caption:
-      en: "Finally the stable Deployment gets the new version, and the canary goes."
+      en: "Finally the stable Deployment gets the new version, and the canary is removed."
       ko: "마지막으로 안정 버전의 디플로이먼트를 새 버전으로 바꾸고 카나리를 지웁니다."
     set:
       stable: { note: { en: "4 pods of v2", ko: "v2 파드 4개" }, meter: 1 }

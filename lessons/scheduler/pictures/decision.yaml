@@ -8,8 +8,8 @@ boxes:
   c: { kind: Node, name: node-c, note: { en: 3 CPUs free, ko: CPU 3개 남음 }, meter: 0.25 }
 frames:
   - caption:
-      en: "Filtering leaves the two nodes with enough room."
-      ko: "필터링을 거치면 자리가 있는 노드 둘이 남습니다."
+      en: "Filtering leaves the two nodes with enough capacity."
+      ko: "필터링을 거치면 여유가 있는 노드 둘이 남습니다."
     arrows:
       - { from: pod, to: a, type: blocked, label: { en: too full, ko: 탈락 } }
       - { from: pod, to: b, type: step, label: { en: fits, ko: 통과 } }
