@@ -1,11 +1,11 @@
 # What all exercises share. README.md explains it.
 texts:
   goal:
-    en: "Find the cause and repair it. You may change anything, but don't remove what protects the app. To send the visitor's request:\n\n`kubectl exec deploy/visitor -- {{visit}}`"
-    ko: "원인을 찾아 고치세요. 무엇이든 바꿔도 되지만 앱의 보호 장치를 없애면 안 됩니다. 방문자처럼 요청해 보려면:\n\n`kubectl exec deploy/visitor -- {{visit}}`"
+    en: "Find the cause and repair it. You may change anything, but don't remove what protects the app. To send a request as a user would:\n\n`kubectl exec deploy/visitor -- {{visit}}`"
+    ko: "원인을 찾아 고치세요. 무엇이든 바꿔도 되지만 앱의 보호 장치를 없애면 안 됩니다. 사용자처럼 요청을 보내려면:\n\n`kubectl exec deploy/visitor -- {{visit}}`"
   answers:
-    en: "The visitor gets `{{answer}}`"
-    ko: "방문자가 받는 응답: `{{answer}}`"
+    en: "Users get `{{answer}}`"
+    ko: "사용자가 받는 응답: `{{answer}}`"
   ready:
     en: After that, all pods are up to date and ready
     ko: 그다음, 모든 파드가 최신이고 준비되었습니다
@@ -61,7 +61,7 @@ symptoms:
     ko: "“페이지가 계속 로딩만 되다가 시간이 초과돼요.”"
   badGateway:
     shows: "502 Bad Gateway"
-    en: "“The site answers, but only with 502 Bad Gateway.”"
+    en: "“The site responds, but only with 502 Bad Gateway.”"
     ko: "“사이트가 응답은 하는데 502 Bad Gateway만 나와요.”"
   unavailable:
     shows: "503 Service"
@@ -95,13 +95,13 @@ looks:
     ko: "`kubectl get pods`부터 보세요. 실행되지 않거나 준비되지 않은 파드가 있으면 `kubectl describe pod` 끝의 이벤트를 읽습니다."
   logs:
     en: "What do the programs say? Read `kubectl logs` of each container, with `-c` if a pod has several."
-    ko: "프로그램이 뭐라고 하나요? 컨테이너마다 `kubectl logs`를 읽어 보세요. 파드에 컨테이너가 여럿이면 `-c`를 붙입니다."
+    ko: "로그에는 무엇이 나오나요? 컨테이너마다 `kubectl logs`를 읽어 보세요. 파드에 컨테이너가 여럿이면 `-c`를 붙입니다."
   missing:
     en: "Are any pods missing? Compare `kubectl get all` with the app's description, and read `kubectl get events`."
     ko: "있어야 할 파드가 다 있나요? `kubectl get all`을 앱 설명과 비교하고 `kubectl get events`를 읽어 보세요."
   path:
     en: "Follow the request, hop by hop: which Service gets it, which pods does it route to, and on which port?"
-    ko: "요청이 가는 길을 하나씩 따라가 보세요. 어느 서비스가 받고, 그 서비스는 어느 파드의 어느 포트로 보내나요?"
+    ko: "요청 경로를 하나씩 따라가 보세요. 어느 서비스가 받고, 그 서비스는 어느 파드의 어느 포트로 보내나요?"
   rollout:
     en: "How far has the rollout got? Look at `kubectl get deployments,replicasets,pods`."
     ko: "업데이트가 어디까지 진행되었나요? `kubectl get deployments,replicasets,pods`를 보세요."
@@ -120,22 +120,22 @@ guards:
     resource: deployments.apps
     cel: object.spec.template.spec.containers.exists(c, has(c.readinessProbe))
     text:
-      en: "`{{name}}` needs a readiness probe. Without one, visitors reach pods that can't answer yet."
-      ko: "`{{name}}`에는 준비성 프로브가 있어야 합니다. 없으면 아직 응답하지 못하는 파드로 방문자가 갑니다."
+      en: "`{{name}}` needs a readiness probe. Without one, requests reach pods that can't respond yet."
+      ko: "`{{name}}`에는 Readiness 프로브가 있어야 합니다. 없으면 아직 응답하지 못하는 파드로 요청이 갑니다."
   - id: liveness
     kind: Deployment
     resource: deployments.apps
     cel: object.spec.template.spec.containers.exists(c, has(c.livenessProbe))
     text:
       en: "`{{name}}` needs a liveness probe. Without one, a program that hangs is never restarted."
-      ko: "`{{name}}`에는 활성 프로브가 있어야 합니다. 없으면 멈춘 프로그램이 다시 시작되지 않습니다."
+      ko: "`{{name}}`에는 Liveness 프로브가 있어야 합니다. 없으면 멈춘 프로그램이 재시작되지 않습니다."
   - id: resources
     kind: Deployment
     resource: deployments.apps
     cel: object.spec.template.spec.containers.exists(c, has(c.resources.requests.cpu) && has(c.resources.limits.memory))
     text:
       en: "`{{name}}` needs a CPU request and a memory limit. Change them, but don't remove them."
-      ko: "`{{name}}`에는 CPU 요청과 메모리 한도가 있어야 합니다. 값은 바꿔도 되지만 없애면 안 됩니다."
+      ko: "`{{name}}`에는 CPU 요청과 메모리 제한이 있어야 합니다. 값은 바꿔도 되지만 없애면 안 됩니다."
   - id: init
     kind: Deployment
     resource: deployments.apps
@@ -148,8 +148,8 @@ guards:
     resource: deployments.apps
     cel: object.spec.template.spec.volumes.exists(v, has(v.persistentVolumeClaim))
     text:
-      en: "`{{name}}` has to keep its data on a claim. Otherwise the data goes with the pod."
-      ko: "`{{name}}`의 데이터는 클레임에 있어야 합니다. 그러지 않으면 파드와 함께 사라집니다."
+      en: "`{{name}}` has to keep its data on a PVC. Otherwise the data is lost with the pod."
+      ko: "`{{name}}`의 데이터는 PVC에 있어야 합니다. 그러지 않으면 파드와 함께 사라집니다."
   - id: user
     kind: Deployment
     resource: deployments.apps
@@ -172,14 +172,14 @@ guards:
     cel: "['pods', 'requests.cpu', 'limits.memory'].all(name, name in object.spec.hard)"
     text:
       en: "The namespace needs its quota `{{name}}` on pods, CPU requests and memory limits. You may raise it."
-      ko: "네임스페이스에는 파드 수, CPU 요청, 메모리 한도를 제한하는 쿼터 `{{name}}`이(가) 있어야 합니다. 올리는 것은 괜찮습니다."
+      ko: "네임스페이스에는 파드 수, CPU 요청, 메모리 제한의 총량을 정하는 쿼터 `{{name}}`이(가) 있어야 합니다. 올리는 것은 괜찮습니다."
   - id: range
     kind: LimitRange
     resource: limitranges
     cel: object.spec.limits.exists(limit, has(limit.max.memory))
     text:
       en: "The namespace needs its LimitRange `{{name}}`, with a maximum memory limit. You may raise it."
-      ko: "네임스페이스에는 메모리 한도의 최댓값을 정하는 리밋레인지 `{{name}}`이(가) 있어야 합니다. 올리는 것은 괜찮습니다."
+      ko: "네임스페이스에는 메모리 제한의 최댓값을 정하는 리밋레인지 `{{name}}`이(가) 있어야 합니다. 올리는 것은 괜찮습니다."
 
 # It asks every app. No fault is ever in it.
 visitor:

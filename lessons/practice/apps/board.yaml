@@ -6,8 +6,8 @@ values:
   resource: [pods, services, configmaps]
 title: { en: The status board, ko: 상태판 }
 story:
-  en: "In `{{web}}`, one container asks the API server for the namespace's {{resource}}, and another serves what it has found. It should have no other permissions."
-  ko: "`{{web}}`에서는 한 컨테이너가 API 서버에 이 네임스페이스의 {{resource}} 목록을 묻고, 다른 컨테이너가 그 결과를 보여 줍니다. 그 밖의 권한은 없어야 합니다."
+  en: "In `{{web}}`, one container queries the API server for the namespace's {{resource}}, and another serves what it has found. It should have no other permissions."
+  ko: "`{{web}}`에서는 한 컨테이너가 API 서버에서 이 네임스페이스의 {{resource}} 목록을 조회하고, 다른 컨테이너가 그 결과를 보여 줍니다. 그 밖의 권한은 없어야 합니다."
 visit: curl -sS -m 2 http://{{web}}
 answer: All {{resource}} are listed
 symptoms: { "{{web}}": refused, rights: noData }

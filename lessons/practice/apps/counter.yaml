@@ -27,14 +27,14 @@ keeps:
       && objects.all(p, p.spec.?egress.orValue([]).all(rule, has(rule.to) || has(rule.ports)))
     of: networkpolicies.networking.k8s.io
     text:
-      en: "Now `{{web}}` may call everything. A policy should let it reach only Redis and DNS."
-      ko: "이제 `{{web}}`이(가) 어디든 호출할 수 있습니다. 폴리시로 Redis와 DNS만 허용해야 합니다."
+      en: "Now `{{web}}` may connect to anything. A policy should let it reach only Redis and DNS."
+      ko: "이제 `{{web}}`이(가) 어디든 접속할 수 있습니다. 폴리시로 Redis와 DNS만 허용해야 합니다."
   - id: password
     exec: redis-cli -p {{dbPort}} ping || true
     from: app={{db}}
     contains: NOAUTH
     text:
-      en: "`{{db}}` has to ask for its password."
+      en: "`{{db}}` has to require its password."
       ko: "`{{db}}`은(는) 비밀번호를 요구해야 합니다."
 objects:
   - apiVersion: networking.k8s.io/v1

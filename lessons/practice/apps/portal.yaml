@@ -7,8 +7,8 @@ values:
   school: [Harbour, Hillside, Riverside, Northgate]
 title: { en: The school's portal, ko: 학교 포털 }
 story:
-  en: "Visitors come through an Ingress to `{{web}}`, an nginx with static pages."
-  ko: "방문자는 인그레스를 거쳐 정적 페이지를 내주는 nginx `{{web}}`에 접속합니다."
+  en: "Requests come through an Ingress to `{{web}}`, an nginx with static pages."
+  ko: "사용자는 인그레스를 거쳐 정적 페이지를 제공하는 nginx `{{web}}`에 접속합니다."
 visit: 'curl -sS -m 2 -H "Host: school-{{suffix}}.localhost" http://lab-ingress.kube-system/{{section}}/'
 answer: Welcome to {{school}} School
 symptoms: { entrance: notFound, "{{web}}": unavailable }

@@ -6,8 +6,8 @@ values:
   month: [March, April, August, October]
 title: { en: The monthly report, ko: 월간 보고서 }
 story:
-  en: "The Job `{{job}}` writes the report to a claim, and `{{web}}` serves it from there."
-  ko: "잡 `{{job}}`이(가) 보고서를 클레임에 쓰고, `{{web}}`이(가) 그 보고서를 내줍니다."
+  en: "The Job `{{job}}` writes the report to a PVC, and `{{web}}` serves it from there."
+  ko: "잡 `{{job}}`이(가) 보고서를 PVC에 쓰고, `{{web}}`이(가) 그 보고서를 제공합니다."
 visit: curl -sS -m 2 http://{{web}}
 answer: Report for {{month}}
 symptoms: { "{{web}}": refused, storage: refused, "{{job}}": forbidden }

@@ -9,11 +9,11 @@
   becomes: "/opt/bin/{{was}}"
   look: events
   hint:
-    en: "Does the image of `{{name}}` have the program that `command` names, in that folder?"
-    ko: "`command`에 적힌 프로그램이 `{{name}}` 이미지의 그 폴더에 있나요?"
+    en: "Does the image of `{{name}}` have the program that `command` names, in that directory?"
+    ko: "`command`에 적힌 프로그램이 `{{name}}` 이미지의 그 디렉터리에 있나요?"
   cause:
-    en: "The image has no `{{wrong}}`, so the container never started. Without a folder, `{{was}}` is found on the PATH."
-    ko: "이미지에 `{{wrong}}`이(가) 없어서 컨테이너가 시작조차 못 했습니다. 폴더 없이 `{{was}}`만 적으면 PATH에서 찾습니다."
+    en: "The image has no `{{wrong}}`, so the container never started. Without a directory, `{{was}}` is found on the PATH."
+    ko: "이미지에 `{{wrong}}`이(가) 없어서 컨테이너가 시작조차 못 했습니다. 경로 없이 `{{was}}`만 적으면 PATH에서 찾습니다."
 
 - id: script-typo
   number: 6
@@ -30,8 +30,8 @@
     en: "The log of `{{name}}` names a command that was not found. It is in the container's `args`."
     ko: "`{{name}}`의 로그에 찾지 못한 명령이 나옵니다. 그 명령은 컨테이너의 `args`에 있습니다."
   cause:
-    en: "The script called `ngnix` instead of `nginx`. The shell exited with 127, and was restarted again and again."
-    ko: "스크립트가 `nginx` 대신 `ngnix`를 호출했습니다. 셸이 127로 끝나고 계속 다시 시작되었습니다."
+    en: "The script ran `ngnix` instead of `nginx`. The shell exited with 127, and was restarted again and again."
+    ko: "스크립트가 `nginx` 대신 `ngnix`를 실행했습니다. 셸이 127로 끝나고 계속 재시작되었습니다."
 
 - id: left-asleep
   number: 7
@@ -87,8 +87,8 @@
     en: "A status that begins with `Init:` is about an init container. Read `kubectl logs deploy/{{name}} -c {{container}}`."
     ko: "`Init:`으로 시작하는 상태는 초기화 컨테이너의 상태입니다. `kubectl logs deploy/{{name}} -c {{container}}`을(를) 읽어 보세요."
   cause:
-    en: "The init container called `tuoch` instead of `touch`. The other containers start only after it has succeeded."
-    ko: "초기화 컨테이너가 `touch` 대신 `tuoch`를 호출했습니다. 다른 컨테이너는 초기화 컨테이너가 성공해야 시작합니다."
+    en: "The init container ran `tuoch` instead of `touch`. The other containers start only after it has succeeded."
+    ko: "초기화 컨테이너가 `touch` 대신 `tuoch`를 실행했습니다. 다른 컨테이너는 초기화 컨테이너가 성공해야 시작합니다."
 
 - id: nginx-daemon
   number: 87

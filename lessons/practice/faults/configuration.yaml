@@ -9,8 +9,8 @@
   becomes: "{{typo was}}"
   look: events
   hint:
-    en: "Compare what `{{name}}` asks for with `kubectl get configmaps`."
-    ko: "`{{name}}`이(가) 요청하는 이름을 `kubectl get configmaps`와 비교하세요."
+    en: "Compare the name that `{{name}}` refers to with `kubectl get configmaps`."
+    ko: "`{{name}}`이(가) 참조하는 이름을 `kubectl get configmaps`와 비교하세요."
   cause:
     en: "A variable was to come from the ConfigMap `{{wrong}}`, but its name is `{{was}}`."
     ko: "환경 변수를 컨피그맵 `{{wrong}}`에서 가져오려 했지만 실제 이름은 `{{was}}`입니다."
@@ -26,8 +26,8 @@
   becomes: "{{upper was}}"
   look: events
   hint:
-    en: "The ConfigMap is there. Compare its keys with the one that `{{name}}` asks for."
-    ko: "컨피그맵은 있습니다. 그 안의 키를 `{{name}}`이(가) 요청하는 키와 비교하세요."
+    en: "The ConfigMap is there. Compare its keys with the one that `{{name}}` refers to."
+    ko: "컨피그맵은 있습니다. 그 안의 키를 `{{name}}`이(가) 참조하는 키와 비교하세요."
   cause:
     en: "The key is `{{was}}`, not `{{wrong}}`. Keys are case-sensitive."
     ko: "키는 `{{wrong}}`이(가) 아니라 `{{was}}`입니다. 대소문자를 구분합니다."
@@ -43,8 +43,8 @@
   becomes: "{{was}}-old"
   look: events
   hint:
-    en: "Compare what `{{name}}` asks for with `kubectl get secrets`."
-    ko: "`{{name}}`이(가) 요청하는 이름을 `kubectl get secrets`와 비교하세요."
+    en: "Compare the name that `{{name}}` refers to with `kubectl get secrets`."
+    ko: "`{{name}}`이(가) 참조하는 이름을 `kubectl get secrets`와 비교하세요."
   cause:
     en: "A variable was to come from the Secret `{{wrong}}`, but there is only `{{was}}`."
     ko: "환경 변수를 시크릿 `{{wrong}}`에서 가져오려 했지만 `{{was}}`만 있습니다."
@@ -60,11 +60,11 @@
   becomes: "{{typo was}}"
   look: events
   hint:
-    en: "`kubectl describe secret` shows the keys. Which one does `{{name}}` ask for?"
-    ko: "`kubectl describe secret`이 키를 보여 줍니다. `{{name}}`은(는) 어느 키를 요청하나요?"
+    en: "`kubectl describe secret` shows the keys. Which one does `{{name}}` refer to?"
+    ko: "`kubectl describe secret`이 키를 보여 줍니다. `{{name}}`은(는) 어느 키를 참조하나요?"
   cause:
-    en: "The Secret has the key `{{was}}`, and the pod asked for `{{wrong}}`."
-    ko: "시크릿에 있는 키는 `{{was}}`인데 파드는 `{{wrong}}`을(를) 요청했습니다."
+    en: "The Secret has the key `{{was}}`, and the pod referred to `{{wrong}}`."
+    ko: "시크릿에 있는 키는 `{{was}}`인데 파드는 `{{wrong}}`을(를) 참조했습니다."
 
 - id: volume-configmap
   number: 20
@@ -99,8 +99,8 @@
     en: "Does nginx in `{{name}}` see the files of its ConfigMap? Look where they are mounted."
     ko: "`{{name}}`의 nginx에 컨피그맵의 파일이 보이나요? 어디에 마운트되었는지 보세요."
   cause:
-    en: "The ConfigMap was mounted at `{{wrong}}`, where nginx does not look. A mount makes any folder, so nothing complained."
-    ko: "컨피그맵이 nginx가 보지 않는 `{{wrong}}`에 마운트되었습니다. 마운트는 어떤 폴더든 만들어 주므로 오류가 나지 않았습니다."
+    en: "The ConfigMap was mounted at `{{wrong}}`, where nginx does not look. A mount creates any missing directory, so there was no error."
+    ko: "컨피그맵이 nginx가 보지 않는 `{{wrong}}`에 마운트되었습니다. 마운트는 어떤 디렉터리든 만들어 주므로 오류가 나지 않았습니다."
 
 - id: nginx-syntax
   number: 22

@@ -13,8 +13,8 @@
   repair: ["kubectl set env deployment/{{name}} -c reader DB_HOST={{was}}"]
   look: logs
   hint:
-    en: "Compare the name that `{{name}}` calls with `kubectl get services`."
-    ko: "`{{name}}`이(가) 호출하는 이름을 `kubectl get services`와 비교하세요."
+    en: "Compare the name that `{{name}}` connects to with `kubectl get services`."
+    ko: "`{{name}}`이(가) 접속하는 호스트 이름을 `kubectl get services`와 비교하세요."
   cause:
     en: "`DB_HOST` was `{{wrong}}`. DNS knows a Service only by its exact name, `{{was}}`."
     ko: "`DB_HOST`가 `{{wrong}}`(으)로 되어 있었습니다. DNS는 서비스의 정확한 이름 `{{was}}`만 압니다."
@@ -56,8 +56,8 @@
   becomes: Default
   look: logs
   hint:
-    en: "The name is right. Which server does `{{name}}` query? Compare its `/etc/resolv.conf` with the visitor's, and look for `dns` in its YAML."
-    ko: "이름은 맞습니다. `{{name}}`은(는) 그 이름을 어느 서버에서 조회하나요? `/etc/resolv.conf`를 방문자의 것과 비교하고, YAML에서 `dns`를 찾아보세요."
+    en: "The name is right. Which server does `{{name}}` query? Compare its `/etc/resolv.conf` with that of the `visitor` pod, and look for `dns` in its YAML."
+    ko: "이름은 맞습니다. `{{name}}`은(는) 그 이름을 어느 서버에서 조회하나요? `/etc/resolv.conf`를 `visitor` 파드의 것과 비교하고, YAML에서 `dns`를 찾아보세요."
   cause:
     en: "`dnsPolicy: Default` is not the default. It means the node's DNS, which knows no Services. The default is `ClusterFirst`."
     ko: "`dnsPolicy: Default`는 기본값이 아닙니다. 서비스를 모르는 노드의 DNS를 쓴다는 뜻입니다. 기본값은 `ClusterFirst`입니다."
@@ -79,4 +79,4 @@
     ko: "nginx가 호스트를 찾지 못합니다. 컨피그맵 `{{name}}`을(를) `kubectl get services`와 비교하세요."
   cause:
     en: "nginx was to pass requests to `{{api}}-service`, but the Service is `{{api}}`. It resolves the name at startup, and exits if that fails."
-    ko: "nginx는 요청을 `{{api}}-service`로 넘기게 되어 있었지만 서비스 이름은 `{{api}}`입니다. nginx는 시작할 때 이름을 찾고, 실패하면 종료합니다."
+    ko: "nginx는 요청을 `{{api}}-service`로 넘기게 되어 있었지만 서비스 이름은 `{{api}}`입니다. nginx는 시작할 때 DNS를 조회하고, 실패하면 종료합니다."

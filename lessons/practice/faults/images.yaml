@@ -21,8 +21,8 @@
     en: "Read the name of the image in `{{name}}`, letter by letter."
     ko: "`{{name}}`의 이미지 이름을 한 글자씩 읽어 보세요."
   cause:
-    en: "`{{name}}` asked for the image `{{wrong}}`, and the registry has none of that name."
-    ko: "`{{name}}`이(가) 이미지 `{{wrong}}`을(를) 요청했지만 레지스트리에는 그런 이름이 없습니다."
+    en: "`{{name}}` specified the image `{{wrong}}`, and the registry has none of that name."
+    ko: "`{{name}}`이(가) 이미지 `{{wrong}}`을(를) 지정했지만 레지스트리에는 그런 이름이 없습니다."
 
 - id: image-tag
   number: 2
@@ -60,7 +60,7 @@
     en: "Which letters may the name of an image have? Look at that of `{{name}}`."
     ko: "이미지 이름에는 어떤 글자를 쓸 수 있나요? `{{name}}`의 이미지를 보세요."
   cause:
-    en: "An image name must be lowercase. `{{wrong}}` was refused before any pull."
+    en: "An image name must be lowercase. `{{wrong}}` was rejected before any pull."
     ko: "이미지 이름에는 소문자만 쓸 수 있습니다. `{{wrong}}`은(는) 받아 보기도 전에 거부되었습니다."
 
 - id: image-registry

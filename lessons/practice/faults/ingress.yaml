@@ -12,7 +12,7 @@
     en: "Compare the backend in `kubectl describe ingress` with `kubectl get services`."
     ko: "`kubectl describe ingress`의 백엔드를 `kubectl get services`와 비교하세요."
   cause:
-    en: "The rule routed to the Service `{{wrong}}`, which does not exist. The controller answered 503."
+    en: "The rule routed to the Service `{{wrong}}`, which does not exist. The controller responded with 503."
     ko: "규칙이 가리키는 서비스 `{{wrong}}`이(가) 없었습니다. 그래서 컨트롤러가 503으로 응답했습니다."
 
 - id: ingress-port
@@ -59,11 +59,11 @@
   becomes: "shcool-{{suffix}}.localhost"
   look: path
   hint:
-    en: "The controller answers 404 when no rule matches. Compare the visitor's `Host` with `kubectl get ingress`."
-    ko: "맞는 규칙이 없으면 컨트롤러는 404로 응답합니다. 방문자의 `Host`를 `kubectl get ingress`와 비교하세요."
+    en: "The controller responds with 404 when no rule matches. Compare the request's `Host` with `kubectl get ingress`."
+    ko: "맞는 규칙이 없으면 컨트롤러는 404로 응답합니다. 요청의 `Host`를 `kubectl get ingress`와 비교하세요."
   cause:
-    en: "The rule was for `{{wrong}}`, and visitors ask for `{{was}}`."
-    ko: "규칙은 `{{wrong}}`용인데 방문자는 `{{was}}`을(를) 요청합니다."
+    en: "The rule was for `{{wrong}}`, and users request `{{was}}`."
+    ko: "규칙은 `{{wrong}}`용인데 사용자는 `{{was}}`을(를) 요청합니다."
 
 - id: ingress-path
   number: 44
@@ -75,11 +75,11 @@
   becomes: "/app{{was}}"
   look: path
   hint:
-    en: "The controller answers 404 when no rule matches. Compare the visitor's path with `kubectl describe ingress`."
-    ko: "맞는 규칙이 없으면 컨트롤러는 404로 응답합니다. 방문자의 경로를 `kubectl describe ingress`와 비교하세요."
+    en: "The controller responds with 404 when no rule matches. Compare the request's path with `kubectl describe ingress`."
+    ko: "맞는 규칙이 없으면 컨트롤러는 404로 응답합니다. 요청의 경로를 `kubectl describe ingress`와 비교하세요."
   cause:
-    en: "The rule was for paths that begin with `{{wrong}}`, and visitors ask for `{{was}}/`."
-    ko: "규칙은 `{{wrong}}`(으)로 시작하는 경로용인데 방문자는 `{{was}}/`를 요청합니다."
+    en: "The rule was for paths that begin with `{{wrong}}`, and users request `{{was}}/`."
+    ko: "규칙은 `{{wrong}}`(으)로 시작하는 경로용인데 사용자는 `{{was}}/`를 요청합니다."
 
 - id: ingress-pattern
   number: 93

@@ -13,12 +13,12 @@
     en: "Compare the path in the log of `{{name}}` with the paths of its mounts."
     ko: "`{{name}}`의 로그에 나온 경로를 마운트 경로와 비교해 보세요."
   cause:
-    en: "The volume was mounted on `{{wrong}}`, but this image writes to `{{was}}`. That folder stayed read-only."
-    ko: "볼륨은 `{{wrong}}`에 마운트되었지만 이 이미지는 `{{was}}`에 씁니다. 그 폴더는 읽기 전용으로 남아 있었습니다."
+    en: "The volume was mounted on `{{wrong}}`, but this image writes to `{{was}}`. That directory stayed read-only."
+    ko: "볼륨은 `{{wrong}}`에 마운트되었지만 이 이미지는 `{{was}}`에 씁니다. 그 디렉터리는 읽기 전용으로 남아 있었습니다."
 
 - id: mount-on-file
   number: 79
-  title: { en: Folder mounted on a file, ko: 파일 위에 마운트한 폴더 }
+  title: { en: Directory mounted on a file, ko: 파일 위에 마운트한 디렉터리 }
   lesson: configuration
   reason: mount-on-file
   stage: 6
@@ -30,11 +30,11 @@
   otherRepair: [{ edit: "deployment {{name}}", set: { container.volumeMounts.0.subPath: default.conf } }]
   look: events
   hint:
-    en: "A ConfigMap's volume is a folder. What does the image of `{{name}}` have at the `mountPath`?"
-    ko: "컨피그맵 볼륨은 폴더입니다. `{{name}}` 이미지의 `mountPath` 자리에는 무엇이 있나요?"
+    en: "A ConfigMap's volume is a directory. What does the image of `{{name}}` have at the `mountPath`?"
+    ko: "컨피그맵 볼륨은 디렉터리입니다. `{{name}}` 이미지의 `mountPath` 자리에는 무엇이 있나요?"
   cause:
-    en: "A folder can't be mounted on a file. Mount it on the folder `{{was}}`, or pick one file with `subPath`."
-    ko: "폴더를 파일 위에 마운트할 수는 없습니다. `{{was}}` 폴더에 마운트하거나 `subPath`로 파일 하나를 고르세요."
+    en: "A directory can't be mounted on a file. Mount it on the directory `{{was}}`, or pick one file with `subPath`."
+    ko: "디렉터리를 파일 위에 마운트할 수는 없습니다. `{{was}}` 디렉터리에 마운트하거나 `subPath`로 파일 하나를 고르세요."
 
 - id: sub-path-typo
   number: 80
@@ -53,8 +53,8 @@
     en: "Compare the `subPath` of `{{name}}` with the keys of its ConfigMap."
     ko: "`{{name}}`의 `subPath`를 컨피그맵의 키와 비교해 보세요."
   cause:
-    en: "The ConfigMap has no key `defualt.conf`. For a missing `subPath`, the kubelet creates an empty folder, and that can't be mounted on a file."
-    ko: "컨피그맵에는 `defualt.conf`라는 키가 없습니다. `subPath`가 가리키는 것이 없으면 kubelet이 빈 폴더를 만드는데, 폴더는 파일 위에 마운트할 수 없습니다."
+    en: "The ConfigMap has no key `defualt.conf`. For a missing `subPath`, the kubelet creates an empty directory, and that can't be mounted on a file."
+    ko: "컨피그맵에는 `defualt.conf`라는 키가 없습니다. `subPath`가 가리키는 것이 없으면 kubelet이 빈 디렉터리를 만드는데, 디렉터리는 파일 위에 마운트할 수 없습니다."
 
 - id: mount-hides
   number: 81
@@ -72,8 +72,8 @@
     en: "The image of `{{name}}` has the file that nginx can't find. What is mounted over it?"
     ko: "nginx가 찾지 못하는 파일은 `{{name}}` 이미지에 들어 있습니다. 그 위에 무엇이 마운트되어 있나요?"
   cause:
-    en: "A volume hides all that the image has in its folder. On `{{wrong}}`, it hid `nginx.conf`."
-    ko: "볼륨은 이미지의 그 폴더에 있던 것을 모두 가립니다. `{{wrong}}`에 마운트한 볼륨이 `nginx.conf`를 가렸습니다."
+    en: "A volume hides everything that the image has in that directory. On `{{wrong}}`, it hid `nginx.conf`."
+    ko: "볼륨은 이미지의 그 디렉터리에 있던 것을 모두 가립니다. `{{wrong}}`에 마운트한 볼륨이 `nginx.conf`를 가렸습니다."
 
 - id: file-mode
   number: 82

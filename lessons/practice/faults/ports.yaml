@@ -14,7 +14,7 @@
     ko: "서비스 `{{name}}`에는 엔드포인트가 있습니다. 그 포트를 컨테이너의 포트와 비교하세요."
   cause:
     en: "`targetPort` was {{wrong}}, but the program listens on {{was}}."
-    ko: "`targetPort`는 {{wrong}}인데 프로그램은 {{was}}번 포트를 엽니다."
+    ko: "`targetPort`는 {{wrong}}인데 프로그램은 {{was}}번 포트에서 리스닝합니다."
 
 - id: target-port-name
   number: 29
@@ -45,11 +45,11 @@
   becomes: "{{next was}}"
   look: path
   hint:
-    en: "On which port is `{{name}}` called, and which one does `kubectl get services` show? A URL without a port means 80."
-    ko: "`{{name}}`은(는) 몇 번 포트로 호출되고, `kubectl get services`에는 몇 번이 나오나요? 포트가 없는 URL은 80번입니다."
+    en: "Which port of `{{name}}` do clients use, and which one does `kubectl get services` show? A URL without a port means 80."
+    ko: "클라이언트는 `{{name}}`의 몇 번 포트로 접속하고, `kubectl get services`에는 몇 번이 나오나요? 포트가 없는 URL은 80번입니다."
   cause:
-    en: "The Service offered port {{wrong}}, and its callers use {{was}}."
-    ko: "서비스는 {{wrong}}번 포트를 열었는데 호출하는 쪽은 {{was}}번을 씁니다."
+    en: "The Service exposed port {{wrong}}, and its clients use {{was}}."
+    ko: "서비스는 {{wrong}}번 포트를 열었는데 클라이언트는 {{was}}번을 씁니다."
 
 - id: service-protocol
   number: 31
@@ -66,12 +66,12 @@
     en: "Read all of the column PORT(S) in `kubectl get service {{name}}`."
     ko: "`kubectl get service {{name}}`의 PORT(S) 열을 끝까지 읽어 보세요."
   cause:
-    en: "The Service's port was for UDP, and its callers use TCP."
-    ko: "서비스의 포트는 UDP용인데 호출하는 쪽은 TCP를 씁니다."
+    en: "The Service's port was for UDP, and its clients use TCP."
+    ko: "서비스의 포트는 UDP용인데 클라이언트는 TCP를 씁니다."
 
 - id: listens-locally
   number: 89
-  title: { en: Server listens only on loopback, ko: 루프백에서만 수신하는 서버 }
+  title: { en: Server listens only on loopback, ko: 루프백에서만 리스닝하는 서버 }
   lesson: expose
   reason: listens-locally
   kind: Deployment
@@ -80,8 +80,8 @@
   with: "{ listen 127.0.0.1:"
   look: path
   hint:
-    en: "The port is right, and inside the pod `{{name}}` answers. On which address does it listen?"
-    ko: "포트는 맞고, 파드 안에서는 `{{name}}`이(가) 응답합니다. 어느 주소에서 요청을 기다리고 있나요?"
+    en: "The port is right, and inside the pod `{{name}}` responds. On which address does it listen?"
+    ko: "포트는 맞고, 파드 안에서는 `{{name}}`이(가) 응답합니다. 어느 주소에서 리스닝하고 있나요?"
   cause:
-    en: "`127.0.0.1` can be reached only from the same pod. Services and probes call the pod's own address, so listen on `0.0.0.0`."
-    ko: "`127.0.0.1`에는 같은 파드에서만 접속할 수 있습니다. 서비스와 프로브는 파드의 IP 주소로 접속하므로 `0.0.0.0`에서 요청을 받아야 합니다."
+    en: "`127.0.0.1` can be reached only from the same pod. Services and probes connect to the pod's own address, so listen on `0.0.0.0`."
+    ko: "`127.0.0.1`에는 같은 파드에서만 접속할 수 있습니다. 서비스와 프로브는 파드의 IP 주소로 접속하므로 `0.0.0.0`에서 리스닝해야 합니다."

@@ -1,6 +1,6 @@
 - id: readiness-path
   number: 10
-  title: { en: Wrong path of a readiness probe, ko: 준비성 프로브의 잘못된 경로 }
+  title: { en: Wrong path of a readiness probe, ko: Readiness 프로브의 잘못된 경로 }
   lesson: probes
   reason: not-ready
   stage: 7
@@ -10,15 +10,15 @@
   shortCut: [{ edit: "deployment {{name}}", set: { container.readinessProbe: null } }]
   look: events
   hint:
-    en: "The probe of `{{name}}` gets an answer, but not a good one. Which paths does the program really serve?"
-    ko: "`{{name}}`의 프로브는 응답을 받지만 정상 응답이 아닙니다. 프로그램이 실제로 내주는 경로는 무엇인가요?"
+    en: "The probe of `{{name}}` gets a response, but not a successful one. Which paths does the program really serve?"
+    ko: "`{{name}}`의 프로브는 응답을 받지만 정상 응답이 아닙니다. 프로그램이 실제로 제공하는 경로는 무엇인가요?"
   cause:
-    en: "The readiness probe asked for `{{wrong}}`, which does not exist. A pod that is not ready gets no requests."
-    ko: "준비성 프로브가 요청한 `{{wrong}}`은(는) 없는 경로입니다. 준비되지 않은 파드는 요청을 받지 못합니다."
+    en: "The readiness probe requested `{{wrong}}`, which does not exist. A pod that is not ready gets no requests."
+    ko: "Readiness 프로브가 요청한 `{{wrong}}`은(는) 없는 경로입니다. 준비되지 않은 파드는 요청을 받지 못합니다."
 
 - id: readiness-port
   number: 11
-  title: { en: Wrong port of a readiness probe, ko: 준비성 프로브의 잘못된 포트 }
+  title: { en: Wrong port of a readiness probe, ko: Readiness 프로브의 잘못된 포트 }
   lesson: probes
   reason: probe-port or not-ready
   stage: 7
@@ -29,14 +29,14 @@
   look: events
   hint:
     en: "Compare the port of the probe in `{{name}}` with the one that the program listens on."
-    ko: "`{{name}}`의 프로브 포트를 프로그램이 실제로 여는 포트와 비교하세요."
+    ko: "`{{name}}`의 프로브 포트를 프로그램이 실제로 리스닝하는 포트와 비교하세요."
   cause:
     en: "The readiness probe tried port {{wrong}}, but the program listens on {{was}}."
-    ko: "준비성 프로브는 {{wrong}}번 포트를 확인했지만 프로그램은 {{was}}번 포트를 엽니다."
+    ko: "Readiness 프로브는 {{wrong}}번 포트를 확인했지만 프로그램은 {{was}}번 포트에서 리스닝합니다."
 
 - id: readiness-delay
   number: 12
-  title: { en: Readiness probe starts too late, ko: 너무 늦게 시작하는 준비성 프로브 }
+  title: { en: Readiness probe starts too late, ko: 너무 늦게 시작하는 Readiness 프로브 }
   lesson: probes
   reason: probe-delay
   stage: 7
@@ -72,11 +72,11 @@
     ko: "`{{name}}`의 프로브는 어떤 프로토콜을 쓰고, 프로그램은 어떤 프로토콜을 쓰나요?"
   cause:
     en: "The readiness probe spoke HTTPS to a port that serves plain HTTP."
-    ko: "준비성 프로브가 일반 HTTP 포트에 HTTPS로 접속했습니다."
+    ko: "Readiness 프로브가 일반 HTTP 포트에 HTTPS로 접속했습니다."
 
 - id: readiness-file
   number: 14
-  title: { en: Wrong file of a readiness probe, ko: 준비성 프로브의 잘못된 파일 }
+  title: { en: Wrong file of a readiness probe, ko: Readiness 프로브의 잘못된 파일 }
   lesson: probes
   reason: not-ready
   stage: 7
@@ -90,11 +90,11 @@
     ko: "`{{name}}`의 프로브는 파일을 읽습니다. 초기화 컨테이너는 어떤 파일을 만드나요?"
   cause:
     en: "The readiness probe looked for `{{wrong}}`, but the file is `{{was}}`."
-    ko: "준비성 프로브는 `{{wrong}}`을(를) 찾았지만 실제 파일은 `{{was}}`입니다."
+    ko: "Readiness 프로브는 `{{wrong}}`을(를) 찾았지만 실제 파일은 `{{was}}`입니다."
 
 - id: liveness-port
   number: 15
-  title: { en: Wrong port of a liveness probe, ko: 활성 프로브의 잘못된 포트 }
+  title: { en: Wrong port of a liveness probe, ko: Liveness 프로브의 잘못된 포트 }
   lesson: probes
   reason: probe-port or probe-restart
   kind: Deployment
@@ -111,7 +111,7 @@
     ko: "`{{name}}`의 프로그램은 스스로 죽지 않습니다. 누가, 왜 종료시키나요?"
   cause:
     en: "The liveness probe tried port {{wrong}} instead of {{was}}. So the kubelet restarted a healthy program before it was ever ready."
-    ko: "활성 프로브가 {{was}}번 대신 {{wrong}}번 포트를 확인했습니다. 그래서 kubelet이 멀쩡한 프로그램을 준비되기도 전에 다시 시작했습니다."
+    ko: "Liveness 프로브가 {{was}}번 대신 {{wrong}}번 포트를 확인했습니다. 그래서 kubelet이 멀쩡한 프로그램을 준비되기도 전에 재시작했습니다."
 
 - id: probe-redirect
   number: 90
@@ -126,10 +126,10 @@
   afterwards: ["kubectl rollout restart deployment/{{web}}"]
   look: events
   hint:
-    en: "The probe of `{{web}}` gets 401, but not from the path that it asks for. Read the ConfigMap `{{name}}`."
+    en: "The probe of `{{web}}` gets 401, but not from the path that it requests. Read the ConfigMap `{{name}}`."
     ko: "`{{web}}`의 프로브가 401을 받는데, 요청한 경로가 보낸 응답이 아닙니다. 컨피그맵 `{{name}}`을(를) 읽어 보세요."
   cause:
-    en: "The kubelet follows a redirect to the same host, and judges the last answer. A probe needs a path without a login."
+    en: "The kubelet follows a redirect to the same host, and judges the last response. A probe needs a path without a login."
     ko: "kubelet은 같은 호스트로 가는 리다이렉트를 따라가 마지막 응답으로 판단합니다. 프로브에는 로그인이 필요 없는 경로를 써야 합니다."
 
 - id: probe-port-name
@@ -174,7 +174,7 @@
   look: events
   hint:
     en: "How long does `{{name}}` need to start, and how long does its liveness probe wait?"
-    ko: "`{{name}}`이(가) 시작하는 데 얼마나 걸리고, 활성 프로브는 얼마나 기다려 주나요?"
+    ko: "`{{name}}`이(가) 시작하는 데 얼마나 걸리고, Liveness 프로브는 얼마나 기다려 주나요?"
   cause:
     en: "The start takes 8 seconds, and the liveness probe gave up after 3. A startup probe holds it back until the program has started."
-    ko: "시작에는 8초가 걸리는데 활성 프로브는 3초 만에 포기했습니다. 스타트업 프로브를 두면 프로그램이 시작될 때까지 활성 프로브가 기다립니다."
+    ko: "시작에는 8초가 걸리는데 Liveness 프로브는 3초 만에 포기했습니다. Startup 프로브를 두면 프로그램이 시작될 때까지 Liveness 프로브가 기다립니다."

@@ -14,8 +14,8 @@
     en: "A ReplicaSet says in its events why it makes no pod. Compare Used and Hard in `kubectl describe quota`."
     ko: "레플리카셋은 파드를 만들지 못하는 이유를 이벤트에 남깁니다. `kubectl describe quota`의 Used와 Hard를 비교하세요."
   cause:
-    en: "The quota allowed one pod, and the visitor had it. A ReplicaSet waits longer after each refusal, and a restart ends the wait."
-    ko: "쿼터가 파드를 하나만 허용했고 그 자리는 방문자가 썼습니다. 레플리카셋은 거부될 때마다 더 오래 기다리는데, 재시작하면 바로 다시 시도합니다."
+    en: "The quota allowed one pod, and `visitor` used it up. A ReplicaSet waits longer after each rejection, and a restart ends the wait."
+    ko: "쿼터가 파드를 하나만 허용했고 그 몫은 `visitor` 파드가 썼습니다. 레플리카셋은 거부될 때마다 더 오래 기다리는데, 재시작하면 바로 다시 시도합니다."
 
 - id: quota-request
   number: 56
@@ -35,7 +35,7 @@
     en: "Compare what a pod of `{{name}}` requests with `kubectl describe quota`."
     ko: "`{{name}}`의 파드가 요청하는 양을 `kubectl describe quota`와 비교하세요."
   cause:
-    en: "Each pod requested a whole core, and the namespace may request only half of one. The API server refused the pods."
+    en: "Each pod requested a whole core, and the namespace may request only half of one. The API server rejected the pods."
     ko: "파드마다 코어 하나를 요청했는데 네임스페이스는 0.5코어까지만 요청할 수 있습니다. 그래서 API 서버가 파드를 거부했습니다."
 
 - id: quota-no-request
@@ -61,7 +61,7 @@
 
 - id: limit-range
   number: 58
-  title: { en: Limit above the LimitRange, ko: 허용 범위를 넘는 리소스 한도 }
+  title: { en: Limit above the LimitRange, ko: 허용 범위를 넘는 리소스 제한 }
   lesson: admission
   step: quota-or-range
   reason: refused
@@ -75,7 +75,7 @@
   look: missing
   hint:
     en: "Compare the limits of `{{name}}` with `kubectl describe limitrange`."
-    ko: "`{{name}}`의 한도를 `kubectl describe limitrange`와 비교하세요."
+    ko: "`{{name}}`의 리소스 제한을 `kubectl describe limitrange`와 비교하세요."
   cause:
     en: "The container's limit was `300Mi`, and the LimitRange allows at most `256Mi`."
-    ko: "컨테이너의 한도는 `300Mi`인데 리밋레인지는 `256Mi`까지만 허용합니다."
+    ko: "컨테이너의 제한은 `300Mi`인데 리밋레인지는 `256Mi`까지만 허용합니다."

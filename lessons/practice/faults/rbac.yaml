@@ -102,7 +102,7 @@
     en: "Compare the events of the ReplicaSet with `kubectl get serviceaccounts`."
     ko: "레플리카셋의 이벤트를 `kubectl get serviceaccounts`와 비교하세요."
   cause:
-    en: "There is no ServiceAccount `{{wrong}}`, so the API server refused the pod."
+    en: "There is no ServiceAccount `{{wrong}}`, so the API server rejected the pod."
     ko: "서비스어카운트 `{{wrong}}`이(가) 없어서 API 서버가 파드를 거부했습니다."
 
 - id: token-off
@@ -118,8 +118,8 @@
   becomes: false
   look: logs
   hint:
-    en: "The folder that `{{name}}` can't find holds a pod's token. Look for `Token` in its YAML."
-    ko: "`{{name}}`이(가) 찾지 못하는 폴더에는 파드의 토큰이 들어 있습니다. YAML에서 `Token`을 찾아보세요."
+    en: "The directory that `{{name}}` can't find holds a pod's token. Look for `Token` in its YAML."
+    ko: "`{{name}}`이(가) 찾지 못하는 디렉터리에는 파드의 토큰이 들어 있습니다. YAML에서 `Token`을 찾아보세요."
   cause:
     en: "With `automountServiceAccountToken: false`, a pod gets no token. That suits pods that never call the API server, but this one does."
-    ko: "`automountServiceAccountToken: false`이면 파드가 토큰을 받지 못합니다. API 서버를 호출하지 않는 파드에는 알맞지만 이 파드는 호출합니다."
+    ko: "`automountServiceAccountToken: false`이면 파드가 토큰을 받지 못합니다. API 서버에 요청하지 않는 파드에는 알맞지만 이 파드에는 토큰이 필요합니다."

@@ -40,7 +40,7 @@
 
 - id: out-of-memory
   number: 94
-  title: { en: Memory limit too small, ko: 너무 작은 메모리 한도 }
+  title: { en: Memory limit too small, ko: 너무 작은 메모리 제한 }
   lesson: requests
   reason: crash-memory
   stage: 3
@@ -62,11 +62,11 @@
       of: deployments.apps/{{name}}
       text:
         en: "`{{name}}` needs `build-index` with its command, and with a memory limit."
-        ko: "`{{name}}`에는 `build-index`가 필요합니다. 명령은 그대로 두고, 메모리 한도도 없애지 마세요."
+        ko: "`{{name}}`에는 `build-index`가 필요합니다. 명령은 그대로 두고, 메모리 제한도 없애지 마세요."
   look: events
   hint:
     en: "Why has the init container of `{{name}}` ended? Compare the memory that it takes with its limit."
-    ko: "`{{name}}`의 초기화 컨테이너는 왜 종료되었나요? 사용하는 메모리와 한도를 비교해 보세요."
+    ko: "`{{name}}`의 초기화 컨테이너는 왜 종료되었나요? 메모리 사용량과 제한을 비교해 보세요."
   cause:
     en: "The init container needs 100 MiB, and its limit was `64Mi`. A container above its memory limit is killed: `OOMKilled`."
-    ko: "초기화 컨테이너에는 100MiB가 필요한데 한도는 `64Mi`였습니다. 메모리 한도를 넘은 컨테이너는 강제 종료됩니다(`OOMKilled`)."
+    ko: "초기화 컨테이너에는 100MiB가 필요한데 제한은 `64Mi`였습니다. 메모리 제한을 넘은 컨테이너는 강제 종료됩니다(`OOMKilled`)."

@@ -41,10 +41,10 @@
   look: rollout
   hint:
     en: "The old pods of `{{name}}` stay until a new one is ready. What blocks the new one?"
-    ko: "`{{name}}`의 옛 파드는 새 파드가 준비될 때까지 남아 있습니다. 새 파드는 무엇에 막혀 있나요?"
+    ko: "`{{name}}`의 이전 파드는 새 파드가 준비될 때까지 남아 있습니다. 새 파드는 무엇에 막혀 있나요?"
   cause:
     en: "The update named the image `{{wrong}}`, which does not exist. A rolling update keeps the old pods then. `rollout undo` would also roll back version 2."
-    ko: "업데이트에 지정한 이미지 `{{wrong}}`이(가) 없었습니다. 이럴 때 롤링 업데이트는 옛 파드를 남겨 둡니다. `rollout undo`를 하면 버전 2까지 되돌아갑니다."
+    ko: "업데이트에 지정한 이미지 `{{wrong}}`이(가) 없었습니다. 이럴 때 롤링 업데이트는 이전 파드를 남겨 둡니다. `rollout undo`를 하면 버전 2까지 되돌아갑니다."
 
 - id: rollout-gate
   number: 71
@@ -65,4 +65,4 @@
     ko: "`{{name}}`의 새 파드 상태에 무엇이 막고 있는지 나옵니다. 그것은 디플로이먼트의 템플릿에서 옵니다."
   cause:
     en: "The new template had a scheduling gate, and nothing in this cluster removes it. So the old pods went on serving."
-    ko: "새 템플릿에 스케줄링 게이트가 있었고, 이 클러스터에는 이를 제거할 컨트롤러가 없습니다. 그래서 옛 파드가 계속 응답했습니다."
+    ko: "새 템플릿에 스케줄링 게이트가 있었고, 이 클러스터에는 이를 제거할 컨트롤러가 없습니다. 그래서 이전 파드가 계속 응답했습니다."

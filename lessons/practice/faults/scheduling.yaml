@@ -13,9 +13,9 @@
   look: events
   hint:
     en: "Which label does `{{name}}` want its node to have? See `kubectl get nodes --show-labels`."
-    ko: "`{{name}}`은(는) 노드에 어떤 레이블이 있기를 원하나요? `kubectl get nodes --show-labels`를 보세요."
+    ko: "`{{name}}`은(는) 노드에 어떤 레이블을 요구하나요? `kubectl get nodes --show-labels`를 보세요."
   cause:
-    en: "The `nodeSelector` asked for a label that no node has. Giving a node that label works too."
+    en: "The `nodeSelector` required a label that no node has. Giving a node that label works too."
     ko: "`nodeSelector`가 어느 노드에도 없는 레이블을 요구했습니다. 노드에 그 레이블을 붙여도 됩니다."
 
 - id: node-affinity

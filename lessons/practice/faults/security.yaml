@@ -14,7 +14,7 @@
     en: "`{{name}}` must not run as root. As which user does its image run if nobody names another?"
     ko: "`{{name}}`은(는) root로 실행하면 안 됩니다. 따로 정하지 않으면 이미지는 어느 사용자로 실행되나요?"
   cause:
-    en: "The image runs as root, and `runAsNonRoot` only refuses that. `runAsUser` chooses another user; any number above 0 works."
+    en: "The image runs as root, and `runAsNonRoot` only rejects that. `runAsUser` chooses another user; any number above 0 works."
     ko: "이미지는 root로 실행되고 `runAsNonRoot`는 그것을 거부할 뿐입니다. 다른 사용자는 `runAsUser`로 정하며, 0보다 큰 수면 됩니다."
 
 - id: container-root
@@ -35,7 +35,7 @@
     en: "`{{name}}` has a `securityContext` for the pod and one for the container. Which one wins?"
     ko: "`{{name}}`에는 파드의 `securityContext`와 컨테이너의 `securityContext`가 있습니다. 어느 쪽이 우선하나요?"
   cause:
-    en: "The container's `runAsUser: 0` overruled the pod's user, and `runAsNonRoot` refused it."
+    en: "The container's `runAsUser: 0` overruled the pod's user, and `runAsNonRoot` rejected it."
     ko: "컨테이너의 `runAsUser: 0`이 파드의 사용자보다 우선했고, `runAsNonRoot`가 이를 거부했습니다."
 
 - id: read-only-mount
@@ -87,8 +87,8 @@
         ko: "`{{name}}`은(는) root로 실행하면 안 됩니다. `runAsNonRoot: true`를 그대로 두세요."
   look: logs
   hint:
-    en: "`{{name}}` has to run without root. Which folders does nginx write to, and which kind of volume may every user write to?"
-    ko: "`{{name}}`은(는) root가 아닌 사용자로 실행해야 합니다. nginx는 어느 폴더에 쓰나요? 누구나 쓸 수 있는 볼륨은 무엇인가요?"
+    en: "`{{name}}` has to run without root. Which directories does nginx write to, and which kind of volume may every user write to?"
+    ko: "`{{name}}`은(는) root가 아닌 사용자로 실행해야 합니다. nginx는 어느 디렉터리에 쓰나요? 누구나 쓸 수 있는 볼륨은 무엇인가요?"
   cause:
     en: "In the image `nginx`, only root may write to `/var/cache/nginx` and `/var/run`. Mount an `emptyDir` on each, or use `nginxinc/nginx-unprivileged`, which listens on 8080."
     ko: "`nginx` 이미지의 `/var/cache/nginx`와 `/var/run`에는 root만 쓸 수 있습니다. 두 곳에 `emptyDir`를 마운트하거나, 8080번 포트를 쓰는 `nginxinc/nginx-unprivileged` 이미지를 사용하세요."
@@ -125,7 +125,7 @@
 
 - id: nginx-capabilities
   number: 77
-  title: { en: nginx without its capabilities, ko: capability가 부족한 nginx }
+  title: { en: nginx without its capabilities, ko: 캐퍼빌리티가 부족한 nginx }
   lesson: security-context
   step: powers
   reason: capability-missing
@@ -148,8 +148,8 @@
         ko: "`{{name}}`의 `drop: [ALL]`은 그대로 두고, 꼭 필요한 캐퍼빌리티만 추가하세요."
   look: logs
   hint:
-    en: "`{{name}}` runs as root, and still an operation is not permitted. Each call that the log names has a capability of the same name."
-    ko: "`{{name}}`은(는) root로 실행되는데도 작업이 거부됩니다. 로그에 나온 호출마다 같은 이름의 캐퍼빌리티(capability)가 있습니다."
+    en: "`{{name}}` runs as root, and still an operation is not permitted. Each system call that the log names has a capability of the same name."
+    ko: "`{{name}}`은(는) root로 실행되는데도 작업이 거부됩니다. 로그에 나온 시스템 콜마다 같은 이름의 캐퍼빌리티(capability)가 있습니다."
   cause:
-    en: "nginx starts as root, and hands its folders and workers to another user. That needs the capabilities `CHOWN`, `SETGID` and `SETUID`."
-    ko: "nginx는 root로 시작한 뒤 폴더와 워커를 다른 사용자에게 넘깁니다. 여기에 `CHOWN`, `SETGID`, `SETUID` 캐퍼빌리티가 필요합니다."
+    en: "nginx starts as root, and hands its directories and workers to another user. That needs the capabilities `CHOWN`, `SETGID` and `SETUID`."
+    ko: "nginx는 root로 시작한 뒤 디렉터리와 워커를 다른 사용자에게 넘깁니다. 여기에 `CHOWN`, `SETGID`, `SETUID` 캐퍼빌리티가 필요합니다."

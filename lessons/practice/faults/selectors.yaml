@@ -28,10 +28,10 @@
   otherRepair: [{ edit: "deployment {{name}}", set: { spec.template.metadata.labels.track: stable } }]
   look: path
   hint:
-    en: "How many labels does the Service `{{name}}` ask for, and how many of them do the pods have?"
+    en: "How many labels does the Service `{{name}}` require, and how many of them do the pods have?"
     ko: "서비스 `{{name}}`은(는) 레이블을 몇 개 요구하고, 파드에는 그중 몇 개가 있나요?"
   cause:
-    en: "The Service also asked for `track=stable`. A pod has to have every label of a selector."
+    en: "The Service also required `track=stable`. A pod has to have every label of a selector."
     ko: "서비스가 `track=stable`도 요구했습니다. 파드에는 셀렉터의 레이블이 모두 있어야 합니다."
 
 - id: scaled-to-zero
@@ -47,7 +47,7 @@
   look: missing
   hint:
     en: "How many pods does the Deployment `{{name}}` want?"
-    ko: "디플로이먼트 `{{name}}`은(는) 파드를 몇 개 원하나요?"
+    ko: "디플로이먼트 `{{name}}`의 레플리카는 몇 개로 설정되어 있나요?"
   cause:
     en: "`{{name}}` was scaled to 0, so its Service selected nothing. For Kubernetes, 0 of 0 is healthy."
     ko: "`{{name}}`의 레플리카가 0이어서 서비스가 고를 파드가 없었습니다. 쿠버네티스가 보기에 0개 중 0개는 정상입니다."

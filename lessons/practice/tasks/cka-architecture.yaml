@@ -64,7 +64,7 @@
     - { id: answer, answer: pods, is: "staff-{{b}}6", text: { en: "The user's name", ko: 사용자 이름 } }
   hints:
     - { en: "`kubectl get rolebindings -o wide` shows users and roles.", ko: "`kubectl get rolebindings -o wide`에 사용자와 롤이 나옵니다." }
-    - { en: "Read the roles, where `*` means all. Or ask `kubectl auth can-i` with `--as`.", ko: "롤을 읽어 보세요. `*`는 전부를 뜻합니다. `kubectl auth can-i`에 `--as`를 붙여 물어볼 수도 있습니다." }
+    - { en: "Read the roles, where `*` means all. Or run `kubectl auth can-i` with `--as`.", ko: "롤을 읽어 보세요. `*`는 전부를 뜻합니다. `kubectl auth can-i`에 `--as`를 붙여 확인할 수도 있습니다." }
   result:
     en: A rule counts only if its group, resource and verb all match.
     ko: 규칙은 그룹, 리소스, 동사가 모두 맞아야 적용됩니다.
@@ -131,7 +131,7 @@
   title: { en: Empty a node for maintenance, ko: 점검을 위해 노드 비우기 }
   text:
     en: "`{{node}}` gets a new disk. Make it unschedulable, and evict all pods but those of DaemonSets. The pod `scratch` and temporary data may be lost. `{{name}}` must have 4 ready pods afterwards."
-    ko: "`{{node}}`의 디스크를 교체하려고 합니다. 노드를 스케줄 불가로 만들고, 데몬셋의 파드만 남기고 모두 내보내세요. `scratch` 파드와 임시 데이터는 없어져도 됩니다. 끝난 뒤 `{{name}}`의 파드 4개가 준비되어 있어야 합니다."
+    ko: "`{{node}}`의 디스크를 교체하려고 합니다. 노드를 스케줄 불가로 만들고, 데몬셋의 파드만 남기고 모두 축출하세요. `scratch` 파드와 임시 데이터는 없어져도 됩니다. 끝난 뒤 `{{name}}`의 파드 4개가 준비되어 있어야 합니다."
   checks:
     - { id: cordoned, object: "nodes/{{node}}", equals: { spec.unschedulable: true }, text: { en: The node takes no new pods, ko: 노드가 새 파드를 받지 않습니다 } }
     - id: empty
@@ -141,9 +141,9 @@
     - { id: ready, after: empty, pods: "app={{name}}", ready: 4, text: { en: 4 pods are ready elsewhere, ko: 다른 노드에서 파드 4개가 준비되었습니다 } }
   hints:
     - { en: "`kubectl drain` does both.", ko: "`kubectl drain`이 두 가지를 모두 합니다." }
-    - { en: Its error names a flag for each sort of pod that it refuses to evict., ko: 내보낼 수 없는 파드의 종류마다 필요한 플래그가 오류에 나옵니다. }
+    - { en: Its error names a flag for each sort of pod that it refuses to evict., ko: 축출할 수 없는 파드의 종류마다 필요한 플래그가 오류에 나옵니다. }
   result:
-    en: "Nothing recreates a pod without a controller, so drain asks for `--force`. After the work, run `kubectl uncordon`."
+    en: "Nothing recreates a pod without a controller, so drain requires `--force`. After the work, run `kubectl uncordon`."
     ko: "컨트롤러가 없는 파드는 다시 만들어지지 않으므로 `--force`가 필요합니다. 점검이 끝나면 `kubectl uncordon`을 실행합니다."
   solution: ["kubectl drain {{node}} --ignore-daemonsets --delete-emptydir-data --force"]
   shortCut: ["kubectl cordon {{node}}"]
@@ -203,7 +203,7 @@
       text: { en: A volume of etcd's pod has the restored data, ko: etcd 파드의 볼륨이 복원한 데이터를 가리킵니다 }
     - { id: back, cel: "object.data.edition == '{{suffix}}'", of: "configmaps/{{name}}", text: { en: The ConfigMap is back, ko: 컨피그맵이 돌아왔습니다 } }
   hints:
-    - { en: "`etcdutl snapshot restore` writes a new data folder. It does not change the running etcd.", ko: "`etcdutl snapshot restore`는 새 데이터 폴더를 만들 뿐, 실행 중인 etcd는 바꾸지 않습니다." }
+    - { en: "`etcdutl snapshot restore` writes a new data directory. It does not change the running etcd.", ko: "`etcdutl snapshot restore`는 새 데이터 디렉터리를 만들 뿐, 실행 중인 etcd는 바꾸지 않습니다." }
     - { en: "Change the `hostPath` of the volume `etcd-data` in `/etc/kubernetes/manifests/etcd.yaml`.", ko: "`/etc/kubernetes/manifests/etcd.yaml`에서 `etcd-data` 볼륨의 `hostPath`를 바꾸세요." }
   result:
     en: All changes after the snapshot are lost. In production, stop the API servers first, and restart the other components afterwards.
@@ -237,7 +237,7 @@
     - { en: "A new node needs a token. See `kubeadm token create --help` on `node-1`.", ko: "새 노드에는 토큰이 필요합니다. `node-1`에서 `kubeadm token create --help`를 보세요." }
     - { en: "`--print-join-command` prints the line to run on `{{node}}`.", ko: "`--print-join-command`를 붙이면 `{{node}}`에서 실행할 명령이 출력됩니다." }
   result:
-    en: With the token, the node asks for its certificate. With the hash, it knows that it has reached the right cluster.
+    en: With the token, the node requests its certificate. With the hash, it knows that it has reached the right cluster.
     ko: 노드는 토큰으로 자기 인증서를 요청하고, 해시로 올바른 클러스터에 접속했는지 확인합니다.
   solution:
     - { ssh: node-1, run: kubeadm token create --print-join-command }

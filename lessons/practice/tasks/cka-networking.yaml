@@ -61,7 +61,7 @@
       exec: "for path in / /index.html; do wget -qO- -T 2 --header 'Host: {{name}}.example' public-nginx:{{port}}$path || exit 1; done"
       from: app=client
       contains: Welcome to nginx
-      text: { en: The app answers through the Gateway, ko: 앱이 게이트웨이를 거쳐 응답합니다 }
+      text: { en: The app responds through the Gateway, ko: 앱이 게이트웨이를 거쳐 응답합니다 }
   hints:
     - { en: "See `kubectl explain gateway.spec` and `kubectl explain httproute.spec`.", ko: "`kubectl explain gateway.spec`과 `kubectl explain httproute.spec`을 보세요." }
     - { en: "The route needs `parentRefs`, `hostnames` and a rule with `backendRefs`.", ko: "라우트에는 `parentRefs`, `hostnames`, 그리고 `backendRefs`가 있는 규칙이 필요합니다." }

@@ -259,8 +259,8 @@
     - *scaleHint
     - { en: "The controller manager's log misses a file that the node has. Look at `volumes` in its manifest.", ko: "컨트롤러 매니저의 로그는 노드에 분명히 있는 파일이 없다고 합니다. 매니페스트의 `volumes`를 보세요." }
   result:
-    en: "A `hostPath` mounted an empty folder instead of the certificates. The paths in a component's flags are those inside its container."
-    ko: "`hostPath`가 인증서 폴더 대신 빈 폴더를 마운트하고 있었습니다. 컴포넌트의 플래그에 적힌 경로는 컨테이너 안의 경로입니다."
+    en: "A `hostPath` mounted an empty directory instead of the certificates. The paths in a component's flags are those inside its container."
+    ko: "`hostPath`가 인증서 디렉터리 대신 빈 디렉터리를 마운트하고 있었습니다. 컴포넌트의 플래그에 적힌 경로는 컨테이너 안의 경로입니다."
   solution: [{ ssh: node-1, run: "sed -i 's|/etc/kubernetes/{{folder}}|/etc/kubernetes/pki|' /etc/kubernetes/manifests/kube-controller-manager.yaml" }]
 
 - id: api-server-flag
@@ -280,7 +280,7 @@
     ko: "누군가 `node-1`에서 작업한 뒤로 `kubectl get nodes`조차 실패합니다. 클러스터를 되살리세요."
   checks: &apiChecks
     - *planeWorks
-    - { id: answers, ssh: node-1, exec: "kubectl get namespace {{namespace}}", contains: Active, text: { en: kubectl gets an answer, ko: kubectl이 응답을 받습니다 } }
+    - { id: answers, ssh: node-1, exec: "kubectl get namespace {{namespace}}", contains: Active, text: { en: kubectl gets a response, ko: kubectl이 응답을 받습니다 } }
   hints:
     - &apiHint
       en: "`crictl` needs no API server. After `ssh node-1`, try `crictl ps -a` and `crictl logs ID`."
@@ -329,7 +329,7 @@
   checks: *apiChecks
   hints:
     - *apiHint
-    - { en: "If there is no container at all, ask the kubelet: `journalctl -u kubelet | grep manifest`.", ko: "컨테이너가 아예 없다면 `journalctl -u kubelet | grep manifest`로 kubelet의 로그를 보세요." }
+    - { en: "If there is no container at all, read the kubelet's log: `journalctl -u kubelet | grep manifest`.", ko: "컨테이너가 아예 없다면 `journalctl -u kubelet | grep manifest`로 kubelet의 로그를 보세요." }
   result:
     en: The API server's manifest was not valid YAML. Then there is no pod and no container, and only the kubelet's journal says why.
     ko: API 서버의 매니페스트가 올바른 YAML이 아니었습니다. 이때는 파드도 컨테이너도 생기지 않고, 이유는 kubelet의 로그에만 남습니다.
@@ -375,7 +375,7 @@
     - *apiHint
     - { en: "All four components are gone, but their manifests are there. Read `/var/lib/kubelet/config.yaml`.", ko: "매니페스트는 그대로인데 컴포넌트 넷이 모두 사라졌습니다. `/var/lib/kubelet/config.yaml`을 읽어 보세요." }
   result:
-    en: "The kubelet's `staticPodPath` named another folder, so it ran none of the control plane."
-    ko: "kubelet의 `staticPodPath`가 다른 폴더를 가리키고 있어서 컨트롤 플레인이 하나도 실행되지 않았습니다."
+    en: "The kubelet's `staticPodPath` named another directory, so it ran none of the control plane."
+    ko: "kubelet의 `staticPodPath`가 다른 디렉터리를 가리키고 있어서 컨트롤 플레인이 하나도 실행되지 않았습니다."
   solution: [{ ssh: node-1, run: ["sed -i 's|kubernetes/{{folder}}|kubernetes/manifests|' /var/lib/kubelet/config.yaml", systemctl restart kubelet] }]
   otherSolution: [{ ssh: node-1, run: ["cp -r /etc/kubernetes/manifests /etc/kubernetes/{{folder}}", systemctl restart kubelet] }]

@@ -202,7 +202,7 @@
       text: { en: Its mirror pod has the image, ko: 미러 파드의 이미지가 맞습니다 }
   hints:
     - { en: "Look for `staticPodPath` in the node's `/var/lib/kubelet/config.yaml`.", ko: "노드의 `/var/lib/kubelet/config.yaml`에서 `staticPodPath`를 찾으세요." }
-    - { en: "Save a Pod's manifest in that folder. `kubectl run` with `--dry-run=client -o yaml` prints one.", ko: "그 폴더에 파드 매니페스트를 저장하세요. `kubectl run`에 `--dry-run=client -o yaml`을 붙이면 매니페스트가 출력됩니다." }
+    - { en: "Save a Pod's manifest in that directory. `kubectl run` with `--dry-run=client -o yaml` prints one.", ko: "그 디렉터리에 파드 매니페스트를 저장하세요. `kubectl run`에 `--dry-run=client -o yaml`을 붙이면 매니페스트가 출력됩니다." }
   result:
     en: The API server has only a mirror of this pod. To delete the pod, remove its file.
     ko: API 서버에는 미러 파드만 있습니다. 파드를 지우려면 파일을 지워야 합니다.

@@ -52,7 +52,7 @@
   title: { en: Not a single pod, ko: 파드가 하나도 없습니다 }
   text:
     en: "The Deployment `{{name}}` wants 2 pods, but has none. Its template is right, so leave it as it is. Get the pods to run."
-    ko: "디플로이먼트 `{{name}}`은(는) 파드 2개를 원하는데 하나도 없습니다. 템플릿은 올바르니 그대로 두고, 파드가 실행되게 하세요."
+    ko: "디플로이먼트 `{{name}}`은(는) 레플리카가 2개인데 파드가 하나도 없습니다. 템플릿은 올바르니 그대로 두고, 파드가 실행되게 하세요."
   checks: [*twoReady]
   keeps:
     - { id: template, cel: "object.spec.template.spec.serviceAccountName == '{{account}}'", of: "deployments.apps/{{name}}", text: { en: Leave the template as it was., ko: 템플릿은 원래대로 두세요. } }
@@ -60,7 +60,7 @@
     - { en: "Pods are created by the ReplicaSet. Read its events: `kubectl describe replicasets`.", ko: "파드는 레플리카셋이 만듭니다. `kubectl describe replicasets`에서 이벤트를 읽어 보세요." }
     - { en: "Create what is missing. The controller waits longer after each failure, and `kubectl rollout restart` ends the wait.", ko: "없는 것을 만드세요. 컨트롤러는 실패할수록 오래 기다리는데, `kubectl rollout restart`를 하면 바로 다시 시도합니다." }
   result:
-    en: A pod that the API server refuses never exists, so its owner has the event.
+    en: A pod that the API server rejects never exists, so its owner has the event.
     ko: API 서버가 거부한 파드는 아예 생기지 않으므로 이벤트는 그 소유자에 남습니다.
   solution: ["kubectl create serviceaccount {{account}}", "kubectl rollout restart deployment {{name}}"]
   otherSolution: ["kubectl create serviceaccount {{account}}"]

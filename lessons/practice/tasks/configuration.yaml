@@ -74,7 +74,7 @@
     - { id: inside, exec: "grep -w visitors={{number}} {{folder}}/{{file}}", from: "app={{name}}", contains: "visitors={{number}}", text: { en: The file is in its place, ko: 파일이 제자리에 있습니다 } }
   hints:
     - { en: "With `--from-file`, the file's name becomes the key.", ko: "`--from-file`을 쓰면 파일 이름이 키가 됩니다." }
-    - { en: "`mountPath` is the folder. Each key becomes a file in it.", ko: "`mountPath`는 폴더이고, 키마다 그 안의 파일이 됩니다." }
+    - { en: "`mountPath` is the directory. Each key becomes a file in it.", ko: "`mountPath`는 디렉터리이고, 키마다 그 안의 파일이 됩니다." }
   result:
     en: "Such a file follows changes of the ConfigMap, unless it is mounted with `subPath`."
     ko: "`subPath`로 마운트하지 않았다면 이 파일은 컨피그맵이 바뀔 때 함께 바뀝니다."
@@ -179,7 +179,7 @@
         s.secret.?items.orValue([{'key': 'signing', 'path': 'signing'}]).all(i,
         i.key != 'signing' || has(m.subPath) && !i.path.startsWith(m.subPath)))))))
       of: deployments.apps/{{name}}
-      text: { en: "The pod must not get `signing`, in any folder or variable.", ko: "`signing`은 어느 폴더나 환경 변수로도 파드에 주면 안 됩니다." }
+      text: { en: "The pod must not get `signing`, in any directory or variable.", ko: "`signing`은 어느 디렉터리나 환경 변수로도 파드에 주면 안 됩니다." }
   hints:
     - { en: "Read `kubectl explain pod.spec.volumes.secret`.", ko: "`kubectl explain pod.spec.volumes.secret`을 읽어 보세요." }
     - { en: "`items` chooses keys, and gives each a `path`.", ko: "`items`로 키를 고르고 키마다 `path`를 정합니다." }
@@ -223,7 +223,7 @@
     - { id: answer, answer: pods, is: "{{c}}", text: { en: "The value of `PIN`", ko: "`PIN`의 값" } }
   hints:
     - { en: "`kubectl describe deployment {{name}}` names the Secret and the key.", ko: "`kubectl describe deployment {{name}}`에 시크릿과 키의 이름이 나옵니다." }
-    - { en: "Decode the value with `base64 -d`, or ask the pod with `printenv`.", ko: "값을 `base64 -d`로 풀거나 파드에서 `printenv`를 실행하세요." }
+    - { en: "Decode the value with `base64 -d`, or run `printenv` in the pod.", ko: "값을 `base64 -d`로 디코딩하거나 파드에서 `printenv`를 실행하세요." }
   result:
     en: Whoever may read a Secret, or exec into a pod that uses it, has the value.
     ko: 시크릿을 읽거나 그것을 쓰는 파드에 들어갈 수 있으면 누구나 값을 알 수 있습니다.
@@ -269,11 +269,11 @@
       text: { en: All pods are up to date and ready, ko: 모든 파드가 최신이고 준비되었습니다 }
       unmet: { en: "Some pods are missing, old or not ready. See kubectl get pods.", ko: "파드가 모자라거나, 예전 것이거나, 준비되지 않았습니다. kubectl get pods로 확인하세요." }
   hints:
-    - { en: What it needs is a request. The most that it may use is a limit., ko: "필요한 양은 요청이고, 쓸 수 있는 최대량은 한도입니다." }
+    - { en: What it needs is a request. The most that it may use is a limit., ko: "필요한 양은 요청이고, 쓸 수 있는 최대량은 제한입니다." }
     - { en: "`kubectl set resources` has `--requests` and `--limits`. `M` is not `Mi`.", ko: "`kubectl set resources`에 `--requests`와 `--limits`가 있습니다. `M`과 `Mi`는 다릅니다." }
   result:
     en: The scheduler reserves the requests. Above its memory limit, a container is killed.
-    ko: 스케줄러는 요청만큼 리소스를 예약합니다. 메모리 한도를 넘은 컨테이너는 강제로 종료됩니다.
+    ko: 스케줄러는 요청만큼 리소스를 예약합니다. 메모리 제한을 넘은 컨테이너는 강제로 종료됩니다.
   solution: ["kubectl set resources deployment {{name}} --requests=cpu={{cpu}}m,memory={{memory}}Mi --limits=memory={{limit}}Mi"]
   otherSolution:
     - { edit: "deployment {{name}}", set: { container.resources: { requests: { memory: "{{memory}}Mi" }, limits: { cpu: "0.0{{cpu}}", memory: "{{limit}}Mi" } } } }
@@ -289,7 +289,7 @@
   title: { en: A quota for the namespace, ko: 네임스페이스의 리소스쿼터 }
   text:
     en: "Create a ResourceQuota `{{name}}`. This namespace may have {{pods}} pods, whose CPU requests add up to at most {{cpu}}, and whose memory limits to at most {{memory}}Gi."
-    ko: "리소스쿼터 `{{name}}`을(를) 만드세요. 이 네임스페이스에는 파드를 {{pods}}개까지 둘 수 있고, CPU 요청의 합은 {{cpu}}, 메모리 한도의 합은 {{memory}}Gi까지입니다."
+    ko: "리소스쿼터 `{{name}}`을(를) 만드세요. 이 네임스페이스에는 파드를 {{pods}}개까지 둘 수 있고, CPU 요청의 합은 {{cpu}}, 메모리 제한의 합은 {{memory}}Gi까지입니다."
   checks:
     - id: scope
       cel: "!has(object.spec.scopes) && !has(object.spec.scopeSelector)"
@@ -307,14 +307,14 @@
         ['cpu', 'requests.cpu'].exists(key, quantity(object.spec.hard[key]).compareTo(quantity('{{cpu}}')) == 0)
         && quantity(object.spec.hard['limits.memory']).compareTo(quantity('{{memory}}Gi')) == 0
       of: resourcequotas/{{name}}
-      text: { en: It limits CPU requests and memory limits, ko: CPU 요청과 메모리 한도를 제한합니다 }
+      text: { en: It limits CPU requests and memory limits, ko: CPU 요청과 메모리 제한의 총량을 정합니다 }
       unmet: { en: "One of the two sums is missing, or has another amount or unit.", ko: "두 합계 중 하나가 없거나, 값이나 단위가 다릅니다." }
   hints:
     - { en: "See `kubectl create quota --help`.", ko: "`kubectl create quota --help`를 보세요." }
     - { en: "The keys are `pods`, `requests.cpu` and `limits.memory`.", ko: "키는 `pods`, `requests.cpu`, `limits.memory`입니다." }
   result:
-    en: From now on, a pod without a CPU request or a memory limit is refused here.
-    ko: 이제 이곳에서는 CPU 요청이나 메모리 한도가 없는 파드가 거부됩니다.
+    en: From now on, a pod without a CPU request or a memory limit is rejected here.
+    ko: 이제 이곳에서는 CPU 요청이나 메모리 제한이 없는 파드가 거부됩니다.
   solution: ["kubectl create quota {{name}} --hard=pods={{pods}},requests.cpu={{cpu}},limits.memory={{memory}}Gi"]
   otherSolution: ["kubectl create quota {{name}} --hard=count/pods={{pods}},cpu={{cpu}}000m,limits.memory={{memory}}Gi"]
   shortCut: ["kubectl create quota {{name}} --hard=pods={{pods}},cpu={{cpu}},memory={{memory}}Gi"]
@@ -327,10 +327,10 @@
   minutes: 4
   values: { name: *names, request: [16, 24, 32], limit: [64, 96, 128] }
   start: *app
-  title: { en: Default requests and limits, ko: 요청과 한도의 기본값 }
+  title: { en: Default requests and limits, ko: 요청과 제한의 기본값 }
   text:
     en: "Containers in this namespace that specify no resources should get a memory request of {{request}}Mi and a memory limit of {{limit}}Mi. Arrange this. Then see to it that the pod of `{{name}}` has them, without writing them into its template."
-    ko: "이 네임스페이스에서 아무것도 적지 않은 컨테이너는 메모리 요청 {{request}}Mi, 메모리 한도 {{limit}}Mi를 받게 하세요. 그런 다음 템플릿에 직접 적지 않고도 `{{name}}`의 파드가 이 값을 갖게 하세요."
+    ko: "이 네임스페이스에서 아무것도 적지 않은 컨테이너는 메모리 요청 {{request}}Mi, 메모리 제한 {{limit}}Mi를 받게 하세요. 그런 다음 템플릿에 직접 적지 않고도 `{{name}}`의 파드가 이 값을 갖게 하세요."
   checks:
     - id: range
       cel: >-
@@ -338,7 +338,7 @@
         && objects.exists(r, r.spec.limits.exists(l, quantity(l.default.memory).compareTo(quantity('{{limit}}Mi')) == 0))
       of: limitranges
       text: { en: "The namespace has these defaults", ko: "네임스페이스에 이 기본값이 있습니다" }
-      unmet: { en: "The default request is not {{request}}Mi, or the default limit is not {{limit}}Mi.", ko: "기본 요청이 {{request}}Mi가 아니거나 기본 한도가 {{limit}}Mi가 아닙니다." }
+      unmet: { en: "The default request is not {{request}}Mi, or the default limit is not {{limit}}Mi.", ko: "기본 요청이 {{request}}Mi가 아니거나 기본 제한이 {{limit}}Mi가 아닙니다." }
     - id: pod
       cel: >-
         objects.exists(p, [p.spec.containers[0].resources].all(r, quantity(r.requests.memory).compareTo(quantity('{{request}}Mi')) == 0
@@ -353,7 +353,7 @@
       text: { en: "Leave the amounts of memory out of the template.", ko: "메모리 값은 템플릿에 적지 마세요." }
   hints:
     - { en: "Read `kubectl explain limitrange.spec.limits`.", ko: "`kubectl explain limitrange.spec.limits`를 읽어 보세요." }
-    - { en: "`default` is the limit, and `defaultRequest` the request. Only new pods get them.", ko: "`default`는 한도, `defaultRequest`는 요청입니다. 새로 만드는 파드에만 적용됩니다." }
+    - { en: "`default` is the limit, and `defaultRequest` the request. Only new pods get them.", ko: "`default`는 제한, `defaultRequest`는 요청입니다. 새로 만드는 파드에만 적용됩니다." }
   result:
     en: Admission control adds the values when a pod is created. It never changes pods that are there.
     ko: 어드미션 컨트롤은 파드를 만들 때 값을 넣습니다. 이미 있는 파드는 바꾸지 않습니다.
@@ -374,7 +374,7 @@
   title: { en: A ServiceAccount without a token, ko: 토큰 없는 서비스어카운트 }
   text:
     en: "Let the Deployment `{{name}}` run as a new ServiceAccount `{{account}}`. It never calls the API server, so its pods must not have a token mounted."
-    ko: "디플로이먼트 `{{name}}`이(가) 새 서비스어카운트 `{{account}}`(으)로 실행되게 하세요. 이 앱은 API 서버를 호출하지 않으므로 파드에 토큰이 마운트되면 안 됩니다."
+    ko: "디플로이먼트 `{{name}}`이(가) 새 서비스어카운트 `{{account}}`(으)로 실행되게 하세요. 이 앱은 API 서버에 요청하지 않으므로 파드에 토큰이 마운트되면 안 됩니다."
   checks:
     - id: account
       object: serviceaccounts/{{account}}
@@ -557,7 +557,7 @@
         && !p.?volumes.orValue([]).exists(v, has(v.hostPath)))
       of: deployments.apps/{{name}}
       text: { en: The template meets the standard, ko: 템플릿이 기준을 지킵니다 }
-      unmet: { en: "The standard would refuse a pod of this template.", ko: "이 템플릿으로 만든 파드는 기준에 걸려 거부됩니다." }
+      unmet: { en: "The standard would reject a pod of this template.", ko: "이 템플릿으로 만든 파드는 기준에 걸려 거부됩니다." }
     - *rolledOut
   hints:
     - { en: "The label is `pod-security.kubernetes.io/enforce`. After it is set, the warning of `kubectl rollout restart` lists what is missing.", ko: "레이블은 `pod-security.kubernetes.io/enforce`입니다. 붙인 뒤 `kubectl rollout restart`를 하면 경고에 빠진 것이 나옵니다." }

@@ -219,7 +219,7 @@
       endpoints: "{{name}}"
       ready: "{{replicas}}"
       port: 80
-      text: { en: "{{replicas}} pods answer behind the Service", ko: "서비스 뒤에서 파드 {{replicas}}개가 응답합니다" }
+      text: { en: "{{replicas}} pods respond behind the Service", ko: "서비스 뒤에서 파드 {{replicas}}개가 응답합니다" }
     - id: switched
       after: answers
       cel: >-
@@ -283,7 +283,7 @@
       endpoints: "{{name}}"
       ready: "{{next stable}}"
       port: 80
-      text: { en: "{{next stable}} pods answer behind the Service", ko: "서비스 뒤에서 파드 {{next stable}}개가 응답합니다" }
+      text: { en: "{{next stable}} pods respond behind the Service", ko: "서비스 뒤에서 파드 {{next stable}}개가 응답합니다" }
     - id: share
       after: answers
       cel: >-
@@ -535,7 +535,7 @@
     - { id: answer, after: applied, answer: configmaps -l made-by=kustomize, path: metadata.name, text: { en: "The ConfigMap's name", ko: 컨피그맵의 이름 } }
   hints:
     - { en: "kubectl has Kustomize built in. See `kubectl apply --help`.", ko: "kubectl에는 Kustomize가 들어 있습니다. `kubectl apply --help`를 보세요." }
-    - { en: "`-k` takes a folder. The name is what follows `configmap/`.", ko: "`-k`에는 폴더를 줍니다. `configmap/` 뒤에 오는 것이 이름입니다." }
+    - { en: "`-k` takes a directory. The name is what follows `configmap/`.", ko: "`-k`에는 디렉터리를 줍니다. `configmap/` 뒤에 오는 것이 이름입니다." }
   result:
     en: The name ends with a hash of the content. New content gets a new name, so Deployments that use it roll out.
     ko: 이름 끝은 내용의 해시입니다. 내용이 바뀌면 이름도 바뀌므로 이를 쓰는 디플로이먼트가 롤아웃됩니다.

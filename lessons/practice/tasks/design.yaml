@@ -161,7 +161,7 @@
       equals: { spec.concurrencyPolicy: Forbid, spec.successfulJobsHistoryLimit: "{{kept}}" }
       text: { en: "It skips a run if needed, and keeps {{kept}} Jobs", ko: "겹치는 실행은 건너뛰고 잡 {{kept}}개를 남깁니다" }
   hints:
-    - { en: "`kubectl create cronjob` takes a schedule: minute, hour, day, month, weekday.", ko: "`kubectl create cronjob`의 일정은 분, 시, 일, 월, 요일 순서입니다." }
+    - { en: "`kubectl create cronjob` takes a schedule: minute, hour, day, month, weekday.", ko: "`kubectl create cronjob`의 스케줄은 분, 시, 일, 월, 요일 순서입니다." }
     - { en: "Then set `concurrencyPolicy` and `successfulJobsHistoryLimit`.", ko: "그다음 `concurrencyPolicy`와 `successfulJobsHistoryLimit`을 정하세요." }
   result:
     en: "The time is that of the controller manager, unless `timeZone` names another zone."
@@ -212,7 +212,7 @@
     - { en: "`kubectl create job` has `--from`. Then read the Job's log.", ko: "`kubectl create job`에는 `--from`이 있습니다. 그다음 잡의 로그를 읽으세요." }
   result:
     en: This is the way to try a CronJob without changing its schedule.
-    ko: 일정을 건드리지 않고 크론잡을 시험하는 방법입니다.
+    ko: 스케줄을 건드리지 않고 크론잡을 테스트하는 방법입니다.
   solution: ["kubectl create job now --from=cronjob/{{name}}", kubectl logs job/now]
   shortCut: ["kubectl create job now --from=cronjob/{{name}}"]
 
@@ -318,8 +318,8 @@
       container.volumeMounts: [{ name: out, mountPath: /out }]
   title: { en: Add a sidecar, ko: 사이드카 붙이기 }
   text:
-    en: "The app of the Deployment `{{name}}` writes `/out/{{file}}`, but has no server. Add an `nginx` sidecar that serves this file at `/{{file}}` on port 80. nginx serves the folder `/usr/share/nginx/html`."
-    ko: "디플로이먼트 `{{name}}`의 앱은 `/out/{{file}}` 파일을 쓰지만 서버가 없습니다. 이 파일을 80번 포트의 `/{{file}}` 경로로 내주는 `nginx` 사이드카를 추가하세요. nginx는 `/usr/share/nginx/html` 폴더를 내줍니다."
+    en: "The app of the Deployment `{{name}}` writes `/out/{{file}}`, but has no server. Add an `nginx` sidecar that serves this file at `/{{file}}` on port 80. nginx serves the directory `/usr/share/nginx/html`."
+    ko: "디플로이먼트 `{{name}}`의 앱은 `/out/{{file}}` 파일을 쓰지만 서버가 없습니다. 이 파일을 80번 포트의 `/{{file}}` 경로로 제공하는 `nginx` 사이드카를 추가하세요. nginx는 `/usr/share/nginx/html` 디렉터리의 파일을 제공합니다."
   checks:
     - id: spec
       cel: >-
@@ -332,11 +332,11 @@
       from: app={{name}}
       container: app
       contains: measured at
-      text: { en: "It serves the app's file", ko: nginx가 앱의 파일을 내줍니다 }
+      text: { en: "It serves the app's file", ko: nginx가 앱의 파일을 제공합니다 }
       unmet: { en: "A request for /{{file}} on port 80 did not return the file.", ko: "80번 포트로 /{{file}} 경로를 요청했지만 파일을 받지 못했습니다." }
   hints:
     - { en: Containers of a pod share files only through a volume., ko: 한 파드의 컨테이너끼리도 파일은 볼륨으로만 공유할 수 있습니다. }
-    - { en: "Mount the volume `out` in the new container, at the folder that nginx serves.", ko: "새 컨테이너에서 볼륨 `out`을 nginx가 내주는 폴더에 마운트하세요." }
+    - { en: "Mount the volume `out` in the new container, at the directory that nginx serves.", ko: "새 컨테이너에서 볼륨 `out`을 nginx가 제공하는 디렉터리에 마운트하세요." }
   result:
     en: "A sidecar can also go in `initContainers`, with `restartPolicy: Always`. It then starts before the app and ends after it."
     ko: "사이드카는 `initContainers`에 `restartPolicy: Always`로 적을 수도 있습니다. 그러면 앱보다 먼저 시작하고 나중에 끝납니다."
@@ -357,21 +357,21 @@
   minutes: 5
   values: { name: [notes, uploads, archive], size: [100Mi, 200Mi, 512Mi], path: [/data, /srv/files, /var/store] }
   start: [{ make: "Deployment {{name}}" }]
-  title: { en: Claim persistent storage, ko: 퍼시스턴트볼륨클레임 사용하기 }
+  title: { en: Persistent storage with a PVC, ko: PVC 사용하기 }
   text:
     en: "Create a PersistentVolumeClaim `{{name}}-data` for {{size}} of the default class, `ReadWriteOnce`. Mount it at `{{path}}` in the Deployment `{{name}}`."
-    ko: "기본 클래스에서 {{size}}을(를) `ReadWriteOnce`로 요청하는 퍼시스턴트볼륨클레임 `{{name}}-data`를 만드세요. 디플로이먼트 `{{name}}`의 `{{path}}`에 마운트합니다."
+    ko: "기본 클래스에서 {{size}}을(를) `ReadWriteOnce`로 요청하는 퍼시스턴트볼륨클레임(PVC) `{{name}}-data`를 만드세요. 디플로이먼트 `{{name}}`의 `{{path}}`에 마운트합니다."
   checks:
     - id: size
       object: persistentvolumeclaims/{{name}}-data
       equals: { spec.resources.requests.storage: "{{size}}" }
-      text: { en: "The claim requests {{size}}", ko: "클레임이 {{size}}을(를) 요청합니다" }
+      text: { en: "The PVC requests {{size}}", ko: "PVC가 {{size}}을(를) 요청합니다" }
     - id: claim
       after: size
       cel: object.spec.accessModes == ['ReadWriteOnce'] && object.status.phase == 'Bound'
       of: persistentvolumeclaims/{{name}}-data
-      text: { en: The claim is as described and bound, ko: 클레임이 조건에 맞고 바인딩되었습니다 }
-      unmet: { en: "The claim has another access mode, or is not bound. It is bound only when a pod uses it.", ko: "클레임의 접근 모드가 다르거나 아직 바인딩되지 않았습니다. 파드가 사용해야 바인딩됩니다." }
+      text: { en: The PVC is as described and bound, ko: PVC가 조건에 맞고 바인딩되었습니다 }
+      unmet: { en: "The PVC has another access mode, or is not bound. It is bound only when a pod uses it.", ko: "PVC의 접근 모드가 다르거나 아직 바인딩되지 않았습니다. 파드가 사용해야 바인딩됩니다." }
     - id: spec
       after: claim
       cel: >-
@@ -379,14 +379,14 @@
         && p.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath in ['{{path}}', '{{path}}/'])))
       of: deployments.apps/{{name}}
       text: { en: "It is mounted at `{{path}}`", ko: "`{{path}}`에 마운트되었습니다" }
-      unmet: { en: "The container has no volume of this claim at {{path}}.", ko: "컨테이너의 {{path}}에 이 클레임의 볼륨이 없습니다." }
+      unmet: { en: "The container has no volume of this PVC at {{path}}.", ko: "컨테이너의 {{path}}에 이 PVC의 볼륨이 없습니다." }
     - *rolledOut
   hints:
-    - { en: "A claim needs a manifest. It stays Pending until a pod uses it.", ko: 클레임은 매니페스트로 만듭니다. 파드가 쓰기 전까지는 Pending입니다. }
-    - { en: "The pod names the claim in `volumes`, and the container names this volume in `volumeMounts`.", ko: "파드의 `volumes`에 클레임을 적고, 컨테이너의 `volumeMounts`에 그 볼륨을 적습니다." }
+    - { en: "A PVC needs a manifest. It stays Pending until a pod uses it.", ko: PVC는 매니페스트로 만듭니다. 파드가 쓰기 전까지는 Pending입니다. }
+    - { en: "The pod names the PVC in `volumes`, and the container names this volume in `volumeMounts`.", ko: "파드의 `volumes`에 PVC를 적고, 컨테이너의 `volumeMounts`에 그 볼륨을 적습니다." }
   result:
-    en: The claim outlives the pods and the Deployment.
-    ko: 클레임은 파드와 디플로이먼트를 지워도 남습니다.
+    en: The PVC outlives the pods and the Deployment.
+    ko: PVC는 파드와 디플로이먼트를 지워도 남습니다.
   solution:
     - &claim { apply: { make: "PersistentVolumeClaim {{name}}-data", spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: "{{size}}" } } } } }
     - edit: deployment {{name}}
@@ -415,7 +415,7 @@
         && p.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath in ['{{path}}', '{{path}}/'])))
       of: deployments.apps/{{name}}
       text: { en: "Such a volume is mounted at `{{path}}`", ko: "그런 볼륨이 `{{path}}`에 마운트되었습니다" }
-      unmet: { en: "{{path}} has no volume, or one that is not in memory or has another limit.", ko: "{{path}}에 볼륨이 없거나, 메모리에 있지 않거나, 크기 한도가 다릅니다." }
+      unmet: { en: "{{path}} has no volume, or one that is not in memory or has another limit.", ko: "{{path}}에 볼륨이 없거나, 메모리에 있지 않거나, 크기 제한이 다릅니다." }
     - *rolledOut
   hints:
     - { en: "Read `kubectl explain pod.spec.volumes.emptyDir`.", ko: "`kubectl explain pod.spec.volumes.emptyDir`을 읽어 보세요." }

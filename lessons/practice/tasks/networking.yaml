@@ -11,7 +11,7 @@
   title: { en: A Service for a Deployment, ko: 디플로이먼트를 서비스로 노출하기 }
   text:
     en: "The pods of the Deployment `{{name}}` listen on port 80. Create a Service, so that the pod `client` reaches both at `http://{{service}}:{{port}}`."
-    ko: "디플로이먼트 `{{name}}`의 파드는 80번 포트에서 요청을 받습니다. 파드 `client`가 `http://{{service}}:{{port}}` 주소로 두 파드에 접속할 수 있게 서비스를 만드세요."
+    ko: "디플로이먼트 `{{name}}`의 파드는 80번 포트에서 리스닝합니다. 파드 `client`가 `http://{{service}}:{{port}}` 주소로 두 파드에 접속할 수 있게 서비스를 만드세요."
   checks:
     - &both { id: endpoints, endpoints: "{{service}}", ready: 2, port: "{{port}}", text: { en: The Service routes to both pods, ko: 서비스가 두 파드에 연결됩니다 } }
     - &answers { id: answers, exec: "curl -s -m 2 http://{{service}}:{{port}}", from: app=client, contains: nginx, text: { en: "`client` gets the page", ko: "`client`가 페이지를 받습니다" } }
@@ -42,7 +42,7 @@
     - { id: type, cel: "object.spec.type == 'NodePort'", of: "services/{{name}}", text: { en: The Service has the right type, ko: 서비스의 타입이 맞습니다 } }
     - { id: answer, after: type, answer: "services/{{name}}", path: spec.ports.0.nodePort, text: { en: The port on the nodes, ko: 노드에 열린 포트 } }
   keeps:
-    - { <<: *both, after: type, endpoints: "{{name}}", text: { en: "Both pods still have to answer on the Service's port {{port}}.", ko: "서비스의 {{port}}번 포트에서 두 파드가 계속 응답해야 합니다." } }
+    - { <<: *both, after: type, endpoints: "{{name}}", text: { en: "Both pods still have to respond on the Service's port {{port}}.", ko: "서비스의 {{port}}번 포트에서 두 파드가 계속 응답해야 합니다." } }
   hints:
     - { en: "Read `kubectl explain service.spec.type`.", ko: "`kubectl explain service.spec.type`을 읽어 보세요." }
     - { en: "With the type `NodePort`, `kubectl get service` shows the port after the colon.", ko: "`NodePort` 타입이면 `kubectl get service`에서 콜론 뒤에 그 포트가 나옵니다." }
@@ -65,7 +65,7 @@
     - { make: "Service {{service}}", spec.selector: { app: "{{name}}", tier: public }, spec.ports: [{ port: "{{port}}" }] }
   title: { en: A Service that does not respond, ko: 응답하지 않는 서비스 }
   text:
-    en: "The pod `client` should reach both nginx pods of the Deployment `{{name}}` at `http://{{service}}:{{port}}`, but gets no answer. Repair this."
+    en: "The pod `client` should reach both nginx pods of the Deployment `{{name}}` at `http://{{service}}:{{port}}`, but gets no response. Repair this."
     ko: "파드 `client`는 `http://{{service}}:{{port}}` 주소로 디플로이먼트 `{{name}}`의 두 nginx 파드에 접속해야 하는데 응답을 받지 못합니다. 고치세요."
   checks: [*both, *answers]
   keeps:
@@ -79,9 +79,9 @@
         ko: "지금의 두 파드가 교체되어도 동작해야 합니다. 서비스의 셀렉터가 `{{name}}`의 파드 템플릿과 맞아야 합니다."
   hints:
     - { en: "`kubectl describe service {{service}}` shows the selector, the ports and the endpoints.", ko: "`kubectl describe service {{service}}`에 셀렉터, 포트, 엔드포인트가 나옵니다." }
-    - { en: "There are two mistakes. A pod needs all labels of the selector, and nginx listens on port 80.", ko: "잘못된 곳은 두 군데입니다. 파드에는 셀렉터의 레이블이 모두 있어야 하고, nginx는 80번 포트에서 요청을 받습니다." }
+    - { en: "There are two mistakes. A pod needs all labels of the selector, and nginx listens on port 80.", ko: "잘못된 곳은 두 군데입니다. 파드에는 셀렉터의 레이블이 모두 있어야 하고, nginx는 80번 포트에서 리스닝합니다." }
   result:
-    en: "No endpoints: look at the selector. Endpoints, but no answer: look at `targetPort`."
+    en: "No endpoints: look at the selector. Endpoints, but no response: look at `targetPort`."
     ko: "엔드포인트가 없으면 셀렉터를, 있는데도 응답이 없으면 `targetPort`를 보세요."
   solution: [{ edit: "service {{service}}", set: { spec.selector.tier: null, spec.ports.0.targetPort: 80 } }]
   otherSolution:
@@ -125,7 +125,7 @@
   values: { name: [database, mail, payments], host: [db1, eu-west, legacy] }
   title: { en: A DNS alias for a server, ko: 외부 서버의 DNS 별칭 }
   text:
-    en: "Apps of this namespace call `{{name}}`. Make this name a DNS alias of `{{host}}.example.com`, a server outside the cluster."
+    en: "Apps of this namespace connect to `{{name}}`. Make this name a DNS alias of `{{host}}.example.com`, a server outside the cluster."
     ko: "이 네임스페이스의 앱은 `{{name}}`(이)라는 이름으로 접속합니다. 이 이름이 클러스터 밖의 서버 `{{host}}.example.com`의 DNS 별칭이 되게 하세요."
   checks:
     - id: alias
@@ -136,8 +136,8 @@
     - { en: One type of Service has neither pods nor an address., ko: 파드도 주소도 없는 서비스 타입이 하나 있습니다. }
     - { en: "See `kubectl create service externalname --help`.", ko: "`kubectl create service externalname --help`를 보세요." }
   result:
-    en: DNS answers with a CNAME. No proxy is on the way, so ports can't be changed.
-    ko: DNS가 CNAME으로 답합니다. 중간에 프록시가 없어서 포트는 바꿀 수 없습니다.
+    en: DNS responds with a CNAME. No proxy is involved, so ports can't be changed.
+    ko: DNS가 CNAME으로 응답합니다. 중간에 프록시가 없어서 포트는 바꿀 수 없습니다.
   solution: ["kubectl create service externalname {{name}} --external-name={{host}}.example.com"]
   shortCut: ["kubectl create service clusterip {{name}} --tcp=80"]
 
@@ -168,12 +168,12 @@
       exec: 'for path in "" index.html; do curl -sf -m 2 -H "Host: {{host}}-{{suffix}}.localhost" http://lab-ingress.kube-system/$path || exit 1; done'
       from: app=client
       contains: Welcome to nginx
-      text: { en: "`/` and the paths below it answer", ko: "`/`와 그 아래 경로가 응답합니다" }
+      text: { en: "`/` and the paths below it respond", ko: "`/`와 그 아래 경로가 응답합니다" }
   hints:
     - { en: "`kubectl create ingress --help` has examples. The rule needs the Service's port.", ko: "`kubectl create ingress --help`에 예가 있습니다. 규칙에는 서비스의 포트를 적습니다." }
     - { en: "All paths means `pathType: Prefix`. In `--rule`, that is a `*` after the path.", ko: "모든 경로는 `pathType: Prefix`입니다. `--rule`에서는 경로 뒤에 `*`를 붙입니다." }
   result:
-    en: "Without the `*`, the rule is `Exact`, and only `/` itself answers."
+    en: "Without the `*`, the rule is `Exact`, and only `/` itself responds."
     ko: "`*`가 없으면 `Exact` 규칙이 되어 `/`만 응답합니다."
   solution: ['kubectl create ingress {{name}} --class=nginx --rule="{{host}}-{{suffix}}.localhost/*={{name}}:{{port}}"']
   otherSolution: ['kubectl create ingress {{name}} --class=nginx --rule="{{host}}-{{suffix}}.localhost/*={{name}}:http"']
@@ -225,7 +225,7 @@
       exec: 'curl -s -m 2 -H "Host: {{host}}-{{suffix}}.localhost" http://lab-ingress.kube-system/'
       from: app=client
       contains: Welcome to nginx
-      text: { en: "`/` still answers", ko: "`/`도 여전히 응답합니다" }
+      text: { en: "`/` still responds", ko: "`/`도 여전히 응답합니다" }
   keeps:
     - id: first
       cel: objects.exists(i, i.spec.rules.exists(r, r.http.paths.exists(p, p.path == '/' && p.backend.service.name == '{{name}}')))
@@ -258,7 +258,7 @@
   title: { en: Restrict incoming traffic, ko: 들어오는 트래픽 제한하기 }
   text:
     en: "Create a NetworkPolicy: the pods of `{{name}}` take connections only from pods of this namespace with the label `role={{role}}`. Other pods must not be restricted. Try it from `client` and `stranger`."
-    ko: "`{{name}}`의 파드가 이 네임스페이스에서 레이블이 `role={{role}}`인 파드의 연결만 받도록 네트워크폴리시를 만드세요. 다른 파드는 제한하지 않습니다. `client`와 `stranger`에서 시험해 보세요."
+    ko: "`{{name}}`의 파드가 이 네임스페이스에서 레이블이 `role={{role}}`인 파드의 연결만 받도록 네트워크폴리시를 만드세요. 다른 파드는 제한하지 않습니다. `client`와 `stranger`에서 테스트해 보세요."
   checks:
     - id: policy
       cel: >-
@@ -281,10 +281,10 @@
     - &allowed { id: allowed, after: blocked, exec: "curl -s -m 2 http://{{name}}", from: app=client, contains: nginx, text: { en: "`client` gets through", ko: "`client`는 통과합니다" } }
   hints:
     - { en: "`spec.podSelector` selects the pods to protect. See their labels with `--show-labels`.", ko: "`spec.podSelector`는 보호할 파드를 고릅니다. 레이블은 `--show-labels`로 보세요." }
-    - { en: "The callers go in a second `podSelector`, below `ingress` and `from`.", ko: "호출하는 쪽은 `ingress`의 `from` 아래에 있는 또 하나의 `podSelector`에 적습니다." }
+    - { en: "The clients go in a second `podSelector`, below `ingress` and `from`.", ko: "클라이언트는 `ingress`의 `from` 아래에 있는 또 하나의 `podSelector`에 적습니다." }
   result:
-    en: Once a policy selects a pod, all that no rule allows is dropped. The caller just waits.
-    ko: 네트워크폴리시가 파드를 고르고 나면 규칙이 허용하지 않은 연결은 모두 버려집니다. 호출한 쪽은 그저 기다리게 됩니다.
+    en: Once a policy selects a pod, all that no rule allows is dropped. The client just waits.
+    ko: 네트워크폴리시가 파드를 고르고 나면 규칙이 허용하지 않은 연결은 모두 버려집니다. 클라이언트는 응답 없이 기다리게 됩니다.
   solution:
     - apply: &only { make: "NetworkPolicy {{name}}", spec.podSelector.matchLabels.app: "{{name}}", spec.ingress: [{ from: [{ podSelector: { matchLabels: { role: "{{role}}" } } }] }] }
   otherSolution:
@@ -302,7 +302,7 @@
   start: [*server, *service, { make: "Deployment {{other}}" }, { make: "Service {{other}}" }, *client]
   title: { en: Restrict outgoing traffic, ko: 나가는 트래픽 제한하기 }
   text:
-    en: "Restrict what the pod `client` may call: only the pods of `{{name}}`, and DNS. `http://{{name}}` has to work, and `http://{{other}}` must not."
+    en: "Restrict what the pod `client` may connect to: only the pods of `{{name}}`, and DNS. `http://{{name}}` has to work, and `http://{{other}}` must not."
     ko: "파드 `client`가 접속할 수 있는 곳을 `{{name}}`의 파드와 DNS로 제한하세요. `http://{{name}}` 주소는 되고 `http://{{other}}` 주소는 안 되어야 합니다."
   checks:
     - id: policy
@@ -319,7 +319,7 @@
       contains: blocked
       text: { en: "`{{other}}` is out of reach", ko: "`{{other}}`에는 접속할 수 없습니다" }
       unmet: { en: "The request for {{other}} was not dropped on its way.", ko: "{{other}}에 보낸 요청이 도중에 차단되지 않았습니다." }
-    - { <<: *allowed, text: { en: "`{{name}}` answers, by its name", ko: "`{{name}}`에는 이름으로 접속합니다" } }
+    - { <<: *allowed, text: { en: "`{{name}}` responds, by its name", ko: "`{{name}}`에는 이름으로 접속합니다" } }
   keeps:
     # Each rule for `client` is for port 53, or leads to DNS, or in this namespace to no pod but the server's: not even to one without labels.
     - id: only
@@ -418,12 +418,12 @@
       container.volumeMounts: [{ name: pages, mountPath: /usr/share/nginx/html }]
     - { make: "Service {{name}}", spec.ports: [{ port: "{{port}}", targetPort: 80 }] }
     - *client
-  title: { en: Call a Service from a pod, ko: 파드에서 서비스 호출하기 }
+  title: { en: Reach a Service from a pod, ko: 파드에서 서비스에 요청하기 }
   text:
-    en: "The Service `{{name}}` has an address only inside the cluster. Find out the number that it answers to an HTTP request for `/total`. The pod `client` has `curl`."
+    en: "The Service `{{name}}` has an address only inside the cluster. Find out the number in its response to an HTTP request for `/total`. The pod `client` has `curl`."
     ko: "서비스 `{{name}}`의 주소는 클러스터 안에서만 통합니다. `/total` 경로로 HTTP 요청을 보냈을 때 돌아오는 숫자를 알아내세요. 파드 `client`에 `curl`이 있습니다."
   checks:
-    - { id: answer, answer: pods, is: "{{next number}}", text: { en: The number in the answer, ko: 응답에 있는 숫자 } }
+    - { id: answer, answer: pods, is: "{{next number}}", text: { en: The number in the response, ko: 응답에 있는 숫자 } }
   hints:
     - { en: "`kubectl get services` shows the port.", ko: "포트는 `kubectl get services`에 나옵니다." }
     - { en: "Run `curl` with `kubectl exec`. The Service's name is its host name.", ko: "`kubectl exec`로 `curl`을 실행하세요. 서비스 이름이 곧 호스트 이름입니다." }

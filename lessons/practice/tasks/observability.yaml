@@ -21,7 +21,7 @@
         [object.spec.template.spec.containers[0].readinessProbe].all(p, p.httpGet.path in ['/{{path}}', '{{path}}'])
       of: deployments.apps/{{name}}
       text: { en: "The right kind of probe has this path", ko: "프로브의 종류와 경로가 맞습니다" }
-      unmet: { en: "No probe that decides about requests asks for /{{path}}.", ko: "요청을 받을지 정하는 프로브 중에 /{{path}} 경로를 확인하는 것이 없습니다." }
+      unmet: { en: "No probe that decides about requests checks /{{path}}.", ko: "요청을 받을지 정하는 프로브 중에 /{{path}} 경로를 확인하는 것이 없습니다." }
     - id: period
       after: spec
       object: deployments.apps/{{name}}
@@ -103,7 +103,7 @@
   title: { en: Time to start, ko: 시작할 시간 주기 }
   text:
     en: "The next version of the Deployment `{{name}}` will be slow to open port 80. Add a probe that waits for this port for at least {{seconds}} seconds. Leave the liveness probe as it is."
-    ko: "디플로이먼트 `{{name}}`의 다음 버전은 80번 포트를 여는 데 오래 걸립니다. 이 포트가 열리기를 적어도 {{seconds}}초 기다려 주는 프로브를 추가하세요. 활성 프로브는 그대로 둡니다."
+    ko: "디플로이먼트 `{{name}}`의 다음 버전은 80번 포트를 여는 데 오래 걸립니다. 이 포트가 열리기를 적어도 {{seconds}}초 기다려 주는 프로브를 추가하세요. Liveness 프로브는 그대로 둡니다."
   checks:
     - id: spec
       cel: >-
@@ -119,7 +119,7 @@
     - id: liveness
       cel: "[object.spec.template.spec.containers[0].livenessProbe].all(p, p.tcpSocket.port == 80 && p.periodSeconds == 5 && p.failureThreshold == 3 && !has(p.initialDelaySeconds))"
       of: deployments.apps/{{name}}
-      text: { en: Leave the liveness probe as it is., ko: 활성 프로브는 그대로 두세요. }
+      text: { en: Leave the liveness probe as it is., ko: Liveness 프로브는 그대로 두세요. }
   hints:
     - { en: A third kind of probe holds the other two back until it succeeds., ko: 성공할 때까지 다른 두 프로브를 미뤄 주는 세 번째 프로브가 있습니다. }
     - { en: "A `startupProbe` waits for `periodSeconds` times `failureThreshold`.", ko: "`startupProbe`는 `periodSeconds`와 `failureThreshold`를 곱한 시간만큼 기다립니다." }
