@@ -44,7 +44,7 @@ async function walk(page: Page, workspace: string, lab: string, step: Step): Pro
     await map.getByText(/0 of \d+ lessons and 0 of \d+ broken clusters done. About \d+ hours to go./).waitFor();
     await picture('60-course-map');
     await map.getByRole('searchbox').fill('축출');
-    assert.equal(await map.locator('.lesson strong').first().innerText(), 'Nodes: failure, draining and taints');
+    assert.equal(await map.locator('.lesson strong').first().innerText(), 'Nodes: failure, eviction and taints');
     assert.match(await map.locator('.passage mark').first().innerText(), /^eviction$/i);
     await map.locator('dt', { hasText: /^eviction$/ }).waitFor();
     await picture('61-course-search');

@@ -104,7 +104,7 @@ describe.each(['en', 'ko'] as const)('the search (%s)', (language) => {
   it('finds a passage by words that stand apart in it', () => {
     const found = searchCourse(map, 'Succeeded OnFailure');
     const pods = found.lessons.filter(({ id }) => id === 'pods');
-    expect(pods.flatMap(found.passagesOf)[0]?.step).toBe('lifecycle');
+    expect(pods.flatMap(found.passagesOf)[0]?.step).toBe('lifecycle.2');
   });
 
   it('does not find a broken cluster by its cause', () => {
