@@ -125,7 +125,7 @@ export const bundles: readonly BuildOptions[] = [
     outdir: 'dist',
   },
   { ...node, entryPoints: { handbook: 'webview/read/handbook.tsx' }, outdir: 'dist' },
-  { ...node, entryPoints: { korean: 'src/tools/why/korean.ts' }, charset: 'utf8', outdir: 'dist' },
+  { ...node, entryPoints: { korean: 'src/base/korean.ts' }, charset: 'utf8', outdir: 'dist' },
   { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { re2js: 'node_modules/re2js/build/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { edit: 'src/editor/extension/terminal/kubectl-editor.ts' }, outdir: 'dist' },

@@ -1,3 +1,4 @@
+import type { Translate } from './message.ts';
 import { addOnOfApiVersion } from './known-add-ons.ts';
 
 /** Marks a built-in object that gives way when an add-on brings its own object of that name. */
@@ -16,24 +17,27 @@ export const argoCdLabel = 'lab.drydock.dev/argo-cd';
 export const sharedRepositorySetting = 'drydock.shared';
 
 /** A further line for the error about an unknown kind, if the lab can install it or knows its add-on. Otherwise empty. */
-export function unknownKindHint(apiVersion: string): string {
+export function unknownKindHint(apiVersion: string, t: Translate): string {
   const addOn = addOnOfApiVersion(apiVersion);
   if (addOn !== undefined)
-    return `\nThis kind comes with ${addOn.name}, which a Drydock lab can't run. ${addOn.advice}`;
+    return t("\nThis kind comes with {0}, which a Drydock lab can't run. {1}", addOn.name, t(addOn.advice));
   if (apiVersion === 'argoproj.io/v1alpha1')
-    return `\nA Drydock lab has its own small Argo CD, with the kind Application only. Install it with: kubectl create namespace ${argoCdNamespace}`;
+    return t(
+      '\nA Drydock lab has its own small Argo CD, with the kind Application only. Install it with: kubectl create namespace {0}',
+      argoCdNamespace,
+    );
   return apiVersion.startsWith('gateway.networking.k8s.io/')
-    ? `\nA Drydock lab installs the Gateway API with: kubectl label namespace kube-system ${gatewayApiLabel}=on`
+    ? t('\nA Drydock lab installs the Gateway API with: kubectl label namespace kube-system {0}=on', gatewayApiLabel)
     : '';
 }
 
 /** The same line for a resource type on a command line, such as `gatewayclass`. */
-export function unknownResourceHint(type: string): string {
+export function unknownResourceHint(type: string, t: Translate): string {
   const isGateway =
     /^(?:gatewayclass(?:es)?|(?:gateway|httproute|referencegrant)s?|gc|gtw|refgrant)(?:$|\.(?:v\w+\.)?gateway\b)/i.test(
       type,
     );
-  return isGateway ? unknownKindHint('gateway.networking.k8s.io/v1') : '';
+  return isGateway ? unknownKindHint('gateway.networking.k8s.io/v1', t) : '';
 }
 
 /** minikube's ingress addon. Its controller runs while the namespace kube-system has `label` with the value `on`. */

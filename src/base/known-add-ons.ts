@@ -1,3 +1,5 @@
+import { serverText } from './server-text.ts';
+
 // The well-known add-ons that the lab cannot run. src/images/add-ons has those that it can.
 
 /** A well-known add-on of Kubernetes. */
@@ -13,17 +15,19 @@ export interface AddOn {
   readonly advice: string;
 }
 
-/** What to do instead, by the add-on's purpose. The Korean bundle translates each sentence. */
+/** What to do instead, by the add-on's purpose. The server sends these, and clients pass them to `t` too. */
 export const addOnAdvice = {
-  ingress: 'Use an Ingress of the class nginx instead. It needs no installation.',
-  network: 'If the nodes are not ready, install Flannel or Calico instead. Otherwise the pod network works already.',
-  logs: 'Read logs with kubectl logs instead.',
-  certificates: 'Make a certificate with openssl instead, and store it in a Secret of type TLS.',
-  mesh: 'To split requests by weight, use an HTTPRoute instead.',
-  dashboard: 'Use the graph and the Cluster tree of Drydock instead.',
-  storage: 'Use the default StorageClass instead. It creates volumes, also for ReadWriteMany.',
-  scaling: 'Use a HorizontalPodAutoscaler instead.',
-  gitOps: 'Install Argo CD instead.',
+  ingress: serverText('Use an Ingress of the class nginx instead. It needs no installation.'),
+  network: serverText(
+    'If the nodes are not ready, install Flannel or Calico instead. Otherwise the pod network works already.',
+  ),
+  logs: serverText('Read logs with kubectl logs instead.'),
+  certificates: serverText('Make a certificate with openssl instead, and store it in a Secret of type TLS.'),
+  mesh: serverText('To split requests by weight, use an HTTPRoute instead.'),
+  dashboard: serverText('Use the graph and the Cluster tree of Drydock instead.'),
+  storage: serverText('Use the default StorageClass instead. It creates volumes, also for ReadWriteMany.'),
+  scaling: serverText('Use a HorizontalPodAutoscaler instead.'),
+  gitOps: serverText('Install Argo CD instead.'),
 } as const;
 
 const knownAddOns: readonly AddOn[] = [
@@ -137,6 +141,10 @@ export function addOnWarning(images: readonly string[]): string | undefined {
   const addOn = knownAddOns.find(({ main }) => repositories.some((repository) => main.test(repository)));
   return (
     addOn &&
-    `This lab cannot run ${addOn.name}. Remove it with helm uninstall, or with kubectl delete -f and the same file. ${addOn.advice}`
+    serverText(
+      'This lab cannot run {0}. Remove it with helm uninstall, or with kubectl delete -f and the same file. {1}',
+      addOn.name,
+      addOn.advice,
+    )
   );
 }

@@ -1,3 +1,5 @@
+import { serverText } from './server-text.ts';
+
 // Languages whose programs the lab can't run, by the names under which learners ask for them.
 
 /** Where a name comes from: an image without its tag, a package of apt, apk or yum, a command, or an action. */
@@ -46,7 +48,10 @@ export function otherLanguage(source: LanguageSource, name: string): string | un
 
 /** The cause and the way on, in one line. It belongs in the first line of an error. */
 export function otherLanguageText(language: string): string {
-  return `this lab can't run ${language} programs. Use a real Docker or cluster for them: "Drydock: Choose Cluster" in VS Code`;
+  return serverText(
+    'this lab can\'t run {0} programs. Use a real Docker or cluster for them: "Drydock: Choose Cluster" in VS Code',
+    language,
+  );
 }
 
 /** The language that a message with `otherLanguageText` names. */

@@ -1,3 +1,5 @@
+import { inEnglish, message, type Message, say, type Translate } from '../base/index.ts';
+
 /** The kinds of characters that blogs, PDFs and word processors put in place of plain ones. */
 export type PastedKind =
   | 'no-break space'
@@ -49,13 +51,34 @@ export function showInvisible(text: string): string {
   return text.replace(anyKind, (character) => (/\p{P}|\p{S}/u.test(character) ? character : unicodeEscape(character)));
 }
 
+const kindNames: Readonly<Record<PastedKind, Message>> = {
+  'no-break space': message('a no-break space'),
+  'full-width space': message('a full-width space'),
+  'typographic space': message('a typographic space'),
+  'zero-width space': message('a zero-width space'),
+  'invisible character': message('an invisible character'),
+  'line separator': message('a line separator'),
+  'curly quote': message('a curly quote'),
+  'long dash': message('a long dash'),
+  'full-width colon': message('a full-width colon'),
+};
+
 /** The line that a tool adds to an error. place: where the character is, such as `line 3 of a.yaml`. */
-function pastedHint({ character, kind, plain }: PastedCharacter, place: string): string {
-  const meant =
-    { ' ': 'a plain space', '\n': 'a line break', '-': 'a plain "-" (or "--")' }[plain] ?? `a plain ${plain}`;
-  const remedy = plain === '' ? 'Delete it' : `Type ${meant} in its place`;
-  const article = kind.startsWith('i') ? 'an' : 'a';
-  return `hint: ${place} has ${article} ${kind} (${unicodeEscape(character)}), as text from a web page or PDF often does. ${remedy}.`;
+function pastedHint({ character, kind, plain }: PastedCharacter, place: string, t: Translate): string {
+  const remedy =
+    {
+      '': t('Delete it.'),
+      ' ': t('Type a plain space in its place.'),
+      '\n': t('Type a line break in its place.'),
+      '-': t('Type a plain "-" (or "--") in its place.'),
+    }[plain] ?? t('Type a plain {0} in its place.', plain);
+  return t(
+    'hint: {0} has {1} ({2}), as text from a web page or PDF often does. {3}',
+    place,
+    say(kindNames[kind], t),
+    unicodeEscape(character),
+    remedy,
+  );
 }
 
 /**
@@ -63,26 +86,28 @@ function pastedHint({ character, kind, plain }: PastedCharacter, place: string):
  * at its start, a quote at its start or end or after `=`, or any strange space. Or if it is JSON that has lost
  * its quotes.
  */
-export function argumentsHint(args: readonly string[]): string | undefined {
+export function argumentsHint(args: readonly string[], t: Translate = inEnglish): string | undefined {
   for (const arg of args)
     for (const found of findPastedCharacters(arg)) {
       const { offset, kind } = found;
       const isAtEdge = offset === 0 || offset === arg.length - 1 || /[-={[:,]/.test(arg.charAt(offset - 1));
       const isProse = kind === 'long dash' ? arg.includes(' ') && offset > 1 : kind === 'curly quote' && !isAtEdge;
-      if (!isProse) return pastedHint(found, `the argument "${showInvisible(arg.slice(0, 60))}"`);
+      if (!isProse) return pastedHint(found, t('the argument "{0}"', showInvisible(arg.slice(0, 60))), t);
     }
   return args.some((arg) => /^(?:-[\w-]{1,40}=?)?(?:\w{1,200}=)?'?\[? *\{ *[\w$][\w./-]* *:[^"]*$/.test(arg))
-    ? lostQuotesHint
+    ? say(lostQuotesHint, t)
     : undefined;
 }
 
-const lostQuotesHint = `hint: the JSON in an argument has no double quotes. Windows PowerShell and cmd remove them. Write each one as \\", such as '{\\"spec\\":{\\"replicas\\":3}}' in PowerShell, or put the JSON into a file (--patch-file).`;
+const lostQuotesHint = message(
+  'hint: the JSON in an argument has no double quotes. Windows PowerShell and cmd remove them. Write each one as \\", such as \'{\\"spec\\":{\\"replicas\\":3}}\' in PowerShell, or put the JSON into a file (--patch-file).',
+);
 
 /**
  * The hint for a file that a tool has refused, if it has a pasted character outside of comments after `#` and of
  * quoted strings. A quote or dash counts only at the start of a key, a value or a word of a command.
  */
-export function fileHint(text: string, name: string): string | undefined {
+export function fileHint(text: string, name: string, t: Translate = inEnglish): string | undefined {
   if (text.search(anyKind) < 0) return undefined;
   for (const [index, line] of text.split('\n').entries()) {
     const code = line.replace(/"[^"]*"|'[^']*'|(?:^|[ \t])#.*/g, (skipped) => 'x'.repeat(skipped.length));
@@ -91,7 +116,7 @@ export function fileHint(text: string, name: string): string | undefined {
       const around = code.slice(Math.max(0, found.offset - 2), found.offset + 2);
       const isAtStart =
         found.offset < 2 || /^(?:[-: ] |.[=[{,]|, )/.test(around) || /^. [\u2010-\u2015]\w/.test(around);
-      if (!isVisible || isAtStart) return pastedHint(found, `line ${index + 1} of ${name}`);
+      if (!isVisible || isAtStart) return pastedHint(found, t('line {0} of {1}', index + 1, name), t);
     }
   }
   return undefined;

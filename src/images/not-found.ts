@@ -1,4 +1,4 @@
-import { addOnOfImage, closest, otherLanguage, otherLanguageText } from '../base/index.ts';
+import { addOnOfImage, closest, otherLanguage, otherLanguageText, serverText } from '../base/index.ts';
 import { familiarName, type ImageReference } from '../formats/index.ts';
 import type { TagList } from './tags.ts';
 
@@ -23,23 +23,31 @@ export function notFoundText(
   const language = own === undefined ? otherLanguage('image', familiarName(repository)) : undefined;
   if (language !== undefined) return `${otherLanguageText(language)}; ${notFound}`;
   const addOn = own === undefined ? addOnOfImage(repository) : undefined;
-  if (addOn !== undefined) return `${notFound}; this lab cannot run ${addOn.name}. ${addOn.advice}`;
+  if (addOn !== undefined) return serverText('{0}; this lab cannot run {1}. {2}', notFound, addOn.name, addOn.advice);
   let meant: string | undefined;
   let has: readonly string[];
-  let some = '';
+  let hasMore = true;
   if (own === undefined) {
     meant = repositoryMeant(repository, tag, repositories, shown);
     has = [...new Set(shown.map(familiarName))].slice(-repositoriesShownMax).sort();
-    some = ' among others';
   } else {
     const near = tag === undefined ? [] : own.near(tag);
     const asNames = (tags: readonly string[]) => tags.map((known) => `${familiarName(repository)}:${known}`);
     meant = asNames(near)[0];
     has = asNames([...new Set([...near, ...own.newest()])].slice(0, tagsShownMax));
-    if (has.length === tagsShownMax) some = ' among others';
+    hasMore = has.length === tagsShownMax;
   }
-  const hint = meant === undefined ? "this lab's" : `did you mean ${meant}? This lab's`;
-  return `${notFound}; ${hint} registry has${some}: ${has.join(', ')}`;
+  return `${notFound}; ${registryHint(meant, has.join(', '), hasMore)}`;
+}
+
+function registryHint(meant: string | undefined, images: string, hasMore: boolean): string {
+  if (meant === undefined)
+    return hasMore
+      ? serverText("this lab's registry has among others: {0}", images)
+      : serverText("this lab's registry has: {0}", images);
+  return hasMore
+    ? serverText("did you mean {0}? This lab's registry has among others: {1}", meant, images)
+    : serverText("did you mean {0}? This lab's registry has: {1}", meant, images);
 }
 
 /** Guesses which repository was meant by one that does not exist. Adds an existing tag. */

@@ -78,7 +78,7 @@ export interface ShellRequest {
   readonly commandLine: string;
   /** Throws if the user may not go on to this node with ssh or scp. Default: all nodes are allowed. */
   readonly authorize?: (node: string) => void;
-  /** The language of the banner. */
+  /** The language of the banner, and of the hints of the node's tools. */
   readonly language: string | undefined;
   readonly streams: ProcessStreams;
   /** Aborts when the client has gone. */

@@ -1,4 +1,4 @@
-import type { Disposable } from '../../base/index.ts';
+import { type Disposable, serverText } from '../../base/index.ts';
 import { newStatusError, nodeNumber, type Pod, uidOnNode } from '../../kubernetes/api/index.ts';
 import type { KubeletConnector } from '../../kubernetes/client/index.ts';
 import type { ImageStore } from '../../nodes/containers/index.ts';
@@ -237,9 +237,9 @@ const findName = (machines: ReadonlyMap<string, Machine>, host: string): string 
 function findRunning(machines: ReadonlyMap<string, Machine>, host: string): BootedMachine {
   const machine = machines.get(findName(machines, host) ?? '');
   if (machine === undefined)
-    throw newStatusError(404, 'NotFound', `Could not resolve hostname ${host}: the lab has no such node`);
+    throw newStatusError(404, 'NotFound', serverText('Could not resolve hostname {0}: the lab has no such node', host));
   if (machine.running !== undefined) return machine.running;
-  const hint = 'hint: the node is switched off. To find the Fault that stops it: kubectl get faults';
+  const hint = serverText('hint: the node is switched off. To find the Fault that stops it: kubectl get faults');
   throw newStatusError(503, 'ServiceUnavailable', `connect to host ${host} port 22: No route to host\n${hint}`);
 }
 

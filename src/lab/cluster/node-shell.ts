@@ -1,4 +1,4 @@
-import { encodeText } from '../../base/index.ts';
+import { createTranslate, encodeText, loadStrings } from '../../base/index.ts';
 import {
   createFolderTrust,
   createInformerFactory,
@@ -11,17 +11,6 @@ import { loadNodeShell, type NodeAccess } from '../../nodes/containers/index.ts'
 import { defaultDns, staticPodId } from '../../nodes/kubelet/index.ts';
 import type { BootedMachine, MachinesOptions } from './boot-machine.ts';
 import type { OpenedNode } from './node-config/opened-node.ts';
-
-const banners = {
-  en: {
-    greeting: (node: string) => `You are root on ${node}, a simulated node. Type exit to leave.`,
-    ownFiles: 'Each node has its own files: only pods on this node see these through hostPath.',
-  },
-  ko: {
-    greeting: (node: string) => `시뮬레이션된 노드 ${node}에 root로 접속했습니다. 나가려면 exit를 입력하세요.`,
-    ownFiles: '파일은 노드마다 따로 있습니다. 여기 있는 파일은 이 노드의 파드만 hostPath로 볼 수 있습니다.',
-  },
-};
 
 /** The machine that a shell opens on. */
 export interface ShellTarget {
@@ -57,10 +46,10 @@ export async function runNodeShell(
   const trust = createFolderTrust(informers, () => undefined);
   const node = accessTo(target, trust, (ip) => shellAt(options, target, request, ip));
   if (streams.tty && commandLine === '') {
-    const { greeting, ownFiles } = request.language === 'ko' ? banners.ko : banners.en;
-    await streams.stdout?.write(
-      encodeText(`${greeting(node.nodeName)}\r\n${target.isOnlyNode ? '' : `${ownFiles}\r\n`}`),
-    );
+    const t = createTranslate(await loadStrings(request.language === 'ko' ? 'ko' : 'en'));
+    const greeting = t('You are root on {0}, a simulated node. Type exit to leave.', node.nodeName);
+    const ownFiles = t('Each node has its own files: only pods on this node see these through hostPath.');
+    await streams.stdout?.write(encodeText(`${greeting}\r\n${target.isOnlyNode ? '' : `${ownFiles}\r\n`}`));
   }
   const { parts } = target.machine;
   const closed = (reason: string) => new Error(`Connection to ${node.nodeName} closed${reason}.`);
@@ -70,7 +59,7 @@ export async function runNodeShell(
   informers.start();
   // The shell does not wait for this, because it must open without etcd too.
   void trust.known([...folders, ...node.disk.writersAt('/')]);
-  const exitCode = await runSession(node, commandLine, folders, { ...streams, signal }).finally(() =>
+  const exitCode = await runSession(node, commandLine, folders, { ...streams, signal }, request.language).finally(() =>
     informers.dispose(),
   );
   const wasCutOff = parts.isDisposed; // the changes may restore etcd, which restarts the node

@@ -1,11 +1,13 @@
+import { serverText } from '../../base/index.ts';
 import type { LogOptions } from '../../kubernetes/client/index.ts';
 import type { StaticPod } from '../../nodes/kubelet/index.ts';
 import { componentManifest } from './component-manifests.ts';
 import { type ComponentName, componentNames, type ControlPlanes, type PlaneLogs } from './control-planes/index.ts';
 
 /** Tutorials run etcdctl inside etcd's pod. */
-const etcdHint =
-  'Type etcdctl in a Drydock terminal, or drydock etcdctl elsewhere. It needs no address and no certificates';
+const etcdHint = serverText(
+  'Type etcdctl in a Drydock terminal, or drydock etcdctl elsewhere. It needs no address and no certificates',
+);
 
 /** A control plane that runs. */
 export interface RunningPlane {

@@ -1,4 +1,4 @@
-import type { ByteDuplex } from '../../base/index.ts';
+import { type ByteDuplex, serverText } from '../../base/index.ts';
 import {
   bindAddress,
   checkSource,
@@ -101,7 +101,7 @@ export class Bridges implements Cni {
     if (wanted !== '' && !isFree(wanted))
       refuse(403, 'invalid pool request: Pool overlaps with other one on this address space');
     if (all.length >= networksMax)
-      refuse(507, `the lab keeps ${networksMax} networks. Make room with: docker network prune`);
+      refuse(507, serverText('the lab keeps {0} networks. Make room with: docker network prune', networksMax));
     const free = wanted || subnets.find(isFree);
     const subnet =
       Driver === 'bridge' ? (free ?? refuse(400, 'all predefined address pools have been fully subnetted')) : '';
@@ -334,7 +334,7 @@ function listen(
 function checkSubnet(subnet: string): void {
   const [, address = ''] = /^(?!127\.)([\d.]+)\/(?:[89]|1\d|2[0-5])$/.exec(subnet) ?? [];
   if (parseIpv4(address) === undefined)
-    refuse(400, `invalid subnet ${subnet}: the lab takes IPv4 subnets from /8 to /25`);
+    refuse(400, serverText('invalid subnet {0}: the lab takes IPv4 subnets from /8 to /25', subnet));
 }
 
 function overlap(one: string, other: string): boolean {

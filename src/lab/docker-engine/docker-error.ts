@@ -1,3 +1,5 @@
+import { serverText } from '../../base/index.ts';
+
 /** The engine refuses a request. `status` is the HTTP status, and the message has Docker's own words if it has some. */
 export class DockerError extends Error {
   readonly status: number;
@@ -19,7 +21,7 @@ export class CommandFailed extends DockerError {
 
 /** Refuses a folder that is not trusted, and says how to trust it. The terminal's language is not known here. */
 export function refuseUntilTrusted(message: string): never {
-  const way = 'In VS Code, press F1 and run "Workspaces: Manage Workspace Trust" (작업 영역 신뢰 관리)';
+  const way = serverText('In VS Code, press F1 and run "Workspaces: Manage Workspace Trust" (작업 영역 신뢰 관리)');
   return refuse(403, `${message}. ${way}`);
 }
 

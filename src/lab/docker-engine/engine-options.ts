@@ -1,4 +1,4 @@
-import type { ByteDuplex } from '../../base/index.ts';
+import { type ByteDuplex, serverText } from '../../base/index.ts';
 import type { RuntimeOptions } from '../../nodes/containers/index.ts';
 import type { MachineFolder, World } from '../../platform/index.ts';
 import { refuse } from './docker-error.ts';
@@ -49,7 +49,8 @@ export function createPause({ clock, processes }: World): Pause {
   return () => {
     if (pausing !== undefined || clock.elapsedMs() - sinceMs < turnMs) return pausing;
     const { usedBytes, bytesMax } = processes.ownMemory();
-    if (usedBytes > bytesMax * memoryShareMax) refuse(507, "the lab's memory is full: remove containers and volumes");
+    if (usedBytes > bytesMax * memoryShareMax)
+      refuse(507, serverText("the lab's memory is full: remove containers and volumes"));
     return (pausing = clock.sleep(0).then(() => {
       sinceMs = clock.elapsedMs();
       pausing = undefined;

@@ -1,4 +1,4 @@
-import { createMutex, decodeText, encodeText } from '../../base/index.ts';
+import { createMutex, decodeText, encodeText, serverText } from '../../base/index.ts';
 import { sha256 } from '../../platform/index.ts';
 import { type EngineOptions, salvageCommand } from './engine-options.ts';
 
@@ -31,10 +31,14 @@ export async function openKeptMap<T>(
       return disk.writeAtomic(file, encodeText(`[\n${lines.join(',\n')}\n]`));
     }));
   if (bytes !== undefined && !isWhole) {
-    const report = `docker/${file} in the lab's folder is damaged`;
+    const report = serverText("docker/{0} in the lab's folder is damaged", file);
     if (salvage !== true)
       throw new Error(
-        `${report}. To go on with the entries that are whole, stop the cluster and run: ${salvageCommand({ labFolder })}`,
+        serverText(
+          '{0}. To go on with the entries that are whole, stop the cluster and run: {1}',
+          report,
+          salvageCommand({ labFolder }),
+        ),
       );
     await disk.writeAtomic(`damaged/${file}`, bytes);
     await save();

@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { refuse, refuseUntilTrusted } from './docker-error.ts';
 import { Journal } from '../../nodes/containers/index.ts';
 import { Volume } from '../../linux/kernel/index.ts';
@@ -46,7 +47,7 @@ export class NamedVolumes {
       const id = newId(random);
       checkName('volume', name || id);
       if (this.byName.size >= volumesMax)
-        refuse(507, `the lab keeps ${volumesMax} volumes. Make room with: docker volume prune`);
+        refuse(507, serverText('the lab keeps {0} volumes. Make room with: docker volume prune', volumesMax));
       const Labels = name === '' ? { ...labels, [anonymousLabel]: '' } : labels;
       volume = { Name: name || id, CreatedAt: timeText(clock.nowMs()), Labels, file: `volumes/${id}.journal`, folders };
       this.byName.set(volume.Name, volume); // listeners read the list
@@ -54,7 +55,7 @@ export class NamedVolumes {
     }
     const own = volume.folders;
     if (!this.around.isTrusted(folders.filter((folder) => !own.includes(folder))))
-      refuseUntilTrusted(`You can use the volume ${name} once you trust this folder`);
+      refuseUntilTrusted(serverText('You can use the volume {0} once you trust this folder', name));
     await this.byName.set(volume.Name, volume).save();
     return volume;
   }

@@ -1,4 +1,4 @@
-import { decodeText, encodeText } from '../../base/index.ts';
+import { decodeText, encodeText, serverText } from '../../base/index.ts';
 import { type EngineOptions, salvageCommand } from './engine-options.ts';
 import type { Blobs } from './files/blobs.ts';
 import { type KeptMap, openKeptMap } from './kept-map.ts';
@@ -40,7 +40,11 @@ export async function findTables(options: EngineOptions, blobs: Blobs): Promise<
   };
   const lost = absent.filter((file) => present.has(markerFile) || hasTraces[file]);
   const report = (file: TableFile) =>
-    `docker/${file} in the lab's folder is missing${lost.includes(file) ? '' : ', or was never needed'}.`;
+    serverText(
+      "docker/{0} in the lab's folder is missing{1}.",
+      file,
+      lost.includes(file) ? '' : ', or was never needed',
+    );
   const readKept = async () => decodeText((await disk.read(keptBlobsFile)) ?? new Uint8Array()).match(/\S+/g) ?? [];
   const opened = new Map<TableFile, KeptMap<unknown>>();
   return {
@@ -48,7 +52,11 @@ export async function findTables(options: EngineOptions, blobs: Blobs): Promise<
       if (lost.includes(file)) {
         if (salvage !== true)
           throw new Error(
-            `${report(file)} Put it back and restart the cluster. To go on without its entries, stop the cluster and run: ${salvageCommand(options)}`,
+            serverText(
+              '{0} Put it back and restart the cluster. To go on without its entries, stop the cluster and run: {1}',
+              report(file),
+              salvageCommand(options),
+            ),
           );
         log(`${report(file)} Docker goes on without its entries.`);
       }

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import type { ByteReader } from '../../base/index.ts';
+import { type ByteReader, createTranslate, languageOf, loadStrings, say, systemLocale } from '../../base/index.ts';
 import { type OpenFile, StreamInput, StreamOutput, type Terminal } from '../../linux/kernel/index.ts';
 import { toByteReader, toByteWriter } from '../../platform/real/index.ts';
 import { standardInput } from '../../tools/shared/index.ts';
@@ -19,17 +19,18 @@ export async function runInConsole(args: readonly string[]): Promise<number> {
     stdout.write(usage);
     return 0;
   }
+  const language = languageOf(env, systemLocale);
+  const strings = await loadStrings(language);
   if (args.length === 0 && keyboardAdvice !== undefined) {
-    process.stderr.write(`${keyboardAdvice}\n`);
+    process.stderr.write(`${say(keyboardAdvice, createTranslate(strings))}\n`);
     return 1;
   }
   const labFolder = path.resolve(env['DRYDOCK_LAB'] ?? '');
-  const locale = env['LC_ALL'] || env['LANG'] || Intl.DateTimeFormat().resolvedOptions().locale;
   const lab = new LabTerminal({
     settings: {
       labFolder,
       ownFolder: path.join(labFolder, 'terminal'),
-      language: locale.startsWith('ko') ? 'ko' : 'en',
+      language,
     },
     place: { workspaceFolders: [process.cwd()], kubeconfig: env['KUBECONFIG'] ?? '' },
     isTrusted: env['DRYDOCK_ETCD_USER'] !== 'guest',

@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/index.ts';
+import { messageOf, serverText } from '../../base/index.ts';
 import type { Clock } from '../../platform/index.ts';
 import { checkMounts } from './check-mounts.ts';
 import type { Container } from './container.ts';
@@ -159,13 +159,15 @@ function failingLate(args: readonly string[], found: FindResult): FindResult {
   if (!('error' in found) || (found.error !== 'no interpreter' && found.error !== 'exec format error')) return found;
   let [reason, cause] = [
     'exec format error',
-    'A script must begin with a line such as #!/bin/sh, without a byte order mark. Binaries from elsewhere do not run in this lab',
+    serverText(
+      'A script must begin with a line such as #!/bin/sh, without a byte order mark. Binaries from elsewhere do not run in this lab',
+    ),
   ];
   if (found.error === 'no interpreter') {
     reason = 'no such file or directory';
     cause = found.interpreter.endsWith('\r')
-      ? 'The script has Windows line ends (CRLF). Save it with LF'
-      : `The script's first line names ${found.interpreter}, which the image does not have`;
+      ? serverText('The script has Windows line ends (CRLF). Save it with LF')
+      : serverText("The script's first line names {0}, which the image does not have", found.interpreter);
   }
   const program: Program = (process) => {
     const [name = ''] = args;

@@ -1,4 +1,4 @@
-import { decodeBase64, decodeText, messageOf } from '../../base/index.ts';
+import { decodeBase64, decodeText, messageOf, serverText, type Translate } from '../../base/index.ts';
 import {
   connectToLab,
   clusterServer,
@@ -18,18 +18,18 @@ export interface LabAccess {
   readonly configFolder: string;
 }
 
-const notRunning = (error: unknown) =>
+const notRunning = (error: unknown, t: Translate) =>
   new Error(
     error instanceof LabUnreachable
-      ? `Cannot connect to the Docker daemon of Drydock. ${error.message}`
-      : `Cannot connect to the Docker daemon of Drydock (${messageOf(error)}). Is the cluster running?`,
+      ? t('Cannot connect to the Docker daemon of Drydock. {0}', error.message)
+      : t('Cannot connect to the Docker daemon of Drydock ({0}). Is the cluster running?', messageOf(error)),
   );
 
 /** Reads the lab's own cluster and user from KUBECONFIG. The current context does not count: lessons change it. */
 export async function findLabAccess(machine: Machine & { readonly labAccess?: LabAccess }): Promise<LabAccess> {
   if (machine.labAccess !== undefined) return machine.labAccess; // a step of a workflow has no kubeconfig
   if (machine.isContainer === true)
-    throw new Error("a container can't reach the lab's registry. Use a chart in a folder or a .tgz file");
+    throw new Error(serverText("a container can't reach the lab's registry. Use a chart in a folder or a .tgz file"));
   const pem = (base64 = '') => decodeText(decodeBase64(base64) ?? new Uint8Array());
   const loaded = await loadKubeconfig(machine, '');
   for (const { path, config } of loaded.files) {
@@ -48,7 +48,7 @@ export async function findLabAccess(machine: Machine & { readonly labAccess?: La
       configFolder: `${machine.files.resolve(path)}.docker`,
     };
   }
-  throw notRunning(noLabError(loaded));
+  throw notRunning(noLabError(loaded, machine.errors.t), machine.errors.t);
 }
 
 /** Asks the API server where the engine listens. The engine accepts the same certificates. */
@@ -63,7 +63,7 @@ export async function findEngine(machine: Machine): Promise<ServerAddress> {
     if (!status?.host?.startsWith('tcp://127.0.0.1:')) throw new Error(message ?? 'it has no address');
     return { ...apiServer, url: status.host.replace('tcp:', 'https:') };
   } catch (error) {
-    throw notRunning(error);
+    throw notRunning(error, machine.errors.t);
   } finally {
     client.dispose();
   }

@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/index.ts';
+import { sayError, type Translate } from '../../base/index.ts';
 import { showInvisible } from '../../formats/index.ts';
 import {
   type Dialect,
@@ -54,8 +54,9 @@ export async function runCommandLine(
     else await dispatch(dialectFor(docker), { ...rootOf(tool), args: withHelpAsFlag(args), unmatched: [] });
     return 0;
   } catch (error) {
-    const { exitCode, message, hint } = error instanceof DockerExit ? error : new DockerExit(1, messageOf(error));
-    const hintLine = (await docker.userFiles.hintLine({ args, message, hint })) ?? '';
+    const { t } = machine.errors;
+    const { exitCode, message, hint } = error instanceof DockerExit ? error : new DockerExit(1, sayError(error, t));
+    const hintLine = (await docker.userFiles.hintLine({ args, message, hint }, t)) ?? '';
     await docker.warn(...[message, hintLine].filter(Boolean).map(showInvisible));
     return exitCode;
   }
@@ -64,10 +65,10 @@ export async function runCommandLine(
 const dialectFor = (docker: Docker): Dialect<DockerCommand> => ({
   parse,
   printHelp: ({ path, command }) => docker.print(dockerHelp(path, command)),
-  warn: ({ warnings }) => docker.warn(...warnings),
+  warn: ({ warnings }) => docker.warn(...warnings(docker.machine.errors.t)),
   flagError({ path, command }, message) {
     const hint = message.startsWith('unknown ')
-      ? `The built-in docker has only the flags that '${path} --help' lists.`
+      ? docker.machine.errors.t("The built-in docker has only the flags that '{0} --help' lists.", path)
       : '';
     return path.split(' ')[1] === 'compose'
       ? new DockerExit(1, message, hint)
@@ -81,9 +82,9 @@ const dialectFor = (docker: Docker): Dialect<DockerCommand> => ({
     const [name, ...args] = parsed.positional;
     if (command.version && parsed.values['version'] === true) return docker.print(command.version);
     if (parsed.values['help'] === true || name === undefined) return this.printHelp(group);
-    if (parsed.warnings.length > 0) await this.warn(parsed);
+    if (parsed.warnedFlags.length > 0) await this.warn(parsed);
     const next = subcommandOf(group, name);
-    if (next === undefined) throw new Error(unknownCommand(path, command, name));
+    if (next === undefined) throw new Error(unknownCommand(path, command, name, docker.machine.errors.t));
     return dispatch(dialectFor({ ...docker, groupFlags: parsed.values }), { ...group, ...next, args });
   },
   run: async ({ command }, { given, values, positional }) => command.run?.({ ...docker, given }, values, positional),
@@ -94,9 +95,13 @@ function parse({ command, flags, args }: Invocation): ParsedArguments {
   return parseFlags({ help, ...flags }, args, command.run === undefined || command.flagsFirst);
 }
 
-function unknownCommand(path: string, group: DockerCommand, name: string): string {
+function unknownCommand(path: string, group: DockerCommand, name: string, t: Translate): string {
   if (lackingCommands(group).includes(name))
-    return `docker: Drydock's built-in docker does not have '${path} ${name}'\n\nRun '${path} --help' to see what it has`;
+    return t(
+      "docker: Drydock's built-in docker does not have '{0} {1}'\n\nRun '{0} --help' to see what it has",
+      path,
+      name,
+    );
   const problem = `docker: unknown command: ${path} ${name}`;
   return path === 'docker' ? `${problem}\n\nRun 'docker --help' for more information` : withUsage(problem, path, group);
 }

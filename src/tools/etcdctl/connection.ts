@@ -1,4 +1,4 @@
-import type { Disposable } from '../../base/index.ts';
+import { type Disposable, say, type Translate } from '../../base/index.ts';
 import { Code, ConnectError, connectEtcd, type EtcdClient } from '../../control-plane/etcd/wire/index.ts';
 import { toNodeDuplex } from '../../platform/real/index.ts';
 import { frozenLabAdvice, type Machine } from '../shared/index.ts';
@@ -14,7 +14,11 @@ const retryMs = 200;
 /** A member without a leader is chosen only if no better one answers within this time. */
 const leaderlessMs = 300;
 
-const silentHint = `No member of etcd answers. If "kubectl get raftmembers" does not answer either, the lab is frozen.\n${frozenLabAdvice}`;
+const silentHint = (t: Translate): string =>
+  t(
+    'No member of etcd answers. If "kubectl get raftmembers" does not answer either, the lab is frozen.\n{0}',
+    say(frozenLabAdvice, t),
+  );
 
 type Work<T> = (client: EtcdClient, options: { readonly signal: AbortSignal }) => Promise<T>;
 
@@ -59,7 +63,7 @@ export function createConnection(
     const { tls } = await find();
     const url = endpoint.includes('://') ? endpoint : `${tls.ca || tls.cert ? 'https' : 'http'}://${endpoint}`;
     const refusal = await machine.refusalOf?.(url.replace(bracketedIpv4, '$1'));
-    if (refusal !== undefined) throw new EtcdctlExit('error', refusal, labHint);
+    if (refusal !== undefined) throw new EtcdctlExit('error', refusal, say(labHint, machine.errors.t));
     const client = clients.get(endpoint) ?? connectEtcd({ endpoint: url.replace(bracketedIpv4, '$1'), ...tls }, dial);
     clients.set(endpoint, client);
     const { leader } = await client.status({}, { signal });
@@ -91,7 +95,7 @@ export function createConnection(
           return await work(found, { signal });
         }
         if (!signal.aborted) hints = given.endpoints === '' ? [found] : [found, targetHint(machine)];
-        else if (hints.length === 0 && given.endpoints === '') hints = [silentHint];
+        else if (hints.length === 0 && given.endpoints === '') hints = [silentHint(machine.errors.t)];
         target = undefined; // a lab that starts again may have other addresses
         await clock.sleep(retryMs, signal);
       }

@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/index.ts';
+import { messageOf, serverText } from '../../base/index.ts';
 import { ConnectError } from '../../control-plane/etcd/wire/index.ts';
 
 /** etcdctl's exit codes. */
@@ -34,4 +34,4 @@ export class MissingFeatureError extends EtcdctlExit {}
 
 /** The error for something that only the real etcdctl has. */
 export const lacking = (what: string, tool = 'etcdctl') =>
-  new MissingFeatureError('badFeature', `Drydock's built-in ${tool} does not have ${what}`);
+  new MissingFeatureError('badFeature', serverText("Drydock's built-in {0} does not have {1}", tool, what));

@@ -1,3 +1,4 @@
+import { say } from '../../base/index.ts';
 import { asksForHelp, findCommand, type Machine, parseFlags } from '../shared/index.ts';
 import { root } from './command-list.ts';
 import { howToRestore } from './commands/snapshot.ts';
@@ -29,8 +30,10 @@ export async function runInstalledEtcdctl(machine: Machine, command: string, arg
   // The terminal sends Ctrl-C to the other program too, which decides when to end.
   const interrupts = machine.onInterrupt(() => undefined);
   const { exitCode } = await machine.run({ command, args, environment }).finally(() => interrupts.dispose());
-  if (exitCode === 0 && words.startsWith('snapshot restore')) await machine.errors.write(`${howToRestore('FILE')}\n`);
-  if (exitCode !== 0 && /\/etc\/kubernetes|:2379\b/.test(line)) await machine.errors.write(`${labHint}\n`);
+  if (exitCode === 0 && words.startsWith('snapshot restore'))
+    await machine.errors.write(`${howToRestore('FILE', machine.errors.t)}\n`);
+  if (exitCode !== 0 && /\/etc\/kubernetes|:2379\b/.test(line))
+    await machine.errors.write(`${say(labHint, machine.errors.t)}\n`);
   return exitCode;
 }
 

@@ -42,7 +42,9 @@ async function run(root: Tool<Command>, machine: Machine, args: readonly string[
     const message = problemOf(error);
     await writeLines(
       machine.errors,
-      [message && `Error: ${message}`, advice, argumentsHint(args) ?? ''].filter(Boolean).map(showInvisible),
+      [message && `Error: ${message}`, advice, argumentsHint(args, machine.errors.t) ?? '']
+        .filter(Boolean)
+        .map(showInvisible),
     );
     return exitCode;
   }
@@ -54,7 +56,7 @@ function dialectFor(root: Tool<Command>, machine: Machine): Dialect<Command> {
   return {
     ...(root === etcdctl && { parse: (invocation) => parseWithVariables(machine, invocation) }),
     printHelp: (invocation) => print(helpLines(root, invocation)),
-    warn: ({ warnings }) => warn(warnings),
+    warn: ({ warnings }) => warn(warnings(machine.errors.t)),
     flagError({ path }, message) {
       const missing = root === etcdctl && lackingFlags.find((flag) => message === `unknown flag: --${flag}`);
       return missing ? lacking(`--${missing}`) : new EtcdctlExit('error', message, `Run '${path} --help' for usage.`);

@@ -1,4 +1,4 @@
-import { etcdVariables } from '../../base/index.ts';
+import { etcdVariables, message, type Message, say, serverText } from '../../base/index.ts';
 import type { EtcdAddress } from '../../control-plane/etcd/wire/index.ts';
 import { decodeTextFile } from '../../formats/index.ts';
 import { type Machine, startLabAdvice } from '../shared/index.ts';
@@ -18,14 +18,17 @@ export interface Target {
 }
 
 /** For people who have copied a command that was written for a node of another cluster. */
-export const labHint =
-  "To reach the lab's etcd, leave out --endpoints, --cacert, --cert and --key. This etcdctl knows the lab's address and certificates.";
+export const labHint: Message = message(
+  "To reach the lab's etcd, leave out --endpoints, --cacert, --cert and --key. This etcdctl knows the lab's address and certificates.",
+);
 
-const nodeHint =
-  "The cluster's etcd needs --cacert, --cert and --key. Its address and files are in /etc/kubernetes/manifests/etcd.yaml on node-1.";
+const nodeHint = serverText(
+  "The cluster's etcd needs --cacert, --cert and --key. Its address and files are in /etc/kubernetes/manifests/etcd.yaml on node-1.",
+);
 
 /** What to try if the address or a certificate is wrong. */
-export const targetHint = ({ isContainer }: Machine): string => (isContainer ? nodeHint : labHint);
+export const targetHint = ({ isContainer, errors }: Machine): string =>
+  isContainer ? nodeHint : say(labHint, errors.t);
 
 /** Fills in the lab's values for the flags that are not given, unless --endpoints names another etcd. */
 export async function withLab(machine: Machine, given: TargetValues): Promise<TargetValues> {
@@ -36,7 +39,11 @@ export async function withLab(machine: Machine, given: TargetValues): Promise<Ta
   });
   if (endpoints === undefined && given.endpoints === '')
     throw new Error(
-      `The lab is not running: ${folder === '' ? 'DRYDOCK_LAB is not set' : `no process uses ${folder}`}.\n${startLabAdvice}\nIf it runs in another folder, set DRYDOCK_LAB to that folder.`,
+      machine.errors.t(
+        'The lab is not running: {0}.\n{1}\nIf it runs in another folder, set DRYDOCK_LAB to that folder.',
+        folder === '' ? machine.errors.t('DRYDOCK_LAB is not set') : machine.errors.t('no process uses {0}', folder),
+        say(startLabAdvice, machine.errors.t),
+      ),
     );
   const ports = portsOnThisMachine(endpoints ?? '');
   if (given.endpoints !== '' && !portsOnThisMachine(given.endpoints).some((port) => ports.includes(port))) return given;

@@ -1,21 +1,32 @@
+import { type Message, say, serverText, type Translate } from '../../base/index.ts';
 import { textInside } from '../kubectl/index.ts';
+
+/** Our advice on an error. A function composes it of several messages. */
+export type Hint = Message | ((t: Translate) => string);
 
 /** Ends a command. The message is Helm's. The hint is ours, and is printed below it. */
 class HelmError extends Error {
-  readonly hint: string;
-  constructor(message: string, hint = '') {
+  readonly hint: Hint | undefined;
+  constructor(message: string, hint?: Hint) {
     super(message);
     this.hint = hint;
   }
 }
 
 /** Ends the command with exit code 1. */
-export function fail(message: string, hint = ''): never {
+export function fail(message: string, hint?: Hint): never {
   throw new HelmError(message, hint);
 }
 
-/** The hint of an error, or ''. */
-export const hintOf = (error: unknown): string => (error instanceof HelmError ? error.hint : '');
+/** The hint of an error, if it has one. */
+export const hintOf = (error: unknown): Hint | undefined => (error instanceof HelmError ? error.hint : undefined);
+
+/** The hint of an error in the language of `t`, or ''. */
+export function sayHint(error: unknown, t: Translate): string {
+  const hint = hintOf(error);
+  if (hint === undefined) return '';
+  return typeof hint === 'function' ? hint(t) : say(hint, t);
+}
 
 /** Puts words before an error's message, and keeps its hint. */
 export const wrapped = (words: string, error: unknown) =>
@@ -38,5 +49,5 @@ export class MissingFeatureError extends Error {}
 
 /** Refuses something that only the real helm has. */
 export function lacking(what: string): never {
-  throw new MissingFeatureError(`Drydock's built-in helm does not have ${what}`);
+  throw new MissingFeatureError(serverText("Drydock's built-in helm does not have {0}", what));
 }

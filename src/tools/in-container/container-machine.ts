@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { realClock, realRandom } from '../../platform/real/index.ts';
 import {
   createAnsweringServer,
@@ -28,7 +29,8 @@ export function createContainerMachine({ parts, network }: RemoteMachine): Machi
     listen: (host, port, onConnection) =>
       listenInContainer(network, { host, port, protocol: 'tcp4' }, (socket) => onConnection(toByteStream(socket))),
     async serve(host, port, answer) {
-      if (host.includes('/')) throw new Error(`listen unix ${host}: the lab's containers have no Unix sockets`);
+      if (host.includes('/'))
+        throw new Error(serverText("listen unix {0}: the lab's containers have no Unix sockets", host));
       const server = createAnsweringServer(answer);
       return listenInContainer(network, { host, port, protocol: 'tcp' }, (socket) => server.emit('connection', socket));
     },

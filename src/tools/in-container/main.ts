@@ -2,7 +2,7 @@ import type { FromTool, ToolStart, ToTool } from '../../formats/messages/index.t
 import { encodeFrame, readFrames, toByteReader } from '../../platform/real/index.ts';
 import { runHelm } from '../helm/index.ts';
 import { runKubectl } from '../kubectl/index.ts';
-import { createRemoteMachine, type Machine, type RemoteMachine } from '../shared/index.ts';
+import { createRemoteMachine, type Machine, type RemoteMachine, withLanguage } from '../shared/index.ts';
 import { createContainerMachine } from './container-machine.ts';
 
 /** Runs one command line of a container. The lab ends this process after `exit`. */
@@ -11,7 +11,9 @@ const send = (message: FromTool): void => void process.stdout.write(encodeFrame(
 function start(message: ToolStart): RemoteMachine {
   const [name, ...args] = message.args;
   const remote = createRemoteMachine(message, send);
-  void run(name, createContainerMachine(remote), args).then((exitCode) => send({ type: 'exit', exitCode }));
+  void withLanguage(createContainerMachine(remote))
+    .then((machine) => run(name, machine, args))
+    .then((exitCode) => send({ type: 'exit', exitCode }));
   return remote;
 }
 

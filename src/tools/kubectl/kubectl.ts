@@ -1,7 +1,7 @@
 import type { GlobalValues } from './command-line/global-flags.ts';
 import { type ClientConfig, readClientConfig, readOfflineConfig } from './config/client-config.ts';
 import { fail } from './errors.ts';
-import type { Machine } from '../shared/index.ts';
+import { type Machine, relaying } from '../shared/index.ts';
 import { type Api, createApi } from './server/api.ts';
 import { createMapper, type Mapper } from './server/mapper.ts';
 import { createRequestLog } from './server/request-log.ts';
@@ -21,6 +21,8 @@ export interface Kubectl {
   readonly isNamespaceGiven: boolean;
   /** Writes text as it is. */
   write(text: string): Promise<void>;
+  /** Writes text that may have hints of the server, such as events or a log. Not for JSON or YAML. */
+  relay(text: string): Promise<void>;
   /** Writes a line. */
   print(line: string): Promise<void>;
   /** Writes a line to stderr. */
@@ -70,9 +72,10 @@ export async function createKubectl(
       return (api ??= createApi({ machine, config, command, version: kubectlVersion, log }, onWarning));
     },
     get mapper() {
-      return (mapper ??= createMapper(this.api));
+      return (mapper ??= createMapper(this.api, machine.errors.t));
     },
     write: (text: string) => machine.output.write(text),
+    relay: (text: string) => relaying(machine.output).write(text),
     print: (line: string) => machine.output.write(`${line}\n`),
     tell: (line: string) => machine.errors.write(`${line}\n`),
     warn,

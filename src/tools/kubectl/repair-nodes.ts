@@ -1,4 +1,4 @@
-import { withoutControls } from '../../base/index.ts';
+import { type Translate, withoutControls } from '../../base/index.ts';
 import {
   type Fault,
   type KubernetesList,
@@ -40,21 +40,22 @@ async function repair(machine: Machine, names: readonly string[]): Promise<numbe
   const kubectl = await createKubectl(machine, await labFlags(machine), 'drydock repair-nodes');
   const { group, version, resource } = resourceRefs.NodeConfig;
   const path = `/apis/${group}/${version}/${resource}`;
-  const say = (line: string) => machine.output.write(`${withoutControls(line)}\n`);
+  const print = (line: string) => machine.output.write(`${withoutControls(line)}\n`);
   try {
-    for (const name of names) if (!/^node-\d+$/.test(name)) fail(`"${name}" is not a node's name, such as node-1`);
+    for (const name of names)
+      if (!/^node-\d+$/.test(name)) fail(machine.errors.t('"{0}" is not a node\'s name, such as node-1', name));
     const { items } = await kubectl.api.request<KubernetesList<NodeConfig>>('GET', path);
     // Faults can't be read while etcd has no quorum. That must not block a repair.
     const faults = await kubectl.api
       .request<KubernetesList<Fault>>('GET', `/apis/${group}/${version}/${resourceRefs.Fault.resource}`)
       .catch(() => undefined);
     const chosen = names.length > 0 ? [...new Set(names)] : nodesToRepair(items, faults?.items ?? []);
-    if (chosen.length === 0) await say("No node's configuration was changed.");
+    if (chosen.length === 0) await print(machine.output.t("No node's configuration was changed."));
     let exitCode = 0;
     for (const name of chosen) {
       try {
         const { status } = await kubectl.api.request<NodeConfig>('DELETE', `${path}/${name}`);
-        for (const line of reportOf(name, status.changedFiles)) await say(line);
+        for (const line of reportOf(name, status.changedFiles, machine.output.t)) await print(line);
       } catch (error) {
         exitCode = 1;
         await machine.errors.write(`${name}: ${withoutControls(describeError(error).text)}\n`);
@@ -66,11 +67,13 @@ async function repair(machine: Machine, names: readonly string[]): Promise<numbe
   }
 }
 
-function reportOf(name: string, files: readonly string[]): readonly string[] {
-  if (files.length === 0) return [`${name}: no file was changed. Its kubelet starts again.`];
-  const warning = 'If that manifest set up encryption or audit, new Secrets are not encrypted now, and the log ends.';
+function reportOf(name: string, files: readonly string[], t: Translate): readonly string[] {
+  if (files.length === 0) return [t('{0}: no file was changed. Its kubelet starts again.', name)];
+  const warning = t(
+    'If that manifest set up encryption or audit, new Secrets are not encrypted now, and the log ends.',
+  );
   return [
-    `${name}: restored the defaults at these paths. Any file of yours there was moved to /var/backups/drydock.`,
+    t('{0}: restored the defaults at these paths. Any file of yours there was moved to /var/backups/drydock.', name),
     ...files.flatMap((file) => [`  ${file}`, ...(file.endsWith('/kube-apiserver.yaml') ? [`    ${warning}`] : [])]),
   ];
 }

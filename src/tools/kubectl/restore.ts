@@ -1,4 +1,4 @@
-import { encodeBase64 } from '../../base/index.ts';
+import { encodeBase64, type Translate } from '../../base/index.ts';
 import { type Restore, restoreBytesMax, resourceRefs } from '../../kubernetes/api/index.ts';
 import { boolean, type FlagValues, type Machine, parseFlags, text } from '../shared/index.ts';
 import { labFlags } from './config/lab-flags.ts';
@@ -52,17 +52,21 @@ export async function restoreWith(
   }
   const spec = place === undefined ? { revision } : { snapshot: await snapshotAt(machine, place) };
   const restore = await send(machine, spec, isDryRun);
-  await machine.output.write(`${json ? JSON.stringify(restore) : reportOf(restore)}\n`);
+  await machine.output.write(`${json ? JSON.stringify(restore) : reportOf(restore, machine.output.t)}\n`);
   return 0;
 }
 
-async function snapshotAt({ files, environment }: Machine, place: string): Promise<string> {
+async function snapshotAt({ files, environment, errors }: Machine, place: string): Promise<string> {
   const file = (await files.stat(place))?.isFolder ? files.join(place, 'member', 'snap', 'db') : place;
   const { sizeBytes } = (await files.stat(file)) ?? fail(`there is no file ${file}`);
   if (sizeBytes === 0) fail(`${file} is empty`);
   if (sizeBytes > restoreBytesMax)
     fail(
-      `a running lab takes at most ${restoreBytesMax / 2 ** 20} MiB. Stop it, and run: drydock up --restore FILE --data-dir "${environment['DRYDOCK_LAB'] ?? 'LAB_FOLDER'}"`,
+      errors.t(
+        'a running lab takes at most {0} MiB. Stop it, and run: drydock up --restore FILE --data-dir "{1}"',
+        restoreBytesMax / 2 ** 20,
+        environment['DRYDOCK_LAB'] ?? 'LAB_FOLDER',
+      ),
     );
   return encodeBase64(await files.read(file));
 }
@@ -79,22 +83,22 @@ async function send(machine: Machine, spec: Restore['spec'], isDryRun: boolean):
   }
 }
 
-function reportOf({ status }: Restore): string {
+function reportOf({ status }: Restore, t: Translate): string {
   if (status === undefined) return '';
   const lines = (['created', 'changed', 'deleted'] as const).flatMap((how) => {
     const { count, examples } = status[how];
     return [`${how}: ${count}`, ...[...examples, ...(count > examples.length ? ['…'] : [])].map((name) => `  ${name}`)];
   });
-  if (status.keepsSecrets) lines.push("Secrets stay as they are now, because the cluster's older past has none.");
-  if (status.fromAnotherLab) lines.push('The snapshot comes from another lab.');
+  if (status.keepsSecrets) lines.push(t("Secrets stay as they are now, because the cluster's older past has none."));
+  if (status.fromAnotherLab) lines.push(t('The snapshot comes from another lab.'));
   if (status.clockMovedTo !== undefined)
     lines.push(
-      `The cluster's clock was put forward to ${status.clockMovedTo}, the snapshot's time. It never goes back.`,
+      t("The cluster's clock was put forward to {0}, the snapshot's time. It never goes back.", status.clockMovedTo),
     );
-  if (status.undoRevision === undefined) return [...lines, 'Nothing was changed (dry run).'].join('\n');
+  if (status.undoRevision === undefined) return [...lines, t('Nothing was changed (dry run).')].join('\n');
   return [
     ...lines,
-    `Restored revision ${status.revision}. All pods start anew.`,
-    `To go back: drydock restore --revision ${status.undoRevision}`,
+    t('Restored revision {0}. All pods start anew.', status.revision),
+    t('To go back: drydock restore --revision {0}', status.undoRevision),
   ].join('\n');
 }

@@ -31,7 +31,10 @@ export async function runKubectl(machine: Machine, args: readonly string[]): Pro
     if (error instanceof PrintError) await machine.output.write(error.output);
     const { text, exitCode } = describeError(error);
     if (text === '') return exitCode;
-    const hint = error instanceof ServerUnreachable ? undefined : await userFiles.hintLine({ args, message: text });
+    const hint =
+      error instanceof ServerUnreachable
+        ? undefined
+        : await userFiles.hintLine({ args, message: text }, machine.errors.t);
     await machine.errors.write(`${showInvisible(text.replace(/\n$/, ''))}\n${hint === undefined ? '' : `${hint}\n`}`);
     return exitCode;
   }
@@ -40,11 +43,11 @@ export async function runKubectl(machine: Machine, args: readonly string[]): Pro
 const dialectFor = (machine: Machine): Dialect<Command> => ({
   parse,
   printHelp: ({ command, path }) => machine.output.write(helpText(command, path)),
-  warn: ({ warnings }) => machine.errors.write(`${warnings.join('\n')}\n`),
+  warn: ({ warnings }) => machine.errors.write(`${warnings(machine.errors.t).join('\n')}\n`),
   flagError({ command, path, args }, message) {
     if (command.flagError !== undefined) return command.flagError(path, message);
     const [, unknown = ''] = /^unknown flag: --(.+)/.exec(message) ?? [];
-    const today = command.todaysCommand?.(unknown, args);
+    const today = command.todaysCommand?.(unknown, args, machine.errors.t);
     return new CommandError(`${message}\nSee '${path} --help' for usage.${today === undefined ? '' : `\n${today}`}`);
   },
   async runGroup(group) {
@@ -54,8 +57,8 @@ const dialectFor = (machine: Machine): Dialect<Command> => ({
       throw unknownCommand(unmatched[0], Object.values(root.commands ?? {}));
     }
     const parsed = parse(group);
-    const { warnings, positional, values } = parsed;
-    if (warnings.length > 0) await this.warn(parsed);
+    const { warnedFlags, positional, values } = parsed;
+    if (warnedFlags.length > 0) await this.warn(parsed);
     if (positional.length > 0) throw usageError(path, `unknown command ${JSON.stringify(positional.join(' '))}`);
     if (command === root || values['help'] === true) return this.printHelp(group);
     await machine.errors.write(helpText(command, path));

@@ -1,7 +1,7 @@
-import { messageOf } from '../../base/index.ts';
+import { messageOf, say, type Translate } from '../../base/index.ts';
 import { parseSshCommand, type SshCommand } from '../../formats/index.ts';
 import { resourceRefs, StatusError } from '../../kubernetes/api/index.ts';
-import type { Machine } from '../shared/index.ts';
+import { type Machine, relaying } from '../shared/index.ts';
 import { labFlags } from './config/lab-flags.ts';
 import { describeError, fail } from './errors.ts';
 import { createKubectl } from './kubectl.ts';
@@ -33,7 +33,7 @@ export async function runSsh(machine: Machine, args: readonly string[]): Promise
     return wantsHelp ? 0 : failureCode;
   }
   try {
-    checkFlags(command);
+    checkFlags(command, machine.errors.t);
     await connect(machine, command);
     return 0;
   } catch (error) {
@@ -44,13 +44,13 @@ export async function runSsh(machine: Machine, args: readonly string[]): Promise
   }
 }
 
-function checkFlags({ flags }: SshCommand): void {
+function checkFlags({ flags }: SshCommand, t: Translate): void {
   for (const { letter, value } of flags) {
     if (value === undefined) fail(`option requires an argument -- ${letter}`);
     if (`tTn${flagsWithoutEffect}`.includes(letter)) continue;
     if ((letter === 'o' && optionsWithoutEffect.test(value)) || (letter === 'p' && value === '22')) continue;
     const flag = letter === '-' ? `--${value}` : `-${letter} ${value}`.trim();
-    fail(`${flag} is not supported for a simulated node. See: drydock ssh --help`);
+    fail(t('{0} is not supported for a simulated node. See: drydock ssh --help', flag));
   }
 }
 
@@ -62,7 +62,8 @@ async function connect(machine: Machine, { host, flags, commandLine }: SshComman
   const terminal = sendsInput && input.isTerminal && (choice === undefined ? commandLine === '' : choice === 't');
   if (choice === 't' && !terminal)
     await errors.write('Pseudo-terminal will not be allocated because stdin is not a terminal.\n');
-  if (commandLine === '' && input.keyboardAdvice !== undefined) await errors.write(`${input.keyboardAdvice}\n`);
+  if (commandLine === '' && input.keyboardAdvice !== undefined)
+    await errors.write(`${say(input.keyboardAdvice, errors.t)}\n`);
   const kubectl = await createKubectl(machine, await labFlags(machine), 'ssh');
   const { group, version, resource } = resourceRefs.Machine;
   try {
@@ -70,7 +71,7 @@ async function connect(machine: Machine, { host, flags, commandLine }: SshComman
       kubectl,
       `/apis/${group}/${version}/${resource}/${encodeURIComponent(host)}/exec`,
       { command: commandLine, language: environment['DRYDOCK_LANGUAGE'] ?? [] },
-      { stdout: output, terminal, ...(sendsInput && { stdin: input }), ...(!terminal && { stderr: errors }) },
+      { stdout: relaying(output), terminal, ...(sendsInput && { stdin: input }), ...(!terminal && { stderr: errors }) },
     );
   } finally {
     kubectl.end();

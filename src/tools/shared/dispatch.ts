@@ -41,7 +41,7 @@ async function checkAndRun<C extends Command>(dialect: Dialect<C>, invocation: I
   const { command, flags, args } = invocation;
   const parsed = dialect.parse?.(invocation) ?? parseFlags(flags, args, command.flagsFirst);
   if (parsed.values['help'] === true) return dialect.printHelp(invocation);
-  if (parsed.warnings.length > 0) await dialect.warn(parsed);
+  if (parsed.warnedFlags.length > 0) await dialect.warn(parsed);
   const [min, max] = operandCount(command);
   const count = parsed.positional.length;
   if (dialect.countError && (count < min || count > max)) throw dialect.countError(invocation, [min, max], count);

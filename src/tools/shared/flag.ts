@@ -107,7 +107,7 @@ export const noEffect = (flag: Flag): Flag => unused(flag, false);
 
 /**
  * Declares that a command does its job, but without the effect that a flag asks for. The flag's help string is the
- * reason. Any value other than its default gets a warning.
+ * reason. Any value other than its default gets a warning, so the reason needs its Korean.
  */
 export const notSimulated = (flag: Flag): Flag => unused(flag, true);
 

@@ -11,6 +11,7 @@ export * from './kubeconfig/lab-identity.ts';
 export * from './kubeconfig/load-kubeconfig.ts';
 export * from './kubeconfig/merge-lab-entries.ts';
 export * from './lab-client.ts';
+export * from './language.ts';
 export * from './machine.ts';
 export * from './real-tool-hint.ts';
 export * from './node/http-client.ts';

@@ -1,3 +1,4 @@
+import { message, type Message, say, type Translate } from '../../base/index.ts';
 import type { LoadedKubeconfig } from './kubeconfig/load-kubeconfig.ts';
 import { ConnectionError, type HttpClient, type Machine, type ServerAddress } from './machine.ts';
 
@@ -5,12 +6,14 @@ import { ConnectionError, type HttpClient, type Machine, type ServerAddress } fr
 export class LabUnreachable extends ConnectionError {}
 
 /** What to do if the lab is not running. */
-export const startLabAdvice: string =
-  'Start it with "Drydock: Start Cluster" in VS Code. Without VS Code, run: drydock up';
+export const startLabAdvice: Message = message(
+  'Start it with "Drydock: Start Cluster" in VS Code. Without VS Code, run: drydock up',
+);
 
 /** What to do if the lab's process is there, but answers nothing. */
-export const frozenLabAdvice: string =
-  'Its process is suspended or very busy. Try again, or restart it with "Drydock: Restart Cluster" in VS Code. If you have suspended "drydock up" with Ctrl-Z, type fg there.';
+export const frozenLabAdvice: Message = message(
+  'Its process is suspended or very busy. Try again, or restart it with "Drydock: Restart Cluster" in VS Code. If you have suspended "drydock up" with Ctrl-Z, type fg there.',
+);
 
 /** After a request has waited so long, a second request checks that the lab still answers. */
 const probeAfterSeconds = 2;
@@ -23,10 +26,16 @@ export function isLabCluster(name: string, url: string): boolean {
 }
 
 /** The error for kubeconfig files that have no lab. It names the files. */
-export function noLabError({ files }: Pick<LoadedKubeconfig, 'files'>): LabUnreachable {
-  const looked = files.map(({ path, config }) => `${path} ${config === undefined ? 'does not exist' : 'names no lab'}`);
+export function noLabError({ files }: Pick<LoadedKubeconfig, 'files'>, t: Translate): LabUnreachable {
+  const looked = files.map(({ path, config }) =>
+    config === undefined ? t('{0} does not exist', path) : t('{0} names no lab', path),
+  );
   return new LabUnreachable(
-    `No lab was found: ${looked.join(', and ')}.\n${startLabAdvice}\nIf it runs in another folder, set DRYDOCK_LAB and DRYDOCK_KUBECONFIG as "drydock up" has printed them.`,
+    t(
+      'No lab was found: {0}.\n{1}\nIf it runs in another folder, set DRYDOCK_LAB and DRYDOCK_KUBECONFIG as "drydock up" has printed them.',
+      looked.join(t(', and ')),
+      say(startLabAdvice, t),
+    ),
   );
 }
 
@@ -43,17 +52,22 @@ export function createRejectingClient(error: ConnectionError): HttpClient {
 export function connectToLab(machine: Machine, server: ServerAddress): HttpClient {
   const client = machine.connect(server);
   if (machine.isTunnelled?.(server)) return client; // a node's closed port does not mean that the lab is stopped
+  const { t } = machine.errors;
   const host = server.url.replace('https://', '');
   const explain = async <T>(answer: Promise<T>): Promise<T> => {
     const answered = new AbortController();
     const frozen = untilFrozen(machine, client, answered.signal).then(() => {
-      throw new LabUnreachable(`The lab at ${host} has not answered for ${silentSecondsMax}s.\n${frozenLabAdvice}`);
+      throw new LabUnreachable(
+        t('The lab at {0} has not answered for {1}s.\n{2}', host, silentSecondsMax, say(frozenLabAdvice, t)),
+      );
     });
     try {
       return await Promise.race([answer, frozen]);
     } catch (error) {
       if (!(error instanceof ConnectionError && error.message.includes('connection refused'))) throw error;
-      throw new LabUnreachable(`The lab is not running: the connection to ${host} was refused.\n${startLabAdvice}`);
+      throw new LabUnreachable(
+        t('The lab is not running: the connection to {0} was refused.\n{1}', host, say(startLabAdvice, t)),
+      );
     } finally {
       answered.abort();
     }

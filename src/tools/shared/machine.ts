@@ -1,4 +1,4 @@
-import type { ByteDuplex, Disposable } from '../../base/index.ts';
+import type { ByteDuplex, Disposable, Message, Translate } from '../../base/index.ts';
 import type { Clock, Random } from '../../platform/index.ts';
 
 /** Everything that kubectl needs from the computer. Commands use files, terminals and the network only through this. */
@@ -75,6 +75,10 @@ export interface Output {
   readonly isTerminal: boolean;
   readonly columns: number;
   readonly rows: number;
+  /** Translates a hint for whoever reads this stream. See withLanguage. */
+  readonly t: Translate;
+  /** Set if `t` is not English. Translates the hints in a text of the server. */
+  readonly translateServerTexts?: (text: string) => string;
   /** Resolves when the next text can be written. */
   write(data: string | Uint8Array): Promise<void>;
   onResize(run: () => void): Disposable;
@@ -83,7 +87,7 @@ export interface Output {
 export interface Input {
   readonly isTerminal: boolean;
   /** Set if the user sits at a terminal whose keys don't arrive here. Show it where a command needs them. */
-  readonly keyboardAdvice?: string | undefined;
+  readonly keyboardAdvice?: Message | undefined;
   readAll(): Promise<Uint8Array>;
   chunks(): AsyncIterable<Uint8Array>;
   /** Until disposed, passes on each key at once, even Ctrl-C. */

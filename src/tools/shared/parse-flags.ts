@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/index.ts';
+import { inEnglish, messageOf, type Translate } from '../../base/index.ts';
 import { durationProblem, parseDuration } from '../../formats/index.ts';
 import { type Flag, type Flags, readersOf } from './flag.ts';
 
@@ -14,7 +14,7 @@ export interface ParsedArguments {
   /** How many positional arguments stand before `--`; undefined if there is no `--`. */
   readonly beforeDashes: number | undefined;
   /** Lines for stderr about flags that are deprecated or not simulated. Print them before the command runs. */
-  readonly warnings: readonly string[];
+  readonly warnings: (t: Translate) => readonly string[];
   /** The flags that these lines are about. */
   readonly warnedFlags: readonly string[];
 }
@@ -88,16 +88,16 @@ export function parseFlags(flags: Flags, args: readonly string[], flagsFirst = f
       }
     }
   }
-  const warningOf = (name: string) => warningFor(name, flags[name] as Flag, values[name]);
-  const warnedFlags = [...given].filter(warningOf);
-  const warnings = warnedFlags.flatMap((name) => warningOf(name) ?? []);
+  const warningOf = (name: string, t: Translate) => warningFor(name, flags[name] as Flag, values[name], t);
+  const warnedFlags = [...given].filter((name) => warningOf(name, inEnglish));
+  const warnings = (t: Translate) => warnedFlags.flatMap((name) => warningOf(name, t) ?? []);
   return { values, given, written, positional, beforeDashes, warnings, warnedFlags };
 }
 
-function warningFor(name: string, flag: Flag, value: unknown): string | undefined {
+function warningFor(name: string, flag: Flag, value: unknown, t: Translate): string | undefined {
   if (flag.deprecated !== undefined) return `Flag --${name} has been deprecated, ${flag.deprecated}`;
   if (flag.unused?.warns !== true || value === flag.default) return undefined;
-  return `WARNING: --${name} has no effect in the lab: ${flag.unused.reason}.`;
+  return t('WARNING: --{0} has no effect in the lab: {1}.', name, t(flag.unused.reason));
 }
 
 /** The name and the flag that a word such as `--output` or `-o` stands for. */

@@ -5,6 +5,7 @@ import {
   type Deferred,
   Emitter,
   encodeText,
+  inEnglish,
   messageOf,
   toDisposable,
 } from '../../base/index.ts';
@@ -54,6 +55,7 @@ export function createRemoteMachine(start: ToolStart, send: (message: FromTool) 
       return size.rows;
     },
     write: (data) => calls.writeOutput(descriptor, data),
+    t: inEnglish,
     onResize: resizes.event,
   });
   const parts: RemoteParts = {

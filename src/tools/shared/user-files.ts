@@ -1,4 +1,4 @@
-import { closest, decodeText } from '../../base/index.ts';
+import { closest, decodeText, type Translate } from '../../base/index.ts';
 import { argumentsHint, decodeTextFile, fileHint } from '../../formats/index.ts';
 import type { Files } from './machine.ts';
 
@@ -6,7 +6,7 @@ import type { Files } from './machine.ts';
 export interface Failure {
   readonly args: readonly string[];
   readonly message: string;
-  /** The command's own hint, without a prefix. */
+  /** The command's own hint, translated and without a prefix. */
   readonly hint?: string;
 }
 
@@ -31,14 +31,14 @@ export class UserFiles {
   }
 
   /** The one line that a failed command adds, which starts with `hint: `. The likeliest cause comes first. */
-  async hintLine({ args, message, hint }: Failure): Promise<string | undefined> {
+  async hintLine({ args, message, hint }: Failure, t: Translate): Promise<string | undefined> {
     const missing = missingPathIn(message);
     const nearName =
-      missing && (await nearNameHint(this.files, this.files.resolve(missing, '..'), [lastPartOf(missing)]));
+      missing && (await nearNameHint(this.files, this.files.resolve(missing, '..'), [lastPartOf(missing)], t));
     const own = nearName || hint;
-    let line = argumentsHint(args) ?? (own ? `hint: ${own}` : undefined);
+    let line = argumentsHint(args, t) ?? (own ? t('hint: {0}', own) : undefined);
     const named = [...this.contents].filter(([name]) => message.includes(lastPartOf(name)));
-    for (const [name, bytes] of [...named, ...this.contents]) line ??= fileHint(decodeAnyway(bytes), name);
+    for (const [name, bytes] of [...named, ...this.contents]) line ??= fileHint(decodeAnyway(bytes), name, t);
     return line;
   }
 }
@@ -53,11 +53,16 @@ function missingPathIn(message: string): string | undefined {
 }
 
 /** For a file that is missing: says that the folder has nearly that name, such as `Dockerfile.txt`. Or else ''. */
-export async function nearNameHint(files: Files, folder: string, wanted: readonly string[]): Promise<string> {
+export async function nearNameHint(
+  files: Files,
+  folder: string,
+  wanted: readonly string[],
+  t: Translate,
+): Promise<string> {
   for (const found of await files.list(folder).catch(() => [])) {
     const meant = wanted.find((name) => name !== found && isNear(plainName(found), plainName(name)));
-    const reason = /\.txt$/i.test(found) ? ' Notepad adds ".txt", and Explorer may hide it.' : '';
-    if (meant !== undefined) return `The folder has "${found}". Rename it to "${meant}".${reason}`;
+    const reason = /\.txt$/i.test(found) ? t(' Notepad adds ".txt", and Explorer may hide it.') : '';
+    if (meant !== undefined) return t('The folder has "{0}". Rename it to "{1}".{2}', found, meant, reason);
   }
   return '';
 }

@@ -1,4 +1,12 @@
-import { withoutControls } from '../../base/index.ts';
+import {
+  createTranslate,
+  inEnglish,
+  languageOf,
+  loadStrings,
+  say,
+  systemLocale,
+  withoutControls,
+} from '../../base/index.ts';
 import { apiVersionOf, type ObjectRef, type Pod, resourceRefs } from '../../kubernetes/api/index.ts';
 import {
   causesFirst,
@@ -25,7 +33,6 @@ import {
 import { boolean, type FlagValues, type Machine, parseFlags, readBy, text } from '../shared/index.ts';
 import { coverageOf } from './coverage.ts';
 import { createTrace, followUrl, looksLikeUrl, RequestRefusal } from './follow-url.ts';
-import { defaultLanguage, loadLanguage } from './language.ts';
 import { type Findings, formatReport } from './report.ts';
 import { createSnapshot, type Snapshot } from './snapshot.ts';
 
@@ -81,14 +88,14 @@ export async function explain(
   words: readonly string[],
 ): Promise<number> {
   if (help) return await machine.output.write(usage).then(() => 0);
-  const language = chosenLanguage || defaultLanguage(machine);
+  const language = chosenLanguage || languageOf(machine.environment, systemLocale);
   if (language !== 'en' && language !== 'ko') throw new CommandError(`--language takes en or ko, not "${language}"`);
-  const say = await loadLanguage(language);
+  const t = createTranslate(await loadStrings(language));
   const findings = await connectAndFind(machine, parseQuestion(words)).catch((error: unknown) => {
     const isTranslatable = error instanceof RequestRefusal && error.message === error.explanation.text;
-    throw isTranslatable ? new CommandError(say(error.explanation)) : error;
+    throw isTranslatable ? new CommandError(say(error.explanation, t)) : error;
   });
-  await machine.output.write(formatReport(findings, say));
+  await machine.output.write(formatReport(findings, (each) => say(each, t)));
   if (findings.request?.isUntried) return 2;
   if (findings.reasons.some(isProblem) || findings.request?.path.at(-1)?.failure !== undefined) return 1;
   return findings.gaps.get('pods') === 'forbidden' ? 2 : 0;
@@ -131,7 +138,7 @@ async function connectAndFind(
 ): Promise<Findings> {
   // kubectl prints the warnings of a server as they come.
   const write = (data: string | Uint8Array) => machine.errors.write(linesWithoutControls(String(data)));
-  const errors = { isTerminal: false, columns: 0, rows: 0, onResize: machine.errors.onResize, write };
+  const errors = { isTerminal: false, columns: 0, rows: 0, t: inEnglish, onResize: machine.errors.onResize, write };
   const global = {
     ...parseFlags(globalFlags, []).values,
     namespace,

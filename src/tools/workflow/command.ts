@@ -42,7 +42,8 @@ export async function runWorkflowCommand(machine: DockerMachine, args: readonly 
     message = messageOf(error);
     await machine.errors.write(`${showInvisible(message)}\n`);
   }
-  const hint = exitCode === 1 || exitCode === 2 ? await userFiles.hintLine({ args, message }) : undefined;
+  const hint =
+    exitCode === 1 || exitCode === 2 ? await userFiles.hintLine({ args, message }, machine.errors.t) : undefined;
   if (hint !== undefined) await machine.errors.write(`${hint}\n`);
   return exitCode;
 }

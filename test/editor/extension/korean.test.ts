@@ -2,6 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../../scripts/root.ts';
+import { serverKeySuffix } from '../../../src/base/index.ts';
+import { messageKeys } from '../../message-keys.ts';
+import { readSourceFiles } from '../../tidy/source-files.ts';
 
 /**
  * Words that stay English in Korean texts: names of products and programs, what kubectl and manifests call things, and
@@ -75,8 +78,23 @@ describe('in Korean, no English is left', () => {
   it('in commands, settings, views and the walkthrough', () =>
     expect(left(textsOf('package.nls.ko.json'))).toEqual([]));
 
-  it('in messages, trees, pickers and panels', () =>
-    expect(left(textsOf('media/l10n/bundle.l10n.ko.json'))).toEqual([]));
+  // Hints in a terminal quote commands and the original's error, and have no code spans to mark them.
+  it('in messages, trees, pickers and panels', () => {
+    const folders = [
+      'src/editor',
+      'src/kubernetes/health',
+      'src/tools/why',
+      'src/images/add-ons',
+      'src/lab/cluster/add-ons',
+      'webview',
+    ];
+    const keys = new Set(readSourceFiles(...folders).flatMap(({ text }) => messageKeys(text)));
+    const texts = textsOf('media/l10n/bundle.l10n.ko.json').filter(
+      ([key]) => keys.has(key) && !key.endsWith(serverKeySuffix),
+    );
+    expect(texts.length).toBeGreaterThan(3000);
+    expect(left(texts)).toEqual([]);
+  });
 
   it('in the lessons and the list of lessons', () => {
     const files = readdirSync(path.join(root, 'lessons'), { recursive: true, encoding: 'utf8' });

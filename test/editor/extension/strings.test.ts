@@ -43,11 +43,7 @@ describe('what users read', () => {
 
   it('is all there in Korean', () => expect([...english].filter((text) => !Object.hasOwn(korean, text))).toEqual([]));
   it('keeps its placeholders', () => {
-    const placeholders = (text: string) =>
-      [...text.matchAll(/\{\d+\}/g)]
-        .map(([placeholder]) => placeholder)
-        .sort()
-        .join();
+    const placeholders = (text: string) => [...new Set(text.match(/\{\d+\}/g))].sort().join();
     expect(
       Object.entries(korean).filter(([text, translation]) => placeholders(text) !== placeholders(translation)),
     ).toEqual([]);

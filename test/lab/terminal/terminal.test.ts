@@ -628,6 +628,34 @@ describe('A second terminal', () => {
     expect(await korean.run('ssh -n node-1 helm 2>&1 | cat')).toContain('hint: this is a node.');
   });
 
+  it('shows the hints of the engine, of containers and of events in Korean, and stores them in English', async () => {
+    const korean = await open({ settings: { ...settings, language: 'ko' } });
+    expect(await korean.run('docker pull ngnix')).toContain("may require 'docker login'. 혹시 nginx인가요?");
+    await korean.run(
+      String.raw`cd $(mktemp -d); printf 'FROM alpine\nRUN echo ls > /a; chmod +x /a' > Dockerfile; docker build -t plain .`,
+    );
+    expect(await korean.run('docker run --name plain plain /a')).toContain('exec format error\ndrydock: 스크립트는');
+    expect(await korean.run('docker logs plain 2>&1 | cat; docker rm plain')).toContain('A script must begin');
+    expect(await korean.run('ssh -t node-1 kubectl run a --replicas=2')).toContain('현재 버전에서는');
+
+    await korean.run('kubectl run typo --image=ngnix');
+    await expect
+      .poll(() => korean.run('kubectl describe pod typo'), { timeout: 30_000 })
+      .toContain('not found; 혹시 nginx인가요?');
+    expect(await korean.run('kubectl get events,pods -o json')).toContain('not found; did you mean nginx?');
+
+    await korean.run(`kubectl run picky --image=nginx --overrides='{"spec":{"nodeSelector":{"a":"b"}}}'`);
+    const decision = (format: string) => korean.run(`kubectl get schedulingdecision picky -o '${format}'`);
+    await expect
+      .poll(() => decision('jsonpath-as-json={..remedy}'), { timeout: 30_000 })
+      .toContain('"a=b 조건에 맞는 노드가');
+    expect(await decision('json')).toContain('The pod needs a node with a=b.');
+    await korean.run('kubectl delete pod typo picky --wait=false');
+
+    korean.type('docker login\r');
+    await korean.shows('실제 비밀번호는 입력하지 마세요');
+  });
+
   it('runs ~/.bashrc, and says in Korean that its lab is stopped', async () => {
     await terminal.run('echo "alias kc=kubectl; exit" > ~/.bashrc');
     const second = await open({ settings: { ...settings, labFolder: bin, language: 'ko' } });

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { inEnglish } from '../../../src/base/index.ts';
 import { runHelm } from '../../../src/tools/helm/commands/run-helm.ts';
 import { threeWayPatch } from '../../../src/tools/kubectl/resources/apply-patch.ts';
 import { withLastApplied } from '../../../src/tools/kubectl/resources/last-applied.ts';
@@ -12,8 +13,10 @@ it('warns of a flag that is not simulated, unless it has its default', () => {
     gpu: flag.notSimulated(flag.boolean('there is no GPU')),
   };
   expect(flags.cached.help).toBe('No effect: nothing is cached');
-  expect(parseFlags(flags, ['--cached', '--gpu=false']).warnings).toEqual([]);
-  expect(parseFlags(flags, ['--gpu']).warnings).toEqual(['WARNING: --gpu has no effect in the lab: there is no GPU.']);
+  expect(parseFlags(flags, ['--cached', '--gpu=false']).warnings(inEnglish)).toEqual([]);
+  expect(parseFlags(flags, ['--gpu']).warnings(inEnglish)).toEqual([
+    'WARNING: --gpu has no effect in the lab: there is no GPU.',
+  ]);
 });
 
 it.each([

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { toDisposable } from '../../../src/base/index.ts';
+import { inEnglish, toDisposable } from '../../../src/base/index.ts';
 import type { HttpAnswer, HttpRequest, Machine } from '../../../src/tools/shared/machine.ts';
 import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
 
@@ -35,6 +35,7 @@ export function createFakeMachine({
     write: async (data: string | Uint8Array) => {
       printed[name] += typeof data === 'string' ? data : Buffer.from(data).toString();
     },
+    t: inEnglish,
     onResize: () => toDisposable(() => undefined),
   });
   const answerTo = (request: HttpRequest): HttpAnswer => {

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { mkdtempSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { inEnglish } from '../../../src/base/index.ts';
 import type { Machine, Output } from '../../../src/tools/shared/machine.ts';
 import { createNodeFiles } from '../../../src/tools/shared/node/files.ts';
 import { createNodeMachine } from '../../../src/tools/shared/node/node-machine.ts';
@@ -30,6 +31,7 @@ export async function playOurs(line: string, { folder, environment }: Place): Pr
     columns: 80,
     rows: 24,
     write: async (data) => void (written[name] += typeof data === 'string' ? data : Buffer.from(data).toString()),
+    t: inEnglish,
     onResize: () => ({ dispose: () => undefined }),
   });
   const bytes = input === undefined ? new Uint8Array() : readFileSync(path.resolve(folder, input));

@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import { Readable } from 'node:stream';
 import type { ReadStream } from 'node:tty';
-import { toDisposable } from '../../../src/base/index.ts';
+import { inEnglish, toDisposable } from '../../../src/base/index.ts';
 import { realClock } from '../../../src/platform/real/index.ts';
 import { createDockerMachine } from '../../../src/tools/docker/node/docker-machine.ts';
 import { runDocker } from '../../../src/tools/docker/run-docker.ts';
@@ -42,7 +42,7 @@ export async function runHere([name, ...args]: readonly string[], { cwd, env, ed
   const chunks: Buffer[] = [];
   const never = () => toDisposable(() => undefined);
   const write = async (data: string | Uint8Array) => void chunks.push(Buffer.from(data));
-  const output = { isTerminal: false, columns: 80, rows: 24, onResize: never, write };
+  const output = { isTerminal: false, columns: 80, rows: 24, t: inEnglish, onResize: never, write };
   const machine = {
     ...thisMachine,
     environment: env,

@@ -3,6 +3,7 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { inEnglish } from '../../../src/base/index.ts';
 import type { Machine, Output } from '../../../src/tools/shared/machine.ts';
 import { createNodeMachine } from '../../../src/tools/shared/node/node-machine.ts';
 import { runKubectl } from '../../../src/tools/kubectl/run-kubectl.ts';
@@ -35,6 +36,7 @@ function start(args: readonly string[], keys: AsyncIterable<Uint8Array> = nothin
     },
     rows: 30,
     write: async (data) => void (printed[name] += Buffer.from(data as Uint8Array).toString()),
+    t: inEnglish,
     onResize(run) {
       resize = run;
       return { dispose: () => undefined };

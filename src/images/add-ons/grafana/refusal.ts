@@ -1,5 +1,4 @@
-import { fillPlaceholders, messageOf } from '../../../base/index.ts';
-import type { Translate } from '../web-page/index.ts';
+import { fillPlaceholders, messageOf, type Translate } from '../../../base/index.ts';
 
 /** An error that the user can correct. It is explained in the language of the request. */
 export class Refusal extends Error {

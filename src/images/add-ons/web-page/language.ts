@@ -1,7 +1,4 @@
-import { fillPlaceholders, ownValue, withParticles } from '../../../base/index.ts';
-
-/** Translates a string of the Korean bundle, and fills in `{0}`, `{1}` and so on. */
-export type Translate = (message: string, ...values: readonly (string | number)[]) => string;
+import { createTranslate, loadStrings, type Translate } from '../../../base/index.ts';
 
 /** The language of a response. */
 export interface PageLanguage {
@@ -16,13 +13,7 @@ export async function chooseLanguage(acceptLanguage = ''): Promise<PageLanguage>
     .map(([, code, weight = '1']) => ({ code, weight: Number(weight) }))
     .filter(({ weight }) => weight > 0)
     .sort((a, b) => b.weight - a.weight);
-  if (best?.code !== 'ko')
-    return { language: 'en', strings: {}, t: (message, ...values) => fillPlaceholders(message, values) };
-
-  const { korean } = await import('./korean.ts');
-  return {
-    language: 'ko',
-    strings: korean,
-    t: (message, ...values) => withParticles(fillPlaceholders(ownValue(korean, message) ?? message, values)),
-  };
+  const language = best?.code === 'ko' ? 'ko' : 'en';
+  const strings = await loadStrings(language);
+  return { language, strings, t: createTranslate(strings) };
 }

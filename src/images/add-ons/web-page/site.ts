@@ -1,9 +1,9 @@
-import { decodeText } from '../../../base/index.ts';
+import { decodeText, type Translate } from '../../../base/index.ts';
 import type { HttpRequest, HttpResponse } from '../../../linux/lib/index.ts';
 import type { World } from '../../../platform/index.ts';
 import { type Frame, type Page, renderFrame } from './frame.ts';
 import { html, type HtmlValue } from './html.ts';
-import { chooseLanguage, type Translate } from './language.ts';
+import { chooseLanguage } from './language.ts';
 import { loginPage } from './login-page.ts';
 import { isSameSecret, type Session, Sessions } from './sessions.ts';
 import { stylesheet } from './stylesheet.ts';

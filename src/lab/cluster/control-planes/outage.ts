@@ -1,4 +1,4 @@
-import { type Disposable, DisposableStore } from '../../../base/index.ts';
+import { type Disposable, DisposableStore, serverText } from '../../../base/index.ts';
 import type { Transport } from '../../../kubernetes/client/index.ts';
 import type { Holds } from './holds.ts';
 
@@ -7,8 +7,13 @@ const adviceStart = '. To see why: ssh ';
 /** What a request is told while the API is down. Undefined while it is up. */
 export function outageText({ missing, awaitsInit }: Holds, node: string): string | undefined {
   if (missing === undefined) return undefined;
-  if (awaitsInit) return `these machines have no cluster yet. To create one: ssh ${node}, then kubeadm init`;
-  return `the API server is down: ${missing} is not serving on ${node}${adviceStart}${node}, then crictl ps -a. To restore the node's configuration: drydock repair-nodes`;
+  if (awaitsInit)
+    return serverText('these machines have no cluster yet. To create one: ssh {0}, then kubeadm init', node);
+  return serverText(
+    "the API server is down: {0} is not serving on {1}. To see why: ssh {1}, then crictl ps -a. To restore the node's configuration: drydock repair-nodes",
+    missing,
+    node,
+  );
 }
 
 /** An error's message for a component's log, where advice on where to look would mislead. */

@@ -1,4 +1,4 @@
-import { encodeText } from '../../../base/index.ts';
+import { encodeText, serverText } from '../../../base/index.ts';
 import {
   baseName,
   containerUser,
@@ -42,7 +42,8 @@ export async function planCopy(
     );
   const paths = new Set<string>();
   for (const pattern of patterns) {
-    if (pattern.includes('://')) fail('the lab is offline. Put the file beside the Dockerfile, and name it there');
+    if (pattern.includes('://'))
+      fail(serverText('the lab is offline. Put the file beside the Dockerfile, and name it there'));
     if (/^\.\.(\/|$)/.test(pattern)) fail(`forbidden path outside the build context: ${pattern} ()`);
     const found = await matching(from, pattern, pause);
     const where = flags.has('from') ? '' : 'file not found in build context or excluded by .dockerignore: ';

@@ -1,4 +1,4 @@
-import { closest } from '../../../base/index.ts';
+import { closest, serverText } from '../../../base/index.ts';
 import { refuse } from '../docker-error.ts';
 
 /** The length of a Dockerfile, and of a line after its variables were replaced. */
@@ -43,7 +43,8 @@ export interface Instruction {
 
 /** Reads a Dockerfile whose lines end with \n. Throws DockerError with the number of the line. */
 export function parseDockerfile(source: string): readonly Instruction[] {
-  if (source.includes('\0')) refuse(400, 'the Dockerfile is not plain text. Save it with the encoding UTF-8');
+  if (source.includes('\0'))
+    refuse(400, serverText('the Dockerfile is not plain text. Save it with the encoding UTF-8'));
   const instructions: Instruction[] = [];
   let [text, firstLine] = ['', 0];
   const lines = source.split('\n').entries();
@@ -56,7 +57,7 @@ export function parseDockerfile(source: string): readonly Instruction[] {
     text += goesOn ? line.slice(0, -1) : line;
     if (goesOn) continue;
     if (instructions.push(parseInstruction(text.trim(), firstLine, lines)) > instructionsMax)
-      refuse(400, `a Dockerfile may have at most ${instructionsMax} instructions in the lab`);
+      refuse(400, serverText('a Dockerfile may have at most {0} instructions in the lab', instructionsMax));
     text = '';
   }
   return text === '' ? instructions : [...instructions, parseInstruction(text.trim(), firstLine, lines)];
@@ -69,7 +70,7 @@ function parseInstruction(text: string, line: number, following: Lines): Instruc
   const wrong = (words: string) => refuse(400, `dockerfile parse error on line ${line}: ${words}`);
   let [word, rest] = firstWord(text);
   const name = word.toUpperCase();
-  if (name === 'ONBUILD') wrong('the lab does not have ONBUILD');
+  if (name === 'ONBUILD') wrong(serverText('the lab does not have ONBUILD'));
   if (!known.has(name)) {
     const meant = closest(name.slice(0, 20), [...known.keys()]);
     wrong(`unknown instruction: ${word}${meant === undefined ? '' : ` (did you mean ${meant}?)`}`);
@@ -84,7 +85,7 @@ function parseInstruction(text: string, line: number, following: Lines): Instruc
     else flags.set(flag, value.join('='));
   }
   if (rest === '') wrong(`${name} requires at least one argument`);
-  if (mounts.length > mountsMax) wrong(`a RUN may have at most ${mountsMax} mounts in the lab`);
+  if (mounts.length > mountsMax) wrong(serverText('a RUN may have at most {0} mounts in the lab', mountsMax));
   // The first two choices skip what is in quotes.
   const marks = /^(?:RUN|COPY|ADD)$/.test(name)
     ? rest.matchAll(/"[^"]*"|'[^']*'|(?<!\S)<<(-?)(["']?)([a-z_][\w.-]*)\2/gi)

@@ -1,4 +1,4 @@
-import { decodeText, ownValue } from '../../../base/index.ts';
+import { decodeText, ownValue, serverText } from '../../../base/index.ts';
 import { baseName, type FileSystem, resolvePath, Volume } from '../../../linux/kernel/index.ts';
 import type { OpenMount } from '../containers/container-mounts.ts';
 import { refuse } from '../docker-error.ts';
@@ -31,10 +31,12 @@ export async function planMount(
 ): Promise<readonly (OpenMount & { readonly digest: string })[]> {
   const type = options.get('type') ?? 'bind';
   if (type === 'ssh')
-    return options.get('required') === 'true' ? refuse(400, "the lab can't give an ssh agent to a build") : [];
+    return options.get('required') === 'true'
+      ? refuse(400, serverText("the lab can't give an ssh agent to a build"))
+      : [];
   if (!['bind', 'cache', 'tmpfs'].includes(type)) refuse(400, `unsupported mount type "${type}"`);
   const containerPath = resolvePath(workingFolder, options.get('target') ?? refuse(400, '--mount needs a target'));
-  if (containerPath === '/') refuse(400, `invalid mount target "/". Put a WORKDIR before it`);
+  if (containerPath === '/') refuse(400, serverText('invalid mount target "/". Put a WORKDIR before it'));
   const mount = { containerPath, isBind: false, source: '', save: () => Promise.resolve() };
   if (type !== 'bind') {
     const volume = new Volume(undefined, { bytesMax: treeBytesMax });

@@ -1,5 +1,5 @@
 import { checkCapabilities } from './container-privileges.ts';
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, serverText } from '../../../base/index.ts';
 import { shortId } from '../../../formats/index.ts';
 import { refuse, refuseUntilTrusted } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
@@ -105,7 +105,7 @@ export class ContainerList {
     const checkRoom = () => {
       this.checkNewName(name);
       if (this.byId.size >= containersMax)
-        refuse(507, `the lab keeps ${containersMax} containers. Make room with: docker container prune`);
+        refuse(507, serverText('the lab keeps {0} containers. Make room with: docker container prune', containersMax));
     };
     checkRoom();
     checkRequest(whole);
@@ -115,7 +115,7 @@ export class ContainerList {
     );
     const wanted = mountsOf(whole, shared);
     if (wanted.some(({ Type }) => Type === 'bind') && !around.isTrusted(folders))
-      refuseUntilTrusted('Containers can use your files once you trust this folder');
+      refuseUntilTrusted(serverText('Containers can use your files once you trust this folder'));
     const mounts = await Promise.all(
       wanted.map(async (mount) =>
         mount.Type === 'volume' ? { ...mount, Source: (await volumes.ensure(mount.Source, {}, folders)).Name } : mount,
@@ -198,7 +198,10 @@ function checkRequest(request: CreateRequest): void {
   if (/^(host$|container:)/.test(host.NetworkMode))
     refuse(
       400,
-      `the lab does not have --network ${host.NetworkMode}. Publish a port with -p, or use docker network create`,
+      serverText(
+        'the lab does not have --network {0}. Publish a port with -p, or use docker network create',
+        host.NetworkMode,
+      ),
     );
   checkCapabilities(host);
   wantedPorts({ config: request, host });

@@ -1,4 +1,4 @@
-import { type DisposableStore, messageOf } from '../../../base/index.ts';
+import { type DisposableStore, messageOf, serverText } from '../../../base/index.ts';
 import { type FolderNode, type Mount, resolvePath, Volume } from '../../../linux/kernel/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
@@ -42,7 +42,8 @@ export function mountsOf({ HostConfig, Volumes }: CreateRequest, shared: readonl
     if (Target === '/') wrong("invalid specification: destination can't be '/'");
     byTarget.set(Target, { ...mount, Target });
   }
-  if (byTarget.size > mountsMax) refuse(400, `a container may have at most ${mountsMax} mounts in the lab`);
+  if (byTarget.size > mountsMax)
+    refuse(400, serverText('a container may have at most {0} mounts in the lab', mountsMax));
   return [...byTarget.values()].sort((a, b) => a.Target.length - b.Target.length);
 }
 

@@ -5,6 +5,7 @@ import {
   Emitter,
   encodeText,
   messageOf,
+  serverText,
   toDisposable,
 } from '../../../base/index.ts';
 import {
@@ -140,7 +141,7 @@ export class DockerContainer {
    */
   touch(folders: readonly string[]): void {
     if (!this.engine.around.isTrusted(folders.filter((folder) => !this.record.folders.includes(folder))))
-      refuseUntilTrusted('You can enter this container once you trust this folder');
+      refuseUntilTrusted(serverText('You can enter this container once you trust this folder'));
     if (folders.length > 0) this.record.runsImageAsIs = false;
   }
 
@@ -149,7 +150,7 @@ export class DockerContainer {
     return this.inTurn(async () => {
       const { engine, record } = this;
       if (engine.containers.get(this.id).task !== undefined) return;
-      if (engine.containers.isClosing) refuse(503, 'the lab is stopping');
+      if (engine.containers.isClosing) refuse(503, serverText('the lab is stopping'));
       this.restartTimer?.dispose();
       const running = new DisposableStore();
       this.observeRun(running);

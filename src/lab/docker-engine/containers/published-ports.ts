@@ -1,4 +1,4 @@
-import type { ByteDuplex, DisposableStore } from '../../../base/index.ts';
+import { type ByteDuplex, type DisposableStore, serverText } from '../../../base/index.ts';
 import { forwardConnection } from '../../../nodes/network/index.ts';
 import { SocketError } from '../../../platform/index.ts';
 import { refuse } from '../docker-error.ts';
@@ -23,7 +23,7 @@ export function wantedPorts({ config, host }: Pick<ContainerRecord, 'config' | '
   const numberOf = (text: string) =>
     /^\d*$/.test(text) && Number(text) <= 65_535
       ? Number(text)
-      : refuse(400, `invalid port specification: "${text}". The lab publishes only TCP ports`);
+      : refuse(400, serverText('invalid port specification: "{0}". The lab publishes only TCP ports', text));
   const ports = Object.entries(bindings).flatMap(([port, list]) =>
     list.map(({ HostPort }) => ({
       first: numberOf(HostPort.replace(/-\d+$/, '')),
@@ -31,7 +31,9 @@ export function wantedPorts({ config, host }: Pick<ContainerRecord, 'config' | '
       containerPort: numberOf(port.replace(/\/tcp$/, '')),
     })),
   );
-  return ports.length > portsMax ? refuse(400, `a container may publish at most ${portsMax} ports in the lab`) : ports;
+  return ports.length > portsMax
+    ? refuse(400, serverText('a container may publish at most {0} ports in the lab', portsMax))
+    : ports;
 }
 
 /** Opens a container's ports until `running` is disposed. */
@@ -54,7 +56,8 @@ export async function publishPorts(
       published.push({ hostPort: running.add(await listen(first)).port, containerPort });
     } catch (error) {
       if (!(error instanceof SocketError)) throw error;
-      const why = error.code === 'EADDRINUSE' ? 'port is already allocated' : `${error.message}. Take one like 8080`;
+      const why =
+        error.code === 'EADDRINUSE' ? serverText('port is already allocated') : `${error.message}. Take one like 8080`;
       refuse(
         409,
         `driver failed programming external connectivity on endpoint ${record.name}: Bind for 127.0.0.1:${last} failed: ${why}`,

@@ -1,4 +1,4 @@
-import { createMutex } from '../../../base/index.ts';
+import { createMutex, serverText } from '../../../base/index.ts';
 import { createHash } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { refuse } from '../docker-error.ts';
@@ -47,7 +47,9 @@ export async function openBlobs({ world: { disk, clock }, pause }: Surroundings)
           if ([...known.values()].reduce((sum, { size }) => sum + size, blob.size) > blobsBytesMax)
             refuse(
               507,
-              'no space left on device: the lab keeps 2 GiB of images. Make room with: docker image prune -a. Images of the last five minutes take room until a later prune',
+              serverText(
+                'no space left on device: the lab keeps 2 GiB of images. Make room with: docker image prune -a. Images of the last five minutes take room until a later prune',
+              ),
             );
           await disk.writeAtomic(fileOf(blob), Readable.from(parts));
         }
@@ -60,7 +62,10 @@ export async function openBlobs({ world: { disk, clock }, pause }: Surroundings)
       const bytes = size === undefined ? undefined : await disk.read(fileOf({ digest, size }));
       if (bytes !== undefined && (await digestOf(slicesOf(bytes), pause)) === digest) return bytes;
       known.delete(digest); // so that it is written again
-      return refuse(404, `blob ${digest} is missing or damaged. Remove its image, and build or pull it again`);
+      return refuse(
+        404,
+        serverText('blob {0} is missing or damaged. Remove its image, and build or pull it again', digest),
+      );
     },
     sizeOf: (digest) => known.get(digest)?.size,
     digests: () => [...known.keys()],

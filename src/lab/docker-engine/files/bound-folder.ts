@@ -1,4 +1,4 @@
-import { createMutex, type Disposable, messageOf, toDisposable } from '../../../base/index.ts';
+import { createMutex, type Disposable, messageOf, serverText, toDisposable } from '../../../base/index.ts';
 import {
   createFileNode,
   createFolderNode,
@@ -151,7 +151,7 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
     // What is missing now comes back from the user's folder. Otherwise the next save would remove it there.
     for (const path of agreed.keys()) if (files.find(`/${path}`, false) === undefined) agreed.delete(path);
     await tryToCarry();
-    refuse(409, `the lab can't write to the mounted folder: ${messageOf(first[1].error)}`);
+    refuse(409, serverText("the lab can't write to the mounted folder: {0}", messageOf(first[1].error)));
   };
   await carryIn();
   const inTurn = createMutex();

@@ -1,4 +1,4 @@
-import { createMutex } from '../../../base/index.ts';
+import { createMutex, serverText } from '../../../base/index.ts';
 import { type FolderNode, Volume } from '../../../linux/kernel/index.ts';
 import { DockerError, refuse } from '../docker-error.ts';
 import { type Pause, salvageCommand, type Surroundings } from '../engine-options.ts';
@@ -48,7 +48,7 @@ export async function openKeptTree(
     }
   } else if (await unpack(bytes, volume, base !== undefined, pause)) await noteFile(owner);
   else {
-    const report = `docker/${file} in the lab's folder is damaged`;
+    const report = serverText("docker/{0} in the lab's folder is damaged", file);
     refuseUnlessSalvaging(around, report, kind);
     await world.disk.writeAtomic(`damaged/${file}`, bytes);
     await write();
@@ -80,7 +80,7 @@ export async function noteFile(owner: FileOwner | undefined): Promise<void> {
 
 /** Throws DockerError for a file that is lost. With `salvage`, only logs it. */
 export function reportMissing(around: Surroundings, file: string, kind: OwnerKind): void {
-  const report = `docker/${file} in the lab's folder is missing`;
+  const report = serverText("docker/{0} in the lab's folder is missing", file);
   refuseUnlessSalvaging(around, report, kind);
   around.log(`${report}. The files that were written in its ${kind} are lost.`);
 }
@@ -89,7 +89,12 @@ function refuseUnlessSalvaging(around: Surroundings, report: string, kind: Owner
   if (around.salvage !== true)
     refuse(
       500,
-      `${report}. Remove its ${kind}, or use what can be read: stop the cluster, run ${salvageCommand(around)}, and use the ${kind} while that runs`,
+      serverText(
+        '{0}. Remove its {1}, or use what can be read: stop the cluster, run {2}, and use the {1} while that runs',
+        report,
+        kind,
+        salvageCommand(around),
+      ),
     );
 }
 

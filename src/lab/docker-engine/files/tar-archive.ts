@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { extract, pack } from 'tar-stream';
-import { concatBytes, messageOf } from '../../../base/index.ts';
+import { concatBytes, messageOf, serverText } from '../../../base/index.ts';
 import { tarPadding } from '../../../formats/index.ts';
 import {
   baseName,
@@ -174,13 +174,21 @@ const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] ===
 const fileTooLarge = (name: string, sizeBytes: number) =>
   refuse(
     413,
-    `${JSON.stringify(name)} has ${Math.ceil(sizeBytes / 2 ** 20)} MiB, but the lab takes at most ${Volume.fileBytesMax / 2 ** 20} MiB in one file. For a build, list it in .dockerignore`,
+    serverText(
+      '{0} has {1} MiB, but the lab takes at most {2} MiB in one file. For a build, list it in .dockerignore',
+      JSON.stringify(name),
+      Math.ceil(sizeBytes / 2 ** 20),
+      Volume.fileBytesMax / 2 ** 20,
+    ),
   );
 
 const tooLarge = () =>
   refuse(
     413,
-    `the lab takes at most ${treeBytesMax / 2 ** 20} MiB and 50,000 files at once. For a build, list large folders such as node_modules and .git in .dockerignore`,
+    serverText(
+      'the lab takes at most {0} MiB and 50,000 files at once. For a build, list large folders such as node_modules and .git in .dockerignore',
+      treeBytesMax / 2 ** 20,
+    ),
   );
 
 async function* unzipped(

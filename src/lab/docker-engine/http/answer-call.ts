@@ -1,4 +1,4 @@
-import { messageOf, RegexError } from '../../../base/index.ts';
+import { messageOf, RegexError, serverText } from '../../../base/index.ts';
 import { ImageError } from '../../../formats/index.ts';
 import { FileError } from '../../../linux/kernel/index.ts';
 import { CommandFailed, DockerError, refuse } from '../docker-error.ts';
@@ -42,7 +42,8 @@ export async function answerCall(open: () => Promise<Engine>, call: ApiCall): Pr
     checkVersion(call.version);
     const line = `${request.method} ${path.slice(0, pathLengthMax)}`;
     const { pattern, handle } =
-      routes.find((route) => route.pattern.test(line)) ?? refuse(404, `the lab's Docker does not have ${line}`);
+      routes.find((route) => route.pattern.test(line)) ??
+      refuse(404, serverText("the lab's Docker does not have {0}", line));
     const [name = '', part = ''] = pattern.exec(line)?.slice(1).map(decodeURIComponent) ?? [];
     const body = await handle(await open(), call, name, part);
     if (call.writer === undefined && !response.headersSent) call.send(body === undefined ? 204 : 200, body);

@@ -1,4 +1,5 @@
 /** The requests that make new images: `docker build` and `docker commit`. */
+import { serverText } from '../../../base/index.ts';
 import { parseImageReference } from '../../../formats/index.ts';
 import { Builder } from '../build/builder.ts';
 import { refuse } from '../docker-error.ts';
@@ -14,8 +15,9 @@ import { loadIfRequested } from './node-image-routes.ts';
 
 export const buildRoutes: Routes = {
   async 'POST /build'(engine, call) {
-    if (call.text('version') === '2') refuse(400, 'the lab has only the classic builder. Set DOCKER_BUILDKIT=0');
-    if (call.text('remote') !== '') refuse(400, 'the lab is offline. Build from a folder');
+    if (call.text('version') === '2')
+      refuse(400, serverText('the lab has only the classic builder. Set DOCKER_BUILDKIT=0'));
+    if (call.text('remote') !== '') refuse(400, serverText('the lab is offline. Build from a folder'));
     const context = copyOf(emptyTree);
     await readTar(call.chunks, context, engine.around.pause);
     const secrets = Object.entries(
@@ -49,7 +51,7 @@ export const buildRoutes: Routes = {
     const container = containers.get(call.text('container'));
     container.touch(call.folders);
     const { imageId, config, folders } = container.record;
-    if (call.text('changes') !== '') refuse(501, 'the lab does not have commit --change. Use a Dockerfile');
+    if (call.text('changes') !== '') refuse(501, serverText('the lab does not have commit --change. Use a Dockerfile'));
     const names = call.text('repo') === '' ? [] : [tagged(withTag(call.text('repo'), call))];
     const step = {
       created: timeText(around.world.clock.nowMs()),

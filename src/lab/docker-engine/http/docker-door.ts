@@ -5,7 +5,7 @@ import https from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 import path from 'node:path';
 import type { TLSSocket } from 'node:tls';
-import { type Disposable, messageOf } from '../../../base/index.ts';
+import { type Disposable, messageOf, serverText } from '../../../base/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import { retryWhileBusy, system } from '../../../platform/real/systems/index.ts';
 import type { Engine } from '../engine.ts';
@@ -42,7 +42,8 @@ export async function openDoor(options: DoorOptions): Promise<DockerDoor> {
     const answer = async (request: http.IncomingMessage, response: http.ServerResponse, socket?: Socket) => {
       const folders = request.headers.origin === undefined ? admit(request.socket as TLSSocket) : undefined;
       const call = new ApiCall(request, response, folders ?? [], socket);
-      if (folders === undefined) return call.send(403, { message: "only the lab's administrator may use its Docker" });
+      if (folders === undefined)
+        return call.send(403, { message: serverText("only the lab's administrator may use its Docker") });
       await (await import('./answer-call.ts')).answerCall(options.engine, call);
     };
     server.maxConnections = connectionsMax;

@@ -1,4 +1,5 @@
 /** Warnings about the options of a request that the engine accepts, but does not act on. */
+import { serverText } from '../../../base/index.ts';
 import { type CreateRequest, noNewPrivilegesOption } from '../run-config.ts';
 import type { ApiCall } from './api-call.ts';
 
@@ -7,7 +8,7 @@ const harmlessFields = ['ConsoleSize', 'ContainerIDFile', 'Consistency', 'BindOp
 /** Values that clients send when the user has asked for nothing, or for what the engine does anyway. */
 const harmlessParameter = /^((?!rm=)\w+=(|0|null|default|\[\]|\{\})|(force)?rm=(1|true)|platform=linux(\/amd64)?)$/i;
 
-const warningAbout = (what: string) => `${what.slice(0, 80)} has no effect in the lab.`;
+const warningAbout = (what: string) => serverText('{0} has no effect in the lab.', what.slice(0, 80));
 
 /** For the query parameters that the handler has not read so far. */
 export function parameterWarnings(call: ApiCall): readonly string[] {

@@ -1,5 +1,5 @@
 /** Images as files: `docker save` and `docker load`. */
-import { decodeText, encodeText } from '../../../base/index.ts';
+import { decodeText, encodeText, serverText } from '../../../base/index.ts';
 import { familiarName, parseImageReference } from '../../../formats/index.ts';
 import { createFileNode, resolvePath } from '../../../linux/kernel/index.ts';
 import { refuse } from '../docker-error.ts';
@@ -31,7 +31,7 @@ export const imageArchiveRoutes: Routes = {
       const image = await format.assemble(await put(Config), layers);
       // Otherwise an archive could put other files behind the id of a known image.
       if (layers.map(({ digest }) => digest).join() !== image.rootfs.diff_ids.join())
-        refuse(400, 'the layers do not fit the image. The lab loads only layers that are not compressed');
+        refuse(400, serverText('the layers do not fit the image. The lab loads only layers that are not compressed'));
       const references = RepoTags.map(parseImageReference);
       await images.add({ ...image, folders: call.folders }, references);
       await loadIfRequested(engine, call, references);
@@ -54,7 +54,7 @@ async function save({ images, format, around }: Engine, call: ApiCall, names: re
     return { Config: pathOf(image.id), RepoTags: tags, Layers: image.layers.map(({ digest }) => pathOf(digest)) };
   });
   if ([...digests.values()].reduce((sum, digest) => sum + (format.blobs.sizeOf(digest) ?? 0), 0) > treeBytesMax)
-    refuse(413, `the lab saves at most ${treeBytesMax / 2 ** 20} MiB at once`);
+    refuse(413, serverText('the lab saves at most {0} MiB at once', treeBytesMax / 2 ** 20));
   const entries: TreeEntry[] = [
     { path: 'manifest.json', node: createFileNode(undefined, encodeText(JSON.stringify(index))) },
   ];

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { familiarName, type ImageReference, parseImageReference } from '../../../formats/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
@@ -69,7 +70,8 @@ export const imageRoutes: Routes = {
   // Docker does not have this. The built-in helm asks it before it installs a chart.
   'GET /drydock/registry/*': async ({ hub }, _, name) => ({ exists: await hub.has(name) }),
   async 'POST /images/create'(engine, call) {
-    if (call.text('fromSrc') !== '') refuse(501, 'the lab does not have docker import. Use a Dockerfile with ADD');
+    if (call.text('fromSrc') !== '')
+      refuse(501, serverText('the lab does not have docker import. Use a Dockerfile with ADD'));
     const reference = withTag(call.text('fromImage'), call);
     await pullImage(engine, reference, call.progress);
     await loadIfRequested(engine, call, [reference]);
@@ -115,10 +117,13 @@ export const imageRoutes: Routes = {
     if (/^[\w-]+$/.test(serveraddress) && serveraddress !== 'localhost')
       refuse(
         400,
-        `Get "https://${serveraddress}/v2/": dial tcp: lookup ${serveraddress}: no such host. If this is your name, type: docker login -u ${serveraddress}`,
+        serverText(
+          'Get "https://{0}/v2/": dial tcp: lookup {0}: no such host. If this is your name, type: docker login -u {0}',
+          serveraddress,
+        ),
       );
     if (!/^[\w.-]{1,64}$/.test(username))
-      refuse(401, 'unauthorized: use a name of letters and digits. The lab takes any password');
+      refuse(401, serverText('unauthorized: use a name of letters and digits. The lab takes any password'));
     return { Status: 'Login Succeeded', IdentityToken: '' };
   },
 };

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { type Bridge, gatewayOf, predefined, prefixLengthOf } from '../bridge-networks.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
@@ -20,9 +21,9 @@ export const networkRoutes: Routes = {
       }),
     );
     if (Driver !== '' && Driver !== 'bridge')
-      refuse(404, `plugin "${Driver}" not found. The lab has only bridge networks`);
+      refuse(404, serverText('plugin "{0}" not found. The lab has only bridge networks', Driver));
     const { Id } = await bridges.create(Name, Labels, 'bridge', IPAM.Config[0]?.Subnet, Internal);
-    call.send(201, { Id, Warning: IPAM.Config.length > 1 ? 'The lab uses only the first subnet.' : '' });
+    call.send(201, { Id, Warning: IPAM.Config.length > 1 ? serverText('The lab uses only the first subnet.') : '' });
   },
   async 'POST /networks/prune'(engine, call) {
     const { bridges } = engine;

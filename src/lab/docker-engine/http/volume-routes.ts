@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { anonymousLabel, type NamedVolume } from '../named-volumes.ts';
@@ -11,7 +12,7 @@ export const volumeRoutes: Routes = {
   async 'POST /volumes/create'({ volumes }, call) {
     const { Name, Driver, Labels } = await call.body(struct({ Name: text, Driver: text, Labels: mapOf(text) }));
     if (Driver !== '' && Driver !== 'local')
-      refuse(404, `plugin "${Driver}" not found. The lab has only local volumes`);
+      refuse(404, serverText('plugin "{0}" not found. The lab has only local volumes', Driver));
     call.send(201, viewOf(await volumes.ensure(Name, Labels, call.folders)));
   },
   async 'POST /volumes/prune'(engine, call) {

@@ -1,4 +1,4 @@
-import { otherLanguageIn, otherLanguageText } from '../../../base/index.ts';
+import { otherLanguageIn, otherLanguageText, serverText } from '../../../base/index.ts';
 import { familiarName, ImageError, type ImageReference, parseImageReference } from '../../../formats/index.ts';
 import {
   buildImage,
@@ -15,11 +15,9 @@ import { fromImageConfig, toImageConfig } from '../run-config.ts';
 import type { Surroundings } from '../engine-options.ts';
 import { type ImageFormat, type OciImage, sizeOf } from './oci-image.ts';
 
-const uvText = `uv needs native code, which this lab can't run. Export the locked versions on your computer:
-  uv export --no-dev --no-hashes --no-emit-project -o requirements.txt
-Then use the python image and pip, and start the app without \`uv run\`:
-  COPY requirements.txt .
-  RUN pip install -r requirements.txt`;
+const uvText = serverText(
+  "uv needs native code, which this lab can't run. Export the locked versions on your computer:\n  uv export --no-dev --no-hashes --no-emit-project -o requirements.txt\nThen use the python image and pip, and start the app without `uv run`:\n  COPY requirements.txt .\n  RUN pip install -r requirements.txt",
+);
 
 /** The lab's own images all have this date, so that their ids are the same for everybody. */
 const catalogDate = '2026-01-01T00:00:00Z';
@@ -105,7 +103,10 @@ export class Hub {
 
   async put({ name }: ImageReference, image: OciImage): Promise<void> {
     if (this.pushed.size >= pushedMax && !this.pushed.has(name))
-      refuse(403, `denied: the registry keeps ${pushedMax} tags. Make room with: kubectl delete dockerimages --all`);
+      refuse(
+        403,
+        serverText('denied: the registry keeps {0} tags. Make room with: kubectl delete dockerimages --all', pushedMax),
+      );
     await this.pushed.set(name, image).save();
     this.around.tell('image', 'push', familiarName(name));
   }
@@ -135,18 +136,27 @@ export class Hub {
       const language = otherLanguageIn(error.message);
       if (language !== undefined) refuse(404, `${familiarName(repository)}: ${otherLanguageText(language)}`);
       if (/\/astral(?:-sh)?\/uv$/.test(repository)) refuse(404, `${familiarName(repository)}: ${uvText}`);
-      const meant = /did you mean (\S+\?)/.exec(error.message)?.[1];
+      const meant = /did you mean (\S+)\?/.exec(error.message)?.[1];
       const tags = this.repositories().get(repository);
-      const [words, help] =
-        tags === undefined
-          ? [
-              `pull access denied for ${familiarName(repository)}, repository does not exist or may require 'docker login'`,
-              meant === undefined
-                ? 'The lab is offline. It has the images that docker search finds'
-                : `Did you mean ${meant}`,
-            ]
-          : [`manifest for ${familiarName(name)} not found: manifest unknown`, `There are the tags ${tags.join(', ')}`];
-      return refuse(404, `${words}. ${help}`);
+      if (tags !== undefined)
+        refuse(
+          404,
+          serverText(
+            'manifest for {0} not found: manifest unknown. There are the tags {1}',
+            familiarName(name),
+            tags.join(', '),
+          ),
+        );
+      const denied = `pull access denied for ${familiarName(repository)}, repository does not exist`;
+      return refuse(
+        404,
+        meant === undefined
+          ? serverText(
+              "{0} or may require 'docker login'. The lab is offline. It has the images that docker search finds",
+              denied,
+            )
+          : serverText("{0} or may require 'docker login'. Did you mean {1}?", denied, meant),
+      );
     }
   }
 }

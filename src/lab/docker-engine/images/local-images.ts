@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { familiarName, type ImageReference, parseImageReference, shortId } from '../../../formats/index.ts';
 import { refuse } from '../docker-error.ts';
 import { byIdPrefix } from '../identifiers.ts';
@@ -80,7 +81,10 @@ export class LocalImages {
     const moved = references.map(({ name }) => name);
     const count = [...this.byId.values()].reduce((sum, { names }) => sum + (names.length || 1), moved.length);
     if (count >= imagesMax)
-      refuse(507, `the lab keeps ${imagesMax} images and steps of builds. Make room with: docker image prune -a`);
+      refuse(
+        507,
+        serverText('the lab keeps {0} images and steps of builds. Make room with: docker image prune -a', imagesMax),
+      );
     for (const other of this.byId.values()) this.untag({ ...other, formerNames: other.names }, moved);
     const known = this.byId.get(image.id) ?? { ...image, names: [], namesOnNodes: [] };
     const added = { ...known, names: [...new Set([...known.names, ...moved])] };

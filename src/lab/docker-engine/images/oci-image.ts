@@ -1,4 +1,4 @@
-import { decodeText, encodeText } from '../../../base/index.ts';
+import { decodeText, encodeText, serverText } from '../../../base/index.ts';
 import type { FolderNode } from '../../../linux/kernel/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Blobs, Descriptor } from '../files/blobs.ts';
@@ -73,7 +73,7 @@ export class ImageFormat {
   /** Reads the image of a manifest. Throws DockerError if a part is missing. */
   async read(digest: string): Promise<OciImage> {
     const { mediaType, config, layers, annotations } = parseAs(manifestShape, await this.document(digest), 'manifest');
-    if (config.digest === '') refuse(400, 'the lab takes images for one platform, not lists of them');
+    if (config.digest === '') refuse(400, serverText('the lab takes images for one platform, not lists of them'));
     if (layers.length > layersMax) refuse(400, 'max depth exceeded');
     for (const layer of layers)
       if (this.blobs.sizeOf(layer.digest) !== layer.size) refuse(400, `blob unknown to registry: ${layer.digest}`);

@@ -9,6 +9,7 @@ import {
   createRemoteMachine,
   type ForeignRequest,
   type RemoteMachine,
+  withLanguage,
 } from '../../../tools/shared/index.ts';
 import { runWhy } from '../../../tools/why/index.ts';
 import { isLabProxy, registerLabProxy } from './lab-proxies.ts';
@@ -63,9 +64,7 @@ export function serveTools(port: ToolPort): Disposable {
     const remote: RemoteMachine = createRemoteMachine(start, (call) => current === remote && port.postMessage(call));
     [current, opened] = [remote, disposables];
     const guard = labAuthorities && createGuard(labAuthorities, disposables);
-    const plain = toolMachine(remote.parts, disposables);
-    const hints = start.environment['DRYDOCK_LANGUAGE'] === 'ko' ? await import('./translate-hints.ts') : undefined;
-    const machine = { ...plain, ...hints?.withKoreanHints(plain, start.args), ...(guard && { guard }) };
+    const machine = { ...toolMachine(await withLanguage(remote.parts), disposables), ...(guard && { guard }) };
     const exitCode = (await ownValue(tools, name)?.(machine, args)) ?? 127;
     current = undefined;
     disposables.dispose();

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { type DisposableStore, etcdVariables, toDisposable } from '../../../base/index.ts';
+import { type DisposableStore, etcdVariables, toDisposable, type Translate } from '../../../base/index.ts';
 import { isNodeHost } from '../../../formats/index.ts';
 import { lookupWith, resolveHost } from '../../../platform/real/outbound/index.ts';
 import { createDockerMachine, type DockerMachine } from '../../../tools/docker/index.ts';
@@ -30,6 +30,7 @@ const keptClients = new Map<string, HttpClient>();
  */
 export function toolMachine(parts: RemoteParts, disposables: DisposableStore): DockerMachine {
   const labFolder = parts.environment['DRYDOCK_LAB'] ?? '';
+  const { t } = parts.errors;
   const ended = new AbortController();
   disposables.add(toDisposable(() => ended.abort()));
   const untilEnd = (signal: AbortSignal | undefined) => AbortSignal.any([ended.signal, ...(signal ? [signal] : [])]);
@@ -41,7 +42,7 @@ export function toolMachine(parts: RemoteParts, disposables: DisposableStore): D
     ...computer,
     ...parts,
     files: withEtcdCertificates(parts),
-    refusalOf: async (url) => refusalOf(labFolder, url) ?? refusalAfterResolving(labFolder, url),
+    refusalOf: async (url) => refusalOf(labFolder, url, t) ?? refusalAfterResolving(labFolder, url, t),
     isTunnelled,
     connect(server) {
       const client = keptClient(server) ?? disposables.add(createClient(server, parts));
@@ -70,27 +71,27 @@ export function toolMachine(parts: RemoteParts, disposables: DisposableStore): D
 const isTunnelled = (server: ServerAddress): boolean =>
   !server.proxyUrl && isNodeServer(server.isRepository ? { url: server.url } : server);
 
-function createClient(server: ServerAddress, { environment }: RemoteParts): HttpClient {
+function createClient(server: ServerAddress, { environment, errors: { t } }: RemoteParts): HttpClient {
   const { DRYDOCK_LAB: labFolder = '', DRYDOCK_TUNNEL_KUBECONFIG: kubeconfig = '' } = environment;
-  if (isTunnelled(server)) return createNodeClient(kubeconfig, server);
+  if (isTunnelled(server)) return createNodeClient(kubeconfig, server, t);
   if (hasOtherAuthority(server)) return createHttpClient(server);
-  const refusal = refusalOf(labFolder, server.url);
+  const refusal = refusalOf(labFolder, server.url, t);
   if (refusal !== undefined) return createRejectingClient(new ConnectionError(refusal));
-  const lookup = lookupWith((host) => resolveOutsideLab(labFolder, host));
+  const lookup = lookupWith((host) => resolveOutsideLab(labFolder, host, t));
   return createHttpClient(server, undefined, { environment: process.env, lookup });
 }
 
-function refusalOf(labFolder: string, url: string): string | undefined {
+function refusalOf(labFolder: string, url: string, t: Translate): string | undefined {
   const host = URL.canParse(url) ? new URL(url).hostname : '';
-  if (isLabAddress(labFolder, host)) return insideLab(host);
+  if (isLabAddress(labFolder, host)) return insideLab(host, t);
   return isNodeHost(host)
-    ? `${host} is a name inside the lab. Use the node's address: kubectl get nodes -o wide`
+    ? t("{0} is a name inside the lab. Use the node's address: kubectl get nodes -o wide", host)
     : undefined;
 }
 
-async function refusalAfterResolving(labFolder: string, url: string): Promise<string | undefined> {
+async function refusalAfterResolving(labFolder: string, url: string, t: Translate): Promise<string | undefined> {
   try {
-    await resolveOutsideLab(labFolder, new URL(url).hostname);
+    await resolveOutsideLab(labFolder, new URL(url).hostname, t);
     return undefined;
   } catch (error) {
     return error instanceof ConnectionError ? error.message : undefined; // the tool reports other errors when it connects
@@ -98,15 +99,18 @@ async function refusalAfterResolving(labFolder: string, url: string): Promise<st
 }
 
 /** Rejects with ConnectionError if one of the host's addresses is in the lab's ranges. */
-const resolveOutsideLab = async (labFolder: string, host: string): ReturnType<typeof resolveHost> => {
+const resolveOutsideLab = async (labFolder: string, host: string, t: Translate): ReturnType<typeof resolveHost> => {
   const found = await resolveHost(host);
   const inside = found.find(({ address }) => isLabAddress(labFolder, address));
-  if (inside !== undefined) throw new ConnectionError(insideLab(`${host} (${inside.address})`));
+  if (inside !== undefined) throw new ConnectionError(insideLab(`${host} (${inside.address})`, t));
   return found;
 };
 
-function insideLab(host: string): string {
-  return `${host} is an address inside the lab, which this tool can't reach. The lab's ports are on 127.0.0.1. For a real server at this address, use your system's terminal`;
+function insideLab(host: string, t: Translate): string {
+  return t(
+    "{0} is an address inside the lab, which this tool can't reach. The lab's ports are on 127.0.0.1. For a real server at this address, use your system's terminal",
+    host,
+  );
 }
 
 function keptClient(server: ServerAddress): HttpClient | undefined {

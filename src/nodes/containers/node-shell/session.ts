@@ -26,12 +26,14 @@ export async function runSession(
   command: string | Program,
   folders: readonly string[],
   io: ExecStreams,
+  language?: string,
 ): Promise<number> {
   const system = createSystem(node, folders);
   const variables = { PATH: searchPath, HOME: '/root', USER: 'root', LOGNAME: 'root', SHELL: '/bin/bash' };
   const environment = new Map(
     Object.entries({ ...variables, HOSTNAME: node.kernel.hostname, ...(io.tty && { TERM: 'xterm' }) }),
   );
+  if (io.tty && language === 'ko') environment.set('DRYDOCK_LANGUAGE', language); // for the hints of the node's tools
   const args = typeof command !== 'string' ? ['sshd'] : command === '' ? ['bash'] : ['bash', '-c', command];
   const trust = { isGiven: () => node.isTrusted([...folders, ...node.disk.writersAt('/')]) };
   node.processes.shells.add(system);

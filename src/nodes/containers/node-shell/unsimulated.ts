@@ -1,30 +1,37 @@
 /** What a node says to the steps of a machine's setup that it does not simulate. */
+import { serverText } from '../../../base/index.ts';
 import { type AdministrationKind, administrationKind } from '../../../formats/index.ts';
 import { programs } from '../../../images/index.ts';
 import type { Program } from '../../../linux/kernel/index.ts';
 import { wrapProgram } from '../../../linux/lib/index.ts';
 
 const hints: Readonly<Record<AdministrationKind, string>> = {
-  root: 'hint: you are root already.',
-  kubernetes: "hint: a simulated node's only container runtime is containerd. List its containers with: crictl ps",
-  services: "hint: control this node's kubelet with systemctl.",
-  firewall: 'hint: a simulated node has no firewall. Skip this step.',
-  network: "hint: a simulated node's network needs no setup. Skip this step.",
-  swap: 'hint: a simulated node has a swap file already. Use it with: swapon /swap.img',
-  kernel: "hint: a simulated node's kernel is set up only with sysctl and modprobe. Skip this step.",
-  packages: 'hint: a simulated node downloads no packages. List those that it has with: apt list',
-  disks: "hint: a simulated node's disks can't be changed.",
-  power: "hint: switch a node off and on in the lab's terminal, with: /usr/bin/minikube node stop|start NAME",
-  settings: "hint: a simulated node's clock and users can't be changed. Skip this step.",
+  root: serverText('hint: you are root already.'),
+  kubernetes: serverText(
+    "hint: a simulated node's only container runtime is containerd. List its containers with: crictl ps",
+  ),
+  services: serverText("hint: control this node's kubelet with systemctl."),
+  firewall: serverText('hint: a simulated node has no firewall. Skip this step.'),
+  network: serverText("hint: a simulated node's network needs no setup. Skip this step."),
+  swap: serverText('hint: a simulated node has a swap file already. Use it with: swapon /swap.img'),
+  kernel: serverText("hint: a simulated node's kernel is set up only with sysctl and modprobe. Skip this step."),
+  packages: serverText('hint: a simulated node downloads no packages. List those that it has with: apt list'),
+  disks: serverText("hint: a simulated node's disks can't be changed."),
+  power: serverText(
+    "hint: switch a node off and on in the lab's terminal, with: /usr/bin/minikube node stop|start NAME",
+  ),
+  settings: serverText("hint: a simulated node's clock and users can't be changed. Skip this step."),
 };
-const noKeys = 'hint: a simulated node has no internet, and needs no package key. Go on with the next step.';
+const noKeys = serverText(
+  'hint: a simulated node has no internet, and needs no package key. Go on with the next step.',
+);
 const keyUrl = /^https?:.*[./](?:key|gpg|asc)$/;
 
 /** Says what to do instead of a command that a node does not have. */
 export function missingCommandHint(name: string): string | undefined {
   if (/^(?:helm|etcdctl|minikube|drydock)$/.test(name))
-    return `hint: this is a node. Type exit, and run ${name} in the lab's terminal.`;
-  if (/^(?:docker|ctr|nerdctl)$/.test(name)) return "hint: list this node's containers with: crictl ps";
+    return serverText("hint: this is a node. Type exit, and run {0} in the lab's terminal.", name);
+  if (/^(?:docker|ctr|nerdctl)$/.test(name)) return serverText("hint: list this node's containers with: crictl ps");
   const kind = administrationKind(name);
   return kind && hints[kind];
 }

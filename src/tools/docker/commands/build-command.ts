@@ -63,7 +63,9 @@ export const buildCommand = dockerCommand({
     },
     [folder = ''],
   ) {
-    const outputs = outputSpecs.map((text) => flagValue('-o, --output', text, readBuildOutput));
+    const outputs = outputSpecs.map((text) =>
+      flagValue('-o, --output', text, (value) => readBuildOutput(value, docker.machine.errors.t)),
+    );
     const tags = [...givenTags, ...outputs.flatMap(({ names }) => names)];
     const references = tags.map((tag) => flagValue('-t, --tag', tag, readImageName));
     const pushes = push || outputs.some((output) => output.pushes);

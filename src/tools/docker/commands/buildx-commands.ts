@@ -1,10 +1,11 @@
+import { message, say } from '../../../base/index.ts';
 import { flag } from '../../shared/index.ts';
 import { type DockerCommand, dockerCommand } from '../docker-command.ts';
 import { buildCommand } from './build-command.ts';
 
-const oneBuilder = 'the lab has one builder, "default", which builds for linux/amd64';
-const unusedSwitch = flag.noEffect(flag.boolean(oneBuilder));
-const unusedValue = flag.noEffect(flag.texts(oneBuilder));
+const oneBuilder = message('the lab has one builder, "default", which builds for linux/amd64');
+const unusedSwitch = flag.noEffect(flag.boolean(oneBuilder.text));
+const unusedValue = flag.noEffect(flag.texts(oneBuilder.text));
 
 /** Scripts set up a builder before they build. These commands say that they do nothing, and let the script go on. */
 function builderSetup(name: string, flags: DockerCommand['flags'] = {}): DockerCommand {
@@ -12,7 +13,10 @@ function builderSetup(name: string, flags: DockerCommand['flags'] = {}): DockerC
     summary: 'Has no effect: the lab has one builder',
     usage: '[NAME]',
     flags,
-    run: ({ warn }) => warn(`Warning: 'docker buildx ${name}' has no effect: ${oneBuilder}`),
+    run: ({ warn, machine }) =>
+      warn(
+        machine.errors.t("Warning: 'docker buildx {0}' has no effect: {1}", name, say(oneBuilder, machine.errors.t)),
+      ),
   });
 }
 
@@ -34,8 +38,11 @@ export const buildxCommands: DockerCommand = {
       summary: 'Show the builder',
       usage: '[NAME]',
       flags: { bootstrap: unusedSwitch },
-      async run({ print, warn }, _flags, [name = 'default']) {
-        if (name !== 'default') await warn(`Warning: there is no builder "${name}": ${oneBuilder}`);
+      async run({ print, warn, machine }, _flags, [name = 'default']) {
+        if (name !== 'default')
+          await warn(
+            machine.errors.t('Warning: there is no builder "{0}": {1}', name, say(oneBuilder, machine.errors.t)),
+          );
         await print('Name:      default', 'Driver:    drydock', 'Platforms: linux/amd64');
       },
     }),

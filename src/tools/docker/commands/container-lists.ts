@@ -63,7 +63,11 @@ export const topCommand = dockerCommand({
   flagsFirst: true,
   async run(docker, _flags, [name, ...options]) {
     if (!['', '-ef'].includes(options.join(' ')))
-      await docker.warn('WARNING: The options for ps have no effect in the lab: top always shows the same columns.');
+      await docker.warn(
+        docker.machine.errors.t(
+          'WARNING: The options for ps have no effect in the lab: top always shows the same columns.',
+        ),
+      );
     const { Titles, Processes } = await docker.engine.get<{ Titles: string[]; Processes: string[][] }>(
       `/containers/${name}/top`,
     );

@@ -58,7 +58,7 @@ export const statsCommand = dockerCommand({
       if (!noStream) await docker.machine.output.write('\x1b[H\x1b[J');
       await printRows(docker, layout, { format }, rows);
       if (format === '' && rows.some(({ fields }) => Object.values(fields).includes('--')))
-        await docker.warn('-- means that the lab does not measure this.');
+        await docker.warn(docker.machine.errors.t('-- means that the lab does not measure this.'));
       if (noStream) return;
       await docker.machine.clock.sleep(refreshMs);
     }

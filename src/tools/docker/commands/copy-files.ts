@@ -68,8 +68,9 @@ async function copyOut(docker: Docker, { container, path }: Place, target: strin
     const file = files.join(target, ...parts);
     const isLink = (await files.linkTarget(file)) !== undefined;
     if (isLink && parts.some((part) => part !== '' && part !== '.'))
-      throw new Error(`${file} is a symbolic link. Remove it, or copy to another folder`);
-    if (type === 'link') await docker.warn(`WARNING: Drydock's docker does not copy the symbolic link ${name}`);
+      throw new Error(docker.machine.errors.t('{0} is a symbolic link. Remove it, or copy to another folder', file));
+    if (type === 'link')
+      await docker.warn(docker.machine.errors.t("WARNING: Drydock's docker does not copy the symbolic link {0}", name));
     else
       await (type === 'folder'
         ? files.makeFolder(file)

@@ -84,7 +84,11 @@ export const networkCommands: DockerCommand = {
         if (Warning) await docker.warn(`WARNING: ${Warning}`);
         await docker.print(Id);
         if (internal)
-          await docker.warn('hint: Packages can still be installed in this network. With real Docker this would fail.');
+          await docker.warn(
+            docker.machine.errors.t(
+              'hint: Packages can still be installed in this network. With real Docker this would fail.',
+            ),
+          );
       },
     }),
     disconnect: dockerCommand({

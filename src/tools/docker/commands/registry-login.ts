@@ -49,7 +49,9 @@ export const loginCommand = dockerCommand({
     }
     await docker.print(Status);
     if (typed !== '')
-      await docker.warn('hint: The lab takes any password. With real Docker this would fail with a wrong one.');
+      await docker.warn(
+        docker.machine.errors.t('hint: The lab takes any password. With real Docker this would fail with a wrong one.'),
+      );
   },
 });
 
@@ -68,8 +70,10 @@ export const logoutCommand = dockerCommand({
 async function askForRest(docker: Docker, login: Login): Promise<Login> {
   if (login.username !== '' && login.password !== '') return login;
   if (!docker.machine.input.isTerminal)
-    throw noTerminalError(docker.machine.input, 'Error: Cannot perform an interactive login from a non TTY device');
-  await docker.print("This is the lab's own registry. Make up a password; do not type a real one.");
+    throw noTerminalError(docker.machine, 'Error: Cannot perform an interactive login from a non TTY device');
+  await docker.print(
+    docker.machine.output.t("This is the lab's own registry. Make up a password; do not type a real one."),
+  );
   const ask = createAsker(docker);
   const username = login.username || (await ask('Username: '));
   if (username === '') throw new Error('Error: Non-null Username Required');

@@ -1,3 +1,4 @@
+import { inEnglish, message, MessageError } from '../../../base/index.ts';
 import { YamlError } from '../../../formats/index.ts';
 import { inField, nearNameHint } from '../../shared/index.ts';
 import { DockerExit } from '../docker-command.ts';
@@ -15,10 +16,14 @@ const overrideNames = usualNames.map((name) => name.replace('.', '.override.'));
 const includedSections = ['services', ...resourceSections, 'models'];
 
 /** A file names one that the real Compose would download. */
-export class RemoteFileError extends Error {}
+export class RemoteFileError extends MessageError {}
 
 /** The Compose file of the working folder or of the nearest folder above it, and its override file. Rejects without one. */
-export async function findComposeFiles({ files, workingFolder }: ProjectHost['machine']): Promise<readonly string[]> {
+export async function findComposeFiles({
+  files,
+  workingFolder,
+  errors,
+}: ProjectHost['machine']): Promise<readonly string[]> {
   const firstOf = async (folder: string, names: readonly string[]) => {
     for (const name of names) if (await files.stat(files.join(folder, name))) return [files.join(folder, name)];
     return [];
@@ -31,7 +36,7 @@ export async function findComposeFiles({ files, workingFolder }: ProjectHost['ma
   throw new DockerExit(
     1,
     'no configuration file provided: not found',
-    await nearNameHint(files, workingFolder, usualNames),
+    await nearNameHint(files, workingFolder, usualNames, errors?.t ?? inEnglish),
   );
 }
 
@@ -138,7 +143,7 @@ function baseFileOpener(reader: ProjectReader, scope: FileScope): OpenBaseFile {
 function localPath(reader: ProjectReader, folder: string, path: string): string {
   if (isRemote(path))
     throw new RemoteFileError(
-      `Drydock's built-in Compose reads only local files. Download ${path} and name your copy.`,
+      message("Drydock's built-in Compose reads only local files. Download {0} and name your copy.", path),
     );
   return reader.resolve(folder, path);
 }

@@ -1,4 +1,4 @@
-import { ownValue } from '../../../base/index.ts';
+import { message, MessageError, ownValue } from '../../../base/index.ts';
 import { flag, type FlagValues, inField, withField } from '../../shared/index.ts';
 import { findComposeFiles, readComposeFiles } from './compose-files.ts';
 import { composeWarning } from './compose-reports.ts';
@@ -105,8 +105,11 @@ function projectName(given: string | undefined, otherwise: string): string {
       `invalid project name "${given}": must consist only of lowercase alphanumeric characters, hyphens, and underscores as well as start with a letter or number`,
     );
   if (name === '')
-    throw new Error(
-      `project name must not be empty: "${otherwise}" has no Latin letters or digits. Add a line such as "name: myapp" to the Compose file.`,
+    throw new MessageError(
+      message(
+        'project name must not be empty: "{0}" has no Latin letters or digits. Add a line such as "name: myapp" to the Compose file.',
+        otherwise,
+      ),
     );
   return name;
 }

@@ -1,3 +1,4 @@
+import { relaying } from '../../shared/index.ts';
 import type { Docker } from '../docker-command.ts';
 import { streamLines } from '../engine-client.ts';
 import { outputFrames } from '../output/container-streams.ts';
@@ -58,5 +59,5 @@ export async function printPrefixed(
   async function* output() {
     for await (const { data } of outputFrames(chunks, tty)) yield data;
   }
-  for await (const line of streamLines(output())) await docker.print(prefix + line);
+  for await (const line of streamLines(output())) await relaying(docker.machine.output).write(`${prefix}${line}\n`);
 }

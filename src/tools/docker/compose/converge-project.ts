@@ -70,7 +70,11 @@ export async function prepareServices(
     if (ignored.length > 0)
       await composeWarning(
         docker,
-        `services.${name}: Drydock's built-in Compose ignores ${ignored.join(', ')}. With real Docker this would take effect`,
+        docker.machine.errors.t(
+          "services.{0}: Drydock's built-in Compose ignores {1}. With real Docker this would take effect",
+          name,
+          ignored.join(', '),
+        ),
       );
     const isMissing = (await ifFound(imageIdOf(docker, service))) === undefined;
     if (isMissing || rebuilds || pullPolicy === 'build') await buildService(docker, service);
@@ -90,7 +94,11 @@ export async function prepareServices(
     if (hasDriverOptions)
       await composeWarning(
         docker,
-        `${kind}s.${key}: Drydock's built-in Compose ignores driver_opts. With real Docker this would take effect`,
+        docker.machine.errors.t(
+          "{0}s.{1}: Drydock's built-in Compose ignores driver_opts. With real Docker this would take effect",
+          kind,
+          key,
+        ),
       );
     const body = { ...fields, Name: name, Labels: { ...labels, ...composeLabels(project, { [kind]: key }) } };
     await reportStep(docker, `${kind === 'volume' ? 'Volume' : 'Network'} ${name}`, ['Creating', 'Created'], () =>

@@ -1,4 +1,4 @@
-import { messageOf } from '../../../base/index.ts';
+import { message, MessageError, messageOf } from '../../../base/index.ts';
 import { goTimeOf, readYamlStream, type YamlScalar } from '../../../formats/index.ts';
 import { inField, type Machine } from '../../shared/index.ts';
 import type { Docker } from '../docker-command.ts';
@@ -16,7 +16,8 @@ export interface FileScope {
 
 /** What reading a project needs of the command. It has no engine. */
 export interface ProjectHost extends Pick<Docker, 'groupFlags' | 'userFiles' | 'warn'> {
-  readonly machine: Pick<Machine, 'files' | 'environment' | 'homeFolder' | 'workingFolder'>;
+  readonly machine: Pick<Machine, 'files' | 'environment' | 'homeFolder' | 'workingFolder'> &
+    Partial<Pick<Machine, 'errors'>>;
 }
 
 const filesMax = 1000;
@@ -121,7 +122,8 @@ export class ProjectReader {
   }
 }
 
-const tooLarge = (reason: string) => new Error(`the project is too large for Drydock's built-in Compose: ${reason}`);
+const tooLarge = (reason: string) =>
+  new MessageError(message("the project is too large for Drydock's built-in Compose: {0}", reason));
 
 /** A date without quotes is a time, which Compose passes on as Go prints it: `2020-01-01 00:00:00 +0000 UTC`. */
 function onPlain(source: string, value: YamlScalar): YamlScalar {

@@ -1,4 +1,4 @@
-import { encodeBase64, encodeText, ownValue } from '../../../base/index.ts';
+import { encodeBase64, encodeText, message, MessageError, ownValue } from '../../../base/index.ts';
 import type { Docker } from '../docker-command.ts';
 
 /** They travel in a header of the request. */
@@ -27,7 +27,9 @@ export async function readBuildSecrets({ machine }: Docker, texts: readonly stri
         : encodeText(ownValue(machine.environment, variable) ?? '');
     totalBytes += bytes.length;
     if (totalBytes > secretBytesMax)
-      throw new Error(`in this lab, the secrets of a build may have ${secretBytesMax / 1024} KiB together`);
+      throw new MessageError(
+        message('in this lab, the secrets of a build may have {0} KiB together', secretBytesMax / 1024),
+      );
     secrets.set(id, encodeBase64(bytes));
   }
   return JSON.stringify(Object.fromEntries(secrets));

@@ -162,7 +162,10 @@ export async function readVariables(
 }
 
 /** The lines of files with NAME=value, without comments. */
-async function readPairFiles({ userFiles, warn }: Docker, files: readonly string[]): Promise<readonly string[]> {
+async function readPairFiles(
+  { userFiles, warn, machine }: Docker,
+  files: readonly string[],
+): Promise<readonly string[]> {
   const pairs: string[] = [];
   for (const file of files) {
     const lines = (await userFiles.read(file)).split('\n');
@@ -172,7 +175,13 @@ async function readPairFiles({ userFiles, warn }: Docker, files: readonly string
       if (/[ \t]/.test(name)) throw new Error(`invalid env file (${file}): variable '${name}' contains whitespaces`);
       // Docker accepts such a name, and the program then misses its variable.
       if (showInvisible(name) !== name)
-        await warn(`WARNING: in ${file}, the name '${showInvisible(name)}' has an invisible character. Delete it.`);
+        await warn(
+          machine.errors.t(
+            "WARNING: in {0}, the name '{1}' has an invisible character. Delete it.",
+            file,
+            showInvisible(name),
+          ),
+        );
       pairs.push(line);
     }
   }

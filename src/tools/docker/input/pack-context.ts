@@ -29,7 +29,7 @@ export async function packContext(
     };
   }
   if (/^(https?:\/\/|git@|git:\/\/)/.test(folder))
-    throw unprepared('the lab has no internet; download the files and name their folder');
+    throw unprepared(machine.errors.t('the lab has no internet; download the files and name their folder'));
   if ((await files.stat(folder))?.isFolder !== true) throw unprepared(`path "${folder}" not found`);
   const root = await files.realPath(folder);
   const preferred = async (name: string) =>
@@ -40,7 +40,9 @@ export async function packContext(
   // Docker builds such a line, and takes it for a shell's command. Only the container fails.
   for (const [list] of decodeText(content).matchAll(/^[ \t]*(?:CMD|ENTRYPOINT)[ \t]*\[.*/gim))
     if (/[[,] ?[\u2018-\u201f]/.test(list))
-      await warn(`WARNING: this list has curly quotes. Type a plain " in their place: ${list.trim()}`);
+      await warn(
+        machine.errors.t('WARNING: this list has curly quotes. Type a plain " in their place: {0}', list.trim()),
+      );
   const ignoreFile = await preferred('.containerignore');
   if (ignoreFile !== '') {
     const patterns = decodeTextFile(await files.read(ignoreFile), '.containerignore');

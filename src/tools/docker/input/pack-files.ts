@@ -1,4 +1,4 @@
-import { concatBytes } from '../../../base/index.ts';
+import { concatBytes, message, MessageError } from '../../../base/index.ts';
 import type { Machine } from '../../shared/index.ts';
 import { type PathFilter, tarEnd, type TarEntry, writeEntry } from '../../../formats/index.ts';
 
@@ -23,8 +23,18 @@ export async function readTree(
     const size = facts?.isFolder === false ? facts.sizeBytes : 0;
     bytes += entryHeadBytes + size;
     if (bytes > archiveBytesMax)
-      throw new Error(
-        `${start} has more than ${archiveBytesMax / 2 ** 20} MiB, the most that Drydock's docker sends${filter ? '. Is it the right folder? A .dockerignore can leave files out.' : ''}`,
+      throw new MessageError(
+        filter
+          ? message(
+              "{0} has more than {1} MiB, the most that Drydock's docker sends. Is it the right folder? A .dockerignore can leave files out.",
+              start,
+              archiveBytesMax / 2 ** 20,
+            )
+          : message(
+              "{0} has more than {1} MiB, the most that Drydock's docker sends",
+              start,
+              archiveBytesMax / 2 ** 20,
+            ),
       );
     if (name !== '' && !isIgnored)
       entries.push({

@@ -1,4 +1,4 @@
-import { decodeText } from '../../../base/index.ts';
+import { decodeText, say } from '../../../base/index.ts';
 import { type Docker, DockerExit } from '../docker-command.ts';
 
 /** Returns a function that asks a question and reads one line. A secret is not shown while the user types it. */
@@ -24,6 +24,6 @@ export function createAsker({ machine: { input, output } }: Docker) {
 }
 
 /** Docker's error for a command that needs a terminal, with advice if the user sits at one whose keys don't arrive. */
-export function noTerminalError({ keyboardAdvice }: Docker['machine']['input'], message: string): Error {
-  return new Error(keyboardAdvice === undefined ? message : `${message}\n${keyboardAdvice}`);
+export function noTerminalError({ input: { keyboardAdvice }, errors }: Docker['machine'], message: string): Error {
+  return new Error(keyboardAdvice === undefined ? message : `${message}\n${say(keyboardAdvice, errors.t)}`);
 }

@@ -1,5 +1,5 @@
 import { concatBytes, createDeferred, DisposableStore } from '../../../base/index.ts';
-import type { ByteStream } from '../../shared/index.ts';
+import { type ByteStream, relaying } from '../../shared/index.ts';
 import type { Docker } from '../docker-command.ts';
 import { noTerminalError } from './ask-user.ts';
 
@@ -35,13 +35,12 @@ export async function* outputFrames(
 /** Copies the output of a process to stdout and stderr. */
 export async function copyOutput({ machine }: Docker, chunks: AsyncIterable<Uint8Array>, tty: boolean): Promise<void> {
   for await (const { isError, data } of outputFrames(chunks, tty))
-    await (isError ? machine.errors : machine.output).write(data);
+    await (isError ? machine.errors : relaying(machine.output)).write(data);
 }
 
 /** Throws if a process needs keys from a terminal, but the input is a file or a pipe. */
 export function requireTerminal({ machine }: Docker, { tty, interactive }: StreamMode): void {
-  if (tty && interactive && !machine.input.isTerminal)
-    throw noTerminalError(machine.input, 'the input device is not a TTY');
+  if (tty && interactive && !machine.input.isTerminal) throw noTerminalError(machine, 'the input device is not a TTY');
 }
 
 /** Connects a running process to this terminal. `path` is its container or exec in the API. */

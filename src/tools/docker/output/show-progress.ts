@@ -1,9 +1,9 @@
-import type { HttpAnswer, Output } from '../../shared/index.ts';
+import { type HttpAnswer, type Output, relaying } from '../../shared/index.ts';
 import { DockerExit } from '../docker-command.ts';
 import { streamLines } from '../engine-client.ts';
 import { decimalSize } from './human-units.ts';
 
-export type ProgressOutput = Pick<Output, 'isTerminal' | 'columns' | 'write'>;
+export type ProgressOutput = Pick<Output, 'isTerminal' | 'columns' | 'write' | 'translateServerTexts'>;
 
 interface ProgressMessage {
   readonly stream?: string;
@@ -39,7 +39,7 @@ export async function showProgress(answer: HttpAnswer, output: ProgressOutput): 
       await output.write(`${isNew ? '\n' : ''}\x1b[${up}A\x1b[2K\r${text} ${bar}\r\x1b[${up}B`);
     } else if (bar === '') {
       layers = [];
-      await output.write(stream ?? `${text}\n`);
+      await relaying(output).write(stream ?? `${text}\n`);
     }
   }
   return imageId;

@@ -64,7 +64,8 @@ const rmi: DockerCommand = {
 
 const noMachine: DockerCommand = {
   summary: 'Has no effect',
-  run: ({ warn }) => warn('The lab needs no virtual machine: its engine runs whenever the lab does.'),
+  run: ({ warn, machine }) =>
+    warn(machine.errors.t('The lab needs no virtual machine: its engine runs whenever the lab does.')),
 };
 
 /** For a command whose first argument is an image. */

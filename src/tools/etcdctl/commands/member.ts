@@ -45,7 +45,12 @@ export const memberAdd = command({
       json: answerJson(answer, { member: member && memberJson(member), members: members.map(memberJson) }),
     });
     if (member?.peerUrls[0]?.startsWith('lab://'))
-      await call.warn(`The lab has started this member itself, as ${member.name}. You need not start an etcd.`);
+      await call.warn(
+        call.machine.errors.t(
+          'The lab has started this member itself, as {0}. You need not start an etcd.',
+          member.name,
+        ),
+      );
   },
 });
 

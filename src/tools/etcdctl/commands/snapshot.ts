@@ -1,4 +1,4 @@
-import { concatBytes } from '../../../base/index.ts';
+import { concatBytes, serverText, type Translate } from '../../../base/index.ts';
 import {
   BackupError,
   hasChecksum,
@@ -65,7 +65,7 @@ export const snapshotRestore = command({
     const { files } = call.machine;
     const snapshot = await readSnapshot(call, 'restore');
     if (dataDir && name !== 'default')
-      await call.warn('WARNING: --name has no effect in the lab: it keeps its own members.');
+      await call.warn(serverText('WARNING: --name has no effect in the lab: it keeps its own members.'));
     const folder = dataDir || `${name}.etcd`;
     if ((await files.list(folder).catch(() => [])).length > 0) throw new Error(`data-dir "${folder}" exists`);
     if (!skipHashCheck) await checkHash(snapshot);
@@ -77,18 +77,23 @@ export const snapshotRestore = command({
       // etcd looks for this file, so it comes last.
       await files.makeFolder(files.join(folder, 'member', 'wal'));
       await files.write(files.join(folder, walPath), walNotes.restored, 0o600);
-      return call.warn(`Restored the snapshot to ${folder}. The cluster changes when etcd starts from this folder.`);
+      return call.warn(
+        serverText('Restored the snapshot to {0}. The cluster changes when etcd starts from this folder.', folder),
+      );
     }
     await call.warn([
-      `Unpacked the snapshot to ${database}. The real etcdctl also writes a log there, so that a new etcd can start from the folder.`,
-      howToRestore(folder),
+      call.machine.errors.t(
+        'Unpacked the snapshot to {0}. The real etcdctl also writes a log there, so that a new etcd can start from the folder.',
+        database,
+      ),
+      howToRestore(folder, call.machine.errors.t),
     ]);
   },
 });
 
 /** Says that `snapshot restore` has not restored the lab, and what does. */
-export const howToRestore = (source: string): string =>
-  `The running lab has not changed. To put it back to this snapshot, run: drydock restore ${source}`;
+export const howToRestore = (source: string, t: Translate): string =>
+  t('The running lab has not changed. To put it back to this snapshot, run: drydock restore {0}', source);
 
 async function readSnapshot({ args, machine: { files } }: Call, verb: string): Promise<Uint8Array> {
   const file = onlyArgument(args, `snapshot ${verb} requires exactly one argument`);

@@ -29,7 +29,7 @@ export const txn = command({
       try {
         return parse(line);
       } catch (error) {
-        const hint = fileHint(seen.join('\n'), 'the input');
+        const hint = fileHint(seen.join('\n'), call.machine.errors.t('the input'), call.machine.errors.t);
         throw hint && error instanceof EtcdctlExit ? new EtcdctlExit('invalidInput', error.message, hint) : error;
       }
     };

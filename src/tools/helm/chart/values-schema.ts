@@ -1,4 +1,4 @@
-import { describeJsonError, messageOf, ownValue } from '../../../base/index.ts';
+import { describeJsonError, messageOf, ownValue, serverText } from '../../../base/index.ts';
 import { createMeter, type Spend } from './work-limit.ts';
 import type { Chart, Values } from './chart.ts';
 import { ChartError, type Place } from './chart-error.ts';
@@ -79,7 +79,10 @@ function resolve(root: Schema | boolean, reference: string): Schema | boolean {
   if (reference.startsWith('urn:')) return true;
   if (!/^#(\/|$)/.test(reference))
     throw new Error(
-      `the lab's helm follows only a $ref such as "#/$defs/name", not "${reference}": copy that schema into the file, or use --skip-schema-validation`,
+      serverText(
+        'the lab\'s helm follows only a $ref such as "#/$defs/name", not "{0}": copy that schema into the file, or use --skip-schema-validation',
+        reference,
+      ),
     );
   const keys = decodeURIComponent(reference)
     .split('/')

@@ -1,5 +1,5 @@
 /** Charts on the disk: as folders, and as archives. */
-import { concatBytes, encodeText } from '../../../base/index.ts';
+import { concatBytes, encodeText, message } from '../../../base/index.ts';
 import type { Files } from '../../shared/index.ts';
 import { tarEnd, toYaml, writeEntry } from '../../../formats/index.ts';
 import { chartLimits } from '../chart/archive.ts';
@@ -25,7 +25,7 @@ export async function readFolder(files: Files, folder: string): Promise<ChartFil
   if ((await files.stat(files.join(folder, 'Chart.yaml'))) === undefined)
     fail(
       `unable to detect chart at ${files.resolve(folder, 'Chart.yaml')}: open ${files.resolve(folder, 'Chart.yaml')}: no such file or directory`,
-      "Name the folder that holds the chart's Chart.yaml.",
+      message("Name the folder that holds the chart's Chart.yaml."),
     );
   const root = await files.realPath(folder);
   const inside = async (name: string) => {
@@ -33,7 +33,7 @@ export async function readFolder(files: Files, folder: string): Promise<ChartFil
     if (path.startsWith(files.join(root, '/'))) return path;
     return fail(
       `the link ${name} leads out of the chart`,
-      "Copy the file into the chart. For another chart, use a dependency with 'repository: file://…'.",
+      message("Copy the file into the chart. For another chart, use a dependency with 'repository: file://…'."),
     );
   };
   const hasRules = (await files.stat(files.join(root, '.helmignore'))) !== undefined;
@@ -50,7 +50,10 @@ export async function readFolder(files: Files, folder: string): Promise<ChartFil
       const path = await inside(name);
       left.bytes -= facts?.sizeBytes ?? 0;
       if (--left.entries < 0 || left.bytes < 0)
-        fail(`the chart has more than ${entriesMax} files or 100 MiB`, 'List what is not part of it in .helmignore.');
+        fail(
+          `the chart has more than ${entriesMax} files or 100 MiB`,
+          message('List what is not part of it in .helmignore.'),
+        );
       if (facts?.isFolder) await walk(`${name}/`);
       else found.set(name, facts?.sizeBytes === 0 ? new Uint8Array() : await files.read(path)); // a pipe would block
     }

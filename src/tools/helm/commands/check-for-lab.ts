@@ -36,12 +36,13 @@ export async function checkForLab(
   const inHooks = imagesOf(installedOf({ manifests: [], hooks: rendered.hooks }));
   const willWait = !isDryRun && (waits || missing.some((image) => inHooks.includes(image)));
   if (!isDryRun && !willWait && missing.every(addOnOfImage)) return; // the API server warns of an add-on
+  const { t } = cluster.machine.errors;
   await cluster.tell(
     [
-      "WARNING: This lab can't run these images of the chart, because its registry does not have them:",
+      t("WARNING: This lab can't run these images of the chart, because its registry does not have them:"),
       ...missing.map((image) => `  ${image}`),
-      "Check their names, or push your own with 'docker push'. For other images, use a real cluster.",
-      ...(willWait ? ['Helm may wait for their pods until --timeout. Ctrl-C stops it.'] : []),
+      t("Check their names, or push your own with 'docker push'. For other images, use a real cluster."),
+      ...(willWait ? [t('Helm may wait for their pods until --timeout. Ctrl-C stops it.')] : []),
     ].join('\n'),
   );
 }

@@ -1,4 +1,4 @@
-import { type Disposable, DisposableStore, lazyLoad } from '../../../base/index.ts';
+import { type Disposable, DisposableStore, lazyLoad, message } from '../../../base/index.ts';
 import { type Machine, parseFlags } from '../../shared/index.ts';
 import {
   createKubectl,
@@ -54,7 +54,7 @@ export function createConnection(
           `${unreachable}: ${textInside(error)}`,
           isAboutLab(error) || machine.isContainer === true
             ? undefined
-            : 'Check that the cluster in your kubeconfig is running, and that your credentials are valid.',
+            : message('Check that the cluster in your kubeconfig is running, and that your credentials are valid.'),
         ),
       );
     return { ...kubectl, now: () => timeNow(machine), pause: createPause(machine, store) };
@@ -83,7 +83,9 @@ function createPause(machine: Machine, store: DisposableStore): Cluster['pause']
       isInterrupted = true;
       store.add(machine.clock.schedule(sameInterruptMs, () => listener.dispose()));
       stop.abort();
-      void machine.errors.write('Stopping. Another Ctrl-C ends helm at once, and may leave the release pending.\n');
+      void machine.errors.write(
+        machine.errors.t('Stopping. Another Ctrl-C ends helm at once, and may leave the release pending.\n'),
+      );
     }),
   );
   return async (delayMs) => {

@@ -1,4 +1,4 @@
-import { closest, messageOf } from '../../../base/index.ts';
+import { closest, message, messageOf } from '../../../base/index.ts';
 import { flag } from '../../shared/index.ts';
 import type { Chart } from '../chart/chart.ts';
 import { missingDependencies } from '../chart/dependencies.ts';
@@ -12,7 +12,7 @@ import { fetchNewIndex } from '../repository/repository-client.ts';
 import { readRepositories, readSavedIndex } from '../repository/saved-repositories.ts';
 import { loadChartAt } from './chart-files.ts';
 import type { Call } from './command.ts';
-import { accessFlags, addHint } from './repository-flags.ts';
+import { accessFlags } from './repository-flags.ts';
 
 /** For commands that may reach a repository or a registry. */
 export const registryFlags = {
@@ -59,7 +59,7 @@ async function download(
   if (name.includes('/')) return fromSaved(call, name, range);
   return fail(
     `non-absolute URLs should be in form of repo_name/path_to_chart, got: ${name}`,
-    `There is no folder or file ${name} here. The name of the release comes first, then the chart.`,
+    message('There is no folder or file {0} here. The name of the release comes first, then the chart.', name),
   );
 }
 
@@ -73,7 +73,10 @@ async function fromSaved(
   const [repositoryName, name] = [both.slice(0, both.indexOf('/')), both.slice(both.indexOf('/') + 1)];
   const saved =
     (await readRepositories(machine)).find((each) => each.name === repositoryName) ??
-    fail(`repo ${repositoryName} not found`, `There is no folder ${both} here either. ${addHint}`);
+    fail(
+      `repo ${repositoryName} not found`,
+      message('There is no folder {0} here either. Add a repository with: helm repo add NAME URL', both),
+    );
   const index = await readSavedIndex(machine, repositoryName);
   const missing = `chart "${name}" matching ${range} not found in ${repositoryName} index. (try 'helm repo update')`;
   const entry = entryOf(index, name, range, (reason) => `${missing}: ${reason}`);
@@ -98,14 +101,14 @@ function entryOf(index: ChartIndex, name: string, range: string, problem: (reaso
     return findVersion(index, name, range);
   } catch (error) {
     const meant = index.has(name) ? undefined : closest(name, index.keys());
-    return fail(problem(messageOf(error)), meant === undefined ? hintOf(error) : `Did you mean ${meant}?`);
+    return fail(problem(messageOf(error)), meant === undefined ? hintOf(error) : message('Did you mean {0}?', meant));
   }
 }
 
 /** Throws if Chart.yaml is of a format that Helm does not know. */
 export function checkApiVersion({ metadata: { apiVersion } }: Chart): void {
   if (apiVersion !== 'v1' && apiVersion !== 'v2')
-    fail('unsupported chart version', `Chart.yaml has "apiVersion: ${apiVersion}". Write "apiVersion: v2".`);
+    fail('unsupported chart version', message('Chart.yaml has "apiVersion: {0}". Write "apiVersion: v2".', apiVersion));
 }
 
 /** Throws if a dependency is not in charts/. `words` come before Helm's own. */

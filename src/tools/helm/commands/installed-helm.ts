@@ -36,7 +36,8 @@ async function checkServer(machine: Machine, args: readonly string[]): Promise<v
   const loaded = await loadKubeconfig(machine, '');
   const { contexts, clusters, 'current-context': current } = loaded.merged;
   const context = contexts.find(({ name }) => name === current)?.context;
-  if (!clusters.find(({ name }) => name === context?.cluster)?.cluster.server) throw noServerError({ loaded });
+  if (!clusters.find(({ name }) => name === context?.cluster)?.cluster.server)
+    throw noServerError({ loaded }, machine.errors.t);
 }
 
 /** True for commands that name the lab's registry where the real helm can't be led to it. Ours writes the same files. */
@@ -65,7 +66,7 @@ async function withLabRegistry(machine: Machine, args: readonly string[]): Promi
   const { DOCKER_HOST: host = '' } = await dockerVariables(machine);
   const { configFolder } = await findLabAccess(machine);
   const inLab = address.replace(/^oci:\/\/([^/:]*)(:\d+)?/, `${host.replace('tcp:', 'oci:')}/$1`);
-  await machine.errors.write(`${address} is in the lab's registry.\n`);
+  await machine.errors.write(machine.errors.t("{0} is in the lab's registry.\n", address));
   return [
     ...args.filter((word) => word !== '--plain-http').map((word) => (word === address ? inLab : word)),
     ...['ca', 'cert', 'key'].map((name) => `--${name}-file=${machine.files.join(configFolder, `${name}.pem`)}`),

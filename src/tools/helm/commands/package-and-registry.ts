@@ -1,5 +1,5 @@
 /** Commands that pack charts and move them to and from the lab's registry. */
-import { encodeBase64, encodeText } from '../../../base/index.ts';
+import { encodeBase64, encodeText, message } from '../../../base/index.ts';
 import { changeClientSettings, loginKey } from '../../docker/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import { flag } from '../../shared/index.ts';
@@ -58,7 +58,8 @@ export const push = command({
   async run({ args: [file = '', remote = ''], machine, tell }) {
     if (!remote.startsWith('oci://')) fail('scheme prefix missing from remote (e.g. "oci://")');
     const facts = (await machine.files.stat(file)) ?? fail(`${file}: no such file`);
-    if (facts.isFolder) fail('cannot push directory, must provide chart archive (.tgz)', `First: helm package ${file}`);
+    if (facts.isFolder)
+      fail('cannot push directory, must provide chart archive (.tgz)', message('First: helm package {0}', file));
     const archive = await machine.files.read(file);
     const { metadata } = loadChart(archive, nodeChartHost);
     const reference = referenceOf(`${remote.replace(/\/$/, '')}/${metadata.name}`);
@@ -111,7 +112,10 @@ export const registryLogin = command({
       ? decodeTextFile(await machine.input.readAll(), 'the password').trim()
       : givenPassword;
     if (username === '' || password === '')
-      fail('a name and a password are needed', `The lab takes any: helm registry login ${host} -u me -p secret`);
+      fail(
+        'a name and a password are needed',
+        message('The lab takes any: helm registry login {0} -u me -p secret', String(host)),
+      );
     // The lab's docker uses the same file.
     const entry = { [loginKey(host)]: { auth: encodeBase64(encodeText(`${username}:${password}`)) } };
     await changeClientSettings(machine, (settings) => ({ ...settings, auths: { ...settings.auths, ...entry } }));

@@ -1,4 +1,5 @@
 /** From the command line to a rendered release. */
+import { message } from '../../../base/index.ts';
 import { apiVersionOf } from '../../../kubernetes/api/index.ts';
 import { flag, type FlagValues } from '../../shared/index.ts';
 import { pathOf } from '../../kubectl/index.ts';
@@ -106,7 +107,7 @@ export function nameAndChart(
   if (second !== undefined) return [first, second];
   if (usual !== undefined) return [usual, first];
   if (!generatesName)
-    fail('must either provide a name or specify --generate-name', `For example: helm install mine ${first}`);
+    fail('must either provide a name or specify --generate-name', message('For example: helm install mine {0}', first));
   const stem = first.split(/[\\/]/).findLast(Boolean)?.split('.')[0] || 'chart';
   return [`${stem}-${Math.floor(machine.clock.nowMs() / 1000)}`, first];
 }

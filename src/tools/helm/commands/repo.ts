@@ -1,5 +1,5 @@
 /** The commands that add, list, update, remove and search chart repositories. */
-import { closest, displayWidth, jsonEqual, messageOf } from '../../../base/index.ts';
+import { closest, displayWidth, jsonEqual, message, messageOf } from '../../../base/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import { flag } from '../../shared/index.ts';
 import { fail, hintOf } from '../errors.ts';
@@ -46,12 +46,16 @@ export const repoAdd = command({
     const password = passwordStdin
       ? decodeTextFile(await machine.input.readAll(), 'the password').replace(/\r?\n$/, '')
       : givenPassword;
-    if (username !== '' && password === '') fail('a password is needed', 'Add --password or --password-stdin.');
+    if (username !== '' && password === '')
+      fail('a password is needed', message('Add --password or --password-stdin.'));
     const repository = { ...repositoryOfFlags(machine, url), ...(username !== '' && { password }), name };
     const known = (await readRepositories(machine)).find((each) => each.name === name);
     if (known !== undefined && !forceUpdate) {
       if (jsonEqual(known, repository)) return print(`"${name}" already exists with the same configuration, skipping`);
-      fail(`repository name (${name}) already exists, please specify a different name`, 'Or add --force-update.');
+      fail(
+        `repository name (${name}) already exists, please specify a different name`,
+        message('Or add --force-update.'),
+      );
     }
     await saveIndex(machine, name, await fetchNewIndex(machine, repository, timeout));
     // Read again: another helm may have added one during the download.
@@ -103,7 +107,10 @@ export const repoUpdate = command({
     const names = all.map(({ name }) => name);
     for (const name of call.args.filter((each) => !names.includes(each))) {
       const meant = closest(name, names);
-      fail(`no repositories found matching '${name}'.  Nothing will be updated`, meant && `Did you mean ${meant}?`);
+      fail(
+        `no repositories found matching '${name}'.  Nothing will be updated`,
+        meant === undefined ? undefined : message('Did you mean {0}?', meant),
+      );
     }
     const chosen = all.filter(({ name }) => call.args.length === 0 || call.args.includes(name));
     await updateRepositories(call, chosen, timeout);

@@ -1,4 +1,5 @@
 /** The flags that say how to reach a chart repository. */
+import { message, type Message } from '../../../base/index.ts';
 import { flag, type FlagValues, type Machine } from '../../shared/index.ts';
 import { type Repository, repositoryAt } from '../repository/saved-repositories.ts';
 
@@ -15,7 +16,7 @@ export const accessFlags = {
 };
 
 /** What to do if there is no repository yet. */
-export const addHint: string = 'Add a repository with: helm repo add NAME URL';
+export const addHint: Message = message('Add a repository with: helm repo add NAME URL');
 
 /** A repository with what the flags say. The rest is as in `saved`. */
 function repositoryOfFlags(

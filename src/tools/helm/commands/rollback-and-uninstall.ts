@@ -1,4 +1,4 @@
-import { ownValue } from '../../../base/index.ts';
+import { message, ownValue } from '../../../base/index.ts';
 import { flag } from '../../shared/index.ts';
 import { fail } from '../errors.ts';
 import { historyOf } from '../release/secret-storage.ts';
@@ -45,7 +45,10 @@ export const uninstall = command({
     for (const name of args) {
       const history = await historyOf(cluster, name);
       if (history.length === 0 && !ignoreNotFound)
-        fail(`uninstall: Release not loaded: ${name}: release: not found`, 'To see all releases: helm list -A');
+        fail(
+          `uninstall: Release not loaded: ${name}: release: not found`,
+          message('To see all releases: helm list -A'),
+        );
       const removal = { keepsHistory: keepHistory, propagation };
       const kept =
         history.length === 0 || manner.isDryRun ? [] : await uninstallRelease(cluster, history, manner, removal);

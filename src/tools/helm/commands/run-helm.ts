@@ -13,7 +13,7 @@ import {
   withHelpAsFlag,
 } from '../../shared/index.ts';
 import { textInside } from '../../kubectl/index.ts';
-import { fail, hintOf, lacking, MissingFeatureError } from '../errors.ts';
+import { fail, sayHint, lacking, MissingFeatureError } from '../errors.ts';
 import type { Call, Command } from './command.ts';
 import { lackingFlags, root } from './command-list.ts';
 import { completeHelm } from './completion.ts';
@@ -32,8 +32,9 @@ export async function runHelm(machine: Machine, args: readonly string[]): Promis
     return 0;
   } catch (error) {
     const message = textInside(error);
-    const advice = error instanceof MissingFeatureError ? realToolHint('helm', machine) : hintOf(error);
-    const hint = await userFiles.hintLine({ args, message, hint: advice });
+    const { t } = machine.errors;
+    const advice = error instanceof MissingFeatureError ? realToolHint('helm', machine) : sayHint(error, t);
+    const hint = await userFiles.hintLine({ args, message, hint: advice }, t);
     await machine.errors.write(showInvisible(`Error: ${message}\n${hint ? `${hint.replace(/^h/, 'H')}\n` : ''}`));
     return 1;
   }
@@ -55,7 +56,7 @@ function dialectFor(machine: Machine): Dialect<Command> {
   const tell = (line: string) => machine.errors.write(`${line}\n`);
   return {
     printHelp: (invocation) => print(helpText(invocation)),
-    warn: ({ warnings }) => tell(warnings.join('\n')),
+    warn: ({ warnings }) => tell(warnings(machine.errors.t).join('\n')),
     flagError(_invocation, message) {
       const missing = lackingFlags.find((flag) => message === `unknown flag: --${flag}`);
       return missing ? lacking(`--${missing}`) : new Error(message);

@@ -1,3 +1,4 @@
+import { message } from '../../../base/index.ts';
 import { flag } from '../../shared/index.ts';
 import { textInside } from '../../kubectl/index.ts';
 import { defaultCapabilities } from '../chart/capabilities.ts';
@@ -51,7 +52,7 @@ export const template = command({
     const { machine } = call;
     checkDryRun(dryRun);
     if (outputDir !== '' && showOnly.length > 0)
-      fail('--show-only does not work with --output-dir', 'To save one template, redirect the output: > FILE');
+      fail('--show-only does not work with --output-dir', message('To save one template, redirect the output: > FILE'));
     const rendered = await render(call);
     const { manifests, hooks } = await sorted(call, rendered);
     const plain = [...(includeCrds ? rendered.crds : []), ...manifests];

@@ -1,5 +1,5 @@
 import { parseIp } from '../../../kubernetes/api/index.ts';
-import { decodeBase64, decodeText } from '../../../base/index.ts';
+import { decodeBase64, decodeText, serverText } from '../../../base/index.ts';
 import { GoObject, type GoValue, goFunction, printText } from '../../../formats/template/index.ts';
 import type { ChartHost, KeyPair } from '../chart/host.ts';
 import type { Functions } from './go-types.ts';
@@ -41,7 +41,7 @@ export function certificateFunctions(host: ChartHost, spend: Spend): Functions {
   };
   return {
     genPrivateKey: goFunction(['string'], (kind) => {
-      if (kind === 'dsa') throw new Error("the lab's helm makes no DSA keys: use rsa, ecdsa or ed25519");
+      if (kind === 'dsa') throw new Error(serverText("the lab's helm makes no DSA keys: use rsa, ecdsa or ed25519"));
       if (kind === 'ecdsa' || kind === 'ed25519') return makeKey(kind);
       return kind === '' || kind === 'rsa' ? makeKey('rsa4096') : `Unknown type ${kind}`;
     }),

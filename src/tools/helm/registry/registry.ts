@@ -1,6 +1,6 @@
 /** Charts in the lab's registry. OCI: distribution-spec; Helm: pkg/registry. */
 import { formatTime } from '../../../kubernetes/api/index.ts';
-import { compareVersions, concatBytes, decodeText, encodeText, messageOf } from '../../../base/index.ts';
+import { compareVersions, concatBytes, decodeText, encodeText, message, messageOf } from '../../../base/index.ts';
 import { sha256 } from '../../../platform/index.ts';
 import { findEngine } from '../../docker/index.ts';
 import type { HttpRequest, Machine } from '../../shared/index.ts';
@@ -34,8 +34,9 @@ interface Manifest {
 export const manifestType = 'application/vnd.oci.image.manifest.v1+json';
 const configType = 'application/vnd.cncf.helm.config.v1+json';
 const chartType = 'application/vnd.cncf.helm.chart.content.v1.tar+gzip';
-const offlineHint =
-  "Here oci:// means the lab's registry, which has only what you have pushed with 'helm push'. For other charts, use 'helm repo add'.";
+const offlineHint = message(
+  "Here oci:// means the lab's registry, which has only what you have pushed with 'helm push'. For other charts, use 'helm repo add'.",
+);
 const referencePattern =
   /^oci:\/\/(([a-z\d][\w.-]*)(?::\d+)?((?:\/[a-z\d][a-z\d._-]*)*))\/?(?::([\w.+-]+))?(?:@(sha256:\w+))?$/;
 
@@ -92,7 +93,7 @@ export function chartLayerOf(manifest: Uint8Array): { readonly digest: string } 
   const { layers } = explained('invalid manifest: ', () => ({ ...(JSON.parse(decodeText(manifest)) as Manifest) }));
   const layer =
     (Array.isArray(layers) ? layers : []).find((each) => each?.mediaType === chartType) ??
-    fail(`manifest does not contain a layer with mediatype ${chartType}`, 'This is an image, not a chart.');
+    fail(`manifest does not contain a layer with mediatype ${chartType}`, message('This is an image, not a chart.'));
   if (layer.size > chartLimits.chartBytes) fail(`chart is larger than the maximum size ${chartLimits.chartBytes}`);
   return layer;
 }
@@ -111,7 +112,10 @@ async function newestVersion(machine: Machine, reference: Reference, range: stri
   const fitting = tags.map((tag) => tag.replaceAll('_', '+')).filter((version) => isInRange(range || '*', version));
   return (
     fitting.toSorted((a, b) => compareVersions(parseVersion(a), parseVersion(b))).at(-1) ??
-    fail(`could not locate a version matching provided version string ${range}`, `There are: ${tags.join(', ')}`)
+    fail(
+      `could not locate a version matching provided version string ${range}`,
+      message('There are: {0}', tags.join(', ')),
+    )
   );
 }
 
@@ -124,7 +128,9 @@ const get = (machine: Machine, path: string) => ask(machine, { method: 'GET', pa
 /** Resolves with undefined if a GET finds nothing. */
 async function ask(machine: Machine, request: HttpRequest): Promise<Uint8Array | undefined> {
   const address = await findEngine(machine).catch((error: unknown) =>
-    fail(`${machine.isContainer === true ? '' : "the lab's registry does not answer: "}${messageOf(error)}`),
+    fail(
+      `${machine.isContainer === true ? '' : machine.errors.t("the lab's registry does not answer: ")}${messageOf(error)}`,
+    ),
   );
   const client = machine.connect(address);
   try {

@@ -1,4 +1,5 @@
 /** Creates, changes and deletes the objects of a release. Helm: pkg/kube/client.go. */
+import { message } from '../../../base/index.ts';
 import {
   createMergePatch,
   createThreeWayStrategicMergePatch,
@@ -41,7 +42,7 @@ export async function updateItems(
   if (method.isServerSide && method.replacesObjects)
     fail(
       'invalid operation: cannot use server-side apply and force replace together',
-      'Add --server-side=false. To overwrite what others have changed, use --force-conflicts instead.',
+      message('Add --server-side=false. To overwrite what others have changed, use --force-conflicts instead.'),
     );
   const old = new Map(before.map((item) => [keyOf(item), item]));
   const errors: unknown[] = [];
@@ -115,7 +116,7 @@ function applyOnServer(cluster: Cluster, item: Item, force: boolean): Promise<un
     if (!hasReason(error, 'Conflict')) throw wrapped(`server-side apply failed for ${what}`, error);
     return fail(
       `conflict occurred while applying ${what}: ${error.message}`,
-      'Somebody has changed this field without Helm. To overwrite it, add --force-conflicts.',
+      message('Somebody has changed this field without Helm. To overwrite it, add --force-conflicts.'),
     );
   });
 }

@@ -1,5 +1,5 @@
 /** The form of the objects of a manifest. Kubernetes: cli-runtime's decoder, and kubectl's validation. */
-import { aggregateText, messageOf } from '../../../base/index.ts';
+import { aggregateText, message, messageOf } from '../../../base/index.ts';
 import { decodeGo, isYamlMap, readManifestDocuments, type YamlMap } from '../../../formats/index.ts';
 import { objectHeadType } from '../../kubectl/index.ts';
 import { fail } from '../errors.ts';
@@ -28,7 +28,9 @@ export function checkMetadata(object: unknown): void {
     decodeGo(object, objectHeadType, { unknownFields: 'drop' });
   } catch (error) {
     const isUnquoted = /unmarshal (number|bool) .* type string$/.test(messageOf(error));
-    const hint = isUnquoted ? 'YAML reads y, no and 123 as other things than texts. Put the value in quotes.' : '';
+    const hint = isUnquoted
+      ? message('YAML reads y, no and 123 as other things than texts. Put the value in quotes.')
+      : undefined;
     fail(`unable to decode "": ${messageOf(error)}`, hint);
   }
 }

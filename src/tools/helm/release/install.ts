@@ -1,4 +1,5 @@
 /** Helm: pkg/action/install.go. */
+import { message } from '../../../base/index.ts';
 import { textInside } from '../../kubectl/index.ts';
 import { fail, failWith, wrapped } from '../errors.ts';
 import { createItems, updateItems } from './apply.ts';
@@ -20,8 +21,8 @@ export async function checkName(cluster: Cluster, name: string, replaces: boolea
   return fail(
     'release name check failed: cannot reuse a name that is still in use',
     status === 'deployed' || status === 'failed'
-      ? `To change the release, use helm upgrade. To begin again: helm uninstall ${name}`
-      : `The release is ${status}. To begin again: helm uninstall ${name}`,
+      ? message('To change the release, use helm upgrade. To begin again: helm uninstall {0}', name)
+      : message('The release is {0}. To begin again: helm uninstall {1}', String(status), name),
   );
 }
 
@@ -67,7 +68,7 @@ export async function install(
     await saveRevision(cluster, replaced, 'superseded', 'superseded by new release');
   await addRevision(cluster, release).catch((error: unknown) => {
     if (!textInside(error).endsWith(`namespaces "${release.namespace}" not found`)) throw error;
-    fail(textInside(error), 'Add --create-namespace.');
+    fail(textInside(error), message('Add --create-namespace.'));
   });
   const isServerSide = release.apply_method === 'ssa';
   try {

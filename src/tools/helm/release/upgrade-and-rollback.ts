@@ -1,4 +1,5 @@
 /** Upgrades and rollbacks: both make a new revision. Helm: pkg/action/upgrade.go, rollback.go. */
+import { message } from '../../../base/index.ts';
 import { textInside } from '../../kubectl/index.ts';
 import { fail, failWith, wrapped } from '../errors.ts';
 import { deleteItems, updateItems } from './apply.ts';
@@ -16,16 +17,21 @@ export function baseOfUpgrade(name: string, history: readonly Release[]): Releas
   if (status?.startsWith('pending-'))
     fail(
       'another operation (install/upgrade/rollback) is in progress',
-      `Revision ${last?.version} is ${status}. If no other helm is running, it was cut off. To go on: ${
-        deployed === undefined ? `helm uninstall ${name}` : `helm rollback ${name} ${deployed.version}`
-      }`,
+      message(
+        'Revision {0} is {1}. If no other helm is running, it was cut off. To go on: {2}',
+        String(last?.version),
+        status,
+        deployed === undefined ? `helm uninstall ${name}` : `helm rollback ${name} ${deployed.version}`,
+      ),
     );
   return (
     deployed ??
     (status === 'failed' || status === 'superseded' ? last : undefined) ??
     fail(
       `"${name}" has no deployed releases`,
-      status === 'uninstalling' ? `To finish its deletion: helm uninstall ${name}` : 'To install it, add --install.',
+      status === 'uninstalling'
+        ? message('To finish its deletion: helm uninstall {0}', name)
+        : message('To install it, add --install.'),
     )
   );
 }
@@ -59,7 +65,7 @@ export async function rollBack(cluster: Cluster, name: string, version: number, 
   const wanted = version || last.version - 1;
   const old =
     history.find((release) => release.version === wanted) ??
-    fail(`release has no ${wanted} version`, `To see its revisions: helm history ${name}`);
+    fail(`release has no ${wanted} version`, message('To see its revisions: helm history {0}', name));
   if (manner.isDryRun) return;
   const release: Release = {
     ...old,

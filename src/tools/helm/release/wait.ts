@@ -1,3 +1,4 @@
+import { message } from '../../../base/index.ts';
 import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { fail } from '../errors.ts';
 import { type Item, liveObject } from './objects.ts';
@@ -55,4 +56,5 @@ export async function waitUntil(
   }
 }
 
-const whereToLook = ({ namespace }: Item) => `To see why: kubectl events ${namespace ? `-n ${namespace}` : '-A'}`;
+const whereToLook = ({ namespace }: Item) =>
+  message('To see why: kubectl events {0}', namespace ? `-n ${namespace}` : '-A');

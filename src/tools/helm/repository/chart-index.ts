@@ -1,5 +1,5 @@
 /** A repository's index.yaml. Helm: pkg/repo, IndexFile. */
-import { compareVersions, decodeText, jsonKind, messageOf } from '../../../base/index.ts';
+import { compareVersions, decodeText, jsonKind, message, messageOf } from '../../../base/index.ts';
 import { isYamlMap, readYaml, type YamlValue } from '../../../formats/index.ts';
 import { cleanText, metadataProblem } from '../chart/metadata.ts';
 import { parseRange, parseVersion } from '../chart/semver.ts';
@@ -90,7 +90,7 @@ export function findVersion(index: ChartIndex, name: string, range: string): Ind
     versions.find(({ version }) => fits(parseVersion(version))) ??
     fail(
       `no chart version found for ${name}-${range}`,
-      newest.length === 0 ? '' : `The newest versions are ${newest.join(', ')}.`,
+      newest.length === 0 ? undefined : message('The newest versions are {0}.', newest.join(', ')),
     )
   );
 }

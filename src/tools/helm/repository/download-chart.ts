@@ -1,5 +1,5 @@
 /** Downloads the chart of an index's entry. Helm: pkg/downloader, ChartDownloader; OCI: distribution-spec. */
-import { decodeText } from '../../../base/index.ts';
+import { decodeText, message } from '../../../base/index.ts';
 import type { Machine } from '../../shared/index.ts';
 import { chartLimits } from '../chart/archive.ts';
 import { fail } from '../errors.ts';
@@ -46,7 +46,7 @@ async function pullPublicChart(
   const { digest } = chartLayerOf(manifest.bytes);
   const blob = { url: `${base}/blobs/${digest}`, headers: login, bytesMax: chartLimits.chartBytes };
   const { bytes } = await fetchOk(machine, repository, blob);
-  if (digestOf(bytes) !== digest) fail(`${url}: mismatched digest`, 'The download is damaged. Try again.');
+  if (digestOf(bytes) !== digest) fail(`${url}: mismatched digest`, message('The download is damaged. Try again.'));
   return bytes;
 }
 

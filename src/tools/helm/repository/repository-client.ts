@@ -1,5 +1,13 @@
 /** Requests to a chart repository. Helm: pkg/getter, HTTPGetter; pkg/repo, ChartRepository. */
-import { decodeText, encodeBase64, encodeText, messageOf } from '../../../base/index.ts';
+import {
+  decodeText,
+  encodeBase64,
+  encodeText,
+  message,
+  type Message,
+  messageOf,
+  serverText,
+} from '../../../base/index.ts';
 import { ConnectionError, type Downloaded, downloadUrl, type Machine, type ServerAddress } from '../../shared/index.ts';
 import { fail, failWith } from '../errors.ts';
 import { gunzip } from '../node/gzip.ts';
@@ -58,7 +66,9 @@ export function resolveUrl(repositoryUrl: string, reference: string): string {
 export async function fetchOk(machine: Machine, repository: Repository, request: Fetch): Promise<Downloaded> {
   const answer = await fetchAny(machine, repository, request);
   if (answer.status === 200) return answer;
-  const hint = [401, 403].includes(answer.status) ? 'If the repository is private, add --username and --password.' : '';
+  const hint = [401, 403].includes(answer.status)
+    ? message('If the repository is private, add --username and --password.')
+    : undefined;
   return fail(`failed to fetch ${shownUrl(request.url)} : ${answer.statusText}`, hint);
 }
 
@@ -86,18 +96,23 @@ export async function fetchAny(machine: Machine, repository: Repository, request
   }
 }
 
-function connectionHint({ isContainer }: Machine, { message }: ConnectionError): string {
-  if (message.startsWith('proxyconnect'))
-    return "Check the proxy's address and login in HTTPS_PROXY, HTTP_PROXY or VS Code's setting http.proxy.";
-  if (message.includes('x509')) return "Name the certificate of the server's authority with --ca-file.";
+function connectionHint({ isContainer }: Machine, error: ConnectionError): Message {
+  if (error.message.startsWith('proxyconnect'))
+    return message("Check the proxy's address and login in HTTPS_PROXY, HTTP_PROXY or VS Code's setting http.proxy.");
+  if (error.message.includes('x509')) return message("Name the certificate of the server's authority with --ca-file.");
   if (isContainer === true)
-    return "A container of the lab can't reach the internet. Use a chart in a folder or a .tgz.";
-  return `The server does not answer. Check the address, and that this computer is online (behind a proxy, set HTTPS_PROXY).
-Offline, helm installs a folder (./mine) or a .tgz file. 'helm create mine' starts a chart.`;
+    return message("A container of the lab can't reach the internet. Use a chart in a folder or a .tgz.");
+  return message(
+    "The server does not answer. Check the address, and that this computer is online (behind a proxy, set HTTPS_PROXY).\nOffline, helm installs a folder (./mine) or a .tgz file. 'helm create mine' starts a chart.",
+  );
 }
 
 const tooLarge = (url: string, bytesMax: number): string =>
-  `${shownUrl(url)} is larger than ${bytesMax / 1024 ** 2} MiB, the most that Drydock's built-in helm downloads`;
+  serverText(
+    "{0} is larger than {1} MiB, the most that Drydock's built-in helm downloads",
+    shownUrl(url),
+    bytesMax / 1024 ** 2,
+  );
 
 /** An address without the password that it may have. */
 const shownUrl = (url: string): string => url.replace(/^(\w+:\/\/[^:/@]*):[^/]*@/, '$1:***@');
@@ -105,9 +120,12 @@ const shownUrl = (url: string): string => url.replace(/^(\w+:\/\/[^:/@]*):[^/]*@
 function checkScheme(url: string): void {
   const scheme = /^([a-z][a-z\d+.-]*):/i.exec(url)?.[1]?.toLowerCase() ?? '';
   if (scheme === 'oci')
-    fail('invalid reference', "A registry needs no 'helm repo add'. Name the chart itself: oci://HOST/PATH/CHART");
+    fail(
+      'invalid reference',
+      message("A registry needs no 'helm repo add'. Name the chart itself: oci://HOST/PATH/CHART"),
+    );
   if (scheme !== 'http' && scheme !== 'https')
-    fail(`could not find protocol handler for: ${scheme}`, 'The address of a repository begins with https://');
+    fail(`could not find protocol handler for: ${scheme}`, message('The address of a repository begins with https://'));
   if (!URL.canParse(url)) fail(`invalid chart URL format: ${shownUrl(url)}`);
 }
 

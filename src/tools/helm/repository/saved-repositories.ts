@@ -1,5 +1,5 @@
 /** repositories.yaml, and the indexes that were downloaded. Helm: pkg/repo, File; pkg/helmpath. */
-import { messageOf } from '../../../base/index.ts';
+import { message, messageOf } from '../../../base/index.ts';
 import { decodeTextFile, toYaml } from '../../../formats/index.ts';
 import type { Machine } from '../../shared/index.ts';
 import { decode, type Shape } from '../chart/decode.ts';
@@ -82,7 +82,10 @@ export async function readRepositories(machine: Machine): Promise<readonly Repos
     } | null;
     return (file?.repositories ?? []).flatMap((entry) => (entry === null ? [] : { ...repositoryAt(''), ...entry }));
   } catch (error) {
-    return fail(`failed loading file: ${path}: ${messageOf(error)}`, 'Fix the file, or delete it and add them again.');
+    return fail(
+      `failed loading file: ${path}: ${messageOf(error)}`,
+      message('Fix the file, or delete it and add them again.'),
+    );
   }
 }
 

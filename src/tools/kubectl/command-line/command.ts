@@ -1,3 +1,4 @@
+import type { Translate } from '../../../base/index.ts';
 import type { CommandError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import {
@@ -23,7 +24,7 @@ export interface Command<F extends Flags = Flags> extends TreeCommand<Call<F>, F
   /** Names of the flags that the user must give. */
   readonly required?: readonly string[];
   /** For a flag that older versions of the command had: returns a hint on what to type today. */
-  readonly todaysCommand?: (flag: string, args: readonly string[]) => string | undefined;
+  readonly todaysCommand?: (flag: string, args: readonly string[], t: Translate) => string | undefined;
   /** Makes the error for a wrong flag, if this command words it differently from other commands. */
   readonly flagError?: (path: string, message: string) => CommandError;
   /** The command gets all arguments unparsed, flags too. */

@@ -48,7 +48,7 @@ export const describe = command({
     let separator = '';
     for (const target of found) {
       try {
-        await kubectl.write(`${separator}${await textOf(call, target)}`);
+        await kubectl.relay(`${separator}${await textOf(call, target)}`);
         separator = '\n\n';
       } catch (failure) {
         if (!told.has(messageOf(failure))) errors.push(failure);
@@ -96,5 +96,5 @@ async function describeByPrefix(
   if (error !== undefined) throw error;
   const matching = found.filter(({ name }) => name.startsWith(prefix));
   if (matching.length === 0) throw notFound;
-  for (const target of matching) await call.kubectl.write(`${await textOf(call, target)}\n`);
+  for (const target of matching) await call.kubectl.relay(`${await textOf(call, target)}\n`);
 }

@@ -64,7 +64,7 @@ export const events = command({
         const lead = withNamespace ? [metadata.namespace] : [];
         table.row([...lead, eventAge(event, kubectl.api.nowMs()), ...cells.map((cell) => escapeTerminal(cell ?? ''))]);
       }
-      await kubectl.write(table.flush());
+      await kubectl.relay(table.flush());
     };
 
     const mapping = await kubectl.mapper.ofArgument('events');

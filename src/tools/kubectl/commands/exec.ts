@@ -1,6 +1,7 @@
+import { say } from '../../../base/index.ts';
 import type { Pod } from '../../../kubernetes/api/index.ts';
 import { command } from '../command-line/command.ts';
-import { boolean, list, text } from '../../shared/index.ts';
+import { boolean, list, relaying, text } from '../../shared/index.ts';
 import { fail, usageError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { findContainer, podPath, podTimeoutFlag, podToAttach, readObject, readPodTimeout } from '../resources/pods.ts';
@@ -27,9 +28,14 @@ export async function chooseStreams(
   const terminal = stdin && tty && input.isTerminal;
   if (stdin && tty && !terminal && !quiet) {
     await tell('Unable to use a TTY - input is not a terminal or the right kind of file');
-    if (input.keyboardAdvice !== undefined) await tell(input.keyboardAdvice);
+    if (input.keyboardAdvice !== undefined) await tell(say(input.keyboardAdvice, errors.t));
   }
-  return { stdout: output, terminal, ...(stdin ? { stdin: input } : {}), ...(terminal ? {} : { stderr: errors }) };
+  return {
+    stdout: relaying(output),
+    terminal,
+    ...(stdin ? { stdin: input } : {}),
+    ...(terminal ? {} : { stderr: errors }),
+  };
 }
 
 export const exec = command({

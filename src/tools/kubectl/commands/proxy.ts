@@ -95,7 +95,7 @@ function answerer(
 ): (request: ServedRequest) => Promise<HttpAnswer> {
   const { kubectl } = call;
   const { server, headers: credentials } = kubectl.config;
-  if (server.url === '') throw noServerError(kubectl.config);
+  if (server.url === '') throw noServerError(kubectl.config, kubectl.machine.errors.t);
   const http = connectToServer(kubectl.machine, kubectl.config);
   const basePath = appendServerPath ? server.url.replace(/^https?:\/\/[^/]*/, '').replace(/\/$/, '') : '';
   const withSlash = (path: string) => (path.endsWith('/') ? path : `${path}/`);

@@ -51,7 +51,7 @@ export async function readClientConfig(machine: Machine, flags: GlobalValues): P
   const context = merged.contexts.find(({ name }) => name === contextName)?.context;
   if (flags.context !== '' && context === undefined)
     throw unmarked(
-      `Error in configuration: context was not found for specified context: ${flags.context}${missingContextHint(loaded, flags.context)}`,
+      `Error in configuration: context was not found for specified context: ${flags.context}${missingContextHint(loaded, flags.context, machine.errors.t)}`,
     );
   const clusterName = flags.cluster || context?.cluster;
   const cluster = merged.clusters.find(({ name }) => name === clusterName)?.cluster;

@@ -31,6 +31,6 @@ export async function labFlags(machine: Machine): Promise<GlobalValues> {
   const current = await readClusterServer(machine.files, contextCluster(loaded.merged));
   if (current.url === '' || isLabServer(current, authorities)) return defaults;
   const lab = clusters.find(({ cluster }) => isLabServer(clusterServer(cluster), authorities));
-  if (lab === undefined) throw noLabError(loaded);
+  if (lab === undefined) throw noLabError(loaded, machine.errors.t);
   return { ...defaults, cluster: lab.name, user: labUserName };
 }

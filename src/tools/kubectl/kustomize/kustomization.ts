@@ -1,4 +1,4 @@
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, serverText } from '../../../base/index.ts';
 import { decodeGo, isYamlMap, readYaml, TextEncodingError } from '../../../formats/index.ts';
 import type { FieldSpec } from './field-specs.ts';
 import type { ResourceId } from './resource.ts';
@@ -154,7 +154,10 @@ function parseKustomization(text: string, folder: string, onUnsupported?: () => 
   }
   if (missing !== undefined) {
     onUnsupported?.();
-    throw withField([missing], new Error(`${folder}: the built-in kustomize does not support the field "${missing}"`));
+    throw withField(
+      [missing],
+      new Error(serverText('{0}: the built-in kustomize does not support the field "{1}"', folder, missing)),
+    );
   }
   const { kind, apiVersion, ...fields } = kustomization;
   if (Object.keys(fields).length === 0) throw new Error('kustomization.yaml is empty');

@@ -7,7 +7,7 @@ const bytesMax = 32 * 1024 ** 2;
 /** The text at a URL of -f. It follows redirects, because most links in tutorials are one. */
 export async function download(machine: Machine, url: string): Promise<Uint8Array> {
   const problem = `unable to read URL ${JSON.stringify(url)}`;
-  const tooLarge = `${problem}: the lab's kubectl reads at most ${bytesMax / 1024 ** 2} MiB`;
+  const tooLarge = machine.errors.t("{0}: the lab's kubectl reads at most {1} MiB", problem, bytesMax / 1024 ** 2);
   const { status, statusText, bytes } = await downloadUrl(machine, url, { bytesMax, tooLarge }).catch(
     (error: unknown) => (error instanceof DownloadError ? fail(error.message) : Promise.reject(error)),
   );

@@ -1,3 +1,4 @@
+import type { Translate } from '../../../base/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import { unknownClusterAdvice } from '../config/context-advice.ts';
 import {
@@ -14,7 +15,7 @@ import { guardedClient } from './guarded-client.ts';
 
 /** The HTTP client for the configured server. Without a server it dials nothing, and each request says why. */
 export function connectToServer(machine: Machine, config: ClientConfig): HttpClient {
-  if (config.server.url === '') return createRejectingClient(noServerError(config));
+  if (config.server.url === '') return createRejectingClient(noServerError(config, machine.errors.t));
   const keyProblem = clientKeyProblem(machine, config);
   if (keyProblem !== undefined) return createRejectingClient(new LabUnreachable(keyProblem));
   const client = config.isLab === true ? connectToLab(machine, config.server) : guardedClient(machine, config);
@@ -49,15 +50,18 @@ function withFreshToken(machine: Machine, client: HttpClient, file: string): Htt
 }
 
 /** Says why a configuration has no server: there is no lab, or the current context leads nowhere. */
-export function noServerError({
-  loaded,
-  contextName = '',
-}: Pick<ClientConfig, 'loaded' | 'contextName'>): LabUnreachable {
-  if (loaded.merged.clusters.length === 0) return noLabError(loaded);
-  const advice = unknownClusterAdvice(loaded, contextName);
+export function noServerError(
+  { loaded, contextName = '' }: Pick<ClientConfig, 'loaded' | 'contextName'>,
+  t: Translate,
+): LabUnreachable {
+  if (loaded.merged.clusters.length === 0) return noLabError(loaded, t);
+  const advice = unknownClusterAdvice(loaded, contextName, t);
   if (advice !== undefined) return new LabUnreachable(advice);
   const paths = loaded.files.flatMap(({ path, config }) => (config === undefined ? [] : [path])).join(', ');
   return new LabUnreachable(
-    `The context in use names no server (read from ${paths}).\nList the contexts with "kubectl config get-contexts", and choose one with "kubectl config use-context NAME".`,
+    t(
+      'The context in use names no server (read from {0}).\nList the contexts with "kubectl config get-contexts", and choose one with "kubectl config use-context NAME".',
+      paths,
+    ),
   );
 }

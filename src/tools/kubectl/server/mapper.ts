@@ -1,4 +1,4 @@
-import { lazyLoad, unknownResourceHint } from '../../../base/index.ts';
+import { lazyLoad, type Translate, unknownResourceHint } from '../../../base/index.ts';
 import { splitApiVersion } from '../../../kubernetes/api/index.ts';
 import { CommandError } from '../errors.ts';
 import type { Api } from './api.ts';
@@ -24,7 +24,7 @@ export interface Mapper {
 }
 
 /** Makes the mapper. It asks the server only for resources that are not in the built-in table. */
-export function createMapper(api: Pick<Api, 'get'>): Mapper {
+export function createMapper(api: Pick<Api, 'get'>, t: Translate): Mapper {
   let load = lazyLoad(() => discover(api));
   const all = () => load();
   return {
@@ -40,7 +40,7 @@ export function createMapper(api: Pick<Api, 'get'>): Mapper {
       if (found !== undefined) return found;
       const [resource = ''] = argument.split('.');
       throw new CommandError(
-        `the server doesn't have a resource type ${JSON.stringify(resource)}${unknownResourceHint(argument)}`,
+        `the server doesn't have a resource type ${JSON.stringify(resource)}${unknownResourceHint(argument, t)}`,
       );
     },
     async ofKind(apiVersion, kind) {

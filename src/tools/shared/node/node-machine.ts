@@ -1,6 +1,6 @@
 import type net from 'node:net';
 import { constants, homedir } from 'node:os';
-import { toDisposable } from '../../../base/index.ts';
+import { toDisposable, type Translate } from '../../../base/index.ts';
 import { realClock, realRandom } from '../../../platform/real/index.ts';
 import { callOf, platform } from '../../../platform/real/systems/index.ts';
 import { createRejectingClient, LabUnreachable } from '../lab-client.ts';
@@ -37,7 +37,9 @@ export function createNodeMachine(): Machine {
     output: toOutput(process.stdout),
     errors: toOutput(process.stderr),
     files: createNodeFiles(process.cwd()),
-    connect: connectFromComputer,
+    connect(server) {
+      return connectFromComputer(server, this.errors.t);
+    },
     async run({ command, args, environment = {}, input, capture = false, showErrors = false }) {
       const { spawn } = await import('node:child_process');
       return new Promise((resolve, reject) => {
@@ -99,9 +101,12 @@ export function createNodeMachine(): Machine {
 }
 
 /** Outside the lab's terminal, only a lab's CA shows that an address means a simulated node. */
-function connectFromComputer(server: ServerAddress): HttpClient {
+function connectFromComputer(server: ServerAddress, t: Translate): HttpClient {
   if (!server.certificateAuthority || !isNodeServer(server)) return createHttpClient(server);
-  const reason = `${server.url} is on a simulated node, which only the lab's terminal reaches. Run this command there, or in: drydock shell`;
+  const reason = t(
+    "{0} is on a simulated node, which only the lab's terminal reaches. Run this command there, or in: drydock shell",
+    server.url,
+  );
   return createRejectingClient(new LabUnreachable(reason));
 }
 

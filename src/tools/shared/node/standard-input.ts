@@ -1,5 +1,6 @@
 import { fstatSync, openSync } from 'node:fs';
 import type { ReadStream } from 'node:tty';
+import { message, type Message } from '../../../base/index.ts';
 import { platform } from '../../../platform/real/systems/index.ts';
 
 /** Where a command reads its input. */
@@ -8,11 +9,12 @@ export interface StandardInput {
   /** For programs that the command starts: the console's file descriptor, or 0. */
   readonly descriptor: number;
   /** Set if the command runs in a terminal whose keyboard it can't reach. It tells the user what to do. */
-  readonly keyboardAdvice?: string;
+  readonly keyboardAdvice?: Message;
 }
 
-const keyboardAdvice =
-  'This terminal does not pass your keys to Drydock\'s tools. For -it and for prompts, use the lab\'s terminal: set drydock.terminal to "lab", then press F1 and run "Drydock: Open Drydock Terminal".';
+const keyboardAdvice = message(
+  'This terminal does not pass your keys to Drydock\'s tools. For -it and for prompts, use the lab\'s terminal: set drydock.terminal to "lab", then press F1 and run "Drydock: Open Drydock Terminal".',
+);
 
 /** Loaded late, because a command whose output is a pipe starts without it. */
 const loadTty = () => process.getBuiltinModule('node:tty');

@@ -1,5 +1,5 @@
 import type { ReadStream, WriteStream } from 'node:tty';
-import { toDisposable } from '../../../base/index.ts';
+import { inEnglish, type Message, toDisposable } from '../../../base/index.ts';
 import type { Input, Output } from '../machine.ts';
 
 /** stdout or stderr. Text is dropped if nobody reads it any more. */
@@ -22,6 +22,7 @@ export function toOutput(stream: WriteStream): Output {
         if (data.length === 0 || stream.write(data)) resolve();
         else stream.once('drain', resolve);
       }),
+    t: inEnglish,
     onResize(run) {
       stream.on('resize', run);
       return toDisposable(() => stream.off('resize', run));
@@ -30,7 +31,7 @@ export function toOutput(stream: WriteStream): Output {
 }
 
 /** Standard input. It is opened when a command first reads from it. */
-export function toInput(getStream: () => ReadStream, getKeyboardAdvice?: () => string | undefined): Input {
+export function toInput(getStream: () => ReadStream, getKeyboardAdvice?: () => Message | undefined): Input {
   return {
     get keyboardAdvice() {
       return getKeyboardAdvice?.();

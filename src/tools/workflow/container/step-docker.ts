@@ -1,4 +1,4 @@
-import { toDisposable } from '../../../base/index.ts';
+import { inEnglish, toDisposable } from '../../../base/index.ts';
 import { type DockerMachine, type LabAccess, runDocker } from '../../docker/index.ts';
 import type { HttpRequest, Output } from '../../shared/index.ts';
 import type { Call } from './agent-calls.ts';
@@ -53,6 +53,7 @@ function stepMachine({ machine, access }: Lab, { container, ports }: Caller, cal
     columns: 80,
     rows: 24,
     write: (data) => call.print(descriptor, data),
+    t: inEnglish,
     onResize: nothing,
   });
   const { DRYDOCK_DOCKER: _program, ...environment } = call.environment;

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import type { Labels, Pod } from '../../../../kubernetes/api/index.ts';
 import { type AffinityTerm, affinityTermsOf, selectorKey } from '../../cache/affinity-terms.ts';
 import type { NodeTable } from '../../cache/node-table.ts';
@@ -125,14 +126,26 @@ function brokenRule(rules: readonly Rule[], row: number): Rule | undefined {
 }
 
 function remedyFor(broken: Rule | undefined): string {
-  if (broken === undefined) return 'A nominated pod is in the way. Wait until it has its node.';
+  if (broken === undefined) return serverText('A nominated pod is in the way. Wait until it has its node.');
   const { selector, topologyKey } = broken.term;
-  const pods = `a pod with ${selectorKey(selector)}`;
+  const labels = selectorKey(selector);
   if (broken.rejection === affinity)
-    return `The pod must share its ${topologyKey} with ${pods}. Start such a pod, or make the affinity preferred.`;
+    return serverText(
+      'The pod must share its {0} with a pod with {1}. Start such a pod, or make the affinity preferred.',
+      topologyKey,
+      labels,
+    );
   if (broken.rejection === antiAffinity)
-    return `The pod must not share its ${topologyKey} with ${pods}. Add a node with another ${topologyKey}, run fewer pods, or make the anti-affinity preferred.`;
-  return `Running pods refuse to share their ${topologyKey} with ${pods}. Change this pod's labels, or their anti-affinity.`;
+    return serverText(
+      'The pod must not share its {0} with a pod with {1}. Add a node with another {0}, run fewer pods, or make the anti-affinity preferred.',
+      topologyKey,
+      labels,
+    );
+  return serverText(
+    "Running pods refuse to share their {0} with a pod with {1}. Change this pod's labels, or their anti-affinity.",
+    topologyKey,
+    labels,
+  );
 }
 
 /** Adds up the weights of the pods in each row's domains. The lowest sum scores 0, the highest 100. */

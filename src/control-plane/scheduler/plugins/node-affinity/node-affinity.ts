@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import {
   type NodeSelectorTerm,
   nodeSelectorTermMatcher,
@@ -26,7 +27,10 @@ export const nodeAffinity: SchedulerPlugin = {
     const labels = Object.entries(info.pod.spec.nodeSelector ?? {}).map(([key, value]) => `${key}=${value}`);
     const terms = termsOf(info)?.map(termText).join(', or ');
     const wanted = [...labels, ...(terms === undefined ? [] : [terms])].join(' and ');
-    return `The pod needs a node with ${wanted}. Label a node so, or change the pod's nodeSelector or node affinity.`;
+    return serverText(
+      "The pod needs a node with {0}. Label a node so, or change the pod's nodeSelector or node affinity.",
+      wanted,
+    );
   },
   prepareFilter(info, table) {
     if (namedNodes(info)?.size === 0) return conflict;

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import { type HostPort, podInfoOf } from '../../cache/pod-info.ts';
 import { eachRow, passesChangedNode, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
 
@@ -15,8 +16,20 @@ export const nodePorts: SchedulerPlugin = {
   remedy({ hostPorts }, table, [row = 0]) {
     const other = table.podsOn(row).find((placed) => anyConflict(placed.hostPorts, hostPorts));
     const taken = hostPorts.find((port) => anyConflict(other?.hostPorts ?? hostPorts, [port]));
-    const owner = other === undefined ? 'A nominated pod' : `The pod ${other.key}`;
-    return `${owner} has port ${taken?.port} of ${table.node(row).metadata.name}. Remove the hostPort, choose another, or add a node.`;
+    const port = String(taken?.port);
+    const node = table.node(row).metadata.name;
+    return other === undefined
+      ? serverText(
+          'A nominated pod has port {0} of {1}. Remove the hostPort, choose another, or add a node.',
+          port,
+          node,
+        )
+      : serverText(
+          'The pod {0} has port {1} of {2}. Remove the hostPort, choose another, or add a node.',
+          other.key,
+          port,
+          node,
+        );
   },
   prepareFilter(info, table) {
     const wanted = info.hostPorts;

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import { canonicalQuantity, type ScoringStrategy } from '../../../../kubernetes/api/index.ts';
 import type { NodeTable } from '../../cache/node-table.ts';
 import type { Numbers } from '../../cache/number-pool.ts';
@@ -90,16 +91,22 @@ function remedy(info: PodInfo, table: NodeTable, rows: readonly number[]): strin
     const lack = shortages.reduce((sum, { request, free }) => sum + (request - free) / request, 0);
     if (lack > 0 && lack < nearest.lack) nearest = { row, shortages, lack };
   }
-  const more = 'Delete other pods, or add a node.';
-  if (nearest.row === -1) return `The free room is kept for a pod that has preempted others. ${more}`;
+  const more = serverText('Delete other pods, or add a node.');
+  if (nearest.row === -1) return serverText('The free room is kept for a pod that has preempted others. {0}', more);
   const node = table.node(nearest.row).metadata.name;
-  if (nearest.shortages.some(({ name }) => name === 'pods')) return `${node} has as many pods as it can take. ${more}`;
+  if (nearest.shortages.some(({ name }) => name === 'pods'))
+    return serverText('{0} has as many pods as it can take. {1}', node, more);
   const list = (amount: (shortage: Shortage) => number) =>
     nearest.shortages
       .map((shortage) => `${shortage.name} ${amountText(shortage.name, amount(shortage))}`)
       .join(' and ');
   const free = list((shortage) => Math.max(0, shortage.free));
-  return `The pod requests ${list(({ request }) => request)}, and ${node} has ${free} left. Request less, delete other pods, or add a node.`;
+  return serverText(
+    'The pod requests {0}, and {1} has {2} left. Request less, delete other pods, or add a node.',
+    list(({ request }) => request),
+    node,
+    free,
+  );
 }
 
 function amountText(name: string, amount: number): string {

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import { taintUnschedulable, tolerates } from '../../../../kubernetes/api/index.ts';
 import { eachRow, passesChangedNode, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
 
@@ -11,7 +12,7 @@ export const nodeUnschedulable: SchedulerPlugin = {
   mayHelp: passesChangedNode,
   remedy(_info, table, [row = 0]) {
     const { name } = table.node(row).metadata;
-    return `${name} is cordoned. "kubectl uncordon ${name}" opens it again.`;
+    return serverText('{0} is cordoned. "kubectl uncordon {0}" opens it again.', name);
   },
   prepareFilter(info, table) {
     if (

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import type { Pod } from '../../../../kubernetes/api/index.ts';
 import type { VolumeCache } from '../../cache/volume-cache.ts';
 import { eachRow, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
@@ -17,7 +18,7 @@ export function createNodeVolumeLimits(cache: VolumeCache): SchedulerPlugin {
   return {
     name: pluginName,
     retryOn: ['NodeAdd', 'AssignedPodDelete', 'Storage'],
-    remedy: () => 'These nodes can attach no more disks. Delete pods that have claims, or add a node.',
+    remedy: () => serverText('These nodes can attach no more disks. Delete pods that have claims, or add a node.'),
     prepareFilter({ pod }, table) {
       const wanted = disksOf(pod);
       if (wanted.length === 0) return undefined;

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import type { Pod, Selector } from '../../../../kubernetes/api/index.ts';
 import { selectorKey } from '../../cache/affinity-terms.ts';
 import type { NodeTable } from '../../cache/node-table.ts';
@@ -59,12 +60,22 @@ export function createPodTopologySpread(defaultSelector: (pod: Pod) => Selector 
     },
     remedy({ pod }, table, [row = 0]) {
       const broken = brokenLimit(limitsOf(pod, table), table, row);
-      if (broken === undefined) return 'A nominated pod is in the way. Wait until it has its node.';
+      if (broken === undefined) return serverText('A nominated pod is in the way. Wait until it has its node.');
       const { topologyKey, maxSkew, selector } = broken.constraint;
       const value = table.label(row, topologyKey);
       if (value === undefined)
-        return `${table.names[row]} has no label ${topologyKey}. Label the nodes, or change the topologyKey.`;
-      return `${topologyKey}=${value} would have too many pods with ${selectorKey(selector)}: more than ${maxSkew} above the emptiest. Make room in another one, raise maxSkew, or use ScheduleAnyway.`;
+        return serverText(
+          '{0} has no label {1}. Label the nodes, or change the topologyKey.',
+          table.names[row],
+          topologyKey,
+        );
+      return serverText(
+        '{0}={1} would have too many pods with {2}: more than {3} above the emptiest. Make room in another one, raise maxSkew, or use ScheduleAnyway.',
+        topologyKey,
+        value,
+        selectorKey(selector),
+        maxSkew,
+      );
     },
   };
 }

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import type { SchedulerPlugin } from '../../framework/interface.ts';
 
 /** Keeps a pod out of the queue until all its gates are removed. Kubernetes: plugins/schedulinggates. */
@@ -7,6 +8,6 @@ export const schedulingGates: SchedulerPlugin = {
   preEnqueue({ pod: { spec } }) {
     const gates = spec.schedulingGates;
     if (gates === undefined || gates.length === 0) return undefined;
-    return `Remove ${gates.map(({ name }) => name).join(' and ')} from the pod's spec.schedulingGates.`;
+    return serverText("Remove {0} from the pod's spec.schedulingGates.", gates.map(({ name }) => name).join(' and '));
   },
 };

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import { type Taint, tolerates } from '../../../../kubernetes/api/index.ts';
 import type { NodeTable } from '../../cache/node-table.ts';
 import type { PodInfo } from '../../cache/pod-info.ts';
@@ -22,7 +23,11 @@ export const taintToleration: SchedulerPlugin = {
   remedy(info, table, [row = 0]) {
     const { key, value = '', effect } = barringTaint(info, table, row) as Taint;
     const taint = `${key}${value === '' ? '' : `=${value}`}:${effect}`;
-    return `${table.node(row).metadata.name} has the taint ${taint}. Give the pod a toleration for it, or remove the taint.`;
+    return serverText(
+      '{0} has the taint {1}. Give the pod a toleration for it, or remove the taint.',
+      table.node(row).metadata.name,
+      taint,
+    );
   },
   prepareFilter(info, table) {
     if (table.taintedCount === 0) return undefined;

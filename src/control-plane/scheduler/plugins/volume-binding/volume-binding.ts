@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import {
   claimNameOf,
   claimNamesOf,
@@ -22,12 +23,13 @@ export function createVolumeBinding(cache: VolumeCache): SchedulerPlugin {
     reserve: ({ pod }, table, row) => reserveVolumes(pod, table.node(row), cache),
     remedy({ pod }, table, [row]) {
       const missing = claimNamesOf(pod).find((name) => cache.claim(pod, name) === undefined);
-      if (missing !== undefined) return `Create the PersistentVolumeClaim ${missing} in the pod's namespace.`;
+      if (missing !== undefined)
+        return serverText("Create the PersistentVolumeClaim {0} in the pod's namespace.", missing);
       if (row !== undefined && planVolumes(pod, cache)(table.node(row)).reasons.includes(nodeConflict))
-        return 'A volume of the pod is on another node. Let the pod run there, or give it a new claim.';
+        return serverText('A volume of the pod is on another node. Let the pod run there, or give it a new claim.');
       const claims = cache.claimsOf(pod);
       const name = (claims.find((claim) => !isClaimBound(claim)) ?? claims[0])?.metadata.name;
-      return `The claim ${name} has no volume that the pod can use. "kubectl describe pvc ${name}" says why.`;
+      return serverText('The claim {0} has no volume that the pod can use. "kubectl describe pvc {0}" says why.', name);
     },
     prepareFilter({ pod }, table) {
       if (claimNamesOf(pod).length === 0) return undefined;

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import type { Volume } from '../../../../kubernetes/api/index.ts';
 import { objectKey } from '../../../../kubernetes/client/index.ts';
 import type { VolumeCache } from '../../cache/volume-cache.ts';
@@ -17,7 +18,9 @@ export function createVolumeRestrictions(cache: VolumeCache): SchedulerPlugin {
     name: pluginName,
     retryOn: ['NodeAdd', 'AssignedPodDelete', 'Storage'],
     remedy: () =>
-      'Another pod has a volume that only one pod may use. Delete that pod, or give this one its own claim.',
+      serverText(
+        'Another pod has a volume that only one pod may use. Delete that pod, or give this one its own claim.',
+      ),
     prepareFilter({ pod, key }, table) {
       const single = cache.claimsOf(pod).filter(({ spec }) => spec.accessModes?.includes('ReadWriteOncePod'));
       const hasDisks = pod.spec.volumes?.some((volume) => diskOf(volume) !== undefined) === true;

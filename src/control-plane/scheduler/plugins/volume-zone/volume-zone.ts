@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import { labelRegion, labelZone } from '../../../../kubernetes/api/index.ts';
 import type { VolumeCache } from '../../cache/volume-cache.ts';
 import { eachRow, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
@@ -18,7 +19,7 @@ export function createVolumeZone(cache: VolumeCache): SchedulerPlugin {
   return {
     name: pluginName,
     retryOn: ['NodeAdd', 'NodeLabel', 'Storage'],
-    remedy: () => 'A volume of the pod is in another zone. Let the pod run on a node of that zone.',
+    remedy: () => serverText('A volume of the pod is in another zone. Let the pod run on a node of that zone.'),
     prepareFilter({ pod }, table) {
       const places = cache
         .claimsOf(pod)

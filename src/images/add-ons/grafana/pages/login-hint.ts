@@ -1,4 +1,5 @@
-import { type Html, html, type Translate } from '../../web-page/index.ts';
+import type { Translate } from '../../../../base/index.ts';
+import { type Html, html } from '../../web-page/index.ts';
 
 /** Says where the password is. It is the same for every pod, so it reveals nothing. */
 export function loginHint(t: Translate): Html {

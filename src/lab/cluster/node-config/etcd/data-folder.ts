@@ -1,4 +1,4 @@
-import { decodeText, encodeBase64, encodeText, messageOf } from '../../../../base/index.ts';
+import { decodeText, encodeBase64, encodeText, messageOf, serverText } from '../../../../base/index.ts';
 import { databasePath, walNotes, walPath } from '../../../../control-plane/etcd/backup/index.ts';
 import { folderGroup, type Restore, restoredOnLabel } from '../../../../kubernetes/api/index.ts';
 import { FileError, type FileSystem, unlessFileError } from '../../../../linux/kernel/index.ts';
@@ -35,7 +35,10 @@ export async function loadDataFolder(
   if (state === undefined || files.get(`${folder}/${walPath}`).volume !== node.disk.volume)
     throw new StartError(
       'no data in the data directory',
-      `${folder} has no data of etcd. A real etcd would start with an empty cluster; the lab stops and keeps your objects. Check that --data-dir is the mountPath of a hostPath with the data, or run: drydock repair-nodes`,
+      serverText(
+        '{0} has no data of etcd. A real etcd would start with an empty cluster; the lab stops and keeps your objects. Check that --data-dir is the mountPath of a hostPath with the data, or run: drydock repair-nodes',
+        folder,
+      ),
     );
   try {
     files.checkAccess(`${folder}/${walPath}`, 2);
@@ -60,7 +63,11 @@ async function restore(
   // The API is down until this is saved. So if the lab ends before, a second restore loses nothing.
   files.writeFile(`${folder}/${walPath}`, encodeText(walNotes.inUse));
   await node.disk.volume.sync?.();
-  const outcome = `loaded the snapshot of revision ${status?.revision}. To undo this, run: drydock restore --revision ${status?.undoRevision}`;
+  const outcome = serverText(
+    'loaded the snapshot of revision {0}. To undo this, run: drydock restore --revision {1}',
+    status?.revision,
+    status?.undoRevision,
+  );
   cluster.spec.log?.(`etcd on ${node.name} ${outcome}`);
   return outcome;
 }

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import { machinePrograms } from '../../../../images/index.ts';
 import type { Program } from '../../../../linux/kernel/index.ts';
 import { exists } from '../os/config-lines.ts';
@@ -34,7 +35,7 @@ function withDownloadHint(kubectl: Program): Program {
     const exitCode = (await kubectl(process)) as number;
     if (exitCode === 0 || !/ (?:-f|--filename)[ =]https:/.test(process.args.join(' '))) return exitCode;
     return process.complain(
-      "hint: a node has no internet. Type exit, and run this command in the lab's terminal.",
+      serverText("hint: a node has no internet. Type exit, and run this command in the lab's terminal."),
       exitCode,
     );
   };
@@ -47,7 +48,9 @@ function withKubeconfigHint(kubectl: Program): Program {
     const isNamed = process.variable('KUBECONFIG') || process.args.some((arg) => arg.startsWith('--kubeconfig'));
     if (exitCode === 0 || isNamed || exists(process.system.files, '/root/.kube/config')) return exitCode;
     return process.complain(
-      "hint: this node has no ~/.kube/config. Copy it from node-1 with scp, or type exit and use the lab's terminal.",
+      serverText(
+        "hint: this node has no ~/.kube/config. Copy it from node-1 with scp, or type exit and use the lab's terminal.",
+      ),
       exitCode,
     );
   };

@@ -1,5 +1,5 @@
 // Kubernetes: cmd/kubeadm/app/discovery/token.
-import { messageOf } from '../../../../base/index.ts';
+import { messageOf, serverText } from '../../../../base/index.ts';
 import {
   type BootstrapToken,
   clusterInfoName,
@@ -34,7 +34,10 @@ export async function discover(host: KubeadmHost, process: Process, discovery: D
   const info = await wrapErrors(process, requestFailure, readSignedInfo(host, process, discovery));
   if (info === undefined)
     throw new KubeadmError(
-      `could not find a JWS signature in the cluster-info ConfigMap for token ID "${token.id}"\nhint: the token is unknown or has expired, or kube-controller-manager is down. A real kubeadm tries for 5 minutes.`,
+      serverText(
+        'could not find a JWS signature in the cluster-info ConfigMap for token ID "{0}"\nhint: the token is unknown or has expired, or kube-controller-manager is down. A real kubeadm tries for 5 minutes.',
+        token.id,
+      ),
     );
   if (info.signature !== detachedSignature(info.kubeconfig, token))
     throw new KubeadmError(

@@ -1,4 +1,4 @@
-import { decodeText, encodeText, aggregateText } from '../../../../base/index.ts';
+import { aggregateText, decodeText, encodeText, serverText } from '../../../../base/index.ts';
 import { StatusError } from '../../../../kubernetes/api/index.ts';
 import { FileError, type Process, unlessFileError } from '../../../../linux/kernel/index.ts';
 import { flag, UsageError } from '../../../../linux/lib/index.ts';
@@ -66,8 +66,9 @@ export async function resolveEndpoint({ system }: Process, endpoint: string): Pr
 }
 
 /** Where init and a reset of the control plane work. */
-export const emptyMachinesHint =
-  'hint: to build a cluster yourself, run "Drydock: Build a Cluster with kubeadm" in VS Code, or: drydock up --empty-machines';
+export const emptyMachinesHint: string = serverText(
+  'hint: to build a cluster yourself, run "Drydock: Build a Cluster with kubeadm" in VS Code, or: drydock up --empty-machines',
+);
 
 const pollMs = 250;
 

@@ -1,4 +1,5 @@
 // Kubernetes: cmd/kubeadm/app/cmd/phases/init.
+import { serverText } from '../../../../base/index.ts';
 import { configMaps, type NewObject, nodes, type Secret, secrets } from '../../../../kubernetes/api/index.ts';
 import { type Client, ignoring } from '../../../../kubernetes/client/index.ts';
 import type { Process } from '../../../../linux/kernel/index.ts';
@@ -56,7 +57,7 @@ async function beginCluster({ machines, node, process, podSubnet }: InitRun): Pr
     throw new KubeadmError(`the cluster in ${defaultDataFolder} has another pod network. Run 'kubeadm reset' first`);
   }
   if (exists(node.files, caPath))
-    await process.write(2, `[certs] WARNING: the lab can't use an existing CA, and replaces ${caPath}\n`);
+    await process.write(2, serverText("[certs] WARNING: the lab can't use an existing CA, and replaces {0}\n", caPath));
   await machines.beginCluster(podSubnet);
 }
 
@@ -99,7 +100,11 @@ async function startControlPlane(run: InitRun): Promise<void> {
   for (const name of componentNames) {
     if (!(await poll(run, process, waitMs, async () => cluster.planes.holds.isOn(name) || undefined)))
       throw new KubeadmError(
-        `${name} is not healthy after ${waitMs / 1000}s\nhint: list this node's containers with: crictl ps -a`,
+        serverText(
+          "{0} is not healthy after {1}s\nhint: list this node's containers with: crictl ps -a",
+          name,
+          waitMs / 1000,
+        ),
       );
     await process.print(`[control-plane-check] ${name} is healthy\n`);
   }

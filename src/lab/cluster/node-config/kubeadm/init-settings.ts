@@ -1,5 +1,5 @@
 // Kubernetes: cmd/kubeadm/app/util/config, and apis/kubeadm/validation.
-import { messageOf } from '../../../../base/index.ts';
+import { messageOf, serverText } from '../../../../base/index.ts';
 import { parseIpv4, toYaml } from '../../../../formats/index.ts';
 import type { Process } from '../../../../linux/kernel/index.ts';
 import { addressRange, isLoopback } from '../../../../linux/kernel/net/index.ts';
@@ -55,20 +55,21 @@ export async function readInitSettings(process: Process, flags: InitSettings): P
   if (flags.file !== undefined && isMixed)
     throw new KubeadmError("can not mix '--config' with arguments that the file can hold");
   for (const warning of file?.warnings ?? []) await warn(warning);
-  if (file?.unused.length) await warn(`these fields have no effect in the lab: ${file.unused.join(', ')}`);
+  if (file?.unused.length)
+    await warn(serverText('these fields have no effect in the lab: {0}', file.unused.join(', ')));
   const settings: InitSettings = { ...flags, ...file?.settings };
 
   for (const [key, value] of Object.entries(fixed)) {
     const given = settings[key as keyof typeof fixed];
     if (given && given !== value && `v${given}` !== value)
-      await warn(`${key} ${JSON.stringify(given)} has no effect. The lab always uses ${value}`);
+      await warn(serverText('{0} {1} has no effect. The lab always uses {2}', key, JSON.stringify(given), value));
   }
   const { advertiseAddress, controlPlaneEndpoint: endpoint, podSubnet } = settings;
   if (advertiseAddress && ![apiAddress.ip, '0.0.0.0'].includes(advertiseAddress)) throw otherAddress(advertiseAddress);
   if (endpoint && endpoint !== apiEndpoint && endpoint !== apiAddress.ip) {
     const [ip = ''] = (await resolveEndpoint(process, endpoint)).split(':');
     if (ip !== apiAddress.ip && !isLoopback(ip)) throw otherAddress(endpoint);
-    await warn(`the lab writes ${apiEndpoint} in place of ${endpoint}`);
+    await warn(serverText('the lab writes {0} in place of {1}', apiEndpoint, endpoint));
   }
   return { ...settings, podSubnet: podSubnet && checkPodSubnet(podSubnet) };
 }
@@ -89,16 +90,20 @@ export function defaultInitFile(): string {
 
 const otherAddress = (given: string): KubeadmError =>
   new KubeadmError(
-    `the API server could not be reached at ${JSON.stringify(given)}\nhint: use this machine's address in place of your guide's: ${apiAddress.ip}`,
+    serverText(
+      "the API server could not be reached at {0}\nhint: use this machine's address in place of your guide's: {1}",
+      JSON.stringify(given),
+      apiAddress.ip,
+    ),
   );
 
 /** Returns the range in its normal form. */
 function checkPodSubnet(text: string): string {
   const refuse = (detail: string) => new KubeadmError(invalidValue('networking.podSubnet', text, detail));
-  if (text.includes(':')) throw refuse('the lab has no IPv6');
+  if (text.includes(':')) throw refuse(serverText('the lab has no IPv6'));
   const [, ip = '', bits] = /^([\d.]+)\/(\d{1,2})$/.exec(text) ?? [];
   if (parseIpv4(ip) === undefined || Number(bits) > 32) throw refuse("couldn't parse subnet");
-  if (Number(bits) > 16) throw refuse('the lab needs a /16 or a larger range, such as 10.244.0.0/16');
+  if (Number(bits) > 16) throw refuse(serverText('the lab needs a /16 or a larger range, such as 10.244.0.0/16'));
   const range = addressRange(text);
   const taken = {
     [machineCidr]: 'the machines',

@@ -1,4 +1,5 @@
 // Kubernetes: cmd/kubeadm/app/cmd/init.go.
+import { serverText } from '../../../../base/index.ts';
 import { createClient } from '../../../../kubernetes/client/index.ts';
 import { unlessFileError } from '../../../../linux/kernel/index.ts';
 import { type Command, defineSubcommand, flag, printResult } from '../../../../linux/lib/index.ts';
@@ -42,12 +43,15 @@ export function initCommand(host: KubeadmHost): Command {
     async run(process, flags, [operand]) {
       const machines = cluster.emptyMachines;
       if (machines === undefined)
-        throw new KubeadmError(`this lab has its control plane already.\n${emptyMachinesHint}`);
-      if (operand === 'phase') throw new KubeadmError('the lab does not run single phases of init');
+        throw new KubeadmError(serverText('this lab has its control plane already.\n{0}', emptyMachinesHint));
+      if (operand === 'phase') throw new KubeadmError(serverText('the lab does not run single phases of init'));
       if (operand !== undefined) throw new KubeadmError(`unknown command "${operand}" for "kubeadm init"`);
       if (!node.isControlPlane)
         throw new KubeadmError(
-          `in the lab, only ${controlPlaneNode} can run the control plane. Run 'kubeadm init' there, and 'kubeadm join' here.`,
+          serverText(
+            "in the lab, only {0} can run the control plane. Run 'kubeadm init' there, and 'kubeadm join' here.",
+            controlPlaneNode,
+          ),
         );
       const { podSubnet = '', ...settings } = await readInitSettings(process, flags);
       const token = firstToken(host, settings.token, settings.ttl);
@@ -96,7 +100,7 @@ Alternatively, if you are the root user, you can run:
   export KUBECONFIG=/etc/kubernetes/admin.conf
 
 You should now deploy a pod network to the cluster.
-hint: these machines have no internet. Apply Flannel's or Calico's manifest in the lab's terminal.
+${serverText("hint: these machines have no internet. Apply Flannel's or Calico's manifest in the lab's terminal.")}
 
 Then you can join any number of worker nodes by running the following on each as root:
 

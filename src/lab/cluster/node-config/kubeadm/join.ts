@@ -1,4 +1,5 @@
 // Kubernetes: cmd/kubeadm/app/cmd/phases/join.
+import { serverText } from '../../../../base/index.ts';
 import { type BootstrapToken, parseBootstrapToken } from '../../../../control-plane/controllers/index.ts';
 import { nodes } from '../../../../kubernetes/api/index.ts';
 import { type Client, createClient, unlessGone } from '../../../../kubernetes/client/index.ts';
@@ -49,10 +50,13 @@ export function joinCommand(host: KubeadmHost): Command {
     async run(process, { token = '', pins, skipsPins, ignored, name = host.node.name, isControlPlane }, [endpoint]) {
       if (isControlPlane)
         throw new KubeadmError(
-          'on a real machine, --control-plane adds an API server and a member of etcd. The lab joins only workers.',
+          serverText(
+            'on a real machine, --control-plane adds an API server and a member of etcd. The lab joins only workers.',
+          ),
         );
-      if (endpoint === 'phase') throw new KubeadmError('the lab does not run single phases of join');
-      if (name !== host.node.name) throw new KubeadmError(`in the lab, this node can join only as ${host.node.name}`);
+      if (endpoint === 'phase') throw new KubeadmError(serverText('the lab does not run single phases of join'));
+      if (name !== host.node.name)
+        throw new KubeadmError(serverText('in the lab, this node can join only as {0}', host.node.name));
       const discovery = checkDiscovery(endpoint, token, splitValues(pins), skipsPins);
       const preflight = 'error execution phase preflight';
       await runPreflight(host.node, process, joinChecks(host), ignored);

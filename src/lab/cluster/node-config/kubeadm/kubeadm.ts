@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import { toYaml } from '../../../../formats/index.ts';
 import type { Program } from '../../../../linux/kernel/index.ts';
 import { type Command, defineCommand, defineSubcommand, flag, printResult } from '../../../../linux/lib/index.ts';
@@ -66,7 +67,7 @@ function commandGroup(path: string, summary: string, commands: Readonly<Record<s
     commands: Object.fromEntries(Object.entries(commands).map(([name, command]) => [name, { ...command, helpFlags }])),
     run(_process, _flags, [word]) {
       const problem = word === undefined ? 'missing command' : `unknown command "${word}"`;
-      throw new KubeadmError(`${problem} for "${path}"\nhint: see ${path} --help`);
+      throw new KubeadmError(serverText('{0} for "{1}"\nhint: see {1} --help', problem, path));
     },
   };
 }

@@ -1,4 +1,5 @@
 // Kubernetes: cmd/kubeadm/app/phases/kubelet.
+import { serverText } from '../../../../base/index.ts';
 import { nodeConfigs, nodes } from '../../../../kubernetes/api/index.ts';
 import { type Client, unlessGone } from '../../../../kubernetes/client/index.ts';
 import type { Process } from '../../../../linux/kernel/index.ts';
@@ -6,7 +7,7 @@ import { joinFiles } from '../kubelet/default-files.ts';
 import { KubeadmError, type KubeadmHost, poll, writeFiles } from './host.ts';
 
 const registrationWaitMs = 30_000;
-const advice = "\nhint: see 'systemctl status kubelet' and 'journalctl -u kubelet'";
+const advice = serverText("\nhint: see 'systemctl status kubelet' and 'journalctl -u kubelet'");
 
 /** Writes the kubelet's settings and starts it. Rejects at once if it fails; the original waits for four minutes. */
 export async function startKubelet(host: KubeadmHost, process: Process): Promise<void> {
@@ -26,7 +27,11 @@ export async function startKubelet(host: KubeadmHost, process: Process): Promise
   const { state, message } = node.kubelet.status();
   if (state !== 'Running')
     throw new KubeadmError(
-      `the kubelet is not running: ${message}${advice}\nhint: remove the cause, run 'kubeadm reset', and try again.`,
+      serverText(
+        "the kubelet is not running: {0}{1}\nhint: remove the cause, run 'kubeadm reset', and try again.",
+        message,
+        advice,
+      ),
     );
 }
 

@@ -1,4 +1,5 @@
 // Kubernetes: cmd/kubeadm/app/preflight.
+import { serverText } from '../../../../base/index.ts';
 import type { Process } from '../../../../linux/kernel/index.ts';
 import { flag } from '../../../../linux/lib/index.ts';
 import { exists } from '../os/config-lines.ts';
@@ -40,7 +41,7 @@ export async function runPreflight(
     name: 'Hostname',
     isWarning: true,
     fails: hostname !== node.name,
-    message: `a real Node would be named "${hostname}". In the lab it is always ${node.name}`,
+    message: serverText('a real Node would be named "{0}". In the lab it is always {1}', hostname, node.name),
   };
   let errors = '';
   for (const { name, message, isWarning } of [...machineChecks(node), renamed, ...checks].filter(

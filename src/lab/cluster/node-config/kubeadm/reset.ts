@@ -1,4 +1,5 @@
 // Kubernetes: cmd/kubeadm/app/cmd/phases/reset.
+import { serverText } from '../../../../base/index.ts';
 import { type Process, unlessFileError } from '../../../../linux/kernel/index.ts';
 import {
   type Command,
@@ -32,11 +33,14 @@ export function resetCommand(host: KubeadmHost): Command {
       ignored: flag.noEffect('--ignore-preflight-errors LIST', 'no check can fail'),
     },
     async run(process, { isForced }, [operand]) {
-      if (operand === 'phase') throw new KubeadmError('the lab does not run single phases of reset');
+      if (operand === 'phase') throw new KubeadmError(serverText('the lab does not run single phases of reset'));
       if (operand !== undefined) throw new KubeadmError(`unknown command "${operand}" for "kubeadm reset"`);
       if (host.node.isControlPlane && host.cluster.emptyMachines === undefined)
         throw new KubeadmError(
-          `on a real control-plane node, reset deletes the control plane, its keys and etcd's data. This lab resets only workers.\nhint: to restore this node's files, type exit and run: drydock repair-nodes\n${emptyMachinesHint}`,
+          serverText(
+            "on a real control-plane node, reset deletes the control plane, its keys and etcd's data. This lab resets only workers.\nhint: to restore this node's files, type exit and run: drydock repair-nodes\n{0}",
+            emptyMachinesHint,
+          ),
         );
       if (!isForced) await confirm(process);
       await wrapErrors(process, 'error execution phase cleanup-node', cleanUp(host, process));

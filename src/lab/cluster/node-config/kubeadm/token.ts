@@ -1,4 +1,5 @@
 // Kubernetes: cmd/kubeadm/app/cmd/token.go.
+import { serverText } from '../../../../base/index.ts';
 import {
   parseBootstrapToken,
   tokenExpiryMs,
@@ -241,7 +242,9 @@ async function connect({ cluster, node }: KubeadmHost, process: Process, explici
   const candidates = explicit ? [explicit] : [...own.split(':'), `${kubernetesFolder}/admin.conf`];
   const path = candidates.find((each) => read(each) !== undefined);
   if (path === undefined) {
-    const hint = node.isControlPlane ? '' : '\nhint: a worker has no admin.conf. Run this on the control-plane node.';
+    const hint = node.isControlPlane
+      ? ''
+      : serverText('\nhint: a worker has no admin.conf. Run this on the control-plane node.');
     throw new KubeadmError(`failed to load admin kubeconfig: open ${own}: no such file or directory${hint}`);
   }
   const loaded = await process.block(loadKubeconfig(cluster, node, read, path));

@@ -54,10 +54,12 @@ export const contextCommands: readonly Command[] = [
       const { loaded } = kubectl.config;
       if (name === '') fail('empty context names are not allowed');
       if (!loaded.merged.contexts.some((item) => item.name === name))
-        fail(`no context exists with the name: ${JSON.stringify(name)}${missingContextHint(loaded, name)}`);
+        fail(
+          `no context exists with the name: ${JSON.stringify(name)}${missingContextHint(loaded, name, kubectl.machine.errors.t)}`,
+        );
       await saveCurrentContext(kubectl.machine.files, loaded, name);
       await kubectl.print(`Switched to context ${JSON.stringify(name)}.`);
-      const advice = unknownClusterAdvice(loaded, name);
+      const advice = unknownClusterAdvice(loaded, name, kubectl.machine.errors.t);
       if (advice !== undefined) await kubectl.warn(advice);
     },
   }),

@@ -1,4 +1,4 @@
-import type { KubernetesList } from '../../../../kubernetes/api/index.ts';
+import { type KubernetesList, resourceRefs, type SchedulingDecision } from '../../../../kubernetes/api/index.ts';
 import type { Call } from '../../command-line/command.ts';
 import { throwUnlessIgnored } from '../../errors.ts';
 import type { ObjectPrinter } from '../../printers/object-printer.ts';
@@ -21,17 +21,32 @@ async function printObjects(
   const { found, error } = await targets.collect();
   if (error !== undefined && targets.isSingle && !ignoreNotFound) throw error;
   if (found.length === 0 && ignoreNotFound) return throwUnlessIgnored(error, true);
-  const [only] = found;
-  const objects = found.map(({ object }) => object);
+  const { group, kind } = resourceRefs.SchedulingDecision;
+  const objects = found.map(({ object, mapping }) =>
+    mapping.group === group && mapping.kind === kind
+      ? withTranslatedRemedies(object as SchedulingDecision, call)
+      : object,
+  );
+  const [only] = objects;
   const answer =
     targets.isSingle && only !== undefined && found.length === 1
-      ? only.object
+      ? only
       : { apiVersion: 'v1', kind: 'List', metadata: { resourceVersion: '' }, items: objects };
   const { items } = answer as Partial<KubernetesList>;
   await kubectl.write(
     print(sortBy === '' || items === undefined ? answer : { ...answer, items: sortObjects(items, sortBy) }),
   );
   throwUnlessIgnored(error, ignoreNotFound);
+}
+
+/** A learner picks the remedies with a jsonpath to read them. The whole object stays as it is stored. */
+function withTranslatedRemedies(decision: SchedulingDecision, { kubectl, flags }: Call<GetFlags>): SchedulingDecision {
+  const { translateServerTexts } = kubectl.machine.output;
+  if (translateServerTexts === undefined || /^(json|k?yaml)$/.test(flags.output)) return decision;
+  const filters = decision.status.filters.map((filter) =>
+    filter.remedy === undefined ? filter : { ...filter, remedy: translateServerTexts(filter.remedy) },
+  );
+  return { ...decision, status: { ...decision.status, filters } };
 }
 
 /** The printer that -o and --template name. */

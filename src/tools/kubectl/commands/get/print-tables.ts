@@ -42,7 +42,7 @@ async function printTables(
   const flush = async () => {
     const text = printer?.flush() ?? '';
     if (text === '') return;
-    await kubectl.write(needsGap ? `\n${text}` : text);
+    await kubectl.relay(needsGap ? `\n${text}` : text);
     written = true;
     needsGap = false;
   };

@@ -59,7 +59,7 @@ async function watchObjects(
   const show = async ({ type, object }: Pick<WatchLine, 'type' | 'object'>) => {
     if (print !== undefined) return kubectl.write(print(withEvents ? { type, object } : object));
     table.add(toTable(object, kubectl.api.nowMs()), withEvents ? type : undefined);
-    await kubectl.write(table.flush());
+    await kubectl.relay(table.flush());
   };
 
   if (!watchOnly) {

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../../base/index.ts';
 import type { Process, Program } from '../../../../../linux/kernel/index.ts';
 import { defineCommand, flag, printLines, printResult } from '../../../../../linux/lib/index.ts';
 import type { ConfiguredNode } from '../../types.ts';
@@ -14,13 +15,13 @@ import {
 
 const failed = 100;
 const common = { helpFlags: '-h', usageExitCode: failed };
-const noDownloads = 'hint: a simulated node downloads no packages. List those that it has with: apt list';
+const noDownloads = serverText('hint: a simulated node downloads no packages. List those that it has with: apt list');
 
 const summaryLine = (added: number, removed: number): string =>
   `0 upgraded, ${added} newly installed, ${removed} to remove and 0 not upgraded.`;
 
 const refuseVerb = (process: Process, verb: string): Promise<number> =>
-  process.complain(`E: Invalid operation '${verb}'. For those of a simulated node, add --help.`, failed);
+  process.complain(serverText("E: Invalid operation '{0}'. For those of a simulated node, add --help.", verb), failed);
 
 const refusePackage = (process: Process, name: string): Promise<number> =>
   process.complain(`E: Unable to locate package ${name}\n${noDownloads}`, failed);
@@ -64,7 +65,7 @@ async function install(node: ConfiguredNode, process: Process, operands: readonl
   let added = 0;
   for (const [name = '', pinned = ''] of wanted) {
     const version = packageVersions.get(name);
-    if (version === undefined) await process.print(`${name} is not needed on a simulated node.\n`);
+    if (version === undefined) await process.print(serverText('{0} is not needed on a simulated node.\n', name));
     else if (isInstalled(files, name)) await process.print(`${name} is already the newest version (${version}).\n`);
     else {
       await installNfsServer(node, files);
@@ -73,7 +74,10 @@ async function install(node: ConfiguredNode, process: Process, operands: readonl
     }
     if (version?.startsWith(pinned.replace(/\*$/, '')) === false)
       await process.complain(
-        `hint: version ${pinned} was not installed. A simulated node has one version, so go on with that.`,
+        serverText(
+          'hint: version {0} was not installed. A simulated node has one version, so go on with that.',
+          pinned,
+        ),
       );
   }
   return printResult(process, summaryLine(added, 0));
@@ -83,7 +87,10 @@ async function remove(node: ConfiguredNode, process: Process, names: readonly st
   const { files } = process.system;
   const builtIn = names.find((name) => name !== nfsPackage && packageVersions.has(name));
   if (builtIn !== undefined)
-    return process.complain(`E: ${builtIn} is built into a simulated node, and can't be removed.`, failed);
+    return process.complain(
+      serverText("E: {0} is built into a simulated node, and can't be removed.", builtIn),
+      failed,
+    );
   let removed = 0;
   for (const name of names) {
     if (isInstalled(files, name)) {

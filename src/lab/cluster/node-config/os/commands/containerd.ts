@@ -1,4 +1,4 @@
-import { drydockVersion } from '../../../../../base/index.ts';
+import { drydockVersion, serverText } from '../../../../../base/index.ts';
 import type { Program } from '../../../../../linux/kernel/index.ts';
 import { defineCommand, flag, printResult } from '../../../../../linux/lib/index.ts';
 import { defaultContainerdConfig } from '../containerd-config.ts';
@@ -14,7 +14,9 @@ export const containerd = (): Program =>
       if (showsVersion) return printResult(process, `containerd 2 (simulated by Drydock ${drydockVersion})`);
       if (operands.join(' ') === 'config default') return printResult(process, defaultContainerdConfig.trimEnd());
       return process.complain(
-        "containerd: a simulated node has only 'config default' and the service. See: systemctl status containerd",
+        serverText(
+          "containerd: a simulated node has only 'config default' and the service. See: systemctl status containerd",
+        ),
       );
     },
   });

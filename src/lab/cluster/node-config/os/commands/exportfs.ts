@@ -1,3 +1,4 @@
+import { serverText } from '../../../../../base/index.ts';
 import type { Program } from '../../../../../linux/kernel/index.ts';
 import { defineCommand, flag, printLines, unsupported } from '../../../../../linux/lib/index.ts';
 import type { ConfiguredNode } from '../../types.ts';
@@ -17,7 +18,7 @@ export const exportfs = (node: ConfiguredNode): Program =>
       if (operands.length > 0) throw unsupported('a folder that is not in /etc/exports');
       if (nfsServer.config === undefined) {
         const fix = node.os.units().has('nfs-server') ? 'systemctl start nfs-server' : 'apt install nfs-kernel-server';
-        return process.complain(`exportfs: no NFS server runs on this node. Type: ${fix}`);
+        return process.complain(serverText('exportfs: no NFS server runs on this node. Type: {0}', fix));
       }
       if (!reads) {
         for (const { path, client, options } of nfsServer.config)

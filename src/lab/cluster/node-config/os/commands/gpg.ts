@@ -1,9 +1,10 @@
-import { decodeText } from '../../../../../base/index.ts';
+import { decodeText, serverText } from '../../../../../base/index.ts';
 import type { Program } from '../../../../../linux/kernel/index.ts';
 import { defineCommand, flag, unsupported } from '../../../../../linux/lib/index.ts';
 
-const noKey =
-  'hint: no key has arrived, so the keyring is empty. A simulated node needs none. Go on with the next step.';
+const noKey = serverText(
+  'hint: no key has arrived, so the keyring is empty. A simulated node needs none. Go on with the next step.',
+);
 
 /** `gpg --dearmor`, with which guides save the key of a package repository. */
 export const gpg = (): Program =>

@@ -1,4 +1,4 @@
-import { encodeText } from '../../../../../base/index.ts';
+import { encodeText, serverText } from '../../../../../base/index.ts';
 import { kernelRelease, type Program } from '../../../../../linux/kernel/index.ts';
 import { defineCommand, flag, printResult, UsageError } from '../../../../../linux/lib/index.ts';
 import type { ConfiguredNode } from '../../types.ts';
@@ -21,7 +21,10 @@ export const hostnamectl = (node: ConfiguredNode): Program =>
         if (!isHostname(name)) return process.complain(`Could not set static hostname: Invalid hostname '${name}'`);
         files.writeFile('/etc/hostname', encodeText(`${name}\n`));
         node.os.kernel.hostname = name;
-        const hint = `hint: in the cluster and in the lab's terminal, this node keeps the name: ${node.name}`;
+        const hint = serverText(
+          "hint: in the cluster and in the lab's terminal, this node keeps the name: {0}",
+          node.name,
+        );
         return name === node.name ? 0 : process.complain(hint, 0);
       }
 

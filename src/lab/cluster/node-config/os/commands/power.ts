@@ -1,3 +1,4 @@
+import { serverText } from '../../../../../base/index.ts';
 import type { Process, Program } from '../../../../../linux/kernel/index.ts';
 import { defineCommand, flag } from '../../../../../linux/lib/index.ts';
 import type { ConfiguredNode } from '../../types.ts';
@@ -29,11 +30,15 @@ export const shutdown = (node: ConfiguredNode): Program =>
     run(process, { action }, [time = '+1']) {
       if (action !== 'reboot')
         return process.complain(
-          "shutdown: nothing was changed\nhint: switch a node off and on in the lab's terminal, with: /usr/bin/minikube node stop|start NAME",
+          serverText(
+            "shutdown: nothing was changed\nhint: switch a node off and on in the lab's terminal, with: /usr/bin/minikube node stop|start NAME",
+          ),
         );
       if (/^(?:now|\+?0)$/.test(time)) return rebootNow(node, process);
       return process.complain(
-        'shutdown: nothing was changed\nhint: a simulated node restarts only at once, with: shutdown -r now',
+        serverText(
+          'shutdown: nothing was changed\nhint: a simulated node restarts only at once, with: shutdown -r now',
+        ),
       );
     },
   });

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../../base/index.ts';
 import type { Process, Program } from '../../../../../linux/kernel/index.ts';
 import { defineCommand, flag, printLines, UsageError } from '../../../../../linux/lib/index.ts';
 import type { ConfiguredNode } from '../../types.ts';
@@ -11,8 +12,10 @@ interface Options {
   readonly skipsUnknown: boolean;
 }
 
-const stillForwards = "hint: the lab's network goes on working. On a real node, pods would lose connections.";
-const fewSettings = 'hint: a simulated node has only some settings. List them with: sysctl -a';
+const stillForwards = serverText(
+  "hint: the lab's network goes on working. On a real node, pods would lose connections.",
+);
+const fewSettings = serverText('hint: a simulated node has only some settings. List them with: sysctl -a');
 
 /** Linux: procps, sysctl. A container has busybox's, which reads no files. */
 export const sysctl = (node: ConfiguredNode): Program =>
@@ -67,7 +70,7 @@ async function applySetting(process: Process, kernel: NodeKernel, setting: strin
   if (error === 'EINVAL') return process.complain(`sysctl: setting key "${name}": Invalid argument`);
   if (error === 'ENOENT' || shown.length === 0) {
     const lacksModule = name.startsWith('net.bridge') && !kernel.modules.has('br_netfilter');
-    const hint = lacksModule ? 'hint: load its module first, with: modprobe br_netfilter' : fewSettings;
+    const hint = lacksModule ? serverText('hint: load its module first, with: modprobe br_netfilter') : fewSettings;
     const path = `/proc/sys/${name.replaceAll('.', '/')}`;
     return options.skipsUnknown
       ? 0

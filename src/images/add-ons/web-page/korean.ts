@@ -1,4 +1,0 @@
-import bundle from '../../../../media/l10n/bundle.l10n.ko.json' with { type: 'json' };
-
-/** The Korean strings, by their English ones. The build replaces a dynamic import of this file with dist/korean.js. */
-export const korean: Readonly<Record<string, string>> = bundle;
