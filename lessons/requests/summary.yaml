@@ -22,6 +22,8 @@ file:
             limits:
               memory: 128Mi
 commands:
+  - run: kubectl delete deployment sleepy --ignore-not-found
+    purpose: { en: Free the CPU that the lesson has reserved, ko: 레슨에서 잡아 둔 CPU 반환 }
   - run: kubectl apply -f pod.yaml
     purpose: { en: Create the pod, ko: 파드 생성 }
   - run: kubectl describe node node-2
