@@ -179,7 +179,8 @@ static-pods:
 join-node:
   words: kubeadm, kubeadm join, kubeadm reset, kubeadm token, join, bootstrap token, TLS bootstrap, 조인, 노드 추가, 노드 제거
 build-cluster:
-  words: kubeadm init, preflight, swap, swapoff, ip_forward, admin.conf, pod-network-cidr, 클러스터 구축, 쿠버네티스 설치, 스왑
+  words: kubeadm init, preflight, swap, swapoff, ip_forward, br_netfilter, modprobe, admin.conf, pod-network-cidr,
+    클러스터 구축, 쿠버네티스 설치, 스왑
 web-service:
   words: web service, front end, back end, reverse proxy, proxy_pass, Bad Gateway, CORS, 웹 서비스, 프런트엔드, 백엔드
 gitops:

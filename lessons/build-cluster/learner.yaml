@@ -11,6 +11,12 @@ forwarding:
     - do: [drydock ssh node-1 sysctl -w net.ipv4.ip_forward=1]
       meets: saved
       undo: [drydock ssh node-1 sysctl -w net.ipv4.ip_forward=0]
+    - do: [drydock ssh node-1 modprobe br_netfilter]
+      meets: module
+      undo: [drydock ssh node-1 modprobe -r br_netfilter]
+    - do: [drydock ssh node-1 "echo br_netfilter > /etc/modules-load.d/k8s.conf"]
+      meets: module
+      undo: [drydock ssh node-1 rm /etc/modules-load.d/k8s.conf]
 swap:
   wrong:
     - { do: [drydock ssh node-1 swapoff -a], meets: saved, undo: [drydock ssh node-1 swapon -a] }
@@ -47,14 +53,17 @@ own:
   first:
     - drydock ssh node-3 "scp node-1:/etc/containerd/config.toml /etc/containerd/ && systemctl restart containerd"
     - drydock ssh node-3 "echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf && sysctl --system"
+    - drydock ssh node-3 "echo br_netfilter > /etc/modules-load.d/k8s.conf && modprobe br_netfilter"
     - drydock ssh node-3 "swapoff -a && sed -i /swap/d /etc/fstab"
   more: [*join]
   also:
     - do:
         - drydock ssh node-3 "mv /etc/containerd/config.toml .; ssh node-2 cat /etc/containerd/config.toml > /etc/containerd/config.toml; systemctl restart containerd"
         - drydock ssh node-3 "sed -i s/^#net/net/ /etc/sysctl.conf; sysctl -p; sed -i /swap/s/^/#/ /etc/fstab; swapoff -a"
+        - drydock ssh node-3 "echo br_netfilter >> /etc/modules; modprobe br_netfilter"
         - *join
       undo:
         - drydock ssh node-3 "kubeadm reset -f; mv config.toml /etc/containerd; systemctl restart containerd"
         - drydock ssh node-3 "sed -i s/^net/#net/ /etc/sysctl.conf; sed -i s/^#// /etc/fstab; swapon -a"
+        - drydock ssh node-3 "rm /etc/modules; modprobe -r br_netfilter"
         - kubectl delete node node-3

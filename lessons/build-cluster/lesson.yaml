@@ -9,6 +9,7 @@ nodes:
       run: >-
         containerd config default | sed /SystemdCgroup/s/false/true/ > /etc/containerd/config.toml &&
         systemctl restart containerd && echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf && sysctl --system &&
+        echo br_netfilter > /etc/modules-load.d/k8s.conf && modprobe br_netfilter &&
         swapoff -a && sed -i /swap/d /etc/fstab
 # Each step logs in and out, so none depends on a terminal that may have been closed.
 steps:
@@ -50,6 +51,8 @@ steps:
       - drydock ssh node-1
       - echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf
       - sysctl --system
+      - echo br_netfilter > /etc/modules-load.d/k8s.conf
+      - modprobe br_netfilter
       - exit
     checks:
       - id: saved
@@ -57,6 +60,12 @@ steps:
         exec: &forwards cat /etc/sysctl.conf /etc/sysctl.d/*.conf | grep -E '^ *net.ipv4.ip_forward *= *1'
         contains: ip_forward
       - { id: active, ssh: node-1, exec: cat /proc/sys/net/ipv4/ip_forward, contains: "1" }
+      - id: module
+        ssh: node-1
+        exec: &module >-
+          test -d /proc/sys/net/bridge &&
+          cat /etc/modules /etc/modules-load.d/*.conf | grep -E '^ *br[_-]netfilter *$'
+        contains: netfilter
   - id: swap
     type: do
     commands:
@@ -109,7 +118,6 @@ steps:
   - id: pending
     type: observe
     problems: [node-no-network, pending]
-    about: { object: deployments.apps/coredns, namespace: kube-system }
     hasNoRiddle: true
     commands:
       - { run: kubectl get pods -n kube-system, hasButton: true }
@@ -149,6 +157,7 @@ steps:
     checks:
       - { id: cgroup, ssh: node-3, exec: *cgroup, contains: "true" }
       - { id: forwards, ssh: node-3, exec: *forwards, contains: ip_forward }
+      - { id: module, ssh: node-3, exec: *module, contains: netfilter }
       - { id: swap, ssh: node-3, exec: *noSwap, contains: none }
       - { id: ready, condition: Ready, of: nodes/node-3 }
     mistakes:

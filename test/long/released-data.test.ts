@@ -164,6 +164,13 @@ it.each(releasesSince('204befc7'))(
     }
     await lab.run('ssh node-2', join);
     expect(await lab.soon(`${kubectl} get node node-2 -o name`)).toBe('node/node-2\n');
+
+    // Flannel needed no br_netfilter when these machines were made.
+    const flannel = readFileSync(path.join(old.checkout, 'lessons/build-cluster/files/flannel.yaml'), 'utf8');
+    await lab.run('ssh node-1', `cat >flannel.yaml <<'END'\n${flannel}END`);
+    await lab.run(`${kubectl} apply -f flannel.yaml`);
+    for (const node of ['node-1', 'node-2'])
+      expect(await lab.soon(`ssh ${node} cat /run/flannel/subnet.env`)).toContain('FLANNEL_NETWORK=10.244.0.0/16');
   },
 );
 

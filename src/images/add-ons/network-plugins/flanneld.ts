@@ -21,6 +21,10 @@ export const flanneld: Program = defineAddOn({
     const { process, flags, log } = context;
     if (flags['kube-subnet-mgr'] !== 'true') throw new Error("the lab's flanneld needs --kube-subnet-mgr");
     const { network, backend } = readSettings(process, flags['net-config-path']);
+    if (process.system.host.kernelModules?.has('br_netfilter') === false)
+      throw new Error(
+        'Failed to check br_netfilter: stat /proc/sys/net/bridge/bridge-nf-call-iptables: no such file or directory',
+      );
     const subnet = await readPodCidr(context);
     if (!containsRange(network, subnet))
       throw leaseError(

@@ -69,6 +69,8 @@ export interface SystemHost {
   machine(): Machine & { readonly bootedAtMs: number; readonly used: MachineStats };
   /** How far `date -s` has moved the node's time. Only `date` shows that. */
   dateOffsetMs?: number;
+  /** The node's loaded kernel modules. Without it, all count as loaded. */
+  kernelModules?: ReadonlySet<string>;
   /** Called when a container may need much more memory, disk or processes. */
   onGrowth?(): void;
   /** Called once for each limit that a container comes to. */

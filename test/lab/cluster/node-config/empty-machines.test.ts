@@ -19,7 +19,8 @@ import { type NodeLab, startNodeLab } from './harness.ts';
 
 const runtime = 'rm /etc/containerd/config.toml; systemctl restart containerd';
 const forwarding = 'echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf; sysctl --system';
-const prepare = `${runtime}; ${forwarding}; swapoff -a; sed -i /swap/d /etc/fstab`;
+const bridge = 'echo br_netfilter > /etc/modules-load.d/k8s.conf; modprobe br_netfilter';
+const prepare = `${runtime}; ${forwarding}; ${bridge}; swapoff -a; sed -i /swap/d /etc/fstab`;
 const success = 'Your Kubernetes control-plane has initialized successfully!';
 const flannelFile = new URL('../../../../lessons/build-cluster/files/flannel.yaml', import.meta.url);
 const flannel = [...readYamlStream(readFileSync(flannelFile, 'utf8'))];
@@ -114,6 +115,7 @@ describe('on an empty machine', () => {
     lab = await startLab();
     return () => lab.stop();
   });
+  const flannelLog = () => lab.ssh('node-1', 'crictl logs $(crictl ps -aq --latest --name flanneld)');
   const initAgain = async (flags: string) =>
     expect(await lab.ssh('node-1', `${prepare}; kubeadm reset -f; rm -r /etc/cni; kubeadm init ${flags}`)).toContain(
       success,
@@ -185,9 +187,23 @@ describe('on an empty machine', () => {
   ])('Flannel fails after "init %s", and pods get no address', async (flags, message) => {
     await initAgain(flags);
     await create(lab, flannel);
-    expect(await lab.ssh('node-1', 'crictl logs $(crictl ps -aq --latest --name flanneld)')).toContain(message);
+    expect(await flannelLog()).toContain(message);
     expect(await lab.ssh('node-1', 'journalctl -u kubelet')).toContain('open /run/flannel/subnet.env: no such file');
     expect(await dnsStates(lab)).toEqual(['Pending', 'Pending']);
+  });
+
+  it('Flannel exits without br_netfilter, and recovers once it is loaded', async () => {
+    await initAgain('--pod-network-cidr=10.244.0.0/16');
+    await lab.ssh('node-1', 'modprobe -r br_netfilter');
+    await create(lab, flannel);
+    expect(await flannelLog()).toContain(
+      'Failed to check br_netfilter: stat /proc/sys/net/bridge/bridge-nf-call-iptables: no such file or directory',
+    );
+    expect(await dnsStates(lab)).toEqual(['Pending', 'Pending']);
+
+    await lab.ssh('node-1', 'modprobe br_netfilter');
+    await lab.advance(60_000);
+    expect(await dnsStates(lab)).toEqual(['10.244.0.x', '10.244.0.x']);
   });
 
   it("Calico's operator installs Calico once its pool fits the range in --config, and removes it again", async () => {
