@@ -109,6 +109,7 @@ steps:
       - { id: address, answer: services/shop, path: spec.clusterIP }
   - id: service-mesh
     type: read
+    optional: true
     added: 2
   - id: recap
     type: recap

@@ -7,9 +7,9 @@ boxes:
   manager: { icon: program, name: { en: Controller manager, ko: 컨트롤러 매니저 } }
   plane: { name: { en: Control plane, ko: 컨트롤 플레인 }, has: [api, manager], title: bottom }
 frames:
-  - caption: { en: The cluster's CA matches the hash. Now the machine trusts the cluster., ko: 클러스터의 CA가 해시와 일치합니다. 이제 머신이 클러스터를 믿습니다. }
+  - caption: { en: The cluster's CA matches the hash. Now the machine trusts the cluster., ko: 클러스터의 CA가 해시와 일치합니다. 이제 머신이 클러스터를 신뢰합니다. }
     arrows: [{ from: api, to: machine, label: { en: CA certificate, ko: CA 인증서 } }]
-  - caption: { en: The token lets the machine ask for a certificate., ko: 머신이 토큰으로 인증하고 인증서를 요청합니다. }
+  - caption: { en: The token lets the machine request a certificate., ko: 머신이 토큰으로 인증하고 인증서를 요청합니다. }
     arrows: [{ from: machine, to: api, label: { en: token and CSR, ko: 토큰과 CSR } }]
   - caption: { en: The controller manager approves the request and signs the certificate., ko: 컨트롤러 매니저가 요청을 승인하고 인증서에 서명합니다. }
     arrows: [{ from: manager, to: api, label: { en: signs, ko: 서명 } }, { from: api, to: machine, label: { en: certificate, ko: 인증서 } }]

@@ -16,8 +16,8 @@ arrows:
   - { from: kernel, to: pod }
 frames:
   - caption:
-      en: "Changes come from above. Calls pass only the kernel."
-      ko: "변경은 위에서 내려오고, 호출은 커널만 지납니다."
+      en: "Changes come from above. Requests go only through the kernel."
+      ko: "변경은 위에서 내려오고, 요청은 커널만 지납니다."
   - caption:
       en: "Without kube-proxy, `shop` still works, but the new Service `cart` gets no rule."
       ko: "kube-proxy가 멈춰도 `shop`은 되지만, 새 서비스 `cart`의 규칙은 생기지 않습니다."

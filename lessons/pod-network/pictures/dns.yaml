@@ -13,14 +13,14 @@ arrows:
 frames:
   - caption:
       en: "A name on your own list is answered at once."
-      ko: "직접 적어 둔 이름에는 바로 답합니다."
+      ko: "직접 적어 둔 이름에는 바로 응답합니다."
   - caption:
       en: "A Service's name is passed on, and answered with its cluster IP."
-      ko: "서비스 이름은 다음 플러그인이 받아 클러스터 IP로 답합니다."
+      ko: "서비스 이름은 다음 플러그인이 받아 클러스터 IP로 응답합니다."
     set: { pod: { name: nslookup web.shop.svc.cluster.local }, hosts: { state: normal }, services: { state: active } }
     arrows: [{ from: hosts, to: services, type: step }]
   - caption:
       en: "Any other name goes to a DNS server outside the cluster."
-      ko: "그 밖의 이름은 클러스터 밖의 DNS 서버에 물어봅니다."
+      ko: "그 밖의 이름은 클러스터 밖의 DNS 서버에 질의합니다."
     set: { pod: { name: nslookup example.com }, services: { state: normal }, forward: { state: active } }
     arrows: [{ from: hosts, to: services, type: step }, { from: services, to: forward, type: step }]

@@ -8,7 +8,7 @@ boxes:
   b: { kind: Pod, name: web-1, note: 10.244.1.5 }
   c: { kind: Pod, name: web-2, note: 10.244.2.6 }
   diskA: { icon: PersistentVolumeClaim, name: www-web-0, note: { en: empty, ko: 비어 있음 } }
-  diskB: { icon: PersistentVolumeClaim, name: www-web-1, note: { en: your word, ko: 내 낱말 } }
+  diskB: { icon: PersistentVolumeClaim, name: www-web-1, note: { en: your word, ko: 저장한 단어 } }
   diskC: { icon: PersistentVolumeClaim, name: www-web-2, note: { en: empty, ko: 비어 있음 } }
 arrows:
   - { from: set, to: a, type: owns }
@@ -19,14 +19,14 @@ arrows:
   - { from: c, to: diskC, type: uses }
 frames:
   - caption:
-      en: "Each claim has its pod's name in its own."
-      ko: "클레임의 이름에는 파드의 이름이 들어 있습니다."
+      en: "Each PVC's name contains its pod's name."
+      ko: "PVC의 이름에는 파드의 이름이 들어 있습니다."
   - caption:
       en: "You delete `web-1`, so number 1 is missing."
       ko: "`web-1`을 지우면 1번 자리가 빕니다."
     set: { b: { state: gone } }
     arrows: [{ from: b, to: diskB, type: idle }]
   - caption:
-      en: "The new `web-1` has another IP, and mounts the same claim."
-      ko: "새 `web-1`은 IP가 다르지만 같은 클레임을 마운트합니다."
+      en: "The new `web-1` has another IP, and mounts the same PVC."
+      ko: "새 `web-1`은 IP가 다르지만 같은 PVC를 마운트합니다."
     set: { b: { state: ok, note: 10.244.1.9 } }

@@ -14,7 +14,7 @@ arrows:
   - { from: systemd, to: kubelet, type: step }
   - { from: kubelet, to: folder, type: uses }
 frames:
-  - caption: { en: The machine boots. The kubelet reaches no API server but can read its folder., ko: 머신이 부팅됩니다. API 서버는 없지만 kubelet이 폴더는 읽을 수 있습니다. }
+  - caption: { en: The machine boots. The kubelet reaches no API server but can read its directory., ko: 머신이 부팅됩니다. API 서버는 없지만 kubelet이 디렉터리는 읽을 수 있습니다. }
   - caption: { en: It starts one pod for each file., ko: 파일마다 파드를 하나씩 시작합니다. }
     set:
       plane: { name: { en: Static pods, ko: 스태틱 파드 } }
@@ -24,4 +24,4 @@ frames:
       manager: { state: ok }
     arrows: [{ from: kubelet, to: plane, type: owns, label: { en: starts, ko: 시작 } }]
   - caption: { en: Now it connects to the API server that it has just started., ko: 이제 방금 자기가 띄운 API 서버에 연결합니다. }
-    arrows: [{ from: kubelet, to: api, label: { en: asks for ordinary pods, ko: 보통 파드 조회 } }]
+    arrows: [{ from: kubelet, to: api, label: { en: gets ordinary pods, ko: 일반 파드 조회 } }]
