@@ -4,7 +4,7 @@ grid: |
 widths: [2, 1, 2]
 boxes:
   client: { kind: Pod, name: client, note: "curl http://shop" }
-  dns: { icon: network, name: DNS, note: shop = 10.96.0.42 }
+  dns: { icon: network, name: DNS, note: { en: shop = Service IP, ko: shop = 서비스 IP } }
   service: { kind: Service, name: shop, note: ["port: 80", "selector: app=shop", "targetPort: 3000"] }
   pod: { kind: Pod, name: app=shop, note: { en: "listens on port 3000", ko: "3000번 포트에서 리스닝" } }
 frames:

@@ -5,7 +5,7 @@ grid: |
 boxes:
   spec: { kind: ReplicaSet, name: "replicas: 3" }
   observe: { icon: none, name: { en: Observe, ko: 상태 확인 }, state: active }
-  compare: { icon: none, name: { en: Compare, ko: 차이 발견 } }
+  compare: { icon: none, name: { en: Compare, ko: 비교 } }
   act: { icon: none, name: { en: Act, ko: 조치 } }
   pods: { icon: Pod, name: { en: "2 pods", ko: 파드 2개 }, note: { en: current state, ko: 현재 상태 }, state: warning }
 arrows:

@@ -7,10 +7,10 @@ boxes:
   controller: { kind: Deployment, name: shop }
   web: { icon: container, name: web, note: { en: crashed, ko: 비정상 종료 }, state: error }
   data: { icon: folder, name: emptyDir, note: index.html }
-  old: { kind: Pod, name: shop-x7k2p, note: IP 10.244.1.5, has: [web, data], title: bottom }
+  old: { kind: Pod, name: shop-x7k2p, note: IP A, has: [web, data], title: bottom }
   newWeb: { icon: container, name: web, note: RESTARTS 0, state: hidden }
   newData: { icon: folder, name: emptyDir, note: { en: empty, ko: 비어 있음 }, state: hidden }
-  new: { kind: Pod, name: shop-m4q9d, note: IP 10.244.2.8, has: [newWeb, newData], title: bottom, state: hidden }
+  new: { kind: Pod, name: shop-m4q9d, note: IP B, has: [newWeb, newData], title: bottom, state: hidden }
 frames:
   - caption:
       en: The container has crashed. Its pod, which belongs to a Deployment, is still there.

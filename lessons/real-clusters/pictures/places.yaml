@@ -9,5 +9,5 @@ boxes:
   c1: { kind: Node, note: { en: a rented machine, ko: 빌린 가상 머신 } }
   c2: { kind: Node, note: { en: a rented machine, ko: 빌린 가상 머신 } }
   a: { icon: terminal, name: { en: One computer, ko: 컴퓨터 한 대 }, note: "minikube, kind", has: [a1, a2] }
-  b: { icon: machine, name: { en: Your servers, ko: 우리 서버실 }, note: kubeadm, has: [b1, b2] }
+  b: { icon: machine, name: { en: Your servers, ko: 자체 서버 }, note: kubeadm, has: [b1, b2] }
   c: { icon: cloud, name: { en: A cloud, ko: 클라우드 }, note: "EKS, AKS, GKE", has: [c1, c2] }
