@@ -65,6 +65,7 @@ steps:
       - { id: refused, request: { resource: deployments, namespace: manifest, code: 400 } }
   - id: tab
     type: repair
+    optional: true
     view: apps
     files: [files/notes.yaml]
     commands:

@@ -116,6 +116,7 @@ steps:
       - { id: ready, podsOf: deployments.apps/cache, ready: 1, after: probe }
   - id: write
     type: do
+    optional: true
     added: 1
     view: objects
     about: deployments.apps/docs

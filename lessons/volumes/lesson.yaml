@@ -88,6 +88,7 @@ steps:
     covers: [volumes-made-removed]
   - id: write
     type: do
+    optional: true
     added: 1
     view: objects
     about: persistentvolumeclaims/photos

@@ -13,7 +13,8 @@ boxes:
   k: { icon: none, name: { en: Kernel of the host, ko: 호스트의 커널 }, state: active }
   va: { icon: machine, name: VM, has: [a, ka] }
   vb: { icon: machine, name: VM, has: [b, kb] }
-  both: { icon: container, name: { en: Two containers, ko: 컨테이너 둘 }, has: [c, d] }
+  ca: { icon: none, name: { en: Container, ko: 컨테이너 }, has: [c] }
+  cb: { icon: none, name: { en: Container, ko: 컨테이너 }, has: [d] }
 arrows:
   - { from: ka, to: h, type: uses }
   - { from: kb, to: h, type: uses }

@@ -11,7 +11,7 @@ const texts = {
     author: '이름', text: '한마디 남겨 주세요', send: '남기기', down: '응답 없음', up: '연결됨',
     later: '아직 연결 전', onlyWeb: '프런트엔드가 실행 중입니다. 글을 남기려면 API와 데이터베이스가 필요합니다.',
     pods: '최근 응답한 파드', entries: '불러온 글',
-    empty: '첫 글을 남겨 보세요.', noApi: '/api 요청이 API에 닿지 않습니다.', unsaved: '저장하지 못했습니다. 다시 시도하세요.',
+    empty: '첫 글을 남겨 보세요.', noApi: '/api 요청이 API에 전달되지 않습니다.', unsaved: '저장하지 못했습니다. 다시 시도하세요.',
   },
 };
 let language = navigator.language.startsWith('ko') ? 'ko' : 'en';

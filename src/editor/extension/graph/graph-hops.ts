@@ -7,7 +7,10 @@ import { type ManifestField, manifestFieldOf } from '../why/manifest-field.ts';
 
 /** `shop.localhost/api` or `web → api:80`. A query may hold a token, so it is left out. */
 export function questionTitle(question: WhyQuestion, t: Translate): string {
-  if (question.type === 'object') return `${t('Why?')} ${question.ref.kind} ${question.ref.name}`;
+  if (question.type === 'object') {
+    const { kind, name } = question.ref;
+    return `${t('Why?')} ${kind === 'DockerContainer' ? t('Container') : kind} ${name}`;
+  }
   const [from, target] =
     question.type === 'send'
       ? [question.from, question.url.replace(/^http:\/\/|[?#].*/gs, '').replace(/^([^/]*)\/$/, '$1')]

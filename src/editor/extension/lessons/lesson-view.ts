@@ -337,7 +337,15 @@ function guessOf(lesson: Lesson, { step, progress }: LessonState): LessonStepVie
   const chosen = question.options.find(({ id }) => id === choiceOf(predict, question, progress));
   if (chosen === undefined) return undefined;
   const asked = question.text || (lastQuestion.exec(predict.body)?.[0] ?? predict.title);
-  return { title: predict.title, question: asked, text: chosen.text, isRight: chosen.isRight, reply: chosen.reply };
+  const { text, isRight, reply } = chosen;
+  const answer = question.options.find((option) => option.isRight)?.text;
+  return {
+    title: predict.title,
+    question: asked,
+    text,
+    isRight,
+    reply: isRight ? reply : `${t('Right answer')}: ${answer}  \n${reply}`,
+  };
 }
 
 function gapText(gap: StepGap): string | undefined {
