@@ -63,6 +63,7 @@ function withoutNames(lesson: string): string {
   const names = new Set(code.match(/[a-z]\w*/g));
   const isName = (word: string) => /[A-Z\d]/.test(word) || word.split(/[.-]/).every((part) => names.has(part));
   return lesson
+    .replaceAll(/<\/?screen>|^### note:/gm, '')
     .replaceAll(/^```.*?^```/gms, (block) => block.replaceAll(/./g, ''))
     .replaceAll(/\]\([^)]*\)|https?:\S+|[A-Za-z](?:[\w.'-]*\w)?/g, (word) =>
       !/[(:]/.test(word) && isName(word) ? 'A' : word,
