@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { inEnglish } from '../../src/base/index.ts';
 import type { LabSession } from '../../src/editor/extension/connection/session.ts';
 import { withRepositoryPath } from '../../src/editor/extension/lessons/lesson-repository.ts';
-import { createLanguageWorkspace, inEnglish } from '../../src/editor/language/index.ts';
+import { createLanguageWorkspace } from '../../src/editor/language/index.ts';
 import { loadApiSchema } from '../../src/editor/language/schema/api-schema.ts';
 import { type Lesson, type LessonSummary, readSceneManifests, valueAt } from '../../src/editor/lessons/index.ts';
 import type { ObjectRef } from '../../src/kubernetes/api/index.ts';

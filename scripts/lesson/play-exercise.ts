@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { DisposableStore, fillPlaceholders, messageOf } from '../../src/base/index.ts';
+import { DisposableStore, inEnglish, messageOf, say } from '../../src/base/index.ts';
 import type { LabSession } from '../../src/editor/extension/connection/session.ts';
 import { lessonKubeconfig } from '../../src/editor/extension/lessons/lesson-files.ts';
 import { createLessonReach, runOnNode } from '../../src/editor/extension/lessons/lesson-reach.ts';
@@ -13,7 +13,6 @@ import {
   type LessonSession,
   noProgress,
   rightAnswersOf,
-  sayMissing,
   startLessonSession,
 } from '../../src/editor/lessons/index.ts';
 import { getField, parsePath, withFields } from '../../src/editor/practice/fields.ts';
@@ -103,7 +102,7 @@ function createAttempt(session: LessonSession, scene: LessonScene, terminal: Ter
     const open = step.checks.filter(({ id }) => results.get(id)?.passed !== true);
     return [...open, ...advice()].map(({ id, text }) => {
       const missing = results.get(id)?.missing;
-      return `${id}: ${missing ? sayMissing(missing, (one, ...values) => fillPlaceholders(one, values)) : text}`;
+      return `${id}: ${missing ? say(missing, inEnglish) : text}`;
     });
   };
   const act = async (actions: readonly Action[]) => {

@@ -1,4 +1,5 @@
 import { EventEmitter } from 'node:events';
+import { korean } from '../../src/base/korean.ts';
 import { messageOf } from '../../src/base/index.ts';
 import { parseShellEvent } from '../../src/editor/extension/terminal/parse-shell-event.ts';
 import type { ShellProcess, ShellProcessOptions } from '../../src/editor/extension/terminal/shell-process.ts';
@@ -15,7 +16,7 @@ export function startShellInProcess({ onEvent, onEnd }: ShellProcessOptions): Sh
   return {
     send(request) {
       if (request.type !== 'start') return shell?.receive(request);
-      shell = startWindowShell(request, post, startToolsInThread);
+      shell = startWindowShell(request, request.settings.language === 'ko' ? korean : {}, post, startToolsInThread);
       void shell.exited
         .then((exitCode) => `code ${exitCode}`, messageOf)
         .then((reason) => isStopped || onEnd({ exitCode: undefined, reason, errors: '' }));

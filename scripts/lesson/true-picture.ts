@@ -1,5 +1,5 @@
 // Compares what the graph and Why? show at a step with the cluster, and with what the step declares.
-import { fillPlaceholders } from '../../src/base/index.ts';
+import { inEnglish, say } from '../../src/base/index.ts';
 import type { LabSession } from '../../src/editor/extension/connection/session.ts';
 import { lessonNamespaces } from '../../src/editor/extension/lessons/lesson-namespaces.ts';
 import { checkedObjects, pointNowhere, stageOf } from '../../src/editor/extension/lessons/lesson-pointer.ts';
@@ -79,8 +79,8 @@ function findUndeclaredProblems({ step }: StepState, reasons: readonly Reason[])
   return reasons
     .filter((reason) => isProblem(reason) && !step.problems?.includes(reason.id))
     .map(
-      ({ id, object, sentence: { text, values = [] } }) =>
-        `"problems" lacks ${id}, which Why? reports for ${object.kind} ${object.name}: ${fillPlaceholders(text, values)}`,
+      ({ id, object, sentence }) =>
+        `"problems" lacks ${id}, which Why? reports for ${object.kind} ${object.name}: ${say(sentence, inEnglish)}`,
     );
 }
 

@@ -1,4 +1,4 @@
-import type { Translate } from './message.ts';
+import { message, type Message, say, type Translate } from './message.ts';
 import { addOnOfApiVersion } from './known-add-ons.ts';
 
 /** Marks a built-in object that gives way when an add-on brings its own object of that name. */
@@ -18,17 +18,26 @@ export const sharedRepositorySetting = 'drydock.shared';
 
 /** A further line for the error about an unknown kind, if the lab can install it or knows its add-on. Otherwise empty. */
 export function unknownKindHint(apiVersion: string, t: Translate): string {
+  const advice = unknownKindAdvice(apiVersion);
+  return advice === undefined ? '' : `\n${say(advice, t)}`;
+}
+
+/** What that line says. */
+export function unknownKindAdvice(apiVersion: string): Message | undefined {
   const addOn = addOnOfApiVersion(apiVersion);
   if (addOn !== undefined)
-    return t("\nThis kind comes with {0}, which a Drydock lab can't run. {1}", addOn.name, t(addOn.advice));
+    return message("This kind comes with {0}, which a Drydock lab can't run. {1}", addOn.name, message(addOn.advice));
   if (apiVersion === 'argoproj.io/v1alpha1')
-    return t(
-      '\nA Drydock lab has its own small Argo CD, with the kind Application only. Install it with: kubectl create namespace {0}',
+    return message(
+      'A Drydock lab has its own small Argo CD, with the kind Application only. Install it with: kubectl create namespace {0}',
       argoCdNamespace,
     );
   return apiVersion.startsWith('gateway.networking.k8s.io/')
-    ? t('\nA Drydock lab installs the Gateway API with: kubectl label namespace kube-system {0}=on', gatewayApiLabel)
-    : '';
+    ? message(
+        'A Drydock lab installs the Gateway API with: kubectl label namespace kube-system {0}=on',
+        gatewayApiLabel,
+      )
+    : undefined;
 }
 
 /** The same line for a resource type on a command line, such as `gatewayclass`. */

@@ -9,8 +9,11 @@ import { fillPlaceholders } from './text.ts';
  */
 export interface Message {
   readonly text: string;
-  readonly values?: readonly (string | number)[];
+  readonly values?: readonly MessageValue[];
 }
+
+/** A name, a number or code, which is the same in every language. Or words that need translating too. */
+export type MessageValue = string | number | Message;
 
 /** A bundle: the translations of one language, by their English texts. */
 export type Strings = Readonly<Record<string, string>>;
@@ -18,8 +21,8 @@ export type Strings = Readonly<Record<string, string>>;
 /** Translates an English text, and fills in `{0}`, `{1}` and so on. */
 export type Translate = (text: string, ...values: readonly (string | number)[]) => string;
 
-/** Makes a message. Values are names, numbers and code, which are the same in every language. */
-export function message(text: string, ...values: readonly (string | number)[]): Message {
+/** Makes a message. Pass a literal, so that the tests find it. */
+export function message(text: string, ...values: readonly MessageValue[]): Message {
   return values.length === 0 ? { text } : { text, values };
 }
 
@@ -31,8 +34,11 @@ export function createTranslate(strings: Strings): Translate {
   return (text, ...values) => withParticles(fillPlaceholders(ownValue(strings, text) ?? text, values));
 }
 
-/** A message in the language of `t`. */
-export const say = ({ text, values = [] }: Message, t: Translate): string => t(text, ...values);
+/** A message in the language of `t`. A string or a number stays as it is. */
+export function say(said: MessageValue, t: Translate): string {
+  if (typeof said !== 'object') return String(said);
+  return t(said.text, ...(said.values ?? []).map((value) => (typeof value === 'object' ? say(value, t) : value)));
+}
 
 /** An error that `sayError` can translate, for code that does not know the user's language. */
 export class MessageError extends Error {

@@ -1,5 +1,6 @@
 // Advice without a button is tested like a button: break an app, do what the text says, and see the app work.
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { inEnglish, say } from '../../src/base/index.ts';
 import { isProblem, type Reason } from '../../src/kubernetes/health/index.ts';
 import { tell } from '../kubernetes/health/clinic.ts';
 import { adviceOf, apply, commandsOf, openTerminal, type Terminal } from '../kubernetes/health/terminal.ts';
@@ -235,7 +236,9 @@ it.each(cases)(
     const reasons = await lab.why();
     const reason = reasons.find((each) => adviceOf(each).includes(says));
     if (reason === undefined) return expect.fail(`other advice was given:\n${reasons.map(tell).join('\n')}`);
-    await lab.type(`${follow(reason.more?.values ?? [], reason)}\nsleep 45s\n${check}\nsleep 5s`);
+    await lab.type(
+      `${follow(reason.more?.values?.map((value) => say(value, inEnglish)) ?? [], reason)}\nsleep 45s\n${check}\nsleep 5s`,
+    );
     const left = (await lab.why()).filter((each) => isProblem(each) || adviceOf(each).includes(says));
     expect(left.map(tell)).toEqual([]);
   },

@@ -1,9 +1,9 @@
+import type { Message } from '../../src/base/index.ts';
 import cluster from '../../media/monitoring/dashboards/cluster.json' with { type: 'json' };
 import goldenSignals from '../../media/monitoring/dashboards/golden-signals.json' with { type: 'json' };
 import nodes from '../../media/monitoring/dashboards/nodes.json' with { type: 'json' };
 import workloads from '../../media/monitoring/dashboards/workloads.json' with { type: 'json' };
 import { type Dashboard, parseDashboard } from '../../src/editor/dashboard/index.ts';
-import type { Message } from '../../src/kubernetes/health/index.ts';
 import { type BuiltInDashboard, builtInDashboards } from '../../src/editor/protocol/index.ts';
 import { say, translate } from '../shared/translate.ts';
 

@@ -1,8 +1,7 @@
-import { fillPlaceholders, ownValue, withParticles } from '../../src/base/index.ts';
-import type { Message } from '../../src/kubernetes/health/index.ts';
+import { createTranslate, inEnglish, type Message, say as sayWith, type Translate } from '../../src/base/index.ts';
 import type { PanelInit } from '../../src/editor/protocol/index.ts';
 
-let table: Readonly<Record<string, string>> = {};
+let t: Translate = inEnglish;
 let current: PanelInit['language'] = 'en';
 
 /** The language that was last set. */
@@ -12,13 +11,13 @@ export const pageLanguage = (): PanelInit['language'] => current;
 export function setLanguage({ language, strings }: Pick<PanelInit, 'language' | 'strings'>): void {
   if (typeof document !== 'undefined') document.documentElement.lang = language; // the handbook has none
   current = language;
-  table = strings;
+  t = createTranslate(strings);
 }
 
 /** An English text in the user's language, with {0}, {1} … filled in. */
 export function translate(text: string, ...values: readonly (string | number)[]): string {
-  return withParticles(fillPlaceholders(ownValue(table, text) ?? text, values));
+  return t(text, ...values);
 }
 
-/** A message of `src/kubernetes/health` in the user's language. */
-export const say = ({ text, values = [] }: Message): string => translate(text, ...values);
+/** A message in the user's language. */
+export const say = (message: Message): string => sayWith(message, t);

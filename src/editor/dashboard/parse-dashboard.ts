@@ -1,6 +1,15 @@
-import { type Message, message } from '../../kubernetes/health/index.ts';
 import type { Dashboard, Panel, Section, Variable } from './dashboard.ts';
-import { type Fields, fieldsOf, listOf, messageOf, numberOf, objectsOf, textOf } from '../../base/index.ts';
+import {
+  type Fields,
+  fieldsOf,
+  listOf,
+  type Message,
+  message,
+  messageOf,
+  numberOf,
+  objectsOf,
+  textOf,
+} from '../../base/index.ts';
 import { panelsOfRows } from './old-formats.ts';
 import { parsePanel } from './parse-panel.ts';
 import { collectSourceTypes, type KnownSource, type SourceTypes } from './source-types.ts';

@@ -1,8 +1,7 @@
+import { type Message, message } from '../../base/index.ts';
 import {
   leaderOf,
   type MemberState,
-  type Message,
-  message,
   quorumOf,
   quorumReason,
   votersOf,

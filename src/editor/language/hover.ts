@@ -1,7 +1,8 @@
+import type { Translate } from '../../base/index.ts';
 import { documentAt, type PlacedDocument } from './documents/document.ts';
 import { findTarget } from './documents/nodes.ts';
 import { findGuide } from './guides/with-guides.ts';
-import { shiftRange, type TextRange, type Translate } from './problem.ts';
+import { shiftRange, type TextRange } from './problem.ts';
 import { findKind, formatType, resolvePath, type SchemaSource } from './schema/schema.ts';
 
 /** The text to show for the word under the pointer, as Markdown. */

@@ -1,12 +1,12 @@
 /** Knows which open files belong to a Helm chart, and answers for them. `chart/` is loaded for the first one. */
-import { decodeBase64, type Disposable, encodeText } from '../../base/index.ts';
+import { decodeBase64, type Disposable, encodeText, type Translate } from '../../base/index.ts';
 import type { ChartFeatures, openChart } from './chart/main.ts';
 import { complete, type Completion } from './completion/completion.ts';
 import { findProblems } from './checks/diagnostics.ts';
 import { parseManifestFile } from './documents/document.ts';
 import { mayBeOfChart } from './documents/purpose.ts';
 import { hover, type Hover } from './hover.ts';
-import type { Problem, TextRange, Translate } from './problem.ts';
+import type { Problem, TextRange } from './problem.ts';
 import { type ChartResult, isChartPreview, type RenderedResult } from './requests.ts';
 import type { SchemaSource } from './schema/schema.ts';
 

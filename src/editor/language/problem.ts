@@ -1,4 +1,4 @@
-import { fillPlaceholders, withParticles } from '../../base/index.ts';
+import type { Translate } from '../../base/index.ts';
 import { flowOf } from './documents/stringify.ts';
 
 /** A half-open range of offsets. */
@@ -126,18 +126,6 @@ export type ProblemCode =
   | 'will-fail'
   | 'read-only'
   | 'rejected';
-
-/** Translates a message into the user's language, and replaces {0}, {1}, … by values. */
-export type Translate = (message: string, ...values: readonly (string | number)[]) => string;
-
-/** Does not translate: returns the English text with its values. */
-export const inEnglish: Translate = (message, ...values) => fillPlaceholders(message, values);
-
-/** Translates with a table from English to another language. Messages that the table lacks stay English. */
-export function translateWith(strings: Readonly<Record<string, string>>): Translate {
-  const table = new Map(Object.entries(strings));
-  return (message, ...values) => withParticles(inEnglish(table.get(message) ?? message, ...values));
-}
 
 /** Puts quotes around a text of the user. */
 export const quote = (text: string): string => JSON.stringify(text);

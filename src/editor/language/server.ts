@@ -11,6 +11,7 @@ import {
   ResponseError,
   TextDocumentSyncKind,
 } from 'vscode-languageserver/node';
+import { createTranslate, inEnglish, type Translate } from '../../base/index.ts';
 import { decodeTextFile } from '../../formats/index.ts';
 import { openTextFolder, realClock } from '../../platform/real/index.ts';
 import { createClusterChecks } from './checks/cluster-checks.ts';
@@ -26,15 +27,7 @@ import { isKustomizationFile } from './links/paths.ts';
 import { toCompletionItem, toDiagnostic, toMarkdown, toQuickFixes, toWorkspaceEdit } from './lsp-forms.ts';
 import type { MeaningHost } from './meanings/subject.ts';
 import { OpenCharts } from './open-charts.ts';
-import {
-  applyEdits,
-  differenceOf,
-  type Fix,
-  inEnglish,
-  type Problem,
-  type Translate,
-  translateWith,
-} from './problem.ts';
+import { applyEdits, differenceOf, type Fix, type Problem } from './problem.ts';
 import {
   type ChangeParams,
   type ChangeResult,
@@ -132,7 +125,7 @@ const announceManifestFiles = serveStructure(connection, files, (uri) => workspa
 
 connection.onInitialize((params) => {
   const options = params.initializationOptions as LanguageServerOptions | undefined;
-  if (options?.strings !== undefined) translate = translateWith(options.strings);
+  if (options?.strings !== undefined) translate = createTranslate(options.strings);
   workspace = createLanguageWorkspace(withGuides(baseSchema, options?.language ?? 'en'), translate);
   return {
     capabilities: {

@@ -1,3 +1,4 @@
+import type { Translate } from '../../base/index.ts';
 import { findProblems, problemsOf } from './checks/diagnostics.ts';
 import { type Answers, type DryRun, findServerProblems, listDryRuns } from './checks/dry-run.ts';
 import { findHiddenDefinition } from './checks/hidden-definition.ts';
@@ -18,7 +19,7 @@ import { createNeighbourhood, type LiveObjects, type Neighbourhood } from './lin
 import { volumeDefinitionAt } from './links/volumes.ts';
 import { meaningAt } from './meanings/meaning.ts';
 import type { MeaningHost } from './meanings/subject.ts';
-import { type Problem, shift, type TextEdit, type TextRange, type Translate } from './problem.ts';
+import { type Problem, shift, type TextEdit, type TextRange } from './problem.ts';
 import type { CustomKind, FieldProblem } from './requests.ts';
 import { createCustomSchemas } from './schema/custom-schemas.ts';
 import type { SchemaSource } from './schema/schema.ts';

@@ -1,4 +1,5 @@
 // Finds out why an expression of CEL is false, by evaluating its parts. Loaded with the evaluator.
+import { type Message, message } from '../../base/index.ts';
 import {
   type Activation,
   CelError,
@@ -9,10 +10,9 @@ import {
   programOf,
   type Value,
 } from '../../kubernetes/cel/index.ts';
-import type { Missing } from './lesson-check.ts';
 
 /** One entry for each condition that fails. Undefined: it can't be put into words. */
-type Differences = readonly (Missing | undefined)[];
+type Differences = readonly (Message | undefined)[];
 
 interface Scope {
   readonly variables: Activation;
@@ -22,10 +22,8 @@ interface Scope {
 /** One explanation evaluates at most so many parts, each at this cost. */
 const limits = { parts: 300, cost: 10_000, quotedLength: 80, quotedItems: 8 } as const;
 
-const message = (text: string, ...values: readonly string[]): Missing => ({ text, values });
-
 /** By operator: says that a field has one value, and what it should have. */
-const comparisons: Readonly<Record<string, (...values: readonly string[]) => Missing>> = {
+const comparisons: Readonly<Record<string, (...values: readonly string[]) => Message>> = {
   '_==_': (...values) => message('{0} is {1}. It should be {2}.', ...values),
   '_<=_': (...values) => message('{0} is {1}. It should be at most {2}.', ...values),
   '_>=_': (...values) => message('{0} is {1}. It should be at least {2}.', ...values),
@@ -33,7 +31,7 @@ const comparisons: Readonly<Record<string, (...values: readonly string[]) => Mis
 };
 
 /** Names the first field that keeps an expression from being true. In a list, it looks at the closest item. */
-export function describeDifference(checked: Checked, variables: Activation): Missing | undefined {
+export function describeDifference(checked: Checked, variables: Activation): Message | undefined {
   let partsLeft: number = limits.parts;
   const evaluate = (expression: Expression, bound: Activation): Value => {
     const program = partsLeft-- > 0 ? programOf({ ...checked, expression }) : '';
@@ -94,7 +92,7 @@ function closest(choices: readonly Differences[]): Differences {
   return choices.filter((one) => one.length > 0).toSorted((a, b) => a.length - b.length)[0] ?? [undefined];
 }
 
-function compare(operator: string, node: Expression, wanted: Value, scope: Scope): Missing | undefined {
+function compare(operator: string, node: Expression, wanted: Value, scope: Scope): Message | undefined {
   const [field, goal] = [fieldName(node), quote(wanted)];
   if (field === undefined || goal === undefined) return undefined;
   const value = scope.evaluate(node, scope.variables);
@@ -105,7 +103,7 @@ function compare(operator: string, node: Expression, wanted: Value, scope: Scope
   return actual === undefined ? undefined : comparisons[operator]?.(field, actual, goal);
 }
 
-function absence(node: Expression): Missing | undefined {
+function absence(node: Expression): Message | undefined {
   const field = fieldName(node);
   return field === undefined ? undefined : message('The field {0} is missing.', field);
 }

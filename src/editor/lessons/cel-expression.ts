@@ -1,5 +1,5 @@
+import type { Message } from '../../base/index.ts';
 import type { Activation, Checked, Program } from '../../kubernetes/cel/index.ts';
-import type { Missing } from './lesson-check.ts';
 
 type Cel = typeof import('../../kubernetes/cel/index.ts') & typeof import('./cel-difference.ts');
 type Compiled = Program & { readonly checked: Checked };
@@ -38,7 +38,7 @@ export function explainExpression(
   source: string,
   objects: readonly object[],
   others: readonly object[] = [],
-): Missing | undefined {
+): Message | undefined {
   const program = programs.get(source);
   return typeof program === 'object'
     ? cel?.describeDifference(program.checked, variablesOf(cel, objects, others))

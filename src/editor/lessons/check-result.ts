@@ -1,4 +1,5 @@
-import type { CheckResult, Missing } from './lesson-check.ts';
+import type { MessageValue } from '../../base/index.ts';
+import type { CheckResult } from './lesson-check.ts';
 
 /** The result of a check that is met. */
 export const passed: CheckResult = { passed: true };
@@ -7,6 +8,6 @@ export const passed: CheckResult = { passed: true };
 export const pending: CheckResult = { passed: false, isPending: true };
 
 /** Why a check has not passed: an English sentence with {0}, {1}, … */
-export function missing(text: string, ...values: Missing['values']): CheckResult {
+export function missing(text: string, ...values: readonly MessageValue[]): CheckResult {
   return { passed: false, missing: { text, values } };
 }

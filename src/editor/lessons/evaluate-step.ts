@@ -7,7 +7,7 @@ import {
   type Pod,
   podStatusText,
 } from '../../kubernetes/api/index.ts';
-import { etcdRequestMark, shortText } from '../../base/index.ts';
+import { etcdRequestMark, type Message, shortText } from '../../base/index.ts';
 import { evaluateExpression, explainExpression } from './cel-expression.ts';
 import { missing, passed, pending } from './check-result.ts';
 import { type ClusterView, eventsAbout, objectsOf, packetsOf, podsOf, valueAt } from './cluster-view.ts';
@@ -16,7 +16,7 @@ import { isSameAnswer, isSameSelector, isSameValue } from './equivalence.ts';
 import { describeField } from './field-words.ts';
 import { podsByFormerName, withFormerNames } from './former-pods.ts';
 import { findPreferenceError, namesBefore, objectKey } from './found-object.ts';
-import type { Baseline, CheckOf, CheckResult, LessonCheck, LessonResource, Missing } from './lesson-check.ts';
+import type { Baseline, CheckOf, CheckResult, LessonCheck, LessonResource } from './lesson-check.ts';
 import { allChecksOf, type LessonStep } from './lesson.ts';
 import { describeAbsence, describeNearMiss, findNearMisses } from './missing-object.ts';
 import { requestKey } from './own-commands.ts';
@@ -309,7 +309,7 @@ function evaluateCel({ expression, resource, others, namespace }: CheckOf<'cel'>
 function explainCel(
   { expression, resource, others, namespace }: CheckOf<'cel'>,
   view: ClusterView,
-): Missing | undefined {
+): Message | undefined {
   const objects = withFormerNames(objectsOf(view, resource, namespace), expression);
   if (objects.length === 0 || resource.group === 'lab.drydock.dev') return undefined;
   if (resource.resource === 'secrets' || others?.resource === 'secrets') return undefined; // it would quote their data

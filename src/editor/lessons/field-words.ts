@@ -1,9 +1,7 @@
-import type { Missing } from './lesson-check.ts';
-
-const message = (text: string, ...values: readonly string[]): Missing => ({ text, values });
+import { type Message, message } from '../../base/index.ts';
 
 /** The fields that checks often ask for, by the end of their paths. A group in a pattern is a value of the words. */
-const knownFields: readonly (readonly [RegExp, (...parts: readonly string[]) => Missing])[] = [
+const knownFields: readonly (readonly [RegExp, (...parts: readonly string[]) => Message])[] = [
   [/\.(?:labels|matchLabels)\.(.+)$/, (key) => message('the label “{0}”', key)],
   [/\.annotations\.(.+)$/, (key) => message('the annotation “{0}”', key)],
   [/^(?:data|stringData|binaryData)\.(.+)$/, (key) => message('the key “{0}”', key)],
@@ -30,7 +28,7 @@ const knownFields: readonly (readonly [RegExp, (...parts: readonly string[]) => 
 ];
 
 /** Names a field of an object for a learner. One that has no words of its own goes by its last name, as in the YAML. */
-export function describeField(path: string): Missing {
+export function describeField(path: string): Message {
   const plainKey = (key: string) => key.replaceAll('\\.', '.');
   for (const [pattern, describe] of knownFields) {
     const match = pattern.exec(path);
@@ -38,12 +36,4 @@ export function describeField(path: string): Missing {
   }
   const name = path.split(/(?<!\\)\./).findLast((key) => !/^\d+$/.test(key));
   return message('the field “{0}”', plainKey(name ?? path));
-}
-
-/** Puts a sentence together, with the words in its values. `translate` also fills in the values, as t() does. */
-export function sayMissing(
-  { text, values }: Missing,
-  translate: (text: string, ...values: readonly (string | number)[]) => string,
-): string {
-  return translate(text, ...values.map((value) => (typeof value === 'object' ? sayMissing(value, translate) : value)));
 }

@@ -76,7 +76,6 @@ export { isAboutGraph, layoutOf, type StepLayout, viewAt } from './step-layout.t
 export { findMark } from './file-mark.ts';
 export { fileButtonsOf } from './shown-text.ts';
 export { hasOwnWords } from './own-words.ts';
-export { sayMissing } from './field-words.ts';
 export { NewerLessonError } from './format-version.ts';
 export { byLesson } from './own-commands.ts';
 export { ownersCheck } from './poll-checks.ts';

@@ -1,3 +1,4 @@
+import type { Message } from '../../base/index.ts';
 import type { TrialName } from './trial-names.ts';
 
 /** Selects objects in the cluster by name or by label. */
@@ -223,12 +224,5 @@ export interface CheckResult {
   /** For a check with `inOrder` whose work is done: if that came before its turn. */
   readonly order?: 'early' | 'right';
   /** Why the check has not passed. The session's host translates it. */
-  readonly missing?: Missing;
-}
-
-/** A sentence in English. Its values {0}, {1}, … are apart, so that it can be translated. */
-export interface Missing {
-  readonly text: string;
-  /** A value may be words that need translating too. */
-  readonly values: readonly (string | number | Missing)[];
+  readonly missing?: Message;
 }

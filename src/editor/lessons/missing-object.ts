@@ -1,12 +1,10 @@
-import { closestName } from '../../base/index.ts';
+import { closestName, type Message, message } from '../../base/index.ts';
 import { type KubernetesObject, resourceRefs } from '../../kubernetes/api/index.ts';
 import { type ClusterView, objectsOf, serviceKind } from './cluster-view.ts';
-import type { LessonCheck, LessonResource, Missing } from './lesson-check.ts';
-
-const message = (text: string, ...values: readonly string[]): Missing => ({ text, values });
+import type { LessonCheck, LessonResource } from './lesson-check.ts';
 
 /** Says that an object does not exist. Names the namespace only for a kind that is known to have one. */
-export function describeAbsence({ resource, name, labelSelector }: LessonResource, namespace: string): Missing {
+export function describeAbsence({ resource, name, labelSelector }: LessonResource, namespace: string): Message {
   if (resource === 'dockercontainers') return message('There is no container called “{0}” yet.', name ?? '');
   if (resource === 'dockerimages') return message('The image is not there yet.');
   if (labelSelector !== undefined && resource === 'pods')
@@ -42,7 +40,7 @@ export function describeNearMiss(
   stepChecks: readonly LessonCheck[],
   view: ClusterView,
   oldUids: readonly string[],
-): Missing | undefined {
+): Message | undefined {
   const found = findNearMisses(check, view).find(
     (object) => !oldUids.includes(object.metadata.uid) && !stepChecks.some((other) => asksFor(other, object)),
   );

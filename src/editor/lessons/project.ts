@@ -1,6 +1,6 @@
-import type { Listen } from '../../base/index.ts';
+import { type Listen, type Message, message } from '../../base/index.ts';
 import type { Reason } from '../../kubernetes/health/index.ts';
-import type { CheckResult, Missing } from './lesson-check.ts';
+import type { CheckResult } from './lesson-check.ts';
 import { allChecksOf, type LessonStep } from './lesson.ts';
 import type { Place } from './place.ts';
 import type { TrialName } from './trial-names.ts';
@@ -9,7 +9,7 @@ import type { TrialName } from './trial-names.ts';
 export interface TrialReport {
   /** stopped: there is no verdict, because the learner has stopped it or a wait took too long. */
   readonly phase: 'running' | 'passed' | 'failed' | 'stopped';
-  readonly sentences: readonly Missing[];
+  readonly sentences: readonly Message[];
   /** What *Why?* knew when the trial ended. It stays until the next run. */
   readonly cause?: Reason | undefined;
 }
@@ -50,5 +50,3 @@ export function evaluateTrial(report: TrialReport | undefined): CheckResult {
   if (report?.phase !== 'failed') return { passed: report?.phase === 'passed' };
   return { passed: false, missing: message('The trial has failed. Fix the cause, and run it again.') };
 }
-
-const message = (text: string): Missing => ({ text, values: [] });

@@ -1,9 +1,9 @@
-import type { Disposable } from '../../base/index.ts';
+import { type Disposable, type Message, message } from '../../base/index.ts';
 import { controlPlaneName, type Pod, resourceRefs } from '../../kubernetes/api/index.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { evaluateStep, takeBaseline } from './evaluate-step.ts';
 import { findObject } from './found-object.ts';
-import type { Baseline, LessonCheck, Missing } from './lesson-check.ts';
+import type { Baseline, LessonCheck } from './lesson-check.ts';
 import { allChecksOf, type Lesson, type LessonStep } from './lesson.ts';
 import type { LessonProgress } from './progress.ts';
 import type { LessonSessionOptions } from './session-options.ts';
@@ -23,8 +23,6 @@ const volatileKinds: readonly LessonCheck['kind'][] = [
   'order',
   'answer',
 ];
-
-const message = (text: string, ...values: Missing['values']): Missing => ({ text, values });
 
 /**
  * Takes a lesson over a restart of the lab. It waits for the pods, for the step's `afterRestart` commands and their
@@ -128,7 +126,7 @@ export class Resumption implements Disposable {
   }
 
   /** Polls, and shows what is missing, until nothing is or the learner skips it. Rejects once the signal has aborted. */
-  private async waitFor(signal: AbortSignal, findMissing: () => Promise<Missing | undefined>): Promise<void> {
+  private async waitFor(signal: AbortSignal, findMissing: () => Promise<Message | undefined>): Promise<void> {
     const { clock } = this.options;
     const startMs = clock.elapsedMs();
     this.isWaitSkipped = false;

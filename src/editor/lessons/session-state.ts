@@ -1,5 +1,6 @@
+import type { Message } from '../../base/index.ts';
 import { withFailedRequests } from './evaluate-step.ts';
-import type { Baseline, CheckResult, LessonCheck, Missing } from './lesson-check.ts';
+import type { Baseline, CheckResult, LessonCheck } from './lesson-check.ts';
 import type { Lesson, LessonStep } from './lesson.ts';
 import { isAtFinish, isHalfBuilt, withNewStepsReopened } from './new-steps.ts';
 import type { LessonProgress } from './progress.ts';
@@ -23,7 +24,7 @@ export interface LessonState {
    */
   readonly scene: 'setting' | 'set' | 'lost' | 'restarted' | Error;
   /** What the scene waits for after a restart of the lab. canSkip: `resume` would end the wait. */
-  readonly wait?: { readonly what: Missing; readonly canSkip: boolean } | undefined;
+  readonly wait?: { readonly what: Message; readonly canSkip: boolean } | undefined;
   /** The first added step that has lost its tick, because its objects are gone. */
   readonly reopenedStep?: string | undefined;
   readonly project?: ProjectState | undefined;

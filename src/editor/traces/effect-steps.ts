@@ -1,5 +1,5 @@
+import { type Message, message } from '../../base/index.ts';
 import type { Pod } from '../../kubernetes/api/index.ts';
-import { type Message, message } from '../../kubernetes/health/index.ts';
 import { type PartId, podState } from '../graph/index.ts';
 import { type Effect, isDeletion, readyPodsOf, replicasOf } from './gather-effects.ts';
 import { type KindOf, objectOf, type TimedStep } from './request-steps.ts';

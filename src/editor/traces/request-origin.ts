@@ -1,5 +1,5 @@
+import { type Message, message } from '../../base/index.ts';
 import type { RequestTrace } from '../../kubernetes/api/index.ts';
-import { type Message, message } from '../../kubernetes/health/index.ts';
 
 /** kubectl's header has no arguments, so only the extension's has a file. */
 const fileFlag = ' -f ';

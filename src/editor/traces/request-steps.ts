@@ -1,5 +1,5 @@
+import { type Message, message } from '../../base/index.ts';
 import type { RequestTrace } from '../../kubernetes/api/index.ts';
-import { type Message, message } from '../../kubernetes/health/index.ts';
 import type { ReplayStep } from '../graph/index.ts';
 import { isDeletion } from './gather-effects.ts';
 import { isRead, startMsOf } from './request-log.ts';

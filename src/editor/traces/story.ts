@@ -1,5 +1,5 @@
+import type { Message } from '../../base/index.ts';
 import type { SchedulingDecision } from '../../kubernetes/api/index.ts';
-import type { Message } from '../../kubernetes/health/index.ts';
 
 /** One stop of a request's way. */
 export interface Stop {

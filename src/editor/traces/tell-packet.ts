@@ -1,5 +1,5 @@
+import { type Message, message } from '../../base/index.ts';
 import type { PacketEnd, PacketHop, PacketTrace } from '../../kubernetes/api/index.ts';
-import { type Message, message } from '../../kubernetes/health/index.ts';
 
 /** Hops that do one thing together, in plain words. */
 export interface PacketStop {

@@ -1,5 +1,5 @@
+import { type Message, message } from '../../base/index.ts';
 import type { Pod } from '../../kubernetes/api/index.ts';
-import { type Message, message } from '../../kubernetes/health/index.ts';
 import { type PodPhase, podKeyOf, type Replay, type ReplayPod } from '../graph/index.ts';
 import { contentOf, type EffectGroup, type NodeOf, proxyContentOf } from './effect-steps.ts';
 import type { Effect } from './gather-effects.ts';

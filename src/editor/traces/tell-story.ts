@@ -8,8 +8,7 @@ import {
   type Pod,
   type RequestTrace,
 } from '../../kubernetes/api/index.ts';
-import { shortDuration } from '../../base/index.ts';
-import { type Message, message } from '../../kubernetes/health/index.ts';
+import { type Message, message, shortDuration } from '../../base/index.ts';
 import { changedLines } from './changed-lines.ts';
 import type { Records } from './records.ts';
 import { isFromKubectl, originOf } from './request-origin.ts';

@@ -1,6 +1,6 @@
+import { type Message, message } from '../../base/index.ts';
 import { parseDuration } from '../../formats/index.ts';
 import { type ObjectRef, quorumAmong, type RaftLink, type RaftMember } from '../api/index.ts';
-import { type Message, message } from './message.ts';
 
 /** A member of etcd, with what is wrong with it. */
 export interface MemberState {

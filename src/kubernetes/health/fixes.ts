@@ -1,6 +1,6 @@
 // The buttons that rules offer. A function that returns a list gives no button if it lacks what the button needs.
+import { type Message, message } from '../../base/index.ts';
 import type { ObjectRef } from '../api/index.ts';
-import { type Message, message } from './message.ts';
 import type { PodSource } from './pod-source.ts';
 import type { FieldPath, Fix } from './reason.ts';
 

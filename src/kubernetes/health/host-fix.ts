@@ -1,6 +1,6 @@
+import { message } from '../../base/index.ts';
 import type { Pod } from '../api/index.ts';
 import { changeInSpec } from './fixes.ts';
-import { message } from './message.ts';
 import { setupsOf } from './mistakes/find-mistakes.ts';
 import { findInCommand, findInVariables, literalPattern } from './mistakes/written-texts.ts';
 import { soleItem } from './near-miss/search.ts';

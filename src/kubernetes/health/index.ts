@@ -1,6 +1,5 @@
 export * from './find-reasons.ts';
 export { inLog, inManifest } from './proofs.ts';
-export * from './message.ts';
 export * from './reason.ts';
 export { stateOf } from './state.ts';
 export * from './log-facts.ts';

@@ -1,6 +1,6 @@
+import { message } from '../../base/index.ts';
 import { controllerOf, isJsonObject, type JsonObject, type Pod } from '../api/index.ts';
 import { changeInSpec } from './fixes.ts';
-import { message } from './message.ts';
 import { sourceOf } from './pod-source.ts';
 import type { FieldPath, Reason } from './reason.ts';
 import type { HealthView } from './viewed-objects.ts';

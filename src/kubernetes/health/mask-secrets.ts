@@ -1,6 +1,5 @@
-import { addTo, decodeBase64, decodeText } from '../../base/index.ts';
+import { addTo, decodeBase64, decodeText, type Message } from '../../base/index.ts';
 import type { Pod, Secret } from '../api/index.ts';
-import type { Message } from './message.ts';
 import { imageNameOf } from './mistakes/known-images.ts';
 import { inManifest } from './proofs.ts';
 import type { Reason } from './reason.ts';

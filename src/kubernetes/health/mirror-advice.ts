@@ -1,5 +1,5 @@
+import { message } from '../../base/index.ts';
 import { mirrorAnnotation } from '../api/index.ts';
-import { message } from './message.ts';
 import { nodeRefOf, nodeShellFix } from './node-parts.ts';
 import type { Reason } from './reason.ts';
 import type { HealthView } from './viewed-objects.ts';

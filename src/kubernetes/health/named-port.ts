@@ -1,7 +1,7 @@
+import { message } from '../../base/index.ts';
 import type { Pod } from '../api/index.ts';
 import { containersOf, fieldIn } from './containers-of.ts';
 import { changeField } from './fixes.ts';
-import { message } from './message.ts';
 import { sourceOf } from './pod-source.ts';
 import type { Fix } from './reason.ts';
 import type { HealthView } from './viewed-objects.ts';

@@ -1,5 +1,4 @@
-import { closestName } from '../../base/index.ts';
-import { type Message, message } from './message.ts';
+import { closestName, type Message, message } from '../../base/index.ts';
 import { findLabelMisses, type LabelMiss } from './near-miss/labels.ts';
 import { markWrong } from './proofs.ts';
 import type { Proof } from './reason.ts';

@@ -1,5 +1,5 @@
+import { message } from '../../base/index.ts';
 import type { NodeConfig, ObjectRef, StaticPodStatus } from '../api/index.ts';
-import { message } from './message.ts';
 import type { Fix, Reason } from './reason.ts';
 
 /** The API needs these. */

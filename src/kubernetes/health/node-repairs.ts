@@ -1,5 +1,5 @@
+import { type Message, message } from '../../base/index.ts';
 import type { Fault } from '../api/index.ts';
-import { type Message, message } from './message.ts';
 import type { Fix } from './reason.ts';
 import type { HealthView } from './viewed-objects.ts';
 

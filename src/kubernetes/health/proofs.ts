@@ -1,4 +1,4 @@
-import { type Message, message } from './message.ts';
+import { type Message, message } from '../../base/index.ts';
 import type { Proof, ProofPart } from './reason.ts';
 
 /** The label of a proof that shows the field which the first fix changes. A view that knows the file shows its name instead. */

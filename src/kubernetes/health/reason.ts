@@ -1,5 +1,5 @@
+import type { Message } from '../../base/index.ts';
 import type { ObjectRef } from '../api/index.ts';
-import type { Message } from './message.ts';
 
 /** ok: as wanted. busy: on its way. warning: gets no requests or waits for somebody. error: broken. none: has no state. */
 export type Health = 'ok' | 'busy' | 'warning' | 'error' | 'none';

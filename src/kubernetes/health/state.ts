@@ -1,3 +1,4 @@
+import { message } from '../../base/index.ts';
 import {
   type Application,
   type Deployment,
@@ -13,7 +14,6 @@ import {
   podSummary,
   type Service,
 } from '../api/index.ts';
-import { message } from './message.ts';
 import { outsideAddresses } from './outside-address.ts';
 import type { ObjectState } from './reason.ts';
 

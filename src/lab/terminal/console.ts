@@ -32,6 +32,7 @@ export async function runInConsole(args: readonly string[]): Promise<number> {
       ownFolder: path.join(labFolder, 'terminal'),
       language,
     },
+    strings,
     place: { workspaceFolders: [process.cwd()], kubeconfig: env['KUBECONFIG'] ?? '' },
     isTrusted: env['DRYDOCK_ETCD_USER'] !== 'guest',
     screen: toByteWriter(stdout.isTTY ? stdout : process.stderr),

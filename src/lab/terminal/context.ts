@@ -1,6 +1,6 @@
+import type { Translate } from '../../base/index.ts';
 import type { ShellHttpRequest, ShellSettings, WindowAction, WindowOutcome } from '../../formats/messages/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
-import type { Texts } from './texts.ts';
 
 /** What the terminal can ask of VS Code. Paths are the computer's own. */
 export interface TerminalWindow {
@@ -18,7 +18,8 @@ export interface TerminalWindow {
 /** What the terminal's own programs know of it. */
 export interface TerminalContext {
   readonly settings: ShellSettings;
-  readonly texts: Texts;
+  readonly t: Translate;
+  readonly translateServerTexts: (text: string) => string;
   /** The computer's kubeconfig files for the lab, as in KUBECONFIG. It can change. */
   readonly kubeconfig: string;
   /** False: no program of the computer may start. It can change. */

@@ -1,5 +1,14 @@
 import path from 'node:path';
-import { type ByteWriter, encodeText, withoutControls } from '../../base/index.ts';
+import { shownName } from './shown-name.ts';
+import {
+  type ByteWriter,
+  createServerTranslator,
+  createTranslate,
+  encodeText,
+  type Strings,
+  type Translate,
+  withoutControls,
+} from '../../base/index.ts';
 import type { ShellPlace, ShellSettings } from '../../formats/messages/index.ts';
 import { builtins, InteractiveShell, Shell, type ShellListener } from '../../linux/shell/index.ts';
 import {
@@ -19,7 +28,6 @@ import { learner, mountFolders, type TerminalFolders } from './folders.ts';
 import { foreignContext } from './foreign-context.ts';
 import { searchPath, terminalPrograms } from './programs.ts';
 import { createSystem } from './system.ts';
-import { type Texts, texts } from './texts.ts';
 import { TerminalGuard } from './tools/terminal-guard.ts';
 import { ToolPool, type ToolThread } from './tools/tool-pool.ts';
 import { UnsavedFiles } from './unsaved-files.ts';
@@ -38,6 +46,8 @@ const shownContextLengthMax = 24;
 /** What a lab terminal is made from. */
 export interface LabTerminalSpec {
   readonly settings: ShellSettings;
+  /** The bundle of the settings' language. */
+  readonly strings: Strings;
   readonly place: ShellPlace;
   readonly isTrusted: boolean;
   readonly screen: Pick<ByteWriter, 'write'>;
@@ -49,7 +59,8 @@ export interface LabTerminalSpec {
 /** The containers' shell on the learner's computer, with its files, its network and the lab's tools. */
 export class LabTerminal implements TerminalContext {
   readonly settings: ShellSettings;
-  readonly texts: Texts;
+  readonly t: Translate;
+  readonly translateServerTexts: (text: string) => string;
   readonly window: TerminalWindow | undefined;
   readonly variables: Map<string, string>;
   readonly terminal: Terminal;
@@ -73,9 +84,10 @@ export class LabTerminal implements TerminalContext {
   private shell: Shell | undefined;
   private interactive: InteractiveShell | undefined;
 
-  constructor({ settings, place, isTrusted, screen, window, startToolThread }: LabTerminalSpec) {
+  constructor({ settings, strings, place, isTrusted, screen, window, startToolThread }: LabTerminalSpec) {
     this.settings = settings;
-    this.texts = texts[settings.language];
+    this.t = createTranslate(strings);
+    this.translateServerTexts = createServerTranslator(strings);
     this.window = window;
     this.isTrusted = isTrusted;
     this.place = place;
@@ -138,8 +150,23 @@ export class LabTerminal implements TerminalContext {
         this.tools.warmUp();
         const holder = await lockHolder(this.settings.labFolder);
         const foreign = foreignContext(shell, this.guard.authorities());
-        const greeting = foreign === undefined ? this.texts.greeting : this.texts.foreignGreeting(foreign);
-        const lines = [greeting, ...(holder !== undefined && isAlive(holder) ? [] : [this.texts.stopped])];
+        const greeting =
+          foreign === undefined
+            ? this.t("Drydock's own shell, with kubectl, docker and helm for the lab. Type help to learn more.")
+            : this.t(
+                'Drydock\'s own shell. kubectl and helm now use "{0}", which is not the lab.\nTo go back: kubectl config use-context drydock',
+                shownName(foreign),
+              );
+        const lines = [
+          greeting,
+          ...(holder !== undefined && isAlive(holder)
+            ? []
+            : [
+                this.t(
+                  'The lab is not running. Start it with "Drydock: Start Cluster" in VS Code. Without VS Code, run: drydock up',
+                ),
+              ]),
+        ];
         await process.write(2, `${lines.join('\n')}\n`);
         // All untrusted folders share one home, and any of them may be trusted while its shell runs.
         if (this.isTrusted) await runProfile(shell);
@@ -210,7 +237,7 @@ export class LabTerminal implements TerminalContext {
   private showCluster(shell: Shell): boolean {
     let name = foreignContext(shell, this.guard.authorities());
     if (name !== undefined && name.length > shownContextLengthMax) name = `…${name.slice(-shownContextLengthMax)}`;
-    const label = name === undefined ? '' : `\x1b[1;31m${this.texts.foreignPrompt(name)}\x1b[0m `;
+    const label = name === undefined ? '' : `\x1b[1;31m${this.t('[not the lab: {0}]', shownName(name))}\x1b[0m `;
     const set = (variable: string, value: string) =>
       shell.variables.set(variable, { value, isExported: false, isReadOnly: false });
     const format = shell.get('PS1') ?? '';

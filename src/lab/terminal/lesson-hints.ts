@@ -1,7 +1,6 @@
-import { type Disposable, displayWidth, encodeText } from '../../base/index.ts';
+import { displayWidth, type Disposable, encodeText, type Translate } from '../../base/index.ts';
 import type { Terminal } from '../../linux/kernel/index.ts';
 import type { Clock } from '../../platform/index.ts';
-import type { Texts } from './texts.ts';
 
 /** A line that waits for less time was only typed ahead. */
 const unreadMs = 3000;
@@ -9,14 +8,14 @@ const unreadMs = 3000;
 /** Dim lines for beginners: that output ran off the top, and that a typed line waits for a command to end. */
 export class LessonHints {
   private readonly terminal: Terminal;
-  private readonly texts: Texts;
+  private readonly t: Translate;
   private readonly clock: Clock;
   private state: 'idle' | 'running' | 'hinted' = 'idle';
   private timer: Disposable | undefined;
 
-  constructor(terminal: Terminal, texts: Texts, clock: Clock) {
+  constructor(terminal: Terminal, t: Translate, clock: Clock) {
     this.terminal = terminal;
-    this.texts = texts;
+    this.t = t;
     this.clock = clock;
   }
 
@@ -33,7 +32,7 @@ export class LessonHints {
       this.timer = undefined;
       if (this.terminal.mode !== 'canonical' || !this.terminal.hasInput || this.terminal.hasReader) return;
       this.state = 'hinted';
-      this.print(this.texts.stillRunning);
+      this.print(this.t('A command still runs. To end it, press Ctrl-C. Then type your line again.'));
     });
   }
 
@@ -45,8 +44,18 @@ export class LessonHints {
     const { screen, rows, columns } = this.terminal;
     const hiddenRows = screen.row + Number(!screen.isRowEmpty) - (rows - 1); // the prompt takes a row
     if (hiddenRows <= 0) return;
-    const ownRows = Math.ceil(displayWidth(this.texts.linesAbove(hiddenRows + 1)) / columns);
-    this.print(this.texts.linesAbove(hiddenRows + ownRows));
+    const ownRows = Math.ceil(
+      displayWidth(
+        hiddenRows + 1 === 1
+          ? this.t('↑ 1 more line: scroll up with the wheel')
+          : this.t('↑ {0} more lines: scroll up with the wheel', hiddenRows + 1),
+      ) / columns,
+    );
+    this.print(
+      hiddenRows + ownRows === 1
+        ? this.t('↑ 1 more line: scroll up with the wheel')
+        : this.t('↑ {0} more lines: scroll up with the wheel', hiddenRows + ownRows),
+    );
   }
 
   private print(line: string): void {

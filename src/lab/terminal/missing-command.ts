@@ -1,6 +1,5 @@
-import { closest } from '../../base/index.ts';
+import { closest, type Translate } from '../../base/index.ts';
 import { administrationKind, findPastedCharacters, showInvisible } from '../../formats/index.ts';
-import type { Texts } from './texts.ts';
 
 /** What people type from habit, and what does that job here. */
 const sameJob: ReadonlyMap<string, string> = new Map([
@@ -13,20 +12,23 @@ const sameJob: ReadonlyMap<string, string> = new Map([
 
 /** Says what a learner has probably meant by a command that does not exist. Undefined if nothing fits. */
 export function missingCommandHint(
-  texts: Texts,
+  t: Translate,
   name: string,
   commands: readonly string[],
   isTyped: boolean,
 ): string | undefined {
-  if (administrationKind(name) !== undefined) return texts.useNode;
+  if (administrationKind(name) !== undefined)
+    return t("hint: a command that sets up or repairs a node belongs in that node's shell. Open it with: ssh node-1");
   if (!isTyped) return undefined;
-  if (name === '$' || name === '%') return texts.promptSign(name);
-  if (/^\p{Script=Hangul}+$/u.test(name)) return texts.koreanKeyboard;
+  if (name === '$' || name === '%') return t('hint: "{0}" is only the prompt of the example. Leave it out.', name);
+  if (/^\p{Script=Hangul}+$/u.test(name)) return t('hint: the keyboard is set to Korean. Switch it to English.');
   if (name.length > 200) return undefined;
-  if (!findPastedCharacters(name).next().done) return texts.pastedCharacter(showInvisible(name));
-  if (['nano', 'notepad', 'gedit'].includes(name)) return texts.tryInstead(commands.includes('code') ? 'code' : 'vi');
-  if (name === 'etcdutl') return texts.tryInstead(`ssh node-1 ${name}`);
+  if (!findPastedCharacters(name).next().done)
+    return t('hint: "{0}" has a special character from a web page. Type the command yourself.', showInvisible(name));
+  if (['nano', 'notepad', 'gedit'].includes(name))
+    return t('hint: try this instead: {0}', commands.includes('code') ? 'code' : 'vi');
+  if (name === 'etcdutl') return t('hint: try this instead: {0}', `ssh node-1 ${name}`);
   // Short names are all alike, and may be programs that are not installed.
   const meant = sameJob.get(name) ?? (name.length < 5 ? undefined : closest(name, commands));
-  return meant === undefined ? undefined : texts.tryInstead(meant);
+  return meant === undefined ? undefined : t('hint: try this instead: {0}', meant);
 }

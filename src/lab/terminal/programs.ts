@@ -1,4 +1,4 @@
-import { isNodeHost, isNodePath, parseScpOperand, parseSshCommand } from '../../formats/index.ts';
+import { isNodeHost, isNodePath, parseScpOperand, parseSshCommand, showInvisible } from '../../formats/index.ts';
 import { baseName, computerPathAt, type Process, type Program, unlessFileError } from '../../linux/kernel/index.ts';
 import { defineCommand, execCommand, lazyProgram, wrapProgram } from '../../linux/lib/index.ts';
 import { type Layer, programs as labPrograms } from '../../images/index.ts';
@@ -44,9 +44,24 @@ export function terminalPrograms(context: TerminalContext, tools: ToolPool): Rea
     ...toolNames.map((name) => [name, tool(name)] as const),
     ['k', tool('kubectl')],
     ['docker-compose', tool('docker', 'compose')],
-    ['minikube', substitute(tool('minikube'), context.texts.translated('minikube'))],
-    ['kind', substitute(tool('kind'), context.texts.translated('kind'))],
-    ['podman', substitute(tool('podman'), context.texts.podmanIsDocker)],
+    [
+      'minikube',
+      substitute(
+        tool('minikube'),
+        context.t('This is not the real {0}: Drydock translates its commands to the lab.', 'minikube'),
+      ),
+    ],
+    [
+      'kind',
+      substitute(
+        tool('kind'),
+        context.t('This is not the real {0}: Drydock translates its commands to the lab.', 'kind'),
+      ),
+    ],
+    [
+      'podman',
+      substitute(tool('podman'), context.t("This is not the real podman: Drydock runs the lab's docker in its place.")),
+    ],
     [
       'drydock',
       (process) =>
@@ -113,9 +128,14 @@ export function commandsLayer(programs: ReadonlyMap<string, Program>): Layer {
   return Object.fromEntries(names.map((name) => [`/usr/bin/${name}`, { program: name }]));
 }
 
-async function help({ texts }: TerminalContext, process: Process): Promise<number> {
+async function help({ t }: TerminalContext, process: Process): Promise<number> {
   const folders = [...process.system.files.mounts.keys()].filter((at) => /^\/(?:workspaces|lessons)\//.test(at));
-  await process.print(texts.help(folders.join(', ') || '/workspaces'));
+  await process.print(
+    t(
+      "This is Drydock's own shell. It is like bash, and the same on Windows, macOS and Linux.\n\n  Tools      kubectl (k), docker, helm, etcdctl and drydock. They use the lab.\n             minikube, kind and podman are translated to the lab, unless you have installed them.\n  Commands   cat, curl, grep, jq, sed, vi, watch and more: ls /usr/bin\n             NAME --help shows a command's options.\n             Others, such as git, are this computer's own programs.\n  Files      Your real files are in {0}\n             ~ and /tmp belong to this shell. It sees no other file of the computer.\n  Network    It reaches localhost, but not the addresses of pods.\n  Nodes      ssh node-1 opens a shell on a node, and scp copies files from and to it.\n  Keys       Tab completes, ↑ and Ctrl-R find earlier commands, Ctrl-C stops a command.\n",
+      folders.join(', ') || '/workspaces',
+    ),
+  );
   return 0;
 }
 
@@ -128,13 +148,17 @@ function sudo(context: TerminalContext, process: Process, own: ReadonlyMap<strin
     isNodePath(arg) && unlessFileError(() => process.system.files.find(arg)) === undefined;
   // Paths after these are those of a container or a node.
   const reachesElsewhere = ['ssh', 'k', 'kubectl', 'docker'].includes(args[0] ?? '');
-  if (!reachesElsewhere && args.some(isMissingNodeFile)) process.post(2, `${context.texts.useNode}\n`);
+  if (!reachesElsewhere && args.some(isMissingNodeFile))
+    process.post(
+      2,
+      `${context.t("hint: a command that sets up or repairs a node belongs in that node's shell. Open it with: ssh node-1")}\n`,
+    );
   return execCommand(process, args, () => `sudo: ${args[0]}: command not found`);
 }
 
 /** `code [--wait] FILE…` opens files in this window. All else is for the computer's own `code`. */
 async function code(context: TerminalContext, process: Process): Promise<number> {
-  const { window, texts } = context;
+  const { window, t } = context;
   const { files } = process.system;
   const operands = process.args.slice(1).filter((arg) => !['--wait', '-w', '--reuse-window', '-r'].includes(arg));
   const isFile = (arg: string) => !arg.startsWith('-') && files.find(process.path(arg))?.node.kind !== 'folder';
@@ -142,11 +166,17 @@ async function code(context: TerminalContext, process: Process): Promise<number>
   const waits = process.args.includes('--wait') || process.args.includes('-w');
   for (const operand of operands) {
     const file = computerPathAt(files, process.path(operand));
-    if (file === undefined) return process.complain(texts.onlyInMemory(operand));
+    if (file === undefined)
+      return process.complain(
+        t(
+          '{0}: VS Code can open only the files in /workspaces, /lessons, /tmp and ~. Use vi for this one.',
+          showInvisible(operand),
+        ),
+      );
     if (files.find(process.path(operand)) === undefined) files.writeFile(process.path(operand), new Uint8Array());
     if (!waits) window?.open(file);
     else {
-      await process.write(2, `${texts.editing}\n`);
+      await process.write(2, `${t('Waiting for you to save and close the file in VS Code …')}\n`);
       await process.block(Promise.resolve(window?.edit(file)));
     }
   }

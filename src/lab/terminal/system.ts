@@ -90,9 +90,10 @@ export function createSystem(
       imageRoot,
       beforeRead,
       mapReadPath: (file) => mapLessonFile(mounts, commandLine(), file),
-      missingCommandHint: (name, isTyped) => missingCommandHint(context.texts, name, files.list('/usr/bin'), isTyped),
+      translateComplaint: context.translateServerTexts,
+      missingCommandHint: (name, isTyped) => missingCommandHint(context.t, name, files.list('/usr/bin'), isTyped),
       checkTypedPath(word, workingFolder) {
-        const verdict = checkTypedPath(context.texts, files, word, workingFolder);
+        const verdict = checkTypedPath(context.t, files, word, workingFolder);
         // After -c, nobody is there to correct the line.
         return context.isInteractive || verdict?.kind === 'replace' ? verdict : undefined;
       },

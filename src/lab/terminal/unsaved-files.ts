@@ -9,7 +9,7 @@ import type { TerminalContext } from './context.ts';
 
 const yellow = (text: string): string => `\x1b[33m${text}\x1b[0m`;
 
-type Context = Pick<TerminalContext, 'texts' | 'window'> & { readonly terminal: Terminal };
+type Context = Pick<TerminalContext, 't' | 'window'> & { readonly terminal: Terminal };
 
 /** Tells the learner when a command reads a file that has unsaved changes, and offers to save it. */
 export class UnsavedFiles {
@@ -76,15 +76,20 @@ export class UnsavedFiles {
   }
 
   private async offerToSave(process: Process, realPath: string, name: string, mayAsk: boolean): Promise<void> {
-    const { texts, terminal, window } = this.context;
+    const { t, terminal, window } = this.context;
     const file = this.files.get(realPath);
     if (file === undefined || window === undefined || process.exitCode !== undefined) return;
     // A line that was typed ahead is not an answer, and a full-screen program has the keys.
     const asks = mayAsk && !file.isAutoSaved && terminal.mode === 'canonical' && !terminal.hasInput;
-    const saves = asks ? await this.ask(process, realPath, texts.confirmSave(name)) : mayAsk && file.isAutoSaved;
+    const saves = asks
+      ? await this.ask(process, realPath, t('{0} has unsaved changes in the editor. Save it first?', name))
+      : mayAsk && file.isAutoSaved;
     const outcome = saves ? await process.block(window.perform({ name: 'save', file: file.path })) : { isDone: false };
-    if ('error' in outcome || !outcome.isDone) this.notify(yellow(texts.readsUnsaved(name)));
-    else if (asks) this.notify(texts.saved(name));
+    if ('error' in outcome || !outcome.isDone)
+      this.notify(
+        yellow(t('{0} is not saved, so this command reads its old content. Save it, and run the command again.', name)),
+      );
+    else if (asks) this.notify(t('Saved {0}.', name));
   }
 
   /** Saving in the editor is a yes. */

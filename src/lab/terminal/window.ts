@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { createBytePipe, type Disposable, encodeText } from '../../base/index.ts';
+import { createBytePipe, type Disposable, encodeText, loadStrings, type Strings } from '../../base/index.ts';
 import type { ShellEvent, ShellHttpRequest, ShellRequest, WindowOutcome } from '../../formats/messages/index.ts';
 import { realClock } from '../../platform/real/index.ts';
 import { LabTerminal } from './lab-terminal.ts';
@@ -29,7 +29,7 @@ export async function serveWindow(): Promise<number> {
   const post = (event: ShellEvent): void => {
     sent = new Promise((resolve) => process.send?.(event, () => resolve()));
   };
-  const shell = startWindowShell(start, post);
+  const shell = startWindowShell(start, await loadStrings(start.settings.language), post);
   onRequest = shell.receive;
   for (const request of requests) onRequest(request);
   const exitCode = await shell.exited;
@@ -40,6 +40,7 @@ export async function serveWindow(): Promise<number> {
 /** Starts an interactive shell that takes a window's requests, and posts events to it. */
 export function startWindowShell(
   start: Extract<ShellRequest, { type: 'start' }>,
+  strings: Strings,
   post: (event: ShellEvent) => void,
   startToolThread?: () => ToolThread,
 ): WindowShell {
@@ -56,6 +57,7 @@ export function startWindowShell(
   let isAtPrompt = false;
   const lab = new LabTerminal({
     ...start,
+    strings,
     screen,
     startToolThread,
     window: {
@@ -75,7 +77,7 @@ export function startWindowShell(
     },
   });
   lab.terminal.resize(start.size);
-  const hints = new LessonHints(lab.terminal, lab.texts, realClock);
+  const hints = new LessonHints(lab.terminal, lab.t, realClock);
   const keys = createBytePipe();
   void lab.terminal.feedFrom(keys.reader);
   const ended = lab.runInteractive(lab.terminal.openStreams(), {

@@ -1,7 +1,8 @@
 import { posix, win32 } from 'node:path';
+import type { Translate } from '../../base/index.ts';
+import { showInvisible } from '../../formats/index.ts';
 import { type FileSystem, type TypedPathVerdict, type TypedWord, unlessFileError } from '../../linux/kernel/index.ts';
 import { terminalPath } from './folders.ts';
-import type { Texts } from './texts.ts';
 
 /** Nobody types a longer line, so it is not corrected. */
 const lineLengthMax = 2000;
@@ -16,7 +17,7 @@ const workingFolderVariable = /^\$(?:PWD|\{PWD\}|\(pwd\))/;
  * one gets the corrected line, because no real bash would take it. Undefined for all other uses of a backslash.
  */
 export function checkTypedPath(
-  texts: Texts,
+  t: Translate,
   files: FileSystem,
   { script, start, end }: TypedWord,
   workingFolder: string,
@@ -31,7 +32,12 @@ export function checkTypedPath(
     const inside = terminalPath(folders, file.replaceAll('\\ ', ' '), win32);
     const rest = (/[\\/]$/.test(file) ? '/' : '') + (afterQuote ?? inQuote ?? '');
     if (inside !== undefined) return { kind: 'replace', text: option + inside + rest };
-    return quote === '' && /^.:\\[^\\]/.test(file) ? { kind: 'warn', hint: texts.outsideWorkspace } : undefined;
+    return quote === '' && /^.:\\[^\\]/.test(file)
+      ? {
+          kind: 'warn',
+          hint: t('hint: this shell sees only the files in your workspace. Put a path with spaces in quotes.'),
+        }
+      : undefined;
   }
   const isMistyped = (other: string) => hasWrongSeparators(files, workingFolder, other);
   if (!isMistyped(word)) return undefined;
@@ -47,7 +53,10 @@ export function checkTypedPath(
   // In quotes it may be meant: as a pattern, or for a program of Windows.
   return {
     kind: quote === '' ? 'refuse' : 'warn',
-    hint: texts.backslashes(line.length < lineLengthMax ? line.replaceAll('\\\n', '').trim() : withSlashes(word)),
+    hint: t(
+      'hint: this shell separates folders with /, not with \\. Try this instead: {0}',
+      showInvisible(line.length < lineLengthMax ? line.replaceAll('\\\n', '').trim() : withSlashes(word)),
+    ),
   };
 }
 

@@ -1,32 +1,22 @@
-import { type Message, say, serverText, type Translate } from '../../base/index.ts';
+import { type Message, serverText } from '../../base/index.ts';
 import { textInside } from '../kubectl/index.ts';
-
-/** Our advice on an error. A function composes it of several messages. */
-export type Hint = Message | ((t: Translate) => string);
 
 /** Ends a command. The message is Helm's. The hint is ours, and is printed below it. */
 class HelmError extends Error {
-  readonly hint: Hint | undefined;
-  constructor(message: string, hint?: Hint) {
+  readonly hint: Message | undefined;
+  constructor(message: string, hint?: Message) {
     super(message);
     this.hint = hint;
   }
 }
 
 /** Ends the command with exit code 1. */
-export function fail(message: string, hint?: Hint): never {
+export function fail(message: string, hint?: Message): never {
   throw new HelmError(message, hint);
 }
 
 /** The hint of an error, if it has one. */
-export const hintOf = (error: unknown): Hint | undefined => (error instanceof HelmError ? error.hint : undefined);
-
-/** The hint of an error in the language of `t`, or ''. */
-export function sayHint(error: unknown, t: Translate): string {
-  const hint = hintOf(error);
-  if (hint === undefined) return '';
-  return typeof hint === 'function' ? hint(t) : say(hint, t);
-}
+export const hintOf = (error: unknown): Message | undefined => (error instanceof HelmError ? error.hint : undefined);
 
 /** Puts words before an error's message, and keeps its hint. */
 export const wrapped = (words: string, error: unknown) =>

@@ -45,24 +45,35 @@ export const addons: Command = {
 };
 
 /** Throws if the lab has nothing for this name. */
-export function findAddon({ texts }: Session, name: string): Addon {
+export function findAddon({ t }: Session, name: string): Addon {
   const addon = names.find((each) => each === name);
-  if (addon === undefined) throw new Error(texts.noAddon(name, names.join(', ')));
+  if (addon === undefined) throw new Error(t("The lab has no '{0}' addon. It has: {1}", name, names.join(', ')));
   return addon;
 }
 
 /** Enables an addon, or says what the lab has in its place. */
 export async function enableAddon(session: Session, addon: Addon): Promise<void> {
-  const { texts } = session;
-  if (addon === 'dashboard') return session.note(texts.dashboard);
+  const { t } = session;
+  if (addon === 'dashboard')
+    return session.note(
+      t("The lab has no Kubernetes Dashboard. minikube dashboard opens Drydock's graph in VS Code instead."),
+    );
   if (addon === 'ingress') return enableIngressAddon(session);
-  await session.note(texts.builtIn(addon));
-  if (addon === 'metallb') await session.note(texts.noAddressPool);
-  if (addon === 'metrics-server') await session.note(texts.metricsServer);
+  await session.note(t("'{0}' is built into the lab and always on.", addon));
+  if (addon === 'metallb')
+    await session.note(t("Skip MetalLB's configuration: the lab's own load balancer gives each Service 127.0.0.1."));
+  if (addon === 'metrics-server')
+    await session.note(
+      t('It runs inside the API server, so kube-system has no pod or Service for it. Try: kubectl top nodes'),
+    );
 }
 
 async function disableAddon(session: Session, addon: Addon): Promise<void> {
-  const { texts } = session;
+  const { t } = session;
   if (addon === 'ingress') return disableIngressAddon(session);
-  await session.note(addon === 'dashboard' ? texts.dashboard : texts.staysOn(addon));
+  await session.note(
+    addon === 'dashboard'
+      ? t("The lab has no Kubernetes Dashboard. minikube dashboard opens Drydock's graph in VS Code instead.")
+      : t("'{0}' is built into the lab, so it stays on.", addon),
+  );
 }

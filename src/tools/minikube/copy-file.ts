@@ -9,8 +9,9 @@ export const cp: Command = {
   summary: 'Copy a file to a node. The target is /PATH on the first node, or NODE:/PATH',
   usage: 'FILE TARGET',
   async run(session, _flags, [source = '', target = '']) {
-    const { machine, texts } = session;
-    if (/^[\w-]{2,}:\//.test(source)) throw new Error(texts.copyFromNode);
+    const { machine, t } = session;
+    if (/^[\w-]{2,}:\//.test(source))
+      throw new Error(t('To copy a file from a node, run: minikube ssh -n NODE cat PATH > FILE'));
     const [, node = '', path] = /^(?:([^/:]+):)?(\/.*)$/s.exec(target) ?? [];
     if (path === undefined) throw new FlagError('the target must be an absolute path, such as node-1:/data/a.txt');
     const { name } = (await findNode(session, node)).metadata;

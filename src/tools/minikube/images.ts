@@ -97,11 +97,18 @@ export const dockerEnv: Command = defineCommand({
     shell: flag.text('bash, sh or zsh', { default: 'bash' }),
   },
   async run(session, { unset, shell }) {
-    const { texts, machine } = session;
-    if (!['bash', 'sh', 'zsh'].includes(shell)) throw new FlagError(texts.useEval);
+    const { t, machine } = session;
+    if (!['bash', 'sh', 'zsh'].includes(shell))
+      throw new FlagError(t('In this terminal, on every system, run: eval $(minikube docker-env)'));
     if (unset) return session.print([`unset ${loadIntoNodesVariable};`]);
     await session.print([`export ${loadIntoNodesVariable}="minikube"`]);
-    await session.note(machine.output.isTerminal ? texts.useEval : texts.dockerEnv);
+    await session.note(
+      machine.output.isTerminal
+        ? t('In this terminal, on every system, run: eval $(minikube docker-env)')
+        : t(
+            'Images that you build, tag or pull in this shell from now on are also loaded into the nodes. docker ps does not show pods.',
+          ),
+    );
   },
 });
 
@@ -129,12 +136,15 @@ function loadedImageNames(session: Session): Promise<readonly string[]> {
 
 async function pullImage(session: Session, name: string): Promise<void> {
   await dockerOnNodes(session, ['pull', '--quiet', '--', name]);
-  await session.note(session.texts.loaded(name));
+  await session.note(session.t('Loaded {0} into all nodes.', name));
 }
 
 async function reportLoaded(session: Session, name: string): Promise<void> {
-  await session.note(session.texts.loaded(name));
-  if (parseImageReference(name).tag === 'latest') await session.note(session.texts.latestIsPulled);
+  await session.note(session.t('Loaded {0} into all nodes.', name));
+  if (parseImageReference(name).tag === 'latest')
+    await session.note(
+      session.t('Pods pull the tag latest from a registry by default. Set imagePullPolicy to Never or IfNotPresent.'),
+    );
 }
 
 /** Runs docker as after `eval $(minikube docker-env)`. */

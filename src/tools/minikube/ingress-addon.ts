@@ -18,14 +18,18 @@ export async function enableIngressAddon(session: Session): Promise<void> {
     await session.request('POST', '/api/v1/namespaces', { metadata: { name: namespace } });
   await setLabel(session, 'on');
   if (!(await session.waitUntil(() => isIngressAddonRunning(session), startTimeoutMs)))
-    throw new Error(session.texts.ingressNotReady);
-  await session.note(session.texts.ingressEnabled);
+    throw new Error(
+      session.t('The ingress controller has not become ready. For the cause, run: drydock why -n ingress-nginx'),
+    );
+  await session.note(session.t("The 'ingress' addon is enabled. Its controller is the lab's own nginx."));
 }
 
 /** Removes the controller. Its namespace stays, because the user may have put objects there. */
 export async function disableIngressAddon(session: Session): Promise<void> {
   await setLabel(session, null);
-  await session.note(session.texts.ingressDisabled);
+  await session.note(
+    session.t("The 'ingress' addon is disabled. The lab's built-in controller still serves Ingresses."),
+  );
 }
 
 async function setLabel(session: Session, value: 'on' | null): Promise<void> {

@@ -24,8 +24,12 @@ const createCluster = defineCommand({
   },
   async run(session) {
     await ensureRunning(session);
-    await session.note(session.texts.clusterExists);
-    await session.note(session.texts.running((await nodeNames(session)).length));
+    await session.note(session.t('There is a cluster already, so none was created. Use kubectl without --context.'));
+    await session.note(
+      (await nodeNames(session)).length === 1
+        ? session.t('The lab is running with 1 node.')
+        : session.t('The lab is running with {0} nodes.', (await nodeNames(session)).length),
+    );
   },
 });
 

@@ -35,8 +35,13 @@ export const start: Command = defineCommand({
     if (wanted !== undefined) await setNodeCount(session, wanted, removeNodes);
     for (const addon of addons) await enableAddon(session, addon);
     const count = (await listNodes(session)).length;
-    await session.note(session.texts.running(count));
-    if (wanted === undefined && count > 1) await session.note(session.texts.oneNodeHint);
+    await session.note(
+      count === 1
+        ? session.t('The lab is running with 1 node.')
+        : session.t('The lab is running with {0} nodes.', count),
+    );
+    if (wanted === undefined && count > 1)
+      await session.note(session.t('If your tutorial needs a single node, run: minikube start --nodes=1'));
   },
 });
 
@@ -71,8 +76,11 @@ export const stop: Command = {
   flags: { all },
   async run(session, { profile }) {
     refuseOtherProfile(session, profile);
-    if (!(await session.askWindow({ name: 'stop' }))) throw new Error(session.texts.stopNeedsWindow);
-    await session.note(session.texts.stopped);
+    if (!(await session.askWindow({ name: 'stop' })))
+      throw new Error(
+        session.t('Nothing was stopped: this shell is outside VS Code. Press Ctrl-C where drydock up runs.'),
+      );
+    await session.note(session.t('The lab has stopped, and keeps its objects. To continue, run: minikube start'));
   },
 };
 
@@ -85,9 +93,12 @@ export const deleteCluster: Command = {
 
 /** Rejects unless the user agrees in VS Code's dialog, so that a script does not go on as if the lab were empty. */
 export async function resetAfterAsking(session: Session): Promise<void> {
-  await session.note(session.texts.resetWarning);
-  if (!(await session.askWindow({ name: 'reset' }))) throw new Error(session.texts.notReset);
-  await session.note(session.texts.reset);
+  await session.note(
+    session.t('Deleting the cluster resets the whole lab, including its Docker images, containers and volumes.'),
+  );
+  if (!(await session.askWindow({ name: 'reset' })))
+    throw new Error(session.t('Nothing was deleted. A reset needs your confirmation in VS Code.'));
+  await session.note(session.t('The lab was reset. It is running again, empty.'));
 }
 
 /** Has VS Code start the lab if it does not answer. */
@@ -100,9 +111,11 @@ export async function ensureRunning(session: Session): Promise<void> {
 }
 
 /** Whoever names another cluster does not expect the lab to stop or to lose nodes. */
-export function refuseOtherProfile({ texts }: Session, profile: unknown): void {
+export function refuseOtherProfile({ t }: Session, profile: unknown): void {
   if (profile !== 'minikube' && profile !== 'drydock')
-    throw new Error(`${texts.noProfile(String(profile))} ${texts.omitProfile}`);
+    throw new Error(
+      `${t('There is no profile "{0}": the lab is the only cluster.', String(profile))} ${t('To do this to the lab, leave out -p.')}`,
+    );
 }
 
 function parseNodeCount(value: string): number {

@@ -25,8 +25,11 @@ const dashboard = defineCommand({
     port: flag.notSimulated(flag.integer('the graph has no URL')),
   },
   async run(session) {
-    await session.note(session.texts.dashboard);
-    if (!(await session.askWindow({ name: 'graph' }))) await session.note(session.texts.graphNeedsWindow);
+    await session.note(
+      session.t("The lab has no Kubernetes Dashboard. minikube dashboard opens Drydock's graph in VS Code instead."),
+    );
+    if (!(await session.askWindow({ name: 'graph' })))
+      await session.note(session.t('This shell is outside VS Code, so nothing was opened. Try: kubectl get all'));
   },
 });
 

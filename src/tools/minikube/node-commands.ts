@@ -19,10 +19,11 @@ const add: Command = {
   flags: { worker: flag.notSimulated(flag.boolean('a new node is always a worker', { default: true })) },
   async run(session) {
     const before = await nodeNames(session);
-    if (before.length >= nodesMax) throw new Error(session.texts.tooManyNodes(nodesMax));
+    if (before.length >= nodesMax)
+      throw new Error(session.t('minikube adds nodes only up to a total of {0}.', nodesMax));
     await setNodeCount(session, before.length + 1, false);
     const added = (await nodeNames(session)).filter((name) => !before.includes(name));
-    await session.note(session.texts.nodeRunning(added.join(', ')));
+    await session.note(session.t('{0} is running.', added.join(', ')));
   },
 };
 
@@ -34,7 +35,8 @@ const remove = defineCommand({
   async run(session, { profile, 'remove-nodes': isConfirmed }, [typed = '']) {
     refuseOtherProfile(session, profile);
     const { name, labels = {} } = (await findNode(session, typed)).metadata;
-    if ('node-role.kubernetes.io/control-plane' in labels) throw new Error(session.texts.isControlPlane(name));
+    if ('node-role.kubernetes.io/control-plane' in labels)
+      throw new Error(session.t('{0} runs the control plane, so it was not removed.', name));
     await removeNodes(session, [name], isConfirmed);
     // Otherwise the next node of this name would be stopped from the start.
     await deleteStopFaults(session, name);
@@ -55,7 +57,7 @@ const stop: Command = {
         metadata: { generateName: 'node-stopped-' },
         spec: { type: 'NodeStopped', node: name },
       });
-    await session.note(session.texts.nodeStopped(name));
+    await session.note(session.t('Stopped {0}. Kubernetes marks it NotReady in about a minute.', name));
   },
 };
 
@@ -67,7 +69,7 @@ const start: Command = {
     const { name } = (await findNode(session, typed)).metadata;
     await deleteStopFaults(session, name);
     await waitUntilReady(session, [name]);
-    await session.note(session.texts.nodeRunning(name));
+    await session.note(session.t('{0} is running.', name));
   },
 };
 

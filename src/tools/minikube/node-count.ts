@@ -36,16 +36,23 @@ export async function waitUntilReady(session: Session, names: readonly string[])
   const areReady = async () =>
     (await listNodes(session)).filter((node) => names.includes(node.metadata.name) && isReady(node)).length ===
     names.length;
-  if (!(await session.waitUntil(areReady, readyMsMax))) throw new Error(session.texts.nodesNotReady);
+  if (!(await session.waitUntil(areReady, readyMsMax)))
+    throw new Error(session.t('The nodes are not ready. See: kubectl get nodes,machines,faults'));
 }
 
 /** Unless `isConfirmed`, it asks before pods or data are affected. */
 export async function removeNodes(session: Session, names: readonly string[], isConfirmed: boolean): Promise<void> {
-  const { texts } = session;
+  const { t } = session;
   const list = names.join(', ');
   if (!isConfirmed && (await mayHaveData(session, names))) {
-    await session.note(texts.removalWarning(list));
-    if (!(await confirm(session))) throw new Error(texts.nodesKept);
+    await session.note(
+      t(
+        'This removes {0}. Pods there are deleted, and volumes there become unavailable. Nodes that you added lose their files.',
+        list,
+      ),
+    );
+    if (!(await confirm(session)))
+      throw new Error(t('No node was removed. To remove them without being asked, add --remove-nodes.'));
   }
   for (const name of names) {
     await session.request('DELETE', `${machinesPath}/${name}`);
@@ -57,7 +64,9 @@ export async function removeNodes(session: Session, names: readonly string[], is
       'DELETE',
       `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}?gracePeriodSeconds=0`,
     );
-  await session.note(texts.nodesRemoved(list));
+  await session.note(
+    t('Removed {0}. A restart of the lab brings back as many nodes as it is set to have (drydock.nodes).', list),
+  );
 }
 
 /** Deleting a Machine deletes its disk. The nodes that the lab starts with keep theirs. */
@@ -82,9 +91,9 @@ async function podsOn(session: Session, names: readonly string[]): Promise<reado
   return (await session.list<Pod>('/api/v1/pods')).filter(({ spec }) => nodes.has(spec.nodeName ?? ''));
 }
 
-async function confirm({ machine, texts }: Session): Promise<boolean> {
+async function confirm({ machine, t }: Session): Promise<boolean> {
   if (!machine.input.isTerminal) return false;
-  await machine.errors.write(`${texts.continueQuestion} [y/N] `);
+  await machine.errors.write(`${t('Continue?')} [y/N] `);
   for await (const line of machine.input.chunks()) return /^y(?:es)?$/i.test(decodeText(line).trim());
   return false;
 }

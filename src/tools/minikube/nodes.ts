@@ -24,7 +24,8 @@ export const ssh: Command = defineCommand({
     const command = lastNode === undefined ? words : words.slice(0, -2);
     const args = [(await findNode(session, lastNode ?? node)).metadata.name, ...command];
     const isPlain = node === '' && words.length === 0;
-    if (isPlain && (await listNodes(session)).length > 1) await session.note(session.texts.oneNodeHint);
+    if (isPlain && (await listNodes(session)).length > 1)
+      await session.note(session.t('If your tutorial needs a single node, run: minikube start --nodes=1'));
     checkExitCode((await session.machine.run({ command: '/usr/bin/ssh', args })).exitCode);
   },
 });
@@ -51,7 +52,8 @@ export async function findNode(session: Session, typed: string): Promise<Node> {
   const nodes = await listNodes(session);
   const name = typed.replace(/^(?:.+-)?m0?(\d+)$/, 'node-$1');
   const found = name === '' || name === 'minikube' ? nodes[0] : nodes.find(({ metadata }) => metadata.name === name);
-  if (found === undefined) throw new Error(session.texts.noNode(typed || 'node-1'));
+  if (found === undefined)
+    throw new Error(session.t('There is no node "{0}". See: minikube node list', typed || 'node-1'));
   return found;
 }
 

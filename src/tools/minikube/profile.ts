@@ -23,7 +23,8 @@ export const profile: Command = {
     },
   },
   async run(session, _flags, [name = profileName]) {
-    if (name !== profileName && name !== 'default') throw new Error(session.texts.noProfile(name));
+    if (name !== profileName && name !== 'default')
+      throw new Error(session.t('There is no profile "{0}": the lab is the only cluster.', name));
     await session.print([profileName]);
   },
 };
@@ -35,12 +36,16 @@ export const config: Command = {
   commands: {
     set: { summary: 'Has no effect', usage: 'PROPERTY VALUE', run: reportNoEffect },
     unset: { summary: 'Has no effect', usage: 'PROPERTY', run: reportNoEffect },
-    view: { summary: 'Say that no properties are stored', run: (session) => session.note(session.texts.noConfig) },
+    view: {
+      summary: 'Say that no properties are stored',
+      run: (session) =>
+        session.note(session.t("The lab stores no minikube properties. See Drydock's settings in VS Code.")),
+    },
   },
 };
 
 async function reportNoEffect(session: Session, _flags: unknown, [property = '']: readonly string[]): Promise<void> {
   if (property !== 'rootless' && start.flags?.[property]?.unused === undefined)
     throw new FlagError(`unknown property "${property}"`);
-  await session.note(session.texts.noEffect(property));
+  await session.note(session.t('No effect in the lab: {0}', property));
 }

@@ -46,21 +46,23 @@ export async function runCommand(session: Session, tool: Tool, args: readonly st
   } catch (error) {
     if (messageOf(error) !== '') await session.note(`Error: ${showInvisible(messageOf(error))}`);
     if (!(error instanceof FlagError)) return error instanceof ExitError ? error.exitCode : 1;
-    await session.note(session.texts.seeHelp(invocation.path));
+    await session.note(session.t("See '{0} --help' for what Drydock's version supports.", invocation.path));
     return tool.usageExitCode;
   }
 }
 
 const dialectFor = (session: Session): Dialect<Command> => ({
   printHelp: (invocation) => session.print(helpLines(invocation)),
-  warn: ({ warnedFlags }) => session.note(session.texts.noEffect(warnedFlags.map((name) => `--${name}`).join(', '))),
+  warn: ({ warnedFlags }) =>
+    session.note(session.t('No effect in the lab: {0}', warnedFlags.map((name) => `--${name}`).join(', '))),
   countError: ({ path, command: { usage } }) =>
     new FlagError(usage ? `usage: ${path} ${usage}` : `"${path}" takes no arguments`),
   runGroup(invocation) {
     const { path, command, flags, args } = invocation;
     const [name] = parseFlags(flags, args, true).positional;
     if (name === undefined) return this.printHelp(invocation);
-    if (lackingCommands(command).includes(name)) throw new FlagError(session.texts.lacks(`${path} ${name}`));
+    if (lackingCommands(command).includes(name))
+      throw new FlagError(session.t('Drydock does not have "{0}".', `${path} ${name}`));
     const meant = closest(name, Object.keys(command.commands ?? {}));
     throw new FlagError(`unknown command "${name}" for "${path}"${meant ? `. Did you mean "${meant}"?` : ''}`);
   },

@@ -44,14 +44,23 @@ export const service: Command = defineCommand({
     const services = await selectServices(session, namespace, names);
     for (const each of services)
       if (!(await session.waitUntil(() => hasReadyEndpoint(session, each), wait * 1000)))
-        await session.note(session.texts.noReadyPod(each.metadata.name, namespace));
+        await session.note(
+          session.t(
+            "Service '{0}' has no ready pod, so its URL does not answer yet. See: drydock why -n {1}",
+            each.metadata.name,
+            namespace,
+          ),
+        );
     const ports = services.flatMap(nodePorts);
     await warnOfTakenPorts(session, ports);
     if (url) return session.print(ports.map((port) => urlOf(scheme, port)));
     await printTable(session, services, scheme);
     for (const port of ports) {
       const isOpened = await session.askWindow({ name: 'browser', scheme, port });
-      await session.note(session.texts[isOpened ? 'opened' : 'openYourself'](urlOf(scheme, port)));
+      const url = urlOf(scheme, port);
+      await session.note(
+        isOpened ? session.t('Opening {0} in your browser.', url) : session.t('Open {0} in your browser.', url),
+      );
     }
   },
 });
@@ -65,7 +74,9 @@ export const tunnel: Command = {
   },
   async run(session) {
     const services = await listServices(session, '');
-    await session.note(session.texts.tunnel);
+    await session.note(
+      session.t('The lab needs no tunnel: LoadBalancer Services and Ingresses are always open on 127.0.0.1.'),
+    );
     await session.print(services.filter(({ spec }) => spec.type === 'LoadBalancer').flatMap(loadBalancerLines));
   },
 };
@@ -93,10 +104,19 @@ async function selectServices(
   if (names.length === 0) return all.filter((each) => nodePorts(each).length > 0);
   return names.map((name) => {
     const found = all.find(({ metadata }) => metadata.name === name);
-    if (found === undefined) throw new Error(session.texts.noService(name, namespace));
+    if (found === undefined)
+      throw new Error(
+        session.t(
+          "Service '{0}' was not found in '{1}' namespace. Choose another with -n, or see: minikube service list",
+          name,
+          namespace,
+        ),
+      );
     if (nodePorts(found).length > 0) return found;
     const forward = `kubectl port-forward -n ${namespace} service/${name} :${found.spec.ports?.[0]?.port ?? 80}`;
-    throw new Error(session.texts.noNodePort(name, forward));
+    throw new Error(
+      session.t("Service '{0}' has no TCP node port. Give it the type NodePort, or run: {1}", name, forward),
+    );
   });
 }
 
@@ -114,7 +134,12 @@ async function warnOfTakenPorts(session: Session, ports: readonly number[]): Pro
   );
   for (const port of ports)
     if (events.some(({ message }) => message?.includes(`127.0.0.1:${port}/`)))
-      await session.note(session.texts.portTaken(port));
+      await session.note(
+        session.t(
+          'The lab could not open port {0} on this computer. Choose another nodePort, or run: curl $(minikube ip):{0}',
+          port,
+        ),
+      );
 }
 
 function printTable(session: Session, services: readonly Service[], scheme: Scheme): Promise<void> {

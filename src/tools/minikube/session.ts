@@ -1,7 +1,7 @@
+import type { Translate } from '../../base/index.ts';
 import type { WindowAction } from '../../formats/messages/index.ts';
 import { type DockerMachine, findLabAccess, readJsonAnswer } from '../docker/index.ts';
 import { connectToLab, LabUnreachable } from '../shared/index.ts';
-import { type Texts, texts } from './texts.ts';
 
 /** Asks VS Code to do something. Resolves with false if the user declines, or if the terminal has no window. */
 export type AskWindow = (action: WindowAction) => Promise<boolean>;
@@ -24,12 +24,12 @@ export function checkExitCode(exitCode: number): void {
 export class Session {
   readonly machine: DockerMachine;
   readonly askWindow: AskWindow;
-  readonly texts: Texts;
+  readonly t: Translate;
 
   constructor(machine: DockerMachine, askWindow: AskWindow) {
     this.machine = machine;
     this.askWindow = askWindow;
-    this.texts = texts[machine.environment['DRYDOCK_LANGUAGE'] === 'ko' ? 'ko' : 'en'];
+    this.t = machine.errors.t;
   }
 
   /** Writes lines to standard output. */
@@ -45,7 +45,7 @@ export class Session {
   /** Resolves with undefined if the object does not exist. Rejects with LabUnreachable, or the server's message. */
   async request<T>(method: string, path: string, body?: object): Promise<T | undefined> {
     const { apiServer } = await findLabAccess(this.machine).catch(() => {
-      throw new LabUnreachable(this.texts.noLab);
+      throw new LabUnreachable(this.t('The kubeconfig names no lab. Run minikube start, or check KUBECONFIG.'));
     });
     const client = connectToLab(this.machine, apiServer);
     try {

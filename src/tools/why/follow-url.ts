@@ -1,4 +1,5 @@
 // `drydock why URL`. The lab sends the request in its own network. This process talks only to the API server.
+import { type Message, message } from '../../base/index.ts';
 import {
   apiVersionOf,
   type CallPod,
@@ -17,8 +18,6 @@ import {
   dockerPath,
   type HealthView,
   matchIngressRule,
-  type Message,
-  message,
   type Reason,
   type RequestPath,
   servicesAtExternalIp,

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { inEnglish } from '../../../src/base/index.ts';
 import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
 import { createBackoff } from '../../../src/editor/extension/connection/backoff.ts';
 import { discover } from '../../../src/editor/extension/connection/discovery.ts';
 import { lessonNamespaces } from '../../../src/editor/extension/lessons/lesson-namespaces.ts';
 import { conflictDetail } from '../../../src/editor/extension/manifests/conflict-detail.ts';
-import { inEnglish } from '../../../src/editor/language/problem.ts';
 import { looksLikeManifest } from '../../../src/editor/extension/manifests/looks-like-manifest.ts';
 import { GraphQueue } from '../../../src/editor/extension/graph/graph-objects.ts';
 import { inNamespace, parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';

@@ -15,7 +15,7 @@ const files = (folder: string): string[] =>
 function textsIn(folder: string, call: RegExp): readonly string[] {
   return files(folder).flatMap((file) =>
     [...readFileSync(path.join(root, file), 'utf8').matchAll(call)].map((match) =>
-      (match[1] ?? '').replaceAll("\\'", "'"),
+      (match[1] ?? '').replaceAll("\\'", "'").replaceAll('\\n', '\n'),
     ),
   );
 }

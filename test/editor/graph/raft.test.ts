@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { say } from '../../../src/editor/extension/ui/translate-health.ts';
+import { inEnglish, say } from '../../../src/base/index.ts';
 import {
   type EntryItem,
   type MessageItem,
@@ -9,7 +9,6 @@ import {
   tellRaft,
 } from '../../../src/editor/graph/index.ts';
 import type { MemberState } from '../../../src/kubernetes/health/index.ts';
-import { inEnglish } from '../../../src/editor/language/index.ts';
 import { membersWith } from './members.ts';
 
 const first = membersWith({ role: 'Leader', votedFor: 'etcd-1' }, { votedFor: 'etcd-1' }, {});

@@ -1,13 +1,14 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { inEnglish } from '../../../src/base/index.ts';
 import { starterSettings } from '../../../src/tools/helm/starter/chart-and-values.ts';
 import { starterTemplates } from '../../../src/tools/helm/starter/templates.ts';
 import { findProblems, parseManifestFile } from '../../../src/editor/language/index.ts';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
 import { openChart } from '../../../src/editor/language/chart/main.ts';
 import { OpenCharts } from '../../../src/editor/language/open-charts.ts';
-import { applyEdits, inEnglish } from '../../../src/editor/language/problem.ts';
+import { applyEdits } from '../../../src/editor/language/problem.ts';
 
 const folder = path.join(import.meta.dirname, 'chart');
 const saved = Object.fromEntries(

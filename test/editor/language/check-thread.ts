@@ -1,6 +1,7 @@
 import { parentPort } from 'node:worker_threads';
+import { inEnglish } from '../../../src/base/index.ts';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
-import { createLanguageWorkspace, inEnglish } from '../../../src/editor/language/index.ts';
+import { createLanguageWorkspace } from '../../../src/editor/language/index.ts';
 
 /* Checks each text that it gets as the editor does, and answers with the number of problems. */
 

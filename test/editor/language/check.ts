@@ -1,7 +1,7 @@
+import { inEnglish } from '../../../src/base/index.ts';
 import {
   applyEdits,
   createLanguageWorkspace,
-  inEnglish,
   type LanguageWorkspace,
   type SchemaSource,
 } from '../../../src/editor/language/index.ts';

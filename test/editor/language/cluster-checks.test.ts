@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { inEnglish } from '../../../src/base/index.ts';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
 import { type ClusterQuestions, createClusterChecks } from '../../../src/editor/language/checks/cluster-checks.ts';
-import { createLanguageWorkspace, inEnglish } from '../../../src/editor/language/index.ts';
+import { createLanguageWorkspace } from '../../../src/editor/language/index.ts';
 
 const configMap = (name: string, rest = '') => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n${rest}`;
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
-import { createLanguageWorkspace, inEnglish, kindsOfDefinition } from '../../../src/editor/language/index.ts';
+import { inEnglish } from '../../../src/base/index.ts';
+import { createLanguageWorkspace, kindsOfDefinition } from '../../../src/editor/language/index.ts';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
 import { mutantsOf } from '../../wrong-values.ts';
 

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Node } from 'yaml';
+import { inEnglish } from '../../../src/base/index.ts';
 import { editDocument } from '../../../src/editor/language/documents/reparse-document.ts';
-import { createLanguageWorkspace, inEnglish, parseManifestDocument } from '../../../src/editor/language/index.ts';
+import { createLanguageWorkspace, parseManifestDocument } from '../../../src/editor/language/index.ts';
 import { createTextFile } from '../../../src/editor/language/text-file.ts';
 import { testSchema } from './schema.ts';
 

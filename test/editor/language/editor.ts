@@ -1,4 +1,5 @@
-import { createLanguageWorkspace, inEnglish, type Problem } from '../../../src/editor/language/index.ts';
+import { inEnglish } from '../../../src/base/index.ts';
+import { createLanguageWorkspace, type Problem } from '../../../src/editor/language/index.ts';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
 
 const schema = loadApiSchema();

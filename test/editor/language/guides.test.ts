@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { inEnglish } from '../../../src/base/index.ts';
 import { applicationDefinition } from '../../../src/control-plane/controllers/application/definition.ts';
 import { allGuides } from '../../../src/editor/language/guides/all-guides.ts';
 import { anyKind, guideKey } from '../../../src/editor/language/guides/guide.ts';
@@ -6,7 +7,6 @@ import { findGuide, withGuides } from '../../../src/editor/language/guides/with-
 import {
   type FieldType,
   hover,
-  inEnglish,
   kindsOfDefinition,
   parseManifestFile,
   type SchemaSource,

@@ -2,9 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { inEnglish } from '../../../src/base/index.ts';
 import { root } from '../../../scripts/root.ts';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
-import { createLanguageWorkspace, inEnglish, stringifyObject } from '../../../src/editor/language/index.ts';
+import { createLanguageWorkspace, stringifyObject } from '../../../src/editor/language/index.ts';
 import { readGolden } from '../../kubernetes/api/kinds/golden.ts';
 
 const schema = loadApiSchema();

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { inEnglish } from '../../../src/base/index.ts';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
 import {
   applyEdits,
   createLanguageWorkspace,
   createNeighbourhood,
-  inEnglish,
   type LiveObject,
   parseManifestFile,
 } from '../../../src/editor/language/index.ts';

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { createNeighbourhood, inEnglish, parseManifestFile } from '../../../src/editor/language/index.ts';
+import { inEnglish } from '../../../src/base/index.ts';
+import { createNeighbourhood, parseManifestFile } from '../../../src/editor/language/index.ts';
 import { meaningAt } from '../../../src/editor/language/meanings/meaning.ts';
 import type { MeaningHost } from '../../../src/editor/language/meanings/subject.ts';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';

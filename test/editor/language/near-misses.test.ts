@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { applyEdits, createLanguageWorkspace, inEnglish, type Problem } from '../../../src/editor/language/index.ts';
+import { inEnglish } from '../../../src/base/index.ts';
+import { applyEdits, createLanguageWorkspace, type Problem } from '../../../src/editor/language/index.ts';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
 import { builtinResources } from '../../../src/kubernetes/api/index.ts';
 

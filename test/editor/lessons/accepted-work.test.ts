@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fillPlaceholders } from '../../../src/base/index.ts';
+import { inEnglish, say } from '../../../src/base/index.ts';
 import { loadCel } from '../../../src/editor/lessons/cel-expression.ts';
 import { evaluateStep, renewBaseline } from '../../../src/editor/lessons/evaluate-step.ts';
 import {
@@ -10,7 +10,6 @@ import {
   type LessonStep,
   noProgress,
   parseLesson,
-  sayMissing,
 } from '../../../src/editor/lessons/index.ts';
 import { withEmptyBoxes } from '../../../src/editor/lessons/infer-values.ts';
 import type { Baseline, CheckOf, CheckResult } from '../../../src/editor/lessons/lesson-check.ts';
@@ -27,10 +26,12 @@ const lessonOf = (fields: string, lines = ''): Lesson =>
   );
 const stepOf = (check: string, lines = ''): LessonStep =>
   lessonOf(`checks: [{ id: c, ${check} }]`, lines).steps[0] as LessonStep;
-const say = (result: CheckResult | undefined): string | boolean | undefined =>
-  result?.missing ? sayMissing(result.missing, (text, ...values) => fillPlaceholders(text, values)) : result?.passed;
-const verdictOf = (check: string, view: object, lines = ''): ReturnType<typeof say> =>
-  say(evaluateStep(stepOf(check, lines), { list: () => [], ...view } as unknown as ClusterView, empty).get('c'));
+const describeResult = (result: CheckResult | undefined): string | boolean | undefined =>
+  result?.missing ? say(result.missing, inEnglish) : result?.passed;
+const verdictOf = (check: string, view: object, lines = ''): ReturnType<typeof describeResult> =>
+  describeResult(
+    evaluateStep(stepOf(check, lines), { list: () => [], ...view } as unknown as ClusterView, empty).get('c'),
+  );
 
 describe('a request check', () => {
   const notYet = 'No command has done this yet.';
@@ -131,7 +132,7 @@ it('refuses the value that an ask excepts', () => {
   const judge = (b: string) => {
     const progress = { ...noProgress, values: { a: 'red', b } };
     const results = withEmptyBoxes(lesson, progress, new Map([['c', { passed: true }]]));
-    return [gapOf(lesson.steps[0] as LessonStep, progress), say(results.get('c'))];
+    return [gapOf(lesson.steps[0] as LessonStep, progress), describeResult(results.get('c'))];
   };
   expect(judge('red')).toEqual(['value', '“red” is already in use. Enter another value in the box above.']);
   expect(judge('blue')).toEqual([undefined, true]);

@@ -4,7 +4,7 @@ import { lessonsFolder, readLessons } from '../../../scripts/lesson/course.ts';
 import { findDeadEnds, findOtherValues, reportDeadEnds } from '../../../scripts/lesson/dead-ends.ts';
 import { findHiddenOutput } from '../../../scripts/lesson/hidden-output.ts';
 import { parseLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
-import { fillPlaceholders } from '../../../src/base/index.ts';
+import { inEnglish, say } from '../../../src/base/index.ts';
 import { evaluateStep } from '../../../src/editor/lessons/evaluate-step.ts';
 import { fillIn } from '../../../src/editor/lessons/fill-in.ts';
 import {
@@ -17,7 +17,6 @@ import {
   noProgress,
   parseLesson,
   personalLesson,
-  sayMissing,
 } from '../../../src/editor/lessons/index.ts';
 import {
   isInferable,
@@ -279,13 +278,13 @@ it.each([
     { name: 'b', port: 443, tls: { name: 'api' } },
   ];
   const view = viewOf({ metadata: { name: 'a' }, spec: { size: 2, type: 'A', disk: '1Gi', ports } });
-  const say = (type: string) => {
+  const describeResult = (type: string) => {
     const { step } = lessonWith('', '', `cel: "${expression}", of: services/a`, type);
     const missing = evaluateStep(step, view, baseline).get('c')?.missing;
-    return missing && sayMissing(missing, (text, ...values) => fillPlaceholders(text, values));
+    return missing && say(missing, inEnglish);
   };
   const general = 'Found a, but this is not true yet.';
-  expect([say('do'), say('repair')]).toEqual([said ?? general, general]);
+  expect([describeResult('do'), describeResult('repair')]).toEqual([said ?? general, general]);
 });
 
 it.each([

@@ -1,13 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
-import { fillPlaceholders } from '../../../src/base/index.ts';
+import { inEnglish, say } from '../../../src/base/index.ts';
 import { evaluateStep } from '../../../src/editor/lessons/evaluate-step.ts';
-import {
-  type ClusterView,
-  type LessonReach,
-  loadCel,
-  parseLesson,
-  sayMissing,
-} from '../../../src/editor/lessons/index.ts';
+import { type ClusterView, type LessonReach, loadCel, parseLesson } from '../../../src/editor/lessons/index.ts';
 import { createInquiry } from '../../../src/editor/lessons/poll-checks.ts';
 import type { PacketTrace } from '../../../src/kubernetes/api/index.ts';
 import type { Client } from '../../../src/kubernetes/client/index.ts';
@@ -48,7 +42,7 @@ async function findingOf(type: string, check: string): Promise<string | undefine
   const view = { ...inquiry, list: ({ resource = '' }) => objects[resource] ?? [] } as unknown as ClusterView;
   await inquiry.ask(step.checks, view);
   const { passed, missing } = evaluateStep(step, view, { seen: {}, logLines: {} }).get('c') ?? {};
-  return passed ? 'passed' : missing && sayMissing(missing, (text, ...values) => fillPlaceholders(text, values));
+  return passed ? 'passed' : missing && say(missing, inEnglish);
 }
 
 beforeAll(loadCel);

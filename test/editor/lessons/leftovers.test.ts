@@ -1,16 +1,10 @@
 import { expect, it } from 'vitest';
 import { readLessonAt } from '../../../scripts/lesson/course.ts';
-import { fillPlaceholders } from '../../../src/base/index.ts';
+import { inEnglish, say } from '../../../src/base/index.ts';
 import { loadCel } from '../../../src/editor/lessons/cel-expression.ts';
 import { evaluateStep } from '../../../src/editor/lessons/evaluate-step.ts';
 import { findObject } from '../../../src/editor/lessons/found-object.ts';
-import {
-  type ClusterView,
-  type Lesson,
-  type LessonStep,
-  parseLesson,
-  sayMissing,
-} from '../../../src/editor/lessons/index.ts';
+import { type ClusterView, type Lesson, type LessonStep, parseLesson } from '../../../src/editor/lessons/index.ts';
 
 type Objects = Readonly<Record<string, readonly object[]>>;
 
@@ -23,9 +17,7 @@ const stepOf = ({ steps }: Lesson, id: string): LessonStep => steps.find((step) 
 function verdictOf(step: LessonStep, checkId: string, objects: Objects): string | boolean | undefined {
   const checks = step.checks.filter(({ id }) => id === checkId);
   const result = evaluateStep({ ...step, checks }, viewOf(objects), { seen: {}, logLines: {} }).get(checkId);
-  return result?.missing
-    ? sayMissing(result.missing, (text, ...values) => fillPlaceholders(text, values))
-    : result?.passed;
+  return result?.missing ? say(result.missing, inEnglish) : result?.passed;
 }
 
 /** One pod with the label app=web for each name of a Deployment, and the Service `web` that selects them all. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readCourseFile as read, readGlossary, readLessons } from '../../../scripts/lesson/course.ts';
-import { fillPlaceholders } from '../../../src/base/index.ts';
+import { inEnglish, type Message, say } from '../../../src/base/index.ts';
 import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
 import { evaluateStep, renewBaseline } from '../../../src/editor/lessons/evaluate-step.ts';
 import { createInquiry } from '../../../src/editor/lessons/poll-checks.ts';
@@ -17,9 +17,7 @@ import {
   type LessonCheck,
   LessonError,
   type LessonStep,
-  type Missing,
   parseLesson,
-  sayMissing,
   takeBaseline,
 } from '../../../src/editor/lessons/index.ts';
 
@@ -216,7 +214,7 @@ describe('checks', () => {
     const { missing } = evaluateCheck(only, view, takeBaseline(step(only), before));
     return missing === undefined ? '' : sentence(missing);
   };
-  const sentence = (missing: Missing) => sayMissing(missing, (text, ...values) => fillPlaceholders(text, values));
+  const sentence = (missing: Message) => say(missing, inEnglish);
 
   it('count ready pods exactly, and name one that is not ready', () => {
     const three = check({ kind: 'pods', labelSelector: 'app=kubia', ready: 3, replaced: false, none: false });
@@ -332,7 +330,7 @@ describe('checks', () => {
     const [lessonId = '', stepId, checkId = ''] = path.split('/');
     const shown = load(lessonId, 'en').steps.find(({ id }) => id === stepId) as LessonStep;
     const results = evaluateStep(shown, clusterWith([...old, ...added]), takeBaseline(shown, clusterWith(old)));
-    expect(sentence(results.get(checkId)?.missing as Missing)).toContain(expected);
+    expect(sentence(results.get(checkId)?.missing as Message)).toContain(expected);
   });
 
   it('want the line in the log of each pod', () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { fillPlaceholders } from '../../../src/base/index.ts';
+import { inEnglish, say } from '../../../src/base/index.ts';
 import { describeField } from '../../../src/editor/lessons/field-words.ts';
-import { type LessonStep, noProgress, sayMissing } from '../../../src/editor/lessons/index.ts';
+import { type LessonStep, noProgress } from '../../../src/editor/lessons/index.ts';
 import { withCompared } from '../../../src/editor/lessons/learner-input.ts';
 
 const comparedWith = (text: string) =>
@@ -38,6 +38,4 @@ it.each([
   ['metadata.labels.port', 'the label “port”'],
   ['spec.tls.0.secretName', 'the field “secretName”'],
   ['spec.accessModes.0', 'the field “accessModes”'],
-])('a check calls %s “%s”', (path, words) =>
-  expect(sayMissing(describeField(path), (text, ...values) => fillPlaceholders(text, values))).toBe(words),
-);
+])('a check calls %s “%s”', (path, words) => expect(say(describeField(path), inEnglish)).toBe(words));

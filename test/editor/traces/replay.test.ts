@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fillPlaceholders } from '../../../src/base/index.ts';
+import { inEnglish, say } from '../../../src/base/index.ts';
 import { phaseAt, type Replay } from '../../../src/editor/graph/index.ts';
 import type { GraphReplay } from '../../../src/editor/protocol/index.ts';
 import type { ApiRequest } from '../../../src/kubernetes/client/index.ts';
@@ -44,8 +44,8 @@ async function openView() {
 
 /** The sentences after the three steps that every accepted request has. */
 const sentences = (replay: Replay | undefined, from = 3): readonly string[] | undefined =>
-  replay?.steps.slice(from).map(({ sentence: { text, values = [] } }) =>
-    fillPlaceholders(text, values)
+  replay?.steps.slice(from).map(({ sentence }) =>
+    say(sentence, inEnglish)
       .replace(/node-\d/, 'node-N')
       .replace(/web-[0-9a-z-]+/, 'web-X'),
   );
@@ -261,7 +261,7 @@ describe('the replay of a command', () => {
     const { run } = await openView();
     const originOf = async (request: ApiRequest) => {
       const { origins = [], isKubectl } = (await run(request)) ?? {};
-      return [origins.map(({ text, values = [] }) => fillPlaceholders(text, values)).join(), isKubectl];
+      return [origins.map((sentence) => say(sentence, inEnglish)).join(), isKubectl];
     };
     const byButton = { ...createWeb(0), command: `kubectl apply -f ${encodeURI('웹.yaml')}` };
     expect(await originOf(byButton)).toEqual(['applying 웹.yaml in the editor', false]);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { Message } from '../../../src/base/index.ts';
 import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
 import type { ApiRequest } from '../../../src/kubernetes/client/index.ts';
-import type { Message } from '../../../src/kubernetes/health/index.ts';
 import { gatherRecords, tellStory, type Story } from '../../../src/editor/traces/index.ts';
 import { deployments, type SmallCluster, startSmallCluster, webDeployment } from './small-cluster.ts';
 

@@ -6,12 +6,11 @@ import {
   type KubernetesObject,
   type ResourceRef,
 } from '../../../src/kubernetes/api/index.ts';
-import { type ByteReader, decodeText } from '../../../src/base/index.ts';
+import { type ByteReader, decodeText, type Message } from '../../../src/base/index.ts';
 import { type Client, createClient, createInformerFactory } from '../../../src/kubernetes/client/index.ts';
 import { createReasonKeeper, type ReasonKeeper } from '../../../src/kubernetes/health/keeper/index.ts';
 import {
   type Fix,
-  type Message,
   type Proof,
   type Reason,
   type ViewedKinds,

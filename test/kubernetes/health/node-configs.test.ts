@@ -1,7 +1,8 @@
 import { afterAll, afterEach, expect, it } from 'vitest';
+import type { Message } from '../../../src/base/index.ts';
 import { type Deployment, type Event, type Pod, pods, resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { createClient, createInformerFactory } from '../../../src/kubernetes/client/index.ts';
-import { isProblem, type Message, type Reason } from '../../../src/kubernetes/health/index.ts';
+import { isProblem, type Reason } from '../../../src/kubernetes/health/index.ts';
 import { createReasonKeeper, type FindOptions } from '../../../src/kubernetes/health/keeper/index.ts';
 import { withPatientWatches } from '../../../src/editor/extension/connection/patient-watches.ts';
 import { answerQuestion } from '../../../src/editor/extension/why/answer-question.ts';

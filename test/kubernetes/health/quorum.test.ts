@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { say, sayWhy } from '../../../src/editor/extension/ui/translate-health.ts';
+import { inEnglish, say } from '../../../src/base/index.ts';
+import { sayWhy } from '../../../src/editor/extension/ui/translate-health.ts';
 import { quorumReason } from '../../../src/kubernetes/health/index.ts';
-import { inEnglish } from '../../../src/editor/language/index.ts';
 import { type MemberChange, membersWith } from '../../editor/graph/members.ts';
 
 function told(...changes: readonly MemberChange[]): readonly string[] {

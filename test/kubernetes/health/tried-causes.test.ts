@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { type HealthView, message, triedCauses } from '../../../src/kubernetes/health/index.ts';
+import { message } from '../../../src/base/index.ts';
+import { type HealthView, triedCauses } from '../../../src/kubernetes/health/index.ts';
 import { observation } from '../../../src/kubernetes/health/observation.ts';
 
 it('the cause of a failed request is a warning, also if its rule names no field', () => {

@@ -1,5 +1,6 @@
 import { homedir, hostname } from 'node:os';
 import { describe, expect, it } from 'vitest';
+import { message } from '../../../src/base/index.ts';
 import type { Check } from '../../../src/lab/cli/doctor/finding.ts';
 import { redact } from '../../../src/lab/cli/doctor/redact.ts';
 import { runChecks } from '../../../src/lab/cli/doctor/report.ts';
@@ -7,17 +8,17 @@ import { parseDoctorOptions } from '../../../src/lab/cli/options.ts';
 
 describe('the report of drydock doctor', () => {
   const context = { dataFolder: '', scratchFolder: '', cliPath: '' };
-  const check = (name: string, run: Check['run']): Check => ({ title: { en: name, ko: name }, run });
+  const check = (name: string, run: Check['run']): Check => ({ title: name, run });
   let isAborted = false;
   const checks = [
-    check('A', async () => ({ status: 'note', detail: { en: 'slow', ko: '느림' } })),
+    check('A', async () => ({ status: 'note', detail: message('in use') })),
     check('B', () => Promise.reject(new Error(`EACCES on ${hostname()}: mkdir '${homedir()}/lab'`))),
     check('C', ({ signal }) => new Promise(() => signal.addEventListener('abort', () => (isAborted = true)))),
   ];
 
   it.each([
-    ['en', '[note] A: slow\n[FAILED] B: EACCES on <name>: mkdir <path>\n[FAILED] C: no result in 0.01 s'],
-    ['ko', '[참고] A: 느림\n[실패] B: EACCES on <name>: mkdir <path>\n[실패] C: 0.01초 안에 끝나지 않았습니다'],
+    ['en', '[note] A: in use\n[FAILED] B: EACCES on <name>: mkdir <path>\n[FAILED] C: no result in 0.01 s'],
+    ['ko', '[참고] A: 사용 중\n[실패] B: EACCES on <name>: mkdir <path>\n[실패] C: 0.01초 안에 끝나지 않았습니다'],
   ] as const)('has a line for each check, also for one that throws or hangs: %s', async (language, lines) => {
     const { text, hasFailed } = await runChecks(checks, context, language, 10);
     expect([text.split('\n\n')[1], hasFailed, isAborted]).toEqual([lines, true, true]);

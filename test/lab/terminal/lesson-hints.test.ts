@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import { decodeText, encodeText } from '../../../src/base/index.ts';
+import { decodeText, encodeText, inEnglish } from '../../../src/base/index.ts';
 import { LessonHints } from '../../../src/lab/terminal/lesson-hints.ts';
-import { texts } from '../../../src/lab/terminal/texts.ts';
 import { Terminal } from '../../../src/linux/kernel/process/terminal.ts';
 import { createSimulatedClock } from '../../../src/platform/simulated/clock.ts';
 
@@ -14,7 +13,7 @@ function startCommand() {
   };
   const terminal = new Terminal({ clock, signalGroup: () => false } as never, { write });
   terminal.resize({ columns: 50, rows: 12 });
-  const hints = new LessonHints(terminal, texts.en, clock);
+  const hints = new LessonHints(terminal, inEnglish, clock);
   hints.startCommand();
   const type = (keys: string) => {
     hints.noteKeys(keys);
@@ -34,7 +33,9 @@ it.each([
   const { terminal, hints, shown } = startCommand();
   await terminal.write(encodeText(output));
   hints.endCommand();
-  expect(shown).toEqual(counts.map(texts.en.linesAbove));
+  expect(shown).toEqual(
+    counts.map((count) => `↑ ${count} more ${count === 1 ? 'line' : 'lines'}: scroll up with the wheel`),
+  );
 });
 
 it('mentions Ctrl-C once if nobody reads a line, and keeps the line', async () => {
@@ -43,7 +44,7 @@ it('mentions Ctrl-C once if nobody reads a line, and keeps the line', async () =
     type(line);
     await clock.advance(5000);
   }
-  expect(shown).toEqual([texts.en.stillRunning]);
+  expect(shown).toEqual(['A command still runs. To end it, press Ctrl-C. Then type your line again.']);
   expect(await terminal.read().chunk).toEqual(encodeText('ls\n'));
 });
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { inEnglish } from '../../../src/base/index.ts';
 import { mapComputerPath } from '../../../src/lab/terminal/folders.ts';
-import { texts } from '../../../src/lab/terminal/texts.ts';
 import { checkTypedPath } from '../../../src/lab/terminal/windows-paths.ts';
 import { createFolderNode } from '../../../src/linux/kernel/files/inodes.ts';
 import { FileSystem } from '../../../src/linux/kernel/files/file-system.ts';
@@ -16,13 +16,13 @@ it.each([
   ['C:/Users/김/app/html/', replace('/workspaces/app/html/')],
   ['C:\\Users\\김\\app:/data:ro', replace('/workspaces/app:/data:ro')],
   ["'C:\\Users\\김\\app:/data'", replace('/workspaces/app:/data')],
-  ['C:\\Users\\김\\app\\..\\app2', { kind: 'warn', hint: texts.en.outsideWorkspace }],
+  ['C:\\Users\\김\\app\\..\\app2', { kind: 'warn', hint: expect.stringContaining('only the files in your workspace') }],
   ["'C:\\Windows'", undefined],
   ['v:/data', undefined],
   ['jsonpath={.data.tls\\.crt}', undefined],
 ])('the terminal reads the word %s', (script, verdict) => {
   const files = new FileSystem(new Volume(undefined), mountsOf('C:\\Users\\김\\app'));
-  expect(checkTypedPath(texts.en, files, { script, start: 0, end: script.length }, '/')).toEqual(verdict);
+  expect(checkTypedPath(inEnglish, files, { script, start: 0, end: script.length }, '/')).toEqual(verdict);
 });
 
 it.each([

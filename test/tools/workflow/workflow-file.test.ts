@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { inEnglish } from '../../../src/base/index.ts';
 import { root } from '../../../scripts/root.ts';
 import { looksLikeManifest } from '../../../src/editor/extension/manifests/looks-like-manifest.ts';
 import {
@@ -9,7 +10,6 @@ import {
   workflowMessages,
 } from '../../../src/editor/extension/workflows/workflow-words.ts';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
-import { inEnglish } from '../../../src/editor/language/problem.ts';
 import { createLanguageWorkspace } from '../../../src/editor/language/workspace.ts';
 import { expand, holds } from '../../../src/tools/workflow/file/expressions.ts';
 import { githubDifferences, startsOnBranch } from '../../../src/tools/workflow/file/github-differences.ts';

@@ -1,5 +1,5 @@
+import type { Translate } from '../../../base/index.ts';
 import type { Application } from '../../../kubernetes/api/index.ts';
-import type { Translate } from '../ui/translate-health.ts';
 
 /** The two sides of an Application's diff: for each object that differs, the fields that a sync would change. */
 export function diffTexts({ status }: Application, t: Translate): { readonly live: string; readonly desired: string } {

@@ -1,8 +1,8 @@
 /** What people can break in the cluster, and how it is repaired. Menus of the tree, the graph and the palette use it. */
+import type { Translate } from '../../../base/index.ts';
 import { clockName, type ObjectRef, resourceRefs } from '../../../kubernetes/api/index.ts';
 import type { Client } from '../../../kubernetes/client/index.ts';
 import { memberOf } from '../../../kubernetes/health/index.ts';
-import type { Translate } from '../ui/translate-health.ts';
 import type { BreakChoice } from './choice.ts';
 import { brokenMembers, memberChoices, repairMembers } from './etcd-members.ts';
 import { faultChoices } from './faults.ts';

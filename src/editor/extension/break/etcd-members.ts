@@ -1,8 +1,8 @@
 /** What people can break about the members of etcd. None of it is stored in etcd, so it all works without a quorum. */
+import type { Translate } from '../../../base/index.ts';
 import { controlPlaneName, type RaftLink, type RaftMember, resourceRefs } from '../../../kubernetes/api/index.ts';
 import type { Client } from '../../../kubernetes/client/index.ts';
 import { memberStates } from '../../../kubernetes/health/index.ts';
-import type { Translate } from '../ui/translate-health.ts';
 import type { BreakChoice } from './choice.ts';
 
 /** A member misses its leader after a second. These delays can be seen, and cause no election. */

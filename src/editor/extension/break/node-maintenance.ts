@@ -1,6 +1,6 @@
+import type { Translate } from '../../../base/index.ts';
 import { hasReason, type Node, nodeNumber, resourceRefs } from '../../../kubernetes/api/index.ts';
 import type { Client } from '../../../kubernetes/client/index.ts';
-import type { Translate } from '../ui/translate-health.ts';
 import type { BreakChoice } from './choice.ts';
 
 /** Cordon, uncordon and drain. */

@@ -6,7 +6,7 @@ import {
   type ResourceRef,
   resourceRefs,
 } from '../../../kubernetes/api/index.ts';
-import { type Disposable, inEnglish, messageOf, unknownKindHint } from '../../../base/index.ts';
+import { type Disposable, message, MessageError, messageOf, unknownKindAdvice } from '../../../base/index.ts';
 import { type Client, createClient, type ObjectName } from '../../../kubernetes/client/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
@@ -124,8 +124,9 @@ export function createSession({
     const findIn = (discovery: Discovery) => discovery.ofKind(apiVersion, kind) ?? discovery.ofGroupKind(group, kind);
     const found = findIn(kinds.current) ?? findIn(await kinds.refresh());
     if (found !== undefined) return found;
-    const hint = parts.other === undefined ? unknownKindHint(apiVersion, inEnglish) : '';
-    throw new Error(`no matches for kind "${kind}" in version "${apiVersion}"${hint}`);
+    const problem = `no matches for kind "${kind}" in version "${apiVersion}"`;
+    const advice = parts.other === undefined ? unknownKindAdvice(apiVersion) : undefined;
+    throw advice === undefined ? new Error(problem) : new MessageError(message('{0}\n{1}', problem, advice));
   };
   return {
     ...parts,

@@ -1,7 +1,7 @@
+import { say, type Translate } from '../../../base/index.ts';
 import { refKey } from '../../../kubernetes/api/index.ts';
 import type { RequestHop, RequestPath } from '../../../kubernetes/health/index.ts';
 import type { GraphHop } from '../../protocol/index.ts';
-import { say, type Translate } from '../ui/translate-health.ts';
 import type { WhyQuestion } from '../why/answer-question.ts';
 import { type ManifestField, manifestFieldOf } from '../why/manifest-field.ts';
 

@@ -1,8 +1,8 @@
+import { say, type Translate } from '../../../base/index.ts';
 import { type ObjectRef, type PacketTrace, resourceRefs } from '../../../kubernetes/api/index.ts';
 import { type Client, unlessGone } from '../../../kubernetes/client/index.ts';
 import type { GraphPacket } from '../../protocol/index.ts';
 import { tellPacket } from '../../traces/index.ts';
-import { say, type Translate } from '../ui/translate-health.ts';
 
 /** Asks the cluster which way a packet would take. Nothing is sent. */
 export function askForPacket(client: Client, spec: PacketTrace['spec']): Promise<PacketTrace> {

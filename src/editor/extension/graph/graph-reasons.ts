@@ -1,7 +1,7 @@
+import { say, type Translate } from '../../../base/index.ts';
 import { type Fix, inManifest, isProblem, type Proof, type Reason } from '../../../kubernetes/health/index.ts';
 import { type GraphPanelMessage, type GraphReason, type GraphReasons, graphReasonsMax } from '../../protocol/index.ts';
 import { lineLabel } from '../manifests/refused-reason.ts';
-import { say, type Translate } from '../ui/translate-health.ts';
 import type { ManifestPlace } from '../why/manifest-places.ts';
 
 /** The panel never needs more of the objects that share a reason. */

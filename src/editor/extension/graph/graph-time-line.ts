@@ -7,7 +7,7 @@ import {
   parseTime,
   resourceRefs,
 } from '../../../kubernetes/api/index.ts';
-import { type Disposable, shortDuration } from '../../../base/index.ts';
+import { type Disposable, say, shortDuration } from '../../../base/index.ts';
 import { toDetailedItem, toGraphItem } from '../../graph/index.ts';
 import {
   graphBatchMax,
@@ -24,7 +24,6 @@ import type { ClusterSession } from '../connection/session.ts';
 import { byLesson } from '../../lessons/index.ts';
 import { lessonCleanUp } from '../manifests/send-manifest.ts';
 import { t } from '../ui/l10n.ts';
-import { say } from '../ui/translate-health.ts';
 import { resourcesInGraph } from './graph-objects.ts';
 import { pagesOfPast } from './past-pages.ts';
 

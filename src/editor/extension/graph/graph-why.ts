@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
+import { message, say } from '../../../base/index.ts';
 import { refKey } from '../../../kubernetes/api/index.ts';
-import { type Fix, message, type Reason } from '../../../kubernetes/health/index.ts';
+import type { Fix, Reason } from '../../../kubernetes/health/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import type { GraphPanelMessage, GraphReason, GraphWhy } from '../../protocol/index.ts';
 import { lineLabel } from '../manifests/refused-reason.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import { t } from '../ui/l10n.ts';
-import { say } from '../ui/translate-health.ts';
 import { answerQuestion, plainAnswer, type WhyAnswer, type WhyQuestion } from '../why/answer-question.ts';
 import { type ManifestField, manifestFieldOf } from '../why/manifest-field.ts';
 import type { ManifestPlaces } from '../why/manifest-places.ts';

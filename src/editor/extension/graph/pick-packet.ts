@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { say } from '../../../base/index.ts';
 import {
   isSystemNamespace,
   type ObjectRef,
@@ -10,7 +11,6 @@ import { tellPacket } from '../../traces/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { pickPod } from '../objects/pick-pod.ts';
 import { t } from '../ui/l10n.ts';
-import { say } from '../ui/translate-health.ts';
 import { tell } from '../ui/short-notices.ts';
 import { askForPacket, packetTitle } from './graph-packet.ts';
 

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { say } from '../../../base/index.ts';
 import { type ObjectRef, parseRequestUrl } from '../../../kubernetes/api/index.ts';
 import { type HealthView, recordedCalls } from '../../../kubernetes/health/index.ts';
 import { findOutage, lookOnce } from '../../../kubernetes/health/keeper/index.ts';
@@ -12,7 +13,6 @@ import {
   withScheme,
 } from '../../../tools/why/index.ts';
 import { t } from '../ui/l10n.ts';
-import { say } from '../ui/translate-health.ts';
 import type { WhyQuestion, WhySources } from '../why/answer-question.ts';
 import { questionTitle } from './graph-hops.ts';
 import { type Item, listMax, recentMax, section } from './pick-packet.ts';

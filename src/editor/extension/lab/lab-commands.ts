@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { say } from '../../../base/index.ts';
 import type { Client } from '../../../kubernetes/client/index.ts';
 import { memberRef } from '../../../kubernetes/health/index.ts';
 import { hiddenPathMessage, isHiddenNamespace } from '../../../tools/why/index.ts';
@@ -16,7 +17,6 @@ import { isExercise } from '../practice/exercise-shelf.ts';
 import { showInformation, showWarning } from '../ui/notifications.ts';
 import { t } from '../ui/l10n.ts';
 import { tell, withProgress } from '../ui/short-notices.ts';
-import { say } from '../ui/translate-health.ts';
 import { whySourcesOf } from '../why/why-sources.ts';
 import { backUp, restoreFile, restoreRevision, type RunDrydock } from './backup.ts';
 import { runDrydock } from './cluster-process.ts';

@@ -1,7 +1,8 @@
 import * as vscode from 'vscode';
+import { say } from '../../../base/index.ts';
 import type { Reason } from '../../../kubernetes/health/index.ts';
 import { t } from '../ui/l10n.ts';
-import { say, sayWhy } from '../ui/translate-health.ts';
+import { sayWhy } from '../ui/translate-health.ts';
 import { showWarning } from '../ui/notifications.ts';
 
 /** Without a quorum, a request fails only after a long wait. After this time the user is told why it waits. */

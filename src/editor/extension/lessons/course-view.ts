@@ -1,3 +1,4 @@
+import type { Translate } from '../../../base/index.ts';
 import { plain, toPassages, toSearchPassages } from '../../book/index.ts';
 import {
   doneStepsOf,
@@ -21,7 +22,6 @@ import {
   usualVariantOf,
 } from '../../lessons/index.ts';
 import type { CourseLessonView, CourseView, LessonRecord } from '../../protocol/index.ts';
-import type { Translate } from '../ui/translate-health.ts';
 import { toDocumentViews } from './document-view.ts';
 
 /** The files of the course, parsed in one language. */

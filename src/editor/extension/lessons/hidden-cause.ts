@@ -1,4 +1,5 @@
-import { isFixedOnNode, message, type Reason } from '../../../kubernetes/health/index.ts';
+import { message } from '../../../base/index.ts';
+import { isFixedOnNode, type Reason } from '../../../kubernetes/health/index.ts';
 import { isLiveFile } from '../../language/index.ts';
 import { type Lesson, lessonNameOf, lessonReferenceOf, type LessonStep } from '../../lessons/index.ts';
 import { needsOwnLab, recipeOfLesson } from '../../practice/index.ts';

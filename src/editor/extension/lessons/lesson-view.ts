@@ -1,3 +1,4 @@
+import { say } from '../../../base/index.ts';
 import {
   drawPicture,
   type LessonPicture,
@@ -13,7 +14,6 @@ import {
   choiceOf,
   gapOf,
   hasOwnWords,
-  sayMissing,
   keyOf,
   type Lesson,
   type LessonCommand,
@@ -132,7 +132,7 @@ function obstacleOf(
     };
   if (scene === 'set' || (scene === 'setting' && step.type === 'read')) return undefined;
   if (scene === 'setting' && wait !== undefined) {
-    const text = t('The cluster has restarted. {0}', sayMissing(wait.what, t));
+    const text = t('The cluster has restarted. {0}', say(wait.what, t));
     return wait.canSkip ? { text, button: t('Go on without waiting') } : { text };
   }
   if (scene === 'setting')
@@ -305,7 +305,7 @@ function checkViews({ step, progress, results }: LessonState, isDone: boolean): 
       id: check.id,
       text: check.text,
       isPassed,
-      ...(isPassed || result?.missing === undefined ? {} : { missing: sayMissing(result.missing, t) }),
+      ...(isPassed || result?.missing === undefined ? {} : { missing: say(result.missing, t) }),
       ...(check.kind === 'answer' ? { answer: progress.texts[keyOf(step, check.id)] ?? '' } : {}),
     };
   });

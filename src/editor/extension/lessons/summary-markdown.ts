@@ -1,5 +1,5 @@
+import type { Translate } from '../../../base/index.ts';
 import type { LessonSummary } from '../../lessons/index.ts';
-import type { Translate } from '../ui/translate-health.ts';
 
 /** A finished lesson in the file of summaries. */
 export interface FinishedLesson {

@@ -5,7 +5,7 @@ import { messageOf } from '../../../base/index.ts';
 import type { LineRange } from '../../language/index.ts';
 import { toVsCodeRange } from '../language/language-service.ts';
 import { showDocument } from '../why/change-file.ts';
-import { t } from '../ui/l10n.ts';
+import { t, translateServerTexts } from '../ui/l10n.ts';
 import { tell } from '../ui/short-notices.ts';
 import { canFixAll } from './fix-all.ts';
 import type { SentManifest } from './send-manifest.ts';
@@ -71,7 +71,7 @@ function summaryOf(lines: readonly string[]): string {
 
 function tellWarnings(applied: readonly Success[]): void {
   const fromServer = applied.flatMap(({ name, serverWarnings }) =>
-    serverWarnings.length === 0 ? [] : [`${name}: ${serverWarnings.join(' · ')}`],
+    serverWarnings.length === 0 ? [] : [`${name}: ${serverWarnings.map(translateServerTexts).join(' · ')}`],
   );
   if (fromServer.length > 0)
     void showWarning(t('Applied, with a warning from the API server: {0}', fromServer.join(' · ')));
@@ -95,7 +95,7 @@ function tellWarnings(applied: readonly Success[]): void {
 async function tellFailure({ name, message = '', uri, range }: Failure): Promise<void> {
   const buttons = (await canFixAll(uri)) ? [t('Fix all problems')] : [];
   const open = t('Open {0}', path.posix.basename(uri.path));
-  const choice = await showError(`${name}: ${message.replaceAll('\n', ' · ')}`, ...buttons, open);
+  const choice = await showError(`${name}: ${translateServerTexts(message).replaceAll('\n', ' · ')}`, ...buttons, open);
   if (choice === open)
     await showDocument(
       await vscode.workspace.openTextDocument(uri),

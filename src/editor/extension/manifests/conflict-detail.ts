@@ -1,5 +1,5 @@
+import type { Translate } from '../../../base/index.ts';
 import type { StatusError } from '../../../kubernetes/api/index.ts';
-import type { Translate } from '../ui/translate-health.ts';
 
 /** Says in the user's language which fields of an apply belong to other managers, and what forcing it does. */
 export function conflictDetail({ status }: StatusError, t: Translate): string {

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
 import { annotationLastApplied, hasReason, type KubernetesObject } from '../../../kubernetes/api/index.ts';
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, sayError } from '../../../base/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import { missingNamespaceIn } from '../../language/index.ts';
 import { findDefinitions, type ServedResource } from '../connection/discovery.ts';
@@ -119,7 +119,7 @@ export function createManifestActions(
       if (namespace !== undefined) return { ...failed, missing: { namespace } };
       const addOn = missingAddOn(session, ref);
       if (addOn === undefined)
-        return { ...failed, message: found[0]?.message ?? messageOf(error), range: found[0]?.range };
+        return { ...failed, message: found[0]?.message ?? sayError(error, t), range: found[0]?.range };
       return { ...failed, missing: { addOn, kind: ref } };
     }
   };

@@ -1,7 +1,8 @@
 import type * as vscode from 'vscode';
+import { say, type Translate } from '../../../base/index.ts';
 import type { Health, Reason } from '../../../kubernetes/health/index.ts';
 import { platform } from '../../../platform/real/systems/index.ts';
-import { say, sayAll, type Translate } from '../ui/translate-health.ts';
+import { sayAll } from '../ui/translate-health.ts';
 import { cutTitle, fitLinks, type Link } from './fit-links.ts';
 
 /** What a row says about the live object of its manifest. */

@@ -1,8 +1,9 @@
+import { say } from '../../../base/index.ts';
 import type { Reason } from '../../../kubernetes/health/index.ts';
-import { type LessonState, sayMissing } from '../../lessons/index.ts';
+import type { LessonState } from '../../lessons/index.ts';
 import type { LessonStepView } from '../../protocol/index.ts';
 import { t } from '../ui/l10n.ts';
-import { say, sayProof } from '../ui/translate-health.ts';
+import { sayProof } from '../ui/translate-health.ts';
 import { sayReadError } from '../ui/user-text.ts';
 import { manifestFieldOf } from '../why/manifest-field.ts';
 
@@ -18,7 +19,7 @@ export function toProjectView({ project, step, lesson, scene, progress }: Lesson
     folder: project.folder,
     supplied,
     fileErrors: supplied.length > 0 ? project.fileErrors.map(sayReadError) : [],
-    trial: canRun ? { phase, text: sentences.map((sentence) => sayMissing(sentence, t)).join(' ') } : undefined,
+    trial: canRun ? { phase, text: sentences.map((sentence) => say(sentence, t)).join(' ') } : undefined,
     cause: cause && toCauseView(cause),
   };
 }

@@ -1,8 +1,9 @@
+import { type Message, message } from '../../../base/index.ts';
 import { isPodReady, type Pod, podStatusText, resourceRefs } from '../../../kubernetes/api/index.ts';
 import type { Client } from '../../../kubernetes/client/index.ts';
 import type { Reason } from '../../../kubernetes/health/index.ts';
 import type { Clock } from '../../../platform/index.ts';
-import { byLesson, type Missing, type TrialReport } from '../../lessons/index.ts';
+import { byLesson, type TrialReport } from '../../lessons/index.ts';
 import type { LabSession } from '../connection/session.ts';
 import { createPodRunner } from '../lessons/lesson-reach.ts';
 import { clientWithCommand } from '../lessons/lesson-scene.ts';
@@ -25,14 +26,11 @@ const pollsPerDiagnosis = 10;
 /** A wait ends as soon as its condition holds, so the limit is generous for slow computers. */
 const waitMsMax = 90_000;
 
-/** A sentence that the lesson's panel translates. */
-export const message = (text: string, ...values: Missing['values']): Missing => ({ text, values });
-
 /** Where the cause of a failure may be. */
 export interface Advice {
   readonly suspects: Suspects;
   /** What to check if *Why?* knows no cause. */
-  readonly fallback?: Missing;
+  readonly fallback?: Message;
 }
 
 interface WaitOptions {
@@ -44,10 +42,10 @@ interface WaitOptions {
 
 /** Ends a trial: the app does not meet a requirement. */
 export class TrialFailure extends Error {
-  readonly finding: Missing;
+  readonly finding: Message;
   readonly advice: Advice | undefined;
 
-  constructor(finding: Missing, advice?: Advice) {
+  constructor(finding: Message, advice?: Advice) {
     super(finding.text);
     this.finding = finding;
     this.advice = advice;
@@ -63,9 +61,9 @@ export class TrialRun {
   readonly clock: Clock;
   readonly namespace: string;
   private readonly options: TrialOptions;
-  private activity: Missing = message('Waiting until the app is ready …');
+  private activity: Message = message('Waiting until the app is ready …');
   /** The count of requests so far. */
-  tally: readonly Missing[] = [];
+  tally: readonly Message[] = [];
 
   constructor(options: TrialOptions) {
     this.options = options;
@@ -74,14 +72,14 @@ export class TrialRun {
     this.client = clientWithCommand(options.session, `${byLesson}trial`);
   }
 
-  report(activity: Missing = this.activity): void {
+  report(activity: Message = this.activity): void {
     this.options.signal.throwIfAborted();
     this.activity = activity;
     this.options.onReport({ phase: 'running', sentences: [activity, ...this.tally] });
   }
 
   /** Polls until `findProblem` finds none. Rejects with a TrialTimeout that names the last problem when the time is over. */
-  async waitOut(findProblem: () => Promise<Missing | undefined>, options: WaitOptions = {}): Promise<void> {
+  async waitOut(findProblem: () => Promise<Message | undefined>, options: WaitOptions = {}): Promise<void> {
     const { msMax = waitMsMax, suspects = [], isHopeless } = options;
     let polls = 0;
     let hopelessCount = 0;
@@ -128,7 +126,7 @@ export class TrialRun {
       if (!(await this.isApplied(app))) throw new TrialFailure(absent);
       let pods: readonly Pod[] = [];
       let calmPolls = 0; // a rollout looks complete for a moment between its rounds
-      const findProblem = async (): Promise<Missing | undefined> => {
+      const findProblem = async (): Promise<Message | undefined> => {
         pods = await this.listPods(app);
         const waiting = pods.find((pod) => !isServing(pod));
         calmPolls = pods.length > 0 && waiting === undefined ? calmPolls + 1 : 0;
@@ -207,5 +205,5 @@ function cannotStart(app: string, pods: readonly Pod[], reasons: readonly Reason
 
 const isOfWorkload = ({ object }: Reason): boolean => ['Deployment', 'ReplicaSet', 'StatefulSet'].includes(object.kind);
 
-const describeUnready = (pod: Pod): Missing =>
+const describeUnready = (pod: Pod): Message =>
   message('The pod {0} is not ready ({1}). Look at: kubectl describe pod {0}', pod.metadata.name, podStatusText(pod));

@@ -1,21 +1,13 @@
-import { messageOf } from '../../../base/index.ts';
+import { type Message, message, messageOf } from '../../../base/index.ts';
 import { type Container, type Deployment, type Pod, resourceRefs } from '../../../kubernetes/api/index.ts';
-import type { Missing, TrialName, TrialReport } from '../../lessons/index.ts';
+import type { TrialName, TrialReport } from '../../lessons/index.ts';
 import { drainNodes } from './drain-nodes.ts';
 import { chooseCause, isPermanent } from './trial-cause.ts';
-import {
-  type Advice,
-  isServing,
-  message,
-  TrialFailure,
-  type TrialOptions,
-  TrialRun,
-  TrialTimeout,
-} from './trial-run.ts';
+import { type Advice, isServing, TrialFailure, type TrialOptions, TrialRun, TrialTimeout } from './trial-run.ts';
 import { type Reply, Visitor } from './visitor.ts';
 
 /** Resolves with what it has shown. Rejects with TrialFailure. */
-type Trial = (run: TrialRun, visitor: Visitor) => Promise<Missing>;
+type Trial = (run: TrialRun, visitor: Visitor) => Promise<Message>;
 
 const trials: Readonly<Record<TrialName, Trial>> = { page, entry, ingress, data, release, isolation, load, drain };
 const webPath = '/whoami';
@@ -59,7 +51,7 @@ async function explainFailure(run: TrialRun, failure: TrialFailure): Promise<Tri
   return { phase: 'failed', sentences: [...sentences, ...run.tally], cause };
 }
 
-async function page(run: TrialRun, visitor: Visitor): Promise<Missing> {
+async function page(run: TrialRun, visitor: Visitor): Promise<Message> {
   const advice = {
     suspects: ['web', 'NetworkPolicy'],
     fallback: message('Check the selector, port and targetPort: kubectl describe service web'),
@@ -68,7 +60,7 @@ async function page(run: TrialRun, visitor: Visitor): Promise<Missing> {
   return sample(run, visitor, [`http://web${webPath}`], advice);
 }
 
-async function entry(run: TrialRun, visitor: Visitor): Promise<Missing> {
+async function entry(run: TrialRun, visitor: Visitor): Promise<Message> {
   await reachApi(run, visitor);
   const { title } = await sign(visitor);
   if (!title) throw new TrialFailure(message('The API has no variable TITLE. Take it from the ConfigMap.'));
@@ -77,12 +69,12 @@ async function entry(run: TrialRun, visitor: Visitor): Promise<Missing> {
   throw new TrialFailure(message('The new entry can’t be read back. The Service db has to lead to exactly one pod.'));
 }
 
-async function ingress(run: TrialRun, visitor: Visitor): Promise<Missing> {
+async function ingress(run: TrialRun, visitor: Visitor): Promise<Message> {
   await reachApp(run, visitor);
   return sample(run, visitor, [webPath, apiPath], ingressAdvice);
 }
 
-async function data(run: TrialRun, visitor: Visitor): Promise<Missing> {
+async function data(run: TrialRun, visitor: Visitor): Promise<Message> {
   await reachApi(run, visitor);
   const pods = await run.listPods('db');
   if (pods.length > 1)
@@ -108,7 +100,7 @@ async function data(run: TrialRun, visitor: Visitor): Promise<Missing> {
   });
 }
 
-async function release(run: TrialRun, visitor: Visitor): Promise<Missing> {
+async function release(run: TrialRun, visitor: Visitor): Promise<Message> {
   await reachApp(run, visitor);
   const deployments = run.client.resource(resourceRefs.Deployment);
   const api = { namespace: run.namespace, name: 'api' };
@@ -137,7 +129,7 @@ async function release(run: TrialRun, visitor: Visitor): Promise<Missing> {
 }
 
 /** *Why?* can't tell this, because the app is healthy again after the rollout. */
-function explainDowntime({ strategy }: Deployment['spec'], container: Container | undefined): Missing {
+function explainDowntime({ strategy }: Deployment['spec'], container: Container | undefined): Message {
   if (strategy?.type === 'Recreate')
     return message('The strategy Recreate stops all old pods before a new one starts.');
   const probe = container?.readinessProbe ?? container?.startupProbe;
@@ -147,7 +139,7 @@ function explainDowntime({ strategy }: Deployment['spec'], container: Container 
   return message('A ready pod has to answer at all times. Check the API’s readinessProbe and strategy.');
 }
 
-async function isolation(run: TrialRun, visitor: Visitor): Promise<Missing> {
+async function isolation(run: TrialRun, visitor: Visitor): Promise<Message> {
   await reachApp(run, visitor);
   run.report(message('Connecting to the database from other pods …'));
   const [database] = await run.listPods('db');
@@ -175,7 +167,7 @@ async function isolation(run: TrialRun, visitor: Visitor): Promise<Missing> {
   });
 }
 
-async function load(run: TrialRun, visitor: Visitor): Promise<Missing> {
+async function load(run: TrialRun, visitor: Visitor): Promise<Message> {
   await reachApp(run, visitor);
   const before = (await run.listPods('api')).length;
   const advice = {
@@ -183,7 +175,7 @@ async function load(run: TrialRun, visitor: Visitor): Promise<Missing> {
     fallback: message('Check the HPA’s target and maxReplicas, and the API’s CPU request: kubectl describe hpa'),
   };
   let ready = before;
-  const findProblem = async (): Promise<Missing | undefined> => {
+  const findProblem = async (): Promise<Message | undefined> => {
     const { items } = await run.client
       .resource(resourceRefs.HorizontalPodAutoscaler)
       .list({ namespace: run.namespace });
@@ -214,7 +206,7 @@ async function load(run: TrialRun, visitor: Visitor): Promise<Missing> {
   return message('API pods under load: {0} → {1}. All of them answered.', before, ready);
 }
 
-async function drain(run: TrialRun, visitor: Visitor): Promise<Missing> {
+async function drain(run: TrialRun, visitor: Visitor): Promise<Message> {
   await reachApp(run, visitor);
   let evicted = 0;
   await visitor.browseDuring([webPath, apiPath], async () => {
@@ -236,7 +228,7 @@ async function reachApi(run: TrialRun, visitor: Visitor): Promise<void> {
 
 async function reachApp(run: TrialRun, visitor: Visitor): Promise<void> {
   await reachApi(run, visitor);
-  const findProblem = async (): Promise<Missing | undefined> => {
+  const findProblem = async (): Promise<Message | undefined> => {
     const { items } = await run.client.resource(resourceRefs.Ingress).list({ namespace: run.namespace });
     const hasAddress = items.some(({ status }) => status?.loadBalancer?.ingress?.length);
     const problem = message('No Ingress has an address. Apply one with the class nginx.');
@@ -251,7 +243,7 @@ async function reachApp(run: TrialRun, visitor: Visitor): Promise<void> {
   for (const path of [webPath, apiPath, workPath]) await visitor.expect(path, ingressAdvice);
 }
 
-async function sample(run: TrialRun, visitor: Visitor, targets: readonly string[], advice: Advice): Promise<Missing> {
+async function sample(run: TrialRun, visitor: Visitor, targets: readonly string[], advice: Advice): Promise<Message> {
   run.report(message('Sending requests …'));
   await visitor.browseDuring(targets, () =>
     run.waitOut(async () => (visitor.replies.length < sampleSize ? message('Sending requests …') : undefined)),

@@ -1,5 +1,6 @@
+import { message } from '../../../base/index.ts';
 import type { Pod } from '../../../kubernetes/api/index.ts';
-import { type Advice, message, TrialFailure, type TrialRun } from './trial-run.ts';
+import { type Advice, TrialFailure, type TrialRun } from './trial-run.ts';
 
 /** A response of the guestbook. */
 export interface Reply {

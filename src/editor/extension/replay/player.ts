@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { fillPlaceholders } from '../../../base/index.ts';
+import { inEnglish, say } from '../../../base/index.ts';
 import type { Client } from '../../../kubernetes/client/index.ts';
 import { setSpeed } from '../break/break-choices.ts';
 import type { ShellEvent } from '../../../formats/messages/index.ts';
@@ -11,7 +11,6 @@ import {
   wordsOfFound,
   isInputFor,
   isOnlyInput,
-  sayMissing,
   type Lesson,
   type LessonScene,
   type LessonSession,
@@ -123,7 +122,7 @@ export function waitFor(
     const { step, results } = (sessions.find(({ state }) => !holds(state)) ?? sessions[0]).state;
     const unmet = step.checks.flatMap(({ id }) => {
       const missing = results.get(id)?.missing;
-      return missing ? `${id}: ${sayMissing(missing, (text, ...values) => fillPlaceholders(text, values))}` : [];
+      return missing ? `${id}: ${say(missing, inEnglish)}` : [];
     });
     return [what, ...unmet, ...adviceOf(step, results).map(({ id, text }) => `${id}: ${text}`)].join('\n');
   };
@@ -158,10 +157,8 @@ async function writeTo({ source, folder, typeFile, onEdit }: Desk, action: FileA
 async function runTrial({ scene }: Desk, { trial, fails }: Extract<Action, { trial: string }>): Promise<void> {
   await scene.project?.runTrial(trial);
   const { phase, sentences = [], cause } = scene.project?.state.reports.get(trial) ?? {};
-  const why = [cause?.sentence, cause?.more].flatMap((one) => (one ? { values: [], ...one } : []));
-  const report = [...sentences, ...why]
-    .map((one) => sayMissing(one, (text, ...values) => fillPlaceholders(text, values)))
-    .join(' ');
+  const why = [cause?.sentence, cause?.more].flatMap((one) => one ?? []);
+  const report = [...sentences, ...why].map((one) => say(one, inEnglish)).join(' ');
   const isExpected = fails === undefined ? phase === 'passed' : phase === 'failed' && report.includes(fails);
   if (!isExpected)
     throw new Error(`the trial should ${fails ? `fail with "${fails}"` : 'pass'}, but has ${phase}: ${report}`);

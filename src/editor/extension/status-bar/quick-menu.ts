@@ -1,9 +1,10 @@
 import * as vscode from 'vscode';
+import { say } from '../../../base/index.ts';
 import type { ObjectRef } from '../../../kubernetes/api/index.ts';
 import type { CommandId } from '../command-ids.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import { t } from '../ui/l10n.ts';
-import { say, sayWhy } from '../ui/translate-health.ts';
+import { sayWhy } from '../ui/translate-health.ts';
 import { outageNodeOf } from '../why/outage-node.ts';
 import type { Reasons } from '../why/reasons.ts';
 

@@ -1,13 +1,13 @@
 import * as vscode from 'vscode';
 import { isSystemNamespace, resourceRefs } from '../../../kubernetes/api/index.ts';
-import type { Disposable } from '../../../base/index.ts';
+import { type Disposable, say } from '../../../base/index.ts';
 import { awaitsInit } from '../../../kubernetes/health/index.ts';
 import { followResources } from '../connection/follow-session.ts';
 import { labNameOf } from '../lab/lab-name.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import { onSettingChange } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
-import { say, sayProblems, sayWhy } from '../ui/translate-health.ts';
+import { sayProblems, sayWhy } from '../ui/translate-health.ts';
 import { outageNodeOf } from '../why/outage-node.ts';
 import type { Reasons } from '../why/reasons.ts';
 

@@ -19,7 +19,7 @@ import type { WindowLabs } from '../lab/window-labs.ts';
 import { findPlaces } from '../lab/window-lab.ts';
 import { findAdministration } from '../../../formats/index.ts';
 import { readProxyVariables, readSettings } from '../settings.ts';
-import { t } from '../ui/l10n.ts';
+import { currentLanguage, t } from '../ui/l10n.ts';
 import { showWarning } from '../ui/notifications.ts';
 import { reach } from '../welcome/walkthrough.ts';
 import { CommandQueue, type QueuedCommand } from './command-queue.ts';
@@ -86,7 +86,7 @@ export function createUserTerminal(
       ...(shellArgs === undefined ? {} : { shellArgs: typeof shellArgs === 'string' ? shellArgs : [...shellArgs] }),
       iconPath: new vscode.ThemeIcon('server'),
       isTransient: true,
-      env: { ...env, ...readProxyVariables() },
+      env: { ...env, DRYDOCK_LANGUAGE: currentLanguage().language, ...readProxyVariables() },
       message: [
         await describeContext(place, session),
         t('docker uses the lab too, not your own Docker.'),

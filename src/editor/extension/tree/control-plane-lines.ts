@@ -1,3 +1,4 @@
+import { say, type Translate } from '../../../base/index.ts';
 import type { ControlPlane, Fault, Lease, NodeConfig, RaftMember } from '../../../kubernetes/api/index.ts';
 import {
   awaitsInit,
@@ -12,7 +13,7 @@ import {
   stopsApi,
 } from '../../../kubernetes/health/index.ts';
 import { labGroup } from '../connection/discovery.ts';
-import { say, sayAll, type Translate } from '../ui/translate-health.ts';
+import { sayAll } from '../ui/translate-health.ts';
 import { leaf, objectsOf, type TreeEntry, type TreeSource } from './tree-entry.ts';
 
 /**

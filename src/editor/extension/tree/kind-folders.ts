@@ -1,7 +1,7 @@
+import { say } from '../../../base/index.ts';
 import { apiVersionOf } from '../../../kubernetes/api/index.ts';
 import { viewedResources } from '../../../kubernetes/health/index.ts';
 import type { ServedResource } from '../connection/discovery.ts';
-import { say } from '../ui/translate-health.ts';
 import { gapText } from './other-cluster-lines.ts';
 import { isWatched, leaf, section, type TreeEntry, type TreeSource } from './tree-entry.ts';
 

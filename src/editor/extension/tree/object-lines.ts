@@ -1,3 +1,4 @@
+import { say } from '../../../base/index.ts';
 import {
   apiVersionOf,
   type KubernetesObject,
@@ -8,7 +9,7 @@ import {
 import { outsideAddresses, stateOf, untrustedFoldersOf } from '../../../kubernetes/health/index.ts';
 import { menuWords } from '../../protocol/index.ts';
 import type { ServedResource } from '../connection/discovery.ts';
-import { say, sayAll, sayState } from '../ui/translate-health.ts';
+import { sayAll, sayState } from '../ui/translate-health.ts';
 import { leaf, type TreeEntry, type TreeSource } from './tree-entry.ts';
 
 /** A line for each object. withNamespace: it names namespaces other than `default`. */

@@ -1,8 +1,8 @@
+import type { Translate } from '../../../base/index.ts';
 import type { KubernetesObject, ObjectRef } from '../../../kubernetes/api/index.ts';
 import type { Health, Reason } from '../../../kubernetes/health/index.ts';
 import type { ServedResource } from '../connection/discovery.ts';
 import type { OtherCluster } from '../connection/session.ts';
-import type { Translate } from '../ui/translate-health.ts';
 
 /** One line of the Cluster tree. It uses nothing from VS Code. */
 export interface TreeEntry {

@@ -1,6 +1,7 @@
+import { say } from '../../../base/index.ts';
 import { isPodTerminal, isSystemNamespace, type KubernetesObject, type Pod } from '../../../kubernetes/api/index.ts';
 import { quorumReason, stateOf, viewedResources } from '../../../kubernetes/health/index.ts';
-import { say, sayAll } from '../ui/translate-health.ts';
+import { sayAll } from '../ui/translate-health.ts';
 import { controlPlaneLines, hasApiOutage, membersOf } from './control-plane-lines.ts';
 import { clusterFolders, customFolders, namespaceFolders } from './kind-folders.ts';
 import { objectLine, objectLines, paged, sortByName } from './object-lines.ts';

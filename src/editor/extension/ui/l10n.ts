@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { fillPlaceholders, withParticles } from '../../../base/index.ts';
+import { createServerTranslator, createTranslate, serverKeySuffix, withParticles } from '../../../base/index.ts';
 import type { Strings } from '../../protocol/index.ts';
 
 export type Language = 'en' | 'ko';
@@ -9,21 +9,27 @@ export type Language = 'en' | 'ko';
 let language: Language = 'en';
 let overridden = false;
 let strings: Strings = {};
+let serverTranslator = createServerTranslator({});
 
 /** Sets the language of t(): VS Code's own, or the one in the settings. */
 export function initialiseLanguage(extensionPath: string, setting: 'auto' | Language): void {
   const ofVsCode: Language = vscode.env.language.toLowerCase().startsWith('ko') ? 'ko' : 'en';
   language = setting === 'auto' ? ofVsCode : setting;
   overridden = language !== ofVsCode;
-  strings = language === 'ko' ? readBundle(path.join(extensionPath, 'media', 'l10n', 'bundle.l10n.ko.json')) : {};
+  const bundle = language === 'ko' ? readBundle(path.join(extensionPath, 'media', 'l10n', 'bundle.l10n.ko.json')) : {};
+  serverTranslator = createServerTranslator(bundle);
+  // Each panel gets a copy, and none needs the server texts.
+  strings = Object.fromEntries(Object.entries(bundle).filter(([key]) => !key.endsWith(serverKeySuffix)));
 }
 
 /** Translates a message into the user's language. Replaces {0}, {1}, … by the values. */
 export function t(message: string, ...values: readonly (string | number)[]): string {
   if (!overridden) return withParticles(vscode.l10n.t(message, ...values));
-  const text = Object.hasOwn(strings, message) ? (strings[message] ?? message) : message;
-  return withParticles(fillPlaceholders(text, values));
+  return createTranslate(strings)(message, ...values);
 }
+
+/** Translates the lab's own hints in a text that the API server or the workflow runner has sent. */
+export const translateServerTexts = (text: string): string => serverTranslator(text);
 
 /** The language and its texts, for panels and the language server. */
 export function currentLanguage(): { readonly language: Language; readonly strings: Strings } {

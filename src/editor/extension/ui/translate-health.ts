@@ -1,10 +1,5 @@
-import type { Message, ObjectState, Proof, Reason } from '../../../kubernetes/health/index.ts';
-
-/** Translates a text and fills in its values, as t() does. */
-export type Translate = (text: string, ...values: readonly (string | number)[]) => string;
-
-/** A message of `src/kubernetes/health` in the user's language. */
-export const say = ({ text, values = [] }: Message, t: Translate): string => t(text, ...values);
+import { say, type Translate } from '../../../base/index.ts';
+import type { ObjectState, Proof, Reason } from '../../../kubernetes/health/index.ts';
 
 /** An object's state. Kubernetes' own words, such as Running, stay as kubectl prints them. */
 export const sayState = ({ text, message }: ObjectState, t: Translate): string =>

@@ -1,12 +1,13 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
+import type { Translate } from '../../../base/index.ts';
 import { isPodReady, isSystemNamespace, type KubernetesObject, resourceRefs } from '../../../kubernetes/api/index.ts';
 import { createClient, unlessGone } from '../../../kubernetes/client/index.ts';
 import { readYamlStream } from '../../../formats/index.ts';
 import type { WelcomeApp } from '../../protocol/index.ts';
 import type { LabSession } from '../connection/session.ts';
 import { sendManifest, type Target, wasAppliedFrom } from '../manifests/send-manifest.ts';
-import { sayWhy, type Translate } from '../ui/translate-health.ts';
+import { sayWhy } from '../ui/translate-health.ts';
 import type { Reasons } from '../why/reasons.ts';
 
 const place = { namespace: 'default', name: 'hello' };

@@ -1,4 +1,5 @@
 // Answers “Why?” about a request or an object. It knows nothing of VS Code.
+import { type Message, message } from '../../../base/index.ts';
 import { type ObjectRef, refKey } from '../../../kubernetes/api/index.ts';
 import {
   causesFirst,
@@ -6,8 +7,6 @@ import {
   causesOnPathsOf,
   type HealthView,
   recordedCalls,
-  type Message,
-  message,
   type Reason,
   type RequestPath,
 } from '../../../kubernetes/health/index.ts';

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { say } from '../../../base/index.ts';
 import { type KubernetesObject, type ObjectRef, resourceRefs, trackedBy } from '../../../kubernetes/api/index.ts';
 import { asNew, type FieldChange, type Fix, needsNewObject, restartChange } from '../../../kubernetes/health/index.ts';
 import { withLastApplied, withoutNulls } from '../../../tools/kubectl/index.ts';
@@ -22,7 +23,6 @@ import { placeOf } from '../other-cluster/confirm.ts';
 import { ask, type Action } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
 import { tell } from '../ui/short-notices.ts';
-import { say } from '../ui/translate-health.ts';
 import { changeFile, editDocument, planFileChange, showDocument } from './change-file.ts';
 import { changeLive, isWritten } from './change-live.ts';
 import { bracketPath } from './manifest-places.ts';

@@ -1,5 +1,4 @@
-import { message } from '../../../kubernetes/health/index.ts';
-import type { Translate } from '../ui/translate-health.ts';
+import { message, type Translate } from '../../../base/index.ts';
 
 /** What a run says most often about a workflow. Like other programs, the runner itself speaks only English. */
 export const workflowMessages = [

@@ -1,4 +1,4 @@
-import type { Message } from '../../../kubernetes/health/index.ts';
+import type { Message } from '../../../base/index.ts';
 
 /** A part of the diagram that is there once. */
 export type ClusterPart = 'client' | 'api' | 'etcd' | 'controllers' | 'scheduler';

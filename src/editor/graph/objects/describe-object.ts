@@ -1,6 +1,6 @@
-import { shortText } from '../../../base/index.ts';
+import { type Message, message, shortText } from '../../../base/index.ts';
 import { isJsonObject, type KubernetesObject } from '../../../kubernetes/api/index.ts';
-import { type Message, message, stateOf } from '../../../kubernetes/health/index.ts';
+import { stateOf } from '../../../kubernetes/health/index.ts';
 import { isDrawnKind, isMistypedKind } from './kinds.ts';
 import type { ObjectItem, ObjectName } from './object-item.ts';
 import { findAll, labelsAt, listAt, numberAt, scalarText, stringAt, valueAt } from './read-fields.ts';

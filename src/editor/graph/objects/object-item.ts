@@ -1,5 +1,6 @@
+import type { Message } from '../../../base/index.ts';
 import type { LabelRequirement } from '../../../kubernetes/api/index.ts';
-import type { Health, Message } from '../../../kubernetes/health/index.ts';
+import type { Health } from '../../../kubernetes/health/index.ts';
 import type { Labels, PodState } from '../graph-item.ts';
 
 /** Names an object, which may not exist. */

@@ -1,5 +1,5 @@
 /** Renders a chart for the editor, and puts what is wrong on the lines of its templates. */
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, type Translate } from '../../../base/index.ts';
 import {
   type Chart,
   ChartError,
@@ -12,7 +12,7 @@ import {
   renderFiles,
   sortManifests,
 } from '../../../tools/helm/index.ts';
-import { type Problem, shift, type TextRange, type Translate } from '../problem.ts';
+import { type Problem, shift, type TextRange } from '../problem.ts';
 import { createTextFile, type TextFile } from '../text-file.ts';
 
 /** What `helm template` makes of a chart, with its own values. */

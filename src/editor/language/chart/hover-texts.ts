@@ -1,5 +1,6 @@
+import type { Translate } from '../../../base/index.ts';
+
 /** What the built-in objects and the most used functions of a chart are for. */
-import type { Translate } from '../problem.ts';
 
 /** The built-in objects and their fields, each after the one that it belongs to. */
 export function objectWords(translate: Translate): Readonly<Record<string, string>> {

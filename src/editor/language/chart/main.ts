@@ -1,7 +1,7 @@
 /** The editor's features for the files of one Helm chart. It is a bundle of its own, with the engine in it. */
-import { decodeText } from '../../../base/index.ts';
+import { decodeText, type Translate } from '../../../base/index.ts';
 import type { Chart, ChartFiles } from '../../../tools/helm/index.ts';
-import type { Problem, Translate } from '../problem.ts';
+import type { Problem } from '../problem.ts';
 import type { RenderedResult } from '../requests.ts';
 import { withoutActions } from './actions.ts';
 import { chartProblems, type Rendering, renderForEditor } from './check-chart.ts';

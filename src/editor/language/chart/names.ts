@@ -1,10 +1,10 @@
 /** What a template can name: values, built-in objects, named templates and functions. */
 import { isMap, isNode, isScalar, isSeq } from 'yaml';
-import { ownValue, shortText } from '../../../base/index.ts';
+import { ownValue, shortText, type Translate } from '../../../base/index.ts';
 import { chartFunctions, nodeChartHost } from '../../../tools/helm/index.ts';
 import { Templates } from '../../../formats/template/index.ts';
 import { parseYaml } from '../documents/parse-yaml.ts';
-import type { TextRange, Translate } from '../problem.ts';
+import type { TextRange } from '../problem.ts';
 import { actionsOf } from './actions.ts';
 import { functionWords, objectWords } from './hover-texts.ts';
 

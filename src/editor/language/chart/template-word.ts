@@ -1,5 +1,5 @@
-import { closest } from '../../../base/index.ts';
-import { type Problem, problemsMax, quote, type TextRange, type Translate, withMeant } from '../problem.ts';
+import { closest, type Translate } from '../../../base/index.ts';
+import { type Problem, problemsMax, quote, type TextRange, withMeant } from '../problem.ts';
 import { actionsOf, chainPattern, type Path, pathOf, withoutStrings, withScopes } from './actions.ts';
 import type { Named, Names } from './names.ts';
 

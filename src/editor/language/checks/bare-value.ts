@@ -1,10 +1,11 @@
 import type { Scalar } from 'yaml';
+import type { Translate } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { lineStartOf } from '../documents/lines.ts';
 import { errorAt, rangeOf } from '../documents/nodes.ts';
 import { stringifyObject } from '../documents/stringify.ts';
 import { nestValue } from '../fixes/nest-value.ts';
-import type { Problem, Translate } from '../problem.ts';
+import type { Problem } from '../problem.ts';
 import type { FieldType, SchemaField, SchemaSource } from '../schema/schema.ts';
 
 /** In a type with more fields, it is chance if only one of them takes a value. */

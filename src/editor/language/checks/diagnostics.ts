@@ -1,3 +1,4 @@
+import type { Translate } from '../../../base/index.ts';
 import { type ManifestDocument, parseManifestDocument, type PlacedDocument } from '../documents/document.ts';
 import { firstContentOf } from '../documents/lines.ts';
 import { whySkipped } from '../documents/list-manifests.ts';
@@ -5,7 +6,7 @@ import { readDocument } from '../documents/read-document.ts';
 import { splitDocuments } from '../documents/split.ts';
 import { type CountProblems, hidingErrorCount } from '../fixes/best-repair.ts';
 import { keepingLineEnds } from '../fixes/line-ends.ts';
-import { type Fix, type Problem, problemsMax, shift, type Translate } from '../problem.ts';
+import { type Fix, type Problem, problemsMax, shift } from '../problem.ts';
 import type { SchemaSource } from '../schema/schema.ts';
 import { validateManifest } from './fields.ts';
 import { findHeaderProblems } from './header.ts';

@@ -1,6 +1,7 @@
 import type { Scalar } from 'yaml';
+import type { Translate } from '../../../base/index.ts';
 import { rangeOf } from '../documents/nodes.ts';
-import { changeTo, type Problem, quote, type Translate, withMeant } from '../problem.ts';
+import { changeTo, type Problem, quote, withMeant } from '../problem.ts';
 import type { FieldType } from '../schema/schema.ts';
 
 /** The images of the lab that learners type most often. */

@@ -1,10 +1,11 @@
+import type { Translate } from '../../../base/index.ts';
 import { problemsOf } from './diagnostics.ts';
 import { type ManifestDocument, type PlacedDocument, toObject } from '../documents/document.ts';
 import type { Neighbourhood } from '../links/neighbourhood.ts';
 import { hasPlaceholder } from './placeholders.ts';
 import { explainRefusal } from './refusal.ts';
 import { missingNamespaceIn } from './plain-words.ts';
-import type { Problem, Translate } from '../problem.ts';
+import type { Problem } from '../problem.ts';
 import type { FieldProblem } from '../requests.ts';
 import type { SchemaSource } from '../schema/schema.ts';
 

@@ -1,5 +1,5 @@
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, type Scalar, type YAMLMap } from 'yaml';
-import { closest } from '../../../base/index.ts';
+import { closest, type Translate } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import {
   errorAt,
@@ -16,7 +16,7 @@ import { fieldsBesidesText } from '../documents/reparse-document.ts';
 import { flowOf } from '../documents/stringify.ts';
 import { insertField } from '../fixes/field-edits.ts';
 import { isGuessedValue, newFieldLines, newFieldValue } from '../fixes/new-field.ts';
-import { type Fix, type Problem, quote, shift, type TextRange, type Translate } from '../problem.ts';
+import { type Fix, type Problem, quote, shift, type TextRange } from '../problem.ts';
 import { type FieldType, findKind, type SchemaField, type SchemaSource, shortName } from '../schema/schema.ts';
 import { mistyped } from '../fixes/mistyped.ts';
 import { fixOldBackend } from '../fixes/old-versions.ts';

@@ -1,5 +1,5 @@
 import { isMap, isScalar, isSeq, type Node, type YAMLMap } from 'yaml';
-import { closest } from '../../../base/index.ts';
+import { closest, type Translate } from '../../../base/index.ts';
 import { snippets } from '../completion/snippets.ts';
 import { isList, type ManifestDocument } from '../documents/document.ts';
 import { firstContentOf } from '../documents/lines.ts';
@@ -8,7 +8,7 @@ import { keyLetters } from '../documents/purpose.ts';
 import { type CountProblems, repairCharactersMax } from '../fixes/best-repair.ts';
 import { insertField } from '../fixes/field-edits.ts';
 import { mistyped } from '../fixes/mistyped.ts';
-import { applyEdits, type Fix, type Problem, quote, type Translate } from '../problem.ts';
+import { applyEdits, type Fix, type Problem, quote } from '../problem.ts';
 import { kindsNamed, type SchemaSource } from '../schema/schema.ts';
 
 type HeaderField = 'apiVersion' | 'kind';

@@ -1,8 +1,8 @@
-import { jsonEqual } from '../../../base/index.ts';
+import { jsonEqual, type Translate } from '../../../base/index.ts';
 import { isJsonObject } from '../../../kubernetes/api/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { locateField } from '../documents/locate-field.ts';
-import type { Problem, Translate } from '../problem.ts';
+import type { Problem } from '../problem.ts';
 import type { CustomKind } from '../requests.ts';
 import type { DefinitionInFile } from '../schema/custom-schemas.ts';
 

@@ -1,3 +1,4 @@
+import type { Translate } from '../../../base/index.ts';
 import { type ManifestDocument, parseManifestDocument } from '../documents/document.ts';
 import { indentOf, lineStartOf } from '../documents/lines.ts';
 import { findTarget } from '../documents/nodes.ts';
@@ -10,7 +11,7 @@ import {
 } from '../fixes/best-repair.ts';
 import { moveStrayBlock } from '../fixes/move-block.ts';
 import { dashRepairs, indentationRepairs, lostLineRepairs, signRepairs } from '../fixes/repairs.ts';
-import { applyEdits, type Problem, type Translate } from '../problem.ts';
+import { applyEdits, type Problem } from '../problem.ts';
 import { findKind, resolvePath, type SchemaSource } from '../schema/schema.ts';
 
 /** Repairs are tried for at most this many problems of a document. */

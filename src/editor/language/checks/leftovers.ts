@@ -1,8 +1,8 @@
-import { shortText } from '../../../base/index.ts';
+import { shortText, type Translate } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { type Line, linesOf } from '../documents/lines.ts';
 import { indexStartingAt, isInFlow, isInString, type Outline, outlineOf } from '../documents/spans.ts';
-import { type Fix, insertion, type Problem, problemsMax, quote, type Translate } from '../problem.ts';
+import { type Fix, insertion, type Problem, problemsMax, quote } from '../problem.ts';
 
 /** A `frame` is never a part of a manifest. A `command` or a `sentence` may be a value that has lost its indentation. */
 type LeftoverKind = 'frame' | 'command' | 'sentence' | 'omission';

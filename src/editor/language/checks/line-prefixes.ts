@@ -1,6 +1,7 @@
+import type { Translate } from '../../../base/index.ts';
 import { linesOf } from '../documents/lines.ts';
 import type { CountProblems } from '../fixes/best-repair.ts';
-import { applyEdits, type Problem, type TextEdit, type Translate } from '../problem.ts';
+import { applyEdits, type Problem, type TextEdit } from '../problem.ts';
 
 /** A line that starts with its number. */
 interface NumberedLine {

@@ -1,8 +1,9 @@
 import { isMap } from 'yaml';
+import type { Translate } from '../../../base/index.ts';
 import type { PlacedDocument } from '../documents/document.ts';
 import { blockAt } from '../documents/lines.ts';
 import { keyOf } from '../documents/nodes.ts';
-import { type Problem, shiftRange, type Translate } from '../problem.ts';
+import { type Problem, shiftRange } from '../problem.ts';
 import type { SchemaSource } from '../schema/schema.ts';
 
 /** True for an object of the cluster that is open as a file, by Drydock or by `kubectl edit`. */

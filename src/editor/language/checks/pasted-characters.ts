@@ -1,6 +1,7 @@
+import type { Translate } from '../../../base/index.ts';
 import { unicodeEscape } from '../../../formats/index.ts';
 import { findPastedMistakes, type PastedMistake } from '../documents/pasted.ts';
-import { applyEdits, differenceOf, type Fix, type Problem, type Translate } from '../problem.ts';
+import { applyEdits, differenceOf, type Fix, type Problem } from '../problem.ts';
 import { type CountProblems, repairCharactersMax } from '../fixes/best-repair.ts';
 
 /**

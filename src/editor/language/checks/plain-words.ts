@@ -1,4 +1,4 @@
-import type { Translate } from '../problem.ts';
+import type { Translate } from '../../../base/index.ts';
 
 type Sentence = (translate: Translate, field: string, match: RegExpExecArray) => string;
 

@@ -1,7 +1,8 @@
+import type { Translate } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { lineStartOf } from '../documents/lines.ts';
 import { locateField, nodeAt } from '../documents/locate-field.ts';
-import type { Problem, Translate } from '../problem.ts';
+import type { Problem } from '../problem.ts';
 import type { FieldProblem } from '../requests.ts';
 import { inPlainWords, lastOf } from './plain-words.ts';
 

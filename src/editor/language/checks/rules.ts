@@ -1,8 +1,9 @@
+import type { Translate } from '../../../base/index.ts';
 import { fieldErrorBody } from '../../../kubernetes/api/index.ts';
 import { type ManifestDocument, toObject } from '../documents/document.ts';
 import { locateField } from '../documents/locate-field.ts';
 import { inPlainWords } from './plain-words.ts';
-import type { Problem, Translate } from '../problem.ts';
+import type { Problem } from '../problem.ts';
 import { fixRule } from '../fixes/rule-fixes.ts';
 import type { SchemaSource } from '../schema/schema.ts';
 

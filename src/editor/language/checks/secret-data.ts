@@ -1,12 +1,12 @@
 import { isMap, isScalar, isSeq, type Scalar, type YAMLMap } from 'yaml';
-import { decodeBase64, encodeBase64, encodeText } from '../../../base/index.ts';
+import { decodeBase64, encodeBase64, encodeText, type Translate } from '../../../base/index.ts';
 import { isList, type ManifestDocument } from '../documents/document.ts';
 import { keyText, rangeOf, stringAt, valueOf } from '../documents/nodes.ts';
 import { readableSecretValue } from '../documents/secret-value.ts';
 import { flowOf } from '../documents/stringify.ts';
 import { type DataEntry, moveToStringData } from '../fixes/string-data.ts';
 import type { NodePath } from '../links/follow-path.ts';
-import { type Fix, type Problem, quote, type Translate } from '../problem.ts';
+import { type Fix, type Problem, quote } from '../problem.ts';
 
 /** Larger documents are only checked by the API server. */
 const charactersMax = 64 * 1024;

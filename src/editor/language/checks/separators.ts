@@ -1,9 +1,9 @@
-import { closest } from '../../../base/index.ts';
+import { closest, type Translate } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { type Line, linesOf } from '../documents/lines.ts';
 import { isInString, type Outline, outlineOf } from '../documents/spans.ts';
 import { withoutSeparator } from '../documents/split.ts';
-import { insertion, type Problem, type TextEdit, type Translate } from '../problem.ts';
+import { insertion, type Problem, type TextEdit } from '../problem.ts';
 
 /** Finds the `---` lines that are written wrongly. If there are none, finds the places where one is missing. */
 export function findSeparatorProblems({ text, yaml }: ManifestDocument, translate: Translate): readonly Problem[] {

@@ -1,4 +1,5 @@
 import type { YAMLParseError } from 'yaml';
+import type { Translate } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { contentLineFrom, indentOf, lineEndOf, lineStartOf, linesOf } from '../documents/lines.ts';
 import { isInFlow, isInString, outlineOf } from '../documents/spans.ts';
@@ -19,7 +20,7 @@ import {
   lostLineRepairs,
   signRepairs,
 } from '../fixes/repairs.ts';
-import { applyEdits, type Problem, problemsMax, type TextEdit, type Translate } from '../problem.ts';
+import { applyEdits, type Problem, problemsMax, type TextEdit } from '../problem.ts';
 import type { SchemaSource } from '../schema/schema.ts';
 import { roleOfKey } from './indentation.ts';
 

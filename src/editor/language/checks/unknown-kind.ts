@@ -1,10 +1,10 @@
 import type { Scalar, YAMLMap } from 'yaml';
 import { splitApiVersion } from '../../../kubernetes/api/index.ts';
-import { closest } from '../../../base/index.ts';
+import { closest, type Translate } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { errorAt, rangeOf, stringAt, valueOf } from '../documents/nodes.ts';
 import { changesForNewVersion } from '../fixes/old-versions.ts';
-import { changeTo, type Problem, quote, type Translate, withMeant } from '../problem.ts';
+import { changeTo, type Problem, quote, withMeant } from '../problem.ts';
 import { kindsNamed, type SchemaSource } from '../schema/schema.ts';
 import { mistyped } from '../fixes/mistyped.ts';
 

@@ -1,9 +1,9 @@
 import { isMap, isScalar, isSeq, type Node, type Scalar } from 'yaml';
-import { closest } from '../../../base/index.ts';
+import { closest, type Translate } from '../../../base/index.ts';
 import { errorAt, rangeOf } from '../documents/nodes.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { nestValue } from '../fixes/nest-value.ts';
-import { changeTo, type Fix, type Problem, quote, type Translate } from '../problem.ts';
+import { changeTo, type Fix, type Problem, quote } from '../problem.ts';
 import { type FieldType, formatType, type SchemaField } from '../schema/schema.ts';
 import { mistyped } from '../fixes/mistyped.ts';
 

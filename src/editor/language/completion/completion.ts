@@ -1,9 +1,10 @@
+import type { Translate } from '../../../base/index.ts';
 import { documentAt, type PlacedDocument } from '../documents/document.ts';
 import { firstContentOf } from '../documents/lines.ts';
 import { isToolFile } from '../documents/purpose.ts';
 import { factsOf } from '../links/facts.ts';
 import type { LiveObjects, Neighbourhood } from '../links/neighbourhood.ts';
-import { shiftRange, type Translate } from '../problem.ts';
+import { shiftRange } from '../problem.ts';
 import {
   type FieldType,
   findKind,

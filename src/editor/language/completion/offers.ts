@@ -1,5 +1,6 @@
 /** Suggestions for fields whose keys or values the schema leaves open. */
 import { isSeq } from 'yaml';
+import type { Translate } from '../../../base/index.ts';
 import { specPath } from '../../../kubernetes/health/index.ts';
 import { usualImages } from '../checks/doubtful-values.ts';
 import { dataKeysOf } from '../links/data-keys.ts';
@@ -7,7 +8,6 @@ import { followPath, itemsAt, type NodePath, scalarAt } from '../links/follow-pa
 import { manifestTitle } from '../links/nearest.ts';
 import { isSameNamespace, type KnownManifest, type LiveObjects, type Neighbourhood } from '../links/neighbourhood.ts';
 import { namesFor, type OfferedName, selectsOwnPods } from '../links/offered-names.ts';
-import type { Translate } from '../problem.ts';
 import { groupOffers, resourceOffers, verbOffers } from './role-offers.ts';
 
 /** Where the user writes, and what is known around it. */

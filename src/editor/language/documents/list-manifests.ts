@@ -1,6 +1,7 @@
 import { isMap, isSeq, type Node } from 'yaml';
+import type { Translate } from '../../../base/index.ts';
 import { isJsonObject } from '../../../kubernetes/api/index.ts';
-import { shiftRange, type TextRange, type Translate } from '../problem.ts';
+import { shiftRange, type TextRange } from '../problem.ts';
 import {
   headerOf,
   isList,

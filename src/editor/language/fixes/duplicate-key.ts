@@ -1,8 +1,9 @@
 import { isMap, isSeq, type Node, type Pair, type Scalar, type YAMLMap } from 'yaml';
+import type { Translate } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { blockAt, lineEndOf, lineStartOf } from '../documents/lines.ts';
 import { keyText } from '../documents/nodes.ts';
-import { type Fix, insertion, type Translate } from '../problem.ts';
+import { type Fix, insertion } from '../problem.ts';
 import { removeField } from './field-edits.ts';
 
 /**

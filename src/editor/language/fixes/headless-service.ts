@@ -1,8 +1,9 @@
 import { isMap } from 'yaml';
+import type { Translate } from '../../../base/index.ts';
 import { isBlockScalar, lastNodeOf } from '../documents/nodes.ts';
 import { stringifyObject } from '../documents/stringify.ts';
 import type { KnownManifest } from '../links/neighbourhood.ts';
-import type { Fix, Translate } from '../problem.ts';
+import type { Fix } from '../problem.ts';
 
 /** Adds the Service that a StatefulSet names, as the next document. JSON has no next document, so it gets no fix. */
 export function addHeadlessService(

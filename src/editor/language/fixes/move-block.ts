@@ -1,7 +1,8 @@
+import type { Translate } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { type Entry, isBareKey, isBelow, scanEntries } from '../documents/entries.ts';
 import { indentOf, lineEndOf, lineStartOf } from '../documents/lines.ts';
-import { applyEdits, type Fix, insertion, type TextEdit, type Translate } from '../problem.ts';
+import { applyEdits, type Fix, insertion, type TextEdit } from '../problem.ts';
 import { type FieldType, findKind, type SchemaSource } from '../schema/schema.ts';
 import { type CountProblems, hidingErrorCount, type Repair } from './best-repair.ts';
 import { type Collection, fitEntries } from './fit-entries.ts';

@@ -1,9 +1,9 @@
 import { isMap, isScalar, type YAMLMap } from 'yaml';
-import { ownValue } from '../../../base/index.ts';
+import { ownValue, type Translate } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { keyOf, mapsAt, pairOf, textAt, valueOf } from '../documents/nodes.ts';
 import { flowOf } from '../documents/stringify.ts';
-import type { Fix, TextEdit, Translate } from '../problem.ts';
+import type { Fix, TextEdit } from '../problem.ts';
 import { insertField, replaceField, replaceValue } from './field-edits.ts';
 import { newFieldLines, newFieldValue } from './new-field.ts';
 

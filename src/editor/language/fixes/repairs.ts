@@ -1,7 +1,8 @@
+import type { Translate } from '../../../base/index.ts';
 import { isBareKey, scanEntries } from '../documents/entries.ts';
 import { firstContentOf, indentOf, lineEndOf, lineStartOf, linesOf, reindentations } from '../documents/lines.ts';
 import { isInString, outlineOf } from '../documents/spans.ts';
-import { insertion, quote, type TextEdit, type TextRange, type Translate } from '../problem.ts';
+import { insertion, quote, type TextEdit, type TextRange } from '../problem.ts';
 import { hidingErrorCount, type Repair } from './best-repair.ts';
 
 const keyWithoutSpace = /^\s*(?:- +)*["']?[\w./-]+["']?:(?=[^\s:])(?!\/\/)/;

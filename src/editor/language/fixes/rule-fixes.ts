@@ -1,11 +1,11 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
 import type { FieldError } from '../../../kubernetes/api/index.ts';
-import { closest } from '../../../base/index.ts';
+import { closest, type Translate } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { nodeAt } from '../documents/locate-field.ts';
 import { mapsAt, textAt, valueOf } from '../documents/nodes.ts';
 import { flowOf } from '../documents/stringify.ts';
-import type { Fix, TextEdit, Translate } from '../problem.ts';
+import type { Fix, TextEdit } from '../problem.ts';
 import { insertField, replaceValue } from './field-edits.ts';
 import { isGuessedValue, newFieldLines, newFieldValue } from './new-field.ts';
 import { shortPortName } from './port-name.ts';

@@ -1,9 +1,9 @@
-import { addTo } from '../../../base/index.ts';
+import { addTo, type Translate } from '../../../base/index.ts';
 import { parseManifestFile, type PlacedDocument } from '../documents/document.ts';
 import { wordAt } from '../links/navigate.ts';
 import type { Neighbourhood } from '../links/neighbourhood.ts';
 import { rename, type Renaming } from '../links/rename.ts';
-import type { Fix, Problem, TextEdit, Translate } from '../problem.ts';
+import type { Fix, Problem, TextEdit } from '../problem.ts';
 import type { SchemaSource } from '../schema/schema.ts';
 import { fixAll } from './fix-all.ts';
 import { countUses, errorCausedBy } from './try-edits.ts';

@@ -1,11 +1,11 @@
 import { isAlias, isMap, isScalar, type YAMLMap } from 'yaml';
-import { closest } from '../../../base/index.ts';
+import { closest, type Translate } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { nodeAt } from '../documents/locate-field.ts';
 import { isMergeKey, keyText, mergedPairs, resolved, valueOf } from '../documents/nodes.ts';
 import { flowOf } from '../documents/stringify.ts';
 import { scalarAt } from '../links/follow-path.ts';
-import type { Fix, TextEdit, Translate } from '../problem.ts';
+import type { Fix, TextEdit } from '../problem.ts';
 import { insertField, replaceValue } from './field-edits.ts';
 
 /**

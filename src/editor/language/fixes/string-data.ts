@@ -1,8 +1,9 @@
 import { isMap, type Scalar, type YAMLMap } from 'yaml';
+import type { Translate } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { keyOf, rangeOf, valueOf } from '../documents/nodes.ts';
 import { followPath, type NodePath } from '../links/follow-path.ts';
-import { differenceOf, type Fix, type Translate } from '../problem.ts';
+import { differenceOf, type Fix } from '../problem.ts';
 import { changeFields } from './change-fields.ts';
 
 /** One key in the `data` of a Secret. */

@@ -1,9 +1,10 @@
 /** Edits are tried on a copy before they are offered. This parses the document, so it is not done for each key. */
 import { type Node, visit } from 'yaml';
+import type { Translate } from '../../../base/index.ts';
 import { errorsOf, problemsOf } from '../checks/diagnostics.ts';
 import { type ManifestDocument, parseManifestFile, type PlacedDocument } from '../documents/document.ts';
 import { isMergeKey, resolved } from '../documents/nodes.ts';
-import { applyEdits, type Problem, shiftRange, type TextEdit, type Translate } from '../problem.ts';
+import { applyEdits, type Problem, shiftRange, type TextEdit } from '../problem.ts';
 import type { SchemaSource } from '../schema/schema.ts';
 
 /** Longer documents are not tried. */

@@ -1,10 +1,9 @@
-import { addTo } from '../../../base/index.ts';
+import { addTo, say, type Translate } from '../../../base/index.ts';
 import { type Ingress, isJsonObject, type KubernetesObject, type Service } from '../../../kubernetes/api/index.ts';
 import {
   type FieldPath,
   keysOf,
   manifestRules,
-  type Message,
   type Mistake,
   specPath,
   type ViewedKinds,
@@ -15,7 +14,7 @@ import { validateManifest } from '../checks/fields.ts';
 import { type ManifestDocument, toObject } from '../documents/document.ts';
 import { locateField } from '../documents/locate-field.ts';
 import { fieldFix } from '../fixes/field-fix.ts';
-import type { Fix, Problem, Translate } from '../problem.ts';
+import type { Fix, Problem } from '../problem.ts';
 import type { SchemaSource } from '../schema/schema.ts';
 import { memoizeMistakes } from './memoize-mistakes.ts';
 import { isPatched, nearestTo, referredTo } from './nearest.ts';
@@ -124,14 +123,12 @@ function withoutNulls(value: unknown): unknown {
   );
 }
 
-const say = ({ text, values = [] }: Message, { translate }: Check): string => translate(text, ...values);
-
 function warningOf(mistake: Mistake, manifest: KnownManifest, base: FieldPath, check: Check): Problem {
   return {
     range: locateField(manifest.document, [...base, ...mistake.field].map((part) => `[${part}]`).join('')),
     severity: mistake.isForecast ? 'information' : 'warning',
     code: 'will-fail',
-    message: `${say(mistake.sentence, check)} ${say(mistake.more, check)}`,
+    message: `${say(mistake.sentence, check.translate)} ${say(mistake.more, check.translate)}`,
     fix: fixOf(mistake, manifest, base, check),
   };
 }
@@ -144,5 +141,5 @@ function fixOf({ repair }: Mistake, manifest: KnownManifest, base: FieldPath, ch
     path: target === manifest ? [...base, ...path] : path,
     value,
   }));
-  return fieldFix(say(repair.title, check), manifest, target, changes);
+  return fieldFix(say(repair.title, check.translate), manifest, target, changes);
 }

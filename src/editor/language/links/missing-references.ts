@@ -1,5 +1,5 @@
 import { splitApiVersion } from '../../../kubernetes/api/index.ts';
-import { closest, closestName } from '../../../base/index.ts';
+import { closest, closestName, say, type Translate } from '../../../base/index.ts';
 import {
   describeNearReference,
   findLabelMisses,
@@ -14,7 +14,7 @@ import { mapsAt, textAt } from '../documents/nodes.ts';
 import { flowOf } from '../documents/stringify.ts';
 import { fieldFix } from '../fixes/field-fix.ts';
 import { addHeadlessService } from '../fixes/headless-service.ts';
-import { changeTo, type Fix, type Problem, quote, type TextRange, type Translate, withMeant } from '../problem.ts';
+import { changeTo, type Fix, type Problem, quote, type TextRange, withMeant } from '../problem.ts';
 import type { SchemaSource } from '../schema/schema.ts';
 import { dataKeysOf, writtenKeys } from './data-keys.ts';
 import type { Facts, Reference, Word } from './facts.ts';
@@ -149,7 +149,7 @@ function missingObject({ around, live, translate, wantedKinds }: Check, manifest
   if (near?.differs !== 'kind' && near?.differs !== 'namespace')
     return notThere(reference, message, meantName(near), translate);
   const more = describeNearReference(target, near);
-  return warning('not-there', reference.range, `${message}. ${translate(more.text, ...(more.values ?? []))}`);
+  return warning('not-there', reference.range, `${message}. ${say(more, translate)}`);
 }
 
 /** An optional key may be absent on purpose, so only a typo in it is reported. */

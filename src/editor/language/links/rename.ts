@@ -1,10 +1,10 @@
 import { isAlias } from 'yaml';
-import { addTo, baseName } from '../../../base/index.ts';
+import { addTo, baseName, type Translate } from '../../../base/index.ts';
 import type { PlacedDocument } from '../documents/document.ts';
 import { resolved } from '../documents/nodes.ts';
 import { flowOf, quotedLike } from '../documents/stringify.ts';
 import { withLineEndsOf } from '../fixes/line-ends.ts';
-import { quote, shiftRange, type TextEdit, type Translate } from '../problem.ts';
+import { quote, shiftRange, type TextEdit } from '../problem.ts';
 import { scalarAt } from './follow-path.ts';
 import { meantBy } from './join-places.ts';
 import { isLabel, type Location, leavesOf } from './mentions.ts';

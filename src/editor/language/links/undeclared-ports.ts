@@ -1,8 +1,9 @@
 import { isScalar } from 'yaml';
+import type { Translate } from '../../../base/index.ts';
 import { usualPortOf } from '../../../kubernetes/health/index.ts';
 import { rangeOf, valueOf } from '../documents/nodes.ts';
 import { insertField } from '../fixes/field-edits.ts';
-import { changeTo, type Fix, type Problem, type Translate } from '../problem.ts';
+import { changeTo, type Fix, type Problem } from '../problem.ts';
 import { followPath, scalarAt } from './follow-path.ts';
 import { declaredPortsOf, isPatched, isSameFolder, workloadsBehind } from './nearest.ts';
 import type { KnownManifest, Neighbourhood } from './neighbourhood.ts';

@@ -1,8 +1,8 @@
+import type { Translate } from '../../../base/index.ts';
 import { resolveIntOrPercent } from '../../../kubernetes/api/index.ts';
 import { scalarAt } from '../links/follow-path.ts';
 import { manifestTitle, nearestTo } from '../links/nearest.ts';
 import type { KnownManifest } from '../links/neighbourhood.ts';
-import type { Translate } from '../problem.ts';
 import { readSelector, selectedWorkloads } from './selectors.ts';
 import { inlineCode, type Paragraphs, type Subject } from './subject.ts';
 

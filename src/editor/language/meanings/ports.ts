@@ -1,4 +1,5 @@
 import { isMap } from 'yaml';
+import type { Translate } from '../../../base/index.ts';
 import { followPath, scalarAt } from '../links/follow-path.ts';
 import { declaredPortsOf, manifestTitle, nearestTo, workloadsBehind } from '../links/nearest.ts';
 import { isSameNamespace, type KnownManifest } from '../links/neighbourhood.ts';
@@ -11,7 +12,6 @@ import {
   type ServicePortFacts,
 } from '../links/port-facts.ts';
 import { isProxied } from '../links/undeclared-ports.ts';
-import type { Translate } from '../problem.ts';
 import { firstFew, inlineCode, type Paragraphs, type Subject } from './subject.ts';
 
 /** The route through a port of a Service: from the nodes, if it has a node port, to the containers. */

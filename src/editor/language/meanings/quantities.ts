@@ -1,6 +1,6 @@
+import type { Translate } from '../../../base/index.ts';
 import { isQuantity, parseQuantity, quantityMilliValue } from '../../../kubernetes/api/index.ts';
 import { scalarAt } from '../links/follow-path.ts';
-import type { Translate } from '../problem.ts';
 import { inlineCode, type Paragraphs, type Subject } from './subject.ts';
 
 /** An amount of CPU in cores, and one of memory or storage in bytes. */

@@ -1,7 +1,6 @@
-import type { Disposable } from '../../../base/index.ts';
+import type { Disposable, Translate } from '../../../base/index.ts';
 import type { NodePath } from '../links/follow-path.ts';
 import type { KnownManifest, Neighbourhood } from '../links/neighbourhood.ts';
-import type { Translate } from '../problem.ts';
 
 /** What a meaning needs from outside the files. */
 export interface MeaningHost {

@@ -1,9 +1,9 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
-import { closest } from '../../../base/index.ts';
+import { closest, type Translate } from '../../../base/index.ts';
 import type { Form } from '../../../tools/docker/index.ts';
 import { errorAt, keyText, mergedPairs, rangeOf, resolved } from '../documents/nodes.ts';
 import { mistyped } from '../fixes/mistyped.ts';
-import { type Fix, type Problem, problemsMax, quote, type Translate } from '../problem.ts';
+import { type Fix, type Problem, problemsMax, quote } from '../problem.ts';
 import { type Dialect, formBelow } from './dialects.ts';
 
 type Kind = Form['kinds'][number];

@@ -1,3 +1,4 @@
+import type { Translate } from '../../../base/index.ts';
 import { findPastedProblems } from '../checks/pasted-characters.ts';
 import { findSyntaxProblems } from '../checks/syntax.ts';
 import { type ManifestDocument, parseManifestDocument, parseManifestFile } from '../documents/document.ts';
@@ -6,7 +7,7 @@ import { readDocument } from '../documents/read-document.ts';
 import { bestRepair, type CountProblems, repairCharactersMax } from '../fixes/best-repair.ts';
 import { keepingLineEnds } from '../fixes/line-ends.ts';
 import { dashRepairs, indentationRepairs, signRepairs } from '../fixes/repairs.ts';
-import { type Problem, shift, type Translate } from '../problem.ts';
+import { type Problem, shift } from '../problem.ts';
 import type { SchemaSource } from '../schema/schema.ts';
 import { findFieldProblems } from './check-fields.ts';
 import type { Dialect } from './dialects.ts';

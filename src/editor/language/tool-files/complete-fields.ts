@@ -1,8 +1,9 @@
+import type { Translate } from '../../../base/index.ts';
 import type { Form } from '../../../tools/docker/index.ts';
 import type { Completion, Suggestion } from '../completion/suggestion.ts';
 import { type Cursor, findCursor } from '../completion/cursor.ts';
 import { splitDocuments } from '../documents/split.ts';
-import { shiftRange, type Translate } from '../problem.ts';
+import { shiftRange } from '../problem.ts';
 import { describeKinds, isScalarKind } from './check-fields.ts';
 import { type Dialect, formBelow } from './dialects.ts';
 

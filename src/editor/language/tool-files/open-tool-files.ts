@@ -1,8 +1,8 @@
-import type { Disposable } from '../../../base/index.ts';
+import type { Disposable, Translate } from '../../../base/index.ts';
 import type { FileFailure } from '../../../tools/shared/index.ts';
 import type { Completion } from '../completion/completion.ts';
 import { fixAll } from '../fixes/fix-all.ts';
-import type { Problem, Translate } from '../problem.ts';
+import type { Problem } from '../problem.ts';
 import type { RenderedResult } from '../requests.ts';
 import { type FileTool, toolOfFile } from './file-names.ts';
 import type { ToolJob, ToolResult } from './node/run-tool.ts';

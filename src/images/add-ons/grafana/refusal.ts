@@ -1,4 +1,4 @@
-import { fillPlaceholders, messageOf, type Translate } from '../../../base/index.ts';
+import { inEnglish, messageOf, type Translate } from '../../../base/index.ts';
 
 /** An error that the user can correct. It is explained in the language of the request. */
 export class Refusal extends Error {
@@ -14,5 +14,3 @@ export class Refusal extends Error {
 export function explainError(error: unknown, t: Translate): string {
   return error instanceof Refusal ? error.explain(t) : messageOf(error);
 }
-
-const inEnglish: Translate = (message, ...values) => fillPlaceholders(message, values);

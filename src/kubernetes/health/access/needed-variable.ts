@@ -1,6 +1,6 @@
+import { message } from '../../../base/index.ts';
 import { containersOf } from '../containers-of.ts';
 import { isTolerated } from '../error-lines.ts';
-import { message } from '../message.ts';
 import { callsLocalhost } from '../mistakes/addresses.ts';
 import { type AccessRule, type Evidence, instructionsOf } from './evidence.ts';
 import { unset } from './variables.ts';

@@ -1,5 +1,5 @@
+import { type Message, message } from '../../../base/index.ts';
 import type { AccessReport, Pod } from '../../api/index.ts';
-import { type Message, message } from '../message.ts';
 import { baseName, type Mount, mountAt } from '../mistakes/mounted-files.ts';
 import type { FieldPath } from '../reason.ts';
 import { type AccessFinding, type AccessRule, complaintAbout, type Evidence } from './evidence.ts';

@@ -1,5 +1,5 @@
 // Files that one pod has written outside a shared or lasting volume, and that another pod misses.
-import { type Message, message } from '../message.ts';
+import { type Message, message } from '../../../base/index.ts';
 import { setupsOf } from '../mistakes/find-mistakes.ts';
 import type { Setup } from '../mistakes/mistake.ts';
 import { baseName, isProjected, type Mount, mountAt, mountsOf, parentOf } from '../mistakes/mounted-files.ts';

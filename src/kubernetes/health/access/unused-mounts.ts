@@ -1,4 +1,4 @@
-import { type Message, message } from '../message.ts';
+import { type Message, message } from '../../../base/index.ts';
 import { otherPurpose } from '../mistakes/databases.ts';
 import { hasDefaultCommand, imageNameOf, isNginx, wordsOf } from '../mistakes/known-images.ts';
 import {

@@ -1,4 +1,4 @@
-import { type Message, message } from '../message.ts';
+import { type Message, message } from '../../../base/index.ts';
 import { selects } from '../mistakes/addresses.ts';
 import { setField } from '../mistakes/mistake.ts';
 import { isTypo } from '../near-miss/search.ts';

@@ -1,4 +1,4 @@
-import { type Message, message } from '../message.ts';
+import { type Message, message } from '../../../base/index.ts';
 import { imageNameOf, isNginx } from '../mistakes/known-images.ts';
 import { misplacedMount, unmountedFiles } from '../mistakes/misplaced-mount.ts';
 import type { Setup } from '../mistakes/mistake.ts';

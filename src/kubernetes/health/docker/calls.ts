@@ -1,7 +1,6 @@
 // Why a container does not reach another one.
-import { closestName } from '../../../base/index.ts';
+import { closestName, type Message, message } from '../../../base/index.ts';
 import type { DockerCall } from '../../api/index.ts';
-import { type Message, message } from '../message.ts';
 import { imageNameOf } from '../mistakes/known-images.ts';
 import { soleItem } from '../near-miss/search.ts';
 import { endsWithNote, type Finding, type ReportedContainer, sharedNetworks } from './container.ts';

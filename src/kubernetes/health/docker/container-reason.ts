@@ -1,7 +1,6 @@
-import { shortText } from '../../../base/index.ts';
+import { message, shortText } from '../../../base/index.ts';
 import { lastErrorLine } from '../error-lines.ts';
 import { logFacts } from '../log-facts.ts';
-import { message } from '../message.ts';
 import { imageNameOf, serverOf } from '../mistakes/known-images.ts';
 import { soleItem } from '../near-miss/search.ts';
 import { inLog, quote } from '../proofs.ts';

@@ -1,5 +1,5 @@
+import { type Message, message } from '../../../base/index.ts';
 import { logFacts } from '../log-facts.ts';
-import { type Message, message } from '../message.ts';
 import { explainSymptom } from '../mistakes/find-mistakes.ts';
 import type { Symptom } from '../mistakes/mistake.ts';
 import { quote } from '../proofs.ts';

@@ -1,4 +1,4 @@
-import { message } from '../message.ts';
+import { message } from '../../../base/index.ts';
 import { imageNameOf } from '../mistakes/known-images.ts';
 import type { Finding, ReportedContainer } from './container.ts';
 

@@ -1,5 +1,5 @@
+import { message } from '../../../base/index.ts';
 import type { RequestResult } from '../../api/index.ts';
-import { message } from '../message.ts';
 import type { RequestPath } from '../paths/hop.ts';
 import { statusHop } from '../paths/http-hops.ts';
 import type { Reason } from '../reason.ts';

@@ -1,5 +1,5 @@
+import { message } from '../../../base/index.ts';
 import { type Container, selectorOfMap, type Service } from '../../api/index.ts';
-import { message } from '../message.ts';
 import { endOfList } from '../reason.ts';
 import { wordsOf } from './known-images.ts';
 import {

@@ -1,4 +1,4 @@
-import { message } from '../message.ts';
+import { message } from '../../../base/index.ts';
 import { isShell, lacksProgram, serverOf, wordsOf } from './known-images.ts';
 import { type ContainerRule, containerRule, fits, type Setup, setField } from './mistake.ts';
 import { absolutePath, type MountedFile, mountAt, mountedFiles, pathInError } from './mounted-files.ts';

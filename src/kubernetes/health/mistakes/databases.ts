@@ -1,5 +1,4 @@
-import { closestName } from '../../../base/index.ts';
-import { message } from '../message.ts';
+import { closestName, message } from '../../../base/index.ts';
 import { hasDefaultCommand, imageNameOf } from './known-images.ts';
 import { type ContainerRule, containerRule, type Mistake, type Setup, setField } from './mistake.ts';
 import { isProjected, isWithin, mountsOf } from './mounted-files.ts';

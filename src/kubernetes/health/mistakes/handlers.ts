@@ -1,6 +1,6 @@
 // The commands and time limits of probes and lifecycle hooks.
+import { message } from '../../../base/index.ts';
 import { type Container, defaultGraceSeconds } from '../../api/index.ts';
-import { message } from '../message.ts';
 import type { FieldPath } from '../reason.ts';
 import { usesShell } from './known-images.ts';
 import { type ContainerRule, containerRule, type Mistake, probeFields, setField } from './mistake.ts';

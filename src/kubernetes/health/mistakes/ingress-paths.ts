@@ -1,6 +1,6 @@
+import { message } from '../../../base/index.ts';
 import type { Ingress } from '../../api/index.ts';
 import { nginxAnnotation, usesPatterns } from '../ingress-rule.ts';
-import { message } from '../message.ts';
 import { type Mistake, setField } from './mistake.ts';
 
 const isOfNginx = ({ spec, metadata }: Ingress): boolean =>

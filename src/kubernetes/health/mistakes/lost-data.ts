@@ -1,6 +1,6 @@
 // Volumes that do not keep the data which they seem to keep.
+import { message } from '../../../base/index.ts';
 import type { Container } from '../../api/index.ts';
-import { message } from '../message.ts';
 import { quote } from '../proofs.ts';
 import { dataBesideVolume } from './databases.ts';
 import { imageNameOf, serverOf } from './known-images.ts';

@@ -1,5 +1,4 @@
-import { parseBool } from '../../../base/index.ts';
-import { message } from '../message.ts';
+import { message, parseBool } from '../../../base/index.ts';
 import { endOfList } from '../reason.ts';
 import { wordsOf } from './known-images.ts';
 import { type ContainerRule, containerRule, setField } from './mistake.ts';

@@ -1,4 +1,4 @@
-import { message } from '../message.ts';
+import { message } from '../../../base/index.ts';
 import { findNearMisses, isTypo, soleItem } from '../near-miss/search.ts';
 import { endOfList } from '../reason.ts';
 import { type Mistake, type Setup, setField } from './mistake.ts';

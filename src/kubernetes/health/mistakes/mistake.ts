@@ -1,5 +1,5 @@
+import type { Message } from '../../../base/index.ts';
 import type { Container, Ingress, PodSpec, Service } from '../../api/index.ts';
-import type { Message } from '../message.ts';
 import type { Diagnosis, FieldChange, FieldPath } from '../reason.ts';
 
 /** The objects beside a pod: those of its namespace, or the manifests of its folder. */

@@ -1,5 +1,4 @@
-import { closestName } from '../../../base/index.ts';
-import { type Message, message } from '../message.ts';
+import { closestName, type Message, message } from '../../../base/index.ts';
 import { endOfList } from '../reason.ts';
 import { hasDefaultCommand, isBaseImage, isNginx } from './known-images.ts';
 import { misplacedMount } from './misplaced-mount.ts';

@@ -1,5 +1,5 @@
 // Why a running nginx answers with errors.
-import { message } from '../message.ts';
+import { message } from '../../../base/index.ts';
 import { hasDefaultCommand, imageNameOf, isNginx } from './known-images.ts';
 import { type ContainerRule, containerRule, fits, probeFields, type Setup, setField } from './mistake.ts';
 import { isProjected, isWithin, mountAt, mountedFiles, mountsOf } from './mounted-files.ts';

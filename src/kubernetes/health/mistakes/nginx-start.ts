@@ -1,6 +1,5 @@
 // Why nginx does not start, or does not stay.
-import { closestName } from '../../../base/index.ts';
-import { message } from '../message.ts';
+import { closestName, message } from '../../../base/index.ts';
 import { endOfList } from '../reason.ts';
 import { hasDefaultCommand, isNginx, wordsOf } from './known-images.ts';
 import { type ContainerRule, containerRule, fits, type Repair, type Setup, type Symptom } from './mistake.ts';

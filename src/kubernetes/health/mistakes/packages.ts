@@ -1,4 +1,4 @@
-import { type Message, message } from '../message.ts';
+import { type Message, message } from '../../../base/index.ts';
 import { type ContainerRule, containerRule } from './mistake.ts';
 import { findInCommand, findInFiles } from './written-texts.ts';
 

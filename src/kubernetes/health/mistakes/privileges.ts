@@ -1,4 +1,4 @@
-import { message } from '../message.ts';
+import { message } from '../../../base/index.ts';
 import { endOfList } from '../reason.ts';
 import { hasDefaultCommand, imageNameOf, isRootImage, serverOf } from './known-images.ts';
 import { type ContainerRule, containerRule, type Setup } from './mistake.ts';

@@ -1,6 +1,6 @@
+import { type Message, message } from '../../../base/index.ts';
 import type { Container, Probe } from '../../api/index.ts';
 import { usualPortOf } from '../listening-port.ts';
-import { type Message, message } from '../message.ts';
 import { endOfList, type FieldPath } from '../reason.ts';
 import { portNumberIn, selects } from './addresses.ts';
 import { isBaseImage, lacksProgram, wordsOf } from './known-images.ts';

@@ -1,5 +1,5 @@
 // Mounts that leave a server without its pages or its configuration.
-import { message } from '../message.ts';
+import { message } from '../../../base/index.ts';
 import { findNearMisses, isTypo } from '../near-miss/search.ts';
 import { hasDefaultCommand, isNginx } from './known-images.ts';
 import { type ContainerRule, containerRule, fits, setField } from './mistake.ts';

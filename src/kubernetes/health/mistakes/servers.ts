@@ -1,4 +1,4 @@
-import { type Message, message } from '../message.ts';
+import { type Message, message } from '../../../base/index.ts';
 import { imageNameOf, wordsOf } from './known-images.ts';
 import { type ContainerRule, containerRule, type Setup } from './mistake.ts';
 import { mountedFiles } from './mounted-files.ts';

@@ -1,7 +1,6 @@
 // What a shell does with the items of `command` and `args`, and what does not happen without one.
-import { shortText } from '../../../base/index.ts';
+import { type Message, message, shortText } from '../../../base/index.ts';
 import type { Container } from '../../api/index.ts';
-import { type Message, message } from '../message.ts';
 import { isShell, wordsOf } from './known-images.ts';
 import {
   type ContainerRule,

@@ -1,5 +1,5 @@
 // Variables and references that reach a program in another form than they seem to.
-import { message } from '../message.ts';
+import { message } from '../../../base/index.ts';
 import { nearName } from '../near-miss/search.ts';
 import { flawOf } from '../values/flaws.ts';
 import { resolveVariables } from '../values/variables.ts';

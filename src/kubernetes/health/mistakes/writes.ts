@@ -1,4 +1,4 @@
-import { message } from '../message.ts';
+import { message } from '../../../base/index.ts';
 import { endOfList } from '../reason.ts';
 import { hasDefaultCommand, isBaseImage, serverOf, wordsOf } from './known-images.ts';
 import { type ContainerRule, containerRule, fits, type Repair, type Setup, type Symptom, setField } from './mistake.ts';

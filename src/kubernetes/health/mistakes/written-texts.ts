@@ -1,5 +1,5 @@
+import { type Message, message } from '../../../base/index.ts';
 import type { Container } from '../../api/index.ts';
-import { type Message, message } from '../message.ts';
 import { endOfList, type FieldPath } from '../reason.ts';
 import { wordsOf } from './known-images.ts';
 import { type Repair, type Setup, setField } from './mistake.ts';

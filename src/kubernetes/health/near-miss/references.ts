@@ -1,4 +1,4 @@
-import { type Message, message } from '../message.ts';
+import { type Message, message } from '../../../base/index.ts';
 import { differsByAffix, findNearMisses, nearestTypo, type NearMiss, soleItem } from './search.ts';
 
 /** An object, as a reference names it. Without a namespace, it matches every namespace. */

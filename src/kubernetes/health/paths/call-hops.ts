@@ -1,6 +1,6 @@
 // The hops of one lookup or connection: DNS, Service, NetworkPolicy, pod and port.
+import { message } from '../../../base/index.ts';
 import type { CallPod, ConnectionAttempt, ObservedCall, Pod, Service } from '../../api/index.ts';
-import { message } from '../message.ts';
 import { podAdvice } from '../pod-advice.ts';
 import { podReason } from '../pod-reason.ts';
 import type { Reason } from '../reason.ts';

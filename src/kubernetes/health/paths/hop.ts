@@ -1,5 +1,5 @@
+import type { Message } from '../../../base/index.ts';
 import type { CallPod, ObjectRef, Pod, Service } from '../../api/index.ts';
-import type { Message } from '../message.ts';
 import { sourceOf } from '../pod-source.ts';
 import type { FieldPath, Reason } from '../reason.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';

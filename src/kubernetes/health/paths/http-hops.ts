@@ -1,4 +1,5 @@
 // What happens after a connection is made: the rule of an Ingress, the calls of an app, and the status.
+import { type Message, message } from '../../../base/index.ts';
 import {
   type CallPod,
   type ErrorResponse,
@@ -9,7 +10,6 @@ import {
   type Service,
 } from '../../api/index.ts';
 import { type IngressRule, matchIngressRule } from '../ingress-rule.ts';
-import { type Message, message } from '../message.ts';
 import { sourceOf } from '../pod-source.ts';
 import type { Reason } from '../reason.ts';
 import { ingressReason } from '../rules/ingress.ts';

@@ -1,8 +1,8 @@
 // Turns what the lab has observed into paths: of the requests that have failed lately, and of one that was tried.
+import { type Message, message } from '../../../base/index.ts';
 import type { CallPod, ErrorResponse, FailedCall, ObjectRef, RequestResult, RequestUrl } from '../../api/index.ts';
 import { withBlamedField } from '../blamed-field.ts';
 import { isIngressController, matchIngressRule } from '../ingress-rule.ts';
-import { type Message, message } from '../message.ts';
 import { podReason } from '../pod-reason.ts';
 import type { Reason } from '../reason.ts';
 import { closedGatewayReason, gatewayResponseReason, isProxy } from '../rules/gateway-request.ts';

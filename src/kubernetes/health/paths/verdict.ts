@@ -1,9 +1,9 @@
 // Decides whether a recorded failure is a problem. The rules on its path only say why it has failed.
+import { message } from '../../../base/index.ts';
 import { type FailedCall, isPodReady, isSystemNamespace, type Pod, selectorOfMap } from '../../api/index.ts';
 import { instructionsOf } from '../access/evidence.ts';
 import { isIngressController, matchIngressRule } from '../ingress-rule.ts';
 import { maskSecrets } from '../mask-secrets.ts';
-import { message } from '../message.ts';
 import { observation } from '../observation.ts';
 import { podAdvice } from '../pod-advice.ts';
 import { inLog, quote } from '../proofs.ts';

@@ -1,6 +1,6 @@
+import { type Message, message } from '../../../base/index.ts';
 import { type Application, automationOf, type ManagedResource } from '../../api/index.ts';
 import { changeField, openManifest } from '../fixes.ts';
-import { type Message, message } from '../message.ts';
 import { quote } from '../proofs.ts';
 import type { Fix, Proof } from '../reason.ts';
 import { type PartialReason, type Rule, stateRule } from '../rule.ts';

@@ -1,3 +1,4 @@
+import { message } from '../../../base/index.ts';
 import {
   type Deployment,
   type HorizontalPodAutoscaler,
@@ -7,7 +8,6 @@ import {
   quantityMilliValue,
 } from '../../api/index.ts';
 import { changeOrOpen, changeTo, openManifest } from '../fixes.ts';
-import { message } from '../message.ts';
 import { nearObject } from '../near-miss/live-objects.ts';
 import { describeNearReference, meantName } from '../near-miss/references.ts';
 import { isTypo } from '../near-miss/search.ts';

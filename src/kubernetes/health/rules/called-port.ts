@@ -1,7 +1,7 @@
 // Why a connection has not found the program's port.
+import { message } from '../../../base/index.ts';
 import { type ConnectionAttempt, isPodReady, type Pod, selectorOfMap, type Service } from '../../api/index.ts';
 import { changeTo, openManifest, openSource } from '../fixes.ts';
-import { message } from '../message.ts';
 import { renumberPort } from '../named-port.ts';
 import { servicesSelecting } from '../near-miss/live-objects.ts';
 import { soleItem } from '../near-miss/search.ts';

@@ -1,3 +1,4 @@
+import { type Message, message } from '../../../base/index.ts';
 import {
   controllerOf,
   formatLabels,
@@ -15,7 +16,6 @@ import {
   waitsForConsumer,
 } from '../../api/index.ts';
 import { createObject, openManifest } from '../fixes.ts';
-import { type Message, message } from '../message.ts';
 import { kubernetesSays, quote } from '../proofs.ts';
 import type { Fix, Reason } from '../reason.ts';
 import { everyObject, type Rule } from '../rule.ts';

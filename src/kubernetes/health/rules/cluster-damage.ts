@@ -1,4 +1,5 @@
 // Damage that affects every namespace. Most of it is a missing object, so these rules start from the view.
+import { type Message, message } from '../../../base/index.ts';
 import { defaultCorefile, parseCorefile, type ServerBlock } from '../../../formats/index.ts';
 import {
   apiVersionOf,
@@ -9,7 +10,6 @@ import {
   type ObjectRef,
 } from '../../api/index.ts';
 import { changeField, createObject, openDescription, openManifest } from '../fixes.ts';
-import { type Message, message } from '../message.ts';
 import { kubernetesSays, quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import type { ClusterReason, ClusterRule } from '../rule.ts';

@@ -1,6 +1,6 @@
+import { message } from '../../../base/index.ts';
 import { binPackingScheduler, defaultScheduler, type KubernetesObject, type Pod } from '../../api/index.ts';
 import { openDescription } from '../fixes.ts';
-import { message } from '../message.ts';
 import { brokenComponents, nodeRefOf, nodeShellFix } from '../node-parts.ts';
 import type { WorkloadKind } from '../pod-source.ts';
 import type { Reason } from '../reason.ts';

@@ -1,6 +1,6 @@
+import { message } from '../../../base/index.ts';
 import type { Pod } from '../../api/index.ts';
 import { containersOf } from '../containers-of.ts';
-import { message } from '../message.ts';
 import { serviceVariable } from '../mistakes/addresses.ts';
 import type { Reason } from '../reason.ts';
 import { type Rule, stateRule } from '../rule.ts';

@@ -2,7 +2,6 @@ import { type ContainerStateTerminated, defaultGraceSeconds, type Pod, quantityV
 import { type ContainerView, containersOf, fieldIn } from '../containers-of.ts';
 import { changeField, openLog, openManifest, openSource } from '../fixes.ts';
 import { lastWorked } from '../last-worked.ts';
-import { message } from '../message.ts';
 import { explainSymptom } from '../mistakes/find-mistakes.ts';
 import { sourceOf } from '../pod-source.ts';
 import { inLog, quote, wrongField } from '../proofs.ts';
@@ -11,7 +10,7 @@ import { isRefusedLogin } from '../values/refused-login.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
 import { explainContainer } from './pod-mistake.ts';
 import { commandLineOf } from '../value-origin.ts';
-import { shortText } from '../../../base/index.ts';
+import { message, shortText } from '../../../base/index.ts';
 
 /** A program that ends before this time stops “as soon as it starts”. */
 const atOnceMs = 10_000;

@@ -1,5 +1,5 @@
+import { message } from '../../../base/index.ts';
 import { type CronJob, cronJobSchedule, parseTime } from '../../api/index.ts';
-import { message } from '../message.ts';
 import { kubernetesSays } from '../proofs.ts';
 import { type ManifestRule, type PartialReason, type Rule, stateRule } from '../rule.ts';
 import type { HealthView } from '../viewed-objects.ts';

@@ -1,6 +1,6 @@
+import { message } from '../../../base/index.ts';
 import { type DaemonSet, daemonPlacement, isPodReady, type Taint } from '../../api/index.ts';
 import { changeOrOpen } from '../fixes.ts';
-import { message } from '../message.ts';
 import { firstReason } from '../pod-reason.ts';
 import { quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';

@@ -1,3 +1,4 @@
+import { message } from '../../../base/index.ts';
 import {
   type ObjectRef,
   type PersistentVolume,
@@ -7,7 +8,6 @@ import {
   type Namespace,
 } from '../../api/index.ts';
 import { changeField, openDescription } from '../fixes.ts';
-import { message } from '../message.ts';
 import { kubernetesSays, quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { type HealthView, refOf, type ViewedKinds } from '../viewed-objects.ts';

@@ -1,5 +1,5 @@
+import { message } from '../../../base/index.ts';
 import type { PodDisruptionBudget } from '../../api/index.ts';
-import { message } from '../message.ts';
 import { wrongField } from '../proofs.ts';
 import { type PartialReason, type Rule, stateRule } from '../rule.ts';
 

@@ -1,3 +1,4 @@
+import { message } from '../../../base/index.ts';
 import {
   judgeConnection,
   type NetworkPolicy,
@@ -10,7 +11,6 @@ import {
   type TrafficFlow,
 } from '../../api/index.ts';
 import { changeField, openManifest } from '../fixes.ts';
-import { message } from '../message.ts';
 import { quote } from '../proofs.ts';
 import { endOfList, type FieldPath, type Reason } from '../reason.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';

@@ -1,6 +1,6 @@
+import { message } from '../../../base/index.ts';
 import type { Container, Job, Pod } from '../../api/index.ts';
 import { containersOf } from '../containers-of.ts';
-import { message } from '../message.ts';
 import { hasDefaultCommand, serverOf } from '../mistakes/known-images.ts';
 import { setupsOf } from '../mistakes/find-mistakes.ts';
 import type { Mistake } from '../mistakes/mistake.ts';

@@ -1,4 +1,5 @@
 // Follows a refused request from the pod's ServiceAccount through bindings and roles to rules.
+import { type Message, message } from '../../../base/index.ts';
 import type {
   ClusterRole,
   FailedCall,
@@ -10,7 +11,6 @@ import type {
   RoleBinding,
 } from '../../api/index.ts';
 import { changeInSpec, changeOrOpen, changeTo, openManifest, openSource } from '../fixes.ts';
-import { type Message, message } from '../message.ts';
 import {
   findRuleMisses,
   grantsPermission,

@@ -1,5 +1,5 @@
 // Why a traced request has not got through a Gateway. Its kinds are read only after a sign that the lab has them.
-import { gatewayApiLabel, shortText } from '../../../base/index.ts';
+import { gatewayApiLabel, message, shortText } from '../../../base/index.ts';
 import {
   type CallPod,
   controllerOf,
@@ -11,7 +11,6 @@ import {
 } from '../../api/index.ts';
 import { isIngressController } from '../ingress-rule.ts';
 import { livePod } from '../paths/hop.ts';
-import { message } from '../message.ts';
 import { soleItem } from '../near-miss/search.ts';
 import { observation } from '../observation.ts';
 import type { Reason } from '../reason.ts';

@@ -1,4 +1,5 @@
 // The controller's conditions say what it has refused. No controller reports on an object whose parent is missing.
+import { message } from '../../../base/index.ts';
 import {
   type Condition,
   type Gateway,
@@ -9,7 +10,6 @@ import {
   type ParentRef,
 } from '../../api/index.ts';
 import { changeField, changeTo, openManifest } from '../fixes.ts';
-import { message } from '../message.ts';
 import { nearObject } from '../near-miss/live-objects.ts';
 import { describeMissing, meantName, type ReferenceTarget } from '../near-miss/references.ts';
 import { nearName, soleItem } from '../near-miss/search.ts';

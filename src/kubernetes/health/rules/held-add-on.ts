@@ -1,6 +1,5 @@
-import { addOnHeldReason, releaseAddOnsCommand } from '../../../base/index.ts';
+import { addOnHeldReason, message, releaseAddOnsCommand } from '../../../base/index.ts';
 import { containersOf } from '../containers-of.ts';
-import { message } from '../message.ts';
 import { type Rule, stateRule } from '../rule.ts';
 
 /** A pod of an add-on that stays off after an update of Drydock. */

@@ -1,7 +1,7 @@
 // Workloads that do nothing because somebody has said so. That may be meant, so all of this is only advice.
+import { message } from '../../../base/index.ts';
 import { controllerOf, isJobFinished, type Job, type Selector, type Service } from '../../api/index.ts';
 import { changeOrOpen } from '../fixes.ts';
-import { message } from '../message.ts';
 import { scalableKinds } from '../pod-source.ts';
 import { wrongField } from '../proofs.ts';
 import type { Reason } from '../reason.ts';

@@ -1,8 +1,7 @@
 // Helm keeps each revision of a release in a Secret. Its labels have the status, and its data has the error.
-import { addTo } from '../../../base/index.ts';
+import { addTo, type Message, message } from '../../../base/index.ts';
 import type { ObjectRef, Secret } from '../../api/index.ts';
 import { openDescription } from '../fixes.ts';
-import { type Message, message } from '../message.ts';
 import { quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import type { ClusterRule } from '../rule.ts';

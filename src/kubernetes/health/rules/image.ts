@@ -1,9 +1,8 @@
 import type { Pod } from '../../api/index.ts';
-import { addOnOfImage, closest, otherLanguageIn, placeholderFor } from '../../../base/index.ts';
+import { addOnOfImage, closest, message, type Message, otherLanguageIn, placeholderFor } from '../../../base/index.ts';
 import { familiarName, type OwnImage, ownImageIn } from '../../../formats/index.ts';
 import { type ContainerView, containersOf, fieldIn } from '../containers-of.ts';
 import { changeField, changeTo, openSource } from '../fixes.ts';
-import { message, type Message } from '../message.ts';
 import { nearObject } from '../near-miss/live-objects.ts';
 import { describeMissing, meantName } from '../near-miss/references.ts';
 import { soleItem } from '../near-miss/search.ts';

@@ -1,7 +1,7 @@
 // What an Ingress has done to a traced request that its sender may not expect. Nobody is told of these unasked.
+import { type Message, message } from '../../../base/index.ts';
 import type { RequestResult, RequestUrl } from '../../api/index.ts';
 import { type IngressRule, ingressRulesOf, matchIngressRule, nginxAnnotation } from '../ingress-rule.ts';
-import { type Message, message } from '../message.ts';
 import { observation } from '../observation.ts';
 import type { Reason } from '../reason.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';

@@ -1,8 +1,8 @@
 // Requests that have matched a rule of an Ingress, and have failed because of that Ingress.
+import { type Message, message } from '../../../base/index.ts';
 import type { ErrorResponse, Pod } from '../../api/index.ts';
 import { openManifest } from '../fixes.ts';
 import { type IngressRule, ingressRulesOf, matchIngressRule, nginxAnnotation, nginxPrefix } from '../ingress-rule.ts';
-import { type Message, message } from '../message.ts';
 import { isNginx } from '../mistakes/known-images.ts';
 import { quote } from '../proofs.ts';
 import type { Explanation, FieldChange, Fix, Reason } from '../reason.ts';

@@ -1,7 +1,7 @@
 // Settings of an Ingress that have no effect, while its requests may still succeed.
+import { type Message, message } from '../../../base/index.ts';
 import type { Ingress } from '../../api/index.ts';
 import { ingressRulesOf, nginxAnnotation, nginxPrefix } from '../ingress-rule.ts';
-import { type Message, message } from '../message.ts';
 import { type Finding, observation } from '../observation.ts';
 import { quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';

@@ -1,7 +1,7 @@
+import { message } from '../../../base/index.ts';
 import type { Ingress, ObjectRef, Service } from '../../api/index.ts';
 import { changeField, changeTo, openManifest } from '../fixes.ts';
 import { type IngressRule, ingressRulesOf } from '../ingress-rule.ts';
-import { message } from '../message.ts';
 import { nearObject, workloadNamed } from '../near-miss/live-objects.ts';
 import { describeMissing, meantName } from '../near-miss/references.ts';
 import { soleItem, nearName } from '../near-miss/search.ts';

@@ -1,8 +1,8 @@
+import { message } from '../../../base/index.ts';
 import { type Container, defaultGraceSeconds, type PodSpec } from '../../api/index.ts';
 import { containersOf } from '../containers-of.ts';
 import { openSource } from '../fixes.ts';
 import { usualPortOf } from '../listening-port.ts';
-import { message } from '../message.ts';
 import { type PodSource, sourceOf, valueInSpec } from '../pod-source.ts';
 import { quote } from '../proofs.ts';
 import { endOfList, type Fix } from '../reason.ts';

@@ -1,7 +1,6 @@
-import { jsonEqual } from '../../../base/index.ts';
+import { jsonEqual, type Message, message } from '../../../base/index.ts';
 import { controllerOf, type Job, type JobCondition, jobCondition, type Pod } from '../../api/index.ts';
 import { openManifest } from '../fixes.ts';
-import { type Message, message } from '../message.ts';
 import { foreseeMistakes, setupsOf } from '../mistakes/find-mistakes.ts';
 import { specPath } from '../pod-source.ts';
 import { maskSecrets } from '../mask-secrets.ts';

@@ -1,6 +1,6 @@
+import { type Message, message } from '../../../base/index.ts';
 import { controllerOf, isPodReady, type Pod } from '../../api/index.ts';
 import { instructionsOf } from '../access/evidence.ts';
-import { type Message, message } from '../message.ts';
 import { localhostMistake, otherServicesOn, targetPortsOf } from '../mistakes/addresses.ts';
 import type { Mistake, Setup } from '../mistakes/mistake.ts';
 import { soleItem } from '../near-miss/search.ts';

@@ -1,8 +1,7 @@
 import type { Pod } from '../../api/index.ts';
-import { closestName } from '../../../base/index.ts';
+import { closestName, type Message, message } from '../../../base/index.ts';
 import { containersOf } from '../containers-of.ts';
 import { createObject, openSource } from '../fixes.ts';
-import { type Message, message } from '../message.ts';
 import { keysOf } from '../mistakes/find-mistakes.ts';
 import { nearObject } from '../near-miss/live-objects.ts';
 import { describeNearReference, meantName } from '../near-miss/references.ts';

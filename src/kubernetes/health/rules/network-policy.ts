@@ -1,3 +1,4 @@
+import { message } from '../../../base/index.ts';
 import {
   formatLabelSelector,
   judgeConnection,
@@ -8,7 +9,6 @@ import {
   type TrafficFlow,
 } from '../../api/index.ts';
 import { changeOrOpen } from '../fixes.ts';
-import { message } from '../message.ts';
 import { nearestLabel, nearProof } from '../near-label.ts';
 import { quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';

@@ -1,7 +1,7 @@
 // CoreDNS and kube-proxy live in kube-system, but pods of every namespace notice when they are gone.
+import { message } from '../../../base/index.ts';
 import { dnsDeployment, type ObjectRef, type Pod, proxyDaemonSet } from '../../api/index.ts';
 import { changeField, createObject, openDescription, openManifest } from '../fixes.ts';
-import { message } from '../message.ts';
 import { repairTitle } from '../node-repairs.ts';
 import type { Reason } from '../reason.ts';
 import { type HealthView, isOlderThan } from '../viewed-objects.ts';

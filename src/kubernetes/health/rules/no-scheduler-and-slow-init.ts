@@ -1,7 +1,7 @@
+import { message } from '../../../base/index.ts';
 import { binPackingScheduler, defaultScheduler, podCondition } from '../../api/index.ts';
 import { containersOf } from '../containers-of.ts';
 import { changeTo, openLog, openSource } from '../fixes.ts';
-import { message } from '../message.ts';
 import { sourceOf } from '../pod-source.ts';
 import { quote } from '../proofs.ts';
 import { type Rule, stateRule } from '../rule.ts';

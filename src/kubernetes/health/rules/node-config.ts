@@ -1,5 +1,5 @@
+import { message } from '../../../base/index.ts';
 import type { NodeConfig, StaticPodStatus } from '../../api/index.ts';
-import { message } from '../message.ts';
 import {
   awaitsInit,
   brokenComponents,

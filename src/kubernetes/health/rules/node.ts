@@ -1,6 +1,6 @@
+import { message } from '../../../base/index.ts';
 import type { Pod } from '../../api/index.ts';
 import { openDescription } from '../fixes.ts';
-import { message } from '../message.ts';
 import { hasBrokenKubelet } from '../node-parts.ts';
 import { nodeRepairs } from '../node-repairs.ts';
 import { kubernetesSays } from '../proofs.ts';

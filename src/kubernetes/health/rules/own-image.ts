@@ -1,7 +1,7 @@
+import { type Message, message } from '../../../base/index.ts';
 import { type OwnImage, parseImageReference } from '../../../formats/index.ts';
 import { type ContainerView, fieldIn } from '../containers-of.ts';
 import { openSource } from '../fixes.ts';
-import { type Message, message } from '../message.ts';
 import type { PodSource } from '../pod-source.ts';
 import { wrongField } from '../proofs.ts';
 import type { Explanation, Fix } from '../reason.ts';

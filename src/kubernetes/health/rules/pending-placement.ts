@@ -1,6 +1,6 @@
+import { message } from '../../../base/index.ts';
 import { type Node, type Pod, type PodAffinityTerm, podCondition, selectorOf } from '../../api/index.ts';
 import { changeInSpec, openSource } from '../fixes.ts';
-import { message } from '../message.ts';
 import { type PodSource, sourceOf } from '../pod-source.ts';
 import { quote } from '../proofs.ts';
 import type { Explanation } from '../reason.ts';

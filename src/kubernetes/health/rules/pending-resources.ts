@@ -1,3 +1,4 @@
+import { message } from '../../../base/index.ts';
 import {
   addQuantities,
   formatQuantity,
@@ -11,7 +12,6 @@ import {
   subtractQuantities,
 } from '../../api/index.ts';
 import { fieldIn } from '../containers-of.ts';
-import { message } from '../message.ts';
 import { sourceOf } from '../pod-source.ts';
 import { quote } from '../proofs.ts';
 import type { Explanation, Fix } from '../reason.ts';

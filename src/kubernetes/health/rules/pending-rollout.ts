@@ -1,5 +1,5 @@
 // A rolling update in which the new pod needs the place of an old one.
-import { jsonEqual } from '../../../base/index.ts';
+import { jsonEqual, message } from '../../../base/index.ts';
 import {
   controllerOf,
   type Deployment,
@@ -11,7 +11,6 @@ import {
   tolerates,
 } from '../../api/index.ts';
 import { changeField, openSource } from '../fixes.ts';
-import { message } from '../message.ts';
 import { sourceOf } from '../pod-source.ts';
 import { quote } from '../proofs.ts';
 import type { FieldChange } from '../reason.ts';

@@ -6,9 +6,8 @@ import {
   requiredNodeAffinity,
   tolerates,
 } from '../../api/index.ts';
-import { closestName } from '../../../base/index.ts';
+import { closestName, message } from '../../../base/index.ts';
 import { changeField, changeInSpec, openSource } from '../fixes.ts';
-import { message } from '../message.ts';
 import { type PodSource, sourceOf } from '../pod-source.ts';
 import { markWrong, quote } from '../proofs.ts';
 import type { Explanation, Fix } from '../reason.ts';

@@ -1,7 +1,7 @@
 // Turns what the rules of mistakes/ find into reasons.
+import { message } from '../../../base/index.ts';
 import { isPodReady, type KubernetesObject, type ObjectRef, oldestFirst, type Pod } from '../../api/index.ts';
 import { createObject, openManifest, openSource } from '../fixes.ts';
-import { message } from '../message.ts';
 import { loopbackMistake, targetPortsOf } from '../mistakes/addresses.ts';
 import { keysOf, setupsOf } from '../mistakes/find-mistakes.ts';
 import type { Mistake, Repair, Setup, Surroundings } from '../mistakes/mistake.ts';

@@ -1,6 +1,6 @@
+import { type Message, message } from '../../../base/index.ts';
 import { claimNamesOf, type Pod, podCondition } from '../../api/index.ts';
 import { changeTo, createObject, openSource } from '../fixes.ts';
-import { type Message, message } from '../message.ts';
 import { nearObject } from '../near-miss/live-objects.ts';
 import { describeNearReference, meantName } from '../near-miss/references.ts';
 import { sourceOf } from '../pod-source.ts';

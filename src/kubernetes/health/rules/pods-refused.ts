@@ -1,3 +1,4 @@
+import { type Message, message } from '../../../base/index.ts';
 import {
   controllerOf,
   isJobFinished,
@@ -8,7 +9,6 @@ import {
   quantityValue,
 } from '../../api/index.ts';
 import { changeField, changeTo, openManifest } from '../fixes.ts';
-import { type Message, message } from '../message.ts';
 import { nearObject } from '../near-miss/live-objects.ts';
 import { describeMissing, meantName } from '../near-miss/references.ts';
 import { specPath, type WorkloadKind } from '../pod-source.ts';

@@ -1,4 +1,5 @@
 // The one aspect by which a NetworkPolicy misses a connection, or lets in more than it seems to.
+import { type Message, message } from '../../../base/index.ts';
 import {
   formatLabelSelector,
   judgeConnection,
@@ -6,7 +7,6 @@ import {
   type NetworkPolicyPeer,
   type PolicyDecision,
 } from '../../api/index.ts';
-import { type Message, message } from '../message.ts';
 import { observation } from '../observation.ts';
 import type { FieldPath, Reason } from '../reason.ts';
 import type { ManifestRule } from '../rule.ts';

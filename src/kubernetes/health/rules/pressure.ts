@@ -1,5 +1,5 @@
+import { message } from '../../../base/index.ts';
 import { openDescription } from '../fixes.ts';
-import { message } from '../message.ts';
 import { nodeRepairs } from '../node-repairs.ts';
 import { kubernetesSays, nodeSays } from '../proofs.ts';
 import { type Rule, stateRule } from '../rule.ts';

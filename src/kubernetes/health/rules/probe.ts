@@ -1,3 +1,4 @@
+import { type Message, message } from '../../../base/index.ts';
 import {
   type ContainerStateTerminated,
   defaultGraceSeconds,
@@ -10,7 +11,6 @@ import { type ContainerView, containersOf, fieldIn } from '../containers-of.ts';
 import { lastErrorLine } from '../error-lines.ts';
 import { changeField, openSource } from '../fixes.ts';
 import { portOf } from '../listening-port.ts';
-import { type Message, message } from '../message.ts';
 import { loopbackMistake, portNumberIn } from '../mistakes/addresses.ts';
 import { explainSymptom } from '../mistakes/find-mistakes.ts';
 import { notReady, restartedByProbe } from '../mistakes/handlers.ts';

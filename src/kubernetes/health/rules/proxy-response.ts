@@ -1,8 +1,8 @@
 // Maps the reason that nginx has recorded for a response to its setting: an annotation of an Ingress, or a directive.
+import { type Message, message } from '../../../base/index.ts';
 import type { ErrorResponse, Ingress, Pod, Service } from '../../api/index.ts';
 import { instructionsOf } from '../access/evidence.ts';
 import { matchIngressRule, nginxAnnotation, nginxPrefix } from '../ingress-rule.ts';
-import { type Message, message } from '../message.ts';
 import { setupsOf } from '../mistakes/find-mistakes.ts';
 import { type Finding, observation } from '../observation.ts';
 import { podAdvice } from '../pod-advice.ts';

@@ -1,5 +1,5 @@
+import { message } from '../../../base/index.ts';
 import { memberRef, type MemberState, quorumOf } from '../etcd-members.ts';
-import { message } from '../message.ts';
 import { quote } from '../proofs.ts';
 import type { Fix, Reason } from '../reason.ts';
 

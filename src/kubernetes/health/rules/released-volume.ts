@@ -1,5 +1,5 @@
+import { message } from '../../../base/index.ts';
 import { openDescription } from '../fixes.ts';
-import { message } from '../message.ts';
 import { kubernetesSays, quote } from '../proofs.ts';
 import { type Rule, stateRule } from '../rule.ts';
 import { refOf } from '../viewed-objects.ts';

@@ -1,10 +1,9 @@
-import { shortText } from '../../../base/index.ts';
+import { message, shortText } from '../../../base/index.ts';
 import type { Pod } from '../../api/index.ts';
 import { complaintLines, errorLines, isTolerated } from '../error-lines.ts';
 import { openLog } from '../fixes.ts';
 import { logFacts } from '../log-facts.ts';
 import { maskSecrets } from '../mask-secrets.ts';
-import { message } from '../message.ts';
 import { serviceVariable } from '../mistakes/addresses.ts';
 import { explainLoggedError } from '../mistakes/find-mistakes.ts';
 import { podAdvice } from '../pod-advice.ts';

@@ -1,6 +1,6 @@
+import { message } from '../../../base/index.ts';
 import type { Deployment, ObjectRef } from '../../api/index.ts';
 import { openManifest } from '../fixes.ts';
-import { message } from '../message.ts';
 import { firstReason } from '../pod-reason.ts';
 import { quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';

@@ -1,7 +1,6 @@
-import { decodeBase64, decodeText } from '../../../base/index.ts';
+import { decodeBase64, decodeText, message } from '../../../base/index.ts';
 import type { KubernetesObject } from '../../api/index.ts';
 import { openManifest } from '../fixes.ts';
-import { message } from '../message.ts';
 import { setupsOf } from '../mistakes/find-mistakes.ts';
 import { podSpecKinds, specPath, writtenSpecOf } from '../pod-source.ts';
 import { quote } from '../proofs.ts';

@@ -1,5 +1,5 @@
+import { message } from '../../../base/index.ts';
 import type { Service } from '../../api/index.ts';
-import { message } from '../message.ts';
 import { quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';

@@ -1,6 +1,6 @@
 // Why a Service has not delivered a call, although no selector and no pod is at fault. Asked only after a failure.
+import { type Message, message } from '../../../base/index.ts';
 import type { CallPod, ConnectionAttempt, ObservedCall, Pod, Service } from '../../api/index.ts';
-import { type Message, message } from '../message.ts';
 import { servicesSelecting } from '../near-miss/live-objects.ts';
 import { soleItem } from '../near-miss/search.ts';
 import { observation } from '../observation.ts';

@@ -1,7 +1,7 @@
+import { type Message, message } from '../../../base/index.ts';
 import { type Pod, selectorOfMap, type Service } from '../../api/index.ts';
 import { changeField, openManifest } from '../fixes.ts';
 import { portOf, usualPortOf } from '../listening-port.ts';
-import { type Message, message } from '../message.ts';
 import { imageNameOf } from '../mistakes/known-images.ts';
 import { labelMissesOf, nearestLabel, nearProof } from '../near-label.ts';
 import type { LabelMiss } from '../near-miss/labels.ts';

@@ -1,7 +1,7 @@
+import { message } from '../../../base/index.ts';
 import { controllerOf, type Endpoint, type Pod, selectorOfMap, type Service } from '../../api/index.ts';
 import { changeTo, openManifest } from '../fixes.ts';
 import { portOf } from '../listening-port.ts';
-import { message } from '../message.ts';
 import { firstReason } from '../pod-reason.ts';
 import { wrongField } from '../proofs.ts';
 import type { Reason } from '../reason.ts';

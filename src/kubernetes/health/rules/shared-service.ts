@@ -1,5 +1,5 @@
+import { message } from '../../../base/index.ts';
 import { type ConnectionAttempt, controllerOf, formatLabelSelector, type Pod, type Service } from '../../api/index.ts';
-import { message } from '../message.ts';
 import { imageNameOf, wordsOf } from '../mistakes/known-images.ts';
 import { differsByAffix, soleItem } from '../near-miss/search.ts';
 import { observation } from '../observation.ts';

@@ -1,6 +1,6 @@
+import { message } from '../../../base/index.ts';
 import { podCondition } from '../../api/index.ts';
 import { containersOf } from '../containers-of.ts';
-import { message } from '../message.ts';
 import { inManifest, quote } from '../proofs.ts';
 import { type Rule, stateRule } from '../rule.ts';
 

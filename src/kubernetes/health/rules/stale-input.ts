@@ -1,8 +1,8 @@
 // A pod that is older than its inputs. Its user may plan the restart for later, so this is only advice.
+import { type Message, message } from '../../../base/index.ts';
 import type { Pod, StaleImage, StaleInput, StaleKey } from '../../api/index.ts';
 import { type ContainerView, containersOf, fieldIn } from '../containers-of.ts';
 import { changeField, openSource } from '../fixes.ts';
-import { type Message, message } from '../message.ts';
 import { type PodSource, sourceOf } from '../pod-source.ts';
 import { quote, wrongField } from '../proofs.ts';
 import type { Explanation, Fix, Reason } from '../reason.ts';

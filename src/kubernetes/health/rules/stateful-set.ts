@@ -1,3 +1,4 @@
+import { message } from '../../../base/index.ts';
 import {
   controllerOf,
   isPodReady,
@@ -7,7 +8,6 @@ import {
   type StatefulSet,
 } from '../../api/index.ts';
 import { changeOrOpen, createObject, openDescription, openManifest } from '../fixes.ts';
-import { message } from '../message.ts';
 import { literalPattern } from '../mistakes/written-texts.ts';
 import { servicesSelecting } from '../near-miss/live-objects.ts';
 import { soleItem } from '../near-miss/search.ts';

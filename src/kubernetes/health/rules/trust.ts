@@ -1,5 +1,5 @@
+import { message } from '../../../base/index.ts';
 import type { Pod } from '../../api/index.ts';
-import { message } from '../message.ts';
 import { quote } from '../proofs.ts';
 import { type Rule, stateRule } from '../rule.ts';
 

@@ -1,8 +1,7 @@
-import { closestName } from '../../../base/index.ts';
+import { closestName, type Message, message } from '../../../base/index.ts';
 import { controllerOf, type Pod } from '../../api/index.ts';
 import { openSource } from '../fixes.ts';
 import { changeHost } from '../host-fix.ts';
-import { type Message, message } from '../message.ts';
 import { nearObject, servicesSelecting, workloadNamed } from '../near-miss/live-objects.ts';
 import { describeNearReference, nearReference } from '../near-miss/references.ts';
 import { isTypo, soleItem } from '../near-miss/search.ts';

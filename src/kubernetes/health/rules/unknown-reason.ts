@@ -1,6 +1,6 @@
+import { message } from '../../../base/index.ts';
 import { containersOf } from '../containers-of.ts';
 import { openDescription } from '../fixes.ts';
-import { message } from '../message.ts';
 import { kubernetesSays } from '../proofs.ts';
 import { type Rule, stateRule } from '../rule.ts';
 import { stateOf } from '../state.ts';

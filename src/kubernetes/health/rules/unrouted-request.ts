@@ -1,7 +1,6 @@
-import { closestName } from '../../../base/index.ts';
+import { closestName, message } from '../../../base/index.ts';
 import type { FailedCall, Ingress } from '../../api/index.ts';
 import { matchIngressRule, servedHost } from '../ingress-rule.ts';
-import { message } from '../message.ts';
 import { observation } from '../observation.ts';
 import { quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';

@@ -1,5 +1,5 @@
+import { type Message, message } from '../../../base/index.ts';
 import type { Container } from '../../api/index.ts';
-import { type Message, message } from '../message.ts';
 import { isBaseImage, isShell, serverOf, wordsOf } from '../mistakes/known-images.ts';
 
 /** Why a container ends without an error, if its command shows that. */

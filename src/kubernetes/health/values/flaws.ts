@@ -1,4 +1,4 @@
-import { type Message, message } from '../message.ts';
+import { type Message, message } from '../../../base/index.ts';
 import { wordsOf } from '../mistakes/known-images.ts';
 import type { Setup } from '../mistakes/mistake.ts';
 import { maySetVariable } from '../mistakes/written-texts.ts';

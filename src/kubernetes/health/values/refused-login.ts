@@ -1,5 +1,5 @@
 // Compares what a refused client has with what its database was given. No value is ever shown.
-import { type Message, message } from '../message.ts';
+import { type Message, message } from '../../../base/index.ts';
 import { imageNameOf, serverOf, wordsOf } from '../mistakes/known-images.ts';
 import { isWithin, mountsOf } from '../mistakes/mounted-files.ts';
 import { soleItem } from '../near-miss/search.ts';

@@ -1,5 +1,5 @@
+import { type Message, message } from '../../../base/index.ts';
 import type { Pod } from '../../api/index.ts';
-import { type Message, message } from '../message.ts';
 import { literalPattern } from '../mistakes/written-texts.ts';
 import { soleItem } from '../near-miss/search.ts';
 import type { HealthView } from '../viewed-objects.ts';

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { mkdtemp, rm, statfs } from 'node:fs/promises';
 import path from 'node:path';
-import { decodeText, encodeText } from '../../../base/index.ts';
+import { decodeText, encodeText, message } from '../../../base/index.ts';
 import type { RootDisk } from '../../../platform/index.ts';
 import { createRealWorld } from '../../../platform/real/index.ts';
-import type { Check, Phrase } from './finding.ts';
+import type { Check } from './finding.ts';
 
 /** Every write to the cluster waits for a flush. Above this time, users notice it. */
 const flushMsMax = 100;
@@ -14,24 +14,18 @@ const flushCount = 5;
 
 /** Locks, replaces, appends and flushes as etcd does, in a temporary folder on the disk of the lab's data. */
 export const diskCheck: Check = {
-  title: { en: 'Disk', ko: '디스크' },
+  title: message('Disk'),
   async run({ dataFolder }) {
     const folder = await mkdtemp(path.join(nearestExisting(dataFolder), 'drydock-doctor-'));
     try {
       const flushMs = await exercise(createRealWorld(folder).disk);
       const { bavail, bsize } = await statfs(folder);
       const freeGiB = (bavail * bsize) / 1024 ** 3;
-      const figures: Phrase = {
-        en: `a flush takes ${flushMs.toFixed(1)} ms, ${freeGiB.toFixed(1)} GiB are free`,
-        ko: `플러시 ${flushMs.toFixed(1)} ms, 남은 공간 ${freeGiB.toFixed(1)} GiB`,
-      };
+      const figures = message('a flush takes {0} ms, {1} GiB are free', flushMs.toFixed(1), freeGiB.toFixed(1));
       if (flushMs <= flushMsMax && freeGiB >= freeGiBMin) return { status: 'ok', detail: figures };
       return {
         status: 'note',
-        detail: {
-          en: `${figures.en}. The setting drydock.dataDir moves the lab to another disk`,
-          ko: `${figures.ko}. drydock.dataDir 설정으로 실습 환경을 다른 디스크에 둘 수 있습니다`,
-        },
+        detail: message('{0}. The setting drydock.dataDir moves the lab to another disk', figures),
       };
     } finally {
       await rm(folder, { recursive: true, force: true, maxRetries: 5 });

@@ -1,14 +1,10 @@
-/** The languages of the report. */
-export type Language = 'en' | 'ko';
-
-/** A phrase in each language. The doctor also runs without VS Code, so it has no bundle of translations. */
-export type Phrase = Readonly<Record<Language, string>>;
+import type { Message } from '../../../base/index.ts';
 
 /** What a check has found. With `note`, Drydock works, but the user should know something. */
 export interface Finding {
   readonly status: 'ok' | 'note' | 'failed';
   /** It holds no path and no name of the user. */
-  readonly detail: Phrase;
+  readonly detail: Message | string;
 }
 
 /** What the checks work with. */
@@ -25,7 +21,7 @@ export interface CheckContext {
 
 /** One line of the report. */
 export interface Check {
-  readonly title: Phrase;
+  readonly title: Message | string;
   /** May reject: the check has then failed. */
   run(context: CheckContext): Promise<Finding>;
 }

@@ -1,11 +1,19 @@
-import { type ByteDuplex, codeOf, createDeferred, decodeText, encodeText } from '../../../base/index.ts';
+import {
+  type ByteDuplex,
+  codeOf,
+  createDeferred,
+  decodeText,
+  encodeText,
+  message,
+  type Message,
+} from '../../../base/index.ts';
 import type { Sockets, Tls } from '../../../platform/index.ts';
 import { createRealWorld } from '../../../platform/real/index.ts';
-import type { Check, Phrase } from './finding.ts';
+import type { Check } from './finding.ts';
 
 /** Shakes hands over the loopback, with a certificate on each side, as kubectl and the API server do. */
 export const tlsCheck: Check = {
-  title: { en: 'TLS', ko: 'TLS' },
+  title: 'TLS',
   async run({ scratchFolder }) {
     const { sockets, tls } = createRealWorld(scratchFolder);
     const [server, client] = await Promise.all([makeIdentity(tls, 'localhost'), makeIdentity(tls, 'client')]);
@@ -19,50 +27,42 @@ export const tlsCheck: Check = {
       if (distrust !== undefined)
         return {
           status: 'failed',
-          detail: {
-            en: `a new certificate is refused (${distrust}). An antivirus program may be inspecting connections`,
-            ko: `새로 만든 인증서가 거부됩니다(${distrust}). 백신 프로그램이 연결을 검사하고 있을 수 있습니다`,
-          },
+          detail: message(
+            'a new certificate is refused ({0}). An antivirus program may be inspecting connections',
+            distrust,
+          ),
         };
       await sendThrough(ofClient, ofServer);
       const agreed = `${ofClient.version}, ${ofClient.cipher}, ${ofClient.protocol}`;
-      return { status: 'ok', detail: { en: agreed, ko: agreed } };
+      return { status: 'ok', detail: agreed };
     });
   },
 };
 
 /** Connects to a port of its own, and finds out whether an Ingress would get the ports 80 and 443. */
 export const portsCheck: Check = {
-  title: { en: 'Ports', ko: '포트' },
+  title: message('Ports'),
   async run({ scratchFolder }) {
     const { sockets } = createRealWorld(scratchFolder);
     await withConnection(sockets, sendThrough);
     const [http, https] = await Promise.all([tryPort(sockets, 80), tryPort(sockets, 443)]);
-    const states: Phrase = {
-      en: `127.0.0.1 works; 80 is ${http.en}, 443 is ${https.en}`,
-      ko: `127.0.0.1에 연결됩니다. 80: ${http.ko}, 443: ${https.ko}`,
-    };
+    const states = message('127.0.0.1 works; 80 is {0}, 443 is {1}', http, https);
     if (http === free && https === free) return { status: 'ok', detail: states };
     return {
       status: 'note',
-      detail: {
-        en: `${states.en}. An Ingress takes other ports if the lab can't have these`,
-        ko: `${states.ko}. 실습 환경이 이 포트를 쓸 수 없으면 인그레스는 다른 포트를 씁니다`,
-      },
+      detail: message("{0}. An Ingress takes other ports if the lab can't have these", states),
     };
   },
 };
 
-const free: Phrase = { en: 'free', ko: '비어 있음' };
+const free = message('free');
 
-async function tryPort(sockets: Sockets, port: number): Promise<Phrase> {
+async function tryPort(sockets: Sockets, port: number): Promise<Message> {
   try {
     (await sockets.listen(port, () => undefined)).dispose();
     return free;
   } catch (error) {
-    return codeOf(error) === 'EADDRINUSE'
-      ? { en: 'in use', ko: '사용 중' }
-      : { en: 'refused by the system', ko: '시스템이 허용하지 않음' };
+    return codeOf(error) === 'EADDRINUSE' ? message('in use') : message('refused by the system');
   }
 }
 

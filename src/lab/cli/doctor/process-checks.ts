@@ -1,45 +1,41 @@
 import { mkdtemp, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { type ByteReader, decodeText } from '../../../base/index.ts';
+import { type ByteReader, decodeText, message } from '../../../base/index.ts';
 import type { Confinement } from '../../../platform/index.ts';
 import { createRealWorld, probeConfinement } from '../../../platform/real/index.ts';
 import type { Check, CheckContext, Finding } from './finding.ts';
 
 /** Starts a program as a pod does, and exchanges a message with it. */
 export const childProcessCheck: Check = {
-  title: { en: 'Child process', ko: '자식 프로세스' },
+  title: message('Child process'),
   async run(context) {
     const startedMs = performance.now();
     await runAsPod(context, '');
     const tookMs = Math.round(performance.now() - startedMs);
-    return { status: 'ok', detail: { en: `answers after ${tookMs} ms`, ko: `${tookMs} ms 만에 응답합니다` } };
+    return { status: 'ok', detail: message('answers after {0} ms', tookMs) };
   },
 };
 
 const confinementFindings: Readonly<Record<Confinement, Finding>> = {
   full: {
     status: 'ok',
-    detail: { en: "Node.js' permission model works", ko: 'Node.js 권한 모델이 동작합니다' },
+    detail: message("Node.js' permission model works"),
   },
   'allow-addons': {
     status: 'note',
-    detail: {
-      en: 'works only with --allow-addons: programs in pods are kept from your files, but Node.js would let them load native code',
-      ko: '--allow-addons가 있어야 동작합니다. 파드의 프로그램은 내 파일에 접근할 수 없지만, Node.js가 네이티브 코드 로드는 막지 않습니다',
-    },
+    detail: message(
+      'works only with --allow-addons: programs in pods are kept from your files, but Node.js would let them load native code',
+    ),
   },
   none: {
     status: 'note',
-    detail: {
-      en: 'none: programs in pods can reach your files, so they run only for folders that you trust',
-      ko: '격리되지 않습니다. 파드의 프로그램이 내 파일에 접근할 수 있으므로 신뢰하는 폴더의 것만 실행합니다',
-    },
+    detail: message('none: programs in pods can reach your files, so they run only for folders that you trust'),
   },
 };
 
 /** Tries Node.js' permission model, also where the lab would take it for granted. */
 export const confinementCheck: Check = {
-  title: { en: 'Confinement', ko: '격리' },
+  title: message('Confinement'),
   run: async () => confinementFindings[await probeConfinement(process.execPath)],
 };
 
@@ -51,12 +47,12 @@ new WebAssembly.Memory({ initial: 2048, maximum: 32768 });`;
 
 /** Runs WebAssembly where PostgreSQL does: in a confined child process. */
 export const webAssemblyCheck: Check = {
-  title: { en: 'WebAssembly', ko: 'WebAssembly' },
+  title: 'WebAssembly',
   async run(context) {
     await runAsPod(context, webAssemblyScript);
     return {
       status: 'ok',
-      detail: { en: 'runs, with the memory for PostgreSQL', ko: '실행되며 PostgreSQL에 필요한 메모리도 확보됩니다' },
+      detail: message('runs, with the memory for PostgreSQL'),
     };
   },
 };

@@ -1,8 +1,17 @@
 import os from 'node:os';
 import manifest from '../../../../package.json' with { type: 'json' };
-import { messageOf } from '../../../base/index.ts';
+import {
+  createTranslate,
+  type Language,
+  loadStrings,
+  message,
+  type Message,
+  messageOf,
+  say,
+  type Translate,
+} from '../../../base/index.ts';
 import { platform } from '../../../platform/real/systems/index.ts';
-import type { Check, CheckContext, Finding, Language, Phrase } from './finding.ts';
+import type { Check, CheckContext, Finding } from './finding.ts';
 import { redact } from './redact.ts';
 
 /** The doctor's result. */
@@ -12,10 +21,10 @@ export interface Report {
   readonly hasFailed: boolean;
 }
 
-const statusWords: Readonly<Record<Finding['status'], Phrase>> = {
-  ok: { en: 'ok', ko: '정상' },
-  note: { en: 'note', ko: '참고' },
-  failed: { en: 'FAILED', ko: '실패' },
+const statusWords: Readonly<Record<Finding['status'], Message>> = {
+  ok: message('ok'),
+  note: message('note'),
+  failed: message('FAILED'),
 };
 
 /** Runs checks at the same time, each for at most `checkMsMax`. Never rejects. */
@@ -28,18 +37,16 @@ export async function runChecks(
   const results = await Promise.all(
     checks.map(async (check) => ({ title: check.title, ...(await runCheck(check, context, checkMsMax)) })),
   );
+  const t = createTranslate(await loadStrings(language));
   const lines = results.map(
-    ({ title, status, detail }) => `[${statusWords[status][language]}] ${title[language]}: ${detail[language]}`,
+    ({ title, status, detail }) => `[${say(statusWords[status], t)}] ${say(title, t)}: ${say(detail, t)}`,
   );
   const failedCount = results.filter(({ status }) => status === 'failed').length;
-  const summary: Phrase =
+  const summary =
     failedCount === 0
-      ? { en: 'No check has failed.', ko: '실패한 검사가 없습니다.' }
-      : {
-          en: `${failedCount} of ${checks.length} checks failed. Paste this text into your bug report.`,
-          ko: `검사 ${checks.length}개 중 ${failedCount}개가 실패했습니다. 이 내용을 버그 리포트에 붙여 넣으세요.`,
-        };
-  const text = [...describeComputer(language), '', ...lines, '', summary[language], ''].join('\n');
+      ? message('No check has failed.')
+      : message('{0} of {1} checks failed. Paste this text into your bug report.', failedCount, checks.length);
+  const text = [...describeComputer(t), '', ...lines, '', say(summary, t), ''].join('\n');
   return { text, hasFailed: failedCount > 0 };
 }
 
@@ -51,7 +58,7 @@ async function runCheck(check: Check, context: Omit<CheckContext, 'signal'>, che
       const seconds = checkMsMax / 1000;
       resolve({
         status: 'failed',
-        detail: { en: `no result in ${seconds} s`, ko: `${seconds}초 안에 끝나지 않았습니다` },
+        detail: message('no result in {0} s', seconds),
       });
       controller.abort();
     }, checkMsMax);
@@ -59,8 +66,7 @@ async function runCheck(check: Check, context: Omit<CheckContext, 'signal'>, che
   try {
     return await Promise.race([check.run({ ...context, signal: controller.signal }), timedOut]);
   } catch (error) {
-    const message = redact(messageOf(error), privateNames());
-    return { status: 'failed', detail: { en: message, ko: message } };
+    return { status: 'failed', detail: redact(messageOf(error), privateNames()) };
   } finally {
     clearTimeout(timer);
   }
@@ -71,7 +77,7 @@ function privateNames(): readonly string[] {
   return [os.hostname(), os.homedir().split(/[\\/]/).at(-1) ?? '', USER, USERNAME, LOGNAME];
 }
 
-function describeComputer(language: Language): readonly string[] {
+function describeComputer(t: Translate): readonly string[] {
   const { node, electron, openssl } = process.versions;
   const cores = os.availableParallelism();
   const memory = `${(os.totalmem() / 1024 ** 3).toFixed(1)} GiB`;
@@ -79,12 +85,12 @@ function describeComputer(language: Language): readonly string[] {
   const proxies = ['HTTP_PROXY', 'HTTPS_PROXY', 'ALL_PROXY', 'NO_PROXY']
     .filter((name) => process.env[name] || process.env[name.toLowerCase()])
     .join(', ');
-  const size: Phrase = { en: `${cores} cores, ${memory}`, ko: `코어 ${cores}개, ${memory}` };
-  const proxyLine: Phrase = { en: `Proxy variables: ${proxies || 'none'}`, ko: `프록시 변수: ${proxies || '없음'}` };
+  const size = message('{0} cores, {1}', cores, memory);
+  const proxyLine = proxies ? message('Proxy variables: {0}', proxies) : message('Proxy variables: none');
   return [
     `Drydock ${manifest.version}`,
-    `${platform} ${os.release()} ${process.arch}, ${size[language]}`,
+    `${platform} ${os.release()} ${process.arch}, ${say(size, t)}`,
     `Node.js ${node}, ${electron === undefined ? `OpenSSL ${openssl}` : `Electron ${electron}`}`,
-    proxyLine[language],
+    say(proxyLine, t),
   ];
 }

@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { mkdtemp } from 'node:fs/promises';
 import path from 'node:path';
+import { message } from '../../../base/index.ts';
 import { standardInput } from '../../../tools/shared/index.ts';
 import type { Check, CheckContext } from './finding.ts';
 
@@ -9,21 +10,20 @@ const commandLine = 'echo 한글 > a.txt && cat a.txt | grep 한 && kubectl vers
 
 /** Runs a command line in the lab's terminal, and looks at the keyboard of the terminal that the doctor runs in. */
 export const terminalCheck: Check = {
-  title: { en: 'Terminal', ko: '터미널' },
+  title: message('Terminal'),
   async run(context) {
     const output = await runShell(context);
     if (!/^한글\r?\nClient Version: /.test(output)) throw new Error(`wrong output: ${output}`);
     if (standardInput().keyboardAdvice === undefined)
       return {
         status: 'ok',
-        detail: { en: "the lab's shell and kubectl work", ko: '실습 환경의 셸과 kubectl이 동작합니다' },
+        detail: message("the lab's shell and kubectl work"),
       };
     return {
       status: 'note',
-      detail: {
-        en: "the lab's shell and kubectl work. This terminal passes no keys to the tools: use the lab's terminal for -it",
-        ko: '실습 환경의 셸과 kubectl이 동작합니다. 지금 이 터미널은 도구에 키 입력을 전달하지 않으니 -it는 실습 환경의 터미널에서 쓰세요',
-      },
+      detail: message(
+        "the lab's shell and kubectl work. This terminal passes no keys to the tools: use the lab's terminal for -it",
+      ),
     };
   },
 };

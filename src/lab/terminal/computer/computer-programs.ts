@@ -1,5 +1,6 @@
 import path from 'node:path';
-import { administrationKind, isAdministration, isNodePath } from '../../../formats/index.ts';
+import { shownName } from '../shown-name.ts';
+import { administrationKind, isAdministration, isNodePath, showInvisible } from '../../../formats/index.ts';
 import {
   baseName,
   computerPathAt,
@@ -68,7 +69,14 @@ export function drydockProgram(context: TerminalContext): Program {
   return (own) => {
     const args = own.args.slice(1);
     const isHarmless = harmlessVerbs.includes(args[0] ?? 'help') && !args.some((arg) => arg.startsWith('--data-dir'));
-    if (!context.isTrusted && !isHarmless) return own.complain(context.texts.untrusted(`drydock ${args[0]}`), 126);
+    if (!context.isTrusted && !isHarmless)
+      return own.complain(
+        context.t(
+          '{0}: this is a program of your computer. It runs only in a folder that you trust. In VS Code, run "Workspaces: Manage Workspace Trust".',
+          showInvisible(`drydock ${args[0]}`),
+        ),
+        126,
+      );
     // An untrusted folder must not choose what Node.js or git load.
     const { NODE_OPTIONS: _options, ...variables } = variablesFor(context, own, context.isTrusted);
     return runOnPipes(own, {
@@ -81,35 +89,84 @@ export function drydockProgram(context: TerminalContext): Program {
 }
 
 /** Points to a node's shell, instead of running a command that would administer the computer. */
-export function refuseAdministration({ texts }: TerminalContext, process: Process): Promise<number> {
-  return process.complain(`${texts.administersComputer(baseName(process.args[0] ?? ''))}\n${texts.useNode}`, 126);
+export function refuseAdministration({ t }: TerminalContext, process: Process): Promise<number> {
+  return process.complain(
+    `${t('{0}: not run, because here it would act on your own computer, not on the cluster.', showInvisible(baseName(process.args[0] ?? '')))}\n${t("hint: a command that sets up or repairs a node belongs in that node's shell. Open it with: ssh node-1")}`,
+    126,
+  );
 }
 
 const becomesRoot = (command: string): boolean => administrationKind(baseName(command)) === 'root';
 
 /** Offers the command of a process in the system's terminal. It has not run, so the exit code is not 0. */
 function sendToConsole(context: TerminalContext, process: Process): Promise<number> {
-  const { window, texts } = context;
+  const { window, t } = context;
   const [command = '', ...args] = process.args;
   const name = baseName(command);
-  if (!context.isTrusted) return process.complain(texts.untrusted(name), 126);
+  if (!context.isTrusted)
+    return process.complain(
+      t(
+        '{0}: this is a program of your computer. It runs only in a folder that you trust. In VS Code, run "Workspaces: Manage Workspace Trust".',
+        showInvisible(name),
+      ),
+      126,
+    );
   // Programs such as tmux and ssh run their arguments, and editors save them.
   if (args.some((arg) => isNodePath(arg) || arg.split(/[\s;&|]/).some(becomesRoot)))
     return refuseAdministration(context, process);
   const host = findLabDestination(context.settings.labFolder, process);
-  if (host !== undefined) return process.complain(texts.onlyInLab(name, host), 126);
+  if (host !== undefined)
+    return process.complain(
+      t(
+        "{0}: not run, because {1} exists only inside the lab, and this program of your computer would look for it on the real network.\nhint: this terminal's ssh, scp, curl, kubectl and helm reach the nodes. For a real host, use your system's terminal.",
+        shownName(name),
+        shownName(host),
+      ),
+      126,
+    );
   window?.showConsole([name, ...args.map((arg) => computerArgument(process, arg))], computerWorkingFolder(process));
-  return process.complain(window === undefined ? texts.needsConsole(name) : texts.sentToConsole(name), 126);
+  return process.complain(
+    window === undefined
+      ? t('{0}: this program needs the terminal of your system. Run it there.', showInvisible(name))
+      : t(
+          '{0}: this program needs the terminal of your system. The command is ready there: press Enter.',
+          showInvisible(name),
+        ),
+    126,
+  );
 }
 
 async function runFile(context: TerminalContext, process: Process, command: string | undefined): Promise<number> {
   const [name = '', ...args] = process.args;
-  if (!context.isTrusted) return process.complain(context.texts.untrusted(name), 126);
+  if (!context.isTrusted)
+    return process.complain(
+      context.t(
+        '{0}: this is a program of your computer. It runs only in a folder that you trust. In VS Code, run "Workspaces: Manage Workspace Trust".',
+        showInvisible(name),
+      ),
+      126,
+    );
   if (command === undefined) return process.complain(`${name}: command not found`, 127);
   const host = findLabDestination(context.settings.labFolder, process);
-  if (host !== undefined) return process.complain(context.texts.onlyInLab(baseName(name), host), 126);
+  if (host !== undefined)
+    return process.complain(
+      context.t(
+        "{0}: not run, because {1} exists only inside the lab, and this program of your computer would look for it on the real network.\nhint: this terminal's ssh, scp, curl, kubectl and helm reach the nodes. For a real host, use your system's terminal.",
+        shownName(baseName(name)),
+        shownName(host),
+      ),
+      126,
+    );
   const folder = computerPathAt(process.system.files, process.workingFolder);
-  if (folder === undefined) return process.complain(context.texts.notOnComputer(name, process.workingFolder), 126);
+  if (folder === undefined)
+    return process.complain(
+      context.t(
+        "{0}: {1} is not on your computer, so this program can't run there. Go to one of your folders, or to ~.",
+        showInvisible(name),
+        showInvisible(process.workingFolder),
+      ),
+      126,
+    );
   // Most programs never read KUBECONFIG, so they run without it instead of being refused.
   const server = findServerInKubeconfig(process, kubeconfigOf(process));
   const withheld = server !== undefined && { KUBECONFIG: missingKubeconfig(context) };
@@ -120,7 +177,14 @@ async function runFile(context: TerminalContext, process: Process, command: stri
     variables: { ...variablesFor(context, process, true), ...withheld },
   });
   if (exitCode === 0 || server === undefined) return exitCode;
-  return process.complain(context.texts.kubeconfigWithheld(baseName(name), server), exitCode);
+  return process.complain(
+    context.t(
+      "hint: {0} did not get your KUBECONFIG, because {1} exists only inside the lab. If it needs the cluster, use the lab's own kubeconfig, as a new terminal does.",
+      shownName(baseName(name)),
+      shownName(server),
+    ),
+    exitCode,
+  );
 }
 
 const kubeconfigOf = (own: Process): string => own.variable('KUBECONFIG') || `${learner.home}/.kube/config`;

@@ -1,5 +1,5 @@
 import net from 'node:net';
-import { embeddedIpv4 } from '../../../formats/index.ts';
+import { embeddedIpv4, showInvisible } from '../../../formats/index.ts';
 import { NetworkError, notFoundError, type PodNetwork } from '../../../linux/kernel/net/index.ts';
 import { resolveHost } from '../../../platform/real/outbound/index.ts';
 import type { TerminalContext } from '../context.ts';
@@ -23,7 +23,13 @@ export function createComputerNetwork(
     const known = addressesWithoutDns(name, readHosts());
     if (known !== undefined) return known;
     const isInside = clusterName.test(name);
-    if (isInside) notify(context.texts.insideCluster(host));
+    if (isInside)
+      notify(
+        context.t(
+          '{0} is inside the cluster, and this terminal is outside. Use kubectl port-forward, or kubectl exec in a pod.',
+          showInvisible(host),
+        ),
+      );
     const found = isInside ? [] : await resolveHost(name).catch(() => []);
     if (found.length === 0) throw notFoundError(host);
     return found.map(({ address }) => address).sort((a, b) => net.isIP(a) - net.isIP(b));

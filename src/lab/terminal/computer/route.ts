@@ -1,6 +1,6 @@
 import net from 'node:net';
 import { type ByteDuplex, codeOf, messageOf } from '../../../base/index.ts';
-import { labAddressKind, embeddedIpv4 } from '../../../formats/index.ts';
+import { embeddedIpv4, labAddressKind, showInvisible } from '../../../formats/index.ts';
 import { connectError } from '../../../linux/kernel/net/index.ts';
 import { toByteReader, toByteWriter } from '../../../platform/real/index.ts';
 import { isPoolAddress } from '../address-pools.ts';
@@ -20,7 +20,7 @@ const questionTimeoutMs = 3000;
  * tells the learner why an address of the lab is out of reach.
  */
 export async function connectToAddress(
-  { texts, kubeconfig, settings }: TerminalContext,
+  { t, kubeconfig, settings }: TerminalContext,
   notify: (text: string) => void,
   address: string,
   port: number,
@@ -31,20 +31,46 @@ export async function connectToAddress(
     notify(why);
     throw connectError('EHOSTUNREACH', ip, port);
   };
-  if (kind === 'pod' || kind === 'service') return unreachable(texts.insideCluster(ip));
+  if (kind === 'pod' || kind === 'service')
+    return unreachable(
+      t(
+        '{0} is inside the cluster, and this terminal is outside. Use kubectl port-forward, or kubectl exec in a pod.',
+        showInvisible(ip),
+      ),
+    );
   const isInPool = privateAddress.test(ip) && isPoolAddress(settings.labFolder, ip);
   if (kind === 'node' || isInPool) {
     const result = await openLabTunnel(kubeconfig, ip, port, nodeTimeoutMs).catch((error: unknown) =>
-      unreachable(texts.noLabNetwork(messageOf(error))),
+      unreachable(t("Cannot reach the lab's network: {0}", messageOf(error))),
     );
     if (typeof result !== 'string') return result;
-    if (result === 'stopped') return unreachable(texts.stopped);
-    if (result === 'container') return unreachable(texts.insideDocker(ip));
-    if (result === 'EHOSTUNREACH' && isInPool) return unreachable(texts.silentPoolAddress(ip));
+    if (result === 'stopped')
+      return unreachable(
+        t(
+          'The lab is not running. Start it with "Drydock: Start Cluster" in VS Code. Without VS Code, run: drydock up',
+        ),
+      );
+    if (result === 'container')
+      return unreachable(
+        t(
+          '{0} is the address of a container inside Docker. Publish its port with docker run -p, and use localhost.',
+          ip,
+        ),
+      );
+    if (result === 'EHOSTUNREACH' && isInPool)
+      return unreachable(
+        t(
+          "{0} is in an IPAddressPool of MetalLB. It answers only at a Service's port, and only if the pool has an L2Advertisement and comes from a trusted folder.",
+          ip,
+        ),
+      );
     throw connectError(result === 'notInLab' ? 'EHOSTUNREACH' : result, ip, port);
   }
   const askLab = () => openLabTunnel(kubeconfig, ip, port, questionTimeoutMs).catch(() => undefined);
-  if (privateAddress.test(ip) && (await askLab()) === 'container') return unreachable(texts.insideDocker(ip));
+  if (privateAddress.test(ip) && (await askLab()) === 'container')
+    return unreachable(
+      t('{0} is the address of a container inside Docker. Publish its port with docker run -p, and use localhost.', ip),
+    );
   return dialComputerNetwork(ip, port).catch(async (error: unknown) => {
     // A load balancer has the address 127.0.0.1, but only root may open its port 80 there.
     const balancer = ip === '127.0.0.1' && port <= privilegedPortMax ? await askLab() : undefined;

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { shownName } from '../shown-name.ts';
 import { createMutex } from '../../../base/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import type { ShellPlace } from '../../../formats/messages/index.ts';
@@ -19,7 +20,7 @@ import { isInScript } from '../in-script.ts';
 
 /** Decides what the tools of an interactive terminal may send to another cluster than the lab. */
 export class TerminalGuard {
-  private readonly context: Pick<TerminalContext, 'settings' | 'texts' | 'kubeconfig'>;
+  private readonly context: Pick<TerminalContext, 'settings' | 't' | 'kubeconfig'>;
   private readonly terminal: Terminal;
   private readonly lesson: () => ShellPlace['lesson'];
   /** The tools of a pipeline must not ask at the same time. */
@@ -56,20 +57,37 @@ export class TerminalGuard {
 
   /** Why a process must not send a request. Undefined: it may. Rejects if the process is killed while it asks. */
   async refusalOf(process: Process, request: ForeignRequest): Promise<string | undefined> {
-    const { texts } = this.context;
+    const { t } = this.context;
     const { context, url, isWrite, isExplicit } = request;
     // A command may call the lab without its CA, as with --insecure-skip-tls-verify.
     const lab = writtenLab(this.context.kubeconfig);
     if (lab?.url === url && isLabServer(lab, this.authorities())) return undefined;
     if (this.earlierJobs?.has(process.group) === false)
-      return isExplicit ? texts.lessonNamesOtherServer(url) : texts.lessonOnlyInLab(context);
+      return isExplicit
+        ? t(
+            "A lesson's commands run only in the lab, and {0} is neither the lab nor its kubectl proxy running in a Drydock terminal.",
+            shownName(url),
+          )
+        : t(
+            'A lesson\'s commands run only in the lab, and "{0}" is another cluster. To go back: kubectl config use-context drydock',
+            shownName(context),
+          );
     if (!isWrite || isExplicit || (this.lesson() === undefined && isInScript(process))) return undefined;
-    if (process.group !== this.terminal.foregroundGroup) return texts.cannotAsk(context);
-    const question = { text: `\x1b[1;31m${texts.confirmWrite(context, url)}\x1b[0m`, defaultAnswer: false };
+    if (process.group !== this.terminal.foregroundGroup)
+      return t(
+        '"{0}" is not the lab, and a background job can\'t ask you. To change that cluster, name it with --context (helm: --kube-context).',
+        shownName(context),
+      );
+    const question = {
+      text: `\x1b[1;31m${t('"{0}" ({1}) is not the lab.\nLet this command change that cluster?', shownName(context), shownName(url))}\x1b[0m`,
+      defaultAnswer: false,
+    };
     return this.mutex(async () => {
       if (!this.answers.has(url) && process.exitCode === undefined)
         this.answers.set(url, await askYesNo(this.terminal, process, question));
-      return this.answers.get(url) === true ? undefined : texts.writeDeclined;
+      return this.answers.get(url) === true
+        ? undefined
+        : t('Cancelled. To go back to the lab: kubectl config use-context drydock');
     });
   }
 }

@@ -110,7 +110,10 @@ export class ToolPool {
     const { promise, resolve } = createDeferred<void>();
     this.waiting.add(resolve);
     const notice = process.system.clock.schedule(quietWaitMs, () =>
-      process.post(2, `${this.context.texts.tooManyTools(runningMax)}\n`),
+      process.post(
+        2,
+        `${this.context.t('{0} tools are running in this terminal. This one waits until one of them ends.', runningMax)}\n`,
+      ),
     );
     // A process that is killed just after it was given a slot hands it on.
     await process.block(promise, () => this.waiting.delete(resolve) || this.releaseSlot()).finally(notice.dispose);

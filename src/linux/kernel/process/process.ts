@@ -365,7 +365,8 @@ export class Process {
 
   /** Writes a message as a line to standard error. Returns exitCode, for `return process.complain(…)`. */
   async complain(message: string, exitCode = 1): Promise<number> {
-    await this.write(2, `${message}\n`);
+    const translated = this.files[2]?.terminal && this.system.spec.translateComplaint?.(message);
+    await this.write(2, `${translated ?? message}\n`);
     return exitCode;
   }
 

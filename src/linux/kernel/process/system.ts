@@ -125,6 +125,8 @@ export interface SystemSpec {
   readonly isPushed?: boolean | undefined;
   /** As in Image. */
   readonly isLenient?: boolean | undefined;
+  /** Translates the hints in an error for the screen. A container has none: its client does that. */
+  readonly translateComplaint?: (text: string) => string;
   /** A line for a person at the prompt who has typed a command that does not exist. */
   readonly missingCommandHint?: (name: string, isTyped: boolean) => string | undefined;
   /** Looks at a word that may be a path of Windows, before the shell expands it. */

@@ -1,6 +1,7 @@
+import type { Message } from '../../../base/index.ts';
 import { flag, type FlagValues, type Machine } from '../../shared/index.ts';
 import type { Chart, Dependency } from '../chart/chart.ts';
-import { fail, failWith, type Hint, hintOf } from '../errors.ts';
+import { fail, failWith, hintOf } from '../errors.ts';
 import { type ChartIndex, findVersion, type IndexEntry } from '../repository/chart-index.ts';
 import { downloadEntry } from '../repository/download-chart.ts';
 import { fetchNewIndex } from '../repository/repository-client.ts';
@@ -105,7 +106,7 @@ function entryOf(index: ChartIndex, { name, repository, version = '' }: Dependen
 }
 
 /** Throws Helm's error for a dependency that has no version in its range. */
-export function failForVersion({ name, repository, version = '' }: Dependency, hint?: Hint): never {
+export function failForVersion({ name, repository, version = '' }: Dependency, hint?: Message): never {
   return fail(
     `can't get a valid version for 1 subchart(s): "${name}" (repository "${repository}", version "${version}"). Make sure a matching chart version exists in the repo, or change the version constraint in Chart.yaml`,
     hint,

@@ -1,3 +1,4 @@
+import { say } from '../../../base/index.ts';
 import { showInvisible } from '../../../formats/index.ts';
 import {
   type Dialect,
@@ -13,7 +14,7 @@ import {
   withHelpAsFlag,
 } from '../../shared/index.ts';
 import { textInside } from '../../kubectl/index.ts';
-import { fail, sayHint, lacking, MissingFeatureError } from '../errors.ts';
+import { fail, hintOf, lacking, MissingFeatureError } from '../errors.ts';
 import type { Call, Command } from './command.ts';
 import { lackingFlags, root } from './command-list.ts';
 import { completeHelm } from './completion.ts';
@@ -33,7 +34,7 @@ export async function runHelm(machine: Machine, args: readonly string[]): Promis
   } catch (error) {
     const message = textInside(error);
     const { t } = machine.errors;
-    const advice = error instanceof MissingFeatureError ? realToolHint('helm', machine) : sayHint(error, t);
+    const advice = error instanceof MissingFeatureError ? realToolHint('helm', machine) : say(hintOf(error) ?? '', t);
     const hint = await userFiles.hintLine({ args, message, hint: advice }, t);
     await machine.errors.write(showInvisible(`Error: ${message}\n${hint ? `${hint.replace(/^h/, 'H')}\n` : ''}`));
     return 1;

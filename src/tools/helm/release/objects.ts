@@ -1,6 +1,6 @@
 /** The objects of a manifest, and who owns them. Helm: pkg/kube, Build; pkg/action/validate.go. */
 import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
-import { message, messageOf, unknownKindHint } from '../../../base/index.ts';
+import { message, messageOf, unknownKindAdvice } from '../../../base/index.ts';
 import { isYamlMap, readManifestDocuments } from '../../../formats/index.ts';
 import { CommandError, type Place, placePath } from '../../kubectl/index.ts';
 import { fail, failWith, wrapped } from '../errors.ts';
@@ -33,7 +33,7 @@ async function itemOf({ mapper, namespace: usual }: Cluster, object: KubernetesO
     if (!(error instanceof CommandError)) throw error;
     return fail(
       `resource mapping not found for name: "${name}" namespace: "${metadata?.namespace ?? ''}" from "": ${messageOf(error)}\nensure CRDs are installed first`,
-      (t) => unknownKindHint(apiVersion, t).trim(),
+      unknownKindAdvice(apiVersion),
     );
   });
   const namespace = mapping.namespaced ? metadata?.namespace || usual : '';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { inEnglish, message } from '../../../../src/base/index.ts';
 import type { ObjectRef } from '../../../../src/kubernetes/api/index.ts';
 import { fixOf, toGraphReasons } from '../../../../src/editor/extension/graph/graph-reasons.ts';
 import { refusedReason } from '../../../../src/editor/extension/manifests/refused-reason.ts';
 import { sayAll } from '../../../../src/editor/extension/ui/translate-health.ts';
-import { inManifest, message, type Reason } from '../../../../src/kubernetes/health/index.ts';
-import { inEnglish } from '../../../../src/editor/language/problem.ts';
+import { inManifest, type Reason } from '../../../../src/kubernetes/health/index.ts';
 
 const ref = (kind: string, name: string): ObjectRef => ({ apiVersion: 'v1', kind, name, namespace: 'default' });
 const reason = (id: string, name: string, more: Partial<Reason> = {}): Reason => ({

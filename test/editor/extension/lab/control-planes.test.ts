@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { inEnglish } from '../../../../src/base/index.ts';
 import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { type Client, createClient } from '../../../../src/kubernetes/client/index.ts';
 import { breakChoices, repairAll } from '../../../../src/editor/extension/break/break-choices.ts';
@@ -9,7 +10,6 @@ import { sendRaft } from '../../../../src/editor/extension/graph/graph-raft.ts';
 import { applyPlanesSetting } from '../../../../src/editor/extension/lab/control-planes-setting.ts';
 import { memberLines } from '../../../../src/editor/extension/tree/control-plane-lines.ts';
 import { memberRef, memberStates } from '../../../../src/kubernetes/health/index.ts';
-import { inEnglish } from '../../../../src/editor/language/index.ts';
 import type { GraphRaft } from '../../../../src/editor/protocol/index.ts';
 import { startLab } from '../../../lab/cluster/control-planes/lab.ts';
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { message } from '../../../../src/base/index.ts';
 import { readLessons } from '../../../../scripts/lesson/course.ts';
 import {
   givesAnswer,
@@ -13,7 +14,7 @@ import {
   withoutShortCut,
 } from '../../../../src/editor/extension/lessons/hidden-cause.ts';
 import { lessonIdOf } from '../../../../src/editor/practice/index.ts';
-import { message, quorumReason, type Reason } from '../../../../src/kubernetes/health/index.ts';
+import { quorumReason, type Reason } from '../../../../src/kubernetes/health/index.ts';
 import { membersWith } from '../../graph/members.ts';
 
 const shop = { id: 'shop', namespace: 'quiet-shop', resources: [] };

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { stringify } from 'yaml';
-import { Emitter } from '../../../../src/base/index.ts';
+import { Emitter, inEnglish } from '../../../../src/base/index.ts';
 import { connectSession } from '../../../../src/editor/extension/connection/session.ts';
 import { setFolderNamespace } from '../../../../src/editor/extension/manifests/file-namespace.ts';
 import { createManifestActions } from '../../../../src/editor/extension/manifests/manifest-actions.ts';
@@ -9,7 +9,6 @@ import { createChosenCluster } from '../../../../src/editor/extension/other-clus
 import { runOnRealCluster } from '../../../../src/editor/extension/real-cluster/run-on-real-cluster.ts';
 import { answerQuestionsWith } from '../../../../src/editor/extension/ui/ask.ts';
 import { createTexts } from '../../../../src/editor/extension/ui/read-only-texts.ts';
-import { inEnglish } from '../../../../src/editor/language/problem.ts';
 import { loadApiSchema } from '../../../../src/editor/language/schema/api-schema.ts';
 import { createLanguageWorkspace } from '../../../../src/editor/language/workspace.ts';
 import { type Deployment, type Pod, resourceRefs } from '../../../../src/kubernetes/api/index.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { inEnglish, message } from '../../../../src/base/index.ts';
 import type { KubernetesObject, NodeConfig, ObjectRef } from '../../../../src/kubernetes/api/index.ts';
 import type { ServedResource } from '../../../../src/editor/extension/connection/discovery.ts';
 import { pluralOf } from '../../../../src/editor/extension/tree/kind-folders.ts';
 import type { TreeEntry, TreeSource, TreeTarget } from '../../../../src/editor/extension/tree/tree-entry.ts';
 import { treeChildren } from '../../../../src/editor/extension/tree/tree-lines.ts';
-import { message, nodeConfigReason, type Reason } from '../../../../src/kubernetes/health/index.ts';
-import { inEnglish } from '../../../../src/editor/language/index.ts';
+import { nodeConfigReason, type Reason } from '../../../../src/kubernetes/health/index.ts';
 
 const resource = (group: string, name: string, kind: string, namespaced = true): ServedResource => ({
   group,

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
+import { message } from '../../../../src/base/index.ts';
 import { builtinResources, type KubernetesObject } from '../../../../src/kubernetes/api/index.ts';
 import type { HttpsTransport } from '../../../../src/editor/extension/connection/https-transport.ts';
 import { firstAppOf, startFirstApp } from '../../../../src/editor/extension/welcome/first-app.ts';
 import type { ClusterSession } from '../../../../src/editor/extension/connection/session.ts';
-import { message, type Reason } from '../../../../src/kubernetes/health/index.ts';
+import type { Reason } from '../../../../src/kubernetes/health/index.ts';
 import { startSmallCluster } from '../../traces/small-cluster.ts';
 
 const manifest = 'lessons/first-app/files/hello-app.yaml';

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { message } from '../../../../src/base/index.ts';
 import { realClock } from '../../../../src/platform/real/index.ts';
 import { applications, type KubernetesObject, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { createClient } from '../../../../src/kubernetes/client/index.ts';
@@ -9,7 +10,7 @@ import { missingAddOn } from '../../../../src/editor/extension/manifests/install
 import { createObjectStore } from '../../../../src/editor/extension/connection/object-store.ts';
 import { createRefusedManifests } from '../../../../src/editor/extension/manifests/refused-manifests.ts';
 import { createSession, keepDiscovery } from '../../../../src/editor/extension/connection/session.ts';
-import { type Fix, message } from '../../../../src/kubernetes/health/index.ts';
+import type { Fix } from '../../../../src/kubernetes/health/index.ts';
 import { FakeApi } from '../../../kubernetes/client/fake-api.ts';
 
 vi.mock('vscode', () => ({

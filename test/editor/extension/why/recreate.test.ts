@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { afterAll, beforeEach, expect, it, vi } from 'vitest';
+import { message } from '../../../../src/base/index.ts';
 import { type ClusterSession, connectSession } from '../../../../src/editor/extension/connection/session.ts';
 import { guard } from '../../../../src/editor/extension/other-cluster/write-guard.ts';
 import { applyFix } from '../../../../src/editor/extension/why/apply-fix.ts';
@@ -8,7 +9,6 @@ import { recreate, StillDeleting } from '../../../../src/editor/extension/why/re
 import { Recreations } from '../../../../src/editor/extension/why/recreations.ts';
 import { newStatusError, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../../../src/kubernetes/client/index.ts';
-import { message } from '../../../../src/kubernetes/health/index.ts';
 import { createRealWorld } from '../../../../src/platform/real/index.ts';
 import { createSimulatedClock } from '../../../../src/platform/simulated/clock.ts';
 import { startLabServer } from '../other-cluster/lab-server.ts';

@@ -44,6 +44,7 @@ export function openLabShell(scratch: string): TestShell {
   const root = fs.mkdtempSync(`${scratch}/lab-`);
   process.env.PATH = ''; // so that it never runs one of GNU's tools
   const terminal = new LabTerminal({
+    strings: {},
     settings: { labFolder: scratch, ownFolder: `${scratch}/own`, language: 'en' },
     place: { workspaceFolders: [root], kubeconfig: '' },
     isTrusted: true,

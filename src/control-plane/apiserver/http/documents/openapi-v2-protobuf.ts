@@ -21,14 +21,14 @@ type MessageName =
   | 'response'
   | 'schema';
 
-const message = (name: MessageName): Form => ({ message: () => messages[name] });
+const nested = (name: MessageName): Form => ({ message: () => messages[name] });
 
 /** ParametersItem { Parameter { BodyParameter } }, or the same with NonBodyParameter { … }. */
 const parameter: Form = {
   choose(value) {
     const { in: place } = value as { readonly in?: unknown };
-    if (place === 'body') return wrapped(1, wrapped(1, message('bodyParameter')));
-    const inner = place === 'query' ? wrapped(3, message('queryParameter')) : wrapped(4, message('pathParameter'));
+    if (place === 'body') return wrapped(1, wrapped(1, nested('bodyParameter')));
+    const inner = place === 'query' ? wrapped(3, nested('queryParameter')) : wrapped(4, nested('pathParameter'));
     return wrapped(1, wrapped(2, inner));
   },
 };
@@ -50,13 +50,13 @@ const messages: Readonly<Record<MessageName, Message>> = {
   document: {
     fields: {
       swagger: [1, 'string'],
-      info: [2, message('info')],
+      info: [2, nested('info')],
       consumes: [6, strings],
       produces: [7, strings],
-      paths: [8, { map: message('pathItem'), field: 2 }],
-      definitions: [9, { map: message('schema'), field: 1 }],
+      paths: [8, { map: nested('pathItem'), field: 2 }],
+      definitions: [9, { map: nested('schema'), field: 1 }],
       security: [12, { each: { map: wrapped(1, strings), field: 1 } }],
-      securityDefinitions: [13, { map: wrapped(2, message('apiKeySecurity')), field: 1 }],
+      securityDefinitions: [13, { map: wrapped(2, nested('apiKeySecurity')), field: 1 }],
     },
     extensions: 16,
   },
@@ -67,13 +67,13 @@ const messages: Readonly<Record<MessageName, Message>> = {
   },
   pathItem: {
     fields: {
-      get: [2, message('operation')],
-      put: [3, message('operation')],
-      post: [4, message('operation')],
-      delete: [5, message('operation')],
-      options: [6, message('operation')],
-      head: [7, message('operation')],
-      patch: [8, message('operation')],
+      get: [2, nested('operation')],
+      put: [3, nested('operation')],
+      post: [4, nested('operation')],
+      delete: [5, nested('operation')],
+      options: [6, nested('operation')],
+      head: [7, nested('operation')],
+      patch: [8, nested('operation')],
       parameters: [9, { each: parameter }],
     },
     extensions: 10,
@@ -87,7 +87,7 @@ const messages: Readonly<Record<MessageName, Message>> = {
       produces: [6, strings],
       consumes: [7, strings],
       parameters: [8, { each: parameter }],
-      responses: [9, { map: wrapped(1, message('response')), field: 1 }],
+      responses: [9, { map: wrapped(1, nested('response')), field: 1 }],
       schemes: [10, strings],
       deprecated: [11, 'boolean'],
     },
@@ -99,13 +99,13 @@ const messages: Readonly<Record<MessageName, Message>> = {
       name: [2, 'string'],
       in: [3, 'string'],
       required: [4, 'boolean'],
-      schema: [5, message('schema')],
+      schema: [5, nested('schema')],
     },
     extensions: 6,
   },
   queryParameter: subSchema(1),
   pathParameter: subSchema(0),
-  response: { fields: { description: [1, 'string'], schema: [2, wrapped(1, message('schema'))] }, extensions: 5 },
+  response: { fields: { description: [1, 'string'], schema: [2, wrapped(1, nested('schema'))] }, extensions: 5 },
   schema: {
     fields: {
       $ref: [1, 'string'],
@@ -121,11 +121,11 @@ const messages: Readonly<Record<MessageName, Message>> = {
       uniqueItems: [16, 'boolean'],
       required: [19, strings],
       enum: [20, { each: 'any' }],
-      additionalProperties: [21, wrapped(1, message('schema'))],
+      additionalProperties: [21, wrapped(1, nested('schema'))],
       type: [22, wrapped(1, 'string')],
-      items: [23, wrapped(1, message('schema'))],
-      allOf: [24, { each: message('schema') }],
-      properties: [25, { map: message('schema'), field: 1 }],
+      items: [23, wrapped(1, nested('schema'))],
+      allOf: [24, { each: nested('schema') }],
+      properties: [25, { map: nested('schema'), field: 1 }],
       readOnly: [27, 'boolean'],
     },
     extensions: 31,

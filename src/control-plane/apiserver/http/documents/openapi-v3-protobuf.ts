@@ -20,12 +20,12 @@ type MessageName =
   | 'reference'
   | 'securityScheme';
 
-const message = (name: MessageName): Form => ({ message: () => messages[name] });
+const nested = (name: MessageName): Form => ({ message: () => messages[name] });
 const pairs = (form: Form): Form => ({ map: form, field: 1 });
 const schema: Form = {
-  choose: (value) => ('$ref' in (value as object) ? wrapped(2, message('reference')) : wrapped(1, message('schema'))),
+  choose: (value) => ('$ref' in (value as object) ? wrapped(2, nested('reference')) : wrapped(1, nested('schema'))),
 };
-const content = pairs(message('mediaType'));
+const content = pairs(nested('mediaType'));
 /** The message has only these three types, so a default that is an object is left out. */
 const defaultValue: Form = {
   choose: (value) =>
@@ -37,15 +37,15 @@ const defaultValue: Form = {
           ? wrapped(3, 'string')
           : { message: () => ({ fields: {} }) },
 };
-const ofOperation = message('operation');
+const ofOperation = nested('operation');
 
 const messages: Readonly<Record<MessageName, Message>> = {
   document: {
     fields: {
       openapi: [1, 'string'],
-      info: [2, message('info')],
-      paths: [4, { map: message('pathItem'), field: 1 }],
-      components: [5, message('components')],
+      info: [2, nested('info')],
+      paths: [4, { map: nested('pathItem'), field: 1 }],
+      components: [5, nested('components')],
     },
     extensions: 9,
   },
@@ -59,7 +59,7 @@ const messages: Readonly<Record<MessageName, Message>> = {
       options: [8, ofOperation],
       head: [9, ofOperation],
       patch: [10, ofOperation],
-      parameters: [13, { each: wrapped(1, message('parameter')) }],
+      parameters: [13, { each: wrapped(1, nested('parameter')) }],
     },
     extensions: 14,
   },
@@ -69,9 +69,9 @@ const messages: Readonly<Record<MessageName, Message>> = {
       summary: [2, 'string'],
       description: [3, 'string'],
       operationId: [5, 'string'],
-      parameters: [6, { each: wrapped(1, message('parameter')) }],
-      requestBody: [7, wrapped(1, message('requestBody'))],
-      responses: [8, message('responses')],
+      parameters: [6, { each: wrapped(1, nested('parameter')) }],
+      requestBody: [7, wrapped(1, nested('requestBody'))],
+      responses: [8, nested('responses')],
       deprecated: [10, 'boolean'],
     },
     extensions: 13,
@@ -92,13 +92,13 @@ const messages: Readonly<Record<MessageName, Message>> = {
   },
   mediaType: { fields: { schema: [1, schema] }, extensions: 5 },
   responses: {
-    fields: { default: [1, wrapped(1, message('response'))] },
-    others: [2, wrapped(1, message('response'))],
+    fields: { default: [1, wrapped(1, nested('response'))] },
+    others: [2, wrapped(1, nested('response'))],
     extensions: 3,
   },
   response: { fields: { description: [1, 'string'], content: [3, content] }, extensions: 5 },
   components: {
-    fields: { schemas: [1, pairs(schema)], securitySchemes: [7, pairs(wrapped(1, message('securityScheme')))] },
+    fields: { schemas: [1, pairs(schema)], securitySchemes: [7, pairs(wrapped(1, nested('securityScheme')))] },
     extensions: 10,
   },
   securityScheme: {
@@ -124,7 +124,7 @@ const messages: Readonly<Record<MessageName, Message>> = {
       allOf: [26, { each: schema }],
       oneOf: [27, { each: schema }],
       anyOf: [28, { each: schema }],
-      not: [29, message('schema')],
+      not: [29, nested('schema')],
       items: [30, wrapped(1, schema)],
       properties: [31, pairs(schema)],
       additionalProperties: [
