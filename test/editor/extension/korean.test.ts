@@ -49,7 +49,7 @@ const english = new Set(
  */
 function wordsLeft(text: string): readonly string[] {
   const read = text
-    .replaceAll(/(?<=[가-힣`]\*{0,2})\([A-Za-z][\w ,/-]*\)/g, '')
+    .replaceAll(/(?<=[가-힣`]\*{0,2}|\*\*)\([A-Za-z][\w ,/-]*\)/g, '')
     .replaceAll(/`[^`]*`/g, '')
     .replaceAll(/\[[^\]]*\]\((#|files\/)[^)]*\)/g, '') // names of objects and files
     .replaceAll(/\]\([^)]*\)/g, ']')
@@ -105,7 +105,7 @@ describe('in Korean, no English is left', () => {
         withoutNames(readText(path.join('lessons', file)))
           .split('\n')
           // the part before the colon names a step or a check
-          .map((line, index) => [`${file}:${index + 1}`, line.replace(/^(## |- )[^:`]*:/, '')] as const),
+          .map((line, index) => [`${file}:${index + 1}`, line.replace(/^(## |- )[\w .-]*:/, '')] as const),
       );
     const course = [...readText('lessons/course.yaml').matchAll(/ko: (.*?) \}/g)].map(
       ([, text = '']) => ['course.yaml', text] as const,
