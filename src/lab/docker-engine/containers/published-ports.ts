@@ -57,7 +57,9 @@ export async function publishPorts(
     } catch (error) {
       if (!(error instanceof SocketError)) throw error;
       const why =
-        error.code === 'EADDRINUSE' ? serverText('port is already allocated') : `${error.message}. Take one like 8080`;
+        error.code === 'EADDRINUSE'
+          ? 'port is already allocated'
+          : serverText('{0}. Take one like 8080', error.message);
       refuse(
         409,
         `driver failed programming external connectivity on endpoint ${record.name}: Bind for 127.0.0.1:${last} failed: ${why}`,
