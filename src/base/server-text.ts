@@ -12,7 +12,7 @@ export const serverKeySuffix: string = '/server';
  * Each line is matched by itself, so it needs words that only we print. A value at the start or the end of a line must
  * be one word, unless the translation leaves it there.
  */
-export function serverText(text: string, ...values: readonly (string | number | undefined)[]): string {
+export function serverText(text: string, ...values: readonly unknown[]): string {
   return fillPlaceholders(text, values.map(String));
 }
 
@@ -54,8 +54,10 @@ function knownLines(strings: Strings): readonly KnownLine[] {
       }));
     })
     .filter(({ english, translation }) => english !== translation)
-    .sort((a, b) => b.english.length - a.english.length);
+    .sort((a, b) => literalLength(b) - literalLength(a));
 }
+
+const literalLength = ({ english }: KnownLine): number => english.replace(placeholder, '').length;
 
 function translateLine(line: string, { english, translation, words }: KnownLine): string {
   if (!line.includes(words)) return line;
@@ -69,7 +71,11 @@ function translateLine(line: string, { english, translation, words }: KnownLine)
 
 /** A value never reaches past the words that follow it, so no log can make the pattern backtrack for long. */
 function patternOf(english: string): RegExp {
-  const [first, ...rest] = english.split(placeholder).map(escapeRegExp);
+  // The text must not end inside a word, such as at the dot of `nginx:1.27`.
+  const end = /[\w.]$/.test(english) ? '(?![\\w/])' : '';
+  const [first, ...rest] = english
+    .split(placeholder)
+    .map((part, index, parts) => escapeRegExp(part) + (index === parts.length - 1 ? end : ''));
   const values = rest.map((next, index) => {
     if (next === '') return `(\\S{0,${valueLengthMax}})`;
     const character = first === '' && index === 0 ? '\\S' : '.';

@@ -1,3 +1,4 @@
+import { serverText } from '../base/index.ts';
 import { parseIpv4 } from './ipv4.ts';
 import { isDnsName, ttlDefault } from './dns-name.ts';
 
@@ -66,7 +67,8 @@ export function parseCorefile(
 ): { readonly blocks: readonly ServerBlock[] } | { readonly problem: string } {
   try {
     const directives = directivesOf(text);
-    if (directives.length > blocksMax) throw new CorefileError(1, `this lab takes ${blocksMax} server blocks`);
+    if (directives.length > blocksMax)
+      throw new CorefileError(1, serverText('this lab takes {0} server blocks', blocksMax));
     return { blocks: directives.map(blockOf) };
   } catch (error) {
     if (error instanceof CorefileError) return { problem: error.message };
@@ -80,9 +82,8 @@ export function corefileWarnings(text: string): readonly string[] {
   const plugins = directivesOf(text).flatMap(({ inner }) => inner);
   const warnings = Object.entries({ health: 'liveness', ready: 'readiness' })
     .filter(([name]) => !plugins.some(({ words }) => words[0] === name))
-    .map(
-      ([name, probe]) =>
-        `The Corefile lacks "${name}". On a real cluster this would fail the ${probe} probe of CoreDNS.`,
+    .map(([name, probe]) =>
+      serverText('The Corefile lacks "{0}". On a real cluster this would fail the {1} probe of CoreDNS.', name, probe),
     );
   for (const {
     line,
@@ -91,12 +92,19 @@ export function corefileWarnings(text: string): readonly string[] {
   } of plugins) {
     if (plugin === 'forward' && servers.some((server) => /^(127\.[\d.]+|10\.96\.0\.10)(:53)?$/.test(server)))
       warnings.push(
-        `Corefile:${line}: CoreDNS forwards to itself. On a real cluster this would be a loop, which can crash it.`,
+        serverText(
+          'Corefile:{0}: CoreDNS forwards to itself. On a real cluster this would be a loop, which can crash it.',
+          line,
+        ),
       );
     for (const option of plugin === 'forward' || plugin === 'kubernetes' ? inner : [])
       if (!/^(ttl|fallthrough|max_concurrent|pods insecure)( |$)/.test(option.words.join(' ')))
         warnings.push(
-          `Corefile:${option.line}: the lab ignores "${option.words[0]}". On a real cluster this would take effect, or be refused if it is wrong.`,
+          serverText(
+            'Corefile:{0}: the lab ignores "{1}". On a real cluster this would take effect, or be refused if it is wrong.',
+            option.line,
+            option.words[0],
+          ),
         );
   }
   return warnings;
@@ -121,7 +129,7 @@ function directivesOf(text: string): readonly Directive[] {
       return directive;
     };
     for (const word of content.split('#', 1).join('').match(/\S+/g) ?? []) {
-      if (++wordCount > wordsMax) throw new CorefileError(index + 1, `this lab takes ${wordsMax} words`);
+      if (++wordCount > wordsMax) throw new CorefileError(index + 1, serverText('this lab takes {0} words', wordsMax));
       if (word === '{') open.push(finish().inner);
       else if (word !== '}') words.push(word);
       else if (open.length === 1)
@@ -140,7 +148,7 @@ function directivesOf(text: string): readonly Directive[] {
 function blockOf({ line, words, inner }: Directive): ServerBlock {
   const zones = words.map((word) => nameOf(line, word.replace(/^dns:\/\/|:53$/g, '')));
   if (zones.some((zone) => zone.includes(':')))
-    throw new CorefileError(line, "this lab's CoreDNS listens only on port 53");
+    throw new CorefileError(line, serverText("this lab's CoreDNS listens only on port 53"));
   const block: ServerBlock = { zones, logs: false, rewrites: [], forwards: [] };
   for (const plugin of inner) addPlugin(block, plugin);
   return block;
@@ -177,7 +185,7 @@ function addPlugin(block: ServerBlock, { line, words: [plugin = '', ...args], in
       const [, kind, from, to] =
         /^(?:stop )?name (?:(exact|suffix) )?(\S+) (\S+)(?: answer auto)?$/.exec(args.join(' ')) ?? [];
       if (from === undefined || to === undefined)
-        throw new CorefileError(line, "this lab's CoreDNS knows only: rewrite name [exact|suffix] FROM TO");
+        throw new CorefileError(line, serverText("this lab's CoreDNS knows only: rewrite name [exact|suffix] FROM TO"));
       const [source = '', target = ''] = [from, to].map((name) => name.toLowerCase().replace(/\.$/, ''));
       block.rewrites.push({ from: source, to: target, isSuffix: kind === 'suffix' });
       return;
@@ -186,7 +194,7 @@ function addPlugin(block: ServerBlock, { line, words: [plugin = '', ...args], in
       if (!withoutEffect.has(plugin))
         throw new CorefileError(
           line,
-          `Unknown directive '${plugin}'. This lab has kubernetes, forward, hosts, rewrite and log`,
+          serverText("Unknown directive '{0}'. This lab has kubernetes, forward, hosts, rewrite and log", plugin),
         );
   }
 }

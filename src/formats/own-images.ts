@@ -1,4 +1,4 @@
-import { closest, closestName } from '../base/index.ts';
+import { closest, closestName, serverText } from '../base/index.ts';
 import { familiarName, parseImageReference } from './image-reference.ts';
 
 /** An image that the user has built, tagged, loaded or pushed. */
@@ -22,8 +22,14 @@ export function withOwnImage(error: string, wanted: string, images: readonly Own
     name.includes('/') && parseImageReference(wanted).repository === parseImageReference(name).repository;
   const isCloser = isOwnRepository || closest(familiarName(wanted), [official, name]) === name;
   if (repository === baseNameOf(name) && !isCloser) return error;
-  return `${error.replace(/; (?:did you mean|this lab's registry).*/, '')}; your image ${name} is ${own.place}`;
+  return `${error.replace(/; (?:did you mean|this lab's registry).*/, '')}; ${placeTexts(name)[own.place]}`;
 }
+
+const placeTexts = (name: string): Record<OwnImage['place'], string> => ({
+  'in the registry': serverText('your image {0} is in the registry', name),
+  'on the nodes': serverText('your image {0} is on the nodes', name),
+  'only in Docker': serverText('your image {0} is only in Docker', name),
+});
 
 /** The image that `withOwnImage` has named in an error. */
 export function ownImageIn(error: string): OwnImage | undefined {

@@ -1,4 +1,4 @@
-import { inEnglish, message, type Message, say, type Translate } from '../base/index.ts';
+import { inEnglish, message, type Message, say, serverText, type Translate } from '../base/index.ts';
 
 /** The kinds of characters that blogs, PDFs and word processors put in place of plain ones. */
 export type PastedKind =
@@ -65,21 +65,22 @@ const kindNames: Readonly<Record<PastedKind, Message>> = {
 
 /** The line that a tool adds to an error. place: where the character is, such as `line 3 of a.yaml`. */
 function pastedHint({ character, kind, plain }: PastedCharacter, place: string, t: Translate): string {
-  const remedy =
-    {
-      '': t('Delete it.'),
-      ' ': t('Type a plain space in its place.'),
-      '\n': t('Type a line break in its place.'),
-      '-': t('Type a plain "-" (or "--") in its place.'),
-    }[plain] ?? t('Type a plain {0} in its place.', plain);
   return t(
     'hint: {0} has {1} ({2}), as text from a web page or PDF often does. {3}',
     place,
     say(kindNames[kind], t),
     unicodeEscape(character),
-    remedy,
+    remedyFor(plain, t),
   );
 }
+
+const remedyFor = (plain: string, t: Translate): string =>
+  ({
+    '': t('Delete it.'),
+    ' ': t('Type a plain space in its place.'),
+    '\n': t('Type a line break in its place.'),
+    '-': t('Type a plain "-" (or "--") in its place.'),
+  })[plain] ?? t('Type a plain {0} in its place.', plain);
 
 /**
  * The hint for a command that has failed, if one of its arguments has a pasted character where prose would not: a dash
@@ -108,6 +109,11 @@ const lostQuotesHint = message(
  * quoted strings. A quote or dash counts only at the start of a key, a value or a word of a command.
  */
 export function fileHint(text: string, name: string, t: Translate = inEnglish): string | undefined {
+  const found = findInCode(text);
+  return found && pastedHint(found, t('line {0} of {1}', found.line, name), t);
+}
+
+function findInCode(text: string): (PastedCharacter & { readonly line: number }) | undefined {
   if (text.search(anyKind) < 0) return undefined;
   for (const [index, line] of text.split('\n').entries()) {
     const code = line.replace(/"[^"]*"|'[^']*'|(?:^|[ \t])#.*/g, (skipped) => 'x'.repeat(skipped.length));
@@ -116,7 +122,7 @@ export function fileHint(text: string, name: string, t: Translate = inEnglish): 
       const around = code.slice(Math.max(0, found.offset - 2), found.offset + 2);
       const isAtStart =
         found.offset < 2 || /^(?:[-: ] |.[=[{,]|, )/.test(around) || /^. [\u2010-\u2015]\w/.test(around);
-      if (!isVisible || isAtStart) return pastedHint(found, t('line {0} of {1}', index + 1, name), t);
+      if (!isVisible || isAtStart) return { ...found, line: index + 1 };
     }
   }
   return undefined;
@@ -127,7 +133,14 @@ export function parseWithHint<T>(parse: (text: string) => T, text: string): T {
   try {
     return parse(text);
   } catch (error) {
-    const hint = fileHint(text, 'the file');
-    throw hint === undefined || !(error instanceof Error) ? error : new Error(`${error.message}; ${hint}`);
+    const found = findInCode(text);
+    if (found === undefined || !(error instanceof Error)) throw error;
+    const hint = serverText(
+      'hint: line {0} of the file has {1} ({2}), as text from a web page or PDF often does.',
+      found.line,
+      kindNames[found.kind].text,
+      unicodeEscape(found.character),
+    );
+    throw new Error(`${error.message}; ${hint} ${remedyFor(found.plain, inEnglish)}`);
   }
 }

@@ -1,19 +1,33 @@
-import { decodeExactText } from '../base/index.ts';
+import { decodeExactText, serverText } from '../base/index.ts';
 
 /** What a file is saved as. `mixed`: only a part of it is UTF-16. */
 export type WrongEncoding = 'CP949' | 'Windows-1252' | 'UTF-32' | 'mixed';
 
 const reopen = (choice: string): string =>
-  `Save it as UTF-8. In VS Code: click the encoding in the status bar, choose "Reopen with Encoding" and ${choice}, then "Save with Encoding" and UTF-8`;
+  serverText(
+    'Save it as UTF-8. In VS Code: click the encoding in the status bar, choose "Reopen with Encoding" and {0}, then "Save with Encoding" and UTF-8',
+    choice,
+  );
 
 const problems: Readonly<Record<WrongEncoding, (line: number) => string>> = {
   CP949: (line) =>
-    `is not UTF-8: line ${line} looks like CP949 (EUC-KR), the "ANSI" of Korean Windows. ${reopen('Korean (EUC-KR)')}`,
+    serverText(
+      'is not UTF-8: line {0} looks like CP949 (EUC-KR), the "ANSI" of Korean Windows. {1}',
+      line,
+      reopen('Korean (EUC-KR)'),
+    ),
   'Windows-1252': (line) =>
-    `is not UTF-8: line ${line} looks like Windows-1252 or another "ANSI" encoding. ${reopen('the encoding that shows it right')}`,
-  'UTF-32': () => 'is saved as UTF-32. Save it as UTF-8',
+    serverText(
+      'is not UTF-8: line {0} looks like Windows-1252 or another "ANSI" encoding. {1}',
+      line,
+      reopen(serverText('the encoding that shows it right')),
+    ),
+  'UTF-32': () => serverText('is saved as UTF-32. Save it as UTF-8'),
   mixed: (line) =>
-    `is partly UTF-16: its encoding changes in line ${line}, as after ">>" in PowerShell. Paste both parts into a new file, and save it as UTF-8`,
+    serverText(
+      'is partly UTF-16: its encoding changes in line {0}, as after ">>" in PowerShell. Paste both parts into a new file, and save it as UTF-8',
+      line,
+    ),
 };
 
 /** A file's bytes are not text in an encoding that is read. The message names the encoding and says what to do. */

@@ -1,3 +1,4 @@
+import { serverText } from '../base/index.ts';
 import type { ToolName } from './cluster-tools/tool-program.ts';
 import { deferredProgram } from './deferred-program.ts';
 import { createNodeProgram } from './nodejs/node-program.ts';
@@ -28,7 +29,7 @@ export function machinePrograms({ world, options }: MachineSpec): ReadonlyMap<st
     lazyProgram(async () => (await import('./cluster-tools/tool-program.ts')).createToolProgram(name, world, files));
   const jq: Program = (process) => {
     if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'jq');
-    return files?.jq?.(process) ?? process.complain("jq: this lab can't start threads", 126);
+    return files?.jq?.(process) ?? process.complain(serverText("jq: this lab can't start threads"), 126);
   };
   const programs = new Map([
     ...createNpmPrograms(files?.packages),

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { korean as bundle } from '../../src/base/korean.ts';
 import type { Holds } from '../../src/lab/cluster/control-planes/holds.ts';
 import { outageText } from '../../src/lab/cluster/control-planes/outage.ts';
 import { type Machine, relaying, withLanguage } from '../../src/tools/shared/index.ts';
@@ -39,6 +40,14 @@ it.each([
   const english = await run(line, { environment: {} });
   expect(english).not.toMatch(/[가-힣]/);
   expect(await run(line, {}, false)).toBe(english);
+});
+
+it('has in Korean why a flag is not simulated', () => {
+  const withReasons = commandTrees.filter(({ name }) => name !== 'minikube' && name !== 'kind');
+  const flags = withReasons.flatMap(({ commands }) => commands.flatMap((command) => Object.values(command.flags)));
+  const reasons = flags.flatMap(({ unused }) => (unused?.warns ? unused.reason : []));
+  expect(reasons.length).toBeGreaterThan(20);
+  expect(reasons.filter((reason) => !Object.hasOwn(bundle, reason))).toEqual([]);
 });
 
 it("follows the user's locale, but not that of an image", async () => {

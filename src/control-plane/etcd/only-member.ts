@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import type { Command, Step } from './commands.ts';
 import type { EntryView, Etcd, Member, Members } from './members.ts';
 import { allKeys, StoreError, type StoreEvent } from './store.ts';
@@ -22,7 +23,10 @@ export function onlyMember(etcd: Etcd): Members {
   };
   const refuse = (reason: string) =>
     Promise.reject(
-      new StoreError('refused', `${reason}. Make three members first: kubectl scale controlplane lab --replicas=3`),
+      new StoreError(
+        'refused',
+        serverText('{0}. Make three members first: kubectl scale controlplane lab --replicas=3', reason),
+      ),
     );
   const watch = (startRevision: number, onEvents: (events: readonly StoreEvent[], revision: number) => void) =>
     etcd.watch({ ...allKeys, startRevision, onEvents, onClose: () => undefined });

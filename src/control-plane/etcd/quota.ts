@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import type { Mvcc } from './mvcc/mvcc.ts';
 import { type Change, type KeyValue, StoreError } from './store.ts';
 
@@ -54,7 +55,10 @@ export class Quota {
   refusal(): StoreError {
     return new StoreError(
       'no-space',
-      `etcdserver: mvcc: database space exceeded: the lab stores at most ${Math.ceil(this.bytesMax / 2 ** 20)} MiB of objects. Delete what you don't need, first the workload that makes so many or so large objects`,
+      serverText(
+        "etcdserver: mvcc: database space exceeded: the lab stores at most {0} MiB of objects. Delete what you don't need, first the workload that makes so many or so large objects",
+        Math.ceil(this.bytesMax / 2 ** 20),
+      ),
     );
   }
 }

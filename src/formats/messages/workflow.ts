@@ -1,3 +1,5 @@
+import { inEnglish, message, type Message, say, type Translate } from '../../base/index.ts';
+
 /** How a workflow, a job or a step has ended, in GitHub's words. */
 export type WorkflowResult = 'success' | 'failure' | 'cancelled' | 'skipped';
 
@@ -38,7 +40,7 @@ export interface LogLook {
   readonly file: string;
   readonly hasColors: boolean;
   /** Translates the lines that begin and end a workflow or a job. */
-  readonly translate?: (english: string) => string;
+  readonly t?: Translate;
 }
 
 const colors = {
@@ -53,13 +55,21 @@ const colors = {
   skipped: 2,
 };
 const marks = { success: '✓', failure: '✗', cancelled: '✗', skipped: '-' };
-const verbs = { success: 'succeeded', failure: 'failed', cancelled: 'was cancelled', skipped: 'was skipped' };
+const workflowEnds = (name: string): Record<WorkflowResult, Message> => ({
+  success: message('Workflow {0} succeeded', name),
+  failure: message('Workflow {0} failed', name),
+  cancelled: message('Workflow {0} was cancelled', name),
+  skipped: message('Workflow {0} was skipped', name),
+});
+const jobEnds = (name: string): Record<WorkflowResult, Message> => ({
+  success: message('Job {0} succeeded', name),
+  failure: message('Job {0} failed', name),
+  cancelled: message('Job {0} was cancelled', name),
+  skipped: message('Job {0} was skipped', name),
+});
 
 /** The lines that show an event, each with its line break. The command and the editor show the same. */
-export function eventText(
-  event: WorkflowEvent,
-  { file, hasColors, translate = (english) => english }: LogLook,
-): string {
+export function eventText(event: WorkflowEvent, { file, hasColors, t = inEnglish }: LogLook): string {
   const isStep = event.step !== undefined;
   const lines = (depth: number, text: string, color?: keyof typeof colors) =>
     text
@@ -69,11 +79,11 @@ export function eventText(
   const depth = isStep ? 2 : event.job === undefined ? 0 : 1;
   switch (event.type) {
     case 'job':
-      return `\n${lines(0, translate(`Job ${event.name}`), 'bold')}`;
+      return `\n${lines(0, t('Job {0}', event.name), 'bold')}`;
     case 'start':
       return isStep
         ? lines(1, `▶ ${event.name}`, 'bold')
-        : lines(0, translate(`Drydock runs "${event.name}" in the lab, not on GitHub.`));
+        : lines(0, t('Drydock runs "{0}" in the lab, not on GitHub.', event.name));
     case 'log':
       if (event.style === 'command') return lines(depth, `$ ${event.text}`, 'command');
       return event.style === 'group' ? lines(depth, `▾ ${event.text}`, 'bold') : lines(depth, event.text);
@@ -85,7 +95,7 @@ export function eventText(
       const { name, result, durationMs } = event;
       const time = result === 'skipped' ? '' : ` (${(durationMs / 1000).toFixed(1)}s)`;
       if (isStep) return lines(1, `${marks[result]} ${name}${result === 'skipped' ? ' (skipped)' : time}`, result);
-      const outcome = translate(`${depth === 0 ? 'Workflow' : 'Job'} ${name} ${verbs[result]}`);
+      const outcome = say((depth === 0 ? workflowEnds(name) : jobEnds(name))[result], t);
       const words = `${marks[result]} ${outcome}${time}`;
       return (depth === 0 ? '\n' : '') + lines(0, words, result);
     }

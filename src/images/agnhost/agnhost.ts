@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { NetworkError } from '../../linux/kernel/net/index.ts';
 import {
   type Command,
@@ -266,5 +267,7 @@ export const agnhost = defineCommand({
   run: (process, _, [name]) =>
     name === undefined
       ? paused(process)
-      : process.complain(`agnhost: this lab has ${Object.keys(commands).join(', ')} of agnhost, not ${name}`),
+      : process.complain(
+          serverText('agnhost: this lab has {0} of agnhost, not {1}', Object.keys(commands).join(', '), name),
+        ),
 });

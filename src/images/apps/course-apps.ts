@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/index.ts';
+import { messageOf, serverText } from '../../base/index.ts';
 import type { Process, Program } from '../../linux/kernel/index.ts';
 import { digitsMax, pi } from '../../linux/commands/index.ts';
 import { defineCommand, defineSubcommand, doWork, flag, warnOfFlag } from '../../linux/lib/index.ts';
@@ -148,7 +148,10 @@ function announce(process: Process, listener: Listener, usualPort: string | unde
   const port = /(?:^|:)(\d{1,5})$/.exec(listener.port ?? process.variable('ASPNETCORE_URLS') ?? '')?.[1] ?? usualPort;
   process.post(
     1,
-    `This is the lab's own version of this image's app.${port === '0' ? '' : ` Listening on port ${port}.`}\n`,
+    serverText(
+      "This is the lab's own version of this image's app.{0}\n",
+      port === '0' ? '' : ` Listening on port ${port}.`,
+    ),
   );
   return Number(port);
 }

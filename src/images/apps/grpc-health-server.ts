@@ -9,6 +9,7 @@ import {
   http2Headers,
   http2Preface,
   readHttp2Frames,
+  serverText,
 } from '../../base/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import { acceptConnections, defineCommand, flag, printResult } from '../../linux/lib/index.ts';
@@ -49,7 +50,9 @@ export const etcdHealth = defineCommand(
       if (showsVersion) return printResult(process, 'etcd Version: 3.6.5 (built into Drydock, not the real etcd)');
       const port = Number(/:(\d+)$/.exec(clientUrls ?? '')?.[1] ?? 2379);
       serveGrpcHealth(process, port, '', () => true);
-      await process.print(`This is not etcd. The lab's stand-in only answers gRPC health checks, on port ${port}.\n`);
+      await process.print(
+        serverText("This is not etcd. The lab's stand-in only answers gRPC health checks, on port {0}.\n", port),
+      );
       return process.block(process.exited);
     },
   }),

@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { defineCommand } from '../../linux/lib/index.ts';
 import { lenient } from './lenient-command.ts';
 
@@ -7,7 +8,9 @@ export const onlyStatic = defineCommand(
     summary: 'Run a component of the control plane, as a static pod of the control-plane node',
     flags: {},
     run: (process) =>
-      process.complain(`the lab's ${process.args[0]} runs only as a static pod of the control-plane node`),
+      process.complain(
+        serverText("the lab's {0} runs only as a static pod of the control-plane node", process.args[0]),
+      ),
   }),
 );
 
@@ -16,6 +19,6 @@ export const onlyInCluster = defineCommand(
   lenient({
     summary: "Run a component of the cluster's network, in a pod of kube-system",
     flags: {},
-    run: (process) => process.complain(`the lab's ${process.args[0]} runs only in a pod of kube-system`),
+    run: (process) => process.complain(serverText("the lab's {0} runs only in a pod of kube-system", process.args[0])),
   }),
 );

@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import type { Process, Program } from '../../linux/kernel/index.ts';
 
 /**
@@ -16,7 +17,10 @@ export const placeholder: Program = (process) => {
   const image = process.variable('DRYDOCK_PLACEHOLDER_IMAGE') ?? 'this image';
   process.post(
     1,
-    `This is a placeholder. The lab's registry does not have ${image}, so nothing of it runs here: the container only waits to be stopped.\n`,
+    serverText(
+      "This is a placeholder. The lab's registry does not have {0}, so nothing of it runs here: the container only waits to be stopped.\n",
+      image,
+    ),
   );
   return pause(process);
 };

@@ -1,4 +1,5 @@
 // A placeholder stores nothing, but it needs the variables, folders and capabilities that its original needs.
+import { serverText } from '../../base/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import {
   dropRoot,
@@ -39,7 +40,9 @@ async function startMysql(process: Process, name: string): Promise<string | unde
   if (!isFromEntrypoint(process)) {
     process.post(
       2,
-      "On a real cluster this would fail as root, or with an empty data folder, unless the image's entrypoint starts the server. `command` replaces the entrypoint; `args` keeps it.\n",
+      serverText(
+        "On a real cluster this would fail as root, or with an empty data folder, unless the image's entrypoint starts the server. `command` replaces the entrypoint; `args` keeps it.\n",
+      ),
     );
     checkMysqlPassword(process, name);
     return address;

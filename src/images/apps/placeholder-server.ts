@@ -1,4 +1,4 @@
-import { encodeText } from '../../base/index.ts';
+import { encodeText, serverText } from '../../base/index.ts';
 import type { Program } from '../../linux/kernel/index.ts';
 import { acceptConnections, reportStartFailure } from '../../linux/lib/index.ts';
 import { pause } from './pause.ts';
@@ -9,7 +9,11 @@ import { flag, serve, text, warnOfUnreadFlags } from './web-app.ts';
 export const placeholderServer: Program = async (process) => {
   const [, name = '', usualPort] = process.args;
   const port = flag(process, 'port') ?? usualPort;
-  const notice = `This is a placeholder: the lab does not have ${name}. It opens port ${port}, but it stores nothing. The databases postgres and redis work here.`;
+  const notice = serverText(
+    'This is a placeholder: the lab does not have {0}. It opens port {1}, but it stores nothing. The databases postgres and redis work here.',
+    name,
+    port,
+  );
   process.post(1, `${notice}\n`);
   let address: string | undefined;
   try {

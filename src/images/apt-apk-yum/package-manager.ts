@@ -1,4 +1,4 @@
-import { otherLanguage, otherLanguageText } from '../../base/index.ts';
+import { otherLanguage, otherLanguageText, serverText } from '../../base/index.ts';
 import {
   fileBytes,
   type FileSystem,
@@ -63,7 +63,11 @@ async function runRequest(process: Process, manager: Manager, request: PackageRe
   const { files, spec } = process.system;
   const fail = (text: string) =>
     own.startsWith('apt') ? process.complain(`E: ${text}`, 100) : process.complain(`ERROR: ${text}`);
-  const offer = `This lab's ${own} downloads nothing. It can install: ${workingPackages(manager).join(', ')}.`;
+  const offer = serverText(
+    "This lab's {0} downloads nothing. It can install: {1}.",
+    own,
+    workingPackages(manager).join(', '),
+  );
   const say = (line: string) => (request.isQuiet ? 0 : printResult(process, line));
   const [action = '', ...names] = request.words.map((arg) => arg.split('=', 1).join(''));
   if (spec.user.uid !== 0) return refuseUser(process, manager, action);
@@ -95,9 +99,12 @@ async function runRequest(process: Process, manager: Manager, request: PackageRe
   if (refusal !== undefined) return fail(refusal);
   if (!(await confirm(process, manager, request, request.onlyUpgrades ? [] : changed))) return 1;
   if (request.words.some((word) => word.includes('=')))
-    warnOfLeniency(process, 'fail unless the distribution still has exactly that version of the package');
+    warnOfLeniency(process, serverText('fail unless the distribution still has exactly that version of the package'));
   if (!adds && missing.length > 0)
-    warnOfLeniency(process, 'remove more: the lab keeps the packages of a --virtual group, and skips unknown names');
+    warnOfLeniency(
+      process,
+      serverText('remove more: the lab keeps the packages of a --virtual group, and skips unknown names'),
+    );
   for (const [name, found] of packages) {
     if (request.onlyUpgrades) continue;
     if (request.isDryRun) {
@@ -126,7 +133,7 @@ function refusalOf(
   const isBlind = manager === 'apt' && added.length > 0 && !hasLists(process);
   const unknown = isBlind ? added : names.filter((name) => foreignNames[manager].test(name));
   const cause = isBlind
-    ? 'apt has no lists of packages. Run apt-get update first'
+    ? serverText('apt has no lists of packages. Run apt-get update first')
     : 'the package has another name in this distribution';
   if (unknown.length === 0 || tolerates(process, cause)) return undefined;
   const text = {

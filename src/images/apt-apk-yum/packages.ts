@@ -1,4 +1,5 @@
 /** What apt-get, apk and yum can install. */
+import { serverText } from '../../base/index.ts';
 import type { Layer } from '../image.ts';
 import { commandsIn, script } from '../catalog/base-layers.ts';
 import { nginxFiles } from '../catalog/nginx.ts';
@@ -77,7 +78,7 @@ const withoutEffect =
   /^(?:lib.+|fonts?-.+|ttf-.+|.+-(?:dev|devel|headers)|ca-certificates|tar|gzip|grep|sed|less|gcompat|locales|epel-release|apt-utils|apt-transport-https|software-properties-common|lsb-release|xz-utils)$/;
 
 const dos2unix = script(String.raw`[ "$1" = -q ] && shift
-case " $*" in *' -'*) echo 'dos2unix: in this lab, its only option is -q' >&2; exit 1 ;; esac
+case " $*" in *' -'*) echo '${serverText('dos2unix: in this lab, its only option is -q')}' >&2; exit 1 ;; esac
 [ $# = 0 ] || set -- -i "$@"
 exec sed 's/\r$//' "$@"`);
 
@@ -114,13 +115,13 @@ export function findPackage(process: Process, name: string, manager: Manager): S
   const missing = commandsOf(placeholders);
   if (missing !== undefined) {
     const refusal = script(
-      `echo "\${0##*/}: this is a placeholder. The lab can't run the real program." >&2\nexit 127`,
+      `echo "\${0##*/}: ${serverText("this is a placeholder. The lab can't run the real program.")}" >&2\nexit 127`,
     );
     const files = Object.fromEntries(missing.map((command) => [`/usr/bin/${command}`, refusal]));
-    return { files, content: `a placeholder: the lab can't run ${missing.join(', ')}` };
+    return { files, content: serverText("a placeholder: the lab can't run {0}", missing.join(', ')) };
   }
   if (name !== 'tzdata')
-    return withoutEffect.test(name) ? { files: {}, content: 'it has no effect in this lab' } : undefined;
+    return withoutEffect.test(name) ? { files: {}, content: serverText('it has no effect in this lab') } : undefined;
   const zones = ['UTC', 'Etc/UTC', 'Asia/Kolkata', ...Intl.supportedValuesOf('timeZone')];
   const files = Object.fromEntries(zones.map((zone) => [`/usr/share/zoneinfo/${zone}`, `${zone}\n`]));
   return { files, content: 'time zones for TZ and /etc/localtime' };

@@ -1,4 +1,5 @@
 // What the images of courses are made of. `names` has spaces or line breaks between them.
+import { serverText } from '../../base/index.ts';
 import type { ImageConfig, ImageSpec, Layer } from '../image.ts';
 import { words } from '../../linux/lib/index.ts';
 import { busyboxLayer, commandsIn, debianLayer } from './base-layers.ts';
@@ -30,7 +31,7 @@ export function loop(names: string, commands: string, files: Layer = {}): ImageS
 
 /** An image whose program the lab does not have. With a port it answers there, and says the same. */
 export function placeholder(names: string, what: string, more: string, port?: number): ImageSpec {
-  const notice = `This is a placeholder: the lab does not have ${what}. ${more}`;
+  const notice = serverText('This is a placeholder: the lab does not have {0}. {1}', what, more);
   return port === undefined
     ? loop(names, `trap exit TERM; echo "${notice}"; sleep infinity & wait`)
     : app(names, 'placeholder', port, { '/pages/index': `${notice}\n` });

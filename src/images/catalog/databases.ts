@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import type { ImageFamily } from '../family.ts';
 import type { Layer } from '../image.ts';
 import { account } from './accounts.ts';
@@ -33,10 +34,13 @@ echo 'PostgreSQL init process complete; ready for start up.'`;
 /** Programs of the real image that the lab does not have. Each fails, and says what to do instead. */
 export const missingPostgresTools: Layer = Object.fromEntries(
   Object.entries({
-    pg_basebackup: "the lab's PostgreSQL has no replication, so nothing was copied. To copy a database, use pg_dump",
-    pg_restore:
+    pg_basebackup: serverText(
+      "the lab's PostgreSQL has no replication, so nothing was copied. To copy a database, use pg_dump",
+    ),
+    pg_restore: serverText(
       'the lab does not have this program. Make a plain dump (pg_dump without -F), and restore it with psql -f',
-    pg_dumpall: 'the lab does not have this program. Use pg_dump for each database',
+    ),
+    pg_dumpall: serverText('the lab does not have this program. Use pg_dump for each database'),
   }).map(([name, text]) => [`/usr/local/bin/${name}`, script(`echo "${name}: error: ${text}." >&2\nexit 1`)]),
 );
 
@@ -132,7 +136,7 @@ function placeholder(
             clients.map((name) => [
               `/usr/local/bin/${name}`,
               script(
-                `echo "${name}: ${repository} is only a placeholder in this lab. postgres and redis work." >&2\nexit 1`,
+                `echo "${name}: ${serverText('{0} is only a placeholder in this lab. postgres and redis work.', repository)}" >&2\nexit 1`,
               ),
             ]),
           ),

@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path';
-import { messageOf } from '../../base/index.ts';
+import { messageOf, serverText } from '../../base/index.ts';
 import type { FromTool, ToTool } from '../../formats/messages/index.ts';
 import type { ChildProcess, Confinement, World } from '../../platform/index.ts';
 import { encodeFrame, readFrames } from '../../platform/real/index.ts';
@@ -19,7 +19,8 @@ export type ToolName = 'kubectl' | 'helm' | 'etcdctl' | 'etcdutl';
 /** The built-in tool runs in a child process, with the container's files, variables and network. */
 export function createToolProgram(name: ToolName, world: World, files: ProcessFiles | undefined): Program {
   return async (process) => {
-    if (files === undefined) return process.complain(`${name}: this lab can't start child processes`, 126);
+    if (files === undefined)
+      return process.complain(serverText("{0}: this lab can't start child processes", name), 126);
     // A program in Go handles these signals, so they end it even as PID 1.
     process.handle('TERM', () => process.finish(143));
     process.handle('INT', () => process.finish(130));
@@ -28,7 +29,11 @@ export function createToolProgram(name: ToolName, world: World, files: ProcessFi
     if (confinement === 'none' && !isTrusted) return refuseUntrusted(process, name);
     if (!(await takeToolSlot(files, process)))
       return process.complain(
-        `${name}: this lab runs at most ${toolsMax} kubectl, helm and etcd tools in containers at a time, because each is a process of your computer. Lower replicas or parallelism, or delete pods that you don't need`,
+        serverText(
+          "{0}: this lab runs at most {1} kubectl, helm and etcd tools in containers at a time, because each is a process of your computer. Lower replicas or parallelism, or delete pods that you don't need",
+          name,
+          toolsMax,
+        ),
         126,
       );
     process.use({ cores: 0, memoryBytes: reportedBytes });

@@ -1,4 +1,4 @@
-import { encodeText } from '../../base/index.ts';
+import { encodeText, serverText } from '../../base/index.ts';
 import { type Process, resolvePath, unlessFileError } from '../../linux/kernel/index.ts';
 import { errnoOf, fileErrorOf, scriptLinesOf, StartFailure } from '../../linux/lib/index.ts';
 
@@ -82,7 +82,7 @@ function applyDirective(process: Process, config: HttpdConfig, line: string): st
       const [, address, port] = /^(?:(.+):)?(\d{1,5})$/.exec(value) ?? [];
       if (port === undefined) return 'Port must be specified';
       if (config.listeners.push({ address, port: Number(port) }) > listenersMax)
-        return `the lab allows ${listenersMax} listeners`;
+        return serverText('the lab allows {0} listeners', listenersMax);
       break;
     }
     case 'documentroot':

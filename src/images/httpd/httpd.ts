@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { NetworkError } from '../../linux/kernel/net/index.ts';
 import { FileError, type FileSystem, type Process, resolvePath } from '../../linux/kernel/index.ts';
 import {
@@ -43,7 +44,9 @@ export const httpd = defineCommand({
       if (!process.args.some((arg) => /foreground$|NO_DETACH$|^-X$/i.test(arg)))
         process.post(
           2,
-          "The lab's httpd stays in the foreground. On a real cluster this would go to the background, and a container ends with its main process. Add -DFOREGROUND.\n",
+          serverText(
+            "The lab's httpd stays in the foreground. On a real cluster this would go to the background, and a container ends with its main process. Add -DFOREGROUND.\n",
+          ),
         );
       try {
         start(
@@ -66,7 +69,10 @@ async function imageConfig(process: Process, flags: readonly FlagUse<string>[]):
   if (config.ignored.size > 0)
     process.post(
       2,
-      `The lab's httpd ignores ${[...config.ignored].join(', ')}. On a real cluster this would take effect, or stop the server if it is misspelled or its module is not loaded.\n`,
+      serverText(
+        "The lab's httpd ignores {0}. On a real cluster this would take effect, or stop the server if it is misspelled or its module is not loaded.\n",
+        [...config.ignored].join(', '),
+      ),
     );
   writePidFile(process, 'httpd', resolvePath(config.serverRoot, config.pidFile));
   return config;
@@ -78,7 +84,10 @@ function fixedConfig(process: Process, flags: readonly FlagUse<string>[]): Httpd
   if (error)
     process.post(
       2,
-      `On a real cluster this would fail unless Apache may write its logs and its pid file (/var/log: ${error.message}).\n`,
+      serverText(
+        'On a real cluster this would fail unless Apache may write its logs and its pid file (/var/log: {0}).\n',
+        error.message,
+      ),
     );
   for (const name of new Set(flags.map(({ name }) => name))) warnOfFlag(process, name);
   return defaultHttpdConfig(

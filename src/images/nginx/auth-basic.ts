@@ -1,4 +1,4 @@
-import { decodeText } from '../../base/index.ts';
+import { decodeText, serverText } from '../../base/index.ts';
 import { fileBytes } from '../../linux/kernel/index.ts';
 import { hashPasswordLike, knownPasswordHashes } from '../../linux/lib/index.ts';
 import { setting } from './block.ts';
@@ -36,7 +36,9 @@ export async function checkPassword(exchange: Exchange): Promise<Outcome | undef
   if (kept !== undefined && hash === kept) return undefined;
   exchange.finding ??= { reason: 'BadCredentials' };
   const problem =
-    hash === undefined ? `the lab's nginx checks only {PLAIN}, ${knownPasswordHashes}` : 'password mismatch';
+    hash === undefined
+      ? serverText("the lab's nginx checks only {PLAIN}, {0}", knownPasswordHashes)
+      : 'password mismatch';
   // PowerShell's > and >> write UTF-16, which has a NUL beside each ASCII letter.
   const hint = lines.some((line) => line.includes('\0')) ? ' (it looks like UTF-16: save it as UTF-8)' : '';
   logRequestError(

@@ -1,4 +1,5 @@
 // The checks that compare directives with each other, and the warnings about what the lab's nginx ignores.
+import { serverText } from '../../base/index.ts';
 import { words, type Work } from '../../linux/lib/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import { checkVariables } from './check-variables.ts';
@@ -38,11 +39,19 @@ export function* checkConfig(process: Process, top: readonly Directive[]): Work<
     ...ignoredWarnings(all),
     ...(emptyVariables.length === 0
       ? []
-      : [`the lab's nginx leaves $${emptyVariables.join(', $')} empty. On a real cluster this would have a value.`]),
+      : [
+          serverText(
+            "the lab's nginx leaves ${0} empty. On a real cluster this would have a value.",
+            emptyVariables.join(', $'),
+          ),
+        ]),
     ...(upgrade === undefined
       ? []
       : [
-          `${located('Upgrade without "proxy_http_version 1.1"', upgrade)}. On a real cluster this would use HTTP/1.0, which many WebSocket servers refuse.`,
+          serverText(
+            '{0}. On a real cluster this would use HTTP/1.0, which many WebSocket servers refuse.',
+            located('Upgrade without "proxy_http_version 1.1"', upgrade),
+          ),
         ]),
     ...conflicts,
   ].slice(0, warningsMax);
@@ -58,7 +67,10 @@ function ignoredWarnings(all: readonly Directive[]): Iterable<string> {
     if (word && !warnings.has(word))
       warnings.set(
         word,
-        `${located(`the lab's nginx ignores "${word}"`, directive)}. On a real cluster this would take effect.`,
+        serverText(
+          '{0}. On a real cluster this would take effect.',
+          located(serverText('the lab\'s nginx ignores "{0}"', word), directive),
+        ),
       );
   }
   return warnings.values();

@@ -1,5 +1,5 @@
 // What nginx checks as soon as it has read a directive. nginx: ngx_conf_handler.
-import { ownValue } from '../../base/index.ts';
+import { ownValue, serverText } from '../../base/index.ts';
 import { type Syntax, syntaxesOf } from './directives.ts';
 import { readBytes, readExpires, readMs } from './units.ts';
 
@@ -26,7 +26,7 @@ export function directiveProblem(name: string, args: readonly string[], hasBlock
     return `invalid number of arguments in "${name}" directive`;
   if (!syntax.mayRepeat && scope.seen.has(name)) return `"${name}" directive is duplicate`;
   if (name.endsWith('_pass') && name !== 'proxy_pass')
-    return `"${name}" is not available in the lab's nginx: it speaks only HTTP, use "proxy_pass"`;
+    return serverText('"{0}" is not available in the lab\'s nginx: it speaks only HTTP, use "proxy_pass"', name);
   return typeProblem(name, args, syntax) ?? ownValue(checks, name)?.(args, scope);
 }
 

@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { findInImage, nodeBelow, type Process } from '../../linux/kernel/index.ts';
 import { PatternMemory, type Work } from '../../linux/lib/index.ts';
 import { type Block, emptyBlock, readBlock, setting } from './block.ts';
@@ -182,7 +183,7 @@ function* openCaches(process: Process, head: Directive | undefined): Work<Readon
   const { block: http = [], file = '', endLine: line = 0 } = head ?? {};
   const paths = http.filter(({ name }) => name === 'proxy_cache_path');
   const extra = paths[zonesMax];
-  if (extra !== undefined) throw configError(`the lab takes at most ${zonesMax} cache zones`, extra);
+  if (extra !== undefined) throw configError(serverText('the lab takes at most {0} cache zones', zonesMax), extra);
   const zones = paths.map((each) => new CacheZone(process, each, paths.length));
   const caches = new Map(zones.map((zone) => [zone.name, zone]));
   for (const use of everywhere(http, 'proxy_cache')) {

@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import { type HttpResponse, statusTexts } from '../../linux/lib/index.ts';
 import { type Block, setting } from './block.ts';
@@ -52,7 +53,11 @@ export function absoluteUrl({ process, config, request, block, port }: Exchange,
       process,
       config,
       'warn',
-      `the lab's nginx redirects to the client's port ${clientPort}. On a real cluster this would lead to port ${realPort}, unless you set "absolute_redirect off".`,
+      serverText(
+        'the lab\'s nginx redirects to the client\'s port {0}. On a real cluster this would lead to port {1}, unless you set "absolute_redirect off".',
+        clientPort,
+        realPort,
+      ),
     );
   return `${request.tls === undefined ? 'http' : 'https'}://${request.header('host') ?? 'localhost'}${location}`;
 }

@@ -1,4 +1,4 @@
-import { decodeText } from '../../base/index.ts';
+import { decodeText, serverText } from '../../base/index.ts';
 import { type Process, unlessFileError, warnOfLeniency } from '../../linux/kernel/index.ts';
 import { nginxFiles } from '../catalog/nginx.ts';
 import { hasBusybox, type HttpRequest } from '../../linux/lib/index.ts';
@@ -17,6 +17,9 @@ export function warnOfIpv6Localhost(process: Process, { servers }: Config, port:
   if (site === String(nginxFiles[defaultSite]).replace('80;', `${port};`)) return;
   warnOfLeniency(
     process,
-    `often be refused: Alpine's wget takes localhost for ::1. Call 127.0.0.1, or add "listen [::]:${port};"`,
+    serverText(
+      'often be refused: Alpine\'s wget takes localhost for ::1. Call 127.0.0.1, or add "listen [::]:{0};"',
+      port,
+    ),
   );
 }

@@ -1,4 +1,4 @@
-import { decodeText } from '../../base/index.ts';
+import { decodeText, serverText } from '../../base/index.ts';
 import type { Processes, ProgramFile, ProgramFolder } from '../../platform/index.ts';
 import {
   contentStamp,
@@ -117,7 +117,9 @@ export function* findCode(container: FileSystem): Work<Code> {
         const bytes = fileBytes(node);
         totalBytes += bytes.length;
         if (totalBytes > codeBytesMax)
-          throw new Error(`the container has more than ${codeBytesMax / 1024 ** 2} MiB of code, the lab's limit`);
+          throw new Error(
+            serverText("the container has more than {0} MiB of code, the lab's limit", codeBytesMax / 1024 ** 2),
+          );
         add({ kind: 'file', path, bytes });
         stamps.push(path, contentStamp(node));
       }

@@ -1,17 +1,10 @@
-import { decodeText } from '../../base/index.ts';
+import { decodeText, serverText } from '../../base/index.ts';
 import { type Process, resolvePath } from '../../linux/kernel/index.ts';
 
 /** Why Next.js can't build in the lab, and what works. */
-export const nextAdvice = `Next.js compiles with native code, which this lab can't run. An app that is already built does run:
-1. Set output: 'standalone' in next.config, and run \`npm run build\` on your computer.
-2. Remove .next and **/node_modules from .dockerignore, and use this Dockerfile:
-  FROM node:lts-alpine
-  WORKDIR /app
-  COPY .next/standalone ./
-  COPY .next/static .next/static
-  COPY public public
-  ENV HOSTNAME=0.0.0.0
-  CMD ["node", "server.js"]`;
+export const nextAdvice: string = serverText(
+  'Next.js compiles with native code, which this lab can\'t run. An app that is already built does run:\n1. Set output: \'standalone\' in next.config, and run `npm run build` on your computer.\n2. Remove .next and **/node_modules from .dockerignore, and use this Dockerfile:\n  FROM node:lts-alpine\n  WORKDIR /app\n  COPY .next/standalone ./\n  COPY .next/static .next/static\n  COPY public public\n  ENV HOSTNAME=0.0.0.0\n  CMD ["node", "server.js"]',
+);
 
 /** True for `next build` and `next dev` of version 13 or later, unless the project has SWC's WebAssembly build. */
 export function needsNextCompiler({ args, system: { files }, workingFolder }: Process): boolean {

@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { baseName, contentStamp, joinPath, type Process, type Program, spawnChild } from '../../linux/kernel/index.ts';
 import { doWork, type Work } from '../../linux/lib/index.ts';
 
@@ -29,7 +30,8 @@ function nodemon(process: Process, args: readonly string[]): Promise<number> {
     else if (!/^(?:-[LqV]|--(?:legacy-watch|quiet|verbose|inspect.*))$/.test(arg)) words.push(arg);
   }
   for (const name of options.keys())
-    if (!/^(?:-[xe]|--exec|--ext)$/.test(name)) process.post(2, `[nodemon] ${name} has no effect in this lab\n`);
+    if (!/^(?:-[xe]|--exec|--ext)$/.test(name))
+      process.post(2, serverText('[nodemon] {0} has no effect in this lab\n', name));
   const program = options.get('-x') ?? options.get('--exec') ?? (words[0]?.endsWith('.ts') ? 'ts-node' : undefined);
   const command =
     program === undefined ? ['node', ...(words.length > 0 ? words : ['.'])] : [...program.split(' '), ...words];

@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/index.ts';
+import { messageOf, serverText } from '../../base/index.ts';
 import type { World } from '../../platform/index.ts';
 import { type Process, type Program, refuseUntrusted } from '../../linux/kernel/index.ts';
 import { defineCommand, doWork } from '../../linux/lib/index.ts';
@@ -15,7 +15,10 @@ const programsMax = 16;
 /** How many the whole lab may run at a time, in pods and in Docker together. That is over 3 GiB. */
 const labProgramsMax = 64;
 /** src/kubernetes/health knows this case by the words “this lab runs at most”. */
-export const labIsFullText = `node: this lab runs at most ${labProgramsMax} Node.js programs at a time, because each takes 50 MiB of your computer's memory. Lower replicas or parallelism, or delete pods and containers that you don't need. Images such as nginx and busybox don't count`;
+export const labIsFullText: string = serverText(
+  "node: this lab runs at most {0} Node.js programs at a time, because each takes 50 MiB of your computer's memory. Lower replicas or parallelism, or delete pods and containers that you don't need. Images such as nginx and busybox don't count",
+  labProgramsMax,
+);
 /** All runtimes of a lab share one ProcessFiles. */
 const labPrograms = new WeakMap<ProcessFiles, Set<Process>>();
 /** The running programs, each with the copy of its modules while it has one. */
@@ -46,7 +49,10 @@ export function createNodeProgram(world: World, files: ProcessFiles | undefined)
       const launcher = launcherFor(process.args);
       if (launcher !== undefined) return launcher(process);
       if (process.system.processes.filter((other) => nodeProcesses.has(other)).length >= programsMax)
-        return process.complain(`node: a container of this lab can run ${programsMax} Node.js programs at a time`, 126);
+        return process.complain(
+          serverText('node: a container of this lab can run {0} Node.js programs at a time', programsMax),
+          126,
+        );
       const running = labPrograms.get(files) ?? new Set();
       if (running.size >= labProgramsMax) return process.complain(labIsFullText, 126);
       labPrograms.set(files, running.add(process));

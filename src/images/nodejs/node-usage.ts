@@ -1,11 +1,13 @@
+import { serverText } from '../../base/index.ts';
 import { usagePeriodMs } from './node-messages.ts';
 import type { Process, SteadyUse } from '../../linux/kernel/index.ts';
 
 /** A report may be wrong, because the learner's program can send it too. */
 const useMax: SteadyUse = { cores: 64, memoryBytes: 2 ** 40 };
 
-const overLimitText =
-  'The program uses more CPU than its limit. On a real cluster this would be throttled, so it would start and answer more slowly.';
+const overLimitText = serverText(
+  'The program uses more CPU than its limit. On a real cluster this would be throttled, so it would start and answer more slowly.',
+);
 
 /**
  * Returns the function that takes the reports of a Node.js program. A program that computes without a break can't

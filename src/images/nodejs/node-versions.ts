@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/index.ts';
+import { messageOf, serverText } from '../../base/index.ts';
 import type { DownloadProgress, NodeBinary, Packages } from '../../platform/index.ts';
 import type { ImageReference } from '../../formats/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
@@ -22,14 +22,18 @@ export async function fetchNodeVersion(
   if (packages === undefined || version === undefined || !isNodeImage) return undefined;
   const major = majorOf(version);
   if (major === majorOf(packages.ownNodeVersion)) return undefined;
-  if (major < majorMin) return insteadText(packages, version, `the lab can't run versions before ${majorMin}`);
+  if (major < majorMin)
+    return insteadText(packages, version, serverText("the lab can't run versions before {0}", majorMin));
   try {
     const isNamed = isDistroless || /^\d/.test(reference.tag ?? '');
     const binary = await (isNamed ? packages.fetchNode(version, onProgress) : packages.findNode(version));
     if (typeof binary !== 'object')
       return insteadText(packages, version, `only a tag such as node:${major} fetches it`);
     if (!binary.canConfine)
-      return `Node.js ${binary.version} has no permission model to keep programs away from your files. Run only programs that you trust.`;
+      return serverText(
+        'Node.js {0} has no permission model to keep programs away from your files. Run only programs that you trust.',
+        binary.version,
+      );
     return binary.version === version
       ? undefined
       : `Node.js ${binary.version} runs instead of ${version}, which has no package for this machine.`;
@@ -47,7 +51,11 @@ export async function chooseNode(packages: Packages | undefined, process: Proces
   const binary = await process.block(packages.findNode(version));
   if (binary !== 'missing') return binary;
   await process.complain(
-    `drydock: ${insteadText(packages, version, `it is not downloaded. Try: docker pull node:${version}`)}\ndrydock: On a real cluster this would fail if the code needs another Node.js than ${version}.`,
+    serverText(
+      'drydock: {0}\ndrydock: On a real cluster this would fail if the code needs another Node.js than {1}.',
+      insteadText(packages, version, serverText('it is not downloaded. Try: docker pull node:{0}', version)),
+      version,
+    ),
   );
   return undefined;
 }
@@ -58,5 +66,5 @@ export function majorOf(version: string): number {
 }
 
 function insteadText(packages: Packages, version: string, reason: string): string {
-  return `Node.js ${packages.ownNodeVersion} runs instead of ${version}: ${reason}`;
+  return serverText('Node.js {0} runs instead of {1}: {2}', packages.ownNodeVersion, version, reason);
 }

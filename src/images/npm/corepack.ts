@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { defineCommand, flag, printResult, runCommand } from '../../linux/lib/index.ts';
 import { addPnpm } from './place-packages.ts';
 import { refuseAsCalled } from '../refuse-as-called.ts';
@@ -30,7 +31,7 @@ export const corepack = defineCommand({
       return printResult(process, 'Corepack, as the lab has it: `corepack enable` adds pnpm');
     if (/^(?:enable|prepare|install|use|up|hydrate)$/.test(command)) return addPnpm(process);
     if (/^(?:disable|pack|cache)$/.test(command))
-      return process.complain(`corepack: warning: ${command} has no effect in this lab`, 0);
+      return process.complain(serverText('corepack: warning: {0} has no effect in this lab', command), 0);
     return process.complain(`Unknown Syntax Error: Command not found: ${command}`);
   },
 });

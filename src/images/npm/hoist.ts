@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { isPlatformPackage } from '../nodejs/platform-packages.ts';
 import type { Work } from '../../linux/lib/index.ts';
 import type { LockedPackage, Lockfile } from './lockfile.ts';
@@ -39,7 +40,9 @@ export function* hoist(lock: Lockfile, peerNamesOf: (locked: LockedPackage) => r
       if (visible?.locked !== locked || !sharesPeers(visible))
         folders.push(addChild(visible === undefined && sharesPeers(root) ? root : folder, name, locked));
       if (folders.length > foldersMax || folder.depth > depthMax)
-        throw new NpmError(`The lock file needs over ${foldersMax} packages or ${depthMax} levels, the lab's limit.`);
+        throw new NpmError(
+          serverText("The lock file needs over {0} packages or {1} levels, the lab's limit.", foldersMax, depthMax),
+        );
       yield;
     }
     if (folder.locked !== undefined) entries[folder.path.slice(1)] = entryOf(folder.locked, needed);

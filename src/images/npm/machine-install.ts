@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { nextAdvice } from '../nodejs/nextjs.ts';
 import { refuseUntrusted } from '../../linux/kernel/index.ts';
 import { hasMemoryFor } from '../../linux/lib/index.ts';
@@ -12,9 +13,9 @@ const installFilesMax = 50_000;
 /** The switches that the machine's npm gets. */
 const passedSwitches = ['save-dev', 'save-prod', 'save-optional', 'save-exact', 'legacy-peer-deps', 'force'];
 
-const noNpmText = `This lab installs packages with the npm of your machine, and found none.
-Install Node.js from https://nodejs.org, which includes npm, and start VS Code or \`drydock up\` again.
-An app that uses only Node.js's own modules, such as http, needs no npm.`;
+const noNpmText = serverText(
+  "This lab installs packages with the npm of your machine, and found none.\nInstall Node.js from https://nodejs.org, which includes npm, and start VS Code or `drydock up` again.\nAn app that uses only Node.js's own modules, such as http, needs no npm.",
+);
 
 /** The project as the machine's npm left it. */
 export interface Installed {
@@ -62,6 +63,10 @@ export async function runOnMachine(
 }
 
 function tooLargeError(manifest: Fields): NpmError {
-  const text = `code ENOSPC\nThe packages are too large for this lab, which allows ${installBytesMax / 1024 ** 2} MiB and ${installFilesMax} files.`;
+  const text = serverText(
+    'code ENOSPC\nThe packages are too large for this lab, which allows {0} MiB and {1} files.',
+    installBytesMax / 1024 ** 2,
+    installFilesMax,
+  );
   return new NpmError('next' in fieldsOf(manifest.dependencies) ? `${text}\n${nextAdvice}` : text);
 }

@@ -1,4 +1,4 @@
-import { ownValue } from '../../base/index.ts';
+import { ownValue, serverText } from '../../base/index.ts';
 import type { Packages } from '../../platform/index.ts';
 import { baseName, joinPath, type Process, type Program, resolvePath } from '../../linux/kernel/index.ts';
 import { majorOf } from '../nodejs/node-versions.ts';
@@ -11,8 +11,9 @@ import { commandsOf } from './place-packages.ts';
 import { splitPackage } from './registry-only.ts';
 import { takesOptions, translate } from './yarn-and-pnpm.ts';
 
-const usage = `This is the lab's own npm. Its commands are:
-  install, ci, uninstall, update, prune, ls, run, start, stop, test, exec, init`;
+const usage = serverText(
+  "This is the lab's own npm. Its commands are:\n  install, ci, uninstall, update, prune, ls, run, start, stop, test, exec, init",
+);
 
 /** A version of npm that came with Node.js, from this major version on. All of them are the lab's own program. */
 const npmVersions = [
@@ -82,7 +83,10 @@ const commands: Readonly<Record<string, (call: NpmCall) => Promise<number>>> = {
   ls,
   cache: async () => 0, // a container has no cache to clean
   config: ({ process }) =>
-    process.complain('npm warn This lab uses the npm settings of your machine, not those of a container.', 0),
+    process.complain(
+      serverText('npm warn This lab uses the npm settings of your machine, not those of a container.'),
+      0,
+    ),
   help: ({ process }) => process.print(`${usage}\n`).then(() => 0),
 };
 
@@ -203,7 +207,7 @@ async function exec(call: NpmCall): Promise<number> {
 
 /** `npm init -y`. It asks no questions without -y either. */
 async function init(call: NpmCall): Promise<number> {
-  if (call.words.length > 0) throw new NpmError("This lab's npm has no initializers. Use: npm init -y");
+  if (call.words.length > 0) throw new NpmError(serverText("This lab's npm has no initializers. Use: npm init -y"));
   const here = { ...call, folder: call.process.workingFolder };
   const text = writeJson(here, 'package.json', {
     name: baseName(here.folder).replace('/', '').toLowerCase(),
@@ -222,7 +226,7 @@ async function init(call: NpmCall): Promise<number> {
 
 /** Lists the project's own dependencies that are installed. */
 async function ls(call: NpmCall): Promise<number> {
-  if (call.options.has('global')) throw new NpmError('ls -g is not supported in this lab');
+  if (call.options.has('global')) throw new NpmError(serverText('ls -g is not supported in this lab'));
   const { name, version, dependencies, devDependencies } = readManifest(call);
   const found: string[] = [];
   for (const wanted of Object.keys({

@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { type NpmCall, NpmError } from './npm-project.ts';
 
 const applied = `global silent force prefix production omit include only dev if-present ignore-scripts legacy-peer-deps save-dev
@@ -29,8 +30,10 @@ export async function checkFlags({ manager, process, options }: NpmCall, command
     if (manager !== 'npm' && lockOptions.includes(name)) continue;
     const flag = `${name.length === 1 ? '-' : '--'}${name}`;
     if (Object.entries(refused).some(([names, commands]) => names.split(' ').includes(name) && commands.test(command)))
-      throw new NpmError(`${flag} is not supported in this lab`);
+      throw new NpmError(serverText('{0} is not supported in this lab', flag));
     if (!known.has(name) && !(name === 'depth' && value === '0'))
-      await process.complain(`${manager === 'npm' ? 'npm warn' : 'warning'} ${flag} has no effect in this lab`);
+      await process.complain(
+        `${manager === 'npm' ? 'npm warn' : 'warning'} ${serverText('{0} has no effect in this lab', flag)}`,
+      );
   }
 }

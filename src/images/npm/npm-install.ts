@@ -1,4 +1,4 @@
-import { jsonEqual } from '../../base/index.ts';
+import { jsonEqual, serverText } from '../../base/index.ts';
 import { doWork } from '../../linux/lib/index.ts';
 import { installLocked } from './locked-install.ts';
 import { dependenciesOf } from './lockfile.ts';
@@ -34,7 +34,7 @@ export async function install(command: InstallCommand, call: NpmCall): Promise<n
   const { words, options } = call;
   if (options.has('global')) {
     if (command !== 'install' || words.length === 0)
-      throw new NpmError("With -g, this lab's npm has only: npm install -g PACKAGE");
+      throw new NpmError(serverText("With -g, this lab's npm has only: npm install -g PACKAGE"));
     return installTools({ ...call, folder: '/usr/local/lib' }, '/usr/local/bin');
   }
   const lock = readJson(call, 'npm-shrinkwrap.json') ?? readJson(call, lockName);
@@ -59,7 +59,7 @@ export async function installTools(call: NpmCall, commandFolder: string): Promis
   const words = call.words.filter((word) => !['npm', 'yarn', 'pnpm', 'corepack'].includes(splitPackage(word)[0]));
   if (call.words.some((word) => splitPackage(word)[0] === 'pnpm')) addPnpm(call.process);
   if (words.length < call.words.length)
-    await call.process.complain('npm warn This lab keeps its own npm, yarn and pnpm.');
+    await call.process.complain(serverText('npm warn This lab keeps its own npm, yarn and pnpm.'));
   if (words.length === 0) return 0;
   const result = await runOnMachine({ ...call, words }, ['install', '--global-style'], {}, undefined);
   if (typeof result === 'number') return result;

@@ -1,4 +1,4 @@
-import { decodeText, encodeText, messageOf } from '../../base/index.ts';
+import { decodeText, encodeText, messageOf, serverText } from '../../base/index.ts';
 import type { Packages } from '../../platform/index.ts';
 import { FileError, folderName, joinPath, type Process } from '../../linux/kernel/index.ts';
 
@@ -89,7 +89,7 @@ export function readText({ process, folder }: NpmCall, name: string): string | u
 
 function decodeLimited(bytes: Uint8Array, name: string): string {
   if (bytes.length > jsonBytesMax)
-    throw new NpmError(`${name} is larger than ${jsonBytesMax / 1024 ** 2} MiB, the lab's limit`);
+    throw new NpmError(serverText("{0} is larger than {1} MiB, the lab's limit", name, jsonBytesMax / 1024 ** 2));
   return decodeText(bytes).trimStart(); // also removes the byte order mark of Windows
 }
 

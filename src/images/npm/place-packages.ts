@@ -1,4 +1,4 @@
-import { encodeText } from '../../base/index.ts';
+import { encodeText, serverText } from '../../base/index.ts';
 import {
   baseName,
   type FileSystem,
@@ -55,7 +55,10 @@ export function* placePackages({ process, folder }: NpmCall, made: PackageFiles,
     if (['preinstall', 'install', 'postinstall'].some((event) => event in fieldsOf(manifest.scripts)))
       process.post(
         2,
-        `npm warn ${name} has an install script, which this lab does not run. Most packages work without it; native addons don't.\n`,
+        serverText(
+          "npm warn {0} has an install script, which this lab does not run. Most packages work without it; native addons don't.\n",
+          name,
+        ),
       );
   }
 }

@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import type { Work } from '../../linux/lib/index.ts';
 import { type LockedPackage, type Lockfile, dependenciesOf, parseLockYaml } from './lockfile.ts';
 import { type Fields, NpmError, fieldsOf } from './npm-project.ts';
@@ -8,9 +9,12 @@ export function* readPnpmLock(text: string, manifest: Fields): Work<Lockfile> {
   const lock = parseLockYaml(text, 'pnpm-lock.yaml');
   const importers = fieldsOf(lock.importers ?? { '.': lock });
   if (!/^[569](?:\.|$)/.test(String(lock.lockfileVersion)))
-    throw new NpmError(`pnpm-lock.yaml has lockfileVersion ${lock.lockfileVersion}. This lab reads 5, 6 and 9.`);
-  if (Object.keys(importers).length > 1) throw new NpmError("This lab's pnpm has no workspaces.");
-  if (lock.patchedDependencies !== undefined) throw new NpmError("This lab's pnpm can't apply patchedDependencies.");
+    throw new NpmError(
+      serverText('pnpm-lock.yaml has lockfileVersion {0}. This lab reads 5, 6 and 9.', lock.lockfileVersion),
+    );
+  if (Object.keys(importers).length > 1) throw new NpmError(serverText("This lab's pnpm has no workspaces."));
+  if (lock.patchedDependencies !== undefined)
+    throw new NpmError(serverText("This lab's pnpm can't apply patchedDependencies."));
   const packages = new Map<string, LockedPackage>();
   for (const [key, value] of Object.entries(fieldsOf(lock.snapshots ?? lock.packages))) {
     const snapshot = fieldsOf(value);

@@ -1,5 +1,5 @@
 /** Finds a project's yarn.lock or pnpm-lock.yaml, and fails where the originals would refuse to change it. */
-import { decodeText, jsonEqual } from '../../base/index.ts';
+import { decodeText, jsonEqual, serverText } from '../../base/index.ts';
 import { joinPath } from '../../linux/kernel/index.ts';
 import { doWork } from '../../linux/lib/index.ts';
 import { hoist } from './hoist.ts';
@@ -86,7 +86,7 @@ export async function noteUnsavedLock(call: NpmCall, manifest: Fields): Promise<
   atPath(folder, () => process.system.files.makeFolders(folder));
   writeJson(call, unsavedPath, Object.fromEntries(dependenciesOf(manifest)));
   await process.complain(
-    `warning This lab does not write ${lockNameOf(call)}. npm chose the versions that are not locked.`,
+    serverText('warning This lab does not write {0}. npm chose the versions that are not locked.', lockNameOf(call)),
   );
 }
 

@@ -2,6 +2,7 @@
  * The machine's npm has the user's rights. So it sees only names and versions of packages in the registry: no paths,
  * addresses, git repositories, workspaces, scripts or settings of a project. These functions throw NpmError.
  */
+import { serverText } from '../../base/index.ts';
 import { type Fields, NpmError, fieldsOf } from './npm-project.ts';
 
 /** The fields of a package.json that name packages. */
@@ -33,7 +34,7 @@ export function checkPackage(word: string): void {
 
 /** The part of a package.json that the machine's npm may see. */
 export function safeManifest(manifest: Fields): Fields {
-  if (manifest.workspaces !== undefined) throw new NpmError("This lab's npm has no workspaces.");
+  if (manifest.workspaces !== undefined) throw new NpmError(serverText("This lab's npm has no workspaces."));
   checkDependencies(manifest);
   checkOverrides(manifest.overrides, 0);
   return pick(manifest, ['name', 'version', 'license', ...dependencyFields, 'peerDependenciesMeta', 'overrides']);
@@ -116,6 +117,9 @@ export function pick(fields: Fields, names: readonly string[]): Fields {
 
 function refuse(what: string): never {
   throw new NpmError(
-    `Can't install ${JSON.stringify(what.slice(0, lengthMax))}\nThis lab installs packages only from the npm registry, not from git, files or addresses.`,
+    serverText(
+      "Can't install {0}\nThis lab installs packages only from the npm registry, not from git, files or addresses.",
+      JSON.stringify(what.slice(0, lengthMax)),
+    ),
   );
 }

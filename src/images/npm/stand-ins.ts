@@ -1,5 +1,5 @@
 /** Native addons can't run in the lab. For the most used ones, a package in JavaScript or WebAssembly does the work. */
-import { encodeText, ownValue } from '../../base/index.ts';
+import { encodeText, ownValue, serverText } from '../../base/index.ts';
 import { majorOf } from '../nodejs/node-versions.ts';
 import { doWork, type Work } from '../../linux/lib/index.ts';
 import { dependenciesOf } from './lockfile.ts';
@@ -52,8 +52,9 @@ const overrides = { esbuild: 'npm:esbuild-wasm@0.28.2', rollup: 'npm:@rollup/was
 const binaryPath = /node_modules\/(?:@esbuild\/|@rollup\/rollup-)/;
 
 /** Tailwind has no stand-in, and its own error blames a bug of npm. */
-const tailwindNotice =
-  "npm warn Tailwind CSS 4 has native code, which this lab can't run, so a build that uses it will fail. Build on your computer, and COPY the result into the image.";
+const tailwindNotice = serverText(
+  "npm warn Tailwind CSS 4 has native code, which this lab can't run, so a build that uses it will fail. Build on your computer, and COPY the result into the image.",
+);
 
 /** The name under which a stand-in is installed. */
 const aliasOf = (index: number): string => `stand-in-${index}`;
@@ -76,8 +77,13 @@ export async function withoutAddons(call: NpmCall, installed: Installed): Promis
 function noticeOf({ name, version, replacement }: StandIn): string {
   const [otherName, otherVersion] = splitPackage(replacement);
   return otherName === name
-    ? `${name} ${version} needs native code, which this lab can't run. Version ${otherVersion} is installed instead, so newer options don't work.`
-    : `${name} has native code, which this lab can't run. ${otherName} does its work.`;
+    ? serverText(
+        "{0} {1} needs native code, which this lab can't run. Version {2} is installed instead, so newer options don't work.",
+        name,
+        version,
+        otherVersion,
+      )
+    : serverText("{0} has native code, which this lab can't run. {1} does its work.", name, otherName);
 }
 
 function* findStandIns({ files, manifest: project }: Installed): Work<readonly StandIn[]> {

@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { type NpmCall, NpmError, fieldsOf, readJson, readManifest } from './npm-project.ts';
 import { hasCommand } from './npm-scripts.ts';
 import { lockHeadOf, lockNameOf, usesBerry } from './project-lock.ts';
@@ -21,7 +22,8 @@ export async function translate(
   if (manager === 'pnpm' && options.delete('w')) options.set('workspace-root', 'true');
   if (options.has('dev')) options.set('save-dev', 'true');
   if (options.delete('ignore-optional')) options.set('no-optional', 'true');
-  if (options.has('package-lock-only')) throw new NpmError(`This lab does not write ${lockNameOf(call)}.`);
+  if (options.has('package-lock-only'))
+    throw new NpmError(serverText('This lab does not write {0}.', lockNameOf(call)));
   if (takesOptions(manager, word) && !options.has('production') && ignoresNodeEnv(call))
     options.set('production', 'false');
   if (/^(?:i|install)$/.test(word) && rest.length === 0) await translateInstallOptions(call, options);
@@ -30,7 +32,7 @@ export async function translate(
       options.set('global', 'true');
       return rest;
     case 'yarn workspaces':
-      if (rest.join() !== 'focus') throw new NpmError("This lab's yarn has no workspaces.");
+      if (rest.join() !== 'focus') throw new NpmError(serverText("This lab's yarn has no workspaces."));
       for (const name of ['all', 'A']) options.delete(name); // the project is the only workspace
       return ['install'];
     case 'pnpm ci':
@@ -38,7 +40,9 @@ export async function translate(
       return ['install'];
     case 'pnpm fetch':
     case 'pnpm store':
-      await call.process.complain(`warning pnpm ${word} has no effect in this lab, where a container has no store.`);
+      await call.process.complain(
+        serverText('warning pnpm {0} has no effect in this lab, where a container has no store.', word),
+      );
       return ['cache'];
     case 'yarn dlx':
     case 'pnpm dlx':
@@ -54,7 +58,7 @@ async function translateInstallOptions(call: NpmCall, options: Map<string, strin
   const isBerry = usesBerry(call);
   if (manager === 'pnpm' && options.delete('save-prod')) options.set('production', 'true');
   if (manager === 'pnpm' && options.has('save-dev'))
-    await process.complain('warning --dev has no effect in this lab: all dependencies are installed.');
+    await process.complain(serverText('warning --dev has no effect in this lab: all dependencies are installed.'));
   if (manager === 'yarn' && options.delete('immutable')) {
     if (isBerry) options.set('frozen-lockfile', 'true');
     else await process.complain('warning Yarn 1 ignores --immutable. Its flag is --frozen-lockfile.');

@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path';
-import { messageOf, lazyLoad } from '../../base/index.ts';
+import { lazyLoad, messageOf, serverText } from '../../base/index.ts';
 import type { NodeBinary, PythonIndex, World } from '../../platform/index.ts';
 import type { PythonCalls } from '../nodejs/call-frames.ts';
 import { ChildRun, type ProcessFiles } from '../nodejs/child-run.ts';
@@ -19,7 +19,10 @@ import { minorVersion, pythonVersion } from './python-version.ts';
 /** How many Python programs the whole lab may run at a time, in pods and in Docker together. That is about 3 GiB. */
 const labProgramsMax = 16;
 /** src/kubernetes/health knows this case by the words “this lab runs at most”. */
-export const labIsFullText = `python: this lab runs at most ${labProgramsMax} Python programs at a time, because each takes 200 MiB of your computer's memory. Lower replicas or parallelism, or delete pods and containers that you don't need. Images such as nginx and busybox don't count`;
+export const labIsFullText: string = serverText(
+  "python: this lab runs at most {0} Python programs at a time, because each takes 200 MiB of your computer's memory. Lower replicas or parallelism, or delete pods and containers that you don't need. Images such as nginx and busybox don't count",
+  labProgramsMax,
+);
 /** What the interpreter's machine code takes, which a real container shares with all others. */
 const ownBytes = 256 * 1024 * 1024;
 /** The Node.js that is downloaded if the lab's own has no stack switching. */
@@ -40,10 +43,13 @@ const labs = new WeakMap<ProcessFiles, PythonLab>();
 export function createPythonProgram(world: World, files: ProcessFiles | undefined): Program {
   return async (process) => {
     if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'python');
-    if (files === undefined) return process.complain("python: this lab can't start child processes", 126);
+    if (files === undefined) return process.complain(serverText("python: this lab can't start child processes"), 126);
     const named = process.variable('PYTHON_VERSION') ?? pythonVersion;
     if (named.startsWith('2.'))
-      return process.complain(`python: Python 2 can't run in this lab. Use an image such as python:3.13`, 126);
+      return process.complain(
+        serverText("python: Python 2 can't run in this lab. Use an image such as python:3.13"),
+        126,
+      );
     const lab = labs.get(files) ?? { running: new Set(), bytecode: new BytecodeCache(), told: new WeakSet() };
     labs.set(files, lab);
     if (lab.running.size >= labProgramsMax) return process.complain(labIsFullText, 126);
@@ -53,7 +59,12 @@ export function createPythonProgram(world: World, files: ProcessFiles | undefine
       if (minorVersion(named) !== minorVersion(pythonVersion) && !lab.told.has(process.system.table)) {
         lab.told.add(process.system.table);
         await process.complain(
-          `drydock: Python ${pythonVersion} runs instead of ${named}. The lab has only this version. On a real cluster this would fail if the code needs a newer Python than ${minorVersion(named)}.`,
+          serverText(
+            'drydock: Python {0} runs instead of {1}. The lab has only this version. On a real cluster this would fail if the code needs a newer Python than {2}.',
+            pythonVersion,
+            named,
+            minorVersion(named),
+          ),
         );
       }
       end = await runPython(world, files, lab, process);
@@ -110,7 +121,7 @@ async function runPython(
   const lack = `Python needs WebAssembly stack switching, which Node.js ${unfitVersion} does not have here`;
   if (node !== undefined || files.packages === undefined) throw new Error(lack);
   lab.node = await process.block(files.packages.fetchNode(fallbackNodeVersion, () => undefined)).catch((error) => {
-    throw new Error(`${lack}, and Node.js 24 was not downloaded: ${messageOf(error)}. Update VS Code`);
+    throw new Error(serverText('{0}, and Node.js 24 was not downloaded: {1}. Update VS Code', lack, messageOf(error)));
   });
   return runPython(world, files, lab, process);
 }
@@ -124,7 +135,7 @@ function indexCalls(
   const index = packages && lazyLoad(() => packages.pythonIndex(join(codeFolder, 'default-index.txt')));
   const ask = async <T>(request: (index: PythonIndex) => Promise<T>): Promise<T | string> => {
     if (process.trust?.isOnlyForImage?.() === true) return untrustedText;
-    if (index === undefined) return 'this lab has no downloads';
+    if (index === undefined) return serverText('this lab has no downloads');
     return process.block(index().then(request)).catch(messageOf);
   };
   return {

@@ -1,4 +1,4 @@
-import type { Disposable } from '../../base/index.ts';
+import { type Disposable, serverText } from '../../base/index.ts';
 import { FileError, type Volume } from '../../linux/kernel/index.ts';
 import type { Work } from '../../linux/lib/index.ts';
 import type { RedisSession, RedisState } from './redis-state.ts';
@@ -48,7 +48,9 @@ export class RedisFiles {
       const reader = new RespReader(server.process, async () => chunks.pop());
       try {
         while (errorIn(await server.alone(server.execute(session, await reader.command()))) === undefined);
-        throw new RedisError(`Bad file format reading ${path}: this lab's redis reads only its own files`);
+        throw new RedisError(
+          serverText("Bad file format reading {0}: this lab's redis reads only its own files", path),
+        );
       } catch (error) {
         if (!(error instanceof EndOfInput)) throw error;
       }

@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { folderName, type Process } from '../../linux/kernel/index.ts';
 import { fileErrorOf, scriptLinesOf, StartFailure, warnOfFlag, writeErrorIn } from '../../linux/lib/index.ts';
 import { refuse } from './redis-command.ts';
@@ -52,7 +53,8 @@ export class RedisSettings {
   /** Throws RedisError. */
   set(given: string, value: string): void {
     const name = modernName(given);
-    if (refused.includes(name) && value !== 'no' && value !== '0') refuse(`this lab's redis does not have '${name}'`);
+    if (refused.includes(name) && value !== 'no' && value !== '0')
+      refuse(serverText("this lab's redis does not have '{0}'", name));
     if (this.values.size > settingsMax || name.length + value.length > 4096) refuse('the configuration is too long');
     if (name === 'appendonly' && value !== 'yes' && value !== 'no') refuse("argument must be 'yes' or 'no'");
     if (name === 'port' && !isPort(value)) refuse('argument must be between 0 and 65535 inclusive');
@@ -109,10 +111,13 @@ function checkLine(process: Process, number: number, given: string, values: read
     if (!isKnownDirective(name))
       process.post(
         2,
-        `The lab does not know '${given}'. On a real cluster this would stop Redis with "Bad directive", unless it is newer than Redis 7.0.\n`,
+        serverText(
+          'The lab does not know \'{0}\'. On a real cluster this would stop Redis with "Bad directive", unless it is newer than Redis 7.0.\n',
+          given,
+        ),
       );
   } else if (process.system.spec.isLenient)
-    process.post(2, `On a real cluster this would fail at '${line}': ${problem}\n`);
+    process.post(2, serverText("On a real cluster this would fail at '{0}': {1}\n", line, problem));
   else
     throw new StartFailure(
       `*** FATAL CONFIG FILE ERROR (Redis ${version}) ***\nReading the configuration file, at line ${number}\n>>> '${line}'\n${problem}`,

@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { NetworkError } from '../../linux/kernel/net/index.ts';
 import { DeviceFile, type Process, type Program } from '../../linux/kernel/index.ts';
 import { acceptConnections, dropRoot, errorText, isFromEntrypoint, maySwitchUser } from '../../linux/lib/index.ts';
@@ -16,7 +17,10 @@ export function daemonize({ process, settings }: RedisState, program: Program): 
   if (settings.get('daemonize') !== 'yes') return false;
   const { system, environment, workingFolder } = process;
   if (system.spec.isLenient) {
-    process.post(2, 'On a real cluster this would end the container: "daemonize yes" ends its main process.\n');
+    process.post(
+      2,
+      serverText('On a real cluster this would end the container: "daemonize yes" ends its main process.\n'),
+    );
     return false;
   }
   const args = [...process.args, '--daemonize', 'no'];

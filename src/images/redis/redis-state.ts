@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { type Connection, doWork, formatCalendar, takeStep, type Work } from '../../linux/lib/index.ts';
 import { type Process, ProcessKilled } from '../../linux/kernel/index.ts';
 import { Keyspace } from './keyspace.ts';
@@ -122,7 +123,7 @@ export class RedisState {
       const [, effect, run] = yield* this.admit(session, name, words);
       if (transaction !== undefined) {
         transaction.bytes += bytesOf(words);
-        if (transaction.bytes > redisBytesMax) refuse('the transaction is too long for this lab');
+        if (transaction.bytes > redisBytesMax) refuse(serverText('the transaction is too long for this lab'));
         transaction.commands.push(words);
         return { kind: 'status', text: 'QUEUED' };
       }
@@ -208,7 +209,9 @@ export class RedisState {
       }
       if (limit < Infinity && maxmemory >= limit)
         system.noteDifference(
-          "The lab's Redis is full. On a real cluster this would grow until it is OOMKilled: set maxmemory below the memory limit.",
+          serverText(
+            "The lab's Redis is full. On a real cluster this would grow until it is OOMKilled: set maxmemory below the memory limit.",
+          ),
         );
       const { changes } = this;
       for (const [index, keys] of policy === 'noeviction' ? [] : this.databases.entries()) {

@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import type { Work } from '../../linux/lib/index.ts';
 import { type Call, type RedisCommands, gather, matching, refuse, toPairs } from './redis-command.ts';
 import { type Reply, ok } from './resp.ts';
@@ -12,7 +13,7 @@ export const serverCommands: RedisCommands = {
   shutdown: [-1, 'reads', shutDown],
   cluster: [-2, 'reads', () => refuse('This instance has cluster support disabled')],
   'eval evalsha script function fcall xadd xread xreadgroup xgroup xrange acl monitor command role geoadd pfadd setbit':
-    [-1, 'reads', ({ name }) => refuse(`this lab's redis does not have the command '${name}'`)],
+    [-1, 'reads', ({ name }) => refuse(serverText("this lab's redis does not have the command '{0}'", name))],
 };
 
 function* info({ server, nowMs }: Call, wanted = 'all'): Work<Reply> {
@@ -71,7 +72,7 @@ function* configure({ server: { settings, files } }: Call, action: string, ...wo
         name,
       )
     )
-      refuse(`this lab's redis can't change '${name}' while it runs`);
+      refuse(serverText("this lab's redis can't change '{0}' while it runs", name));
     settings.set(name, value);
     if (/^appendonly$/i.test(name) && files.appends) yield* files.save('appendfilename');
   }

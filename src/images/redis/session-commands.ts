@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { matchesPattern } from '../../linux/shell/index.ts';
 import type { Work } from '../../linux/lib/index.ts';
 import { type Call, type RedisCommands, gather, matching, refuse, toInteger } from './redis-command.ts';
@@ -112,7 +113,8 @@ function* finish(call: Call): Work<Reply> {
 
 function watch({ server, session }: Call, ...names: string[]): Reply {
   if (session.transaction !== undefined) refuse('WATCH inside MULTI is not allowed');
-  if (session.watched.size + names.length > namesMax) refuse(`a client of this lab may watch ${namesMax} keys`);
+  if (session.watched.size + names.length > namesMax)
+    refuse(serverText('a client of this lab may watch {0} keys', namesMax));
   for (const key of names) session.watched.add(`${session.database} ${key}`);
   server.watchers.add(session);
   return ok;
@@ -128,7 +130,8 @@ function unwatch({ server, session }: Call): Reply {
 function subscribe({ session, name }: Call, ...given: string[]): Reply {
   const own = name.startsWith('p') ? session.patterns : session.channels;
   const leaves = name.includes('un');
-  if (!leaves && own.size + given.length > namesMax) refuse(`a client of this lab may have ${namesMax} channels`);
+  if (!leaves && own.size + given.length > namesMax)
+    refuse(serverText('a client of this lab may have {0} channels', namesMax));
   const confirm = (channel: string | null): Reply => ({
     kind: 'push',
     items: [name, channel, session.patterns.size + session.channels.size],

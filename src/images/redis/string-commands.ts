@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import {
   type Call,
   type RedisCommands,
@@ -85,7 +86,7 @@ function increase(call: Call, key: string, step = '1'): Reply {
 }
 
 function change({ keys }: Call, key: string, value: string): string {
-  if (value.length > redisValueBytesMax) refuse('string exceeds maximum allowed size (1 MiB in this lab)');
+  if (value.length > redisValueBytesMax) refuse(serverText('string exceeds maximum allowed size (1 MiB in this lab)'));
   keys.store(key, 'string', value);
   return value;
 }

@@ -12,7 +12,7 @@ import {
   serviceAccounts,
   services,
 } from '../../kubernetes/api/index.ts';
-import { type Disposable, DisposableStore, messageOf } from '../../base/index.ts';
+import { type Disposable, DisposableStore, messageOf, serverText } from '../../base/index.ts';
 import { type Client, createEventRecorder, createInformerFactory } from '../../kubernetes/client/index.ts';
 import {
   defaultProxyConfigText,
@@ -188,7 +188,8 @@ function applyProxyConfig({ catalog, proxyLog }: NetworkAddonOptions, text: stri
   if (mode === catalog.table.config.mode && scheduler === catalog.table.config.scheduler) return undefined;
   catalog.configure(config);
   proxyLog.info(`Using ${mode} Proxier${mode === 'ipvs' ? ` with the scheduler ${scheduler}` : ''}`);
-  if (mode === 'userspace') proxyLog.info('Kubernetes 1.26 removed this mode. The lab has it to show how it worked.');
+  if (mode === 'userspace')
+    proxyLog.info(serverText('Kubernetes 1.26 removed this mode. The lab has it to show how it worked.'));
   return undefined;
 }
 
@@ -201,7 +202,7 @@ function applyBackend(network: Network, text = ''): string | undefined {
     return `${cniKey} is not JSON: ${messageOf(error)}`;
   }
   if (type !== 'host-gw' && type !== 'vxlan')
-    return `unknown backend type: ${JSON.stringify(type ?? '')}. This lab has "host-gw" and "vxlan"`;
+    return serverText('unknown backend type: {0}. This lab has "host-gw" and "vxlan"', JSON.stringify(type ?? ''));
   network.setBackend(type);
   return undefined;
 }

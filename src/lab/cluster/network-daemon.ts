@@ -1,4 +1,4 @@
-import type { Disposable } from '../../base/index.ts';
+import { type Disposable, serverText } from '../../base/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 
 /** Identifies the pod of a process. */
@@ -65,7 +65,7 @@ export class NetworkDaemon implements Disposable {
     if (this.crashed !== undefined)
       for (const [process, pod] of this.processes) {
         this.crashed.set(pod.uid, pod);
-        process.post(2, 'A Fault of the lab has stopped this program. To find it: kubectl get faults\n');
+        process.post(2, serverText('A Fault of the lab has stopped this program. To find it: kubectl get faults\n'));
         process.finish(1);
       }
     if (!this.isDisposed && this.crashed === undefined && this.options.isNeeded(this)) {

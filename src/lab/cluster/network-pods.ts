@@ -1,4 +1,4 @@
-import { type Disposable, DisposableStore, toDisposable } from '../../base/index.ts';
+import { type Disposable, DisposableStore, serverText, toDisposable } from '../../base/index.ts';
 import {
   controllerOf,
   daemonSets,
@@ -104,14 +104,20 @@ export class NetworkPods implements Disposable {
       const { proxy, runtime } = this.nodes.get(node) ?? {};
       const pod = [...(runtime?.sandboxes.values() ?? [])].find(({ kernel }) => kernel === process.system.spec.kernel);
       if (proxy === undefined || pod?.config.namespace !== namespace)
-        return process.complain(`the lab's ${name} runs only in a pod of ${namespace}`);
+        return process.complain(serverText("the lab's {0} runs only in a pod of {1}", name, namespace));
       if (name === 'kube-proxy' && !pod.config.hostNetwork)
         return process.complain("kube-proxy can't write the node's rules without hostNetwork: true");
       if (!(name === 'coredns' ? this.dns : proxy).adopt(process, pod.config, node)) return 1;
 
       const print = (line: string): void => process.post(1, `${line}\n`);
       const { world, network, catalog, logs } = this.sources;
-      print(`This is the lab's version of ${name}. It follows the ConfigMap ${namespace}/${name} without a restart.`);
+      print(
+        serverText(
+          "This is the lab's version of {0}. It follows the ConfigMap {1}/{0} without a restart.",
+          name,
+          namespace,
+        ),
+      );
       const given = process.args.slice(1).join(' ');
       if (!usualArguments.test(given)) print(`Its arguments have no effect here: ${given}`);
       if (name === 'kube-proxy') {

@@ -1,4 +1,4 @@
-import { addOnWarning, argoCdLabel, argoCdNamespace } from '../../base/index.ts';
+import { addOnWarning, argoCdLabel, argoCdNamespace, serverText } from '../../base/index.ts';
 import type { PortabilityRule, PortabilityRules } from '../../control-plane/apiserver/index.ts';
 import {
   type Application,
@@ -19,10 +19,12 @@ import {
 import { controlPlaneLabel } from './mark-control-plane.ts';
 import { networkSettingsWarnings } from './network-addon.ts';
 
-const noDevices =
-  'The lab allocates no devices. On a real cluster this would keep pods Pending until a driver offers one.';
-const noMountOptions =
-  'mountOptions: the lab ignores them. On a real cluster this would fail the mount if one is wrong.';
+const noDevices = serverText(
+  'The lab allocates no devices. On a real cluster this would keep pods Pending until a driver offers one.',
+);
+const noMountOptions = serverText(
+  'mountOptions: the lab ignores them. On a real cluster this would fail the mount if one is wrong.',
+);
 /** The platform also knows abbreviations such as JST and PST, and aliases in lower case. Go does not. */
 const nonIanaZone = /^(?!CET|EET|EST|GMT|HST|MET|MST|PRC|ROC|ROK|UCT|UTC|WET)[A-Z]{3}$|(^|\/)[a-z]/;
 
@@ -32,7 +34,10 @@ const claimSpec: PortabilityRule<PersistentVolumeClaimSpec | undefined> = (spec,
   const storageClass = lookup('storage.k8s.io', 'storageclasses', spec?.storageClassName ?? labStorageClass);
   return [
     isLabProvisioner((storageClass as StorageClass | undefined)?.provisioner) &&
-      `accessModes: the lab's disks support ${mode}. On a real cluster this would often stay Pending: it needs a class with shared storage, such as NFS.`,
+      serverText(
+        "accessModes: the lab's disks support {0}. On a real cluster this would often stay Pending: it needs a class with shared storage, such as NFS.",
+        mode,
+      ),
   ];
 };
 
@@ -49,7 +54,10 @@ const podSpec: PortabilityRule<PodSpec> = ({
     !tolerations.some(
       ({ key, effect }) => (!key || key === controlPlaneLabel) && (!effect || effect === 'NoSchedule'),
     ) &&
-    `nodeSelector: the lab's control plane has no taint. On a real cluster this would need a toleration for ${controlPlaneLabel}:NoSchedule.`,
+    serverText(
+      "nodeSelector: the lab's control plane has no taint. On a real cluster this would need a toleration for {0}:NoSchedule.",
+      controlPlaneLabel,
+    ),
   resourceClaims.length > 0 && noDevices,
 ];
 
@@ -59,15 +67,19 @@ const hasMetalLb = (lookup: Parameters<PortabilityRule<Service>>[1]): boolean =>
 const service: PortabilityRule<Service> = ({ metadata, spec }, lookup) => [
   spec?.loadBalancerIP &&
     !hasMetalLb(lookup) &&
-    'spec.loadBalancerIP: the lab ignores it until you install MetalLB. On a real cluster this would have to be an address that the load balancer owns.',
+    serverText(
+      'spec.loadBalancerIP: the lab ignores it until you install MetalLB. On a real cluster this would have to be an address that the load balancer owns.',
+    ),
   Object.keys(metadata.annotations ?? {}).some(
     (key) =>
       /^(service\.beta\.kubernetes\.io|networking\.gke\.io)\//.test(key) ||
       (key.startsWith('metallb.') && !hasMetalLb(lookup)),
   ) &&
-    "metadata.annotations: the lab ignores those of clouds, and MetalLB's until you install it. On a real cluster this would configure that provider's load balancer.",
+    serverText(
+      "metadata.annotations: the lab ignores those of clouds, and MetalLB's until you install it. On a real cluster this would configure that provider's load balancer.",
+    ),
   spec?.ports?.some(({ protocol }) => protocol === 'SCTP') &&
-    'spec.ports: the lab carries no SCTP. On a real cluster this would depend on the network plugin.',
+    serverText('spec.ports: the lab carries no SCTP. On a real cluster this would depend on the network plugin.'),
 ];
 
 const networkPolicy: PortabilityRule<NetworkPolicy> = ({ spec }) =>
@@ -77,14 +89,19 @@ const networkPolicy: PortabilityRule<NetworkPolicy> = ({ spec }) =>
   ].map(
     ({ ipBlock }) =>
       ipBlock?.cidr.startsWith('10.244.') &&
-      `ipBlock ${ipBlock.cidr}: these are addresses of pods. On a real cluster this would match no pod with some network plugins, such as Cilium. Use a podSelector.`,
+      serverText(
+        'ipBlock {0}: these are addresses of pods. On a real cluster this would match no pod with some network plugins, such as Cilium. Use a podSelector.',
+        ipBlock.cidr,
+      ),
   );
 
 const autoscaler: PortabilityRule<HorizontalPodAutoscaler> = ({ spec }) => [
   spec?.metrics?.some(
     ({ pods, object, external }) => (pods ?? object ?? external)?.metric.name === 'connections_per_second',
   ) &&
-    'spec.metrics: only the lab has connections_per_second built in. On a real cluster this would need a metrics adapter that serves it.',
+    serverText(
+      'spec.metrics: only the lab has connections_per_second built in. On a real cluster this would need a metrics adapter that serves it.',
+    ),
 ];
 
 // The user may have defined this kind with any schema.
@@ -92,9 +109,14 @@ const application: PortabilityRule<Application> = ({ metadata: { namespace = '' 
   namespace !== argoCdNamespace &&
     lookup('', 'namespaces', namespace)?.metadata.labels?.[argoCdLabel] !== 'on' &&
     lookup('', 'configmaps', 'argocd-cm', namespace) === undefined &&
-    `metadata.namespace: the lab serves Applications everywhere. On a real cluster this would be ignored: by default, Argo CD reads only the namespace ${argoCdNamespace}.`,
+    serverText(
+      'metadata.namespace: the lab serves Applications everywhere. On a real cluster this would be ignored: by default, Argo CD reads only the namespace {0}.',
+      argoCdNamespace,
+    ),
   /\$\{?ARGOCD_/.test(JSON.stringify(spec?.source ?? '')) &&
-    'spec.source: the lab leaves $ARGOCD_ variables as they are. On a real cluster this would use their values.',
+    serverText(
+      'spec.source: the lab leaves $ARGOCD_ variables as they are. On a real cluster this would use their values.',
+    ),
 ];
 
 /** The API's warnings about what the lab stores but ignores, or accepts although a real cluster would not. */
@@ -109,12 +131,16 @@ export const portabilityRules: PortabilityRules = {
       isLabProvisioner(provisioner)
         ? [
             Object.keys(parameters).length > 0 &&
-              "parameters: the lab's driver ignores them. On a real cluster this would go to the driver, which may refuse a wrong one.",
+              serverText(
+                "parameters: the lab's driver ignores them. On a real cluster this would go to the driver, which may refuse a wrong one.",
+              ),
             mountOptions.length > 0 && noMountOptions,
           ]
         : [],
     'volumeattributesclasses.storage.k8s.io': () => [
-      "parameters: the lab's driver ignores them. On a real cluster this would change the volumes of this class.",
+      serverText(
+        "parameters: the lab's driver ignores them. On a real cluster this would change the volumes of this class.",
+      ),
     ],
     services: service,
     'networkpolicies.networking.k8s.io': networkPolicy,
@@ -122,18 +148,26 @@ export const portabilityRules: PortabilityRules = {
     'horizontalpodautoscalers.autoscaling': autoscaler,
     'applications.argoproj.io': application,
     'applicationsets.argoproj.io': () => [
-      'The lab ignores ApplicationSets. On a real cluster this would create Applications.',
+      serverText('The lab ignores ApplicationSets. On a real cluster this would create Applications.'),
     ],
     'appprojects.argoproj.io': () => [
-      'The lab ignores AppProjects, and has only the project default, which allows everything. On a real cluster this would limit its Applications.',
+      serverText(
+        'The lab ignores AppProjects, and has only the project default, which allows everything. On a real cluster this would limit its Applications.',
+      ),
     ],
     'cronjobs.batch': ({ spec: { timeZone = '' } }: CronJob) => [
       nonIanaZone.test(timeZone) &&
-        `spec.timeZone: On a real cluster this would be refused: unknown time zone ${timeZone}. Use a name such as Asia/Seoul.`,
+        serverText(
+          'spec.timeZone: On a real cluster this would be refused: unknown time zone {0}. Use a name such as Asia/Seoul.',
+          timeZone,
+        ),
     ],
     'runtimeclasses.node.k8s.io': ({ handler }: RuntimeClass) => [
       handler !== 'runc' &&
-        `handler: the lab runs all pods alike. On a real cluster this would start no pod unless the node has the runtime ${handler}.`,
+        serverText(
+          'handler: the lab runs all pods alike. On a real cluster this would start no pod unless the node has the runtime {0}.',
+          handler,
+        ),
     ],
     'resourceclaims.resource.k8s.io': () => [noDevices],
     'resourceclaimtemplates.resource.k8s.io': () => [noDevices],

@@ -15,7 +15,7 @@ import {
   services,
 } from '../../kubernetes/api/index.ts';
 import type { BuiltInServer } from '../../control-plane/apiserver/index.ts';
-import { type Disposable, RateWindow } from '../../base/index.ts';
+import { type Disposable, RateWindow, serverText } from '../../base/index.ts';
 import type { ApiRequest, Client } from '../../kubernetes/client/index.ts';
 import type { Flow, Network } from '../../nodes/network/index.ts';
 import type { Clock } from '../../platform/index.ts';
@@ -87,7 +87,7 @@ export function connectionMetrics(
 }
 
 function noSuchMetric(what: string): Error {
-  const known = `the lab has only ${metricName}, for pods and services`;
+  const known = serverText('the lab has only {0}, for pods and services', metricName);
   return newStatusError(404, 'NotFound', `the server could not find the metric ${what}: ${known}`);
 }
 

@@ -90,7 +90,7 @@ export function createSystem(
       imageRoot,
       beforeRead,
       mapReadPath: (file) => mapLessonFile(mounts, commandLine(), file),
-      translateComplaint: context.translateServerTexts,
+      translateHint: context.translateServerTexts,
       missingCommandHint: (name, isTyped) => missingCommandHint(context.t, name, files.list('/usr/bin'), isTyped),
       checkTypedPath(word, workingFolder) {
         const verdict = checkTypedPath(context.t, files, word, workingFolder);

@@ -1,4 +1,4 @@
-import { decodeText, encodeText, ownValue } from '../../base/index.ts';
+import { decodeText, encodeText, ownValue, serverText } from '../../base/index.ts';
 import type { Process, Program } from '../kernel/process/process.ts';
 import { defineCommand, flag, wrapProgram } from '../lib/command/index.ts';
 import { programName } from '../lib/error-messages.ts';
@@ -123,7 +123,7 @@ function ambiguousFlags(process: Process): string {
       const names = ownValue(meanings, arg);
       return names === undefined ? [] : [`Option ${arg[1]} is ambiguous (${names})`];
     });
-  return lines.length === 0 || tolerates(process, "Debian's adduser does not have busybox's flags")
+  return lines.length === 0 || tolerates(process, serverText("Debian's adduser does not have busybox's flags"))
     ? ''
     : lines.join('\n');
 }

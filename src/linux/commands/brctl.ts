@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { printResult } from '../lib/output.ts';
 import { defineCommand } from '../lib/command/index.ts';
 
@@ -8,7 +9,7 @@ export const brctl = defineCommand({
   syntax: 'operands',
   run(process, _, operands) {
     const [command, only] = operands;
-    if (command !== 'show') return process.complain('Usage in this lab: brctl show [BRIDGE]');
+    if (command !== 'show') return process.complain(serverText('Usage in this lab: brctl show [BRIDGE]'));
     const { links } = process.system.network.interfaces();
     const bridges = links.filter(({ kind, name }) => kind === 'bridge' && (only ?? name) === name);
     if (only !== undefined && bridges.length === 0) return process.complain(`bridge ${only} does not exist!`);

@@ -1,4 +1,4 @@
-import { displayWidth } from '../../base/index.ts';
+import { displayWidth, serverText } from '../../base/index.ts';
 import { forEachLine } from '../lib/input.ts';
 import { printText } from '../lib/output.ts';
 import { defineCommand, flag } from '../lib/command/index.ts';
@@ -17,7 +17,7 @@ export const column = defineCommand({
     outputSeparator: flag.text('-o --output-separator TEXT', 'Put TEXT between columns, not two spaces'),
   },
   async run(process, { isTable, separator, outputSeparator }, operands) {
-    if (!isTable) return process.complain('column: this lab only has column -t');
+    if (!isTable) return process.complain(serverText('column: this lab only has column -t'));
     const rows: string[][] = [];
     const widths: number[] = [];
     let length = 0;
@@ -29,7 +29,8 @@ export const column = defineCommand({
       rows.push(cells);
       return true;
     });
-    if (length > lengthMax) return process.complain(`column: this lab lines up at most ${lengthMax} characters`);
+    if (length > lengthMax)
+      return process.complain(serverText('column: this lab lines up at most {0} characters', lengthMax));
     const gap = (outputSeparator ?? '  ').slice(0, 16);
     for (const cells of rows) {
       const padded = cells.map((cell, at) =>

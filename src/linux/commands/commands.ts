@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { FileError } from '../kernel/files/inodes.ts';
 import type { Program } from '../kernel/process/process.ts';
 import { shellProgram } from '../shell/program.ts';
@@ -78,8 +79,9 @@ const sync = defineCommand({
   },
 });
 
-const noChroot =
-  "this lab can't change the root. A node's files are in /host. For its programs, run ssh NODE in the lab's terminal";
+const noChroot = serverText(
+  "this lab can't change the root. A node's files are in /host. For its programs, run ssh NODE in the lab's terminal",
+);
 const chroot = defineCommand({
   summary: `Not available: ${noChroot}`,
   syntax: 'operands',

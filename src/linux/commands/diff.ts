@@ -1,5 +1,13 @@
 import { decodeInput } from '../kernel/process/byte-text.ts';
-import { decodeExactText, type Hunk, hunksOf, type LineRange, stepsBetween, unifiedHunk } from '../../base/index.ts';
+import {
+  decodeExactText,
+  type Hunk,
+  hunksOf,
+  type LineRange,
+  serverText,
+  stepsBetween,
+  unifiedHunk,
+} from '../../base/index.ts';
 import { FileError } from '../kernel/files/inodes.ts';
 import { baseName, joinPath, withoutEndSlashes } from '../kernel/files/path.ts';
 import type { Process } from '../kernel/process/process.ts';
@@ -173,7 +181,12 @@ async function compareFiles(
   const steps = await stepsOf(process, a, b, settings);
   if (steps === undefined)
     return process.complain(
-      `diff: ${left} and ${right} differ, but the lab shows how only up to ${linesMax} lines and 1 MiB`,
+      serverText(
+        'diff: {0} and {1} differ, but the lab shows how only up to {2} lines and 1 MiB',
+        left,
+        right,
+        linesMax,
+      ),
       2,
     );
   const differs = steps.some((step) => step[0] !== ' ');

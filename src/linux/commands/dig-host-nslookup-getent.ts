@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { parseIpv4 } from '../../formats/index.ts';
 import { type DnsRecord, type DnsType, dnsTypes, rcodes } from '../kernel/net/dns-message.ts';
 import type { DnsReply, QueryOptions } from '../kernel/net/pod-network.ts';
@@ -58,7 +59,9 @@ export const dig = defineCommand({
     const [name, ...others] = words.filter((word) => typeNamed(word) === undefined);
     if (name === undefined || others.length > 0)
       return process.complain(
-        'Usage in this lab: dig [@server] [-p port] [type] name | -x address [+short] [+search] [+tcp] [+noall +answer] [+time=N] [+tries=N]',
+        serverText(
+          'Usage in this lab: dig [@server] [-p port] [type] name | -x address [+short] [+search] [+tcp] [+noall +answer] [+time=N] [+tries=N]',
+        ),
       );
     const startMs = process.system.nowMs();
     const reply = await ask(process, {
@@ -94,7 +97,7 @@ export const host = defineCommand({
     const [name, server] = operands;
     const wanted = typeNamed(type ?? 'A');
     if (name === undefined || wanted === undefined)
-      return process.complain('Usage in this lab: host [-t type] name [server]');
+      return process.complain(serverText('Usage in this lab: host [-t type] name [server]'));
     const question = questionFor(name, wanted, server);
     const reply = await ask(process, {
       ...question,
@@ -185,7 +188,7 @@ function defineNslookup(needsFullName: (process: Process) => boolean): Program {
       if (needsFullName(process) && fullName.length > question.name.length && !process.system.spec.isDocker)
         warnOfLeniency(
           process,
-          `report NXDOMAIN and end with 1. Since busybox 1.29, nslookup needs the full name: ${fullName}`,
+          serverText('report NXDOMAIN and end with 1. Since busybox 1.29, nslookup needs the full name: {0}', fullName),
         );
       return 0;
     },
@@ -199,7 +202,7 @@ export const getent = defineCommand({
   async run(process, _, operands) {
     const [database = '', name] = operands;
     if (!/^a?hosts(v4)?$/.test(database) || name === undefined)
-      return process.complain('Usage in this lab: getent hosts NAME');
+      return process.complain(serverText('Usage in this lab: getent hosts NAME'));
     try {
       for (const ip of await process.block(process.system.network.lookup(name)))
         await process.print(`${ip.padEnd(15)} ${name}\n`);

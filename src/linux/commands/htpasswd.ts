@@ -1,4 +1,4 @@
-import { decodeExactText, encodeText } from '../../base/index.ts';
+import { decodeExactText, encodeText, serverText } from '../../base/index.ts';
 import { FileError } from '../kernel/files/inodes.ts';
 import type { Process } from '../kernel/process/process.ts';
 import { askPassword } from '../lib/ask-password.ts';
@@ -110,7 +110,8 @@ async function readUserFile(process: Process, path: string): Promise<string[]> {
     throw new HtpasswdError('file', `cannot modify file ${path}; use '-c' to create it`);
   const bytes = await readBytes(process, process.path(path)).catch(fileFailure(`cannot read file ${path}`));
   const lines = bytes.length > fileBytesMax ? undefined : decodeExactText(bytes)?.split('\n');
-  if (lines === undefined) throw new HtpasswdError('format', `${path} must be UTF-8 of at most 1 MiB in this lab`);
+  if (lines === undefined)
+    throw new HtpasswdError('format', serverText('{0} must be UTF-8 of at most 1 MiB in this lab', path));
   if (!lines.every((line) => /^\s*(?:#|$)|:/.test(line)))
     throw new HtpasswdError('format', `The file ${path} does not appear to be a valid htpasswd file.`);
   return lines.at(-1) === '' ? lines.slice(0, -1) : lines;
@@ -124,7 +125,8 @@ function fileFailure(message: string): (error: unknown) => never {
 
 async function verify(process: Process, settings: Settings, user: string, stored: string): Promise<number> {
   const hash = await hashPasswordLike(process, stored, await readPassword(process, settings));
-  if (hash === undefined) throw new HtpasswdError('password', `the lab checks only ${knownPasswordHashes}`);
+  if (hash === undefined)
+    throw new HtpasswdError('password', serverText('the lab checks only {0}', knownPasswordHashes));
   if (hash !== stored) return process.complain('password verification failed', exitCodes.password);
   return process.complain(`Password for user ${user} correct.`, 0);
 }
@@ -142,7 +144,10 @@ async function newHash(process: Process, settings: Settings): Promise<string> {
   const prefix = { md5: '$apr1$', bcrypt: `$2y$${cost.padStart(2, '0')}$`, sha1: '{SHA}' }[algorithm];
   const hash = await hashPasswordLike(process, prefix + randomSalt(process, 22), password);
   if (hash !== undefined) return hash;
-  throw new HtpasswdError('password', `Unable to encode with bcrypt: the lab takes a cost of 4 to ${bcryptCostMax}`);
+  throw new HtpasswdError(
+    'password',
+    serverText('Unable to encode with bcrypt: the lab takes a cost of 4 to {0}', bcryptCostMax),
+  );
 }
 
 async function readPassword(process: Process, settings: Settings): Promise<string> {

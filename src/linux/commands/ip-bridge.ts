@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { formatIpv4, parseIpv4 } from '../../formats/index.ts';
 import { formatRoute, type Interfaces, type Link, type Route } from '../kernel/net/links.ts';
 import { cidrContains, parseCidr } from '../kernel/net/address.ts';
@@ -17,7 +18,7 @@ interface Style {
 
 const noColors = 'the same text is printed, without colours';
 const noPrefix = 'any valid prefix is expected rather than';
-const readOnly = "this lab's network is set up by Kubernetes, and can only be shown";
+const readOnly = serverText("this lab's network is set up by Kubernetes, and can only be shown");
 
 /** In the order in which iproute2 tries them. */
 const flagNames =
@@ -73,7 +74,9 @@ Objects and options may be shortened, as in "ip -br a".`,
     );
     if (object === undefined)
       return process.complain(
-        'Usage in this lab: ip [-4] [-br] [-d] address|link|route|neigh [show] [dev NAME]\n                   ip route get ADDRESS',
+        serverText(
+          'Usage in this lab: ip [-4] [-br] [-d] address|link|route|neigh [show] [dev NAME]\n                   ip route get ADDRESS',
+        ),
       );
     const state = process.system.network.interfaces();
     if (object === 'route' && words[0] === 'get') return getRoute(process, state, words[1] ?? '', style);
@@ -131,7 +134,7 @@ export const bridge = defineCommand({
     const { links, neighbours } = process.system.network.interfaces();
     const device = words.includes('dev') ? words[words.indexOf('dev') + 1] : undefined;
     if (!/^(f|fdb|l|link)$/.test(topic) || !/^(s|sh|show|list|dev|)$/.test(words[0] ?? ''))
-      return process.complain(`Usage in this lab: bridge fdb|link [show] [dev NAME]`);
+      return process.complain(serverText('Usage in this lab: bridge fdb|link [show] [dev NAME]'));
     if (device !== undefined && links.every(({ name }) => name !== device))
       return process.complain(`Cannot find device "${device}"`, 255);
     const ports = links.filter(({ name, master }) => master !== undefined && (device ?? name) === name);

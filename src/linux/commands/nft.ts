@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { type BaseChain, type Chain, reachableChains } from '../kernel/net/netfilter.ts';
 import { formatNftablesEntry, formatNftablesRule } from '../kernel/net/nftables-text.ts';
 import { refuseChange } from '../lib/error-messages.ts';
@@ -36,7 +37,8 @@ export const nft = defineCommand({
     const words = operands.flatMap((arg) => trimSpace(arg).split(/[ \t-\r]+/));
     const [verb, kind = '', table, name] = words.filter((word) => word !== 'ip');
     if (verb !== 'list') return refuseChange(process, works);
-    if (!/^(?:ruleset|tables?|chain|map|set)$/.test(kind)) return process.complain(`nft: this lab knows: ${works}`);
+    if (!/^(?:ruleset|tables?|chain|map|set)$/.test(kind))
+      return process.complain(serverText('nft: this lab knows: {0}', works));
     const { rules } = process.system.network;
     const isForAll = kind === 'ruleset' || kind === 'tables';
     const isWhole = isForAll || kind === 'table';

@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { doWork, type Work } from '../lib/cpu-and-memory.ts';
 import { defineCommand } from '../lib/command/index.ts';
 
@@ -17,10 +18,13 @@ export const perl = defineCommand({
     const digits = Number(match?.[2] ?? 0);
     if (match === null || digits === 0)
       return process.complain(
-        `perl: this is not Perl. The lab's stand-in can do one thing: perl -Mbignum=bpi -wle "print bpi(2000)"`,
+        serverText(
+          'perl: this is not Perl. The lab\'s stand-in can do one thing: perl -Mbignum=bpi -wle "print bpi(2000)"',
+        ),
         2,
       );
-    if (digits > digitsMax) return process.complain(`perl: the lab computes at most ${digitsMax} digits of pi`, 2);
+    if (digits > digitsMax)
+      return process.complain(serverText('perl: the lab computes at most {0} digits of pi', digitsMax), 2);
     await process.print(`${await doWork(process, pi(digits))}${match[1]?.includes('l') ? '\n' : ''}`);
     return 0;
   },

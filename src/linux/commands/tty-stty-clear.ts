@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { printText } from '../lib/output.ts';
 import { defineCommand, flag } from '../lib/command/index.ts';
 
@@ -24,7 +25,7 @@ export const stty = defineCommand({
     if (operands[0] === 'size') await printText(process, `${terminal.rows} ${terminal.columns}\n`);
     else if (operands[0] === undefined || operands[0] === '-a')
       await printText(process, `speed 38400 baud; rows ${terminal.rows}; columns ${terminal.columns};\n`);
-    else return process.complain(`stty: ${operands[0]}: this lab's terminals can't be changed`);
+    else return process.complain(serverText("stty: {0}: this lab's terminals can't be changed", operands[0]));
     return 0;
   },
 });

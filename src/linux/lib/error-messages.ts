@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import type { NetworkError } from '../kernel/net/errors.ts';
 import { FileError } from '../kernel/files/inodes.ts';
 import type { Process } from '../kernel/process/process.ts';
@@ -40,13 +41,13 @@ export const errorText = ({ code }: NetworkError): string => networkTexts[code] 
 
 /** Says in the log that a flag of a container's main program is not applied. Refusing it would stop a pod that works. */
 export function warnOfFlag(process: Process, flag: string): void {
-  process.post(2, `${programName(process)}: warning: ${flag} has no effect in this lab\n`);
+  process.post(2, serverText('{0}: warning: {1} has no effect in this lab\n', programName(process), flag));
 }
 
 /** Refuses a command line that would change kube-proxy's rules, and names what works. */
 export function refuseChange(process: Process, works: string): Promise<number> {
   return process.complain(
-    `${programName(process)}: in this lab, only kube-proxy changes the rules. To read them: ${works}`,
+    serverText('{0}: in this lab, only kube-proxy changes the rules. To read them: {1}', programName(process), works),
   );
 }
 

@@ -1,4 +1,5 @@
 /** The guard that keeps one wrong command in the lab's terminal from emptying all of the learner's folders. */
+import { serverText } from '../../base/index.ts';
 import { FileError, unlessFileError } from '../kernel/files/inodes.ts';
 import { folderName, joinPath } from '../kernel/files/path.ts';
 import type { Process } from '../kernel/process/process.ts';
@@ -26,5 +27,8 @@ export function isProtected(process: Process, path: string): boolean {
 export const protectionError = (path: string): FileError =>
   new FileError(
     'EBUSY',
-    `'${path}' is protected in this terminal, so nothing was changed. Name something inside one of your folders`,
+    serverText(
+      "'{0}' is protected in this terminal, so nothing was changed. Name something inside one of your folders",
+      path,
+    ),
   );

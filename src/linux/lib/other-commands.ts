@@ -1,4 +1,4 @@
-import { createBytePipe } from '../../base/index.ts';
+import { createBytePipe, serverText } from '../../base/index.ts';
 import { FileError } from '../kernel/files/inodes.ts';
 import { DeviceFile, type OpenFile, StreamInput, StreamOutput } from '../kernel/process/open-file.ts';
 import type { Process, Program } from '../kernel/process/process.ts';
@@ -31,7 +31,11 @@ export function becomeProgram(process: Process, { program, args }: Executable): 
   const changes = changesOf.get(process) ?? 0;
   if (changes === changesMax)
     return process.complain(
-      `${programName(process)}: the lab has stopped a chain of ${changesMax} commands. Does a script start itself?`,
+      serverText(
+        '{0}: the lab has stopped a chain of {1} commands. Does a script start itself?',
+        programName(process),
+        changesMax,
+      ),
       126,
     );
   changesOf.set(process, changes + 1);

@@ -1,4 +1,5 @@
 // Commands that run in the lab without what their originals need. They say so.
+import { serverText } from '../../base/index.ts';
 import { warnOfLeniency } from '../kernel/process/leniency.ts';
 import type { Program } from '../kernel/process/process.ts';
 import { may } from '../kernel/process/user.ts';
@@ -9,7 +10,7 @@ import { programName } from './error-messages.ts';
 export function needingNetAdmin(program: Program): Program {
   return wrapProgram(program, (process) => {
     if (!may(process.system.spec.user, 'NET_ADMIN') && !/^(?:-V|--version|-h|--help)$/.test(process.args[1] ?? ''))
-      warnOfLeniency(process, `fail: ${programName(process)} needs root and the capability NET_ADMIN`);
+      warnOfLeniency(process, serverText('fail: {0} needs root and the capability NET_ADMIN', programName(process)));
     return program(process);
   });
 }
@@ -18,9 +19,14 @@ export function needingNetAdmin(program: Program): Program {
 export function needingProcps(program: Program): Program {
   return wrapProgram(program, (process) => {
     if (process.system.host.originalImage?.lacksProcps(process)) {
-      const outcome = `probably fail: ${programName(process)} is in the package procps, which Debian's base image lacks`;
+      const outcome = serverText(
+        "probably fail: {0} is in the package procps, which Debian's base image lacks",
+        programName(process),
+      );
       warnOfLeniency(process, outcome);
-      process.system.noteDifference(`On a real cluster this would ${outcome}.`);
+      process.system.noteDifference(
+        `${serverText("On a real cluster this would probably fail: {0} is in the package procps, which Debian's base image lacks", programName(process))}.`,
+      );
     }
     return program(process);
   });

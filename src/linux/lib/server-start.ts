@@ -1,4 +1,5 @@
 // The steps that servers and the entrypoints of their official images take before they listen.
+import { serverText } from '../../base/index.ts';
 import { FileError } from '../kernel/files/inodes.ts';
 import type { Process } from '../kernel/process/process.ts';
 import { may, namedUser } from '../kernel/process/user.ts';
@@ -99,6 +100,10 @@ export function warnOfMemoryLimit(process: Process, name: string, mebibytesMin: 
   if ((process.system.spec.memoryLimitBytes ?? Infinity) >= mebibytesMin * 1024 ** 2) return;
   process.post(
     2,
-    `The lab does not apply the memory limit to ${name}. On a real cluster this would probably end with OOMKilled: the limit is below ${mebibytesMin}Mi.\n`,
+    serverText(
+      'The lab does not apply the memory limit to {0}. On a real cluster this would probably end with OOMKilled: the limit is below {1}Mi.\n',
+      name,
+      mebibytesMin,
+    ),
   );
 }

@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import type { TerminalControl } from '../kernel/process/open-file.ts';
 import type { Process } from '../kernel/process/process.ts';
 import { giveWay } from '../lib/cpu-and-memory.ts';
@@ -14,7 +15,10 @@ export const commandLengthMax = 1024 * 1024;
 /** A paste without brackets has ended when no input has come for so long. */
 const pasteGapMs = 300;
 
-const tooLongNotice = `The input is longer than ${commandLengthMax} characters, so it was thrown away. Put it in a file.\n`;
+const tooLongNotice = serverText(
+  'The input is longer than {0} characters, so it was thrown away. Put it in a file.\n',
+  commandLengthMax,
+);
 
 /** How the editing of a line has ended: by Enter, by Ctrl-C, or by Ctrl-D or a closed terminal. */
 export type LineOutcome =
@@ -26,6 +30,7 @@ export class LineEditor {
   prompt = '';
   private readonly process: Process;
   private readonly terminal: TerminalControl;
+  private readonly tooLongNotice: () => string;
   private readonly completer: Completer | undefined;
   private readonly keys: KeyReader;
   private readonly editor: DraftEditor;
@@ -36,6 +41,7 @@ export class LineEditor {
   constructor(process: Process, terminal: TerminalControl, history: History, completer?: Completer) {
     this.process = process;
     this.terminal = terminal;
+    this.tooLongNotice = () => process.system.spec.translateHint?.(tooLongNotice) ?? tooLongNotice;
     this.completer = completer;
     this.keys = new KeyReader(process, 3 * commandLengthMax);
     this.editor = new DraftEditor(history, commandLengthMax);
@@ -126,14 +132,14 @@ export class LineEditor {
   async refuseLongInput(): Promise<LineOutcome> {
     do this.keys.discard();
     while (await this.keys.wait(pasteGapMs));
-    await this.output.printAbove(tooLongNotice);
+    await this.output.printAbove(this.tooLongNotice());
     return { kind: 'interrupted' };
   }
 
   private async handleKey(key: Key): Promise<LineOutcome | undefined> {
     const { editor, lastAction } = this;
     this.lastAction = undefined;
-    if (key.kind === 'paste too long') await this.output.printAbove(tooLongNotice);
+    if (key.kind === 'paste too long') await this.output.printAbove(this.tooLongNotice());
     else if (key.kind === 'paste') await this.paste(key.text);
     else if (key.kind === 'text' || lastAction === 'quoted-insert' || this.isPastedTab(key.sequence)) {
       if (!editor.insert(key.kind === 'text' ? key.text : key.sequence)) return this.refuseLongInput();
@@ -157,7 +163,7 @@ export class LineEditor {
 
   private async paste(text: string): Promise<boolean> {
     const fits = this.editor.insert(text.replace(/\r\n?/g, '\n').replace(/[\0-\x08\x0b-\x1f\x7f-\x9f]/g, ''));
-    if (!fits) await this.output.printAbove(tooLongNotice);
+    if (!fits) await this.output.printAbove(this.tooLongNotice());
     return fits;
   }
 

@@ -1,4 +1,4 @@
-import { type ByteDuplex, type Disposable, messageOf } from '../../base/index.ts';
+import { type ByteDuplex, type Disposable, messageOf, serverText } from '../../base/index.ts';
 import { type Ipv4Range, rangesContain } from '../../formats/index.ts';
 import type { Service } from '../../kubernetes/api/index.ts';
 import { SocketError, type SocketListener, type World } from '../../platform/index.ts';
@@ -109,7 +109,7 @@ export class LoadBalancers implements Disposable {
     if (owner === key) return undefined;
     if (owner !== undefined) return { reason: 'PortInUse', message: `the Service ${owner} has it` };
     if (this.owners.size >= loadBalancerPortsMax)
-      return { reason: 'TooManyPorts', message: `the lab opens at most ${loadBalancerPortsMax} ports` };
+      return { reason: 'TooManyPorts', message: serverText('the lab opens at most {0} ports', loadBalancerPortsMax) };
     try {
       const listener = await this.world.sockets.listen(port, (outside) => {
         void forwardConnection(outside, this.world.clock, (isCheck) => this.connect(balancer.service, port, isCheck));

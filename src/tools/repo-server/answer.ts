@@ -1,5 +1,5 @@
 import type { ApplicationSource, Rendered, RenderRequest } from '../../kubernetes/api/index.ts';
-import { messageOf } from '../../base/index.ts';
+import { messageOf, serverText } from '../../base/index.ts';
 import { serverStampName, stampOf, type Stamps } from '../../platform/real/index.ts';
 import { TooLargeError } from './remote/git-http.ts';
 import type { RemoteRepository } from './remote/remote-repository.ts';
@@ -50,7 +50,9 @@ async function openRemote(
 ): Promise<Commit> {
   if (network === undefined)
     throw new Error(
-      'Downloads are switched off (the setting drydock.downloads, --no-downloads or --untrusted). Fetch the repository with git clone, and write the path of its folder as repoURL.',
+      serverText(
+        'Downloads are switched off (the setting drydock.downloads, --no-downloads or --untrusted). Fetch the repository with git clone, and write the path of its folder as repoURL.',
+      ),
     );
   // After a failure the stamp stays empty, so the first hash from the server leads to another try.
   stamps.set(serverStampName, '');

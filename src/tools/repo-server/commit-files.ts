@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { encodeText } from '../../base/index.ts';
+import { encodeText, serverText } from '../../base/index.ts';
 import type { FileFacts } from '../shared/index.ts';
 
 const fileBytesMax = 5 * 1024 * 1024;
@@ -62,7 +62,9 @@ export class CommitFiles {
     if (text !== undefined) return encodeText(text);
     if (entry === undefined) throw new Error(`open ${full}: no such file or directory`);
     if (!entry.mode.startsWith('100'))
-      throw new Error(`${full} is a link or a submodule. The lab follows neither: commit the files themselves.`);
+      throw new Error(
+        serverText('{0} is a link or a submodule. The lab follows neither: commit the files themselves.', full),
+      );
     const content = entry.sizeBytes > fileBytesMax ? undefined : await this.readObject(entry.hash);
     if (content === undefined || content.length > fileBytesMax)
       throw new Error(`${full} is larger than ${fileBytesMax >> 20} MiB.`);

@@ -1,4 +1,4 @@
-import { createDeferred, type Deferred, type Disposable } from '../../base/index.ts';
+import { createDeferred, type Deferred, type Disposable, serverText } from '../../base/index.ts';
 import { findGit, type GitProgram } from '../../platform/real/index.ts';
 
 const outputBytesMax = 64 * 1024 * 1024;
@@ -11,7 +11,9 @@ export async function findReadingGit(): Promise<GitProgram> {
   const program = await findGit({ environment: process.env, variables, outputBytesMax });
   if (program !== undefined) return program;
   throw new Error(
-    'git is not installed, or not on the PATH. Install it from https://git-scm.com/downloads, then start VS Code or the lab again.',
+    serverText(
+      'git is not installed, or not on the PATH. Install it from https://git-scm.com/downloads, then start VS Code or the lab again.',
+    ),
   );
 }
 
@@ -38,7 +40,8 @@ export class GitObjects implements Disposable {
     this.waiting.push(answer);
     this.child.stdin.write(`${hash}\n`);
     const bytes = this.hasEnded ? undefined : await answer.promise;
-    if (bytes === undefined) throw new Error(`The repository lacks the object ${hash}. The lab fetches nothing.`);
+    if (bytes === undefined)
+      throw new Error(serverText('The repository lacks the object {0}. The lab fetches nothing.', hash));
     return bytes;
   }
 

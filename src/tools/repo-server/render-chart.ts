@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import type { RenderRequest } from '../../kubernetes/api/index.ts';
 import { decodeTextFile } from '../../formats/index.ts';
 import * as helm from '../helm/index.ts';
@@ -9,7 +10,10 @@ export async function renderChart(files: CommitFiles, folder: string, request: R
   const contents = files.below(folder).map(async (name) => [name, await files.read(`${folder}/${name}`)] as const);
   const chart = helm.loadChart(new Map(await Promise.all(contents)), helm.nodeChartHost);
   const missing = helm.missingDependencies(chart).join(', ');
-  if (missing) throw new Error(`The chart lacks ${missing}. Run helm dependency build, and commit the folder charts.`);
+  if (missing)
+    throw new Error(
+      serverText('The chart lacks {0}. Run helm dependency build, and commit the folder charts.', missing),
+    );
   const given: { name: string; text: string }[] = [];
   for (const name of valueFiles) {
     const path = files.resolve(folder, name);

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { ApplicationSource, KubernetesObject, RenderRequest } from '../../kubernetes/api/index.ts';
-import { jsonKind, messageOf } from '../../base/index.ts';
+import { jsonKind, messageOf, serverText } from '../../base/index.ts';
 import { decodeTextFile, isYamlMap, readManifestDocuments, readYaml } from '../../formats/index.ts';
 import { buildKustomization } from '../kubectl/index.ts';
 import type { CommitFiles } from './commit-files.ts';
@@ -16,7 +16,9 @@ export async function render(files: CommitFiles, request: RenderRequest) {
   const folder = files.resolve(written);
   if (/^\.\.(?:\/|$)/.test(posix.normalize(written))) throw new Error(`${written}: app path outside root`);
   if ((await files.stat(folder))?.isFolder !== true)
-    throw new Error(`${written}: app path does not exist. It must be a folder with files that are committed.`);
+    throw new Error(
+      serverText('{0}: app path does not exist. It must be a folder with files that are committed.', written),
+    );
   const names = files.below(folder);
   const kustomization = kustomizationNames.find((name) => names.includes(name));
   const found = names.includes('Chart.yaml') ? 'Helm' : kustomization ? 'Kustomize' : 'Directory';
@@ -28,7 +30,8 @@ export async function render(files: CommitFiles, request: RenderRequest) {
   }[sourceType]();
   const objects: KubernetesObject[] = [];
   for (const [name, text] of texts) objects.push(...objectsOf(name, text));
-  if (objects.length > objectsMax) throw new Error(`An Application may have ${objectsMax} objects at most.`);
+  if (objects.length > objectsMax)
+    throw new Error(serverText('An Application may have {0} objects at most.', objectsMax));
   return { sourceType, objects } as const;
 }
 
@@ -42,7 +45,7 @@ async function readFolder(files: CommitFiles, folder: string, options: Applicati
     .filter((name) => /\.(?:ya?ml|json|jsonnet)$/.test(name) && (recurse || !name.includes('/')))
     .filter((name) => (!include || matches(include, name)) && !(exclude && matches(exclude, name)));
   const jsonnet = names.find((name) => name.endsWith('.jsonnet'));
-  if (jsonnet) throw new Error(`${jsonnet}: the lab has no Jsonnet. Commit the YAML that it gives.`);
+  if (jsonnet) throw new Error(serverText('{0}: the lab has no Jsonnet. Commit the YAML that it gives.', jsonnet));
   const texts = await Promise.all(
     names.map(async (name) => [name, decodeTextFile(await files.read(`${folder}/${name}`), name)] as const),
   );

@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { homedir } from 'node:os';
 import path from 'node:path';
 
@@ -16,11 +17,17 @@ export function folderOfUrl(url: string, paths: path.PlatformPath = path, home =
   const folder = paths.sep === '\\' ? written.replace(/^\/([a-z]:)/i, '$1') : written;
   if (/^(?:[\w+.-]{2,}:|[^\\/]+@[^\\/]+:|[\\/]{2})/.test(folder))
     throw new Error(
-      `${url} is not on this computer. If it is public, write its https:// address. Otherwise fetch it with git clone, and write the path of its folder as repoURL.`,
+      serverText(
+        '{0} is not on this computer. If it is public, write its https:// address. Otherwise fetch it with git clone, and write the path of its folder as repoURL.',
+        url,
+      ),
     );
   if (!(paths.sep === '\\' ? /^[a-z]:[\\/]/i : /^\//).test(folder))
     throw new Error(
-      `${url} is not a full path. Write as repoURL what this command prints in the repository: git rev-parse --show-toplevel`,
+      serverText(
+        '{0} is not a full path. Write as repoURL what this command prints in the repository: git rev-parse --show-toplevel',
+        url,
+      ),
     );
   return paths.resolve(folder);
 }

@@ -1,6 +1,6 @@
 import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
-import { type Disposable, messageOf, sharedRepositorySetting } from '../../base/index.ts';
+import { type Disposable, messageOf, serverText, sharedRepositorySetting } from '../../base/index.ts';
 import { type Git, gitText, gitTextIfAny } from '../../platform/real/index.ts';
 import { CommitFiles, type FileEntry } from './commit-files.ts';
 import { findReadingGit, GitObjects } from './git.ts';
@@ -38,8 +38,13 @@ export async function openCommit(folder: string, target: string, dependOn: Depen
   if (revision === undefined)
     throw new Error(
       target === 'HEAD' || (await gitTextIfAny(git('rev-parse', '--all'))) === ''
-        ? 'The repository has no commit yet. Only what is committed counts: run git add . and then git commit.'
-        : `Unable to resolve '${target}' to a commit SHA. git branch and git tag list the names; HEAD is the current branch.`,
+        ? serverText(
+            'The repository has no commit yet. Only what is committed counts: run git add . and then git commit.',
+          )
+        : serverText(
+            "Unable to resolve '{0}' to a commit SHA. git branch and git tag list the names; HEAD is the current branch.",
+            target,
+          ),
     );
   const listed = await gitText(git('ls-tree', '-r', '-z', '--long', '--full-tree', revision)).catch(
     (error: unknown) => {
@@ -100,7 +105,7 @@ async function findShared(git: Git, folder: string, dependOn: DependOn): Promise
   const found = await gitText(asked).catch((error: unknown) => {
     throw new Error(
       /^(?:not a git repository|cannot change to)/.test(failureOf(error))
-        ? `repository not found: ${folder}. Check the path. git init makes a folder a repository.`
+        ? serverText('repository not found: {0}. Check the path. git init makes a folder a repository.', folder)
         : failureOf(error),
     );
   });
@@ -108,18 +113,30 @@ async function findShared(git: Git, folder: string, dependOn: DependOn): Promise
   const common = path.resolve(folder, relative);
   if (prefix !== '')
     throw new Error(
-      `${folder} is a folder inside a repository. End repoURL before ${prefix.slice(0, -1)}, and begin path with it.`,
+      serverText(
+        '{0} is a folder inside a repository. End repoURL before {1}, and begin path with it.',
+        folder,
+        prefix.slice(0, -1),
+      ),
     );
   const tree = treeAround(realpathSync.native(own)) ?? treeAround(realpathSync.native(common));
   if (tree !== undefined)
     throw new Error(
-      `${folder} is among the files of the repository ${tree}, so a clone could have brought it along. If it is yours, move it out of that folder.`,
+      serverText(
+        '{0} is among the files of the repository {1}, so a clone could have brought it along. If it is yours, move it out of that folder.',
+        folder,
+        tree,
+      ),
     );
   await dependOn(path.join(common, 'config'));
   const shared = await gitTextIfAny(git('config', '--local', '--type=bool', '--get', sharedRepositorySetting));
   if (shared !== 'true')
     throw new Error(
-      `The lab may not read ${folder} yet. To allow it, run this in that folder: git config ${sharedRepositorySetting} true`,
+      serverText(
+        'The lab may not read {0} yet. To allow it, run this in that folder: git config {1} true',
+        folder,
+        sharedRepositorySetting,
+      ),
     );
   return { own, common };
 }

@@ -1,5 +1,5 @@
 // `drydock why URL`. The lab sends the request in its own network. This process talks only to the API server.
-import { type Message, message } from '../../base/index.ts';
+import { type Message, message, MessageError } from '../../base/index.ts';
 import {
   apiVersionOf,
   type CallPod,
@@ -26,7 +26,7 @@ import {
   triedPath,
 } from '../../kubernetes/health/index.ts';
 import { type FindOptions, lookOnce } from '../../kubernetes/health/keeper/index.ts';
-import { CommandError, type Kubectl } from '../kubectl/index.ts';
+import type { Kubectl } from '../kubectl/index.ts';
 import { type HiddenNamespaces, hiddenPathMessage, isHiddenNamespace, isHiddenPath } from './hidden-paths.ts';
 
 /** What became of a request. */
@@ -47,10 +47,10 @@ export interface LabAccess {
 }
 
 /** Why a request is not followed. Its message is for the command line, and its explanation for the editor. */
-export class RequestRefusal extends CommandError {
+export class RequestRefusal extends MessageError {
   readonly explanation: Message;
 
-  constructor(explanation: Message, usage: string = explanation.text) {
+  constructor(explanation: Message, usage: Message = explanation) {
     super(usage);
     this.explanation = explanation;
   }
@@ -81,15 +81,21 @@ export async function followUrl(lab: LabAccess, word: string, from: ObjectRef | 
   const text = withScheme(word);
   const url = parseRequestUrl(text);
   if (url === undefined)
-    throw new CommandError(
-      'give a URL such as http://web:8080/path or tcp://db:5432, without a user or a password. tcp needs a port from 1 to 65535, and IPv6 is not supported',
+    throw new MessageError(
+      message(
+        'give a URL such as http://web:8080/path or tcp://db:5432, without a user or a password. tcp needs a port from 1 to 65535, and IPv6 is not supported',
+      ),
     );
   const look = <T>(read: (view: HealthView) => T): Promise<T> => lookOnce(lab.objects, read);
   const client = from && (await look((view) => runningPodOf(from, view)));
   if (from !== undefined && client === undefined)
     throw new RequestRefusal(
       message('{0} has no running pod to send from.', from.name),
-      `${from.kind.toLowerCase()}/${from.name} has no running pod to send from. --from takes a pod or a workload`,
+      message(
+        '{0}/{1} has no running pod to send from. --from takes a pod or a workload',
+        from.kind.toLowerCase(),
+        from.name,
+      ),
     );
   const isAssumed = from === undefined && !localHost.test(url.host);
   if (isAssumed && !(await look((view) => isEntrance(url, view)))) throw await look((view) => refuseHost(url, view));
@@ -136,14 +142,17 @@ function refuseHost({ host }: RequestUrl, view: HealthView): RequestRefusal {
     );
   return new RequestRefusal(
     message('{0} does not lead from your computer into the lab. Send the request from a pod.', host),
-    `"${host}" is not localhost, a node or the host of an Ingress, and nothing outside the lab is tried. To call it from a pod, add --from KIND/NAME`,
+    message(
+      '"{0}" is not localhost, a node or the host of an Ingress, and nothing outside the lab is tried. To call it from a pod, add --from KIND/NAME',
+      host,
+    ),
   );
 }
 
 async function send(lab: LabAccess, url: string, client: CallPod | undefined): Promise<RequestResult> {
   const from = client === undefined ? {} : { pod: client.name, namespace: client.namespace };
   const { status } = await lab.createTrace({ from, to: {}, url });
-  if (status?.request === undefined) throw new CommandError('the lab has not sent the request');
+  if (status?.request === undefined) throw new MessageError(message('the lab has not sent the request'));
   return status.request;
 }
 

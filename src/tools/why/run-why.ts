@@ -3,7 +3,10 @@ import {
   inEnglish,
   languageOf,
   loadStrings,
+  message,
+  MessageError,
   say,
+  sayError,
   systemLocale,
   withoutControls,
 } from '../../base/index.ts';
@@ -32,7 +35,7 @@ import {
 } from '../kubectl/index.ts';
 import { boolean, type FlagValues, type Machine, parseFlags, readBy, text } from '../shared/index.ts';
 import { coverageOf } from './coverage.ts';
-import { createTrace, followUrl, looksLikeUrl, RequestRefusal } from './follow-url.ts';
+import { createTrace, followUrl, looksLikeUrl } from './follow-url.ts';
 import { type Findings, formatReport } from './report.ts';
 import { createSnapshot, type Snapshot } from './snapshot.ts';
 
@@ -91,9 +94,9 @@ export async function explain(
   const language = chosenLanguage || languageOf(machine.environment, systemLocale);
   if (language !== 'en' && language !== 'ko') throw new CommandError(`--language takes en or ko, not "${language}"`);
   const t = createTranslate(await loadStrings(language));
-  const findings = await connectAndFind(machine, parseQuestion(words)).catch((error: unknown) => {
-    const isTranslatable = error instanceof RequestRefusal && error.message === error.explanation.text;
-    throw isTranslatable ? new CommandError(say(error.explanation, t)) : error;
+  const find = async (): Promise<Findings> => connectAndFind(machine, parseQuestion(words));
+  const findings = await find().catch((error: unknown) => {
+    throw error instanceof MessageError ? new CommandError(sayError(error, t)) : error;
   });
   await machine.output.write(formatReport(findings, (each) => say(each, t)));
   if (findings.request?.isUntried) return 2;
@@ -117,7 +120,8 @@ interface Question {
 function parseQuestion({ from, parseTarget }: Values, words: readonly string[]): Question {
   const [url = ''] = words;
   if (from === '' && !looksLikeUrl(url)) return { target: parseTarget(words) };
-  if (words.length !== 1) throw new CommandError('give one URL, such as: drydock why http://api --from deploy/web');
+  if (words.length !== 1)
+    throw new MessageError(message('give one URL, such as: drydock why http://api --from deploy/web'));
   return { url, target: parseTarget(from === '' ? [] : [from]) };
 }
 
@@ -126,8 +130,8 @@ function parseTarget({ 'all-namespaces': allNamespaces }: Values, words: readonl
   if (words.length === 0) return undefined;
   const [kind, name, ...more] = words.flatMap((word) => word.split('/'));
   if (!kind || !name || more.length > 0)
-    throw new CommandError(`name one object as KIND/NAME, such as deploy/web, not "${words.join(' ')}"`);
-  if (allNamespaces) throw new CommandError('an object is in one namespace: use -n, not -A');
+    throw new MessageError(message('name one object as KIND/NAME, such as deploy/web, not "{0}"', words.join(' ')));
+  if (allNamespaces) throw new MessageError(message('an object is in one namespace: use -n, not -A'));
   return { kind, name };
 }
 
@@ -148,7 +152,7 @@ async function connectAndFind(
   } as unknown as GlobalValues;
   const kubectl = await createKubectl(Object.create(machine, { errors: { value: errors } }), global, 'drydock why');
   if (kubeconfig !== '' && kubectl.config.server.url === '')
-    throw new CommandError(`${kubeconfig} names no server for this context. Choose another with --context`);
+    throw new MessageError(message('{0} names no server for this context. Choose another with --context', kubeconfig));
   const snapshot = createSnapshot(kubectl, allNamespaces ? undefined : kubectl.namespace);
   try {
     const outage = await findOutage(snapshot);
@@ -184,7 +188,8 @@ function withDockerAsNotes(findings: Findings): Findings {
 }
 
 async function follow(kubectl: Kubectl, snapshot: Snapshot, url: string, from: Target | undefined): Promise<Findings> {
-  if (snapshot.isOtherCluster) throw new CommandError('a URL can be tried only in the lab, not in another cluster');
+  if (snapshot.isOtherCluster)
+    throw new MessageError(message('a URL can be tried only in the lab, not in another cluster'));
   const sender = from && (await readSubject(kubectl, from)).object;
   const hidden = kubectl.machine.environment['DRYDOCK_HIDDEN_NAMESPACES']?.split(',').filter(Boolean) ?? [];
   // A list that has failed looks empty, so its error comes before any other.
@@ -238,7 +243,9 @@ async function readSubject({ mapper, api, namespace }: Kubectl, { kind, name }: 
     ...explainedCustomKinds,
   ];
   if (!kinds.includes(mapping.kind))
-    throw new CommandError(`no reasons are known for the kind ${mapping.kind}, only for: ${kinds.join(', ')}`);
+    throw new MessageError(
+      message('no reasons are known for the kind {0}, only for: {1}', mapping.kind, kinds.join(', ')),
+    );
   const found = await api.get(`${pathOf(mapping, namespace)}/${encodeURIComponent(name)}`);
   const { health, text: state } = stateOf(found, mapping.kind);
   const place = mapping.namespaced ? { namespace } : {};
@@ -272,7 +279,7 @@ const isSame = (a: Omit<ObjectRef, 'apiVersion'>, b: ObjectRef): boolean =>
 function checkNamespace({ namespace, gaps, informer }: Snapshot): void {
   if (namespace === undefined || gaps.has('namespaces')) return;
   if (informer(resourceRefs.Namespace).lister.get(undefined, namespace) === undefined)
-    throw new CommandError(`there is no namespace "${namespace}"`);
+    throw new MessageError(message('there is no namespace "{0}"', namespace));
 }
 
 /** Rules are quiet while a pod starts. Without this, such a namespace would look healthy. */

@@ -1,7 +1,7 @@
 import { messageOf } from '../../base/index.ts';
 import { type DockerMachine, EngineClient, findEngine, findLabAccess } from '../docker/index.ts';
 import { showInvisible } from '../../formats/index.ts';
-import { type Files, flag, type FlagValues, parseFlags, UserFiles } from '../shared/index.ts';
+import { flag, type FlagValues, parseFlags, relaying, UserFiles } from '../shared/index.ts';
 import { eventText, type WorkflowResult } from '../../formats/messages/index.ts';
 import { checkTrust } from './check-trust.ts';
 import { readWorkflow } from './file/read-workflow.ts';
@@ -54,7 +54,7 @@ async function dispatch(machine: DockerMachine, args: readonly string[], userFil
   const [verb, name, ...more] = positional;
   if (options.help) return await machine.output.write(usage).then(() => 0);
   if (verb !== 'run' || more.length > 0) return await machine.errors.write(usage).then(() => 2);
-  const path = await findFile(machine.files, name);
+  const path = await findFile(machine, name);
   const result = await runFile(machine, path, await userFiles.read(path), options);
   return result === 'success' ? 0 : result === 'cancelled' ? 130 : 1;
 }
@@ -70,8 +70,11 @@ export async function runFile(
   const given = { secrets: pairsOf(secret), vars: pairsOf(variables), inputs: pairsOf(input) };
   const file = /\.github[\\/]workflows[\\/][^\\/]+$/.exec(path)?.[0].replaceAll('\\', '/');
   const folder = file === undefined ? machine.workingFolder : files.resolve(path, '../../..');
-  const look = { file: file ?? path, hasColors: output.isTerminal && !machine.environment['NO_COLOR'] };
-  const log = new RunLog((event) => void output.write(json ? `${JSON.stringify(event)}\n` : eventText(event, look)));
+  const look = { file: file ?? path, hasColors: output.isTerminal && !machine.environment['NO_COLOR'], t: output.t };
+  const log = new RunLog(
+    (event) =>
+      void (json ? output.write(`${JSON.stringify(event)}\n`) : relaying(output).write(eventText(event, look))),
+  );
   const cancel = new AbortController();
   // A second Ctrl-C ends this program at once.
   const interrupts = machine.onInterrupt(() => {
@@ -118,7 +121,7 @@ async function prepareRun(
 }
 
 /** The absolute path of a workflow. A name alone may also be in .github/workflows, here or in a folder above. */
-async function findFile(files: Files, name: string | undefined): Promise<string> {
+async function findFile({ files, errors: { t } }: DockerMachine, name: string | undefined): Promise<string> {
   if (name !== undefined && (await files.stat(name))?.isFolder === false) return files.resolve(name);
   let top = files.resolve('.');
   const has = async (child: string) => (await files.stat(files.join(top, child))) !== undefined;
@@ -130,12 +133,18 @@ async function findFile(files: Files, name: string | undefined): Promise<string>
   const found = all.filter((child) => name === undefined || [child, child.replace(/\.ya?ml$/, '')].includes(name));
   if (found.length === 1) return files.join(folder, found[0] as string);
   const misnamed = children.find((child) => /\.ya?ml\.txt$/i.test(child));
-  const advice = misnamed === undefined ? '' : ` Remove ".txt" from the name of ${misnamed}.`;
+  const advice = misnamed === undefined ? '' : t(' Remove ".txt" from the name of {0}.', misnamed);
   if (all.length === 0)
     throw new Error(
-      `${name === undefined ? 'There is no workflow' : `There is no file ${name}`}. Workflows are files such as .github/workflows/ci.yml.${advice}`,
+      t(
+        '{0}. Workflows are files such as .github/workflows/ci.yml.{1}',
+        name === undefined ? t('There is no workflow') : t('There is no file {0}', name),
+        advice,
+      ),
     );
-  throw new Error(`Name one of these workflows:\n${all.map((child) => `  drydock workflow run ${child}`).join('\n')}`);
+  throw new Error(
+    `${t('Name one of these workflows:')}\n${all.map((child) => `  drydock workflow run ${child}`).join('\n')}`,
+  );
 }
 
 function pairsOf(texts: readonly string[]): Texts {

@@ -1,3 +1,4 @@
+import { withLanguage } from '../shared/index.ts';
 import { createDockerMachine } from '../docker/index.ts';
 import { runWorkflowCommand } from './command.ts';
 
@@ -5,7 +6,9 @@ import { runWorkflowCommand } from './command.ts';
 process.on('disconnect', () => process.emit('SIGINT'));
 
 /** Runs `drydock workflow` as a program. */
-void runWorkflowCommand(createDockerMachine(), process.argv.slice(2)).then((exitCode) => {
-  // Keep-alive connections would keep the process running.
-  process.stdout.write('', () => process.stderr.write('', () => process.exit(exitCode)));
-});
+void withLanguage(createDockerMachine())
+  .then((machine) => runWorkflowCommand(machine, process.argv.slice(2)))
+  .then((exitCode) => {
+    // Keep-alive connections would keep the process running.
+    process.stdout.write('', () => process.stderr.write('', () => process.exit(exitCode)));
+  });

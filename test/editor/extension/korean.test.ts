@@ -3,7 +3,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../../scripts/root.ts';
 import { serverKeySuffix } from '../../../src/base/index.ts';
-import { messageKeys } from '../../message-keys.ts';
+import { messageKeys } from '../../tidy/message-keys.ts';
 import { readSourceFiles } from '../../tidy/source-files.ts';
 
 /**
@@ -89,7 +89,7 @@ describe('in Korean, no English is left', () => {
       'src/lab/cluster/add-ons',
       'webview',
     ];
-    const keys = new Set(readSourceFiles(...folders).flatMap(({ text }) => messageKeys(text)));
+    const keys = new Set(readSourceFiles(...folders).flatMap(messageKeys));
     const texts = textsOf('media/l10n/bundle.l10n.ko.json').filter(
       ([key]) => keys.has(key) && !key.endsWith(serverKeySuffix),
     );

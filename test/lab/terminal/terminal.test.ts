@@ -630,6 +630,8 @@ describe('A second terminal', () => {
 
   it('shows the hints of the engine, of containers and of events in Korean, and stores them in English', async () => {
     const korean = await open({ settings: { ...settings, language: 'ko' } });
+    expect(await korean.run('column /dev/null')).toContain('column -t만 지원합니다');
+    expect(await korean.run('column /dev/null 2>&1 | cat')).toContain('only has column -t');
     expect(await korean.run('docker pull ngnix')).toContain("may require 'docker login'. 혹시 nginx인가요?");
     await korean.run(
       String.raw`cd $(mktemp -d); printf 'FROM alpine\nRUN echo ls > /a; chmod +x /a' > Dockerfile; docker build -t plain .`,

@@ -1,14 +1,9 @@
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { inEnglish } from '../../../src/base/index.ts';
 import { root } from '../../../scripts/root.ts';
 import { looksLikeManifest } from '../../../src/editor/extension/manifests/looks-like-manifest.ts';
-import {
-  logRemarks,
-  sayWorkflowMessage,
-  workflowMessages,
-} from '../../../src/editor/extension/workflows/workflow-words.ts';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
 import { createLanguageWorkspace } from '../../../src/editor/language/workspace.ts';
 import { expand, holds } from '../../../src/tools/workflow/file/expressions.ts';
@@ -112,20 +107,6 @@ describe('in the editor', () => {
     const workspace = createLanguageWorkspace(loadApiSchema(), inEnglish);
     workspace.setText('ci.yml', text);
     expect([looksLikeManifest(text), workspace.manifests(text), workspace.problems('ci.yml')]).toEqual([false, [], []]);
-  });
-
-  it('each message that is translated is one that the runner prints', () => {
-    const files = [import.meta.filename, ...globSync(path.join(import.meta.dirname, 'testdata', '*'))];
-    const lines = files.flatMap((file) => readFileSync(file, 'utf8').split('\n'));
-    const printed = lines.map((line) => line.replace(/^ *("\d+: |(\S+ )?(error|warning|notice): )?|",$/g, ''));
-    const aboutActions = readFileSync(path.join(root, 'src/tools/workflow/actions/run-action.ts'), 'utf8');
-    const aboutDocker = readFileSync(path.join(root, 'src/tools/workflow/actions/docker-actions.ts'), 'utf8');
-    printed.push(...(aboutDocker.match(/(?<=log\.say\(["`]).*(?=["`]\))/g) ?? []));
-    const others = [...workflowMessages, ...logRemarks].filter(({ text }) => !aboutActions.includes(`'${text}'`));
-    expect(others.filter(({ shape }) => !printed.some((line) => shape.test(line)))).toEqual([]);
-    expect(sayWorkflowMessage('The lab has: a, b\nother', (text, value) => `${text}=${value}`)).toBe(
-      'The lab has: {0}=a, b\nother',
-    );
   });
 });
 

@@ -1,4 +1,4 @@
-import { decodeBase64 } from '../../../base/index.ts';
+import { decodeBase64, serverText } from '../../../base/index.ts';
 import { type Ciphers, createEncryption, type Encryption, type NamedKey, type Rule } from './encryption.ts';
 
 const apiVersion = 'apiserver.config.k8s.io/v1';
@@ -62,7 +62,9 @@ function readProvider(provider: unknown, path: string, ciphers: Ciphers): readon
     );
   if (first[0] === 'identity') return ['identity'];
   if (first[0] === 'kms')
-    throw new Error(`${path}.kms: Drydock can't call a key management service. Use aescbc, aesgcm or secretbox`);
+    throw new Error(
+      serverText("{0}.kms: Drydock can't call a key management service. Use aescbc, aesgcm or secretbox", path),
+    );
   const type = first[0] as keyof Ciphers;
   return listOf(fieldsOf(first[1], `${path}.${type}`, ['keys'])['keys'], `${path}.${type}.keys`, (key, at) => {
     const { name, secret: text } = fieldsOf(key, at, ['name', 'secret']);

@@ -1,4 +1,4 @@
-import { deepFreeze, encodeText, messageOf, toByteString } from '../../../base/index.ts';
+import { deepFreeze, encodeText, messageOf, serverText, toByteString } from '../../../base/index.ts';
 import {
   apiVersionOf,
   decodeStrict,
@@ -70,7 +70,7 @@ export function isProtobuf(bytes: Uint8Array): boolean {
 
 function whyNoObject(bytes: Uint8Array): string {
   return isProtobuf(bytes)
-    ? 'it is protobuf, as a real cluster writes it, and Drydock reads only JSON'
+    ? serverText('it is protobuf, as a real cluster writes it, and Drydock reads only JSON')
     : 'it is not a JSON object with metadata';
 }
 

@@ -5,7 +5,7 @@ import {
   splitApiVersion,
   trackingAnnotation,
 } from '../../../kubernetes/api/index.ts';
-import { argoCdNamespace, deepFreeze } from '../../../base/index.ts';
+import { argoCdNamespace, deepFreeze, serverText } from '../../../base/index.ts';
 import type { ServedResource } from '../shared/served-resources.ts';
 import { optionsProblem } from './unsupported-settings.ts';
 
@@ -59,14 +59,25 @@ export function targetsOf(
     const hook = annotations?.['argocd.argoproj.io/hook'] ?? annotations?.['helm.sh/hook'];
     if (/^(?:Skip|test(?:-\w+)?|(?:pre|post)-rollback)$/.test(hook ?? '')) continue; // Argo CD never runs these
     if (hook !== undefined)
-      return `${kind} ${name} is a ${hook} hook, and the lab runs no hooks. Order it with the annotation argocd.argoproj.io/sync-wave instead.`;
+      return serverText(
+        '{0} {1} is a {2} hook, and the lab runs no hooks. Order it with the annotation argocd.argoproj.io/sync-wave instead.',
+        kind,
+        name,
+        hook,
+      );
     const problem = optionsProblem(optionsOf(manifest));
     if (problem !== undefined) return `${kind} ${name}: ${problem}`;
     const { group, version } = splitApiVersion(apiVersion);
     const resource = served.find((each) => each.group === group && each.version === version && each.kind === kind);
     const namespace = resource?.namespaced === false ? undefined : metadata.namespace || home;
     if (resource?.namespaced && !namespace)
-      return `Namespace for ${name} ${group}/${version}, Kind=${kind} is missing. Write it as destination.namespace.`;
+      return serverText(
+        'Namespace for {0} {1}/{2}, Kind={3} is missing. Write it as destination.namespace.',
+        name,
+        group,
+        version,
+        kind,
+      );
     const place = namespace ? { namespace } : {};
     const key = { ...(group ? { group } : {}), version, kind, ...place, name };
     if (targets.has(keyText(key))) return `Resource ${keyText(key)} appeared 2 times among application resources.`;

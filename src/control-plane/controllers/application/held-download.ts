@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { type Application, refreshAnnotation } from '../../../kubernetes/api/index.ts';
 
 /**
@@ -10,6 +11,6 @@ export function heldDownload({ metadata, spec, status, operation }: Application)
   if (isAsked || !/^https:/i.test(url)) return undefined;
   const refusal = `${url} is not on this computer.`;
   return status?.conditions?.some(({ message }) => message?.startsWith(refusal))
-    ? `${refusal} If you trust its owner, refresh this Application, and the lab downloads it.`
+    ? serverText('{0} If you trust its owner, refresh this Application, and the lab downloads it.', refusal)
     : undefined;
 }

@@ -1,5 +1,5 @@
 import type { Ingress } from '../../../kubernetes/api/index.ts';
-import { closestName, encodeBase64, encodeText, ownValue } from '../../../base/index.ts';
+import { closestName, encodeBase64, encodeText, ownValue, serverText } from '../../../base/index.ts';
 import { fileName, type References, textOf } from './references.ts';
 import { filesFolder, literally, quoted, useCache } from './route.ts';
 
@@ -100,7 +100,7 @@ export function readAnnotations(
     if (otherPrefixes.test(key))
       problems.add(`The annotation ${key} has no effect. Those of ingress-nginx begin with ${annotationPrefix}.`);
     const meant = meantAnnotation(key);
-    if (meant !== undefined) problems.add(`The annotation ${key} is unknown. Did you mean ${meant}?`);
+    if (meant !== undefined) problems.add(serverText('The annotation {0} is unknown. Did you mean {1}?', key, meant));
     if (!key.startsWith(annotationPrefix)) continue;
     const name = key.slice(annotationPrefix.length);
     const valid = ownValue<RegExp>(known, name);
@@ -112,12 +112,15 @@ export function readAnnotations(
     isLocked ||= guards;
     const refusal =
       valid === cacheSnippet
-        ? 'has no effect in the lab, unless it only sets up proxy_cache'
-        : 'has a value that the lab does not accept';
+        ? serverText('The annotation {0} has no effect in the lab, unless it only sets up proxy_cache', key)
+        : serverText('The annotation {0} has a value that the lab does not accept', key);
     const ignored =
-      guards || name.endsWith('-snippet') ? '' : '. On a real cluster this would take effect, if its name is right';
-    const why = valid === undefined ? `has no effect in the lab${ignored}` : refusal;
-    problems.add(`The annotation ${key} ${why}.${guards ? ' So nobody is let in.' : ''}`);
+      guards || name.endsWith('-snippet')
+        ? ''
+        : serverText('. On a real cluster this would take effect, if its name is right');
+    const why =
+      valid === undefined ? serverText('The annotation {0} has no effect in the lab', key) + ignored : refusal;
+    problems.add(`${why}.${guards ? serverText(' So nobody is let in.') : ''}`);
   }
   return { ...values, isLocked };
 }

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import {
   type Gateway,
   type GatewayListener,
@@ -40,7 +41,8 @@ export interface CheckedListener {
 export function checkListeners(gateway: Gateway, around: Surroundings): readonly CheckedListener[] {
   const listeners = gateway.spec?.listeners ?? [];
   return listeners.map((listener): CheckedListener => {
-    if (!isHttp(listener)) return { listener, refusal: ['UnsupportedProtocol', 'The lab serves only HTTP and HTTPS.'] };
+    if (!isHttp(listener))
+      return { listener, refusal: ['UnsupportedProtocol', serverText('The lab serves only HTTP and HTTPS.')] };
     if (
       listeners.some((other) => isHttp(other) && other.port === listener.port && other.protocol !== listener.protocol)
     )
@@ -76,7 +78,7 @@ export function attach(route: HttpRoute, parent: ParentRef, gateway: Gateway, ar
     [listeners.length === 0, ['NoMatchingListenerHostname', 'No listener has one of these host names.']],
     [
       pathCount * (route.spec?.hostnames?.length || 1) > pathsMax,
-      ['UnsupportedValue', `The lab serves no route with more than ${pathsMax} hosts and paths.`],
+      ['UnsupportedValue', serverText('The lab serves no route with more than {0} hosts and paths.', pathsMax)],
     ],
   ];
   const result = (routes: Attachment['routes'], refusal?: Refusal) => ({
@@ -104,7 +106,7 @@ function routesOfRule(
   place: Place,
 ) {
   if (backendRefs.some((backend) => backend.filters?.length))
-    throw new UnsupportedRule('The lab has filters only for rules, not for backends.');
+    throw new UnsupportedRule(serverText('The lab has filters only for rules, not for backends.'));
   const redirects = filters.some(({ type }) => type === 'RequestRedirect');
   const isBroken = !redirects && !backends.some(({ address, weight }) => address !== undefined && weight > 0);
   return (matches.length === 0 ? [{}] : matches).map((match) => ({
@@ -137,7 +139,7 @@ function checkReference(
   kind: string,
   { grants }: Surroundings,
 ): Refusal | undefined {
-  if ((givenKind ?? kind) !== kind) return ['InvalidKind', `The lab expects a ${kind} here.`];
+  if ((givenKind ?? kind) !== kind) return ['InvalidKind', serverText('The lab expects a {0} here.', kind)];
   const isGranted = grants.some(
     (grant) =>
       grant.metadata.namespace === namespace &&

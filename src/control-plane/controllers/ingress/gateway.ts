@@ -11,7 +11,7 @@ import {
   type RouteParent,
   sameValue,
 } from '../../../kubernetes/api/index.ts';
-import { type Disposable, gatewayApiLabel, messageOf, toDisposable } from '../../../base/index.ts';
+import { type Disposable, gatewayApiLabel, messageOf, serverText, toDisposable } from '../../../base/index.ts';
 import { reconciled, type ReconcileResult, unlessGone } from '../../../kubernetes/client/index.ts';
 import type { Tls } from '../../../platform/index.ts';
 import { type NewCondition, withTransitionTimes } from '../shared/conditions.ts';
@@ -105,8 +105,8 @@ function start(context: ControllerContext, tls: Tls, hasGrants: boolean): Dispos
     if (informers.informer(classes).lister.getByKey(name) !== undefined) return;
     const advice =
       ownClasses.length > 0
-        ? `The lab serves classes with the controller ${controllerName}: ${ownClasses.join(', ')}.`
-        : `To get the lab's class, run: kubectl label namespace kube-system ${gatewayApiLabel}=on`;
+        ? serverText('The lab serves classes with the controller {0}: {1}.', controllerName, ownClasses.join(', '))
+        : serverText("To get the lab's class, run: kubectl label namespace kube-system {0}=on", gatewayApiLabel);
     const message = `There is no GatewayClass "${name}". ${advice}`;
     const waiting = (type: string) => ({ ...gatewayCondition(gateway, type, ['Pending', message]), status: 'Unknown' });
     await setStatus(gateways, gateway, { conditions: timed(['Accepted', 'Programmed'].map(waiting), gateway.status) });
@@ -132,7 +132,7 @@ function start(context: ControllerContext, tls: Tls, hasGrants: boolean): Dispos
       );
       const moved = served?.ports.filter(({ port, isOpen }) => !isOpen && ports.includes(port)) ?? [];
       const message = moved.map(({ port, nodePort }) => `On this computer, the port ${port} is localhost:${nodePort}.`);
-      if (served?.waitsForTrust) message.push('The port itself opens once you trust the folder.');
+      if (served?.waitsForTrust) message.push(serverText('The port itself opens once you trust the folder.'));
       return condition.status === 'True' ? { ...condition, message: message.join(' ') } : condition;
     };
     const statusOf = ({ listener, refusal, unresolved }: CheckedListener) => ({

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import type {
   GatewayListener,
   HeaderChanges,
@@ -24,7 +25,8 @@ export function readRule(
   place: Place,
 ): Omit<Route, 'host' | 'backends'> {
   const { type = 'PathPrefix', value: path = '/' } = match.path ?? {};
-  if (type === 'RegularExpression') throw new UnsupportedRule('The lab matches paths only by Exact and PathPrefix.');
+  if (type === 'RegularExpression')
+    throw new UnsupportedRule(serverText('The lab matches paths only by Exact and PathPrefix.'));
   const lines: string[] = [];
   const last: string[] = [];
   const headers: (readonly [string, string])[] = [];
@@ -39,7 +41,7 @@ export function readRule(
     } else if (filter.type === 'RequestRedirect') {
       const { lines: before, target } = redirectTarget(path, redirect.path);
       last.push(...before, redirecting(redirect, target, place));
-    } else throw new UnsupportedRule(`The lab has no filter ${filter.type}.`);
+    } else throw new UnsupportedRule(serverText('The lab has no filter {0}.', filter.type));
   }
   return {
     path,
@@ -57,7 +59,7 @@ function testsOf({ method, headers = [], queryParams = [] }: HttpMatch): readonl
   ): Test => {
     const pattern = `^(?:${type === 'RegularExpression' ? value : literally(value)})$`;
     if (variable === undefined || !isPattern(pattern))
-      throw new UnsupportedRule(`The lab can't match ${name} with ${value}.`);
+      throw new UnsupportedRule(serverText("The lab can't match {0} with {1}.", name, value));
     return [variable, pattern];
   };
   return [
@@ -128,12 +130,12 @@ function redirecting(
 }
 
 function headerName(name: string): string {
-  if (!/^[\w-]+$/.test(name)) throw new UnsupportedRule(`The lab can't change the header ${name}.`);
+  if (!/^[\w-]+$/.test(name)) throw new UnsupportedRule(serverText("The lab can't change the header {0}.", name));
   return name;
 }
 
 /** nginx would take a $ for the start of a variable. */
 function plain(text: string): string {
-  if (text.includes('$')) throw new UnsupportedRule(`The lab accepts no $ in ${text}.`);
+  if (text.includes('$')) throw new UnsupportedRule(serverText('The lab accepts no $ in {0}.', text));
   return text;
 }

@@ -10,7 +10,7 @@ import {
   secrets,
   services,
 } from '../../../kubernetes/api/index.ts';
-import { type Disposable, DisposableStore, ingressAddon } from '../../../base/index.ts';
+import { type Disposable, DisposableStore, ingressAddon, serverText } from '../../../base/index.ts';
 import { objectReference, reconciled, type ReconcileResult, unlessGone } from '../../../kubernetes/client/index.ts';
 import type { Tls } from '../../../platform/index.ts';
 import type { ControllerContext, StartController } from '../shared/context.ts';
@@ -131,14 +131,14 @@ function startIngressController(context: ControllerContext, tls: Tls): Disposabl
     if (!(await setStatus(ingress, status)) || ports.every(({ isOpen }) => isOpen)) return;
     const taken = ports.flatMap(({ port, isOpen }) => {
       const owner = isOpen ? undefined : ownerOfPort(informers.informer(services).lister.list(), port);
-      return owner === undefined ? [] : [`The Service ${owner} has the port ${port}.`];
+      return owner === undefined ? [] : [serverText('The Service {0} has the port {1}.', owner, port)];
     });
     const cause = owners.successor()
-      ? 'The ports 80 and 443 are left to the installed ingress-nginx. Use'
+      ? serverText('The ports 80 and 443 are left to the installed ingress-nginx. Use')
       : taken.length === 0
-        ? 'This computer does not give the lab the ports 80 and 443. Use'
-        : `${taken.join(' ')} Delete it, or give it another port. Until then, use`;
-    const message = `${cause} the port ${http} for http, and ${https} for https.`;
+        ? serverText('This computer does not give the lab the ports 80 and 443. Use')
+        : serverText('{0} Delete it, or give it another port. Until then, use', taken.join(' '));
+    const message = serverText('{0} the port {1} for http, and {2} for https.', cause, http, https);
     recorder.event(objectReference(ingresses, ingress), 'Normal', 'OtherPorts', message);
   }
 

@@ -1,4 +1,4 @@
-import { ingressNginxRepositories } from '../../../base/index.ts';
+import { ingressNginxRepositories, serverText } from '../../../base/index.ts';
 import { type Ingress, ingressClasses, namespaces, type Service, services } from '../../../kubernetes/api/index.ts';
 import type { ControlLoop } from '../shared/control-loop.ts';
 import { flagOf, type Installation, type Installations, watchInstallations } from '../shared/installations.ts';
@@ -58,11 +58,18 @@ export class IngressOwners {
     const name = classNameOf(ingress);
     if (name === undefined && this.successor(ingress.metadata.namespace) !== undefined)
       return [
-        `The installed ingress-nginx ignores an Ingress without a class. Set spec.ingressClassName: ${ownClass}.`,
+        serverText(
+          'The installed ingress-nginx ignores an Ingress without a class. Set spec.ingressClassName: {0}.',
+          ownClass,
+        ),
       ];
     if (this.controllerOf(name ?? ownClass) !== undefined) return [];
     return [
-      `There is no IngressClass "${name}", so nothing serves this Ingress. The lab serves the class ${ownClass}.`,
+      serverText(
+        'There is no IngressClass "{0}", so nothing serves this Ingress. The lab serves the class {1}.',
+        name,
+        ownClass,
+      ),
     ];
   }
 

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import type { Ingress, IngressBackend } from '../../../kubernetes/api/index.ts';
 import { type Annotations, commonLines, type Needs, passesTls, readAnnotations, stickyLine } from './annotations.ts';
 import type { References } from './references.ts';
@@ -27,7 +28,10 @@ export function planIngress(ingress: Ingress, references: References): IngressPl
   const { rules = [], tls = [], defaultBackend } = ingress.spec ?? {};
   const pathCount = rules.reduce((sum, { http }) => sum + (http?.paths.length ?? 1), 0);
   if (Math.max(pathCount, tls.flatMap(({ hosts = [''] }) => hosts).length) > pathsMax)
-    return refusedPlan(ingress, `The lab serves no Ingress with more than ${pathsMax} paths or hosts with TLS.`);
+    return refusedPlan(
+      ingress,
+      serverText('The lab serves no Ingress with more than {0} paths or hosts with TLS.', pathsMax),
+    );
   const needs: Needs = { problems: new Set(), files: new Map() };
   const annotations = readAnnotations(ingress, needs);
   const {
@@ -46,7 +50,11 @@ export function planIngress(ingress: Ingress, references: References): IngressPl
   const backendsOf = ({ service, resource }: IngressBackend): readonly Backend[] => {
     if (resource !== undefined) {
       needs.problems.add(
-        `The backend ${resource.kind} "${resource.name}" is not a Service. The lab serves only Services.`,
+        serverText(
+          'The backend {0} "{1}" is not a Service. The lab serves only Services.',
+          resource.kind,
+          resource.name,
+        ),
       );
       return [];
     }
@@ -62,12 +70,15 @@ export function planIngress(ingress: Ingress, references: References): IngressPl
     (http?.paths ?? []).flatMap(({ path: given, pathType, backend }): Route[] => {
       const path = given || '/';
       if (hasPatterns && !isPattern(path)) {
-        needs.problems.add(`The path ${path} is not a regular expression that the lab's nginx can read.`);
+        needs.problems.add(serverText("The path {0} is not a regular expression that the lab's nginx can read.", path));
         return [];
       }
       if (!hasPatterns && /[*(]/.test(path))
         needs.problems.add(
-          `The path ${path} is not read as a pattern. Use a plain path with pathType Prefix, or the annotation use-regex.`,
+          serverText(
+            'The path {0} is not read as a pattern. Use a plain path with pathType Prefix, or the annotation use-regex.',
+            path,
+          ),
         );
       const match = hasPatterns ? 'pattern' : (matches[pathType] ?? 'letters');
       const backends = backendsOf(backend);

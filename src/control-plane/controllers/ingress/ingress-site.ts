@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import type { Ingress } from '../../../kubernetes/api/index.ts';
 import { hasTls, type IngressPlan, planIngress, refusedPlan } from './ingress-routes.ts';
 import { portVariable } from './nginx-config.ts';
@@ -17,7 +18,7 @@ import {
 
 /** The name of the files of the certificate for hosts that have none. */
 export const defaultCertificate = 'default';
-const noRoom = "The lab's nginx has no room for these rules. Delete other Ingresses.";
+const noRoom = serverText("The lab's nginx has no room for these rules. Delete other Ingresses.");
 const toHttps = `if ($scheme = http) { return 308 https://$host${portVariable(443)}$request_uri; }`;
 const ports = [
   { port: 80, hasTls: false },
@@ -123,7 +124,7 @@ function split(main: Route, { backends }: Route, { annotations: given, problems 
   const { 'canary-by-header-value': value, 'canary-by-cookie': cookie } = given;
   let pattern = value ? `^${literally(value)}$` : given['canary-by-header-pattern'];
   if (pattern !== undefined && !isPattern(pattern)) {
-    problems.add(`The pattern ${pattern} is not a regular expression that the lab's nginx can read.`);
+    problems.add(serverText("The pattern {0} is not a regular expression that the lab's nginx can read.", pattern));
     pattern = undefined;
   }
   const total = Number(given['canary-weight-total'] ?? 100);

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { covers, filesFolder, type Listener, passthroughAddress, quoted, type Route, useCache } from './route.ts';
 
 /** How the user's computer reaches a port of an nginx. */
@@ -159,7 +160,7 @@ function choice(routes: readonly Route[], named: (route: Route | undefined) => s
   for (const route of routes.slice(0, Math.min(choicesMax, end < 0 ? routes.length : end)).toReversed()) {
     let then = named(route);
     for (const [variable, pattern] of route.tests ?? []) {
-      if (maps.length >= mapsMax) throw new Error('the matches are too many for one nginx of the lab');
+      if (maps.length >= mapsMax) throw new Error(serverText('the matches are too many for one nginx of the lab'));
       const name = `$choice_${maps.length + 1}`;
       maps.push(`map ${variable} ${name} { ${quoted(`~${pattern}`)} ${then}; default ${otherwise}; }`);
       then = name;

@@ -12,7 +12,7 @@ import {
   type Service,
   services,
 } from '../../../kubernetes/api/index.ts';
-import { encodeText, isOfLabNginx } from '../../../base/index.ts';
+import { encodeText, isOfLabNginx, serverText } from '../../../base/index.ts';
 import { type InformerFactory, unlessGone } from '../../../kubernetes/client/index.ts';
 import { crc32 } from '../../../platform/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
@@ -54,13 +54,13 @@ export async function applyNginx(
   gateway?: Gateway,
 ): Promise<Served | undefined> {
   if (bytesOfRoutes(listeners.flatMap(({ routes }) => routes)) > configBytesMax)
-    throw new Error('the routes are too many for one nginx of the lab');
+    throw new Error(serverText('the routes are too many for one nginx of the lab'));
   const labels = { 'app.kubernetes.io/name': name, ...managedBy };
   const metadata = { namespace, name, labels, ...(gateway && belongingTo(gateway)) };
   const apply = <T extends KubernetesObject>(ref: ResourceRef<T>, apiVersion: string, content: object): Promise<T> => {
     const existing = informers.informer(ref).lister.get(namespace, name);
     if (existing !== undefined && !isOfLabNginx(existing))
-      throw new Error(`the ${ref.kind} ${namespace}/${name} exists already, and is not the lab's`);
+      throw new Error(serverText("the {0} {1}/{2} exists already, and is not the lab's", ref.kind, namespace, name));
     return client.resource(ref).patch(metadata, { apiVersion, kind: ref.kind, metadata, ...content }, applyOptions);
   };
   // The Service comes first, because redirects need to know its ports.

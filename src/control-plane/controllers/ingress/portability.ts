@@ -1,10 +1,11 @@
 // What the lab accepts, but ingress-nginx with its default settings does not. ingress-nginx: CheckIngress.
+import { serverText } from '../../../base/index.ts';
 import type { Ingress } from '../../../kubernetes/api/index.ts';
 import { annotationPrefix } from './annotations.ts';
 
 /** How each of these warnings begins. */
 export const onRealCluster = 'On a real cluster this would';
-const refused = `${onRealCluster} be refused by ingress-nginx:`;
+const refused = serverText('On a real cluster this would be refused by ingress-nginx:');
 
 /**
  * The warnings for an Ingress. Call it for the oldest first, with the same `owners`: that map remembers which Ingress
@@ -15,9 +16,11 @@ export function portabilityWarnings(ingress: Ingress, owners: Map<string, string
   const refusals = [...invalidPaths(ingress), ...duplicateRules(ingress, owners), ...usedSnippets(ingress)];
   const warnings = refusals.map((refusal) => `${refused} ${refusal}`);
   if (annotations[`${annotationPrefix}ssl-passthrough`] === 'true')
-    warnings.push(`${onRealCluster} need ingress-nginx's flag --enable-ssl-passthrough.`);
+    warnings.push(serverText("On a real cluster this would need ingress-nginx's flag --enable-ssl-passthrough."));
   if ((ingress.spec?.ingressClassName ?? annotations['kubernetes.io/ingress.class']) === undefined)
-    warnings.push(`${onRealCluster} need an ingressClassName, unless that cluster has a default.`);
+    warnings.push(
+      serverText('On a real cluster this would need an ingressClassName, unless that cluster has a default.'),
+    );
   return warnings;
 }
 

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import {
   formatTime,
   hasJobCondition,
@@ -64,7 +65,10 @@ export function planJob(stored: Job, pods: readonly Pod[], recent: RecentFailure
 }
 
 const never = Number.POSITIVE_INFINITY;
-const crowdedMessage = `The lab creates no more pods for this Job while ${unscheduledPodsMax} of them wait for a node`;
+const crowdedMessage = serverText(
+  'The lab creates no more pods for this Job while {0} of them wait for a node',
+  unscheduledPodsMax,
+);
 
 /** Keeps the condition Suspended and the start time. The time of a Job starts anew each time it is resumed. */
 function withSuspension(job: Job, census: Census, now: string, events: JobEvent[]): Job {

@@ -13,7 +13,7 @@ import {
   storageClassOf,
   volumeAnnotations,
 } from '../../../kubernetes/api/index.ts';
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, serverText } from '../../../base/index.ts';
 import { objectKey, objectReference } from '../../../kubernetes/client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { ControlLoop } from '../shared/control-loop.ts';
@@ -56,7 +56,7 @@ export const startProvisioner: StartController = (context) => {
       tell(
         'Normal',
         'StandIn',
-        `${kind.provisioner} is not part of this lab. The volume is made by ${labDriver} instead`,
+        serverText('{0} is not part of this lab. The volume is made by {1} instead', kind.provisioner, labDriver),
       );
     await createUnlessThere(client.resource(persistentVolumes).create(volumeFor(claim, kind))).catch(
       (error: unknown) => {
@@ -72,8 +72,8 @@ const volumeNameFor = ({ metadata }: PersistentVolumeClaim) => `pvc-${metadata.u
 
 function refusalOf({ spec }: PersistentVolumeClaim): string | undefined {
   if (spec.selector !== undefined) return 'claim Selector is not supported';
-  if (spec.volumeMode === 'Block') return 'the lab has no block devices: use volumeMode Filesystem';
-  if (spec.dataSource ?? spec.dataSourceRef) return 'the lab makes only empty volumes: remove dataSource';
+  if (spec.volumeMode === 'Block') return serverText('the lab has no block devices: use volumeMode Filesystem');
+  if (spec.dataSource ?? spec.dataSourceRef) return serverText('the lab makes only empty volumes: remove dataSource');
   return undefined;
 }
 

@@ -1,5 +1,5 @@
 import { ordinalRange, services, type StatefulSet, statefulSets } from '../../../kubernetes/api/index.ts';
-import type { Disposable } from '../../../base/index.ts';
+import { type Disposable, serverText } from '../../../base/index.ts';
 import { objectReference } from '../../../kubernetes/client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { Wiring } from '../shared/control-loop.ts';
@@ -54,6 +54,10 @@ function messageFor(set: StatefulSet): string {
   const { serviceName } = set.spec;
   return (
     `Service "${serviceName}" of spec.serviceName does not exist, so the pods have no DNS names such as ${name}-${ordinalRange(set).start}.${serviceName}. ` +
-    `Create a headless Service (clusterIP: None) named "${serviceName}" in namespace "${namespace}" that selects these pods. Only Drydock gives this warning.`
+    serverText(
+      'Create a headless Service (clusterIP: None) named "{0}" in namespace "{1}" that selects these pods. Only Drydock gives this warning.',
+      serviceName,
+      namespace,
+    )
   );
 }

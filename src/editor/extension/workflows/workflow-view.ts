@@ -9,8 +9,7 @@ import {
   type WorkflowEvent,
   type WorkflowResult,
 } from '../../../formats/messages/index.ts';
-import { t } from '../ui/l10n.ts';
-import { logHeadings, logRemarks, sayWorkflowMessage } from './workflow-words.ts';
+import { t, translateServerTexts } from '../ui/l10n.ts';
 
 /** Starts a run, and resolves when it has ended. */
 type Start = (onEvent: (event: WorkflowEvent) => void, token: vscode.CancellationToken) => Promise<void>;
@@ -103,7 +102,7 @@ class RunReport {
         run.enqueued(this.add(job, String(index), { name: stepLabel(index, name), line }));
     }
     const item = this.itemOf(event);
-    const text = eventText(event, { file: top.label, hasColors: true, translate: translateHeading });
+    const text = eventText(event, { file: top.label, hasColors: true, t });
     run.appendOutput(text.replaceAll('\n', '\r\n'), undefined, item);
     if (event.type === 'start' && event.step !== undefined) item.label = stepLabel(event.step, event.name);
     if (event.type === 'start' || event.type === 'job') run.started(item);
@@ -141,11 +140,9 @@ class RunReport {
 }
 
 function translateEvent(event: WorkflowEvent): WorkflowEvent {
-  if (event.type === 'annotation') return { ...event, message: sayWorkflowMessage(event.message, t) };
-  return event.type === 'log' ? { ...event, text: sayWorkflowMessage(event.text, t, logRemarks) } : event;
+  if (event.type === 'annotation') return { ...event, message: translateServerTexts(event.message) };
+  return event.type === 'log' ? { ...event, text: translateServerTexts(event.text) } : event;
 }
-
-const translateHeading = (english: string): string => sayWorkflowMessage(english, t, logHeadings);
 
 /** The number keeps the order visible, because VS Code lists failed steps first. */
 const stepLabel = (index: number, name: string) => `${index + 1}. ${name}`;

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { hasReason, secrets } from '../../../kubernetes/api/index.ts';
 import type { Program } from '../../../linux/kernel/index.ts';
 import { defineAddOn } from '../define-add-on.ts';
@@ -14,7 +15,9 @@ export const argoCdCli: Program = defineAddOn({
     const command = operands.join(' ');
     if (command !== 'admin initial-password' && command !== 'admin redis-initial-password')
       throw new Error(
-        "the lab's argocd has only the commands admin initial-password and admin redis-initial-password. Use the web page of argocd-server, or kubectl with the kind Application.",
+        serverText(
+          "the lab's argocd has only the commands admin initial-password and admin redis-initial-password. Use the web page of argocd-server, or kubectl with the kind Application.",
+        ),
       );
     const connection = connectInCluster(context);
     const api = connection.client.resource(secrets);

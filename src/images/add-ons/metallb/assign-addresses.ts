@@ -1,4 +1,4 @@
-import { isOfLabNginx, loadBalancerFinalizer } from '../../../base/index.ts';
+import { isOfLabNginx, loadBalancerFinalizer, serverText } from '../../../base/index.ts';
 import { namespaces, oldestFirst, type Service, services } from '../../../kubernetes/api/index.ts';
 import { ipAddressPools } from '../../../kubernetes/api/metallb/index.ts';
 import { createEventRecorder, objectKey, objectReference, unlessGone } from '../../../kubernetes/client/index.ts';
@@ -64,7 +64,7 @@ export function assignAddresses(
     tell(
       'Normal',
       'LabDifference',
-      `${ip} exists only for the lab's terminal, nodes and pods. ${browserAdvice(service)}`,
+      serverText("{0} exists only for the lab's terminal, nodes and pods. {1}", ip, browserAdvice(service)),
     );
   }
 }
@@ -73,5 +73,5 @@ function browserAdvice({ spec }: Service): string {
   const addresses = (spec.ports ?? []).flatMap(({ port, nodePort, protocol }) =>
     protocol === 'TCP' && nodePort ? `localhost:${nodePort} for port ${port}` : [],
   );
-  return `In a browser, use ${addresses.join(', ') || 'kubectl port-forward'}.`;
+  return serverText('In a browser, use {0}.', addresses.join(', ') || 'kubectl port-forward');
 }

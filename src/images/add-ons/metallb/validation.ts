@@ -1,4 +1,4 @@
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, serverText } from '../../../base/index.ts';
 import { formatIpv4, type Ipv4Range } from '../../../formats/index.ts';
 import { type KubernetesObject, type LabelSelector, oldestFirst, selectorOf } from '../../../kubernetes/api/index.ts';
 import { type IpAddressPool, type L2Advertisement, readPoolRanges } from '../../../kubernetes/api/metallb/index.ts';
@@ -30,19 +30,22 @@ export function validate(
     return typeof pool === 'string' ? { refusal: pool } : {};
   }
   if (object.kind !== 'L2Advertisement')
-    return { warnings: [`${object.kind} has no effect in the lab. Use an IPAddressPool and an L2Advertisement.`] };
+    return {
+      warnings: [serverText('{0} has no effect in the lab. Use an IPAddressPool and an L2Advertisement.', object.kind)],
+    };
   const { spec = {} } = object as L2Advertisement;
   const ignored = Object.keys(spec).filter((field) => !field.startsWith('ipAddressPool'));
   return {
     refusal: selectorProblem(spec.ipAddressPoolSelectors ?? []),
-    warnings: ignored.map((field) => `spec.${field} has no effect in the lab.`),
+    warnings: ignored.map((field) => serverText('spec.{0} has no effect in the lab.', field)),
   };
 }
 
 function readPool(object: IpAddressPool, others: readonly Pool[]): Pool | string {
   const { name } = object.metadata;
   const { spec = {} } = object;
-  if (others.length >= poolsMax) return `the lab has room for ${poolsMax} pools, and ${name} is one too many`;
+  if (others.length >= poolsMax)
+    return serverText('the lab has room for {0} pools, and {1} is one too many', poolsMax, name);
   const { namespaceSelectors = [], serviceSelectors = [] } = spec.serviceAllocation ?? {};
   const ranges = selectorProblem([...namespaceSelectors, ...serviceSelectors]) ?? readPoolRanges(object);
   if (typeof ranges === 'string') return `parsing address pool ${name}: ${ranges}`;

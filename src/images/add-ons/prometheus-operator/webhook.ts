@@ -1,5 +1,13 @@
 // The operator's HTTP server. Prometheus operator: pkg/admission.
-import { decodeText, encodeBase64, encodeText, messageOf, metricsType, ownValue } from '../../../base/index.ts';
+import {
+  decodeText,
+  encodeBase64,
+  encodeText,
+  messageOf,
+  metricsType,
+  ownValue,
+  serverText,
+} from '../../../base/index.ts';
 import type { Process, Program } from '../../../linux/kernel/index.ts';
 import { doWork, type HttpRequest, type HttpResponse } from '../../../linux/lib/index.ts';
 import { text } from '../../apps/web-app.ts';
@@ -24,7 +32,9 @@ const reviews: Readonly<Record<string, Review>> = {
   '/admission-prometheusrules/mutate': mutateRule,
   '/admission-alertmanagerconfigs/validate': () => ({
     allowed: true,
-    warnings: ["The lab's Alertmanager is a placeholder, so an AlertmanagerConfig is not checked and has no effect."],
+    warnings: [
+      serverText("The lab's Alertmanager is a placeholder, so an AlertmanagerConfig is not checked and has no effect."),
+    ],
   }),
 };
 

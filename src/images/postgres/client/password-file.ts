@@ -1,4 +1,4 @@
-import { decodeText } from '../../../base/index.ts';
+import { decodeText, serverText } from '../../../base/index.ts';
 import { FileError, type Process } from '../../../linux/kernel/index.ts';
 import { modeOf, sizeOf } from '../../../linux/lib/index.ts';
 
@@ -19,7 +19,7 @@ export async function readPasswordFile(process: Process): Promise<string> {
     if ((modeOf(node) & 0o077) !== 0)
       return await ignore('has group or world access; permissions should be u=rw (0600) or less');
     if (sizeOf(node) > passwordFileBytesMax)
-      return await ignore(`is too long: the lab reads at most ${passwordFileBytesMax / 1024} KiB`);
+      return await ignore(serverText('is too long: the lab reads at most {0} KiB', passwordFileBytesMax / 1024));
     return decodeText(files.readFile(process.path(path)));
   } catch (error) {
     if (!(error instanceof FileError)) throw error;

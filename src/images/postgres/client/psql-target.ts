@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { askPassword, defineCommand, type Flag, flag, parseUrl, withTimeout } from '../../../linux/lib/index.ts';
 import type { Process } from '../../../linux/kernel/index.ts';
 import { passwordIn, readPasswordFile } from './password-file.ts';
@@ -54,7 +55,7 @@ export function readTarget(process: Process, given: GivenTarget, fixedDatabase?:
   const pairs = readPairs(url === undefined ? named : undefined);
   for (const key of pairs.keys())
     if (!/^(?:host|port|user|password|dbname)$/.test(key))
-      process.post(2, `warning: ${key} has no effect in this lab\n`);
+      process.post(2, serverText('warning: {0} has no effect in this lab\n', key));
   const user =
     urlUser ?? pairs.get('user') ?? given.user ?? operands[0] ?? process.variable('PGUSER') ?? ownUserName(process);
   let password = urlPassword ?? pairs.get('password') ?? process.variable('PGPASSWORD');

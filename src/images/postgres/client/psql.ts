@@ -1,4 +1,4 @@
-import { encodeText } from '../../../base/index.ts';
+import { encodeText, serverText } from '../../../base/index.ts';
 import { NetworkError } from '../../../linux/kernel/net/index.ts';
 import { FileError, type Process } from '../../../linux/kernel/index.ts';
 import {
@@ -29,7 +29,7 @@ import { SqlStatements } from './sql-statements.ts';
 import { refuseAsCalled } from '../../refuse-as-called.ts';
 
 const backslashCommands = '\\c \\d \\di \\ds \\dt \\du \\dv \\echo \\gexec \\i \\l \\q \\x';
-const help = `This is the lab's own psql. It runs SQL, and has ${backslashCommands}.`;
+const help = serverText("This is the lab's own psql. It runs SQL, and has {0}.", backslashCommands);
 const filesOpenMax = 16;
 
 type Lines = AsyncGenerator<string | undefined>;

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as tools from '@electric-sql/pglite-tools/pg_dump';
-import { decodeText, messageOf } from '../../../base/index.ts';
+import { decodeText, messageOf, serverText } from '../../../base/index.ts';
 import { messagesOfParent, partBytes, reportExit, writeToParent } from './child-pipes.ts';
 import { type DumpEvent, type DumpStart, packEvent } from './engine-events.ts';
 
@@ -79,7 +79,8 @@ async function main(): Promise<number> {
     stdin() {
       // The password, a new line, and -1 for the end of the input.
       typed ??= [...ask({ type: 'password' }), 10, -1];
-      const byte = typed.shift() ?? fail("the lab's pg_dump reads nothing but a password from standard input");
+      const byte =
+        typed.shift() ?? fail(serverText("the lab's pg_dump reads nothing but a password from standard input"));
       return byte === -1 ? null : byte;
     },
     instantiateWasm(imports: { env: Calls }, done: (instance: object, module: object) => void) {
@@ -152,9 +153,9 @@ function catchOutput({ FS }: DumpModule): { readonly path: string } {
   };
   FS.write = (stream, heap, from, length, at) =>
     stream.position + length > dumpBytesMax
-      ? fail(`in this lab, a dump may have at most ${dumpBytesMax / 1024 ** 2} MiB`)
+      ? fail(serverText('in this lab, a dump may have at most {0} MiB', dumpBytesMax / 1024 ** 2))
       : write(stream, heap, from, length, at);
-  FS.mkdir = () => fail("the lab's pg_dump has no directory format. Leave out -F for a plain dump");
+  FS.mkdir = () => fail(serverText("the lab's pg_dump has no directory format. Leave out -F for a plain dump"));
   return output;
 }
 

@@ -1,4 +1,4 @@
-import { encodeText } from '../../../base/index.ts';
+import { encodeText, serverText } from '../../../base/index.ts';
 import { NetworkError } from '../../../linux/kernel/net/index.ts';
 import type { ChildProcess, World } from '../../../platform/index.ts';
 import { FileError, type OpenFile, type Process, type Program, refuseUntrusted } from '../../../linux/kernel/index.ts';
@@ -30,11 +30,15 @@ let dumpCount = 0;
 export function createDumpProgram(world: World, processFiles: ProcessFiles | undefined): Program {
   return async (process) => {
     if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'pg_dump');
-    if (processFiles === undefined) return process.complain("pg_dump: this lab can't start child processes", 126);
-    if (dumpCount >= dumpsMax) return fail(process, `this lab runs at most ${dumpsMax} dumps at once`);
+    if (processFiles === undefined)
+      return process.complain(serverText("pg_dump: this lab can't start child processes"), 126);
+    if (dumpCount >= dumpsMax) return fail(process, serverText('this lab runs at most {0} dumps at once', dumpsMax));
     dumpCount++;
     const timer = world.clock.schedule(dumpMsMax * Math.max(1, world.clock.speed ?? 1), () => {
-      const text = `in this lab, a dump may take at most ${dumpMsMax / 60_000} minutes. Is a transaction still open?`;
+      const text = serverText(
+        'in this lab, a dump may take at most {0} minutes. Is a transaction still open?',
+        dumpMsMax / 60_000,
+      );
       process.post(2, `pg_dump: error: ${text}\n`);
       process.finish(1);
     });
@@ -98,7 +102,8 @@ class DumpRun {
       this.connection?.close();
       this.connection = await connectTo(process, event.host, event.port);
     } else if (event.type === 'send') {
-      if (this.connection === undefined) return "the lab's PostgreSQL has no local socket. Use -h localhost";
+      if (this.connection === undefined)
+        return serverText("the lab's PostgreSQL has no local socket. Use -h localhost");
       this.connection.write(bytes);
     } else if (event.type === 'read') await this.answer((await this.connection?.read()) ?? new Uint8Array(0));
     else if (event.type === 'password') await this.answer(encodeText((await askPassword(process, 'Password: ')) ?? ''));

@@ -1,4 +1,5 @@
 import { createHmac, pbkdf2Sync } from 'node:crypto';
+import { serverText } from '../../../base/index.ts';
 import { MessageQueue, numberAt, packMessage, textsIn } from '../client/postgres-messages.ts';
 import type { Backend } from './engine-backend.ts';
 
@@ -60,7 +61,10 @@ export function logIn(client: EngineClient, accounts: Accounts): void {
       client.send(Buffer.from('N')); // no TLS and no GSS
     else {
       if (numberAt(body, 0) !== 3 << 16)
-        throw new FatalError('0A000', "this lab's PostgreSQL has only protocol 3.0, and can't cancel a query");
+        throw new FatalError(
+          '0A000',
+          serverText("this lab's PostgreSQL has only protocol 3.0, and can't cancel a query"),
+        );
       const words = textsIn(body.subarray(4));
       const given = (name: string) => words.find((_, index) => index % 2 === 1 && words[index - 1] === name) ?? '';
       [client.user, client.database, client.state] = [given('user'), given('database') || given('user'), 'password'];

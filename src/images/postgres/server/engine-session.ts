@@ -1,4 +1,4 @@
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, serverText } from '../../../base/index.ts';
 import { sqlText } from '../client/postgres-client.ts';
 import {
   type PostgresMessage,
@@ -12,7 +12,7 @@ import type { Emit } from './engine-events.ts';
 import { type Accounts, type EngineClient, FatalError, logIn, readAccounts } from './engine-login.ts';
 
 /** PGlite can't wait for the data of a COPY. This ends one that would wait, and is ignored otherwise. */
-const noCopyData = packMessage('f', 'in this lab, COPY FROM STDIN must be a simple query of its own');
+const noCopyData = packMessage('f', serverText('in this lab, COPY FROM STDIN must be a simple query of its own'));
 
 /** PGlite has one session. It is lent to one client at a time, which keeps it while its transaction is open. */
 export class SharedSession {

@@ -1,4 +1,4 @@
-import { decodeText } from '../../../base/index.ts';
+import { decodeText, serverText } from '../../../base/index.ts';
 import { type Process, unlessFileError, warnOfLeniency } from '../../../linux/kernel/index.ts';
 
 const fileBytesMax = 16 * 1024;
@@ -11,5 +11,5 @@ export function warnOfHbaRules(process: Process, data: string): void {
   const bytes = unlessFileError(() => process.system.files.readFile(`${data}/pg_hba.conf`));
   const lines = bytes === undefined ? [] : decodeText(bytes.subarray(0, fileBytesMax)).split('\n');
   if (lines.some((line) => !usualRule.test(line.replace(/#.*/, '').replace(/\s+/g, ' ').trim())))
-    warnOfLeniency(process, 'admit or refuse clients by the rules in pg_hba.conf, which the lab ignores');
+    warnOfLeniency(process, serverText('admit or refuse clients by the rules in pg_hba.conf, which the lab ignores'));
 }

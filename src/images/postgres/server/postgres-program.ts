@@ -1,4 +1,4 @@
-import { createDeferred } from '../../../base/index.ts';
+import { createDeferred, serverText } from '../../../base/index.ts';
 import type { ChildProcess, World } from '../../../platform/index.ts';
 import {
   acceptConnections,
@@ -53,9 +53,12 @@ Other settings get a warning.`,
       const { data } = plan;
       // A superuser's SQL can load code.
       if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'postgres');
-      if (processFiles === undefined) return process.complain("postgres: this lab can't start child processes", 126);
+      if (processFiles === undefined)
+        return process.complain(serverText("postgres: this lab can't start child processes"), 126);
       if (locked.size >= postgresServersMax)
-        return process.complain(`postgres: this lab runs at most ${postgresServersMax} PostgreSQL servers at once`);
+        return process.complain(
+          serverText('postgres: this lab runs at most {0} PostgreSQL servers at once', postgresServersMax),
+        );
       files.makeFolders(`${data}/global`);
       files.writeFile(`${data}/postmaster.opts`, new Uint8Array(0)); // now the folder is no longer shared with the image
       const { node } = files.get(data);
@@ -98,7 +101,9 @@ class PostgresRun {
       await process.print(`Creating the database "${first.database}" for the user "${first.user}" in ${this.data}\n`);
     await this.send({ type: 'start', first, parameters });
     await process.block(this.ready.promise);
-    this.log('LOG:  in this lab all tags run this version, and an open transaction makes all other clients wait');
+    this.log(
+      serverText('LOG:  in this lab all tags run this version, and an open transaction makes all other clients wait'),
+    );
     for (const signal of ['TERM', 'INT'] as const) process.handle(signal, () => this.stop());
     const code = first === undefined ? 0 : await this.runFirstScripts(first);
     if (code !== 0) return code;
@@ -110,10 +115,12 @@ class PostgresRun {
     this.log('LOG:  database system is ready to accept connections');
     for (const [, flag = ''] of process.args.join(' ').matchAll(/ (-c ?[\w.-]+|--[\w.-]+|-[a-zA-Z])/g))
       if (!/^(?:-[ph]|(?:-c ?|--)(?:port|listen.addresses|config.file))$/.test(flag))
-        this.log(`WARNING:  ${flag} has no effect in this lab`);
+        this.log(serverText('WARNING:  {0} has no effect in this lab', flag));
     if (settings.has('config_file'))
       this.log(
-        'WARNING:  of config_file, only port and listen_addresses have an effect. On a real cluster this would apply all values, and refuse a wrong one',
+        serverText(
+          'WARNING:  of config_file, only port and listen_addresses have an effect. On a real cluster this would apply all values, and refuse a wrong one',
+        ),
       );
     warnOfHbaRules(process, this.data);
     const warning = standbyWarning(process, this.data);

@@ -1,5 +1,5 @@
 // What the official image's entrypoint, initdb and the postmaster check before a server runs.
-import { decodeText, encodeText } from '../../../base/index.ts';
+import { decodeText, encodeText, serverText } from '../../../base/index.ts';
 import { type FileSystem, type Process, unlessFileError } from '../../../linux/kernel/index.ts';
 import {
   changeErrorText,
@@ -58,7 +58,11 @@ export async function prepareServer(process: Process): Promise<ServerPlan> {
           ? `because version ${major} keeps its data in ${wanted}`
           : `because version ${major} needs its volume at ${home}`;
     await process.print(
-      `An earlier release of Drydock wrote ${data}, so every tag opens it. On a real cluster this would fail ${when}.\n`,
+      serverText(
+        'An earlier release of Drydock wrote {0}, so every tag opens it. On a real cluster this would fail {1}.\n',
+        data,
+        when,
+      ),
     );
   }
   if (major === undefined || isUnversioned(process, data))
@@ -90,7 +94,11 @@ export async function prepareServer(process: Process): Promise<ServerPlan> {
     !mounts.has(data)
   )
     await process.print(
-      `On a real cluster this would lose the data with the container: the image has a VOLUME of its own at ${oldData}. Mount your volume there, not at ${home}.\n`,
+      serverText(
+        'On a real cluster this would lose the data with the container: the image has a VOLUME of its own at {0}. Mount your volume there, not at {1}.\n',
+        oldData,
+        home,
+      ),
     );
   return { data, first, settings, parameters: checkableNames(settings, major) };
 }

@@ -1,8 +1,8 @@
 // A server that should be a standby would be an empty database here. These checks tell the learner so.
-import { decodeText } from '../../../base/index.ts';
+import { decodeText, serverText } from '../../../base/index.ts';
 import { type Process, unlessFileError } from '../../../linux/kernel/index.ts';
 
-const noReplication = "the lab's PostgreSQL has no replication";
+const noReplication = serverText("the lab's PostgreSQL has no replication");
 const settingsBytesMax = 64 * 1024;
 const standbySetting =
   /^[ \t]{0,80}(?:--|-c)?(hot[_-]standby(?=[ \t=']{1,80}(?:on|true|yes|1)\b)|primary[_-]conninfo(?=[ \t=']{1,80}\w))/im;

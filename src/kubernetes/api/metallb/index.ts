@@ -1,4 +1,5 @@
 // MetalLB's kinds. Their definitions come with its manifest.
+import { serverText } from '../../../base/index.ts';
 import { type Ipv4Range, parseIpv4 } from '../../../formats/index.ts';
 import { type KubernetesObject, type LabelSelector, parseCidr, parseIp, type ResourceRef } from '../index.ts';
 
@@ -49,14 +50,18 @@ const allowedRanges = ['10.0.0.0-10.95.255.255', '10.112.0.0-10.223.255.255', '1
 export function readPoolRanges({ metadata: { name }, spec }: IpAddressPool): readonly Ipv4Range[] | string {
   const addresses = Array.isArray(spec?.addresses) ? spec.addresses.map(String) : [];
   if (addresses.length === 0) return 'pool has no prefixes defined';
-  if (addresses.length > rangesMax) return `a pool of the lab has at most ${rangesMax} ranges`;
+  if (addresses.length > rangesMax) return serverText('a pool of the lab has at most {0} ranges', rangesMax);
   const allowed = allowedRanges.map((text) => parseRange(text) as Ipv4Range);
   const ranges: Ipv4Range[] = [];
   for (const text of addresses.filter((each) => !isIpv6Range(each))) {
     const range = parseRange(text);
     if (typeof range === 'string') return `invalid CIDR "${text}" in pool "${name}": ${range}`;
     if (!allowed.some(({ first, last }) => first <= range.first && range.last <= last))
-      return `"${text}" must be inside one of the private ranges that the lab has free: ${allowedRanges.join(', ')}`;
+      return serverText(
+        '"{0}" must be inside one of the private ranges that the lab has free: {1}',
+        text,
+        allowedRanges.join(', '),
+      );
     ranges.push(range);
   }
   return ranges;

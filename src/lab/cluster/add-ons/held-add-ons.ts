@@ -1,4 +1,10 @@
-import { heldAddOnsAnnotation, messageOf, releaseAddOnsCommand, workloadsHolding } from '../../../base/index.ts';
+import {
+  heldAddOnsAnnotation,
+  messageOf,
+  releaseAddOnsCommand,
+  serverText,
+  workloadsHolding,
+} from '../../../base/index.ts';
 import { controllerOf, namespaces, type Node, nodes, type Pod, replicaSets } from '../../../kubernetes/api/index.ts';
 import { type Client, unlessGone } from '../../../kubernetes/client/index.ts';
 import type { ClusterSetup } from '../cluster-setup.ts';
@@ -75,5 +81,9 @@ function ranWithoutAddOns(stored: readonly Node[]): boolean {
 }
 
 function describeHold(namespace: string): string {
-  return `An earlier Drydock could not run the add-on in ${namespace}. It stays off, so that it replaces nothing that works. To start it: ${releaseAddOnsCommand(namespace)}`;
+  return serverText(
+    'An earlier Drydock could not run the add-on in {0}. It stays off, so that it replaces nothing that works. To start it: {1}',
+    namespace,
+    releaseAddOnsCommand(namespace),
+  );
 }

@@ -1,9 +1,16 @@
-import { createDeferred, type Deferred, type Disposable, Emitter, toDisposable } from '../../../base/index.ts';
+import {
+  createDeferred,
+  type Deferred,
+  type Disposable,
+  Emitter,
+  serverText,
+  toDisposable,
+} from '../../../base/index.ts';
 import { newStatusError, type ResourceName, type StatusError } from '../../../kubernetes/api/index.ts';
 import { type Aggregator, type ApiServer, isLabDoor, type UserInfo } from '../../../control-plane/apiserver/index.ts';
 import type { Transport, WatchEvent, WatchSink } from '../../../kubernetes/client/index.ts';
 
-const noServerText = 'the load balancer finds no API server that runs. To see why: kubectl get raftmembers';
+const noServerText = serverText('the load balancer finds no API server that runs. To see why: kubectl get raftmembers');
 
 type StartWatch = (server: ApiServer, sink: WatchSink) => Disposable;
 

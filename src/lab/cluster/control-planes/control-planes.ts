@@ -1,4 +1,4 @@
-import { createMutex, type Disposable, DisposableStore, Emitter } from '../../../base/index.ts';
+import { createMutex, type Disposable, DisposableStore, Emitter, serverText } from '../../../base/index.ts';
 import { quorumAmong } from '../../../kubernetes/api/index.ts';
 import type { ApiServer } from '../../../control-plane/apiserver/index.ts';
 import type { Etcd, Member, Members, MemberTrouble, MessageView, Store } from '../../../control-plane/etcd/index.ts';
@@ -251,10 +251,14 @@ export class ControlPlanes {
 
   /** Why etcd can't be changed as a whole now, or undefined if it can. */
   refusal(): string | undefined {
-    if (this.ensemble === undefined) return 'this cluster uses an etcd outside of the lab';
+    if (this.ensemble === undefined) return serverText('this cluster uses an etcd outside of the lab');
     if (this.phase === 'stopped') return 'the cluster has stopped';
     if (this.hasQuorum || this.phase === 'down') return undefined;
-    return `etcd has no quorum: ${this.quorum} of its ${this.planes.length} members must be in touch. To see them: kubectl get raftmembers`;
+    return serverText(
+      'etcd has no quorum: {0} of its {1} members must be in touch. To see them: kubectl get raftmembers',
+      this.quorum,
+      this.planes.length,
+    );
   }
 
   private withQuorum(change: (ensemble: Ensemble) => Promise<void>): Promise<void> {

@@ -1,4 +1,4 @@
-import { decodeBase64 } from '../../../base/index.ts';
+import { decodeBase64, serverText } from '../../../base/index.ts';
 import { formatTime, newStatusError, type Restore } from '../../../kubernetes/api/index.ts';
 import { BackupError } from '../../../control-plane/etcd/backup/index.ts';
 import { type Store, StoreError } from '../../../control-plane/etcd/index.ts';
@@ -48,7 +48,7 @@ export function createRestorer(options: RestorerOptions): Restorer {
     if (refusal !== undefined) {
       const way =
         refusal.includes('no quorum') && options.labFolder !== undefined
-          ? `\nOr stop the lab, and run: drydock up --restore FILE --data-dir "${options.labFolder}"`
+          ? serverText('\nOr stop the lab, and run: drydock up --restore FILE --data-dir "{0}"', options.labFolder)
           : '';
       throw newStatusError(503, 'ServiceUnavailable', `nothing can be restored: ${refusal}${way}`);
     }

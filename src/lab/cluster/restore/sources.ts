@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import type { ConfigMap } from '../../../kubernetes/api/index.ts';
 import { isProtobuf, reviveStoredValue } from '../../../control-plane/apiserver/index.ts';
 import { BackupError, type Pause, readBackup } from '../../../control-plane/etcd/backup/index.ts';
@@ -21,7 +22,9 @@ export async function sourceIn(snapshot: Uint8Array, pause: Pause): Promise<Sour
   const source = await readSnapshot(snapshot, pause);
   if (source.items.some(({ key, value }) => key.startsWith(prefix.registry) && isProtobuf(value.bytes())))
     throw new BackupError(
-      'this snapshot comes from a real Kubernetes cluster: its objects are protobuf, and Drydock stores JSON. Export what you need there with kubectl get -o yaml, and apply it here',
+      serverText(
+        'this snapshot comes from a real Kubernetes cluster: its objects are protobuf, and Drydock stores JSON. Export what you need there with kubectl get -o yaml, and apply it here',
+      ),
     );
   return source;
 }

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import {
   apiVersionOf,
   builtinResources,
@@ -40,7 +41,9 @@ export function notedChanges(changes: readonly KeyChange[], now: readonly KeyVal
     const refusal = (why: string) =>
       newStatusError(403, 'Forbidden', `the snapshot has ${change.key}: ${why}. Not trusted: ${untrusted.join(', ')}`);
     if (!areTrusted && (isRollbackOfOthers || changingOthers.test(change.key)))
-      throw refusal("what comes from a folder may change other people's objects only after you trust the folder");
+      throw refusal(
+        serverText("what comes from a folder may change other people's objects only after you trust the folder"),
+      );
     if (!areTrusted && resourceParts(change.key).some(hasWebhooks) && hasWebhookUrl(object))
       throw refusal(webhookUrlRefusal);
     const mistake = areTrusted ? undefined : mistakeOf(object);

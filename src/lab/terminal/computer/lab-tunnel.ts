@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { RequestOptions } from 'node:https';
 import type { Socket } from 'node:net';
 import path from 'node:path';
-import { type ByteDuplex, codeOf } from '../../../base/index.ts';
+import { type ByteDuplex, codeOf, serverText } from '../../../base/index.ts';
 import { decodeTextFile, labDialPath, labDialStatus } from '../../../formats/index.ts';
 import { realClock, toByteReader, toByteWriter } from '../../../platform/real/index.ts';
 import { isLabCluster, parseKubeconfig } from '../../../tools/shared/index.ts';
@@ -42,7 +42,9 @@ export async function openLabSocket(
       path: `${labDialPath}?ip=${ip}&port=${port}`,
       headers: { connection: 'Upgrade', upgrade: 'tcp' },
     });
-    const timer = realClock.schedule(timeoutMs, () => request.destroy(new Error('the lab does not answer')));
+    const timer = realClock.schedule(timeoutMs, () =>
+      request.destroy(new Error(serverText('the lab does not answer'))),
+    );
     request.on('close', timer.dispose);
     request.on('upgrade', (_response, socket, head) => {
       timer.dispose();
@@ -78,6 +80,8 @@ async function adminOptions(kubeconfig: string): Promise<RequestOptions> {
     };
   }
   throw new Error(
-    'the kubeconfig lacks the cluster "drydock" or the user "kubernetes-admin". A restart of the lab adds them',
+    serverText(
+      'the kubeconfig lacks the cluster "drydock" or the user "kubernetes-admin". A restart of the lab adds them',
+    ),
   );
 }

@@ -1,4 +1,5 @@
 import net from 'node:net';
+import { serverText } from '../../../base/index.ts';
 import { embeddedIpv4, showInvisible } from '../../../formats/index.ts';
 import { NetworkError, notFoundError, type PodNetwork } from '../../../linux/kernel/net/index.ts';
 import { resolveHost } from '../../../platform/real/outbound/index.ts';
@@ -35,7 +36,7 @@ export function createComputerNetwork(
     return found.map(({ address }) => address).sort((a, b) => net.isIP(a) - net.isIP(b));
   };
   const refuse = (): never => {
-    throw new NetworkError('EACCES', "the lab's terminal only makes TCP connections");
+    throw new NetworkError('EACCES', serverText("the lab's terminal only makes TCP connections"));
   };
   return {
     ip: '127.0.0.1',

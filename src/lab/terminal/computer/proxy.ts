@@ -1,4 +1,5 @@
 import { isIP } from 'node:net';
+import { serverText } from '../../../base/index.ts';
 import { ProxyError, type ProxyRoute } from '../../../platform/index.ts';
 import { realClock, toByteReader, toByteWriter } from '../../../platform/real/index.ts';
 import {
@@ -45,7 +46,10 @@ export async function findNamedProxy(
   if (proxy.protocol === 'http:' && !/:\d+(?:\/[^@]*)?$/.test(named)) proxy.port = curlProxyPort;
   const found = await resolveHost(proxy.hostname).catch(() => []);
   if (found.some(({ address }) => isLabAddress(labFolder, address)))
-    throw new ProxyError('unreachable', `the proxy ${proxy.host} is inside the lab. Forward its port to localhost`);
+    throw new ProxyError(
+      'unreachable',
+      serverText('the proxy {0} is inside the lab. Forward its port to localhost', proxy.host),
+    );
   return routeThrough(proxy, server);
 }
 

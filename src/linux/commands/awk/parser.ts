@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { builtinFunctions } from './functions.ts';
 import { type Token, keywords, tokenize } from './lexer.ts';
 import {
@@ -323,7 +324,7 @@ class Parser {
         this.expect('(');
         return { kind: 'call', name: token.text, args: this.list(')') };
       case 'name':
-        if (token.text === 'getline') throw new AwkError("this lab's awk has no getline", token.line);
+        if (token.text === 'getline') throw new AwkError(serverText("this lab's awk has no getline"), token.line);
         if (keywords.has(token.text)) throw this.wrong();
         if (this.takeIf('[')) return { kind: 'element', name: token.text, keys: this.list(']') };
         return builtinFunctions.has(token.text)

@@ -1,4 +1,4 @@
-import { StreamClosedError, createDeferred, decodeText } from '../../../base/index.ts';
+import { createDeferred, decodeText, serverText, StreamClosedError } from '../../../base/index.ts';
 import { NetworkError } from '../../kernel/net/errors.ts';
 import { ProxyError, type ProxyRoute, TlsError } from '../../../platform/index.ts';
 import type { Process } from '../../kernel/process/process.ts';
@@ -100,10 +100,10 @@ async function chooseProxy(
   url: HttpUrl,
 ): Promise<ProxyRoute | undefined> {
   if (proxy && process.system.spec.findProxy === undefined)
-    throw new CurlError(4, "-x is supported only in the lab's terminal");
+    throw new CurlError(4, serverText("-x is supported only in the lab's terminal"));
   const { host, port } = destination(url);
   if (host !== url.host || port !== url.port) {
-    if (proxy) throw new CurlError(4, '-x with --resolve or --connect-to is not supported in this lab');
+    if (proxy) throw new CurlError(4, serverText('-x with --resolve or --connect-to is not supported in this lab'));
     return undefined;
   }
   return proxyFor(process, url, hostsWithoutProxy, proxy).catch((error: unknown) => {

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { UsageError } from '../../lib/command/index.ts';
 
 /** openssl ends with this message. */
@@ -7,5 +8,5 @@ export class OpensslError extends Error {}
 export function describeOpensslError(command: string, error: unknown): string {
   if (error instanceof OpensslError) return error.message;
   if (!(error instanceof UsageError)) throw error;
-  return `${command}: ${error.message.replace(/^unrecognized option '(.*)'/, "The lab's openssl has no option $1.")}`;
+  return `${command}: ${error.message.replace(/^unrecognized option '(.*)'/, serverText("The lab's openssl has no option {0}.", '$1'))}`;
 }

@@ -1,4 +1,4 @@
-import { decodeBase64, decodeText, encodeBase64, encodeHex } from '../../../base/index.ts';
+import { decodeBase64, decodeText, encodeBase64, encodeHex, serverText } from '../../../base/index.ts';
 import { NetworkError } from '../../kernel/net/errors.ts';
 import { TlsError } from '../../../platform/index.ts';
 import { FileError } from '../../kernel/files/inodes.ts';
@@ -29,7 +29,7 @@ const base64 = defineSubcommand({
     refuseExtraOperands(operands, 0);
     const input = await readInputFile(process, inPath ?? '-');
     if (input.length > base64BytesMax)
-      throw new OpensslError("base64: The lab's openssl converts at most 4 MiB. Use the command base64");
+      throw new OpensslError(serverText("base64: The lab's openssl converts at most 4 MiB. Use the command base64"));
     const encode = isOneLine ? encodeBase64 : base64Lines;
     const content = direction === 'decode' ? decodeBase64(decodeText(input).replace(/\s+/g, '')) : encode(input);
     if (content === undefined) throw new OpensslError('base64: The input is not valid base64');
@@ -102,7 +102,7 @@ const rand = defineSubcommand({
     refuseExtraOperands(operands, 1);
     const count = Number(operands.at(-1));
     if (!Number.isInteger(count) || count < 1 || count > 65_536)
-      throw new OpensslError('rand: Give a number of bytes, at most 65536');
+      throw new OpensslError(serverText('rand: Give a number of bytes, at most 65536'));
     const bytes = process.system.host.random.bytes(count);
     await process.write(1, asHex ? `${encodeHex(bytes)}\n` : asBase64 ? base64Lines(bytes) : bytes);
     return 0;
@@ -127,7 +127,7 @@ const dispatch = defineCommand({
   syntax: 'operands',
   commands,
   refuse: (process, message) => report(process, new UsageError(message)),
-  run: (process) => process.complain(`The lab's openssl has only: ${Object.keys(commands).join(', ')}`),
+  run: (process) => process.complain(serverText("The lab's openssl has only: {0}", Object.keys(commands).join(', '))),
 });
 
 /** The few commands of openssl that the lab has. */

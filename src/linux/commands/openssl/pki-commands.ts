@@ -1,4 +1,5 @@
 // The command lines of the commands in pki/. They are here so that help does not load that bundle.
+import { serverText } from '../../../base/index.ts';
 import type { Process } from '../../kernel/process/process.ts';
 import { loaded } from '../../lib/lazy-program.ts';
 import { defineSubcommand, flag, UsageError } from '../../lib/command/index.ts';
@@ -32,7 +33,8 @@ export const genrsa = defineSubcommand({
     outPath,
   },
   run(process, { outPath }, operands) {
-    if (operands.length > 1) throw new UsageError('Give only the number of bits. A file needs -out before it');
+    if (operands.length > 1)
+      throw new UsageError(serverText('Give only the number of bits. A file needs -out before it'));
     return runTask(process, { command: 'genrsa', algorithm: `rsa:${operands[0] ?? 2048}`, keyOptions: [], outPath });
   },
 });
@@ -48,7 +50,7 @@ export const genpkey = defineSubcommand({
   },
   run(process, { algorithm, keyOptions, outPath }, operands) {
     refuseOperands(operands);
-    if (algorithm === undefined) throw new UsageError('Give -algorithm RSA, EC or ED25519');
+    if (algorithm === undefined) throw new UsageError(serverText('Give -algorithm RSA, EC or ED25519'));
     return runTask(process, { command: 'genpkey', algorithm, keyOptions, outPath });
   },
 });
@@ -237,7 +239,7 @@ export const x509 = defineSubcommand({
   ) {
     refuseOperands(operands);
     if (signingFlags[0] !== undefined && !signsRequest)
-      throw new UsageError(`-${signingFlags[0].name} needs -req: the lab's openssl signs only requests`);
+      throw new UsageError(serverText("-{0} needs -req: the lab's openssl signs only requests", signingFlags[0].name));
     return runTask(process, {
       command: 'x509',
       inPath,

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import {
   baseName,
   beforeRead,
@@ -48,7 +49,7 @@ async function readSources(process: Process, pattern: string, transfer: Transfer
   let totalBytes = transfer.entries.reduce((sum, { bytes }) => sum + (bytes?.length ?? 0), 0);
   for (const { source, below } of todo) {
     if (todo.length > entriesMax)
-      return void transfer.problems.push(`${pattern}: the lab copies at most ${entriesMax} files`);
+      return void transfer.problems.push(serverText('{0}: the lab copies at most {1} files', pattern, entriesMax));
     await takeStep(process);
     await noteFailure(transfer, source + below, async () => {
       const path = process.path(source + below);
@@ -57,7 +58,10 @@ async function readSources(process: Process, pattern: string, transfer: Transfer
       if (node.kind !== 'file' && (node.kind !== 'folder' || !transfer.isRecursive))
         throw new FileError('EINVAL', 'not a regular file');
       if (node.kind === 'file' && totalBytes + node.lengthBytes > transferBytesMax)
-        throw new FileError('EINVAL', `the lab copies at most ${transferBytesMax / 1024 ** 2} MiB at a time`);
+        throw new FileError(
+          'EINVAL',
+          serverText('the lab copies at most {0} MiB at a time', transferBytesMax / 1024 ** 2),
+        );
       const bytes = node.kind === 'file' ? files.readFile(path) : undefined;
       totalBytes += bytes?.length ?? 0;
       const top = baseName(source).replace(/^\.\.$/, '.');

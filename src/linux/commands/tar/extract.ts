@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import type { TarMember } from '../../../formats/index.ts';
 import type { FileSystem } from '../../kernel/files/file-system.ts';
 import { FileError, unlessFileError } from '../../kernel/files/inodes.ts';
@@ -38,7 +39,7 @@ export class Extraction {
     if (path === '') return;
     await run.list(member);
     if (!'01257'.includes(member.flag))
-      return run.fail(`${member.name}: this lab extracts no sparse files, pipes or devices`);
+      return run.fail(serverText('{0}: this lab extracts no sparse files, pipes or devices', member.name));
     if (run.settings.toStdout) for (const part of member.parts) await run.process.write(1, part);
     else await run.attempt(member.name, 'open', () => this.create(member, path, folder));
   }

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { parseCount } from '../../lib/units.ts';
 import { flag, type Flag, type FlagUse, unsupported, UsageError } from '../../lib/command/index.ts';
 
@@ -73,7 +74,7 @@ export const settingFlags: Flag<TarSettings> = flag.group(
     oldFiles,
     warnings,
   }) => {
-    if (hasOtherCompression) throw new UsageError('this lab has gzip (-z) and no other compression');
+    if (hasOtherCompression) throw new UsageError(serverText('this lab has gzip (-z) and no other compression'));
     const mode = modes[0]?.name;
     if (mode === undefined || kinds(modes) > 1)
       throw new UsageError("You must specify exactly one of the '-ctx' options");

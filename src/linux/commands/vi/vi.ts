@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { unlessFileError } from '../../kernel/files/inodes.ts';
 import type { Process } from '../../kernel/process/process.ts';
 import { defineCommand, flag } from '../../lib/command/index.ts';
@@ -22,7 +23,8 @@ export const vi = defineCommand({
   },
   async run(process, { isReadOnly, commands, skipsVimrc }, operands) {
     const [name = '', other] = operands.filter((operand) => !operand.startsWith('+'));
-    if (other !== undefined) await process.complain(`vi: warning: this lab's vi opens only the first file, ${name}`);
+    if (other !== undefined)
+      await process.complain(serverText("vi: warning: this lab's vi opens only the first file, {0}", name));
     if (process.file(0)?.terminal === undefined)
       return process.complain('vi: this is not a terminal. Use -it, as in: kubectl exec -it POD -- vi FILE');
     return new TerminalSession(process, new EditedFile(process, name, isReadOnly)).run([

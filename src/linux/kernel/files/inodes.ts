@@ -1,6 +1,6 @@
 import type { User } from '../process/capabilities.ts';
 import type { FileSystem } from './file-system.ts';
-import { encodeText } from '../../../base/index.ts';
+import { encodeText, serverText } from '../../../base/index.ts';
 
 /** An entry of a folder. If a node belongs to an image or another volume, a writer must copy it first. */
 export type FileSystemNode = FileNode | FolderNode | LinkNode | DeviceNode;
@@ -126,7 +126,7 @@ export class FileError extends Error {
 
 /** The error for a limit that only the lab has. `limit` says what is allowed. */
 export const limitError = (limit: string, code: FileErrorCode = 'ENOSPC'): FileError =>
-  new FileError(code, `Drydock's limit is reached: ${limit}`);
+  new FileError(code, serverText("Drydock's limit is reached: {0}", limit));
 
 /** The error for a use of a `special` device. Opening one could block the whole terminal. */
 export const specialFileError = (): FileError =>

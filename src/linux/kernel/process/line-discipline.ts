@@ -1,4 +1,4 @@
-import { concatBytes, encodeText } from '../../../base/index.ts';
+import { concatBytes, encodeText, serverText } from '../../../base/index.ts';
 import { CanonicalLine } from './canonical-line.ts';
 import type { TerminalControl } from './open-file.ts';
 import type { SignalName } from './signals.ts';
@@ -11,11 +11,14 @@ const ctrlD = 4;
 const ctrlZ = 26;
 const ctrlBackslash = 28;
 
-const suspendNotice =
-  '^Z\nDrydock cannot suspend a program. Press Ctrl-C to end it, and run it again with & at the end of the line.\n';
+const suspendNotice = serverText(
+  '^Z\nDrydock cannot suspend a program. Press Ctrl-C to end it, and run it again with & at the end of the line.\n',
+);
 
 /** What a line discipline acts on. */
 export interface DisciplineOutput {
+  /** Shows a hint of the lab. */
+  notify(text: string): void;
   echo(bytes: Uint8Array): void;
   signal(name: SignalName): void;
 }
@@ -74,7 +77,7 @@ export class LineDiscipline {
         bytes = bytes.subarray(signalAt + 1);
       }
       if (bytes.includes(ctrlZ)) {
-        this.output.echo(encodeText(suspendNotice));
+        this.output.notify(suspendNotice);
         bytes = bytes.filter((byte) => byte !== ctrlZ);
       }
     }

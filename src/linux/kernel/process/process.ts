@@ -4,6 +4,7 @@ import {
   decodeText,
   encodeText,
   messageOf,
+  serverText,
   StreamClosedError,
 } from '../../../base/index.ts';
 import { FileError } from '../files/inodes.ts';
@@ -203,7 +204,9 @@ export class Process {
   noteUnhandledTerm(): void {
     if (this.pid === 1 && this.system.spec.isPushed)
       this.system.noteDifference(
-        'PID 1 has no handler for SIGTERM, and the lab ended it at once. On a real cluster this would take the whole grace period, and end with SIGKILL. Handle the signal, or start the program with tini.',
+        serverText(
+          'PID 1 has no handler for SIGTERM, and the lab ended it at once. On a real cluster this would take the whole grace period, and end with SIGKILL. Handle the signal, or start the program with tini.',
+        ),
       );
   }
 
@@ -365,7 +368,7 @@ export class Process {
 
   /** Writes a message as a line to standard error. Returns exitCode, for `return process.complain(…)`. */
   async complain(message: string, exitCode = 1): Promise<number> {
-    const translated = this.files[2]?.terminal && this.system.spec.translateComplaint?.(message);
+    const translated = this.files[2]?.terminal && this.system.spec.translateHint?.(message);
     await this.write(2, `${translated ?? message}\n`);
     return exitCode;
   }

@@ -1,5 +1,5 @@
 import type { Clock, Processes, ProxyRoute, Random, Tls } from '../../../platform/index.ts';
-import { decodeEscaped } from '../../../base/index.ts';
+import { decodeEscaped, serverText } from '../../../base/index.ts';
 import type { AccessObserver } from '../access-observer.ts';
 import type { PodNetwork } from '../net/pod-network.ts';
 import type { ContainerStats, MachineStats } from './usage.ts';
@@ -48,7 +48,7 @@ const throttledBytesPerSlice = 64 * 1024;
 const limitTexts = {
   log: "The container's log is full, so its oldest lines are removed",
   processes: `The container has ${processesMax} processes, and may not start more`,
-  files: 'The container has written as much as the lab allows: No space left on device',
+  files: serverText('The container has written as much as the lab allows: No space left on device'),
 };
 
 /** What all systems of one machine share. Only a node has the optional parts. */
@@ -125,8 +125,8 @@ export interface SystemSpec {
   readonly isPushed?: boolean | undefined;
   /** As in Image. */
   readonly isLenient?: boolean | undefined;
-  /** Translates the hints in an error for the screen. A container has none: its client does that. */
-  readonly translateComplaint?: (text: string) => string;
+  /** Translates the server texts in an error for the screen. A container has none: its client does that. */
+  readonly translateHint?: (text: string) => string;
   /** A line for a person at the prompt who has typed a command that does not exist. */
   readonly missingCommandHint?: (name: string, isTyped: boolean) => string | undefined;
   /** Looks at a word that may be a path of Windows, before the shell expands it. */
@@ -418,7 +418,9 @@ export class System {
     const program: Program = (process) => {
       tolerates(
         process,
-        line.endsWith('\r') ? 'the script has Windows line ends (CRLF)' : 'the script has a byte order mark',
+        line.endsWith('\r')
+          ? serverText('the script has Windows line ends (CRLF)')
+          : serverText('the script has a byte order mark'),
       );
       return found.program(process);
     };

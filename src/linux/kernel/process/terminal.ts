@@ -5,6 +5,7 @@ import {
   type Deferred,
   type Disposable,
   Emitter,
+  encodeText,
 } from '../../../base/index.ts';
 import { LineDiscipline } from './line-discipline.ts';
 import { OpenFile, type PendingRead, type TerminalControl } from './open-file.ts';
@@ -27,11 +28,12 @@ export class Terminal implements TerminalControl {
   foregroundGroup: number | undefined;
   readonly screen = new ScreenState();
   readonly inputFile: OpenFile = new TerminalFile(this);
-  private readonly system: Pick<System, 'signalGroup' | 'clock'>;
+  private readonly system: Pick<System, 'signalGroup' | 'clock' | 'spec'>;
   private readonly output: Pick<ByteWriter, 'write'> | undefined;
   private readonly resized = new Emitter<void>();
   private readonly discipline = new LineDiscipline({
     echo: (bytes) => this.echo(bytes),
+    notify: (text) => this.echo(encodeText(this.system.spec.translateHint?.(text) ?? text)),
     signal: (name) => {
       if (this.foregroundGroup !== undefined) this.system.signalGroup(this.foregroundGroup, name);
     },

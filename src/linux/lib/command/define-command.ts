@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import type { Process, Program } from '../../kernel/process/process.ts';
 import { hasBusybox, programName, warnOfFlag } from '../error-messages.ts';
 import { type Command, parseCommandLine } from './command.ts';
@@ -62,7 +63,9 @@ function refuseAsGetopt(
 ): Promise<number> {
   const [name, isBusybox] = [programName(process), hasBusybox(process)];
   const isTyped = process.file(2)?.terminal !== undefined && message.startsWith('unrecognized');
-  const hint = isTyped ? `\nThis is the lab's own ${name}, which has only the common options. See ${name} --help.` : '';
+  const hint = isTyped
+    ? serverText("\nThis is the lab's own {0}, which has only the common options. See {0} --help.", name)
+    : '';
   const problem = isBusybox ? message : message.replace(/^unrecognized option: (.)$/, "invalid option -- '$1'");
   return process.complain(
     `${name}: ${problem}${hint}`,

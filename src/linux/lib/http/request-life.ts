@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import type { System } from '../../kernel/process/system.ts';
 import { HttpProtocolError, type HttpReader } from './http-message.ts';
 
@@ -24,7 +25,10 @@ export class RequestLife {
     const held = (heldBytes.get(this.system) ?? 0) + bytes;
     if (held > heldBytesMax) {
       this.system.noteDifference(
-        `An upload got 503: in this lab, a container holds at most ${heldBytesMax / 2 ** 20} MiB of request bodies at a time.`,
+        serverText(
+          'An upload got 503: in this lab, a container holds at most {0} MiB of request bodies at a time.',
+          heldBytesMax / 2 ** 20,
+        ),
       );
       throw new HttpProtocolError(503);
     }

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { printText } from '../../lib/output.ts';
 import { createArray } from '../arrays.ts';
 import type { Builtin, Shell } from '../shell.ts';
@@ -17,7 +18,8 @@ export const declare = (command: 'declare' | 'typeset' | 'local'): Builtin =>
     async run(shell, _flags, args) {
       const flags = args.filter((arg) => arg.startsWith('-')).join('');
       const operands = args.filter((arg) => !/^[-+]/.test(arg));
-      if (/[nlu]/.test(flags)) return shell.complain(`${command}: the lab's shell has no -n, -l or -u`, 2);
+      if (/[nlu]/.test(flags))
+        return shell.complain(serverText("{0}: the lab's shell has no -n, -l or -u", command), 2);
       const wrong = args.find((arg) => /^[-+]/.test(arg) && !/^(?:--|-[aAfFgiIprtx]+|\+[aAgilnrtux]+)$/.test(arg));
       if (wrong !== undefined) return shell.complain(`${command}: ${wrong}: invalid option`, 2);
       for (const arg of args) if (/^(?:-.*[It]|\+.*[aAr])/.test(arg)) warnOfFlag(shell.process, `${command} ${arg}`);

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { flag } from '../../lib/command/index.ts';
 import { parseMode } from '../../lib/file-mode.ts';
 import { printText } from '../../lib/output.ts';
@@ -25,7 +26,7 @@ export const shopt = defineBuiltin({
     for (const name of operands.length > 0 ? operands : known) {
       const isOn = shell.shellOptions.has(name);
       if (!known.includes(name))
-        status = await shell.complain(`shopt: ${name}: the lab's shell has only ${working.join(', ')}`);
+        status = await shell.complain(serverText("shopt: {0}: the lab's shell has only {1}", name, working.join(', ')));
       else if (operands.length > 0 && sets) shell.shellOptions.add(name);
       else if (operands.length > 0 && unsets) shell.shellOptions.delete(name);
       else {

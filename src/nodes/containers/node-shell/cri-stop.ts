@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import type { Process } from '../../../linux/kernel/index.ts';
 import { type Command, defineSubcommand, flag, parseCount, printResult, UsageError } from '../../../linux/lib/index.ts';
 import { findById, type ListedPod, listContainers, listPods, stoppedBuiltIns } from './cri-listing.ts';
@@ -102,7 +103,10 @@ async function stopBuiltIn(node: NodeAccess, pod: ListedPod): Promise<void> {
   if (pod.component === undefined || !pod.isReady) return;
   if (pod.component.stop === undefined)
     throw new UsageError(
-      `cannot stop ${pod.component.name}: it is a part of the lab's own process, and has no manifest here. A Fault can stop it: see kubectl explain fault.spec`,
+      serverText(
+        "cannot stop {0}: it is a part of the lab's own process, and has no manifest here. A Fault can stop it: see kubectl explain fault.spec",
+        pod.component.name,
+      ),
     );
   await pod.component.stop();
   const ended = { state: 'exited', finishedAtMs: node.host.clock.nowMs(), pid: 0 } as const;

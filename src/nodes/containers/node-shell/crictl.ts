@@ -1,4 +1,4 @@
-import { ownValue } from '../../../base/index.ts';
+import { ownValue, serverText } from '../../../base/index.ts';
 import { alignRows, humanDuration, decimalSize, parseDuration } from '../../../formats/index.ts';
 import type { Process, Program } from '../../../linux/kernel/index.ts';
 import {
@@ -43,7 +43,12 @@ export function crictl(node: NodeAccess): Program {
     },
     run: (process, _, [name = '']) =>
       process.complain(
-        `crictl: unknown ${name.startsWith('-') ? 'flag' : 'command'} '${name}'\ncrictl on a simulated node has these commands: ${Object.keys(commands).join(', ')}. See crictl --help.`,
+        serverText(
+          "crictl: unknown {0} '{1}'\ncrictl on a simulated node has these commands: {2}. See crictl --help.",
+          name.startsWith('-') ? 'flag' : 'command',
+          name,
+          Object.keys(commands).join(', '),
+        ),
       ),
   });
 }

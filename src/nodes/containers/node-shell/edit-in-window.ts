@@ -1,4 +1,4 @@
-import { decodeText } from '../../../base/index.ts';
+import { decodeText, serverText } from '../../../base/index.ts';
 import {
   encodeRemoteEdit,
   RemoteEditDecoder,
@@ -32,7 +32,9 @@ export const editInWindow = defineCommand({
       if (error instanceof FileError) return complain(`${name}: ${error.message}`);
       throw error;
     }
-    return complain(`on a node this opens VS Code, so it needs a shell in the Drydock terminal. Here, use: vi ${name}`);
+    return complain(
+      serverText('on a node this opens VS Code, so it needs a shell in the Drydock terminal. Here, use: vi {0}', name),
+    );
   },
 });
 

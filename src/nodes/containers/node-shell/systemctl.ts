@@ -1,4 +1,4 @@
-import { decodeText, messageOf } from '../../../base/index.ts';
+import { decodeText, messageOf, serverText } from '../../../base/index.ts';
 import { alignRows } from '../../../formats/index.ts';
 import { baseName, folderName, type Process, type Program, unlessFileError } from '../../../linux/kernel/index.ts';
 import {
@@ -63,7 +63,11 @@ export function systemctl(node: NodeAccess): Program {
       verb === undefined
         ? listUnits(node, process, { showsAll, types, states }, [])
         : process.complain(
-            `Unknown command verb '${verb}'. A simulated node has: ${Object.keys(commands).join(', ')}.`,
+            serverText(
+              "Unknown command verb '{0}'. A simulated node has: {1}.",
+              verb,
+              Object.keys(commands).join(', '),
+            ),
           ),
   });
 }

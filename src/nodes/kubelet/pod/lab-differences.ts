@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { type Container, type Pod, quantityValue } from '../../../kubernetes/api/index.ts';
 
 /** runc needs about this much to start a container. */
@@ -13,23 +14,35 @@ export function labDifferences({ spec }: Pod, container: Container, imageUser: s
   ] as const)
     if (profile?.type === 'Localhost')
       messages.push(
-        `The lab has no ${kind}. On a real cluster this would fail unless the node has the profile ${profile.localhostProfile}.`,
+        serverText(
+          'The lab has no {0}. On a real cluster this would fail unless the node has the profile {1}.',
+          kind,
+          profile.localhostProfile,
+        ),
       );
   if (container.restartPolicyRules?.length)
     messages.push(
-      'The lab ignores restartPolicyRules. On a real cluster this would decide the restarts by the exit code.',
+      serverText(
+        'The lab ignores restartPolicyRules. On a real cluster this would decide the restarts by the exit code.',
+      ),
     );
   if (spec.hostPID)
     messages.push(
-      'In the lab, hostPID only lists the processes of the node. On a real cluster this would also let the container signal them and read their files.',
+      serverText(
+        'In the lab, hostPID only lists the processes of the node. On a real cluster this would also let the container signal them and read their files.',
+      ),
     );
   if (spec.imagePullSecrets?.length)
     messages.push(
-      "The lab's registry does not check imagePullSecrets. On a real cluster this would fail for a private image if the Secret is missing or its login is wrong.",
+      serverText(
+        "The lab's registry does not check imagePullSecrets. On a real cluster this would fail for a private image if the Secret is missing or its login is wrong.",
+      ),
     );
   const memory = container.resources?.limits?.['memory'] ?? '0';
   if (quantityValue(memory) > 0 && quantityValue(memory) < memoryBytesMin)
-    messages.push(`The memory limit is ${memory}. On a real cluster this would be too little to start a container.`);
+    messages.push(
+      serverText('The memory limit is {0}. On a real cluster this would be too little to start a container.', memory),
+    );
   const user = String(context.runAsUser ?? (imageUser || 'root'));
   // An init container may give the volume to the user.
   if (/^(?:root|0)(?::|$)/.test(user) || context.fsGroup !== undefined || spec.initContainers?.length) return messages;
@@ -39,7 +52,11 @@ export function labDifferences({ spec }: Pod, container: Container, imageUser: s
   const mount = container.volumeMounts?.find(({ name, readOnly }) => !readOnly && claims.has(name));
   if (mount !== undefined)
     messages.push(
-      `The user ${user} mounts a claim at ${mount.mountPath} without fsGroup. On a real cluster this would often end in "Permission denied": only root may write to a new disk of a cloud.`,
+      serverText(
+        'The user {0} mounts a claim at {1} without fsGroup. On a real cluster this would often end in "Permission denied": only root may write to a new disk of a cloud.',
+        user,
+        mount.mountPath,
+      ),
     );
   return messages;
 }

@@ -1,4 +1,4 @@
-import { type Disposable, messageOf } from '../../../base/index.ts';
+import { type Disposable, messageOf, serverText } from '../../../base/index.ts';
 import { foldersOf, quantityValue, type Volume, type VolumeMount } from '../../../kubernetes/api/index.ts';
 import type { Mount } from '../../../linux/kernel/index.ts';
 import { objectReferences } from '../volumes/object-references.ts';
@@ -139,7 +139,10 @@ export class PodVolumes {
           this.owner.tell(
             'Normal',
             'LabDifference',
-            `The files of the volume ${volume.name} changed at once. On a real cluster this would take up to a minute or two.`,
+            serverText(
+              'The files of the volume {0} changed at once. On a real cluster this would take up to a minute or two.',
+              volume.name,
+            ),
           );
         replaceFiles(live, next);
       } catch (error) {

@@ -1,4 +1,4 @@
-import { encodeText } from '../../../base/index.ts';
+import { encodeText, serverText } from '../../../base/index.ts';
 import { decodeTextFile, readYaml } from '../../../formats/index.ts';
 import {
   apiReferenceOf,
@@ -20,7 +20,10 @@ export const manifestBytesMax = 256 * 1024;
 /** For each folder or URL. */
 export const manifestsMax = 128;
 /** The first words are upstream's. */
-export const tooLargeText = `the read limit is reached: in the lab, a manifest has at most ${manifestBytesMax / 1024} KiB`;
+export const tooLargeText: string = serverText(
+  'the read limit is reached: in the lab, a manifest has at most {0} KiB',
+  manifestBytesMax / 1024,
+);
 
 /** Throws if the encoding is unknown. */
 export const manifestText = (bytes: Uint8Array): string => decodeTextFile(bytes, 'the manifest');

@@ -1,4 +1,11 @@
-import { type ByteDuplex, concatBytes, type Disposable, messageOf, toDisposable } from '../../../base/index.ts';
+import {
+  type ByteDuplex,
+  concatBytes,
+  type Disposable,
+  messageOf,
+  serverText,
+  toDisposable,
+} from '../../../base/index.ts';
 import { parseWithHint } from '../../../formats/index.ts';
 import { unknownFolder, withFolders } from '../../../kubernetes/api/index.ts';
 import { encodeHead, hangUp, hostOf, HttpReader, parseUrl } from '../../../linux/lib/index.ts';
@@ -71,7 +78,7 @@ function decodePods(text: string, { url, nodeName }: ManifestUrl): readonly File
 async function download({ url, headers = [], connect, clock }: ManifestUrl): Promise<Uint8Array> {
   const failure = (reason: string): Error => new Error(`Get ${JSON.stringify(url)}: ${reason}`);
   const address = url.startsWith('http://') ? parseUrl(url) : undefined;
-  if (address === undefined) throw failure('the lab reads only http:// addresses of its simulated network');
+  if (address === undefined) throw failure(serverText('the lab reads only http:// addresses of its simulated network'));
   const connection = await connect(address.host, address.port).catch((error: unknown) => {
     throw failure(messageOf(error));
   });

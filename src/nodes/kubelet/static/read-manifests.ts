@@ -1,4 +1,4 @@
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, serverText } from '../../../base/index.ts';
 import { parseWithHint } from '../../../formats/index.ts';
 import { type Pod, withFolders } from '../../../kubernetes/api/index.ts';
 import { objectKey } from '../../../kubernetes/client/index.ts';
@@ -36,7 +36,10 @@ export interface ManifestProblem {
 
 const folderBytesMax = 1024 * 1024;
 const messageLengthMax = 2000;
-const tooManyText = `the lab reads at most ${manifestsMax} manifests with 1 MiB in all, and skips the rest from here`;
+const tooManyText = serverText(
+  'the lab reads at most {0} manifests with 1 MiB in all, and skips the rest from here',
+  manifestsMax,
+);
 /** By digest and path. The folder is read again whenever any file on the node is made or removed. */
 const lastParsed = new WeakMap<FileSystem, ReadonlyMap<string, Pod | Error>>();
 

@@ -1,4 +1,4 @@
-import { type ByteDuplex, type ByteReader, createBytePipe, encodeText } from '../../../base/index.ts';
+import { type ByteDuplex, type ByteReader, createBytePipe, encodeText, serverText } from '../../../base/index.ts';
 import { newStatusError, parseOptionalTime, type Pod, type StatusError } from '../../../kubernetes/api/index.ts';
 import type {
   ExitResult,
@@ -101,7 +101,11 @@ export function createKubeletConnection({
         !folderTrust.isTrusted(streams.folders ?? []) &&
         findPod(name)?.volumes.isTrusted()
       )
-        throw newStatusError(403, 'Forbidden', `${untrustedText}: until then nothing can be typed into this container`);
+        throw newStatusError(
+          403,
+          'Forbidden',
+          serverText('{0}: until then nothing can be typed into this container', untrustedText),
+        );
       return { exitCode: await runtime.attach(id, io(streams)) };
     },
     async portForward(name, port): Promise<ByteDuplex> {
@@ -144,7 +148,7 @@ function badRequest(message: string): StatusError {
 
 function refuseStatic(pod: StaticPod | undefined, what: string): void {
   if (pod === undefined) return;
-  const refusal = `cannot ${what} ${pod.name}: it is a part of the lab's own process, not a container`;
+  const refusal = serverText("cannot {0} {1}: it is a part of the lab's own process, not a container", what, pod.name);
   throw badRequest(pod.execHint === undefined ? refusal : `${refusal}. ${pod.execHint}`);
 }
 

@@ -1,5 +1,5 @@
 // The volumes whose files come from the API: configMap, secret, downwardAPI and projected.
-import { encodeText } from '../../../base/index.ts';
+import { encodeText, serverText } from '../../../base/index.ts';
 import type {
   ConfigMap,
   DownwardAPIVolumeFile,
@@ -42,7 +42,7 @@ export function volumeFiles(volume: Volume, sources: VolumeSources): VolumeFiles
       if (source.downwardAPI !== undefined) addDownward(files, source.downwardAPI.items, sources);
       if (source.serviceAccountToken !== undefined) addToken(files, source.serviceAccountToken, sources);
       if (source.clusterTrustBundle !== undefined)
-        throw new VolumeError('clusterTrustBundle projections are not available in this lab');
+        throw new VolumeError(serverText('clusterTrustBundle projections are not available in this lab'));
     }
   } else throw unavailableError(Object.keys(volume).find((key) => key !== 'name'));
   return files;

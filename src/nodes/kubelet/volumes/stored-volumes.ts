@@ -13,7 +13,7 @@ import {
   pods,
   type Volume,
 } from '../../../kubernetes/api/index.ts';
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, serverText } from '../../../base/index.ts';
 import { type Client, type EventRecorder, objectReference } from '../../../kubernetes/client/index.ts';
 import type { Disks, LabDisk } from '../../containers/index.ts';
 import { FileSystem, resolvePath } from '../../../linux/kernel/index.ts';
@@ -176,7 +176,7 @@ async function openNfs(pod: Pod, nfs: NfsSource, storage: NodeStorage): Promise<
     files.makeFolders(nfs.path);
     files.changeMode(nfs.path, 0o777);
   }
-  report(`${source} is a folder of the lab's simulated NFS server. Nothing connects to ${nfs.server}`);
+  report(serverText("{0} is a folder of the lab's simulated NFS server. Nothing connects to {1}", source, nfs.server));
   return { disk, path: files.get(nfs.path).path, readOnly, source };
 }
 

@@ -1,4 +1,4 @@
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, serverText } from '../../../base/index.ts';
 
 /** A volume can't be set up. The message is upstream's text for a FailedMount event. */
 export class VolumeError extends Error {}
@@ -14,5 +14,5 @@ export class MountFailure extends Error {
 
 /** The error for the disks of clouds, and other storage that the lab does not have. */
 export function unavailableError(kind = 'unknown'): VolumeError {
-  return new VolumeError(`volumes of kind ${kind} are not available in this lab`);
+  return new VolumeError(serverText('volumes of kind {0} are not available in this lab', kind));
 }

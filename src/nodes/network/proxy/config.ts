@@ -1,5 +1,5 @@
 import { readYaml } from '../../../formats/index.ts';
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, serverText } from '../../../base/index.ts';
 import { type Scheduler, schedulers } from './ipvs-schedulers.ts';
 
 const modes = ['iptables', 'ipvs', 'nftables', 'userspace'] as const;
@@ -63,11 +63,16 @@ export function proxyConfigWarnings(text: string): readonly string[] {
   const warnings: string[] = [];
   if (config.mode === 'userspace')
     warnings.push(
-      'Kubernetes 1.26 removed the mode userspace. On a real cluster this would keep kube-proxy from starting.',
+      serverText(
+        'Kubernetes 1.26 removed the mode userspace. On a real cluster this would keep kube-proxy from starting.',
+      ),
     );
   if (ignored.length > 0)
     warnings.push(
-      `The lab's kube-proxy ignores ${ignored.join(', ')}. On a real cluster this would take effect after a restart, if the name is right.`,
+      serverText(
+        "The lab's kube-proxy ignores {0}. On a real cluster this would take effect after a restart, if the name is right.",
+        ignored.join(', '),
+      ),
     );
   return warnings;
 }

@@ -1,5 +1,5 @@
 import type { LookupFunction } from 'node:net';
-import { codeOf } from '../../../base/index.ts';
+import { codeOf, serverText } from '../../../base/index.ts';
 import { lookupWith, matchesNoProxy, resolveHost } from '../../../platform/real/outbound/index.ts';
 import { isPublicAddress } from './public-address.ts';
 
@@ -19,12 +19,19 @@ export async function checkServer(
 ): Promise<LookupFunction | undefined> {
   if (url.protocol !== 'https:') throw new Error(`${url.host || url.protocol} does not use HTTPS`);
   if (url.username || url.password)
-    throw new Error('The lab reads only public repositories. Remove the user and the password from repoURL.');
+    throw new Error(
+      serverText('The lab reads only public repositories. Remove the user and the password from repoURL.'),
+    );
   if (matchesNoProxy(environment[allowedHostsVariable] ?? '', url)) return undefined;
 
   const refusal = (cause: string): Error =>
     new Error(
-      `The lab does not call ${url.host}, because ${cause}. To allow it, start VS Code or the lab with the variable ${allowedHostsVariable}=${url.host}`,
+      serverText(
+        'The lab does not call {0}, because {1}. To allow it, start VS Code or the lab with the variable {2}={0}',
+        url.host,
+        cause,
+        allowedHostsVariable,
+      ),
     );
   if (hasProxy) {
     if (knownPublicHosts.includes(url.host)) return undefined;

@@ -1,17 +1,18 @@
 import { buffer } from 'node:stream/consumers';
 import { Readable } from 'node:stream';
 import type { HttpClient } from 'isomorphic-git';
+import { serverText } from '../../../base/index.ts';
 import { openDownload } from '../../../platform/real/index.ts';
 import { checkServer } from './check-server.ts';
 
 const downloadMiBMax = 32;
 const downloadSecondsMax = 25;
-const cloneAdvice = 'fetch it with git clone, and write the path of its folder as repoURL.';
+const cloneAdvice = serverText('fetch it with git clone, and write the path of its folder as repoURL.');
 
 /** Another try at the same commit would fail too. */
 export class TooLargeError extends Error {
   constructor(limit: string) {
-    super(`The repository is too large: the lab downloads at most ${limit}. Instead, ${cloneAdvice}`);
+    super(serverText('The repository is too large: the lab downloads at most {0}. Instead, {1}', limit, cloneAdvice));
   }
 }
 
@@ -47,7 +48,9 @@ export function createGitHttp(repoURL: string, environment: NodeJS.ProcessEnv): 
       signal: deadline,
     });
     if (download === undefined)
-      throw new Error(`repository not found: ${repoURL}. Check the address. If it is private, ${cloneAdvice}`);
+      throw new Error(
+        serverText('repository not found: {0}. Check the address. If it is private, {1}', repoURL, cloneAdvice),
+      );
     // As in git, the redirect of a repository that has moved also applies to the later requests.
     if (download.url.href.endsWith(path)) base = download.url.href.slice(0, -path.length);
     return {
@@ -58,7 +61,11 @@ export function createGitHttp(repoURL: string, environment: NodeJS.ProcessEnv): 
       body: Readable.from([await readBody(download.response)]).iterator(),
     };
   };
-  const tooSlow = `The download did not end within ${downloadSecondsMax} seconds. Refresh to try again, or ${cloneAdvice}`;
+  const tooSlow = serverText(
+    'The download did not end within {0} seconds. Refresh to try again, or {1}',
+    downloadSecondsMax,
+    cloneAdvice,
+  );
   return {
     request: (each) => request(each).catch((error) => Promise.reject(deadline.aborted ? new Error(tooSlow) : error)),
   };

@@ -9,7 +9,7 @@ import {
   readCommit,
   readTree,
 } from 'isomorphic-git';
-import { codeOf } from '../../../base/index.ts';
+import { codeOf, serverText } from '../../../base/index.ts';
 import { CommitFiles, type FileEntry } from '../commit-files.ts';
 import { type Commit, subjectOf } from '../repository.ts';
 import { createGitHttp, TooLargeError } from './git-http.ts';
@@ -26,7 +26,9 @@ export class RemoteRepository {
   /** Throws if the address is invalid. */
   constructor(repoURL: string, environment: NodeJS.ProcessEnv) {
     if (!URL.canParse(repoURL) || /[?#]/.test(repoURL))
-      throw new Error('repoURL is not the address of a repository. Write it as https://HOST/OWNER/NAME.git');
+      throw new Error(
+        serverText('repoURL is not the address of a repository. Write it as https://HOST/OWNER/NAME.git'),
+      );
     const url = new URL(repoURL).href.replace(/\/$/, '');
     this.server = { url, http: createGitHttp(url, environment) };
   }
@@ -36,9 +38,11 @@ export class RemoteRepository {
     const refs = await listServerRefs({ ...this.server, protocolVersion: 1 }).catch((error: unknown) => {
       // The library's message would quote the page.
       if (!/^(?:SmartHttp|Parse|EmptyServerResponse)Error$/.test(codeOf(error) ?? '')) throw error;
-      throw new Error(`repository not found: ${this.server.url} does not answer as a git server. Check the address.`);
+      throw new Error(
+        serverText('repository not found: {0} does not answer as a git server. Check the address.', this.server.url),
+      );
     });
-    if (refs.length === 0) throw new Error('The repository has no commit yet. Run git push.');
+    if (refs.length === 0) throw new Error(serverText('The repository has no commit yet. Run git push.'));
     if (/^[\da-f]{40}$/.test(target)) return target;
     const names = [target, `refs/heads/${target}`, `refs/tags/${target}`];
     const [found] = names.flatMap((name) => refs.filter(({ ref }) => ref === name));

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { gitText, gitTextIfAny } from '../../../platform/real/index.ts';
 import { resolveIn } from '../container/paths.ts';
 import { Clone } from '../git/clone.ts';
@@ -13,7 +14,10 @@ export const checkout: Action = {
     const { github } = run.contexts;
     if (![github.repository, ''].includes(input('repository')))
       throw new Error(
-        `The lab can't check out ${input('repository')}: it knows only your own folder. Keep those files in this repository.`,
+        serverText(
+          "The lab can't check out {0}: it knows only your own folder. Keep those files in this repository.",
+          input('repository'),
+        ),
       );
     if (repository instanceof Error) throw repository;
     const clone = await Clone.create(repository, container, resolveIn(github.workspace, input('path')));
@@ -33,6 +37,9 @@ export const checkout: Action = {
     const { uncommitted } = repository;
     const shown = uncommitted.slice(0, shownFilesMax).join(', ') + (uncommitted.length > shownFilesMax ? ', …' : '');
     if (uncommitted.length > 0)
-      log.annotate('warning', `A job gets only what is committed. Your changes in these files are not: ${shown}`);
+      log.annotate(
+        'warning',
+        serverText('A job gets only what is committed. Your changes in these files are not: {0}', shown),
+      );
   },
 };

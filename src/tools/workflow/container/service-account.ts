@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { readJsonAnswer } from '../../docker/index.ts';
 import { type ClusterAccess, fileEntry } from './job-container.ts';
 import type { Lab } from './step-docker.ts';
@@ -9,11 +10,18 @@ const apiIp = '10.96.0.1';
 const tokenSeconds = 6 * 3600;
 
 /** Tells the user as whom the steps act. */
-export const serviceAccountText: string = `kubectl and helm act as the ServiceAccount ${name} of the namespace ${namespace}.`;
+export const serviceAccountText: string = serverText(
+  'kubectl and helm act as the ServiceAccount {0} of the namespace {1}.',
+  name,
+  namespace,
+);
 
 /** Tells the user how to let the steps into the cluster. */
 export const noServiceAccountLines: readonly string[] = [
-  `The job has no access to the cluster. To grant it, create the ServiceAccount ${name} with the permissions that it needs:`,
+  serverText(
+    'The job has no access to the cluster. To grant it, create the ServiceAccount {0} with the permissions that it needs:',
+    name,
+  ),
   `  kubectl -n ${namespace} create serviceaccount ${name}`,
   `  kubectl -n ${namespace} create rolebinding ${name} --clusterrole=edit --serviceaccount=${namespace}:${name}`,
 ];
@@ -32,7 +40,8 @@ export async function requestClusterAccess({ machine, access }: Lab): Promise<Cl
     const { status, message } = await readJsonAnswer<{ status?: { token?: string }; message?: string }>(answer);
     if (answer.status === 404) return undefined;
     const token = status?.token;
-    if (token === undefined) throw new Error(`The lab gives no token for the ServiceAccount ${name}: ${message}`);
+    if (token === undefined)
+      throw new Error(serverText('The lab gives no token for the ServiceAccount {0}: {1}', name, message));
     const contents = { token, namespace, 'ca.crt': access.apiServer.certificateAuthority ?? '' };
     return {
       token,

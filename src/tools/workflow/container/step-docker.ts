@@ -1,4 +1,4 @@
-import { inEnglish, toDisposable } from '../../../base/index.ts';
+import { inEnglish, serverText, toDisposable } from '../../../base/index.ts';
 import { type DockerMachine, type LabAccess, runDocker } from '../../docker/index.ts';
 import type { HttpRequest, Output } from '../../shared/index.ts';
 import type { Call } from './agent-calls.ts';
@@ -37,7 +37,11 @@ export async function stepDocker(lab: Lab, caller: Caller, call: Call, signal: A
   if (!commands.includes(command) && !isLongForm) {
     const name = call.args.slice(1, command === 'container' ? 3 : 2).join(' ');
     throw new Error(
-      `docker: a step in the lab can't use 'docker ${name}'. It can use: ${commands.slice(0, -2).join(', ')}`,
+      serverText(
+        "docker: a step in the lab can't use 'docker {0}'. It can use: {1}",
+        name,
+        commands.slice(0, -2).join(', '),
+      ),
     );
   }
   return runDocker(stepMachine(lab, caller, call, signal), [command, ...rest]).finally(() =>
@@ -100,6 +104,8 @@ function withoutBinds(request: HttpRequest): HttpRequest {
   if (!request.path.includes('/containers/create') || typeof request.body !== 'string') return request;
   const host = (JSON.parse(request.body) as { HostConfig?: Record<string, { length?: number } | null> }).HostConfig;
   if (['Binds', 'Mounts', 'VolumesFrom'].some((name) => host?.[name]?.length))
-    throw new Error("a step in the lab can't mount folders or volumes. COPY the files into an image instead");
+    throw new Error(
+      serverText("a step in the lab can't mount folders or volumes. COPY the files into an image instead"),
+    );
   return request;
 }

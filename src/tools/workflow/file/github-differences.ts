@@ -1,4 +1,4 @@
-import { compileRegex, patternProblem } from '../../../base/index.ts';
+import { compileRegex, patternProblem, serverText } from '../../../base/index.ts';
 import type { Problem } from './read-workflow.ts';
 import type { Job, Step, Trigger, Workflow } from './workflow.ts';
 
@@ -39,7 +39,10 @@ function runnerProblems({ 'runs-on': runsOn, line }: Job): readonly Problem[] {
   return [
     {
       line,
-      message: `On GitHub this would wait for a runner of your own with the label ${label}. Use: runs-on: ubuntu-latest`,
+      message: serverText(
+        'On GitHub this would wait for a runner of your own with the label {0}. Use: runs-on: ubuntu-latest',
+        label,
+      ),
     },
   ];
 }
@@ -57,7 +60,12 @@ function stepProblems(job: Job, workflow: Workflow): readonly Problem[] {
     const warn = (message: string): void => void problems.push({ line, message });
     const needs = (scope: string): void => {
       if (typeof permissions === 'string' ? permissions !== 'write-all' : permissions[scope] !== 'write')
-        warn(`On GitHub this would be denied, unless the token may write. Add to permissions: ${scope}: write`);
+        warn(
+          serverText(
+            'On GitHub this would be denied, unless the token may write. Add to permissions: {0}: write',
+            scope,
+          ),
+        );
     };
     if (uses.startsWith('actions/checkout@')) {
       isShallow = (inputOf(step, 'fetch-depth') || '1') === '1';
@@ -68,7 +76,7 @@ function stepProblems(job: Job, workflow: Workflow): readonly Problem[] {
     if (pushesImage(step, script)) {
       if (login === 'own token') needs('packages');
       if (login === 'none')
-        warn('On GitHub this would be denied by the registry. Log in first, with: docker/login-action');
+        warn(serverText('On GitHub this would be denied by the registry. Log in first, with: docker/login-action'));
     }
     gitHasOtherToken ||=
       script.includes('@github.com') &&
@@ -77,7 +85,9 @@ function stepProblems(job: Job, workflow: Workflow): readonly Problem[] {
     if (/\bgit push\b/.test(script) && !gitHasOtherToken) needs('contents');
     isShallow &&= !/\bgit (fetch|pull|commit)\b/.test(script);
     if (isShallow && /\bHEAD(~|\^(?!\{))|\bgit rev-list --count/.test(script))
-      warn('On GitHub this would see only the last commit. Give actions/checkout the input: fetch-depth: 0');
+      warn(
+        serverText('On GitHub this would see only the last commit. Give actions/checkout the input: fetch-depth: 0'),
+      );
   }
   return problems;
 }

@@ -1,5 +1,5 @@
 /** The part of git that a step may use. Everything else could read a file of the machine, or start a program there. */
-import { ownValue } from '../../../base/index.ts';
+import { ownValue, serverText } from '../../../base/index.ts';
 
 const differences = '--stat --shortstat --numstat --name-only --name-status --diff-filter= --no-color -p --patch -s';
 const history = `${differences} --oneline --pretty --format= --date= --max-count= -n= --no-merges --no-patch --reverse`;
@@ -44,7 +44,9 @@ export interface GitCommand {
 export function readGitCommand([name = '', ...args]: readonly string[]): GitCommand {
   const known = ownValue<string>(optionsOf, name)?.split(' ');
   if (known === undefined)
-    throw new Error(`a step in the lab can't use 'git ${name}'. It can use: ${Object.keys(optionsOf).join(', ')}`);
+    throw new Error(
+      serverText("a step in the lab can't use 'git {0}'. It can use: {1}", name, Object.keys(optionsOf).join(', ')),
+    );
   const options: string[] = [];
   const operands: string[] = [];
   for (let word = args.shift(); word !== undefined; word = args.shift()) {
@@ -62,11 +64,16 @@ export function readGitCommand([name = '', ...args]: readonly string[]): GitComm
       if (!isLong && rest !== '') args.unshift(`-${rest}`); // as in -am
     } else
       throw new Error(
-        `a step in the lab can't use 'git ${name} ${option}'. It can use: ${known.join(' ').replaceAll('=', '')}`,
+        serverText(
+          "a step in the lab can't use 'git {0} {1}'. It can use: {2}",
+          name,
+          option,
+          known.join(' ').replaceAll('=', ''),
+        ),
       );
   }
   // Even after --, git pull would pass such a word on as an option.
   const hidden = operands.find((word) => word.startsWith('-') && word !== '--');
-  if (hidden !== undefined) throw new Error(`a step in the lab can't name '${hidden}'. Write: ./${hidden}`);
+  if (hidden !== undefined) throw new Error(serverText("a step in the lab can't name '{0}'. Write: ./{0}", hidden));
   return { name: name as GitCommand['name'], options, operands };
 }

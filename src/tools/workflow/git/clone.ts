@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, serverText } from '../../../base/index.ts';
 import type { TarEntry } from '../../../formats/index.ts';
 import { type Git, gitText } from '../../../platform/real/index.ts';
 import { folderEntry, type JobContainer } from '../container/job-container.ts';
@@ -66,7 +66,9 @@ export class Clone {
     } catch (error) {
       await clone.dispose();
       if (!messageOf(error).includes('promisor remote')) throw error;
-      throw new Error("The lab can't check out a partial clone. Clone your repository again, without --filter.");
+      throw new Error(
+        serverText("The lab can't check out a partial clone. Clone your repository again, without --filter."),
+      );
     }
   }
 

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import { type Git, gitText, gitTextIfAny } from '../../../platform/real/index.ts';
 import { findGuarded } from './guarded-files.ts';
 import type { Repository } from './repository.ts';
@@ -28,14 +29,19 @@ export async function receivePush(
   if (old === undefined) await checkNewName(git, ref.replace(/^refs\/\w+\//, ''), commit);
   if (old !== undefined && (await clone.git('merge-base', '--is-ancestor', old, object)).exitCode !== 0)
     throw new Error(
-      "fetch first\nThe branch has commits that this job does not have. Run the workflow again, or use 'git pull --rebase' in the step.",
+      serverText(
+        "fetch first\nThe branch has commits that this job does not have. Run the workflow again, or use 'git pull --rebase' in the step.",
+      ),
     );
   const changed = await changedFiles(clone.git, old ?? repository.commit, commit);
   const existing = await gitText(clone.git('ls-tree', '-r', '--name-only', '-z', commit));
   const refused = await findGuarded(repository, changed, existing.split('\0'));
   if (refused !== undefined)
     throw new Error(
-      `refusing to let a workflow change ${refused}\nSuch a file can start programs on your computer. Change it yourself.`,
+      serverText(
+        'refusing to let a workflow change {0}\nSuch a file can start programs on your computer. Change it yourself.',
+        refused,
+      ),
     );
   await gitText(clone.git('update-ref', 'refs/pushed', object));
   const fetch = (to: string) => git('fetch', '--quiet', '--no-tags', clone.gitFolder, `refs/pushed${to}`);
@@ -48,7 +54,10 @@ export async function receivePush(
   throw new Error(
     files === undefined
       ? `your folder can't follow\n${errors.trim()}`
-      : `your folder has work that is not committed\nThe push would overwrite ${files}. Commit or undo your change, and run the workflow again.`,
+      : serverText(
+          'your folder has work that is not committed\nThe push would overwrite {0}. Commit or undo your change, and run the workflow again.',
+          files,
+        ),
   );
 }
 
@@ -57,7 +66,7 @@ async function checkNewName(git: Git, name: string, commit: string): Promise<voi
   const meant = await gitTextIfAny(git('rev-parse', '--verify', '--end-of-options', `${name}^{commit}`));
   if (meant !== undefined && !(meant === commit && commit.startsWith(name)))
     throw new Error(
-      `the name is taken\nIn your repository, ${name} already means something else. Choose another name.`,
+      serverText('the name is taken\nIn your repository, {0} already means something else. Choose another name.', name),
     );
 }
 

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { serverText } from '../../../base/index.ts';
 import { findGit, type Git, type GitProgram, gitText, gitTextIfAny } from '../../../platform/real/index.ts';
 
 /** The user's repository, as it was when the run began. It plays the part of the one on GitHub. */
@@ -32,7 +33,9 @@ export async function openRepository(
   const program = await findGit({ environment, variables, outputBytesMax });
   if (program === undefined)
     throw new Error(
-      'Git is not installed, or not on the PATH. Install it from https://git-scm.com/downloads, and restart VS Code.',
+      serverText(
+        'Git is not installed, or not on the PATH. Install it from https://git-scm.com/downloads, and restart VS Code.',
+      ),
     );
   // A repository further up is not this project's. It may be the user's whole home.
   const git = program.at(folder, { GIT_CEILING_DIRECTORIES: path.dirname(folder) });
@@ -41,7 +44,12 @@ export async function openRepository(
   const commit = await gitTextIfAny(git('rev-parse', '--verify', 'HEAD'));
   if (commit === undefined)
     throw new Error(
-      `${folder} ${top.exitCode === 0 ? 'has no commit yet. Run:' : 'is not a git repository. Run: git init, then'} git add . and git commit -m "First version"`,
+      top.exitCode === 0
+        ? serverText('{0} has no commit yet. Run: git add . and git commit -m "First version"', folder)
+        : serverText(
+            '{0} is not a git repository. Run: git init, then git add . and git commit -m "First version"',
+            folder,
+          ),
     );
   const [origin, branch, message, status] = await Promise.all([
     gitTextIfAny(git('config', 'remote.origin.url')),

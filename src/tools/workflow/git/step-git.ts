@@ -1,4 +1,4 @@
-import { createMutex, messageOf } from '../../../base/index.ts';
+import { createMutex, messageOf, serverText } from '../../../base/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import type { Call } from '../container/agent-calls.ts';
 import { pathInside, resolveIn } from '../container/paths.ts';
@@ -58,18 +58,21 @@ export class StepGit {
     const clone = this.clones.findLast(({ place }) => pathInside(place, folder) !== undefined);
     if (clone === undefined)
       throw new Error(
-        'not a git repository (or any of the parent directories): .git\nhint: Use actions/checkout first.',
+        serverText('not a git repository (or any of the parent directories): .git\nhint: Use actions/checkout first.'),
       );
     if (options.includes('--show-toplevel')) return say(clone.place);
     if (name === 'remote' && operands.length > 0)
-      return say(`In the lab, origin is always your own folder: ${clone.repository.folder}`, 2);
+      return say(serverText('In the lab, origin is always your own folder: {0}', clone.repository.folder), 2);
     if (['push', 'pull', 'fetch'].includes(name) && operands.length > 0) this.checkRemote(operands[0] as string);
     if (name === 'push') {
       const { lines, isRejected } = await stepPush(clone, command);
       return (await say(lines.join('\n'), 2)) + Number(isRejected);
     }
     if (name === 'commit' && !(settings.has('user.name') && settings.has('user.email')))
-      await say("hint: On GitHub, a step must set user.name and user.email with 'git config' before it commits.", 2);
+      await say(
+        serverText("hint: On GitHub, a step must set user.name and user.email with 'git config' before it commits."),
+        2,
+      );
     const words = operandsFor(command, clone.place, folder);
     if (readsFiles.includes(name)) await clone.readContainer();
     const identity = Object.entries(bot).flatMap(([key, usual]) => ['-c', `${key}=${settings.get(key) || usual}`]);
@@ -88,7 +91,7 @@ export class StepGit {
     const known = this.settings.get(key);
     if (value === undefined) return known === undefined ? 1 : say(known);
     this.settings.set(key, value);
-    return key in bot || key === 'safe.directory' ? 0 : say(`hint: ${name} has no effect in the lab.`, 2);
+    return key in bot || key === 'safe.directory' ? 0 : say(serverText('hint: {0} has no effect in the lab.', name), 2);
   }
 
   /** Tutorials also name their own repository by its address, with a token in it. */
@@ -96,7 +99,9 @@ export class StepGit {
     const named = /^https:\/\/(?:[^/]*@)?github\.com\/(.*?)(?:\.git)?$/.exec(remote)?.[1];
     if (remote !== 'origin' && named !== this.repositoryName)
       throw new Error(
-        'a step in the lab reaches only origin, which is your own folder. Keep the manifests in this repository',
+        serverText(
+          'a step in the lab reaches only origin, which is your own folder. Keep the manifests in this repository',
+        ),
       );
   }
 }

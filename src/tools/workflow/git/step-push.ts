@@ -1,4 +1,4 @@
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, serverText } from '../../../base/index.ts';
 import { gitText, gitTextIfAny } from '../../../platform/real/index.ts';
 import type { GitCommand } from './allowed-commands.ts';
 import type { Clone } from './clone.ts';
@@ -29,7 +29,7 @@ export async function stepPush(
       const [reason, ...hints] = messageOf(error).split('\n');
       lines.push(` ! [rejected]        ${name} -> ${name} (${reason})`, ...hints.map((hint) => `hint: ${hint}`));
       if (spec.startsWith('+') || options.some((option) => /^(-f|--force)/.test(option)))
-        lines.push('hint: The lab never forces a push, so that you lose no commit.');
+        lines.push(serverText('hint: The lab never forces a push, so that you lose no commit.'));
       isRejected = true;
     }
   }
@@ -46,7 +46,7 @@ async function tagsOf({ git }: Clone, options: readonly string[]): Promise<reado
 
 async function readRefspec({ git }: Clone, spec: string): Promise<Update> {
   const [source = '', target] = spec.split(':');
-  if (source === '') throw new Error("a step in the lab can't delete a branch or a tag");
+  if (source === '') throw new Error(serverText("a step in the lab can't delete a branch or a tag"));
   const object = source.startsWith('-') ? undefined : await gitTextIfAny(git('rev-parse', '--verify', source));
   if (object === undefined) throw new Error(`src refspec ${source} does not match any`);
   const own = await gitText(git('rev-parse', '--symbolic-full-name', source));

@@ -1,5 +1,5 @@
 /** What GitHub would know about a run, made from the user's repository. */
-import { ownValue } from '../../../base/index.ts';
+import { ownValue, serverText } from '../../../base/index.ts';
 import type { Workflow } from '../file/workflow.ts';
 import type { Repository } from '../git/repository.ts';
 import type { PartLog } from './run-log.ts';
@@ -35,7 +35,7 @@ export function runContexts(
   const event =
     request.event || (['push', 'workflow_dispatch'].find((name) => events.includes(name)) ?? events[0] ?? '');
   if (!events.includes(event))
-    throw new Error(`The workflow does not run on '${event}', only on: ${events.join(', ')}`);
+    throw new Error(serverText("The workflow does not run on '{0}', only on: {1}", event, events.join(', ')));
   const inputs = inputsOf(workflow, event, request.inputs);
   const secrets = { GITHUB_TOKEN: 'lab-github-token', ...withMadeUp('secrets', request, log) };
   const name = repository?.nameOnGitHub ?? `${labUser}/${nameOfFolder(request.folder)}`;
@@ -98,8 +98,12 @@ function withMadeUp(kind: 'secrets' | 'vars', request: RunRequest, log: PartLog)
       const isUser = /USER(_?NAME)?$|(DOCKER|HUB)_ID$/.test(name);
       const value = isUser ? 'lab-user' : kind === 'secrets' ? `lab-${name.toLowerCase().replaceAll('_', '-')}` : '';
       values.set(name, value);
-      const instead = value === '' ? 'it is empty' : 'the lab has made one up';
-      log.annotate('notice', `${kind}.${name} is not set, so ${instead}. To set it: ${flag} ${name}=…`, {
+      const option = `${flag} ${name}=…`;
+      const notice =
+        value === ''
+          ? serverText('{0} is not set, so it is empty. To set it: {1}', `${kind}.${name}`, option)
+          : serverText('{0} is not set, so the lab has made one up. To set it: {1}', `${kind}.${name}`, option);
+      log.annotate('notice', notice, {
         line: index + 1,
       });
     }
@@ -114,7 +118,9 @@ function inputsOf(workflow: Workflow, event: string, given: Texts): Readonly<Rec
     Object.entries(declared).map(([name, input]) => {
       const value = ownValue(given, name) ?? input?.default;
       if (value === undefined && input?.required === true)
-        throw new Error(`Required input '${name}' not provided. Give it a default, or use: --input ${name}=…`);
+        throw new Error(
+          serverText("Required input '{0}' not provided. Give it a default, or use: --input {0}=…", name),
+        );
       const text = String(value ?? '');
       return [name, input?.type === 'boolean' ? text === 'true' : input?.type === 'number' ? Number(text) : text];
     }),

@@ -1,3 +1,4 @@
+import { serverText } from '../../../base/index.ts';
 import type { WorkflowResult } from '../../../formats/messages/index.ts';
 import { pullImage } from '../container/images.ts';
 import { folderEntry, JobContainer, runnerFolder } from '../container/job-container.ts';
@@ -42,7 +43,7 @@ export async function runJob(run: Run, job: Job, key: string, scope: Scope): Pro
   const isSelfHosted = /self-hosted/i.test(JSON.stringify(expand(job['runs-on'], scope)));
   let container: JobContainer | undefined;
   try {
-    log.say(`The steps run in a container of the lab, from the image ${image}.`);
+    log.say(serverText('The steps run in a container of the lab, from the image {0}.', image));
     const ofImage = await pullImage(engine, image, log);
     const name = `workflow-${key.replace(/[^\w.-]/g, '-')}-${machine.random.uuid().slice(0, 8)}`;
     const cluster = await requestClusterAccess(run);
@@ -70,7 +71,8 @@ export async function runJob(run: Run, job: Job, key: string, scope: Scope): Pro
 /** GitHub gives each job a new machine, so the next run finds no name or port in use. */
 async function discardMachine({ engine }: Run, container: JobContainer, log: PartLog): Promise<void> {
   const names = await removeStepContainers(engine, container).catch(() => []); // the lab may have stopped
-  if (names.length > 0) log.say(`As on GitHub, the job's containers end with it. Removed: ${names.join(', ')}`);
+  if (names.length > 0)
+    log.say(serverText("As on GitHub, the job's containers end with it. Removed: {0}", names.join(', ')));
 }
 
 async function runSteps(running: RunningJob, key: string, outer: Scope, signal: AbortSignal): Promise<JobEnd> {
@@ -104,19 +106,25 @@ async function runSteps(running: RunningJob, key: string, outer: Scope, signal: 
 /** The image in which a job runs, and its variables there. Throws if the job needs what the lab lacks. */
 function placeOf(job: Job, scope: Scope, log: PartLog): { readonly image: string; readonly variables: Texts } {
   if (job.uses !== undefined)
-    throw new Error(`The lab can't call the reusable workflow ${String(job.uses)}. Copy its jobs into this file.`);
+    throw new Error(
+      serverText("The lab can't call the reusable workflow {0}. Copy its jobs into this file.", String(job.uses)),
+    );
   if (job.services !== undefined)
     throw new Error(
-      "The lab can't start the services of a job. Start the program in a step, with & at the end of its line.",
+      serverText(
+        "The lab can't start the services of a job. Start the program in a step, with & at the end of its line.",
+      ),
     );
   const system = JSON.stringify(expand(job['runs-on'], scope)).match(/(windows|macos)[\w.-]*/i)?.[0];
-  if (system !== undefined) throw new Error(`The lab has no runner for ${system}. Use: runs-on: ubuntu-latest`);
+  if (system !== undefined)
+    throw new Error(serverText('The lab has no runner for {0}. Use: runs-on: ubuntu-latest', system));
   if (job.environment !== undefined)
-    log.annotate('notice', "On GitHub, the job's environment may wait for an approval. The lab does not.");
+    log.annotate('notice', serverText("On GitHub, the job's environment may wait for an approval. The lab does not."));
   const written = expand(job.container, scope) || runnerImage;
   const settings = (typeof written === 'object' ? written : { image: written }) as Record<string, unknown>;
   const { image, env, ...others } = settings;
-  for (const name of Object.keys(others)) log.annotate('warning', `container.${name} has no effect in the lab.`);
+  for (const name of Object.keys(others))
+    log.annotate('warning', serverText('container.{0} has no effect in the lab.', name));
   const variables = Object.entries(env ?? {}).map(([name, value]) => [name, String(value ?? '')]);
   return { image: String(image || runnerImage), variables: Object.fromEntries(variables) };
 }

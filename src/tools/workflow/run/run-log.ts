@@ -1,4 +1,4 @@
-import { encodeBase64, encodeText } from '../../../base/index.ts';
+import { encodeBase64, encodeText, serverText } from '../../../base/index.ts';
 import type { Annotation, RunPart, WorkflowEvent } from '../../../formats/messages/index.ts';
 import type { Print } from '../container/agent-calls.ts';
 
@@ -108,7 +108,7 @@ export class PartLog {
     if (isFull()) return;
     this.count++;
     this.length += line.length;
-    if (isFull()) return this.annotate('warning', 'The step prints too much. The lab leaves out the rest.');
+    if (isFull()) return this.annotate('warning', serverText('The step prints too much. The lab leaves out the rest.'));
     this.missingProgram = /: ([\w-]+): (?:command )?not found$/.exec(line)?.[1] ?? this.missingProgram;
     this.missesCluster ||= /(server |cluster unreachable: .*)localhost:8080/.test(line);
     const [, command, list = '', escaped = ''] = /^\s*::([a-z-]+)(?: (.*?))?::(.*)$/.exec(line) ?? [];

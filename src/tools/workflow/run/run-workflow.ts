@@ -1,4 +1,4 @@
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, serverText } from '../../../base/index.ts';
 import type { WorkflowResult } from '../../../formats/messages/index.ts';
 import { expand, expandText, holds, type Scope } from '../file/expressions.ts';
 import { githubDifferences, startsOnBranch } from '../file/github-differences.ts';
@@ -34,7 +34,10 @@ function warnOfDifferences({ workflow, contexts: { github }, log }: Run): void {
   if (branch !== '' && !startsOnBranch(workflow.events['push'] ?? {}, branch))
     log
       .of({})
-      .annotate('warning', `On GitHub this would not start: the filters of on.push leave out the branch ${branch}.`);
+      .annotate(
+        'warning',
+        serverText('On GitHub this would not start: the filters of on.push leave out the branch {0}.', branch),
+      );
   for (const { line, message } of githubDifferences(workflow)) log.of({}, line).annotate('warning', message);
 }
 

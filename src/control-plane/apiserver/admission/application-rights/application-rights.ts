@@ -1,5 +1,5 @@
 import { applications, isResourcesFinalizer, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
-import { jsonEqual } from '../../../../base/index.ts';
+import { jsonEqual, serverText } from '../../../../base/index.ts';
 import type { Authorize, UserInfo } from '../../attributes.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 import { forbid } from '../forbidden.ts';
@@ -18,7 +18,9 @@ export function applicationRights(authorize: Authorize): AdmissionPlugin {
       if (mayWriteApplications(authorize, call.user)) return;
       throw forbid(
         call,
-        'an Application is synced with the rights of cluster-admin, so in this lab only users who may get, patch and delete all objects may write one',
+        serverText(
+          'an Application is synced with the rights of cluster-admin, so in this lab only users who may get, patch and delete all objects may write one',
+        ),
       );
     },
   };

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import {
   type Folder,
   foldersOfGroups,
@@ -67,14 +68,14 @@ export function folderTrust({ cacheOf, transport }: FolderTrustSources): Admissi
       if (own.length === 0) return undefined;
       if (operation === 'CONNECT') return noteEntered(namespace, name, own);
       if (isFolder(definition))
-        throw newForbidden(definition, name, 'only you can trust a folder, in its own VS Code window');
+        throw newForbidden(definition, name, serverText('only you can trust a folder, in its own VS Code window'));
       if (own.every(isTrusted)) return undefined;
       // Deleting an APIService also removes the API that it provides.
       if (changingOthers.has(definition.resource) && (operation !== 'DELETE' || definition.resource === 'apiservices'))
         throw newForbidden(
           definition,
           name,
-          "what comes from a folder may change other people's objects only after you trust the folder",
+          serverText("what comes from a folder may change other people's objects only after you trust the folder"),
         );
       if (operation !== 'DELETE' && hasWebhookUrl(object)) throw newForbidden(definition, name, webhookUrlRefusal);
       return undefined;

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import { definitions } from './noted-resources.ts';
 
 type Webhook = { readonly clientConfig?: { readonly url?: unknown } } | null | undefined;
@@ -8,8 +9,9 @@ interface WithWebhooks {
 }
 
 /** The end of the message that refuses such an object. */
-export const webhookUrlRefusal =
-  'what comes from a folder may name a webhook by its url only after you trust the folder';
+export const webhookUrlRefusal: string = serverText(
+  'what comes from a folder may name a webhook by its url only after you trust the folder',
+);
 
 /** True for the resources whose objects can name a webhook. */
 export function hasWebhooks(resource: string): boolean {

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import type { Ingress } from '../../../../kubernetes/api/index.ts';
 import { annotationPrefix } from '../annotations.ts';
 import { defaultCertificateFiles, type SiteFiles } from '../default-certificate.ts';
@@ -30,8 +31,8 @@ export function planNginx(
   selfSigned: SiteFiles,
 ): NginxPlan {
   const { flag } = replica;
-  const warnings = keysWithoutEffect(sources.settings()).map(
-    (key) => `The ConfigMap's key ${key} has no effect in the lab.`,
+  const warnings = keysWithoutEffect(sources.settings()).map((key) =>
+    serverText("The ConfigMap's key {0} has no effect in the lab.", key),
   );
   const defaults = defaultAnnotations(sources.settings());
   const lacksFlag = ({ metadata }: Ingress): boolean =>

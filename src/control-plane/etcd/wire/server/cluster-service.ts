@@ -1,4 +1,5 @@
 import { Code, ConnectError } from '@connectrpc/connect';
+import { serverText } from '../../../../base/index.ts';
 import type { Member } from '../../members.ts';
 import { StoreError } from '../../store.ts';
 import type { Sent } from '../messages.ts';
@@ -47,7 +48,10 @@ export function clusterService(
       return list();
     },
     async memberUpdate({ id }) {
-      throw new StoreError('refused', `etcdserver: ${nameOf(id)} runs inside the lab, and has no address to change`);
+      throw new StoreError(
+        'refused',
+        serverText('etcdserver: {0} runs inside the lab, and has no address to change', nameOf(id)),
+      );
     },
     async moveLeader({ id }) {
       if (member.status().role !== 'Leader') throw new StoreError('refused', 'etcdserver: not leader');

@@ -1,6 +1,6 @@
 import type { ServerHttp2Stream } from 'node:http2';
 import { Code, ConnectError } from '@connectrpc/connect';
-import { messageOf } from '../../../../base/index.ts';
+import { messageOf, serverText } from '../../../../base/index.ts';
 import { StoreError } from '../../store.ts';
 import { decodeMessage, encodeMessage } from '../descriptors.ts';
 import type { MessageName } from '../messages.ts';
@@ -99,7 +99,9 @@ function readMessage(stream: ServerHttp2Stream, onLength: (bytes: number) => voi
 function noRoom(room: Room, bytes: number): Error {
   if (room.couldHave('bytes', bytes)) return new StoreError('too-many-requests');
   return new ConnectError(
-    'etcdserver: the answer is too large for the lab. Ask for fewer keys, e.g. with --limit. If this was a write, it has been done',
+    serverText(
+      'etcdserver: the answer is too large for the lab. Ask for fewer keys, e.g. with --limit. If this was a write, it has been done',
+    ),
     Code.ResourceExhausted,
   );
 }

@@ -8,10 +8,11 @@ from collections.abc import Callable
 from typing import Any
 
 from . import scheduler
+from .hints import server_text
 from .imports import patches
 from .reloader import restart_on_change
 
-_ONE_WORKER = "This lab runs one worker process, not %d. On a real cluster this would give each its own variables"
+_ONE_WORKER = server_text("This lab runs one worker process, not {0}. On a real cluster this would give each its own variables", "%d")
 
 
 def _exit_on_sigterm() -> None:

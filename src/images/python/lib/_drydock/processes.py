@@ -11,10 +11,11 @@ from typing import Any, NoReturn
 
 from . import host, scheduler
 from .descriptors import error_of
+from .hints import server_text
 from .imports import patches
 from .signals import raise_signal
 
-NO_FORK = "Python in this lab can't fork. Use threads or subprocess instead of multiprocessing"
+NO_FORK = server_text("Python in this lab can't fork. Use threads or subprocess instead of multiprocessing")
 
 _children: set[int] = set()
 
@@ -93,7 +94,7 @@ def _refuse_processes(module: types.ModuleType) -> None:
 
 def _change_user(number: int, *_: int) -> None:
     if number not in (os.getuid(), os.getgid()):
-        raise OSError(errno.EPERM, "Python in this lab can't change its user. Use USER or runAsUser")
+        raise OSError(errno.EPERM, server_text("Python in this lab can't change its user. Use USER or runAsUser"))
 
 
 def install() -> None:

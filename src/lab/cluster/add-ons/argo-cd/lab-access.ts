@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import { mayWriteApplications } from '../../../../control-plane/apiserver/index.ts';
 import type { ServedResources } from '../../../../control-plane/controllers/index.ts';
 import { readAccountFile } from '../../../../images/add-ons/index.ts';
@@ -41,7 +42,10 @@ export function createLabAccess(
     if (!verdict.done) throw new Error("the API server does not accept the pod's token");
     if (!mayWriteApplications(apiServer.authorize, verdict.user))
       throw new Error(
-        `${verdict.user.name} may not get, patch and delete all objects of the cluster. In the lab, Argo CD needs the ClusterRoles of its install.yaml or its chart.`,
+        serverText(
+          '{0} may not get, patch and delete all objects of the cluster. In the lab, Argo CD needs the ClusterRoles of its install.yaml or its chart.',
+          verdict.user.name,
+        ),
       );
   }
   return {

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import { words } from '../../../../linux/lib/index.ts';
 import { itemsOf } from './flags.ts';
 import { log, type Run } from './run.ts';
@@ -26,7 +27,8 @@ export async function readPluginSwitches(run: Run): Promise<ReadonlyMap<string, 
   if (both.length > 0)
     throw new Error(`[${both.join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`);
   for (const name of enabled)
-    if (absent.includes(name)) await log(run, 'W', `the admission plugin ${name} has no effect in the lab`);
+    if (absent.includes(name))
+      await log(run, 'W', serverText('the admission plugin {0} has no effect in the lab', name));
   // NodeRestriction is on only because kubeadm's manifest names it.
   return new Map(['NodeRestriction', ...enabled, ...disabled].map((name) => [name, enabled.includes(name)]));
 }

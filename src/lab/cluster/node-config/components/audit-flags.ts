@@ -1,4 +1,4 @@
-import { encodeText, messageOf } from '../../../../base/index.ts';
+import { encodeText, messageOf, serverText } from '../../../../base/index.ts';
 import { Auditor, parseAuditPolicy } from '../../../../control-plane/apiserver/index.ts';
 import { folderName } from '../../../../linux/kernel/index.ts';
 import { withPathError } from '../path-error.ts';
@@ -19,7 +19,7 @@ export async function readAuditor(run: Run): Promise<Auditor | undefined> {
   const policy = file ? wrapped('loading audit policy file: ', () => readPolicy(run, file, warnings)) : undefined;
   if (path && !file) warnings.push('No audit policy file provided, no events will be recorded for log backend');
   if (path && cluster.spec.isAudited)
-    warnings.push('--audit-log-path has no effect: the audit log of drydock up is in use');
+    warnings.push(serverText('--audit-log-path has no effect: the audit log of drydock up is in use'));
   for (const warning of warnings) await log(run, 'W', warning);
   if (!path || policy === undefined || cluster.spec.isAudited) return undefined;
   const append = path === '-' ? (text: string) => run.process.post(1, text) : await openLog(run, path);
@@ -43,7 +43,7 @@ async function openLog(run: Run, typedPath: string): Promise<(text: string) => v
     withPathError('mkdir', folderName(path), () => files.makeFolders(folderName(path)));
     open();
   });
-  await log(run, 'I', `the lab rotates ${typedPath} at ${mebibytes} MiB, and keeps one older file`);
+  await log(run, 'I', serverText('the lab rotates {0} at {1} MiB, and keeps one older file', typedPath, mebibytes));
   let isFailing = false;
   return (text) => {
     if (process.exitCode !== undefined) return;

@@ -1,4 +1,4 @@
-import { messageOf } from '../../../../base/index.ts';
+import { messageOf, serverText } from '../../../../base/index.ts';
 import { type Encryption, noEncryption, registryPrefix } from '../../../../control-plane/apiserver/index.ts';
 import { prefixRangeEnd } from '../../../../control-plane/etcd/index.ts';
 import { readYaml } from '../../../../formats/index.ts';
@@ -12,7 +12,8 @@ export async function readEncryption(run: Run): Promise<Encryption | undefined> 
   const path = run.flags.get(flag);
   // Other API servers on an outer etcd would lack the keys.
   if (spec.encryption !== undefined || planes.members === undefined) {
-    if (path) await log(run, 'W', `--${flag} has no effect: in this lab, only the flag of drydock up sets it`);
+    if (path)
+      await log(run, 'W', serverText('--{0} has no effect: in this lab, only the flag of drydock up sets it', flag));
     return undefined;
   }
   const encryption = path ? await load(run, path) : undefined;
@@ -39,7 +40,11 @@ async function warnOfUnreadable(run: Run, encryption: Encryption): Promise<void>
       if (encryption.needsIdentity(key, value.bytes())) throw new Error('it is plain, and the providers lack identity');
       encryption.decrypt(key, value.bytes());
     } catch (error) {
-      return log(run, 'W', `a real cluster could not read ${key} now: ${messageOf(error)}. The lab still reads it`);
+      return log(
+        run,
+        'W',
+        serverText('a real cluster could not read {0} now: {1}. The lab still reads it', key, messageOf(error)),
+      );
     }
   }
 }

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import { readYaml } from '../../../../formats/index.ts';
 import { newUnauthorizedRequest } from '../../../../control-plane/apiserver/index.ts';
 import { isJsonObject } from '../../../../kubernetes/api/index.ts';
@@ -31,7 +32,8 @@ export const scheduler: Component = {
     const connection = await connect(run, String(path ?? ''));
     const fields = [...keysOf(config), ...keysOf(config?.clientConnection).map((key) => `clientConnection.${key}`)];
     for (const field of fields)
-      if (!effectiveSchedulerFields.includes(field)) await log(run, 'W', `${file}: ${field} has no effect in the lab`);
+      if (!effectiveSchedulerFields.includes(field))
+        await log(run, 'W', serverText('{0}: {1} has no effect in the lab', file, field));
     return () => lead(run, 'kube-scheduler', connection, {});
   },
 };

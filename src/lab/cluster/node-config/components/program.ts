@@ -1,4 +1,4 @@
-import { messageOf } from '../../../../base/index.ts';
+import { messageOf, serverText } from '../../../../base/index.ts';
 import { parseIpv4 } from '../../../../formats/index.ts';
 import { ProcessKilled, type Program } from '../../../../linux/kernel/index.ts';
 import type { ComponentName } from '../../control-planes/index.ts';
@@ -31,7 +31,11 @@ export function componentProgram(cluster: ClusterAccess, node: ConfiguredNode, c
       if (flags.get('version') === 'true') await process.print(`Kubernetes ${version.gitVersion}\n`);
       else if (flags.get('help') === 'true')
         await process.print(
-          `The lab's ${name} accepts the real flags, and acts on these:\n  --${effectiveFlags.join('\n  --')}\n`,
+          serverText(
+            "The lab's {0} accepts the real flags, and acts on these:\n  --{1}\n",
+            name,
+            effectiveFlags.join('\n  --'),
+          ),
         );
       else await serve({ cluster, node, process, flags, name }, component);
       return 0;
@@ -49,13 +53,13 @@ export function componentProgram(cluster: ClusterAccess, node: ConfiguredNode, c
 async function serve(run: Run, { configure, effectiveFlags }: Component): Promise<void> {
   const { cluster, node, process, flags, name } = run;
   if (!node.isControlPlane || !node.isStaticPod(process))
-    throw new Error(`the lab's ${name} runs only as a static pod of the control-plane node`);
+    throw new Error(serverText("the lab's {0} runs only as a static pod of the control-plane node", name));
   checkSharedFlags(run);
   const work = await configure(run);
   await log(run, 'I', `Version: ${version.gitVersion} (built into Drydock, whatever the image's tag)`);
   for (const flag of changedFlags(cluster, name, flags))
     if (!effectiveFlags.includes(flag))
-      await log(run, 'W', `${flags.has(flag) ? '' : 'removing '}--${flag} has no effect in the lab`);
+      await log(run, 'W', serverText('{0} has no effect in the lab', `${flags.has(flag) ? '' : 'removing '}--${flag}`));
   relayLog(cluster, name, process);
   await work();
   await process.block(process.exited);

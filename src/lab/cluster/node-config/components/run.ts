@@ -1,4 +1,4 @@
-import { decodeText, type Disposable, messageOf } from '../../../../base/index.ts';
+import { decodeText, type Disposable, messageOf, serverText } from '../../../../base/index.ts';
 import { type Process, ProcessKilled } from '../../../../linux/kernel/index.ts';
 import { klogTime } from '../../component-log.ts';
 import type { ComponentName, HeldSettings } from '../../control-planes/index.ts';
@@ -32,7 +32,8 @@ export function log(
 /** Reads a file of the container. Throws in the words of Go's os.ReadFile. */
 export function readText({ process }: Run, path: string): string {
   const bytes = withPathError('read', path, () => process.system.files.readFile(process.path(path)));
-  if (bytes.length > fileBytesMax) throw new Error(`read ${path}: the lab reads at most ${fileBytesMax / 1024} KiB`);
+  if (bytes.length > fileBytesMax)
+    throw new Error(serverText('read {0}: the lab reads at most {1} KiB', path, fileBytesMax / 1024));
   return decodeText(bytes);
 }
 
@@ -56,7 +57,8 @@ export function hold<Name extends ComponentName>(
   if (process.exitCode !== undefined) throw new ProcessKilled();
   const held = cluster.planes.holds.hold(name, settings);
   if (held === undefined) {
-    if (Number(flags.get('secure-port') ?? port) !== port) throw new Error(`the lab runs only one ${name}`);
+    if (Number(flags.get('secure-port') ?? port) !== port)
+      throw new Error(serverText('the lab runs only one {0}', name));
     const address = `${flags.get('bind-address') ?? '0.0.0.0'}:${port}`;
     throw new Error(
       `failed to create listener: failed to listen on ${address}: listen tcp ${address}: bind: address already in use`,

@@ -1,4 +1,4 @@
-import { decodeBase64, decodeText, messageOf, aggregateText } from '../../../../base/index.ts';
+import { aggregateText, decodeBase64, decodeText, messageOf, serverText } from '../../../../base/index.ts';
 import { type Kubeconfig, parseKubeconfig } from '../../../../tools/shared/index.ts';
 
 /** The content of a file of a node or container, or undefined if there is none. */
@@ -64,7 +64,8 @@ function parseFile(readFile: ReadFile, path: string): Kubeconfig {
   const text = readFile(path);
   if (text === undefined) throw new Error(`stat ${path}: no such file or directory`);
   try {
-    if (text.length > kubeconfigLengthMax) throw new Error(`the lab reads at most ${kubeconfigLengthMax} characters`);
+    if (text.length > kubeconfigLengthMax)
+      throw new Error(serverText('the lab reads at most {0} characters', kubeconfigLengthMax));
     return parseKubeconfig(text);
   } catch (error) {
     throw new Error(`error loading config file "${path}": ${messageOf(error)}`);

@@ -1,4 +1,4 @@
-import { decodeText, identityErrors } from '../../../../base/index.ts';
+import { decodeText, identityErrors, serverText } from '../../../../base/index.ts';
 import type { ServerTls } from '../../../../control-plane/etcd/wire/server/index.ts';
 import { FileError, type FileSystem } from '../../../../linux/kernel/index.ts';
 import type { Tls } from '../../../../platform/index.ts';
@@ -32,8 +32,10 @@ export function readClientSettings(flags: ReadonlyMap<string, string>, place: Et
   if (flags.has('peer-cert-file')) readTls(flags, 'peer-', place);
   if (urls.length === 0 || urls.some(({ scheme }) => scheme !== 'https') || !flags.get('trusted-ca-file'))
     throw new StartError(
-      'refused by the lab',
-      "the lab's etcd serves only clients with a certificate. It needs https in --listen-client-urls, and --trusted-ca-file",
+      serverText('refused by the lab'),
+      serverText(
+        "the lab's etcd serves only clients with a certificate. It needs https in --listen-client-urls, and --trusted-ca-file",
+      ),
     );
   if (!flags.get('cert-file') || !flags.get('key-file'))
     throw failure(

@@ -1,4 +1,4 @@
-import { DisposableStore } from '../../../../base/index.ts';
+import { DisposableStore, serverText } from '../../../../base/index.ts';
 import { programs } from '../../../../images/index.ts';
 import { type Process, type Program, unlessFileError } from '../../../../linux/kernel/index.ts';
 import { changedFlags, FlagError, relayLog } from '../components/index.ts';
@@ -27,11 +27,13 @@ export function etcdPrograms(cluster: ClusterAccess): (node: ConfiguredNode) => 
   const run = async (node: ConfiguredNode, process: Process): Promise<void> => {
     const flags = parseEtcdFlags(process.args.slice(1));
     if (flags.has('version')) return void (await standIn(process));
-    if (flags.has('help')) return process.print(`The lab's etcd acts on: --${effectiveFlags.join(', --')}\n`);
+    if (flags.has('help'))
+      return process.print(serverText("The lab's etcd acts on: --{0}\n", effectiveFlags.join(', --')));
     const { files, network } = process.system;
     const settings = readClientSettings(flags, { files, ip: network.ip, tls: cluster.world.tls });
     for (const name of changedFlags(cluster, 'etcd', flags))
-      if (!effectiveFlags.includes(name)) await log(process, 'warn', `--${name} has no effect in the lab`);
+      if (!effectiveFlags.includes(name))
+        await log(process, 'warn', serverText('--{0} has no effect in the lab', name));
     const folder = process.path(flags.get('data-dir') || `${flags.get('name') ?? 'default'}.etcd`);
     const earlier = await finishLoading(process);
     if (cluster.planes.holds.isOn('etcd')) throw addressInUse(settings.urls[0] as EtcdUrl);
@@ -59,7 +61,9 @@ export function etcdPrograms(cluster: ClusterAccess): (node: ConfiguredNode) => 
     node.isControlPlane && node.isStaticPod(process) ? runAndReport(node, process) : standIn(process);
 }
 
-const usedBefore = "etcd has used this directory before, so the lab goes on with the cluster's current keys";
+const usedBefore = serverText(
+  "etcd has used this directory before, so the lab goes on with the cluster's current keys",
+);
 
 function serve(cluster: ClusterAccess, node: ConfiguredNode, process: Process, settings: ClientSettings): void {
   const parts = new DisposableStore();

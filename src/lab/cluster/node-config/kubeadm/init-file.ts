@@ -1,4 +1,5 @@
 // Kubernetes: cmd/kubeadm/app/util/config, BytesToInitConfiguration.
+import { serverText } from '../../../../base/index.ts';
 import { readYamlStream } from '../../../../formats/index.ts';
 import { isJsonObject } from '../../../../kubernetes/api/index.ts';
 import { words } from '../../../../linux/lib/index.ts';
@@ -49,7 +50,7 @@ export function parseInitFile(text: string): InitFile {
     const { apiVersion: version, kind, ...fields } = document;
     if (kinds.has(kind)) throw new Error(`invalid configuration: kind ${quoteName(kind)} is specified twice`);
     if (fieldNames.has(kind) && !apiVersions.includes(version))
-      throw new Error(`${kind} has the apiVersion ${JSON.stringify(version)}. Use ${apiVersion}`);
+      throw new Error(serverText('{0} has the apiVersion {1}. Use {2}', kind, JSON.stringify(version), apiVersion));
     kinds.add(kind);
     collectFields(file, kind, fields, 0);
   }
@@ -71,7 +72,10 @@ function collectFields(file: InitFile, path: string, value: unknown, depth: numb
   else
     for (const [name, inner] of Object.entries(value ?? {})) {
       if (names === undefined || names.includes(name)) collectFields(file, `${path}.${name}`, inner, depth + 1);
-      else file.warnings.push(`unknown field ${quoteName(name)} in ${path}. Check its spelling and its indentation`);
+      else
+        file.warnings.push(
+          serverText('unknown field {0} in {1}. Check its spelling and its indentation', quoteName(name), path),
+        );
     }
 }
 

@@ -54,7 +54,9 @@ async function pullImages(run: InitRun): Promise<void> {
 async function beginCluster({ machines, node, process, podSubnet }: InitRun): Promise<void> {
   if (machines.isMember(node.name) && stateOfDataFolder(node.files, defaultDataFolder) !== undefined) {
     if (podSubnet === machines.podSubnet) return;
-    throw new KubeadmError(`the cluster in ${defaultDataFolder} has another pod network. Run 'kubeadm reset' first`);
+    throw new KubeadmError(
+      serverText("the cluster in {0} has another pod network. Run 'kubeadm reset' first", defaultDataFolder),
+    );
   }
   if (exists(node.files, caPath))
     await process.write(2, serverText("[certs] WARNING: the lab can't use an existing CA, and replaces {0}\n", caPath));

@@ -16,9 +16,12 @@ import { tokenCommands } from './token.ts';
 export function kubeadm(host: KubeadmHost): Program {
   const certs = {
     'check-expiration': checkExpirationCommand(host),
-    'certificate-key': notInLab('makes the key with which control-plane nodes share certificates'),
-    'generate-csr': notInLab('writes keys and signing requests for an external CA'),
-    renew: notInLab('signs the certificates again, for one more year', 'It renews unchanged ones by itself.'),
+    'certificate-key': notInLab(serverText('makes the key with which control-plane nodes share certificates')),
+    'generate-csr': notInLab(serverText('writes keys and signing requests for an external CA')),
+    renew: notInLab(
+      serverText('signs the certificates again, for one more year'),
+      serverText('It renews unchanged ones by itself.'),
+    ),
   };
   const config = {
     images: commandGroup('kubeadm config images', "List or pull the images of 'kubeadm init'", imageCommands(host)),
@@ -28,10 +31,10 @@ export function kubeadm(host: KubeadmHost): Program {
         flags: globalFlags,
         run: (process) => printResult(process, defaultInitFile()),
       },
-      'join-defaults': notInLab("prints a file for 'kubeadm join --config'"),
+      'join-defaults': notInLab(serverText("prints a file for 'kubeadm join --config'")),
     }),
-    migrate: notInLab('converts a file of settings to the newest version'),
-    validate: notInLab('checks a file of settings'),
+    migrate: notInLab(serverText('converts a file of settings to the newest version')),
+    validate: notInLab(serverText('checks a file of settings')),
   };
   return defineCommand({
     ...commandGroup('kubeadm', 'Create a cluster, join and reset nodes, and manage bootstrap tokens', {
@@ -42,13 +45,13 @@ export function kubeadm(host: KubeadmHost): Program {
       reset: resetCommand(host),
       token: commandGroup('kubeadm token', 'Manage bootstrap tokens', tokenCommands(host)),
       version: versionCommand,
-      completion: notInLab('prints a completion script for a shell'),
+      completion: notInLab(serverText('prints a completion script for a shell')),
       kubeconfig: notInLab(
-        'signs a certificate for a user, and prints a kubeconfig',
-        'Sign one with openssl and /etc/kubernetes/pki/ca.key on node-1.',
+        serverText('signs a certificate for a user, and prints a kubeconfig'),
+        serverText('Sign one with openssl and /etc/kubernetes/pki/ca.key on node-1.'),
       ),
       upgrade: notInLab(
-        "moves the static pods and the kubelet's settings to a newer version",
+        serverText("moves the static pods and the kubelet's settings to a newer version"),
         `It has only ${version.gitVersion}.`,
       ),
     }),
@@ -78,7 +81,9 @@ function notInLab(effect: string, instead = ''): Command {
     summary: 'Not in the lab',
     rewrite: () => [],
     run: (process) =>
-      process.complain(`On a real machine, this command ${effect}.\nThe lab does not do that. ${instead}`.trimEnd()),
+      process.complain(
+        `${serverText('On a real machine, this command {0}.\nThe lab does not do that.', effect)} ${instead}`.trimEnd(),
+      ),
   };
 }
 

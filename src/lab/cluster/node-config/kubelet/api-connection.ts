@@ -1,4 +1,4 @@
-import { messageOf, toDisposable } from '../../../../base/index.ts';
+import { messageOf, serverText, toDisposable } from '../../../../base/index.ts';
 import { hasReason, newStatusError } from '../../../../kubernetes/api/index.ts';
 import type { ApiRequest, Transport } from '../../../../kubernetes/client/index.ts';
 import { resolvePath, unlessFileError } from '../../../../linux/kernel/index.ts';
@@ -33,7 +33,7 @@ export async function connectKubelet(
       machine.service.log('E', `unable to read existing bootstrap client config from ${kubeconfig}: ${result.message}`);
     throw read(bootstrapKubeconfig) === undefined
       ? fail(`unable to load bootstrap kubeconfig: stat ${bootstrapKubeconfig}: no such file or directory`)
-      : fail(`on a simulated node, only kubeadm join can make ${kubeconfig} from a bootstrap token`);
+      : fail(serverText('on a simulated node, only kubeadm join can make {0} from a bootstrap token', kubeconfig));
   }
   if (result.kind === 'connectionError') {
     const transport = failingTransport((method, path) => requestError(result, method, path));

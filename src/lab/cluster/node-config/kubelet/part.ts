@@ -1,9 +1,12 @@
+import { serverText } from '../../../../base/index.ts';
 import { defineCommand, flag, printResult } from '../../../../linux/lib/index.ts';
 import { kubeletVersion } from '../../../../nodes/kubelet/index.ts';
 import type { NodeConfigPart } from '../types.ts';
 import { kubeletFiles } from './default-files.ts';
 
-const onlyAsService = 'On a simulated node, the kubelet runs only as a service. See: systemctl status kubelet';
+const onlyAsService = serverText(
+  'On a simulated node, the kubelet runs only as a service. See: systemctl status kubelet',
+);
 
 const kubelet = defineCommand({
   summary: 'The node agent of Kubernetes',

@@ -1,4 +1,4 @@
-import { type ByteDuplex, messageOf } from '../../../../base/index.ts';
+import { type ByteDuplex, messageOf, serverText } from '../../../../base/index.ts';
 import { type FileSystem, programMark, unlessFileError } from '../../../../linux/kernel/index.ts';
 import type { KubeletOptions } from '../../../../nodes/kubelet/index.ts';
 import type { BootedMachine } from '../../boot-machine.ts';
@@ -83,7 +83,8 @@ function findCommand(unit: Unit, files: FileSystem): readonly string[] {
   const found = unlessFileError(() => files.find(binary, false))?.node;
   const isCopy = unlessFileError(() => readText(files, binary))?.startsWith(`${programMark}kubelet\n`);
   if (isCopy || kubeletBinary.test(found?.kind === 'link' ? found.target : binary)) return command;
-  const reason = found === undefined ? 'No such file or directory' : 'a simulated node can run only the kubelet here';
+  const reason =
+    found === undefined ? 'No such file or directory' : serverText('a simulated node can run only the kubelet here');
   throw new StartError(
     `Failed at step EXEC spawning ${binary}: ${reason}`,
     fileWithWord(unit, files, binary),
@@ -113,7 +114,9 @@ function checkSettings(
   if (settings.kubeconfig === '')
     throw fail(
       'ExecStart',
-      'failed to run Kubelet: no client provided, cannot use webhook authentication (--kubeconfig is missing, and a simulated node has no standalone mode)',
+      serverText(
+        'failed to run Kubelet: no client provided, cannot use webhook authentication (--kubeconfig is missing, and a simulated node has no standalone mode)',
+      ),
     );
   const runtimeProblem = node.os.runtimeProblem(runtimeEndpoint);
   if (runtimeProblem !== undefined) {
@@ -129,6 +132,6 @@ function checkSettings(
   if (nodeName !== node.name)
     throw fail(
       '--hostname-override',
-      `--hostname-override=${nodeName}: a simulated node can't be renamed. This one is ${node.name}`,
+      serverText("--hostname-override={0}: a simulated node can't be renamed. This one is {1}", nodeName, node.name),
     );
 }

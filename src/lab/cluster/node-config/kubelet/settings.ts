@@ -1,4 +1,4 @@
-import { jsonEqual } from '../../../../base/index.ts';
+import { jsonEqual, serverText } from '../../../../base/index.ts';
 import { readYaml } from '../../../../formats/index.ts';
 import { isJsonObject, type JsonObject, parseIp, type Taint } from '../../../../kubernetes/api/index.ts';
 import { type FileSystem, folderName, resolvePath } from '../../../../linux/kernel/index.ts';
@@ -116,7 +116,7 @@ function notesOnRest(
     .filter(([name, value]) => !jsonEqual(value, usual.get(name)))
     .map(([name]) =>
       name.startsWith('--') || fieldTypes.has(name.split('.')[0] ?? '')
-        ? `${name} has no effect on a simulated node`
+        ? serverText('{0} has no effect on a simulated node', name)
         : `"Using lenient decoding as strict decoding failed" err=${JSON.stringify(`strict decoding error: unknown field "${name}"`)}`,
     );
 }

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import { baseName, type FileSystem, unlessFileError } from '../../../../linux/kernel/index.ts';
 import { readText } from './read-text.ts';
 
@@ -115,7 +116,7 @@ function readSettings(text: string, service: Map<string, string[]>): readonly st
     } else if (section === undefined) warnings.push(`${number}: Assignment outside of section. Ignoring.`);
     else if (!line.includes('=')) warnings.push(`${number}: Missing '=', ignoring line.`);
     else if (section !== 'Service') continue;
-    else if (!service.has(key)) warnings.push(`${number}: ${key}= has no effect on a simulated node.`);
+    else if (!service.has(key)) warnings.push(serverText('{0}: {1}= has no effect on a simulated node.', number, key));
     else if (value === '') service.set(key, []);
     else service.get(key)?.push(value);
   }

@@ -1,5 +1,5 @@
 import { parse } from 'smol-toml';
-import { messageOf } from '../../../../base/index.ts';
+import { messageOf, serverText } from '../../../../base/index.ts';
 import type { FileSystem } from '../../../../linux/kernel/index.ts';
 import { readAsGo } from '../kubelet/read-text.ts';
 import { exists } from './config-lines.ts';
@@ -65,7 +65,7 @@ export function readContainerdConfig(files: FileSystem, log: (line: string) => v
     const short = disabled.find((name) => version > 1 && name.split('.').length < 4);
     if (short !== undefined) throw new Error(`invalid disabled plugin URI "${short}" expect io.containerd.x.vx`);
     if (Object.keys(rest).length > 0 && text !== preparedContainerdConfig)
-      log('Of config.toml, only version and disabled_plugins have an effect on a simulated node');
+      log(serverText('Of config.toml, only version and disabled_plugins have an effect on a simulated node'));
     log(`Starting with SystemdCgroup = ${/^[ \t]*SystemdCgroup[ \t]*=[ \t]*true\b/m.test(text)}`);
     if (disabled.length > 0) log(`Disabled plugins: ${disabled.join(', ')}`);
     return { servesCri: !disabled.some((name) => criPlugin.test(name)) };

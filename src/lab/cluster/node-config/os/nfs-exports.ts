@@ -1,4 +1,5 @@
 // Linux: exports(5).
+import { serverText } from '../../../../base/index.ts';
 import { cidrContains, parseCidr, parseIp } from '../../../../kubernetes/api/index.ts';
 import { type FileSystem, unlessFileError } from '../../../../linux/kernel/index.ts';
 import { words } from '../../../../linux/lib/index.ts';
@@ -34,7 +35,8 @@ export function readExports(files: FileSystem): { exports: NfsExport[]; errors: 
   const problem = readProblem(files, exportsPath);
   if (problem !== undefined) errors.push(`exportfs: could not open ${exportsPath} for reading: ${problem}`);
   const entries = splitEntries(configLines(files, exportsPath));
-  if (entries.length > exportsMax) errors.push(`exportfs: a simulated node reads only ${exportsMax} entries`);
+  if (entries.length > exportsMax)
+    errors.push(serverText('exportfs: a simulated node reads only {0} entries', exportsMax));
 
   for (const { folder, defaults, entry } of entries.slice(0, exportsMax)) {
     const [, client, list = ''] = /^([^()]*)(?:\(([^()]*)\))?$/.exec(entry) ?? [];
@@ -55,7 +57,7 @@ export function readExports(files: FileSystem): { exports: NfsExport[]; errors: 
     options.includes('no_root_squash') ? options : [...options, 'root_squash'],
   );
   const unmet = [...new Set(inForce)].filter((option) => !metOptions.includes(option));
-  notes.push(...unmet.map((option) => `exportfs: ${option} has no effect on a simulated node`));
+  notes.push(...unmet.map((option) => serverText('exportfs: {0} has no effect on a simulated node', option)));
   return { exports, errors, notes };
 }
 

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import { resolvePath } from '../../../../linux/kernel/index.ts';
 import type { NfsAnswer } from '../../../../nodes/kubelet/index.ts';
 import type { ConfiguredNode } from '../types.ts';
@@ -23,7 +24,11 @@ export function answerMount(
     // On the simulated server, this folder would hide the share above it.
     if (path === undefined && sharesOf(node).some((share) => isWithin(share, resolvePath('/', source.path))))
       return missing;
-    const note = `${address} is a folder of ${node.name}. A real node would need an NFS server, and the folder in /etc/exports`;
+    const note = serverText(
+      '{0} is a folder of {1}. A real node would need an NFS server, and the folder in /etc/exports',
+      address,
+      node.name,
+    );
     return path !== undefined && sharesWithoutServer(node, path) ? { disk, path, readOnly: false, note } : undefined;
   }
 

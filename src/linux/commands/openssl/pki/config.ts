@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import { OpensslError } from '../errors.ts';
 
 /** The settings of one section, in their order. */
@@ -9,7 +10,8 @@ const lengthMax = 64 * 1024;
 
 /** Parses OpenSSL's configuration syntax, except for variables and directives. Throws OpensslError. */
 export function parseOpensslConfig(text: string, path: string): OpensslConfig {
-  if (text.length > lengthMax) throw new OpensslError(`${path} is too long: the lab reads at most 64 KiB`);
+  if (text.length > lengthMax)
+    throw new OpensslError(serverText('{0} is too long: the lab reads at most 64 KiB', path));
   let section = new Map<string, string>();
   const config = new Map([['default', section]]);
   for (const [index, raw] of text.split('\n').entries()) {
@@ -45,6 +47,6 @@ function unquote(line: string, fail: (reason: string) => never): string {
   return line.replace(/"([^"]*)"|'([^']*)'|\\(.)|#.*|(\$|^\.|\\$)/g, (_, double, single, escaped, lacking) =>
     lacking === undefined
       ? (double ?? single ?? escaped ?? '')
-      : fail('variables, directives and continued lines are not supported in this lab'),
+      : fail(serverText('variables, directives and continued lines are not supported in this lab')),
   );
 }

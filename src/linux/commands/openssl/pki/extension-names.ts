@@ -1,3 +1,4 @@
+import { serverText } from '../../../../base/index.ts';
 import { UsageError } from '../../../lib/command/index.ts';
 
 /** The extensions that the lab knows: the name in a configuration, the object identifier, and the title in -text. */
@@ -51,5 +52,7 @@ export const requestAttributeTypes = [
 export function typeNamed<T extends { readonly name: string }>(table: readonly T[], name: string): T {
   const found = table.find((entry) => entry.name === name);
   if (found !== undefined) return found;
-  throw new UsageError(`${name} is not supported in this lab. Use ${table.map((entry) => entry.name).join(', ')}`);
+  throw new UsageError(
+    serverText('{0} is not supported in this lab. Use {1}', name, table.map((entry) => entry.name).join(', ')),
+  );
 }

@@ -1,4 +1,4 @@
-import { ownValue } from '../../../../base/index.ts';
+import { ownValue, serverText } from '../../../../base/index.ts';
 import type { KeyKind } from '../../../../platform/index.ts';
 import { unsupported } from '../../../lib/command/index.ts';
 import { OpensslError } from '../errors.ts';
@@ -33,6 +33,8 @@ export function generateKeyPem(host: PkiHost, algorithm: string, settings: reado
     else if (setting !== 'ec_param_enc:named_curve') throw unsupported(`-pkeyopt ${setting}`);
   }
   if (type === undefined || (typeof kind === 'number' && ![2048, 3072, 4096].includes(kind)))
-    throw new OpensslError("The lab's openssl makes only these keys: rsa:2048, rsa:3072, rsa:4096, ec, ed25519");
+    throw new OpensslError(
+      serverText("The lab's openssl makes only these keys: rsa:2048, rsa:3072, rsa:4096, ec, ed25519"),
+    );
   return host.waitFor(host.tls.makeKey(kind));
 }

@@ -1,5 +1,6 @@
 import { createPrivateKey, createPublicKey, type JsonWebKey } from 'node:crypto';
 import { PublicKey } from '@peculiar/x509';
+import { serverText } from '../../../../base/index.ts';
 import { OpensslError } from '../errors.ts';
 
 type CryptoKey = Awaited<ReturnType<typeof crypto.subtle.importKey>>;
@@ -15,7 +16,7 @@ export interface SigningKey {
 export async function importSigningKey(pem: string, path: string, hash: string): Promise<SigningKey> {
   const failure = `Could not read private key from ${path}`;
   if (/BEGIN ENCRYPTED|Proc-Type: 4,ENCRYPTED/.test(pem))
-    throw new OpensslError(`${failure}: keys with a pass phrase are not supported in this lab`);
+    throw new OpensslError(serverText('{0}: keys with a pass phrase are not supported in this lab', failure));
   try {
     const key = createPrivateKey(pem);
     const { kty, crv = '' } = key.export({ format: 'jwk' });

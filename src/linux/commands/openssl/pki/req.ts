@@ -6,7 +6,7 @@ import {
   Pkcs10CertificateRequestGenerator,
   type X509Certificate,
 } from '@peculiar/x509';
-import { encodeDer, encodeText } from '../../../../base/index.ts';
+import { encodeDer, encodeText, serverText } from '../../../../base/index.ts';
 import { unsupported, UsageError } from '../../../lib/command/index.ts';
 import { chosenDays, chosenDigest, chosenSerial } from './common-options.ts';
 import { type ConfigSection, namedSection, type OpensslConfig, splitSetting } from './config.ts';
@@ -85,11 +85,11 @@ async function chooseSubject(call: ReqCall): Promise<Name> {
         )
       : await parseSubject(host, given);
   if (fields.length === 0 && given !== '/')
-    throw new UsageError('The subject is empty. Give at least a Common Name (CN)');
+    throw new UsageError(serverText('The subject is empty. Give at least a Common Name (CN)'));
   const isUtf8 = settings.isUtf8 || reqSetting(config, 'utf8') === 'yes';
   if (!isUtf8 && fields.some(({ value }) => /\P{ASCII}/u.test(value)))
     await host.tell(
-      'req warning: The lab reads this subject as UTF-8. The real openssl garbles it unless you add -utf8',
+      serverText('req warning: The lab reads this subject as UTF-8. The real openssl garbles it unless you add -utf8'),
     );
   return encodeSubject(fields);
 }

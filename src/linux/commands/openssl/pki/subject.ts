@@ -1,4 +1,5 @@
 import { type JsonAttributeAndObjectValue, Name } from '@peculiar/x509';
+import { serverText } from '../../../../base/index.ts';
 import { UsageError } from '../../../lib/command/index.ts';
 import type { PkiHost } from './host.ts';
 
@@ -36,7 +37,7 @@ const subjectLengthMax = 4096;
 export async function parseSubject(host: PkiHost, text: string): Promise<SubjectField[]> {
   if (text.length > subjectLengthMax) throw new UsageError(`the subject has over ${subjectLengthMax} characters`);
   if (!/^\/(?:\\.|[^\\])*$/s.test(text))
-    throw new UsageError(`Give a subject such as -subj /CN=jane/O=developers, not '${text}'`);
+    throw new UsageError(serverText("Give a subject such as -subj /CN=jane/O=developers, not '{0}'", text));
   const fields: SubjectField[] = [];
   for (const [, separator, part = ''] of text.matchAll(/([/+])((?:\\.|[^\\/+])+)/gs)) {
     const [name = '', value] = part.replace(/\\(.)/gs, '$1').split(/=(.*)/s);
@@ -80,7 +81,7 @@ function checkedType({ name, value }: SubjectField): (typeof attributeTypes)[num
   const type = attributeTypes.find(({ short, long }) => name === short || name === long);
   if (type === undefined) {
     const known = attributeTypes.map(({ short }) => short).join(', ');
-    throw new UsageError(`Unknown subject name attribute "${name}". The lab's openssl has: ${known}`);
+    throw new UsageError(serverText('Unknown subject name attribute "{0}". The lab\'s openssl has: {1}', name, known));
   }
   const refusal = (reason: string) =>
     new UsageError(`Error adding subject name attribute "/${name}=${value}": ${reason}`);

@@ -9,6 +9,7 @@ import sys
 from types import ModuleType
 from typing import Any
 
+from ..hints import server_text
 from ..imports import patches
 from . import known
 
@@ -76,7 +77,7 @@ def _only_the_machines_index(module: ModuleType) -> None:
     module.SearchScope.get_index_urls_locations = lambda *_: []
     describe = module.SearchScope.get_formatted_locations
     module.SearchScope.get_formatted_locations = lambda scope: describe(scope).replace(
-        "Looking in indexes: ", "With real Docker this would use another index. The lab uses the package index of your computer instead of: "
+        "Looking in indexes: ", server_text("With real Docker this would use another index. The lab uses the package index of your computer instead of: ")
     )
 
 
@@ -184,11 +185,11 @@ def _install_without_compiling(module: ModuleType) -> None:
         project = name.lower().replace("_", "-")
         # Of the python images, only the full one has wget in this place, and its original has a compiler.
         if project == "psycopg2" and not shutil.which("gcc") and not os.path.exists("/usr/bin/wget"):
-            _log.warning("With real Docker this would fail: psycopg2 needs gcc and libpq-dev. Use psycopg2-binary.")
+            _log.warning(server_text("With real Docker this would fail: psycopg2 needs gcc and libpq-dev. Use psycopg2-binary."))
         if project.startswith("psycopg2"):
-            _log.warning("%s has native code, which this lab can't run. The lab's own version does its work.", name)
+            _log.warning(server_text("{0} has native code, which this lab can't run. The lab's own version does its work.", name))
         elif project in known.STAND_INS:
-            _log.warning("%s has native code, which this lab can't run. An empty package stands in for it.", name)
+            _log.warning(server_text("{0} has native code, which this lab can't run. An empty package stands in for it.", name))
         install(name, *args, **{**kwargs, "pycompile": False})
 
     module.install_wheel = install_wheel

@@ -14,6 +14,7 @@ from pip._internal.models.index import PyPI
 from pip._internal.models.link import Link
 
 from .. import host
+from ..hints import server_text
 from ..imports import WHEELS, bundled_wheels
 from . import known
 
@@ -72,7 +73,7 @@ def listing(project: str) -> list[dict]:
 def _or_raise[T](project: str, result: T | str) -> T:
     if isinstance(result, str):
         offline = ", ".join(f"{file['project']} {file['name'].split('-')[1]}" for file in _bundle())
-        raise InstallationError(f"The lab can't fetch {project}: {result}.\nWithout downloads it has: {offline}.")
+        raise InstallationError(server_text("The lab can't fetch {0}: {1}.\nWithout downloads it has: {2}.", project, result, offline))
     return result
 
 

@@ -1,3 +1,4 @@
+import { serverText } from '../../../../../base/index.ts';
 import { kernelRelease, type Program } from '../../../../../linux/kernel/index.ts';
 import { defineCommand, flag, printResult, UsageError } from '../../../../../linux/lib/index.ts';
 import type { ConfiguredNode } from '../../types.ts';
@@ -25,7 +26,9 @@ export const modprobe = (node: ConfiguredNode): Program =>
       if (operands.length === 0) throw new UsageError('ERROR: missing parameters. See -h.');
       const names = loadsAll || removes ? operands : operands.slice(0, 1);
       if (names.length < operands.length)
-        await process.complain('modprobe: parameters have no effect here. To load several modules, add -a.');
+        await process.complain(
+          serverText('modprobe: parameters have no effect here. To load several modules, add -a.'),
+        );
       let status = 0;
       for (const name of names.map((spelling) => spelling.replaceAll('-', '_'))) {
         if (!kernelModules.has(name))
