@@ -19,7 +19,7 @@ steps:
       - { run: "kubectl describe pod {{waiting}}", shown: "" }
       - kubectl top nodes
     objects:
-      - { id: waiting, new: pods -l app=sleepy }
+      - { id: waiting, new: pods -l app=sleepy, prefer: "!has(object.spec.nodeName)" }
     options: [nodes, cpu, preemption]
     right: cpu
     checks:
