@@ -179,7 +179,7 @@ export const bundles: readonly BuildOptions[] = [
 ];
 
 /** Files of lessons/ that no learner needs. */
-const forAuthors = ['coverage.md'];
+const forAuthors = ['coverage.md', 'output.yaml'];
 
 const dist = path.join(root, 'dist');
 /** What decides how everything is built. */

@@ -8,6 +8,7 @@ const usage = `npm run lesson -- check [folder …]   plays lessons as a learner
 npm run lesson -- resume [folder …]  the same, with a restart of the lab and the terminal at each step
 npm run lesson -- added [folder …]   only the steps with "added", as one who has finished the lesson before
 npm run lesson -- skip [folder …]    plays lessons without their optional steps
+npm run lesson -- record [folder …]  records the output that Read and the handbook show, where it is missing or stale
 npm run lesson -- preview [folder …] saves readings and pictures as images, and says what is hard to read
 npm run lesson -- handbook FILE [ko] saves the course as one HTML file, in English (en) or Korean
 npm run lesson -- coverage           writes lessons/coverage.md`;
@@ -28,10 +29,13 @@ else if (verb === 'handbook' && names.length > 0 && ['en', 'ko', undefined].incl
   const problems = await previewLessons(await chosenFolders());
   for (const problem of problems) console.log(`  ✖ ${problem}`);
   process.exitCode = problems.length === 0 ? 0 : 1;
-} else if (verb === 'check' || verb === 'resume' || verb === 'added' || verb === 'skip') {
+} else if (verb === 'check' || verb === 'record' || verb === 'resume' || verb === 'added' || verb === 'skip') {
   const { buildProgram } = await import('../test/tools/kubectl/cluster.ts');
   const { playLesson } = await import('./lesson/play-lesson.ts');
-  const folders = await chosenFolders();
+  const { recordedLessonIds, recordLesson } = await import('./lesson/output/record-lesson.ts');
+  const records = verb === 'record';
+  if (records) process.env['TZ'] = 'UTC'; // so that the times in a text are those of the output
+  const folders = await (records && names.length === 0 ? recordedLessonIds() : chosenFolders());
   const program = await buildProgram();
   const options = {
     program,
@@ -44,7 +48,7 @@ else if (verb === 'handbook' && names.length > 0 && ['en', 'ko', undefined].incl
   for (const folder of folders) {
     const startedMs = performance.now();
     try {
-      await playLesson(folder, options);
+      await (records ? recordLesson : playLesson)(folder, options);
       console.log(`  ✔ ${path.basename(folder)} (${Math.round(performance.now() - startedMs)} ms)`);
     } catch (error) {
       failedCount++;

@@ -31,7 +31,9 @@ export function findHiddenOutput(lesson: Lesson, step: LessonStep, played: Playe
  * after one of its commands. An answer has to be visible after the last one, because the question comes below them.
  */
 function measureNeededTexts(step: LessonStep, played: PlayedStep): ReadonlyMap<string, number> {
-  const printed = played.printed.filter(({ command }) => !showsProgress.test(command.run));
+  const printed = played.printed
+    .filter(({ command }, index, all) => command !== all[index + 1]?.command) // repeated by the recorder
+    .filter(({ command }) => !showsProgress.test(command.run));
   const running = printed.filter(({ command }) => command.keepsRunning);
   const columns = step.commands.some(({ keepsRunning }) => keepsRunning) ? columnsSplit : columnsWhole;
   const afterEach = printed.map((run) => [run]);

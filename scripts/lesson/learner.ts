@@ -28,7 +28,8 @@ export async function takeStep(desk: Desk, script: StepScript, whenDone?: () => 
 
   answerStep(desk, script); // so that only the checks can refuse a wrong turn
   desk.typed?.clear();
-  for (const wrong of script.wrong) await goWrong(desk, wrong);
+  const unheard = { ...desk, onRun: async () => undefined };
+  for (const wrong of script.wrong) await goWrong(unheard, wrong);
 
   terminal.clear();
   const solve = script.wrong.at(-1)?.solve;

@@ -40,10 +40,14 @@ import {
 import { act, reportCommand, type Desk, waitForStep } from '../../src/editor/extension/replay/player.ts';
 import { takeStep } from './learner.ts';
 import { LiveGraph } from './live-graph.ts';
+import { openLessonOutput } from './output/lesson-output.ts';
 import { addRuntimesOfLesson, needsRealTime } from './runtimes.ts';
 import { createTerminal, type InstalledPrograms, learnerEnvironment, type Terminal } from './terminal.ts';
 import { expectTruePicture, isSubjectDrawn } from './true-picture.ts';
 import { waiter } from './until.ts';
+
+/** The pause before each command of a recording. */
+const typingMs = 3000;
 
 export interface PlayOptions extends InstalledPrograms, Pick<LabOptions, 'program' | 'start'> {
   /** Default: virtual, unless the lesson, the terminal or `start` needs real time. */
@@ -60,6 +64,8 @@ export interface PlayOptions extends InstalledPrograms, Pick<LabOptions, 'progra
   readonly onlyRequired?: boolean;
   /** Also plays the near misses and other solutions of the project. Each of them takes a whole trial. */
   readonly withAllTrials?: boolean;
+  /** Plays without wrong turns and at a person's pace, and saves the output for the book. */
+  readonly records?: boolean;
   /** Tries other things when a step is open. It has to leave the lab as it was. */
   beforeStep?(desk: OpenDesk, script: StepScript, lab: Lab): Promise<void>;
 }
@@ -123,7 +129,7 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
   const [summary] = await Promise.all([readSummaryAt(source, 'en'), readSummaryAt(source, 'ko')]);
   if (summary !== undefined) assertNoDiagnostics(summary);
   const scripts = parseLearnerScript(readLearnerScript(source), lesson).map((script) =>
-    lesson.milestone && !options.withAllTrials ? { ...script, wrong: [], also: [] } : script,
+    options.records || (lesson.milestone && !options.withAllTrials) ? { ...script, wrong: [], also: [] } : script,
   );
   await (lesson.milestone
     ? copyProjectFiles(source, folder)
@@ -145,6 +151,8 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
     desk = await openDesk(copy, computer, options, stored);
     terminal = desk.terminal;
   };
+  const { records = false } = options;
+  const output = records || isUsualPlay(options) ? await openLessonOutput(lesson, source, folder, records) : undefined;
   const graph = checksPicture(copy, options) ? new LiveGraph(lab.session) : undefined;
   try {
     for (const script of scriptsOf(lesson, taken, scripts)) {
@@ -172,14 +180,15 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
         await lab.restart();
         await reopen(stored);
       }
-      await (graph ? takeStepBesideGraph(desk, script, graph, lab) : takeStep(desk, script));
+      const play = (at: Desk) => (graph ? takeStepBesideGraph(at, script, graph, lab) : takeStep(at, script));
+      await (output?.recorder.recordStep(desk, script, play) ?? play(desk));
       hidden.push(...hiddenOutputOf(desk, scripts.indexOf(script)));
     }
     // Why? remembers the failures that `beforeStep` has caused.
     if (path.dirname(source) === lessonsFolder && !options.beforeStep)
       await expectNoWarning(lab.session, lesson.namespace);
     terminal.dispose();
-    if (summary !== undefined && !options.onlyAdded) {
+    if (summary !== undefined && !records && !options.onlyAdded) {
       stage = 'summary.yaml';
       terminal = await desk.openTerminal();
       await trySummary(summary, { cluster: lab.session, lesson, terminal, folder: terminalFolderOf(lesson, folder) });
@@ -194,7 +203,13 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
     graph?.dispose();
     await desk.close();
   }
-  reportFindings(source, hidden, console.log);
+  await output?.finish();
+  if (!records) reportFindings(source, hidden, console.log);
+}
+
+/** False for a play with restarts, detours, other programs or another pace. */
+function isUsualPlay({ program: _, withAllTrials: _trials, ...variations }: PlayOptions): boolean {
+  return !Object.values(variations).some(Boolean);
 }
 
 /**
@@ -202,8 +217,7 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
  * Restarts, detours and other programs cause problems of their own.
  */
 function checksPicture({ source, lesson }: LessonCopy, options: PlayOptions): boolean {
-  const { program: _, withAllTrials: _trials, onlyRequired: _required, ...variations } = options;
-  if (Object.values(variations).some(Boolean)) return false;
+  if (!isUsualPlay({ ...options, onlyRequired: false })) return false;
   return path.dirname(source) === lessonsFolder || lesson.steps.some(({ problems }) => problems !== undefined);
 }
 
@@ -233,7 +247,7 @@ export async function storedProgress(desk: Desk): Promise<readonly LessonProgres
 export async function openDesk(
   { source, folder, lesson, korean }: LessonCopy,
   { lab, terminals, isOwnLab = false }: Computer,
-  { program: { cliPath }, ...installed }: PlayOptions,
+  { program: { cliPath }, records, ...installed }: PlayOptions,
   stored: readonly LessonProgress[],
 ): Promise<OpenDesk> {
   const { session: cluster, killAndRestart } = lab;
@@ -284,6 +298,7 @@ export async function openDesk(
     client,
     terminal,
     waiter,
+    pauseMs: records ? typingMs : 0,
     source,
     folder,
     typed: isOfCourse ? new Set() : undefined,

@@ -4,6 +4,8 @@ import { buildParts, type Program } from '../../test/tools/kubectl/cluster.ts';
 import { copyPostgresFiles } from '../postgres-files.ts';
 import { copyPythonFiles } from '../python/python-files.ts';
 import { lessonsFolder, readLessonAt } from './course.ts';
+import { rulesFile } from './output/rules.ts';
+import { recordingFile } from '../../src/editor/book/index.ts';
 import { killsTheCluster } from '../../src/editor/extension/replay/learner-script.ts';
 
 /** By the name of their image and their folder. They are large, so a program for tests begins without them. */
@@ -49,7 +51,7 @@ export async function needsRealTime(folder: string): Promise<boolean> {
 }
 
 function readManifestsAndDockerfiles(cwd: string): readonly string[] {
-  return globSync(['**/*.{yaml,yml}', '**/Dockerfile'], { cwd }).map((file) =>
+  return globSync(['**/*.{yaml,yml}', '**/Dockerfile'], { cwd, exclude: [recordingFile, rulesFile] }).map((file) =>
     readFileSync(path.join(cwd, file), 'utf8'),
   );
 }

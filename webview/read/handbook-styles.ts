@@ -46,7 +46,8 @@ figure svg { min-width: 0; }
   .strip { grid-template-columns: 1fr 1fr; }
   section { margin-top: 20px; }
   h1, h2, h3, h4 { break-after: avoid; }
-  figure, pre, tr, .box, .commands, .question { break-inside: avoid; }
+  figure, pre, tr, .box, .commands li, .question { break-inside: avoid; }
+  .output.columns { font-size: clamp(5.5pt, var(--fitting), .8em); }
   figure svg, figure .dg { max-width: 420px; }
   .file pre { break-inside: auto; orphans: 4; widows: 4; }
   .book pre code, figure [role=img] { overflow: visible; }

@@ -1,8 +1,9 @@
 import type { JSX } from 'preact';
-import type { BookFile, TermView } from '../../src/editor/protocol/index.ts';
+import type { BookFile, CommandOutput, TermView } from '../../src/editor/protocol/index.ts';
 import { CodeBlock } from '../shared/code-block.tsx';
 import { CommandLine } from '../shared/command-line.tsx';
 import { pageLanguage, translate } from '../shared/translate.ts';
+import { Output } from './output.tsx';
 
 /** A file below its name. */
 export const FileListing = ({ path, content, anchor }: BookFile & { readonly anchor?: string }): JSX.Element => (
@@ -13,17 +14,18 @@ export const FileListing = ({ path, content, anchor }: BookFile & { readonly anc
 );
 
 interface CommandListProps {
-  readonly commands: readonly { readonly run: string; readonly purpose?: string }[];
+  readonly commands: readonly ({ readonly run: string; readonly purpose?: string } & Partial<CommandOutput>)[];
 }
 
 /** Commands as in a terminal, if there are any. */
 export const CommandList = ({ commands }: CommandListProps): JSX.Element | null =>
   commands.length === 0 ? null : (
     <ul class="commands" aria-label={translate('Commands')}>
-      {commands.map(({ run, purpose }, index) => (
+      {commands.map(({ run, purpose, prompt, lines = [] }, index) => (
         <li key={index}>
           {purpose && <div class="muted"># {purpose}</div>}
-          <CommandLine command={run} />
+          <CommandLine command={run} prompt={prompt} />
+          <Output lines={lines} />
         </li>
       ))}
     </ul>

@@ -51,9 +51,10 @@ export function PassageSection({ lessonId, number, passage, medium: { Picture, s
         <FileListing key={file.path} anchor={anchorOf(lessonId, file.path)} {...file} />
       ))}
       <Box look="task" title={translate('Task')} text={task} />
-      <CommandList commands={commands.map((run) => ({ run }))} />
+      <CommandList commands={commands.map((run, index) => ({ run, ...passage.outputs?.[index] }))} />
       {values.map(({ name, text }) => (
         <p key={name} class="muted">
+          {passage.outputs && `${translate('Example value')} `}
           <code>{name}</code>: <InlineMarkdown text={text} />
         </p>
       ))}

@@ -38,6 +38,20 @@ pre { font-family: inherit; }
 .commands { padding: 6px 12px; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-textCodeBlock-background); line-height: 1.45; list-style: none; }
 .commands code { border-block: 2px solid transparent; background: none; font-size: .87em; }
 .commands code::before { content: "$ " / ""; color: var(--vscode-descriptionForeground); }
+.commands code[data-prompt]::before { content: attr(data-prompt) " "; }
+.commands li { container-type: inline-size; }
+.output { --fitting: calc((100cqw - 12px) / var(--columns) / .61); margin: 4px -12px 6px; padding: 5px 0; border-block: 1px solid var(--line); background: var(--vscode-editor-background); font-size: .8em; white-space: pre-wrap; tab-size: 3; outline-offset: -1px; }
+li:last-child > .output { margin-bottom: -6px; border-bottom: 0; border-radius: 0 0 3px 3px; }
+.output samp { display: block; font-family: var(--vscode-editor-font-family); }
+.output samp > * { position: relative; display: block; padding: 0 8px 0 calc(27px + 4ch); text-indent: -4ch; }
+.output mark { color: inherit; background: color-mix(in srgb, var(--vscode-charts-yellow) 16%, transparent); font-weight: 700; outline: 1px dashed var(--vscode-contrastBorder, transparent); outline-offset: -1px; }
+.output mark::before { content: "►" / attr(data-label); position: absolute; left: 11px; text-indent: 0; }
+.output .cut { color: var(--vscode-descriptionForeground); font-family: var(--vscode-font-family); }
+.output .cut::after { content: " " attr(data-label); }
+@media screen {
+  .output.columns { overflow-x: auto; font-size: clamp(11px, var(--fitting), .8em); white-space: pre; }
+  .output.columns samp { width: max-content; min-width: 100%; }
+}
 details { margin: 0 0 12px; }
 details[open] { padding-left: 14px; border-left: 3px solid var(--line); }
 summary { width: fit-content; color: var(--vscode-textLink-foreground); font-size: .93em; cursor: pointer; }

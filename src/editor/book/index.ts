@@ -2,4 +2,12 @@ export { readBookLesson } from './book-lesson.ts';
 export { findPassage } from './find-passage.ts';
 export { arrangeHandbook } from './handbook.ts';
 export { passageText, plain, toSearchPassages } from './passage-text.ts';
-export { toPassages } from './passages.ts';
+export { commandsInBook, toPassages } from './passages.ts';
+export {
+  lineSigns,
+  type RecordedCommand,
+  type RecordedLine,
+  type Recording,
+  readRecording,
+  recordingFile,
+} from './recording.ts';

@@ -15,8 +15,7 @@ const nothingTold = {
 };
 
 /** A passage for each step, without files and pictures. That of a broken cluster has only the symptom. */
-export function toPassages(lesson: Lesson): readonly Passage[] {
-  const fill = standInsFor(lesson);
+export function toPassages(lesson: Lesson, fill = standInsFor(lesson)): readonly Passage[] {
   return lesson.steps.map((onScreen) => {
     const step = { ...onScreen, ...onScreen.inBook };
     const taskAt = step.hasTask ? step.body.lastIndexOf('\n\n') : step.body.length;
@@ -30,8 +29,7 @@ export function toPassages(lesson: Lesson): readonly Passage[] {
     };
     if (isBrokenCluster(lesson)) return { ...opening, ...nothingTold };
 
-    // A command that a milestone hides is a part of its solution.
-    const commands = step.commands.filter(({ run, shown }) => lesson.milestone === undefined || shown === run);
+    const commands = commandsInBook(lesson, step);
     const onlyCommands = commands.map(({ run }) => `\`${run}\``).join('\n\n');
     return {
       ...opening,
@@ -59,4 +57,10 @@ export function toPassages(lesson: Lesson): readonly Passage[] {
       hints: step.hints.at(-1) === onlyCommands ? [] : step.hints.map((hint) => fill(hint)),
     };
   });
+}
+
+/** The commands of a step that a reader sees. One that a milestone hides is a part of its solution. */
+export function commandsInBook(lesson: Lesson, { commands }: LessonStep): LessonStep['commands'] {
+  if (isBrokenCluster(lesson)) return [];
+  return commands.filter(({ run, shown }) => lesson.milestone === undefined || shown === run);
 }

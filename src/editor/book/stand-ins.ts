@@ -1,4 +1,4 @@
-/** A reader has no objects and has chosen no values. So `{{pod.status.podIP}}` becomes `‹pod IP›`. */
+/** A reader has no objects and has chosen no values. So `{{pod.status.podIP}}` becomes its recorded value, or `‹pod IP›`. */
 import { ownValue, withParticles } from '../../base/index.ts';
 import { type Lesson, type LessonObject, placeholder } from '../lessons/index.ts';
 
@@ -41,14 +41,15 @@ const nouns: Readonly<Record<string, readonly [string, string]>> = {
 const liveLink = /\[([^\][]*)\]\((?:#|[^(){]*\{\{)[^()]*\)/g;
 
 /** Returns a function that replaces the placeholders in a text of this lesson, and removes its links to the cluster. */
-export function standInsFor(lesson: Lesson): (text?: string) => string {
+export function standInsFor(lesson: Lesson, recorded?: ReadonlyMap<string, string>): (text?: string) => string {
   // A teacher's lesson may lack the language of the window.
   const isKorean = /\p{sc=Hangul}/u.test(lesson.title + lesson.summary);
   const nounOf = (word: string) => ownValue(nouns, word)?.[isKorean ? 1 : 0];
   const objects = lesson.steps.flatMap((step) => step.objects);
   const standIns = new Map(lesson.steps.flatMap(({ asks }) => asks).map(({ id }) => [id, `‹${nounOf(id) ?? id}›`]));
   const ofAsks = new Set(standIns.values());
-  const fill = (text: string) => text.replace(placeholder, (whole, name: string) => standIns.get(name) ?? whole);
+  const fill = (text: string) =>
+    text.replace(placeholder, (whole, name: string) => recorded?.get(name) ?? standIns.get(name) ?? whole);
 
   for (const object of objects) {
     const { id, resource, paths } = object;

@@ -15,6 +15,19 @@ export interface BookFile {
   readonly content: string;
 }
 
+/** A line that a command has printed. A `cut` has no text, and stands for lines that are left out. */
+export interface OutputLine {
+  readonly kind: 'plain' | 'marked' | 'cut';
+  readonly text: string;
+}
+
+/** What a command has printed in the lesson's recording. */
+export interface CommandOutput {
+  /** The prompt at which it was typed, if that is not the terminal's own. */
+  readonly prompt: string | undefined;
+  readonly lines: readonly OutputLine[];
+}
+
 /** A step as one reads it. Texts are Markdown, and empty if the step lacks them. */
 export interface Passage {
   readonly id: string;
@@ -26,6 +39,8 @@ export interface Passage {
   /** What stands for each value that a learner would choose, and what it means. */
   readonly values: readonly { readonly name: string; readonly text: string }[];
   readonly commands: readonly string[];
+  /** One for each command, if the lesson has a recording. */
+  readonly outputs?: readonly CommandOutput[] | undefined;
   readonly questions: readonly AnsweredQuestion[];
   /** An answer to an open question. */
   readonly answer: string;
@@ -52,7 +67,7 @@ export interface BookLesson {
   readonly passages: readonly Passage[];
   readonly summary: LessonSummaryView | undefined;
   readonly terms: readonly TermView[];
-  /** Why a file or the summary is missing. */
+  /** Why a file, the recording or the summary is missing. */
   readonly problems: readonly string[];
 }
 

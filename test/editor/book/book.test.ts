@@ -54,6 +54,25 @@ describe('a passage', () => {
     expect((await workPage(title, body)).passages[0]?.body).toBe(shown),
   );
 
+  const recording = `values: { name: mine, web.status.podIP: 10.244.1.2 }
+steps: { work: [{ run: "kubectl run {{name}}", output: "| <b>\\n~\\n> hint\\nK 힌트" }] }`;
+
+  it('has the values and the output of its recording', async () => {
+    const page = await workPage('Pods', '{{web.status.podIP}}, {{old}}', { 'recording.yaml': recording });
+    expect(page.passages).toMatchObject([{ body: '10.244.1.2, ‹pod A›', commands: ['kubectl run mine'] }]);
+    expect(/<samp>(.*)<\/samp>/.exec(await formatHandbook([page], 'en'))?.[1]).toBe(
+      '<span>&lt;b></span><span class="cut" data-label="lines omitted">…</span><mark data-label="Key line:">hint</mark>',
+    );
+  });
+
+  it.each([
+    ['kubectl run', 'kubectl get', []],
+    ['| <b>', 'b', ['recording.yaml, line 2: "b" has to begin with one of | > ~ K']],
+  ])('is shown without output if "%s" is "%s" in its recording', async (from, to, expected) => {
+    const { passages, problems } = await workPage('Pods', 'Why.', { 'recording.yaml': recording.replace(from, to) });
+    expect([passages.map(({ outputs }) => outputs?.[0]?.lines ?? []), problems]).toEqual([[[]], expected]);
+  });
+
   it('keeps the asterisks of code for the search', async () =>
     expect((await workPage('Pods', '```yaml\nschedule: */5 *\n```')).passages.map(passageText)[0]).toMatch(
       /^schedule: \*\/5 \* Run/,
@@ -106,6 +125,17 @@ describe.each(['en', 'ko'] as const)('the course as a book (%s)', async (languag
     const texts = passages.map((passage) => passageText({ ...passage, files: [] }));
     expect(texts.flatMap((text) => text.match(/\{\{[a-z][\w.]*\}\}|\S*\([가를는과와으]\)/g) ?? [])).toEqual([]);
     expect(book.flatMap(({ problems }) => problems)).toEqual([]);
+  });
+
+  it('has a recorded value in place of each stand-in', () => {
+    const recorded = passages.filter(({ outputs }) => outputs !== undefined);
+    expect(recorded.length).toBeGreaterThan(400);
+    expect(recorded.flatMap((passage) => passageText(passage).match(/‹.*?›.{0,30}/g) ?? [])).toEqual([]);
+  });
+
+  it('warns of real passwords in its own language', () => {
+    const login = book.find(({ id }) => id === 'docker-push')?.passages.find(({ id }) => id === 'login');
+    expect(login?.outputs?.[0]?.lines[0]?.text).toContain(language === 'ko' ? '비밀번호' : 'password');
   });
 
   it('has nothing of a broken cluster but its symptom', async () => {

@@ -27,6 +27,8 @@ export interface ShellRun {
   readonly command: Command;
   /** What it has printed, as plain text. */
   readonly output: string;
+  /** The same with its control sequences. */
+  readonly raw: string;
   /** Undefined until it has ended. */
   readonly exitCode: number | undefined;
 }
@@ -89,6 +91,9 @@ export class LabShell {
       command,
       get output() {
         return current.hasStarted ? plain(current.raw) : ''; // until then, it is the echo of the command
+      },
+      get raw() {
+        return current.hasStarted ? current.raw : '';
       },
       get exitCode() {
         return current.exitCode;

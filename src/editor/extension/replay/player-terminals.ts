@@ -7,11 +7,22 @@ const pauseMs = 150;
 /** A program that gets a line has so long to answer it. */
 const answerMs = 500;
 const lookMs = 5;
+const nodeLogin = /^(?:drydock )?ssh /;
+/** A node's prompt, or a question such as `[y/N]: `. */
+const nodePrompt = /(?:#|\]:) $/;
 
 /** A command with what it has printed. */
 export interface PrintedOutput {
   readonly command: Command;
   readonly output: string;
+}
+
+/** How a command has answered. */
+export interface CommandResult {
+  readonly output: string;
+  readonly hasFailed: boolean;
+  /** Its output with control sequences, which grows while it keeps running. Only the lab's terminals have it. */
+  readRaw?(): string;
 }
 
 /** The scripted learner's terminals. */
@@ -26,7 +37,7 @@ export interface Terminal {
   readonly program?: string | undefined;
   clear(): void;
   /** Resolves when the command has ended, or has printed something if it keeps running. */
-  run(command: Command): Promise<{ readonly output: string; readonly hasFailed: boolean }>;
+  run(command: Command): Promise<CommandResult>;
   /** Ends what still runs. */
   dispose(): void;
 }
@@ -82,7 +93,7 @@ export class PlayerTerminals {
         const run = shell.type(command);
         runs.push(run);
         await waitAt(shell, `"${command.run}" does not end`, () => run.exitCode !== undefined || isUnderWay(run));
-        return { output: run.output, hasFailed: (run.exitCode ?? 0) !== 0 };
+        return { output: run.output, hasFailed: (run.exitCode ?? 0) !== 0, readRaw: () => run.raw };
       },
       dispose: () => {
         if (shells.length === 0) return;
@@ -102,17 +113,24 @@ export class PlayerTerminals {
 /** `etcdctl watch` prints nothing until a key changes. */
 function isUnderWay({ command, output }: ShellRun): boolean {
   if (command.keepsRunning !== true && command.takesInput !== true) return false;
+  if (command.takesInput === true && nodeLogin.test(command.run)) return nodePrompt.test(output);
   return command.run.startsWith('etcdctl ') || output !== '';
 }
 
 async function sendInput(shell: LabShell, { run }: Command): ReturnType<Terminal['run']> {
   const before = shell.run?.output.length;
+  const rawBefore = shell.run?.raw.length;
   shell.sendLine(run);
   await shell.waiter.sleep(answerMs);
   // A node's commands, such as kubeadm join, may take longer. They end at a prompt, or at a question.
-  if (/^(?:drydock )?ssh /.test(shell.run?.command.run ?? ''))
-    await waitAt(shell, `"${run}" does not end`, () => shell.isAtPrompt || /(?:#|\]:) $/.test(shell.run?.output ?? ''));
-  return { output: shell.run?.output.slice(before) ?? '', hasFailed: false };
+  if (nodeLogin.test(shell.run?.command.run ?? ''))
+    await waitAt(
+      shell,
+      `"${run}" does not end`,
+      () => shell.isAtPrompt || nodePrompt.test(shell.run?.output.slice(before) ?? ''),
+    );
+  const readRaw = () => shell.run?.raw.slice(rawBefore) ?? '';
+  return { output: shell.run?.output.slice(before) ?? '', hasFailed: false, readRaw };
 }
 
 function waitAt(shell: LabShell, problem: string, holds: () => boolean): Promise<void> {

@@ -18,7 +18,7 @@ import {
   rightAnswersOf,
 } from '../../lessons/index.ts';
 import { type Action, type Command, type FileAction, type StepScript, textAfter } from './learner-script.ts';
-import type { Terminal } from './player-terminals.ts';
+import type { CommandResult, Terminal } from './player-terminals.ts';
 import type { Waiter } from './waiter.ts';
 
 /** The controllers get so long to act, before a command is repeated or a wrong turn is judged. */
@@ -29,6 +29,16 @@ const looking = /^(kubectl (get|describe|logs|exec|top)|helm (list|history)|etcd
 /** True for a failed command that may be tried again: it only reads, or it was refused for coming too soon. */
 export const isRepeatable = (line: string, output: string): boolean =>
   looking.test(line) || line.startsWith('curl ') || output.includes('please wait before attempting');
+
+/** A command as it was typed, with its answer. */
+export interface CommandRun {
+  readonly command: Command;
+  /** Where the open step has this line among its commands. */
+  readonly indexes: readonly number[];
+  /** What the placeholders stood for when it was typed. */
+  readonly values: Readonly<Record<string, string>>;
+  readonly result: CommandResult;
+}
 
 /** What a learner has in front of them. */
 export interface Desk {
@@ -42,6 +52,8 @@ export interface Desk {
   /** The pause before each command and edit of a solution. */
   readonly pauseMs?: number;
   onEdit?(file: string, before: string, after: string): void;
+  /** Hears of each command that has done what the script expects. */
+  onRun?(run: CommandRun): Promise<void>;
   /** The lesson's own folder, and the learner's copy. */
   readonly source: string;
   readonly folder: string;
@@ -164,25 +176,34 @@ async function runTrial({ scene }: Desk, { trial, fails }: Extract<Action, { tri
     throw new Error(`the trial should ${fails ? `fail with "${fails}"` : 'pass'}, but has ${phase}: ${report}`);
 }
 
+/** What the placeholders stand for now. */
+export function currentValues(desk: Desk, { progress }: LessonState = desk.sessions[0].state): CommandRun['values'] {
+  return { ...progress.values, ...Object.fromEntries(desk.unwritten ?? []), ...wordsOfFound(progress.found) };
+}
+
 /** A script types faster than pods start. So a command that needs one is tried again if it fails. */
 async function run(desk: Desk, command: Command, expected: readonly string[]): Promise<void> {
-  const filled = ({ progress }: LessonState, line = command.run) =>
-    fillIn(line, { ...progress.values, ...Object.fromEntries(desk.unwritten ?? []), ...wordsOfFound(progress.found) });
+  const filled = (state: LessonState) => fillIn(command.run, currentValues(desk, state));
   await waitFor(desk, `"${command.run}" names something that is not found`, (state) => !filled(state).includes('…'));
   const problem = () =>
     `"${command.run}" ${command.until === undefined ? 'fails' : `does not print "${command.until}"`}`;
   const attempt = async () => {
-    const line = filled(desk.sessions[0].state);
-    for (const [index, shown] of writtenStep(desk).commands.entries())
-      if (filled(desk.sessions[0].state, shown.run) === line) desk.typed?.add(index);
-    const { output, hasFailed } = await desk.terminal.run({ ...command, ...inputRoleOf(desk, line), run: line });
+    const values = currentValues(desk);
+    const line = fillIn(command.run, values);
+    const indexes = writtenStep(desk).commands.flatMap((shown, index) =>
+      fillIn(shown.run, values) === line ? [index] : [],
+    );
+    for (const index of indexes) desk.typed?.add(index);
+    const typed = { ...command, ...inputRoleOf(desk, line), run: line };
+    const result = await desk.terminal.run(typed);
+    const { output, hasFailed } = result;
     await desk.settled();
     if (command.until !== undefined && !output.includes(command.until)) return false;
     for (const id of command.copies ?? []) copyValue(desk, id, output);
-    if (command.until !== undefined) return true;
-    if (!hasFailed || expected.some((text) => output.includes(text))) return true;
-    if (!isRepeatable(command.run, output)) throw new Error(problem());
-    return false;
+    const isExpected = command.until !== undefined || !hasFailed || expected.some((text) => output.includes(text));
+    if (isExpected) await desk.onRun?.({ command: typed, indexes, values, result });
+    else if (!isRepeatable(command.run, output)) throw new Error(problem());
+    return isExpected;
   };
   await desk.waiter.until(problem, attempt, settleMs);
 }
@@ -200,7 +221,7 @@ function inputRoleOf({ sessions, terminal }: Desk, line: string): Pick<Command, 
 }
 
 /** The open step with its {{names}}. */
-const writtenStep = ({ lesson, sessions: [{ state }] }: Desk) =>
+export const writtenStep = ({ lesson, sessions: [{ state }] }: Desk): LessonState['step'] =>
   lesson.steps.find(({ id }) => id === state.step.id) ?? state.step;
 
 /** Leaves the input box empty if the lesson can tell the value from the work. */

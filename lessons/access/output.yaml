@@ -1,0 +1,2 @@
+who:
+  - { of: whoami, mark: Username, hide: credential-id }

@@ -1,0 +1,4 @@
+select:
+  - { of: --show-labels, mark: app=kubia }
+sets:
+  - { of: notin, mark: forgotten }

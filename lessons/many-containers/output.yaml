@@ -1,0 +1,5 @@
+compose:
+  - { of: up -d, mark: Started }
+  - { of: logs, varies: length }
+kill:
+  - { of: ps, mark: fleet-web }

@@ -1,0 +1,2 @@
+rooms:
+  - { of: get namespaces, mark: default }

@@ -1,0 +1,2 @@
+contexts:
+  - { of: get-contexts, mark: "*" }

@@ -1,0 +1,36 @@
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { lessonsFolder } from '../../scripts/lesson/course.ts';
+import { recordLesson } from '../../scripts/lesson/output/record-lesson.ts';
+import { playLesson } from '../../scripts/lesson/play-lesson.ts';
+import { buildProgram } from '../tools/kubectl/cluster.ts';
+
+vi.setConfig({ testTimeout: 600_000 });
+const program = await buildProgram();
+afterAll(program.remove);
+
+it('records a teacher’s lesson, keeps a true recording, and reports and replaces a stale one', async () => {
+  const home = mkdtempSync(path.join(tmpdir(), 'drydock-teacher-'));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const folder = path.join(home, 'heal-and-scale');
+  cpSync(path.join(lessonsFolder, 'heal-and-scale'), folder, { recursive: true });
+  const file = path.join(folder, 'recording.yaml');
+  const record = () => recordLesson(folder, { program }).then(() => readFileSync(file, 'utf8'));
+  rmSync(file);
+
+  const first = await record();
+  expect(await record()).toBe(first);
+
+  writeFileSync(file, first.replace('RESTARTS', 'REBOOTS'));
+  await playLesson(folder, { program });
+  expect(log.mock.calls.join('\n')).toMatch(/prints other lines\n- NAME.*REBOOTS.*\n\+ NAME.*RESTARTS/);
+  expect(await record()).not.toContain('REBOOTS');
+
+  writeFileSync(path.join(folder, 'output.yaml'), 'apply: [{ of: get pods, mark: Flying }]');
+  await expect(record()).rejects.toThrow('does not print "Flying"');
+  writeFileSync(path.join(folder, 'output.yaml'), 'apply: [{ of: get pods, run: 9 }]');
+  await expect(record()).rejects.toThrow('does not run "kubectl get pods" 9 times');
+});
