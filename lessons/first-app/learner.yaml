@@ -5,6 +5,9 @@ inside:
   wrong:
     - { do: [kubectl exec kubia -- hostname], meets: asked }
   sees: ["You've hit kubia"]
+port-forward:
+  wrong:
+    - { do: [kubectl exec kubia -- curl -sS localhost:8080], meets: tunnel }
 old-command:
   sees: ["unknown flag: --generator"]
 typo:

@@ -48,7 +48,8 @@ steps:
       - { run: "kubectl port-forward pod/kubia 8888:8080", keepsRunning: true }
       - curl http://localhost:8888
     checks:
-      - { id: asked, logs: run=kubia, contains: Received request, grows: true }
+      - { id: tunnel, request: { command: kubectl port-forward, resource: pods, name: kubia } }
+      - { id: asked, logs: run=kubia, contains: Received request, grows: true, after: tunnel }
     covers: [port-forward]
   - id: old-command
     type: observe

@@ -17,7 +17,7 @@ file:
           image: nginx:1.28
 commands:
   - run: kubectl apply -f pod.yaml
-    purpose: { en: Create the pod, ko: 파드 생성 }
+    purpose: { en: Create the pod from the file instead of with kubectl run, ko: kubectl run 대신 위의 파일로 파드 생성 }
   - run: kubectl get pods -o wide
     purpose: { en: "Status, IP and node", ko: "상태, IP, 노드 조회" }
   - run: kubectl describe pod demo

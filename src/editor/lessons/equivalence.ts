@@ -1,12 +1,15 @@
 // Other spellings of the same work.
+import { dockerNameOf } from '../../formats/index.ts';
 import { compareQuantities, isQuantity, parseLabelSelector, parseQuantity } from '../../kubernetes/api/index.ts';
 
 /** Only these fields hold quantities. In a label or a ConfigMap, 1.0 is not 1. */
 const quantityPath = /\.(?:requests|limits|hard|used|capacity|allocatable)\.|\.sizeLimit$/;
+const imagePath = /(?:^status|[cC]ontainers\.\d+)\.image$/;
 
-/** True if two values of the field at `path` mean the same, such as 1000m and 1. */
+/** True if two values of the field at `path` mean the same, such as 1000m and 1, or nginx and nginx:latest. */
 export function isSameValue(path: string, a: string, b: string): boolean {
   if (a === b) return true;
+  if (imagePath.test(path)) return dockerNameOf(a) === dockerNameOf(b);
   const areQuantities = quantityPath.test(path) && isQuantity(a) && isQuantity(b);
   return areQuantities && compareQuantities(parseQuantity(a), parseQuantity(b)) === 0;
 }

@@ -13,7 +13,7 @@ import { missing, passed, pending } from './check-result.ts';
 import { type ClusterView, eventsAbout, objectsOf, packetsOf, podsOf, valueAt } from './cluster-view.ts';
 import { evaluateEnv, evaluateExec } from './container-check.ts';
 import { isSameAnswer, isSameSelector, isSameValue } from './equivalence.ts';
-import { describeField } from './field-words.ts';
+import { describeDifference, describeField } from './field-words.ts';
 import { podsByFormerName, withFormerNames } from './former-pods.ts';
 import { findPreferenceError, namesBefore, objectKey } from './found-object.ts';
 import type { Baseline, CheckOf, CheckResult, LessonCheck, LessonResource } from './lesson-check.ts';
@@ -341,20 +341,8 @@ function evaluateObject(check: CheckOf<'object'>, view: ClusterView, tellsAnswer
     if (isCount && String(value ?? 0) === String(wanted)) continue;
     if (value === undefined && !isCount && path.startsWith('status.'))
       return missing('The status of {0} does not show this yet.', object.metadata.name);
-    return value === undefined && !isCount
-      ? missing(
-          '{0}: {1} is not there yet. It should be {2}.',
-          object.metadata.name,
-          describeField(path),
-          String(wanted),
-        )
-      : missing(
-          '{0}: {1} is {2}. It should be {3}.',
-          object.metadata.name,
-          describeField(path),
-          String(value ?? 0),
-          String(wanted),
-        );
+    const found = value === undefined && !isCount ? undefined : String(value ?? 0);
+    return { passed: false, missing: describeDifference(object, path, found, String(wanted)) };
   }
   for (const path of [...check.has, ...check.atMost.keys()])
     if (valueAt(object, path) === undefined)
@@ -470,6 +458,8 @@ function evaluateCondition(check: CheckOf<'condition'>, view: ClusterView): Chec
     | undefined;
   const status = conditions?.find(({ type }) => type === check.condition)?.status;
   if (status === undefined) return missing('{0} has no condition {1} yet.', object.metadata.name, check.condition);
+  if (check.condition === 'Ready' && check.status === 'True' && status !== 'True')
+    return missing('{0} is not ready yet.', object.metadata.name);
   return status === check.status
     ? passed
     : missing('{0}: {1} is {2}. It should be {3}.', object.metadata.name, check.condition, status, check.status);

@@ -1,4 +1,5 @@
 import { type Message, message } from '../../base/index.ts';
+import type { KubernetesObject } from '../../kubernetes/api/index.ts';
 
 /** The fields that checks often ask for, by the end of their paths. A group in a pattern is a value of the words. */
 const knownFields: readonly (readonly [RegExp, (...parts: readonly string[]) => Message])[] = [
@@ -36,4 +37,20 @@ export function describeField(path: string): Message {
   }
   const name = path.split(/(?<!\\)\./).findLast((key) => !/^\d+$/.test(key));
   return message('the field “{0}”', plainKey(name ?? path));
+}
+
+/** Says that a field has another value, or none. Most of a pod's spec can't be changed, so it adds the way out. */
+export function describeDifference(
+  { kind, metadata: { name, namespace = 'default', ownerReferences } }: KubernetesObject,
+  path: string,
+  found: string | undefined,
+  wanted: string,
+): Message {
+  const difference =
+    found === undefined
+      ? message('{0}: {1} is not there yet. It should be {2}.', name, describeField(path), wanted)
+      : message('{0}: {1} is {2}. It should be {3}.', name, describeField(path), found, wanted);
+  const isOwnPodSpec = kind === 'Pod' && ownerReferences === undefined && path.startsWith('spec.');
+  if (!isOwnPodSpec) return difference;
+  return message('{0} Before you create it again: {1}', difference, `kubectl delete pod ${name} -n ${namespace}`);
 }

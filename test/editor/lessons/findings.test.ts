@@ -7,6 +7,7 @@ import type { PacketTrace } from '../../../src/kubernetes/api/index.ts';
 import type { Client } from '../../../src/kubernetes/client/index.ts';
 
 const podOf = (name: string, container: object) => ({
+  kind: 'Pod',
   metadata: { name, uid: name },
   spec: { containers: [{ name: 'app', ...container }] },
   status: {
@@ -16,7 +17,10 @@ const podOf = (name: string, container: object) => ({
 });
 const targetPorts = Object.entries({ web: 8080, wrong: 81 });
 const objects: Readonly<Record<string, readonly object[]>> = {
-  pods: [podOf('web', {}), podOf('pay', { envFrom: [{ secretRef: { name: 'pay' } }] })],
+  pods: [
+    podOf('web', { image: 'docker.io/me/web:latest' }),
+    podOf('pay', { envFrom: [{ secretRef: { name: 'pay' } }] }),
+  ],
   secrets: [{ kind: 'Secret', metadata: { name: 'pay' }, data: { TOKEN: btoa('new'), OLD: btoa('old') } }],
   services: targetPorts.map(([name]) => ({ metadata: { name }, spec: { ports: [{ port: 80, protocol: 'TCP' }] } })),
   endpointslices: targetPorts.map(([name, port]) => ({
@@ -46,6 +50,15 @@ async function findingOf(type: string, check: string): Promise<string | undefine
 }
 
 beforeAll(loadCel);
+
+it('accepts each spelling of an image, and says how to replace a pod with another one', async () => {
+  const findingFor = (image: string) =>
+    findingOf('do', `object: pods/web, equals: { spec.containers.0.image: "${image}" }`);
+  expect(await findingFor('me/web')).toBe('passed');
+  expect(await findingFor('me/web:2')).toBe(
+    'web: the image is docker.io/me/web:latest. It should be me/web:2. Before you create it again: kubectl delete pod web -n default',
+  );
+});
 
 it.each([
   ['do', 'endpoints: wrong, ready: 1', 'passed'],

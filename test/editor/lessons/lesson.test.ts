@@ -258,7 +258,7 @@ describe('checks', () => {
     expect(saidOf(['status.hostIPs.0.ip'])).toBe('The status of a does not show this yet.');
     expect(saidOf(['spec.tolerations'])).toBe('a: the field “tolerations” is not there yet.');
     expect(saidOf([], new Map([['spec.template.spec.containers.0.image', 'nginx']]))).toBe(
-      'a: the image is not there yet. It should be nginx.',
+      'a: the image is not there yet. It should be nginx. Before you create it again: kubectl delete pod a -n default',
     );
     expect(saidOf([], new Map([['metadata.labels.app', 'web']]))).toBe(
       'a: the label “app” is kubia. It should be web.',

@@ -79,6 +79,15 @@ it('an image of the user without its tag, or only in Docker', () => {
   `);
 });
 
+it.each([
+  ['image-only-in-docker', 'cart'],
+  ['image-own', 'carts'],
+])('%s says that a loaded image needs another pull policy', (id, image) =>
+  expect(explain(id, image, undefined, '; your image cart:latest is only in Docker')).toContain(
+    '“minikube image load cart:latest”. The pod also needs imagePullPolicy: IfNotPresent.',
+  ),
+);
+
 it('asks for no push or load that was done after the node’s last try', () => {
   const stale = '; your image me/till:latest is only in Docker';
   expect(explain('image-pushed-since', 'me/till', undefined, stale)).toMatchInlineSnapshot(`

@@ -6,6 +6,8 @@ import type { PodSource } from '../pod-source.ts';
 import { wrongField } from '../proofs.ts';
 import type { Explanation, Fix } from '../reason.ts';
 
+const policyField = 'imagePullPolicy: IfNotPresent';
+
 /** A missing image that the user has under nearly that name, or only in Docker. */
 export function explainOwnImage(
   container: ContainerView,
@@ -31,7 +33,7 @@ export function explainOwnImage(
     const path = fieldIn(source, container, field);
     return path === undefined ? [] : [{ path, value }];
   });
-  const title = message('Change to {0}', isExact ? 'imagePullPolicy: IfNotPresent' : own.name);
+  const title = message('Change to {0}', isExact ? policyField : own.name);
   const change: readonly Fix[] =
     source && changes.length > 0 ? [{ kind: 'change', title, object: source.ref, changes }] : [];
   const fixes = [...change, ...openSource(source)];
@@ -40,7 +42,9 @@ export function explainOwnImage(
       id: 'image-only-in-docker',
       lesson: 'docker-push/registries',
       sentence: message('The image {0} is only in Docker, where the nodes do not look.', image),
-      more: message('Bring it to the nodes with “{0}”.', command),
+      more: needsPolicy
+        ? message('Bring it to the nodes with “{0}”. The pod also needs {1}.', command, policyField)
+        : message('Bring it to the nodes with “{0}”.', command),
       short: message('image not on node'),
       fixes,
     };
@@ -60,8 +64,15 @@ export function explainOwnImage(
 
 function suggestionOf({ name, place }: OwnImage, command: string, needsPolicy: boolean): Message {
   if (place === 'only in Docker')
-    return message('Did you mean {0}? It is only in Docker, so also run “{1}”.', name, command);
+    return needsPolicy
+      ? message(
+          'Did you mean {0}? It is only in Docker, so run “{1}”. The pod also needs {2}.',
+          name,
+          command,
+          policyField,
+        )
+      : message('Did you mean {0}? It is only in Docker, so also run “{1}”.', name, command);
   return needsPolicy
-    ? message('Did you mean {0}? It also needs {1}.', name, 'imagePullPolicy: IfNotPresent')
+    ? message('Did you mean {0}? It also needs {1}.', name, policyField)
     : message('Did you mean {0}?', name);
 }
