@@ -37,6 +37,7 @@ const english = new Set(
   cert-manager cloud-controller-manager kube-state-metrics metrics-server node-exporter node-a
   Prometheus Grafana Loki GitOps PV PVC Liveness Readiness Startup
   Flannel Calico openssl pods s conntrack cron dockershim keep-alive seccomp systemd tar veth
+  Go linux amd64 cpus memory plain v
   GitHub AWS GCP Enter Ctrl-C A B MB KiB Gi Mi m
   `
     .split(/\s+/)
@@ -90,9 +91,9 @@ describe('in Korean, no English is left', () => {
       'webview',
     ];
     const keys = new Set(readSourceFiles(...folders).flatMap(messageKeys));
-    const texts = textsOf('media/l10n/bundle.l10n.ko.json').filter(
-      ([key]) => keys.has(key) && !key.endsWith(serverKeySuffix),
-    );
+    const inSource = new Set(readSourceFiles('src').flatMap(messageKeys));
+    const isForTerminal = (key: string) => key.endsWith(serverKeySuffix) || (inSource.has(key) && !keys.has(key));
+    const texts = textsOf('media/l10n/bundle.l10n.ko.json').filter(([key]) => !isForTerminal(key));
     expect(texts.length).toBeGreaterThan(3000);
     expect(left(texts)).toEqual([]);
   });

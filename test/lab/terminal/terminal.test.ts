@@ -654,7 +654,7 @@ describe('A second terminal', () => {
     expect(await decision('json')).toContain('The pod needs a node with a=b.');
     await korean.run('kubectl delete pod typo picky --wait=false');
 
-    korean.type('docker login\r');
+    korean.type('docker login -u other\r');
     await korean.shows('실제 비밀번호는 입력하지 마세요');
   });
 
