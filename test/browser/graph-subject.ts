@@ -105,6 +105,8 @@ async function checkInView(panel: GraphPage): Promise<void> {
       assert.match(await subjectInView(page), new RegExp(name), `${kind} ${name} in ${view}`);
     }
     assert.equal(await page.getByText(/bystander|flannel/).count(), 0, `other system apps in ${view}`);
+    const count = view === 'apps' ? 11 : 9;
+    assert.match((await page.locator('span.summary').textContent()) ?? '', new RegExp(`of ${count} pods`), view);
   }
 }
 

@@ -266,9 +266,13 @@ export class Stage {
   /** Draws what all tabs have: the counts of pods and problems. They include the rows that a packet hides. */
   private showSummary(isWide: boolean, rows?: readonly Pick<PlannedRow, 'app' | 'count'>[]): void {
     const { census } = this;
+    // In other tabs, a component that a step is about is not drawn as a pod.
+    const hasSubjectRow = !this.grid.hidden || !this.list.root.hidden;
     const counted =
       rows ??
-      census.apps.filter((app) => this.isShown(app)).map((app) => ({ app, count: countApp(app, census.isLost) }));
+      census.apps
+        .filter((app) => this.isShown(app, hasSubjectRow))
+        .map((app) => ({ app, count: countApp(app, census.isLost) }));
     document.body.classList.toggle('narrow', !isWide);
     const { own, showsAll } = this.lessonFilter;
     const hiddenProblems = this.reasons.troubles.filter(({ app }) => this.isHiddenByLesson(app)).length;
@@ -447,10 +451,10 @@ export class Stage {
     this.go({ row: this.plan?.rows.findIndex(({ app }) => app.id === focusedId) ?? -1, column: -1 });
   }
 
-  private isShown(app: App): boolean {
+  private isShown(app: App, hasSubjectRow = true): boolean {
     const { showsSystem, hidden } = this.filter;
     const leftovers = this.lessonFilter.showsAll ? undefined : this.leftovers;
-    return isAppShown(app, { showsSystem, hidden, leftovers, subject: this.subject });
+    return isAppShown(app, { showsSystem, hidden, leftovers, subject: hasSubjectRow ? this.subject : undefined });
   }
 
   private isHiddenByLesson(app: App | undefined): boolean {

@@ -344,7 +344,7 @@ function guessOf(lesson: Lesson, { step, progress }: LessonState): LessonStepVie
     question: asked,
     text,
     isRight,
-    reply: isRight ? reply : `${t('Right answer')}: ${answer}  \n${reply}`,
+    reply: isRight ? reply : `${t('Right answer')}: ${answer}\n\n${reply}`,
   };
 }
 
