@@ -3,11 +3,19 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { unescape as unescapeMark } from 'node:querystring';
 import { fillIn, placeholder } from '../../src/editor/lessons/fill-in.ts';
-import { allChecksOf, findMark, type Lesson, type LessonStep, noProgress } from '../../src/editor/lessons/index.ts';
+import {
+  allChecksOf,
+  findMark,
+  type Lesson,
+  type LessonStep,
+  noProgress,
+  prerequisitesOf,
+} from '../../src/editor/lessons/index.ts';
 import { isInferable, withTypedValues } from '../../src/editor/lessons/infer-values.ts';
 import { fileButtonsOf, hiddenPathsOf, terminalPathOf } from '../../src/editor/lessons/shown-text.ts';
 import { decodeTextFile } from '../../src/formats/index.ts';
 import { lessonsFolder } from './course.ts';
+import { findMarkupMistakes } from './markup-mistakes.ts';
 import type { StepScript } from '../../src/editor/extension/replay/learner-script.ts';
 
 type Rule = (step: LessonStep, lesson: Lesson, read: (file: string) => string) => readonly string[];
@@ -17,7 +25,7 @@ export function reportDeadEnds(source: string, translations: readonly Lesson[], 
   const read = (file: string) => decodeTextFile(readFileSync(path.join(source, file)), file);
   reportFindings(
     source,
-    translations.flatMap((lesson) => findDeadEnds(lesson, read)),
+    translations.flatMap((lesson) => [...findDeadEnds(lesson, read), ...findMarkupMistakes(lesson, source)]),
     log,
   );
 }
@@ -74,8 +82,8 @@ const brokenLinks: Rule = (step, lesson, read) =>
     return findMark(file, read(file), unescapeMark(mark)) ? [] : `"${file}" has no "${mark}" for its link to select`;
   });
 
-const unknownValues: Rule = (step, { steps }) => {
-  const known = steps.slice(0, steps.indexOf(step) + 1).flatMap(({ asks, objects }) => [...asks, ...objects]);
+const unknownValues: Rule = (step, lesson) => {
+  const known = [...prerequisitesOf(lesson, step.id), step].flatMap(({ asks, objects }) => [...asks, ...objects]);
   return [...step.commands, ...step.afterRestart].flatMap(({ run }) => {
     const names = [...run.matchAll(placeholder)].map(([, name = '']) => name.split('.')[0]);
     const isKnown = names.every((name) => known.some(({ id }) => id === name));

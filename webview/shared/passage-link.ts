@@ -6,6 +6,6 @@ export interface PassageLink {
 
 /** Reads the target of a link, such as `lesson:helm` or `lesson:debugging/events`. Undefined for any other target. */
 export function parsePassageLink(target: string): PassageLink | undefined {
-  const [, lessonId, step] = /^lesson:([a-z0-9.-]+)(?:\/([a-z0-9-]+))?$/.exec(target) ?? [];
+  const [, lessonId, step] = /^lesson:((?:teacher\.)?[a-z0-9-]+)(?:\/([a-z0-9-]+))?$/.exec(target) ?? [];
   return lessonId === undefined ? undefined : { lessonId, step };
 }

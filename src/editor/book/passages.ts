@@ -48,11 +48,13 @@ export function toPassages(lesson: Lesson, fill = standInsFor(lesson)): readonly
       answer: fill(step.compare),
       result: fill(step.result),
       today: fill(step.today),
-      notes: step.notes.map(({ title, body }, index) => ({
-        id: `${step.id}.${index + 1}`,
-        title: fill(title),
-        body: fill(body),
-      })),
+      notes: step.notes
+        .filter(({ body }) => body !== '')
+        .map(({ title, body }, index) => ({
+          id: `${step.id}.${index + 1}`,
+          title: fill(title),
+          body: fill(body),
+        })),
       // Hints that only lead to the commands above tell a reader nothing.
       hints: step.hints.at(-1) === onlyCommands ? [] : step.hints.map((hint) => fill(hint)),
     };

@@ -12,7 +12,7 @@ export const isFinished = (lesson: Lesson, progress: LessonProgress): boolean =>
 /** True if a lesson is finished, and the learner is not taking it again. */
 export function isAtFinish(lesson: Lesson, progress: LessonProgress): boolean {
   const doneSteps = doneStepsOf(lesson, progress);
-  return lesson.steps.every(({ id, added, isOptional }) => added > 0 || isOptional || doneSteps.includes(id)); // the last step is neither
+  return lesson.steps.every(({ id, added, isOptional }) => added > 0 || isOptional || doneSteps.includes(id)); // the last step is neither added nor optional
 }
 
 /** The open required steps of a finished lesson. */

@@ -84,7 +84,8 @@ function parseBothForms(lines: readonly string[], firstLine: number): Section {
       lines.map((line, index) => (prose[index] === '' ? line : change(line))),
       firstLine,
     );
-  const forBook = (line: string): string => (namedLine.test(line) ? line : withoutDirections(line));
+  const forBook = (line: string): string =>
+    line === lines[0] || namedLine.test(line) ? line : withoutDirections(line);
   return { ...parseWith(withDirections), inBook: parseWith(forBook) };
 }
 

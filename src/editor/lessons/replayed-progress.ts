@@ -29,9 +29,10 @@ export function withReplay(
   const everDone = [...new Set([...doneStepsOf(lesson, own), ...own.reopenedSteps])];
   const replayed = prerequisitesOf(lesson, target.stepId);
   // The player leaves optional steps out. Those that the learner has done keep their ticks, answers and names.
-  const kept = lesson.steps
-    .slice(0, indexOf(lesson, target))
-    .filter((step) => !replayed.includes(step) && everDone.includes(step.id));
+  const leftOut = lesson.steps.slice(0, indexOf(lesson, target)).filter((step) => !replayed.includes(step));
+  // But not if an open step builds on their work, which the new lab lacks.
+  const needed = leftOut.filter(({ id }) => !everDone.includes(id)).flatMap(({ id }) => prerequisitesOf(lesson, id));
+  const kept = leftOut.filter((step) => everDone.includes(step.id) && !needed.includes(step));
   const keptNames = kept.flatMap(({ asks, objects }) => [...asks, ...objects]).map(({ id }) => id);
   const keptOf = <T>(byName: Readonly<Record<string, T>>) =>
     Object.fromEntries(Object.entries(byName).filter(([name]) => keptNames.includes(name)));

@@ -13,9 +13,10 @@ export const withDirections = (line: string): string =>
 
 /** A line of prose as the book shows it. */
 export function withoutDirections(line: string): string {
-  const rest = line.replace(codeOrDirection, (whole, direction: string | undefined) =>
-    direction === undefined ? whole : '',
-  );
+  const rest = line.replace(codeOrDirection, (whole, direction: string | undefined, space: string, at: number) => {
+    if (direction === undefined) return whole;
+    return at === 0 || line[at - 1] === ' ' ? '' : space;
+  });
   if (rest === line) return line;
   return emptyItem.test(rest.trimEnd()) ? '' : rest.trimEnd();
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { readCourseFile, readGlossary, readLessons } from '../../../scripts/lesson/course.ts';
+import { readGlossary, readLessons } from '../../../scripts/lesson/course.ts';
+import { findMarkupMistakes } from '../../../scripts/lesson/markup-mistakes.ts';
 import { toPassages, toSearchPassages } from '../../../src/editor/book/index.ts';
 import { parseLesson, withTerms } from '../../../src/editor/lessons/index.ts';
 import { searchPassages } from '../../../webview/course/search-passages.ts';
-import { parsePassageLink } from '../../../webview/shared/passage-link.ts';
 
 const lessonOf = (one: string, two = '') =>
   parseLesson(
@@ -40,6 +40,7 @@ describe('a note', () => {
 describe('a direction for the screen', () => {
   it.each([
     ['A. <screen>Scroll `up`.</screen> B.', 'A. Scroll `up`. B.', 'A. B.'],
+    ['A.<screen> B.</screen> C.', 'A. B. C.', 'A. C.'],
     ['<screen>Look.</screen> A. <screen>Press.</screen>', 'Look. A. Press.', 'A.'],
     ['A.\n- task: <screen>Press.</screen>', 'A.\n\nPress.', 'A.'],
     ['- A.\n- <screen>Press.</screen>', '- A.\n- Press.', '- A.'],
@@ -55,20 +56,17 @@ describe('a direction for the screen', () => {
   });
 });
 
-describe.each(['en', 'ko'] as const)('the course in %s', async (language) => {
-  const lessons = await readLessons(language);
+it.each([
+  ['[a](lesson:lables)', 'opens no passage'],
+  ['[a](lesson:labels/nope)', 'opens no passage'],
+  ['[a](lesson:teacher.labels)', 'opens no passage'],
+  ['<screen>a\nb</screen>', 'on one line'],
+  ['### Note: A', 'begins with exactly'],
+  ['### note: A\n![a](pictures/a.yaml)', 'cannot show a picture'],
+])('a teacher is warned of %j', (text, warning) =>
+  expect(findMarkupMistakes(lessonOf(text), 'class/x')).toEqual([expect.stringContaining(warning)]),
+);
 
-  it('closes each direction', () =>
-    expect(lessons.filter((lesson) => /<\/?screen>/.test(JSON.stringify(lesson))).map(({ id }) => id)).toEqual([]));
-
-  it('links only to passages that exist', () => {
-    const targets = lessons.flatMap(
-      ({ id }) => readCourseFile(id, `${language}.md`).match(/(?<=\]\()lesson:[^)]*/g) ?? [],
-    );
-    const exists = (target: string) => {
-      const { lessonId, step } = parsePassageLink(target) ?? {};
-      return lessons.find(({ id }) => id === lessonId)?.steps.some(({ id }) => id === (step ?? id));
-    };
-    expect(targets.filter((target) => !exists(target))).toEqual([]);
-  });
-});
+it.each(['en', 'ko'] as const)('the course has no mistake in its notes, links and directions (%s)', async (language) =>
+  expect((await readLessons(language)).flatMap((lesson) => findMarkupMistakes(lesson, lesson.id))).toEqual([]),
+);

@@ -40,6 +40,11 @@ const idsOf = (steps: readonly { id: string }[]) => steps.map(({ id }) => id);
 const finished = withDone('first', 'second', 'recap');
 
 describe('optional steps', () => {
+  it('do not open after a replay that has left out the work that they need', () => {
+    const progress = withReplay(lesson, withDone('first', 'extra'), noProgress, { stepId: 'second', isShown: false });
+    expect(mayOpen(lesson, 'more', progress)).toBe(false);
+  });
+
   it('cannot end a lesson', () =>
     expect(() => lessonOf([work('a', { optional: true })])).toThrow('cannot be optional'));
 
@@ -78,7 +83,7 @@ describe('optional steps', () => {
   });
 
   it('keep their ticks and answers when a later step is retried', () => {
-    const own = { ...withDone('first', 'extra'), texts: { 'extra/c': 'mine' } };
+    const own = { ...withDone('first', 'extra', 'more'), texts: { 'extra/c': 'mine' } };
     expect(withReplay(lesson, own, noProgress, { stepId: 'second', isShown: false })).toMatchObject({
       doneSteps: own.doneSteps,
       texts: own.texts,
