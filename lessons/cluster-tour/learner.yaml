@@ -6,6 +6,16 @@ stop-one:
   values: { copies: "3" }
   wrong:
     - { do: [kubectl scale deployment/kubia --replicas=3], meets: early, undo: [kubectl scale deployment/kubia --replicas=2] }
+    # On the way back, the Deployment's status lags behind its pods.
+    - do:
+        - kubectl scale deployment/kubia --replicas=3
+        - kubectl rollout status deployment/kubia
+        - kubectl apply -f files/stop-scheduler.yaml
+        - { passed: stopped }
+        - kubectl exec client -- curl -sS http://kubia
+        - { passed: asked }
+        - kubectl scale deployment/kubia --replicas=2
+      meets: more
   sees: ["You've hit kubia-"]
   instead:
     - kubectl apply -f files/stop-scheduler.yaml

@@ -44,10 +44,10 @@ steps:
       - { run: "kubectl scale deployment/kubia --replicas={{copies}}", shown: "" }
       - { run: "kubectl exec client -- curl -sS http://kubia", hasButton: true }
     objects:
-      - { id: waiting, new: pods -l app=kubia }
+      - { id: waiting, new: pods -l app=kubia, prefer: "!has(object.spec.nodeName)" }
     checks:
       - { id: stopped, absent: pods/kube-scheduler-node-1, namespace: kube-system }
-      - { id: more, object: deployments.apps/kubia, equals: { status.replicas: "{{copies}}" } }
+      - { id: more, object: deployments.apps/kubia, equals: { spec.replicas: "{{copies}}", status.replicas: "{{copies}}" } }
       - { id: asked, logs: app=kubia, contains: Received request, grows: true, after: stopped }
     keeps:
       - { id: early, pods: app=kubia, ready: 2 }
