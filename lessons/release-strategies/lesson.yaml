@@ -45,6 +45,7 @@ steps:
       - { id: mixed, cel: "!has(object.spec.selector.slot)", of: services/shop }
   - id: share
     type: do
+    problems: [request-failed]
     guess: guess
     leavesRiddle: true
     files: [files/trial.yaml]
@@ -57,6 +58,7 @@ steps:
       - { id: called, logs: track=trial, contains: GET }
   - id: canary
     type: read
+    problems: [request-failed]
   - id: abort
     type: repair
     commands:
