@@ -4,29 +4,60 @@ import { fillPlaceholders } from './text.ts';
 
 /** Ends the key of a server text in the bundle. VS Code's bundles add a text's context in the same way. */
 export const serverKeySuffix: string = '/server';
+/** Ends the key of a workflow text. */
+export const workflowKeySuffix: string = '/workflow';
+const hintKeySuffixes = [serverKeySuffix, workflowKeySuffix];
+
+/** True for the key of a server text or a workflow text. */
+export const isServerKey = (key: string): boolean => hintKeySuffixes.some((suffix) => key.endsWith(suffix));
 
 /**
  * Declares a hint that the lab sends as a plain string: in an error, a warning, an event or a container's output.
  * Returns it in English, because it may be stored, and any client may read it. Our clients translate it for the screen.
  *
  * Each line is matched by itself, so it needs words that only we print. A value at the start or the end of a line must
- * be one word, unless the translation leaves it there.
+ * be one word, unless the translation leaves it there. In a program's output it needs `ownMark`.
  */
 export function serverText(text: string, ...values: readonly unknown[]): string {
   return fillPlaceholders(text, values.map(String));
 }
 
-/** Returns a function that translates the server texts inside any text, and leaves the rest as it is. */
-export function createServerTranslator(strings: Strings): (text: string) => string {
-  let lines: readonly KnownLine[] | undefined;
-  let anyLine: RegExp | undefined;
-  return (text) => {
-    const known = (lines ??= knownLines(strings));
-    // One search rules out nearly all of a long log.
-    const filter = (anyLine ??= new RegExp(known.map(({ words }) => escapeRegExp(words)).join('|')));
-    if (known.length === 0 || !filter.test(text)) return text;
-    return text.replace(/.+/g, (line) => (filter.test(line) ? known.reduce(translateLine, line) : line));
-  };
+/** The same for the workflow runner's own lines. No other text is searched for them. */
+export const workflowText: typeof serverText = serverText;
+
+/**
+ * Who wrote a text. That decides which hints it can hold.
+ * - `server`: the lab, as an error, a warning, an event or a status.
+ * - `workflow`: the workflow runner, which may quote the server.
+ * - `program`: any program of a container or a node, so it may be the user's.
+ */
+export type TextSource = 'server' | 'workflow' | 'program';
+
+/** Translates the hints in a text, and leaves the rest as it is. */
+export type ServerTranslator = (text: string, source: TextSource) => string;
+
+/** The labels by which a hint says that it is Drydock's. "The lab" alone is none: users have labs too. */
+const ownMark =
+  /^(?:drydock|hint): |(?:On a real cluster|With real Docker) this would|On a real machine|simulated node|This is a placeholder|a step in the lab|\bth(?:e|is) lab(?:'s| can't run)/i;
+
+/** Creates the translator for a bundle. It reads the bundle at its first use. */
+export function createServerTranslator(strings: Strings): ServerTranslator {
+  const translators: Partial<Record<TextSource, (text: string) => string>> = {};
+  return (text, source) => (translators[source] ??= translatorFor(strings, source))(text);
+}
+
+function translatorFor(strings: Strings, source: TextSource): (text: string) => string {
+  const known = knownLines(strings, source === 'workflow' ? hintKeySuffixes : [serverKeySuffix]);
+  if (known.length === 0) return (text) => text;
+  const marked = known.filter(({ isMarked }) => isMarked);
+  const isOwn = (line: string): boolean =>
+    source !== 'program' || /(?:^|\s)drydock: /.test(line) || marked.some((hint) => translateLine(line, hint) !== line);
+  // One search rules out nearly all of a long log.
+  const filter = new RegExp(known.map(({ words }) => escapeRegExp(words)).join('|'));
+  return (text) =>
+    filter.test(text)
+      ? text.replace(/.+/g, (line) => (filter.test(line) && isOwn(line) ? known.reduce(translateLine, line) : line))
+      : text;
 }
 
 /** One line of a server text. */
@@ -35,20 +66,22 @@ interface KnownLine {
   readonly translation: string;
   /** Its longest part without a value. */
   readonly words: string;
+  readonly isMarked: boolean;
 }
 
 const placeholder = /\{\d\}/g;
 const valueLengthMax = 500;
 
 /** The longest come first, because they may contain a shorter one. */
-function knownLines(strings: Strings): readonly KnownLine[] {
+function knownLines(strings: Strings, suffixes: readonly string[]): readonly KnownLine[] {
   return Object.entries(strings)
-    .filter(([key]) => key.endsWith(serverKeySuffix))
+    .filter(([key]) => suffixes.some((suffix) => key.endsWith(suffix)))
     .flatMap(([key, translated]) => {
       const translations = translated.split('\n');
-      const lines = key.slice(0, -serverKeySuffix.length).split('\n');
+      const lines = key.slice(0, key.lastIndexOf('/')).split('\n');
       return lines.map((english, index) => ({
         english,
+        isMarked: ownMark.test(english),
         translation: translations[index] ?? english,
         words: english.split(placeholder).reduce((longest, part) => (part.length > longest.length ? part : longest)),
       }));

@@ -1,15 +1,19 @@
-import { serverKeySuffix } from '../../src/base/index.ts';
+import { serverKeySuffix, workflowKeySuffix } from '../../src/base/index.ts';
 import type { SourceFile } from './source-files.ts';
 
 type Source = Pick<SourceFile, 'path' | 'text'>;
 
 const literal = /'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|[^`\\])*`/.source;
-const call = new RegExp(`\\b(t|translate|message|missing|text|serverText|server_text)\\(\\s*(${literal})`, 'g');
+const call = new RegExp(
+  `\\b(t|translate|message|missing|text|serverText|server_text|workflowText)\\(\\s*(${literal})`,
+  'g',
+);
 
 /** The keys of the bundle that a source file needs: each literal that it passes to a translating function. */
 export function messageKeys({ path, text }: Source): readonly string[] {
   return [...text.matchAll(call)].flatMap(([, name = '', quoted = '']) => {
     if (name === 'text' && !path.startsWith('src/editor/extension/')) return []; // elsewhere it declares a flag
+    if (name === 'workflowText') return unquote(quoted) + workflowKeySuffix;
     return unquote(quoted) + (name.startsWith('server') ? serverKeySuffix : '');
   });
 }

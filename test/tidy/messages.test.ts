@@ -7,6 +7,7 @@ import {
   createServerTranslator,
   createTranslate,
   inEnglish,
+  isServerKey,
   serverKeySuffix,
 } from '../../src/base/index.ts';
 import { korean } from '../../src/base/korean.ts';
@@ -32,6 +33,7 @@ const englishLines: readonly string[] = [
   "The lab's etcd serves only gRPC",
   "did you mean|this lab's registry",
   'The lab computes at most',
+  '(?:drydock|hint)',
   'inBoth(',
   "`the lab's Python ",
   'from PGlite',
@@ -81,7 +83,7 @@ describe('the Korean bundle', () => {
 });
 
 describe('a server text', () => {
-  const serverKeys = Object.keys(korean).filter((key) => key.endsWith(serverKeySuffix));
+  const serverKeys = Object.keys(korean).filter(isServerKey);
   const translate = createServerTranslator(korean);
 
   it('is declared by the source, and has Korean', () => {
@@ -93,13 +95,27 @@ describe('a server text', () => {
     const values = ['v1.36', 'node-1', 'web', 'nginx:1.27'];
     const printed = (text: string): string => `Error: ${text}\nnext`.replaceAll('\n', '\r\n');
     const found = serverKeys.map((key) =>
-      translate(printed(inEnglish(key.slice(0, -serverKeySuffix.length), ...values))),
+      translate(
+        printed(inEnglish(key.slice(0, key.lastIndexOf('/')), ...values)),
+        key.endsWith(serverKeySuffix) ? 'server' : 'workflow',
+      ),
     );
     expect(found).toEqual(serverKeys.map((key) => printed(createTranslate(korean)(key, ...values))));
   });
 
+  it.each([
+    ["The version '2' was not found.", ['workflow']],
+    ["the lab's sample 12 refused by the lab", ['server', 'workflow']],
+    ['Eating is not supported in this lab', ['server', 'workflow']],
+    ['web-1 | drydock: the script has a byte order mark.', ['program', 'server', 'workflow']],
+    ["awk: this lab's awk has no getline", ['program', 'server', 'workflow']],
+  ])('is looked for only where it can appear: %s', (text, expected) => {
+    const textSources = ['program', 'server', 'workflow'] as const;
+    expect(textSources.filter((source) => translate(text, source) !== text)).toEqual(expected);
+  });
+
   it('is translated inside another', () =>
-    expect(translate('drydock: With real Docker this would fail: the script has a byte order mark.')).toBe(
+    expect(translate('drydock: With real Docker this would fail: the script has a byte order mark.', 'program')).toBe(
       'drydock: 실제 도커에서는 실패합니다: 스크립트에 BOM이 있습니다.',
     ));
 
@@ -110,5 +126,5 @@ describe('a server text', () => {
     'it has no effect in the label',
     'error: 이(가) {0} $&',
     'the lab keeps '.repeat(5000),
-  ])('is not seen in other words: %#', (text) => expect(translate(text)).toBe(text));
+  ])('is not seen in other words: %#', (text) => expect(translate(text, 'workflow')).toBe(text));
 });

@@ -1,8 +1,12 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { createServerTranslator } from '../../src/base/index.ts';
 import { korean as bundle } from '../../src/base/korean.ts';
+import { translateEvent } from '../../src/formats/messages/index.ts';
 import type { Holds } from '../../src/lab/cluster/control-planes/holds.ts';
 import { outageText } from '../../src/lab/cluster/control-planes/outage.ts';
+import { runSsh } from '../../src/tools/kubectl/ssh.ts';
 import { type Machine, relaying, withLanguage } from '../../src/tools/shared/index.ts';
+import { RunLog } from '../../src/tools/workflow/run/run-log.ts';
 import { commandTrees } from './command-trees.ts';
 import { createFakeMachine } from './kubectl/fake-machine.ts';
 
@@ -62,11 +66,32 @@ it("translates the server's hints in errors and in relayed text, but not in othe
   const outage = `Error from server: ${outageText({ missing: 'etcd' } as Holds, 'node-1')}`;
   const binary = Buffer.from(`\xff${outage}`, 'latin1');
   await machine.errors.write(outage);
-  await relaying(machine.output).write(Buffer.from(outage));
-  await relaying(machine.output).write(binary);
+  await relaying(machine.output, 'server').write(Buffer.from(outage));
+  await relaying(machine.output, 'server').write(binary);
   await machine.output.write(outage);
   const korean = expect.stringMatching(
     /^Error from server: API 서버가 멈춰 있습니다. node-1에서 etcd가 .*repair-nodes$/,
   );
   expect(written).toEqual([korean, korean, binary, outage]);
+});
+
+it("translates the runner's lines in a workflow's log, but not a step's script or output", async () => {
+  const translate = createServerTranslator(bundle);
+  const inKorean: boolean[] = [];
+  const log = new RunLog((event) => inKorean.push(/[가-힣]/.test(JSON.stringify(translateEvent(event, translate))))).of(
+    {},
+  );
+  const text = "The version '2' was not found.";
+  log.say(text);
+  log.annotate('error', text);
+  log.say(`echo ${text}`, 'command');
+  await log.print(1, `${text}\n::error::${text}\n`);
+  expect(inKorean).toEqual([true, true, false, false, false]);
+});
+
+it("tells a node's shell the language of the locale", async () => {
+  const fake = createFakeMachine({ environment: { LANG: 'ko_KR.UTF-8' } });
+  const openSocket = vi.fn(() => Promise.reject(new Error('no socket')));
+  await runSsh({ ...fake, connect: (server) => ({ ...fake.connect(server), openSocket }) }, ['node-1']);
+  expect(JSON.stringify(openSocket.mock.calls)).toContain('language=ko');
 });

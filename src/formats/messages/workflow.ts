@@ -1,4 +1,4 @@
-import { inEnglish, message, type Message, say, type Translate } from '../../base/index.ts';
+import { inEnglish, message, type Message, say, type ServerTranslator, type Translate } from '../../base/index.ts';
 
 /** How a workflow, a job or a step has ended, in GitHub's words. */
 export type WorkflowResult = 'success' | 'failure' | 'cancelled' | 'skipped';
@@ -26,14 +26,23 @@ export interface Annotation {
 }
 
 /** What `drydock workflow run --json` prints, one on each line. Secrets are masked in all of them. */
-export type WorkflowEvent = RunPart &
-  (
+export type WorkflowEvent = RunPart & {
+  /** Set if a step's program printed it, and not the runner. */
+  readonly source?: 'program';
+} & (
     | ({ readonly type: 'job'; readonly steps: readonly NamedPart[] } & NamedPart)
     | { readonly type: 'start'; readonly name: string }
     | { readonly type: 'log'; readonly text: string; readonly style?: 'command' | 'group' }
     | ({ readonly type: 'annotation' } & Annotation)
     | { readonly type: 'end'; readonly name: string; readonly result: WorkflowResult; readonly durationMs: number }
   );
+
+/** The same event with Drydock's hints translated. Names, commands and titles are the user's. */
+export function translateEvent(event: WorkflowEvent, translate: ServerTranslator): WorkflowEvent {
+  const source = event.source ?? 'workflow';
+  if (event.type === 'annotation') return { ...event, message: translate(event.message, source) };
+  return event.type === 'log' && event.style === undefined ? { ...event, text: translate(event.text, source) } : event;
+}
 
 /** How a run looks in a terminal. `file` is the workflow's. */
 export interface LogLook {

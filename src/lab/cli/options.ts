@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { parseArgs, type ParseArgsConfig } from 'node:util';
-import { messageOf } from '../../base/index.ts';
+import { languageOf, messageOf, systemLocale } from '../../base/index.ts';
 import { portMax } from '../../platform/index.ts';
 import { defaultDataFolder } from './data-folder.ts';
 
@@ -176,7 +176,7 @@ export function parseFilesOptions(args: readonly string[]): { dataFolder: string
 /** Reads the flags after `doctor`. Without --language, the system's language counts. Throws UsageError. */
 export function parseDoctorOptions(args: readonly string[]): { dataFolder: string; language: 'en' | 'ko' } {
   const values = parse(args, { language: { type: 'string' }, 'data-dir': { type: 'string' } });
-  const language = values.language ?? (/^ko\b/.test(new Intl.DateTimeFormat().resolvedOptions().locale) ? 'ko' : 'en');
+  const language = values.language ?? languageOf(process.env, systemLocale);
   if (language !== 'en' && language !== 'ko') throw new UsageError(`--language takes en or ko, not ${quote(language)}`);
   return {
     language,

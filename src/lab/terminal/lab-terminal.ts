@@ -87,7 +87,8 @@ export class LabTerminal implements TerminalContext {
   constructor({ settings, strings, place, isTrusted, screen, window, startToolThread }: LabTerminalSpec) {
     this.settings = settings;
     this.t = createTranslate(strings);
-    this.translateServerTexts = createServerTranslator(strings);
+    const translateServerTexts = createServerTranslator(strings);
+    this.translateServerTexts = (text) => translateServerTexts(text, 'server');
     this.window = window;
     this.isTrusted = isTrusted;
     this.place = place;

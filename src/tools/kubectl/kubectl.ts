@@ -1,3 +1,4 @@
+import type { TextSource } from '../../base/index.ts';
 import type { GlobalValues } from './command-line/global-flags.ts';
 import { type ClientConfig, readClientConfig, readOfflineConfig } from './config/client-config.ts';
 import { fail } from './errors.ts';
@@ -21,8 +22,8 @@ export interface Kubectl {
   readonly isNamespaceGiven: boolean;
   /** Writes text as it is. */
   write(text: string): Promise<void>;
-  /** Writes text that may have hints of the server, such as events or a log. Not for JSON or YAML. */
-  relay(text: string): Promise<void>;
+  /** Writes text that may have hints of the server, such as events or a log. Without a source it is data. */
+  relay(text: string, source: TextSource | undefined): Promise<void>;
   /** Writes a line. */
   print(line: string): Promise<void>;
   /** Writes a line to stderr. */
@@ -75,7 +76,8 @@ export async function createKubectl(
       return (mapper ??= createMapper(this.api, machine.errors.t));
     },
     write: (text: string) => machine.output.write(text),
-    relay: (text: string) => relaying(machine.output).write(text),
+    relay: (text: string, source: TextSource | undefined) =>
+      (source === undefined ? machine.output : relaying(machine.output, source)).write(text),
     print: (line: string) => machine.output.write(`${line}\n`),
     tell: (line: string) => machine.errors.write(`${line}\n`),
     warn,

@@ -1,4 +1,4 @@
-import { messageOf, say, type Translate } from '../../base/index.ts';
+import { languageOf, messageOf, say, type Translate } from '../../base/index.ts';
 import { parseSshCommand, type SshCommand } from '../../formats/index.ts';
 import { resourceRefs, StatusError } from '../../kubernetes/api/index.ts';
 import { type Machine, relaying } from '../shared/index.ts';
@@ -70,8 +70,13 @@ async function connect(machine: Machine, { host, flags, commandLine }: SshComman
     await joinProcess(
       kubectl,
       `/apis/${group}/${version}/${resource}/${encodeURIComponent(host)}/exec`,
-      { command: commandLine, language: environment['DRYDOCK_LANGUAGE'] ?? [] },
-      { stdout: relaying(output), terminal, ...(sendsInput && { stdin: input }), ...(!terminal && { stderr: errors }) },
+      { command: commandLine, language: languageOf(environment) },
+      {
+        stdout: relaying(output, 'program'),
+        terminal,
+        ...(sendsInput && { stdin: input }),
+        ...(!terminal && { stderr: relaying(errors, 'program') }),
+      },
     );
   } finally {
     kubectl.end();

@@ -5,6 +5,7 @@ import {
   type Language,
   languageOf,
   loadStrings,
+  type TextSource,
 } from '../../base/index.ts';
 import type { Machine, Output } from './machine.ts';
 
@@ -20,18 +21,22 @@ export async function withLanguage<M extends Streams>(machine: M): Promise<M> {
   const translators = { t: createTranslate(strings), translateServerTexts: createServerTranslator(strings) };
   const translating = (stream: Output) => (stream.isTerminal ? overriding(stream, translators) : stream);
   // Any error or warning may quote the server.
-  return { ...machine, output: translating(output), errors: relaying(translating(errors)) };
+  return { ...machine, output: translating(output), errors: relaying(translating(errors), 'server') };
 }
 
-/** The same stream, for what the lab sends to a reader: logs, events, a shell's output. It translates server texts. */
-export function relaying<Stream extends Pick<Output, 'write' | 'translateServerTexts'>>(stream: Stream): Stream {
-  const { translateServerTexts } = stream;
+/** The same stream, for text of one source, such as events or a log. It translates the hints of that source. */
+export function relaying<Stream extends Pick<Output, 'write' | 'translateServerTexts' | 'verbatim'>>(
+  stream: Stream,
+  source: TextSource,
+): Stream {
+  const { translateServerTexts, verbatim = stream } = stream;
   if (translateServerTexts === undefined) return stream;
   return overriding(stream, {
+    verbatim,
     write(data) {
       const text = typeof data === 'string' ? data : decodeExactText(data);
-      const translated = text && translateServerTexts(text);
-      return stream.write(translated === undefined || translated === text ? data : translated);
+      const translated = text && translateServerTexts(text, source);
+      return verbatim.write(translated === undefined || translated === text ? data : translated);
     },
   });
 }

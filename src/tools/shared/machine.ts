@@ -1,4 +1,4 @@
-import type { ByteDuplex, Disposable, Message, Translate } from '../../base/index.ts';
+import type { ByteDuplex, Disposable, Message, Translate, ServerTranslator } from '../../base/index.ts';
 import type { Clock, Random } from '../../platform/index.ts';
 
 /** Everything that kubectl needs from the computer. Commands use files, terminals and the network only through this. */
@@ -78,7 +78,9 @@ export interface Output {
   /** Translates a hint for whoever reads this stream. See withLanguage. */
   readonly t: Translate;
   /** Set if `t` is not English. Translates the hints in a text of the server. */
-  readonly translateServerTexts?: (text: string) => string;
+  readonly translateServerTexts?: ServerTranslator;
+  /** Set if `write` translates: the same stream without that. */
+  readonly verbatim?: Pick<Output, 'write'>;
   /** Resolves when the next text can be written. */
   write(data: string | Uint8Array): Promise<void>;
   onResize(run: () => void): Disposable;

@@ -1,4 +1,4 @@
-import { serverText } from '../../base/index.ts';
+import { workflowText } from '../../base/index.ts';
 import { type Folder, foldersOfGroups } from '../../kubernetes/api/index.ts';
 import { readJsonAnswer } from '../docker/index.ts';
 import type { Lab } from './container/step-docker.ts';
@@ -15,12 +15,12 @@ export async function checkTrust({ machine, access }: Lab): Promise<void> {
       message?: string;
     }>(await client.send({ method: 'POST', path, headers, body }));
     if (status?.userInfo?.groups === undefined)
-      throw new Error(serverText('The lab does not say who you are: {0}', message));
+      throw new Error(workflowText('The lab does not say who you are: {0}', message));
     for (const name of foldersOfGroups(status.userInfo.groups)) {
       const request = { method: 'GET', path: `/apis/lab.drydock.dev/v1alpha1/folders/${name}`, headers };
       if ((await readJsonAnswer<Partial<Folder>>(await client.send(request))).spec?.trusted !== true)
         throw new Error(
-          serverText(
+          workflowText(
             'Workflows run only in a folder that you trust. In VS Code, run "Workspaces: Manage Workspace Trust", and try again.',
           ),
         );

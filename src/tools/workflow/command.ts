@@ -1,8 +1,8 @@
 import { messageOf } from '../../base/index.ts';
 import { type DockerMachine, EngineClient, findEngine, findLabAccess } from '../docker/index.ts';
 import { showInvisible } from '../../formats/index.ts';
-import { flag, type FlagValues, parseFlags, relaying, UserFiles } from '../shared/index.ts';
-import { eventText, type WorkflowResult } from '../../formats/messages/index.ts';
+import { flag, type FlagValues, parseFlags, UserFiles } from '../shared/index.ts';
+import { eventText, translateEvent, type WorkflowResult } from '../../formats/messages/index.ts';
 import { checkTrust } from './check-trust.ts';
 import { readWorkflow } from './file/read-workflow.ts';
 import type { Workflow } from './file/workflow.ts';
@@ -71,9 +71,12 @@ export async function runFile(
   const file = /\.github[\\/]workflows[\\/][^\\/]+$/.exec(path)?.[0].replaceAll('\\', '/');
   const folder = file === undefined ? machine.workingFolder : files.resolve(path, '../../..');
   const look = { file: file ?? path, hasColors: output.isTerminal && !machine.environment['NO_COLOR'], t: output.t };
+  const { translateServerTexts = (english) => english } = output;
   const log = new RunLog(
     (event) =>
-      void (json ? output.write(`${JSON.stringify(event)}\n`) : relaying(output).write(eventText(event, look))),
+      void output.write(
+        json ? `${JSON.stringify(event)}\n` : eventText(translateEvent(event, translateServerTexts), look),
+      ),
   );
   const cancel = new AbortController();
   // A second Ctrl-C ends this program at once.

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../../scripts/root.ts';
-import { serverKeySuffix } from '../../../src/base/index.ts';
+import { isServerKey } from '../../../src/base/index.ts';
 import { messageKeys } from '../../tidy/message-keys.ts';
 import { readSourceFiles } from '../../tidy/source-files.ts';
 
@@ -92,7 +92,7 @@ describe('in Korean, no English is left', () => {
     ];
     const keys = new Set(readSourceFiles(...folders).flatMap(messageKeys));
     const inSource = new Set(readSourceFiles('src').flatMap(messageKeys));
-    const isForTerminal = (key: string) => key.endsWith(serverKeySuffix) || (inSource.has(key) && !keys.has(key));
+    const isForTerminal = (key: string) => isServerKey(key) || (inSource.has(key) && !keys.has(key));
     const texts = textsOf('media/l10n/bundle.l10n.ko.json').filter(([key]) => !isForTerminal(key));
     expect(texts.length).toBeGreaterThan(3000);
     expect(left(texts)).toEqual([]);

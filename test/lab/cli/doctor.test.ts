@@ -1,5 +1,5 @@
 import { homedir, hostname } from 'node:os';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { message } from '../../../src/base/index.ts';
 import type { Check } from '../../../src/lab/cli/doctor/finding.ts';
 import { redact } from '../../../src/lab/cli/doctor/redact.ts';
@@ -30,6 +30,12 @@ describe('the report of drydock doctor', () => {
     ['김철수 (KIM.C) may not skim\n    at main.js', '<name> (<name>) may not skim'],
   ])('hides paths, URLs and names in %j', (message, shown) => {
     expect(redact(message, ['김철수', 'kim.c', 'kim', ''])).toBe(shown);
+  });
+
+  it.each(['en', 'ko'])('follows DRYDOCK_LANGUAGE=%s', (language) => {
+    onTestFinished(() => void vi.unstubAllEnvs());
+    vi.stubEnv('DRYDOCK_LANGUAGE', language);
+    expect(parseDoctorOptions([]).language).toBe(language);
   });
 
   it('refuses a language that it does not speak', () => {

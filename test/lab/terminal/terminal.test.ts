@@ -628,6 +628,28 @@ describe('A second terminal', () => {
     expect(await korean.run('ssh -n node-1 helm 2>&1 | cat')).toContain('hint: this is a node.');
   });
 
+  it("leaves the user's logs and data as they are in a Korean terminal", async () => {
+    const korean = await open({ settings: { ...settings, language: 'ko' } });
+    const text = 'The lab has: 3 rooms. Sample 12 refused by the lab';
+    const script = `'echo ${text}; echo ${text} >&2'`;
+    await korean.run(`kubectl create cm rooms --from-literal=message='${text}'`);
+    await korean.run(`kubectl run rooms --image=busybox -- sh -c ${script}'; sleep 999'`);
+    await korean.run('kubectl wait --for=condition=Ready pod/rooms');
+    for (const line of [
+      'kubectl describe cm rooms',
+      'kubectl describe pod rooms',
+      `kubectl exec rooms -- sh -c ${script}`,
+      'kubectl logs rooms',
+      `docker run --rm busybox sh -c ${script}`,
+      `ssh -n node-1 ${script}`,
+    ]) {
+      const shown = await korean.run(line);
+      expect.soft(shown, line).toContain(text);
+      expect.soft(shown, line).not.toMatch(/[가-힣]/);
+    }
+    await korean.run('kubectl delete cm,pod rooms --force');
+  });
+
   it('shows the hints of the engine, of containers and of events in Korean, and stores them in English', async () => {
     const korean = await open({ settings: { ...settings, language: 'ko' } });
     expect(await korean.run('column /dev/null')).toContain('column -t만 지원합니다');

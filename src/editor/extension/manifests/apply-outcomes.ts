@@ -71,7 +71,9 @@ function summaryOf(lines: readonly string[]): string {
 
 function tellWarnings(applied: readonly Success[]): void {
   const fromServer = applied.flatMap(({ name, serverWarnings }) =>
-    serverWarnings.length === 0 ? [] : [`${name}: ${serverWarnings.map(translateServerTexts).join(' · ')}`],
+    serverWarnings.length === 0
+      ? []
+      : [`${name}: ${serverWarnings.map((text) => translateServerTexts(text, 'server')).join(' · ')}`],
   );
   if (fromServer.length > 0)
     void showWarning(t('Applied, with a warning from the API server: {0}', fromServer.join(' · ')));
@@ -95,7 +97,11 @@ function tellWarnings(applied: readonly Success[]): void {
 async function tellFailure({ name, message = '', uri, range }: Failure): Promise<void> {
   const buttons = (await canFixAll(uri)) ? [t('Fix all problems')] : [];
   const open = t('Open {0}', path.posix.basename(uri.path));
-  const choice = await showError(`${name}: ${translateServerTexts(message).replaceAll('\n', ' · ')}`, ...buttons, open);
+  const choice = await showError(
+    `${name}: ${translateServerTexts(message, 'server').replaceAll('\n', ' · ')}`,
+    ...buttons,
+    open,
+  );
   if (choice === open)
     await showDocument(
       await vscode.workspace.openTextDocument(uri),

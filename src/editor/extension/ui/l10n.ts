@@ -1,7 +1,13 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { createServerTranslator, createTranslate, serverKeySuffix, withParticles } from '../../../base/index.ts';
+import {
+  createServerTranslator,
+  createTranslate,
+  isServerKey,
+  type ServerTranslator,
+  withParticles,
+} from '../../../base/index.ts';
 import type { Strings } from '../../protocol/index.ts';
 
 export type Language = 'en' | 'ko';
@@ -19,7 +25,7 @@ export function initialiseLanguage(extensionPath: string, setting: 'auto' | Lang
   const bundle = language === 'ko' ? readBundle(path.join(extensionPath, 'media', 'l10n', 'bundle.l10n.ko.json')) : {};
   serverTranslator = createServerTranslator(bundle);
   // Each panel gets a copy, and none needs the server texts.
-  strings = Object.fromEntries(Object.entries(bundle).filter(([key]) => !key.endsWith(serverKeySuffix)));
+  strings = Object.fromEntries(Object.entries(bundle).filter(([key]) => !isServerKey(key)));
 }
 
 /** Translates a message into the user's language. Replaces {0}, {1}, … by the values. */
@@ -29,7 +35,7 @@ export function t(message: string, ...values: readonly (string | number)[]): str
 }
 
 /** Translates the lab's own hints in a text that the API server or the workflow runner has sent. */
-export const translateServerTexts = (text: string): string => serverTranslator(text);
+export const translateServerTexts: ServerTranslator = (text, source) => serverTranslator(text, source);
 
 /** The language and its texts, for panels and the language server. */
 export function currentLanguage(): { readonly language: Language; readonly strings: Strings } {

@@ -6,6 +6,7 @@ import {
   eventText,
   type NamedPart,
   type RunPart,
+  translateEvent,
   type WorkflowEvent,
   type WorkflowResult,
 } from '../../../formats/messages/index.ts';
@@ -95,7 +96,7 @@ class RunReport {
 
   take(given: WorkflowEvent): void {
     const { run, top } = this;
-    const event = translateEvent(given);
+    const event = translateEvent(given, translateServerTexts);
     if (event.type === 'job') {
       const job = this.add(top, event.job ?? '', { ...event, name: t('Job {0}', event.name) });
       for (const [index, { name, line }] of event.steps.entries())
@@ -137,11 +138,6 @@ class RunReport {
     const error = Object.assign(new vscode.TestMessage(message), { location: new vscode.Location(uri, problem.range) });
     if (level === 'error') this.errors.set(item, [...(this.errors.get(item) ?? []), error]);
   }
-}
-
-function translateEvent(event: WorkflowEvent): WorkflowEvent {
-  if (event.type === 'annotation') return { ...event, message: translateServerTexts(event.message) };
-  return event.type === 'log' ? { ...event, text: translateServerTexts(event.text) } : event;
 }
 
 /** The number keeps the order visible, because VS Code lists failed steps first. */

@@ -59,5 +59,6 @@ export async function printPrefixed(
   async function* output() {
     for await (const { data } of outputFrames(chunks, tty)) yield data;
   }
-  for await (const line of streamLines(output())) await relaying(docker.machine.output).write(`${prefix}${line}\n`);
+  for await (const line of streamLines(output()))
+    await relaying(docker.machine.output, 'program').write(`${prefix}${line}\n`);
 }

@@ -35,7 +35,7 @@ export async function* outputFrames(
 /** Copies the output of a process to stdout and stderr. */
 export async function copyOutput({ machine }: Docker, chunks: AsyncIterable<Uint8Array>, tty: boolean): Promise<void> {
   for await (const { isError, data } of outputFrames(chunks, tty))
-    await (isError ? machine.errors : relaying(machine.output)).write(data);
+    await relaying(isError ? machine.errors : machine.output, 'program').write(data);
 }
 
 /** Throws if a process needs keys from a terminal, but the input is a file or a pipe. */

@@ -39,7 +39,7 @@ export async function showProgress(answer: HttpAnswer, output: ProgressOutput): 
       await output.write(`${isNew ? '\n' : ''}\x1b[${up}A\x1b[2K\r${text} ${bar}\r\x1b[${up}B`);
     } else if (bar === '') {
       layers = [];
-      await relaying(output).write(stream ?? `${text}\n`);
+      await relaying(output, stream === undefined ? 'server' : 'program').write(stream ?? `${text}\n`);
     }
   }
   return imageId;

@@ -48,7 +48,7 @@ export const describe = command({
     let separator = '';
     for (const target of found) {
       try {
-        await kubectl.relay(`${separator}${await textOf(call, target)}`);
+        await kubectl.write(`${separator}${await textOf(call, target)}`);
         separator = '\n\n';
       } catch (failure) {
         if (!told.has(messageOf(failure))) errors.push(failure);
@@ -82,6 +82,7 @@ function textOf(
     nowMs: () => kubectl.api.nowMs(),
     showEvents: showEvents && atRevision === 0, // the past has no events
     chunkSize,
+    translateServerTexts: kubectl.machine.output.translateServerTexts,
   });
 }
 
@@ -96,5 +97,5 @@ async function describeByPrefix(
   if (error !== undefined) throw error;
   const matching = found.filter(({ name }) => name.startsWith(prefix));
   if (matching.length === 0) throw notFound;
-  for (const target of matching) await call.kubectl.relay(`${await textOf(call, target)}\n`);
+  for (const target of matching) await call.kubectl.write(`${await textOf(call, target)}\n`);
 }

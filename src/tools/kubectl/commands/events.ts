@@ -64,7 +64,7 @@ export const events = command({
         const lead = withNamespace ? [metadata.namespace] : [];
         table.row([...lead, eventAge(event, kubectl.api.nowMs()), ...cells.map((cell) => escapeTerminal(cell ?? ''))]);
       }
-      await kubectl.relay(table.flush());
+      await kubectl.relay(table.flush(), 'server');
     };
 
     const mapping = await kubectl.mapper.ofArgument('events');

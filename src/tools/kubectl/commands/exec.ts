@@ -31,10 +31,10 @@ export async function chooseStreams(
     if (input.keyboardAdvice !== undefined) await tell(say(input.keyboardAdvice, errors.t));
   }
   return {
-    stdout: relaying(output),
+    stdout: relaying(output, 'program'),
     terminal,
     ...(stdin ? { stdin: input } : {}),
-    ...(terminal ? {} : { stderr: errors }),
+    ...(terminal ? {} : { stderr: relaying(errors, 'program') }),
   };
 }
 

@@ -226,7 +226,8 @@ async function copyLog(kubectl: LogCall['kubectl'], source: LogSource, query: Lo
   });
   const decoder = new TextDecoder();
   let partial = '';
-  const write = (lines: string) => kubectl.relay(prefix === '' ? lines : lines.replace(/^(?=[^\n]|\n)/gm, prefix));
+  const write = (lines: string) =>
+    kubectl.relay(prefix === '' ? lines : lines.replace(/^(?=[^\n]|\n)/gm, prefix), 'program');
   for await (const chunk of body) {
     partial += decoder.decode(chunk, { stream: true });
     const end = partial.lastIndexOf('\n') + 1;

@@ -1,3 +1,4 @@
+import type { ServerTranslator } from '../../../base/index.ts';
 import type { KubernetesList, KubernetesObject, ResourceName } from '../../../kubernetes/api/index.ts';
 import type { Transport } from '../../../kubernetes/client/index.ts';
 
@@ -10,6 +11,7 @@ export interface DescribeContext {
   readonly chunkSize: number;
   /** The time zone for times, e.g. Asia/Seoul; by default the machine's. */
   readonly timeZone?: string;
+  readonly translateServerTexts?: ServerTranslator | undefined;
 }
 
 export interface ListScope {

@@ -18,10 +18,26 @@ export async function describeObject(
   const named = { ...object, apiVersion: object.apiVersion ?? apiVersionOf({ group, version }), kind };
   const form = formOf(group, kind);
   const out = new Description(context.timeZone);
-  await form.describe(out, named, context);
+  const shown = 'status' in named ? { ...named, status: translateMessages(named.status, context) } : named;
+  await form.describe(out, shown, context);
   const subjects = context.showEvents ? form.subjects(named) : [];
-  if (subjects.length > 0) writeEvents(out, await eventsOf(subjects, form, context), context.nowMs());
+  if (subjects.length > 0)
+    writeEvents(out, translateMessages(await eventsOf(subjects, form, context), context), context.nowMs());
   return out.toString();
+}
+
+/** A copy of a status or of events, with the hints in their messages translated. */
+function translateMessages<Value>(value: Value, context: DescribeContext): Value {
+  const { translateServerTexts } = context;
+  if (translateServerTexts === undefined || typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map((item) => translateMessages(item, context)) as Value;
+  const isTerminationLog = 'exitCode' in value && !('reason' in value && value.reason === 'StartError');
+  const fields = Object.entries(value).map(([key, field]) =>
+    typeof field === 'string' && (key === 'message' || key === 'remedy')
+      ? [key, translateServerTexts(field, isTerminationLog ? 'program' : 'server')]
+      : [key, translateMessages(field, context)],
+  );
+  return Object.fromEntries(fields);
 }
 
 /** Reads the object's events. If they can't be read, returns none, or throws if the kind needs them. */

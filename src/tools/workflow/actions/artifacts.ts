@@ -1,4 +1,4 @@
-import { serverText } from '../../../base/index.ts';
+import { workflowText } from '../../../base/index.ts';
 import { readDockerignore } from '../../../formats/index.ts';
 import { pathInside, resolveIn } from '../container/paths.ts';
 import { type Action, linesOf } from './action.ts';
@@ -26,7 +26,9 @@ export const uploadArtifact: Action = {
       name,
       files.map((file) => ({ ...file, name: pathInside(top, file.name) ?? '' })),
     );
-    log.say(serverText('The artifact {0} has {1} file(s). The lab keeps it until this run ends.', name, files.length));
+    log.say(
+      workflowText('The artifact {0} has {1} file(s). The lab keeps it until this run ends.', name, files.length),
+    );
   },
 };
 

@@ -1,4 +1,4 @@
-import { serverText } from '../../../base/index.ts';
+import { workflowText } from '../../../base/index.ts';
 import { gitText, gitTextIfAny } from '../../../platform/real/index.ts';
 import { resolveIn } from '../container/paths.ts';
 import { Clone } from '../git/clone.ts';
@@ -14,7 +14,7 @@ export const checkout: Action = {
     const { github } = run.contexts;
     if (![github.repository, ''].includes(input('repository')))
       throw new Error(
-        serverText(
+        workflowText(
           "The lab can't check out {0}: it knows only your own folder. Keep those files in this repository.",
           input('repository'),
         ),
@@ -39,7 +39,7 @@ export const checkout: Action = {
     if (uncommitted.length > 0)
       log.annotate(
         'warning',
-        serverText('A job gets only what is committed. Your changes in these files are not: {0}', shown),
+        workflowText('A job gets only what is committed. Your changes in these files are not: {0}', shown),
       );
   },
 };

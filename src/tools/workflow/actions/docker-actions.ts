@@ -1,4 +1,4 @@
-import { decodeText, encodeText, serverText } from '../../../base/index.ts';
+import { decodeText, encodeText, workflowText } from '../../../base/index.ts';
 import type { Print } from '../container/agent-calls.ts';
 import { runnerFolder, textIn } from '../container/job-container.ts';
 import { stepDocker } from '../container/step-docker.ts';
@@ -12,7 +12,7 @@ export const login: Action = {
   async run(step, input) {
     if (input('username') === '' || input('password') === '') throw new Error('Username and password required');
     step.log.say(
-      serverText(
+      workflowText(
         "Logging into {0}. Here that is the lab's registry, which takes any password.",
         input('registry') || 'Docker Hub',
       ),
@@ -31,9 +31,9 @@ export const buildPush: Action = {
     const isPushed = input('push') === 'true';
     if (isPushed && tags.length === 0) throw new Error('tag is needed when pushing to registry');
     if (input('cache-from') + input('cache-to') !== '')
-      log.say(serverText("The lab's builder uses its own cache, not cache-from and cache-to."));
+      log.say(workflowText("The lab's builder uses its own cache, not cache-from and cache-to."));
     if (input('platforms') !== '')
-      log.say(serverText('The lab builds one image for all its nodes, not one each for {0}.', input('platforms')));
+      log.say(workflowText('The lab builds one image for all its nodes, not one each for {0}.', input('platforms')));
     // Without a context, the real action builds the commit, and needs no checkout before it.
     const usesCommit = input('context') === '' || input('context').startsWith('{{defaultContext}}');
     const folder = usesCommit ? `${runnerFolder}/context` : run.contexts.github.workspace;

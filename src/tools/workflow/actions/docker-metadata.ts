@@ -1,4 +1,4 @@
-import { serverText } from '../../../base/index.ts';
+import { workflowText } from '../../../base/index.ts';
 import type { GitHubContext } from '../run/run.ts';
 import { type Action, linesOf } from './action.ts';
 
@@ -20,7 +20,7 @@ export const metadata: Action = {
     const names = rules.sort((a, b) => rank(a) - rank(b)).flatMap((rule) => tagOf(rule, github) ?? []);
     if (/latest=true/.test(input('flavor'))) names.push('latest');
     if (/prefix|suffix/.test(input('flavor')))
-      log.annotate('warning', serverText('In the lab, flavor has no prefix and no suffix.'));
+      log.annotate('warning', workflowText('In the lab, flavor has no prefix and no suffix.'));
     const images = linesOf(input('images').toLowerCase());
     const tags = images.flatMap((image) => [...new Set(names)].map((name) => `${image}:${name}`)).join('\n');
     const version = names[0] ?? '';
@@ -47,7 +47,7 @@ function tagOf(rule: Rule, { sha, ref_name: branch }: GitHubContext): string | u
   const field = (name: string, usual = '') =>
     (rule.get(name) ?? usual).replace(/\{\{\s*(.*?)\s*\}\}/g, (whole, word: string) => {
       if (!Object.hasOwn(known, word))
-        throw new Error(serverText("The lab's docker/metadata-action does not know {0}", whole));
+        throw new Error(workflowText("The lab's docker/metadata-action does not know {0}", whole));
       return known[word] as string;
     });
   if (otherTypes.includes(type) || (type === 'ref' && field('event') !== 'branch') || field('enable') === 'false')

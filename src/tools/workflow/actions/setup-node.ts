@@ -1,4 +1,4 @@
-import { serverText } from '../../../base/index.ts';
+import { workflowText } from '../../../base/index.ts';
 import { pullImage } from '../container/images.ts';
 import { fileEntry, runnerFolder, textIn } from '../container/job-container.ts';
 import { resolveIn } from '../container/paths.ts';
@@ -19,8 +19,8 @@ export const setupNode: Action = {
     );
     path.unshift(folder);
     env['NODE_VERSION'] = version;
-    log.say(serverText("Node.js comes from the lab's image node:{0}.", tag));
-    if (input('cache') !== '') log.say(serverText('The lab keeps no cache of packages between runs.'));
+    log.say(workflowText("Node.js comes from the lab's image node:{0}.", tag));
+    if (input('cache') !== '') log.say(workflowText('The lab keeps no cache of packages between runs.'));
     log.outputs.set('node-version', `v${version}`);
   },
 };

@@ -1,4 +1,4 @@
-import { decodeText, messageOf, serverText } from '../../../base/index.ts';
+import { decodeText, messageOf, workflowText } from '../../../base/index.ts';
 import { pullImage } from '../container/images.ts';
 import { fileEntry, runnerFolder, textIn } from '../container/job-container.ts';
 import { resolveIn } from '../container/paths.ts';
@@ -34,10 +34,14 @@ export const setupPython: Action = {
     const running = await runningVersion(step);
     log.say(
       wanted
-        ? serverText("Python {0} runs in later steps. The lab has only this version, also for '{1}'.", running, wanted)
-        : serverText('Python {0} runs in later steps. The lab has only this version.', running),
+        ? workflowText(
+            "Python {0} runs in later steps. The lab has only this version, also for '{1}'.",
+            running,
+            wanted,
+          )
+        : workflowText('Python {0} runs in later steps. The lab has only this version.', running),
     );
-    if (input('cache') !== '') log.say(serverText('The lab keeps no cache of packages between runs.'));
+    if (input('cache') !== '') log.say(workflowText('The lab keeps no cache of packages between runs.'));
     log.outputs.set('python-version', running);
     log.outputs.set('python-path', `${folder}/python`);
   },
@@ -56,15 +60,17 @@ async function versionIn({ run, container }: RunningStep, name: string): Promise
 /** The full version of the image that fits a version or a range. Rejects if Python has no such version. */
 async function findVersion({ run, log }: RunningStep, wanted: string): Promise<string> {
   if (/^(pypy|graalpy|2\b)/.test(wanted))
-    throw new Error(serverText("The lab has only CPython 3, not '{0}'. Use: python-version: '3.13'", wanted));
+    throw new Error(workflowText("The lab has only CPython 3, not '{0}'. Use: python-version: '3.13'", wanted));
   const hasNoUpperLimit = wanted === '' || /^[>^][^<]*$/.test(wanted);
   const tag = hasNoUpperLimit ? '3' : (/\d+(\.\d+){0,2}/.exec(wanted)?.[0] ?? wanted);
   try {
     return (await pullImage(run.engine, `python:${tag}`, log)).get('PYTHON_VERSION') ?? '';
   } catch (error) {
     const cause =
-      wanted === '3.1' ? serverText("YAML reads 3.10 as the number 3.1. Write '3.10', with quotes.") : messageOf(error);
-    throw new Error(serverText("The version '{0}' was not found.\n{1}", wanted, cause));
+      wanted === '3.1'
+        ? workflowText("YAML reads 3.10 as the number 3.1. Write '3.10', with quotes.")
+        : messageOf(error);
+    throw new Error(workflowText("The version '{0}' was not found.\n{1}", wanted, cause));
   }
 }
 

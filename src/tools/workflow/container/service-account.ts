@@ -1,4 +1,4 @@
-import { serverText } from '../../../base/index.ts';
+import { workflowText } from '../../../base/index.ts';
 import { readJsonAnswer } from '../../docker/index.ts';
 import { type ClusterAccess, fileEntry } from './job-container.ts';
 import type { Lab } from './step-docker.ts';
@@ -10,7 +10,7 @@ const apiIp = '10.96.0.1';
 const tokenSeconds = 6 * 3600;
 
 /** Tells the user as whom the steps act. */
-export const serviceAccountText: string = serverText(
+export const serviceAccountText: string = workflowText(
   'kubectl and helm act as the ServiceAccount {0} of the namespace {1}.',
   name,
   namespace,
@@ -18,7 +18,7 @@ export const serviceAccountText: string = serverText(
 
 /** Tells the user how to let the steps into the cluster. */
 export const noServiceAccountLines: readonly string[] = [
-  serverText(
+  workflowText(
     'The job has no access to the cluster. To grant it, create the ServiceAccount {0} with the permissions that it needs:',
     name,
   ),
@@ -41,7 +41,7 @@ export async function requestClusterAccess({ machine, access }: Lab): Promise<Cl
     if (answer.status === 404) return undefined;
     const token = status?.token;
     if (token === undefined)
-      throw new Error(serverText('The lab gives no token for the ServiceAccount {0}: {1}', name, message));
+      throw new Error(workflowText('The lab gives no token for the ServiceAccount {0}: {1}', name, message));
     const contents = { token, namespace, 'ca.crt': access.apiServer.certificateAuthority ?? '' };
     return {
       token,

@@ -1,5 +1,5 @@
 /** Checks that each value of a workflow is of the right kind. GitHub: the template reader and workflow-v1.0.json. */
-import { closest, ownValue, serverText } from '../../../base/index.ts';
+import { closest, ownValue, workflowText } from '../../../base/index.ts';
 
 type Path = readonly (string | number)[];
 type Refuse = (path: Path, message: string) => void;
@@ -143,6 +143,6 @@ function check(value: unknown, form: Form, path: Path, refuse: Refuse): void {
 function unexpected(value: string, known: readonly string[] = []): string {
   const meant = closest(value, known);
   return meant
-    ? serverText("Unexpected value '{0}'. Did you mean '{1}'?", value, meant)
+    ? workflowText("Unexpected value '{0}'. Did you mean '{1}'?", value, meant)
     : `Unexpected value '${value}'`;
 }

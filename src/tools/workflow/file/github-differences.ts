@@ -1,4 +1,4 @@
-import { compileRegex, patternProblem, serverText } from '../../../base/index.ts';
+import { compileRegex, patternProblem, workflowText } from '../../../base/index.ts';
 import type { Problem } from './read-workflow.ts';
 import type { Job, Step, Trigger, Workflow } from './workflow.ts';
 
@@ -39,7 +39,7 @@ function runnerProblems({ 'runs-on': runsOn, line }: Job): readonly Problem[] {
   return [
     {
       line,
-      message: serverText(
+      message: workflowText(
         'On GitHub this would wait for a runner of your own with the label {0}. Use: runs-on: ubuntu-latest',
         label,
       ),
@@ -61,7 +61,7 @@ function stepProblems(job: Job, workflow: Workflow): readonly Problem[] {
     const needs = (scope: string): void => {
       if (typeof permissions === 'string' ? permissions !== 'write-all' : permissions[scope] !== 'write')
         warn(
-          serverText(
+          workflowText(
             'On GitHub this would be denied, unless the token may write. Add to permissions: {0}: write',
             scope,
           ),
@@ -76,7 +76,7 @@ function stepProblems(job: Job, workflow: Workflow): readonly Problem[] {
     if (pushesImage(step, script)) {
       if (login === 'own token') needs('packages');
       if (login === 'none')
-        warn(serverText('On GitHub this would be denied by the registry. Log in first, with: docker/login-action'));
+        warn(workflowText('On GitHub this would be denied by the registry. Log in first, with: docker/login-action'));
     }
     gitHasOtherToken ||=
       script.includes('@github.com') &&
@@ -86,7 +86,7 @@ function stepProblems(job: Job, workflow: Workflow): readonly Problem[] {
     isShallow &&= !/\bgit (fetch|pull|commit)\b/.test(script);
     if (isShallow && /\bHEAD(~|\^(?!\{))|\bgit rev-list --count/.test(script))
       warn(
-        serverText('On GitHub this would see only the last commit. Give actions/checkout the input: fetch-depth: 0'),
+        workflowText('On GitHub this would see only the last commit. Give actions/checkout the input: fetch-depth: 0'),
       );
   }
   return problems;

@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { messageOf, serverText } from '../../../base/index.ts';
+import { messageOf, workflowText } from '../../../base/index.ts';
 import type { TarEntry } from '../../../formats/index.ts';
 import { type Git, gitText } from '../../../platform/real/index.ts';
 import { folderEntry, type JobContainer } from '../container/job-container.ts';
@@ -67,7 +67,7 @@ export class Clone {
       await clone.dispose();
       if (!messageOf(error).includes('promisor remote')) throw error;
       throw new Error(
-        serverText("The lab can't check out a partial clone. Clone your repository again, without --filter."),
+        workflowText("The lab can't check out a partial clone. Clone your repository again, without --filter."),
       );
     }
   }

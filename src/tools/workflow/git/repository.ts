@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { serverText } from '../../../base/index.ts';
+import { workflowText } from '../../../base/index.ts';
 import { findGit, type Git, type GitProgram, gitText, gitTextIfAny } from '../../../platform/real/index.ts';
 
 /** The user's repository, as it was when the run began. It plays the part of the one on GitHub. */
@@ -33,7 +33,7 @@ export async function openRepository(
   const program = await findGit({ environment, variables, outputBytesMax });
   if (program === undefined)
     throw new Error(
-      serverText(
+      workflowText(
         'Git is not installed, or not on the PATH. Install it from https://git-scm.com/downloads, and restart VS Code.',
       ),
     );
@@ -45,8 +45,8 @@ export async function openRepository(
   if (commit === undefined)
     throw new Error(
       top.exitCode === 0
-        ? serverText('{0} has no commit yet. Run: git add . and git commit -m "First version"', folder)
-        : serverText(
+        ? workflowText('{0} has no commit yet. Run: git add . and git commit -m "First version"', folder)
+        : workflowText(
             '{0} is not a git repository. Run: git init, then git add . and git commit -m "First version"',
             folder,
           ),

@@ -1,5 +1,5 @@
 /** What GitHub would know about a run, made from the user's repository. */
-import { ownValue, serverText } from '../../../base/index.ts';
+import { ownValue, workflowText } from '../../../base/index.ts';
 import type { Workflow } from '../file/workflow.ts';
 import type { Repository } from '../git/repository.ts';
 import type { PartLog } from './run-log.ts';
@@ -35,7 +35,7 @@ export function runContexts(
   const event =
     request.event || (['push', 'workflow_dispatch'].find((name) => events.includes(name)) ?? events[0] ?? '');
   if (!events.includes(event))
-    throw new Error(serverText("The workflow does not run on '{0}', only on: {1}", event, events.join(', ')));
+    throw new Error(workflowText("The workflow does not run on '{0}', only on: {1}", event, events.join(', ')));
   const inputs = inputsOf(workflow, event, request.inputs);
   const secrets = { GITHUB_TOKEN: 'lab-github-token', ...withMadeUp('secrets', request, log) };
   const name = repository?.nameOnGitHub ?? `${labUser}/${nameOfFolder(request.folder)}`;
@@ -101,8 +101,8 @@ function withMadeUp(kind: 'secrets' | 'vars', request: RunRequest, log: PartLog)
       const option = `${flag} ${name}=…`;
       const notice =
         value === ''
-          ? serverText('{0} is not set, so it is empty. To set it: {1}', `${kind}.${name}`, option)
-          : serverText('{0} is not set, so the lab has made one up. To set it: {1}', `${kind}.${name}`, option);
+          ? workflowText('{0} is not set, so it is empty. To set it: {1}', `${kind}.${name}`, option)
+          : workflowText('{0} is not set, so the lab has made one up. To set it: {1}', `${kind}.${name}`, option);
       log.annotate('notice', notice, {
         line: index + 1,
       });
@@ -119,7 +119,7 @@ function inputsOf(workflow: Workflow, event: string, given: Texts): Readonly<Rec
       const value = ownValue(given, name) ?? input?.default;
       if (value === undefined && input?.required === true)
         throw new Error(
-          serverText("Required input '{0}' not provided. Give it a default, or use: --input {0}=…", name),
+          workflowText("Required input '{0}' not provided. Give it a default, or use: --input {0}=…", name),
         );
       const text = String(value ?? '');
       return [name, input?.type === 'boolean' ? text === 'true' : input?.type === 'number' ? Number(text) : text];

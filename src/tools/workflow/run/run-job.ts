@@ -1,4 +1,4 @@
-import { serverText } from '../../../base/index.ts';
+import { workflowText } from '../../../base/index.ts';
 import type { WorkflowResult } from '../../../formats/messages/index.ts';
 import { pullImage } from '../container/images.ts';
 import { folderEntry, JobContainer, runnerFolder } from '../container/job-container.ts';
@@ -43,7 +43,7 @@ export async function runJob(run: Run, job: Job, key: string, scope: Scope): Pro
   const isSelfHosted = /self-hosted/i.test(JSON.stringify(expand(job['runs-on'], scope)));
   let container: JobContainer | undefined;
   try {
-    log.say(serverText('The steps run in a container of the lab, from the image {0}.', image));
+    log.say(workflowText('The steps run in a container of the lab, from the image {0}.', image));
     const ofImage = await pullImage(engine, image, log);
     const name = `workflow-${key.replace(/[^\w.-]/g, '-')}-${machine.random.uuid().slice(0, 8)}`;
     const cluster = await requestClusterAccess(run);
@@ -72,7 +72,7 @@ export async function runJob(run: Run, job: Job, key: string, scope: Scope): Pro
 async function discardMachine({ engine }: Run, container: JobContainer, log: PartLog): Promise<void> {
   const names = await removeStepContainers(engine, container).catch(() => []); // the lab may have stopped
   if (names.length > 0)
-    log.say(serverText("As on GitHub, the job's containers end with it. Removed: {0}", names.join(', ')));
+    log.say(workflowText("As on GitHub, the job's containers end with it. Removed: {0}", names.join(', ')));
 }
 
 async function runSteps(running: RunningJob, key: string, outer: Scope, signal: AbortSignal): Promise<JobEnd> {
@@ -107,24 +107,27 @@ async function runSteps(running: RunningJob, key: string, outer: Scope, signal: 
 function placeOf(job: Job, scope: Scope, log: PartLog): { readonly image: string; readonly variables: Texts } {
   if (job.uses !== undefined)
     throw new Error(
-      serverText("The lab can't call the reusable workflow {0}. Copy its jobs into this file.", String(job.uses)),
+      workflowText("The lab can't call the reusable workflow {0}. Copy its jobs into this file.", String(job.uses)),
     );
   if (job.services !== undefined)
     throw new Error(
-      serverText(
+      workflowText(
         "The lab can't start the services of a job. Start the program in a step, with & at the end of its line.",
       ),
     );
   const system = JSON.stringify(expand(job['runs-on'], scope)).match(/(windows|macos)[\w.-]*/i)?.[0];
   if (system !== undefined)
-    throw new Error(serverText('The lab has no runner for {0}. Use: runs-on: ubuntu-latest', system));
+    throw new Error(workflowText('The lab has no runner for {0}. Use: runs-on: ubuntu-latest', system));
   if (job.environment !== undefined)
-    log.annotate('notice', serverText("On GitHub, the job's environment may wait for an approval. The lab does not."));
+    log.annotate(
+      'notice',
+      workflowText("On GitHub, the job's environment may wait for an approval. The lab does not."),
+    );
   const written = expand(job.container, scope) || runnerImage;
   const settings = (typeof written === 'object' ? written : { image: written }) as Record<string, unknown>;
   const { image, env, ...others } = settings;
   for (const name of Object.keys(others))
-    log.annotate('warning', serverText('container.{0} has no effect in the lab.', name));
+    log.annotate('warning', workflowText('container.{0} has no effect in the lab.', name));
   const variables = Object.entries(env ?? {}).map(([name, value]) => [name, String(value ?? '')]);
   return { image: String(image || runnerImage), variables: Object.fromEntries(variables) };
 }

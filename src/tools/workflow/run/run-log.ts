@@ -1,4 +1,4 @@
-import { encodeBase64, encodeText, serverText } from '../../../base/index.ts';
+import { encodeBase64, encodeText, workflowText } from '../../../base/index.ts';
 import type { Annotation, RunPart, WorkflowEvent } from '../../../formats/messages/index.ts';
 import type { Print } from '../container/agent-calls.ts';
 
@@ -108,7 +108,8 @@ export class PartLog {
     if (isFull()) return;
     this.count++;
     this.length += line.length;
-    if (isFull()) return this.annotate('warning', serverText('The step prints too much. The lab leaves out the rest.'));
+    if (isFull())
+      return this.annotate('warning', workflowText('The step prints too much. The lab leaves out the rest.'));
     this.missingProgram = /: ([\w-]+): (?:command )?not found$/.exec(line)?.[1] ?? this.missingProgram;
     this.missesCluster ||= /(server |cluster unreachable: .*)localhost:8080/.test(line);
     const [, command, list = '', escaped = ''] = /^\s*::([a-z-]+)(?: (.*?))?::(.*)$/.exec(line) ?? [];
@@ -117,14 +118,16 @@ export class PartLog {
       list.split(',').map((pair) => pair.trim().split(/=(.*)/, 2).map(unescaped) as [string, string]),
     );
     const file = fields.get('file');
+    const place = file ? { file, line: Number(fields.get('line')) || 1 } : this.place;
+    const printed = { ...this.part, source: 'program' } as const;
     if (command === 'error' || command === 'warning' || command === 'notice')
-      this.annotate(command, value, file ? { file, line: Number(fields.get('line')) || 1 } : this.place);
+      this.run.tell({ ...printed, type: 'annotation', level: command, message: value, ...place });
     else if (command === 'group') this.say(value, 'group');
     else if (command === 'add-mask') this.run.hide(value);
     else if (command === 'set-output') {
       this.outputs.set(fields.get('name') ?? '', value);
       this.annotate('warning', 'The `set-output` command is deprecated. Write name=value to $GITHUB_OUTPUT instead.');
-    } else if (command !== 'endgroup' && command !== 'debug') this.say(line);
+    } else if (command !== 'endgroup' && command !== 'debug') this.run.tell({ ...printed, type: 'log', text: line });
   }
 }
 

@@ -1,4 +1,4 @@
-import { ownValue, serverText } from '../../../base/index.ts';
+import { ownValue, workflowText } from '../../../base/index.ts';
 import { languageLines, whyMissing } from '../actions/run-action.ts';
 import { fileEntry, runnerFolder, textIn } from '../container/job-container.ts';
 import { resolveIn } from '../container/paths.ts';
@@ -22,11 +22,12 @@ export async function runScript(running: RunningStep, step: Step, scope: Scope):
   const script = expandText(step.run, scope);
   const shell = expandText(settings.shell, scope) || (job.container === undefined ? 'bash -e {0}' : 'sh');
   const line = ownValue<string>(shells, shell) ?? shell;
-  if (!line.includes('{0}')) throw new Error(serverText("The lab has no shell '{0}'. Use bash, sh or python.", shell));
+  if (!line.includes('{0}'))
+    throw new Error(workflowText("The lab has no shell '{0}'. Use bash, sh or python.", shell));
   const folder = resolveIn(run.contexts.github.workspace, expandText(settings['working-directory'], scope));
   if (!(await container.has(folder)))
     throw new Error(
-      serverText("The working directory '{0}' does not exist. Is actions/checkout before this step?", folder),
+      workflowText("The working directory '{0}' does not exist. Is actions/checkout before this step?", folder),
     );
   const file = `${stepFolder}/script`;
   log.say(script.trimEnd(), 'command');

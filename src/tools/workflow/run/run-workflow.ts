@@ -1,4 +1,4 @@
-import { messageOf, serverText } from '../../../base/index.ts';
+import { messageOf, workflowText } from '../../../base/index.ts';
 import type { WorkflowResult } from '../../../formats/messages/index.ts';
 import { expand, expandText, holds, type Scope } from '../file/expressions.ts';
 import { githubDifferences, startsOnBranch } from '../file/github-differences.ts';
@@ -36,7 +36,7 @@ function warnOfDifferences({ workflow, contexts: { github }, log }: Run): void {
       .of({})
       .annotate(
         'warning',
-        serverText('On GitHub this would not start: the filters of on.push leave out the branch {0}.', branch),
+        workflowText('On GitHub this would not start: the filters of on.push leave out the branch {0}.', branch),
       );
   for (const { line, message } of githubDifferences(workflow)) log.of({}, line).annotate('warning', message);
 }

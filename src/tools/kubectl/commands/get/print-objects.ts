@@ -44,7 +44,7 @@ function withTranslatedRemedies(decision: SchedulingDecision, { kubectl, flags }
   const { translateServerTexts } = kubectl.machine.output;
   if (translateServerTexts === undefined || /^(json|k?yaml)$/.test(flags.output)) return decision;
   const filters = decision.status.filters.map((filter) =>
-    filter.remedy === undefined ? filter : { ...filter, remedy: translateServerTexts(filter.remedy) },
+    filter.remedy === undefined ? filter : { ...filter, remedy: translateServerTexts(filter.remedy, 'server') },
   );
   return { ...decision, status: { ...decision.status, filters } };
 }

@@ -1,3 +1,4 @@
+import type { TextSource } from '../../../../base/index.ts';
 import type { Call } from '../../command-line/command.ts';
 import { throwUnlessIgnored } from '../../errors.ts';
 import { sortObjects, sortRows, UnsortableError } from '../../printers/sort-by.ts';
@@ -42,7 +43,7 @@ async function printTables(
   const flush = async () => {
     const text = printer?.flush() ?? '';
     if (text === '') return;
-    await kubectl.relay(needsGap ? `\n${text}` : text);
+    await kubectl.relay(needsGap ? `\n${text}` : text, last && tableSource(last));
     written = true;
     needsGap = false;
   };
@@ -64,6 +65,12 @@ async function printTables(
     const oneNamespace = !allNamespaces && found.every(({ mapping }) => mapping.namespaced);
     await kubectl.tell(oneNamespace ? `No resources found in ${kubectl.namespace} namespace.` : 'No resources found');
   }
+}
+
+/** Only the tables of events and of the lab's own kinds hold hints. The others show the user's data. */
+export function tableSource({ group, kind }: Mapping): TextSource | undefined {
+  const isEvent = kind === 'Event' && (group === '' || group === 'events.k8s.io');
+  return isEvent || group === 'lab.drydock.dev' ? 'server' : undefined;
 }
 
 /** A printer for the objects of one type, as the flags want it. */

@@ -9,7 +9,7 @@ import type { WatchLine } from '../../server/api.ts';
 import { pathOf } from '../../server/mapping.ts';
 import { type GetFlags, isTable } from './get-flags.ts';
 import { objectFlags } from './print-objects.ts';
-import { acceptTable, tableFlags, toTable } from './print-tables.ts';
+import { acceptTable, tableFlags, toTable, tableSource } from './print-tables.ts';
 import { type FlagValues, readBy } from '../../../shared/index.ts';
 
 /** The flags of get, for all formats and for watching. */
@@ -59,7 +59,7 @@ async function watchObjects(
   const show = async ({ type, object }: Pick<WatchLine, 'type' | 'object'>) => {
     if (print !== undefined) return kubectl.write(print(withEvents ? { type, object } : object));
     table.add(toTable(object, kubectl.api.nowMs()), withEvents ? type : undefined);
-    await kubectl.relay(table.flush());
+    await kubectl.relay(table.flush(), tableSource(mapping));
   };
 
   if (!watchOnly) {
