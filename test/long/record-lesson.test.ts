@@ -19,6 +19,8 @@ it('records a teacher’s lesson, keeps a true recording, and reports and replac
   cpSync(path.join(lessonsFolder, 'heal-and-scale'), folder, { recursive: true });
   const file = path.join(folder, 'recording.yaml');
   const record = () => recordLesson(folder, { program }).then(() => readFileSync(file, 'utf8'));
+  writeFileSync(file, 'groups: []');
+  await expect(record()).rejects.toThrow('is not a recording');
   rmSync(file);
 
   const first = await record();

@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { readRecording, recordingFile } from '../../../src/editor/book/index.ts';
+import { readRecording, recordingFile, recordingHeader } from '../../../src/editor/book/index.ts';
 import { decodeTextFile } from '../../../src/formats/index.ts';
 import { openTextFolder } from '../../../src/platform/real/index.ts';
 import { reportFindings } from '../dead-ends.ts';
@@ -24,6 +24,9 @@ export async function openLessonOutput(
   records: boolean,
 ): Promise<LessonOutput | undefined> {
   const folder = await openTextFolder(source, decodeTextFile);
+  const isTaken =
+    records && folder.paths.includes(recordingFile) && !(await folder.read(recordingFile)).includes(recordingHeader);
+  if (isTaken) throw new Error(`${recordingFile} is not a recording. Rename it, and record again.`);
   // A new recording replaces a damaged one, such as one with a merge conflict.
   const stored = await readRecording(folder).catch((error: unknown) => (records ? undefined : Promise.reject(error)));
   if (stored === undefined && !records) return undefined;

@@ -5,6 +5,7 @@ import {
   type RecordedCommand,
   type RecordedLine,
   type Recording,
+  recordingHeader,
 } from '../../../src/editor/book/index.ts';
 import type { Lesson } from '../../../src/editor/lessons/index.ts';
 import { translateHint } from './korean-hints.ts';
@@ -17,7 +18,7 @@ export function formatRecording({ values, steps }: Recording): string {
     output: lines.map(formatOutputLine).join('') || undefined,
   });
   const file = { values, steps: new Map([...steps].map(([id, commands]) => [id, commands.map(toEntry)])) };
-  return `# Written by "npm run lesson -- record". To trim or mark, edit output.yaml.\n${stringify(file, { lineWidth: 0 })}`;
+  return `${recordingHeader} To trim or mark, edit output.yaml.\n${stringify(file, { lineWidth: 0 })}`;
 }
 
 function formatOutputLine({ kind, text, korean }: RecordedLine): string {

@@ -10,4 +10,5 @@ export {
   type Recording,
   readRecording,
   recordingFile,
+  recordingHeader,
 } from './recording.ts';

@@ -3,6 +3,8 @@ import type { CommandOutput, OutputLine } from '../protocol/index.ts';
 
 /** The file that `npm run lesson -- record` writes into a lesson's folder. */
 export const recordingFile = 'recording.yaml';
+/** Tells a recording from a teacher's own file of that name, such as Prometheus' rules. */
+export const recordingHeader = '# Written by "npm run lesson -- record".';
 
 /** A line of output. One with a message of Drydock's own also has its translation. */
 export interface RecordedLine extends OutputLine {
@@ -34,7 +36,9 @@ export interface Recording {
 /** Reads a lesson's recording, if it has one. Throws LessonError. */
 export async function readRecording(folder: LessonFolder): Promise<Recording | undefined> {
   if (!folder.paths.includes(recordingFile)) return undefined;
-  const file = parsePlaces(await folder.read(recordingFile), recordingFile);
+  const text = await folder.read(recordingFile);
+  if (!text.includes(recordingHeader)) return undefined;
+  const file = parsePlaces(text, recordingFile);
   file.onlyHas(['values', 'steps']);
   const values = file.at('values');
   const steps = file.at('steps');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readLessons } from '../../../scripts/lesson/course.ts';
 import { formatHandbook, readBook } from '../../../scripts/lesson/handbook.ts';
-import { findPassage, passageText, readBookLesson } from '../../../src/editor/book/index.ts';
+import { findPassage, passageText, readBookLesson, recordingHeader } from '../../../src/editor/book/index.ts';
 import { isBrokenCluster, readLesson } from '../../../src/editor/lessons/index.ts';
 import type { BookLesson } from '../../../src/editor/protocol/index.ts';
 
@@ -54,7 +54,8 @@ describe('a passage', () => {
     expect((await workPage(title, body)).passages[0]?.body).toBe(shown),
   );
 
-  const recording = `values: { name: mine, web.status.podIP: 10.244.1.2 }
+  const recording = `${recordingHeader}
+values: { name: mine, web.status.podIP: 10.244.1.2 }
 steps: { work: [{ run: "kubectl run {{name}}", output: "| <b>\\n~\\n> hint\\nK 힌트" }] }`;
 
   it('has the values and the output of its recording', async () => {
@@ -67,7 +68,8 @@ steps: { work: [{ run: "kubectl run {{name}}", output: "| <b>\\n~\\n> hint\\nK �
 
   it.each([
     ['kubectl run', 'kubectl get', []],
-    ['| <b>', 'b', ['recording.yaml, line 2: "b" has to begin with one of | > ~ K']],
+    [recordingHeader, 'groups: []', []],
+    ['| <b>', 'b', ['recording.yaml, line 3: "b" has to begin with one of | > ~ K']],
   ])('is shown without output if "%s" is "%s" in its recording', async (from, to, expected) => {
     const { passages, problems } = await workPage('Pods', 'Why.', { 'recording.yaml': recording.replace(from, to) });
     expect([passages.map(({ outputs }) => outputs?.[0]?.lines ?? []), problems]).toEqual([[[]], expected]);
