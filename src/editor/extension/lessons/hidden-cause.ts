@@ -137,11 +137,11 @@ export function withoutAnswer(reason: Reason, hiddenCause: HiddenCause, scope?: 
   return {
     ...rest,
     id: 'hidden-cause',
-    sentence: message('Something is wrong here.'),
+    sentence: reason.isRefused ? reason.sentence : message('Something is wrong here.'),
     more: hiddenCause.isForLater
       ? message('That is part of the lesson, which comes to it soon. Just go on.')
       : message('The lesson asks you to find out what. It has hints.'),
-    short: message('something is wrong'),
+    short: reason.isRefused ? reason.short : message('something is wrong'),
     // Of a manifest that was refused, the learner can still open the file or forget it.
     fixes: reason.fixes.filter((fix) => fix.kind === 'refused' && (fix.what === 'open' || fix.what === 'dismiss')),
   };

@@ -84,6 +84,7 @@ export class LessonHost {
   private unappliedFiles: UnappliedFiles | undefined;
   /** What the panel shows, as JSON. Most changes of the cluster do not change it. */
   private shown = '';
+  private shownStepId: string | undefined;
   private readonly window: StepWindow;
 
   /** The object in the text at which the learner's pointer or focus is. */
@@ -396,6 +397,9 @@ export class LessonHost {
     this.page.post({ type: 'lesson', lesson: view });
     pointGraph(this.tools, this.state(), view.step, this.pointed);
     const { step, progress, scene } = this.state();
+    // A file that an earlier step had rejected would look like this step's problem.
+    if (step.id !== this.shownStepId && isLessonLab(this.lab.id)) this.tools.reasons.dismissRefused();
+    this.shownStepId = step.id;
     // The open step's answer stays out of all views and the editor.
     const scope = isLookingBack(this.lesson, progress) ? undefined : scopeOf(this.lesson);
     if (scene === 'setting' || view.obstacle?.button === undefined)

@@ -34,6 +34,8 @@ export interface Reasons extends Disposable {
   readonly hiddenCause: HiddenCause | undefined;
   /** Does what the button of a fix says. Rejects with an error for the user. */
   apply(fix: Fix): Promise<void>;
+  /** Dismisses all manifests that the API server has rejected. */
+  dismissRefused(): void;
   /** True until `apply` has ended. */
   isRunning(fix: Fix): boolean;
   /**
@@ -152,6 +154,7 @@ export function createReasons(
     },
     asShown,
     apply: fixes.apply,
+    dismissRefused: () => refused.clear(),
     isRunning: fixes.isRunning,
     hide(...next) {
       const before = JSON.stringify([hiddenCause, keptDown, scope]);

@@ -91,6 +91,14 @@ describe('while a lesson asks the learner to find a mistake', () => {
     expect([health, more, short]).toEqual(['none', undefined, message('no volume yet')]);
   });
 
+  it('a rejected manifest still says that it was not applied', () => {
+    const short = message('not applied');
+    expect(withoutAnswer({ ...reason, isRefused: true, short }, hiddenCause)).toMatchObject({
+      id: 'hidden-cause',
+      short,
+    });
+  });
+
   it('objects elsewhere tell all', () => {
     const other = { ...reason, object: { ...service, namespace: 'default' } };
     expect(withoutAnswer(other, hiddenCause)).toBe(other);
