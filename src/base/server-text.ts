@@ -16,7 +16,7 @@ export const isServerKey = (key: string): boolean => hintKeySuffixes.some((suffi
  * Returns it in English, because it may be stored, and any client may read it. Our clients translate it for the screen.
  *
  * Each line is matched by itself, so it needs words that only we print. A value at the start or the end of a line must
- * be one word, unless the translation leaves it there. In a program's output it needs `ownMark`.
+ * be one word, unless the translation leaves it there. In a program's output a short one needs `ownMark`.
  */
 export function serverText(text: string, ...values: readonly unknown[]): string {
   return fillPlaceholders(text, values.map(String));
@@ -39,6 +39,9 @@ export type ServerTranslator = (text: string, source: TextSource) => string;
 /** The labels by which a hint says that it is Drydock's. "The lab" alone is none: users have labs too. */
 const ownMark =
   /^(?:drydock|hint): |(?:On a real cluster|With real Docker) this would|On a real machine|simulated node|This is a placeholder|a step in the lab|\bth(?:e|is) lab(?:'s| can't run)/i;
+
+/** A user's program does not print so many characters of a hint by chance. */
+const distinctiveLength = 30;
 
 /** Creates the translator for a bundle. It reads the bundle at its first use. */
 export function createServerTranslator(strings: Strings): ServerTranslator {
@@ -81,7 +84,7 @@ function knownLines(strings: Strings, suffixes: readonly string[]): readonly Kno
       const lines = key.slice(0, key.lastIndexOf('/')).split('\n');
       return lines.map((english, index) => ({
         english,
-        isMarked: ownMark.test(english),
+        isMarked: ownMark.test(english) || literalLength({ english }) >= distinctiveLength,
         translation: translations[index] ?? english,
         words: english.split(placeholder).reduce((longest, part) => (part.length > longest.length ? part : longest)),
       }));
@@ -90,7 +93,7 @@ function knownLines(strings: Strings, suffixes: readonly string[]): readonly Kno
     .sort((a, b) => literalLength(b) - literalLength(a));
 }
 
-const literalLength = ({ english }: KnownLine): number => english.replace(placeholder, '').length;
+const literalLength = ({ english }: Pick<KnownLine, 'english'>): number => english.replace(placeholder, '').length;
 
 function translateLine(line: string, { english, translation, words }: KnownLine): string {
   if (!line.includes(words)) return line;

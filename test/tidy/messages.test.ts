@@ -108,6 +108,7 @@ describe('a server text', () => {
     ["the lab's sample 12 refused by the lab", ['server', 'workflow']],
     ['Eating is not supported in this lab', ['server', 'workflow']],
     ['web-1 | drydock: the script has a byte order mark.', ['program', 'server', 'workflow']],
+    ["Drydock's built-in helm does not have plugins", ['program', 'server', 'workflow']],
     ["awk: this lab's awk has no getline", ['program', 'server', 'workflow']],
   ])('is looked for only where it can appear: %s', (text, expected) => {
     const textSources = ['program', 'server', 'workflow'] as const;
