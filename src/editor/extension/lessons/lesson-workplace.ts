@@ -88,7 +88,8 @@ export async function openLessonFile(
   editor.selection = new vscode.Selection(selection.start, selection.end);
   // Scrolls as little as it can: the lines above explain the mark, and the Apply link is above the first one.
   const lastGap = selection.start.line + gapLinesBelow(document, selection.start.line);
-  const wanted = selection.union(document.lineAt(lastGap).range);
+  const isBlockKey = selection.isEmpty && lastGap + 1 < document.lineCount;
+  const wanted = selection.union(document.lineAt(isBlockKey ? lastGap + 1 : lastGap).range);
   if (!editor.visibleRanges.some((range) => range.contains(wanted))) editor.revealRange(wanted);
 }
 
