@@ -6,6 +6,7 @@ import { closeTab, closeWelcome, openFile, reloadWindow, runCommand, webviewWith
 import { namedDesktopCode } from '../../scripts/desktop-code.ts';
 import { root } from '../../scripts/root.ts';
 import { followSteps } from './layout-by-step.ts';
+import { keepPromptInView } from './layout-prompt.ts';
 import { laptopPage } from './lesson-fit.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { untilStored } from './stored-state.ts';
@@ -19,6 +20,7 @@ const graph = 'Cluster Graph: Lesson lab';
 /** The window around a lesson. */
 export async function layoutWalk(walk: Walk): Promise<void> {
   await followSteps(walk);
+  await keepPromptInView(walk);
   await borrowWindow(walk);
 }
 

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import type { Clock } from '../../../platform/index.ts';
 import { focusLesson, getLayout, setLayout } from './editor-layout.ts';
 import { areaOf, type EditorLayout, isSameSize, withSharesOf } from './layout-sizes.ts';
-import { showPromptAfterReading } from './show-prompt.ts';
+import { showPromptsAfterHiding } from './show-prompt.ts';
 
 const layoutBeforeKey = 'drydock.layoutBeforeReading';
 
@@ -55,7 +55,7 @@ export class ReadingMode {
     const scaled = isResized || this.isFromBeforeReload ? withSharesOf(layout, before) : undefined;
     if (scaled !== undefined) await setLayout(scaled);
     await this.storage.update(layoutBeforeKey, undefined);
-    await showPromptAfterReading(this.clock);
+    await showPromptsAfterHiding(this.clock);
   }
 
   private get before(): EditorLayout | undefined {

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { Clock } from '../../../platform/index.ts';
+import { isDocked, scrollToBottom } from '../terminal/terminal-dock.ts';
 import { getLayout, setLayout } from './editor-layout.ts';
 import { terminalPxOf, withTerminalPx } from './layout-sizes.ts';
 
@@ -8,11 +9,18 @@ const drawingMs = 150;
 /** At least one row, in any usual font. */
 const nudgePx = 32;
 
+/** Scrolls a lesson's terminals to their prompts. Call this after showing or resizing one. */
+export function showPrompts(clock: Clock): void {
+  // The step's own height may follow, and a busy window draws late.
+  for (const delayMs of [drawingMs, 4 * drawingMs])
+    clock.schedule(delayMs, () => vscode.window.terminals.filter(isDocked).forEach(scrollToBottom));
+}
+
 /**
- * Scrolls a lesson's terminal to its prompt after a reading. VS Code stretches a hidden terminal to the full height, and
- * keeps that scroll range until it is resized in view. It would stay scrolled up, and refuse to scroll down.
+ * Like `showPrompts`, for a terminal that a reading or another tab has hidden. It keeps the scroll range of its hidden
+ * size until it is resized in view. It would stay scrolled up, and refuse to scroll down.
  */
-export async function showPromptAfterReading(clock: Clock): Promise<void> {
+export async function showPromptsAfterHiding(clock: Clock): Promise<void> {
   if (terminalPxOf(await getLayout()) === undefined) return;
   await clock.sleep(drawingMs);
   const layout = await getLayout();
@@ -20,7 +28,5 @@ export async function showPromptAfterReading(clock: Clock): Promise<void> {
   if (px === undefined) return;
 
   await Promise.all([setLayout(withTerminalPx(layout, px + nudgePx)), setLayout(layout)]);
-  // The step's own height may follow, and a busy window draws late.
-  for (const delayMs of [drawingMs, 4 * drawingMs])
-    clock.schedule(delayMs, () => void vscode.commands.executeCommand('workbench.action.terminal.scrollToBottom'));
+  showPrompts(clock);
 }

@@ -3,7 +3,7 @@ import { createMutex, type Disposable, DisposableStore, messageOf } from '../../
 import type { Clock } from '../../../platform/index.ts';
 import type { StepLayout } from '../../lessons/index.ts';
 import type { GraphPanel } from '../graph/graph-panel.ts';
-import { dockTerminalsIn, onDidResizeDocked, undockTerminals } from '../terminal/terminal-dock.ts';
+import { dockTerminalsIn, onDidResizeDocked, onDidShowDocked, undockTerminals } from '../terminal/terminal-dock.ts';
 import { columnOfPanel, isPanelTab, isTerminalTab, tabsOfPanel, untilTabs } from '../ui/editor-column.ts';
 import type { PanelTools } from '../ui/panel.ts';
 import { focusLesson, getLayout, setLayout } from './editor-layout.ts';
@@ -20,6 +20,7 @@ import {
   withTerminalGroups,
 } from './layout-sizes.ts';
 import { ReadingMode } from './reading-mode.ts';
+import { showPrompts, showPromptsAfterHiding } from './show-prompt.ts';
 import { type RowsNeed, TerminalHeight } from './terminal-height.ts';
 
 /** The parts around the editor area. None of these commands writes a setting. */
@@ -76,6 +77,12 @@ export class WindowLayout implements Disposable {
     this.disposables.add(vscode.window.tabGroups.onDidChangeTabs(() => this.followTabs()));
     this.disposables.add(vscode.window.tabGroups.onDidChangeTabGroups(() => this.followActiveGroup()));
     this.disposables.add(onDidResizeDocked((rows) => this.measureSoon(rows)));
+    this.disposables.add(
+      onDidShowDocked(({ wasHidden }) => {
+        showPrompts(tools.clock);
+        if (wasHidden) this.enqueue(() => showPromptsAfterHiding(tools.clock));
+      }),
+    );
     this.check();
   }
 
@@ -255,6 +262,7 @@ export class WindowLayout implements Disposable {
     await beforeResize?.();
     this.measureTimer = undefined; // its rows are those of the old height
     await setLayout(layout);
+    showPrompts(this.tools.clock);
   }
 
   private enqueue(change: () => Promise<unknown>): void {

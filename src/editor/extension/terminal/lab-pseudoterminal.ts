@@ -92,6 +92,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   }
 
   handleInput(text: string): void {
+    if (text === '') return; // it was sent only to scroll
     if (this.queue.running === undefined && this.isInOtherLab) return; // the command would go to the wrong lab
     this.remoteEdits.noteInput(text);
     if (this.state !== 'dead') this.shell?.send({ type: 'keys', text });

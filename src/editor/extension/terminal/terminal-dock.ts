@@ -14,6 +14,8 @@ let withRoom = inPanel;
 let unhideDock: (() => Promise<void>) | undefined;
 /** No API tells where a terminal is. */
 const docked = new WeakSet<vscode.Terminal>();
+/** VS Code still lists them for a while, but their methods throw. */
+const disposed = new WeakSet<vscode.Terminal>();
 
 /** By column. */
 const focusCommands: Readonly<Record<number, string>> = {
@@ -51,10 +53,37 @@ export function dockTerminalsIn(room: WithRoom, unhide: () => Promise<void>): Di
   });
 }
 
-/** Like `show`, which alone leaves a terminal hidden while a reading has the window. */
+const shown = new Emitter<{ readonly wasHidden: boolean }>();
+
+/** Fires when a terminal beside a lesson should show its prompt. wasHidden: it was behind another tab. */
+export const onDidShowDocked: Listen<{ readonly wasHidden: boolean }> = shown.event;
+
+/** Like `revealTerminal`, which alone leaves a terminal hidden while a reading has the window. */
 export async function showTerminal(terminal: vscode.Terminal): Promise<void> {
   if (docked.has(terminal)) await unhideDock?.();
-  terminal.show();
+  revealTerminal(terminal);
+}
+
+/** Like `show`, but also scrolls to the prompt. */
+export function revealTerminal(terminal: vscode.Terminal, preserveFocus = false): void {
+  terminal.show(preserveFocus);
+  showPrompt(terminal);
+}
+
+/** Scrolls to the prompt, which VS Code does by itself only for the user's keys. */
+export function showPrompt(terminal: vscode.Terminal): void {
+  scrollToBottom(terminal);
+  if (docked.has(terminal))
+    shown.fire({ wasHidden: terminalTabs().some(({ label, isActive }) => label === terminal.name && !isActive) });
+}
+
+/**
+ * Sending text scrolls, even if it is empty. VS Code's command would scroll only the active terminal, and none is
+ * active after that one's tab has closed. A system shell gets the command, because it may take an empty write for EOF.
+ */
+export function scrollToBottom(terminal: vscode.Terminal): void {
+  if (!('pty' in terminal.creationOptions)) void run('workbench.action.terminal.scrollToBottom');
+  else if (!disposed.has(terminal)) terminal.sendText('', false);
 }
 
 /** Like VS Code's `createTerminal`, but beside a lesson the terminal opens below the graph. The focus stays. */
@@ -113,6 +142,7 @@ export async function undockTerminals(): Promise<boolean> {
 
 /** VS Code ignores `dispose` of a terminal whose tab has changed groups and has not been in front since. Never rejects. */
 export async function closeTerminal(terminal: vscode.Terminal): Promise<void> {
+  disposed.add(terminal);
   if (!docked.has(terminal)) return terminal.dispose();
   const count = terminalTabs().length;
   terminal.dispose();

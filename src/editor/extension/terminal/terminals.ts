@@ -10,7 +10,7 @@ import { createLabTerminals, type LabTerminals } from './lab-terminals.ts';
 import { createPanelMemory, type PanelMemory } from './panel-memory.ts';
 import { quoteCommand, syntaxOf } from './quote-command.ts';
 import { ShellCommands } from './shell-commands.ts';
-import { closeTerminal, dockTerminal, hasLostTab, showTerminal } from './terminal-dock.ts';
+import { closeTerminal, dockTerminal, hasLostTab, revealTerminal, showPrompt, showTerminal } from './terminal-dock.ts';
 import { type CommandEvent, type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 import { warnOfUnsavedFiles } from './unsaved-documents.ts';
 import { createUserTerminal, type UserTerminal } from './user-terminal.ts';
@@ -135,7 +135,6 @@ export class Terminals implements Disposable {
       ),
     );
     if (tab === undefined) return;
-    scrollToBottom();
     if (isProgram && tab.queue.running === text) return;
     const command = { text, runs: true };
     tab.queue.add(command);
@@ -149,8 +148,7 @@ export class Terminals implements Disposable {
       return place.lesson?.id === lessonId && running !== undefined && isFor(running);
     });
     if (tab === undefined) return false;
-    tab.terminal.show();
-    scrollToBottom();
+    revealTerminal(tab.terminal);
     tab.sendInput(line);
     return true;
   }
@@ -158,7 +156,7 @@ export class Terminals implements Disposable {
   /** Brings a lesson's terminal that is at its prompt to the front, and leaves the focus where it is. */
   revealIdle(lessonId: string): void {
     const idle = this.tabs.findLast(({ place, queue }) => place.lesson?.id === lessonId && queue.running === undefined);
-    idle?.terminal.show(true);
+    if (idle !== undefined) revealTerminal(idle.terminal, true);
   }
 
   /** Closes the terminals of all lessons but this one, if any. A command there would go to the wrong namespace. */
@@ -268,6 +266,7 @@ export class Terminals implements Disposable {
       if (tab.kind === 'lab' && tab.place.role === undefined && place.lesson !== undefined) this.companion = tab;
       if (known !== undefined) await dockTerminal(tab.terminal);
       if (shows) await showTerminal(tab.terminal);
+      else if (known !== undefined) showPrompt(tab.terminal);
       return tab;
     });
   }
@@ -334,11 +333,6 @@ export class Terminals implements Disposable {
 /** The lab that a Drydock system shell was opened for. */
 const labFolderOf = ({ creationOptions }: vscode.Terminal): string | undefined =>
   (creationOptions as vscode.TerminalOptions).env?.['DRYDOCK_LAB'] ?? undefined;
-
-/** Scrolls the terminal that was just shown. VS Code does that by itself only for the user's keys. */
-function scrollToBottom(): void {
-  void vscode.commands.executeCommand('workbench.action.terminal.scrollToBottom');
-}
 
 /** The lab's terminal has only the built-in tools, so who has asked for their own gets the system's shell. */
 function chosenKind(): TerminalTab['kind'] {
