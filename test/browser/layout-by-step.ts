@@ -133,7 +133,10 @@ async function readAndWork(lesson: Frame, step: Step): Promise<void> {
 async function interruptReading(lesson: Frame, step: Step): Promise<void> {
   const page = lesson.page();
   const requests = {
-    'a link to a file': () => lesson.locator('main .link', { hasText: 'Dockerfile' }).first().click(),
+    'a link to a file': async () => {
+      await lesson.locator('main .link', { hasText: 'Dockerfile' }).first().click();
+      await page.locator('.monaco-editor.focused').waitFor(); // the panes come back before the file opens
+    },
     'the terminal': () => runCommand(page, 'Drydock: Open Drydock Terminal'),
     'the graph': () => runCommand(page, 'Drydock: Open Graph'),
   };
