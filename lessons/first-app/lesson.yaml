@@ -1,5 +1,6 @@
 # The structure of the lesson. Its texts are in <language>.md, with a section `## <step>` for each step.
 id: first-app
+needsSuccess: true
 # The objects that the lesson creates. A reset of the lesson deletes them.
 resources:
   - pods/kubia

@@ -8,7 +8,7 @@ import { rootCertificates } from 'node:tls';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
-import { decodeText, DisposableStore, messageOf } from '../../../src/base/index.ts';
+import { decodeText, DisposableStore, inEnglish, messageOf } from '../../../src/base/index.ts';
 import { createOutbound } from '../../../src/control-plane/apiserver/http/outbound/outbound.ts';
 import { proxyVariables } from '../../../src/editor/extension/connection/proxy-variables.ts';
 import { toolMachine } from '../../../src/lab/terminal/tools/tool-machine.ts';
@@ -221,7 +221,10 @@ describe("a name that resolves into the lab's ranges", () => {
     onTestFinished(() => disposables.dispose());
     const variables = { ...process.env }; // the machine removes the proxy's
     onTestFinished(() => void Object.assign(process.env, variables));
-    const machine = toolMachine({ environment: {} } as Parameters<typeof toolMachine>[0], disposables);
+    const machine = toolMachine(
+      { environment: {}, errors: { t: inEnglish } } as Parameters<typeof toolMachine>[0],
+      disposables,
+    );
     const refusal = /^service\.test \(10\.96\.0\.9\) is an address inside the lab/;
     expect(await get(machine, 'https://service.test')).toMatch(refusal);
     expect(await machine.refusalOf?.('http://service.test:2379')).toMatch(refusal);

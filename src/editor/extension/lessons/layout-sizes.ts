@@ -65,6 +65,15 @@ export function terminalPxOf(layout: EditorLayout): number | undefined {
   return countGroups(layout) === 2 + countGroups(terminals) ? terminals.size : undefined;
 }
 
+/** VS Code's narrowest group. Focusing one expands it, and shrinks all others to their minimum. */
+const groupWidthMin = 220;
+
+/** True if a column of a lesson's layout is collapsed, though there is room. A reload right after a reading does that. */
+export function isCollapsed(layout: EditorLayout): boolean {
+  const hasRoom = terminalPxOf(layout) !== undefined && areaOf(layout).width >= 2 * lessonWidthMin;
+  return hasRoom && layout.groups.some(({ size = 0 }) => isSameSize(size, groupWidthMin));
+}
+
 /** A lesson's layout with this height for its terminals. */
 export function withTerminalPx(layout: EditorLayout, size: number): EditorLayout {
   const [lesson = {}, right] = layout.groups;

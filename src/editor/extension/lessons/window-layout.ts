@@ -14,6 +14,7 @@ import {
   areaWidthMin,
   countGroups,
   type EditorLayout,
+  isCollapsed,
   lessonLayout,
   probeLayout,
   withoutRows,
@@ -257,12 +258,19 @@ export class WindowLayout implements Disposable {
     const before = await getLayout();
     if (!this.canSizeRows) return;
     this.sizedBelow = needNow().above;
-    const layout = this.height.fit(before, needNow());
+    const layout = isCollapsed(before) ? this.defaultSizesOf(before) : this.height.fit(before, needNow());
     if (layout === undefined) return;
     await beforeResize?.();
     this.measureTimer = undefined; // its rows are those of the old height
     await setLayout(layout);
     showPrompts(this.tools.clock);
+  }
+
+  private defaultSizesOf(layout: EditorLayout): EditorLayout | undefined {
+    const area = areaOf(layout);
+    this.height.forget();
+    const sized = lessonLayout(area, this.height.allot(area.height, this.need));
+    return withTerminalGroups(sized, countGroups(layout) > 3 ? 2 : 1);
   }
 
   private enqueue(change: () => Promise<unknown>): void {

@@ -13,8 +13,9 @@ const filesMax = 500;
 const fileBytesMax = 256 * 1024;
 
 /**
- * Finds the manifest of an object in the open files and in the workspace. Undefined if there is none, or if there are
- * several, because nobody knows which one was applied. defaultNamespace: of manifests that name none.
+ * Finds the manifest of an object in the open files and in the workspace, or else among its lesson's files. Undefined
+ * if there is none, or if there are several, because nobody knows which one was applied.
+ * defaultNamespace: of manifests that name none.
  */
 export async function findManifest(
   language: LanguageService,
@@ -22,21 +23,23 @@ export async function findManifest(
   defaultNamespace: string,
 ): Promise<ManifestInFile | undefined> {
   const files = [...openFiles(), ...(await filesLike('**/*.{yaml,yml}'))];
-  const found = await search(language, files, ref, (uri) => namespaceOfFile(uri) ?? defaultNamespace);
+  const namespaceIn = (uri: vscode.Uri): string => namespaceOfFile(uri) ?? defaultNamespace;
+  let found = await search(language, files, ref, namespaceIn);
+  if (found.length === 0)
+    found = await search(language, await lessonFilesLike('**/*.{yaml,yml}', ref), ref, namespaceIn);
   return found.length === 1 ? found[0] : undefined;
 }
 
 /**
  * Finds all manifests that an object may have come from, the likeliest first. Unlike `findManifest`, it also looks at the
- * file that was last applied, at JSON, at the files of lessons, and at those that `kubectl -n` may have put in the namespace.
+ * file that was last applied, at JSON, and at those that `kubectl -n` may have put in the namespace.
  */
 export async function findPossibleManifests(
   language: LanguageService,
   ref: ObjectRef,
 ): Promise<readonly ManifestInFile[]> {
   const pattern = '**/*.{yaml,yml,json}';
-  const ofLessons = foldersOfNamespace(ref.namespace).map((folder) => new vscode.RelativePattern(folder, pattern));
-  const closed = await Promise.all([pattern, ...ofLessons].map(filesLike));
+  const closed = await Promise.all([filesLike(pattern), lessonFilesLike(pattern, ref)]);
   const files = [appliedFileOf(ref) ?? [], openFiles(), ...closed].flat();
   return search(language, files, ref, (uri) => namespaceOfFile(uri) ?? ref.namespace);
 }
@@ -68,6 +71,11 @@ const openFiles = (): readonly vscode.Uri[] =>
 async function filesLike(pattern: vscode.GlobPattern): Promise<readonly vscode.Uri[]> {
   const files = await vscode.workspace.findFiles(pattern, '**/node_modules/**', filesMax);
   return files.toSorted((a, b) => (a.path < b.path ? -1 : 1));
+}
+
+async function lessonFilesLike(pattern: string, { namespace }: ObjectRef): Promise<readonly vscode.Uri[]> {
+  const patterns = foldersOfNamespace(namespace).map((folder) => new vscode.RelativePattern(folder, pattern));
+  return (await Promise.all(patterns.map(filesLike))).flat();
 }
 
 function isOf({ header }: PlacedManifest, ref: ObjectRef, defaultNamespace: string | undefined): boolean {

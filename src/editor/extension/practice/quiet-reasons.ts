@@ -45,6 +45,7 @@ export function withQuietExercises(reasons: Reasons, language: LanguageService, 
     asShown: reasons.asShown,
     apply: reasons.apply,
     isRunning: reasons.isRunning,
+    dismissRefused: reasons.dismissRefused,
     dispose() {
       listener.dispose();
       reasons.dispose();

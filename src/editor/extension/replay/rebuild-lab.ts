@@ -85,7 +85,7 @@ async function play(tools: LessonTools, rebuild: Rebuild, scripts: readonly Step
     rebuild.onReport(
       stepId,
       entries.map((entry) =>
-        entry.kind === 'command' ? { ...entry, text: translateServerTexts(translate(entry.text)) } : entry,
+        entry.kind === 'command' ? { ...entry, text: translateServerTexts(translate(entry.text), 'program') } : entry,
       ),
     );
 

@@ -14,5 +14,5 @@ export function createOutputTranslator(strings: Strings): (output: string) => st
     .filter(([english]) => sentence.test(english))
     .map(([english, translation]) => [anchor(english) + serverKeySuffix, anchor(translation)]);
   const translate = createServerTranslator(Object.fromEntries(lines));
-  return (output) => translate(anchor(output)).replaceAll('\0', '');
+  return (output) => translate(anchor(output), 'server').replaceAll('\0', '');
 }
