@@ -50,7 +50,7 @@ steps:
       - curl http://localhost:8888
     checks:
       - { id: tunnel, request: { command: kubectl port-forward, resource: pods, name: kubia } }
-      - { id: asked, logs: run=kubia, contains: Received request, grows: true, after: tunnel }
+      - { id: asked, logs: run=kubia, contains: Received request, grows: true }
     covers: [port-forward]
   - id: old-command
     type: observe

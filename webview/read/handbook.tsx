@@ -61,7 +61,7 @@ const Cover = ({ parts, core }: Handbook) => (
     <h1>{translate('The Drydock handbook')}</h1>
     <p>
       {translate(
-        'Docker and Kubernetes, lesson by lesson. ★ marks the core path. Words in ‹ › stand for the names and values in your own cluster.',
+        'Docker and Kubernetes, lesson by lesson. ★ marks the core path. Generated names, addresses and words in ‹ › will differ in your own cluster.',
       )}
     </p>
     <nav aria-label={translate('Table of contents')}>
