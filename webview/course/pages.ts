@@ -32,6 +32,8 @@ const coreMark = () => element('span', { class: 'core' }, translate('Core'));
 export function renderNext(course: CourseView, post: Post): HTMLElement {
   const lessons = course.lessons.filter(isThere);
   const [next, nextCore] = [course.next, course.nextCore].map((id) => lessons.find((lesson) => lesson.id === id));
+  const suggested = next?.state === 'begun' ? next : (nextCore ?? next);
+  const lookOf = (lesson: CourseLessonView): string => (lesson === suggested ? 'button primary' : 'button');
   return element(
     'section',
     { class: 'next' },
@@ -54,7 +56,7 @@ export function renderNext(course: CourseView, post: Post): HTMLElement {
       { class: 'row' },
       next &&
         button(
-          'button primary',
+          lookOf(next),
           next.state === 'begun'
             ? translate('Go on with · {0}', next.title)
             : translate('Next lesson · {0}', next.title),
@@ -62,7 +64,7 @@ export function renderNext(course: CourseView, post: Post): HTMLElement {
         ),
       nextCore &&
         nextCore !== next &&
-        button('button', translate('Next on the core path · {0}', nextCore.title), opener(nextCore, post)),
+        button(lookOf(nextCore), translate('Next on the core path · {0}', nextCore.title), opener(nextCore, post)),
       button('button', translate('Save as a handbook…'), () => post({ type: 'saveHandbook' })),
     ),
   );

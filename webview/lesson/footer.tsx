@@ -56,6 +56,7 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
   const isLast = current === steps.length - 1;
   const isFinished = isLast && step.isDone;
   const isSummaryNext = lesson.summary !== undefined && !showsSummary;
+  const offersCore = isFinished && !isSummaryNext && nextCoreLesson !== undefined;
   const onward =
     isFinished && nextLesson ? onwardLabel(nextLesson.title, lesson.chapter?.nextTitle) : translate('Next');
   const label = isSummaryNext ? translate('Show summary') : onward;
@@ -96,7 +97,7 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
       ) : (
         <button
           type="button"
-          class="button primary"
+          class={offersCore ? 'button off-core' : 'button primary'}
           data-focus="next"
           aria-disabled={step.isDone ? undefined : true}
           onClick={goOn}
@@ -104,8 +105,12 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
           {readOn.hasMore && step.isDone ? translate('Read on ↓') : label}
         </button>
       )}
-      {isFinished && !isSummaryNext && nextCoreLesson && (
-        <PostButton name="next-core" look="button core" message={{ type: 'openLesson', lessonId: nextCoreLesson.id }}>
+      {offersCore && (
+        <PostButton
+          name="next-core"
+          look="button primary"
+          message={{ type: 'openLesson', lessonId: nextCoreLesson.id }}
+        >
           {translate('Next on the core path · {0}', nextCoreLesson.title)}
         </PostButton>
       )}

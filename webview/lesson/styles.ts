@@ -185,7 +185,7 @@ footer .button { padding-inline: 11px; }
 footer .space { flex: 1; }
 footer .primary { margin-left: auto; }
 footer .at-end { row-gap: 4px; }
-.at-end :is(.primary, .core) { flex-basis: 100%; min-height: 34px; text-align: center; }
+.at-end :is(.primary, .off-core) { flex-basis: 100%; min-height: 34px; text-align: center; }
 .gaps > :not(.sr-only) { position: relative; max-height: 30vh; overflow: auto; margin: 0 0 8px; }
 body:not(:has(.advice, .held-up)) .gaps > :not(.sr-only) { padding: 3px 10px; border: 1px solid var(--status); border-radius: 3px; background: var(--tint); }
 .gaps ul { margin: 0; padding: 0; list-style: none; }
