@@ -12,6 +12,8 @@ type PanelName = 'course' | 'dashboard' | 'graph' | 'lesson' | 'preview' | 'read
 const loadMsMax = 3000;
 /** A page may send a request without having the focus. */
 const activationMsMax = 2000;
+/** How long a visible page may stay blank before each new attempt. Its script can fail to load while VS Code starts. */
+const retryDelaysMs: readonly number[] = [30_000, 60_000, 120_000];
 
 /** What every panel needs. */
 export interface PanelTools {
@@ -104,6 +106,18 @@ export function connectPage<In extends { readonly type: string }, Out>(
   answer: (message: Asked<In>) => unknown,
 ): Page<Out> {
   const { webview } = panel;
+  let retries = 0;
+  let retryTimer: NodeJS.Timeout | undefined;
+  const scheduleRetry = (): void => {
+    clearTimeout(retryTimer);
+    if (page.isReady) retries = 0;
+    else if (panel.visible && retries < retryDelaysMs.length) retryTimer = setTimeout(retry, retryDelaysMs[retries]);
+  };
+  const retry = (): void => {
+    log.warn(`${name}: the page has not started, and is loaded again`);
+    retries++;
+    page.load();
+  };
   const page = {
     panel,
     disposables: new DisposableStore(),
@@ -112,6 +126,7 @@ export function connectPage<In extends { readonly type: string }, Out>(
       page.isReady = false;
       const script = vscode.Uri.joinPath(context.extensionUri, 'dist', 'webview', `${name}.js`);
       webview.html = htmlOf(webview, script, panel.title);
+      scheduleRetry();
     },
     post(message: Out) {
       if (page.isReady) void webview.postMessage(message);
@@ -122,6 +137,7 @@ export function connectPage<In extends { readonly type: string }, Out>(
       const message = parse(raw);
       if (message.type === 'problem') return log.error(`${name}: ${(message as In & Problem).message}`);
       if (message.type === 'ready') page.isReady = true;
+      scheduleRetry();
       answer(message as Asked<In>);
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
@@ -130,7 +146,9 @@ export function connectPage<In extends { readonly type: string }, Out>(
   };
   panel.iconPath = vscode.Uri.joinPath(context.extensionUri, 'media', 'panel.svg');
   page.disposables.add(webview.onDidReceiveMessage(receive));
+  page.disposables.add(panel.onDidChangeViewState(scheduleRetry));
   panel.onDidDispose(() => {
+    clearTimeout(retryTimer);
     page.isReady = false;
     page.disposables.dispose();
   });
