@@ -1,6 +1,6 @@
 import { withParticles } from './korean-particles.ts';
 import type { Strings } from './message.ts';
-import { fillPlaceholders } from './text.ts';
+import { fillPlaceholders, literally } from './text.ts';
 
 /** Ends the key of a server text in the bundle. VS Code's bundles add a text's context in the same way. */
 export const serverKeySuffix: string = '/server';
@@ -56,7 +56,7 @@ function translatorFor(strings: Strings, source: TextSource): (text: string) => 
   const isOwn = (line: string): boolean =>
     source !== 'program' || /(?:^|\s)drydock: /.test(line) || marked.some((hint) => translateLine(line, hint) !== line);
   // One search rules out nearly all of a long log.
-  const filter = new RegExp(known.map(({ words }) => escapeRegExp(words)).join('|'));
+  const filter = new RegExp(known.map(({ words }) => literally(words)).join('|'));
   return (text) =>
     filter.test(text)
       ? text.replace(/.+/g, (line) => (filter.test(line) && isOwn(line) ? known.reduce(translateLine, line) : line))
@@ -111,7 +111,7 @@ function patternOf(english: string): RegExp {
   const end = /[\w.]$/.test(english) ? '(?![\\w/])' : '';
   const [first, ...rest] = english
     .split(placeholder)
-    .map((part, index, parts) => escapeRegExp(part) + (index === parts.length - 1 ? end : ''));
+    .map((part, index, parts) => literally(part) + (index === parts.length - 1 ? end : ''));
   const values = rest.map((next, index) => {
     if (next === '') return `(\\S{0,${valueLengthMax}})`;
     const character = first === '' && index === 0 ? '\\S' : '.';
@@ -119,5 +119,3 @@ function patternOf(english: string): RegExp {
   });
   return new RegExp((first || '(?<!\\S)') + values.join(''), 'g');
 }
-
-const escapeRegExp = (text: string): string => text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');

@@ -72,3 +72,8 @@ export function utf8Length(text: string): number {
   }
   return bytes;
 }
+
+/** A regular expression that matches these letters. */
+export function literally(text: string): string {
+  return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+}

@@ -1,3 +1,4 @@
+import { literally } from '../../base/index.ts';
 import type { Passage, TermView } from '../protocol/index.ts';
 import { passageText, proseOf } from './passage-text.ts';
 
@@ -31,7 +32,6 @@ export function findPassage(
     .sort((a, b) => scoreOf(b) - scoreOf(a))[0];
 }
 
-const literally = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 const fieldPattern = (path: string): RegExp => new RegExp(`\\b${literally(path.split('.').at(-1) ?? '')}\\b`, 'g');
 
 function conceptPattern(topic: string, glossary: readonly TermView[]): RegExp {

@@ -1,7 +1,7 @@
 import type { Ingress } from '../../../kubernetes/api/index.ts';
-import { closestName, encodeBase64, encodeText, ownValue, serverText } from '../../../base/index.ts';
+import { closestName, encodeBase64, encodeText, literally, ownValue, serverText } from '../../../base/index.ts';
 import { fileName, type References, textOf } from './references.ts';
-import { filesFolder, literally, quoted, useCache } from './route.ts';
+import { filesFolder, quoted, useCache } from './route.ts';
 
 /** Of ingress-nginx's annotations. */
 export const annotationPrefix = 'nginx.ingress.kubernetes.io/';

@@ -1,4 +1,4 @@
-import { serverText } from '../../../base/index.ts';
+import { literally, serverText } from '../../../base/index.ts';
 import type {
   GatewayListener,
   HeaderChanges,
@@ -7,7 +7,7 @@ import type {
   PathChange,
 } from '../../../kubernetes/api/index.ts';
 import { portVariable } from './nginx-config.ts';
-import { headerVariable, isPattern, literally, quoted, type Route, type Test } from './route.ts';
+import { headerVariable, isPattern, quoted, type Route, type Test } from './route.ts';
 
 /** A rule asks for something that the lab's nginx can't do. */
 export class UnsupportedRule extends Error {}

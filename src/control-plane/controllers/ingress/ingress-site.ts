@@ -1,4 +1,4 @@
-import { serverText } from '../../../base/index.ts';
+import { literally, serverText } from '../../../base/index.ts';
 import type { Ingress } from '../../../kubernetes/api/index.ts';
 import { hasTls, type IngressPlan, planIngress, refusedPlan } from './ingress-routes.ts';
 import { portVariable } from './nginx-config.ts';
@@ -9,7 +9,6 @@ import {
   configBytesMax,
   headerVariable,
   isPattern,
-  literally,
   passthroughAddress,
   type Route,
   type Site,

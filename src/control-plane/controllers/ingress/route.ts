@@ -112,11 +112,6 @@ export function quoted(text: string): string {
   return `"${withoutControls(text).replaceAll(/["\\]/g, '\\$&')}"`;
 }
 
-/** A regular expression that matches these letters. */
-export function literally(text: string): string {
-  return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-}
-
 /** The variable of a request's header. Undefined if nginx has none for such a name. */
 export function headerVariable(name: string): string | undefined {
   return /^[a-z0-9-]+$/i.test(name) ? `$http_${name.toLowerCase().replaceAll('-', '_')}` : undefined;
