@@ -1,19 +1,29 @@
-import { readFileSync } from 'node:fs';
-import path from 'node:path';
-import { createServerTranslator, isServerKey, serverKeySuffix, type Strings } from '../../../src/base/index.ts';
-import { root } from '../../root.ts';
+import { createServerTranslator, isServerKey, serverKeySuffix } from '../../../src/base/index.ts';
+import { korean } from '../../../src/base/korean.ts';
+import { messageKeys } from '../../../test/tidy/message-keys.ts';
+import { readSourceFiles } from '../../../test/tidy/source-files.ts';
 
-/** Three words and 18 characters, or 30 if it begins with a value. A shorter text may match a part of any line. */
-const sentence = /^(?=.*[a-z]+ [a-z]+ [a-z]+)(?:[^{].{17}|.{30})/is;
-
-const bundle: Strings = JSON.parse(readFileSync(path.join(root, 'media', 'l10n', 'bundle.l10n.ko.json'), 'utf8'));
-const sentences = Object.entries(bundle)
-  .filter(([key]) => isServerKey(key) || sentence.test(key))
-  .map(([key, korean]) => [isServerKey(key) ? key : key + serverKeySuffix, korean]);
-const translate = createServerTranslator(Object.fromEntries(sentences));
+const translateServerTexts = createServerTranslator(korean);
+let translateToolMessage: ((line: string) => string) | undefined;
 
 /**
  * One of Drydock's own lines in Korean. A second play in Korean would have other names, and no test would repeat it.
- * So this looks the line up in the bundle, as clients do with the server's hints.
+ * So this looks the line up among the messages that the tools, the terminal and the server declare.
  */
-export const translateHint = (line: string): string => translate(line, 'workflow');
+export function translateHint(line: string): string {
+  translateToolMessage ??= createToolTranslator();
+  return translateToolMessage(translateServerTexts(line, 'workflow'));
+}
+
+/** A message has to fill its line, because some are single words such as "port". */
+function createToolTranslator(): (line: string) => string {
+  const declared = new Set(readSourceFiles('src/tools', 'src/lab/terminal').flatMap(messageKeys));
+  const messages = Object.entries(korean)
+    .filter(([key]) => declared.has(key) && !isServerKey(key))
+    .map(([english, translation]) => [anchor(english) + serverKeySuffix, anchor(translation)]);
+  const translate = createServerTranslator(Object.fromEntries(messages));
+  return (line) => translate(anchor(line), 'server').replaceAll('\0', '');
+}
+
+/** Marks both ends of each line, after its indentation and the label of an error. */
+const anchor = (text: string): string => text.replace(/^( *(?:error: )?)(.+)/gim, '$1\0$2\0');

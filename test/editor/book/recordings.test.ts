@@ -49,3 +49,10 @@ it('Drydock’s own messages are declared with "translate", and are Korean in th
   expect(korean).not.toEqual([]);
   expect(korean.filter((text) => !/\p{sc=Hangul}/u.test(text))).toEqual([]);
 });
+
+it('translates a tool’s message however short it is, but no part of another line and no text of the editor', () => {
+  expect(translateHint('  Did you mean nginx?')).toMatch(/^ {2}\S.*\p{sc=Hangul}/u);
+  expect(translateHint('Error: There is no file ci.yaml')).toMatch(/^Error: .*\p{sc=Hangul}/u);
+  for (const line of ['    port: 80', 'New pods stay Pending. Scheduled pods keep running.'])
+    expect(translateHint(line)).toBe(line);
+});
