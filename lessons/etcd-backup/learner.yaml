@@ -8,14 +8,14 @@ log:
 save:
   wrong:
     - { do: [drydock restore before.db --dry-run], meets: tried }
-  sees: [Snapshot saved at before.db, Nothing was changed]
+  sees: [Snapshot saved at before.db, (dry run)]
 disaster:
   wrong:
     - { do: [kubectl delete deployment web -n bookshop], meets: gone }
 restore:
   wrong:
     - { do: [kubectl create namespace bookshop], meets: same }
-  sees: [Secret bookshop/payment, ConfigMap etcd-backup/later, "To go back: drydock restore --revision"]
+  sees: [Secret bookshop/payment, ConfigMap etcd-backup/later, drydock restore --revision]
 node-save:
   wrong:
     - { do: ['drydock ssh node-1 "kubectl get all -A -o yaml > /root/backup.db"'], meets: saved }

@@ -11,7 +11,7 @@ import {
   readLearnerScript,
   type StepScript,
 } from '../../src/editor/extension/replay/learner-script.ts';
-import { type ReplayOptions, replayLesson } from '../../src/editor/extension/replay/replay-lesson.ts';
+import { type ReplayOptions, replayLanguage, replayLesson } from '../../src/editor/extension/replay/replay-lesson.ts';
 import type { Lesson, LessonProgress } from '../../src/editor/lessons/index.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { createRealWorld } from '../../src/platform/real/index.ts';
@@ -97,6 +97,8 @@ export async function replayIn(lab: Lab, window: LessonWindow, request: ReplayRe
   const { target = { stepId: lesson.steps.at(-1)?.id ?? '', isShown: false }, signal = new AbortController().signal } =
     request;
   const { settings, ...shell } = await shellOptionsOf(lab, program);
+  // Every other play is in English, so only this one finds a script that waits for the English of a hint.
+  const language = replayLanguage('ko', window.scripts, path.dirname(source) === lessonsFolder);
   const session = await connectSession(lab.session.kubeconfigPath, waitMsMax, () => undefined);
   const scene = createScene(session, lesson, source, {
     isOwnLab: true,
@@ -113,7 +115,7 @@ export async function replayIn(lab: Lab, window: LessonWindow, request: ReplayRe
       signal,
       scene,
       lab: session,
-      shell: { ...shell, ...settings },
+      shell: { ...shell, ...settings, language },
       killAndRestart: lab.killAndRestart,
       onReport(...latest) {
         report = latest;

@@ -82,6 +82,26 @@ it('shows no command of an earlier step that still runs', async () => {
   ]);
 });
 
+it.each([
+  ['in the learner’s language', {}, '현재 버전에서는 이렇게 씁니다'],
+  ['in English if a teacher’s script waits for a text', { until: 'Today this is' }, 'Today this is'],
+])('runs the tools %s', async (_, wait, hint) => {
+  const folder = teachersLesson([
+    { run: 'kubectl run old --image=nginx --generator=run-pod/v1 || true', ...wait },
+    'echo Today this is: kubectl run mine',
+    'kubectl scale deployment/web --replicas=3',
+  ]);
+  const onReport = vi.fn();
+  await replayInNewLab(folder, { program, target: { stepId: 'scale', isShown: true }, onReport });
+  expect(onReport.mock.lastCall?.[1]).toMatchObject([
+    {
+      text: `error: unknown flag: --generator\nSee 'kubectl run --help' for usage.\n${hint}: kubectl run old --image=nginx`,
+    },
+    { text: 'Today this is: kubectl run mine' },
+    { text: 'deployment.apps/web scaled' },
+  ]);
+});
+
 it('starts no program of the computer for a teacher’s script, even in a trusted window', async ({ skip }) => {
   skip(isWindows, 'the stub is a script of sh');
   const bin = temporaryFolder();
@@ -90,7 +110,7 @@ it('starts no program of the computer for a teacher’s script, even in a truste
   vi.stubEnv('PATH', bin);
   onTestFinished(() => void vi.unstubAllEnvs());
   const replay = replayInNewLab(teachersLesson(['stub']), { program, isTrusted: true });
-  await expect(replay).rejects.toThrow('stub: this is a program of your computer');
+  await expect(replay).rejects.toThrow('stub: 이 컴퓨터의 프로그램은 신뢰하는 폴더에서만');
   expect(existsSync(trace)).toBe(false);
 });
 
@@ -101,7 +121,7 @@ it('keeps a teacher’s script out of another lab, even with its kubeconfig', ()
     mkdirSync(path.join(folder, 'files'));
     writeFileSync(path.join(folder, 'files', 'other'), readFileSync(other.kubeconfigPath));
     const replay = replayInNewLab(folder, { program, time: 'real', isTrusted: true });
-    await expect(replay).rejects.toThrow("A lesson's commands run only in the lab");
+    await expect(replay).rejects.toThrow('레슨의 명령은 실습 환경에서만');
     const { items } = await other.client
       .resource(resourceRefs.ConfigMap)
       .list({ fieldSelector: 'metadata.name=visit' });

@@ -7,12 +7,11 @@ import { deleteSecondCluster, leaveUsersLab } from '../lessons/lesson-labs.ts';
 import type { LessonTools } from '../lessons/lesson-tools.ts';
 import { closeLessonFiles, saveAllLessonFiles } from '../lessons/lesson-workplace.ts';
 import { startShellProcess } from '../terminal/shell-process.ts';
-import { currentLanguage, translateServerTexts } from '../ui/l10n.ts';
+import { currentLanguage } from '../ui/l10n.ts';
 import { parseLearnerScript, readLearnerScript, scriptsOf, type StepScript } from './learner-script.ts';
-import { type ReplayOptions, replayLesson } from './replay-lesson.ts';
+import { type ReplayOptions, replayLanguage, replayLesson } from './replay-lesson.ts';
 import { lockForReplay, removeReplayMarker, writeReplayMarker } from './replay-marker.ts';
 import { portsOfSolutions, requirePorts } from './replay-ports.ts';
-import { createOutputTranslator } from './translate-output.ts';
 import { createWaiter, waitMsMax } from './waiter.ts';
 
 /** A replay in a window. */
@@ -80,14 +79,6 @@ async function play(tools: LessonTools, rebuild: Rebuild, scripts: readonly Step
     const isBack = (): boolean => cluster.pid !== undefined && cluster.pid !== pid;
     await createWaiter(realClock, () => undefined, signal).until(() => 'the lab does not restart', isBack);
   };
-  const translate = createOutputTranslator(currentLanguage().strings);
-  const onReport: Rebuild['onReport'] = (stepId, entries) =>
-    rebuild.onReport(
-      stepId,
-      entries.map((entry) =>
-        entry.kind === 'command' ? { ...entry, text: translateServerTexts(translate(entry.text), 'program') } : entry,
-      ),
-    );
 
   requireLab();
   const lab = await connectSession((await cluster.start()).kubeconfigPath, waitMsMax, onLog);
@@ -98,10 +89,10 @@ async function play(tools: LessonTools, rebuild: Rebuild, scripts: readonly Step
       cliPath,
       environment: shellEnvironment(lesson),
       labFolder: dataDir,
-      language: 'en',
-    } as const; // the scripts wait for English output
+      language: replayLanguage(currentLanguage().language, scripts, library.isBuiltIn(lesson)),
+    };
     const folders = { source: library.sourceOf(lesson), folder: library.folderPathOf(lesson) };
-    return await replayLesson({ ...rebuild, ...folders, scripts, lab, scene, shell, killAndRestart, onReport });
+    return await replayLesson({ ...rebuild, ...folders, scripts, lab, scene, shell, killAndRestart });
   } finally {
     lab.dispose(); // first, so that a cancelled scene stops waiting
     await scene.dispose();

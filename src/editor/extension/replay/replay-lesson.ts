@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { DisposableStore } from '../../../base/index.ts';
+import { DisposableStore, type Language } from '../../../base/index.ts';
 import { controlPlaneName, resourceRefs } from '../../../kubernetes/api/index.ts';
 import {
   type Lesson,
@@ -84,6 +84,19 @@ export async function replayLesson(options: ReplayOptions): Promise<LessonProgre
     await terminals.stop();
     await rm(home, { recursive: true, force: true, maxRetries: 3 });
   }
+}
+
+/**
+ * The language of a replay's shell. A teacher's script is checked only in English, so a text that it waits for may be
+ * one of Drydock's hints. The course's scripts wait for none.
+ */
+export function replayLanguage(preferred: Language, scripts: readonly StepScript[], isOfCourse: boolean): Language {
+  return isOfCourse || !scripts.some(readsOutput) ? preferred : 'en';
+}
+
+function readsOutput({ sees, first, instead = [], more }: StepScript): boolean {
+  const commands = [...first, ...instead, ...more].filter((action) => 'run' in action);
+  return sees.length > 0 || commands.some(({ until, prompts, copies }) => until || prompts?.length || copies?.length);
 }
 
 async function playSteps({ lesson, scripts, target, lab, onReport }: ReplayOptions, desk: Desk): Promise<void> {
