@@ -1,5 +1,6 @@
 import type { Pod } from '../api/index.ts';
 import { maskSecrets } from './mask-secrets.ts';
+import { asOldRevision, successorsOf } from './old-revision.ts';
 import { sourceOf } from './pod-source.ts';
 import type { Reason } from './reason.ts';
 import type { Rule } from './rule.ts';
@@ -64,7 +65,10 @@ export function podReason(pod: Pod, view: HealthView): Reason | undefined {
     const outdated = next && { next, fixes: found.fixes.filter(({ kind }) => kind !== 'change') };
     const reason = maskSecrets({ ...found, ...outdated }, pod, view);
     const source = sourceOf(pod, view);
-    return source === undefined || source.object === pod ? reason : { ...reason, ...cause, writtenAs: source.ref };
+    if (source === undefined || source.object === pod) return reason;
+    const owned = { ...reason, ...cause, writtenAs: source.ref };
+    const successors = successorsOf(pod, source, view);
+    return successors === undefined ? owned : asOldRevision(owned, firstReason(successors, view));
   }
   return undefined;
 }

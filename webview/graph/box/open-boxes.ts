@@ -55,11 +55,10 @@ export class OpenBoxes {
     for (const id of this.closed) if (!byApp.has(id)) this.closed.delete(id);
     for (const [id, about] of this.abouts) {
       const own = byApp.get(id);
+      if (own?.some((trouble) => trouble.about === about)) continue;
       const isThere =
-        own?.some((trouble) => trouble.about === about) === true ||
-        ownRows.some((row) => row.id === about) ||
-        (about === '' ? apps.has(id) : census.podOf(about) !== undefined);
-      if (isThere && (own !== undefined || !this.opened.has(id))) continue;
+        ownRows.some((row) => row.id === about) || (about === '' ? apps.has(id) : census.podOf(about) !== undefined);
+      if (isThere && !this.opened.has(id)) continue;
       // A controller replaces a broken pod by another one, which then breaks too.
       if (own?.[0] === undefined) this.abouts.delete(id);
       else this.abouts.set(id, own[0].about);
