@@ -90,7 +90,7 @@ const isShown = (item: ObjectItem, set: ObjectSet, options: DiagramOptions): boo
   (!item.isBuiltIn || options.pinned.has(item.key)) && !isHiddenByLesson(item, set, options);
 const boxOf = ({ item, order, goneAtMs }: Entry): Box => boxOfItem(item, order, goneAtMs !== undefined);
 
-/** outside: the objects without a namespace. Those that name an object of this one are drawn in it. */
+/** outside: the objects without a namespace. Those that name an object of this one are drawn with it. */
 function buildFrame(namespace: string, set: ObjectSet, options: DiagramOptions, outside: readonly Entry[]): Frame {
   const { objects, families } = set.spaces.get(namespace) ?? {};
   const builder = new FrameBuilder(namespace, set, options);

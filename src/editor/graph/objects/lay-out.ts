@@ -1,7 +1,7 @@
 import { type Column, type Columns, columnsFor, frameMargin, pictureWidthMin } from './columns.ts';
-import type { Frame } from './diagram.ts';
+import type { Box, Frame } from './diagram.ts';
 import { groupBoxes } from './group-boxes.ts';
-import { columnNeedsOf, type Measures, type PlacedBox, placeBoxes } from './place-boxes.ts';
+import { columnNeedsOf, type Measures, type PlacedBox, type Placement, placeBoxes } from './place-boxes.ts';
 import { type RoutedLine, routeLines } from './route-lines.ts';
 
 /** A frame and its place, in pixels. A folded one has no boxes. */
@@ -41,10 +41,11 @@ export function layOut(
       boxes = [],
       lines = [],
       bottom = 0,
+      outsideBottom = 0,
     } = isEmpty ? {} : layOutFrame(frame, width, y + frameHeadHeight + 2, measures);
     const height = isEmpty ? frameHeadHeight : bottom + framePadding - y;
     const placed = { frame, y, height, isFolded: isFolded(frame.namespace) };
-    y += height + frameMargin;
+    y = Math.max(y + height, outsideBottom) + frameMargin;
     return { placed, boxes, lines };
   });
   return {
@@ -58,13 +59,26 @@ export function layOut(
 
 type Drawing = Pick<Layout, 'boxes' | 'lines'>;
 
-function layOutFrame(frame: Frame, width: number, top: number, measures: Measures): Drawing & { bottom: number } {
-  const grouping = groupBoxes(frame);
+function layOutFrame(
+  frame: Frame,
+  width: number,
+  top: number,
+  measures: Measures,
+): Drawing & Pick<Placement, 'bottom' | 'outsideBottom'> {
+  const grouping = groupBoxes(withoutClusterScoped(frame));
   const needs = columnNeedsOf(grouping);
-  const columns = columnsFor(width, needs);
+  const columns = columnsFor(width, { ...needs, loose: Math.max(1, needs.loose) });
   const placement = placeBoxes(frame, grouping, columns, top, measures);
   const drawing = { boxes: placement.boxes, lines: routeLines(frame.lines, placement, columns) };
-  return { ...(needs.routers > 0 ? mirror(drawing, columns) : drawing), bottom: placement.bottom };
+  return { ...placement, ...(needs.routers > 0 ? mirror(drawing, columns) : drawing) };
+}
+
+/** What stands within a frame's outline. A hidden cause does, because its place would give its kind away. */
+function withoutClusterScoped(frame: Frame): Frame {
+  if (frame.namespace === '') return frame;
+  const isInside = ({ namespace, form }: Box): boolean => namespace !== undefined || form === 'hidden-cause';
+  const lines = frame.lines.filter(({ from, to }) => isInside(from) && isInside(to));
+  return { ...frame, boxes: frame.boxes.filter(isInside), lines };
 }
 
 /** Swaps left and right, so that a route reads as it is written: Ingress, Service, pod. */

@@ -34,6 +34,8 @@ export interface Placement {
   readonly boxes: readonly PlacedBox[];
   readonly inlets: ReadonlyMap<Line, Inlet>;
   readonly bottom: number;
+  /** The bottom of the boxes that stand outside of the frame, below it. */
+  readonly outsideBottom: number;
 }
 
 /** Between two bands. A call and its label fit in, so that nothing moves when one comes. */
@@ -94,7 +96,9 @@ export function placeBoxes(
     placer.placeSide(tree, routers.length > 0 ? all.length - 1 - column : column, undefined);
   }
   placer.endBand();
-  return { boxes: placer.boxes, inlets: placer.inlets, bottom: Math.max(top, placer.bandTop - bandGap) };
+  const bottom = Math.max(top, placer.bandTop - bandGap);
+  placer.placeOutside(frame, bottom + bandGap);
+  return { boxes: placer.boxes, inlets: placer.inlets, bottom, outsideBottom: placer.bandTop - bandGap };
 }
 
 function inletsOf(
@@ -158,6 +162,25 @@ class Placer {
     if (sides[0] !== undefined) this.free.fill(this.bandTop + this.roomAbove(sides[0].box), 0, this.columns.sides);
     for (const tree of owners) this.placeOwner(tree, this.columnOfRoot(tree), undefined);
     for (const tree of sides) this.placeSide(tree, this.columns.sides, undefined);
+    this.endBand();
+  }
+
+  /** Places the boxes that are in no tree, each in the column of the first box that it has a line with. */
+  placeOutside({ boxes, lines }: Frame, top: number): void {
+    this.bandTop = top;
+    this.free.fill(top);
+    const rest = new Set(boxes);
+    for (const { box } of this.boxes) rest.delete(box);
+    const neighbours = new Map<Box, Box[]>();
+    for (const { from, to } of lines) {
+      if (rest.has(to)) addTo(neighbours, from, to);
+      if (rest.has(from)) addTo(neighbours, to, from);
+    }
+
+    // The loop also reaches the boxes that it adds.
+    for (const { box, column } of this.boxes)
+      for (const other of neighbours.get(box) ?? []) if (rest.delete(other)) this.put(other, column, column, undefined);
+    for (const box of rest) this.put(box, 0, 0, undefined);
     this.endBand();
   }
 

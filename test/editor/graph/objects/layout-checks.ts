@@ -32,7 +32,10 @@ const segmentsOf = ({ lines }: Layout): readonly (Area & { line: Line })[] =>
     }),
   );
 
-/** Boxes and labels that overlap or stick out, and lines that cross a box or a route's label, or run aslant. */
+/**
+ * Boxes and labels that overlap or stick out, cluster-scoped boxes in a namespace's frame, and lines that cross a box or
+ * a route's label, or run aslant.
+ */
 export function flawsOf(layout: Layout): readonly string[] {
   const areas = [
     ...layout.boxes.map((placed) => ({ ...placed, name: placed.box.key, isSolid: true })),
@@ -45,6 +48,11 @@ export function flawsOf(layout: Layout): readonly string[] {
     if (!(area.x >= 0 && area.x + area.width <= layout.width)) flaws.push(`${area.name} sticks out`);
     for (const other of areas) if (other !== area && meet(area, other)) flaws.push(`${area.name} covers ${other.name}`);
   }
+  for (const { frame, y, height } of layout.frames)
+    for (const placed of layout.boxes) {
+      const isInside = frame.namespace !== '' && meet(placed, { x: 0, y, width: layout.width, height });
+      if (isInside && placed.box.namespace === undefined) flaws.push(`${placed.box.key} is in ${frame.namespace}`);
+    }
   for (const segment of segmentsOf(layout)) {
     if (segment.width !== 0 && segment.height !== 0) flaws.push(`${segment.line.key} is aslant`);
     for (const area of areas)
