@@ -47,6 +47,8 @@ async function checkOpening({ page, post, show, sent }: GraphPage): Promise<void
   await post({ type: 'docker', picture: toDockerPicture(twoBuilds, []) });
   await page.locator('.dk-error:focus', { hasText: sentence }).waitFor();
   assert.deepEqual(await page.locator('.dk-container.dk-ended :is(b, button)').allInnerTexts(), ['box', 'Logs']);
+  const ofHealthy = await page.locator('.dk-container.dk-running .dk-links button').allInnerTexts();
+  assert.deepEqual([...new Set(ofHealthy)], ['Logs', 'Shell']);
   await page.locator('[data-key="image/kubia:v2"] [data-build=cached]', { hasText: 'up to RUN npm ci' }).waitFor();
   await page.locator('[data-wire=run]').nth(2).waitFor({ state: 'attached' });
 }
@@ -57,8 +59,8 @@ async function checkKeys({ page, sent }: GraphPage): Promise<void> {
   };
   await press('ArrowDown', 'Tab', 'Tab', 'Enter');
   assert.deepEqual((await sent()).at(-1), { type: 'containerAction', action: 'shell', name: 'old' });
-  await press('Tab', 'Enter');
-  assert.deepEqual((await sent()).at(-1), { type: 'askWhy', ref: refOf('old') });
+  await press('ArrowUp', 'Tab', 'Tab', 'Tab', 'Enter');
+  assert.deepEqual((await sent()).at(-1), { type: 'askWhy', ref: wrongPort.object });
   await press('Home', 'Tab', 'Enter');
   assert.equal(await page.locator('[data-build=built]').count(), 0);
   await press('Enter', 'ArrowDown', 'ArrowLeft');

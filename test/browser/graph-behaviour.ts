@@ -23,7 +23,7 @@ export async function checkGraphBehaviour(browser: Browser): Promise<void> {
   await page.keyboard.press('ArrowRight');
   assert.match(await focused(), /^kubia, node-2: 1 pod, \w{5}, unreachable$/);
   await page.keyboard.press('ArrowUp');
-  assert.match(await focused(), /^node-2: 5 pods, CPU 25%, Memory 0%, silent for \d+ s$/);
+  assert.match(await focused(), /^node-2: 5 pods, CPU 25% reserved, Memory 0% reserved, silent for \d+ s$/);
 
   // A menu belongs to the thing that it breaks. The extension knows what is in it.
   await page.keyboard.press('b');

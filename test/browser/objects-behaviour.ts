@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import type { Browser } from 'playwright-core';
-import type { ObjectItem } from '../../src/editor/graph/index.ts';
+import { type ObjectItem, toObjectItem } from '../../src/editor/graph/index.ts';
 import { rolloutItems, shopItems } from '../editor/graph/objects/scenes.ts';
 import type { GraphPage, GraphPageOptions } from './graph-page.ts';
 import { findFlaws, noLimits, openObjectsPage, pointAtLine, settle, showItems } from './objects-page.ts';
@@ -14,6 +14,34 @@ const refOf = ({ apiVersion, kind, namespace = '', name, uid }: ObjectItem) => (
   name,
   uid,
 });
+
+/** Narrow boxes say a Service's long type, and that no controller has given an Ingress an address. */
+export async function checkEntryPoints(browser: Browser): Promise<void> {
+  const panel = await openObjectsPage(browser, { width: 510, height: 2000 });
+  const itemsOf = (apiVersion: string, kind: string, name: string, fields: object) =>
+    toObjectItem(
+      { metadata: { name, uid: name, namespace: 'shop', resourceVersion: '1', creationTimestamp: '' }, ...fields },
+      apiVersion,
+      kind,
+    ) ?? [];
+  const status = { loadBalancer: { ingress: [{ hostname: 'localhost' }] } };
+  const items = [
+    await shopItems(),
+    itemsOf('v1', 'Service', 'outer', { spec: { type: 'LoadBalancer', selector: { app: 'web' } } }),
+    itemsOf('networking.k8s.io/v1', 'Ingress', 'dead', { spec: {} }),
+    itemsOf('networking.k8s.io/v1', 'Ingress', 'served', { spec: {}, status }),
+  ];
+  await showItems(panel, items.flat());
+  const count = (key: string, hasText: string) => panel.page.locator(`[data-key="${key}"] text`, { hasText }).count();
+  const counts = [
+    await count('Service/shop/outer', 'LoadBalancer'),
+    await count('Ingress/shop/dead', 'no address'),
+    await count('Ingress/shop/served', 'no address'),
+  ];
+  assert.deepEqual(counts, [1, 1, 0]);
+  assert.deepEqual(await findFlaws(panel.page), []);
+  await panel.page.context().close();
+}
 
 /** Uses the view *Objects* with the pointer, with keys, and beside a lesson. */
 export async function checkObjectsBehaviour(browser: Browser): Promise<void> {

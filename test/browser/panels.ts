@@ -14,7 +14,7 @@ import { checkLessonBehaviour } from './lesson-behaviour.ts';
 import { checkLessonFit } from './lesson-fit.ts';
 import { checkLessonLook } from './lesson-look.ts';
 import { checkLessonReading } from './lesson-reading.ts';
-import { checkObjectsBehaviour, takeObjectsPictures } from './objects-behaviour.ts';
+import { checkEntryPoints, checkObjectsBehaviour, takeObjectsPictures } from './objects-behaviour.ts';
 import { takeRaftPictures } from './raft-pictures.ts';
 import { screens, type Walk } from './walk.ts';
 
@@ -30,6 +30,7 @@ export async function panelsWalk({ browser, step }: Walk): Promise<void> {
   await step('the view Objects explains its lines, follows a lesson, and is saved', () =>
     checkObjectsBehaviour(browser),
   );
+  await step('a Service shows its type, and an Ingress that it has no address', () => checkEntryPoints(browser));
   await step('the tab Docker draws images and containers, and works by keyboard', () => checkDockerTab(browser));
   await step('the tab Inside plays a change, and keeps a lesson’s secret', () => checkInsideBehaviour(browser));
   await step('replies and results of a lesson come into sight', () =>

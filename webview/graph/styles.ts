@@ -125,7 +125,7 @@ body:not(.uses-docker, .teaches-docker, [data-shows=docker]) [data-view=docker],
 .text .kind { flex: none; margin-right: -3px; overflow: visible; }
 .text .rate { margin-left: auto; overflow: visible; }
 /* Here labels lie across the columns, so they cover the lines between them. */
-.narrow .row:not(.lit) .text > * { background: var(--page); box-shadow: 3px 0 var(--page), -3px 0 var(--page); }
+.narrow .row:not(.lit) .text > :not(.number) { background: linear-gradient(var(--page) 13px, transparent 0); }
 .narrow .text .rate { margin: 0; }
 .text .service { display: flex; align-items: baseline; white-space: pre; pointer-events: auto; }
 .text .service > :first-child { flex-shrink: 100000; }

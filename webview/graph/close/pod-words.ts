@@ -60,13 +60,13 @@ export function describePod({ details, namespace, restarts, labels }: PodItem, s
     restarts: told('restarts', restarts === 1 ? translate('1 restart') : translate('{0} restarts', restarts)),
     containers: containers.map(({ name, image, port, isInit, isReady }) => ({
       name: isInit ? `init: ${name}` : name,
-      image: told('image', withShortHash(image), translate('image ?')),
+      image: told('image', withShortHash(image), translate('image hidden')),
       port: port === undefined ? '' : told('port', translate('port {0}', port)),
       isReady,
     })),
     volumes: volumes.map(({ type, name, mountPath }) => ({
       type: told('volumes', type),
-      text: told('volumes', mountPath === '' ? name : `${name} → ${mountPath}`, translate('volume ?')),
+      text: told('volumes', mountPath === '' ? name : `${name} → ${mountPath}`, translate('volume hidden')),
     })),
   };
 }

@@ -39,7 +39,7 @@ export function describeContainer(container: ContainerSummary, { hidden, reasons
     files: hidden.has('layers') ? undefined : container.ownLayer && fileTexts(container.ownLayer),
     mounts: hidden.has('volumes') ? [] : container.mounts.map((mount) => `${sourceText(mount)} → ${mount.target}`),
     problem: problem?.sentence,
-    links: linksOf(container, tone !== 'ended' || reason !== undefined),
+    links: linksOf(container, tone === 'warning' || reason !== undefined),
   };
 }
 

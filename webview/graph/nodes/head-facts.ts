@@ -77,8 +77,8 @@ export const countsText = ({ pods, system }: Head): string =>
   system === 0 ? podsText(pods) : `${podsText(pods)} ${translate('+{0} for Kubernetes', system)}`;
 
 export const finishedText = ({ finished }: Head): string => translate('{0} finished', finished);
-export const cpuText = ({ cpu }: Head): string => `CPU ${Math.round(cpu * 100)}%`;
-export const memoryText = ({ memory }: Head): string => `${translate('Memory')} ${Math.round(memory * 100)}%`;
+export const cpuText = ({ cpu }: Head): string => translate('CPU {0}% reserved', Math.round(cpu * 100));
+export const memoryText = ({ memory }: Head): string => translate('Memory {0}% reserved', Math.round(memory * 100));
 /** The scarcer resource decides if another pod fits. */
 export const fullness = ({ cpu, memory }: Head): number => Math.max(cpu, memory);
 

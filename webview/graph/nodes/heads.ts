@@ -1,5 +1,6 @@
 import type { Column } from '../../../src/editor/graph/index.ts';
 import { button, type Child, element, setPixels, svg } from '../../shared/dom.ts';
+import { textWidth } from '../../shared/text-width.ts';
 import { translate } from '../../shared/translate.ts';
 import { bolt, opensChoices } from '../break-menu.ts';
 import { labelNode, nodeMeters } from '../close/node-meters.ts';
@@ -30,9 +31,9 @@ const crossMax = 58;
 const silenceMin = 104;
 /** From this width on, `Break…` is a word and not a bolt. */
 const wordMin = 200;
-/** From this width on, the load fits beside the number of pods. */
-const bothMin = 120;
-/** From this width on, the hidden pods are counted too. The load needs `loadWidth` more. */
+/** On both sides of a head's text together. */
+const headPadding = 22;
+/** From this width on, the hidden pods are counted too. */
 const systemMin = 160;
 const loadWidth = 80;
 /** From this share on, a narrow head says how full its node is, in place of the number of pods. */
@@ -100,9 +101,9 @@ function stateText(head: Head, isClose: boolean): string {
   const counts = width < systemMin ? podsText(pods) : countsText(head);
   if (isClose || !hasLoad(head)) return counts;
   const scarcer = head.memory > head.cpu ? memoryText(head) : cpuText(head);
-  const isNarrow = width < (head.system > 0 ? systemMin + loadWidth : wordMin);
-  if (isNarrow && fullness(head) >= fullMin) return scarcer;
-  return width < bothMin || (isNarrow && head.system > 0) ? counts : `${counts} · ${scarcer}`;
+  const both = `${counts} · ${scarcer}`;
+  if (textWidth(both, 'note') <= width - headPadding) return both;
+  return fullness(head) >= fullMin ? scarcer : counts;
 }
 
 /** The element of a head that the keyboard and screen readers use. */

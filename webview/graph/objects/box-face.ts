@@ -1,5 +1,5 @@
 import type { Box, ContainerItem } from '../../../src/editor/graph/index.ts';
-import { translate } from '../../shared/translate.ts';
+import { say, translate } from '../../shared/translate.ts';
 import { numberText, withShortHash } from '../state-words.ts';
 import { textWidth } from '../../shared/text-width.ts';
 import { cutEnd, cutMiddle, wrap } from '../../shared/fit-text.ts';
@@ -66,12 +66,25 @@ function contentLinesOf(box: Box, width: number, wording: Wording): readonly str
   return contents.flatMap((text) => wrap(text.replace(/\s+/g, ' '), 'note', width - 2 * padding, linesEach));
 }
 
+const cornerRoomOf = (box: Box, width: number): number =>
+  width - kindX - textWidth(kindLinesOf(box, width)[0] ?? '', 'note') - padding - 16;
+
+/** A Service's type, if it fits neither into the corner nor beside the selector. */
+function typeRowOf(box: Box, width: number, wording: Wording): string | undefined {
+  const state = box.kind === 'Service' ? box.items[0]?.state : undefined;
+  if (state === undefined) return undefined;
+  const type = say(state);
+  const detail = shownDetailOf(box, wording);
+  const fitsRow = detail === '' || textWidth(`${type} · ${detail}`, 'note') <= width - 2 * padding;
+  return fitsRow || textWidth(type, 'note') <= cornerRoomOf(box, width) ? undefined : type;
+}
+
 /** The height of a box. It does not depend on the state, so a change of state moves nothing. */
 export function heightOf(box: Box, width: number, frame: string, wording: Wording): number {
   const lines =
     kindLinesOf(box, width).length + nameLinesOf(box, width).length - 2 + contentLinesOf(box, width, wording).length;
   const { length } = containersOf(box);
-  const notes = Number(box.near !== undefined) + Number(elsewhereText(box, frame) !== undefined);
+  const notes = [box.near, elsewhereText(box, frame), typeRowOf(box, width, wording)].filter(Boolean).length;
   const containerRows = length > 1 ? Math.min(length, containersMax) - Number(box.counts !== undefined) : 0;
   const chips = (containerRows + portRowsOf(box, width).length) * chipHeight;
   const more = length > containersMax ? 1 : 0;
@@ -91,7 +104,7 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
   const isTrouble = tone === 'error' || tone === 'warning';
   const reason = box.isGone ? undefined : wording.reasonOf(box);
   const asksWhy = box.form === 'missing' || (isTrouble && reason !== undefined && reason.isFollowUp !== true);
-  const cornerRoom = width - kindX - textWidth(kindLines[0] ?? '', 'note') - padding - 16;
+  const cornerRoom = cornerRoomOf(box, width);
   const fitsCorner = (text: string): boolean => textWidth(text, 'note') <= cornerRoom;
   // `2/3 ready` becomes `2/3` before it takes the row of the image.
   const states = [state, ...(/^\d+\/\d+/.exec(state) ?? [])];
@@ -126,6 +139,7 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
     add({ type: 'container', y, container }, chipHeight);
   if (containers.length > containersMax) addText(`+ ${containers.length - containersMax}`);
   for (const line of contentLinesOf(box, width, wording)) addText(line);
+  addText(typeRowOf(box, width, wording));
   addText(nearText(box));
   addText(elsewhereText(box, frame));
   const whyText = [translate('Why?'), '?'].find(fitsCorner);

@@ -27,6 +27,10 @@ export function liveState(object: KubernetesObject, kind: string, wanted: number
     case 'PersistentVolume':
     case 'PersistentVolumeClaim':
       return { health, state: verbatim(stringAt(object, 'status.phase')) };
+    case 'Ingress':
+      return listAt(object, 'status.loadBalancer.ingress').length === 0
+        ? { health: 'warning', state: message('no address') }
+        : { health };
     case '':
       return { health, state: verbatim(text) };
     default:
