@@ -384,6 +384,7 @@ export class LessonHost {
       summary: this.summaries.get(this.lesson),
       terminalNotice: trustQuestionNotice(),
       unappliedFiles: this.unappliedFiles?.names,
+      driftedFiles: this.unappliedFiles?.drifted,
       labName: isLessonLab(this.lab.id) ? labNameOf(this.lab.id) : undefined,
       canReplay: this.tools.library.canReplay(this.lesson),
       replay: this.lab.replay.viewAt(this.state().step.id),

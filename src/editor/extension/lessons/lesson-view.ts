@@ -37,6 +37,7 @@ import type {
   LessonView,
   PictureView,
 } from '../../protocol/index.ts';
+import type { DriftedFile } from '../project/drift.ts';
 import { toProjectView } from '../project/project-view.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { sayReadError } from '../ui/user-text.ts';
@@ -62,6 +63,7 @@ export interface LessonViewOptions {
   readonly summary?: LessonSummary | undefined;
   /** The names of the step's files that are saved but not applied. */
   readonly unappliedFiles?: readonly string[] | undefined;
+  readonly driftedFiles?: readonly DriftedFile[] | undefined;
   readonly labName?: string | undefined;
   readonly canReplay?: boolean;
   readonly replay?: LessonView['replay'];
@@ -182,7 +184,7 @@ function obstacleOf(
 
 function toStepView(
   state: LessonState,
-  { allButtons, glossary, terminalNotice, seed, unappliedFiles = [] }: LessonViewOptions,
+  { allButtons, glossary, terminalNotice, seed, unappliedFiles = [], driftedFiles = [] }: LessonViewOptions,
 ): LessonStepView {
   const { lesson, step, progress } = state;
   const isDone = progress.doneSteps.includes(step.id);
@@ -251,7 +253,7 @@ function toStepView(
     picture: step.picture && (isDone || step.type === 'predict') ? toPictureView(step.picture) : undefined,
     // The API server sees no work on a node, but it does see the kubectl of a check there.
     ownCommands: isDone && isBrokenCluster(lesson) && lesson.nodes === undefined ? progress.commands : undefined,
-    advice,
+    advice: [...driftedFiles.map(driftNotice), ...advice],
     ...(warnings.some((check) => step.invariants.includes(check)) && { hasBrokenInvariant: true }),
     project,
     terms: termsIn([step, readingsBefore(lesson, step).map((reading) => reading.body)], glossary),
@@ -279,6 +281,14 @@ function withUnappliedNotice(checks: readonly LessonCheckView[], files: readonly
     `${t('Some saved changes are not applied yet: {0}.', files.join(', '))} ${first.missing ?? ''}`.trim();
   return checks.map((check) => (check === first ? { ...check, missing } : check));
 }
+
+const driftNotice = ({ file, object, field }: DriftedFile): string =>
+  t(
+    '`{0}` differs from the cluster’s {1} in `{2}`. Put the right value into the file, and apply it: you will use it again.',
+    file,
+    object,
+    field,
+  );
 
 const reopenedNotice = (): string =>
   t('This step is open again: the next one needs its objects, and they were deleted.');

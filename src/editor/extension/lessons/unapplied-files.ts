@@ -4,6 +4,7 @@ import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { type LessonState, type LessonStep, readSceneManifests } from '../../lessons/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { ChangeCheck } from '../manifests/change-check.ts';
+import { type DriftedFile, findDrift } from '../project/drift.ts';
 
 /** What `UnappliedFiles` reads. Paths are relative to the lesson's folder. */
 export interface UnappliedFilesOptions {
@@ -20,13 +21,19 @@ export interface UnappliedFilesOptions {
 const pollMs = 1000;
 const manifestsMax = 50;
 
-/** Follows which files the learner has changed and saved for the open step, but not applied. */
+/** A file with changes that are not applied, or else one whose object was changed in the cluster. */
+interface Finding {
+  readonly file: string;
+  readonly drift?: Omit<DriftedFile, 'file'>;
+}
+
+/** Follows which files the learner has saved for the open step but not applied, and which of a milestone's have drifted. */
 export class UnappliedFiles implements Disposable {
   private readonly options: UnappliedFilesOptions;
   private readonly checks = new Map<string, ChangeCheck>();
-  private latest: readonly string[] = [];
+  private latest: readonly Finding[] = [];
   /** Found twice in a row, so that an apply right after the save shows no notice. */
-  private confirmed: readonly string[] = [];
+  private confirmed: readonly Finding[] = [];
   private timer: Disposable | undefined;
 
   constructor(options: UnappliedFilesOptions) {
@@ -37,8 +44,16 @@ export class UnappliedFiles implements Disposable {
   /** The files' names, without their folders. */
   get names(): readonly string[] {
     return filesToApply(this.options.state())
-      .filter((file) => this.confirmed.includes(file))
+      .filter((file) => this.confirmed.some((found) => found.file === file && found.drift === undefined))
       .map((file) => path.posix.basename(file));
+  }
+
+  /** Also in a finished step, because the next milestone builds on the files. */
+  get drifted(): readonly DriftedFile[] {
+    const files = milestoneFiles(this.options.state());
+    return this.confirmed.flatMap(({ file, drift }) =>
+      drift && files.includes(file) ? { file: path.posix.basename(file), ...drift } : [],
+    );
   }
 
   dispose(): void {
@@ -51,14 +66,19 @@ export class UnappliedFiles implements Disposable {
   }
 
   private async poll(): Promise<void> {
-    const found: string[] = [];
+    const found: Finding[] = [];
     // The editor reports a file that can't be read or parsed.
     for (const file of filesToApply(this.options.state()))
-      if (await this.isUnapplied(file).catch(() => false)) found.push(file);
+      if (await this.isUnapplied(file).catch(() => false)) found.push({ file });
+    for (const file of milestoneFiles(this.options.state())) {
+      if (found.some((unapplied) => unapplied.file === file)) continue;
+      const drift = await this.driftOf(file).catch(() => undefined);
+      if (drift !== undefined) found.push({ file, drift });
+    }
     if (this.timer === undefined) return;
 
     const before = this.confirmed;
-    this.confirmed = found.filter((file) => this.latest.includes(file));
+    this.confirmed = found.filter((finding) => this.latest.some((last) => jsonEqual(last, finding)));
     this.latest = found;
     this.schedule();
     if (!jsonEqual(before, this.confirmed)) this.options.onChange();
@@ -70,6 +90,18 @@ export class UnappliedFiles implements Disposable {
     for (const [index, { body }] of readSceneManifests(text, file).slice(0, manifestsMax).entries())
       if (await this.differs(`${file} ${index}`, text, body)) return true;
     return false;
+  }
+
+  private async driftOf(file: string): Promise<Finding['drift']> {
+    const { session, state } = this.options;
+    for (const { body } of readSceneManifests(await this.options.readSaved(file), file).slice(0, manifestsMax)) {
+      const { name, namespace = state().lesson.namespace } = body.metadata;
+      const resource = session.discovery.ofKind(body.apiVersion ?? '', body.kind ?? '');
+      const live = resource && session.objects.informer(resource).lister.get(namespace, name);
+      const field = live && live.apiVersion === body.apiVersion && findDrift(session, body, live);
+      if (field) return { object: `${body.kind} ${name}`, field };
+    }
+    return undefined;
   }
 
   /** Compares as the line above a manifest does, so a later change by a controller does not count. */
@@ -89,10 +121,15 @@ export class UnappliedFiles implements Disposable {
   }
 }
 
-/** A milestone's trial tests the whole app, so the files of its earlier steps count too. */
-function filesToApply({ lesson, step, progress, scene }: LessonState): readonly string[] {
+function filesToApply(state: LessonState): readonly string[] {
+  const { lesson, step, progress, scene } = state;
   if (scene !== 'set' || progress.doneSteps.includes(step.id)) return [];
-  if (lesson.milestone === undefined) return step.files.filter((file) => appliesFile(step, file));
+  return lesson.milestone === undefined ? step.files.filter((file) => appliesFile(step, file)) : milestoneFiles(state);
+}
+
+/** A milestone's trial tests the whole app, so the files of its earlier steps count too. */
+function milestoneFiles({ lesson, step, progress, scene }: LessonState): readonly string[] {
+  if (lesson.milestone === undefined || scene !== 'set' || progress.isCleanedUp) return [];
   const reached = lesson.steps.slice(0, lesson.steps.findIndex(({ id }) => id === step.id) + 1);
   return [...new Set(reached.flatMap(({ files }) => files))];
 }

@@ -56,7 +56,7 @@ function differsFromBoth(versions: readonly unknown[]): boolean {
 }
 
 /** An object or a list. Lists are compared by position. */
-const isCollection = (value: unknown): value is Readonly<Record<string, unknown>> =>
+export const isCollection = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 
 /** Rebuilds the last manifest from managedFields. */

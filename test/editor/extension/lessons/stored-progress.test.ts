@@ -65,6 +65,15 @@ it('tells of an unapplied file at the first unmet check', async () => {
   ]);
 });
 
+it('warns of a file that differs from the cluster, also in a finished step', async () => {
+  const { state } = await open('jobs', { shownStep: 'job' });
+  const options = { allButtons: false, lessons: [], course: undefined, glossary: [], terminalNotice: undefined };
+  const driftedFiles = [{ file: 'web.yaml', object: 'Service web', field: 'spec.type' }];
+  const progress = { ...state.progress, doneSteps: [state.step.id] };
+  const { step } = toLessonView({ ...state, progress }, { ...options, driftedFiles });
+  expect(step.advice).toEqual([expect.stringMatching(/web\.yaml.*Service web.*spec\.type/)]);
+});
+
 it('shows neither the success text nor a reassurance beside a failed trial', async () => {
   const { state } = await open('project-6', {});
   const step = state.lesson.steps.find(({ id }) => id === 'isolate') ?? expect.unreachable();
