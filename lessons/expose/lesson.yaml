@@ -73,7 +73,7 @@ steps:
     checks:
       - { id: replaced, pods: app=kubia, ready: 3, replaced: true }
       - { id: endpoints, endpoints: kubia-http, ready: 3, port: 8080, after: replaced }
-      - { id: answers, logs: app=kubia, contains: "Received request from ::ffff:10.244.", grows: true, after: endpoints }
+      - { id: answers, logs: app=kubia, contains: "Received request from ::ffff:10.244.", grows: true, after: replaced }
     mistakes:
       - { id: client, absent: pods/client }
   - id: no-answer

@@ -46,7 +46,7 @@ steps:
     commands:
       - kubectl create deployment web --image=nginx --replicas={{copies}}
     objects:
-      - { id: pod, new: pods -l app=web }
+      - { id: pod, object: pods -l app=web }
     checks:
       - { id: ready, pods: app=web, ready: "{{copies}}" }
   - id: why-kubernetes

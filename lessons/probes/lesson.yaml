@@ -38,7 +38,7 @@ steps:
       - { run: kubectl apply -f files/sick.yaml, shown: "" }
       - { run: kubectl get pods -w, keepsRunning: true, shown: kubectl get pods ___ }
     objects:
-      - { id: cured, new: pods -l app=sick }
+      - { id: cured, new: pods -l app=sick, prefer: "has(object.spec.containers[0].livenessProbe)" }
     options: [container, pod]
     right: container
     checks:

@@ -23,7 +23,9 @@ steps:
     options: [nodes, cpu, preemption]
     right: cpu
     checks:
-      - { id: failed, event: FailedScheduling, about: pods/sleepy-, contains: Insufficient cpu }
+      - id: failed
+        cel: objects.exists(p, p.status.conditions.exists(c, c.type == 'PodScheduled' && c.message.contains('Insufficient cpu')))
+        of: pods -l app=sleepy
       - { id: looked, request: { command: kubectl top node } }
   - id: reservations
     type: read

@@ -35,7 +35,7 @@ steps:
       - kubectl set image deployment/kubia kubia=luksa/kubia:v2
       - kubectl rollout status deployment/kubia
     objects:
-      - { id: next, new: replicasets.apps -l app=kubia }
+      - { id: next, new: replicasets.apps -l app=kubia, prefer: "object.spec.template.spec.containers[0].image.endsWith(':v2')" }
     checks:
       - { id: image, object: deployments.apps/kubia, equals: { "spec.template.spec.containers.0.image": "luksa/kubia:v2" } }
       - id: done
@@ -60,7 +60,7 @@ steps:
     options: [none, two, three]
     right: three
     objects:
-      - { id: bad, new: pods -l app=kubia }
+      - { id: bad, new: pods -l app=kubia, prefer: "object.spec.containers[0].image.endsWith(':v9')" }
       - &good
         id: good
         object: replicasets.apps -l app=kubia
@@ -70,7 +70,11 @@ steps:
           others.exists(r, int(r.metadata.annotations['deployment.kubernetes.io/revision']) >
           int(object.metadata.annotations['deployment.kubernetes.io/revision']))
     checks:
-      - { id: failed, event: Failed, about: pods/kubia-, contains: "luksa/kubia:v9" }
+      - id: failed
+        cel: >-
+          objects.exists(p, p.status.containerStatuses.exists(c,
+          c.image.endsWith('luksa/kubia:v9') && c.state.waiting.reason in ['ErrImagePull', 'ImagePullBackOff']))
+        of: pods -l app=kubia
   - id: revisions
     type: read
     problems: [image-tag]

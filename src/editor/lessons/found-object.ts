@@ -42,9 +42,11 @@ export function findObject(
   const isNew = ({ metadata }: KubernetesObject) => !before.includes(`${metadata.uid}/${metadata.name}`);
   const candidates = wanted.which === 'new' ? objects.filter(isNew) : objects;
   const { prefer } = wanted;
-  const preferred = candidates.filter(
-    (one) => prefer === undefined || evaluateExpression(prefer, [one], objects) === true,
-  );
+  const isPreferred = (one: KubernetesObject): boolean =>
+    prefer !== undefined && evaluateExpression(prefer, [one], objects) === true;
+  // The learner may have made the new object before its step began.
+  const pool = candidates.some(isPreferred) ? candidates : objects;
+  const preferred = prefer === undefined ? candidates : pool.filter(isPreferred);
   if (preferred.length === 0 && candidates.some(({ metadata }) => metadata.uid === known?.uid)) return known;
   const fitting = preferred.length > 0 ? preferred : candidates;
   // By name, because the caches of two windows have their objects in different orders.

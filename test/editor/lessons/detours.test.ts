@@ -1,9 +1,12 @@
 import { afterAll, expect, it, vi } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { readLessons } from '../../../scripts/lesson/course.ts';
 import { takeStep } from '../../../scripts/lesson/learner.ts';
 import { playLesson } from '../../../scripts/lesson/play-lesson.ts';
+import { etcdRequestMark } from '../../../src/base/index.ts';
 import { parseLearnerScript, readLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
-import type { Desk } from '../../../src/editor/extension/replay/player.ts';
+import { act, answerStep, type Desk, solveStep, waitForStep } from '../../../src/editor/extension/replay/player.ts';
+import { needsInquiry } from '../../../src/editor/lessons/poll-checks.ts';
 import { buildProgram } from '../../tools/kubectl/cluster.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
@@ -25,6 +28,34 @@ async function playWith(id: string, detours: Readonly<Record<string, object>>): 
   };
   await expect(playLesson(id, { program, beforeStep })).rejects.toThrow(finished);
 }
+
+/** Runs commands just before a step opens, and then takes it. Each of its objects has to be found. */
+async function playEarly(id: string, stepId: string, commands: readonly unknown[]): Promise<void> {
+  const finished = 'the step has passed';
+  const beforeStep = async (played: Desk): Promise<void> => {
+    const desk = { ...played, typed: undefined };
+    const index = desk.lesson.steps.findIndex((step) => step.id === stepId);
+    const written = parse(readLearnerScript(desk.source));
+    const changed = { ...written, [stepId]: { ...written[stepId], first: commands } };
+    const scripts = parseLearnerScript(stringify(changed), desk.lesson);
+    const script = scripts[index] ?? expect.unreachable();
+    for (const [at, earlier] of scripts.slice(0, index).entries())
+      await takeStep(desk, { ...earlier, wrong: [] }, () => act(desk, at === index - 1 ? script.first : [], []));
+    await waitForStep(desk);
+    const { step, progress } = desk.sessions[0].state;
+    expect(Object.keys(progress.found)).toEqual(expect.arrayContaining(step.objects.map((object) => object.id)));
+    answerStep(desk, script);
+    await solveStep(desk, { ...script, first: [] });
+    throw new Error(finished);
+  };
+  await expect(playLesson(id, { program, beforeStep })).rejects.toThrow(finished);
+}
+
+it('requests: counts a pod that was already pending', () =>
+  playEarly('requests', 'fill', [
+    'kubectl scale deployment/sleepy --replicas=7',
+    { run: 'kubectl get events', until: 'Insufficient cpu' },
+  ]));
 
 function applyWeb(name: string, replicas: number, app = 'web'): readonly unknown[] {
   const template = { metadata: { labels: { app } }, spec: { containers: [{ name: 'web', image: 'nginx' }] } };
@@ -126,3 +157,17 @@ it('network-policy: passes after the stranger was let in by its label', () =>
 
 it('docker-push: takes a user name with a hyphen', () =>
   playWith('docker-push', { tag: { values: { user: 'my-name' } }, cluster: {} }));
+
+it('no check for an app’s new log line waits for a polled check, whose late tick would discard the line', async () => {
+  const racing = (await readLessons('en')).flatMap((lesson) =>
+    lesson.steps.flatMap(({ id, checks }) => {
+      const isLate = (after: string | undefined): boolean =>
+        checks.some((check) => check.id === after && (needsInquiry([check]) || isLate(check.after)));
+      return checks
+        .filter((check) => check.kind === 'logs' && check.grows && !check.contains.startsWith(etcdRequestMark))
+        .filter(({ after }) => isLate(after))
+        .map(() => `${lesson.id}/${id}`);
+    }),
+  );
+  expect(racing).toEqual([]);
+});
