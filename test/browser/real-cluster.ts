@@ -85,6 +85,12 @@ async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof star
       await picture(name);
       await dialog.locator('.monaco-button', { hasText: button }).click();
     };
+    const applyOnly = async (file: string, name: string) => {
+      await answer('study/', inKorean('Only This File…'), `${name}-project`);
+      await answer(file, inKorean('Apply'), name);
+      await page.locator('.part.panel .xterm-rows', { hasText: /created|unchanged/ }).waitFor();
+      await runCommand(page, 'Notifications: Clear All Notifications');
+    };
     const lookAgain = async () => (await webviewWith(page, 'a.button')).locator('a.button').click();
     const realGraph = () => webviewWith(page, '.other-cluster .pod');
     const backToLab = async () => {
@@ -126,13 +132,13 @@ async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof star
     });
     await step('a cancel stays in the lab, and a yes shows the real cluster', async () => {
       await pick('kind-study');
-      await answer('shop.yaml', 'Cancel', 'real-4-question');
+      await answer('study/', 'Cancel', 'real-4-question');
       await status(inKorean('{0} nodes', 3));
       assert.equal(await podCount(), 0);
       await openFile(page, 'shop.yaml');
       await lens(offer).click();
       await pick('kind-study');
-      await answer('shop.yaml', inKorean('Apply'), 'real-4-question');
+      await applyOnly('shop.yaml', 'real-4-question');
       await status('kind-study');
       await realGraph();
       await lens(inKorean('Apply to {0}', 'kind-study')).waitFor();
@@ -156,7 +162,8 @@ async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof star
       await answer(inKorean('No file matches. Apply a copy from the lab?'), inKorean('Apply'), 'real-8-copy');
       await (await realGraph()).getByText('typed').first().waitFor();
       await backToLab();
-      await page.locator('.xterm-screen').click();
+      await runCommand(page, 'Drydock: Open Drydock Terminal');
+      await page.locator('.xterm-rows', { hasText: '$' }).waitFor();
       await page.keyboard.type('kubectl delete deployment typed --cascade=foreground; kubectl apply -f queue.yaml\n');
       await page.locator('.xterm-rows', { hasText: 'queue created' }).waitFor();
       await page.locator('[aria-label^="Hide Panel"]').first().click();
@@ -167,7 +174,7 @@ async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof star
       await page.locator('.codelens-decoration a[title*=rabbitmq]').first().waitFor();
       await lens(offer).waitFor();
       await runFromWhy('real-9-both-ways');
-      await answer('queue.yaml', inKorean('Apply'), 'real-10-file');
+      await applyOnly('queue.yaml', 'real-10-file');
       await (await realGraph()).getByText('queue').first().waitFor();
       assert.equal(await podCount(), 4);
     });
@@ -183,7 +190,7 @@ async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof star
       await answer('queue.yaml', inKorean('Use “{0}”', inKorean('Lesson lab')), 'real-11-which-lab');
       await lens(offer).click();
       await pick('kind-study');
-      await answer('queue.yaml', inKorean('Apply'), 'real-11-lesson-question');
+      await applyOnly('queue.yaml', 'real-11-lesson-question');
       await (await realGraph()).getByText('queue').first().waitFor();
       await picture('real-12-lesson');
       await backToLab();

@@ -25,6 +25,7 @@ export function showContext(root: HTMLElement, context: string | undefined, post
       ' · ',
       translate('A real cluster. The Drydock terminal still uses the lab.'),
     ),
+    button('action', translate('Open in Browser'), () => post({ type: 'openInBrowser' })),
     button('action secondary', translate('Back to the Lab'), () => post({ type: 'chooseLab' })),
   );
 }

@@ -50,7 +50,7 @@ export { type LineStyle, lineStyles } from './objects/line-spans.ts';
 export type * from './objects/object-item.ts';
 export { ObjectSet, quietMs } from './objects/object-set.ts';
 export type { PlacedBox } from './objects/place-boxes.ts';
-export { findAll, labelsAt, valueAt } from './objects/read-fields.ts';
+export { findAll, labelsAt, listAt, valueAt } from './objects/read-fields.ts';
 export { routeRuleText } from './objects/read-routes.ts';
 export { referencesOfPod } from './objects/references.ts';
 export { labelRowHeight } from './objects/route-labels.ts';

@@ -228,6 +228,7 @@ const fromPanel = {
   ...fromEveryPanel,
   startCluster: {},
   chooseLab: {},
+  openInBrowser: {},
   /** The user wants to trust the folder of the waiting programs. */
   trustFolder: {},
   /** The first steps that an empty graph offers, and the way from a pod of etcd to its members. */

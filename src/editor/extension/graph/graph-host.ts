@@ -213,6 +213,8 @@ export class GraphHost {
         return executeCommand(this.choice ? 'drydock.reconnect' : 'drydock.startCluster');
       case 'chooseLab':
         return executeCommand('drydock.chooseLab');
+      case 'openInBrowser':
+        return executeCommand('drydock.openInBrowser');
       case 'trustFolder':
         return executeCommand('drydock.trustFolder');
       case 'begin':

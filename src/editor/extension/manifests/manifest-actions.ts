@@ -229,7 +229,7 @@ function nameOrPlace({ uri, manifest: { header, titleRange } }: ManifestInFile, 
 }
 
 /** The objects for a question, each with its namespace. */
-export function listOf(session: ClusterSession, manifests: readonly ManifestInFile[]): string {
+function listOf(session: ClusterSession, manifests: readonly ManifestInFile[]): string {
   const lines = manifests.slice(0, listedMax).map((file) => {
     const { namespace } = refOfFile(file, session);
     return namespace === undefined ? titleOf(file) : `${titleOf(file)} · ${t('Namespace {0}', namespace)}`;

@@ -99,8 +99,8 @@ export function manifestLinks(facts: RowFacts, t: Translate): readonly Link[] {
   return fitLinks(links.filter((item) => item !== undefined));
 }
 
-const isBrowsable = ({ kind, state, context }: RowFacts): boolean =>
-  (kind === 'Ingress' || kind === 'Service') && state?.health !== undefined && context === undefined;
+const isBrowsable = ({ kind, state }: RowFacts): boolean =>
+  (kind === 'Ingress' || kind === 'Service') && state?.health !== undefined;
 
 const optional = (link: Link | undefined, rank: number): Link | undefined => link && { ...link, fallback: { rank } };
 

@@ -91,7 +91,9 @@ export function createObjectActions(
       ),
     portForward: (session, ref) => forwards.start(session, ref),
     async openInBrowser(session, ref) {
-      const addresses = session.other === undefined ? outsideAddresses(await session.get(ref), ref.kind) : [];
+      if (session.other !== undefined)
+        return (await import('./forward-to-browser.ts')).forwardToBrowser(forwards, session, ref);
+      const addresses = outsideAddresses(await session.get(ref), ref.kind);
       if (addresses.length === 0)
         return tell(t('{0} has no address on this computer. Use Port-forward, or the type LoadBalancer.', ref.name));
       const address = addresses.length === 1 ? addresses[0] : await vscode.window.showQuickPick(addresses);

@@ -27,7 +27,10 @@ export function objectCommands(parts: Parts) {
     'drydock.logs': (args) => withObject(args, objects.logs, 'Pod'),
     'drydock.showFiles': (args) => withObject(args, objects.showFiles, 'PersistentVolumeClaim'),
     'drydock.shell': (args) => withObject(args, objects.shell, 'Pod'),
-    'drydock.openInBrowser': (args) => withObject(args, objects.openInBrowser, 'Service'),
+    'drydock.openInBrowser': (args) =>
+      args.length > 0 || parts.chosen.other === undefined
+        ? withObject(args, objects.openInBrowser, 'Service')
+        : parts.withSession(async (session) => (await import('./forward-to-browser.ts')).openWebApp(forwards, session)),
     'drydock.load': (args) => withObject(args, objects.load, 'Service'),
     'drydock.portForward': (args) => withObject(args, objects.portForward, 'Pod'),
     'drydock.stopPortForward': () => forwards.stop(),

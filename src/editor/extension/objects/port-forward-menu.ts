@@ -20,7 +20,11 @@ export interface Forwards extends Disposable {
   /** Opens a host and port of the computer on which the cluster runs, also from a remote window. */
   openInBrowser(address: string): Promise<void>;
   /** Opens the port-forward of this name in a browser. Starts it first, unless it is running. */
-  openShared(name: string, start: () => Promise<PortForward>): Promise<void>;
+  openShared(
+    name: string,
+    start: (onError: (message: string) => void) => Promise<PortForward>,
+    addressOf?: (host: string) => string,
+  ): Promise<void>;
   /** Stops all port-forwards. Call it when the cluster has stopped. */
   stopAll(): void;
 }
@@ -65,14 +69,14 @@ export function createForwards(log: vscode.LogOutputChannel): Forwards {
   };
   return {
     openInBrowser,
-    async openShared(name, start) {
+    async openShared(name, start, addressOf = (host) => host) {
       let forward = [...running].find((one) => one.name === name)?.forward;
       if (forward === undefined) {
-        forward = await start();
+        forward = await start((message) => log.warn(`port-forward to ${name}: ${message}`));
         running.add({ name, title: `127.0.0.1:${forward.localPort} → ${name}`, forward });
         show();
       }
-      await openInBrowser(`127.0.0.1:${forward.localPort}`);
+      await openInBrowser(addressOf(`127.0.0.1:${forward.localPort}`));
     },
     async start(session, ref) {
       const first = await pickPod(session, ref);
@@ -125,9 +129,15 @@ export function createForwards(log: vscode.LogOutputChannel): Forwards {
   };
 }
 
-/** Finds the port in the pod. If there are several, the user picks or types one. */
-async function pickPort(session: ClusterSession, ref: ObjectRef, pod: Pod): Promise<number | undefined> {
-  const ports = ref.kind === 'Service' ? servicePorts((await session.get(ref)) as Service, pod) : containerPorts(pod);
+/** Finds the port in the pod. If there are several, the user picks or types one. only: a Service's port. */
+export async function pickPort(
+  session: ClusterSession,
+  ref: ObjectRef,
+  pod: Pod,
+  only?: string | number,
+): Promise<number | undefined> {
+  const ports =
+    ref.kind === 'Service' ? servicePorts((await session.get(ref)) as Service, pod, only) : containerPorts(pod);
   if (ports.length === 1) return ports[0];
   const picked =
     ports.length > 1
@@ -144,9 +154,10 @@ const isPort = (text: string, min: number) => /^\d{1,5}$/.test(text) && Number(t
 const portsOf = ({ spec }: Pod) => spec.containers.flatMap(({ ports }) => ports ?? []);
 const containerPorts = (pod: Pod): readonly number[] => [...new Set(portsOf(pod).map((port) => port.containerPort))];
 
-function servicePorts(service: Service, pod: Pod): readonly number[] {
+function servicePorts(service: Service, pod: Pod, only: string | number | undefined): readonly number[] {
   const named = new Map(portsOf(pod).map(({ name = '', containerPort }) => [name, containerPort]));
   return (service.spec?.ports ?? []).flatMap((port) => {
+    if (only !== undefined && only !== port.port && only !== port.name) return [];
     const target = port.targetPort ?? port.port;
     const number = typeof target === 'number' ? target : named.get(target);
     return number === undefined ? [] : [number];

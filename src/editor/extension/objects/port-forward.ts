@@ -13,7 +13,7 @@ export interface PortForward extends Disposable {
 export interface PortForwardOptions {
   readonly transport: Pick<HttpsTransport, 'openSocket'>;
   /** Returns the pod. Called for each connection, because the pod may have been replaced. */
-  podOf(): ObjectName;
+  podOf(): ObjectName | Promise<ObjectName>;
   readonly podPort: number;
   /** 0 means any free port. */
   readonly localPort: number;
@@ -53,7 +53,8 @@ async function forward(
   { transport, podOf, podPort, onError }: PortForwardOptions,
   connection: net.Socket,
 ): Promise<void> {
-  const socket = await transport.openSocket(`${podPath(podOf())}/portforward?ports=${podPort}`, ['v4.channel.k8s.io']);
+  const pod = await podOf();
+  const socket = await transport.openSocket(`${podPath(pod)}/portforward?ports=${podPort}`, ['v4.channel.k8s.io']);
   const local = toByteStream(connection);
   const toPod = async () => {
     for await (const bytes of local.chunks()) await socket.send(Buffer.concat([Buffer.of(0), bytes]));

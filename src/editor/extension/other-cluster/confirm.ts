@@ -6,12 +6,13 @@ import type { Write } from './write-guard.ts';
 
 /** Asks before a write to a cluster that is not the lab. Rejects with CancellationError if the user says no. */
 export async function confirmWrite(name: string, server: string, what: Action | Write): Promise<void> {
-  const { message, detail, yes } = 'verb' in what ? actionOf(what) : what;
+  const { message, detail, yes, instead } = 'verb' in what ? actionOf(what) : what;
   const warning = t('This is not the lab. It changes the cluster {0} at {1}.', name, server);
   const action = {
     message: `${name}: ${message}`,
     detail: detail === undefined ? warning : `${detail}\n\n${warning}`,
     yes,
+    instead,
   };
   if (!(await agrees(action))) throw new vscode.CancellationError();
 }

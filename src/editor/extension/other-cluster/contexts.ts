@@ -76,7 +76,8 @@ async function isUsersOwn(file: string, { homeFolder, workspaceFolders }: UserPl
   return !folders.some((folder) => names.some((name) => isIn(folder, name)));
 }
 
-function isIn(folder: string, file: string): boolean {
+/** True for the folder itself, and for all that is below it. */
+export function isIn(folder: string, file: string): boolean {
   const way = path.relative(folder, file);
   return way.split(path.sep)[0] !== '..' && !path.isAbsolute(way);
 }

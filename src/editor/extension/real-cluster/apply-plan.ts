@@ -5,34 +5,53 @@ import { labGroup } from '../connection/discovery.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { type ManifestInFile, refOfFile } from '../manifests/manifest-in-file.ts';
 import type { Source } from './find-source.ts';
-import { containerImagesOf, podTemplateOf, toPortable } from './portable-object.ts';
+import { type ImageBuild, planBuilds } from './image-builds.ts';
+import { containerImagesOf, podTemplateOf, toPortable, withBuiltImages } from './portable-object.ts';
+import type { Contents } from './read-project.ts';
 
 /** What an apply to a real cluster will send, and what the user should know first. */
-export interface ApplyPlan {
-  /** Namespaces come first. */
+export interface ApplyPlan extends Contents {
+  readonly builds: readonly ImageBuild[];
+  /** With the built images. Namespaces come first, and then what pods need. */
   readonly manifests: readonly ManifestInFile[];
   /** Namespaces that neither the cluster nor the manifests have. */
   readonly newNamespaces: readonly string[];
   /** Objects that the cluster already has. */
   readonly existing: readonly ObjectRef[];
+  /** Jobs that the cluster has with an older build. A Job's image can't be changed. */
+  readonly repeatedJobs: readonly ObjectRef[];
   /** Objects that pods need, and that neither the cluster nor the manifests have. */
   readonly missing: readonly ObjectRef[];
   /** Objects of the lab's own kinds, which are not sent. */
   readonly labObjects: readonly ObjectRef[];
-  /** Images that were built in the lab's Docker. */
+  /** Images that were built in the lab's Docker, and are not built again. */
   readonly labImages: readonly string[];
 }
 
-/** Only reads. lab: undefined while it is stopped. */
+const kindsFirst = [
+  'Namespace',
+  'CustomResourceDefinition',
+  'PriorityClass',
+  'StorageClass',
+  'ServiceAccount',
+  'Secret',
+  'ConfigMap',
+  'PersistentVolume',
+  'PersistentVolumeClaim',
+  'Service',
+];
+
+/** Only reads, and may ask where an image comes from. lab: undefined while it is stopped. */
 export async function planApply(
   source: Source,
+  contents: Contents,
   target: ClusterSession,
   lab: ClusterSession | undefined,
 ): Promise<ApplyPlan> {
   const refOf = (file: ManifestInFile) => refOfFile(file, target);
   const isLabKind = (file: ManifestInFile) => refOf(file).apiVersion.startsWith(`${labGroup}/`);
-  const rank = (file: ManifestInFile) => (refOf(file).kind === 'Namespace' ? 0 : 1);
-  const manifests = source.manifests
+  const rank = (file: ManifestInFile) => [...kindsFirst, refOf(file).kind].indexOf(refOf(file).kind);
+  const manifests = contents.manifests
     .filter((file) => !isLabKind(file))
     .map((file) => portableFile(file, source.namespace))
     .sort((a, b) => rank(a) - rank(b));
@@ -42,13 +61,32 @@ export async function planApply(
   );
   for (const ref of refs) needed.delete(refKey(ref));
   const { absent } = await lookUp(target, [...needed.values()]);
+  const { present } = await lookUp(target, refs);
+
+  const imagesOf = ({ manifest }: ManifestInFile) => containerImagesOf(manifest.body);
+  const images = [...new Set(manifests.flatMap(imagesOf))];
+  const labImages = lab === undefined ? [] : await imagesBuiltIn(lab, images);
+  const builds = await planBuilds(source, images, labImages, target.clock.nowMs());
+  const built = new Map(builds.map(({ image, builtImage }) => [image, builtImage]));
+  const rebuilt = manifests
+    .filter((file) => imagesOf(file).some((image) => built.has(image)))
+    .map(refOf)
+    .map(refKey);
+  const isRepeatedJob = (ref: ObjectRef) =>
+    ref.apiVersion === 'batch/v1' && ref.kind === 'Job' && rebuilt.includes(refKey(ref));
   return {
-    manifests,
+    builds,
+    manifests: manifests.map((file) => ({
+      ...file,
+      manifest: { ...file.manifest, body: withBuiltImages(file.manifest.body ?? {}, built) },
+    })),
+    leftOut: contents.leftOut,
     newNamespaces: absent.filter(({ kind }) => kind === 'Namespace').map(({ name }) => name),
-    existing: (await lookUp(target, refs)).present,
+    existing: present.filter((ref) => !isRepeatedJob(ref)),
+    repeatedJobs: present.filter(isRepeatedJob),
     missing: absent.filter(({ kind }) => kind !== 'Namespace'),
-    labObjects: source.manifests.filter(isLabKind).map(refOf),
-    labImages: lab === undefined ? [] : await imagesBuiltIn(lab, manifests),
+    labObjects: contents.manifests.filter(isLabKind).map(refOf),
+    labImages: labImages.filter((image) => !built.has(image)),
   };
 }
 
@@ -92,10 +130,9 @@ async function lookUp(
   return { present, absent };
 }
 
-async function imagesBuiltIn(lab: ClusterSession, manifests: readonly ManifestInFile[]): Promise<readonly string[]> {
+async function imagesBuiltIn(lab: ClusterSession, images: readonly string[]): Promise<readonly string[]> {
   const resource = await lab.resourceOf({ apiVersion: `${labGroup}/v1alpha1`, kind: 'DockerImage' });
   const { items } = await lab.client.resource(resource).list({ labelSelector: 'origin=user' });
   const built = new Set(items.map((item) => (item as DockerImage).status.image));
-  const used = new Set(manifests.flatMap(({ manifest }) => containerImagesOf(manifest.body)));
-  return [...used].filter((image) => built.has(dockerNameOf(image)));
+  return images.filter((image) => built.has(dockerNameOf(image)));
 }

@@ -1,51 +1,102 @@
 import * as vscode from 'vscode';
 import { foldersOf, type KubernetesObject, type ObjectRef, resourceRefs } from '../../../kubernetes/api/index.ts';
 import { unlessGone } from '../../../kubernetes/client/index.ts';
-import { labelsAt } from '../../graph/index.ts';
+import { labelsAt, valueAt } from '../../graph/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { appliedFileOf } from '../manifests/applied-files.ts';
-import { isOfLesson } from '../manifests/file-namespace.ts';
 import { findPossibleManifests } from '../manifests/find-manifest.ts';
 import type { ManifestInFile } from '../manifests/manifest-in-file.ts';
 import { pickManifests } from '../manifests/pick-manifests.ts';
+import { readManifests } from '../manifests/read-manifests.ts';
+import { isIn } from '../other-cluster/contexts.ts';
 import type { Parts } from '../parts.ts';
 import { t } from '../ui/l10n.ts';
+import { findProject, type Project } from './find-project.ts';
 import { containerImagesOf, manifestOfLive, podTemplateOf } from './portable-object.ts';
+import { isInLesson, listProjectFiles, type ProjectFile, parseProjectFile } from './project-files.ts';
 
-/** What the user wants to run: an object of the lab, or a file by its URI. Plain JSON, so that a link can carry it. */
+/** What the user wants to run: an object of the lab, or the URI of a file or folder. A link can carry it as JSON. */
 export type Subject = ObjectRef | string;
 
-/** The manifests to apply. */
+/** What a subject stands for. */
 export interface Source {
+  /** Undefined: only `manifests` are applied. */
+  readonly project?: Project | undefined;
+  /** The open folder around it. Undefined: nothing is built. */
+  readonly workspace?: { readonly root: string; readonly files: readonly ProjectFile[] } | undefined;
+  /** Those of the file that the user began with, or copies of the lab's objects. */
   readonly manifests: readonly ManifestInFile[];
-  /** Undefined: the manifests are copies of the lab's objects. */
+  /** Undefined for copies. */
   readonly fileName: string | undefined;
+  /** The name under which the lab has installed the chart. */
+  readonly release?: string | undefined;
   /** For manifests that name none. Undefined: that of the context. */
   readonly namespace?: string | undefined;
 }
 
 type Tools = Pick<Parts, 'language' | 'texts' | 'ready'>;
 
-/** Finds the whole file that an object came from, or else copies the object. Rejects if the user picks no file. */
+/** Finds the project of a file, a folder or an object, or else copies the object. Rejects if the user cancels. */
 export async function findSource(tools: Tools, subject: Subject): Promise<Source> {
   if (typeof subject === 'string') return readSource(tools, vscode.Uri.parse(subject));
   const lab = await tools.ready();
   const live = await lab.get(subject);
   const file = await pickFile(tools, subject, live);
-  if (file === undefined) return copyFromLab(tools, lab, live);
+  if (file === undefined)
+    return (
+      (await findChartOf(live)) ?? {
+        ...(await copyFromLab(tools, lab, live)),
+        workspace: await readWorkspace(vscode.workspace.workspaceFolders?.[0]?.uri),
+      }
+    );
   // `kubectl apply -n` has put the whole file into that namespace.
   const isFromFlag = file.manifest.header.namespace === undefined && subject.namespace !== 'default';
   return { ...(await readSource(tools, file.uri)), namespace: isFromFlag ? subject.namespace : undefined };
 }
 
 async function readSource({ language }: Tools, uri: vscode.Uri): Promise<Source> {
-  if (isOfLesson(uri))
+  if (isInLesson(uri.fsPath))
     throw new Error(t('The files of a lesson stay in the lab. Copy this one to your own folder first.'));
   const fileName = vscode.workspace.asRelativePath(uri);
-  const manifests = await pickManifests(language, [uri]);
+  const workspace = await readWorkspace(uri);
+  const listed = workspace?.files.find(({ file }) => isIn(file, uri.fsPath));
+  // Such as a link, a file that was never saved, or one of a teacher's lesson.
+  const isUnlisted =
+    listed === undefined && /\.ya?ml$/.test(uri.path) && (await readManifests(language, uri)).manifests.length > 0;
+  const project = workspace && !isUnlisted ? await findProject(workspace.root, workspace.files, uri.fsPath) : undefined;
+  const isPlainManifest = listed?.type === 'manifests' && project?.type !== 'chart' && project?.type !== 'kustomize';
+  if (project !== undefined && !isPlainManifest) return { project, workspace, manifests: [], fileName };
+
+  const manifests = (await pickManifests(language, [uri])).filter((file) => !isInLesson(file.uri.fsPath));
+  if (manifests.length === 0 && workspace === undefined && uri.scheme === 'file')
+    throw new Error(t('Open the folder of your project first.'));
   const broken = manifests.find(({ manifest }) => manifest.body === undefined);
   if (broken !== undefined) throw new Error(`${fileName}: ${broken.manifest.problem ?? t('The YAML does not parse.')}`);
-  return { manifests, fileName };
+  return { project, workspace, manifests, fileName };
+}
+
+/** Undefined outside the open folders, since the user has trusted only those. */
+async function readWorkspace(uri: vscode.Uri | undefined): Promise<Source['workspace']> {
+  if (uri?.scheme !== 'file') return undefined;
+  const root = vscode.workspace.workspaceFolders?.find((folder) => isIn(folder.uri.fsPath, uri.fsPath))?.uri.fsPath;
+  return root === undefined ? undefined : { root, files: await listProjectFiles(root, uri.fsPath) };
+}
+
+/** The chart in an open folder that an object's label names. */
+async function findChartOf({ metadata }: KubernetesObject): Promise<Source | undefined> {
+  const release = metadata.annotations?.['meta.helm.sh/release-name'];
+  if (release === undefined) return undefined;
+  const labelOf = (chart: unknown) => `${valueAt(chart, 'name')}-${valueAt(chart, 'version')}`;
+  for (const { uri } of vscode.workspace.workspaceFolders ?? []) {
+    const workspace = await readWorkspace(uri);
+    const chart = workspace?.files.find(
+      (each) => each.type === 'chart' && labelOf(parseProjectFile(each)) === metadata.labels?.['helm.sh/chart'],
+    );
+    const project = workspace && chart && (await findProject(workspace.root, workspace.files, chart.file));
+    if (project)
+      return { project, workspace, manifests: [], fileName: undefined, release, namespace: metadata.namespace };
+  }
+  return undefined;
 }
 
 async function pickFile(

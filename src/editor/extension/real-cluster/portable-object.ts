@@ -35,6 +35,17 @@ export function toPortable(manifest: object): Fields {
     : portable;
 }
 
+/** Gives containers the images that were built for them. No registry has those, so the policy Always would fail. */
+export function withBuiltImages(manifest: object, built: ReadonlyMap<unknown, string>): Fields {
+  const replaceImage = (container: unknown) => {
+    const image = built.get(valueAt(container, 'image'));
+    return image === undefined ? container : { ...(container as Fields), image, imagePullPolicy: 'IfNotPresent' };
+  };
+  return mapFields(manifest, (key, value) =>
+    (key === 'containers' || key === 'initContainers') && Array.isArray(value) ? value.map(replaceImage) : value,
+  ) as Fields;
+}
+
 function dropLabValues(key: string, value: unknown): unknown {
   if (key === 'image' && typeof value === 'string' && value.startsWith(placeholderPrefix))
     return value.slice(placeholderPrefix.length);

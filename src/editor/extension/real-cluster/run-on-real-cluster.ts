@@ -1,9 +1,8 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../../../base/index.ts';
-import { resourceRefs } from '../../../kubernetes/api/index.ts';
 import { refOfEntry } from '../command-target.ts';
 import type { ClusterSession } from '../connection/session.ts';
-import { userPlaces } from '../other-cluster/chosen-cluster.ts';
+import { type Candidate, userPlaces } from '../other-cluster/chosen-cluster.ts';
 import type { Parts } from '../parts.ts';
 import { agrees } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
@@ -11,32 +10,51 @@ import { withProgress } from '../ui/short-notices.ts';
 import { planApply } from './apply-plan.ts';
 import { findSource, type Source, type Subject } from './find-source.ts';
 import { findLocalClusters, type LocalCluster } from './local-clusters.ts';
-import { planQuestion } from './plan-question.ts';
+import { goesBeyondFile, planQuestion } from './plan-question.ts';
+import { readProject, type RenderTarget } from './read-project.ts';
+import { runCompose } from './run-compose.ts';
+import { applyObjects, offerBrowser, provideImages } from './run-plan.ts';
+import { inRunTerminal } from './run-terminal.ts';
 import { closeSetupPage, showSetupPage } from './setup-page.ts';
 
-type Tools = Pick<Parts, 'chosen' | 'cluster' | 'graph' | 'language' | 'manifests' | 'ready' | 'texts'>;
+type Tools = Pick<
+  Parts,
+  | 'chosen'
+  | 'cluster'
+  | 'context'
+  | 'forwards'
+  | 'graph'
+  | 'language'
+  | 'manifests'
+  | 'objects'
+  | 'ready'
+  | 'report'
+  | 'texts'
+>;
 
 /**
- * Applies a file, or the file of an object of the lab, to a local cluster that the user picks, and shows its graph.
- * Without an argument it takes the active editor's file. Nothing changes until the user has agreed.
+ * Runs the project around a file, a folder or an object of the lab on a local cluster that the user picks. Without an
+ * argument it takes the active editor's file, or else the open folder. Nothing changes until the user has agreed.
  */
 export async function runOnRealCluster(tools: Tools, argument: unknown): Promise<void> {
   if (!vscode.workspace.isTrusted) return askForTrust();
   const subject = subjectOf(argument);
   const source = await findSource(tools, subject);
-  if (source.manifests.length === 0) return; // findSource has said why
+  if (source.project?.type === 'compose') return runCompose(tools, source.project);
+  if (source.project === undefined && source.manifests.length === 0) return; // findSource has said why
   const search = await findLocalClusters(userPlaces(), tools.cluster.session?.credentials.server);
   if (search.clusters.length === 0) return showSetupPage(search, subject);
   const cluster = await pickCluster(search.clusters);
   if (cluster === undefined) return;
-  const failure = await connectAndApply(tools, source, cluster);
+  const failure = await connectAndApply(tools, source, cluster, search.files);
   // Starts over, because a cluster that was started meanwhile may have another port.
   if (failure !== undefined && (await wantsRetry(cluster, failure))) await runOnRealCluster(tools, subject);
 }
 
 function subjectOf(argument: unknown): Subject {
   if (typeof argument === 'string' || argument instanceof vscode.Uri) return argument.toString();
-  const subject = refOfEntry(argument) ?? vscode.window.activeTextEditor?.document.uri.toString();
+  const open = vscode.window.activeTextEditor?.document ?? vscode.workspace.workspaceFolders?.[0];
+  const subject = refOfEntry(argument) ?? open?.uri.toString();
   if (subject === undefined) throw new Error(t('Open the manifest that you want to run first.'));
   return subject;
 }
@@ -60,7 +78,12 @@ async function pickCluster(clusters: readonly LocalCluster[]): Promise<LocalClus
 }
 
 /** Resolves with the cause if the cluster can't be reached. */
-async function connectAndApply(tools: Tools, source: Source, cluster: LocalCluster): Promise<string | undefined> {
+async function connectAndApply(
+  tools: Tools,
+  source: Source,
+  cluster: LocalCluster,
+  kubeconfigs: readonly string[],
+): Promise<string | undefined> {
   const candidate = tools.chosen.connect({ context: cluster.name });
   try {
     let target: ClusterSession;
@@ -69,20 +92,50 @@ async function connectAndApply(tools: Tools, source: Source, cluster: LocalClust
     } catch (error) {
       return messageOf(error);
     }
-    const plan = await planApply(source, target, tools.cluster.session);
-    if (plan.manifests.length === 0) throw new Error(t('This file has only kinds that belong to the lab.'));
-    await target.asOneAction(planQuestion(source, plan, cluster, target), async (allowed) => {
-      for (const name of plan.newNamespaces)
-        await allowed.client.resource(resourceRefs.Namespace).create({ metadata: { name }, spec: {} });
-      candidate.choose();
-      closeSetupPage();
-      tools.graph.show();
-      await tools.manifests.apply(allowed, plan.manifests);
-    });
+    await previewAndRun(tools, source, cluster, candidate, { session: target, context: cluster.name, kubeconfigs });
     return undefined;
   } finally {
     candidate.dispose();
   }
+}
+
+async function previewAndRun(
+  tools: Tools,
+  source: Source,
+  cluster: LocalCluster,
+  candidate: Candidate,
+  target: RenderTarget,
+): Promise<void> {
+  const { session } = target;
+  const contents = await withProgress(t('Reading the project'), () => readProject(tools, source, target));
+  if (contents.manifests.length === 0)
+    throw new Error(contents.leftOut[0] ?? t('There are no Kubernetes manifests here.'));
+  const plan = await planApply(source, contents, session, tools.cluster.session);
+  if (plan.manifests.length === 0) throw new Error(t('This file has only kinds that belong to the lab.'));
+
+  let wantsOnlyFile = false;
+  const onlyFile = { title: t('Only This File…'), onPick: () => (wantsOnlyFile = true) };
+  const beganWithFile = source.fileName !== undefined && source.manifests.length > 0;
+  const instead = beganWithFile && goesBeyondFile(source, plan) ? onlyFile : undefined;
+  try {
+    await session.asOneAction({ ...planQuestion(source, plan, cluster, session), instead }, (allowed) =>
+      inRunTerminal(cluster.name, async (terminal) => {
+        await provideImages(plan, source.workspace?.root, cluster, terminal);
+        candidate.choose();
+        closeSetupPage();
+        tools.graph.show();
+        await applyObjects(tools, plan, allowed, terminal);
+        if (plan.builds.length > 0)
+          terminal.print(
+            t('After a change, use Run on a Real Cluster again. Apply alone does not use the built images.'),
+          );
+      }),
+    );
+  } catch (error) {
+    if (!wantsOnlyFile) throw error;
+    return previewAndRun(tools, { ...source, project: undefined, workspace: undefined }, cluster, candidate, target);
+  }
+  void tools.report(() => offerBrowser(tools, plan, session, cluster.name));
 }
 
 function wantsRetry(cluster: LocalCluster, failure: string): Promise<boolean> {

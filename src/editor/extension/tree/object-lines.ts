@@ -71,9 +71,11 @@ export function objectLine(
     .filter((part) => part !== '')
     .join(' · ');
   const title = `${kind} ${namespace === undefined ? '' : `${namespace}/`}${ref.name}`;
+  const isBrowsable =
+    source.other === undefined ? outsideAddresses(object, kind).length > 0 : kind === 'Service' || kind === 'Ingress';
   const words = [
     ...menuWords(kind),
-    ...(source.other === undefined && outsideAddresses(object, kind).length > 0 ? ['browsable'] : []),
+    ...(isBrowsable ? ['browsable'] : []),
     ...(kind === 'Pod' && untrustedFoldersOf(object as Pod) !== undefined ? ['waitsForTrust'] : []),
   ];
   return {

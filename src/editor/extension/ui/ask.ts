@@ -13,6 +13,8 @@ export interface Question {
 export interface Action extends Omit<Question, 'choices'> {
   /** The text of the button. */
   readonly yes: string;
+  /** A second button. It counts as a no. */
+  readonly instead?: { readonly title: string; onPick(): void } | undefined;
 }
 
 export type Answer = (question: Question) => string | undefined;
@@ -29,9 +31,11 @@ export async function ask(question: Question): Promise<string | undefined> {
   );
 }
 
-/** Asks in a modal dialog that has one button. */
-export async function agrees({ yes, ...question }: Action): Promise<boolean> {
-  return (await ask({ ...question, choices: [yes] })) === yes;
+/** Asks in a modal dialog whether to do something. */
+export async function agrees({ yes, instead, ...question }: Action): Promise<boolean> {
+  const answer = await ask({ ...question, choices: instead === undefined ? [yes] : [yes, instead.title] });
+  if (answer === instead?.title) instead?.onPick();
+  return answer === yes;
 }
 
 /**

@@ -16,3 +16,14 @@ export async function withProgress<T>(title: string, work: () => Promise<T>): Pr
   // A click on it shows the title as a notification.
   return vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title: withoutLinks(title) }, work);
 }
+
+/** Like `withProgress`, in a notification with a button to cancel. `work` can add its state to the title. */
+export async function withCancellableProgress<T>(
+  title: string,
+  work: (showState: (text: string) => void, token: vscode.CancellationToken) => Promise<T>,
+): Promise<T> {
+  const options = { location: vscode.ProgressLocation.Notification, title: withoutLinks(title), cancellable: true };
+  return vscode.window.withProgress(options, (progress, token) =>
+    work((text) => progress.report({ message: withoutLinks(text) }), token),
+  );
+}

@@ -72,7 +72,7 @@ it.each([inEnglish, inKorean])('every row fits, and keeps its commands in reach:
 
 it.each([
   [undefined, 'drydock.openInBrowser'],
-  ['prod', 'drydock.openYaml'],
+  ['prod', 'drydock.openInBrowser'],
 ])('the address of an Ingress in the context %s runs %s', (context, command) => {
   const facts = { kind: 'Ingress', manifestCount: 1, context, state: { health: 'ok', text: 'web.localhost' } };
   expect(manifestLinks(facts as never, inEnglish)[1]?.command).toBe(command);

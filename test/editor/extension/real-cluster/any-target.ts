@@ -28,7 +28,7 @@ const language = {
   clusterChanged: () => undefined,
 };
 
-function deployment(name: string, container: object = {}, metadata: object = {}) {
+export function deployment(name: string, container: object = {}, metadata: object = {}) {
   const labels = { app: name };
   const containers = [{ name: 'main', image: 'tomcat:10', ...container }];
   const template = {
@@ -42,7 +42,7 @@ function deployment(name: string, container: object = {}, metadata: object = {})
     spec: { selector: { matchLabels: labels }, template },
   };
 }
-const refOf = (name: string, namespace = 'default', kind = 'Deployment', apiVersion = 'apps/v1') => ({
+export const refOf = (name: string, namespace = 'default', kind = 'Deployment', apiVersion = 'apps/v1') => ({
   apiVersion,
   kind,
   namespace,
@@ -58,7 +58,7 @@ function writeFile(name: string, ...objects: readonly object[]): string {
 }
 
 /** A window on the lab, whose user has the target as the context kind-study. */
-async function openWindow({ home, host }: Lab, admin: Entry) {
+export async function openWindow({ home, host }: Lab, admin: Entry) {
   Object.assign(screen, { files: new Map(), picks: ['kind-study'], lists: [], messages: [] });
   vi.stubEnv('KUBECONFIG', home.setContexts({ 'kind-study': admin }));
   vi.stubEnv('MINIKUBE_HOME', home.folder);
@@ -69,7 +69,7 @@ async function openWindow({ home, host }: Lab, admin: Entry) {
   const events: string[] = [];
   chosen.onDidChange(() => events.push(`chose ${chosen.other?.choice.context}`));
   const texts = createTexts({} as never);
-  const problems = { clear: () => undefined, report: (...args: unknown[]) => Promise.reject(args.at(-1)) };
+  const problems = { clear: () => undefined, report: (...args: unknown[]) => Promise.reject(args[3]) };
   const manifests = createManifestActions(
     language as never,
     problems as never,
@@ -83,6 +83,8 @@ async function openWindow({ home, host }: Lab, admin: Entry) {
     language,
     manifests,
     texts,
+    context: { extensionPath: home.folder },
+    report: (work: () => Promise<void>) => work(),
     ready: async () => lab,
     graph: { show: () => events.push('graph') },
   };
@@ -91,6 +93,7 @@ async function openWindow({ home, host }: Lab, admin: Entry) {
     lab.dispose();
     answerQuestionsWith(undefined);
     workspace.isTrusted = true;
+    workspace.workspaceFolders = [];
   });
   const asked: string[] = [];
   return {
@@ -102,7 +105,7 @@ async function openWindow({ home, host }: Lab, admin: Entry) {
     run(subject: unknown, agrees: () => boolean = () => true) {
       answerQuestionsWith(({ message, detail, choices }) => {
         asked.push(`${message}\n${detail}`.replaceAll('\n\n', '\n').replace(/:\d{4,}/g, ':PORT'));
-        return agrees() ? choices[0] : undefined;
+        return agrees() ? choices[0] : choices[1];
       });
       return runOnRealCluster(tools as never, subject);
     },
@@ -141,8 +144,7 @@ export function describeAnyTarget(labServer: Lab, admin: Entry): void {
       await run(refOf('shop', 'store'));
       expect(asked).toEqual([
         `kind-study: Apply shop.yaml?
-Deployment shop · Namespace store
-ConfigMap page · Namespace store
+Namespace store: ConfigMap page · Deployment shop
 Missing namespaces will be created: store
 Pods will wait until you also apply these there: Secret db
 Left out, because only the lab has these kinds: Fault slow
@@ -203,7 +205,7 @@ This is not the lab. It changes the cluster kind-study at https://127.0.0.1:PORT
       await type('kubectl create deployment typed --image=tomcat:10');
       await type('kubectl expose deployment typed --port=80 --type=NodePort');
       await run(refOf('typed'));
-      expect(asked[0]).toMatch(/copy from the lab\?\nDeployment typed .*\nService typed .*\nThe graph/);
+      expect(asked[0]).toMatch(/copy from the lab\?\nNamespace default: Service typed · Deployment typed\nThe graph/);
       const { metadata } = await target.get(refOf('typed', 'default', 'Service', 'v1'));
       expect(Object.values(metadata.annotations ?? {}).join()).toMatch(/^(?!.*(clusterIP|nodePort)).*"NodePort"/);
     });
@@ -250,7 +252,7 @@ This is not the lab. It changes the cluster kind-study at https://127.0.0.1:PORT
       await run(
         writeFile('own.yaml', deployment('own', { image: 'mine' }), deployment('pulled', { image: 'busybox' })),
       );
-      expect(asked[0]).toMatch(/lab’s Docker: mine\. .* kind load docker-image mine --name study\n/);
+      expect(asked[0]).toMatch(/lab’s Docker: mine\. .* kind load docker-image --name=study IMAGE\n/);
     });
 
     it('stays in the lab while the cluster is stopped, and finds its new port at the next try', async () => {

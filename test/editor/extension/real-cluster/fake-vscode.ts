@@ -1,4 +1,6 @@
-import { fillPlaceholders } from '../../../../src/base/index.ts';
+import { readFile } from 'node:fs/promises';
+import { relative, sep } from 'node:path';
+import { Emitter, fillPlaceholders } from '../../../../src/base/index.ts';
 
 /** What the fake window has and shows. Tests set and read it. */
 export const screen = {
@@ -8,13 +10,18 @@ export const screen = {
   lists: [] as string[][],
   messages: [] as string[],
   page: { html: '' },
+  terminal: '',
+  type: (_keys: string): void => undefined,
+  openedUrls: [] as string[],
 };
 
 export class Uri {
   readonly scheme: string;
   readonly path: string;
+  readonly fsPath: string;
   constructor(text: string) {
-    [this.scheme = '', this.path = ''] = text.split(':');
+    [this.scheme = '', this.fsPath = ''] = text.split(/:(.*)/s);
+    this.path = this.fsPath.replaceAll(sep, '/');
   }
   static parse = (text: string) => new Uri(text);
   static file = (path: string) => new Uri(`file:${path}`);
@@ -36,7 +43,12 @@ export class CodeLens {
 export class TabInputWebview {}
 export class TabInputTerminal {}
 export class CancellationError extends Error {}
-export const [ProgressLocation, ViewColumn, FileType] = [{}, {}, {}];
+export const EventEmitter = Emitter;
+export const [ProgressLocation, ViewColumn, FileType, StatusBarAlignment] = [{}, {}, {}, {}];
+export const env = {
+  asExternalUri: (uri: Uri) => uri,
+  openExternal: (uri: Uri) => screen.openedUrls.push(uri.toString()),
+};
 export const commands = { executeCommand: async () => undefined };
 export const l10n = { t: (text: string, ...values: string[]) => fillPlaceholders(text, values) };
 
@@ -44,7 +56,15 @@ const notify = async (message: string) => void screen.messages.push(message);
 export const window = {
   visibleTextEditors: [],
   tabGroups: { all: [], activeTabGroup: {} },
-  withProgress: (_: unknown, run: () => unknown) => run(),
+  withProgress: (_: unknown, run: (progress: object, token: object) => unknown) => run({ report: () => undefined }, {}),
+  createStatusBarItem: () => ({ show: () => undefined, dispose: () => undefined }),
+  createTerminal({ pty }: import('vscode').ExtensionTerminalOptions) {
+    screen.terminal = '';
+    screen.type = (keys) => pty.handleInput?.(keys);
+    pty.onDidWrite((text) => (screen.terminal += text));
+    queueMicrotask(() => pty.open(undefined));
+    return { show: () => undefined, dispose: () => pty.close() };
+  },
   setStatusBarMessage: () => undefined,
   showInformationMessage: notify,
   showWarningMessage: notify,
@@ -71,10 +91,15 @@ export const workspace = {
   getConfiguration: () => new Map(),
   isTrusted: true,
   textDocuments: [],
-  asRelativePath: ({ path }: Uri) => path.slice(1),
+  /** Their files are on the disk. */
+  workspaceFolders: [] as { uri: Uri }[],
+  asRelativePath: ({ fsPath }: Uri): string =>
+    relative(workspace.workspaceFolders[0]?.uri.fsPath ?? '/', fsPath).replaceAll(sep, '/'),
+  getWorkspaceFolder: () => undefined,
   findFiles: async () => [...screen.files.keys()].map(Uri.file),
   fs: {
     stat: async () => ({ size: 0 }),
-    readFile: async ({ path }: Uri) => Buffer.from(screen.files.get(path) ?? ''),
+    readFile: async ({ path }: Uri) =>
+      screen.files.has(path) ? Buffer.from(screen.files.get(path) ?? '') : readFile(path),
   },
 };

@@ -7,13 +7,16 @@ import { tellOfLabTerminal } from '../../../../src/editor/extension/status-bar/c
 import { startLabServer } from '../other-cluster/lab-server.ts';
 import { describeAnyTarget } from './any-target.ts';
 import { screen, Uri } from './fake-vscode.ts';
+import { describeProjects } from './projects.ts';
 
 vi.mock('vscode', () => import('./fake-vscode.ts'));
 
 const lab = await startLabServer();
 const { home } = lab;
 
-describeAnyTarget(lab, (await startLabServer()).admin);
+const { admin } = await startLabServer();
+describeAnyTarget(lab, admin);
+describeProjects(lab, admin);
 
 describe('a context is local', () => {
   async function toolOf(name: string, host: string, more: object = {}) {

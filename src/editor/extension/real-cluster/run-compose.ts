@@ -1,0 +1,49 @@
+import * as vscode from 'vscode';
+import { mayServePages } from '../objects/forward-to-browser.ts';
+import type { Parts } from '../parts.ts';
+import { agrees } from '../ui/ask.ts';
+import { t } from '../ui/l10n.ts';
+import { showInformation } from '../ui/notifications.ts';
+import type { Project } from './find-project.ts';
+import { dockerHostNote, unsavedNote } from './plan-question.ts';
+import { pathArgument } from './project-files.ts';
+import type { Command } from './real-programs.ts';
+import { commandText, inRunTerminal } from './run-terminal.ts';
+
+type Tools = Pick<Parts, 'forwards' | 'report'>;
+
+/** In the table of `docker compose ps`, such as 0.0.0.0:8080->80/tcp. */
+const publishedPort = /:(\d+)->(\d+)\/tcp/g;
+
+/** Hands a Compose file to the user's own Docker, after one question. */
+export async function runCompose(tools: Tools, { folder, files }: Project): Promise<void> {
+  const flags = files.map(({ file }) => `--file=${pathArgument(folder, file)}`);
+  const compose = (...args: readonly string[]): Command => ['docker', 'compose', ...flags, ...args];
+  const up = compose('up', '--build', '--detach');
+  const name = vscode.workspace.asRelativePath(vscode.Uri.file(files[0].file));
+  const notes = [
+    commandText(up),
+    dockerHostNote(),
+    unsavedNote(folder, []),
+    t('If it also runs in the lab, free its ports first: type docker compose down in the Drydock terminal.'),
+    t('Real containers can reach your network and your files.'),
+  ];
+  const detail = notes.filter(Boolean).join('\n\n');
+  if (!(await agrees({ message: t('Run {0} with your real Docker?', name), detail, yes: t('Run') }))) return;
+
+  const table = await inRunTerminal('Docker Compose', async ({ runWithDocker, print }) => {
+    const output = await runWithDocker(folder, [up, compose('ps', '--all')]);
+    print(t('To stop it, run this in an ordinary terminal in {0}: {1}', folder, commandText(compose('down'))));
+    return output;
+  });
+  const ports = [...table.matchAll(publishedPort)].filter(([, , inside]) => mayServePages(Number(inside)));
+  const addresses = [...new Set(ports.map(([, outside]) => `localhost:${outside}`))];
+  if (addresses.length > 0) void tools.report(() => offerBrowser(tools, name, addresses));
+}
+
+async function offerBrowser({ forwards }: Tools, name: string, addresses: readonly string[]): Promise<void> {
+  const message = t('Your Docker has started {0}. The terminal shows the state of its containers.', name);
+  if ((await showInformation(message, t('Open in Browser'))) === undefined) return;
+  const address = addresses.length === 1 ? addresses[0] : await vscode.window.showQuickPick(addresses);
+  if (address !== undefined) await forwards.openInBrowser(address);
+}
