@@ -94,11 +94,15 @@ export class OpenCharts {
     return features?.problems(file, (text) => findProblems(parseManifestFile(text), schema(), translate)) ?? [];
   }
 
-  /** Inside `{{ }}` what a template can name. Outside, the fields of its manifest, if `isInActionOnly` is false. */
+  /** Inside `{{ }}` what a template can name. Outside, the fields of the file, if `isInActionOnly` is false. */
   complete(uri: string, offset: number, isInActionOnly: boolean): readonly Completion[] {
     const { word, documents } = this.at(uri, offset);
-    if (word === undefined)
-      return isInActionOnly ? [] : complete(documents, offset, this.around.schema(), this.around.translate);
+    if (word === undefined) {
+      if (isInActionOnly) return [];
+      const { features, file = '' } = this.find(uri) ?? {};
+      const { schema, translate } = this.around;
+      return features?.completeSettings(file, offset) ?? complete(documents, offset, schema(), translate);
+    }
     return [...word.choices]
       .filter(([name]) => word.kind === 'template' || /^\$?[a-z_]\w*$/i.test(name))
       .map(([label, { detail, markdown }]) => ({

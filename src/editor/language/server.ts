@@ -81,7 +81,7 @@ let neighboursRead = 0;
 const linkedFiles = new Set<string>();
 
 /** These open the suggestions only inside the {{ }} of a chart. */
-const templateTriggers = ['.', '"', '$'];
+const templateTriggers = ['.', '$'];
 const fixAllKind = `${CodeActionKind.SourceFixAll}.drydock`;
 
 const schedule = (delayMs: number, run: () => void) => {
@@ -130,7 +130,7 @@ connection.onInitialize((params) => {
   return {
     capabilities: {
       textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental },
-      completionProvider: { resolveProvider: true, triggerCharacters: [' ', ...templateTriggers] },
+      completionProvider: { resolveProvider: true, triggerCharacters: [' ', '"', ...templateTriggers] },
       hoverProvider: true,
       codeActionProvider: { codeActionKinds: [CodeActionKind.QuickFix, fixAllKind] },
       definitionProvider: true,

@@ -211,3 +211,33 @@ describe('problems of a template', () => {
     }
   });
 });
+
+describe('completion in a chart’s settings', () => {
+  const image = { properties: { pullPolicy: { enum: ['Always', 'no'] }, base: { $ref: '#/$defs/image' } } };
+  const valuesSchema = JSON.stringify({
+    $defs: { image },
+    allOf: [{ $ref: '#' }, { properties: { $debug: { type: 'boolean' } } }],
+    properties: { image: { $ref: '#/$defs/image' }, jobs: { items: image }, far: { $ref: 'other.json' } },
+  });
+  const inserts = async (file: string, marked: string, schemaText = valuesSchema) => {
+    const { charts, uri, offset } = await open(marked, file, { 'values.schema.json': schemaText });
+    return charts.complete(uri, offset, false).map(({ insert }) => insert);
+  };
+
+  it.each([
+    ['Chart.yaml', 'type: ‸', ['application', 'library']],
+    ['charts/db/Chart.yaml', 'maintainers:\n  - name: a\n    ‸', ['email: ', 'url: ']],
+    ['values.yaml', '‸', ['image:\n  ', 'jobs:\n  - ', 'far: ', '\\$debug: ']],
+    ['values.yaml', 'image: {base: {pullPolicy: ‸}}', ['Always', '"no"']],
+    ['values.yaml', 'jobs:\n  - pullPolicy: "‸"', ['"Always"', '"no"']],
+    ['charts/db/values.yaml', '‸', []],
+  ])('completes %s: %j', async (file, marked, expected) => expect(await inserts(file, marked)).toEqual(expected));
+
+  it('reads a schema with a byte order mark', async () =>
+    expect(await inserts('values.yaml', '‸', '\xef\xbb\xbf{"properties":{"a":true}}')).toEqual(['a: ']));
+
+  it.each(['{', 'null', '{"properties":3,"type":{},"allOf":1,"enum":2,"$ref":"#/%"}'])(
+    'ignores the schema %s',
+    async (text) => expect(await inserts('values.yaml', '‸', text)).toEqual([]),
+  );
+});

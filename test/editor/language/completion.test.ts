@@ -95,3 +95,38 @@ it('knows the fields of a kind whose apiVersion is still to be typed', () => {
   expect(completions('kind: Pod\nmetadata:\n  |\n')[0]).toBe('name');
   expect(completions('kind: Pod\nspec:\n  |\n')[0]).toBe('containers');
 });
+
+describe('in quotes and flow collections', () => {
+  const pod = (spec: string) => manifest('Pod', `spec:${spec}\n`);
+
+  it.each([
+    ['\n  restartPolicy: "Al|"', '"Always"', '\n  restartPolicy: "Always"'],
+    ["\n  restartPolicy: 'N| # why", "'Never'", "\n  restartPolicy: 'Never' # why"],
+    [' {restartPolicy: |, hostNetwork: true}', 'Never', ' {restartPolicy: Never, hostNetwork: true}'],
+    [' {containers: [{name: "a}", im|', 'image', ' {containers: [{name: "a}", image: '],
+    [' {containers: [{im|ge: a:1}]}', 'image', ' {containers: [{image: a:1}]}'],
+    [' {con|}', 'containers', ' {containers: [$0]}'],
+    [' {"node|"}', '"nodeSelector"', ' {"nodeSelector": {$0}}'],
+    [' {"restartPolicy":"|"}', '"Never"', ' {"restartPolicy":"Never"}'],
+    [' { # [\r\n  h|\r\n  containers: []\r\n}', 'hostNetwork', ' { # [\r\n  hostNetwork: \r\n  containers: []\r\n}'],
+    ['\n  nodeSelector: {a: b}\n  con|', 'containers', '\n  nodeSelector: {a: b}\n  containers:\n    - '],
+  ])('completes %j', (spec, label, expected) => expect(accept(pod(spec), label)).toBe(pod(expected)));
+
+  it('leaves out the fields on both sides', () =>
+    check(pod(' {containers: [], |, hostNetwork: true}'), ['restartPolicy', 'nodeSelector']));
+
+  it.each([
+    '\n  hostNetwork: "t|"',
+    '\n  restartPolicy: "Always"|',
+    ' {containers: {|}}',
+    ' {hostNetwork: true}|',
+    ' {hostNetwork: true, # |',
+    ' "{|}"',
+    ' >\n  {|}',
+  ])('offers nothing in %j', (spec) => check(pod(spec), []));
+
+  it('leaves Enter to end the line after a closing quote', () => {
+    const { workspace, offset } = open('apiVersion: apps/v1\nkind: "Dep|');
+    expect(workspace.complete('a.yaml', offset)).toMatchObject([{ label: '"Deployment"', kind: 'name' }]);
+  });
+});

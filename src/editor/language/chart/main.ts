@@ -1,11 +1,14 @@
 /** The editor's features for the files of one Helm chart. It is a bundle of its own, with the engine in it. */
 import { decodeText, type Translate } from '../../../base/index.ts';
 import type { Chart, ChartFiles } from '../../../tools/helm/index.ts';
+import type { Completion } from '../completion/suggestion.ts';
 import type { Problem } from '../problem.ts';
 import type { RenderedResult } from '../requests.ts';
+import { completeFields } from '../tool-files/complete-fields.ts';
 import { withoutActions } from './actions.ts';
 import { chartProblems, type Rendering, renderForEditor } from './check-chart.ts';
 import { functionNames, namedTemplates, topObject } from './names.ts';
+import { fieldTableOf } from './settings-forms.ts';
 import { mistypedValues, type TemplateWord, templateWordAt } from './template-word.ts';
 
 /** A chart as it is now. Files are named by their paths in its folder. Each part is computed when it is first needed. */
@@ -15,6 +18,8 @@ export interface ChartFeatures {
   problems(file: string, findProblems: (text: string) => readonly Problem[]): readonly Problem[];
   /** Undefined outside of `{{ }}`. */
   wordAt(file: string, offset: number): TemplateWord | undefined;
+  /** The suggestions in Chart.yaml, or in a values.yaml with a schema. Otherwise undefined. */
+  completeSettings(file: string, offset: number): readonly Completion[] | undefined;
   /** The template as plain YAML, with the same offsets. */
   asYaml(file: string): string;
   /** The output of a template, or why it has none. */
@@ -48,6 +53,10 @@ export function openChart(files: ChartFiles, translate: Translate): ChartFeature
           return functionNames(translate);
         },
       }),
+    completeSettings(file, offset) {
+      const table = fieldTableOf(file, textOf);
+      return table && completeFields(textOf(file), offset, table, translate);
+    },
     asYaml: (file) => withoutActions(textOf(file)),
     rendered(file) {
       const { files: outputs, notes, errors, failure } = rendering();

@@ -9,14 +9,15 @@ import {
   type FieldType,
   findKind,
   formatType,
+  type ResolvedPath,
   resolvePath,
-  type SchemaField,
   type SchemaSource,
 } from '../schema/schema.ts';
 import { type Cursor, findCursor } from './cursor.ts';
 import { suggestOffers } from './suggest-offers.ts';
 import { snippets } from './snippets.ts';
 import type { Completion, Suggestion } from './suggestion.ts';
+import { booleansAt, type ValueShape, writeKey, writeValue } from './written-form.ts';
 
 export type { Completion };
 
@@ -53,8 +54,7 @@ export function complete(
   const [facts] = factsOf(document, schema);
   if (facts === undefined) return [];
   const context = { own: { file, start: placed.start, document, facts }, path, around, live, translate };
-  const typed = placed.document.text.slice(cursor.replace.start, cursor.replace.end);
-  return suggestOffers(cursor, typed, schema, context).map((item) => ({ ...item, replace }));
+  return suggestOffers(cursor, schema, context).map((item) => ({ ...item, replace }));
 }
 
 function completionsFor(cursor: Cursor, schema: SchemaSource, translate: Translate): readonly Suggestion[] {
@@ -63,7 +63,7 @@ function completionsFor(cursor: Cursor, schema: SchemaSource, translate: Transla
     if (cursor.path[0] === 'apiVersion') return apiVersions(cursor, schema);
     if (cursor.path[0] === 'kind') return kinds(cursor, schema);
   }
-  if (cursor.documentIsEmpty)
+  if (cursor.documentIsEmpty && !cursor.isInFlow)
     return [...manifestSnippets(translate), header(cursor, 'apiVersion'), header(cursor, 'kind')];
   const hasHeader =
     (apiVersion ?? kind) !== undefined || cursor.siblings.has('apiVersion') || cursor.siblings.has('kind');
@@ -80,17 +80,16 @@ function completionsFor(cursor: Cursor, schema: SchemaSource, translate: Transla
   }
   const place = resolvePath(schema, known.type, cursor.path);
   if (place === undefined) return [];
-  // In brackets or quotes, Enter must not complete a fixed value, so `suggestOffers` lists those.
-  if (cursor.position === 'value') return typeof cursor.path.at(-1) === 'number' ? [] : values(place.type, place.field);
+  if (cursor.position === 'value') return values(cursor, place);
   if (place.type.kind === 'object') return fields(cursor, schema, place.type.type, '', translate);
   if (place.type.kind === 'array') {
     // the cursor is below a line such as `containers:`, and the dash is not written yet
-    return place.type.items.kind === 'object' && cursor.dashWidth === 0
+    return place.type.items.kind === 'object' && cursor.dashWidth === 0 && !cursor.isInFlow
       ? fields(cursor, schema, place.type.items.type, '- ', translate)
       : [];
   }
   // after a dash in a list of plain values: only because of the placeholder, it looks like a map
-  return cursor.dashWidth > 0 ? values(place.type, place.field) : [];
+  return cursor.dashWidth > 0 ? values(cursor, place) : [];
 }
 
 function apiVersions(cursor: Cursor, schema: SchemaSource): readonly Suggestion[] {
@@ -100,10 +99,7 @@ function apiVersions(cursor: Cursor, schema: SchemaSource): readonly Suggestion[
   return [...new Set(schema.kinds.filter((known) => known.isRare !== true).map((known) => known.apiVersion))]
     .filter((apiVersion) => fitting.size === 0 || fitting.has(apiVersion))
     .map((apiVersion) => ({
-      label: apiVersion,
-      kind: 'value',
-      detail: '',
-      insert: apiVersion,
+      ...writeValue(apiVersion, 'value', '', cursor),
       sort: `${apiVersion.includes('.') ? 1 : 0}${apiVersion}`,
     }));
 }
@@ -113,22 +109,16 @@ function kinds(cursor: Cursor, schema: SchemaSource): readonly Suggestion[] {
     .filter((known) => known.isRare !== true)
     .filter((known) => cursor.header.apiVersion === undefined || known.apiVersion === cursor.header.apiVersion)
     .map((known) => ({
-      label: known.kind,
-      kind: 'kind',
-      detail: known.apiVersion,
-      insert: known.kind,
+      ...writeValue(known.kind, 'kind', known.apiVersion, cursor),
       sort: `${snippets.some(({ kind }) => kind === known.kind) ? 0 : 1}${known.kind}`,
       documents: { type: known.type },
     }));
 }
 
 function header(cursor: Cursor, name: string): Suggestion {
-  const insert = cursor.hasColon ? name : name === 'metadata' ? 'metadata:\n  ' : `${name}: `;
   return {
-    label: name,
-    kind: 'field',
+    ...writeKey(name, name === 'metadata' ? 'map' : 'scalar', cursor),
     detail: name === 'metadata' ? 'ObjectMeta' : 'string',
-    insert,
     sort: `0${name}`,
   };
 }
@@ -156,29 +146,22 @@ function fields(
   return [...type.fields.values()]
     .filter((field) => !cursor.siblings.has(field.name) && !(isRoot && field.name === 'status'))
     .map((field) => ({
-      label: `${prefix}${field.name}`,
-      kind: 'field',
+      ...writeKey(field.name, shapeOf(field.type), cursor, prefix),
       detail: `${formatType(field.type)}${field.required ? ` · ${translate('required')}` : ''}`,
-      insert: `${prefix}${cursor.hasColon ? field.name : fieldText(field, prefix.length + cursor.dashWidth)}`,
       sort: `${field.required || field.name === 'name' ? 0 : commonFields.has(field.name) ? 1 : 2}${field.name}`,
       documents: { type: typeName, field: field.name },
     }));
 }
 
-/** A field and the start of its value. It brings no fields of its own, which the learner would type a second time. */
-function fieldText({ name, type }: SchemaField, dashWidth: number): string {
-  const below = `${name}:\n${' '.repeat(dashWidth + 2)}`;
-  if (type.kind === 'array') return `${below}- `;
-  return type.kind === 'object' || type.kind === 'map' ? below : `${name}: `;
+function shapeOf({ kind }: FieldType): ValueShape {
+  if (kind === 'array') return 'list';
+  return kind === 'object' || kind === 'map' ? 'map' : 'scalar';
 }
 
-function values(type: FieldType, field: SchemaField | undefined): readonly Suggestion[] {
-  const known = type.kind === 'boolean' ? ['true', 'false'] : type.kind === 'string' ? (field?.values ?? []) : [];
+function values(cursor: Cursor, { type, field }: ResolvedPath): readonly Suggestion[] {
+  const known = type.kind === 'boolean' ? booleansAt(cursor) : type.kind === 'string' ? (field?.values ?? []) : [];
   return known.map((value, index) => ({
-    label: value === '' ? '""' : value,
-    kind: 'value',
-    detail: field?.name ?? '',
-    insert: value === '' ? '""' : value,
+    ...writeValue(value, 'value', field?.name ?? '', cursor),
     sort: String(index).padStart(3, '0'),
   }));
 }

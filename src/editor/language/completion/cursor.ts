@@ -3,6 +3,7 @@ import { type ManifestDocument, type ManifestHeader, parseManifestDocument } fro
 import { lineEndOf } from '../documents/lines.ts';
 import { keyText } from '../documents/nodes.ts';
 import type { TextRange } from '../problem.ts';
+import { flowContextOf } from './flow-context.ts';
 
 /** The place in a document where the user writes. */
 export interface Cursor {
@@ -17,6 +18,10 @@ export interface Cursor {
   readonly hasColon: boolean;
   /** In a list item that has only its dash: how far the key stands from the line's indentation. Otherwise 0. */
   readonly dashWidth: number;
+  /** True inside `{ }` or `[ ]`. */
+  readonly isInFlow?: true;
+  /** The quote that opens the word under the cursor, or an empty string. */
+  readonly quote: string;
   readonly header: Pick<ManifestHeader, 'apiVersion' | 'kind'>;
   /** True if the document has no other text. */
   readonly documentIsEmpty: boolean;
@@ -26,6 +31,8 @@ export interface Cursor {
 
 /** Replaces the word under the cursor while the document is parsed. No manifest contains this word. */
 const placeholder = 'drydockCursorPlaceholder';
+/** How far from the cursor the ends of a word in brackets are searched. */
+const wordLengthMax = 300;
 
 /** True for the word that stands at the cursor in `Cursor.document`. */
 export const isCursorPlaceholder = (word: unknown): boolean => word === placeholder;
@@ -33,9 +40,11 @@ export const isCursorPlaceholder = (word: unknown): boolean => word === placehol
 /**
  * Finds the place in the document tree for an offset, even if the document is only half written. It replaces the word
  * under the cursor by a placeholder, parses the document, and looks for the placeholder. Returns undefined inside
- * comments, block scalars and flow maps.
+ * comments and block scalars.
  */
 export function findCursor(text: string, offset: number): Cursor | undefined {
+  const inFlow = findInFlow(text, offset);
+  if (inFlow !== undefined) return inFlow;
   const lineStart = text.lastIndexOf('\n', offset - 1) + 1;
   const before = text.slice(lineStart, offset);
   const after = text.slice(offset, lineEndOf(text, offset)).replace(/\r$/, '');
@@ -48,42 +57,52 @@ export function findCursor(text: string, offset: number): Cursor | undefined {
     const hasColon = rest?.[2] !== undefined;
     if (!hasColon && after.slice((rest?.[1] ?? '').length).trim() !== '') return undefined;
     const probe = `${text.slice(0, start)}${placeholder}${hasColon ? '' : ': '}${text.slice(end)}`;
-    return lookUp(probe, {
+    return lookUp(text, probe, {
       position: 'key',
       replace: { start, end },
       hasColon,
       dashWidth: (key[1] ?? '').trimStart().length,
     });
   }
-  const value = /^(\s*(?:-\s+)*["']?[\w./-]+["']?\s*:\s+)(["']?[^#"'{}[\]]*)$/.exec(before);
+  const value =
+    /^(\s*(?:-\s+)*["']?[\w./-]+["']?\s*:\s+)(["']?[^#"'{}[\]]*)$/.exec(before) ??
+    /^(\s*-\s+)["'][\w./*-]*$/.exec(before);
   if (value !== null) {
     const start = lineStart + (value[1] ?? '').length;
     const end = offset + (/^[^#\r\n]*/.exec(after)?.[0] ?? '').trimEnd().length;
-    return lookUp(`${text.slice(0, start)}${placeholder}${text.slice(end)}`, {
+    return lookUp(text, `${text.slice(0, start)}${placeholder}${text.slice(end)}`, {
       position: 'value',
       replace: { start, end },
       hasColon: false,
       dashWidth: 0,
     });
   }
-  return findListItem(text, offset, before, after);
+  return undefined;
 }
 
-/** An item in brackets on the line of its key, or in quotes after a dash. Neither has to be closed yet. */
-function findListItem(text: string, offset: number, before: string, after: string): Cursor | undefined {
-  const inBrackets = /^\s*(?:-\s+)*\w+:\s+\[(?:[^#{}[\]]*,)?\s*(["']?[\w./*-]*)$/.exec(before);
-  const typed = (inBrackets ?? /^\s*-\s+(["'][\w./*-]*)$/.exec(before))?.[1];
-  if (typed === undefined) return undefined;
-  const rest = (typed === '' ? /^["']?[\w./*-]*["']?/ : /^[\w./*-]*["']?/).exec(after)?.[0] ?? '';
+/** A key or a value inside `{ }` or `[ ]`. Neither its quote nor the brackets have to be closed yet. */
+function findInFlow(text: string, offset: number): Cursor | undefined {
+  const typed = /["']?[\w./*:@-]*$/.exec(text.slice(Math.max(0, offset - wordLengthMax), offset))?.[0] ?? '';
+  const after = text.slice(offset, offset + wordLengthMax);
+  const rest = (typed === '' ? /^["']?(?::?[\w./*@-])*["']?/ : /^(?::?[\w./*@-])*["']?/).exec(after)?.[0] ?? '';
   const replace = { start: offset - typed.length, end: offset + rest.length };
-  const bracket = inBrackets !== null && !after.includes(']') ? ']' : '';
-  const probe = text.slice(0, replace.start) + placeholder + bracket + text.slice(replace.end);
-  return lookUp(probe, { position: 'value', replace, hasColon: false, dashWidth: 0 });
+  const head = text.slice(0, replace.start) + placeholder;
+  const tail = text.slice(replace.end);
+  const flow = /[{[]/.test(head) ? flowContextOf(head + tail, placeholder) : undefined;
+  if (flow === undefined) return undefined;
+
+  const { position, missingBrackets } = flow;
+  const hasColon = position === 'key' && /^ *:/.test(tail);
+  const colon = position === 'key' && !hasColon ? ': ' : '';
+  const comma = /^\s*[:,}\]]/.test(tail) ? '' : ',';
+  const probe = head + colon + comma + tail.replace(/(?= #)|$/m, missingBrackets);
+  return lookUp(text, probe, { position, replace, hasColon, dashWidth: 0, isInFlow: true });
 }
 
 function lookUp(
+  text: string,
   probe: string,
-  known: Pick<Cursor, 'position' | 'replace' | 'hasColon' | 'dashWidth'>,
+  known: Pick<Cursor, 'position' | 'replace' | 'hasColon' | 'dashWidth' | 'isInFlow'>,
 ): Cursor | undefined {
   const document = parseManifestDocument(probe);
   const root = document.yaml.contents;
@@ -97,6 +116,7 @@ function lookUp(
     ...known,
     ...found,
     document,
+    quote: /^["']/.exec(text.slice(known.replace.start, known.replace.end))?.[0] ?? '',
     header: { apiVersion: written(document.header.apiVersion), kind: written(document.header.kind) },
     documentIsEmpty: found.path.length === 0 && known.position === 'key' && keys.every((key) => key === placeholder),
   };

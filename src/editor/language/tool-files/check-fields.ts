@@ -4,7 +4,8 @@ import type { Form } from '../../../tools/docker/index.ts';
 import { errorAt, keyText, mergedPairs, rangeOf, resolved } from '../documents/nodes.ts';
 import { mistyped } from '../fixes/mistyped.ts';
 import { type Fix, type Problem, problemsMax, quote } from '../problem.ts';
-import { type Dialect, formBelow } from './dialects.ts';
+import type { Dialect } from './dialects.ts';
+import { formBelow } from './forms.ts';
 
 type Kind = Form['kinds'][number];
 

@@ -75,7 +75,7 @@ function problemsOf(values: Values, root: Schema | boolean, spend: Spend): Probl
 }
 
 /** Follows a reference inside the file. Others would read the user's files or the network. */
-function resolve(root: Schema | boolean, reference: string): Schema | boolean {
+export function resolve(root: Schema | boolean, reference: string): Schema | boolean {
   if (reference.startsWith('urn:')) return true;
   if (!/^#(\/|$)/.test(reference))
     throw new Error(
