@@ -1,4 +1,4 @@
-import { addOnOfImage, closest, otherLanguage, otherLanguageText, serverText } from '../base/index.ts';
+import { addOnOfImage, closest, closestName, otherLanguage, otherLanguageText, serverText } from '../base/index.ts';
 import { familiarName, type ImageReference } from '../formats/index.ts';
 import type { TagList } from './tags.ts';
 
@@ -7,6 +7,8 @@ const tagsShownMax = 4;
 const repositoriesShownMax = 15;
 
 const commonNames = /^(?:app|counter|echo|etcd|goproxy|hello|init|result|vote|worker)$/;
+/** Public images whose names are as close to one of the lab's as a typo is. */
+const otherPrograms = /(?:^|\/)(?:cython|httpie|jython|mssql|postgis|postgrest|redash|redict|kindest\/node)$/;
 
 /**
  * containerd's error text for an image that the registry does not have, with a suggestion and a list of what exists.
@@ -66,13 +68,14 @@ function repositoryMeant(
     if (rest !== '' && repositories.get(candidate)?.has(rest) === true) return `${name}:${rest}`;
   }
   // Compares the last part first, because people forget or confuse the owner: kubia is luksa/kubia.
-  const last = closest(lastPart(repository), known.map(lastPart));
+  const similar = known.filter((candidate) => mayBeSameProgram(wanted, familiarName(candidate)));
+  const last = closest(lastPart(repository), similar.map(lastPart));
   // A learner's own image with a common name is not a mistake for a course's.
   const isMeant = (candidate: string) =>
     !commonNames.test(last ?? '') ||
     shown.includes(candidate) ||
     closest(wanted, [familiarName(candidate)]) !== undefined;
-  const same = known.filter((candidate) => lastPart(candidate) === last && isMeant(candidate));
+  const same = similar.filter((candidate) => lastPart(candidate) === last && isMeant(candidate));
   const found =
     same.find((candidate) => !familiarName(candidate).includes('/')) ??
     same.find((candidate) => shown.includes(familiarName(candidate))) ??
@@ -83,6 +86,21 @@ function repositoryMeant(
   const mended = tag === undefined || tags.has(tag) ? tag : (tags.near(tag)[0] ?? tags.newest()[0]);
   return familiarName(found) + (mended === undefined || mended === 'latest' ? '' : `:${mended}`);
 }
+
+/** A whole other word makes another program, as in nginx-exporter. So does another letter under another owner. */
+function mayBeSameProgram(wanted: string, candidate: string): boolean {
+  if (otherPrograms.test(wanted)) return false;
+  const name = lastPart(wanted);
+  const right = lastPart(candidate);
+  if (lettersOf(name) === lettersOf(right)) return true;
+  const owner = ownerOf(wanted);
+  if (owner !== undefined && closest(owner, [ownerOf(candidate) ?? 'library']) === undefined) return false;
+  return right.startsWith(name) || closestName(name, [right]) !== undefined;
+}
+
+/** Equal for names with swapped or doubled letters, and for mongo and mongodb. */
+const lettersOf = (name: string): string => [...new Set(name.replace(/[-_.]|(?:db|ql|js)$/g, ''))].sort().join('');
+const ownerOf = (name: string): string | undefined => name.split('/').at(-2);
 
 function lastPart(repository: string): string {
   return repository.slice(repository.lastIndexOf('/') + 1);

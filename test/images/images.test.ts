@@ -125,6 +125,8 @@ describe('the error for an image that the registry does not have', () => {
     ['nginx:latest-alpine', 'nginx:alpine'],
     ['nginx:v1.25', 'nginx:1.25'],
     ['nginx:1.25-alpin', 'nginx:1.25-alpine'],
+    ['someone/ngnix', 'nginx'],
+    ['prom/node-exportr', 'prom/node-exporter'],
     ['luska/kubia', 'luksa/kubia'],
     ['kubia', 'luksa/kubia'],
     ['someone/nginx', 'nginx'],
@@ -155,6 +157,12 @@ describe('the error for an image that the registry does not have', () => {
   it('suggests no image if none has a similar name', () => {
     const others = 'haproxy traefik vault prom/blackbox quay.io/coreos/etcd app web node:99 nginx:9.99';
     expect(others.split(' ').filter((name) => meant(name) !== undefined)).toEqual([]);
+  });
+
+  it('suggests no other program', () => {
+    const others = `bitnami/nginx-exporter prom/snmp-exporter redis-exporter bitnami/kube-rbac-proxy postgis/postgis
+      postgrest/postgrest coder/code me/post mssql kindest/node`;
+    expect(others.split(/\s+/).filter((name) => meant(name) !== undefined)).toEqual([]);
   });
 
   it('has an image for each purpose for which people use others', () => {
