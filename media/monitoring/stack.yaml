@@ -325,6 +325,8 @@ spec:
       containers:
         - name: node-exporter
           image: quay.io/prometheus/node-exporter:v1.9.1
+          # The usual port 9100 stays free for the node-exporter of a chart.
+          args: ['--web.listen-address=:19100']
           ports:
             - name: metrics
-              containerPort: 9100
+              containerPort: 19100

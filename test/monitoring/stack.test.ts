@@ -107,6 +107,17 @@ describe('the monitoring stack', () => {
     expect(await shown('kube_job_complete > 0', 'condition, job_name')).toEqual(['true once 1']);
   });
 
+  it('frees the host port 9100 when it is applied over a stack that has it', async () => {
+    const state = async (yaml: string) => {
+      await lab.apply(yaml);
+      await lab.run('sleep 45s');
+      const ports = await lab.run('kubectl get pods -n monitoring -l app=node-exporter -o jsonpath={..hostPort}');
+      return [ports.trim(), ...(await lab.query('sum(up{job="node-exporter"})'))];
+    };
+    expect(await state(stack.replaceAll('19100', '9100'))).toEqual(['9100 9100', '2']);
+    expect(await state(stack)).toEqual(['19100 19100', '2']);
+  });
+
   it('misses a pod behind a NetworkPolicy, fires an alert of a new rule, and forgets the pod when it is gone', async () => {
     const rules = '{groups: [{name: shop, rules: [{alert: Down, expr: up == 0, for: 15s}]}]}';
     await lab.apply(`{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: closed}, spec: {podSelector: {}}}

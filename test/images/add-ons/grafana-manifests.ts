@@ -31,7 +31,7 @@ const sidecar = (name: string, more: Record<string, string>) => ({
 
 const containers = [
   sidecar('dashboards', { FOLDER: '/boards', NAMESPACE: 'ALL' }),
-  sidecar('datasources', { FOLDER: '/etc/grafana/provisioning/datasources' }),
+  sidecar('datasources', { FOLDER: '/etc/grafana/provisioning/datasources', REQ_SKIP_INIT: 'true' }),
   {
     name: 'main',
     image: 'grafana/grafana:11.9.9',

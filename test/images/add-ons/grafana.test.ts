@@ -65,6 +65,11 @@ const logOf = async (container: string) =>
     .split('\n');
 
 describe('the sidecar', () => {
+  it('need not ask for a reload of its first data sources', async () => {
+    expect((await logOf('datasources')).join()).not.toContain('request sent');
+    expect((await send('/api/datasources')).json).toHaveLength(2);
+  });
+
   it('follows labelled ConfigMaps and Secrets', async () => {
     expect(await titles()).toEqual(['/First']);
     const annotations = { 'k8s-sidecar-target-directory': 'team' };

@@ -266,3 +266,28 @@ it('leaves nothing behind when the servers are deleted', async () => {
     /^No resources/,
   );
 });
+
+it('writes no status that an older role does not include', async () => {
+  const resources = 'alertmanagers prometheuses prometheuses/status servicemonitors podmonitors prometheusrules'.split(
+    ' ',
+  );
+  const rules = [
+    { apiGroups: ['', 'apps'], resources: ['*'], verbs: ['*'] },
+    { apiGroups: [group], resources, verbs: ['*'] },
+  ];
+  const role = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', metadata: { name: 'older' }, rules };
+  const container = {
+    image: 'quay.io/prometheus-operator/prometheus-operator:v0.57.0',
+    args: ['--namespaces=kube-public'],
+  };
+  const objects = [
+    role,
+    ...account('old'),
+    deployment('old', 'operator', container),
+    custom('Alertmanager', 'old', {}, { namespace: 'kube-public' }),
+  ];
+  await lab.apply(manifest(...objects).replace('cluster-admin', 'older'));
+  await lab.run('sleep 10s');
+  expect(await lab.run('kubectl get pods -n kube-public')).toContain('alertmanager-old-0');
+  expect(await lab.run('kubectl logs -n old deployment/operator')).not.toContain('forbidden');
+});

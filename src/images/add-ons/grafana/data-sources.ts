@@ -1,4 +1,4 @@
-import { type Fields, fieldsOf, objectsOf, textOf } from '../../../base/index.ts';
+import { type Fields, fieldsOf, messageOf, objectsOf, textOf } from '../../../base/index.ts';
 import type { Process } from '../../../linux/kernel/index.ts';
 import type { GetRequest } from '../../prometheus/index.ts';
 import type { AddOnContext } from '../define-add-on.ts';
@@ -29,6 +29,7 @@ export class DataSources {
   readonly #context: AddOnContext;
   readonly #settings: Settings;
   #provisioned: readonly DataSource[] = [];
+  #hasBeenListed = false;
 
   constructor(context: AddOnContext, settings: Settings) {
     this.#context = context;
@@ -62,6 +63,8 @@ export class DataSources {
 
   /** The default one comes first. */
   list(): readonly DataSource[] {
+    if (!this.#hasBeenListed || this.#provisioned.length === 0) this.#readLateFiles();
+    this.#hasBeenListed = true;
     return [...this.#provisioned, ...this.#readSaved()].sort((a, b) => Number(b.isDefault) - Number(a.isDefault));
   }
 
@@ -81,6 +84,15 @@ export class DataSources {
 
   remove(uid: string): void {
     this.#save(this.#readSaved().filter((source) => source.uid !== uid));
+  }
+
+  /** The original starts slowly, and charts count on their sidecar having written its files by then. */
+  #readLateFiles(): void {
+    try {
+      this.reload();
+    } catch (error) {
+      this.#context.log(messageOf(error));
+    }
   }
 
   #readSaved(): readonly DataSource[] {

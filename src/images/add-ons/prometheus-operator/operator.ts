@@ -82,7 +82,11 @@ export const prometheusOperator: Program = defineAddOn({
       : undefined;
     const reporter = new Reporter(recorder, log);
     const generator = new ConfigGenerator(cache, reporter);
-    dependencies = { process, client, cache, reporter, generator, reloader: reloaderOf(context) };
+    const kindsWithStatus = new Set<string>();
+    for (const ref of [prometheuses, alertmanagers])
+      if (await isAllowed(cluster, 'patch', ref, 'status')) kindsWithStatus.add(ref.kind);
+      else log(`Its role does not include ${ref.resource}/status, so it writes no status there.`);
+    dependencies = { kindsWithStatus, process, client, cache, reporter, generator, reloader: reloaderOf(context) };
     requestPass();
 
     for (const ref of kindsWithoutEffect)
@@ -96,8 +100,13 @@ export const prometheusOperator: Program = defineAddOn({
 });
 
 /** The roles of older charts lack some permissions that the operator can do without. */
-async function isAllowed({ client }: InCluster, verb: string, { group, resource }: ResourceName): Promise<boolean> {
-  const spec = { resourceAttributes: { verb, group, resource } };
+async function isAllowed(
+  { client }: InCluster,
+  verb: string,
+  { group, resource }: ResourceName,
+  subresource = '',
+): Promise<boolean> {
+  const spec = { resourceAttributes: { verb, group, resource, subresource } };
   const review = {
     apiVersion: 'authorization.k8s.io/v1',
     kind: 'SelfSubjectAccessReview',

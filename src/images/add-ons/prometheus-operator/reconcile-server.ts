@@ -29,6 +29,8 @@ export interface ServerDependencies {
   readonly reporter: Reporter;
   /** The image and the resources of the sidecar. */
   readonly reloader: Fields;
+  /** The kinds whose status the operator's role lets it write. */
+  readonly kindsWithStatus: ReadonlySet<string>;
 }
 
 /** Writes the objects and the status of a Prometheus or an Alertmanager. Resolves with false if it needs a retry. */
@@ -48,8 +50,9 @@ export async function reconcileServer(dependencies: ServerDependencies, server: 
   const { app, name } = layoutOf(server);
   const set = await unlessGone(client.resource(statefulSets).get({ ...server.metadata, name }));
   const status = makeStatus(server, set, problem, formatTime(process.system.nowMs()));
-  const resource = client.resource(app === 'prometheus' ? prometheuses : alertmanagers);
-  await unlessGone(resource.patch(server.metadata, { status }, { subresource: 'status' }));
+  const ref = app === 'prometheus' ? prometheuses : alertmanagers;
+  if (dependencies.kindsWithStatus.has(ref.kind))
+    await unlessGone(client.resource(ref).patch(server.metadata, { status }, { subresource: 'status' }));
   return problem === undefined;
 }
 
