@@ -1,5 +1,6 @@
 // Makes one fault one problem, and puts each cause before what follows from it.
 import { addTo } from '../../base/index.ts';
+import { type ObjectRef, refKey } from '../api/index.ts';
 import { isProblem, type Reason } from './reason.ts';
 
 /** These tell that a program fails, but not why. */
@@ -43,6 +44,16 @@ export function causesFirst(found: readonly Reason[]): readonly Reason[] {
   };
   for (const reason of reasons) list(reason);
   return [...listed.values()];
+}
+
+/** A reason, its cause, the cause of that, and so on. */
+export function causeChain(reason: Reason, reasonAbout: (ref: ObjectRef) => Reason | undefined): readonly Reason[] {
+  const chain = new Map([[refKey(reason.object), reason]]);
+  for (const { cause } of chain.values()) {
+    const next = cause && reasonAbout(cause);
+    if (next && !chain.has(refKey(next.object))) chain.set(refKey(next.object), next);
+  }
+  return [...chain.values()];
 }
 
 const mayExplain = ({ affects, advice, id }: Reason, isPlain: boolean): boolean =>

@@ -1,7 +1,8 @@
 import { addTo } from '../../base/index.ts';
 import { controllerOf, type KubernetesObject, type ObjectRef, resourceRefs } from '../api/index.ts';
 import { withBlamedField } from './blamed-field.ts';
-import { causesFirst } from './causes-first.ts';
+import { causeChain, causesFirst } from './causes-first.ts';
+import { unreadyPodsOf } from './dependencies.ts';
 import { withStaticPodFile } from './mirror-advice.ts';
 import type { Reason } from './reason.ts';
 import type { Rule } from './rule.ts';
@@ -9,7 +10,7 @@ import { clusterRules, rules } from './rule-table.ts';
 import { deletionReason } from './rules/deletion.ts';
 import { withNewlineHint } from './rules/secret-newline.ts';
 import { stateOf } from './state.ts';
-import type { HealthView, ViewedKinds } from './viewed-objects.ts';
+import { type HealthView, refOf, type ViewedKinds } from './viewed-objects.ts';
 
 export type ExplainedKind = keyof ViewedKinds;
 
@@ -55,17 +56,8 @@ export class ReasonList {
   private readonly groups = new Map<string, { first: Reason; readonly alike: ObjectRef[] }>();
 
   add(object: KubernetesObject, reason: Reason): void {
-    const { kind, uid } = reason.object;
-    const owner = kind === 'Pod' ? (controllerOf(object) ?? reason.writtenAs)?.uid : undefined;
-    const key = JSON.stringify([
-      owner ?? uid,
-      reason.id,
-      reason.sentence,
-      reason.more,
-      reason.next,
-      reason.health,
-      reason.affects,
-    ]);
+    const { uid } = reason.object;
+    const key = groupKey(object, reason);
     const group = this.groups.get(key);
     if (group === undefined) this.groups.set(key, { first: reason, alike: [] });
     else if (uid !== group.first.object.uid && !(reason.affects && group.alike.some((each) => each.uid === uid)))
@@ -87,6 +79,29 @@ export class ReasonList {
           alike: [],
         });
       }
+    this.followDependencies(view);
+  }
+
+  /** Adds the reasons of what the listed ones depend on, and makes them their causes. The loop also visits those. */
+  private followDependencies(view: HealthView): void {
+    for (const group of this.groups.values()) {
+      const { object, cause, dependsOn, isDependency } = group.first;
+      const needed = cause === undefined ? dependsOn : isDependency && [cause];
+      const found = needed && firstReasonAmong(needed, view);
+      if (found === undefined) continue;
+      const key = groupKey(found.object, found.reason);
+      const listed = this.groups.get(key) ?? { first: { ...found.reason, isDependency: true as const }, alike: [] };
+      this.groups.set(key, listed);
+      if (listed.first.health !== 'none' && !this.followsFrom(listed.first, object))
+        group.first = { ...group.first, cause: listed.first.object };
+    }
+  }
+
+  /** Detects a circle, as when a dead webhook refuses the pods of its own server. */
+  private followsFrom(reason: Reason, object: ObjectRef): boolean {
+    const reasonAbout = (ref: ObjectRef): Reason | undefined =>
+      [...this.groups.values()].find(({ first }) => first.object.uid === ref.uid)?.first;
+    return causeChain(reason, reasonAbout).some((each) => each.object.uid === object.uid);
   }
 
   /** Errors come first and notes last, each sorted by name, but a cause comes before its effects. */
@@ -103,6 +118,41 @@ export class ReasonList {
       .map(({ first, alike }) => `${JSON.stringify(first)}${alike.map(({ uid }) => uid).join()}`)
       .join('\n');
   }
+}
+
+function groupKey(object: KubernetesObject, reason: Reason): string {
+  const { kind, uid } = reason.object;
+  const owner = kind === 'Pod' ? (controllerOf(object) ?? reason.writtenAs)?.uid : undefined;
+  return JSON.stringify([
+    owner ?? uid,
+    reason.id,
+    reason.sentence,
+    reason.more,
+    reason.next,
+    reason.health,
+    reason.affects,
+  ]);
+}
+
+/** Pods of one workload fail alike. */
+const podsMax = 5;
+
+/** A workload's pods come before the workload. An object that the user may not read has no reason. */
+function firstReasonAmong(
+  refs: readonly ObjectRef[],
+  view: HealthView,
+): { readonly object: KubernetesObject; readonly reason: Reason } | undefined {
+  for (const ref of refs) {
+    const pods = ref.apiVersion === 'apps/v1' ? unreadyPodsOf(ref, view).slice(0, podsMax) : [];
+    for (const { kind: written, namespace, name } of [...pods.map((pod) => refOf(pod, 'Pod')), ref]) {
+      const kind = explainedKinds.find((each) => each === written);
+      const object = kind && view.get(kind, namespace, name);
+      const reason = object && needsLook(object, kind) ? reasonOf(object, kind, view) : undefined;
+      // Of all notes, only a Service's tells why nothing answers: its workload is scaled to 0.
+      if (object && reason && (reason.health !== 'none' || kind === 'Service')) return { object, reason };
+    }
+  }
+  return undefined;
 }
 
 const rankOf = ({ health, advice }: Reason) =>

@@ -12,6 +12,7 @@ import { imageRule } from './rules/image.ts';
 import { sidecarRule } from './rules/job-sidecar.ts';
 import { failureOf, isHistory, jobOf, outdatedJobAdvice } from './rules/job.ts';
 import { configRule } from './rules/missing-config.ts';
+import { podNetworkRule } from './rules/network-plugin.ts';
 import { noSchedulerRule, slowInitRule } from './rules/no-scheduler-and-slow-init.ts';
 import { lostPodRule } from './rules/node.ts';
 import { gatedRule } from './rules/pending-placement.ts';
@@ -35,6 +36,7 @@ export const podRules: readonly Rule<'Pod'>[] = [
   imageRule,
   podVolumeRule,
   configRule,
+  podNetworkRule,
   probeRule,
   crashRule,
   sidecarRule,

@@ -135,6 +135,12 @@ export interface Reason {
    * is no problem of its own: don't count it.
    */
   readonly cause?: ObjectRef;
+  /** Services, workloads, pods or nodes that the object needs. The first problem among them becomes the `cause`. */
+  readonly dependsOn?: readonly ObjectRef[];
+  /** The namespaces and objects that need this object, if only it names them. The reason is shown for them too. */
+  readonly dependents?: readonly ObjectRef[];
+  /** It is outside the namespace that was asked about, and was reached through `dependsOn`. */
+  readonly isDependency?: true;
   /** Only if a failed request has shown it: the uids of the workloads that have sent or got that request. */
   readonly affects?: readonly string[];
   /** For a request that has found no pod: the uid of the workload that should have answered. */

@@ -29,6 +29,8 @@ import { serviceRule } from './rules/service.ts';
 import { sharedServiceRule } from './rules/shared-service.ts';
 import { staleInputRule } from './rules/stale-input.ts';
 import { blockedSetRule, setServiceRule } from './rules/stateful-set.ts';
+import { stoppedBalancerRule, stoppedIngressRule } from './rules/stopped-add-on.ts';
+import { monitorRule } from './rules/unselected-monitor.ts';
 
 /** Pods have a section of their own, because the rules of Services and workloads ask for the reasons of their pods. */
 const podSection: Rule<'Pod'> = {
@@ -54,9 +56,11 @@ export const rules: readonly Rule[] = [
   autoscalerRule,
   budgetRule,
   applicationRule,
+  stoppedBalancerRule,
   serviceRule,
   sharedServiceRule,
   policyRule,
+  stoppedIngressRule,
   ingressRule,
   gatewayRule,
   routeRule,
@@ -74,4 +78,4 @@ export const rules: readonly Rule[] = [
 ];
 
 /** They run after all others. The first reason that explains another one becomes its cause. */
-export const clusterRules: readonly ClusterRule[] = [...damageRules, releaseRule];
+export const clusterRules: readonly ClusterRule[] = [...damageRules, releaseRule, monitorRule];

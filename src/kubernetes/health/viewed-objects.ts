@@ -85,6 +85,9 @@ export interface ViewedKinds {
   readonly PersistentVolumeClaim: PersistentVolumeClaim;
   readonly Pod: Pod;
   readonly PodDisruptionBudget: PodDisruptionBudget;
+  readonly PodMonitor: KubernetesObject;
+  readonly Prometheus: KubernetesObject;
+  readonly PrometheusRule: KubernetesObject;
   readonly ReplicaSet: ReplicaSet;
   readonly ReplicationController: ReplicationController;
   readonly ResourceQuota: ResourceQuota;
@@ -93,13 +96,18 @@ export interface ViewedKinds {
   readonly Secret: Secret;
   readonly Service: Service;
   readonly ServiceAccount: ServiceAccount;
+  readonly ServiceMonitor: KubernetesObject;
   readonly AccessReport: AccessReport;
   readonly StaleInput: StaleInput;
   readonly StatefulSet: StatefulSet;
   readonly StorageClass: StorageClass;
+  readonly TigeraStatus: KubernetesObject;
   readonly TrafficFlow: TrafficFlow;
   readonly ValidatingWebhookConfiguration: ValidatingWebhookConfiguration;
 }
+
+const monitoring = { group: 'monitoring.coreos.com', version: 'v1', namespaced: true };
+const tigera = { group: 'operator.tigera.io', version: 'v1', namespaced: false };
 
 /** How the server calls the kinds that the rules read. */
 export const viewedResources: { readonly [K in keyof ViewedKinds]: ResourceRef<ViewedKinds[K]> } = {
@@ -108,6 +116,11 @@ export const viewedResources: { readonly [K in keyof ViewedKinds]: ResourceRef<V
   Gateway: gatewayResources.gateways,
   GatewayClass: gatewayResources.classes,
   HTTPRoute: gatewayResources.routes,
+  PodMonitor: { ...monitoring, kind: 'PodMonitor', resource: 'podmonitors' },
+  Prometheus: { ...monitoring, kind: 'Prometheus', resource: 'prometheuses' },
+  PrometheusRule: { ...monitoring, kind: 'PrometheusRule', resource: 'prometheusrules' },
+  ServiceMonitor: { ...monitoring, kind: 'ServiceMonitor', resource: 'servicemonitors' },
+  TigeraStatus: { ...tigera, kind: 'TigeraStatus', resource: 'tigerastatuses' },
 };
 
 /** Names an object of a known kind. */

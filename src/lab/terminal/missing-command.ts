@@ -19,6 +19,8 @@ export function missingCommandHint(
 ): string | undefined {
   if (administrationKind(name) !== undefined)
     return t("hint: a command that sets up or repairs a node belongs in that node's shell. Open it with: ssh node-1");
+  if (name === 'argocd')
+    return t("hint: the lab has no argocd command. Use Argo CD's web page, or: {0}", 'kubectl get applications -A');
   if (!isTyped) return undefined;
   if (name === '$' || name === '%') return t('hint: "{0}" is only the prompt of the example. Leave it out.', name);
   if (/^\p{Script=Hangul}+$/u.test(name)) return t('hint: the keyboard is set to Korean. Switch it to English.');

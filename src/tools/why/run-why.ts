@@ -18,6 +18,7 @@ import {
   explainedKinds,
   isProblem,
   memberStates,
+  monitorKinds,
   quorumReason,
   type Reason,
   recordKinds,
@@ -166,7 +167,7 @@ async function connectAndFind(
         isApiDown: true,
       };
     if (url !== undefined) return await follow(kubectl, snapshot, url, target);
-    const found = await find(kubectl, snapshot, target);
+    const found = await findWithDependencies(kubectl, snapshot, target);
     const isAboutNamespace = namespace !== '' && !allNamespaces && target === undefined;
     const findings = isAboutNamespace ? withDockerAsNotes(found) : found;
     const isEmpty = findings.reasons.every(({ advice }) => advice === 'forecast') && findings.unexplained.length === 0;
@@ -202,6 +203,24 @@ async function follow(kubectl: Kubectl, snapshot: Snapshot, url: string, from: T
   return { request, reasons: request.reasons, unexplained: [], gaps, namespace, subject: undefined };
 }
 
+/** Of another cluster, only one namespace is listed. If a reason depends on others, this looks again with them. */
+async function findWithDependencies(
+  kubectl: Kubectl,
+  snapshot: Snapshot,
+  target: Target | undefined,
+): Promise<Findings> {
+  const found = await find(kubectl, snapshot, target);
+  const { namespace, isOtherCluster } = snapshot;
+  if (!isOtherCluster || namespace === undefined) return found;
+  const needed = new Set(
+    found.reasons.flatMap(({ dependsOn = [] }) => dependsOn).flatMap((ref) => ref.namespace ?? []),
+  );
+  needed.delete(namespace);
+  if (needed.size === 0) return found;
+  const wider = createSnapshot(kubectl, namespace, [...needed]);
+  return find(kubectl, wider, target).finally(() => wider.dispose());
+}
+
 async function find(kubectl: Kubectl, snapshot: Snapshot, target: Target | undefined): Promise<Findings> {
   const { namespace, gaps } = snapshot;
   const etcd = kubectl.config.isLab === true ? await etcdReasons(snapshot) : [];
@@ -221,7 +240,8 @@ async function find(kubectl: Kubectl, snapshot: Snapshot, target: Target | undef
     const isUnexplained = reasons.length === 0 && subject.health !== 'ok' && subject.health !== 'none';
     return { reasons, unexplained: isUnexplained ? [subject] : [], gaps, namespace, subject: subject.object };
   }
-  checkNamespace(snapshot);
+  // An Application that fails has not created its namespace yet.
+  if (!all.some(({ dependents }) => dependents?.length)) checkNamespace(snapshot);
   const inside = all.filter(({ object }) => object.kind !== 'Namespace' || (namespace ?? object.name) === object.name);
   const reasons = withCauses(inside, causes);
   return { reasons, unexplained: unexplainedPods(snapshot, reasons), gaps, namespace, subject };
@@ -241,6 +261,7 @@ async function readSubject({ mapper, api, namespace }: Kubectl, { kind, name }: 
   const kinds: readonly string[] = [
     ...explainedKinds.filter((each) => !recordKinds.includes(each)),
     ...explainedCustomKinds,
+    ...monitorKinds,
   ];
   if (!kinds.includes(mapping.kind))
     throw new MessageError(
@@ -258,7 +279,8 @@ function reasonsAbout(subject: ObjectRef, all: readonly Reason[]): readonly Reas
     [object, writtenAs, ...alike].some((ref) => isSame(ref, other));
   // That a Deployment is scaled to 0 is told of its Service.
   const isFixedIn = ({ fixes }: Reason) => fixes.some((fix) => fix.kind === 'change' && isSame(fix.object, subject));
-  const own = new Set(all.filter((reason) => isAbout(reason, subject) || isFixedIn(reason)));
+  const isNeeded = ({ dependents = [] }: Reason) => dependents.some((ref) => isSame(ref, subject));
+  const own = new Set(all.filter((reason) => isAbout(reason, subject) || isFixedIn(reason) || isNeeded(reason)));
   // The loop also visits what it adds, because a cause can have a cause.
   for (const { cause } of own) for (const reason of all) if (cause && isAbout(reason, cause)) own.add(reason);
   return all.filter((reason) => own.has(reason));

@@ -30,18 +30,34 @@ const labListsMax = 4;
 export const objectsMax: number = 20_000;
 const onlyMetadata = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1';
 /** Most clusters lack these groups, and tell a user without rights Forbidden all the same. */
-const optionalGroups = [resourceRefs.FailedCall.group, 'argoproj.io', gatewayGroup];
+const optionalGroups = [
+  resourceRefs.FailedCall.group,
+  'argoproj.io',
+  'monitoring.coreos.com',
+  'operator.tigera.io',
+  gatewayGroup,
+];
 /** Few users may read these groups or Helm's Secrets, and no rule concludes anything from their absence. */
 const adminGroups = [resourceRefs.APIService.group, resourceRefs.ValidatingWebhookConfiguration.group];
 const isOptional = ({ group, query }: ApiRequest): boolean =>
   optionalGroups.includes(group) || adminGroups.includes(group) || query?.labelSelector !== undefined;
 
-/** Reads nothing yet. namespace: what the report is about. Undefined: all namespaces. */
-export function createSnapshot({ api, config, machine }: Kubectl, namespace: string | undefined): Snapshot {
+/** These matter to other namespaces: pods fill the nodes, and Applications deploy there. */
+const listedEverywhere = ['pods', 'applications'];
+
+/**
+ * Reads nothing yet. namespace: what the report is about. Undefined: all namespaces. `others` are listed too, and what
+ * the user may not list there is no gap.
+ */
+export function createSnapshot(
+  { api, config, machine }: Kubectl,
+  namespace: string | undefined,
+  others: readonly string[] = [],
+): Snapshot {
   const isLab = config.isLab === true;
   const gaps = new Map<string, Gap>();
-  /** The resources of which only the namespace is known. */
-  const narrowed = new Set<string>();
+  /** The resources of which only some namespaces are known, with those. */
+  const narrowed = new Map<string, readonly string[]>();
   const namespaced = new Set<string>();
   const failures: unknown[] = [];
 
@@ -72,10 +88,12 @@ export function createSnapshot({ api, config, machine }: Kubectl, namespace: str
   const listWidest = async (request: ApiRequest) => {
     const key = keyOf(request);
     if (namespace === undefined || !namespaced.has(key)) return list(request);
-    const all = isLab || request.resource === 'pods' ? await list(request) : undefined;
+    const all = isLab || listedEverywhere.includes(request.resource) ? await list(request) : undefined;
     if (all !== undefined && all.gap === undefined) return all;
-    narrowed.add(key);
-    return list({ ...request, namespace });
+    const own = await list({ ...request, namespace });
+    const more = await Promise.all(others.map((other) => list({ ...request, namespace: other })));
+    narrowed.set(key, [namespace, ...others.filter((_, index) => more[index]?.gap === undefined)]);
+    return { ...own, items: [own, ...more].flatMap(({ items }) => items) };
   };
   const running: Promise<unknown>[] = [];
   const client = createClient({
@@ -101,7 +119,7 @@ export function createSnapshot({ api, config, machine }: Kubectl, namespace: str
     isOtherCluster: !isLab,
     informer,
     events: (fieldSelector) => informer<Event>(resourceRefs.Event, { fieldSelector }),
-    isWhole: (ref, where) => !gaps.has(keyOf(ref)) && (!narrowed.has(keyOf(ref)) || where === namespace),
+    isWhole: (ref, where) => !gaps.has(keyOf(ref)) && narrowed.get(keyOf(ref))?.includes(where ?? '') !== false,
     nowMs: api.nowMs,
     readLog({ metadata }, container, query) {
       const path = requestPath({ ...resourceRefs.Pod, ...metadata, subresource: 'log' });

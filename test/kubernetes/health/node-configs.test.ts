@@ -197,7 +197,12 @@ it('a window that opens without the API server explains that, unless it is a hid
     `The kubelet does not read the folder that has ${manifests}/etcd.yaml.`,
   ]);
   const late = openWindow();
-  const sources = { ...late, reasonOf: () => undefined, createTrace: () => Promise.reject(new Error('sent')) };
+  const sources = {
+    ...late,
+    reasonOf: () => undefined,
+    shownReasons: () => [],
+    createTrace: () => Promise.reject(new Error('sent')),
+  };
   const ask = (hidden: string[]) =>
     lab.passUntil(answerQuestion({ type: 'send', url: 'http://web' }, { ...sources, hidden }));
   expect([(await ask([])).reasons, (await ask(['*'])).reasons]).toEqual([[reason], []]);

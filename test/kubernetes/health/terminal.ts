@@ -22,6 +22,7 @@ import { readText, say, tell } from './clinic.ts';
 
 /** A cluster in virtual time, for tests that follow advice. */
 export interface Terminal {
+  readonly sources: FindOptions;
   /** Runs lines with kubectl, helm, killed-helm, ssh, curl and sleep. */
   run(lines: string): Promise<string>;
   /** Like run, but the lines must succeed. */
@@ -104,6 +105,7 @@ export async function openTerminal(
   };
   await shell.run('sleep 2s');
   return {
+    sources,
     run: shell.run,
     type: async (lines) => expect(await shell.run(lines)).not.toMatch(/\[exit|\[still running/),
     shown: () => keeper.current,

@@ -72,6 +72,7 @@ describe("The lab's terminal", () => {
     ['ㅣㄴ', 'keyboard is set to Korean'],
     ['dokcer ps', 'instead: docker'],
     ['cls', 'instead: clear'],
+    ['PATH=/usr/bin argocd app list', 'kubectl get applications -A'],
     ['etcdutl version', 'instead: ssh node-1 etcdutl'],
     ['nano a.yaml', 'instead: code'],
   ])('gives a hint for %s', async (command, hint) => {

@@ -149,7 +149,7 @@ it('says what is wrong with its arguments, and dials nothing without a server', 
     [exit 2]
     Error from server (NotFound): deployments.apps "nope" not found
     [exit 2]
-    error: no reasons are known for the kind Secret, only for: ConfigMap, CronJob, DaemonSet, Deployment, DockerContainer, HorizontalPodAutoscaler, Ingress, Job, Namespace, NetworkPolicy, Node, PersistentVolume, PersistentVolumeClaim, Pod, PodDisruptionBudget, ReplicaSet, ReplicationController, Service, StatefulSet, Application, Gateway, HTTPRoute
+    error: no reasons are known for the kind Secret, only for: ConfigMap, CronJob, DaemonSet, Deployment, DockerContainer, HorizontalPodAutoscaler, Ingress, Job, Namespace, NetworkPolicy, Node, PersistentVolume, PersistentVolumeClaim, Pod, PodDisruptionBudget, ReplicaSet, ReplicationController, Service, StatefulSet, Application, Gateway, HTTPRoute, PodMonitor, PrometheusRule, ServiceMonitor
     [exit 2]
     error: an object is in one namespace: use -n, not -A
     [exit 2]
@@ -231,6 +231,32 @@ it('says how to run an image on a real cluster', async () => {
     Problems found for pod/java: 1
     [exit 1]"
   `);
+});
+
+it('follows a dependency in another cluster as far as it may look', async () => {
+  const ask = () => why(`svc/outer --kubeconfig ${other} --context work`);
+  const image = '--image=quay.io/metallb/controller:v0.15.3';
+  await kubectl('create', 'deployment', 'balancer', image, '-n', 'kube-public', '--', '/none');
+  await kubectl('create', 'service', 'loadbalancer', 'outer', '--tcp=18087');
+  await vi.waitFor(async () => expect(await why('svc/outer')).toMatch('This follows'), {
+    timeout: 30_000,
+    interval: 2_000,
+  });
+  expect(await ask()).toMatch(/^(?!.*kube-public).*Problems found/s);
+
+  await kubectl('create', 'clusterrole', 'pods', '--verb=list', '--resource=pods');
+  await kubectl('create', 'clusterrolebinding', 'pods', '--clusterrole=pods', '--serviceaccount=default:default');
+  expect(await ask()).toMatch(/^Error: pod\/balancer-… -n kube-public\n.*MetalLB/s);
+  await kubectl(
+    'create',
+    'rolebinding',
+    'v',
+    '--clusterrole=view',
+    '--serviceaccount=default:default',
+    '-n',
+    'kube-public',
+  );
+  expect(await ask()).toMatch('(deployment/balancer -n kube-public)');
 });
 
 it('follows no URL while the terminal says that a puzzle hides causes', async () => {

@@ -1,6 +1,6 @@
 // Asks the rules of *Why?* about a trial's failure.
 import type { ObjectRef, Pod } from '../../../kubernetes/api/index.ts';
-import { isProblem, type Reason } from '../../../kubernetes/health/index.ts';
+import { causeChain, isProblem, type Reason } from '../../../kubernetes/health/index.ts';
 import { findReasons } from '../../../kubernetes/health/keeper/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { healthSourcesOf } from '../why/health-sources.ts';
@@ -23,8 +23,9 @@ export const readReasons = (session: ClusterSession, namespace: string): Promise
 export function chooseCause(reasons: readonly Reason[], suspects: Suspects): Reason | undefined {
   const isSuspect = ({ kind, name }: ObjectRef): boolean => suspects.includes(kind) || suspects.includes(name);
   const causes = reasons
+    .filter(({ isDependency }) => !isDependency)
     .filter(({ object, writtenAs = object, alike = [] }) => [object, writtenAs, ...alike].some(isSuspect))
-    .map((reason) => reasons.find((other) => reason.cause && isAbout(other, reason.cause.uid)) ?? reason)
+    .map((reason) => causeChain(reason, ({ uid }) => reasons.find((other) => isAbout(other, uid))).at(-1) ?? reason)
     .filter(({ id }) => !symptomIds.includes(id) && !(suspects.includes('Ingress') && logIds.includes(id)));
   // A forecast is about a later event, so it counts only where its kind is asked for.
   const isRelevant = ({ advice, object }: Reason): boolean =>

@@ -2,6 +2,7 @@
 import { type Message, message } from '../../../base/index.ts';
 import { type ObjectRef, refKey } from '../../../kubernetes/api/index.ts';
 import {
+  causeChain,
   causesFirst,
   causesOf,
   causesOnPathsOf,
@@ -44,6 +45,8 @@ export interface WhyAnswer {
 export interface WhySources extends Required<LabAccess> {
   /** The reason that the views show for an object. */
   reasonOf(ref: ObjectRef): Reason | undefined;
+  /** All reasons that the views show. */
+  shownReasons(): readonly Reason[];
 }
 
 const reasonsMax = 3;
@@ -80,14 +83,14 @@ export async function answerQuestion(question: WhyQuestion, sources: WhySources)
   }
 }
 
-function aboutObject(ref: ObjectRef, { hidden, reasonOf }: WhySources, view: HealthView): WhyAnswer {
+function aboutObject(ref: ObjectRef, { hidden, reasonOf, shownReasons }: WhySources, view: HealthView): WhyAnswer {
   if (isHiddenNamespace(hidden, ref.namespace)) return plainAnswer(hiddenPathMessage);
   const isChosen = (other: ObjectRef | undefined): boolean => other !== undefined && refKey(other) === refKey(ref);
   const own = reasonOf(ref);
   const causes = view.isOtherCluster ? [] : causesOnPathsOf(isChosen, view);
-  const found = [...causes, own?.cause && reasonOf(own.cause), own].flatMap((reason) =>
-    reason === undefined || isHiddenNamespace(hidden, reason.object.namespace) ? [] : reason,
-  );
+  const chain = own === undefined ? [] : causeChain(own, reasonOf).toReversed();
+  const needed = shownReasons().filter(({ dependents }) => dependents?.some(isChosen));
+  const found = [...causes, ...chain, ...needed].filter(({ object }) => !isHiddenNamespace(hidden, object.namespace));
   const reasons = [...new Map(causesFirst(found).map((reason) => [causeKey(reason), reason])).values()].slice(
     0,
     reasonsMax,

@@ -6,7 +6,7 @@ import { recreate, type Recreation } from './recreate.ts';
 
 /** Finalizers are not written by people, but added by programs. */
 export const isWritten = (changes: readonly FieldChange[]): boolean =>
-  changes.every(({ path }) => path[0] !== 'metadata' || path[1] === 'annotations');
+  changes.every(({ path }) => path[0] !== 'metadata' || path[1] !== 'finalizers');
 
 /** How often a change is tried if somebody else changes the object at the same time. */
 const triesMax = 5;

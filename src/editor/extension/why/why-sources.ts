@@ -25,5 +25,6 @@ export function whySourcesOf(session: ClusterSession, tools: HiddenCauseTools): 
     hidden: hiddenNamespacesOf(tools),
     createTrace: (spec) => askForPacket(session.client, spec),
     reasonOf: (ref) => tools.reasons.of(ref),
+    shownReasons: () => tools.reasons.current,
   };
 }

@@ -31,7 +31,7 @@ export interface FindOptions extends Omit<ReasonKeeperOptions, 'clock' | 'follow
   readonly wantsLogOf?: (source: ObjectRef, pod: Pod) => boolean;
   /** The cluster's time. */
   nowMs(): number;
-  /** Only objects of this namespace are looked at, and those that have none. Default: all. */
+  /** Only objects of this namespace are looked at, those that have none, and what they depend on. Default: all. */
   readonly namespace?: string | undefined;
 }
 
@@ -48,18 +48,20 @@ const healthyLogsMax = 20;
 export async function findReasons(options: FindOptions): Promise<readonly Reason[]> {
   const { namespace } = options;
   const isInside = (own: string | undefined) => namespace === undefined || own === undefined || own === namespace;
+  const isNeeded = ({ dependents = [] }: Reason): boolean =>
+    dependents.some((ref) => (ref.kind === 'Namespace' ? ref.name : ref.namespace) === namespace);
   const look = (view: HealthView) => {
     const list = new ReasonList();
     const explaining: Reason[] = [];
     for (const kind of [...explainedKinds, ...explainedCustomKinds]) {
       view.list(kind); // so that the kind is waited for. The lister also has a list with gaps
       const { lister } = options.informer<KubernetesObject>(viewedResources[kind]);
-      for (const object of lister.list(({ metadata }) => isInside(metadata.namespace))) {
+      for (const object of lister.list(({ metadata }) => kind === 'Application' || isInside(metadata.namespace))) {
         if (kind === 'AccessReport' && !isInside((object as AccessReport).spec.pod.namespace)) continue;
         let reason = needsLook(object, kind) ? reasonOf(object, kind, view) : undefined;
         // The editor cannot tell this, because its watches drop managedFields.
         if (kind === 'Pod' && view.isOtherCluster) reason ??= laterWriteAdvice(object as Pod, view);
-        if (reason === undefined || !isInside(reason.object.namespace)) continue;
+        if (reason === undefined || !(isInside(reason.object.namespace) || isNeeded(reason))) continue;
         list.add(object, reason);
         // Other advice may have nothing to do with the errors in a log.
         if (

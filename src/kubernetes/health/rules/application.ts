@@ -1,6 +1,8 @@
 import { type Message, message } from '../../../base/index.ts';
-import { type Application, automationOf, type ManagedResource } from '../../api/index.ts';
+import { apiVersionOf, type Application, automationOf, type ManagedResource, type ObjectRef } from '../../api/index.ts';
+import { unreadyPodsOf } from '../dependencies.ts';
 import { changeField, openManifest } from '../fixes.ts';
+import { firstReason } from '../pod-reason.ts';
 import { quote } from '../proofs.ts';
 import type { Fix, Proof } from '../reason.ts';
 import { type PartialReason, type Rule, stateRule } from '../rule.ts';
@@ -9,13 +11,51 @@ import { type HealthView, refOf } from '../viewed-objects.ts';
 /** Right after a sync, the status still shows the comparison from before it. */
 const afterSyncQuietMs = 3_000;
 
-/** Why an Application can't read its commit, can't sync it, or no longer matches it. */
+/** Why an Application can't read its commit, can't sync it, no longer matches it, or is not healthy. */
 export const applicationRule: Rule<'Application'> = stateRule('Application', (application, view) => {
+  const reason = syncReason(application, view);
+  if (reason === undefined) return unhealthyReason(application, view);
+  const name = application.spec.destination?.namespace;
+  const namespace = name && isForThisCluster(application) ? [{ apiVersion: 'v1', kind: 'Namespace', name }] : [];
+  return { ...reason, dependents: [...namespace, ...managedObjects(application)] };
+});
+
+function syncReason(application: Application, view: HealthView): PartialReason | undefined {
   const unread = unreadMessage(application);
   if (unread !== undefined) return unreadReason(application, unread, view);
   if (application.status?.sync?.status !== 'OutOfSync') return undefined;
   return failedSyncReason(application) ?? driftReason(application, view);
-});
+}
+
+/** In the Application's own namespace, the reason of the pods is in view already. */
+function unhealthyReason(application: Application, view: HealthView): PartialReason | undefined {
+  const broken = managedObjects(application)
+    .filter(({ apiVersion, namespace }) => apiVersion === 'apps/v1' && namespace !== application.metadata.namespace)
+    .find((workload) => (firstReason(unreadyPodsOf(workload, view), view)?.health ?? 'none') !== 'none');
+  if (broken === undefined) return undefined;
+  return {
+    id: 'application-unhealthy',
+    lesson: 'gitops/sync',
+    health: 'warning',
+    sentence: message('A workload of this Application is not ready.'),
+    short: message('not ready'),
+    proof: quote(message('It waits for'), `${broken.kind} ${broken.namespace}/${broken.name}`),
+    dependsOn: [broken],
+  };
+}
+
+const isForThisCluster = ({ spec: { destination } }: Application): boolean =>
+  destination?.name === 'in-cluster' || destination?.server?.startsWith('https://kubernetes.default.svc') === true;
+
+function managedObjects(application: Application): readonly ObjectRef[] {
+  const resources = isForThisCluster(application) ? (application.status?.resources ?? []) : [];
+  return resources.map(({ group = '', version, kind, namespace, name }) => ({
+    apiVersion: apiVersionOf({ group, version }),
+    kind,
+    name,
+    ...(namespace && { namespace }),
+  }));
+}
 
 /** The folder that an Application waits for its user to share. It comes from the controller's message. */
 export function unsharedFolderOf(application: Application): string | undefined {

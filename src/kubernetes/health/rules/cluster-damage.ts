@@ -9,6 +9,7 @@ import {
   labStorageClass,
   type ObjectRef,
 } from '../../api/index.ts';
+import { serviceRefs } from '../dependencies.ts';
 import { changeField, createObject, openDescription, openManifest } from '../fixes.ts';
 import { kubernetesSays, quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
@@ -85,6 +86,7 @@ function deadWebhooks(view: HealthView, found: readonly Reason[]): readonly Clus
                 : quote(message('It checks'), resources.slice(0, 10).join(', ')),
             next: repairOrDelete(object),
             fixes: [openManifest(object)],
+            dependsOn: serviceRefs(service),
             explains: (other) =>
               hooks.some((hook) => blames(other, hook.name)) || (blocksControllers && other.id === 'no-controller'),
           },
@@ -132,6 +134,7 @@ function deadApiServices(view: HealthView): readonly ClusterReason[] {
       proof: kubernetesSays(down.message ?? ''),
       next: repairOrDelete(object),
       fixes: [openDescription(object)],
+      dependsOn: serviceRefs(api.spec.service),
       explains: (other) =>
         ['deletion-namespace', 'autoscaler-blind'].includes(other.id) && quoted(other).includes(group),
     };

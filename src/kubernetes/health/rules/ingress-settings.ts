@@ -17,7 +17,7 @@ export function certificateAdvice(ingress: Ingress, view: HealthView): Reason | 
   const warning = currentWarnings(ingress, view).find((text) => aboutCertificate.test(text));
   const more =
     warning === undefined ? explainTlsHosts(ingress, view) : message('The controller cannot use its Secret.');
-  if (more === undefined) return undefined;
+  if (more === undefined) return ruleLessHostAdvice(ingress, view);
   return observation(refOf(ingress, 'Ingress'), {
     id: 'ingress-certificate',
     lesson: 'ingress/tls',
@@ -26,6 +26,28 @@ export function certificateAdvice(ingress: Ingress, view: HealthView): Reason | 
     short: message('no certificate'),
     ...(warning && { proof: quote(message('The controller says'), warning) }),
     field: ['spec', 'tls'],
+  });
+}
+
+/** ingress-nginx has a server only for the host of a rule. The lab's controller also has one for a host of tls. */
+function ruleLessHostAdvice(ingress: Ingress, view: HealthView): Reason | undefined {
+  const { tls = [], rules = [], defaultBackend } = ingress.spec ?? {};
+  if (defaultBackend === undefined && rules.every(({ host }) => host)) return undefined;
+  const hasRule = (host: string): boolean =>
+    host.startsWith('*')
+      ? rules.some((rule) => rule.host?.endsWith(host.slice(1)))
+      : [host, host.replace(/^[^.]+/, '*')].some((name) => view.ingressesOf(name).length > 0);
+  const unused = tls.flatMap(({ hosts = [], secretName }) => (secretName ? hosts : [])).find((host) => !hasRule(host));
+  if (unused === undefined) return undefined;
+  return observation(refOf(ingress, 'Ingress'), {
+    id: 'ingress-tls-host',
+    lesson: 'ingress/tls',
+    sentence: message('tls names the host {0}, but no rule has this host.', unused),
+    more: message(
+      'The lab serves your certificate, but a real ingress-nginx serves its default one. Add the host to a rule.',
+    ),
+    short: message('host without a rule'),
+    field: ['spec', 'rules'],
   });
 }
 

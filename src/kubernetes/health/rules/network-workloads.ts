@@ -41,7 +41,7 @@ export function dnsDownReason(view: HealthView): Reason | undefined {
       fixes: changeField(message('Start {0} again', 'CoreDNS'), object, ['spec', 'replicas'], 2),
     };
   if (pods.length === 0 || readyNodes(view).length === 0) return undefined;
-  return { ...about, next: lookAtPods('kube-dns'), fixes: [openDescription(object)] };
+  return { ...about, next: lookAtPods('kube-dns'), fixes: [openDescription(object)], dependsOn: [object] };
 }
 
 /** Why a node of the lab gets no new rules for Services. */
@@ -73,7 +73,7 @@ export function proxyDownReason(view: HealthView): Reason | undefined {
   const leavesNodesOut =
     daemonSet.metadata.generation !== 1 && (daemonSet.status?.desiredNumberScheduled ?? 0) < readyNodes(view).length;
   if (!leavesNodesOut && !pods.some((pod) => lacking.includes(pod.spec.nodeName ?? ''))) return undefined;
-  return { ...on(lacking), next: lookAtPods('kube-proxy'), fixes: [openManifest(object)] };
+  return { ...on(lacking), next: lookAtPods('kube-proxy'), fixes: [openManifest(object)], dependsOn: [object] };
 }
 
 function workloadRef(kind: string, name: string, uid: string | undefined): ObjectRef {

@@ -6,6 +6,7 @@ import { nodeRepairs } from '../node-repairs.ts';
 import { kubernetesSays } from '../proofs.ts';
 import { type Rule, stateRule } from '../rule.ts';
 import { isOlderThan, refOf } from '../viewed-objects.ts';
+import { explainMissingPlugin, lacksNetwork } from './network-plugin.ts';
 
 /** A node needs some time after its start until it is ready. */
 const startMs = 60_000;
@@ -34,7 +35,7 @@ export const nodeRule: Rule<'Node'> = stateRule('Node', (node, view) => {
       short: message('unreachable'),
       fixes: [...nodeRepairs(object.name, ['NodeStopped', 'NetworkCut', 'ComponentStopped'], view), ...about.fixes],
     };
-  if (ready.message?.includes('NetworkPluginNotReady'))
+  if (lacksNetwork(node))
     return {
       ...about,
       id: 'node-no-network',
@@ -43,6 +44,7 @@ export const nodeRule: Rule<'Node'> = stateRule('Node', (node, view) => {
       sentence: message('{0} is not ready, because it has no network plugin yet.', object.name),
       more: message('Apply the manifest of Flannel or Calico. If you have done that, look at its pod on this node.'),
       short: message('no network plugin'),
+      ...explainMissingPlugin(object.name, view),
     };
   if (!isOlderThan(node, startMs, view)) return undefined;
   return {

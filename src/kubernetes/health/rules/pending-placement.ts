@@ -1,10 +1,18 @@
-import { message } from '../../../base/index.ts';
-import { type Node, type Pod, type PodAffinityTerm, podCondition, selectorOf } from '../../api/index.ts';
+import { type Message, message } from '../../../base/index.ts';
+import {
+  type Node,
+  type Pod,
+  type PodAffinityTerm,
+  podCondition,
+  requiredNodeAffinity,
+  selectorOf,
+} from '../../api/index.ts';
 import { changeInSpec, openSource } from '../fixes.ts';
-import { type PodSource, sourceOf } from '../pod-source.ts';
+import { type PodSource, sourceOf, titleOf } from '../pod-source.ts';
 import { quote } from '../proofs.ts';
 import type { Explanation } from '../reason.ts';
 import { type Rule, stateRule } from '../rule.ts';
+import type { HealthView } from '../viewed-objects.ts';
 
 const required = 'requiredDuringSchedulingIgnoredDuringExecution';
 const preferred = 'preferredDuringSchedulingIgnoredDuringExecution';
@@ -50,6 +58,23 @@ export function placementReason(
     fixes: [],
   };
 }
+
+/** Names who has a pod's host port, if that is in another namespace, where the user would not look. */
+export function foreignPortHolder(pod: Pod, nodes: readonly Node[], view: HealthView): Message | undefined {
+  const wanted = hostPortsOf(pod);
+  const matches = requiredNodeAffinity(pod);
+  const node = nodes.findLast((each) => matches?.(each) !== false);
+  const holder = [...(node ? view.podsOn(node.metadata.name) : [])].find(
+    (other) => other.status?.phase === 'Running' && hostPortsOf(other).some((port) => wanted.includes(port)),
+  );
+  if (holder === undefined || holder.metadata.namespace === pod.metadata.namespace) return undefined;
+  return message('{0} in the namespace {1} has this port.', titleOf(holder, view), holder.metadata.namespace ?? '');
+}
+
+const hostPortsOf = ({ spec }: Pod): readonly string[] =>
+  spec.containers
+    .flatMap(({ ports = [] }) => ports)
+    .flatMap(({ hostPort, protocol }) => (hostPort ? `${hostPort}/${protocol}` : []));
 
 function portReason(pod: Pod, source: PodSource | undefined): Explanation {
   const ports = pod.spec.containers.flatMap((container, index) =>

@@ -13,9 +13,10 @@ import { markWrong, quote } from '../proofs.ts';
 import type { Explanation, Fix } from '../reason.ts';
 import { type Rule, stateRule } from '../rule.ts';
 import { refOf } from '../viewed-objects.ts';
+import { nodeAwaitingPlugin } from './network-plugin.ts';
 import { resourceReason } from './pending-resources.ts';
 import { roomForRollout } from './pending-rollout.ts';
-import { placementReason } from './pending-placement.ts';
+import { foreignPortHolder, placementReason } from './pending-placement.ts';
 
 /** A pod that the scheduler can't place. Its message counts the nodes that failed for each cause. */
 export const pendingRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
@@ -32,7 +33,8 @@ export const pendingRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
     const fixes = placement.fixes.map((fix) =>
       fix.kind === 'change' ? { ...fix, changes: [...fix.changes, ...room] } : fix,
     );
-    return { ...about, ...placement, fixes: [...fixes, ...open] };
+    const holder = placement.id === 'pending-port' ? foreignPortHolder(pod, nodes, view) : undefined;
+    return { ...about, ...placement, ...(holder && { next: holder }), fixes: [...fixes, ...open] };
   }
   const tooMuch = said.includes('Insufficient ') ? resourceReason(pod, nodes, view) : undefined;
   // It does not help to tolerate or to open a node that has no room either, or that the pod does not select.
@@ -75,12 +77,14 @@ export const pendingRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
     return { ...about, ...unmatched, fixes: [...unmatched.fixes, ...open] };
   }
   if (tooMuch !== undefined) return { ...about, ...tooMuch, fixes: [...tooMuch.fixes, ...open].slice(0, 2) };
+  const awaited = nodeAwaitingPlugin(pod, selected, view);
   return {
     ...about,
     id: 'pending',
     lesson: 'scheduler/decision',
     sentence: message('No node can take this pod.'),
     short: message('no node'),
+    ...(awaited && { dependsOn: [awaited] }),
   };
 });
 

@@ -111,6 +111,10 @@ it('a failed trial lists what to check only if the app has no known cause', asyn
 });
 
 it('a trial does not blame a server’s log for a request that fails only through the Ingress', () => {
-  const log = { id: 'log-repeats', advice: 'observation', object: { kind: 'Deployment', name: 'web' } } as Reason;
+  const log = {
+    id: 'log-repeats',
+    advice: 'observation',
+    object: { apiVersion: 'v1', kind: 'Deployment', name: 'web' },
+  } as Reason;
   expect([chooseCause([log], ['web']), chooseCause([log], ['Ingress', 'web'])]).toEqual([log, undefined]);
 });

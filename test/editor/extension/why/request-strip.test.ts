@@ -44,6 +44,7 @@ beforeAll(async () => {
     hidden: [],
     createTrace: (spec) => client.resource(resourceRefs.PacketTrace).create({ metadata: { name: '' }, spec }),
     reasonOf: () => undefined,
+    shownReasons: () => [],
   };
   await clinic.apply(
     [

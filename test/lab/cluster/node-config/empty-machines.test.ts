@@ -3,14 +3,17 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { readYamlStream } from '../../../../src/formats/index.ts';
 import {
   configMaps,
+  events,
   type KubernetesObject,
   machines,
   nodeConfigs,
   nodes,
   pods,
 } from '../../../../src/kubernetes/api/index.ts';
+import { createInformerFactory } from '../../../../src/kubernetes/client/index.ts';
+import { isProblem } from '../../../../src/kubernetes/health/index.ts';
+import { findReasons } from '../../../../src/kubernetes/health/keeper/index.ts';
 import { nodeConfigReason } from '../../../../src/kubernetes/health/rules/node-config.ts';
-import { nodeRule } from '../../../../src/kubernetes/health/rules/node.ts';
 import { parseUpOptions } from '../../../../src/lab/cli/options.ts';
 import { testCertificates } from '../../../control-plane/apiserver/http/harness.ts';
 import { account, deployment } from '../../../images/add-ons/manifests.ts';
@@ -48,6 +51,21 @@ async function create(lab: NodeLab, objects: readonly unknown[]): Promise<void> 
   await lab.advance(15_000);
 }
 
+/** The reasons of kube-system. */
+function why(lab: NodeLab) {
+  const { clock } = lab.world;
+  const informers = createInformerFactory({ client: lab.client, clock });
+  informers.start();
+  const found = findReasons({
+    namespace: 'kube-system',
+    informer: informers.informer,
+    events: (fieldSelector) => informers.informer(events, { fieldSelector }),
+    readLog: async () => '',
+    nowMs: () => clock.nowMs(),
+  });
+  return lab.passUntil(found).finally(() => informers.dispose());
+}
+
 const nodeStates = async (lab: NodeLab) =>
   (await lab.client.resource(nodes).list()).items.map(
     ({ metadata, spec, status }) =>
@@ -72,8 +90,7 @@ it('builds a cluster with a restart at each stage, and another one after a reset
   await restart();
   expect(await lab.ssh('node-1', 'find /root -type f; crictl ps -q | wc -l')).toBe('5\n');
   expect(await nodeStates(lab)).toEqual(['node-1 10.244.0.0/24 KubeletNotReady']);
-  const node = await lab.passUntil(lab.client.resource(nodes).get({ name: 'node-1' }));
-  expect(nodeRule.find(node, { get: () => undefined } as never, 'Node')).toMatchObject({
+  expect((await why(lab))[0]).toMatchObject({
     id: 'node-no-network',
     sentence: { text: '{0} is not ready, because it has no network plugin yet.' },
   });
@@ -200,6 +217,12 @@ describe('on an empty machine', () => {
       'Failed to check br_netfilter: stat /proc/sys/net/bridge/bridge-nf-call-iptables: no such file or directory',
     );
     expect(await dnsStates(lab)).toEqual(['Pending', 'Pending']);
+    const reasons = await why(lab);
+    expect(reasons.filter(isProblem)).toMatchObject([{ object: { namespace: 'kube-flannel' } }]);
+    expect(reasons[1]).toMatchObject({
+      id: 'pod-no-network',
+      sentence: { text: 'The network plugin gives this pod no IP address.' },
+    });
 
     await lab.ssh('node-1', 'modprobe br_netfilter');
     await lab.advance(60_000);
@@ -220,6 +243,9 @@ describe('on an empty machine', () => {
       });
     await create(lab, [{ kind: 'Installation', metadata, ...pool('192.168.0.0/16') }]);
     await expectState('Degraded');
+    expect((await why(lab)).filter(isProblem)).toMatchObject([
+      { proof: { parts: [{ text: expect.stringContaining('IPPool 192.168.0.0/16') }] } },
+    ]);
 
     await lab.passUntil(resourceOf(lab, 'Installation').patch(metadata, pool('10.10.0.0/16')));
     await lab.advance(15_000);
