@@ -70,6 +70,11 @@ export function readProxyVariables(): Record<string, string> {
   return proxyVariables((name) => config.get(name), process.env);
 }
 
+/** The variables that tell a terminal's tools about the proxy, and whether they may download. */
+export function readNetworkVariables(): Record<string, string> {
+  return { ...readProxyVariables(), ...(!readSettings().downloads && { DRYDOCK_DOWNLOADS: 'off' }) };
+}
+
 /** Calls `listener` when the user has changed a setting. */
 export function onSettingChange(name: keyof Settings, listener: () => void): Disposable {
   return vscode.workspace.onDidChangeConfiguration(

@@ -33,7 +33,7 @@ import { ToolPool, type ToolThread } from './tools/tool-pool.ts';
 import { UnsavedFiles } from './unsaved-files.ts';
 
 /** The variables of the computer that the shell starts with. */
-const inherited = /^(?:(?:https?|all|no)_proxy|NO_COLOR|TZ)$/i;
+const inherited = /^(?:(?:https?|all|no)_proxy|NO_COLOR|TZ|DRYDOCK_DOWNLOADS)$/i;
 
 /** The folder in blue. `\[` and `\]` enclose what takes no room. */
 const prompt = '\\[\\e[1;34m\\]\\W\\[\\e[0m\\] \\$ ';

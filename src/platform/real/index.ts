@@ -39,5 +39,5 @@ export { openTextFolder } from './text-folder.ts';
 export { openMachineFolder } from './machine-folder.ts';
 export { readEtcdEndpoints } from './etcd-endpoints.ts';
 export { limitMemory } from './limit-memory.ts';
-export { openDownload } from './outbound/download.ts';
+export { type DownloadSettings, DownloadStatusError, openDownload } from './outbound/download.ts';
 export { createRepoServer, serverStampName, stampOf, type Stamps } from './repo-server.ts';

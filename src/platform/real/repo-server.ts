@@ -6,6 +6,7 @@ import type { RepoServer } from '../repo-server.ts';
 import type { Clock } from '../world.ts';
 import { realClock } from './clock.ts';
 
+/** Counted from the program's last output. While a download makes progress, it prints empty lines. */
 const runSecondsMax = 30;
 const heapMiBMax = 512;
 const answerBytesMax = 8 * 1024 * 1024;
@@ -18,7 +19,7 @@ export const serverStampName = 'server';
 
 /**
  * The files on which an answer depends, each with its stamp from before it was read. The program prints them as a line of
- * JSON, and then the answer. So the commit that mends an endless template is noticed, too.
+ * JSON, and then the answer. So the commit that mends an endless template is noticed, too. A later line replaces them.
  */
 export type Stamps = readonly (readonly [file: string, stamp: string])[];
 
@@ -32,8 +33,9 @@ export async function stampOf(file: string): Promise<string> {
 export function createRepoServer(entryPath: string, { downloads = false, clock = realClock } = {}): RepoServer {
   return {
     async ask(request, onChange) {
-      const [stampsLine = '[]', value] = await run(entryPath, request, downloads ? ['--downloads'] : []);
-      const stamps: Stamps = JSON.parse(stampsLine);
+      const lines = await run(entryPath, request, downloads ? ['--downloads'] : []);
+      const stamps: Stamps = JSON.parse(lines.findLast((line) => line.startsWith('[')) ?? '[]');
+      const value = lines.find((line) => line.startsWith('{'));
       const serverStamp = new Map(stamps).get(serverStampName);
       const watching =
         serverStamp === undefined
@@ -52,14 +54,18 @@ function run(entryPath: string, request: unknown, flags: readonly string[]): Pro
   const options = {
     cwd: path.dirname(entryPath), // never a folder that a repository could have filled
     env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
-    timeout: runSecondsMax * 1000,
     killSignal: 'SIGKILL',
     maxBuffer: answerBytesMax,
     windowsHide: true,
   } as const;
   return new Promise((resolve) => {
     const words = [`--max-old-space-size=${heapMiBMax}`, entryPath, ...flags];
-    const child = execFile(process.execPath, words, options, (_error, out) => resolve(out.split('\n').slice(0, -1)));
+    const child = execFile(process.execPath, words, options, (_error, out) => {
+      clearTimeout(deadline);
+      resolve(out.split('\n').slice(0, -1).filter(Boolean));
+    });
+    const deadline = setTimeout(() => child.kill('SIGKILL'), runSecondsMax * 1000);
+    child.stdout?.on('data', () => deadline.refresh());
     child.stdin?.on('error', () => undefined).end(JSON.stringify(request));
   });
 }

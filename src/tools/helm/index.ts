@@ -14,4 +14,6 @@ export { resolve as resolveSchemaReference } from './chart/values-schema.ts';
 export { chartFunctions } from './functions/chart-functions.ts';
 export { jsonText } from './functions/json-and-yaml.ts';
 export { nodeChartHost } from './node/chart-host.ts';
+export { lockedDependencies } from './repository/chart-lock.ts';
+export { downloadDependency } from './repository/download-chart.ts';
 export { runHelm } from './commands/run-helm.ts';

@@ -1,12 +1,11 @@
 import type { ApplicationSource, Rendered, RenderRequest } from '../../kubernetes/api/index.ts';
 import { messageOf, serverText } from '../../base/index.ts';
 import { serverStampName, stampOf, type Stamps } from '../../platform/real/index.ts';
-import { TooLargeError } from './remote/git-http.ts';
-import type { RemoteRepository } from './remote/remote-repository.ts';
+import type { Commit } from '../shared/index.ts';
+import { Downloader, openRepository, TooLargeError, UnknownRevisionError } from './remote/index.ts';
 import { folderOfUrl, isRemoteUrl } from './repo-url.ts';
-import { UnknownRevisionError } from './remote/unknown-revision.ts';
 import { render } from './render.ts';
-import { type Commit, openCommit } from './repository.ts';
+import { openCommit } from './repository.ts';
 
 const problemLettersMax = 2000;
 
@@ -18,21 +17,28 @@ export async function answer(
   request: RenderRequest,
   tell?: (stamps: Stamps) => unknown,
   network?: NodeJS.ProcessEnv,
+  onProgress?: () => void,
 ): Promise<Rendered> {
   const { source } = request;
   const stamps = new Map<string, string>();
-  const opening = isRemoteUrl(source.repoURL) ? openRemote(source, stamps, network) : openLocal(source, stamps);
+  const downloader = network && new Downloader(network, { onProgress });
+  const opening = isRemoteUrl(source.repoURL) ? openRemote(source, stamps, downloader) : openLocal(source, stamps);
   const commit = await opening.catch(problemOf);
   await tell?.([...stamps]);
   if ('problem' in commit) return commit;
-  const made = await render(commit.files, request).catch(problemOf);
+  const made = await render(commit.files, request, downloader).catch(problemOf);
   commit.dispose();
+  if (downloader?.wasInterrupted && stamps.has(serverStampName)) await tell?.([[serverStampName, '']]);
   return { revision: commit.revision, subject: commit.subject, ...made };
 }
 
 /** The stamp of a remote repository, without a download: the hash of its target. Empty if the server gives none. */
-export function readServerStamp(source: ApplicationSource, network: NodeJS.ProcessEnv): Promise<string> {
-  return connect(source, network)
+export function readServerStamp(
+  source: ApplicationSource,
+  network: NodeJS.ProcessEnv,
+  onProgress?: () => void,
+): Promise<string> {
+  return openRepository(source.repoURL, new Downloader(network, { onProgress }))
     .then((repository) => repository.resolve(targetOf(source)))
     .catch(() => '');
 }
@@ -46,9 +52,9 @@ async function openLocal(source: ApplicationSource, stamps: Map<string, string>)
 async function openRemote(
   source: ApplicationSource,
   stamps: Map<string, string>,
-  network: NodeJS.ProcessEnv | undefined,
+  downloader: Downloader | undefined,
 ): Promise<Commit> {
-  if (network === undefined)
+  if (downloader === undefined)
     throw new Error(
       serverText(
         'Downloads are switched off (the setting drydock.downloads, --no-downloads or --untrusted). Fetch the repository with git clone, and write the path of its folder as repoURL.',
@@ -56,7 +62,7 @@ async function openRemote(
     );
   // After a failure the stamp stays empty, so the first hash from the server leads to another try.
   stamps.set(serverStampName, '');
-  const repository = await connect(source, network);
+  const repository = await openRepository(source.repoURL, downloader);
   const hash = await repository.resolve(targetOf(source));
   const commit = await repository.open(hash).catch((error: unknown) => {
     if (error instanceof TooLargeError || error instanceof UnknownRevisionError) stamps.set(serverStampName, hash);
@@ -64,11 +70,6 @@ async function openRemote(
   });
   stamps.set(serverStampName, hash);
   return commit;
-}
-
-async function connect({ repoURL }: ApplicationSource, network: NodeJS.ProcessEnv): Promise<RemoteRepository> {
-  const { RemoteRepository } = await import('./remote/remote-repository.ts');
-  return new RemoteRepository(repoURL, network);
 }
 
 const targetOf = ({ targetRevision }: ApplicationSource): string => targetRevision || 'HEAD';

@@ -3,14 +3,15 @@ import type { ApplicationSource, KubernetesObject, RenderRequest } from '../../k
 import { jsonKind, messageOf, serverText } from '../../base/index.ts';
 import { decodeTextFile, isYamlMap, readManifestDocuments, readYaml } from '../../formats/index.ts';
 import { buildKustomization } from '../kubectl/index.ts';
-import type { CommitFiles } from './commit-files.ts';
+import type { CommitFiles, RemoteFiles } from '../shared/index.ts';
+import { createRemoteFiles, type Downloader } from './remote/index.ts';
 import { renderChart } from './render-chart.ts';
 
 const objectsMax = 500;
 const kustomizationNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
 /** Makes the manifests of a folder with the tool that its files ask for. Argo CD: reposerver, GenerateManifests. */
-export async function render(files: CommitFiles, request: RenderRequest) {
+export async function render(files: CommitFiles, request: RenderRequest, downloader?: Downloader) {
   const { source } = request;
   const written = (source.path ?? '.').replaceAll('\\', '/');
   const folder = files.resolve(written);
@@ -24,8 +25,8 @@ export async function render(files: CommitFiles, request: RenderRequest) {
   const found = names.includes('Chart.yaml') ? 'Helm' : kustomization ? 'Kustomize' : 'Directory';
   const sourceType = source.helm ? 'Helm' : source.kustomize ? 'Kustomize' : source.directory ? 'Directory' : found;
   const texts = await {
-    Helm: () => renderChart(files, folder, request),
-    Kustomize: () => kustomize(files, folder, kustomization, source.kustomize),
+    Helm: () => renderChart(files, folder, request, downloader),
+    Kustomize: () => kustomize(files, folder, kustomization, source.kustomize, downloader),
     Directory: () => readFolder(files, folder, source.directory),
   }[sourceType]();
   const objects: KubernetesObject[] = [];
@@ -64,6 +65,7 @@ async function kustomize(
   folder: string,
   name: string | undefined,
   settings: ApplicationSource['kustomize'],
+  downloader: Downloader | undefined,
 ): Promise<Texts> {
   if (name !== undefined && settings !== undefined) {
     const path = files.join(folder, name);
@@ -79,7 +81,16 @@ async function kustomize(
     }
     if (written === null || isYamlMap(written)) files.replace(path, JSON.stringify(edited));
   }
-  return [['kustomize build', await buildKustomization({ files, errors: { write: async () => undefined } }, folder)]];
+  const openRemote = async (): Promise<RemoteFiles> => {
+    if (downloader !== undefined) return createRemoteFiles(downloader);
+    throw new Error(
+      serverText(
+        'Downloads are switched off (the setting drydock.downloads, --no-downloads or --untrusted). Commit a copy instead.',
+      ),
+    );
+  };
+  const machine = { files, errors: { write: async () => undefined }, openRemote };
+  return [['kustomize build', await buildKustomization(machine, folder)]];
 }
 
 function withoutNamesOf(added: readonly { readonly name?: string }[], old: unknown): readonly unknown[] {

@@ -1,21 +1,13 @@
 import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
-import { type Disposable, messageOf, serverText, sharedRepositorySetting } from '../../base/index.ts';
+import { messageOf, serverText, sharedRepositorySetting } from '../../base/index.ts';
 import { type Git, gitText, gitTextIfAny } from '../../platform/real/index.ts';
-import { CommitFiles, type FileEntry } from './commit-files.ts';
+import { type Commit, CommitFiles, type FileEntry, subjectOf } from '../shared/index.ts';
 import { findReadingGit, GitObjects } from './git.ts';
-
-/** One commit of a repository. */
-export interface Commit extends Disposable {
-  readonly revision: string;
-  readonly subject: string;
-  readonly files: CommitFiles;
-}
 
 /** Is told of files before they are read. If one of them changes later, the commit may be another. */
 type DependOn = (...files: readonly string[]) => Promise<void>;
 
-const subjectLettersMax = 100;
 /** A branch, a tag or a hash, and steps back from it. git's other ways to name a commit search or read more. */
 const revisionPattern = /^(?![-/])(?!.*\.\.)[\p{L}\p{N}_./+@-]+(?:[~^]\d*)*$/u;
 
@@ -59,11 +51,6 @@ export async function openCommit(folder: string, target: string, dependOn: Depen
     files: new CommitFiles(parseListing(listed), (hash) => objects.read(hash)),
     dispose: () => objects.dispose(),
   };
-}
-
-/** The first line of a commit's message, cut to a length that fits a status. */
-export function subjectOf(message: string): string {
-  return (message.split('\n')[0] ?? '').slice(0, subjectLettersMax);
 }
 
 /** Reads what `git ls-tree -r -z --long` prints. */

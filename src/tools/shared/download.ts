@@ -1,4 +1,4 @@
-import { concatBytes } from '../../base/index.ts';
+import { concatBytes, message, type Message } from '../../base/index.ts';
 import type { HttpAnswer, HttpRequest, Machine, ServerAddress } from './machine.ts';
 
 /** Go: defaultCheckRedirect in net/http. */
@@ -25,6 +25,16 @@ export interface Downloaded extends Omit<HttpAnswer, 'body'> {
 
 /** A download has failed for another reason than its connection. */
 export class DownloadError extends Error {}
+
+/** Why a tool may not download a remote base or an oci:// chart here. Undefined: it may. */
+export function downloadRefusal({ environment, isContainer }: Machine): Message | undefined {
+  if (isContainer === true) return message("A container of the lab can't reach the internet. Use a local copy.");
+  if (environment['DRYDOCK_DOWNLOADS'] === 'off')
+    return message('Downloads are switched off (the setting drydock.downloads, or DRYDOCK_DOWNLOADS).');
+  if (environment['DRYDOCK_ETCD_USER'] === 'guest')
+    return message('To download this, trust the folder, and open a new terminal.');
+  return undefined;
+}
 
 /** Gets a URL, and follows redirects. Rejects with ConnectionError or DownloadError. */
 export async function downloadUrl(machine: Machine, url: string, options: DownloadOptions): Promise<Downloaded> {

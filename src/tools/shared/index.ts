@@ -14,6 +14,7 @@ export * from './lab-client.ts';
 export * from './language.ts';
 export * from './machine.ts';
 export * from './real-tool-hint.ts';
+export * from './node/commit-files.ts';
 export * from './node/http-client.ts';
 export { createAnsweringServer, listenProblem } from './node/http-server.ts';
 export * from './node/key-pair.ts';

@@ -1,13 +1,15 @@
 import { spawnSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Clock } from '../../../src/platform/index.ts';
-import { createRepoServer } from '../../../src/platform/real/index.ts';
+import { createRepoServer, openDownload } from '../../../src/platform/real/index.ts';
 import { answer, readServerStamp } from '../../../src/tools/repo-server/answer.ts';
 import { isPublicAddress } from '../../../src/tools/repo-server/remote/public-address.ts';
+import { packed } from '../helm/commands/chart-server.ts';
 import { buildParts } from '../kubectl/cluster.ts';
 import { startGitServer } from './git-server.ts';
 
@@ -51,7 +53,7 @@ it('sends no request without downloads, permission or a trusted certificate, or 
     );
   expect(await read(url, { ...network, NODE_EXTRA_CA_CERTS: '' })).toMatch(/^the certificate of .* is not trusted/);
   expect(await read(url.replace('//', '//kim:secret@'), network)).toBe(
-    'The lab reads only public repositories. Remove the user and the password from repoURL.',
+    'The lab reads only public repositories. Remove the user and the password from the address.',
   );
   expect(await read(`${url}?x`, network)).toMatch(/^repoURL is not the address/);
   expect(requests).toEqual([]);
@@ -78,6 +80,53 @@ it('checks each redirect, limits the size, and quotes no page', async () => {
   for (const [name, result] of Object.entries(expected))
     expect(await read(`https://${host}/${name}`, network)).toMatch(result);
   expect(other.requests).toEqual([]);
+});
+
+it('downloads a large file only if it is read, when the server has filters', async () => {
+  const { url, network, commit, git, requests } = await startGitServer();
+  for (const name of ['allowFilter', 'allowAnySHA1InWant']) git('config', `uploadpack.${name}`, 'true');
+  const filler = () => randomBytes(100_000).toString('hex');
+  commit('first', { 'slides.pdf': filler(), 'k8s/map.yaml': `${named('large')['k8s/map.yaml']} # ${filler()}` });
+  expect(await read(url, network)).toBe('large');
+  expect(requests.map((line) => line.split(' ')[0])).toEqual(['GET', 'POST', 'POST']);
+});
+
+it("downloads a chart's dependency, and asks again after a broken download", async () => {
+  const archive = await packed('words', '1.2.0');
+  const index = 'apiVersion: v1\nentries: {words: [{name: words, version: 1.2.0, urls: [a.tgz]}]}';
+  let isBroken = false;
+  const { url, host, folder, network, commit, requests } = await startGitServer((request, response) =>
+    isBroken ? response.destroy() : response.end(request.url === '/a.tgz' ? archive : index),
+  );
+  commit('first', {
+    'k8s/Chart.yaml': `{apiVersion: v2, name: a, version: 1.0.0, dependencies: [{name: words, version: 1.x, repository: "https://${host}"}]}`,
+    'k8s/templates/a.yaml': named('"v{{ .Subcharts.words.Chart.Version }}"')['k8s/map.yaml'],
+  });
+  expect(await read(folder, undefined)).toMatch(/^The lab cannot download the dependency words/);
+  expect(requests).toEqual([]);
+  expect(await read(url, network)).toBe('v1.2.0');
+
+  isBroken = true;
+  const tell = vi.fn();
+  await answer(requestFor(url), tell, network);
+  expect(tell.mock.lastCall).toEqual([[['server', '']]]);
+});
+
+it("downloads an Application's remote base only with downloads", async () => {
+  const { url, folder, network, commit } = await startGitServer();
+  commit('first', {
+    'k8s/kustomization.yaml': `resources: ["${url}//base"]`,
+    'base/kustomization.yaml': 'configMapGenerator: [{name: base}]',
+  });
+  expect(await read(folder, undefined)).toContain('Downloads are switched off');
+  expect(await read(folder, network)).toMatch(/^base-/);
+});
+
+it('ends a download that falls silent', async () => {
+  const { host, network } = await startGitServer((_, response) => response.write('a'));
+  const settings = { environment: network, caFile: undefined, headers: {}, silenceMsMax: 3000 };
+  const download = await openDownload(new URL(`https://${host}`), settings);
+  await expect(download?.response.toArray()).rejects.toThrow(`${host} has sent nothing for 3 seconds`);
 });
 
 it('asks a proxy for an unknown host only if the user has allowed that host', async () => {
@@ -141,10 +190,12 @@ it('ends a busy process whose buffers outgrow the limit', () => {
 
 it("counts special ranges and the computer's own subnets as private", () => {
   const addresses = `0.0.0.0 10.1.2.3 100.64.0.1 169.254.1.1 172.31.0.1 172.32.0.1 192.168.0.1 255.255.255.255 11.0.0.9
-    11.0.1.9 ::1 ::ffff:a00:1 64:ff9b::a00:1 fd00::1 fe80::1 2002:a00:1:: 2a00:1::9 2a00:2::9`.split(/\s+/);
+    11.0.1.9 ::1 ::ffff:a00:1 64:ff9b::a00:1 64:ff9b::b00:9 64:ff9b::11.0.1.9
+    fd00::1 fe80::1 2002:a00:1:: 2a00:1::9 2a00:2::9`.split(/\s+/);
   expect(addresses.filter((each) => isPublicAddress(each, ['11.0.0.5/24', '2a00:1::5/64']))).toEqual([
     '172.32.0.1',
     '11.0.1.9',
+    '64:ff9b::11.0.1.9',
     '2a00:2::9',
   ]);
 });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { ApplicationSource } from '../../../src/kubernetes/api/index.ts';
 import { messageOf } from '../../../src/base/index.ts';
 import { toYaml } from '../../../src/formats/index.ts';
-import { CommitFiles } from '../../../src/tools/repo-server/commit-files.ts';
+import { CommitFiles } from '../../../src/tools/shared/index.ts';
 import { render } from '../../../src/tools/repo-server/render.ts';
 import type { SavedFiles } from '../docker/machine-with.ts';
 import { asCp949, savedForms } from '../../saved-forms.ts';

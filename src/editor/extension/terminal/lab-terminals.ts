@@ -9,7 +9,7 @@ import type { WindowLabs } from '../lab/window-labs.ts';
 import { childEnvironment } from '../lab/cluster-process.ts';
 import { windowKubeconfigPath } from '../lab/folder-trust.ts';
 import { findPlaces } from '../lab/window-lab.ts';
-import { readProxyVariables, readSettings } from '../settings.ts';
+import { readNetworkVariables, readSettings } from '../settings.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { reach } from '../welcome/walkthrough.ts';
 import { openForEditing } from './edit-file.ts';
@@ -129,7 +129,7 @@ function describeWindow({
 }: LabTerminalsOptions): LabTerminalWindow {
   return {
     cliPath: findPlaces(context, log, cluster.exerciseId).cliPath,
-    environment: { ...childEnvironment(), ...readProxyVariables() },
+    environment: { ...childEnvironment(), ...readNetworkVariables() },
     log,
     settings: () => ({
       labFolder: findPlaces(context, log, cluster.exerciseId).dataDir,

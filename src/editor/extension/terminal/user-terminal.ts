@@ -18,7 +18,7 @@ import type { LabSession } from '../connection/session.ts';
 import type { WindowLabs } from '../lab/window-labs.ts';
 import { findPlaces } from '../lab/window-lab.ts';
 import { findAdministration } from '../../../formats/index.ts';
-import { readProxyVariables, readSettings } from '../settings.ts';
+import { readNetworkVariables, readSettings } from '../settings.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { showWarning } from '../ui/notifications.ts';
 import { reach } from '../welcome/walkthrough.ts';
@@ -86,7 +86,7 @@ export function createUserTerminal(
       ...(shellArgs === undefined ? {} : { shellArgs: typeof shellArgs === 'string' ? shellArgs : [...shellArgs] }),
       iconPath: new vscode.ThemeIcon('server'),
       isTransient: true,
-      env: { ...env, DRYDOCK_LANGUAGE: currentLanguage().language, ...readProxyVariables() },
+      env: { ...env, DRYDOCK_LANGUAGE: currentLanguage().language, ...readNetworkVariables() },
       message: [
         await describeContext(place, session),
         t('docker uses the lab too, not your own Docker.'),

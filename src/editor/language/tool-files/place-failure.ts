@@ -51,7 +51,7 @@ export function placeFailure(
   if (failure.isUnsupported)
     return problem(
       'information',
-      translate('The built-in tool cannot process this, so the editor checks only the fields of this file.'),
+      translate('The editor cannot process this, so it checks only the fields of this file.'),
     );
   const variable = unsetVariableAt(place, text.slice(place.start), failure);
   if (variable !== undefined)

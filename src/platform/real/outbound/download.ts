@@ -25,9 +25,6 @@ export interface DownloadSettings {
   readonly trustedHosts?: readonly string[];
   readonly headers: Readonly<Record<string, string>>;
   readonly silenceMsMax: number;
-  readonly totalMsMax: number;
-  /** Replaces the timer of totalMsMax, if several downloads share one deadline. */
-  readonly signal?: AbortSignal;
   /** Makes the request a POST. */
   readonly body?: Uint8Array | undefined;
   /** The statuses which mean that there is no such file. Default: 404. */
@@ -43,19 +40,21 @@ export interface Download {
   readonly response: IncomingMessage;
 }
 
+/** The server has answered, but not with the file. */
+export class DownloadStatusError extends Error {}
+
 /**
  * Makes a request, follows redirects, and asks a busy server again. Resolves with undefined for a missing file. A
  * login in the address goes only to that server, and into no message.
  */
 export async function openDownload(address: URL, settings: DownloadSettings): Promise<Download | undefined> {
-  const signal = settings.signal ?? AbortSignal.timeout(settings.totalMsMax);
   const delaysMs = [...retryDelaysMs];
   let url = address;
   for (let redirects = 0; redirects <= redirectsMax; ) {
     const proxy = isLoopback(url) ? undefined : findProxy(settings.proxy, url, lowerCaseFirst(settings.environment));
     const lookup = await settings.checkServer?.(url, proxy !== undefined);
     const route = createRoute(url, { proxy, lookup, authorities: () => readAuthorities(settings) });
-    const response = await send(url, route, settings, signal);
+    const response = await send(url, route, settings);
     const { statusCode = 0, headers } = response;
     if (statusCode === 200) return { url, response };
     response.destroy();
@@ -65,7 +64,7 @@ export async function openDownload(address: URL, settings: DownloadSettings): Pr
     else if (statusCode >= 300 && statusCode <= 399 && headers.location !== undefined) {
       url = withLogin(new URL(headers.location, url), url);
       redirects++;
-    } else throw new Error(`${url.host} answers with status ${statusCode}${route.via}`);
+    } else throw new DownloadStatusError(`${url.host} answers with status ${statusCode}${route.via}`);
   }
   throw new Error(`${address.host} redirects too often`);
 }
@@ -78,7 +77,7 @@ export function withLogin(url: URL, from: URL): URL {
 }
 
 /** Disposes the route when the response has ended. */
-function send(url: URL, route: Route, settings: DownloadSettings, signal: AbortSignal): Promise<IncomingMessage> {
+function send(url: URL, route: Route, settings: DownloadSettings): Promise<IncomingMessage> {
   const { trustedHosts, silenceMsMax } = settings;
   const isTrusted = trustedHosts?.some((host) => host === url.host || host === url.hostname);
   if (url.protocol !== 'https:' && !(url.protocol === 'http:' && (isLoopback(url) || isTrusted))) {
@@ -91,7 +90,6 @@ function send(url: URL, route: Route, settings: DownloadSettings, signal: AbortS
     agent: route.agent,
     path: route.targetPrefix + url.pathname + url.search,
     headers: { ...settings.headers, ...route.headers },
-    signal,
     ...(url.protocol === 'https:' && { rejectUnauthorized: !isTrusted, secureContext: secureContextFor(settings) }),
   });
   return new Promise((resolve, reject) => {
@@ -100,10 +98,15 @@ function send(url: URL, route: Route, settings: DownloadSettings, signal: AbortS
       route.dispose();
       reject(describeFailure(error, url, route));
     };
-    const giveUp = () => fail(new Error('no answer'));
+    let body: IncomingMessage | undefined;
+    const giveUp = () => {
+      body?.destroy(new Error(`${url.host} has sent nothing for ${silenceMsMax / 1000} seconds`));
+      fail(new Error('no answer'));
+    };
     const waiting = setTimeout(giveUp, silenceMsMax); // a request's own timer starts only when it is connected
     request.on('response', (response) => {
       clearTimeout(waiting);
+      body = response;
       resolve(response.once('close', route.dispose));
     });
     request.setTimeout(silenceMsMax, giveUp).on('error', fail).end(settings.body);
@@ -112,7 +115,7 @@ function send(url: URL, route: Route, settings: DownloadSettings, signal: AbortS
 
 function describeFailure(error: Error, { host }: URL, { via }: Route): Error {
   if (error instanceof ProxyError) return error;
-  const cause = error.name === 'AbortError' ? 'no answer' : codeOf(error) || error.message;
+  const cause = codeOf(error) || error.message;
   if (!/CERT|SIGNATURE|INVALID_CA/.test(cause)) return new Error(`${host} can't be reached (${cause})${via}`);
   const advice = /SELF_SIGNED|UNABLE_TO/.test(cause)
     ? '. If your network has its own CA, install it in the system, or name its file in NODE_EXTRA_CA_CERTS'

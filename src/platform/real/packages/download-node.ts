@@ -16,11 +16,10 @@ import { lowerCaseFirst } from '../outbound/find-proxy.ts';
 import { platform } from '../systems/index.ts';
 import { askNpmForRegistry } from './machine-npm.ts';
 
-/** How long the registry may take to list the versions. A machine without a network waits no longer than this. */
-const listMsMax = 8_000;
+/** A machine without a network waits no longer than this. */
+const listSilenceMsMax = 8_000;
 /** A proxy may scan the whole package before it sends the first byte. */
-const silenceMsMax = 5 * 60_000;
-const downloadMsMax = 15 * 60_000;
+const packageSilenceMsMax = 5 * 60_000;
 /** The limit for the package, and for the program in it. */
 const nodeBytesMax = 256 * 1024 * 1024;
 
@@ -52,7 +51,7 @@ export async function downloadNode(
   const setting = await readNpmSettings(environment);
   const registry = (setting('registry') ?? (await askNpmForRegistry(environment))).replace(/\/$/, '');
   const get = (url: string, msMax: number) => getFromRegistry(new URL(url), msMax, setting, environment);
-  const listing = await get(`${registry}/${name}`, listMsMax);
+  const listing = await get(`${registry}/${name}`, listSilenceMsMax);
   const isZipped = listing.headers['content-encoding'] === 'gzip';
   const { versions = {} } = (await json(isZipped ? listing.compose(createGunzip()) : listing)) as Listing;
   const sameMajor = Object.keys(versions)
@@ -63,7 +62,7 @@ export async function downloadNode(
   if (dist === undefined) throw new Error(`the package ${name} does not have this version`);
 
   const archive = path.join(folder, 'package.tgz');
-  await writeFile(archive, checked(await get(dist.tarball, downloadMsMax), dist.integrity, onProgress));
+  await writeFile(archive, checked(await get(dist.tarball, packageSilenceMsMax), dist.integrity, onProgress));
   const program = path.join(folder, platform === 'win32' ? 'node.exe' : 'node');
   await unpack(archive, program);
   await rm(archive);
@@ -90,7 +89,7 @@ async function readNpmSettings(environment: NodeJS.ProcessEnv): Promise<NpmSetti
 
 async function getFromRegistry(
   url: URL,
-  totalMsMax: number,
+  silenceMsMax: number,
   setting: NpmSetting,
   environment: NodeJS.ProcessEnv,
 ): Promise<IncomingMessage> {
@@ -107,8 +106,7 @@ async function getFromRegistry(
       'accept-encoding': url.pathname.endsWith('.tgz') ? 'identity' : 'gzip',
       'user-agent': 'drydock',
     },
-    silenceMsMax: Math.min(silenceMsMax, totalMsMax),
-    totalMsMax,
+    silenceMsMax,
   });
   if (download === undefined) throw new Error(`${url.host} answers with status 404`);
   return download.response;

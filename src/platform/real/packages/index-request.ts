@@ -6,7 +6,6 @@ import type { PipConfig } from './pip-config.ts';
 
 /** A machine without a network waits no longer than this. */
 const silenceMsMax = 15_000;
-const requestMsMax = 10 * 60_000;
 /** The limit for a listing, and for a package. */
 const bodyBytesMax = 64 * 1024 * 1024;
 
@@ -34,7 +33,6 @@ export async function requestFromIndex(
     trustedHosts: config.trustedHosts,
     headers: { accept, 'accept-encoding': accept === '*/*' ? 'identity' : 'gzip' },
     silenceMsMax,
-    totalMsMax: requestMsMax,
   });
   if (download === undefined) return undefined;
   const { url, response } = download;

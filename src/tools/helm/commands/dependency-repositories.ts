@@ -2,6 +2,7 @@ import type { Message } from '../../../base/index.ts';
 import { flag, type FlagValues, type Machine } from '../../shared/index.ts';
 import type { Chart, Dependency } from '../chart/chart.ts';
 import { fail, failWith, hintOf } from '../errors.ts';
+import { pullFromLabOrServer } from '../registry/choose-registry.ts';
 import { type ChartIndex, findVersion, type IndexEntry } from '../repository/chart-index.ts';
 import { downloadEntry } from '../repository/download-chart.ts';
 import { fetchNewIndex } from '../repository/repository-client.ts';
@@ -16,7 +17,7 @@ export const downloadFlags = { ...registryFlags, ...flag.readBy({ findInReposito
 /** A command that gets dependencies. */
 export type DependencyCall = Pick<Call, 'machine' | 'now' | 'print' | 'tell'>;
 
-/** For each dependency that is in a repository, the function that downloads it. */
+/** For each dependency that is in a repository or a registry, the function that downloads it. */
 export type Downloads = ReadonlyMap<Dependency, () => Promise<Uint8Array>>;
 
 const isInRepository = ({ repository }: Dependency): boolean => !/^(file:\/\/|oci:\/\/|$)/.test(repository);
@@ -45,7 +46,7 @@ export async function withAddresses(machine: Machine, chart: Chart): Promise<Cha
  * the user has not added.
  */
 async function findInRepositories(
-  { 'plain-http': plainHttp, openRepositories }: FlagValues<typeof downloadFlags>,
+  { 'plain-http': plainHttp, openRepositories, repositoryOfFlags }: FlagValues<typeof downloadFlags>,
   call: DependencyCall,
   all: readonly Dependency[],
   mustBeAdded: boolean,
@@ -60,6 +61,15 @@ async function findInRepositories(
       const problem = failWith(`could not download ${entry.name} ${entry.version}`);
       downloads.set(dependency, () => downloadEntry(machine, repository, entry, plainHttp).catch(problem));
     }
+  for (const dependency of all.filter(({ repository }) => repository.startsWith('oci://')))
+    downloads.set(dependency, async () => {
+      const address = `${withoutSlash(dependency.repository)}/${dependency.name}`;
+      const access = { repository: repositoryOfFlags(machine, address), isPlainHttp: plainHttp };
+      const problem = failWith(`could not download ${address}`);
+      const { archive, report } = await pullFromLabOrServer(machine, dependency.version ?? '', access).catch(problem);
+      await call.tell(report);
+      return archive;
+    });
   return downloads;
 }
 

@@ -1,16 +1,13 @@
 /** Helm: pkg/downloader/manager.go, internal/resolver. */
-import { encodeText } from '../../../base/index.ts';
 import { toYaml } from '../../../formats/index.ts';
-import { sha256 } from '../../../platform/index.ts';
 import { flag, type FlagValues, type Machine } from '../../shared/index.ts';
 import type { Chart, Dependency } from '../chart/chart.ts';
 import { explained } from '../chart/chart-error.ts';
 import { loadChart } from '../chart/load.ts';
 import { isInRange, parseRange } from '../chart/semver.ts';
-import { fail, failWith } from '../errors.ts';
+import { fail } from '../errors.ts';
 import { nodeChartHost } from '../node/chart-host.ts';
-import { pullChart, referenceOf } from '../registry/registry.ts';
-import { storedChart } from '../release/content.ts';
+import { lockDigest, lockedDependencies } from '../repository/chart-lock.ts';
 import { archiveName, loadChartAt, packChart, writeAnew } from './chart-files.ts';
 import { command } from './command.ts';
 import {
@@ -48,11 +45,7 @@ export const dependencyBuild = command({
     const [folder = '.'] = call.args;
     const chart = await loadChartAt(call.machine.files, folder);
     if (chart.lock === undefined) return updateDependencies(call, folder);
-    const locked = (chart.lock['dependencies'] ?? []) as unknown as readonly Dependency[];
-    if (chart.lock['digest'] !== digestOf(await withAddresses(call.machine, chart), locked))
-      fail(
-        "the lock file (Chart.lock) is out of sync with the dependencies file (Chart.yaml). Please update the dependencies with 'helm dependency update'",
-      );
+    const locked = lockedDependencies(await withAddresses(call.machine, chart)) ?? [];
     await fetchAll(call, folder, chart, locked, await findInRepositories(call, locked, true));
   },
 });
@@ -85,13 +78,13 @@ async function updateDependencies(
   const { files } = desk.machine;
   const chart = await withAddresses(desk.machine, await loadChartAt(files, folder));
   if (chart.metadata.dependencies === undefined) return;
-  // Without a version, the lab's registry gives the newest.
+  // Without a version, a registry gives the newest.
   for (const { name, version = '', repository } of chart.metadata.dependencies)
     if (version !== '' || !repository.startsWith('oci://'))
       explained(`dependency "${name}" has an invalid version/constraint format: `, () => parseRange(version));
   const downloads = await findInRepositories(desk, chart.metadata.dependencies, false);
   const dependencies = await fetchAll(desk, folder, chart, chart.metadata.dependencies, downloads);
-  const digest = digestOf(chart, dependencies);
+  const digest = lockDigest(chart, dependencies);
   if (chart.lock?.['digest'] === digest) return;
   const name = chart.metadata.apiVersion === 'v1' ? 'requirements.lock' : 'Chart.lock';
   await writeAnew(files, files.join(folder, name), toYaml({ dependencies, digest, generated: desk.now() }));
@@ -133,26 +126,19 @@ async function fetchAll(
 
 /** Undefined for a dependency without a repository: the user has put it into charts/. */
 async function archiveOf(
-  { machine, print, tell }: DependencyCall,
+  { machine, print }: DependencyCall,
   folder: string,
   dependency: Dependency,
   downloads: Downloads,
 ) {
-  const { name, repository, version = '' } = dependency;
+  const { name, repository } = dependency;
   if (repository === '') {
     await print(`Dependency ${name} did not declare a repository. Assuming it exists in the charts directory`);
     return undefined;
   }
   if (repository.startsWith('file://')) return packLocal(machine, folder, dependency);
   await print(`Downloading ${name} from repo ${repository}`);
-  const download = downloads.get(dependency);
-  if (download !== undefined) return download();
-  const address = `${repository.replace(/\/$/, '')}/${name}`;
-  const pulled = await pullChart(machine, referenceOf(address), version).catch(
-    failWith(`could not download ${address}`),
-  );
-  await tell(pulled.report);
-  return pulled.archive;
+  return downloads.get(dependency)?.();
 }
 
 async function packLocal({ files, clock }: Machine, folder: string, { name, repository, version = '' }: Dependency) {
@@ -161,15 +147,4 @@ async function packLocal({ files, clock }: Machine, folder: string, { name, repo
   const chart = await loadChartAt(files, path);
   if (!isInRange(version, chart.metadata.version)) failForVersion({ name, repository, version });
   return packChart(chart, clock.nowMs());
-}
-
-/** Tells if Chart.lock belongs to Chart.yaml. It is the checksum of Go's JSON, so the order of the fields counts. */
-function digestOf(chart: Chart, locked: readonly Dependency[]): string {
-  const order = ['name', 'version', 'repository', 'condition', 'tags', 'enabled', 'import-values', 'alias'];
-  const json = JSON.stringify(
-    [storedChart(chart).metadata.dependencies ?? null, locked],
-    [...order, 'child', 'parent'],
-  );
-  const escaped = json.replace(/[<>&]/g, (mark) => `\\u00${mark.charCodeAt(0).toString(16)}`);
-  return `sha256:${sha256(encodeText(escaped))}`;
 }

@@ -5,7 +5,7 @@ import { missingDependencies } from '../chart/dependencies.ts';
 import { loadChart } from '../chart/load.ts';
 import { fail, hintOf } from '../errors.ts';
 import { nodeChartHost } from '../node/chart-host.ts';
-import { pullChart, referenceOf } from '../registry/registry.ts';
+import { pullFromLabOrServer } from '../registry/choose-registry.ts';
 import { type ChartIndex, findVersion, type IndexEntry } from '../repository/chart-index.ts';
 import { downloadArchive, downloadEntry } from '../repository/download-chart.ts';
 import { fetchNewIndex } from '../repository/repository-client.ts';
@@ -17,7 +17,7 @@ import { accessFlags } from './repository-flags.ts';
 /** For commands that may reach a repository or a registry. */
 export const registryFlags = {
   ...accessFlags,
-  'plain-http': flag.boolean("use no TLS for a registry that a repository's index names"),
+  'plain-http': flag.boolean('use no TLS for a registry'),
 };
 
 export const sourceFlags = {
@@ -38,9 +38,9 @@ async function findChart({ repo, download }: SourceCall['flags'], call: SourceCa
   return loadChart(await download(call, name), nodeChartHost);
 }
 
-/** The archive of a chart in a repository, at an address, or in the lab's registry. */
+/** The archive of a chart in a repository, at an address, or in a registry. */
 async function download(
-  { version, devel, repo, fromAddress, repositoryOfFlags, fromSaved }: SourceCall['flags'],
+  { version, devel, repo, 'plain-http': isPlainHttp, fromAddress, repositoryOfFlags, fromSaved }: SourceCall['flags'],
   call: SourceCall,
   name: string,
 ): Promise<Uint8Array> {
@@ -48,7 +48,8 @@ async function download(
   const range = version || (devel ? '>0.0.0-0' : '');
   if (repo !== '') return fromAddress(call, name, range);
   if (name.startsWith('oci://')) {
-    const { archive, report } = await pullChart(machine, referenceOf(name), range);
+    const repository = repositoryOfFlags(machine, name);
+    const { archive, report } = await pullFromLabOrServer(machine, range, { repository, isPlainHttp });
     await call.tell(report);
     return archive;
   }

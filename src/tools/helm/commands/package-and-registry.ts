@@ -70,7 +70,7 @@ export const push = command({
 export const pull = command({
   aliases: ['fetch'],
   usage: '[chart URL | repo/chartname] [...]',
-  summary: "get a chart from a repository, or from the lab's registry",
+  summary: 'get a chart from a repository or a registry',
   count: [1, Infinity],
   flags: {
     ...destinationFlag,

@@ -4,7 +4,7 @@ import { decodeTextFile } from '../../../formats/index.ts';
 import { flag } from '../../shared/index.ts';
 import { fail, hintOf } from '../errors.ts';
 import type { ChartIndex } from '../repository/chart-index.ts';
-import { downloadMsMax, fetchIndex, fetchNewIndex } from '../repository/repository-client.ts';
+import { fetchIndex, fetchNewIndex } from '../repository/repository-client.ts';
 import {
   checkRepositoryName,
   readRepositories,
@@ -19,7 +19,7 @@ import { type Call, command } from './command.ts';
 import { outputFlag, tableOf } from './output.ts';
 import { accessFlags, addHint } from './repository-flags.ts';
 
-const timeoutFlag = { timeout: flag.duration('how long a download may take', { default: downloadMsMax }) };
+const timeoutFlag = { timeout: flag.duration('how long a download may take (default: while data arrives)') };
 
 export const repoAdd = command({
   usage: '[NAME] [URL]',

@@ -1,6 +1,14 @@
-/** Charts in the lab's registry. OCI: distribution-spec; Helm: pkg/registry. */
+/** Charts in registries. OCI: distribution-spec; Helm: pkg/registry. */
 import { formatTime } from '../../../kubernetes/api/index.ts';
-import { compareVersions, concatBytes, decodeText, encodeText, message, messageOf } from '../../../base/index.ts';
+import {
+  compareVersions,
+  concatBytes,
+  decodeText,
+  encodeText,
+  message,
+  type Message,
+  messageOf,
+} from '../../../base/index.ts';
 import { sha256 } from '../../../platform/index.ts';
 import { findEngine } from '../../docker/index.ts';
 import type { HttpRequest, Machine } from '../../shared/index.ts';
@@ -8,7 +16,7 @@ import { chartLimits } from '../chart/archive.ts';
 import type { Metadata } from '../chart/chart.ts';
 import { explained } from '../chart/chart-error.ts';
 import { isInRange, parseVersion } from '../chart/semver.ts';
-import { fail } from '../errors.ts';
+import { fail, failWith } from '../errors.ts';
 
 /** A chart's address: oci://localhost:5000/charts/web:1.0.0 */
 export interface Reference {
@@ -18,6 +26,14 @@ export interface Reference {
   readonly name: string;
   /** A tag, a digest, or ''. */
   readonly version: string;
+}
+
+/** One chart's repository in a registry. Both functions resolve with undefined for what it lacks. */
+export interface Registry {
+  /** `path` is manifests/TAG or blobs/DIGEST. */
+  read(path: string): Promise<Uint8Array | undefined>;
+  listTags(): Promise<readonly string[] | undefined>;
+  readonly missingHint?: Message;
 }
 
 export interface Pulled {
@@ -34,9 +50,9 @@ interface Manifest {
 export const manifestType = 'application/vnd.oci.image.manifest.v1+json';
 const configType = 'application/vnd.cncf.helm.config.v1+json';
 const chartType = 'application/vnd.cncf.helm.chart.content.v1.tar+gzip';
-const offlineHint = message(
-  "Here oci:// means the lab's registry, which has only what you have pushed with 'helm push'. For other charts, use 'helm repo add'.",
-);
+/** A version with all three numbers, and without a v. */
+export const exactVersion = /^\d+\.\d+\.\d+([-+][\w.+-]+)?$/;
+const shownTagsMax = 20;
 const referencePattern =
   /^oci:\/\/(([a-z\d][\w.-]*)(?::\d+)?((?:\/[a-z\d][a-z\d._-]*)*))\/?(?::([\w.+-]+))?(?:@(sha256:\w+))?$/;
 
@@ -76,20 +92,28 @@ export async function pushChart(
 }
 
 /** Gets the version that the reference names, or else the newest one in a range ('': any but a prerelease). */
-export async function pullChart(machine: Machine, reference: Reference, range: string): Promise<Pulled> {
-  const { repository, name } = reference;
-  const tag = tagOf(reference.version || (await newestVersion(machine, reference, range)));
-  const place = `${repository}${tag.includes(':') ? '@' : ':'}${tag}`;
+export async function pullChart(registry: Registry, reference: Reference, range: string): Promise<Pulled> {
+  const tag = tagOf(reference.version || (await newestVersion(registry, reference, range)));
+  const isDigest = tag.includes(':');
+  const place = `${reference.repository}${isDigest ? '@' : ':'}${tag}`;
+  const failed = 'failed to perform "FetchReference" on source';
   const bytes =
-    (await get(machine, `/v2/${name}/manifests/${tag}`)) ??
-    fail(`failed to perform "FetchReference" on source: ${place}: not found`, offlineHint);
-  const layer = chartLayerOf(bytes);
-  const archive = (await get(machine, `/v2/${name}/blobs/${layer.digest}`)) ?? fail(`${layer.digest}: not found`);
+    (await registry.read(`manifests/${tag}`).catch(failWith(failed))) ??
+    fail(`${failed}: ${place}: not found`, registry.missingHint);
+  const { digest } = chartLayerOf(bytes);
+  const archive = (await registry.read(`blobs/${digest}`)) ?? fail(`${digest}: not found`);
+  if (digestOf(archive) !== digest || (isDigest && digestOf(bytes) !== tag))
+    fail(`${place}: mismatched digest`, message('The download is damaged. Try again.'));
   return { archive, report: `Pulled: ${place}\nDigest: ${digestOf(bytes)}` };
 }
 
+/** The lab's registry, whatever host the reference names. */
+export function labRegistry(machine: Machine, reference: Reference): Registry {
+  return { read: (path) => get(machine, `/v2/${reference.name}/${path}`), listTags: () => tagsOf(machine, reference) };
+}
+
 /** The layer of a manifest that is the chart's archive. Throws if there is none, or if it is too large. */
-export function chartLayerOf(manifest: Uint8Array): { readonly digest: string } {
+function chartLayerOf(manifest: Uint8Array): { readonly digest: string } {
   const { layers } = explained('invalid manifest: ', () => ({ ...(JSON.parse(decodeText(manifest)) as Manifest) }));
   const layer =
     (Array.isArray(layers) ? layers : []).find((each) => each?.mediaType === chartType) ??
@@ -101,28 +125,34 @@ export function chartLayerOf(manifest: Uint8Array): { readonly digest: string } 
 /** The tags of a repository. Undefined if the registry does not have it. */
 export async function tagsOf(machine: Machine, { name }: Reference): Promise<readonly string[] | undefined> {
   const bytes = await get(machine, `/v2/${name}/tags/list`);
-  return bytes && (JSON.parse(decodeText(bytes)) as { readonly tags: readonly string[] }).tags;
+  return bytes && parseTags(bytes);
 }
 
-async function newestVersion(machine: Machine, reference: Reference, range: string): Promise<string> {
-  if (/^\d+\.\d+\.\d+([-+][\w.+-]+)?$/.test(range)) return range;
+/** Reads one answer to tags/list. */
+export function parseTags(bytes: Uint8Array): readonly string[] {
+  const tags: unknown = explained('failed to decode response: ', () => JSON.parse(decodeText(bytes))?.tags);
+  return Array.isArray(tags) ? tags.map(String) : [];
+}
+
+async function newestVersion(registry: Registry, reference: Reference, range: string): Promise<string> {
+  if (exactVersion.test(range)) return range;
   const tags =
-    (await tagsOf(machine, reference)) ??
-    fail(`${reference.repository}: name unknown: repository name not known to registry`, offlineHint);
+    (await registry.listTags()) ??
+    fail(`${reference.repository}: name unknown: repository name not known to registry`, registry.missingHint);
   const fitting = tags.map((tag) => tag.replaceAll('_', '+')).filter((version) => isInRange(range || '*', version));
   return (
     fitting.toSorted((a, b) => compareVersions(parseVersion(a), parseVersion(b))).at(-1) ??
     fail(
       `could not locate a version matching provided version string ${range}`,
-      message('There are: {0}', tags.join(', ')),
+      message('There are: {0}', tags.slice(-shownTagsMax).join(', ')),
     )
   );
 }
 
 /** A tag can't have a plus. */
-export const tagOf = (version: string) => version.replaceAll('+', '_');
+const tagOf = (version: string) => version.replaceAll('+', '_');
 /** As a registry writes it. */
-export const digestOf = (bytes: Uint8Array) => `sha256:${sha256(bytes)}`;
+const digestOf = (bytes: Uint8Array) => `sha256:${sha256(bytes)}`;
 const get = (machine: Machine, path: string) => ask(machine, { method: 'GET', path, headers: {} });
 
 /** Resolves with undefined if a GET finds nothing. */

@@ -14,24 +14,18 @@ import { gunzip } from '../node/gzip.ts';
 import { type ChartIndex, indexBytesMax, parseIndex } from './chart-index.ts';
 import type { Repository } from './saved-repositories.ts';
 
-/** Helm's time limit for one download. */
-export const downloadMsMax = 120_000;
-
 /** One request. */
 export interface Fetch {
   readonly url: string;
   readonly bytesMax: number;
   /** An `authorization` among them takes the place of the repository's password. */
   readonly headers?: Readonly<Record<string, string>>;
+  /** For the whole download. Without it, only silence ends it. */
   readonly timeoutMs?: number;
 }
 
 /** Downloads and reads a repository's index.yaml. */
-export async function fetchIndex(
-  machine: Machine,
-  repository: Repository,
-  timeoutMs = downloadMsMax,
-): Promise<ChartIndex> {
+export async function fetchIndex(machine: Machine, repository: Repository, timeoutMs = 0): Promise<ChartIndex> {
   const url = resolveUrl(repository.url, 'index.yaml');
   const headers = { 'accept-encoding': 'gzip' }; // an index shrinks to a tenth
   const answer = await fetchOk(machine, repository, { url, bytesMax: indexBytesMax, headers, timeoutMs });
@@ -66,15 +60,23 @@ export function resolveUrl(repositoryUrl: string, reference: string): string {
 export async function fetchOk(machine: Machine, repository: Repository, request: Fetch): Promise<Downloaded> {
   const answer = await fetchAny(machine, repository, request);
   if (answer.status === 200) return answer;
-  const hint = [401, 403].includes(answer.status)
+  return fail(`failed to fetch ${shownUrl(request.url)} : ${answer.statusText}`, statusHint(answer.status));
+}
+
+/** What to do about a server's refusal. */
+export function statusHint(status: number): Message | undefined {
+  if (status === 429)
+    return message(
+      "The server's pull limit is used up, and everybody in your network shares it. Try again later, or add --username and --password.",
+    );
+  return [401, 403].includes(status)
     ? message('If the repository is private, add --username and --password.')
     : undefined;
-  return fail(`failed to fetch ${shownUrl(request.url)} : ${answer.statusText}`, hint);
 }
 
 /** Sends a request with the repository's certificates. Its password goes only to the repository's own server. */
 export async function fetchAny(machine: Machine, repository: Repository, request: Fetch): Promise<Downloaded> {
-  const { url, bytesMax, timeoutMs = downloadMsMax } = request;
+  const { url, bytesMax, timeoutMs = 0 } = request;
   checkScheme(url);
   const tls = await tlsOf(machine, repository);
   const { authorization: token, ...plain } = request.headers ?? {};
@@ -84,7 +86,7 @@ export async function fetchAny(machine: Machine, repository: Repository, request
   };
   const deadline = new AbortController();
   const late = new ConnectionError('context deadline exceeded (Client.Timeout exceeded)');
-  const timer = machine.clock.schedule(timeoutMs || downloadMsMax, () => deadline.abort(late));
+  const timer = timeoutMs > 0 ? machine.clock.schedule(timeoutMs, () => deadline.abort(late)) : undefined;
   try {
     const limit = { bytesMax, tooLarge: tooLarge(url, bytesMax) };
     return await downloadUrl(machine, url, { ...limit, headers, tls: () => tls, signal: deadline.signal });
@@ -92,7 +94,7 @@ export async function fetchAny(machine: Machine, repository: Repository, request
     if (!(error instanceof ConnectionError)) throw error;
     return fail(`Get "${shownUrl(url)}": ${error.message}`, connectionHint(machine, error));
   } finally {
-    timer.dispose();
+    timer?.dispose();
   }
 }
 

@@ -4,6 +4,7 @@ import { TextEncodingError, toYaml, YamlError } from '../../../formats/index.ts'
 import { mergeFieldConfigs, readFieldConfig } from './configurations.ts';
 import { defaultFields, type FieldConfig } from './default-fields.ts';
 import { generate, type Generated } from './generators.ts';
+import { isWebAddress } from './git-address.ts';
 import { setImages } from './images.ts';
 import { type Kustomization, readKustomization } from './kustomization.ts';
 import { applyJsonPatches, applyPatches } from './patches.ts';
@@ -14,7 +15,7 @@ import { formatId, formatObjectId, rememberId, type Resource, resourceIdOf, with
 import { type BuildMachine, openRoot, type Root } from './root.ts';
 import { sortOutput } from './sort.ts';
 import { setReplicas, transformMetadata } from './transform.ts';
-import { inField } from '../../shared/index.ts';
+import { DownloadError, inField } from '../../shared/index.ts';
 
 /**
  * Builds the kustomization of a folder. Resolves with its objects as YAML, in the order of `kubectl kustomize`. Throws
@@ -41,7 +42,7 @@ function withHashedName(resource: Resource): Resource {
   return withMetadata(rememberId(resource), { name: metadata.name + withHash('', contents) });
 }
 
-/** A path names a file that can't be read as YAML, so it need not be tried as a folder. */
+/** A path names a file that can't be downloaded or read as YAML, so it need not be tried as a folder. */
 class MalformedFile extends Error {}
 
 /** What a folder hands to the kustomization that names it. */
@@ -161,6 +162,9 @@ async function readResource(root: Root, path: string): Promise<readonly Resource
   try {
     return readResources(await root.readText(path));
   } catch (error) {
+    if (error instanceof DownloadError) throw new MalformedFile(`${doing}: ${error.message}`);
+    // At the address of a repository, a server may show a web page.
+    if (isWebAddress(path)) throw new Error(`${doing}: ${messageOf(error)}`);
     if (error instanceof TextEncodingError) throw new MalformedFile(error.message);
     if (error instanceof YamlError)
       throw new MalformedFile(`${doing}: MalformedYAMLError: ${error.message} in File: ${path}`);

@@ -1,5 +1,13 @@
-import { messageOf } from '../../../base/index.ts';
-import { decodeUserText, type Files as AllFiles, type Machine, type Output } from '../../shared/index.ts';
+import { messageOf, serverText } from '../../../base/index.ts';
+import {
+  decodeUserText,
+  DownloadError,
+  type Files as AllFiles,
+  type Machine,
+  type Output,
+  type RemoteFiles,
+} from '../../shared/index.ts';
+import { isWebAddress, parseGitAddress } from './git-address.ts';
 
 type Files = Pick<AllFiles, 'read' | 'stat' | 'join' | 'isAbsolute' | 'resolve' | 'realPath'>;
 
@@ -7,7 +15,9 @@ type Files = Pick<AllFiles, 'read' | 'stat' | 'join' | 'isAbsolute' | 'resolve' 
 export interface BuildMachine extends Pick<Machine, 'onUserText'> {
   readonly files: Files;
   readonly errors: Pick<Output, 'write'>;
-  /** Called when the build meets a field or a remote address that only the real kustomize supports. */
+  /** Called once, at the first remote address. Without it, such an address is unsupported. */
+  readonly openRemote?: () => Promise<RemoteFiles>;
+  /** Called when the build meets a field or a remote address that it does not support. */
   readonly onUnsupported?: () => void;
 }
 
@@ -34,29 +44,56 @@ export interface Root {
 const foldersMax = 2000;
 /** A replacement that copies a field into itself doubles it. */
 const copiedLengthMax = 8_000_000;
-const remoteAddress = /^([a-z][\w+]+:[/:]|[\w.-]+@[\w.-]+[:/]|github\.com[:/])/i;
+
+/** The files that a root is in: the machine's, or those of a downloaded commit, from which no path leads out. */
+interface Tree {
+  readonly files: Files;
+  /** The remote bases through which the build has come here. */
+  readonly bases: readonly string[];
+}
 
 /** Opens the folder that a build starts from. Throws with upstream's text if it does not exist. */
 export async function openRoot(machine: BuildMachine, folder: string): Promise<Root> {
-  const { files } = machine;
   let entered = 0;
   let copiedLength = 0;
-  return toRoot(await realFolder(files, folder), []);
+  let remote: Promise<RemoteFiles> | undefined;
+  const local: Tree = { files: machine.files, bases: [] };
+  return (await enterRemote(local, folder)) ?? toRoot(local, await realFolder(local.files, folder), []);
 
-  /** outer: the folders whose kustomizations include this one. */
-  function toRoot(root: string, outer: readonly string[]): Root {
+  function openRemote(): Promise<RemoteFiles> {
+    if (machine.openRemote === undefined) machine.onUnsupported?.();
+    remote ??= machine.openRemote?.() ?? Promise.reject(new Error('remote addresses are not downloaded here'));
+    return remote;
+  }
+
+  /** Undefined if the path names no repository. */
+  async function enterRemote({ bases }: Tree, path: string): Promise<Root | undefined> {
+    const address = parseGitAddress(path);
+    if (address === undefined) return undefined;
+    if (bases.includes(path)) throw new Error(`cycle detected: URI '${path}' referenced by previous URI '${path}'`);
+    if (address.repositoryUrl.startsWith('file:')) {
+      machine.onUnsupported?.();
+      throw new Error(
+        serverText("The lab's kustomize reads no file:// repository. Write the relative path of its folder."),
+      );
+    }
+    const files = await (await openRemote()).openCommit(address.repositoryUrl, address.ref);
+    if (leavesCommit(files, '/', address.folder)) throw new Error(`url path exits repo: ${path}`);
+    return toRoot({ files, bases: [...bases, path] }, await realFolder(files, address.folder), []);
+  }
+
+  /** outer: the folders of this tree whose kustomizations include this one. */
+  function toRoot(tree: Tree, root: string, outer: readonly string[]): Root {
     const visited = [root, ...outer];
     return {
       folder: root,
-      async read(path) {
-        const full = files.resolve(root, path);
-        const real = await realPath(files, full);
-        if ((await files.stat(real))?.isFolder === true) throw new Error(`'${real}' must resolve to a file`);
-        if (!isInOrBelow(files, real, root)) throw new Error(`security; file '${full}' is not in or below '${root}'`);
-        return files.read(real);
-      },
+      read: (path) => (isWebAddress(path) ? downloadFile(openRemote(), path) : readInside(tree.files, root, path)),
       async readText(path) {
-        return decodeUserText(machine, await this.read(path), files.resolve(root, path));
+        return decodeUserText(
+          machine,
+          await this.read(path),
+          isWebAddress(path) ? path : tree.files.resolve(root, path),
+        );
       },
       countCopy(length) {
         copiedLength += length;
@@ -64,18 +101,53 @@ export async function openRoot(machine: BuildMachine, folder: string): Promise<R
           throw new Error(`the replacements copy more than ${copiedLengthMax} characters`);
       },
       async enter(path) {
-        if (remoteAddress.test(path)) machine.onUnsupported?.();
-        if (files.isAbsolute(path)) throw new Error(`new root '${path}' cannot be absolute`);
-        const next = await realFolder(files, files.resolve(root, path));
-        const inside = visited.find((other) => isInOrBelow(files, other, next));
-        if (inside !== undefined)
-          throw new Error(`cycle detected: candidate root '${next}' contains visited root '${inside}'`);
         if (++entered > foldersMax) throw new Error(`the kustomization uses more than ${foldersMax} folders`);
-        return toRoot(next, visited);
+        return (await enterRemote(tree, path)) ?? toRoot(tree, await findBase(tree, root, path, visited), visited);
       },
     };
   }
 }
+
+async function readInside(files: Files, root: string, path: string): Promise<Uint8Array> {
+  if (parseGitAddress(path) !== undefined && (await files.stat(files.resolve(root, path))) === undefined)
+    throw new Error('URL is a git repository');
+  const full = files.resolve(root, path);
+  const real = await realPath(files, full);
+  if ((await files.stat(real))?.isFolder === true) throw new Error(`'${real}' must resolve to a file`);
+  if (!isInOrBelow(files, real, root)) throw new Error(`security; file '${full}' is not in or below '${root}'`);
+  return files.read(real);
+}
+
+/** Rejects with DownloadError if the server can't or may not be called. */
+async function downloadFile(remote: Promise<RemoteFiles>, url: string): Promise<Uint8Array> {
+  const file = await remote
+    .then((files) => files.readFile(url))
+    .catch((error: unknown) => Promise.reject(new DownloadError(messageOf(error))));
+  if ('problem' in file) throw new Error(file.problem);
+  return file.bytes;
+}
+
+async function findBase(
+  { files, bases }: Tree,
+  root: string,
+  path: string,
+  visited: readonly string[],
+): Promise<string> {
+  if (isWebAddress(path)) throw new Error('URL is not a git repository');
+  if (files.isAbsolute(path)) throw new Error(`new root '${path}' cannot be absolute`);
+  if (bases.length > 0 && leavesCommit(files, root, path))
+    throw new Error(
+      `security; bases in kustomizations found in cloned git repos must be within the repo, but base '${path}' is outside '${bases.at(-1)}'`,
+    );
+  const next = await realFolder(files, files.resolve(root, path));
+  const inside = visited.find((other) => isInOrBelow(files, other, next));
+  if (inside !== undefined)
+    throw new Error(`cycle detected: candidate root '${next}' contains visited root '${inside}'`);
+  return next;
+}
+
+const leavesCommit = (files: Files, root: string, path: string): boolean =>
+  files.join(`.${root}`, path).split('/')[0] === '..';
 
 async function realFolder(files: Files, path: string): Promise<string> {
   const real = await realPath(files, path).catch((error: unknown) => {

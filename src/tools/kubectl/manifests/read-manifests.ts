@@ -4,6 +4,7 @@ import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { throwErrors, CommandError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { buildKustomization } from '../kustomize/build.ts';
+import { withDownloads } from '../kustomize/with-downloads.ts';
 import { decodeUserText, readUserText } from '../../shared/index.ts';
 import { download } from './download.ts';
 import { objectHeadType } from './object-head.ts';
@@ -50,7 +51,8 @@ export async function findSources(kubectl: Kubectl, sources: ManifestSources): P
     }
   }
   throwErrors(errors);
-  if (kustomize !== '') found.push({ name: kustomize, read: () => buildKustomization(kubectl.machine, kustomize) });
+  if (kustomize !== '')
+    found.push({ name: kustomize, read: () => buildKustomization(withDownloads(kubectl.machine), kustomize) });
   return found;
 
   async function inPath(path: string): Promise<readonly ManifestSource[]> {

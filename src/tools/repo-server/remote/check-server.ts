@@ -4,12 +4,20 @@ import { lookupWith, matchesNoProxy, resolveHost } from '../../../platform/real/
 import { isPublicAddress } from './public-address.ts';
 
 /** Only the user can set a variable of the lab's process. No request to the cluster can. */
-const allowedHostsVariable = 'DRYDOCK_GIT_HOSTS';
+export const allowedHostsVariable = 'DRYDOCK_GIT_HOSTS';
 /** A proxy resolves names itself, so the lab cannot tell where any other name leads. */
-const knownPublicHosts = ['github.com', 'gitlab.com', 'bitbucket.org', 'codeberg.org'];
+const knownPublicHosts = [
+  'github.com',
+  'gitlab.com',
+  'bitbucket.org',
+  'codeberg.org',
+  'raw.githubusercontent.com',
+  'objects.githubusercontent.com',
+  'release-assets.githubusercontent.com',
+];
 
 /**
- * Rejects unless an object of the cluster may make this computer call the address. Resolves with a lookup that gives
+ * Rejects unless an object of the cluster or a kustomization may make this computer call the address. Resolves with a lookup that gives
  * only the IP addresses that were checked.
  */
 export async function checkServer(
@@ -20,7 +28,7 @@ export async function checkServer(
   if (url.protocol !== 'https:') throw new Error(`${url.host || url.protocol} does not use HTTPS`);
   if (url.username || url.password)
     throw new Error(
-      serverText('The lab reads only public repositories. Remove the user and the password from repoURL.'),
+      serverText('The lab reads only public repositories. Remove the user and the password from the address.'),
     );
   if (matchesNoProxy(environment[allowedHostsVariable] ?? '', url)) return undefined;
 

@@ -10,6 +10,8 @@ const specialRanges = {
 
 /** True for an IP address of the internet. This computer's own subnets are private, whatever their addresses. */
 export function isPublicAddress(address: string, ownSubnets: readonly string[] = readOwnSubnets()): boolean {
+  const translated = unwrapNat64(address);
+  if (translated !== undefined) return isPublicAddress(translated, ownSubnets);
   const family = familyOf(address);
   const blocked = new BlockList();
   for (const range of [...specialRanges[family].split(/\s+/), ...ownSubnets]) {
@@ -17,6 +19,13 @@ export function isPublicAddress(address: string, ownSubnets: readonly string[] =
     if (familyOf(network) === family) blocked.addSubnet(network, Number(bits), family);
   }
   return !blocked.check(address, family);
+}
+
+/** In a network with only IPv6, DNS64 answers with the IPv4 address behind the prefix 64:ff9b::/96 (RFC 6052). */
+function unwrapNat64(address: string): string | undefined {
+  const url = `https://[${address}]`;
+  const groups = URL.canParse(url) ? /^\[64:ff9b::(\w+):(\w+)\]$/.exec(new URL(url).host)?.slice(1) : undefined;
+  return groups?.flatMap((group) => [...Buffer.from(group.padStart(4, '0'), 'hex')]).join('.');
 }
 
 const familyOf = (address: string): 'ipv4' | 'ipv6' => (isIPv4(address) ? 'ipv4' : 'ipv6');

@@ -43,6 +43,9 @@ export async function serveRepository(): Promise<string> {
       answer.writeHead(401).end();
     else if (asked.startsWith('/v2/') && authorization !== 'Bearer abc')
       answer.writeHead(401, { 'www-authenticate': challenge }).end();
+    else if (asked.startsWith('/v2/all/busy/')) answer.writeHead(429).end();
+    else if (asked === '/v2/all/hooks/tags/list')
+      answer.setHeader('link', `<${asked}?last=b>; rel="next"`).end('{"tags":["3.0.0","9","artifacthub.io"]}');
     else if (file === undefined) answer.writeHead(404).end();
     else if (!asked.includes('/manifests/')) answer.end(file);
     else
@@ -80,7 +83,9 @@ export async function serveRepository(): Promise<string> {
     hooks: [await entry('hooks', '3.0.0', { urls: [`${url.replace('http', 'oci')}/all/hooks:3.0.0`] })],
     lost: [{ apiVersion: 'v2', name: 'lost', version: '1.0.0', urls: ['lost.tgz'] }],
   };
-  addToRegistry(files, await packed('hooks', '3.0.0'));
+  const tags = ['3.10.0', '3.2.0', '4.0.0-rc.1', 'v5.0.0'];
+  for (const tag of ['3.0.0', ...tags]) await addToRegistry(files, tag);
+  files.set('/v2/all/hooks/tags/list', JSON.stringify({ tags }));
   files.set('/charts/index.yaml', toYaml({ apiVersion: 'v1', entries })).set('/token', '{"token":"abc"}');
   files
     .set('/page/index.yaml', '<html>Hello</html>')
@@ -91,14 +96,15 @@ export async function serveRepository(): Promise<string> {
 
 const manifestType = 'application/vnd.oci.image.manifest.v1+json';
 
-function addToRegistry(files: Map<string, Uint8Array | string>, archive: Uint8Array): void {
+async function addToRegistry(files: Map<string, Uint8Array | string>, version: string): Promise<void> {
+  const archive = await packed('hooks', version);
   const blob = (type: string, data: Uint8Array | string) => {
     files.set(`/v2/all/hooks/blobs/${digestOf(data)}`, data);
     return { mediaType: `application/vnd.cncf.helm.${type}`, digest: digestOf(data), size: data.length };
   };
-  const config = blob('config.v1+json', '{"apiVersion":"v2","name":"hooks","version":"3.0.0"}');
+  const config = blob('config.v1+json', JSON.stringify({ apiVersion: 'v2', name: 'hooks', version }));
   const manifest = JSON.stringify({ schemaVersion: 2, config, layers: [blob('chart.content.v1.tar+gzip', archive)] });
-  for (const name of ['3.0.0', digestOf(manifest)]) files.set(`/v2/all/hooks/manifests/${name}`, manifest);
+  for (const name of [version, digestOf(manifest)]) files.set(`/v2/all/hooks/manifests/${name}`, manifest);
 }
 
 /** Plays repositories.txt against a new server, which it calls SERVER. `depend NAME VERSION REPOSITORY` edits ./parent. */

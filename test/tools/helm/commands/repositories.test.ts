@@ -14,7 +14,7 @@ import {
 import { createNodeFiles } from '../../../../src/tools/shared/node/files.ts';
 import { testCertificates } from '../../../control-plane/apiserver/http/harness.ts';
 import { createFakeMachine } from '../../kubectl/fake-machine.ts';
-import { packed, playRepositories, repositoryScript, serve } from './chart-server.ts';
+import { packed, playRepositories, repositoryScript, serve, serveRepository } from './chart-server.ts';
 import { copyCharts, withoutExtras } from './play.ts';
 
 /** Our helm with real files and sockets, and no cluster. */
@@ -50,6 +50,38 @@ it('sends a password only to its repository, unless --pass-credentials is given'
   expect(seen).toEqual([undefined, `Basic ${btoa('me:secret')}`]);
   if (process.platform !== 'win32')
     expect(statSync(path.join(folder, 'lab/helm/config/repositories.yaml')).mode & 0o777).toBe(0o600);
+});
+
+it('calls no registry with downloads off, or for an untrusted folder', async () => {
+  let requests = 0;
+  const url = await serve((_, answer) => answer.end(String(++requests)));
+  const folder = copyCharts();
+  const pull = (variables: object) =>
+    helmIn(folder, { environment: { DRYDOCK_LAB: folder, ...variables } })(
+      `helm pull ${url.replace('http', 'oci')}/web --plain-http`,
+    );
+  expect(await pull({ DRYDOCK_DOWNLOADS: 'off' })).toContain('Hint: Downloads are switched off');
+  expect(await pull({ DRYDOCK_ETCD_USER: 'guest' })).toContain('trust the folder');
+  expect(requests).toBe(0);
+});
+
+it("logs in at a registry's token server, checks a pinned digest, and explains a pull limit", async () => {
+  const source = await serveRepository();
+  const tokens = await serve(({ headers }, answer) =>
+    answer.writeHead(headers.authorization === `Basic ${btoa('me:secret')}` ? 200 : 401).end('{"token":"abc"}'),
+  );
+  const url = await serve(async ({ url: asked = '', headers: { authorization = '' } }, answer) => {
+    const found = await fetch(source + asked.replace(/sha256:0+$/, '3.0.0'), { headers: { authorization } });
+    answer.writeHead(found.status, { 'www-authenticate': `Bearer realm="${tokens}"` }).end(await found.bytes());
+  });
+  const helm = helmIn(copyCharts());
+  const pull = (chart: string, password = 'secret') =>
+    helm(`helm pull ${url.replace('http', 'oci')}/all/${chart} --plain-http --username me --password ${password}`);
+  const [digest] = /sha256:\w+/.exec(await pull('hooks:3.0.0')) ?? [];
+  expect(await pull(`hooks@${digest}`)).toMatch(/^Pulled: /);
+  expect(await pull(`hooks@sha256:${'0'.repeat(64)}`)).toContain('mismatched digest');
+  expect(await pull('hooks', 'wrong')).toContain('response status code 401');
+  expect(await pull('busy')).toContain("Hint: The server's pull limit");
 });
 
 it("checks a repository's certificate, and remembers --ca-file", async () => {

@@ -1,8 +1,28 @@
 import { posix } from 'node:path';
-import { encodeText, serverText } from '../../base/index.ts';
-import type { FileFacts } from '../shared/index.ts';
+import { type Disposable, encodeText, serverText } from '../../../base/index.ts';
+import type { FileFacts } from '../machine.ts';
 
 const fileBytesMax = 5 * 1024 * 1024;
+const subjectLettersMax = 100;
+
+/** One commit of a repository. */
+export interface Commit extends Disposable {
+  readonly revision: string;
+  readonly subject: string;
+  readonly files: CommitFiles;
+}
+
+/** The files on servers that a kustomization names. Both functions reject if a server can't or may not be called. */
+export interface RemoteFiles {
+  /** `problem`: the server has answered, but not with a file. */
+  readFile(url: string): Promise<{ readonly bytes: Uint8Array } | { readonly problem: string }>;
+  openCommit(repositoryUrl: string, ref: string): Promise<CommitFiles>;
+}
+
+/** The first line of a commit's message, cut to a length that fits a status. */
+export function subjectOf(message: string): string {
+  return (message.split('\n')[0] ?? '').slice(0, subjectLettersMax);
+}
 
 /** A file, a link or a submodule of a commit. */
 export interface FileEntry {

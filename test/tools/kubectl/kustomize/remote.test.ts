@@ -1,0 +1,71 @@
+import path from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { messageOf } from '../../../../src/base/index.ts';
+import { buildKustomization } from '../../../../src/tools/kubectl/kustomize/build.ts';
+import { parseGitAddress } from '../../../../src/tools/kubectl/kustomize/git-address.ts';
+import { withDownloads } from '../../../../src/tools/kubectl/kustomize/with-downloads.ts';
+import { createNodeFiles, type Machine } from '../../../../src/tools/shared/index.ts';
+import { startGitServer } from '../../repo-server/git-server.ts';
+import { createFakeMachine } from '../fake-machine.ts';
+
+const configMap = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`;
+
+async function startServer() {
+  const server = await startGitServer((_, response) => response.end(configMap('file')));
+  vi.stubEnv('NODE_EXTRA_CA_CERTS', server.network.NODE_EXTRA_CA_CERTS);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const machine = { ...createFakeMachine(), files: createNodeFiles(server.folder), environment: server.network };
+  const build = (folder: string, more: Partial<Machine> = {}): Promise<string> =>
+    buildKustomization(withDownloads({ ...machine, ...more }), folder).catch(messageOf);
+  return { ...server, build };
+}
+
+it.each([
+  ['github.com/a/b/c/d?ref=v1', 'https://github.com/a/b c/d v1'],
+  ['https://github.com/a/b//c?timeout=90&version=v1', 'https://github.com/a/b c v1'],
+  ['git::https://git.test/a/b/c.git/d?ref=x/y', 'https://git.test/a/b/c.git d x/y'],
+  ['git@git.test:a/b.git//c', 'https://git.test/a/b.git c HEAD'],
+  ['ssh://git@git.test:22/a/b', 'https://git.test/a/b  HEAD'],
+  ['https://git.test/a/b/_git/c/d', 'https://git.test/a/b/_git/c d HEAD'],
+  ['../a.git/b', ''],
+  ['C:/a/b', ''],
+])('reads the address %s', (text, parts) => {
+  expect(Object.values(parseGitAddress(text) ?? {}).join(' ')).toBe(parts);
+});
+
+it('builds remote bases, components and files, and downloads a commit once', async () => {
+  const { url, host, commit, write, build, requests } = await startServer();
+  commit('first', {
+    'base/kustomization.yaml': 'resources: [a.yaml]',
+    'base/a.yaml': configMap('base'),
+    'dev/kustomization.yaml': 'resources: [../base]',
+    'part/kustomization.yaml': 'kind: Component\nnamePrefix: x-',
+  });
+  write('kustomization.yaml', `resources: ["${url}//dev", "https://${host}/a.yaml"]\ncomponents: ["${url}/part"]`);
+  expect(await build('.')).toBe(`${configMap('x-base')}---\n${configMap('x-file')}`);
+  expect(requests.filter((line) => line.startsWith('POST'))).toHaveLength(1);
+  expect(await build(`${url}//dev?ref=none`)).toBe(`${url}: couldn't find remote ref none`);
+});
+
+it('keeps a remote base from local files, and from itself', async () => {
+  const { url, folder, commit, build } = await startServer();
+  const cases = [
+    [{ secretGenerator: [{ name: 'a', files: [path.join(folder, '.git', 'config')] }] }, 'no such file'],
+    [{ resources: ['../../other'] }, 'must be within the repo'],
+    [{ resources: ['file:///a/b'] }, 'reads no file:// repository'],
+    [{ resources: [`${url}//3`] }, 'cycle detected'],
+  ] as const;
+  commit(
+    'first',
+    Object.fromEntries(cases.map(([file], index) => [`${index}/kustomization.yaml`, JSON.stringify(file)])),
+  );
+  for (const [index, [, problem]] of cases.entries()) expect(await build(`${url}//${index}`)).toContain(problem);
+});
+
+it('sends no request with downloads off, without trust, or from a container', async () => {
+  const { url, network, build, requests } = await startServer();
+  expect(await build(url, { environment: { ...network, DRYDOCK_DOWNLOADS: 'off' } })).toContain('switched off');
+  expect(await build(url, { environment: { ...network, DRYDOCK_ETCD_USER: 'guest' } })).toContain('trust the folder');
+  expect(await build(url, { isContainer: true })).toContain("can't reach the internet");
+  expect(requests).toEqual([]);
+});
