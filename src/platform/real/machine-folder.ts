@@ -7,10 +7,10 @@ import { system } from './systems/index.ts';
 /** Every look at the folder asks for each of its files. */
 const filesMax = 10_000;
 
-/** Opens a folder or a single file of this machine. Creates a folder if only its parent exists. */
+/** Opens a folder or a single file of this machine. Creates a missing folder with its parents, as Docker does. */
 export async function openMachineFolder(place: string): Promise<MachineFolder> {
   if (!path.isAbsolute(place)) throw new Error(`${place} is not an absolute path of this computer`);
-  await mkdir(place).catch(() => undefined); // realpath reports what is wrong
+  await createMissingFolders(place);
   const real = await realpath(place);
   const stats = await lstat(real);
   if (!isPlain(stats)) throw new Error(`${place} is neither a file nor a folder`);
@@ -58,6 +58,16 @@ export async function openMachineFolder(place: string): Promise<MachineFolder> {
         .then(({ file }) => unlink(file).catch(() => rmdir(file)))
         .catch(() => undefined),
   };
+}
+
+/** Node's recursive mkdir refuses a path that is a file, which may be mounted too. */
+async function createMissingFolders(folder: string): Promise<void> {
+  const parent = path.dirname(folder);
+  if (parent === folder || (await lstat(folder).catch(() => undefined))) return;
+  await createMissingFolders(parent);
+  await mkdir(folder).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EEXIST') throw error; // another mount may have the same parent
+  });
 }
 
 const isPlain = (stats: Stats) => stats.isFile() || stats.isDirectory();

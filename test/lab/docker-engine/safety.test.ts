@@ -458,3 +458,18 @@ it('names a file of an archive that is too large, with the limit for one file', 
     '"video.mp4" has 67 MiB, but the lab takes at most 64 MiB in one file. For a build, list it in .dockerignore',
   );
 });
+
+it('creates the missing parents of bind mounts, and says why it cannot', async () => {
+  const place = (name: string): string => path.join(lab.home, 'var', 'db', name);
+  expect(await docker.run(shell('echo a >/a/file; sync', `${place('a')}:/a`, `${place('b')}:/b`))).toBe('');
+  expect(readFileSync(place('a/file'), 'utf8')).toBe('a\n');
+  expect(await docker.run(shell('true', `${place('a/file/x/y')}:/a`))).toMatch(/^error while mounting .*mkdir/);
+});
+
+it('copies patterns as BuildKit does', async () => {
+  const build = (lines: string) =>
+    docker.build('patterns', { Dockerfile: `FROM alpine\n${lines}`, 'a.json': 'a', 'b.json': 'b' });
+  await build('WORKDIR /app\nCOPY *.json /app\nCOPY yarn.lock* ./\nCOPY *.json /file');
+  expect(await docker.run({ Image: 'patterns', Cmd: ['sh', '-c', 'echo *; cat /file'] })).toBe('a.json b.json\nb');
+  expect((await build('COPY target/*.jar /')).error).toMatch('lstat /target: no such file');
+});

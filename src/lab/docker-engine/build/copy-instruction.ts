@@ -51,13 +51,11 @@ export async function planCopy(
       fail(`${where}stat ${resolvePath('/', pattern).slice(1)}: file does not exist`);
     for (const path of found) paths.add(path);
   }
-  if (paths.size === 0) fail('no source files were specified');
+  // BuildKit accepts a pattern that matches nothing, such as yarn.lock*, if its folder exists.
+  const folders = patterns.map((pattern) => resolvePath('/', pattern.replace(/[^/]*[*?[].*/, '') || '.'));
+  const missingFolder = paths.size === 0 ? folders.find((folder) => from.find(folder) === undefined) : undefined;
+  if (missingFolder !== undefined) fail(`lstat ${missingFolder}: no such file or directory`);
   const isIntoFolder = /(^|\/)\.?$/.test(target);
-  if (paths.size > 1 && !isIntoFolder)
-    refuse(
-      400,
-      `When using ${name} with more than one source file, the destination must be a directory and end with a /`,
-    );
 
   return {
     digest: await digestOfFiles(from, paths, pause),
@@ -77,6 +75,8 @@ export async function planCopy(
           await readTar(slicesOf(fileBytes(node)), files, pause, { folder: place });
           continue;
         }
+        if (paths.size > 1 && node.kind === 'folder' && files.find(place)?.node.kind === 'file')
+          fail(`cannot copy to non-directory: ${place}`);
         if (!isFolderThere && (node.kind === 'folder' || !isIntoFolder)) await put(place, node);
         if (isFolderThere || node.kind === 'folder' || isIntoFolder)
           for (const entry of entriesOf(from, path)) if (entry.node) await put(joinPath(place, entry.path), entry.node);
