@@ -8,6 +8,7 @@ import { ShellError } from './errors.ts';
 import { expandText, expandWords } from './expand.ts';
 import { kindAt } from './file-names.ts';
 import type { Shell } from './shell.ts';
+import { isSocketPath, openSocket } from './socket-redirection.ts';
 
 /** Runs something with these redirections, and takes them back afterwards. */
 export async function withRedirections(
@@ -36,7 +37,8 @@ export async function tryRedirect(shell: Shell, redirection: Redirection): Promi
   try {
     target = await targetOf(shell, redirection);
     if (redirection.kind === 'read') await beforeRead(shell.process, target);
-    redirect(shell, redirection, target);
+    const isSocket = opensFile(redirection) && isSocketPath(shell, target);
+    redirect(shell, redirection, target, isSocket ? await openSocket(shell, target) : undefined);
     return true;
   } catch (error) {
     if (!(error instanceof FileError) && !(error instanceof ShellError)) throw error;
@@ -46,6 +48,11 @@ export async function tryRedirect(shell: Shell, redirection: Redirection): Promi
     shell.status = shell.flavor === 'dash' ? 2 : 1;
     return false;
   }
+}
+
+function opensFile({ kind, descriptor }: Redirection): boolean {
+  if (kind === 'duplicate-out') return descriptor === 1;
+  return kind !== 'here-document' && kind !== 'here-string' && kind !== 'duplicate-in';
 }
 
 function cannotOpen(shell: Shell, redirection: Redirection, target: string, reason: string): string {
@@ -71,7 +78,7 @@ async function targetOf(shell: Shell, { kind, target }: Redirection): Promise<st
 }
 
 /** Throws FileError or ShellError. */
-function redirect(shell: Shell, { descriptor, kind }: Redirection, target: string): void {
+function redirect(shell: Shell, { descriptor, kind }: Redirection, target: string, socket?: OpenFile): void {
   const { process } = shell;
   const empties =
     kind === 'write' || kind === 'write-both' || (kind === 'duplicate-out' && !/^(?:\d+|-)$/.test(target));
@@ -93,7 +100,7 @@ function redirect(shell: Shell, { descriptor, kind }: Redirection, target: strin
       }
       if (!/^\d+$/.test(target)) {
         if (kind === 'duplicate-in' || descriptor !== 1) throw new ShellError(`${target}: ambiguous redirect`, 1);
-        process.setFile(1, openPath(process, target, 'write'));
+        process.setFile(1, socket ?? openPath(process, target, 'write'));
         process.setFile(2, process.file(1)?.retain());
         return;
       }
@@ -104,10 +111,10 @@ function redirect(shell: Shell, { descriptor, kind }: Redirection, target: strin
     }
     case 'write-both':
     case 'append-both':
-      process.setFile(1, openPath(process, target, kind === 'write-both' ? 'write' : 'append'));
+      process.setFile(1, socket ?? openPath(process, target, kind === 'write-both' ? 'write' : 'append'));
       process.setFile(2, process.file(1)?.retain());
       return;
     default:
-      process.setFile(descriptor, openPath(process, target, kind === 'overwrite' ? 'write' : kind));
+      process.setFile(descriptor, socket ?? openPath(process, target, kind === 'overwrite' ? 'write' : kind));
   }
 }
