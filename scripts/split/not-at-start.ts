@@ -13,7 +13,7 @@ const byFolder: Readonly<Record<string, string>> = {
   'src/control-plane/controllers/ingress':
     'default-certificate gateway-routes ingress-events ingress-nginx/ ingress-owners ingress-routes ingress-site nginx-objects',
   'src/formats': 'tar template/ yaml/parser yaml/read yaml/scan yaml/write',
-  'src/images': 'add-ons/ agnhost/ apps/demo-servers apps/grpc-health-server nginx/ nodejs/',
+  'src/images': 'add-ons/ agnhost/ apps/demo-servers apps/grpc-health-server nginx/ nodejs/ original-commands',
   'src/kubernetes': 'cel/',
   'src/kubernetes/api':
     'autoscaling/metrics-validation autoscaling/v1-metrics certificates/parse-certificate-request metallb/ resource/device.ts resource/request-policy-validation',

@@ -50,6 +50,7 @@ export * from './sharing.ts';
 export * from './sorted-map.ts';
 export * from './ssl-reason.ts';
 export * from './text.ts';
+export { commandGapIn, commandGapText } from './command-gap.ts';
 export * from './mutex.ts';
 export * from './unified-diff.ts';
 export * from './variable-lines.ts';

@@ -2,11 +2,13 @@ import { encodeText } from '../base/index.ts';
 import { findInImage, folderName, type OriginalImage, type Process, unlessFileError } from '../linux/kernel/index.ts';
 import { distributionOf, readSetting, zoneInFile } from '../linux/lib/index.ts';
 import { recordOf } from './apt-apk-yum/package-records.ts';
+import { findOriginalCommand } from './original-commands.ts';
 
 /** Recognises the original by variables and files, because an image that is built on it inherits those. */
 export const originalImage: OriginalImage = {
   hasTimeZones,
   lacksProcps,
+  findCommand: (system, path) => findOriginalCommand(system, path),
   hasBashAsSh: (process) =>
     findInImage(process.system.spec.imageRoot, '/etc/redhat-release') !== undefined || isBasedOn(process, ['MYSQL']),
   repairsShebang: (realPath) => realPath.includes('/node_modules/'), // npm does so for a package's commands

@@ -50,6 +50,8 @@ const software = new Map<string, Program>([
   ['hello-world', lazyProgram(async () => (await import('./apps/hello-world.ts')).helloWorld)],
   ['named-placeholder', lazyProgram(async () => (await import('./apps/named-placeholder.ts')).namedPlaceholder)],
   ['placeholder-server', lazyProgram(async () => (await import('./apps/placeholder-server.ts')).placeholderServer)],
+  ['placeholder-command', lazyProgram(async () => (await import('./apps/placeholder-command.ts')).placeholderCommand)],
+  ['placeholder-setup', lazyProgram(async () => (await import('./apps/placeholder-command.ts')).placeholderSetup)],
   ['apt', packageManager('apt')],
   ['apt-get', packageManager('apt')],
   ['apk', packageManager('apk')],

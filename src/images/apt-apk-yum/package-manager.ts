@@ -58,6 +58,10 @@ export const yum = defineCommand({
     runRequest(process, 'yum', { words, answer: saysYes || undefined, isDryRun, isQuiet, settings }),
 });
 
+const packageGap = serverText(
+  'drydock: if the name is right, only this lab lacks the package. Do without it, or use a real Docker or cluster.',
+);
+
 async function runRequest(process: Process, manager: Manager, request: PackageRequest): Promise<number> {
   const own = programName(process);
   const { files, spec } = process.system;
@@ -94,7 +98,8 @@ async function runRequest(process: Process, manager: Manager, request: PackageRe
     if (found !== undefined && isInstalled(process, name, found) !== adds) changed.push(name);
   }
   // `apk del .build-deps` names a group of packages.
-  if (adds && missing.length > 0) return fail(`Unable to locate package ${missing.join(', ')}\n${offer}`);
+  if (adds && missing.length > 0)
+    return fail(`Unable to locate package ${missing.join(', ')}\n${offer}\n${packageGap}`);
   const refusal = adds ? refusalOf(process, manager, names, changed) : undefined;
   if (refusal !== undefined) return fail(refusal);
   if (!(await confirm(process, manager, request, request.onlyUpgrades ? [] : changed))) return 1;

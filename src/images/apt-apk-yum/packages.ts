@@ -4,6 +4,7 @@ import type { Layer } from '../image.ts';
 import { commandsIn, script } from '../catalog/base-layers.ts';
 import { nginxFiles } from '../catalog/nginx.ts';
 import type { Process } from '../../linux/kernel/index.ts';
+import { words } from '../../linux/lib/index.ts';
 import { pythonVersion } from '../python/python-version.ts';
 import { pythonFiles } from './python-packages.ts';
 
@@ -27,7 +28,7 @@ const working = {
   'iproute2 iproute': ['ip', 'ss', 'bridge'],
   'bridge-utils': ['brctl'],
   'net-tools': ['ifconfig', 'route', 'arp', 'netstat'],
-  'telnet busybox-extras': ['telnet'],
+  telnet: ['telnet'],
   'netcat-openbsd netcat netcat-traditional nmap-ncat nc': ['nc'],
   'procps procps-ng': ['ps', 'free', 'pidof', 'pgrep', 'pkill', 'uptime', 'top', 'watch', 'sysctl'],
   coreutils: ['paste', 'comm', 'fold'],
@@ -66,16 +67,42 @@ const placeholders = {
   'gnupg gnupg2 gnupg1': ['gpg'],
   'conntrack conntrack-tools': ['conntrack'],
   'gcc-c++': ['g++'],
+  cron: ['cron', 'crontab'],
+  'cronie dcron': ['crond', 'crontab'],
+  supervisor: ['supervisord', 'supervisorctl'],
+  'openssh-server': ['sshd'],
+  'mysql-client default-mysql-client mariadb-client': ['mysql', 'mysqladmin', 'mysqldump'],
+  'sqlite sqlite3': ['sqlite3'],
+  ffmpeg: ['ffmpeg', 'ffprobe'],
+  imagemagick: ['convert', 'identify', 'magick'],
+  graphicsmagick: ['gm'],
+  ghostscript: ['gs'],
+  graphviz: ['dot'],
+  'poppler-utils': ['pdfinfo', 'pdftoppm', 'pdftotext'],
+  'tesseract-ocr': ['tesseract'],
+  'chromium chromium-browser': ['chromium', 'chromium-browser'],
+  'inotify-tools': ['inotifywait'],
+  'pkgconf pkgconfig': ['pkg-config'],
+  binutils: ['ar', 'ld', 'strip'],
+  'uuid-runtime': ['uuidgen'],
+  ncurses: ['tput'],
   ...Object.fromEntries(
-    'git gcc g++ make cmake nano zip unzip sudo htop tree lsof tcpdump traceroute ipset rsync pkg-config'
-      .split(' ')
-      .map((name) => [name, [name]]),
+    words(`git gcc g++ make cmake nano zip unzip sudo htop tree lsof tcpdump traceroute ipset rsync pkg-config autoconf
+      automake bc bison bzip2 clang dirmngr file flex gawk gfortran iperf3 logrotate mtr nasm nmap pandoc patch perl socat
+      strace stress-ng swig tmux wkhtmltopdf xz yq zstd`).map((name) => [name, [name]]),
   ),
 };
 
 /** Libraries, headers, fonts, and what the lab's images have anyway. */
 const withoutEffect =
   /^(?:lib.+|fonts?-.+|ttf-.+|.+-(?:dev|devel|headers)|ca-certificates|tar|gzip|grep|sed|less|gcompat|locales|epel-release|apt-utils|apt-transport-https|software-properties-common|lsb-release|xz-utils)$/;
+
+/** The same, where the name does not show it. */
+const librariesAndData =
+  words(`fontconfig freetype harfbuzz cairo pango pixman giflib jpeg vips glib nss zlib zlib1g musl
+  musl-locales icu icu-libs icu-data-full krb5-libs postgresql-libs sqlite-libs mariadb-connector-c openblas readline
+  locales-all language-pack-en language-pack-ko msttcorefonts-installer shared-mime-info mailcap media-types netbase
+  bash-completion findutils diffutils which`);
 
 const dos2unix = script(String.raw`[ "$1" = -q ] && shift
 case " $*" in *' -'*) echo '${serverText('dos2unix: in this lab, its only option is -q')}' >&2; exit 1 ;; esac
@@ -91,7 +118,7 @@ export const foreignNames: Readonly<Record<Manager, RegExp>> = {
 
 /** The packages that work, for messages. */
 export function workingPackages(manager: Manager): readonly string[] {
-  return [...Object.keys(working), 'python3', 'python3-pip py3-pip'].flatMap(
+  return [...Object.keys(working), 'busybox-extras', 'python3', 'python3-pip py3-pip'].flatMap(
     (names) => names.split(' ').find((name) => !foreignNames[manager].test(name)) ?? [],
   );
 }
@@ -104,6 +131,14 @@ export function findPackage(process: Process, name: string, manager: Manager): S
     return { files: pythonFiles(process, name), content: `the lab's Python ${pythonVersion}` };
   }
   if (name === 'dos2unix') return { files: { '/usr/bin/dos2unix': dos2unix }, content: "the lab's own dos2unix" };
+  if (name === 'busybox-extras') {
+    const files = {
+      '/usr/bin/telnet': { program: 'telnet' },
+      '/usr/sbin/httpd': { program: 'busybox-httpd' },
+      '/bin/busybox-extras': { program: 'busybox' },
+    };
+    return { files, content: "the lab's own telnet, httpd" };
+  }
   const own = commandsOf(working);
   if (own !== undefined) {
     const layers = own.map((command) => ({
@@ -114,14 +149,14 @@ export function findPackage(process: Process, name: string, manager: Manager): S
   }
   const missing = commandsOf(placeholders);
   if (missing !== undefined) {
-    const refusal = script(
-      `echo "\${0##*/}: ${serverText("this is a placeholder. The lab can't run the real program.")}" >&2\nexit 127`,
-    );
-    const files = Object.fromEntries(missing.map((command) => [`/usr/bin/${command}`, refusal]));
+    const refusal = { program: 'placeholder-command' };
+    const files = Object.fromEntries(missing.map((command) => [`${folderOf(command, manager)}/${command}`, refusal]));
     return { files, content: serverText("a placeholder: the lab can't run {0}", missing.join(', ')) };
   }
   if (name !== 'tzdata')
-    return withoutEffect.test(name) ? { files: {}, content: serverText('it has no effect in this lab') } : undefined;
+    return withoutEffect.test(name) || librariesAndData.includes(name)
+      ? { files: {}, content: serverText('it has no effect in this lab') }
+      : undefined;
   const zones = ['UTC', 'Etc/UTC', 'Asia/Kolkata', ...Intl.supportedValuesOf('timeZone')];
   const files = Object.fromEntries(zones.map((zone) => [`/usr/share/zoneinfo/${zone}`, `${zone}\n`]));
   return { files, content: 'time zones for TZ and /etc/localtime' };
@@ -131,7 +166,7 @@ function folderOf(command: string, manager: Manager): string {
   if (command === 'bash') return '/bin';
   if (command === 'fortune' && manager === 'apt') return '/usr/games';
   if (/^(?:tini|su-exec)$/.test(command) && manager === 'apk') return '/sbin';
-  return /^(?:nginx|httpd|apache)/.test(command) ? '/usr/sbin' : '/usr/bin';
+  return /^(?:nginx|httpd|apache|crond?$|sshd|logrotate)/.test(command) ? '/usr/sbin' : '/usr/bin';
 }
 
 function filesBeside(command: string, manager: Manager): Layer {

@@ -1,5 +1,6 @@
-import { createBytePipe, decodeText } from '../../base/index.ts';
+import { commandGapText, createBytePipe, decodeText } from '../../base/index.ts';
 import {
+  baseName,
   DeviceFile,
   type Executable,
   FileError,
@@ -111,6 +112,11 @@ export class NodeChildren {
     while (this.printedBytes < request.printedBytes)
       await parent.block(new Promise<void>((resolve) => (this.onPrinted = resolve)));
     const { found, environment, workingFolder } = findRequested(system, folder, request);
+    if (found.isGap) {
+      // Libraries try optional tools such as git, and go on after ENOENT.
+      parent.post(2, `${commandGapText(baseName(found.args[0] ?? ''))}\n`);
+      throw new FileError('ENOENT');
+    }
     if (this.children.size >= childrenMax) throw new FileError('EAGAIN');
 
     const pipes = request.stdio.map((): number | null => null);

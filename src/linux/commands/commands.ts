@@ -211,7 +211,7 @@ const busybox = defineCommand({
     if (name === undefined)
       await process.print('BusyBox, as the lab has it: its own shell and applets\n\nCurrently defined functions:\n');
     if (name === undefined || name === '--list') return printResult(process, [...Object.keys(applets), 'sh'].sort());
-    const program = commands.get(name);
+    const program = commands.get(name) ?? process.system.findOriginal(`/bin/${name}`, args)?.program;
     if (program === undefined) return process.complain(`${name}: applet not found`, 127);
     const result = becomeProgram(process, { program, args: [name, ...args] });
     return result === 'resident' ? process.block(process.exited) : result;
@@ -250,5 +250,6 @@ export const commands: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['envsubst', lazyProgram(async () => (await import('./envsubst.ts')).envsubst)],
   ['vim', vi],
   ['busybox', busybox],
+  ['busybox-httpd', lazyProgram(async () => (await import('./httpd.ts')).httpd)],
   ...Object.entries(applets),
 ]);

@@ -30,7 +30,7 @@ export { tolerates, warnOfLeniency } from './process/leniency.ts';
 export { NodeProcesses } from './process/node-processes.ts';
 export { DeviceFile, FunctionOutput, OpenFile, SocketEnd, StreamInput, StreamOutput } from './process/open-file.ts';
 export { openPath } from './process/open-path.ts';
-export type { OriginalImage } from './process/original-image.ts';
+export type { OriginalCommand, OriginalImage } from './process/original-image.ts';
 export { PodKernel } from './process/pod-kernel.ts';
 export {
   MemoryLimitError,

@@ -1,10 +1,11 @@
-import { messageOf, serverText } from '../../base/index.ts';
+import { commandGapText, messageOf, serverText } from '../../base/index.ts';
 import type { Clock } from '../../platform/index.ts';
 import { checkMounts } from './check-mounts.ts';
 import type { Container } from './container.ts';
 import { type ContainerConfig, type ExecStreams, RuntimeError } from './cri.ts';
 import type { StoredImage } from './image-service.ts';
 import {
+  baseName,
   DeviceFile,
   type FindResult,
   namedUser,
@@ -79,6 +80,8 @@ export function execCommand(
       `failed to exec in container: failed to start exec "${node.makeId()}": OCI runtime exec failed: exec failed: unable to start container process: ${execErrorText(command, found.error)}: unknown`,
     );
   }
+  // As an error, not an exit code: a liveness probe must not restart a container for what the lab lacks.
+  if (found.isGap) throw new RuntimeError('CommandNotFound', commandGapText(baseName(found.args[0] ?? '')));
   if (node.interpreters.includes(found.program) && !container.isTrustedFor(io))
     throw new RuntimeError('Untrusted', untrustedText);
   const trust = { isGiven: () => container.isTrustedFor(io) };

@@ -95,6 +95,14 @@ it('quotes the error of a program that stays up without a port', async () => {
   expect(await why('localhost:8888', 'KeyError: colour')).toMatch('has not opened any port');
 });
 
+it.each(['alpine crond -f', '--health-cmd lsof --health-interval 100ms --health-retries 1 alpine sleep 999'])(
+  'names a command that only the lab lacks: %s',
+  async (line) => {
+    await run(`docker run -d --name job ${line}`);
+    expect(await why('', 'The lab cannot run')).toMatch('not your mistake');
+  },
+);
+
 it('does not blame a working database for a typo in docker exec', async () => {
   await run('docker run -d --name db redis:7');
   await listens('db');

@@ -187,7 +187,7 @@ const rows: readonly Row[] = [
   },
   {
     script:
-      'printf "a:b:c\\nd:e:f\\n" | cut -d: -f1,3 | tr a-z A-Z | paste 2>/dev/null; echo one two | wc -w | tr -d " "',
+      'printf "a:b:c\\nd:e:f\\n" | cut -d: -f1,3 | tr a-z A-Z | nope 2>/dev/null; echo one two | wc -w | tr -d " "',
     stdout: '2\n',
   },
   {

@@ -1,6 +1,7 @@
-import { message, shortText } from '../../../base/index.ts';
+import { commandGapIn, message, shortText } from '../../../base/index.ts';
 import { lastErrorLine } from '../error-lines.ts';
 import { logFacts } from '../log-facts.ts';
+import { explainCommandGap } from '../mistakes/command-gap.ts';
 import { imageNameOf, serverOf } from '../mistakes/known-images.ts';
 import { soleItem } from '../near-miss/search.ts';
 import { inLog, quote } from '../proofs.ts';
@@ -150,6 +151,7 @@ function responseFinding({ responses, log }: ReportedContainer): Finding | undef
 function healthFinding({ failedCheck, image, name, openPorts, calls }: ReportedContainer): Finding | undefined {
   if (failedCheck === undefined) return undefined;
   const { line } = logFacts(failedCheck.output);
+  const gap = commandGapIn(failedCheck.output);
   const callsOtherPort = calls.some(({ host, port = 0 }) => host.startsWith('127.') && !openPorts.includes(port));
   const more = /(:|command|executable file) not found/.test(line ?? '')
     ? message('The image {0} has no program with this name.', image)
@@ -163,6 +165,7 @@ function healthFinding({ failedCheck, image, name, openPorts, calls }: ReportedC
     ),
     ...(more && { more }),
     short: message('health check fails'),
+    ...(gap && explainCommandGap(gap)),
     ...(line && { proof: quote(message('Its last message'), line) }),
   };
 }

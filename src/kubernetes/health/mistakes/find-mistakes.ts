@@ -1,6 +1,7 @@
 import type { ConfigMap, KubernetesObject, PodSpec, PodTemplateSpec, Secret, StatefulSet } from '../../api/index.ts';
 import { valueInSpec } from '../pod-source.ts';
 import { boundToLoopback, callsLocalhost, serviceVariable, sharedPort } from './addresses.ts';
+import { commandGap } from './command-gap.ts';
 import {
   argumentsAsCommand,
   bashSyntax,
@@ -30,6 +31,7 @@ import { emptyFolder, mistypedFolder } from './server-folders.ts';
 
 /** The table's section for containers. A rule that knows more comes before one that fits the same error. */
 const containerRules: readonly ContainerRule[] = [
+  commandGap,
   unsetVariable,
   rootRefused,
   coveredEtc,

@@ -1,4 +1,8 @@
 import type { Process } from './process.ts';
+import type { System } from './system.ts';
+
+/** What runs in place of a command of the real image: another file, or the lab's program of a name. */
+export type OriginalCommand = { readonly movedTo: string } | { readonly program: string; readonly isGap?: boolean };
 
 /** Facts about the real image behind a process, which the files of the lab's smaller image don't show. */
 export interface OriginalImage {
@@ -6,6 +10,8 @@ export interface OriginalImage {
   hasTimeZones(process: Process): boolean;
   /** True if it lacks ps, top and the other commands of procps. */
   lacksProcps(process: Process): boolean;
+  /** The command that it has at an absolute path where the container has no file. */
+  findCommand(system: System, path: string): OriginalCommand | undefined;
   hasBashAsSh(process: Process): boolean;
   /** True if the real installer of this executable repairs Windows' line end in its `#!` line. */
   repairsShebang(realPath: string): boolean;

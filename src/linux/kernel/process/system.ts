@@ -137,6 +137,8 @@ export interface SystemSpec {
 
 /** An executable that was found and can be run. */
 export interface Executable {
+  /** True if the program only says that the lab lacks this command. */
+  readonly isGap?: boolean | undefined;
   readonly program: Program;
   readonly args: readonly string[];
 }
@@ -387,7 +389,21 @@ export class System {
     if (name === '') return { error: 'not found' };
     const path = this.findInPath(name, searchPath, workingFolder);
     if (path !== undefined) return this.loadExecutable(path, args, 0);
-    return { error: this.findFileInPath(name, searchPath, workingFolder) ? 'permission denied' : 'not found' };
+    if (this.findFileInPath(name, searchPath, workingFolder)) return { error: 'permission denied' };
+    const gaps = candidatesOf(name, searchPath, workingFolder).flatMap((each) => this.findOriginal(each, args) ?? []);
+    return gaps[0] ?? { error: 'not found' };
+  }
+
+  /** Finds a command that only the original image has at this path. A system with hints of its own is no container. */
+  findOriginal(path: string, args: readonly string[], depth = 0): Executable | undefined {
+    const command = this.spec.missingCommandHint ? undefined : this.host.originalImage?.findCommand(this, path);
+    if (command === undefined) return undefined;
+    if ('movedTo' in command) {
+      const found = this.loadExecutable(command.movedTo, args, depth + 1);
+      return 'error' in found ? undefined : found;
+    }
+    const program = this.host.programs.get(command.program);
+    return program && { program, args, isGap: command.isGap };
   }
 
   /** Like findInPath, for a file that need not be executable. */
@@ -395,17 +411,23 @@ export class System {
     return candidatesOf(name, searchPath, workingFolder).find((path) => this.tryFind(path)?.kind === 'file');
   }
 
-  /** Returns the path of a command, like which(1). */
+  /** Returns the path of a command, like which(1). It hides the lab's gaps, so that scripts use their fallbacks. */
   findInPath(name: string, searchPath: string | undefined, workingFolder: string): string | undefined {
-    return candidatesOf(name, searchPath, workingFolder).find((path) => {
+    const candidates = candidatesOf(name, searchPath, workingFolder);
+    const file = candidates.find((path) => {
       const node = this.tryFind(path);
       return node?.kind === 'file' && (node.mode & 0o111) !== 0;
     });
+    const worksWithoutFile = (path: string): boolean => {
+      const found = this.findOriginal(path, [name]);
+      return found !== undefined && !found.isGap && this.tryFind(path) === undefined;
+    };
+    return file ?? candidates.findLast(worksWithoutFile);
   }
 
   private loadExecutable(path: string, args: readonly string[], depth: number): FindResult {
     const node = this.tryFind(path);
-    if (node === undefined) return { error: 'no such file' };
+    if (node === undefined) return this.findOriginal(path, args, depth) ?? { error: 'no such file' };
     if (node.kind === 'folder') return { error: 'is a directory' };
     if (node.kind !== 'file' || (node.mode & 0o111) === 0) return { error: 'permission denied' };
     const line = firstLine(node);
@@ -441,7 +463,8 @@ export class System {
     }
     if (depth >= 4) return { error: 'exec format error' };
     const [interpreter = '', ...options] = line.slice(2).match(/[^ \t]+/g) ?? [];
-    if (this.tryFind(interpreter) === undefined) return { error: 'no interpreter', interpreter };
+    if ((this.tryFind(interpreter) ?? this.findOriginal(interpreter, args, depth)) === undefined)
+      return { error: 'no interpreter', interpreter };
     return this.loadExecutable(
       interpreter,
       [interpreter, ...options, depth === 0 && args[0]?.includes('/') ? args[0] : path, ...args.slice(1)],
@@ -449,7 +472,8 @@ export class System {
     );
   }
 
-  private tryFind(path: string): FileSystemNode | undefined {
+  /** What is at a path, if the user can reach it. */
+  tryFind(path: string): FileSystemNode | undefined {
     if (this.fileSystem === undefined && !this.hasMountNear(path)) {
       const node = findInImage(this.spec.imageRoot, path);
       if (node !== 'unsure') return node;

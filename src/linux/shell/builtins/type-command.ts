@@ -94,7 +94,10 @@ function meaningsOf(shell: Shell, name: string): readonly Meaning[] {
     meanings.push({ kind: 'keyword', description: 'a shell keyword', command: name });
   if (shell.functions.has(name)) meanings.push({ kind: 'function', description: 'a function', command: name });
   if (shell.findBuiltin(name)) meanings.push({ kind: 'builtin', description: 'a shell builtin', command: name });
-  const isRunnable = () => !('error' in shell.process.system.findExecutable([name], '', shell.process.workingFolder));
+  const isRunnable = () => {
+    const found = shell.process.system.findExecutable([name], '', shell.process.workingFolder);
+    return !('error' in found) && !found.isGap;
+  };
   const path = name.includes('/') ? (isRunnable() ? name : undefined) : shell.findInPath(name);
   if (path !== undefined) meanings.push({ kind: 'file', description: path, command: path });
   return meanings;
