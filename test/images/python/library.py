@@ -133,6 +133,7 @@ class Processes(unittest.TestCase):
         done = subprocess.run("cat; echo oops >&2; exit 3", shell=True, input=b"x" * 300_000, capture_output=True)
         self.assertEqual((done.returncode, len(done.stdout), done.stderr), (3, 300_000, b"oops\n"))
         self.assertRaises(FileNotFoundError, subprocess.run, ["nothing"])
+        self.assertEqual(subprocess.check_output(["paste", "-s"], input=b"a\nb\n"), b"a\tb\n")  # has no file
         self.assertRaises(subprocess.TimeoutExpired, subprocess.run, ["sleep", "100"], timeout=0.05)
 
     def test_says_that_it_can_not_fork(self):

@@ -27,15 +27,16 @@ def _fork_exec(args, executables, _close, _keep, cwd, env, stdin, _a, _b, stdout
         raise OSError(errno.ENOSYS, f"preexec_fn: {NO_FORK}")
     folder = os.fsdecode(cwd or ".")
     os.stat(folder)
-    paths = [os.path.join(folder, os.fsdecode(path)) for path in executables]
+    paths = [os.path.abspath(os.path.join(folder, os.fsdecode(path))) for path in executables]
+    # Without a file, the container searches PATH: it also knows the commands of the original image.
+    fallback = os.path.basename(paths[0]) if len(paths) > 1 else paths[0]
     request = {
-        "args": [next((path for path in paths if os.path.isfile(path)), paths[0]), *map(os.fsdecode, args[1:])],
+        "args": [next((path for path in paths if os.path.isfile(path)), fallback), *map(os.fsdecode, args[1:])],
         "env": dict(os.environ) if env is None else dict(os.fsdecode(pair).split("=", 1) for pair in env),
         "cwd": os.path.abspath(folder),
         "stdio": [number if given == -1 else given for number, given in enumerate((stdin, stdout, stderr))],
         "detached": bool(starts_session or before_exec),
     }
-    request["args"][0] = os.path.abspath(request["args"][0])
     pid = scheduler.suspend(lambda: host.js.spawn(json.dumps(request), id(_children)))
     if isinstance(pid, str):
         raise error_of(pid, os.fsdecode(args[0]))
