@@ -55,7 +55,14 @@ export * from './mutex.ts';
 export * from './unified-diff.ts';
 export * from './variable-lines.ts';
 export { otherLanguage, otherLanguageIn, otherLanguageText } from './other-languages.ts';
-export { placeholderFor, placeholderPrefix } from './placeholder-image.ts';
+export { isAbsentImage } from './absent-images.ts';
+export {
+  catalogPlaceholders,
+  placeholderFor,
+  placeholderNamed,
+  placeholderPrefix,
+  placeholderWarning,
+} from './placeholder-image.ts';
 export { systemUse } from './system-use.ts';
 export { strictInitIn } from './strict-init.ts';
 export * from './version.ts';

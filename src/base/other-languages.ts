@@ -39,6 +39,18 @@ const languages: Readonly<Record<string, Readonly<Partial<Record<LanguageSource,
     action: /\/setup-dotnet$/,
   },
   'C or C++': { image: /^gcc$/ },
+  Bun: { image: /^oven\/bun$/ },
+  Clojure: { image: /^clojure$/ },
+  Dart: { image: /^(?:dart|ghcr\.io\/cirruslabs\/flutter)$/ },
+  Deno: { image: /^denoland\/deno$/ },
+  Elixir: { image: /^(?:hexpm\/)?elixir$/ },
+  Erlang: { image: /^erlang$/ },
+  Groovy: { image: /^groovy$/ },
+  Haskell: { image: /^haskell$/ },
+  Julia: { image: /^julia$/ },
+  R: { image: /^(?:r-base|rocker\/.+)$/ },
+  Scala: { image: /^(?:sbtscala|hseeberger)\/scala-sbt$/ },
+  Swift: { image: /^swift$/ },
 };
 
 /** The language that a name belongs to, if the lab can't run it. */

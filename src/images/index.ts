@@ -1,6 +1,7 @@
 export { findAddOnProgram } from './add-ons/programs.ts';
 export { commandsIn, gnuLayer } from './catalog/base-layers.ts';
 export { catalog } from './catalog/catalog.ts';
+export { findPlaceholder } from './find-placeholder.ts';
 export { nameOfFormerDigest } from './former-digests.ts';
 export { createRegistry, type ImageRegistry } from './image-registry.ts';
 export { buildImage, type Image, type ImageConfig, type Layer, toNode } from './image.ts';

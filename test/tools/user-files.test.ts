@@ -54,6 +54,7 @@ describe.skipIf(process.platform !== 'linux')(
         docker cp box:/d . && docker save -o image.tar busybox && etcdctl snapshot save backup.db
         cat d/pack; stat -c '%n %a' d/pack image.tar backup.db`;
         expect(await run(terminal, script)).toEqual([
+          expect.stringContaining('runs only in the lab'),
           'Snapshot saved at backup.db',
           'new',
           'd/pack 444',

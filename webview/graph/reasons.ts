@@ -1,3 +1,4 @@
+import { isPlaceholderNote } from '../../src/kubernetes/health/index.ts';
 import { type App, type Census, kindsInGraph, type PodItem } from '../../src/editor/graph/index.ts';
 import type { GraphReason, GraphReasons } from '../../src/editor/protocol/index.ts';
 import { objectKey } from './object-key.ts';
@@ -37,6 +38,8 @@ export class Reasons {
     this.count = problemCount;
     this.byPod.clear();
     this.byKey.clear();
+    for (const note of this.advice.filter(isPlaceholderNote).filter(isAboutPod))
+      for (const pod of podsOf(note)) this.byPod.set(objectKey(pod), note);
     for (const reason of this.all) {
       this.byKey.set(keyOf(reason), reason);
       if (!isAboutPod(reason)) continue;

@@ -184,6 +184,8 @@ body:not(.uses-docker, .teaches-docker, [data-shows=docker]) [data-view=docker],
 .pod.mark.starting, .pod.mark.done { border-color: var(--app); background: none; }
 .pod.mark.notReady, .pod.mark.waiting { border-color: var(--yellow); background: none; }
 .pod.mark.ending, .pod.mark.deleted, .pod.mark.lost { border-color: var(--muted); background: none; }
+.pod.placeholder { border: 1px dashed var(--app); background: var(--page); }
+.pod.placeholder i { background: none; }
 .pod.mark.broken { border-color: var(--red); background: var(--red); }
 .pod.mark.broken i { width: 7px; height: 7px; background: var(--page); }
 .text[data-subject] b, .text [data-subject], .head[data-subject] .title { text-decoration: underline 2px var(--vscode-focusBorder); text-underline-offset: 2px; }

@@ -74,6 +74,10 @@ export function activate(context: vscode.ExtensionContext): DrydockApi {
   const isYaml = ({ languageId, fileName }: vscode.TextDocument) =>
     ['yaml', 'dockercompose', 'github-actions-workflow', 'helm'].includes(languageId) ||
     fileName.endsWith('_helpers.tpl');
+  const startHelpFor = (document: vscode.TextDocument): void => {
+    if (isYaml(document)) load().startLanguage();
+    if (isYaml(document) || document.languageId === 'dockerfile') load().startImageNotes();
+  };
   /** Brings a panel back after a reload. */
   const restoreWith = (
     viewType: string,
@@ -110,9 +114,7 @@ export function activate(context: vscode.ExtensionContext): DrydockApi {
     restoreWith('drydock.lesson', 'lessonPanel'),
     restoreWith('drydock.read', 'reader'),
     restoreWith('drydock.welcome', 'welcome'),
-    vscode.workspace.onDidOpenTextDocument((document) => {
-      if (isYaml(document)) load().startLanguage();
-    }),
+    vscode.workspace.onDidOpenTextDocument(startHelpFor),
     vscode.window.onDidChangeActiveTextEditor(look),
   );
   status.command = 'drydock.quickMenu';
@@ -120,7 +122,7 @@ export function activate(context: vscode.ExtensionContext): DrydockApi {
   status.show();
   // after activation: handle documents that are already open, and start the cluster if the user wants it at once
   setTimeout(() => {
-    if (vscode.workspace.textDocuments.some(isYaml)) load().startLanguage();
+    vscode.workspace.textDocuments.forEach(startHelpFor);
     look(vscode.window.activeTextEditor);
     if (context.workspaceState.get(ownLayoutKey) !== undefined) load(); // it gives the layout back after the lesson
     if (context.workspaceState.get(panelTerminalKey) !== undefined) void load().terminal.restore();

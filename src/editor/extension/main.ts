@@ -29,6 +29,7 @@ import { initialiseLanguage, t } from './ui/l10n.ts';
 import { sayProblems } from './ui/translate-health.ts';
 import { reach, watchMilestones } from './welcome/walkthrough.ts';
 import { createWorkflowLenses } from './workflows/workflow-commands.ts';
+import { createImageNotes } from './real-cluster/image-notes.ts';
 
 /** The API that activate() returns to tests and other extensions. */
 export interface DrydockApi {
@@ -56,6 +57,7 @@ export interface Main extends Parts {
   answerQuestionsWith: DrydockApi['answerQuestionsWith'];
   readonly remoteFiles: typeof remoteFiles;
   startLanguage(): void;
+  startImageNotes(): void;
   /** Offers the Drydock terminal after kubectl has failed in another one. */
   offerTerminal(): Promise<void>;
   /** Starts the cluster if it is not running. Shows errors to the user. */
@@ -72,10 +74,15 @@ export function createMain(registered: Registered): Main {
   startWatchers(parts);
   followPlanesSetting(parts);
   let hasLenses = false;
+  let hasImageNotes = false;
   return {
     ...parts,
     remoteFiles,
     answerQuestionsWith,
+    startImageNotes() {
+      if (!hasImageNotes) keep(createImageNotes(chosen));
+      hasImageNotes = true;
+    },
     startLanguage() {
       if (!hasLenses) {
         keep(followTypedManifest());

@@ -1,6 +1,7 @@
 import { encodeText, serverText } from '../../base/index.ts';
 import type { Program } from '../../linux/kernel/index.ts';
 import { acceptConnections, reportStartFailure } from '../../linux/lib/index.ts';
+import { refuseMongoRequest } from './mongo-error.ts';
 import { pause } from './pause.ts';
 import { startLikeOriginal } from './placeholder-checks.ts';
 import { flag, serve, text, warnOfUnreadFlags } from './web-app.ts';
@@ -32,7 +33,9 @@ export const placeholderServer: Program = async (process) => {
   // MySQL's clients show an error packet: its length, its number, 255, and the code 1235 (not supported).
   const head = isMysql ? [notice.length + 3, 0, 0, 0, 255, 1235 & 255, 1235 >> 8] : [];
   acceptConnections(process, { port: Number(port), address }, async (connection) =>
-    connection.write(Uint8Array.from([...head, ...encodeText(notice)])),
+    name === 'mongo'
+      ? refuseMongoRequest(connection, notice)
+      : connection.write(Uint8Array.from([...head, ...encodeText(notice)])),
   );
   pause(process);
   return process.exited;

@@ -8,6 +8,8 @@ export const labelNamespaceName = 'kubernetes.io/metadata.name';
 export const labelServiceName = 'kubernetes.io/service-name';
 /** Marks a pod that Drydock has started for a task of its own. The value names the task. */
 export const labelHelper = 'lab.drydock.dev/helper';
+/** With a container's name, the type of a pod's condition. Its message is the program that the lab can't run. */
+export const placeholderConditionPrefix = 'placeholder.lab.drydock.dev/';
 export const labelEndpointSliceManagedBy = 'endpointslice.kubernetes.io/managed-by';
 export const labelHeadlessService = 'service.kubernetes.io/headless';
 export const labelControllerRevisionHash = 'controller-revision-hash';

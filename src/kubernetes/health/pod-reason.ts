@@ -1,6 +1,7 @@
 import type { Pod } from '../api/index.ts';
 import { maskSecrets } from './mask-secrets.ts';
 import { asOldRevision, successorsOf } from './old-revision.ts';
+import { blamePlaceholder } from './placeholders/pod-placeholder.ts';
 import { sourceOf } from './pod-source.ts';
 import type { Reason } from './reason.ts';
 import type { Rule } from './rule.ts';
@@ -60,8 +61,9 @@ export function podReason(pod: Pod, view: HealthView): Reason | undefined {
   const cause = job !== undefined && failureOf(job) !== undefined ? { cause: refOf(job, 'Job') } : {};
   if (waitsBrieflyForClaims(pod, view) || waitsForLeavingPod(pod, view)) return undefined;
   for (const rule of podRules) {
-    const found = rule.find(pod, view, 'Pod');
-    if (found === undefined) continue;
+    const symptom = rule.find(pod, view, 'Pod');
+    if (symptom === undefined) continue;
+    const found = blamePlaceholder(symptom, rule === probeRule, pod, view);
     const next = outdatedJobAdvice(job, view);
     // A fix would change the CronJob, which does not help this pod.
     const outdated = next && { next, fixes: found.fixes.filter(({ kind }) => kind !== 'change') };

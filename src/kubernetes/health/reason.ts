@@ -177,3 +177,7 @@ export type Explanation = Diagnosis & Pick<Reason, 'fixes'>;
 
 /** True if a reason counts as a problem. */
 export const isProblem = ({ health, cause }: Reason): boolean => health !== 'none' && cause === undefined;
+
+/** True for the note about a placeholder. Unlike other advice, every view shows it in place of a healthy state. */
+export const isPlaceholderNote = (reason: Pick<Reason, 'id' | 'health'> | undefined): boolean =>
+  reason?.id === 'placeholder' && reason.health === 'none';

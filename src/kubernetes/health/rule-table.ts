@@ -3,6 +3,7 @@ import { podReason, podRules } from './pod-reason.ts';
 import type { ClusterRule, Rule } from './rule.ts';
 import { accessRule, withHiddenFile } from './access/access-advice.ts';
 import { dockerRule } from './docker/container-reason.ts';
+import { placeholderRule } from './placeholders/cluster-rule.ts';
 import { applicationRule } from './rules/application.ts';
 import { autoscalerRule } from './rules/autoscaler.ts';
 import { claimRule } from './rules/claim.ts';
@@ -78,4 +79,4 @@ export const rules: readonly Rule[] = [
 ];
 
 /** They run after all others. The first reason that explains another one becomes its cause. */
-export const clusterRules: readonly ClusterRule[] = [...damageRules, releaseRule, monitorRule];
+export const clusterRules: readonly ClusterRule[] = [...damageRules, placeholderRule, releaseRule, monitorRule];

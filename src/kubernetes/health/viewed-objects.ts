@@ -173,6 +173,8 @@ export interface HealthView {
   /** The pods of a controller, by its uid. */
   podsOf(controllerUid: string): Iterable<Pod>;
   replicaSetsOf(deployment: Deployment): readonly ReplicaSet[];
+  /** The pods with a placeholder. Another cluster has none. */
+  placeholderPods(): readonly Pod[];
   podsOn(node: string): Iterable<Pod>;
   /** The pods that have a claim among their volumes. */
   podsUsing(claim: KubernetesObject): readonly Pod[];

@@ -67,6 +67,7 @@ export class Container {
       attempt: spec.config.attempt,
       image: spec.config.image,
       imageId: spec.image.state.id,
+      placeholder: spec.image.state.placeholder,
       user: spec.system.spec.user,
       state: 'created',
       createdAtMs: spec.system.nowMs(),

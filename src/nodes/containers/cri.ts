@@ -89,6 +89,8 @@ export interface ImageState {
   readonly sizeBytes: number;
   /** The user that the image names: a name, or numbers such as 65535:65535. Undefined: root. */
   readonly user?: string;
+  /** The program for which the image is only a placeholder. */
+  readonly placeholder?: string | undefined;
 }
 
 /** The runtime refused a request. */
@@ -194,6 +196,8 @@ export interface ContainerState {
   readonly attempt: number;
   readonly image: string;
   readonly imageId: string;
+  /** The program for which the image is only a placeholder. */
+  readonly placeholder?: string | undefined;
   /** Whom the first process starts as. */
   readonly user?: { readonly uid: number; readonly gid: number; readonly groups: readonly number[] };
   readonly state: 'created' | 'running' | 'exited';

@@ -6,7 +6,7 @@ import {
   withOwnImage,
 } from '../../formats/index.ts';
 import type { ImageService, ImageState } from './cri.ts';
-import { buildImage, type Image, type ImageRegistry, nameOfFormerDigest } from '../../images/index.ts';
+import { buildImage, findPlaceholder, type Image, type ImageRegistry, nameOfFormerDigest } from '../../images/index.ts';
 
 /** The images that one node has pulled, by long name. They stay when the runtime restarts. */
 export type ImageStore = Map<string, StoredImage>;
@@ -113,6 +113,7 @@ function toStored(reference: ImageReference, image: Image, isPlaceholder: boolea
       id: `${reference.repository}@${reference.digest ?? image.digest}`,
       tags: Object.freeze(reference.tag === undefined ? [] : [`${reference.repository}:${reference.tag}`]),
       sizeBytes: image.sizeBytes,
+      placeholder: findPlaceholder(image),
       ...(image.config.user === 'root' ? {} : { user: image.config.user }),
     }),
   };

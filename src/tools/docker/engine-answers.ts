@@ -39,11 +39,15 @@ export interface ListedContainer {
   readonly NetworkSettings?: { readonly Networks: object | null };
   readonly SizeRw?: number;
   readonly SizeRootFs?: number;
+  /** The program for which its image is only a placeholder. Known once it has started. */
+  readonly DrydockPlaceholder?: string;
 }
 
 /** GET /containers/ID/json */
 export interface InspectedContainer {
   readonly Id: string;
+  /** The program for which its image is only a placeholder. Known once it has started. */
+  readonly DrydockPlaceholder?: string;
   readonly State: {
     readonly Status: string;
     readonly Running: boolean;

@@ -18,6 +18,7 @@ const view: HealthView = {
   ingressesOf: () => [],
   podsOf: () => [],
   replicaSetsOf: () => [],
+  placeholderPods: () => [],
   podsOn: () => [],
   secretsLabeled: () => [],
   releaseIn: () => undefined,

@@ -59,7 +59,7 @@ function why(line = '', awaited = ''): Promise<string> {
     return `${text}[exit ${exitCode}]`
       .replaceAll(port, '8888')
       .replace(/\d{4}\/\d\d\/\d\d .*/, '…')
-      .replace(/\b172(\.\d+){3}/g, 'IP');
+      .replace(/\b(172|10)(\.\d+){3}/g, 'IP');
   };
   return vi.waitFor(ask, patience);
 }
@@ -422,3 +422,65 @@ it('makes a crash a note for a named namespace, and everywhere after a restart o
   await run('docker run -d --name caller --network yesterday busybox wget db');
   expect(await why('', 'The container db is not running')).toMatch('[exit 1]');
 });
+
+it('names a placeholder that an image is built on, in Compose, in Why? and in a pod', async () => {
+  writeFileSync(path.join(home, 'Dockerfile'), 'FROM mysql:8.4\nENV MYSQL_ROOT_PASSWORD=a\n');
+  writeFileSync(path.join(home, '.dockerignore'), '*\n');
+  const compose = (check: string): void =>
+    writeFileSync(
+      path.join(home, 'compose.yaml'),
+      `name: own\nservices:\n  db: {build: ., image: example.com/own, ports: ["${port}:3306"], ${check}}\n  app: {image: nginx, depends_on: [db]}`,
+    );
+  compose('');
+  for (const command of ['up -d', 'up -d', 'ps'])
+    expect(await run(`docker compose ${command}`)).toContain("db: this lab can't run MySQL");
+  await listens('own-db-1');
+  expect(await why('dockercontainer/own-app-1', 'These apps')).toMatchInlineSnapshot(`
+    "Warning: dockercontainer/own-db-1
+      This is only a placeholder: the lab cannot run MySQL.
+      These apps need it: app.
+      Use your real Docker in an ordinary terminal, or choose “Run on a Real Cluster” for a Compose file.
+
+    Warning: dockercontainer/own-app-1
+      This app uses db, which is only a placeholder: the lab cannot run MySQL.
+      Use your real Docker in an ordinary terminal, or choose “Run on a Real Cluster” for a Compose file.
+      This follows from dockercontainer/own-db-1.
+
+    Problems found for dockercontainer/own-app-1: 1
+    [exit 1]"
+  `);
+  expect(await why('tcp://localhost:8888')).toMatch(/only a placeholder answers.*\[exit 1\]/s);
+  compose('healthcheck: {test: mysqladmin ping, interval: 100ms, retries: 1}');
+  expect(await run('docker compose up --wait')).toContain("is unhealthy: this lab can't run MySQL");
+  await why('', 'Its health check needs the real program');
+
+  onTestFinished(async () => void (await run('kubectl delete pod/own svc/own --now')));
+  await run('docker push example.com/own', 'kubectl run own --image=example.com/own --port=3306 --expose');
+  expect(await why('tcp://own:3306 --from pod/own', 'placeholder answers')).toMatchInlineSnapshot(`
+    "  pod/own
+    → DNS  own → IP
+    → pod/own
+    ✗ port  3306
+      The request arrives, but only a placeholder answers.
+
+    Warning: pod/own
+      This is only a placeholder: the lab cannot run MySQL.
+      It starts, but does none of the real program’s work.
+      Run your project on a real cluster to use it.
+      The editor offers: Run on a real cluster | Open log
+
+    To run such an image, start a real cluster on this computer: Docker Desktop, kind, minikube, k3d, Rancher Desktop.
+    Then click “Run on a real cluster” in the editor, or use your own kubectl in an ordinary terminal:
+      kubectl config get-contexts
+      kubectl --context NAME apply -f FILE
+
+    The request has failed.
+    [exit 1]"
+  `);
+});
+
+it.each([
+  ['swift:5.10', "can't run Swift programs"],
+  ['confluentinc/cp-kafka', 'Use your real Docker'],
+  ['someone/unheard-of', 'needs your real Docker'],
+])('a pull of %s names the limit', async (image, text) => expect(await run(`docker pull ${image}`)).toContain(text));

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { changeFields, stringifyObject } from '../../../src/editor/language/index.ts';
 import { isPodReady } from '../../../src/kubernetes/api/index.ts';
-import { type Reason, viewedResources, withChanges } from '../../../src/kubernetes/health/index.ts';
+import { isPlaceholderNote, type Reason, viewedResources, withChanges } from '../../../src/kubernetes/health/index.ts';
 import { openClinic, say, tell } from './clinic.ts';
 import { press } from './press-fix.ts';
 import { backend, documentsOf, type WrongManifest, wrongManifests } from './wrong-manifests.ts';
@@ -22,17 +22,18 @@ describe('a manifest that fails when it runs', () => {
   beforeAll(async () => {
     const clinic = await openClinic(2);
     const { lab, keeper, client } = clinic;
+    const current = (): readonly Reason[] => keeper.current.filter((reason) => !isPlaceholderNote(reason));
     await clinic.apply(backend);
     await lab.advance(5_000);
     await clinic.apply(cases.flatMap(({ documents }) => documents).join('---\n'));
     await lab.advance(15_000);
     for (let look = 0; look < 12; look++) {
       await lab.advance(3_000);
-      told.push(...keeper.current.filter(({ cause, id }) => cause === undefined && id !== 'name-unknown'));
+      told.push(...current().filter(({ cause, id }) => cause === undefined && id !== 'name-unknown'));
     }
     for (const { name } of cases) await press(clinic, told.findLast((reason) => nameOf(reason) === name)?.fixes[0]);
     await lab.advance(65_000);
-    left = keeper.current;
+    left = current();
     const { items } = await lab.passUntil(client.resource(viewedResources.Pod).list({ namespace: 'default' }));
     const sinceMs = lab.world.clock.nowMs() - 15_000;
     steady = items

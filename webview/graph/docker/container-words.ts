@@ -1,3 +1,4 @@
+import { isPlaceholderNote } from '../../../src/kubernetes/health/index.ts';
 import type { ContainerGroup, ContainerSummary, DockerPicture, OwnLayer } from '../../../src/editor/graph/index.ts';
 import type { GraphPanelMessage, GraphReason } from '../../../src/editor/protocol/index.ts';
 import { translate } from '../../shared/translate.ts';
@@ -23,10 +24,11 @@ const changeSigns = { added: '+', changed: '~', deleted: '−' } as const;
 export function describeContainer(container: ContainerSummary, { hidden, reasons }: DockerScene): ContainerWords {
   const reason = reasons.get(container.name);
   const problem = reason?.health === 'none' ? undefined : reason;
-  const tone = toneOf(container, problem);
+  const isPlaceholder = isPlaceholderNote(reason) && container.state === 'running';
+  const tone = isPlaceholder ? 'ended' : toneOf(container, problem);
   return {
     tone,
-    state: stateText(container),
+    state: isPlaceholder ? translate('placeholder') : stateText(container),
     image: hidden.has('image') ? undefined : container.image,
     listens: hidden.has('port') ? undefined : listeningText(container),
     ports: container.ports.map(({ hostPort, containerPort }) => {

@@ -1,3 +1,4 @@
+import { isPlaceholderNote } from '../../../src/kubernetes/health/index.ts';
 import {
   type Box,
   type Fact,
@@ -52,9 +53,9 @@ export function stateOfBox(box: Box, { isPreview, reasonOf }: Wording): { readon
   if (item === undefined) return absentState(box, isPreview);
   if (box.form === 'planned') return { text: isPreview ? '' : translate('none now'), tone: 'none' };
   const reason = reasonOf(box);
-  if (box.counts !== undefined) return stackState(box, reason);
+  if (box.counts !== undefined && reason?.id !== 'placeholder') return stackState(box, reason);
   const { run } = item;
-  if (reason !== undefined && reason.health !== 'none' && run?.state !== 'ending')
+  if (reason !== undefined && (reason.health !== 'none' || isPlaceholderNote(reason)) && run?.state !== 'ending')
     return { text: reason.short, tone: reason.health };
   if (run !== undefined) return { text: stateWord(run.state, run), tone: podTones[run.state] };
   if (box.form === 'stack' && box.kind === 'ReplicaSet') return { text: translate('old versions'), tone: 'none' };

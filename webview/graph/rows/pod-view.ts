@@ -58,6 +58,7 @@ export function createPodView(uid: string): PodView {
       if (now === seen) return;
       seen = now;
       root.className = `pod ${level} ${look}${isOld ? ' old' : ''}${(fault ?? failure) === undefined ? '' : ' faulty'}${isOpen ? ' open' : ''}${isLit ? ' lit' : ''}${level === 'card' && width < slimMax ? ' slim' : ''}`;
+      root.classList.toggle('placeholder', look === 'ready' && reason?.id === 'placeholder');
       const colour = level === 'mark' ? undefined : colourInName(item.name);
       if (colour !== undefined) root.classList.add(`colour-${colour}`);
       root.style.transform = `translate(${x}px, ${y}px)`;
@@ -101,6 +102,6 @@ function ownClaimOf({ name, owner, uses }: PodItem): string | undefined {
 
 /** A reason knows more than the pod's own state. */
 function lookWith(health: GraphReason['health'], own: PodLook): PodLook {
-  if (own === 'lost' || own === 'ending' || own === 'deleted') return own;
+  if (health === 'none' || own === 'lost' || own === 'ending' || own === 'deleted') return own;
   return health === 'error' ? 'broken' : own === 'starting' ? 'notReady' : own;
 }

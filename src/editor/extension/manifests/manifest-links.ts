@@ -143,7 +143,8 @@ function stateLinks(facts: RowFacts, t: Translate): readonly (Link | undefined)[
   }
   // The state of an Ingress is its address.
   const opens = facts.kind === 'Ingress' && isBrowsable(facts) ? 'drydock.openInBrowser' : 'drydock.openYaml';
-  const plain = link(health && icons[health], text, health ? opens : 'drydock.diff', text);
+  const hasIcon = health !== 'ok' || reason?.id !== 'placeholder';
+  const plain = link(health && hasIcon ? icons[health] : undefined, text, health ? opens : 'drydock.diff', text);
   if (reason === undefined) return [fixAll || realCluster ? optional(plain, ranks.state) : plain];
   return [
     shortened(why('sentence', reason), ranks.sentence, why('short', reason)),

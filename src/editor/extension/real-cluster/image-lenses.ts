@@ -1,14 +1,10 @@
 import type * as vscode from 'vscode';
-import { otherLanguage, placeholderPrefix } from '../../../base/index.ts';
-import { familiarName } from '../../../formats/index.ts';
 import type { Reason } from '../../../kubernetes/health/index.ts';
 import { isOfLesson } from '../manifests/file-namespace.ts';
 import { t } from '../ui/l10n.ts';
+import { imagesInLine, limitOf } from './image-limits.ts';
 
 const kindsWithPods = /^(Pod|Deployment|StatefulSet|DaemonSet|ReplicaSet|ReplicationController|Job|CronJob)$/;
-/** Well-known servers whose images in the lab's catalog are only placeholders. */
-const catalogPlaceholders = /^(mysql|mariadb|mongo|wordpress)$/;
-const imageField = /(?:^|[\s{,])"?image"?: +["']?([^\s"',}]+)/g;
 
 /**
  * A link for the row above a manifest whose lines have an image that the lab can't run. A row above the image would
@@ -23,9 +19,8 @@ export function realClusterLink(
   if (!kindsWithPods.test(kind ?? '') || isOfLesson(document.uri)) return undefined;
   const failedImage = reason?.fixes.find((fix) => fix.kind === 'realCluster')?.image;
   for (let line = lines.first; line <= Math.min(lines.last, document.lineCount - 1); line++) {
-    const [code = ''] = document.lineAt(line).text.split('#', 1);
-    const images = Array.from(code.matchAll(imageField), ([, image = '']) => image);
-    const found = images.find((image) => image === failedImage || isKnownNotToRun(image));
+    const images = imagesInLine(document.lineAt(line).text).map(({ image }) => image);
+    const found = images.find((image) => image === failedImage || limitOf(image) !== undefined);
     if (found === undefined) continue;
     return {
       title: t('Run on a real cluster'),
@@ -35,12 +30,4 @@ export function realClusterLink(
     };
   }
   return undefined;
-}
-
-/** True if the name alone shows that the lab can't run the image. */
-function isKnownNotToRun(image: string): boolean {
-  const name = familiarName(image).replace(/[:@].*/, '');
-  return (
-    image.startsWith(placeholderPrefix) || catalogPlaceholders.test(name) || otherLanguage('image', name) !== undefined
-  );
 }

@@ -1,6 +1,6 @@
 import { type ObjectRef, refKey } from '../../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../../../base/index.ts';
-import { type Fix, isProblem, type Reason } from '../../../kubernetes/health/index.ts';
+import { type Fix, isProblem, type Reason, isPlaceholderNote } from '../../../kubernetes/health/index.ts';
 import { createReasonKeeper, logQuery, type ReasonKeeper } from '../../../kubernetes/health/keeper/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import { followCustomKind } from '../connection/follow-custom-kind.ts';
@@ -99,6 +99,7 @@ export function createReasons(
     const entries = [...byPod, ...own];
     byObject = new Map([
       ...entries,
+      ...entries.filter(([, reason]) => isPlaceholderNote(reason)),
       ...entries.filter(([, { advice, health }]) => advice === undefined || health !== 'none'),
     ]);
     changes.fire();

@@ -20,6 +20,7 @@ export interface DockerReport {
   readonly ports: readonly { readonly hostPort: number; readonly containerPort: number; readonly isRefused: boolean }[];
   readonly openPorts: readonly number[];
   readonly loopbackPorts: readonly number[];
+  readonly placeholder?: string | undefined;
   readonly isOneOff: boolean;
   readonly isStarting: boolean;
   readonly endedShells?: number;
@@ -62,6 +63,7 @@ export const dockerReportSchema: ReturnType<typeof objectOf> = objectOf('What Wh
   ),
   openPorts: listOf('The TCP ports that others can connect to.', int64()),
   loopbackPorts: listOf('The TCP ports that are open only at 127.0.0.1.', int64()),
+  placeholder: text('The program for which its image is only a placeholder.'),
   isOneOff: flag('True for a command or a shell that was run in the foreground, without published ports.'),
   isStarting: flag('True in the first seconds of a run.'),
   endedShells: int64('How many commands of docker exec -i have ended since the lab started. Absent for none.'),

@@ -4,6 +4,7 @@ import { logFacts } from '../log-facts.ts';
 import { explainCommandGap } from '../mistakes/command-gap.ts';
 import { imageNameOf, serverOf } from '../mistakes/known-images.ts';
 import { soleItem } from '../near-miss/search.ts';
+import { withDockerPlaceholder } from '../placeholders/in-docker.ts';
 import { inLog, quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { everyObject, type Rule } from '../rule.ts';
@@ -52,7 +53,8 @@ export function containerReason(container: ReportedContainer, view: HealthView):
     ? undefined
     : (loginFinding(container, others, view) ?? failedCall(container, symptom, others));
   const unopened = port && !isExplained ? { ...port, ...logProof(lastErrorLine(container.log)) } : undefined;
-  const finding = cause ?? unopened ?? symptom ?? (end ? undefined : noteAbout(container, others));
+  const found = cause ?? unopened ?? symptom ?? (end ? undefined : noteAbout(container, others));
+  const finding = withDockerPlaceholder(found, container, others);
   return finding && toReason(container, endsWithNote(container) ? asNote(finding) : finding);
 }
 

@@ -11,6 +11,8 @@ export interface ReportedContainer extends DockerReport {
   readonly name: string;
   readonly image: string;
   readonly state: string;
+  /** The Compose services that it depends on. */
+  readonly dependsOn: readonly string[];
 }
 
 /** A reason without its object and fixes. It is an error unless it says otherwise. */
@@ -27,7 +29,18 @@ export const endsWithNote = ({ end, isOneOff }: ReportedContainer): boolean =>
 export function reportedContainer(object: DockerContainer): ReportedContainer | undefined {
   const { metadata, status, report } = object;
   const name = metadata.labels?.['com.docker.compose.service'] ?? metadata.name;
-  return report && { ...report, ref: refOf(object, 'DockerContainer'), name, image: status.image, state: status.state };
+  const dependsOn =
+    metadata.labels?.['com.docker.compose.depends_on']?.split(',').map((each) => each.replace(/:.*/, '')) ?? [];
+  return (
+    report && {
+      ...report,
+      ref: refOf(object, 'DockerContainer'),
+      name,
+      image: status.image,
+      state: status.state,
+      dependsOn,
+    }
+  );
 }
 
 /** All containers, the running ones first. */

@@ -2,6 +2,8 @@ import { message } from '../../../base/index.ts';
 import type { RequestResult } from '../../api/index.ts';
 import type { RequestPath } from '../paths/hop.ts';
 import { statusHop } from '../paths/http-hops.ts';
+import { needs } from '../placeholders/diagnosis.ts';
+import { placeholderFinding } from '../placeholders/in-docker.ts';
 import type { Reason } from '../reason.ts';
 import type { HealthView } from '../viewed-objects.ts';
 import { containerReason, toReason } from './container-reason.ts';
@@ -36,6 +38,11 @@ export function dockerPath(port: number, result: RequestResult, view: HealthView
   const cause = problemOf({ ...container, ports }, view);
   if (result.error === 'NoConnection')
     return [{ type: 'Client' }, { ...hop, failure: message('The connection is refused.'), cause }];
+  if (container.placeholder !== undefined)
+    return [
+      { type: 'Client' },
+      { ...hop, failure: needs.request, cause: toReason(container, placeholderFinding(container.placeholder)) },
+    ];
   if (result.status === undefined && result.error === undefined) return [{ type: 'Client' }, hop];
   const last = statusHop(result);
   const { status = 500 } = result;

@@ -5,6 +5,7 @@ import {
   type Pod,
   type ResourceRef,
   labelServiceName,
+  placeholderConditionPrefix,
   uidOnNode,
 } from '../../api/index.ts';
 import { byControllerUid, combinedPrefix, type Informer } from '../../client/index.ts';
@@ -32,6 +33,7 @@ const byService = 'service';
 const byNode = 'node';
 const byHost = 'host';
 const byLabel = 'label-pair';
+const byPlaceholder = 'placeholder';
 const byClaim = 'claim';
 const byNameAndAddress = 'name-and-address';
 
@@ -104,6 +106,13 @@ export function createHealthView(sources: HealthSources): HealthView {
       return sets.lister.byIndex(byControllerUid, metadata.uid);
     },
     podsOn: (node) => pods.lister.byIndex(byNode, node),
+    placeholderPods() {
+      if (sources.isOtherCluster) return [];
+      pods.addIndex(byPlaceholder, ({ status }) =>
+        status?.conditions?.some(({ type }) => type.startsWith(placeholderConditionPrefix)) ? 'yes' : undefined,
+      );
+      return pods.lister.byIndex(byPlaceholder, 'yes');
+    },
     podsLabeled(key, value) {
       // Only a cluster with a selector that misses its pods pays for this index.
       pods.addIndex(byLabel, ({ metadata }) => Object.entries(metadata.labels ?? {}).map((label) => label.join('=')));

@@ -3,6 +3,7 @@ import { type Message, message } from '../../../base/index.ts';
 import type { CallPod, ErrorResponse, FailedCall, ObjectRef, RequestResult, RequestUrl } from '../../api/index.ts';
 import { withBlamedField } from '../blamed-field.ts';
 import { isIngressController, matchIngressRule } from '../ingress-rule.ts';
+import { withPlaceholder } from '../placeholders/tried-request.ts';
 import { podReason } from '../pod-reason.ts';
 import type { Reason } from '../reason.ts';
 import { closedGatewayReason, gatewayResponseReason, isProxy } from '../rules/gateway-request.ts';
@@ -81,6 +82,10 @@ export function triedCauses(path: RequestPath, view: HealthView): readonly Reaso
 
 /** The path of a request that was tried. */
 export function triedPath(tried: TriedRequest, view: HealthView): RequestPath {
+  return withPlaceholder(notedHops(tried, view), tried.result, view);
+}
+
+function notedHops(tried: TriedRequest, view: HealthView): RequestPath {
   const hops = triedHops(tried, view);
   const last = hops.at(-1);
   if (last === undefined || last.cause !== undefined) return hops;

@@ -7,6 +7,8 @@ export interface ContainerRecord {
   name: string;
   readonly createdMs: number;
   readonly imageId: string;
+  /** The program for which the image is only a placeholder. */
+  placeholder?: string | undefined;
   readonly config: Omit<CreateRequest, 'HostConfig' | 'NetworkingConfig'>;
   readonly host: CreateRequest['HostConfig'];
   readonly mounts: readonly MountSpec[];

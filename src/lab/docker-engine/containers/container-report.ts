@@ -55,6 +55,7 @@ function reportOf(container: DockerContainer, engine: Engine, hide: (value: stri
     })),
     openPorts,
     loopbackPorts: namespace?.loopbackPorts ?? [],
+    placeholder: record.placeholder,
     isOneOff: isForeground(container) && wanted.length === 0 && (hasOwnCommand || config.OpenStdin),
     isStarting: container.run.isStarting,
     ...(container.endedShells > 0 && { endedShells: container.endedShells }),

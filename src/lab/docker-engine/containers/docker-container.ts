@@ -1,3 +1,4 @@
+import { findPlaceholder } from '../../../images/index.ts';
 import {
   createMutex,
   type Disposable,
@@ -36,6 +37,7 @@ import { checkHealth, type Health } from './health-check.ts';
 import { LogFile } from './log-file.ts';
 import { type PublishedPort, publishPorts } from './published-ports.ts';
 import { RunObserver } from './run-observer.ts';
+import { toImageConfig } from '../run-config.ts';
 
 /** How often files go to disk while a container runs, and how often a folder of the user is compared. */
 const saveMs = 5000;
@@ -158,6 +160,7 @@ export class DockerContainer {
       try {
         this.open = await this.openFiles();
         const { root, layer, mounts } = this.open;
+        record.placeholder = findPlaceholder({ root, config: toImageConfig(record.config) });
         introduceFolders(mounts, running);
         this.joinNetworks();
         const ports = await publishPorts(engine, record, running);

@@ -1,3 +1,5 @@
+import { placeholderWarning } from '../../../base/index.ts';
+import { findPlaceholder } from '../../../images/index.ts';
 import { parseSignal } from '../../../linux/kernel/index.ts';
 import type { DockerContainer } from '../containers/docker-container.ts';
 import { refuse } from '../docker-error.ts';
@@ -15,12 +17,15 @@ const statsMs = 1000;
 
 export const containerRoutes: Routes = {
   'GET /containers/json': listContainers,
-  async 'POST /containers/create'({ containers, images }, call) {
+  async 'POST /containers/create'({ containers, images, hub }, call) {
     const sent = await call.body((json) => json);
     const request = createRequest(sent, 'the body');
     const name = call.text('name').replace(/^\//, '');
+    // A damaged image is reported when the container starts.
+    const placeholder = await hub.toNodeImage(images.get(request.Image)).then(findPlaceholder, () => undefined);
+    const limits = placeholder === undefined ? [] : [placeholderWarning(placeholder)];
     const { id } = await containers.create(name, request, images.get(request.Image), call.folders);
-    call.send(201, { Id: id, Warnings: [...parameterWarnings(call), ...creationWarnings(sent, request)] });
+    call.send(201, { Id: id, Warnings: [...parameterWarnings(call), ...creationWarnings(sent, request), ...limits] });
   },
   async 'POST /containers/prune'(engine, call) {
     const stopped = selected(engine, call).filter(({ isRunning }) => !isRunning);

@@ -1,4 +1,4 @@
-import { otherLanguageIn, otherLanguageText, serverText } from '../../../base/index.ts';
+import { otherLanguageIn, otherLanguageText, serverText, isAbsentImage } from '../../../base/index.ts';
 import { familiarName, ImageError, type ImageReference, parseImageReference } from '../../../formats/index.ts';
 import {
   buildImage,
@@ -17,6 +17,10 @@ import { type ImageFormat, type OciImage, sizeOf } from './oci-image.ts';
 
 const uvText = serverText(
   "uv needs native code, which this lab can't run. Export the locked versions on your computer:\n  uv export --no-dev --no-hashes --no-emit-project -o requirements.txt\nThen use the python image and pip, and start the app without `uv run`:\n  COPY requirements.txt .\n  RUN pip install -r requirements.txt",
+);
+
+const absentText = serverText(
+  'this lab can\'t run this image. Use your real Docker in an ordinary terminal, or "Run on a Real Cluster" in VS Code',
 );
 
 /** The lab's own images all have this date, so that their ids are the same for everybody. */
@@ -136,6 +140,7 @@ export class Hub {
       const language = otherLanguageIn(error.message);
       if (language !== undefined) refuse(404, `${familiarName(repository)}: ${otherLanguageText(language)}`);
       if (/\/astral(?:-sh)?\/uv$/.test(repository)) refuse(404, `${familiarName(repository)}: ${uvText}`);
+      if (isAbsentImage(familiarName(repository))) refuse(404, `${familiarName(repository)}: ${absentText}`);
       const meant = /did you mean (\S+)\?/.exec(error.message)?.[1];
       const tags = this.repositories().get(repository);
       if (tags !== undefined)
@@ -152,7 +157,7 @@ export class Hub {
         404,
         meant === undefined
           ? serverText(
-              "{0} or may require 'docker login'. The lab is offline. It has the images that docker search finds",
+              "{0} or may require 'docker login'. The lab is offline. It has the images that docker search finds. Any other public image needs your real Docker",
               denied,
             )
           : serverText("{0} or may require 'docker login'. Did you mean {1}?", denied, meant),

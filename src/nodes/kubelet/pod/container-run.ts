@@ -22,6 +22,7 @@ export function runOf(
     containerId,
     image: state?.image ?? spec?.image ?? '',
     imageId: state?.imageId ?? imageId,
+    placeholder: state?.placeholder,
     user: user && sharedUser({ linux: { uid: user.uid, gid: user.gid, supplementalGroups: [...user.groups] } }),
     startedAtMs: state?.startedAtMs ?? nowMs,
     ...(state?.state !== 'exited'

@@ -20,6 +20,8 @@ export interface ContainerRun {
   readonly containerId: string;
   readonly image: string;
   readonly imageId: string;
+  /** The program for which the image is only a placeholder. */
+  readonly placeholder?: string | undefined;
   readonly user?: ContainerUser | undefined;
   readonly startedAtMs: number;
   readonly finishedAtMs?: number;

@@ -8,6 +8,7 @@ import {
   type PodCondition,
   type PodStatus,
   qosClass,
+  placeholderConditionPrefix,
 } from '../../../kubernetes/api/index.ts';
 import { type ContainerFacts, containerSpec, type PodFacts, terminatedState } from './pod-facts.ts';
 import { resourcesIn } from './resize.ts';
@@ -105,7 +106,9 @@ function buildConditions(
 ): readonly PodCondition[] {
   const containersReady = containersReadyVerdict(facts, phase, statuses);
   const conditions: PodCondition[] = [];
-  for (const condition of before ?? []) if (!ownConditions.has(condition.type)) conditions.push(condition);
+  for (const condition of before ?? [])
+    if (!ownConditions.has(condition.type) && !condition.type.startsWith(placeholderConditionPrefix))
+      conditions.push(condition);
   const add = (type: string, verdict: Verdict) => conditions.push(withTimes(type, verdict, before, generation, nowMs));
   if (facts.failure?.isDisruption === true && !conditions.some(({ type }) => type === 'DisruptionTarget'))
     add('DisruptionTarget', { status: 'True', reason: 'TerminationByKubelet', message: facts.failure.message });
@@ -116,6 +119,11 @@ function buildConditions(
   add('Ready', readyVerdict(facts.pod, containersReady));
   add('ContainersReady', containersReady);
   add('PodScheduled', yes);
+  for (const container of facts.containers) {
+    const run = container.phase.type === 'waiting' ? container.newestRun : container.phase.run;
+    if (run?.placeholder !== undefined)
+      add(placeholderConditionPrefix + container.name, { status: 'True', message: run.placeholder });
+  }
   return conditions;
 }
 

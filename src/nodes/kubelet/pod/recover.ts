@@ -1,4 +1,4 @@
-import { parseOptionalTime, type PodStatus } from '../../../kubernetes/api/index.ts';
+import { parseOptionalTime, type PodStatus, placeholderConditionPrefix } from '../../../kubernetes/api/index.ts';
 import type { ContainerFacts, ContainerRun } from './pod-facts.ts';
 
 /**
@@ -30,6 +30,7 @@ export function recoverContainers(
       containerId,
       image: old.image,
       imageId: old.imageID,
+      placeholder: status?.conditions?.find(({ type }) => type === placeholderConditionPrefix + old.name)?.message,
       user: old.user,
       startedAtMs: parseOptionalTime(terminated?.startedAt ?? running?.startedAt) ?? nowMs,
       finishedAtMs: parseOptionalTime(terminated?.finishedAt) ?? nowMs,

@@ -42,12 +42,17 @@ export const imageActions = {
     summary: 'Save one or more images to a tar archive (streamed to STDOUT by default)',
     usage: 'IMAGE [IMAGE...]',
     flags: { output: flag.text('Write to a file, instead of STDOUT', { short: 'o' }) },
-    async run({ engine, machine }, { output }, names) {
+    async run({ engine, machine, warn }, { output }, names) {
       if (output === '' && machine.output.isTerminal)
         throw new Error('cowardly refusing to save to a terminal. Use the -o flag or redirect');
       if (output !== '') await checkOutputFolder(machine.files, output);
       const archive = await readAnswer(await engine.open('GET', '/images/get', { query: { names } }));
       await (output === '' ? machine.output.write(archive) : machine.files.write(output, archive, 0o600, 'name'));
+      await warn(
+        machine.errors.t(
+          'hint: An image of the lab runs only in the lab. For a real Docker or cluster, build or pull it with your real Docker.',
+        ),
+      );
     },
   }),
   load: dockerCommand({

@@ -8,7 +8,15 @@ import { indexFlag, runningMember } from './compose-exec-run.ts';
 import { chooseServices, loadProject } from './compose-project.ts';
 import { printPrefixed } from './compose-reports.ts';
 import { anyServices, prefixFlags } from './compose-up.ts';
-import { allMembers, composeLabel, logName, type Member, membersOf, projectFilter } from './project-containers.ts';
+import {
+  allMembers,
+  composeLabel,
+  logName,
+  type Member,
+  membersOf,
+  projectFilter,
+  warnOfPlaceholder,
+} from './project-containers.ts';
 
 const { format, quiet } = listFlags;
 const all = flag.boolean('Also show what is stopped', { short: 'a' });
@@ -47,6 +55,7 @@ export const composeViews = {
       }));
       const layout = { ...containerLayout, columns: 'Name Image Command Service RunningFor Status Ports' };
       await printRows(docker, layout, { format, quiet }, rows);
+      if (!quiet && !docker.given.has('format')) for (const member of members) await warnOfPlaceholder(docker, member);
     },
   }),
   logs: dockerCommand({

@@ -13,7 +13,14 @@ import { noProgress } from '../output/show-progress.ts';
 import type { ComposeProject } from './compose-project.ts';
 import { composeWarning, reportState, reportStep } from './compose-reports.ts';
 import type { ComposeService } from './compose-service.ts';
-import { allMembers, composeLabel, composeLabels, type Member, stopMembers } from './project-containers.ts';
+import {
+  allMembers,
+  composeLabel,
+  composeLabels,
+  type Member,
+  stopMembers,
+  warnOfPlaceholder,
+} from './project-containers.ts';
 
 export interface BuildChoices {
   readonly args?: object;
@@ -136,7 +143,10 @@ export async function convergeService(
         await docker.engine.delete(`/containers/${member.Id}`);
         await docker.engine.post(`/containers/${id}/rename`, { name: nameOf(member.number) });
       });
-    else if (member.State === 'running') await reportState(docker, `Container ${member.name}`, 'Running');
+    else {
+      if (member.State === 'running') await reportState(docker, `Container ${member.name}`, 'Running');
+      await warnOfPlaceholder(docker, member);
+    }
   }
   for (let added = 1; added <= replicas - members.length; added++) {
     const number = (members.at(-1)?.number ?? 0) + added;

@@ -1,9 +1,10 @@
+import { placeholderWarning } from '../../../base/index.ts';
 import type { Docker } from '../docker-command.ts';
 import type { ListedContainer, TextMap } from '../engine-answers.ts';
 import { ifFound } from '../engine-client.ts';
 import { filtersQuery } from '../output/format-rows.ts';
 import { chooseServices, type ComposeProject } from './compose-project.ts';
-import { reportState, reportStep } from './compose-reports.ts';
+import { reportState, reportStep, composeWarning } from './compose-reports.ts';
 
 /** A container of a project. Compose keeps everything that it knows in labels. */
 export interface Member extends ListedContainer {
@@ -137,7 +138,8 @@ export async function awaitCondition(docker: Docker, { Id, name, service }: Memb
   const report = (state: string) => reportState(docker, `Container ${name}`, state);
   await report('Waiting');
   for (; ; await docker.machine.clock.sleep(lookAgainMs)) {
-    const { Status, ExitCode, Health } = (await docker.engine.inspect(Id)).State;
+    const { State, DrydockPlaceholder: placeholder } = await docker.engine.inspect(Id);
+    const { Status, ExitCode, Health } = State;
     if (condition === 'service_completed_successfully') {
       if (Status !== 'exited') continue;
       if (ExitCode === 0) return report('Exited');
@@ -151,10 +153,16 @@ export async function awaitCondition(docker: Docker, { Id, name, service }: Memb
       throw new Error(`${isStrict ? 'dependency failed to start: ' : ''}container ${name} ${problem}`);
     };
     if (Status === 'exited') return fail(`exited (${ExitCode})`);
-    if (Health?.Status === 'unhealthy') return fail('is unhealthy');
+    if (Health?.Status === 'unhealthy')
+      return fail(placeholder ? `is unhealthy: ${placeholderWarning(placeholder)}` : 'is unhealthy');
     if (!Health && isStrict) return fail('has no healthcheck configured');
     if (Health ? Health.Status === 'healthy' : Status === 'running') return report('Healthy');
   }
+}
+
+/** Says so if a container is only a placeholder. For a new container, the engine does that. */
+export async function warnOfPlaceholder(docker: Docker, { service, DrydockPlaceholder }: Member): Promise<void> {
+  if (DrydockPlaceholder) await composeWarning(docker, `${service}: ${placeholderWarning(DrydockPlaceholder)}`);
 }
 
 const needs = (member: Member, other: Member) => member.dependsOn.some(([service]) => service === other.service);
