@@ -57,7 +57,7 @@ body:not([data-shows=objects]) .show-all.no-apps, :is([data-shows=request], [dat
 body:not(.uses-docker, .teaches-docker, [data-shows=docker]) [data-view=docker], .other-cluster [data-view=docker] { display: none; }
 .notice.outage:not(.expected) { box-shadow: inset 3px 0 var(--red); }
 .notice.outage button { flex: none; }
-.notice.context > span { flex: 1 1 240px; }
+.notice.context > span { flex: auto; }
 .notice.context { flex-wrap: wrap; row-gap: 4px; box-shadow: inset 3px 0 var(--yellow); overflow-wrap: anywhere; }
 .notice { display: flex; align-items: center; gap: 12px; flex: none; min-height: 36px; padding: 4px 12px; border-bottom: 1px solid var(--line); }
 .trust, .faults { border-bottom-color: var(--yellow); justify-content: space-between; }

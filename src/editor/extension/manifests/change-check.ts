@@ -2,6 +2,7 @@ import { apiVersionOf, hasReason, type JSONSchemaProps, type KubernetesObject } 
 import type { Clock } from '../../../platform/index.ts';
 import { findDefinitions, type ServedResource } from '../connection/discovery.ts';
 import type { ClusterSession } from '../connection/session.ts';
+import { keepBuiltImages } from '../real-cluster/built-images.ts';
 import { annotatedManifestOf, hasUnappliedChanges } from './unapplied-changes.ts';
 
 /** A manifest and its object. */
@@ -61,7 +62,7 @@ export class ChangeCheck {
     if (session.other !== undefined && resource.group === '' && resource.kind === 'Secret') return false;
     if (this.read?.watched !== object) this.read = { watched: object, whole: this.readWhole(compared) };
     const [body, live] = await Promise.all([compared.readBody(), this.read.whole]);
-    return hasUnappliedChanges(body, live, customDefaultsOf(session, resource));
+    return hasUnappliedChanges(keepBuiltImages(body, live), live, customDefaultsOf(session, resource));
   }
 
   /** Watches leave out managedFields, and on a real cluster also kubectl's annotation. */

@@ -54,7 +54,7 @@ export interface ManifestActions {
   remove(session: ClusterSession, manifests: readonly ManifestInFile[]): Promise<void>;
 }
 
-export interface ApplyOptions {
+export interface ApplyOptions extends Pick<SendOptions, 'replacesBuilds'> {
   /** Also takes fields that other managers own, without asking. */
   readonly force?: boolean;
 }
@@ -96,7 +96,7 @@ export function createManifestActions(
       const { result, warning } =
         options.force === true
           ? await sendManifest(session, target, { ...options, onWarning }, command)
-          : await sendOrAsk(session, target, { onWarning }, command);
+          : await sendOrAsk(session, target, { ...options, onWarning }, command);
       refused.remove(refOfFile(file, session));
       rememberAppliedFile(refOfFile(file, session), file.uri);
       return {

@@ -22,6 +22,7 @@ import {
 import { byLesson, ownersCheck } from '../../lessons/index.ts';
 import type { ServedResource } from '../connection/discovery.ts';
 import type { ClusterSession } from '../connection/session.ts';
+import { keepBuiltImages } from '../real-cluster/built-images.ts';
 
 /** The command of each change that a lesson's clean-up makes. */
 export const lessonCleanUp = `${byLesson}clean up`;
@@ -52,6 +53,8 @@ export function targetIn(
 export interface SendOptions {
   /** Also changes fields that other managers own. Without it, they cause an error that `isOwnershipConflict` knows. */
   readonly force?: boolean;
+  /** Sends the images as they are, also if the object runs builds of them from Run on a Real Cluster. */
+  readonly replacesBuilds?: boolean;
   readonly dryRun?: 'All';
   /** Gets the server's warnings. One may come several times. */
   readonly onWarning?: (warning: string) => void;
@@ -87,7 +90,7 @@ export async function sendManifest(
   const place = namespace === undefined ? {} : { namespace };
   const { namespace: _, ...metadata } = { ...body.metadata };
   const manifest = { ...body, metadata: { ...metadata, ...place } };
-  const { force: __, onWarning, ...dryRun } = options;
+  const { force: __, replacesBuilds, onWarning, ...dryRun } = options;
   const where = { group: resource.group, version: resource.version, resource: resource.resource, ...place };
   const write: Write = (request) =>
     transport.request({
@@ -107,7 +110,8 @@ export async function sendManifest(
   const read = () => transport.request({ verb: 'get', ...where, name, query: dryRun }) as Promise<KubernetesObject>;
   for (let tries = 1; ; tries++)
     try {
-      return await applyTo(await unlessGone(read()), manifest, write, options);
+      const live = await unlessGone(read());
+      return await applyTo(live, replacesBuilds ? manifest : keepBuiltImages(manifest, live), write, options);
     } catch (error) {
       if (tries === triesMax || isOwnershipConflict(error) || !hasReason(error, 'Conflict', 'AlreadyExists'))
         throw error;

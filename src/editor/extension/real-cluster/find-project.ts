@@ -26,7 +26,8 @@ export async function findProject(
   const tools = { manifests: t('Manifests'), kustomize: 'Kustomize', chart: 'Helm', compose: 'Docker Compose' };
   const picked = await vscode.window.showQuickPick(
     projects.map((project) => ({
-      label: pathArgument(root, project.type === 'manifests' ? project.folder : project.files[0].file),
+      label:
+        project.type === 'manifests' ? `${path.basename(project.folder)}/` : pathArgument(root, project.files[0].file),
       description: tools[project.type],
       project,
     })),

@@ -7,6 +7,7 @@ import { isJsonObject } from '../../../kubernetes/api/index.ts';
 import { valueAt } from '../../graph/index.ts';
 import { isIn } from '../other-cluster/contexts.ts';
 import { t } from '../ui/l10n.ts';
+import { builtImageName } from './built-images.ts';
 import type { Source } from './find-source.ts';
 import { foldersUpTo, type ProjectFile, parseProjectFile, pathArgument } from './project-files.ts';
 
@@ -50,15 +51,14 @@ export async function planBuilds(
   const named = own.map(({ repository }) => recipeNamed(recipes, path.posix.basename(repository)));
   const paired = named.map((recipe) => (named.indexOf(recipe) === named.lastIndexOf(recipe) ? recipe : undefined));
 
-  const time = new Date(nowMs).toISOString().replace(/\D/g, '');
   const builds: ImageBuild[] = [];
-  for (const [index, { image, repository }] of own.entries()) {
+  for (const [index, { image }] of own.entries()) {
     const unused = recipes.filter((each) => !paired.includes(each));
     const isOwn = named[index] !== undefined || labImages.includes(image);
     const recipe = paired[index] ?? (await pickRecipe(image, isOwn ? recipes : unused));
     paired[index] = recipe;
     if (recipe === undefined) continue;
-    const builtImage = `${repository}:drydock-${time}-${index}`;
+    const builtImage = builtImageName(image, nowMs);
     builds.push({ image, builtImage, dockerfile: recipe.dockerfile, context: recipe.context });
   }
   return builds;

@@ -78,10 +78,10 @@ function buildLines({ builds }: ApplyPlan, cluster: LocalCluster): readonly (str
         : `• ${image} ← ${t('{0}, with the build context {1}', dockerfile, `${context}/`)}`,
     ),
     dockerHostNote(),
-    load === undefined
-      ? t('{0} uses the images of its own Docker, so nothing is loaded.', cluster.tool)
-      : t('They reach the cluster with: {0}', commandText(load)),
-    t('The pods get a new tag and imagePullPolicy: IfNotPresent. Your files stay as they are.'),
+    ...(load === undefined
+      ? [t('{0} uses the images of its own Docker, so nothing is loaded.', cluster.tool)]
+      : [t('They reach the cluster with:'), `• ${commandText(load)}`]),
+    t('The pods get a new tag and {0}. Your files stay as they are.', 'imagePullPolicy: IfNotPresent'),
   ];
 }
 

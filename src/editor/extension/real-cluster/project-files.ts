@@ -6,6 +6,7 @@ import { type FileTool, toolOfFile } from '../../language/index.ts';
 import { isOfLesson } from '../manifests/file-namespace.ts';
 import { isIn } from '../other-cluster/contexts.ts';
 import { t } from '../ui/l10n.ts';
+import { showWarning } from '../ui/notifications.ts';
 import { readSmallFile } from '../ui/user-text.ts';
 
 /** A file that says how to build or run an app. */
@@ -24,14 +25,16 @@ const dockerfileName = /^(?!.*\.(dockerignore|md)$)((docker|container)file([._-]
 
 /**
  * Lists such files in an open folder, without following links. It leaves out lessons, and the folders of tools and
- * dependencies unless they lead to `wanted`.
+ * dependencies unless they lead to `wanted`. Of a huge folder it lists nothing, and says so.
  */
 export async function listProjectFiles(root: string, wanted: string): Promise<readonly ProjectFile[]> {
   const found: ProjectFile[] = [];
   const folders = [root];
   for (const folder of folders) {
-    if (folders.length > foldersMax)
-      throw new Error(t('{0} has more than {1} folders. Open only the folder of your project.', root, foldersMax));
+    if (folders.length > foldersMax) {
+      void showWarning(t('{0} has more than {1} folders. Open only the folder of your project.', root, foldersMax));
+      return [];
+    }
     // A database in a container often owns the folder of its data.
     const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
     if (isInLesson(folder) || entries.some(({ name }) => name === 'lesson.yaml')) continue;

@@ -25,7 +25,7 @@ export async function runCompose(tools: Tools, { folder, files }: Project): Prom
     commandText(up),
     dockerHostNote(),
     unsavedNote(folder, []),
-    t('If it also runs in the lab, free its ports first: type docker compose down in the Drydock terminal.'),
+    t('If it also runs in the lab, free its ports first: type {0} in the Drydock terminal.', 'docker compose down'),
     t('Real containers can reach your network and your files.'),
   ];
   const detail = notes.filter(Boolean).join('\n\n');

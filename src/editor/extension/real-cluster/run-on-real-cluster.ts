@@ -126,9 +126,7 @@ async function previewAndRun(
         tools.graph.show();
         await applyObjects(tools, plan, allowed, terminal);
         if (plan.builds.length > 0)
-          terminal.print(
-            t('After a change, use Run on a Real Cluster again. Apply alone does not use the built images.'),
-          );
+          terminal.print(t('After you change the code, use Run on a Real Cluster again. Apply builds nothing.'));
       }),
     );
   } catch (error) {

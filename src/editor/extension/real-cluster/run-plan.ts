@@ -40,7 +40,7 @@ export async function applyObjects(
     signal.throwIfAborted();
     const ref = refOfFile(file, session);
     if (plan.repeatedJobs.some((job) => refKey(job) === refKey(ref))) await deleteJob(session, ref);
-    for (const outcome of await manifests.apply(session, [file])) {
+    for (const outcome of await manifests.apply(session, [file], { replacesBuilds: true })) {
       const hasFailed = outcome.result === 'failed';
       print(`${outcome.name} ${outcome.result}${hasFailed && outcome.message ? `: ${outcome.message}` : ''}`);
       if (hasFailed) throw new vscode.CancellationError(); // the apply has reported it

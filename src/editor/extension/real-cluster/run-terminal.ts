@@ -9,7 +9,7 @@ import { type Command, findRealProgram, realEnvironment } from './real-programs.
 
 /** The terminal of one run. It has no shell. */
 export interface RunTerminal {
-  /** Aborts at Ctrl+C, and when the terminal is closed. */
+  /** Aborts at Ctrl-C, and when the terminal is closed. */
   readonly signal: AbortSignal;
   print(line: string): void;
   /** Checks for a real Docker, and runs commands up to the first failure. Resolves with the last one's output. */
@@ -26,7 +26,7 @@ let last: { readonly terminal: vscode.Terminal; isRunning: boolean } | undefined
 export async function inRunTerminal<T>(name: string, work: (terminal: RunTerminal) => Promise<T>): Promise<T> {
   if (last?.isRunning) {
     last.terminal.show();
-    throw new Error(t('The last run has not ended. Wait for it, or press Ctrl+C in its terminal.'));
+    throw new Error(t('The last run has not ended. Wait for it, or press Ctrl-C in its terminal.'));
   }
   last?.terminal.dispose();
 
@@ -102,7 +102,7 @@ async function runWithDocker(commands: readonly Command[], options: RunOptions):
   if (engine.exit !== 0) throw new Error(t('Your Docker does not answer. Start it, and try again.'));
   if (engine.output.includes('Drydock'))
     throw new Error(
-      t('Your docker uses the lab’s engine. Change DOCKER_HOST or Docker’s context, and restart VS Code.'),
+      t('Your docker uses the lab’s engine. Change {0} or Docker’s context, and restart VS Code.', 'DOCKER_HOST'),
     );
 
   let lastOutput = '';

@@ -99,6 +99,7 @@ export async function openWindow({ home, host }: Lab, admin: Entry) {
   return {
     lab,
     chosen,
+    tools,
     events,
     asked,
     target: (await open({ home, admin }, 'kind-study')).session,

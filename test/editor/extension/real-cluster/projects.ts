@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { setFolderNamespace } from '../../../../src/editor/extension/manifests/file-namespace.ts';
+import { sendManifest, targetIn } from '../../../../src/editor/extension/manifests/send-manifest.ts';
 import { forwardToBrowser } from '../../../../src/editor/extension/objects/forward-to-browser.ts';
 import { createForwards } from '../../../../src/editor/extension/objects/port-forward-menu.ts';
 import { findRealProgram, realEnvironment } from '../../../../src/editor/extension/real-cluster/real-programs.ts';
@@ -76,7 +77,8 @@ export function describeProjects(lab: Parameters<typeof openWindow>[0], admin: E
           "kind-study: Apply k8s/?
         Your real Docker builds:
         • me/shop ← ./Dockerfile
-        They reach the cluster with: kind load docker-image --name=study IMAGE
+        They reach the cluster with:
+        • kind load docker-image --name=study IMAGE
         The pods get a new tag and imagePullPolicy: IfNotPresent. Your files stay as they are.
         Namespace project-1: Secret db · Service web · Deployment web, db
         Missing namespaces will be created: project-1
@@ -122,6 +124,31 @@ export function describeProjects(lab: Parameters<typeof openWindow>[0], admin: E
       expect(JSON.stringify(await get('migrate', 'Job', 'batch/v1'))).toContain(after?.image);
     });
 
+    it('keeps its build at a later Apply, until the file names another tag', async () => {
+      const { runAt, target, get, containerOf } = await openProject(shop);
+      await runAt('.');
+      const built = await containerOf('web');
+      const { namespace } = (await get('web')).metadata;
+      const resource = await target.resourceOf(web);
+      await sendManifest(target, targetIn(target, resource, web as never, namespace), {});
+      expect(await containerOf('web')).toEqual(built);
+      await sendManifest(
+        target,
+        targetIn(target, resource, deployment('web', { image: 'me/shop:2' }) as never, namespace),
+        {},
+      );
+      expect((await containerOf('web'))?.image).toBe('me/shop:2');
+    });
+
+    it('applies nothing after an object that is refused', async () => {
+      const { runAt, tools, get } = await openProject(shop);
+      const refusal = { name: 'Secret/db', result: 'failed', message: 'invalid' };
+      vi.spyOn(tools.manifests, 'apply').mockResolvedValueOnce([refusal as never]);
+      await expect(runAt('.')).rejects.toThrow(CancellationError);
+      expect(screen.terminal).toMatch('Secret/db failed: invalid\r\nStopped.');
+      await expect(get('web')).rejects.toThrow('not found');
+    });
+
     it('pairs images with Dockerfiles, asks about the rest, and keeps names as text', async () => {
       const images = ['--privileged', 'shop-api:1', 'front', 'odd', 'grafana/grafana'];
       const { runAt, calls } = await openProject({
@@ -152,7 +179,7 @@ export function describeProjects(lab: Parameters<typeof openWindow>[0], admin: E
       await expect(get('db', 'Secret', 'v1')).rejects.toThrow('not found');
     });
 
-    it('refuses a second run meanwhile, and ends the build at Ctrl+C', async () => {
+    it('refuses a second run meanwhile, and ends the build at Ctrl-C', async () => {
       const { runAt, calls } = await openProject(shop, '[ $1 = version ] || { echo pid $$; exec /bin/sleep 60; }');
       const running = runAt('.');
       await expect.poll(() => screen.terminal, { timeout: 20_000 }).toMatch('pid');

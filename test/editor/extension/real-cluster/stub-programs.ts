@@ -13,7 +13,7 @@ export function writeStubPrograms(folder: string, script = ''): { calls(): strin
   return {
     calls: () =>
       readFileSync(log, 'utf8')
-        .replace(/:drydock-[\d-]+/g, ':TAG')
+        .replace(/:\w+-drydock-\d+/g, ':TAG')
         .split('\n')
         .slice(0, -1),
   };
