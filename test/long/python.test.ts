@@ -119,12 +119,26 @@ END`);
     expect(await sh(serve(command, `${url} -o /dev/null -w '%{http_code} '`))).toMatch(/200 exit \d+\n$/);
   });
 
+  it.each([
+    ['fastapi', 'uvicorn fastapi_app:app', '[{"count":42,"note":"a"},422,200]'],
+    ['fastapi-pydantic-1', 'uvicorn fastapi_app:app', '[{"count":42,"note":"a"},422,200]'],
+    ['flask', 'gunicorn flask_app:app', '&lt;'],
+  ])('runs a pip freeze of 2023: %s', async (name, command, answer) => {
+    const read = (file: string) => [file, readFileSync(new URL(`testdata/freeze/${file}`, import.meta.url), 'utf8')];
+    const files = Object.fromEntries([`${name}.txt`, 'fastapi_app.py', 'flask_app.py'].map(read));
+    const sh = await shell({ image: 'python:3.11-slim', workingDir: '/app', mounts: [filesMount('/app', files)] });
+    expect(await sh(`pip install -r ${name}.txt`)).toMatch(/is installed instead.*Successfully installed/s);
+    expect(
+      await sh(serve(command, 'localhost:8000 -o /tmp/answer || [ $? = 22 ]', 'cat /tmp/answer || cat /tmp/log')),
+    ).toContain(`${answer}exit`);
+  });
+
   it('refuses what can not run, and says what can', async () => {
     const sh = await shell();
     expect(await sh('pip install -q poetry')).toMatch(/^ERROR: poetry needs native code.*poetry export/s);
     expect(await sh('pip install -q uv')).toMatch(/^ERROR: uv needs native code.*uv export/s);
     expect(await sh('pip install -q uwsgi')).toMatch(/^ERROR: uwsgi has native code, .* Use gunicorn instead/);
-    expect(await sh('pip install -q pydantic-core==2.14.5')).toMatch(/native code, .* Use pydantic-core==2\.\d+/);
+    expect(await sh('pip install -q flask-bcrypt')).toMatch(/^ERROR: bcrypt\S* \(from flask-bcrypt\) has native code/);
     expect(await sh('pip install -q django==2.2')).toMatch(/Use django>=3\.2\n$/);
     for (const typo of ['django==4.2.70', 'black==99'])
       expect(await sh(`pip install -q ${typo}`)).toMatch(/No matching distribution found for \S+\n$/);

@@ -22,6 +22,7 @@ def restore() -> None:
     ast.Constant.s = ast.Constant.n = property(lambda node: node.value)
     asyncio.get_event_loop = _get_event_loop
     warnings.filterwarnings("ignore", "pkg_resources is deprecated")
+    warnings.filterwarnings("ignore", r"'\w+' in a 'finally' block", SyntaxWarning)
 
 
 def _get_loader(module: Any) -> Any:

@@ -3,7 +3,7 @@
 OPTIONAL_NATIVE = set(
     """
     aiohttp charset-normalizer coverage frozenlist markupsafe msgpack multidict propcache pymongo pyrsistent pyyaml
-    simplejson sqlalchemy tornado websockets wrapt yarl zope-interface
+    simplejson sqlalchemy tornado watchdog websockets wrapt yarl zope-interface
     """.split()
 )
 """These work without their C part, so their wheel for Linux serves as a pure one."""
@@ -54,6 +54,16 @@ MISSING_DEPENDENCIES = {
 
 OLDEST_WORKING = {
     "django": "3.2",
-    "pydantic": "2.12",
+    "pydantic": "1.10.25",
 }
-"""Older versions of these fail in this Python, so pip refuses them."""
+"""Older versions of these fail in this Python, so pip is not offered them."""
+
+FAILING = {
+    "fastapi": ("0.100", "0.105"),  # with the pydantic below
+    "httpcore": ("0.17.1", "1.0.8"),
+    "httpx": ("0.24", "0.25.1"),  # it needs such an httpcore
+    "pydantic": ("2", "2.14"),  # its core has no wheel for WebAssembly
+    "sqlalchemy": ("2", "2.0.41"),
+    "typing-extensions": ("4.4", "4.12.2"),
+}
+"""The first version that fails in this Python, wholly or in part, and the first that works again. pins.py moves such a pin."""

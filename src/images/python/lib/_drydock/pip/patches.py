@@ -96,7 +96,7 @@ def _candidates(module: ModuleType) -> None:
         if finder.search_scope.no_index or project == "pip" or project in known.EXPORT_COMMANDS:
             return find_local(finder, project_name)
         oldest = module.parse_version(known.OLDEST_WORKING.get(project, "0"))
-        listed = evaluate(finder, project, sources.index_links(project))
+        listed = evaluate(finder, project, sources.index_links(project, bool(finder.target_python.platforms)))
         return find_local(finder, project_name) + [candidate for candidate in listed if candidate.version >= oldest]
 
     def find_best_candidate(finder: Any, project_name: str, specifier: Any = None, hashes: Any = None) -> Any:
@@ -119,36 +119,43 @@ def _candidates(module: ModuleType) -> None:
 def _refusals(module: ModuleType) -> None:
     from .refusals import refusal_of
 
-    collect, report = module.Factory.collect_root_requirements, module.Factory._report_single_requirement_conflict
+    describe = module.Factory.get_installation_error
+    parse = module.Factory.make_requirements_from_spec
+    make = module.Factory._make_candidate_from_link
+    needing_native: set[str] = set()
 
-    def collect_without_pip(factory: Any, wanted: list) -> Any:
-        others = [one for one in wanted if (one.name or "").lower() != "pip"]
-        if len(others) < len(wanted):
-            _log.info("Requirement already satisfied: pip (this lab keeps its own)")
-        return collect(factory, others)
+    def note_dependency(factory: Any, text: str, parent: Any, *args: object) -> Any:
+        for requirement in parse(factory, text, parent, *args):
+            if parent and parent.name and requirement.project_name in known.INSTEAD:
+                needing_native.add(module.canonicalize_name(parent.name))
+            yield requirement
 
-    def explain(factory: Any, requirement: Any, parent: Any) -> Exception:
-        _, wanted = requirement.get_candidate_lookup()
-        if wanted is None or factory._finder.search_scope.no_index:
-            return report(factory, requirement, parent)
-        usable = [candidate.version for candidate in factory._finder.find_all_candidates(requirement.project_name)]
-        if not (refusal := refusal_of(requirement.project_name, wanted.specifier, usable)):
-            return report(factory, requirement, parent)
-        origin = f" (from {parent.name})" if parent else ""
-        return module.DistributionNotFound(f"{requirement.format_for_error()}{origin} {refusal}")
+    def make_candidate(factory: Any, link: Any, extras: Any, template: Any, name: Any, version: Any) -> Any:
+        """To avoid a native dependency, pip would go back to ancient sources, whose failure hides the cause."""
+        return None if name in needing_native and not link.is_wheel else make(factory, link, extras, template, name, version)
 
     def describe_failure(factory: Any, failure: Any, *args: object) -> Exception:
         if _prefers_bundle and len(failure.causes) > 1:
             raise _Conflict
+        for requirement, parent in failure.causes:
+            _, wanted = requirement.get_candidate_lookup()
+            if wanted is None or factory._finder.find_best_candidate(requirement.project_name, wanted.specifier).best_candidate:
+                continue
+            if refusal := refusal_of(requirement.project_name, wanted.specifier, factory._finder):
+                origin = f" (from {parent.name})" if parent else ""
+                return module.DistributionNotFound(f"{requirement.format_for_error()}{origin} {refusal}")
         return describe(factory, failure, *args)
 
-    describe, module.Factory.get_installation_error = module.Factory.get_installation_error, describe_failure
-    module.Factory.collect_root_requirements = collect_without_pip
-    module.Factory._report_single_requirement_conflict = explain
+    module.Factory.make_requirements_from_spec = note_dependency
+    module.Factory._make_candidate_from_link = make_candidate
+    module.Factory.get_installation_error = describe_failure
 
 
 @patches("pip._internal.resolution.resolvelib.resolver")
-def _second_try(module: ModuleType) -> None:
+def _resolution(module: ModuleType) -> None:
+    from .pins import with_working_pins
+    from .refusals import first_working
+
     resolve = module.Resolver.resolve
 
     def resolve_twice(resolver: Any, *args: object, **kwargs: object) -> Any:
@@ -159,7 +166,17 @@ def _second_try(module: ModuleType) -> None:
             _prefers_bundle = False
         return resolve(resolver, *args, **kwargs)
 
-    module.Resolver.resolve = resolve_twice
+    def resolve_for_lab(resolver: Any, wanted: list, *args: object, **kwargs: object) -> Any:
+        others = [one for one in wanted if (one.name or "").lower() != "pip"]
+        if len(others) < len(wanted):
+            _log.info("Requirement already satisfied: pip (this lab keeps its own)")
+        result = resolve_twice(resolver, with_working_pins(resolver.factory, others), *args, **kwargs)
+        for project, candidate in resolver._result.mapping.items():  # a hash or another package may hold it back
+            if later := first_working(project, candidate.version):
+                _log.warning(server_text("{0} may fail with this lab's Python. Use {1}", f"{project} {candidate.version}", f"{project}>={later}"))
+        return result
+
+    module.Resolver.resolve = resolve_for_lab
 
 
 @patches("pip._internal.metadata.importlib._dists")

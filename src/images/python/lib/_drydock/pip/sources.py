@@ -21,7 +21,7 @@ from . import known
 # pip shows only the name of a file from this host.
 PREFIX = f"https://{PyPI.file_storage_domain}/drydock/"
 _bundle = functools.cache(bundled_wheels)
-_LINUX_WHEEL = re.compile(r"(?P<release>[^-]+-[^-]+)-cp3\d+-[^-]+-manylinux.*x86_64\.whl")
+_LINUX_WHEEL = re.compile(r"(?P<release>[^-]+-[^-]+)-(?:cp3\d+|py3)-[^-]+-manylinux.*x86_64\.whl")
 
 
 def bundled_links(project: str) -> list[Link]:
@@ -32,10 +32,17 @@ def stand_in_link(project: str, version: str) -> Link:
     return Link(f"{PREFIX}stand-in/{project}/{version}/{project.replace('-', '_')}-{version}-py3-none-any.whl")
 
 
-def index_links(project: str) -> list[Link]:
-    """The sources of a project with native code are left out, because nothing here compiles C."""
-    files = [file for file in listing(project) if file["name"].endswith(".whl") or not _is_native(project)]
+@functools.cache
+def index_links(project: str, for_any_platform: bool) -> list[Link]:
+    """By default only the files that may run here. A project can have ten thousand others, which pip is slow to rule out."""
+    files = [file for file in listing(project) if for_any_platform or _may_run(project, file["name"])]
     return list({link.filename: link for link in (_link("index", project, file) for file in files)}.values())
+
+
+def _may_run(project: str, name: str) -> bool:
+    if not name.endswith(".whl"):
+        return not _is_native(project)  # nothing here compiles C
+    return name.endswith(("-any.whl", "wasm32.whl")) or project in known.OPTIONAL_NATIVE and "manylinux" in name
 
 
 @functools.cache
