@@ -1,4 +1,5 @@
 export { builtins } from './builtins/builtins.ts';
+export { quoteIfNeeded } from './escapes.ts';
 export { hasPattern, matchesPattern } from './glob-pattern.ts';
 export { InteractiveShell, type ShellListener } from './interactive-shell.ts';
 export { shellProgram } from './program.ts';
