@@ -17,6 +17,7 @@ import type { ComponentPorts, OpenPorts } from './component-ports.ts';
 import { ControlWire, type Damage } from '../controllers/index.ts';
 import { KubeletService } from './kubelet-service.ts';
 import type { NetworkPods } from './network-pods.ts';
+import type { Holds } from './control-planes/holds.ts';
 import { apiAddress, nodeSettings } from './node-settings.ts';
 import type { PrivateFiles } from './private-files.ts';
 import type { RunningPlane } from './system-pods.ts';
@@ -45,6 +46,7 @@ export interface MachinesOptions extends Pick<KubeletOptions, 'heldMessage'> {
   readonly networkPods: NetworkPods;
   readonly troubles: Troubles<Damage>;
   readonly planes: () => readonly RunningPlane[];
+  readonly holds: Holds;
   /** Acts as the lab itself. */
   readonly labClient: Client;
   readonly openPorts: OpenPorts;
@@ -88,7 +90,7 @@ export function bootMachine(options: MachinesOptions, machine: Hardware): Booted
   const { name } = settings;
   const parts = new DisposableStore();
   const node = network.addNode(settings);
-  if (machine.index === 0) parts.add(exposeApi(node, options));
+  if (machine.index === 0) parts.add(exposeApiAfterInit(node, options));
   const { runtime, images, access, fillMemory } = createRuntime({
     world,
     cni: node.cni,
@@ -129,6 +131,26 @@ export function bootMachine(options: MachinesOptions, machine: Hardware): Booted
   parts.add(networkPods.addNode(access));
   const ports = parts.add(options.openPorts(node, { metrics: (path) => service.kubelet?.connection.metrics(path) }));
   return { service, runtimeAccess: access, images, ports, network: node, overWire, parts, fillMemory };
+}
+
+/** The port is closed on an empty machine. In an outage it stays open, so that the answer can name the cause. */
+function exposeApiAfterInit(node: NetworkNode, options: MachinesOptions): Disposable {
+  const { holds } = options;
+  let listener: Disposable | undefined;
+  const close = (): void => {
+    listener?.dispose();
+    listener = undefined;
+  };
+  const update = (): void => {
+    if (holds.awaitsInit && !holds.isOn('kube-apiserver')) close();
+    else listener ??= exposeApi(node, options);
+  };
+  update();
+  const changes = holds.onChange(update);
+  return toDisposable(() => {
+    changes.dispose();
+    close();
+  });
 }
 
 /** Connects the Service default/kubernetes to the real API server, through the API's port on the first node. */

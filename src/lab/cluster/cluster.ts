@@ -172,6 +172,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
       ...handles,
       networkPods,
       troubles,
+      holds,
       heldMessage: heldAddOns.heldMessage,
       planes: () => runningPlanes(planes, spec.nodes),
       openPorts: componentPorts(world, planes),

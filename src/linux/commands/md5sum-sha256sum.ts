@@ -69,7 +69,8 @@ async function checkSums(
   return isSilent ? 1 : process.complain(`${name}: WARNING: ${failed} of the computed checksums did NOT match`);
 }
 
-async function digestOf(process: Process, path: string, digest: Digest): Promise<string> {
+/** Hashes a file, or standard input for `-`. */
+export async function digestOf(process: Process, path: string, digest: Digest): Promise<string> {
   for await (const chunk of chunksOf(process, path)) digest.add(chunk);
   return digest.end();
 }

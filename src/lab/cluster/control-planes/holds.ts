@@ -20,12 +20,22 @@ export interface HeldSettings {
 
 /** Says which components are on. Each is built in at first. Once released, it is on only while a container holds it. */
 export class Holds {
-  /** True in a lab of empty machines, while `kubeadm init` has not made a control plane. */
-  awaitsInit = false;
+  private isBeforeInit = false;
   private readonly released = new Set<string>();
   private readonly held = new Map<string, object>();
   private readonly changed = new Emitter<void>();
   readonly onChange = this.changed.event;
+
+  /** True in a lab of empty machines, while `kubeadm init` has not made a control plane. */
+  get awaitsInit(): boolean {
+    return this.isBeforeInit;
+  }
+
+  set awaitsInit(value: boolean) {
+    if (value === this.isBeforeInit) return;
+    this.isBeforeInit = value;
+    this.changed.fire();
+  }
 
   isOn(name: string): boolean {
     return !this.released.has(name) || this.held.has(name);

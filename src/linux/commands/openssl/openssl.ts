@@ -11,6 +11,7 @@ import { defineCommand, defineSubcommand, flag, UsageError, wrapProgram } from '
 import { md5Crypt, randomSalt } from '../../lib/password-hash.ts';
 import { describeOpensslError, OpensslError } from './errors.ts';
 import { readInputFile, writeOutputFiles } from './files.ts';
+import { dgst, pkey } from './key-hash.ts';
 import { genpkey, genrsa, req, x509 } from './pki-commands.ts';
 
 /** `openssl base64` converts without a pause. */
@@ -118,7 +119,20 @@ const version = defineSubcommand({
   },
 });
 
-const commands = { req, genrsa, genpkey, x509, base64, s_client: showServer, passwd, rand, version };
+const commands = {
+  req,
+  genrsa,
+  genpkey,
+  x509,
+  rsa: pkey,
+  pkey,
+  dgst,
+  base64,
+  s_client: showServer,
+  passwd,
+  rand,
+  version,
+};
 
 const dispatch = defineCommand({
   summary: 'Make and show keys, certificates, password hashes and random bytes',

@@ -21,7 +21,7 @@ import { sysctlMount } from './sysctl-mount.ts';
 
 const nodeCommands = words(`
   crictl journalctl systemctl scp ssh sudo curl wget dig host nslookup ping nc telnet ip ss bridge brctl ifconfig route arp
-  netstat iptables iptables-save ipvsadm nft pidof time vi vim nano code openssl service whereis`);
+  netstat iptables iptables-save ipvsadm nft pidof time vi vim nano code openssl service whereis install`);
 
 const treeOf = (...layers: readonly Layer[]) => buildImage({ config: {}, layers }).root;
 

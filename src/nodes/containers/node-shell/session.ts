@@ -4,6 +4,7 @@ import { programs } from '../../../images/index.ts';
 import { runWithStreams } from '../run-command.ts';
 import { crictl } from './crictl.ts';
 import { editInWindow } from './edit-in-window.ts';
+import { install } from './install.ts';
 import { journalctl } from './journalctl.ts';
 import type { NodeAccess } from './node-access.ts';
 import { scp } from './scp.ts';
@@ -58,6 +59,7 @@ export function nodePrograms(node: NodeAccess): ReadonlyMap<string, Program> {
     ['crictl', crictl(node)],
     ['code', editInWindow],
     ['nano', editInWindow],
+    ['install', install],
     ['journalctl', journalctl(node)],
     ['systemctl', systemctl(node)],
     ['service', service(node)],
@@ -70,7 +72,7 @@ export function nodePrograms(node: NodeAccess): ReadonlyMap<string, Program> {
 
 function createSystem(node: NodeAccess, folders: readonly string[]): System {
   const id = node.host.random.uuid();
-  const own = new Map([...nodePrograms(node), ...partlySimulatedPrograms(), ...node.commands]);
+  const own = new Map([...nodePrograms(node), ...partlySimulatedPrograms(node), ...node.commands]);
   const identity = { namespace: '', name: node.nodeName, uid: id, labels: {} };
   const network = { hostname: node.nodeName, hostNetwork: true, dnsSearches: node.resolvConf, hostAliases: [] };
   // Unlike the runtime's table, this one has no interpreter that runs as a process of the user's computer.

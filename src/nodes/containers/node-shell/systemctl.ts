@@ -15,6 +15,7 @@ import {
 import { matchesPattern } from '../../../linux/shell/index.ts';
 import { journalLine, lastEntries } from './journalctl.ts';
 import type { KubeletVerb, NodeAccess, ServiceUnit, UnitState } from './node-access.ts';
+import { withUnitHint } from './unsimulated.ts';
 
 interface UnitFilter {
   readonly types: readonly string[];
@@ -276,7 +277,7 @@ async function control(
 ): Promise<number> {
   const fail = (reason: string, code = 1) => process.complain(`Failed to ${verb} ${unit}.service: ${reason}`, code);
   const service = node.units().get(unit);
-  if (service === undefined) return fail(`Unit ${unit}.service not found.`, exitCodes.notInstalled);
+  if (service === undefined) return fail(withUnitHint(`Unit ${unit}.service not found.`, unit), exitCodes.notInstalled);
   if (process.system.spec.user.uid !== 0) return fail('Access denied');
   if (verb === 'enable' || verb === 'disable') return setEnabled(service, process, verb === 'enable');
   if (service.state().needsReload) await process.complain(reloadWarning);
@@ -314,7 +315,8 @@ async function showFiles(node: NodeAccess, process: Process, unit: string): Prom
 
 async function showStatus(node: NodeAccess, process: Process, unit: string, lineCount: string): Promise<number> {
   const service = node.units().get(unit);
-  if (service === undefined) return process.complain(`Unit ${unit}.service could not be found.`, exitCodes.unknownUnit);
+  if (service === undefined)
+    return process.complain(withUnitHint(`Unit ${unit}.service could not be found.`, unit), exitCodes.unknownUnit);
   const daemon = node.processes.daemons.get(unit);
   const entries = node.journal.read().filter((entry) => entry.unit === unit);
   const log = lastEntries(entries, lineCount).map((entry) => journalLine(node, entry));

@@ -83,10 +83,17 @@ it('builds a cluster with a restart at each stage, and another one after a reset
   for (const node of ['node-1', 'node-2']) await lab.ssh(node, prepare);
   await restart();
   await expect(nodeStates(lab)).rejects.toThrow('these machines have no cluster yet');
+  const probePort = () => lab.ssh('node-1', 'nc 127.0.0.1 6443 -z -w 2; echo $?');
+  expect(await probePort()).toBe('1\n');
   expect(await lab.ssh('node-1', 'find /etc/kubernetes /root -type f')).toBe('');
 
   const output = await lab.ssh('node-1', 'kubeadm init --pod-network-cidr=10.244.0.0/16');
   expect(output).toContain(success);
+  expect(await probePort()).toBe('0\n');
+  const hashKey = 'openssl rsa -pubin -outform der | openssl dgst -sha256 -hex';
+  expect(await lab.ssh('node-1', `openssl x509 -pubkey -in /etc/kubernetes/pki/ca.crt | ${hashKey}`)).toBe(
+    `SHA2-256(stdin)= ${/sha256:(\w+)/.exec(output)?.[1]}\n`,
+  );
   await restart();
   expect(await lab.ssh('node-1', 'find /root -type f; crictl ps -q | wc -l')).toBe('5\n');
   expect(await nodeStates(lab)).toEqual(['node-1 10.244.0.0/24 KubeletNotReady']);
@@ -117,6 +124,7 @@ it('builds a cluster with a restart at each stage, and another one after a reset
 
   await lab.ssh('node-1', 'cp /etc/kubernetes/admin.conf old.conf; kubeadm reset -f; rm -r /etc/cni');
   await expect(nodeStates(lab)).rejects.toThrow('no cluster yet');
+  expect(await probePort()).toBe('1\n');
   expect(await lab.ssh('node-1', 'kubeadm init --pod-network-cidr=10.32.0.0/12')).toContain(success);
   await lab.ssh('node-2', 'true');
   await restart();

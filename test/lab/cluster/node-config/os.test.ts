@@ -98,6 +98,26 @@ it('a journal entry has the host name of its time', async () => {
   expect(await ssh(`journalctl -u containerd | cut -d' ' -f4 | uniq | tail -n2`)).toBe('old\nnew\n');
 });
 
+it.each([
+  ['systemctl disable --now firewalld', /no firewall. Skip this step.\n5\n$/],
+  ['systemctl status ufw', /no firewall. Skip this step.\n4\n$/],
+  ['systemctl stop kublet', /not found.\n5\n$/],
+  ['lsb_release -cs', /Go on with the next step.\n127\n$/],
+  ['git clone a', /run git in the lab's terminal.\n127\n$/],
+  ['lsof -i', /a real server has lsof.*\n127\n$/],
+  ['curl -sSO https://files.test/a.yaml', /download the file in the lab's terminal.*\n6\n$/],
+  ['wget https://files.test/a.yaml', /download the file in the lab's terminal.*\n1\n$/],
+  ['curl -sS https://kubernetes.default.svc/api', /resolve host: \S+\n6\n$/],
+  [
+    'install -d /tmp/keys/a; install -m 0750 -g nogroup -d /tmp/keys/a; stat -c "%a %g" /tmp/keys/a',
+    /^750 65534\n0\n$/,
+  ],
+  ['install a b', /use cp and chmod.*\n1\n$/s],
+  ['echo a | openssl rsa -pubin', /^Could not read public key from <stdin>\n1\n$/],
+])("a guide's step works or says what to do: %s", async (line, expected) => {
+  expect(await ssh(`exec 2>&1; ${line}; echo $?`)).toMatch(expected);
+});
+
 it('the package steps of a guide say what they have done', async () => {
   expect(
     await ssh(`exec 2>&1; set -e; sudo apt-get update; apt-get install -y ca-certificates curl
