@@ -9,6 +9,7 @@ mkdir -p -m "$mode" -- "$@"; chmod -- "$mode" "$@"; [ -z "$owner" ] || chown -- 
 export const install: Program = defineCommand({
   summary: 'Make directories with a mode and an owner',
   usage: '-d DIRECTORY...',
+  helpFlags: '-h',
   flags: {
     makesFolders: flag.boolean('-d --directory', 'Make directories and their parents (required)'),
     mode: flag.text('-m --mode MODE', 'Their permissions (default: 755)'),
