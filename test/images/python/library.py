@@ -107,6 +107,10 @@ class Network(unittest.TestCase):
 
         self.assertEqual(asyncio.run(ask()), 1_000_000)
 
+    def test_asyncio_times_out(self):
+        with self.assertRaises(TimeoutError):
+            asyncio.run(asyncio.wait_for(asyncio.Event().wait(), 0.01))
+
     def test_errors(self):
         self.assertRaises(ConnectionRefusedError, socket.create_connection, ("127.0.0.1", 1))
         self.assertRaises(socket.gaierror, socket.gethostbyname, "nobody")

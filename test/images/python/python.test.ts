@@ -9,7 +9,7 @@ describe('python', () => {
   it('has the standard library, on the files, network and processes of its container', async () => {
     const library = readFileSync(new URL('library.py', import.meta.url), 'utf8');
     const sh = await shell({ mounts: [filesMount('/app', { 'library.py': library })] });
-    expect(await sh('python /app/library.py')).toMatch(/^\.{15}\n-+\nRan 15 tests in .*\n\nOK\n$/);
+    expect(await sh('python /app/library.py')).toMatch(/^\.{16}\n-+\nRan 16 tests in .*\n\nOK\n$/);
   });
 
   it("says which version runs, prefers the program's own modules, and shows only its frames", async () => {

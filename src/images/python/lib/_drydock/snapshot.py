@@ -7,8 +7,8 @@ import sysconfig
 
 from . import descriptors, host, imports, password_hashes, processes, signals, sockets, threads
 
-# Pyodide has imported these for a browser, and has changed some.
-_IMPORTED_AGAIN = "threading _threading_local queue socket selectors asyncio concurrent logging signal subprocess ssl"
+# Pyodide has imported these for a browser, and has changed some. _asyncio remembers asyncio's exception classes.
+_IMPORTED_AGAIN = "threading _threading_local queue socket selectors asyncio _asyncio concurrent logging signal subprocess ssl"
 # Most servers need these. A module that reads the environment or the process when it is imported can't be here.
 _IMPORTED_AHEAD = """
     argparse asyncio csv datetime decimal email.parser email.utils hashlib hmac html http.cookies http.server
