@@ -1,7 +1,7 @@
 import { formatIpv4, parseIpv4 } from '../../formats/index.ts';
 import { hashOf, type Interfaces, type Link, type Neighbour, parseCidr } from '../../linux/kernel/net/index.ts';
 import type { NetNamespace } from './net-namespace.ts';
-import { type Router, type Topology, tunnelIpOf } from './topology.ts';
+import { dnsPodIp, type Router, type Topology, tunnelIpOf } from './topology.ts';
 
 /** What the headers of vxlan, UDP, IP and Ethernet take from a packet. */
 const vxlanHeaderBytes = 50;
@@ -20,8 +20,10 @@ export function interfacesOf(topology: Topology, node: Router, namespace: NetNam
   const mtu = topology.backend === 'vxlan' ? ethernetMtu - vxlanHeaderBytes : ethernetMtu;
   if (namespace !== node.namespace) return containerInterfaces(namespace.ip, node.podCidr, mtu);
   const peers = topology.routers.filter((other) => other !== node);
+  const hasPlugin = node.pluginProblem?.() === undefined;
+  // The built-in DNS server has a pod's address, even on a machine without a network plugin.
   const pods = [...topology.namespaces.values()].filter(
-    (other) => other.pod !== undefined && other.nodeName === node.name,
+    (other) => other.pod !== undefined && other.nodeName === node.name && (hasPlugin || other.ip !== dnsPodIp),
   );
   const link = (index: number, name: string, kind: Link['kind'], ip: string, prefix: string | number): Link => ({
     index,
@@ -44,7 +46,7 @@ export function interfacesOf(topology: Topology, node: Router, namespace: NetNam
   );
   const ips = node.translator.ipvsAddresses();
   const dummy = { index: 1000, name: 'kube-ipvs0', kind: 'dummy', mtu: ethernetMtu, mac: macOf('kube-ipvs0') } as const;
-  const hasPodNetwork = pods.length > 0 || node.pluginProblem?.() === undefined;
+  const hasPodNetwork = pods.length > 0 || hasPlugin;
   const podRanges = new Set(topology.routers.map(({ podCidr }) => podCidr));
   const hasTunnel = hasPodNetwork && topology.backend === 'vxlan';
   const neighbour = (ip: string, device: string): Neighbour => ({ ip, device, mac: macOf(ip) });

@@ -5,11 +5,11 @@ import { createIpam, type Ipam } from './ipam.ts';
 import { NetNamespace } from './net-namespace.ts';
 import type { Packet, PodIdentity } from './packet.ts';
 import type { Cni, PortMapping } from './cni.ts';
-import { dnsPodIp, type NetworkParts, PodView } from './pod-view.ts';
+import { type NetworkParts, PodView } from './pod-view.ts';
 import { NodeRules } from './proxy/node-rules.ts';
 import type { RuleTable } from './proxy/rule-table.ts';
 import { resolverConfig } from './dns/resolver.ts';
-import type { Router } from './topology.ts';
+import { dnsPodIp, type Router } from './topology.ts';
 
 export interface NetworkNodeOptions {
   readonly name: string;

@@ -25,12 +25,12 @@ import { NetworkNode, type NetworkNodeOptions } from './network-node.ts';
 import { createNodePortGateway, type NodePortGateway, type NodePortProblem } from './node-port-gateway.ts';
 import type { AddressOwner, Hop, Packet, PacketFilter, PacketRecord, PacketRecorder } from './packet.ts';
 import { follow, newPacket } from './follow-packet.ts';
-import { dnsPodIp, type NetworkParts, PodView } from './pod-view.ts';
+import { type NetworkParts, PodView } from './pod-view.ts';
 import { resolverConfig } from './dns/resolver.ts';
 import { newRecord } from './packet-record.ts';
 import { emptyRuleTable } from './proxy/rule-table.ts';
 import type { ProxiedPort } from './proxy/service-ports.ts';
-import { type Backend, type Router, Topology } from './topology.ts';
+import { type Backend, dnsPodIp, type Router, Topology } from './topology.ts';
 import type { Trouble } from './delay-and-loss.ts';
 import { type Flow, type HttpFlow, type PodCall, Wire } from './wire.ts';
 

@@ -29,9 +29,6 @@ import type { Sender, Topology } from './topology.ts';
 import type { Wire } from './wire.ts';
 import { bindAddress, checkSource } from './bind-address.ts';
 
-/** The address of the DNS server that stands in for CoreDNS's pods: the last of the first node. */
-export const dnsPodIp = '10.244.0.254';
-
 const unknownNamesMax = 16;
 
 /** What the nodes and pods of one network share. */

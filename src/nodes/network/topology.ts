@@ -5,6 +5,9 @@ import type { Packet, PacketFilter, PacketRecorder, Translation, Translator, Ver
 import type { RuleTable } from './proxy/rule-table.ts';
 import type { Trouble } from './delay-and-loss.ts';
 
+/** The address of the DNS server that stands in for CoreDNS's pods: the last of the first node. */
+export const dnsPodIp = '10.244.0.254';
+
 /** How packets for pods travel between nodes: by plain routes, or wrapped in UDP. The names are flannel's. */
 export type Backend = 'host-gw' | 'vxlan';
 

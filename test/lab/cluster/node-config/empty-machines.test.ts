@@ -146,6 +146,10 @@ describe('on an empty machine', () => {
       success,
     );
 
+  it('there are no interfaces for pods', async () => {
+    expect((await lab.ssh('node-1', 'ip link')).match(/^\d+: \w+/gm)).toEqual(['1: lo', '2: eth0']);
+  });
+
   it('Why? says that there is no cluster, and calls that no problem', async () => {
     const config = await lab.passUntil(lab.client.resource(nodeConfigs).get({ name: 'node-1' }));
     expect(nodeConfigReason(config)).toMatchObject({
