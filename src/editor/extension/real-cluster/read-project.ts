@@ -8,7 +8,7 @@ import { childEnvironment } from '../lab/cluster-process.ts';
 import { type ManifestInFile, refOfFile } from '../manifests/manifest-in-file.ts';
 import { readManifests } from '../manifests/read-manifests.ts';
 import type { Parts } from '../parts.ts';
-import { readProxyVariables } from '../settings.ts';
+import { readNetworkVariables } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
 import type { Project } from './find-project.ts';
 import type { Source } from './find-source.ts';
@@ -109,10 +109,12 @@ function render(
 ): Promise<string> {
   // The tool's own bundle, because the launcher would give it the lab's kubeconfig.
   const program = path.join(context.extensionPath, 'dist', `${tool}.js`);
-  const inherited = Object.entries(childEnvironment()).filter(([name]) => !/^(DRYDOCK_|HELM_KUBE)/.test(name));
+  const inherited = Object.entries(childEnvironment()).filter(
+    ([name]) => !/^(DRYDOCK_(?!DOWNLOADS)|HELM_KUBE)/.test(name),
+  );
   const env = {
     ...Object.fromEntries(inherited),
-    ...readProxyVariables(),
+    ...readNetworkVariables(),
     KUBECONFIG: kubeconfigs.join(path.delimiter),
   };
   const options = { cwd: folder, env, maxBuffer: renderedBytesMax, windowsHide: true };

@@ -225,6 +225,14 @@ export function describeProjects(lab: Parameters<typeof openWindow>[0], admin: E
       expect((await containerOf('dev-web'))?.envFrom?.[0]?.secretRef?.name).toMatch(/^dev-db-\w{10}$/);
     });
 
+    it('downloads no remote base while downloads are off', async () => {
+      await buildParts(['kubectl'], path.join(home.folder, 'dist'));
+      const { server } = admin.cluster as { server: string };
+      const { runAt } = await openProject({ 'kustomization.yaml': { resources: [`${server}/app.yaml`] } });
+      vi.stubEnv('DRYDOCK_DOWNLOADS', 'off');
+      await expect(runAt('.')).rejects.toThrow('Downloads are switched off');
+    });
+
     it('renders a chart without its tests, and keeps a generated password', async () => {
       await buildParts(['helm'], path.join(home.folder, 'dist'));
       const { runAt, asked, calls, get } = await openProject({
