@@ -56,6 +56,8 @@ export interface Image {
   readonly layers?: readonly Layer[];
   /** The VOLUMEs of its Dockerfile. */
   readonly volumes?: readonly string[];
+  /** The paths of the files that builds have added to an image of the lab. */
+  readonly builtFiles?: readonly string[];
   /** True if somebody pushed the image, so that it is not part of the lab. */
   readonly isPushed?: boolean;
   /** True if an earlier release may have built it. Mistakes that ran there get a warning, and don't fail. */

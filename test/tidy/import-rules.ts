@@ -46,7 +46,7 @@ const parts: Readonly<Record<string, string>> = {
   'lab/cluster':
     'linux images shared controllers docker-engine apiserver etcd scheduler containers kubelet network api client platform',
   'lab/controllers': 'linux images apiserver etcd scheduler controllers containers kubelet network api client platform',
-  'lab/docker-engine': 'linux images containers network api platform',
+  'lab/docker-engine': 'linux images containers kubelet network api platform',
   'lab/library': 'messages',
   'lab/jq': 'linux',
   'lab/terminal': 'linux images jq network shared kubectl docker helm etcdctl minikube why messages platform',

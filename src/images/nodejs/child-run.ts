@@ -107,7 +107,7 @@ export class ChildRun {
     this.files = files;
     this.process = process;
     this.token = encodeHex(world.random.bytes(16));
-    this.network = new NodeNetwork(world.sockets, process.system.network, this.token, (message) => this.send(message));
+    this.network = new NodeNetwork(world.sockets, process.system, this.token, (message) => this.send(message));
     this.children = new NodeChildren(process, (message) => this.send(message));
   }
 

@@ -1,3 +1,4 @@
+import type { System } from '../../linux/kernel/index.ts';
 import { type ByteDuplex, createDeferred, encodeText, joinDuplexes, StreamClosedError } from '../../base/index.ts';
 import {
   type DnsType,
@@ -30,6 +31,7 @@ interface Listening {
  */
 export class NodeNetwork {
   private readonly sockets: Sockets;
+  private readonly system: System;
   private readonly network: PodNetwork;
   private readonly token: string;
   private readonly send: (message: HostMessage) => void;
@@ -47,12 +49,13 @@ export class NodeNetwork {
   private connectionCount = 0;
   private isOver = false;
 
-  constructor(sockets: Sockets, network: PodNetwork, token: string, send: (message: HostMessage) => void) {
+  constructor(sockets: Sockets, system: System, token: string, send: (message: HostMessage) => void) {
     this.sockets = sockets;
-    this.network = network;
+    this.system = system;
+    this.network = system.network;
     this.token = token;
     this.send = send;
-    this.datagrams = new NodeDatagrams(network, send);
+    this.datagrams = new NodeDatagrams(this.network, send);
   }
 
   receive(message: ChildMessage): void {
@@ -125,8 +128,8 @@ export class NodeNetwork {
       if (this.isOver) return;
       const accept = (connection: PodConnection) => void this.accept(connection, realPort.promise);
       const listener = isShared
-        ? listenShared(this.network, port, accept, { address })
-        : this.network.listen(port, accept, { address });
+        ? listenShared(this.system, port, accept, { address })
+        : this.system.listen(port, accept, { address });
       this.listeners.set(id, { listener, setRealPort: realPort.resolve });
       this.send({ type: 'answer', id, port: listener.port, addresses: [address] });
     } catch (error) {

@@ -1,3 +1,4 @@
+import type { System } from '../../linux/kernel/index.ts';
 import type { PodConnection, PodListener, PodNetwork } from '../../linux/kernel/net/index.ts';
 
 type Accept = (connection: PodConnection) => void;
@@ -11,13 +12,13 @@ const sharedPorts = new WeakMap<PodNetwork, Ports>();
  * closes when the last one leaves. Throws NetworkError.
  */
 export function listenShared(
-  network: PodNetwork,
+  system: System,
   port: number,
   accept: Accept,
   options: { readonly address: string },
 ): PodListener {
-  const ports: Ports = sharedPorts.get(network) ?? new Map();
-  sharedPorts.set(network, ports);
+  const ports: Ports = sharedPorts.get(system.network) ?? new Map();
+  sharedPorts.set(system.network, ports);
   const turns = ports.get(port)?.turns ?? new Set<Accept>();
   const giveToNext: Accept = (connection) => {
     const [next = accept] = turns;
@@ -25,7 +26,7 @@ export function listenShared(
     turns.add(next);
     next(connection);
   };
-  const listener = ports.get(port)?.listener ?? network.listen(port, giveToNext, options);
+  const listener = ports.get(port)?.listener ?? system.listen(port, giveToNext, options);
   ports.set(port, { listener, turns: turns.add(accept) });
   return {
     port: listener.port,

@@ -57,7 +57,7 @@ export function causeChain(reason: Reason, reasonAbout: (ref: ObjectRef) => Reas
 }
 
 const mayExplain = ({ affects, advice, id }: Reason, isPlain: boolean): boolean =>
-  isPlain ? advice !== 'forecast' : affects !== undefined && id !== 'request-failed';
+  id !== 'request-left' && (isPlain ? advice !== 'forecast' : affects !== undefined && id !== 'request-failed');
 
 /** Many requests fail for one reason, which its object may have by itself too. */
 function merged(found: readonly Reason[]): readonly Reason[] {

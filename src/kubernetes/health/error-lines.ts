@@ -5,7 +5,7 @@ import { isRefusedLogin } from './values/refused-login.ts';
 const error =
   /(?<![\w/.-]|\b(?:0|no) )(?:error|fatal|panic|cannot|can't|could not|failed|refused|denied)\b(?!"?[=:] ?(?:0\b|null|nil|<nil>|""|false|none))/i;
 const complaint =
-  /error|fatal|panic|emerg|fail|refused|denied|cannot|can't|could not|unable|invalid|missing|required|waiting for|no such|not (found|set|defined|exist)|is empty|unset|unbound|undefined|must be|unauthorized|bad address|read-only|not permitted|is a directory|in use|bad substitution|unterminated/i;
+  /error|fatal|panic|emerg|fail|refused|denied|cannot|can't|could not|unable|invalid|missing|required|waiting for|no such|NotFound|not (found|set|defined|exist)|is empty|unset|unbound|undefined|must be|unauthorized|bad address|read-only|not permitted|is a directory|in use|bad substitution|unterminated/i;
 const noFailure = /\b(0|no) (error|fail)/;
 const harmless =
   /\b(?:INFO|DEBUG|LOG)\b|\binfo:|level"?[=:] ?"?(?:info|debug)|\[notice\]|favicon\.ico|waiting for server to/;
@@ -25,6 +25,12 @@ export function lastErrorLine(log: string): string | undefined {
 /** The lines that may report an error. They count only together with other evidence. */
 export const complaintLines = (log: string): readonly string[] =>
   linesOf(log).filter((line) => complaint.test(line) && !noFailure.test(line));
+
+/** The lines that say why a program has ended. npm writes its error over several lines, after any other output. */
+export function fatalLines(log: string): readonly string[] {
+  const { line = '' } = logFacts(log);
+  return [...log.split('\n').filter((each) => /^npm (error|ERR!)/.test(each)), line];
+}
 
 /** True if a line says that the program does without what it lacks. */
 export const isTolerated = (line: string): boolean =>

@@ -1,4 +1,5 @@
 import type { Container, Pod } from '../api/index.ts';
+import { accessOf } from './access/pod-access.ts';
 import { imageNameOf } from './mistakes/known-images.ts';
 import type { HealthView } from './viewed-objects.ts';
 
@@ -10,9 +11,15 @@ const usualPorts: Readonly<Record<string, number>> = {
   'nginxinc/nginx-unprivileged': 8080,
 };
 
-/** The port that a program really listens on: from its log, or because its image always uses it. */
-export function portOf(pod: Pod, container: Container, view: HealthView): number | undefined {
-  return view.logOf(pod, container.name)?.port ?? usualPortOf(container);
+/**
+ * The ports that a program listens on, or did in its last run, with the declared ones first. Without the lab's record,
+ * as in another cluster, its log or its image may tell one.
+ */
+export function listeningPortsOf(pod: Pod, container: Container, view: HealthView): readonly number[] {
+  const recorded = accessOf(pod, container.name, view)?.ports ?? [];
+  if (recorded.length === 0) return [view.logOf(pod, container.name)?.port ?? usualPortOf(container) ?? []].flat();
+  const declared = recorded.filter((port) => container.ports?.some(({ containerPort }) => containerPort === port));
+  return [...new Set([...declared, ...recorded])];
 }
 
 /** The port of a well-known image, if nothing in the container can change it. */

@@ -1,7 +1,7 @@
 import { manifestRules } from './manifest-rules.ts';
 import { podReason, podRules } from './pod-reason.ts';
 import type { ClusterRule, Rule } from './rule.ts';
-import { accessRule, withHiddenFile } from './access/access-advice.ts';
+import { accessRule, withMissingFile } from './access/access-advice.ts';
 import { dockerRule } from './docker/container-reason.ts';
 import { placeholderRule } from './placeholders/cluster-rule.ts';
 import { applicationRule } from './rules/application.ts';
@@ -38,7 +38,7 @@ const podSection: Rule<'Pod'> = {
   kinds: ['Pod'],
   inputs: 'state',
   looksAt: (pod) => podRules.some((rule) => rule.looksAt?.(pod, 'Pod')),
-  find: (pod, view) => withHiddenFile(podReason(pod, view), pod, view),
+  find: (pod, view) => withMissingFile(podReason(pod, view), pod, view),
 };
 
 /** All rules. Among those of an object's kind, the first one that finds a reason decides. */

@@ -1,7 +1,14 @@
 import { type Disposable, DisposableStore, shortText } from '../../base/index.ts';
 import type { AuthorizationAttributes, ComputedResource, UserInfo } from '../../control-plane/apiserver/index.ts';
-import type { ConnectionAttempt } from '../../kubernetes/api/index.ts';
-import type { Flow, HttpFlow, Network, PodCall, PodIdentity } from '../../nodes/network/index.ts';
+import { type ConnectionAttempt, mayBeLongPoll } from '../../kubernetes/api/index.ts';
+import {
+  type Flow,
+  type HttpFlow,
+  type Network,
+  type PodCall,
+  type PodIdentity,
+  routeOf,
+} from '../../nodes/network/index.ts';
 import { isFailedResponse, isLoopback } from '../../linux/kernel/net/index.ts';
 import type { Clock } from '../../platform/index.ts';
 import { CallRecords } from './call-records.ts';
@@ -105,22 +112,24 @@ export class FailedCalls extends CallRecords implements ComputedResource {
     // A pod that asks itself is mostly an exec probe.
     if (server === undefined || (caller !== undefined && isLoopback(flow.ip) && !lacksHomePage)) return;
 
+    const causes = this.recentCallsOf(server.uid);
+    const isHarmless = mayBeLongPoll(exchange) && causes.every(({ object }) => object.spec.exchange !== undefined);
     this.note(
       { ...(caller && { pod: identityOf(caller) }), attempt, exchange },
       {
         isOver: watchPath(flow, this.network),
         successKeys: this.successKeysOf(request),
-        ...(!lacksHomePage && { lasts: always, causes: this.recentCallsOf(server.uid) }),
+        ...(!lacksHomePage && !isHarmless && { lasts: always, causes }),
       },
     );
     this.awaitSuccesses();
   }
 
-  /** A request works again if the same pod or the same Service answers it, for any client. */
+  /** A request works again if the same pod or the same Service answers its route, for any client. */
   private successKeysOf({ flow, exchange: { method, path } }: HttpFlow): readonly string[] {
     const { destinationIp, destinationPort } = translatedPacketOf(flow);
     const servers = [`${destinationIp}:${destinationPort}`, flow.servicePortName ?? []].flat();
-    return servers.map((server) => `${method} ${server} ${path}`);
+    return servers.map((server) => `${method} ${server} ${routeOf(path)}`);
   }
 
   private awaitSuccesses(): void {

@@ -236,6 +236,7 @@ export class Bridges implements Cni {
         const [network] = self.endpoints.keys();
         return containerInterfaces(this.ipOf(id) ?? '', network && this.get(network).subnet);
       },
+      reportResponse: (response) => self.run.noteNginxResponse(response),
       sockets: () => self.namespace.sockets(),
       searchNames: (name) => [name],
       ping: (ip) => (reach(ip) === undefined ? undefined : { delayMs: 0, routerCount: 0 }),

@@ -116,7 +116,7 @@ async function ncListen(process: Process, settings: Settings, handler: Executabl
   const accepted: ByteDuplex[] = [];
   let arrival = createDeferred<void>();
   try {
-    const listener = process.system.network.listen(
+    const listener = process.system.listen(
       port,
       (connection) => {
         accepted.push(connection);

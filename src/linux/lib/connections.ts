@@ -87,7 +87,7 @@ export function acceptConnections(
     const close = () => connection.close();
     serve(connection, duplex.remoteIp).then(close, close);
   };
-  const listener = process.system.network.listen(port, accept, { address });
+  const listener = process.system.listen(port, accept, { address });
   const listening = toDisposable(() => listener.dispose());
   process.onExit(() => listening.dispose());
   return { port: listener.port, dispose: () => listening.dispose() };

@@ -48,7 +48,7 @@ export function networkCalls(process: Process): ToolNetworkCalls {
       };
       let listening: Listening;
       try {
-        const listener = process.system.network.listen(port, onConnection, { address });
+        const listener = process.system.listen(port, onConnection, { address });
         listening = { listener, backlog: [], arrival: createDeferred() };
         listeners.set(++lastId, listening);
         return { id: lastId, port: listener.port };

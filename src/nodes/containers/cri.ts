@@ -91,6 +91,8 @@ export interface ImageState {
   readonly user?: string;
   /** The program for which the image is only a placeholder. */
   readonly placeholder?: string | undefined;
+  /** As in Image. */
+  readonly builtFiles?: readonly string[];
 }
 
 /** The runtime refused a request. */

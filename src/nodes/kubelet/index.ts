@@ -9,3 +9,4 @@ export { type Pressure, pressures } from './eviction/thresholds-and-ranking.ts';
 export { nodeFiles } from './volumes/node-files.ts';
 export type { NfsAnswer } from './volumes/stored-volumes.ts';
 export { httpGet } from './probes/http-get.ts';
+export { AccessLog } from './pod/access-log.ts';

@@ -60,6 +60,12 @@ export function parseExchange(request: Uint8Array, status: number | undefined): 
   return method && path ? { method, path, ...(status !== undefined && { status }) } : undefined;
 }
 
+/** A segment of a path that is a number, a UUID or a long hexadecimal id. */
+const idSegment = /\/(\d+|[\da-f-]{24,})(?=\/|$)/gi;
+
+/** A path without its ids, so that /orders/7 and /orders/8 are one route. */
+export const routeOf = (path: string): string => path.replace(idSegment, '/:id');
+
 function statusOf(chunk: Uint8Array): number | undefined {
   if (chunk.length < statusOffset + 3 || chunk[0] !== 0x48 /* H */ || chunk[4] !== 0x2f /* slash */) return undefined;
   let status = 0;

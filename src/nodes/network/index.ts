@@ -10,7 +10,7 @@ export { forwardConnection } from './forward-connection.ts';
 export { NetNamespace } from './net-namespace.ts';
 export type { NetworkNode } from './network-node.ts';
 export type * from './packet.ts';
-export { type HttpExchange, HttpTap, parseExchange } from './http-tap.ts';
+export { type HttpExchange, HttpTap, parseExchange, routeOf } from './http-tap.ts';
 export type { Flow, HttpFlow, PodCall } from './wire.ts';
 export { UdpSocket } from './udp.ts';
 export { containerInterfaces } from './interfaces.ts';

@@ -108,7 +108,7 @@ export async function followUrl(lab: LabAccess, word: string, from: ObjectRef | 
     const inCluster = triedPath({ ...tried, servesAlternative }, view);
     const isUnknownPort =
       !client && calls.length === 0 && error === 'NoConnection' && localHost.test(url.host) && !inCluster.at(-1)?.cause;
-    const path = ((container !== undefined || isUnknownPort) && dockerPath(url.port, tried.result, view)) || inCluster;
+    const path = ((container !== undefined || isUnknownPort) && dockerPath(url, tried.result, view)) || inCluster;
     if (isHiddenPath(hidden, path)) throw new RequestRefusal(hiddenPathMessage);
     return {
       path,

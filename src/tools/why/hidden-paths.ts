@@ -5,7 +5,7 @@ import type { RequestPath } from '../../kubernetes/health/index.ts';
 export type HiddenNamespaces = readonly string[];
 
 /** What the learner reads in place of a hidden path. */
-export const hiddenPathMessage: Message = message('Paths are hidden until a hint or the exam’s end.');
+export const hiddenPathMessage: Message = message('Paths are hidden while your task is to find the cause yourself.');
 
 /** Without a namespace: true only if all are hidden. */
 export const isHiddenNamespace = (hidden: HiddenNamespaces, namespace = '*'): boolean =>

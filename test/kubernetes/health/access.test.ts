@@ -192,3 +192,16 @@ it('keeps a bounded log', () => {
   for (let count = 0; count < 500; count++) log.onFile('missing', `/srv/${count}`);
   expect([log.size, log.report().truncated]).toEqual([48, ['missing']]);
 });
+
+it('keeps the ports of an ended run until the next one listens, and the built namesake of a missing file', () => {
+  const log = new AccessLog({ name: 'app' });
+  log.onPort(9229, 'loopback');
+  log.onPort(3000, 'open');
+  for (const port of [9229, 3000]) log.onPort(port, 'closed');
+  expect(log.report().ports).toEqual([3000, 9229]);
+  log.onPort(80, 'open');
+  log.builtFiles = Array.from({ length: 500 }, (_, count) => `/srv/api/${count}.js`);
+  log.onFile('missing', '/srv/400.js');
+  const { ports, built = [], truncated } = log.report();
+  expect([ports, built[0], built.length, truncated]).toEqual([[80], '/srv/api/400.js', 48, ['built']]);
+});

@@ -154,7 +154,7 @@ describe('data on an emptyDir', () => {
 describe('an error in the log of a ready pod', () => {
   const adviceFor = (line: string, times = 3) => {
     const log = Array.from({ length: times }, (_, second) => `12:00:0${second} ${line}\nok\n`).join('');
-    return repeatedErrorAdvice(podWith({}), 'main', log, view);
+    return repeatedErrorAdvice(podWith({}), 'main', log, { ...view, get: () => undefined });
   };
 
   it('is shown as it is, if it comes again and again', () => {

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, afterEach, expect, it, onTestFinished, vi } from 'vitest';
@@ -368,6 +368,31 @@ it('counts a server error until its path works, and a failing health check', asy
   await run('docker exec web touch /tmp/ok');
   await why('localhost:8888/api', 'succeeded');
   await why('', 'default: 1');
+});
+
+it('says where the build has put a missing file, for Docker and for a pod', async () => {
+  mkdirSync(path.join(home, 'site/api'), { recursive: true });
+  const files = { Dockerfile: 'FROM nginx\nWORKDIR /srv\nCOPY . .', 'api/main.sh': '', 'api/logo.svg': '' };
+  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(home, 'site', name), text);
+  onTestFinished(async () => void (await run('kubectl delete pod moved')));
+  await run(
+    'docker build -t learner/site:1 site',
+    'docker login -u learner -p any',
+    'docker push learner/site:1',
+    'kubectl run moved --image=learner/site:1 --restart=Never --command -- cat main.sh',
+    'docker run -d --name moved learner/site:1 cat main.sh',
+    'docker run -d --name absent learner/site:1 cat nginx.conf',
+    'docker run -d --name web -p 8888:80 learner/site:1',
+  );
+  await editorSays('file-not-built', 'The program finds no file {0}.');
+  for (const kind of ['pod', 'dockercontainer'])
+    await why(`${kind}/moved`, 'no file /srv/main.sh.\n  The build has put a file of this name at /srv/api/main.sh.');
+  await why('dockercontainer/absent', 'The build has added /srv/Dockerfile, /srv/api/logo.svg, /srv/api/main.sh.');
+
+  await listens('web');
+  await why('localhost:8888/orders', 'try_files $uri /index.html');
+  await why('localhost:8888/logo.svg', 'a file of this name at /srv/api/logo.svg');
+  expect(await why('dockercontainer/web')).toMatch('[exit 0]');
 });
 
 it('follows a port-forward while it is open, and explains a cluster name that is called from outside', async () => {

@@ -40,3 +40,25 @@ it('does not wait for a probe whose port has an unknown name', async () => {
     {name: main, image: nginx, readinessProbe: {httpGet: {port: http}, initialDelaySeconds: 60}}]}}`);
   expect(tell(await clinic.reason('probe-port-name', 10_000))).toContain('“http”');
 });
+
+it('names the port of a silent program, also between its runs, and offers more time only to one without a port', async () => {
+  const clinic = await openClinic();
+  onTestFinished(() => clinic.close());
+  const programs = {
+    plain: 'image: bitnami/nginx',
+    script: 'image: busybox, command: [nc, -l, -p, "8080"]',
+    slow: 'image: busybox, command: [sleep, "999"]',
+  };
+  for (const [name, program] of Object.entries(programs))
+    await clinic.apply(`{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {terminationGracePeriodSeconds: 1,
+      containers: [{name: main, ${program}, ports: [{containerPort: 80}], livenessProbe: {httpGet: {port: 80}}}]}}`);
+  await clinic.lab.advance(100_000);
+  for (let look = 0; look < 10; look++) {
+    await clinic.lab.advance(20_000);
+    expect(clinic.keeper.current.map((reason) => tell(reason).match(/listens on \d+|Allow \d+ s/g))).toEqual([
+      ['listens on 8080'],
+      ['listens on 8080'],
+      ['Allow 300 s'],
+    ]);
+  }
+});

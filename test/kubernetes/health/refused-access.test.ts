@@ -33,7 +33,7 @@ describe('a login that PostgreSQL refuses', () => {
   const server = `spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: data}}], containers: [{name: db, image: postgres,
     env: [{name: POSTGRES_PASSWORD, value: a@b}], volumeMounts: [{name: v, mountPath: /var/lib/postgresql}]}]}`;
   const failed = 'FATAL:  password authentication failed for user "postgres"';
-  function adviceFor(url: string, log: string, claimDay = 2) {
+  function reasonFor(url: string, log: string, claimDay = 2) {
     const client = object(
       'Pod',
       'app',
@@ -44,7 +44,10 @@ describe('a login that PostgreSQL refuses', () => {
       object('Service', 'db', 'spec: {selector: {app: db}, ports: [{port: 5432}]}'),
       object('PersistentVolumeClaim', 'data', '', claimDay),
     );
-    const reason = repeatedErrorAdvice(client as Pod, 'app', log, view);
+    return repeatedErrorAdvice(client as Pod, 'app', log, view);
+  }
+  function adviceFor(url: string, log: string, claimDay = 2) {
+    const reason = reasonFor(url, log, claimDay);
     return reason?.more && [reason.id, say(reason.sentence), say(reason.more)];
   }
 
@@ -58,6 +61,12 @@ describe('a login that PostgreSQL refuses', () => {
   it('blames the volume only if it is older than its pod', () => {
     expect(adviceFor('postgres://postgres:a%40b@db', failed, 1)?.[2]).toMatch(/data keeps the users/);
     expect(adviceFor('postgres://postgres:a%40b@db', failed)).toBeUndefined();
+  });
+
+  it('is a problem until the program goes on', () => {
+    const retries = `${failed}\nnext try in 2 s\n`.repeat(3);
+    const healthAfter = (log: string) => reasonFor('postgres://postgres:a%40b@db', log, 1)?.health;
+    expect([failed, retries, `${retries}connected\n`].map(healthAfter)).toEqual(['warning', 'warning', 'none']);
   });
 
   it('prefers the URL to a right password beside it', () =>

@@ -96,6 +96,23 @@ it('a server that does not answer in time is a problem', async () => {
   expect(await listed()).toEqual(['problem request-failed web']);
 });
 
+it('a long poll that its client has left is a note for a minute, also behind a proxy', async () => {
+  await apply(pod('web', 'sleep 999 | nc -l -p 80; sleep 999').replace('nginx', 'busybox'), service('web'));
+  await apply(pod('front', site('location / { proxy_pass http://web:8080; }')), service('front'));
+  await run('curl -m 2 front:8080/poll');
+  expect(tell(await clinic.reason('request-left'))).toMatch('A client has stopped waiting for a response of this app.');
+  expect(clinic.keeper.current.filter(isProblem)).toEqual([]);
+  expect(await listed(70_000)).toEqual([]);
+});
+
+it('a 500 ends with a success of the same route for another id', async () => {
+  await apply(pod('web', site('location / { return 200; } location /orders/0 { return 500; }')), service('web'));
+  await run('curl web:8080/orders/0');
+  expect(await listed()).toEqual(['problem request-failed web']);
+  await run('curl web:8080/orders/7');
+  expect(await listed()).toEqual([]);
+});
+
 it('one fault behind two tiers is one problem, and its fix ends it without a new request', async () => {
   const proxy = (name: string, to: string): string => pod(name, site(`location / { proxy_pass http://${to}:8080; }`));
   await apply(

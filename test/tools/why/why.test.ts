@@ -261,7 +261,7 @@ it('follows a dependency in another cluster as far as it may look', async () => 
 
 it('follows no URL while the terminal says that a puzzle hides causes', async () => {
   expect(await why('shop.localhost --language ko', { ...env, DRYDOCK_HIDDEN_NAMESPACES: '*' })).toMatchInlineSnapshot(`
-    "error: 경로는 힌트를 열거나 시험이 끝나면 보입니다.
+    "error: 원인을 직접 찾아야 하는 동안에는 경로를 보여 주지 않습니다.
     [exit 2]"
   `);
 });

@@ -105,7 +105,8 @@ function aboutObject(ref: ObjectRef, { hidden, reasonOf, shownReasons }: WhySour
   const notes = reasons.length === 0 ? [recordedNote, noCauseNote] : [recordedNote];
   if (request !== undefined) return { path: request.path, reasons, notes, retry: retryOf(request, reasons) };
   if (reasons.some(({ advice }) => advice !== 'forecast')) return { path: [], reasons, notes: [] };
-  const checked = checkedMessages(`${ref.kind} ${ref.name}`, view.isOtherCluster === true);
+  const subject = ref.kind === 'DockerContainer' ? ref.name : `${ref.kind} ${ref.name}`;
+  const checked = checkedMessages(subject, view.isOtherCluster === true);
   return { path: [], reasons, notes: [noCauseNote, ...checked] };
 }
 

@@ -1,10 +1,10 @@
 import { computedStrategy } from '../define-resource.ts';
 import type { KubernetesObject } from '../meta.ts';
 import { column, nameColumn } from '../printers/columns.ts';
-import { flag, listOf, objectOf, text, texts } from '../schema/open-api-parts.ts';
+import { flag, int64, listOf, objectOf, text, texts } from '../schema/open-api-parts.ts';
 import { defineLabResource } from './define-lab-resource.ts';
 
-/** The paths and variable names that one container has used. The schema describes the fields. */
+/** The ports, paths and variable names that one container of a pod or of Docker has used. The schema describes the fields. */
 export interface ContainerAccess {
   readonly name: string;
   readonly missing: readonly string[];
@@ -17,6 +17,8 @@ export interface ContainerAccess {
   readonly unreadVariables: readonly string[];
   readonly hasUnseenReads: boolean;
   readonly truncated: readonly string[];
+  readonly ports?: readonly number[];
+  readonly built?: readonly string[];
 }
 
 /** A missing file that another pod of the workload has created outside a lasting volume. */
@@ -35,19 +37,25 @@ export interface AccessReport extends KubernetesObject {
   };
 }
 
-const container = objectOf('Each list is limited, and has no values or contents.', {
-  name: text(),
-  missing: texts('Paths that it has looked for in vain.'),
-  hidden: texts('The same, for paths that its image has.'),
-  refused: texts('Paths that it was not allowed to read or write.'),
-  opened: texts('Files that it has opened.'),
-  created: texts('Files that it has created.'),
-  unusedMounts: texts('Mount paths at which it has opened, listed and created nothing.'),
-  unsetVariables: texts('Variables that it has read, and was not given.'),
-  unreadVariables: texts('Variables that it was given, and was not seen to read by name.'),
-  hasUnseenReads: flag('True if a Node.js program may have read the unread variables.'),
-  truncated: texts('The names of the lists from which an entry was left out.'),
-});
+/** The schema of a ContainerAccess. */
+export const containerAccessSchema: ReturnType<typeof objectOf> = objectOf(
+  'Each list is limited, and has no values or contents.',
+  {
+    name: text(),
+    missing: texts('Paths that it has looked for in vain.'),
+    hidden: texts('The same, for paths that its image has.'),
+    refused: texts('Paths that it was not allowed to read or write.'),
+    opened: texts('Files that it has opened.'),
+    created: texts('Files that it has created.'),
+    unusedMounts: texts('Mount paths at which it has opened, listed and created nothing.'),
+    unsetVariables: texts('Variables that it has read, and was not given.'),
+    unreadVariables: texts('Variables that it was given, and was not seen to read by name.'),
+    hasUnseenReads: flag('True if a Node.js program may have read the unread variables.'),
+    truncated: texts('The names of the lists from which an entry was left out.'),
+    ports: listOf('The TCP ports on which it listens, or has listened last.', int64()),
+    built: texts('Files that a build has added to its image. Those named like a missing path come first.'),
+  },
+);
 
 /** The files and variables that pods have used or missed. */
 export const accessReports = defineLabResource<AccessReport>({
@@ -56,7 +64,7 @@ export const accessReports = defineLabResource<AccessReport>({
   openApi: objectOf('AccessReport lists the files and variables that one pod of a workload has used or missed.', {
     spec: objectOf('The pod and its containers.', {
       pod: objectOf('The pod.', { namespace: text(), name: text(), uid: text() }),
-      containers: listOf('The containers that have started.', container),
+      containers: listOf('The containers that have started.', containerAccessSchema),
       stranded: listOf(
         'Missing files that another pod of the workload has created outside a lasting volume.',
         objectOf('A file.', {

@@ -1,4 +1,6 @@
 import { flag, int64, listOf, objectOf, text, texts } from '../schema/open-api-parts.ts';
+import { type ContainerAccess, containerAccessSchema } from './access-report.ts';
+import { type ErrorResponse, observedCallFields } from './call-parts.ts';
 
 /** A lookup or connection of a Docker container that has failed, and has not worked since. */
 export interface DockerCall {
@@ -37,6 +39,8 @@ export interface DockerReport {
   readonly calls: readonly DockerCall[];
   readonly responses: readonly { readonly path: string; readonly status: number }[];
   readonly log: string;
+  readonly nginxResponses?: readonly ErrorResponse[];
+  readonly access?: ContainerAccess;
 }
 
 /** The schema of a DockerReport. */
@@ -88,4 +92,6 @@ export const dockerReportSchema: ReturnType<typeof objectOf> = objectOf('What Wh
     objectOf('A response.', { path: text(), status: int64() }),
   ),
   log: text('The end of the output of this run, if something has failed.'),
+  nginxResponses: listOf('The last failed responses of which its nginx has told.', observedCallFields.response),
+  access: { ...containerAccessSchema, description: 'What this run has used and missed, if something has failed.' },
 });

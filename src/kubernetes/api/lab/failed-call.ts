@@ -128,3 +128,7 @@ function callText({
   if (response !== undefined) return `serve ${response.host}${response.path}: ${response.status}`;
   return request === undefined ? `route ${route?.host}${route?.path}` : `${request.verb} ${request.resource}`;
 }
+
+/** True for a request that its client has left, and that the server may hold on purpose. A home page is never held. */
+export const mayBeLongPoll = ({ status, path }: NonNullable<FailedCall['spec']['exchange']>): boolean =>
+  status === undefined && path !== '/';

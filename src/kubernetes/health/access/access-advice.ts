@@ -1,7 +1,7 @@
 // Turns the lab's AccessReports into reasons. A program may do well without what it looks for, so they are advice.
 import { type AccessReport, controllerOf, type Pod } from '../../api/index.ts';
 import { containersOf } from '../containers-of.ts';
-import { complaintLines } from '../error-lines.ts';
+import { complaintLines, fatalLines } from '../error-lines.ts';
 import { maskSecrets } from '../mask-secrets.ts';
 import { foreseeMistakes } from '../mistakes/find-mistakes.ts';
 import { podAdvice } from '../pod-advice.ts';
@@ -13,6 +13,7 @@ import { isDatabaseServer } from '../mistakes/lost-data.ts';
 import { explainContainer, setupsIn } from '../rules/pod-mistake.ts';
 import { type HealthView, isOlderThan } from '../viewed-objects.ts';
 import type { AccessRule, Evidence } from './evidence.ts';
+import { builtElsewhere, fileBehindCrash } from './image-files.ts';
 import { neededVariable } from './needed-variable.ts';
 import { fileInOtherPod } from './other-pods.ts';
 import { fileOfOtherWorkload, strandedFile } from './private-files.ts';
@@ -26,6 +27,7 @@ const rules: readonly AccessRule[] = [
   fileElsewhere,
   fileInOtherPod,
   hiddenByMount,
+  builtElsewhere,
   refusedFile,
   misnamedVariable,
   variableElsewhere,
@@ -59,19 +61,33 @@ function accessAdvice(report: AccessReport, view: HealthView): Reason | undefine
   if (pod?.metadata.uid !== uid || !isOlderThan(pod, quietMs, view)) return undefined;
   const explained = explain(rules, report, pod, view);
   if (explained === undefined) return undefined;
-  const known = withHiddenFile(podReason(pod, view), pod, view);
+  const known = withMissingFile(podReason(pod, view), pod, view);
   if (known === undefined ? hasSilentMistake(pod, view) : !symptoms.includes(known.id)) return undefined;
   return maskSecrets(podAdvice(pod, explained, view), pod, view);
 }
 
-/** Corrects the reason of a crash, if the image has the missing file beneath a mount. */
-export function withHiddenFile(reason: Reason | undefined, pod: Pod, view: HealthView): Reason | undefined {
+/** Corrects the reason of a crash, if the files of the image explain it. */
+export function withMissingFile(reason: Reason | undefined, pod: Pod, view: HealthView): Reason | undefined {
   if (reason === undefined || view.isOtherCluster || !crashes.includes(reason.id)) return reason;
   const report = view.get('AccessReport', undefined, (controllerOf(pod) ?? pod.metadata).uid);
-  if (!report?.spec.containers.some(({ hidden }) => hidden.length > 0)) return reason;
-  const ofLastError: AccessRule = (evidence) =>
-    hiddenByMount({ ...evidence, errors: () => reason.proof?.parts.map(({ text }) => text) ?? [] });
-  return { ...reason, ...explain([ofLastError], report, pod, view), ...(reason.proof && { proof: reason.proof }) };
+  if (!report?.spec.containers.some(({ hidden, built }) => hidden.length > 0 || built)) return reason;
+  const quoted = reason.proof?.parts.map(({ text }) => text).join('') ?? '';
+  const ofLastError: AccessRule = (evidence) => {
+    const { name } = evidence.access;
+    const { state, lastState } = containersOf(pod).find(({ spec }) => spec.name === name)?.status ?? {};
+    const end = state?.terminated ?? lastState?.terminated;
+    if (state?.running !== undefined || end?.exitCode === 0) return undefined;
+    const errors = [quoted, end?.message ?? '', ...fatalLines(view.logOf(pod, name)?.tail ?? '')];
+    const ofCrash = { ...evidence, errors: () => errors };
+    // A volume that has the file says more than an image that lacks it.
+    const isInVolume = (unsharedFile(ofCrash) ?? fileElsewhere(ofCrash)) !== undefined;
+    return isInVolume ? hiddenByMount(ofCrash) : fileBehindCrash(ofCrash);
+  };
+  const explained = explain([ofLastError], report, pod, view);
+  if (explained === undefined) return reason;
+  // No field of the manifest repairs an image, so the way back to the last working one stays.
+  const fixes = explained.id === 'file-not-built' ? reason.fixes : explained.fixes;
+  return maskSecrets({ ...reason, ...explained, fixes, ...(reason.proof && { proof: reason.proof }) }, pod, view);
 }
 
 const hasSilentMistake = (pod: Pod, view: HealthView): boolean =>

@@ -20,6 +20,9 @@ export interface Evidence extends Observed {
   errors(): readonly string[];
 }
 
+/** The part of the evidence that a container of Docker has too. */
+export type FileEvidence = Pick<Evidence, 'setup' | 'access' | 'errors'>;
+
 /** A mistake, with the line of the log that shows its effect. */
 export type AccessFinding = Mistake & { readonly line?: string | undefined };
 /** Pairs what a container has wanted with what it was given. */
@@ -43,10 +46,10 @@ export function instructionsOf(setup: Setup): string {
 const known = new WeakMap<Setup, string>();
 const textLengthMax = 65_536;
 const notFound =
-  /no such file|not found|ENOENT|(cannot|can't|could not|unable to) (find|open|read|load)|missing|waiting/i;
+  /no such file|not ?found|ENOENT|(cannot|can't|could not|unable to) (find|open|read|load)|missing|waiting/i;
 
 /** The line in which the program says that it lacks a file. What a client asks a web server for does not count. */
-export function complaintAbout({ errors, setup }: Evidence, path: string): string | undefined {
+export function complaintAbout({ errors, setup }: FileEvidence, path: string): string | undefined {
   const name = baseName(path);
   return errors().findLast((line) =>
     line.includes(', request: ')

@@ -23,6 +23,7 @@ import {
   type AccessRule,
   complaintAbout,
   type Evidence,
+  type FileEvidence,
   instructionsOf,
   isUnused,
   type Observed,
@@ -166,7 +167,7 @@ function isSimilar(file: MountedFile, path: string): boolean {
 }
 
 /** A file that the program needs, and that its image has beneath a mount. */
-export const hiddenByMount: AccessRule = (evidence) => {
+export const hiddenByMount = (evidence: FileEvidence): AccessFinding | undefined => {
   const { setup, access } = evidence;
   for (const path of access.hidden) {
     const mount = mountAt(setup, path);
@@ -316,5 +317,6 @@ function isMounted(setup: Setup, path: string): boolean {
   return files.some(({ name }) => `${target}/${name}` === path);
 }
 
-const listOf = (names: readonly string[]): string =>
+/** The first few names, for a sentence. */
+export const listOf = (names: readonly string[]): string =>
   names.slice(0, namesMax).join(', ') + (names.length > namesMax ? ', …' : '');

@@ -1,5 +1,6 @@
 import { commandGapIn, message, shortText } from '../../../base/index.ts';
-import { lastErrorLine } from '../error-lines.ts';
+import { builtElsewhere } from '../access/image-files.ts';
+import { complaintLines, lastErrorLine } from '../error-lines.ts';
 import { logFacts } from '../log-facts.ts';
 import { explainCommandGap } from '../mistakes/command-gap.ts';
 import { imageNameOf, serverOf } from '../mistakes/known-images.ts';
@@ -8,6 +9,7 @@ import { withDockerPlaceholder } from '../placeholders/in-docker.ts';
 import { inLog, quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { everyObject, type Rule } from '../rule.ts';
+import { explainHomePage, explainNginxResponse } from '../rules/proxy-response.ts';
 import { compareLogin, isComparableLogin, loginImageOf } from '../values/refused-login.ts';
 import type { HealthView } from '../viewed-objects.ts';
 import { callFinding } from './calls.ts';
@@ -133,27 +135,39 @@ function loginFinding(
 
 const isDatabase = ({ name, image }: ReportedContainer): boolean => serverOf({ name, image })?.data !== undefined;
 
-function responseFinding({ responses, log }: ReportedContainer): Finding | undefined {
-  const [, folder] = /directory index of "(.*?)" is forbidden/.exec(log) ?? [];
-  // Any other 403 may be meant.
-  const cannotServe = folder !== undefined || log.includes('(13: Permission denied)');
-  const response = responses.findLast(({ path, status }) => status >= 500 || (cannotServe && path === '/'));
-  if (response === undefined) return undefined;
+function responseFinding(container: ReportedContainer): Finding | undefined {
+  const { responses, log, access } = container;
+  const response = responses.findLast(({ status }) => status >= 500);
+  if (response === undefined)
+    return responses.some(({ path }) => path === '/') ? explainHomePage(log, access ? [access] : []) : undefined;
+  const errors = complaintLines(log);
+  const file = access && builtElsewhere({ setup: partyOf(container).setup, access, errors: () => errors });
+  const { more, next } = file ? { more: file.sentence, next: file.more } : (nginxFinding(container, response) ?? {});
   return {
     id: 'docker-response',
     lesson: 'docker-build/typo',
     sentence: message('The program answered a request for {0} with {1}.', response.path, response.status),
-    ...(folder &&
-      response.status === 403 && { more: message('nginx answers 403, because {0} has no index page.', folder) }),
+    ...(more && { more }),
+    ...(next && { next }),
     short: message('request failed'),
     ...logProof(lastErrorLine(log)),
   };
 }
 
-function healthFinding({ failedCheck, image, name, openPorts, calls }: ReportedContainer): Finding | undefined {
+/** What the container's nginx knows about one of its responses. */
+export function nginxFinding(
+  { nginxResponses, access }: ReportedContainer,
+  { path, status }: { readonly path: string; readonly status?: number },
+): Finding | undefined {
+  const response = nginxResponses?.find((each) => each.path === path && each.status === status);
+  return response && explainNginxResponse(response, access ? [access] : []);
+}
+
+function healthFinding({ failedCheck, image, name, access, calls }: ReportedContainer): Finding | undefined {
   if (failedCheck === undefined) return undefined;
   const { line } = logFacts(failedCheck.output);
   const gap = commandGapIn(failedCheck.output);
+  const openPorts = access?.ports ?? [];
   const callsOtherPort = calls.some(({ host, port = 0 }) => host.startsWith('127.') && !openPorts.includes(port));
   const more = /(:|command|executable file) not found/.test(line ?? '')
     ? message('The image {0} has no program with this name.', image)

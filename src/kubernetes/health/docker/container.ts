@@ -54,7 +54,7 @@ export const sharedNetworks = (a: ReportedContainer, b: ReportedContainer): read
   a.networks.filter((name) => name !== 'none' && b.networks.includes(name));
 
 /** The container as the only one of a pod, for the rules of `mistakes/` and `values/`. */
-export function partyOf({ name, image, entrypoint, args, env, mounts }: ReportedContainer): Party {
+export function partyOf({ name, image, entrypoint, args, env, mounts, access }: ReportedContainer): Party {
   const container: Container = {
     name,
     image,
@@ -67,6 +67,7 @@ export function partyOf({ name, image, entrypoint, args, env, mounts }: Reported
   return {
     pod: { metadata: { name }, spec } as Pod,
     title: `container ${name}`,
+    access,
     setup: {
       pod: spec,
       labels: undefined,

@@ -1,7 +1,9 @@
 import { type Message, message } from '../../../base/index.ts';
+import { fileBehindCrash } from '../access/image-files.ts';
+import { fatalLines } from '../error-lines.ts';
 import { logFacts } from '../log-facts.ts';
 import { explainSymptom } from '../mistakes/find-mistakes.ts';
-import type { Symptom } from '../mistakes/mistake.ts';
+import type { Mistake, Symptom } from '../mistakes/mistake.ts';
 import { quote } from '../proofs.ts';
 import { explainExitCode } from '../rules/crash.ts';
 import { explainEarlyExit } from '../values/early-exit.ts';
@@ -11,7 +13,7 @@ const needsShell = message('No shell reads this command. Run it with {0}.', 'sh 
 
 /** The mistakes whose explanations hold in Docker as they are. */
 const sharedMistakes =
-  /^(script-|server-|database-|postgres-(?!command)|shell-|option-|command-(one-string|no-bash|install|gap)|nginx-(?!upstream))/;
+  /^(file-not-built|script-|server-|database-|postgres-(?!command)|shell-|option-|command-(one-string|no-bash|install|gap)|nginx-(?!upstream))/;
 
 /** Second sentences in place of those that name a field of Kubernetes. */
 const dockerAdvice: ReadonlyMap<string, Message> = new Map([
@@ -69,7 +71,15 @@ export function exitFinding(container: ReportedContainer): Finding | undefined {
 }
 
 function findMistake(container: ReportedContainer, symptom: Symptom): Omit<Finding, 'id'> | undefined {
-  const mistake = explainSymptom(partyOf(container).setup, symptom);
+  const { setup, access } = partyOf(container);
+  const errors = symptom.exitCode === 0 ? [] : [symptom.error, ...fatalLines(symptom.log)];
+  return (
+    inDocker(explainSymptom(setup, symptom)) ??
+    inDocker(access && fileBehindCrash({ setup, access, errors: () => errors }))
+  );
+}
+
+function inDocker(mistake: Mistake | undefined): Omit<Finding, 'id'> | undefined {
   if (mistake === undefined) return undefined;
   const { id, sentence, short } = mistake;
   const more = dockerAdvice.get(id) ?? (sharedMistakes.test(id) ? mistake.more : undefined);

@@ -1,17 +1,19 @@
 import { message } from '../../../base/index.ts';
-import type { RequestResult } from '../../api/index.ts';
+import type { RequestResult, RequestUrl } from '../../api/index.ts';
 import type { RequestPath } from '../paths/hop.ts';
 import { statusHop } from '../paths/http-hops.ts';
 import { needs } from '../placeholders/diagnosis.ts';
 import { placeholderFinding } from '../placeholders/in-docker.ts';
+import { decodedPath } from '../paths/request-path.ts';
 import type { Reason } from '../reason.ts';
 import type { HealthView } from '../viewed-objects.ts';
-import { containerReason, toReason } from './container-reason.ts';
-import { type ReportedContainer, reportedContainers } from './container.ts';
+import { containerReason, nginxFinding, toReason } from './container-reason.ts';
+import { asNote, type ReportedContainer, reportedContainers } from './container.ts';
 import { unpublishedFinding } from './ports.ts';
 
 /** The path of a request for a port of the computer. Undefined unless it was meant for a Docker container. */
-export function dockerPath(port: number, result: RequestResult, view: HealthView): RequestPath | undefined {
+export function dockerPath(url: RequestUrl, result: RequestResult, view: HealthView): RequestPath | undefined {
+  const { port } = url;
   const all = reportedContainers(view);
   const reached = all.find(({ ref }) => ref.name === result.container);
   const container =
@@ -46,7 +48,9 @@ export function dockerPath(port: number, result: RequestResult, view: HealthView
   if (result.status === undefined && result.error === undefined) return [{ type: 'Client' }, hop];
   const last = statusHop(result);
   const { status = 500 } = result;
-  return [{ type: 'Client' }, hop, status >= 500 || status === 403 ? { ...last, cause } : last];
+  if (cause !== undefined && (status >= 500 || status === 403)) return [{ type: 'Client' }, hop, { ...last, cause }];
+  const note = nginxFinding(container, { path: decodedPath(url), status });
+  return [{ type: 'Client' }, hop, note ? { ...last, notes: [toReason(container, asNote(note))] } : last];
 }
 
 /** A container's problem, or that of the container from which it follows. */

@@ -66,7 +66,7 @@ export async function findReasons(options: FindOptions): Promise<readonly Reason
         // Other advice may have nothing to do with the errors in a log.
         if (
           reason.advice === undefined ||
-          (kind === 'FailedCall' && reason.id !== 'request-failed') ||
+          (kind === 'FailedCall' && !['request-failed', 'request-left'].includes(reason.id)) ||
           reason.proof?.label === inLog
         )
           explaining.push(reason);

@@ -195,7 +195,8 @@ const responseOf = ({ url, result }: TriedRequest): ErrorResponse | undefined =>
       response?.host === url.host && response.path === decodedPath(url) && response.status === result.status,
   )?.response;
 
-function decodedPath({ path }: RequestUrl): string {
+/** The path of a URL as nginx reports it. */
+export function decodedPath({ path }: RequestUrl): string {
   try {
     return decodeURIComponent(path);
   } catch {

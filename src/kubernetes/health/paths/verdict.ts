@@ -1,18 +1,27 @@
 // Decides whether a recorded failure is a problem. The rules on its path only say why it has failed.
 import { message } from '../../../base/index.ts';
-import { type FailedCall, isPodReady, isSystemNamespace, type Pod, selectorOfMap } from '../../api/index.ts';
+import {
+  type FailedCall,
+  isPodReady,
+  isSystemNamespace,
+  mayBeLongPoll,
+  type Pod,
+  selectorOfMap,
+} from '../../api/index.ts';
 import { instructionsOf } from '../access/evidence.ts';
+import { accessesOf } from '../access/pod-access.ts';
 import { isIngressController, matchIngressRule } from '../ingress-rule.ts';
 import { maskSecrets } from '../mask-secrets.ts';
 import { observation } from '../observation.ts';
 import { podAdvice } from '../pod-advice.ts';
-import { inLog, quote } from '../proofs.ts';
+import { quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { serviceTargeting } from '../rules/called-port.ts';
 import { isProxy } from '../rules/gateway-request.ts';
 import { explainExactRule } from '../rules/ingress-detour.ts';
 import { backendPodOf } from '../rules/ingress-response.ts';
 import { setupsIn } from '../rules/pod-mistake.ts';
+import { explainHomePage } from '../rules/proxy-response.ts';
 import { noInternet } from '../rules/unknown-name.ts';
 import { unasked } from '../rules/unrouted-request.ts';
 import { type HealthView, isOlderThan } from '../viewed-objects.ts';
@@ -54,7 +63,7 @@ function judge(record: FailedCall, cause: Reason | undefined, view: HealthView):
   if (unasked.test((exchange ?? response)?.path ?? '')) return 'quiet';
   if ((response ?? route) !== undefined) return judgeResponse(record, cause, view);
   if (pod !== undefined && isSystemNamespace(pod.namespace) && !isIngressController(pod, view)) return 'note';
-  if (exchange !== undefined) return problemIf((exchange.status ?? 504) >= 500 || cause);
+  if (exchange !== undefined) return problemIf(cause ?? (!mayBeLongPoll(exchange) && (exchange.status ?? 504) >= 500));
 
   const isFromOutside = pod === undefined || isProxy(pod, view);
   const { port = 0, openPorts = [] } = attempt?.target ?? {};
@@ -121,7 +130,6 @@ function absentServerOf({ spec: { pod } }: FailedCall, path: RequestPath, view: 
     .find(({ spec }) => selectorOfMap(selector).matches(spec.template.metadata?.labels))?.metadata.uid;
 }
 
-/** A 403 for the home page may be meant, unless the server logs that it cannot find or read that page. */
 function homePageAdvice(
   { metadata, spec: { attempt, exchange } }: FailedCall,
   path: RequestPath,
@@ -129,23 +137,17 @@ function homePageAdvice(
 ): Reason | undefined {
   const pod = exchange?.status === 403 && path.length > 0 ? livePod(attempt?.target?.pod, view) : undefined;
   const log = pod?.spec.containers.map(({ name }) => view.logOf(pod, name, metadata.uid)?.tail).join('\n') ?? '';
-  const [line, folder] = unservedHomePage.exec(log) ?? [];
-  if (pod === undefined || line === undefined) return undefined;
-  const finding = {
-    id: 'home-page',
-    lesson: 'web-service/nginx-in-front',
-    sentence: message('nginx answered a request for {0} with {1}.', '/', 403),
-    ...(folder && {
-      more: message('{0} has no index page. Copy your pages there in the image, or mount them there.', folder),
-    }),
-    short: message('request failed'),
-    proof: quote(inLog, line),
-  };
-  return maskSecrets(podAdvice(pod, finding, view), pod, view);
+  const finding = pod && explainHomePage(log, accessesOf(pod, view));
+  return finding && maskSecrets(podAdvice(pod, finding, view), pod, view);
 }
 
-const unservedHomePage =
-  /(?:directory index of "(.*?)" is forbidden|".*\(13: Permission denied\))(?=.*request: "\w+ \/[ ?])/;
+const leftByClient = {
+  id: 'request-left',
+  lesson: 'debugging/request-path',
+  sentence: message('A client has stopped waiting for a response of this app.'),
+  more: message('That is normal for a long poll. Otherwise, check that the code for this path sends its response.'),
+  short: message('client has left'),
+} as const;
 
 /** Reports a failure without a known cause. Its object is the last pod or Service that the request reached. */
 function plainFailure(
@@ -162,11 +164,13 @@ function plainFailure(
     lesson: 'debugging/request-path',
     sentence: message('A request to this app has failed, and has not worked since.'),
     more: failure,
-    ...(exchange && {
-      next: message('If you have fixed it, send {0} again to clear this.', `${exchange.method} ${exchange.path}`),
-    }),
+    ...(exchange &&
+      !mayBeLongPoll(exchange) && {
+        next: message('If you have fixed it, send {0} again to clear this.', `${exchange.method} ${exchange.path}`),
+      }),
     short: message('request failed'),
     proof: quote(message('The request is for'), type === 'HTTP' && detail ? `${called} → ${detail}` : called),
+    ...(exchange && mayBeLongPoll(exchange) && leftByClient),
   } as const;
   if (object.kind === 'Service') return observation(object, finding);
   const pod = view.get('Pod', object.namespace, object.name);

@@ -1,6 +1,7 @@
 import { type Message, message } from '../../../base/index.ts';
-import { controllerOf, isPodReady, type Pod } from '../../api/index.ts';
+import { isPodReady, type Pod } from '../../api/index.ts';
 import { instructionsOf } from '../access/evidence.ts';
+import { accessOf } from '../access/pod-access.ts';
 import { localhostMistake, otherServicesOn, targetPortsOf } from '../mistakes/addresses.ts';
 import type { Mistake, Setup } from '../mistakes/mistake.ts';
 import { soleItem } from '../near-miss/search.ts';
@@ -39,8 +40,7 @@ const beforeDefault = /(\w+)['")\]]{0,2} ?(?::-|:=|\|\||\?\?|,|or) ?\\?['"]?(?:\
 function explainUnsetAddress(pod: Pod, setup: Setup, port: number, view: HealthView): Message | undefined {
   const service = soleItem(otherServicesOn(setup, port))?.metadata.name;
   if (service === undefined || setup.container.env?.some(({ value = '' }) => loopback.test(value))) return undefined;
-  const report = view.get('AccessReport', undefined, (controllerOf(pod) ?? pod.metadata).uid);
-  const { unsetVariables = [] } = report?.spec.containers.find(({ name }) => name === setup.container.name) ?? {};
+  const { unsetVariables = [] } = accessOf(pod, setup.container.name, view) ?? {};
   const defaults = instructionsOf(setup)
     .split(loopback)
     .slice(0, -1)

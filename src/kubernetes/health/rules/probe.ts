@@ -10,7 +10,7 @@ import {
 import { type ContainerView, containersOf, fieldIn } from '../containers-of.ts';
 import { lastErrorLine } from '../error-lines.ts';
 import { changeField, openSource } from '../fixes.ts';
-import { portOf } from '../listening-port.ts';
+import { listeningPortsOf } from '../listening-port.ts';
 import { loopbackMistake, portNumberIn } from '../mistakes/addresses.ts';
 import { explainSymptom } from '../mistakes/find-mistakes.ts';
 import { notReady, restartedByProbe } from '../mistakes/handlers.ts';
@@ -178,8 +178,9 @@ function endedInTimeOf(probe: Probe, { startedAt = '', finishedAt = '' }: Contai
 /** The port on which the program listens, if the check asks another one. */
 function otherPortOf(pod: Pod, container: ContainerView, probe: Probe, view: HealthView): number | undefined {
   const port = askedPort(probe, container);
-  const listensOn = port === undefined ? undefined : portOf(pod, container.spec, view);
-  return listensOn === port ? undefined : listensOn;
+  if (port === undefined) return undefined;
+  const ports = listeningPortsOf(pod, container.spec, view);
+  return ports.includes(port) ? undefined : ports[0];
 }
 
 const timeOf = ({ series, lastTimestamp, eventTime }: Event) =>
@@ -299,11 +300,17 @@ function earlyRestart(
   if (isOtherPort || isQuick || (name === 'liveness' && container.startupProbe !== undefined)) return undefined;
   return {
     ...restartedByProbe,
-    more: message(
-      'It was not ready on port {0} after about {1} s. If it needs longer to start, a startup probe gives it that time.',
-      port,
-      patienceOf(probe),
-    ),
+    more: setup.isOtherCluster
+      ? message(
+          'It was not ready on port {0} after about {1} s. First check that it listens on this port. Only then can a startup probe help, by giving it more time.',
+          port,
+          patienceOf(probe),
+        )
+      : message(
+          'It was not ready on port {0} after about {1} s. If it needs longer to start, a startup probe gives it that time.',
+          port,
+          patienceOf(probe),
+        ),
     field: setup.path,
     repair: allowSlowStart(setup),
   };

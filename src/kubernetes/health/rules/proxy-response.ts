@@ -1,12 +1,14 @@
 // Maps the reason that nginx has recorded for a response to its setting: an annotation of an Ingress, or a directive.
 import { type Message, message } from '../../../base/index.ts';
-import type { ErrorResponse, Ingress, Pod, Service } from '../../api/index.ts';
+import type { ContainerAccess, ErrorResponse, Ingress, Pod, Service } from '../../api/index.ts';
 import { instructionsOf } from '../access/evidence.ts';
+import { whereBuilt } from '../access/image-files.ts';
+import { accessesOf } from '../access/pod-access.ts';
 import { matchIngressRule, nginxAnnotation, nginxPrefix } from '../ingress-rule.ts';
 import { setupsOf } from '../mistakes/find-mistakes.ts';
 import { type Finding, observation } from '../observation.ts';
 import { podAdvice } from '../pod-advice.ts';
-import { inManifest, quote } from '../proofs.ts';
+import { inLog, inManifest, quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
 import { surroundingsOf } from './pod-mistake.ts';
@@ -48,18 +50,55 @@ export function ingressResponseAdvice(response: ErrorResponse, view: HealthView)
 
 /** Why an app's own nginx has sent a response. */
 export function nginxResponseAdvice(pod: Pod, response: ErrorResponse, view: HealthView): Reason | undefined {
+  const finding = explainNginxResponse(response, accessesOf(pod, view));
+  if (finding === undefined) return undefined;
+  if (mayFollowFromCall(response, pod.metadata.namespace, (all) => upstreamsOf(pod, all, view), view)) return undefined;
+  return podAdvice(pod, finding, view);
+}
+
+/** Explains a response of the nginx of a pod or a Docker container. */
+export function explainNginxResponse(
+  response: ErrorResponse,
+  records: readonly ContainerAccess[],
+): Finding | undefined {
   const more = explainForNginx(response) ?? explainAccess(response);
   if (more === undefined || response.block === undefined) return undefined;
-  if (mayFollowFromCall(response, pod.metadata.namespace, (all) => upstreamsOf(pod, all, view), view)) return undefined;
-  const finding: Finding = {
+  const { reason, detail = '' } = response;
+  const lacksFile = reason === 'NoFile' || reason === 'InternalLoop';
+  return {
     id: 'nginx-response',
     lesson: 'ingress/status-codes',
     sentence: message('nginx answered a request for {0} with {1}.', response.path, response.status),
     more,
     short: message('see the response'),
     proof: quote(message('The block that has answered'), response.block),
+    ...(lacksFile && pointToBuiltFile(records, detail)),
   };
-  return podAdvice(pod, finding, view);
+}
+
+const unservedHomePage =
+  /(?:directory index of "(.*?)" is forbidden|".*\(13: Permission denied\))(?=.*request: "\w+ \/[ ?])/;
+
+/** A 403 for the home page may be meant, unless nginx logs that it cannot find or read that page. */
+export function explainHomePage(log: string, records: readonly ContainerAccess[]): Finding | undefined {
+  const [line, folder] = unservedHomePage.exec(log) ?? [];
+  if (line === undefined) return undefined;
+  return {
+    id: 'home-page',
+    lesson: 'web-service/nginx-in-front',
+    sentence: message('nginx answered a request for {0} with {1}.', '/', 403),
+    ...(folder && {
+      more: message('{0} has no index page. Copy your pages there in the image, or mount them there.', folder),
+      ...pointToBuiltFile(records, `${folder}index.html`),
+    }),
+    short: message('request failed'),
+    proof: quote(inLog, line),
+  };
+}
+
+function pointToBuiltFile(records: readonly ContainerAccess[], path: string): Pick<Reason, 'next'> {
+  const [next] = records.flatMap((access) => whereBuilt(access, path) ?? []);
+  return next ? { next } : {};
 }
 
 /** A backend that hangs or breaks off may wait for a connection of its own. Then the proxy's setting is not the cause. */

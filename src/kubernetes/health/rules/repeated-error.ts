@@ -9,6 +9,7 @@ import { explainLoggedError } from '../mistakes/find-mistakes.ts';
 import { podAdvice } from '../pod-advice.ts';
 import { inLog, quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
+import { isComparableLogin } from '../values/refused-login.ts';
 import { traceError } from '../values/trace-error.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
 import { explainContainer } from './pod-mistake.ts';
@@ -43,12 +44,24 @@ export function repeatedErrorAdvice(pod: Pod, container: string, log: string, vi
     fixes: [openLog(refOf(pod, 'Pod'), container)],
     ...link,
   };
-  return maskSecrets(podAdvice(pod, explained, view), pod, view);
+  const advice = maskSecrets(podAdvice(pod, explained, view), pod, view);
+  const isLockedOut = more !== undefined && isComparableLogin(line) && (line === lastWords || isRetried(line, log));
+  return isLockedOut ? { ...advice, health: 'warning' } : advice;
+}
+
+/** Times, addresses and counters differ from line to line. */
+const shapeOf = (line: string): string => line.replace(/\d+/g, '0');
+
+/** True if nothing follows the last of some like errors but what has followed the others, such as “retrying”. */
+function isRetried(error: string, log: string): boolean {
+  const shapes = log.trimEnd().split('\n').map(shapeOf);
+  const last = shapes.lastIndexOf(shapeOf(error));
+  const between = shapes.slice(shapes.indexOf(shapeOf(error)), last);
+  return shapes.slice(last + 1).every((shape) => between.includes(shape));
 }
 
 function lastRepeated(lines: readonly string[]): string | undefined {
-  // Times, addresses and counters differ from line to line.
-  const shapes = lines.map((line) => line.replace(/\d+/g, '0'));
+  const shapes = lines.map(shapeOf);
   return lines.findLast((_, at) => shapes.filter((shape) => shape === shapes[at]).length >= timesMin);
 }
 

@@ -1,7 +1,7 @@
 import { type Message, message } from '../../../base/index.ts';
 import { type Pod, selectorOfMap, type Service } from '../../api/index.ts';
 import { changeField, openManifest } from '../fixes.ts';
-import { portOf, usualPortOf } from '../listening-port.ts';
+import { listeningPortsOf, usualPortOf } from '../listening-port.ts';
 import { imageNameOf } from '../mistakes/known-images.ts';
 import { labelMissesOf, nearestLabel, nearProof } from '../near-label.ts';
 import type { LabelMiss } from '../near-miss/labels.ts';
@@ -246,8 +246,10 @@ export function serves(targets: readonly (string | number)[], pod: Pod, view: He
   if (targets.some((port) => declared.includes(port) || containers.some((each) => usualPortOf(each) === port)))
     return true;
   if (targets.every((port) => typeof port === 'string')) return false;
-  if (containers.some((each) => targets.includes(portOf(pod, each, view) ?? 0))) return true;
-  return containers.every((each) => usualPortOf(each) !== undefined || declared.includes(portOf(pod, each, view) ?? 0))
+  if (containers.some((each) => listeningPortsOf(pod, each, view).some((port) => targets.includes(port)))) return true;
+  return containers.every(
+    (each) => usualPortOf(each) !== undefined || declared.includes(listeningPortsOf(pod, each, view)[0] ?? 0),
+  )
     ? false
     : undefined;
 }

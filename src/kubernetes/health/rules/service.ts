@@ -1,7 +1,7 @@
 import { message } from '../../../base/index.ts';
 import { controllerOf, type Endpoint, type Pod, selectorOfMap, type Service } from '../../api/index.ts';
 import { changeTo, openManifest } from '../fixes.ts';
-import { portOf } from '../listening-port.ts';
+import { listeningPortsOf } from '../listening-port.ts';
 import { firstReason } from '../pod-reason.ts';
 import { wrongField } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
@@ -137,7 +137,8 @@ function portReason(service: Service, pods: readonly Pod[], view: HealthView): R
     const [container] = pod.spec.containers;
     if (pod.spec.containers.length !== 1 || container === undefined) continue;
     if (declared.length === 0 || declared.some(({ containerPort }) => containerPort === targetPort)) continue;
-    const listensOn = portOf(pod, container, view);
+    const ports = listeningPortsOf(pod, container, view);
+    const listensOn = ports.includes(targetPort) ? undefined : ports[0];
     if (listensOn === undefined || !declared.some(({ containerPort }) => containerPort === listensOn)) continue;
     return {
       ...about,

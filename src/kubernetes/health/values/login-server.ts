@@ -1,4 +1,5 @@
-import type { Pod } from '../../api/index.ts';
+import type { ContainerAccess, Pod } from '../../api/index.ts';
+import { accessOf } from '../access/pod-access.ts';
 import { targetPortsOf } from '../mistakes/addresses.ts';
 import { imageNameOf, wordsOf } from '../mistakes/known-images.ts';
 import type { Setup } from '../mistakes/mistake.ts';
@@ -15,6 +16,7 @@ export interface Party {
   /** How sentences name it. Default: by its workload. */
   readonly title?: string;
   readonly setup: Setup;
+  readonly access?: ContainerAccess | undefined;
   readonly variables: Variables;
   readonly readSecret: SecretReader;
 }
@@ -25,6 +27,7 @@ export function partiesOf(pod: Pod, view: HealthView): readonly Party[] {
   return setupsIn(pod, view).map((setup) => ({
     pod,
     setup,
+    access: accessOf(pod, setup.container.name, view),
     readSecret,
     variables: resolveVariables(setup, readSecret),
   }));

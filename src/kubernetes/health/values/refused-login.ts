@@ -132,7 +132,12 @@ function earlierData(server: Party, view: HealthView): Message | undefined {
   const mount = mountsOf(setup).find(({ target }) => isWithin(target, folder) || isWithin(folder, target));
   const claimName = mount?.volume?.persistentVolumeClaim?.claimName;
   const claim = view.get('PersistentVolumeClaim', pod.metadata.namespace, claimName ?? '');
+  const { opened = [], created = [] } = server.access ?? {};
+  // Refused logins soon push the line about the start out of the log's end.
   const isOlder =
+    opened.some(
+      (path) => path.includes('/base/') && isWithin(path, mount?.target ?? folder) && !created.includes(path),
+    ) ||
     Date.parse(claim?.metadata.creationTimestamp ?? '') + sameApplyMs < Date.parse(pod.metadata.creationTimestamp) ||
     view.logOf(pod, setup.container.name)?.tail?.includes('Skipping initialization');
   return mount && isOlder

@@ -35,6 +35,8 @@ function reportOf(container: DockerContainer, engine: Engine, hide: (value: stri
   const { env, mask } = hideValues(config.Env, hide);
   const end = run.end?.error === undefined ? run.end : { ...run.end, error: mask(run.end.error) };
   const failedCheck = container.task && health?.Status === 'unhealthy' ? health.Log.at(-1) : undefined;
+  const log = mask(run.readLog());
+  const hasFailed = (end ?? failedCheck) !== undefined || log !== '' || run.nginxResponses.size > 0;
   return {
     entrypoint: ownEntrypointOf(container),
     args: image?.isOfLab && !hasOwnCommand ? [] : (config.Cmd ?? []),
@@ -66,7 +68,9 @@ function reportOf(container: DockerContainer, engine: Engine, hide: (value: stri
     },
     calls: [...run.calls.values()],
     responses: [...run.responses.values()],
-    log: mask(run.readLog()),
+    log,
+    ...(run.nginxResponses.size > 0 && { nginxResponses: [...run.nginxResponses.values()] }),
+    ...(hasFailed && { access: { ...run.access.report(mask), name: record.name } }),
   };
 }
 

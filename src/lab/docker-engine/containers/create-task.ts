@@ -1,5 +1,6 @@
 import { type DisposableStore, encodeText, strictInitIn, toDisposable } from '../../../base/index.ts';
 import type { Container, ContainerConfig } from '../../../nodes/containers/index.ts';
+import type { AccessLog } from '../../../nodes/kubelet/index.ts';
 import { type FolderNode, Volume } from '../../../linux/kernel/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
@@ -18,8 +19,12 @@ export async function createTask(
   {
     root,
     mounts,
+    access,
     ...own
-  }: Pick<ContainerConfig, 'mounts' | 'layer' | 'onOutput' | 'isBuildStep'> & { readonly root: FolderNode },
+  }: Pick<ContainerConfig, 'mounts' | 'layer' | 'onOutput' | 'isBuildStep'> & {
+    readonly root: FolderNode;
+    readonly access: AccessLog;
+  },
   running: DisposableStore,
 ): Promise<Container> {
   const { runtime, containerOf } = engine.runtime;
@@ -41,6 +46,8 @@ export async function createTask(
   });
   running.add(toDisposable(() => void runtime.removePodSandbox(sandbox.id)));
   const stored = engine.images.byId.get(record.imageId);
+  const observer = own.isBuildStep ? undefined : access;
+  if (observer && stored) observer.builtFiles = engine.format.builtFilesOf(stored, root);
   const isLenient = !own.isBuildStep && !stored?.isOfLab && !stored?.drydockStrict;
   const image = { config: toImageConfig(config), root, digest: record.imageId, sizeBytes: 0, isLenient };
   engine.taskImages.set(id, { image, isPlaceholder: false, state: { id: record.imageId, tags: [], sizeBytes: 0 } });
@@ -50,6 +57,7 @@ export async function createTask(
   return containerOf(
     await runtime.createContainer(sandbox.id, {
       ...own,
+      observer,
       name: record.name,
       attempt: record.restartCount,
       image: id,

@@ -167,7 +167,14 @@ export class DockerContainer {
         const task = await createTask(
           engine,
           record,
-          { root, mounts, layer: layer.volume, onOutput: this.output, isBuildStep: this.isBuildStep },
+          {
+            root,
+            mounts,
+            access: this.run.access,
+            layer: layer.volume,
+            onOutput: this.output,
+            isBuildStep: this.isBuildStep,
+          },
           running,
         );
         this.log.reopen();

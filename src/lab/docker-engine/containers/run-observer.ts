@@ -1,6 +1,7 @@
 import { decodeText } from '../../../base/index.ts';
-import type { DockerCall, DockerReport } from '../../../kubernetes/api/index.ts';
-import type { HttpExchange } from '../../../nodes/network/index.ts';
+import type { DockerCall, DockerReport, ErrorResponse } from '../../../kubernetes/api/index.ts';
+import { AccessLog } from '../../../nodes/kubelet/index.ts';
+import { type HttpExchange, routeOf } from '../../../nodes/network/index.ts';
 
 const entriesMax = 8;
 const logLengthMax = 4096;
@@ -10,8 +11,11 @@ const trouble = /error|fatal|fail|refused|denied|NOAUTH|WRONGPASS/i;
 /** Records what goes wrong in one run of a container, for Why?. It is kept only in memory. */
 export class RunObserver {
   readonly calls = new Map<string, DockerCall>();
-  /** Error statuses, by method and path. */
+  /** Error statuses, by method and route. */
   readonly responses = new Map<string, DockerReport['responses'][number]>();
+  /** What its nginx has told of failed responses, by path. */
+  readonly nginxResponses = new Map<string, ErrorResponse>();
+  readonly access = new AccessLog({ name: '' });
   /** The container's ports that have refused a connection of the computer. */
   readonly refusedPorts = new Set<number>();
   readonly changed: () => void;
@@ -53,7 +57,14 @@ export class RunObserver {
     const { method, path, status } = exchange;
     const hasFailed = status >= 500 || status === 403;
     if (hasFailed && isCheck) return;
-    this.update(this.responses, `${method} ${path}`, hasFailed ? { path, status } : undefined);
+    this.update(this.responses, `${method} ${routeOf(path)}`, hasFailed ? { path, status } : undefined);
+  }
+
+  noteNginxResponse(response: ErrorResponse): void {
+    const path = response.path.slice(0, lineLengthMax);
+    const backendPath = response.backendPath?.slice(0, lineLengthMax);
+    const kept = { ...response, host: '', path, ...(backendPath && { backendPath }) };
+    this.update(this.nginxResponses, path, response.status >= 400 || response.reason ? kept : undefined);
   }
 
   private update<T>(failures: Map<string, T>, key: string, failure: T | undefined): void {

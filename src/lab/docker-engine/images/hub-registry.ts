@@ -13,7 +13,7 @@ import { changesOf } from '../files/file-tree.ts';
 import type { KeptMap } from '../kept-map.ts';
 import { fromImageConfig, toImageConfig } from '../run-config.ts';
 import type { Surroundings } from '../engine-options.ts';
-import { type ImageFormat, type OciImage, sizeOf } from './oci-image.ts';
+import { type ImageFormat, type OciImage, sizeOf, labLayerStep } from './oci-image.ts';
 
 const uvText = serverText(
   "uv needs native code, which this lab can't run. Export the locked versions on your computer:\n  uv export --no-dev --no-hashes --no-emit-project -o requirements.txt\nThen use the python image and pip, and start the app without `uv run`:\n  COPY requirements.txt .\n  RUN pip install -r requirements.txt",
@@ -60,7 +60,7 @@ export class Hub {
     let image: OciImage | undefined;
     for (const layer of layers) {
       const changes = changesOf(buildImage({ config: {}, layers: [layer] }).root);
-      image = await this.format.extend(image, { ...step, createdBy: '# files of the lab', changes });
+      image = await this.format.extend(image, { ...step, createdBy: labLayerStep, changes });
     }
     image = await this.format.extend(image, { ...step, createdBy: `CMD ${JSON.stringify(config.command)}` });
     this.served.set(image.manifest.digest, name);
@@ -93,6 +93,7 @@ export class Hub {
       digest: image.manifest.digest,
       sizeBytes: sizeOf(image),
       volumes: Object.keys(image.config.Volumes),
+      builtFiles: this.format.builtFilesOf(image, root),
       isPushed: true,
       isLenient: !image.drydockStrict,
     };

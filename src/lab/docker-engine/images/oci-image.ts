@@ -7,6 +7,7 @@ import { readTar, writeTar } from '../files/tar-archive.ts';
 import { type RunConfig, runConfig } from '../run-config.ts';
 import { count, flag, listOf, parseAs, struct, text, texts } from '../json-shapes.ts';
 import type { Pause } from '../engine-options.ts';
+import { listBuiltFiles } from './built-files.ts';
 
 const layersMax = 127;
 /** The size of a manifest or a config. */
@@ -55,6 +56,9 @@ export interface ImageStep {
   readonly changes?: Iterable<TreeEntry> | undefined;
 }
 
+/** The step in an image's history that has made a layer of the lab's catalog. */
+export const labLayerStep: string = '# files of the lab';
+
 export const sizeOf = ({ layers }: OciImage): number => layers.reduce((sum, { size }) => sum + size, 0);
 export const blobsOf = ({ id, manifest, layers }: OciImage) => [id, ...[manifest, ...layers].map((one) => one.digest)];
 
@@ -64,6 +68,8 @@ export class ImageFormat {
   private readonly pause: Pause;
   /** Trees that are in use, by the digests of their layers. */
   private readonly trees = new Map<string, WeakRef<FolderNode>>();
+  /** The number of the layer, from 1, that has written a node of a tree. The key is the node's owner. */
+  private readonly layerNumbers = new WeakMap<object, number>();
 
   constructor(blobs: Blobs, pause: Pause) {
     this.blobs = blobs;
@@ -131,7 +137,14 @@ export class ImageFormat {
     await readTar(slicesOf(await this.blobs.get(last.digest)), files, this.pause, { isLayer: true });
     for (const [other, tree] of this.trees) if (tree.deref() === undefined) this.trees.delete(other);
     this.trees.set(key, new WeakRef(files.rootVolume.root));
+    this.layerNumbers.set(files.rootVolume, layers.length);
     return files.rootVolume.root;
+  }
+
+  /** The paths of the files in an image's tree that are not from the lab's catalog. */
+  builtFilesOf({ history }: OciImage, tree: FolderNode): readonly string[] {
+    const labLayerCount = history.filter((step) => step.created_by === labLayerStep).length;
+    return listBuiltFiles(tree, ({ owner }) => ((owner && this.layerNumbers.get(owner)) ?? 0) > labLayerCount);
   }
 
   private putJson(value: object): Promise<Descriptor> {

@@ -1,7 +1,9 @@
 import type { Clock, Processes, ProxyRoute, Random, Tls } from '../../../platform/index.ts';
 import { decodeEscaped, serverText } from '../../../base/index.ts';
 import type { AccessObserver } from '../access-observer.ts';
+import { isLoopback } from '../net/address.ts';
 import type { PodNetwork } from '../net/pod-network.ts';
+import type { PodListener } from '../net/sockets.ts';
 import type { ContainerStats, MachineStats } from './usage.ts';
 import { type FileNode, type FileSystemNode, type FolderNode, fileBytes } from '../files/inodes.ts';
 import { joinPath } from '../files/path.ts';
@@ -216,6 +218,21 @@ export class System {
 
   nowMs(): number {
     return this.host.clock.nowMs();
+  }
+
+  /** Listens on the network, and reports the port as this container's. A port that the kernel picks is not reported. */
+  listen(...[port, onConnection, options]: Parameters<PodNetwork['listen']>): PodListener {
+    const listener = this.network.listen(port, onConnection, options);
+    const { observer } = this.spec;
+    if (observer === undefined || port === 0) return listener;
+    observer.onPort(port, isLoopback(options?.address ?? '') ? 'loopback' : 'open');
+    return {
+      port,
+      dispose() {
+        listener.dispose();
+        observer.onPort(port, 'closed');
+      },
+    };
   }
 
   /** The same container as another user sees it. Processes that are started through it have this user. */

@@ -88,7 +88,7 @@ export interface HttpServerOptions {
 /** Serves HTTP/1.1 with keep-alive on a port of the pod, until the process ends. Throws NetworkError EADDRINUSE. */
 export function serveHttp(process: Process, port: number, options: HttpServerOptions): void {
   const open = new Set<PodConnection>();
-  const listener = process.system.network.listen(
+  const listener = process.system.listen(
     port,
     (connection) => {
       open.add(connection);

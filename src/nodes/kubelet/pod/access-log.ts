@@ -1,11 +1,17 @@
 import type { Container, ContainerAccess, Pod, VolumeMount } from '../../../kubernetes/api/index.ts';
 import { type AccessObserver, resolvePath } from '../../../linux/kernel/index.ts';
+import type { ImageState } from '../../containers/index.ts';
 
-type List = Exclude<keyof ContainerAccess, 'name' | 'unusedMounts' | 'hasUnseenReads' | 'truncated'>;
+type PortState = Parameters<AccessObserver['onPort']>[1];
+type List = Exclude<
+  keyof ContainerAccess,
+  'name' | 'unusedMounts' | 'hasUnseenReads' | 'truncated' | 'ports' | 'built'
+>;
 
 /** A full list keeps its first entries, because programs read their settings at the start. */
 const entriesMax = 48;
 const entryLengthMax = 200;
+const portsMax = 16;
 
 /** What runtimes and libraries look for on their own. */
 const systemPath = /^\/(proc|sys|dev|usr(\/local)?\/lib)\/|\/(node_modules|site-packages|__pycache__|\.git)(\/|$)/;
@@ -15,17 +21,32 @@ const systemVariable =
 
 const isOwnMount = ({ name }: VolumeMount): boolean => !name.startsWith('kube-api-access-');
 
-/** False for a pod that only runs its images as they are. Such pods pay nothing for a log. */
-export const isConfigured = ({ metadata, spec }: Pod): boolean =>
+/** False for a pod that only runs the lab's images as they are, without probes. Such pods pay nothing for a log. */
+export const needsAccessLog = ({ metadata, spec }: Pod, { builtFiles = [] }: ImageState): boolean =>
   metadata.namespace !== 'kube-system' &&
-  [...spec.containers, ...(spec.initContainers ?? [])].some(
-    ({ env, envFrom, command, args, volumeMounts }) =>
-      env ?? envFrom ?? command ?? args ?? volumeMounts?.some(isOwnMount),
-  );
+  (builtFiles.length > 0 ||
+    [...spec.containers, ...(spec.initContainers ?? [])].some(
+      ({ env, envFrom, command, args, volumeMounts, startupProbe, livenessProbe, readinessProbe }) =>
+        env ??
+        envFrom ??
+        command ??
+        args ??
+        startupProbe ??
+        livenessProbe ??
+        readinessProbe ??
+        volumeMounts?.some(isOwnMount),
+    ));
 
-/** The files and variables that one container has used or missed, also through exec. A real kubelet does not see this. */
+/**
+ * The ports, files and variables that one container of a pod or of Docker has used or missed, also through exec. A real
+ * kubelet does not see this.
+ */
 export class AccessLog implements AccessObserver {
+  /** What a build has added to its image. */
+  builtFiles: readonly string[] | undefined;
   private readonly name: string;
+  /** Closed ports stay until another one opens, so that those of an ended run are known. */
+  private ports: readonly { readonly port: number; readonly state: PortState }[] = [];
   private readonly lists: { [Name in List]?: Set<string> } = {};
   /** As the manifest writes them, and as real paths. */
   private unusedMounts: readonly { readonly mountPath: string; readonly folder: string }[];
@@ -42,7 +63,8 @@ export class AccessLog implements AccessObserver {
 
   /** The number of its entries. */
   get size(): number {
-    return Object.values(this.lists).reduce((sum, { size }) => sum + size, this.unusedMounts.length);
+    const others = this.unusedMounts.length + this.ports.length + (this.builtFiles?.length ?? 0);
+    return Object.values(this.lists).reduce((sum, { size }) => sum + size, others);
   }
 
   /** Call this before each run of the container. */
@@ -69,6 +91,17 @@ export class AccessLog implements AccessObserver {
     if (access === 'hidden' || !systemPath.test(path)) this.add(access, path);
   }
 
+  onPort(port: number, state: PortState): void {
+    if (state === 'closed') {
+      this.ports = this.ports.map((each) => (each.port === port ? { port, state } : each));
+      return;
+    }
+    const others = this.ports.filter((each) => each.port !== port && each.state !== 'closed');
+    // A port at 127.0.0.1, such as a debugger's, is less likely the app's own.
+    const rank = (each: { readonly state: PortState }): number => Number(each.state === 'loopback');
+    this.ports = [...others, { port, state }].sort((a, b) => rank(a) - rank(b)).slice(0, portsMax);
+  }
+
   onVariable(name: string, isSet: boolean): void {
     if (isSet) this.lists.unreadVariables?.delete(name);
     else if (!systemVariable.test(name)) this.add('unsetVariables', name);
@@ -82,8 +115,11 @@ export class AccessLog implements AccessObserver {
     return [...(this.lists[name] ?? [])];
   }
 
-  report(): ContainerAccess {
-    const list = (name: List): readonly string[] => this.entries(name);
+  /** mask hides secrets in a path or name. */
+  report(mask: (entry: string) => string = (entry) => entry): ContainerAccess {
+    const list = (name: List): readonly string[] => this.entries(name).map(mask);
+    const open = this.ports.filter(({ state }) => state !== 'closed');
+    const built = this.rankBuiltFiles();
     return {
       name: this.name,
       missing: list('missing'),
@@ -95,8 +131,20 @@ export class AccessLog implements AccessObserver {
       unsetVariables: list('unsetVariables'),
       unreadVariables: list('unreadVariables'),
       hasUnseenReads: this.hasUnseenReads,
-      truncated: this.truncated,
+      truncated: built.length > entriesMax ? [...this.truncated, 'built'] : this.truncated,
+      ports: (open.length > 0 ? open : this.ports).map(({ port }) => port),
+      ...(built.length > 0 && { built: built.slice(0, entriesMax).map(mask) }),
     };
+  }
+
+  /** Puts the files first that are named like a missing path. */
+  private rankBuiltFiles(): readonly string[] {
+    if (this.builtFiles === undefined) return [];
+    const nameOf = (path: string): string => path.slice(path.lastIndexOf('/')).toLowerCase();
+    const missed = new Set(this.entries('missing').map(nameOf));
+    const namesakes = this.builtFiles.filter((path) => missed.has(nameOf(path)));
+    const ranked = new Set([...namesakes, ...this.builtFiles.slice(0, entriesMax + 1)]);
+    return [...ranked].filter(({ length }) => length <= entryLengthMax);
   }
 
   /** This runs for each lookup, so it allocates only at the first use of a mount. */

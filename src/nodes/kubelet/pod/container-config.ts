@@ -1,9 +1,9 @@
 import { strictInitIn } from '../../../base/index.ts';
 import type { Container } from '../../../kubernetes/api/index.ts';
-import type { ContainerConfig } from '../../containers/index.ts';
+import type { ContainerConfig, ImageState } from '../../containers/index.ts';
 import { hostPathOf } from '../volumes/host-path.ts';
 import { objectTexts } from '../volumes/object-data.ts';
-import { AccessLog, isConfigured } from './access-log.ts';
+import { AccessLog, needsAccessLog } from './access-log.ts';
 import { buildEnvironment, environmentRecord, expand } from './environment.ts';
 import { labDifferences } from './lab-differences.ts';
 import type { DrivenPod } from './node-context.ts';
@@ -23,7 +23,7 @@ export async function containerConfig(
   volumes: PodVolumes,
   spec: Container,
   attempt: number,
-  imageUser: string | undefined,
+  image: ImageState,
 ): Promise<ContainerConfig> {
   const { pod, context } = owner;
   const { namespace = '' } = pod.metadata;
@@ -46,9 +46,9 @@ export async function containerConfig(
     },
   });
   const expanded = (texts: readonly string[]) => texts.map((text) => expand(text, (name) => environment.get(name)));
-  verifyRunAsNonRoot(pod, spec, imageUser);
+  verifyRunAsNonRoot(pod, spec, image.user);
   if (attempt === 0)
-    for (const message of labDifferences(pod, spec, imageUser))
+    for (const message of labDifferences(pod, spec, image.user))
       owner.tell('Normal', 'LabDifference', message, spec.name);
   const user = runAs(pod, spec);
   const privileges = privilegesOf(spec);
@@ -57,10 +57,13 @@ export async function containerConfig(
   const placeholder = placeholderCommand(pod, spec);
   const inputs = StartInputs.of(owner, spec);
   if (inputs !== undefined) (volumes.startInputs ??= new Map()).set(spec.name, inputs);
-  const isObserved = placeholder === undefined && isConfigured(pod);
+  const isObserved = placeholder === undefined && needsAccessLog(pod, image);
   const observer = isObserved ? (volumes.accessLogs?.get(spec.name) ?? new AccessLog(spec)) : undefined;
-  if (observer !== undefined) (volumes.accessLogs ??= new Map()).set(spec.name, observer);
-  observer?.start(environment, variables);
+  if (observer !== undefined) {
+    (volumes.accessLogs ??= new Map()).set(spec.name, observer);
+    observer.builtFiles = image.builtFiles;
+    observer.start(environment, variables);
+  }
   return {
     name: spec.name,
     ...(observer && { observer }),

@@ -70,7 +70,7 @@ export class PodContainers {
     let containerId: string;
     let reason = 'CreateContainerConfigError';
     try {
-      const config = await containerConfig(this.owner, this.volumes, spec, attempt, outcome.image.user);
+      const config = await containerConfig(this.owner, this.volumes, spec, attempt, outcome.image);
       reason = 'CreateContainerError';
       containerId = await runtime.createContainer(this.owner.sandboxId, config);
     } catch (error) {

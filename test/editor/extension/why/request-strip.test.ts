@@ -111,6 +111,9 @@ it('says what was checked, and what another cluster does not show', async () => 
   `);
 });
 
+it('calls a Docker container by its name alone', async () =>
+  expect(await ask({ type: 'object', ref: ref('DockerContainer', 'db') })).toMatch('settings of: db\n'));
+
 it('sends nothing to a host outside of the lab', async () => {
   const createTrace = vi.fn();
   expect(await ask({ type: 'send', url: 'elsewhere.invalid' }, { createTrace })).toMatchInlineSnapshot(
