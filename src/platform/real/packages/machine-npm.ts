@@ -1,4 +1,4 @@
-import { createMutex } from '../../../base/index.ts';
+import { createMutex, serverText } from '../../../base/index.ts';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, mkdtemp, readFile, readdir, realpath, rm, stat, writeFile } from 'node:fs/promises';
@@ -12,6 +12,10 @@ import { platform } from '../systems/index.ts';
 import type { PackageOptions } from './package-options.ts';
 
 const npmMsMax = 10 * 60_000;
+const tooSlowText = serverText(
+  "this machine's npm did not finish within {0} minutes. Its downloads are kept, so try again. For a frontend, you can also run `npm run build` on your computer, and COPY the result into the image.",
+  npmMsMax / 60_000,
+);
 const packageFileBytesMax = 64 * 1024 * 1024;
 /** How many files are read at the same time. */
 const filesAtOnce = 16;
@@ -56,7 +60,7 @@ async function run(job: NpmJob, options: PackageOptions): Promise<number | undef
     const kill = () => child.kill('SIGKILL');
     process.once('exit', kill);
     const [code] = (await once(child, 'close').finally(() => process.off('exit', kill))) as [number | null];
-    if (code === null) throw new Error(`this machine's npm did not finish within ${npmMsMax / 60_000} minutes`);
+    if (code === null) throw new Error(tooSlowText);
     if (code === 0) await readTree(folder, job);
     return code;
   } finally {
