@@ -88,7 +88,7 @@ async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof star
     const applyOnly = async (file: string, name: string) => {
       await answer('study/', inKorean('Only This File…'), `${name}-project`);
       await answer(file, inKorean('Apply'), name);
-      await page.locator('.part.panel .xterm-rows', { hasText: /created|unchanged/ }).waitFor();
+      await page.locator('.part.panel .xterm-rows:visible', { hasText: /created|unchanged/ }).waitFor();
       await runCommand(page, 'Notifications: Clear All Notifications');
     };
     const lookAgain = async () => (await webviewWith(page, 'a.button')).locator('a.button').click();
