@@ -1,0 +1,9 @@
+apiVersion: kubelet.config.k8s.io/v1beta1
+kind: KubeletConfiguration
+cgroupDriver: cgroupfs
+clusterDNS: [127.0.0.1]
+clusterDomain: cluster.local
+runtimeRequestTimeout: 10m
+serializeImagePulls: false # one pull never ends
+authentication: { x509: { clientCAFile: /node/ca.crt } }
+makeIPTablesUtilChains: false
