@@ -1,4 +1,4 @@
-import type { Container, ContainerStatus, Pod } from '../api/index.ts';
+import { type Container, type ContainerStatus, isPodTerminal, type Pod } from '../api/index.ts';
 import { type PodSource, valueInSpec } from './pod-source.ts';
 import type { FieldPath } from './reason.ts';
 
@@ -26,6 +26,28 @@ export function containersOf({ spec, status }: Pod): readonly ContainerView[] {
   add('initContainers', spec.initContainers, status?.initContainerStatuses);
   add('containers', spec.containers, status?.containerStatuses);
   return views;
+}
+
+/** True until the kubelet has started a container or has failed to. */
+export const isBeingCreated = ({ status }: ContainerView): boolean =>
+  ['ContainerCreating', 'PodInitializing'].includes(status.state?.waiting?.reason ?? '');
+
+/** The kubelet restarts a container at once if it has run this long. */
+const backOffResetMs = 600_000;
+
+/**
+ * True if a container has ended again, and waits for its next restart whatever its exit code was. A real kubelet can
+ * leave it `Completed` for a minute or more before it reports CrashLoopBackOff.
+ */
+export function isInRestartLoop(pod: Pod, { spec, status, path }: ContainerView): boolean {
+  const end = status.state?.terminated;
+  if (end === undefined || status.restartCount === 0 || isPodTerminal(pod)) return false;
+  // A sidecar is stopped for good when its pod's work is done.
+  const alwaysRestarts =
+    path[0] === 'containers'
+      ? (spec.restartPolicy ?? pod.spec.restartPolicy) === 'Always'
+      : spec.restartPolicy === 'Always' && pod.spec.restartPolicy === 'Always';
+  return alwaysRestarts && Date.parse(end.finishedAt ?? '') - Date.parse(end.startedAt ?? '') < backOffResetMs;
 }
 
 /**

@@ -22,12 +22,18 @@ const clockTime = /\d\d?:\d\d:\d\d/g;
 /** What programs and the lab add after the error that ends them. */
 const afterword =
   /^\s|^(drydock: |Require stack:|- \/)|\b(DETAIL|HINT|hint):|database system is shut down|initdb: removing|AH0001[56]|AH00100|no listening sockets|mmap-ed active query log|^(The server must be started|possible system security|more information on how)/;
+/**
+ * What a kubelet sends with status 200 in place of a log that is gone: `unable to retrieve container logs for
+ * containerd://1f…`, or `failed to open log file "/var/log/pods/…"`. Unlike a program's line, it has no line break.
+ */
+const kubeletError = /^(?:unable to retrieve container logs for |failed to [\w ]+ "\/var\/log\/pods\/).*$/i;
 const tailLengthMax = 4_096;
 /** Longer lines are cut after this many characters. */
 const lengthMax = 300;
 
 /** Reads the end of a container's log. */
 export function logFacts(logEnd: string): LogFacts {
+  if (kubeletError.test(logEnd)) return { tail: '' };
   const lines = logEnd.split('\n').filter((line) => line.trim() !== '');
   const line = (
     pythonException(lines) ??

@@ -23,6 +23,7 @@ import { podVolumeRule, waitsBrieflyForClaims } from './rules/pod-volumes.ts';
 import { evictedRule } from './rules/pressure.ts';
 import { probeRule } from './rules/probe.ts';
 import { slowHookRule } from './rules/slow-hook.ts';
+import { slowPullRule } from './rules/slow-pull.ts';
 import { heldAddOnRule } from './rules/held-add-on.ts';
 import { trustRule } from './rules/trust.ts';
 import { unknownRule } from './rules/unknown-reason.ts';
@@ -48,6 +49,7 @@ export const podRules: readonly Rule<'Pod'>[] = [
   noSchedulerRule,
   slowInitRule,
   unknownRule,
+  slowPullRule,
   slowHookRule,
   endlessInitRule,
 ];

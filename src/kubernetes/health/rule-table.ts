@@ -26,6 +26,7 @@ import { pressureRule } from './rules/pressure.ts';
 import { releasedVolumeRule } from './rules/released-volume.ts';
 import { rolloutRule } from './rules/rollout.ts';
 import { secretNewlineRule } from './rules/secret-newline.ts';
+import { noLoadBalancerRule } from './rules/service-address.ts';
 import { serviceRule } from './rules/service.ts';
 import { sharedServiceRule } from './rules/shared-service.ts';
 import { staleInputRule } from './rules/stale-input.ts';
@@ -60,6 +61,7 @@ export const rules: readonly Rule[] = [
   stoppedBalancerRule,
   serviceRule,
   sharedServiceRule,
+  noLoadBalancerRule,
   policyRule,
   stoppedIngressRule,
   ingressRule,

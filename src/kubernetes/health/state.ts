@@ -14,6 +14,7 @@ import {
   podSummary,
   type Service,
 } from '../api/index.ts';
+import { containersOf, isInRestartLoop } from './containers-of.ts';
 import { outsideAddresses } from './outside-address.ts';
 import type { ObjectState } from './reason.ts';
 
@@ -90,6 +91,8 @@ function podState(pod: Pod): ObjectState {
   if (text === 'Terminating') return { health: 'busy', text };
   if (brokenPod.test(text) || refusedByNode.test(text)) return { health: 'error', text };
   if (pod.status?.phase === 'Failed') return { health: 'error', text }; // its programs may have ended well all the same
+  if (text === 'Completed' && pod.status?.phase === 'Running' && pod.spec.restartPolicy === 'Always')
+    return { health: containersOf(pod).some((each) => isInRestartLoop(pod, each)) ? 'error' : 'busy', text };
   if (text === 'Completed' || text === 'Succeeded') return { health: 'ok', text };
   if (/(?:WaitingForTrust|AddOnHeld|^SchedulingGated)$/.test(text)) return { health: 'warning', text };
   if (text !== 'Running') return { health: 'busy', text: text === '' ? 'Pending' : text };

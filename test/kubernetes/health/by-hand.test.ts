@@ -15,6 +15,7 @@ const view: HealthView = {
   warningsOf: () => [],
   syncsOf: () => [],
   killsOf: () => [],
+  pullsOf: () => [],
   ingressesOf: () => [],
   podsOf: () => [],
   replicaSetsOf: () => [],

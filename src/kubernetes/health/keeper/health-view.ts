@@ -93,6 +93,10 @@ export function createHealthView(sources: HealthSources): HealthView {
     },
     warningsOf: (object) => eventsOf(object, 'type=Warning'),
     killsOf: (pod) => eventsOf(pod, 'reason=Killing'),
+    pullsOf(pod) {
+      const pulls = [...eventsOf(pod, 'reason=Pulled'), ...eventsOf(pod, 'reason=Pulling')];
+      return events.get('reason=Pulled')?.hasSynced ? pulls.sort(newestFirst) : [];
+    },
     syncsOf: (ingress) => eventsOf(ingress, 'reason=Sync'),
     ingressesOf(host) {
       const ingresses = sources.informer(viewedResources.Ingress);

@@ -1,5 +1,5 @@
 import { type ContainerStateTerminated, defaultGraceSeconds, type Pod, quantityValue } from '../../api/index.ts';
-import { type ContainerView, containersOf, fieldIn } from '../containers-of.ts';
+import { type ContainerView, containersOf, fieldIn, isInRestartLoop } from '../containers-of.ts';
 import { changeField, openLog, openManifest, openSource } from '../fixes.ts';
 import { lastWorked } from '../last-worked.ts';
 import { explainSymptom } from '../mistakes/find-mistakes.ts';
@@ -101,12 +101,14 @@ function postStartReason(pod: Pod, { spec }: ContainerView, log: Fix, view: Heal
 }
 
 /** How the container ended, if this is a problem now. */
-function endOf(pod: Pod, { status, path }: ContainerView): ContainerStateTerminated | undefined {
+function endOf(pod: Pod, container: ContainerView): ContainerStateTerminated | undefined {
+  const { status, path } = container;
   const { waiting, terminated } = status.state ?? {};
   if (waiting !== undefined)
     return waitsAfterEnd.has(waiting.reason ?? '')
       ? (status.lastState?.terminated ?? { exitCode: 128, message: waiting.message ?? '' })
       : undefined;
+  if (isInRestartLoop(pod, container)) return terminated;
   if (terminated === undefined || terminated.exitCode === 0) return undefined;
   // An init container that has failed once is only in the way if the pod waits for it.
   return path[0] === 'initContainers' && pod.status?.phase === 'Running' ? undefined : terminated;

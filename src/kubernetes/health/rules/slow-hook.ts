@@ -1,6 +1,6 @@
 import { message } from '../../../base/index.ts';
 import { podCondition } from '../../api/index.ts';
-import { containersOf } from '../containers-of.ts';
+import { containersOf, isBeingCreated } from '../containers-of.ts';
 import { inManifest, quote } from '../proofs.ts';
 import { type Rule, stateRule } from '../rule.ts';
 
@@ -10,9 +10,7 @@ const quietMs = 60_000;
 /** A container with a postStart hook that does not begin to run. Its status does not tell a hook from a slow pull. */
 export const slowHookRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
   const initialized = podCondition(pod, 'Initialized');
-  const command = containersOf(pod).find(({ status }) =>
-    /^(ContainerCreating|PodInitializing)$/.test(status.state?.waiting?.reason ?? ''),
-  )?.spec.lifecycle?.postStart?.exec?.command;
+  const command = containersOf(pod).find(isBeingCreated)?.spec.lifecycle?.postStart?.exec?.command;
   if (command === undefined || initialized?.status !== 'True') return undefined;
   if (!view.isPast(Date.parse(initialized.lastTransitionTime ?? '') + quietMs)) return undefined;
   return {
