@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { Ingress, ObjectRef, Pod, Service } from '../../../kubernetes/api/index.ts';
+import { controllerOf, type Ingress, type ObjectRef, type Pod, type Service } from '../../../kubernetes/api/index.ts';
 import { specPath, stateOf } from '../../../kubernetes/health/index.ts';
 import { findAll, valueAt } from '../../graph/index.ts';
 import { type ClusterSession, listSome } from '../connection/session.ts';
@@ -31,7 +31,7 @@ export async function forwardToBrowser(forwards: Forwards, session: ClusterSessi
   const { ref, port, path = '' } = backend;
   if (ref.kind === 'Service' && ((await session.get(ref)) as Service).spec.selector === undefined)
     throw new Error(t('{0} has no pods.', `Service ${ref.name}`));
-  const pod = (await podsBehind(session, ref)).find(isServing) ?? (await waitForPod(session, ref));
+  const pod = podToOpen(await podsBehind(session, ref)) ?? (await waitForPod(session, ref));
   const podPort = await pickPort(session, ref, pod, port);
   if (podPort === undefined) return;
 
@@ -108,12 +108,19 @@ const isServing = ({ metadata, status }: Pod): boolean =>
   metadata.deletionTimestamp === undefined &&
   (status?.conditions ?? []).some((condition) => condition.type === 'Ready' && condition.status === 'True');
 
+/** Picks a ready pod from a list that has the newest first. While a new revision starts, the old one does not count. */
+export function podToOpen(pods: readonly Pod[]): Pod | undefined {
+  const newest = pods.find(({ metadata }) => metadata.deletionTimestamp === undefined);
+  const isStarting = newest?.spec.nodeName !== undefined && stateOf(newest, 'Pod').health === 'busy';
+  return pods.find((pod) => isServing(pod) && (!isStarting || controllerOf(pod)?.uid === controllerOf(newest)?.uid));
+}
+
 /** A real pull can take minutes, so only the user ends the wait. */
 async function waitForPod(session: ClusterSession, ref: ObjectRef): Promise<Pod> {
   return withCancellableProgress(t('Waiting for a ready pod of {0}', ref.name), async (showState, token) => {
     while (!token.isCancellationRequested) {
       const pods = await podsBehind(session, ref);
-      const ready = pods.find(isServing);
+      const ready = podToOpen(pods);
       if (ready !== undefined) return ready;
       const state = pods[0] === undefined ? t('{0} has no pods.', ref.name) : stateOf(pods[0], 'Pod').text;
       showState(state);
