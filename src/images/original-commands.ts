@@ -28,8 +28,8 @@ export function findOriginalCommand(system: System, path: string): OriginalComma
   const isIn = (names = ''): boolean => names.includes(name) && words(names).includes(name);
   for (const { isPresent, folders = systemFolders, moved, working, skipped, lacking } of origins) {
     if (!folders.test(folderName(path)) || ![moved, working, skipped, lacking].some(isIn) || !isPresent(has)) continue;
-    if (isIn(lacking)) return { program: 'placeholder-command', isGap: true };
-    if (isIn(skipped)) return { program: 'placeholder-setup' };
+    if (isIn(lacking)) return { program: 'missing-command', isGap: true };
+    if (isIn(skipped)) return { program: 'skipped-command' };
     if (isIn(working)) return { program: name === 'httpd' ? 'busybox-httpd' : name };
     const movedTo = [`/bin/${name}`, `/usr/local/bin/${name}`].find(has);
     if (movedTo !== undefined) return { movedTo };

@@ -149,7 +149,7 @@ export function findPackage(process: Process, name: string, manager: Manager): S
   }
   const missing = commandsOf(placeholders);
   if (missing !== undefined) {
-    const refusal = { program: 'placeholder-command' };
+    const refusal = { program: 'missing-command' };
     const files = Object.fromEntries(missing.map((command) => [`${folderOf(command, manager)}/${command}`, refusal]));
     return { files, content: serverText("a placeholder: the lab can't run {0}", missing.join(', ')) };
   }

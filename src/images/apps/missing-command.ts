@@ -3,12 +3,12 @@ import type { Program } from '../../linux/kernel/index.ts';
 import { programName } from '../../linux/lib/index.ts';
 
 /** Stands in for a command that the lab lacks. The event is for scripts that discard the message. */
-export const placeholderCommand: Program = (process) => {
+export const missingCommand: Program = (process) => {
   const text = commandGapText(programName(process));
   process.system.noteDifference(text);
   return process.complain(text, 127);
 };
 
 /** Stands in for a command that only prepares fonts, locales or the like, so that a build can go on. */
-export const placeholderSetup: Program = (process) =>
+export const skippedCommand: Program = (process) =>
   process.complain(serverText('drydock: {0} was skipped. It has no effect in this lab.', programName(process)), 0);
