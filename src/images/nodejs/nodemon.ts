@@ -32,6 +32,9 @@ const switches = {
 /** All other keys get a warning. The lab always polls, and never looks for updates. */
 const supportedKeys = words(`exec execMap script args nodeArgs env ext watch ignore delay quiet exitCrash configFile
   legacyWatch noUpdateNotifier $schema`);
+const nodeFlagsWithValue = words(
+  '-r --require --import --loader --experimental-loader --env-file --env-file-if-exists',
+);
 const defaultExecMap: Fields = { ts: 'ts-node', py: 'python' };
 
 /** The lab's nodemon. Flags win over nodemon.json, or over `nodemonConfig` in package.json. */
@@ -67,7 +70,7 @@ export function nodemon(process: Process, args: readonly string[]): Promise<numb
   }
 }
 
-/** What nodemon does not know is for node or the script. */
+/** What nodemon does not know is for node or the script. The operands keep their `--`. */
 function parseFlags(args: readonly string[], warn: (flag: string) => void): { flags: Fields; operands: string[] } {
   const flags: Record<string, unknown> = {};
   const operands: string[] = [];
@@ -75,7 +78,8 @@ function parseFlags(args: readonly string[], warn: (flag: string) => void): { fl
   for (const arg of rest) {
     const [key] = Object.entries({ ...flagsWithValue, ...switches }).find(([, all]) => words(all).includes(arg)) ?? [];
     if (key === undefined) {
-      operands.push(...(arg === '--' ? rest : arg.startsWith('--inspect') ? [] : [arg]));
+      if (arg.startsWith('--inspect')) warn(arg);
+      else operands.push(arg, ...(arg === '--' ? rest : []));
       continue;
     }
     const value = key in switches ? undefined : (rest.next().value ?? '');
@@ -104,8 +108,12 @@ function chooseCommand(
   manifest: Fields,
 ): { command: WatchedCommand['command']; script: string } {
   const exists = (path: string): boolean => process.system.files.find(process.path(path)) !== undefined;
-  const named =
-    operands.find((word) => !word.startsWith('-') && exists(word)) ?? operands.find((word) => !word.startsWith('-'));
+  const end = operands.includes('--') ? operands.indexOf('--') : operands.length;
+  const [before, after] = [operands.slice(0, end), operands.slice(end + 1)];
+  const candidates = before.filter(
+    (word, at) => !word.startsWith('-') && !nodeFlagsWithValue.includes(before[at - 1] ?? ''),
+  );
+  const named = candidates.find(exists) ?? candidates[0] ?? after.find((word) => exists(word) || exists(`${word}.js`));
   let script = named ?? textOf(settings['script']);
   let exec = oneOrMany(settings['exec']).join(' ');
   if (script === '' && exec === '') {
@@ -116,7 +124,7 @@ function chooseCommand(
   }
   exec ||= textOf({ ...defaultExecMap, ...fieldsOf(settings, 'execMap') }[extensionOf(script)]);
 
-  const args = [...operands, ...(named === undefined ? oneOrMany(script) : []), ...oneOrMany(settings['args'])];
+  const args = [...before, ...(named === undefined ? oneOrMany(script) : []), ...after, ...oneOrMany(settings['args'])];
   if (exec === '') return { script, command: ['node', ...oneOrMany(settings['nodeArgs']), ...args] };
   const line = exec.replace(/\{\{(filename|pwd)\}\}/g, (_, name) => (name === 'pwd' ? process.workingFolder : script));
   const appended = exec.includes('{{filename}}') ? args.filter((arg) => arg !== script) : args;

@@ -31,6 +31,10 @@ it.each([
   [{ 'package.json': { main: 'm.js', nodemonConfig: { nodeArgs: ['-a'], args: ['b'] } } }, '-L', 'ran -a m.js b.'],
   [{ 'package.json': { scripts: { start: 'node www' } } }, '', 'ran www.'],
   [{ 'nodemon.json': { events: {} } }, 'a.js', '[nodemon] "events" has no effect in this lab'],
+  [{ 'package.json': { main: 'm.js' } }, '-r dotenv/config', 'ran -r dotenv/config m.js.'],
+  [{ 'nodemon.json': { script: 's.js' } }, '-- --port 3000', 'ran s.js --port 3000.'],
+  [{ 'index.js': '', 'a.js': '' }, '-- a.js b', 'ran a.js b.'],
+  [{}, '--inspect=9229 a.js', '[nodemon] --inspect=9229 has no effect in this lab'],
 ])('runs %j with "%s"', async (files, args, expected) => {
   const id = await start(files, args);
   await logHas(lab, id, 'waiting for file changes');
