@@ -12,6 +12,10 @@ const pushedHint = message("You have pushed this chart to the lab's registry, so
 /** Gets an oci:// chart from the lab's registry if it was pushed there, and otherwise from the server that it names. */
 export async function pullFromLabOrServer(machine: Machine, range: string, access: RegistryAccess): Promise<Pulled> {
   const reference = referenceOf(access.repository.url);
+  const tag = reference.version.replaceAll('_', '+');
+  const hasTag = tag !== '' && !tag.includes(':');
+  if (hasTag && range !== '' && range !== tag) fail(`chart reference and version mismatch: ${range} is not ${tag}`);
+
   const lab = labRegistry(machine, reference);
   if (machine.isContainer === true || reference.name.startsWith('localhost/'))
     return pullChart({ ...lab, missingHint: localhostHint }, reference, range);
@@ -24,8 +28,5 @@ export async function pullFromLabOrServer(machine: Machine, range: string, acces
 
   const refusal = downloadRefusal(machine);
   if (refusal !== undefined) fail(labProblem, refusal);
-  const tag = reference.version.replaceAll('_', '+');
-  const hasTag = tag !== '' && !tag.includes(':');
-  if (hasTag && range !== '' && range !== tag) fail(`chart reference and version mismatch: ${range} is not ${tag}`);
   return pullFromServer(machine, reference, range, access);
 }

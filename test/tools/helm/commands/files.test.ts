@@ -75,6 +75,7 @@ it("pushes to the lab's registry and pulls from it, and leads an installed helm 
   expect(await versionOf('web')).toBe('version: 0.10.0+a');
   expect(await versionOf('web --devel')).toBe('version: 1.0.0-beta');
   expect(await versionOf('web:0.9.0')).toBe('version: 0.9.0');
+  expect(await versionOf('web:0.9.0 --version 0.1.0')).toMatch('version mismatch: 0.1.0 is not 0.9.0');
   expect(await versionOf('web --version ^3')).toBe(
     'Error: could not locate a version matching provided version string ^3',
   );
